@@ -165,6 +165,37 @@ fn captions_have_lines() {
     assert!(plantuml.contains(note), "{plantuml}");
 }
 
+#[test]
+fn unicode_line_breaks_end_no_line_of_an_export() {
+    for sign in ['\u{2028}', '\u{2029}'] {
+        let text =
+            format!("paxos 1\ntitle \"a{sign}b\"\nnodes 2\ncaption \"c{sign}d\"\nat 0 propose n1 \"e{sign}f\"\nrun\n");
+        let table: [(&str, &[&str]); 7] = [
+            ("plantuml", &["title a b\n", ": c\\nd\n", "accept 1.n1 “e\\nf”\n"]),
+            ("mermaid", &["title: a b\n", ": c<br/>d\n", "accept 1.n1 “e<br/>f”\n"]),
+            ("shiviz", &["\"e f\" is chosen"]),
+            ("json", &[&format!("\"en\":\"a\\u{:x}b\"", u32::from(sign))]),
+            ("stage", &[">a b<", ">c d<"]),
+            ("diagram", &[">a b<", "e f"]),
+            ("animation", &[">a b<", ">c d<"]),
+        ];
+        for (format, parts) in table {
+            let export = written(format, &text, &ALL).expect("it fits");
+            assert!(!export.contains(sign) && parts.iter().all(|part| export.contains(part)), "{format}: {export}");
+        }
+    }
+}
+
+#[test]
+fn plantuml_gets_no_title_that_it_cannot_read() {
+    let table = [("😀?", "<U+200B>😀?"), (":a", "<U+200B>:a"), ("a\u{ffff}\u{e000}", "a\u{fffd}\u{fffd}")];
+    for (title, expected) in table {
+        let text = format!("paxos 1\ntitle \"{title}\"\nat 0 propose n1 \"a\"");
+        let plantuml = written("plantuml", &text, &ALL).expect("it fits");
+        assert!(plantuml.contains(&format!("\ntitle {expected}\n")), "{plantuml}");
+    }
+}
+
 /// PlantUML takes a title or a note without a word in it for an error.
 #[test]
 fn what_is_empty_is_left_out() {

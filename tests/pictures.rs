@@ -166,6 +166,28 @@ fn what_users_wrote_stays_text_and_keeps_within_its_room() {
     }
 }
 
+/// LibreOffice ignores `paint-order`, so a stroke would cover the letters of its own text.
+#[test]
+fn a_halo_is_a_separate_text_under_its_label() {
+    let session = played("paxos 1\nnodes 3\nlatency 10\nat 0 propose n1 \"blue\"\nrun\n");
+    for word in ["stage", "diagram", "animation"] {
+        let svg = picture(&session, word, &wish(0, 35, false)).expect("a picture");
+        assert!(!svg.contains("paint-order"), "{word}");
+        let document = Document::parse(&svg).expect("XML");
+        let halos: Vec<_> =
+            document.descendants().filter(|node| node.has_tag_name("text") && node.has_attribute("stroke")).collect();
+        assert!(!halos.is_empty(), "{word}");
+        for halo in halos {
+            let label = halo.next_sibling_element().expect("a label");
+            assert_eq!((label.text(), label.attribute("stroke")), (halo.text(), None));
+            assert_ne!(label.attribute("fill"), halo.attribute("stroke"));
+            for name in ["x", "y", "font-size", "font-weight", "text-anchor"] {
+                assert_eq!(label.attribute(name), halo.attribute(name), "{name}");
+            }
+        }
+    }
+}
+
 fn quoted(text: &str) -> String {
     format!("\"{}\"", text.replace('"', "\\\""))
 }

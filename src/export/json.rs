@@ -1,11 +1,12 @@
 //! The events of a run as JSON, one a line: the same objects as the JavaScript API gives. `docs/run.schema.json` describes the whole.
 
 use super::stretch::Stretch;
-use super::{ExportError, Format, Part, RunEvent, Wish};
+use super::{ExportError, Format, Part, RunEvent, Wish, is_line_break};
 use crate::protocol::NodeId;
 use crate::scenario::Bilingual;
 use crate::session::Session;
 use serde::Serialize;
+use std::fmt::Write;
 
 /// The format.
 pub(super) const FORMAT: Format = Format {
@@ -63,6 +64,16 @@ fn write(session: &Session, wish: &Wish) -> Result<String, ExportError> {
     Ok(text)
 }
 
+/// JSON on one line. A string may hold U+2028 unescaped, but a program that reads line by line would split the event there.
 fn json(object: &impl Serialize) -> Result<String, ExportError> {
-    serde_json::to_string(object).map_err(|error| ExportError::Unwritable(error.to_string()))
+    let text = serde_json::to_string(object).map_err(|error| ExportError::Unwritable(error.to_string()))?;
+    let mut line = String::with_capacity(text.len());
+    for character in text.chars() {
+        if is_line_break(character) {
+            let _ = write!(line, "\\u{:04x}", u32::from(character));
+        } else {
+            line.push(character);
+        }
+    }
+    Ok(line)
 }

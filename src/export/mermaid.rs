@@ -1,7 +1,7 @@
 //! A sequence diagram in Mermaid's words, which Markdown shows on many sites.
 
 use super::sequence::{End, Line, Sequence};
-use super::{ExportError, Format, Part, Wish};
+use super::{ExportError, Format, Part, Wish, is_line_break};
 use crate::protocol::NodeId;
 use crate::session::Session;
 use std::fmt::Write;
@@ -52,7 +52,7 @@ fn quoted(text: &str) -> String {
     let mut quoted = String::with_capacity(text.len());
     for character in text.chars() {
         match character {
-            '\n' => quoted.push_str("<br/>"),
+            _ if is_line_break(character) => quoted.push_str("<br/>"),
             '#' | ';' | '<' | '&' | '$' | '\\' | '`' | '{' | '}' | 'ﬂ' | '¶' => {
                 let _ = write!(quoted, "#{};", u32::from(character));
             }

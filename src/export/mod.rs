@@ -150,3 +150,9 @@ impl Format {
         (self.write)(session, wish)
     }
 }
+
+/// Whether Unicode ends a line at this character. Java, JavaScript and Python all know more line breaks than `\n`, so no format copies
+/// one from a user's text.
+fn is_line_break(character: char) -> bool {
+    matches!(character, '\n'..='\r' | '\u{85}' | '\u{2028}' | '\u{2029}')
+}

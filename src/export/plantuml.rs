@@ -1,7 +1,7 @@
 //! A sequence diagram in PlantUML's words.
 
 use super::sequence::{End, Line, Sequence};
-use super::{ExportError, Format, Part, Wish};
+use super::{ExportError, Format, Part, Wish, is_line_break};
 use crate::session::Session;
 use std::fmt::Write;
 
@@ -19,7 +19,7 @@ fn write(session: &Session, wish: &Wish) -> Result<String, ExportError> {
     let sequence = Sequence::of(session, wish)?;
     let mut text = "@startuml\n".to_owned();
     if let Some(title) = sequence.title() {
-        let _ = writeln!(text, "title {}", quoted(&title));
+        let _ = writeln!(text, "title {}", quoted_title(&title));
     }
     for node in sequence.participants() {
         let _ = writeln!(text, "{} {node}", if node.is_client() { "actor" } else { "participant" });
@@ -49,6 +49,18 @@ fn line(line: &Line) -> String {
 /// A note has lines of so many columns; a Chinese character takes two. (Older versions of PlantUML break lines inside of words.)
 const COLUMNS: usize = 60;
 
+/// PlantUML refuses a title without a letter or a digit, and swallows a leading colon. An escaped zero-width space prevents both.
+fn quoted_title(title: &str) -> String {
+    let has_letter = title.chars().any(|sign| sign.is_ascii_alphanumeric() || ('一'..='龥').contains(&sign));
+    let guard = if has_letter && !title.trim_start().starts_with(':') { "" } else { "<U+200B>" };
+    format!("{guard}{}", quoted(title))
+}
+
+/// These make PlantUML write an SVG that is not XML: the private characters that it uses itself, and the last two of each Unicode plane.
+fn is_unwritable(character: char) -> bool {
+    ('\u{e000}'..='\u{e0ff}').contains(&character) || u32::from(character) & 0xfffe == 0xfffe
+}
+
 /// Text in which PlantUML finds nothing of its own. It knows characters by their numbers, `<U+003C>` for `<`.
 fn quoted(text: &str) -> String {
     let mut quoted = String::with_capacity(text.len());
@@ -59,7 +71,8 @@ fn quoted(text: &str) -> String {
             quoted.push('\u{200b}');
         }
         match character {
-            '\n' => quoted.push_str("\\n"),
+            _ if is_line_break(character) => quoted.push_str("\\n"),
+            _ if is_unwritable(character) => quoted.push(char::REPLACEMENT_CHARACTER),
             // (What stands between two dashes and two others is struck out.)
             _ if MEANT.contains(character) || (before, character) == ('-', '-') => {
                 let _ = write!(quoted, "<U+{:04X}>", u32::from(character));
@@ -77,14 +90,14 @@ const MEANT: &str = "<>&~\\%$!#@=*/_\"'|[]{}";
 /// The same text in lines that are not too long, if it has places where a line may end.
 fn in_lines(text: &str) -> String {
     let (mut lines, mut width) = (String::with_capacity(text.len()), 0);
-    for piece in text.split_inclusive(|sign| " \n，。；：、！？".contains(sign)) {
+    for piece in text.split_inclusive(|sign| is_line_break(sign) || " ，。；：、！？".contains(sign)) {
         let columns: usize = piece.chars().map(|sign| if sign < '\u{2e80}' { 1 } else { 2 }).sum();
         if width > 0 && width + columns > COLUMNS {
             lines.push('\n');
             width = 0;
         }
         lines.push_str(piece);
-        width = if piece.ends_with('\n') { 0 } else { width + columns };
+        width = if piece.ends_with(is_line_break) { 0 } else { width + columns };
     }
     lines
 }

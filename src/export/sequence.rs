@@ -4,7 +4,7 @@
 //! what is under way at the end of the stretch stands there. What only leads to messages, which are drawn, is left out: a timer that sends a heartbeat.
 
 use super::stretch::Stretch;
-use super::{ExportError, Wish, words};
+use super::{ExportError, Wish, is_line_break, words};
 use crate::protocol::{NodeId, Value};
 use crate::scenario::{Bilingual, format_command};
 use crate::session::{EventView, Happening, Session, Words};
@@ -53,7 +53,7 @@ impl<'a> Sequence<'a> {
     pub fn title(&self) -> Option<String> {
         let (first, second) = (&self.title.en, &self.title.zh);
         let (first, second) = if self.chinese { (second, first) } else { (first, second) };
-        let title = first.as_deref().or(second.as_deref())?.replace('\n', " ");
+        let title = first.as_deref().or(second.as_deref())?.replace(is_line_break, " ");
         (!title.trim().is_empty()).then_some(title)
     }
 

@@ -2,7 +2,7 @@
 //! `(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`. In a file that somebody selects there, the first two lines are for expressions of its own: they are empty.
 
 use super::stretch::Stretch;
-use super::{ExportError, Format, Part, Wish};
+use super::{ExportError, Format, Part, Wish, is_line_break};
 use crate::protocol::NodeId;
 use crate::scenario::quoted;
 use crate::session::{EventView, Happening, History, Session};
@@ -86,6 +86,5 @@ fn said(event: &EventView, history: History<'_>, keeps_log: bool) -> String {
     for property in &event.newly_broken {
         let _ = write!(said, "; {} is broken", property.word());
     }
-    // To the expression these end a line.
-    said.replace(['\u{2028}', '\u{2029}'], " ")
+    said.replace(is_line_break, " ")
 }

@@ -81,21 +81,17 @@ impl Pen {
     /// A text, from a point of its base line.
     pub fn text(&mut self, at: Point, text: &str, letters: Letters) {
         let (x, y, size) = (px(at.x), px(at.y), px(letters.size));
-        let halo = letters.halo.unwrap_or_default();
-        let wide = if halo.is_empty() { String::new() } else { px(letters.size * 0.32) };
         let attributes = [
             ("x", x.as_str()),
             ("y", &y),
             ("font-size", &size),
-            ("fill", letters.color),
             ("text-anchor", if letters.anchor == "start" { "" } else { letters.anchor }),
             ("font-weight", if letters.bold { "700" } else { "" }),
-            ("paint-order", if halo.is_empty() { "" } else { "stroke" }),
-            ("stroke", halo),
-            ("stroke-width", &wide),
-            ("stroke-linejoin", if halo.is_empty() { "" } else { "round" }),
         ];
-        self.svg.element("text", &attributes, Some(text));
+        if let Some(ground) = letters.halo {
+            self.svg.halo(&attributes, ground, letters.size * 0.32, text);
+        }
+        self.svg.text(&attributes, letters.color, text);
     }
 
     /// A path, by its data; with these attributes.

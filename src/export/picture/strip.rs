@@ -85,19 +85,9 @@ pub fn write_item(svg: &mut Svg, item: &Item, palette: &Palette) {
             let (x, y) = (px(at.x), px(at.y));
             let mut size = String::new();
             push_px(&mut size, if item.ink == Ink::Axis { 10.0 } else { LABEL_SIZE });
-            let color = text_color(item.ink, owner, palette);
-            // A halo of the ground keeps texts readable over lines.
-            let attributes = [
-                ("x", x.as_str()),
-                ("y", y.as_str()),
-                ("fill", color),
-                ("font-size", size.as_str()),
-                ("paint-order", "stroke"),
-                ("stroke", palette.panel),
-                ("stroke-width", "3"),
-                ("stroke-linejoin", "round"),
-            ];
-            svg.element("text", &attributes, Some(text));
+            let attributes = [("x", x.as_str()), ("y", &y), ("font-size", &size)];
+            svg.halo(&attributes, palette.panel, 3.0, text);
+            svg.text(&attributes, text_color(item.ink, owner, palette), text);
         }
         Shape::Path(data) => {
             let look = look(item.ink, owner, palette);

@@ -1,6 +1,7 @@
 //! Writes SVG. Whatever users wrote goes through [`escape`], and so stays text.
 
 use crate::drawing::draw::px;
+use crate::export::is_line_break;
 
 /// Letters, by families that systems have, the first of which office programs take. Chinese ones stand behind: in those, quotes are as wide as Chinese signs.
 const FONTS: &str =
@@ -74,6 +75,21 @@ impl Svg {
         }
     }
 
+    /// Writes a text in this colour. `layout` has the attributes for its position and its font.
+    pub fn text(&mut self, layout: &[(&str, &str)], color: &str, text: &str) {
+        self.element("text", &[layout, &[("fill", color)]].concat(), Some(text));
+    }
+
+    /// Writes the halo that keeps a text readable over lines. The text itself must follow.
+    ///
+    /// The halo is a separate element because LibreOffice ignores `paint-order` and paints a stroke over its letters.
+    pub fn halo(&mut self, layout: &[(&str, &str)], ground: &str, width: f64, text: &str) {
+        let width = px(width);
+        let outline =
+            [("stroke", ground), ("stroke-width", &width), ("stroke-linejoin", "round"), ("aria-hidden", "true")];
+        self.text(&[layout, &outline].concat(), ground, text);
+    }
+
     fn tag(&mut self, name: &str, attributes: &[(&str, &str)]) {
         self.0.push('<');
         self.0.push_str(name);
@@ -95,7 +111,7 @@ pub fn escape(svg: &mut String, text: &str) {
             '<' => svg.push_str("&lt;"),
             '>' => svg.push_str("&gt;"),
             '"' => svg.push_str("&quot;"),
-            '\t' | '\n' | '\r' => svg.push(' '),
+            c if c == '\t' || is_line_break(c) => svg.push(' '),
             c if c.is_control() || matches!(c, '\u{FFFE}' | '\u{FFFF}') => {}
             '\u{200E}' | '\u{200F}' | '\u{202A}'..='\u{202E}' | '\u{2066}'..='\u{2069}' => {}
             c => svg.push(c),
