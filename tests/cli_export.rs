@@ -3,6 +3,7 @@
 
 use crate::common::program::*;
 use paxos_playground::export::FORMATS;
+use std::fs;
 
 /// What is printed; nothing else is said.
 #[track_caller]
@@ -78,6 +79,50 @@ fn what_cannot_be_exported_is_one_error_and_nothing_else() {
         unknown.stderr.starts_with("paxos-playground export: there is no format “word”. There are: "),
         "{unknown:?}"
     );
+}
+
+#[test]
+fn an_output_file_gets_the_bytes_of_stdout() {
+    let duel = gallery_file("duel");
+    let output = file("export 输出.txt", "");
+    for format in FORMATS {
+        let printed = exported(&[&duel, "--as", format.word]);
+        assert_eq!(exported(&[&duel, "--as", format.word, "-o", &output]), "");
+        assert_eq!(fs::read_to_string(&output).expect("a file"), printed, "{}", format.word);
+    }
+    assert_eq!(exported(&[&duel, "--as", "json", "--output", "-"]), exported(&[&duel, "--as", "json"]));
+}
+
+#[test]
+fn a_png_is_written_for_the_flag_or_the_file_name() {
+    let duel = gallery_file("duel");
+    let (flagged, named) = (file("export-picture", ""), file("export-picture.PNG", ""));
+    exported(&[&duel, "--as", "stage", "--png", "-o", &flagged]);
+    exported(&[&duel, "--as", "stage", "-o", &named]);
+    let [flagged, named] = [flagged, named].map(|path| fs::read(path).expect("a file"));
+    assert!(flagged.starts_with(b"\x89PNG\r\n\x1a\n") && flagged == named);
+}
+
+#[test]
+fn a_failed_export_overwrites_nothing() {
+    let folder = folder("export-kept", &[("run.paxos", BRANCHES), ("old.mmd", "old")]);
+    let path = |name: &str| format!("{folder}/{name}");
+    let export = |more: &[&str]| ran(&[&["export", &path("run.paxos"), "--as", "mermaid"], more].concat());
+    let table: [(&[&str], &str); 4] = [
+        (&["-o", &path("old.mmd"), "--branch", "3"], "there is no branch 3: the body is 1, and the last is 2."),
+        (&["-o", &path("../export-kept/run.paxos")], "-o would overwrite the scenario: choose another file."),
+        (&["-o", &path("run.png")], "mermaid is no picture, so there is no PNG of it."),
+        (&["-o"], "The value of -o is missing. See paxos-playground export --help."),
+    ];
+    for (arguments, expected) in table {
+        check_error(&export(arguments), &format!("paxos-playground export: {expected}"));
+    }
+    let kept = ["run.paxos", "old.mmd"].map(|name| fs::read_to_string(path(name)).expect("a file"));
+    assert_eq!(kept, [BRANCHES, "old"]);
+    let nowhere = path("missing/run.mmd");
+    let refused = export(&["-o", &nowhere]);
+    assert_eq!(refused.status, Some(BAD_INPUT));
+    assert!(refused.stderr.starts_with(&format!("paxos-playground export: cannot write {nowhere}: ")), "{refused:?}");
 }
 
 /// The page about formats shows what is printed.

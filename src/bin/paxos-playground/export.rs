@@ -11,15 +11,29 @@ use paxos_playground::scenario::parse_moment;
 use paxos_playground::session::Session;
 use paxos_playground::sim::Moment;
 use std::ffi::OsString;
+use std::fs;
 use std::io::IsTerminal;
+use std::path::{Path, PathBuf};
 
 /// The verb.
 pub const VERB: Verb = Verb {
     name: "export",
-    usage: "export FILE --as FORMAT [--from MOMENT] [--to MOMENT] [--png]",
+    usage: "export FILE --as FORMAT [--from MOMENT] [--to MOMENT] [--png] [-o FILE]",
     summary: "Prints a run in a format that others read.",
     help: &[HELP, input::HELP],
-    options: &["--as", "--from", "--to", "--line", "--branch", "--beside", "--dark", "--chinese", "--png", "--help"],
+    options: &[
+        "--as",
+        "--from",
+        "--to",
+        "--line",
+        "--branch",
+        "--beside",
+        "--dark",
+        "--chinese",
+        "--png",
+        "--output",
+        "--help",
+    ],
     main,
 };
 
@@ -32,6 +46,8 @@ const HELP: &str = "  --as FORMAT     which; they are listed below
   --dark          in dark colours
   --chinese       in Chinese, as far as the scenario is written in it
   --png           a picture as a PNG instead of an SVG
+  -o, --output FILE
+                  writes to this file instead of stdout; a name that ends in .png implies --png
 
 The run ends with the last line of its text.
 ";
@@ -49,6 +65,8 @@ struct Asked {
     dark: bool,
     chinese: bool,
     png: bool,
+    /// The file to write; `None` is stdout.
+    output: Option<PathBuf>,
 }
 
 fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
@@ -71,6 +89,9 @@ fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
     {
         return Err(VERB.failure("--from lies behind --to."));
     }
+    if asked.output.as_ref().is_some_and(|output| is_same_file(output, Path::new(file))) {
+        return Err(VERB.failure("-o would overwrite the scenario: choose another file."));
+    }
     let input = input::read(file)?;
     let run = asked.run(chosen(&input, asked.line)?)?;
     let wish = Wish {
@@ -80,13 +101,11 @@ fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
         chinese: asked.chinese,
     };
     let text = format.write(&run, &wish).map_err(|error| VERB.failure(&error.to_string()))?;
-    match asked.png {
-        false => output::print(&text),
-        true if std::io::stdout().is_terminal() => {
-            Err(VERB.failure("a PNG is nothing for a terminal: write it into a file, with > picture.png."))
-        }
-        true => output::write(&png::render(&text).map_err(|error| VERB.failure(&error))?),
-    }
+    asked.write(text)
+}
+
+fn is_same_file(one: &Path, other: &Path) -> bool {
+    matches!((one.canonicalize(), other.canonicalize()), (Ok(one), Ok(other)) if one == other)
 }
 
 impl Asked {
@@ -104,11 +123,30 @@ impl Asked {
                 Long("dark") => asked.dark = true,
                 Long("chinese") => asked.chinese = true,
                 Long("png") => asked.png = true,
+                Short('o') | Long("output") => {
+                    let name = arguments.value().ok().filter(|name| !name.is_empty());
+                    let name = name.ok_or_else(|| VERB.missing("The value of -o"))?;
+                    asked.output = (name != "-").then(|| name.into());
+                }
                 Value(name) if asked.file.is_none() => asked.file = Some(name),
                 other => return Err(VERB.unexpected(&other)),
             }
         }
+        let extension = asked.output.as_deref().and_then(Path::extension);
+        asked.png |= extension.is_some_and(|extension| extension.eq_ignore_ascii_case("png"));
         Ok(Some(asked))
+    }
+
+    /// Writes the export to its file or to stdout. The file is opened last, so a failed export leaves it as it was.
+    fn write(&self, text: String) -> Result<Outcome, Failure> {
+        if self.png && self.output.is_none() && std::io::stdout().is_terminal() {
+            return Err(VERB.failure("a terminal cannot show a PNG: write it to a file with -o picture.png."));
+        }
+        let bytes =
+            if self.png { png::render(&text).map_err(|error| VERB.failure(&error))? } else { text.into_bytes() };
+        let Some(path) = &self.output else { return output::write(&bytes) };
+        fs::write(path, bytes).map_err(|error| VERB.failure(&format!("cannot write {}: {error}.", path.display())))?;
+        Ok(Outcome::Fine)
     }
 
     /// The run that is wanted of a scenario, played to the end of what its text says.
