@@ -10,6 +10,8 @@
  * pixels (480), or `auto`: grows to what it needs.
  *
  * Its events are `ready`, `moved`, `decided`, `broken` and `failed`; what each tells is its `detail`.
+ *
+ * Its methods reject with a {@link PlaygroundError}. If the playground did not load or has stopped, the next call loads it again.
  */
 export interface PaxosPlaygroundElement extends HTMLElement {
   play(): Promise<State | null>;
@@ -19,7 +21,7 @@ export interface PaxosPlaygroundElement extends HTMLElement {
   stepBack(): Promise<State | null>;
   /** Goes to a moment: a tick, with all that happens in it, or `"58+2"`. */
   seek(moment: number | string): Promise<State | null>;
-  /** Shows another scenario. Rejects with a {@link Failure} if it cannot be read; then the old one stays. */
+  /** Shows another scenario. Rejects with a {@link PlaygroundError} if it cannot be read; then the old one stays. */
   load(scenario: string): Promise<State | null>;
 
   addEventListener<Type extends keyof PlaygroundEvents>(
@@ -64,6 +66,9 @@ export interface Failure {
   line?: number;
   column?: number;
 }
+
+/** What a method rejects with: an `Error` that has the fields of the failure. */
+export interface PlaygroundError extends Error, Failure {}
 
 declare global {
   interface HTMLElementTagNameMap {

@@ -58,17 +58,33 @@
     "[inert] { opacity: 0; pointer-events: none }",
   ].join("");
 
+  // ----- failures
+
+  /**
+   * The error that a method rejects with. `message` is enumerable, so that spreading and JSON give all fields of the failure.
+   * @param {Failure} failure
+   */
+  function errorOf(failure) {
+    return Object.defineProperty(Object.assign(new Error(failure.message), failure), "message", { enumerable: true });
+  }
+
+  /** @param {Failure} failure */
+  const canRetry = ({ reason }) => reason === "load" || reason === "stopped";
+
   // ----- the scenario, as its author wrote it
 
   // What tools put among the lines of a block: their numbers, and buttons.
   const ADDED = "button,.linenos,.lineno,.ln,.lnt,.hljs-ln-numbers,.line-number,.line-numbers";
+
+  /** Unlike `instanceof`, this also works for nodes of another window. @param {Node} node @returns {node is Element} */
+  const isElement = (node) => node.nodeType === Node.ELEMENT_NODE;
 
   /**
    * What stands in the last <pre> of these nodes, if they have one. (The first may be a column with the numbers of the lines.)
    * @param {Node[]} nodes
    */
   function scenarioIn(nodes) {
-    const blocks = nodes.flatMap((node) => (node instanceof Element ? [...(node.matches("pre") ? [node] : node.querySelectorAll("pre"))] : []));
+    const blocks = nodes.flatMap((node) => (isElement(node) ? [...(node.matches("pre") ? [node] : node.querySelectorAll("pre"))] : []));
     const block = blocks.at(-1);
     const text = (block ? [block.querySelector("code") ?? block] : nodes).map(textOf).join("");
     // (Jupyter puts the name of a language that it does not know above the text.)
@@ -81,8 +97,8 @@
    * @returns {string}
    */
   function textOf(node) {
-    if (node instanceof Text) return node.data;
-    if (!(node instanceof Element) || node.matches(ADDED)) return "";
+    if (node.nodeType === Node.TEXT_NODE) return node.nodeValue ?? "";
+    if (!isElement(node) || node.matches(ADDED)) return "";
     if (node.matches("br")) return "\n";
     const text = [...node.childNodes].map(textOf).join("");
     return node.matches("div,tr,li,p") && !text.endsWith("\n") ? `${text}\n` : text;
@@ -99,12 +115,22 @@
 
   /**
    * The text of a file as people save it: in UTF-8 or, if its first two bytes say so, in UTF-16.
-   * @param {string} address
+   * @param {string} src
+   * @param {string} base
    */
-  async function fileAt(address) {
-    const answer = await fetch(address).catch(() => null);
-    if (!answer?.ok) throw { reason: "load", message: `${answer?.status ?? ""} ${address}`.trim() };
-    const bytes = await answer.arrayBuffer();
+  async function fileAt(src, base) {
+    let address = src;
+    let bytes;
+    try {
+      // This throws for a relative address in a blob: page, which is how JupyterLab shows HTML files.
+      address = new URL(src, base).href;
+      const answer = await fetch(address);
+      if (answer.ok) bytes = await answer.arrayBuffer();
+      else address = `${answer.status} ${address}`;
+    } catch {
+      // The address tells the reader more than the browser's "Failed to fetch".
+    }
+    if (!bytes) throw errorOf({ reason: "load", message: address });
     const [first, second] = new Uint8Array(bytes);
     const encoding = first === 0xff && second === 0xfe ? "utf-16le" : first === 0xfe && second === 0xff ? "utf-16be" : "utf-8";
     return new TextDecoder(encoding).decode(bytes);
@@ -116,19 +142,20 @@
   // another; but all see a window of their origin that stands in the page itself. Any file that runs nothing will do for it.
 
   let elements = 0;
-  /** @type {HTMLIFrameElement | null} */
-  let shelf = null;
+  /** @type {WeakSet<Document>} */
+  const pagesWithShelf = new WeakSet();
   /** The first has come, or will not. @type {Promise<void> | null} */
   let ahead = null;
   let goOn = () => {};
 
-  /** @param {() => void} load */
-  function inTurn(load) {
-    if (!shelf && elements > 1) {
-      shelf = document.createElement("iframe");
+  /** @param {Document} page @param {() => void} load */
+  function inTurn(page, load) {
+    if (!pagesWithShelf.has(page) && elements > 1) {
+      pagesWithShelf.add(page);
+      const shelf = page.createElement("iframe");
       shelf.src = new URL("icon.svg", here).href;
       // (Nothing in a head is shown.)
-      document.head.append(shelf);
+      page.head.append(shelf);
     }
     if (ahead) {
       ahead.then(load);
@@ -144,7 +171,8 @@
   class PaxosPlayground extends HTMLElement {
     static observedAttributes = ["src", "link", "theme", "lang", "controls", "readonly", "autoplay", "moment", "height"];
 
-    #style = new CSSStyleSheet();
+    /** @type {CSSStyleSheet | undefined} */
+    #style;
     #room = this.attachShadow({ mode: "open" });
     #fallback = document.createElement("div");
     #cause = document.createElement("p");
@@ -155,6 +183,9 @@
     // Whether the frame answers, and whether it shows what it is to show.
     #answers = false;
     #shows = false;
+    // The frame did not load, or has stopped: the next command replaces it.
+    #dead = false;
+    #targetOrigin = home.origin;
     // What it was last given, as text; and how often something was: the answer to an older one is of no interest.
     #given = "";
     #turn = 0;
@@ -163,41 +194,47 @@
     #needed = 0;
     /** @type {State | null} */
     #state = null;
-    /** @type {Failure | null} */
-    #failure = null;
     /** Who waits for what a command leads to. @type {((failure: Failure | null) => void)[]} */
     #waiting = [];
     /** The command before: the next one waits for what that leads to, or it would be told of that. @type {Promise<unknown>} */
     #before = Promise.resolve();
 
-    #near = new IntersectionObserver((all) => all.some((one) => one.isIntersecting) && this.#begin(), {
-      rootMargin: "100%",
-      // @ts-ignore Not in TypeScript's list yet: the same where the page scrolls inside itself.
-      scrollMargin: "100%",
-    });
-    #seen = new IntersectionObserver((all) => all.some((one) => one.isIntersecting) && this.#playAlone());
+    /** @type {IntersectionObserver | undefined} */
+    #near;
+    /** @type {IntersectionObserver | undefined} */
+    #seen;
+    /** @type {AbortController | undefined} */
+    #listeners;
     #edited = new MutationObserver(() => this.#textChanged());
     // A page that is switched to dark says so on <html> or <body>, and may take a moment to fade.
     #restyled = new MutationObserver(() => this.#lookAround());
-    #dark = matchMedia("(prefers-color-scheme: dark)");
     #looking = 0;
     #shownTheme = "";
 
     constructor() {
       super();
-      this.#setHeight();
-      this.#room.adoptedStyleSheets = [this.#style];
       this.#cause.setAttribute("role", "status");
       this.#fallback.append(this.#cause, this.#slot);
       this.#room.append(this.#fallback);
       this.#slot.addEventListener("slotchange", () => this.#textChanged());
     }
 
+    // Style sheets, observers and listeners belong to one window, and the element may have moved to another.
     connectedCallback() {
       elements += 1;
-      addEventListener("message", this.#hear);
-      this.#dark.addEventListener("change", this.#lookAround);
-      for (const element of [document.documentElement, document.body]) this.#restyled.observe(element, { attributes: true });
+      const { defaultView: view, documentElement, body } = this.ownerDocument;
+      if (!view) return;
+      this.#style = new view.CSSStyleSheet();
+      this.#room.adoptedStyleSheets = [this.#style];
+      this.#setHeight();
+      const { signal } = (this.#listeners = new view.AbortController());
+      view.addEventListener("message", this.#hear, { signal });
+      view.matchMedia("(prefers-color-scheme: dark)").addEventListener("change", this.#lookAround, { signal });
+      for (const element of [documentElement, body]) if (element) this.#restyled.observe(element, { attributes: true });
+      // `scrollMargin` does the same as `rootMargin` where the page scrolls inside itself.
+      const margins = { rootMargin: "100%", scrollMargin: "100%" };
+      this.#near = new view.IntersectionObserver((all) => all.some((one) => one.isIntersecting) && this.#begin(), margins);
+      this.#seen = new view.IntersectionObserver((all) => all.some((one) => one.isIntersecting) && this.#playAlone());
       this.#near.observe(this);
       this.#textChanged();
     }
@@ -207,8 +244,7 @@
 
     disconnectedCallback() {
       elements -= 1;
-      removeEventListener("message", this.#hear);
-      this.#dark.removeEventListener("change", this.#lookAround);
+      this.#listeners?.abort();
       this.#restyled.disconnect();
       this.#edited.disconnect();
       this.#end();
@@ -224,15 +260,12 @@
       if (name === "height") this.#setHeight();
       // (What is not said here is read when the frame answers.)
       if (!this.#frame) return;
-      if (name === "controls" || name === "readonly") {
-        this.#end();
-        this.#begin();
-      }
+      if (name === "controls" || name === "readonly") this.#restart();
       if (!this.#answers) return;
       if (name === "theme") this.#postTheme();
       if (name === "lang" && this.#language()) this.#post("language", { language: this.#language() });
       if (name === "moment") this.#goToMoment();
-      if (name === "autoplay" && now !== null) this.#seen.observe(this);
+      if (name === "autoplay" && now !== null) this.#seen?.observe(this);
       if (name === "src" || name === "link") this.#open();
     }
 
@@ -265,14 +298,17 @@
      * @param {object} [more]
      */
     async #command(type, more) {
+      if (this.#dead) this.#restart();
       // (What cannot be read may be replaced.)
       const refused = this.#answers && this.#cause.textContent;
       if (!this.#shows && !refused) {
         await new Promise((resolve, reject) => {
           this.addEventListener("ready", resolve, { once: true });
-          this.addEventListener("failed", (event) => reject(/** @type {CustomEvent} */ (event).detail), { once: true });
+          this.addEventListener("failed", (event) => reject(errorOf(/** @type {CustomEvent} */ (event).detail)), { once: true });
           // (It may be far from what is seen.)
-          if (this.isConnected) this.#begin();
+          this.#begin();
+        }).catch((error) => {
+          if (type !== "load" || this.#dead) throw error;
         });
       }
       const state = await this.#ask(type, more);
@@ -283,9 +319,11 @@
     // ----- the frame
 
     #begin() {
-      if (this.#frame) return;
-      this.#near.disconnect();
-      const frame = document.createElement("iframe");
+      if (this.#frame || !this.isConnected) return;
+      this.#near?.disconnect();
+      const frame = this.ownerDocument.createElement("iframe");
+      // In another document the frame's parent is not this script's window, so the frame knows our messages by this key (frame.js).
+      if (this.ownerDocument !== document) frame.name = `${NAME}-key-${crypto.getRandomValues(new Uint32Array(4)).join("-")}`;
       const address = new URL(home);
       const language = this.#language();
       this.#shownTheme = this.#theme();
@@ -300,24 +338,39 @@
       // Also where the frame reloads itself.
       frame.addEventListener("load", () => this.#knock());
       this.#frame = frame;
-      inTurn(() => {
+      inTurn(this.ownerDocument, () => {
         if (this.#frame !== frame) return;
         this.#room.append(frame);
-        this.#patience = setTimeout(() => this.#fail({ reason: "load", message: home.href }), PATIENCE);
+        this.#patience = setTimeout(() => this.#frameFailed({ reason: "load", message: home.href }), PATIENCE);
       });
     }
 
     #end() {
       goOn();
-      this.#near.disconnect();
-      this.#seen.disconnect();
+      this.#near?.disconnect();
+      this.#seen?.disconnect();
       clearInterval(this.#knocking);
       clearTimeout(this.#patience);
       this.#frame?.remove();
       this.#frame = null;
-      this.#answers = this.#shows = this.#fallback.hidden = false;
+      this.#answers = this.#shows = this.#dead = this.#fallback.hidden = false;
       this.#given = this.#cause.textContent = "";
       this.#turn += 1;
+    }
+
+    #restart() {
+      this.#end();
+      this.#begin();
+    }
+
+    /** @param {Failure} failure */
+    #frameFailed(failure) {
+      const frame = this.#frame;
+      if (this.#dead) return;
+      clearTimeout(this.#patience);
+      this.#fail(failure);
+      // This comes after the event, or a listener that gives a command would reload the frame in an endless loop.
+      this.#dead = this.#frame === frame;
     }
 
     #knock() {
@@ -325,18 +378,23 @@
       this.#given = "";
       clearInterval(this.#knocking);
       // (To whoever is there: where the frame did not come, that is a page of the browser's own.)
-      const hello = () => this.#frame?.contentWindow?.postMessage({ [NAME]: 1, type: "hello" }, "*");
+      const hello = () => this.#post("hello", {}, "*");
       hello();
       this.#knocking = setInterval(hello, 200);
     }
 
     /** @param {MessageEvent} event */
     #hear = ({ source, origin, data }) => {
-      if (!this.#frame || source !== this.#frame.contentWindow || origin !== home.origin || data?.[NAME] !== 1) return;
+      if (!this.#frame || source !== this.#frame.contentWindow || data?.[NAME] !== 1) return;
+      // A frame inherits the sandbox of its page. Neither has an origin then, and only "*" addresses the frame.
+      const isSandboxed = origin === "null" && self.origin === "null";
+      if (origin !== home.origin && !isSandboxed) return;
+      this.#targetOrigin = isSandboxed ? "*" : home.origin;
       const { [NAME]: _, type, ...detail } = data;
       if (type === "ready" && !this.#answers) {
         goOn();
         this.#answers = true;
+        this.#dead = false;
         clearInterval(this.#knocking);
         clearTimeout(this.#patience);
         this.#postTheme();
@@ -352,7 +410,7 @@
       if (type !== "moved" && type !== "failed") return;
       const waiting = this.#waiting.splice(0);
       for (const tell of waiting) tell(type === "failed" ? detail : null);
-      if (detail.reason === "load" || detail.reason === "stopped") this.#fail(detail);
+      if (canRetry(detail)) this.#frameFailed(detail);
       else if (type === "failed" && waiting.length === 0) this.#tell(type, detail);
     };
 
@@ -360,8 +418,8 @@
      * @param {string} type
      * @param {object} [more]
      */
-    #post(type, more) {
-      this.#frame?.contentWindow?.postMessage({ [NAME]: 1, type, ...more }, home.origin);
+    #post(type, more, origin = this.#targetOrigin) {
+      this.#frame?.contentWindow?.postMessage({ [NAME]: 1, type, key: this.#frame.name, ...more }, origin);
     }
 
     /**
@@ -387,7 +445,7 @@
         const timer = setTimeout(() => resolve(this.#state), SOON);
         this.#waiting.push((failure) => {
           clearTimeout(timer);
-          if (failure) reject(failure);
+          if (failure) reject(errorOf(failure));
           else resolve(this.#state);
         });
       });
@@ -406,11 +464,12 @@
     /** @returns {Promise<Content | null>} */
     async #content() {
       const src = this.getAttribute("src");
-      if (src) return { scenario: await fileAt(new URL(src, this.baseURI).href) };
+      if (src) return { scenario: await fileAt(src, this.baseURI) };
       const link = this.getAttribute("link");
       if (link) return { link: link.replace(/^.*#/, "") };
       // (The rest of the text may still be on its way.)
-      if (document.readyState === "loading") await new Promise((resolve) => addEventListener("DOMContentLoaded", resolve, { once: true }));
+      const page = this.ownerDocument;
+      if (page.readyState === "loading") await new Promise((resolve) => page.addEventListener("DOMContentLoaded", resolve, { once: true }));
       const scenario = scenarioIn(this.#slot.assignedNodes({ flatten: true }));
       return scenario.trim() ? { scenario } : null;
     }
@@ -427,10 +486,11 @@
         if (given !== this.#given) return;
         this.#goToMoment();
         this.#reveal();
-        if (this.hasAttribute("autoplay")) this.#seen.observe(this);
+        if (this.hasAttribute("autoplay")) this.#seen?.observe(this);
         this.#tell("ready", { moment: this.#state?.moment ?? "0", height: this.#needed });
-      } catch (failure) {
-        if (given ? given === this.#given : turn === this.#turn) this.#fail(/** @type {Failure} */ (failure));
+      } catch (error) {
+        const isCurrent = given ? given === this.#given : turn === this.#turn;
+        if (isCurrent && !this.#dead) this.#fail({ .../** @type {Failure} */ (error) });
       }
     }
 
@@ -446,22 +506,16 @@
      * @param {Failure} failure
      */
     #fail(failure) {
-      // (Who waits for an answer may have heard of it first.)
-      if (failure === this.#failure) return;
-      this.#failure = failure;
       goOn();
       const words = this.#language() === "zh" ? CHINESE : ENGLISH;
       if (this.#frame) this.#frame.inert = true;
       this.#fallback.hidden = this.#shows = false;
       const line = failure.line ? words.line.replace("#", String(failure.line)) : "";
       this.#cause.textContent = `${words[failure.reason]}${line}${failure.message} `;
-      if (failure.reason === "load" || failure.reason === "stopped") {
+      if (canRetry(failure)) {
         const again = document.createElement("button");
         again.textContent = words.again;
-        again.addEventListener("click", () => {
-          this.#end();
-          this.#begin();
-        });
+        again.addEventListener("click", () => this.#restart());
         this.#cause.append(again);
       }
       this.#tell("failed", failure);
@@ -480,7 +534,7 @@
 
     // Once it is seen; who wants little motion starts it by hand.
     #playAlone() {
-      this.#seen.disconnect();
+      this.#seen?.disconnect();
       if (!matchMedia("(prefers-reduced-motion: reduce)").matches) this.#post("play");
     }
 
@@ -490,7 +544,7 @@
       const asked = this.getAttribute("height");
       const border = this.#frame ? this.#frame.offsetHeight - this.#frame.clientHeight : 0;
       const height = (asked === "auto" ? this.#needed && this.#needed + border : parseFloat(asked ?? "")) || 480;
-      this.#style.replaceSync(`:host { height: ${height}px }${STYLE}`);
+      this.#style?.replaceSync(`:host { height: ${height}px }${STYLE}`);
     }
 
     // As the page, if nothing is asked for: light letters stand on something dark.
@@ -498,8 +552,7 @@
       const asked = this.getAttribute("theme");
       if (asked) return asked;
       // (A block of code may have colours of its own: blocks.js.)
-      const root = this.getRootNode();
-      const around = root instanceof ShadowRoot ? root.host.parentElement : this;
+      const around = /** @type {Partial<ShadowRoot>} */ (this.getRootNode()).host?.parentElement;
       const color = getComputedStyle(around ?? this).color;
       const [red, green, blue] = (color.match(/[\d.]+/g) ?? []).map(Number);
       if (color.startsWith("rgb")) return red + green + blue > 382 ? "dark" : "light";

@@ -20,6 +20,11 @@
   /** Where the run stands. @type {Record<string, unknown>} */
   let moved = {};
   let height = 0;
+  /** Why the app cannot run. It may fail before the host says hello. @type {Record<string, unknown> | null} */
+  let fatal = null;
+  // The script of an element that moved to another document still posts from its first window, which is not this frame's parent.
+  // It identifies itself by the random name that it gave this frame.
+  const key = self.name.startsWith(`${NAME}-key-`) ? self.name : null;
 
   /** @param {string} type @param {Record<string, unknown>} rest */
   function tell(type, rest) {
@@ -31,10 +36,12 @@
 
   /** @param {MessageEvent} event */
   function receive({ source, origin, data }) {
-    if (source !== parent || data?.[NAME] !== VERSION || (host !== null && origin !== host)) return;
+    const isHost = source === parent || (key !== null && data?.key === key);
+    if (!isHost || data?.[NAME] !== VERSION || (host !== null && origin !== host)) return;
     if (data.type === "hello") {
       host = origin;
-      if (here) beReady();
+      if (fatal) tell("failed", fatal);
+      else if (here) beReady();
       return;
     }
     const line = host === null ? null : asked(data);
@@ -92,7 +99,9 @@
     broken: (property, moment) => tell("broken", { property, moment }),
     failed(reason, line, column, ...message) {
       const place = line === "" ? {} : { line: Number(line), column: Number(column) };
-      tell("failed", { reason, message: message.join("\t"), ...place });
+      const failure = { reason, message: message.join("\t"), ...place };
+      if (reason === "load" || reason === "stopped") fatal = failure;
+      tell("failed", failure);
     },
   };
 
@@ -169,8 +178,9 @@
     }
     const answer = await fetch(url);
     if (!answer.ok) throw new Error(`${answer.status} ${url}`);
-    const isNamed = answer.headers.get("content-type")?.startsWith("application/wasm");
-    const module = await (isNamed ? WebAssembly.compileStreaming(answer) : WebAssembly.compile(await answer.arrayBuffer()));
+    // Browsers refuse to stream any other content type, even this one with a parameter such as a charset.
+    const canStream = answer.headers.get("content-type") === "application/wasm";
+    const module = await (canStream ? WebAssembly.compileStreaming(answer) : WebAssembly.compile(await answer.arrayBuffer()));
     for (const one of shelves()) (one.paxosModules ??= {})[url] = module;
     return module;
   }

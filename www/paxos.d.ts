@@ -8,7 +8,7 @@
 
 /**
  * Loads the WebAssembly once, and gives the API. With the npm package `new Playground(text)` works without it too: the first run then compiles the
- * WebAssembly on the spot, and this does so in the background.
+ * WebAssembly on the spot, and this does so in the background. If the network fails, the promise rejects, and the next call tries again.
  */
 export function load(): Promise<{ Playground: typeof Playground }>;
 

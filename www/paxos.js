@@ -11,12 +11,15 @@ import { Playground, bring, frameAt } from "./playground.js";
 export { Playground, png };
 
 let loaded;
+let attempt = 0;
 
 // The address of a file of the build that this file belongs to, so that no cache can mix two builds.
 function beside(path) {
   const here = new URL(import.meta.url);
   const url = new URL(path, here);
   url.search = here.search;
+  // Browsers remember a failed import, so each new attempt needs a new address.
+  if (attempt > 0) url.searchParams.set("retry", attempt);
   return url;
 }
 
@@ -26,6 +29,10 @@ export function load() {
     await api.default({ module_or_path: beside("../api_bg.wasm") });
     bring(() => api);
     return { Playground };
+  }).catch((error) => {
+    loaded = undefined;
+    attempt += 1;
+    throw error;
   });
   return loaded;
 }

@@ -56,6 +56,8 @@ pub enum Fault {
     Slow(Duration),
     /// The file has other bytes.
     Other(Vec<u8>),
+    /// The file has this content type.
+    ContentType(&'static str),
 }
 
 impl Site {
@@ -143,6 +145,9 @@ impl Shared {
             Some(Fault::Cut) => return Err(std::io::ErrorKind::ConnectionAborted.into()),
             Some(Fault::Missing) => answer = not_found(),
             Some(Fault::Slow(delay)) => tokio::time::sleep(delay).await,
+            Some(Fault::ContentType(kind)) => {
+                answer.headers_mut().insert(header::CONTENT_TYPE, http::HeaderValue::from_static(kind));
+            }
             Some(Fault::Other(bytes)) => *answer.body_mut() = Full::new(Bytes::from(bytes)),
         }
         if !self.shares.load(Ordering::Relaxed) {

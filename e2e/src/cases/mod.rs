@@ -7,7 +7,9 @@ mod check;
 mod element;
 mod embed;
 mod faults;
+mod forced_colors;
 mod guide;
+mod hosts;
 mod keeping;
 mod keyboard;
 mod lab;
@@ -43,7 +45,9 @@ pub fn all() -> impl Iterator<Item = &'static Case> {
         settings::CASES,
         embed::CASES,
         element::CASES,
+        hosts::CASES,
         access::CASES,
+        forced_colors::CASES,
         // (`./dev test recipes` makes the pages for these.)
         if std::env::var_os("E2E_RECIPES").is_some() { recipes::CASES } else { &[] },
     ]

@@ -1,0 +1,44 @@
+//! The page in forced colours (Windows high contrast). Only Chromium's driver can switch them on in a running browser.
+
+use super::person::press_on;
+use crate::browser::Engine;
+use crate::cases;
+use crate::suite::{Case, Lab};
+use anyhow::{Result, ensure};
+use serde_json::json;
+
+pub const CASES: &[Case] = cases![the_focus_the_current_line_and_the_drawings_stay_visible];
+
+const FOCUS_HAS_OUTLINE: &str = "const { outlineStyle, outlineWidth } = getComputedStyle(document.activeElement);
+    return outlineStyle === 'solid' && parseFloat(outlineWidth) >= 2";
+
+/// Unless the line opts out of the adjustment, the browser paints the page's background behind its letters.
+const LINE_IS_MARKED: &str = "const line = getComputedStyle(document.querySelector('.rule mark'));
+    const page = getComputedStyle(document.documentElement);
+    return line.forcedColorAdjust === 'none' && ![line.color, page.backgroundColor].includes(line.backgroundColor)";
+
+const DRAWINGS_HAVE_SYSTEM_COLORS: &str = "return ['.node-name', '.spacetime-names text'].every((text) =>
+    getComputedStyle(document.querySelector(text)).fill === getComputedStyle(document.documentElement).color)";
+
+async fn the_focus_the_current_line_and_the_drawings_stay_visible(lab: Lab) -> Result<()> {
+    if lab.engine != Engine::Chromium {
+        return Ok(());
+    }
+    let page = lab.open("index.html").await?;
+    press_on(&page, "ArrowRight").await?;
+    for (system, theme) in [("dark", "light"), ("light", "dark")] {
+        let media = json!({ "features": [
+            { "name": "forced-colors", "value": "active" },
+            { "name": "prefers-color-scheme", "value": system },
+        ] });
+        page.browser.devtools("Emulation.setEmulatedMedia", media).await?;
+        page.script("document.documentElement.dataset.theme = arguments[0]", vec![json!(theme)]).await?;
+        page.until("the current line is marked", LINE_IS_MARKED).await?;
+        page.until("the drawings have the system's colours", DRAWINGS_HAVE_SYSTEM_COLORS).await?;
+        for _ in 0..4 {
+            page.press("Tab").await?;
+            ensure!(page.script(FOCUS_HAS_OUTLINE, vec![]).await? == true, "{} has no outline", page.focused().await?);
+        }
+    }
+    Ok(())
+}
