@@ -7,7 +7,7 @@ catalogue! {
     /// What two runs are called, and where they differ.
     pub struct BesideWords {
         synod: "Synod" | "Synod",
-        with: "With the mistake “{mistake}”" | "含错误“{mistake}”",
+        with: "With “{mistake}”" | "含“{mistake}”",
         without: "Without “{mistake}”" | "不含“{mistake}”",
         look: "Why, diagram and keys are about this run" | "“为什么”、时空图与按键都针对这次运行",
         both: "Both runs" | "两次运行",

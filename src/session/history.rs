@@ -112,6 +112,13 @@ impl<'a> History<'a> {
         (ended_by != NONE_YET).then_some(ended_by as usize)
     }
 
+    /// The place of the first event that delivered an altered message.
+    pub fn first_forged_delivery(self) -> Option<usize> {
+        let delivered =
+            self.chronicle.altered.iter().filter(|(_, id)| self.chronicle.fates[*id as usize].lost.is_none());
+        delivered.filter_map(|(_, id)| self.ended_by(*id)).min()
+    }
+
     /// What is more than time passing, in order.
     pub fn noted(self) -> &'a [Noted] {
         &self.chronicle.noted
@@ -199,6 +206,8 @@ pub(super) struct Chronicle {
     held: Map<u32, Lateness>,
     /// Events that held a message: which event, and which message.
     holds: Vec<(usize, u32)>,
+    /// Altered messages: the event's place, and the message.
+    altered: Vec<(usize, u32)>,
     noted: Vec<Noted>,
     /// By slot.
     first_chosen: Vec<Option<FirstChosen>>,
@@ -311,6 +320,9 @@ impl Chronicle {
     }
 
     fn note(&mut self, place: usize, event: &EventView) {
+        if let Happening::Altered(id) = event.what {
+            self.altered.push((place, id));
+        }
         let goes_down = event.what == Happening::Crashed || event.crashed_after.is_some();
         let comes_up = matches!(event.what, Happening::Restarted | Happening::Wiped);
         let turned = event.node.filter(|_| goes_down || comes_up).map(|node| (node, !goes_down));
@@ -416,6 +428,7 @@ impl Chronicle {
     pub fn cut_back(&mut self, position: usize) {
         self.glimpse.take();
         self.noted.retain(|noted| noted.place < position);
+        self.altered.retain(|(place, _)| *place < position);
         self.holds.retain(|(place, _)| *place < position);
         self.broken.retain(|(place, ..)| *place < position);
         self.told.retain(|(place, ..)| *place < position);

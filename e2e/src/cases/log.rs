@@ -201,8 +201,7 @@ async fn of_two_runs_both_are_judged(lab: Lab) -> Result<()> {
     page.script("document.querySelector('.verdict-chip').click()", vec![]).await?;
     let text = page.find("dialog", "Is it still correct?").await?.text().await?;
     let place = |words: &str| text.find(words).with_context(|| format!("no “{words}” in the dialog: {text}"));
-    let (with, without) =
-        (place("With the mistake “a window wider than alpha”")?, place("Without “a window wider than alpha”")?);
+    let (with, without) = (place("With “a window wider than alpha”")?, place("Without “a window wider than alpha”")?);
     let fails = place("fails")?;
     ensure!(with < fails && fails < without, "the run that is wrong should come first: {text}");
     ensure!(!text[without..].contains("fails"), "nothing is wrong without the mistake: {text}");

@@ -1,9 +1,13 @@
 //! From an event to sentences: what happened, by which rule, and why. The words are in [`i18n::why`](crate::ui::i18n::why).
 
+mod assumptions;
+mod network;
+
+use self::assumptions::Faults;
 use super::faults::forged;
 use super::proof::breach_text;
 use super::rules::{Line, Rule};
-use crate::protocol::synod::{BallotCause, Reason};
+use crate::protocol::synod::{BallotCause, ONLY_SLOT, Reason};
 use crate::protocol::{Ballot, Kind, NodeId, Quorums, Variants, Vote, Wait};
 use crate::session::{EventView, Happening, History, ReasonView, TraceView, View};
 use crate::sim::{Command, Link, LossCause};
@@ -43,18 +47,20 @@ pub fn sentences(lang: Lang, event: &EventView, history: History<'_>, view: &Vie
     let notified = came.is_some_and(|(_, kind)| kind == Kind::Chosen);
     let variants: Variants = view.variants.iter().copied().collect();
     let quorums = view.quorum_sizes;
-    let sure = variants.is_empty() && quorums.meet(view.voter_count);
+    let faults = Faults::up_to(event, history);
+    let sure = variants.is_empty() && quorums.meet(view.voter_count) && !faults.server_wiped && !faults.forged;
     let (of_log, zab) = (view.protocol.keeps_log(), view.protocol.broadcasts());
     let words = StepWords::of(lang);
     let node = event.node;
-    let tell = Tell { lang, words, node, event, view, came, notified, of_log, zab, variants, quorums, sure };
+    let tell =
+        Tell { lang, words, node, event, history, view, came, notified, of_log, zab, variants, quorums, faults, sure };
     let mut told = Vec::with_capacity(event.reasons.len() + 2);
-    told.extend(tell.happening(event, history, view));
+    told.extend(tell.happening(event, view));
     told.extend(event.reasons.iter().filter(|reason| !tell.is_said_already(reason)).map(|reason| tell.why(reason)));
     told.extend(event.vanished.iter().map(|(to, label)| tell.vanished(*to, *label)));
     told.extend(event.newly_chosen.iter().map(|(slot, vote)| match view.log {
         Some(_) => tell.chosen_in_log(*slot, vote),
-        None => tell.chosen(vote, view),
+        None => tell.chosen(vote),
     }));
     for property in &event.newly_broken {
         let breach = view.properties.iter().find(|judged| judged.property == *property);
@@ -103,6 +109,7 @@ pub(super) struct Tell<'a> {
     pub(super) words: &'static StepWords,
     pub(super) node: Option<NodeId>,
     pub(super) event: &'a EventView,
+    pub(super) history: History<'a>,
     /// What the event has led to.
     pub(super) view: &'a View,
     /// From whom a message came, and of which kind, if one did.
@@ -115,7 +122,8 @@ pub(super) struct Tell<'a> {
     pub(super) zab: bool,
     pub(super) variants: Variants,
     pub(super) quorums: Quorums,
-    /// No mistake is switched on, and quorums meet: what Paxos promises can be said.
+    pub(super) faults: Faults,
+    /// The protocol's guarantees apply: no mistake is on, quorums meet, no server lost its disk and no forged message arrived.
     pub(super) sure: bool,
 }
 
@@ -157,27 +165,18 @@ impl Tell<'_> {
         if Some(from) == self.node { WhyWords::of(self.lang).own_proposer.to_owned() } else { from.to_string() }
     }
 
-    fn chosen(&self, vote: &Vote, view: &View) -> Sentence {
-        let voters = view.chosen.iter().find(|chosen| chosen.vote == *vote).map(|chosen| chosen.voters.as_slice());
-        let voters = voters.unwrap_or_default();
-        let (value, ballot) = (&vote.value, &vote.ballot);
-        let gaps: Gaps<'_> = &[
-            ("value", value),
-            ("ballot", ballot),
-            ("voters", &node_list(self.lang, voters)),
-            ("have", &voters.len()),
-            ("total", &view.node_count),
-        ];
-        let why = if self.sure { self.words.chosen_why } else { LabStepWords::of(self.lang).chosen_why };
-        self.both(self.words.chosen, why, gaps, Rule::Vote, 3, 95)
+    fn chosen(&self, vote: &Vote) -> Sentence {
+        let why = self.why_chosen(ONLY_SLOT, vote, self.view.node_count.into(), self.words.chosen_why);
+        self.plain(self.words.chosen, &[("value", &vote.value)], why, Rule::Vote, 3, 95)
     }
 
-    fn happening(&self, event: &EventView, history: History<'_>, view: &View) -> Option<Sentence> {
+    fn happening(&self, event: &EventView, view: &View) -> Option<Sentence> {
         let (words, lab) = (self.words, LabStepWords::of(self.lang));
-        let or_lab = |why, in_lab| if self.sure { why } else { in_lab };
-        let trace = |id: u32| history.message(id);
+        let trace = |id: u32| self.history.message(id);
         Some(match &event.what {
             Happening::Proposed(_) => return None,
+            // The crash cut the step short, and has its own sentence.
+            Happening::Delivered(_) | Happening::Fired(_) if event.crashed_after.is_some() => return None,
             Happening::Delivered(id) if event.reasons.is_empty() => {
                 let trace = trace(*id)?;
                 if trace.name.label.kind == Kind::Heartbeat {
@@ -188,18 +187,15 @@ impl Tell<'_> {
             }
             Happening::Delivered(_) => return None,
             Happening::Lost(id, cause) => self.lost(&*trace(*id)?, *cause),
-            Happening::Duplicated(id, _) => {
-                let why = or_lab(words.duplicated_why, lab.duplicated_why);
-                self.on_message(&*trace(*id)?, words.duplicated, why, 2)
-            }
+            Happening::Duplicated(id, _) => self.duplicated(&*trace(*id)?),
             Happening::Altered(id) => self.altered(&*trace(*id)?),
             Happening::Held(id) => self.on_message(&*trace(*id)?, words.held, words.held_why, 3),
-            Happening::Released(id) => {
-                let why = or_lab(words.released_why, lab.released_why);
-                self.on_message(&*trace(*id)?, words.released, why, 3)
-            }
+            Happening::Released(id) => self.released(&*trace(*id)?),
             Happening::Fired(Wait::Heartbeat) if !self.zab && !self.resigns() => self.heartbeat(),
             Happening::Fired(_) if !event.reasons.is_empty() => return None,
+            Happening::Fired(_) if self.of_log => {
+                Sentence { line: None, ..self.both(words.fired, words.fired_why, &[], Rule::Timer, 0, 20) }
+            }
             Happening::Fired(_) => self.both(words.fired, words.nothing_to_retry_why, &[], Rule::Timer, 2, 20),
             // What follows from it the node says itself.
             Happening::Noticed(_) => return None,
@@ -218,15 +214,17 @@ impl Tell<'_> {
             Happening::Restarted => {
                 let why = match self.restarted_in_log() {
                     Some(why) => why,
-                    None if self.forgets() => lab.restarted_why,
+                    None if self.forgets() && !self.faults.node_wiped => lab.restarted_why,
                     None => words.restarted_why,
                 };
                 self.both(words.restarted, why, &[], Rule::Restart, 1, 60)
             }
             // No rule of the protocol knows of this.
-            Happening::Wiped => {
-                Sentence { bad: true, line: None, ..self.both(words.wiped, words.wiped_why, &[], Rule::Restart, 1, 60) }
-            }
+            Happening::Wiped => Sentence {
+                bad: true,
+                line: None,
+                ..self.both(words.wiped, self.why_wiped(), &[], Rule::Restart, 1, 60)
+            },
             Happening::Rewired { command, cut, healed } => self.rewired(command, cut, healed),
             Happening::Broken(one, other) => self.connection_broken(one, other),
             Happening::Set(command) => self.set(command),
@@ -279,6 +277,7 @@ impl Tell<'_> {
                 fill(words.kept_vote, &[("promised", &promised), ("vote", &vote_text(self.lang, vote))])
             }
             Some((Some(promised), None)) => fill(words.kept_promise, &[("promised", &promised)]),
+            Some((None, Some(vote))) => fill(words.kept_vote_alone, &[("vote", &vote_text(self.lang, vote))]),
             _ => words.kept_nothing.to_owned(),
         }
     }
@@ -294,9 +293,14 @@ impl Tell<'_> {
         if !healed.is_empty() {
             lead.push(fill(words.healed, &[("links", &link_list(self.lang, healed))]));
         }
+        if lead.is_empty() {
+            lead.push(words.links_unchanged.to_owned());
+        }
         let told =
             |why: &str| Sentence { lead: self.joined(&lead), why: why.to_owned(), line: None, weight: 60, bad: false };
         match cut.is_empty() {
+            true if healed.is_empty() => told(words.links_unchanged_why),
+            true if self.zab => told(words.healed_connections),
             true if self.of_log => told(LogStepWords::of(self.lang).healed_why),
             true => told(words.healed_why),
             false if self.zab => self.unless_unsure(told(self.cut_under_zab())),
@@ -325,6 +329,9 @@ impl Tell<'_> {
     }
 
     fn why(&self, reason: &ReasonView) -> Sentence {
+        if let Some(told) = self.interrupted(reason) {
+            return told;
+        }
         match reason {
             ReasonView::Synod(reason) => self.reason(reason),
             ReasonView::MultiPaxos(reason) => self.of_log(reason),
@@ -379,7 +386,8 @@ impl Tell<'_> {
             }
             Reason::AlreadyDecided { asked, learned } => {
                 let gaps: Gaps<'_> = &[("asked", asked), ("learned", learned)];
-                self.both(words.already_decided, words.already_decided_why, gaps, Rule::Request, 1, 50)
+                let lead = if asked == learned { words.already_decided_same } else { words.already_decided };
+                self.both(lead, words.already_decided_why, gaps, Rule::Request, 1, 50)
             }
             _ => self.both(words.nothing_to_retry, words.nothing_to_retry_why, &[], Rule::Timer, 2, 30),
         }
@@ -395,7 +403,7 @@ impl Tell<'_> {
             }
             BallotCause::NoDecision { ballot: old } => fill(words.began_no_decision, &[("old", old)]),
             BallotCause::BackedOff { ballot: old, higher } => {
-                fill(words.began_backed_off, &[("old", old), ("higher", higher), ("owner", &higher.node)])
+                fill(words.began_backed_off, &[("old", old), ("higher", higher)])
             }
         };
         self.plain(words.began, lead, why, Rule::Begin, 3, 65)
@@ -425,8 +433,7 @@ impl Tell<'_> {
             }
             Reason::GivesUp { from, ballot, higher } => {
                 let from = self.acceptor(*from);
-                let gaps: Gaps<'_> =
-                    &[("from", &from), ("ballot", ballot), ("higher", higher), ("owner", &higher.node)];
+                let gaps: Gaps<'_> = &[("from", &from), ("ballot", ballot), ("higher", higher)];
                 self.both(words.gives_up, words.gives_up_why, gaps, Rule::Refused, 3, 70)
             }
             Reason::StaleRefusal { ballot, promised, .. } => {

@@ -1,5 +1,5 @@
-//! What to say of a step while a mistake of the bug lab is switched on, or while quorums need not meet: where a wrong rule was applied, that it
-//! was; and nowhere what is only sure without mistakes. The words are in [`i18n::lab`](crate::ui::i18n::lab).
+//! What to say of a step while a mistake of the bug lab is switched on, while quorums need not meet, or after a wipe or a forgery:
+//! it names the wrong rule that was applied, and claims no guarantee. The words are in [`i18n::lab`](crate::ui::i18n::lab).
 
 use super::explain::{Gaps, Sentence, Tell};
 use super::rules::Rule;
@@ -28,7 +28,7 @@ impl Tell<'_> {
         let words = self.lab_words();
         let why = |why: String| Sentence { why, ..told.clone() };
         match reason {
-            Reason::Recovered { promised, vote } if self.forgets() => why(self.kept_in_lab(*promised, vote.as_ref())),
+            Reason::Recovered { promised, vote } => why(self.kept_in_lab(*promised, vote.as_ref())),
             Reason::Began { ballot, cause: BallotCause::Asked(value) } => {
                 why(fill(words.began_asked, &[("value", value), ("ballot", ballot)]))
             }
@@ -75,6 +75,9 @@ impl Tell<'_> {
                 let why = fill(words.vote_counted_why, &[("value", &vote.value), ("need", need)]);
                 Sentence { why, ..told }
             }
+            Reason::VoteCounted { vote, counted_before: false, .. } => {
+                Sentence { why: fill(words.already_decided_why, &[("learned", &vote.value)]), ..told }
+            }
             Reason::LearnedByVotes { vote, voters } => {
                 let need = self.quorums.phase2;
                 let why = if voters.len() < usize::from(need) {
@@ -99,7 +102,13 @@ impl Tell<'_> {
             }
             Reason::Contradicted { vote, known, .. } => {
                 let gaps: Gaps<'_> = &[("value", &vote.value), ("known", &known.value)];
-                both(words.contradicted, words.contradicted_why, gaps)
+                let is_chosen = |vote: &Vote| self.view.chosen.iter().any(|chosen| chosen.vote.value == vote.value);
+                let why = if is_chosen(vote) && is_chosen(known) {
+                    self.words.contradicted_why
+                } else {
+                    words.contradicted_why
+                };
+                both(words.contradicted, why, gaps)
             }
             _ => told,
         }
@@ -112,8 +121,12 @@ impl Tell<'_> {
 
     fn kept_in_lab(&self, promised: Option<Ballot>, vote: Option<&Vote>) -> String {
         let words = self.lab_words();
-        let promised = promised.map_or_else(|| "–".to_owned(), |ballot| ballot.to_string());
-        let text = if vote.is_some() { words.recovered_vote } else { words.recovered_promise };
+        let text = match (promised, vote) {
+            (None, _) => self.words.recovered_vote_alone,
+            (_, Some(_)) => words.recovered_vote,
+            (_, None) => words.recovered_promise,
+        };
+        let promised = promised.map(|ballot| ballot.to_string()).unwrap_or_default();
         let vote = vote.map(|vote| vote_text(self.lang, vote)).unwrap_or_default();
         fill(text, &[("promised", &promised), ("vote", &vote)])
     }
@@ -134,7 +147,9 @@ impl Tell<'_> {
             Some(vote) => fill(words.reports, &[("vote", &vote_text(self.lang, vote))]),
             None => words.reports_none.to_owned(),
         });
-        parts.push(if self.variants.has(Variant::LosePromise) {
+        // Writing the value of a prepare as a vote writes the promise too.
+        let stored = self.variants.has(Variant::PrepareStoresValue) && !self.variants.has(Variant::LoseVote);
+        parts.push(if self.variants.has(Variant::LosePromise) && !stored {
             fill(words.promise_unwritten, &[("mistake", &self.mistake_name(Variant::LosePromise))])
         } else {
             words.promise_written.to_owned()
@@ -161,13 +176,18 @@ impl Tell<'_> {
             let mistake = self.mistake_name(Variant::NoRaise);
             parts.push(fill(words.voted_keeps, &[("ballot", &ballot), ("mistake", &mistake)]));
         }
-        parts.push(if self.variants.has(Variant::LoseVote) {
-            fill(words.vote_unwritten, &[("mistake", &self.mistake_name(Variant::LoseVote))])
-        } else {
-            words.vote_written.to_owned()
-        });
+        parts.push(self.vote_kept());
         let line = told.line.filter(|_| !wrong);
         Sentence { why: self.joined(&parts), line, bad: wrong, ..told }
+    }
+
+    /// Says whether the vote just cast is on disk.
+    pub(super) fn vote_kept(&self) -> String {
+        let words = self.lab_words();
+        match self.variants.has(Variant::LoseVote) {
+            true => fill(words.vote_unwritten, &[("mistake", &self.mistake_name(Variant::LoseVote))]),
+            false => words.vote_written.to_owned(),
+        }
     }
 
     /// What a wrong rule did.

@@ -10,10 +10,10 @@ use super::rules::{Line, LogRule, Rule};
 use crate::protocol::clients::Asking;
 use crate::protocol::multipaxos::{Command, Entry, KeyValue, Reason, StateMachine};
 use crate::protocol::{Change, Kind, NodeId, Slot, Variant, Vote, zab};
-use crate::session::{LeaseView, ReasonView, ServerView, View};
+use crate::session::{Happening, LeaseView, ReasonView, ServerView, View};
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::fill::fill;
-use crate::ui::i18n::lab::{LabStepWords, LabWords, variant_name};
+use crate::ui::i18n::lab::variant_name;
 use crate::ui::i18n::log::{LogPropertyWords, LogStepWords, LogWords};
 use crate::ui::i18n::naming::{entry_name, node_list};
 use crate::ui::i18n::why::WhyWords;
@@ -169,7 +169,7 @@ impl Tell<'_> {
                 let second = if *snapshot { words.promised_snapshot } else { words.promised_why };
                 let why = self.joined(&[first, fill(second, &[("votes", votes)])]);
                 let told = self.log((words.promised, ""), &[("ballot", ballot)], LogRule::Promise, 2, 45);
-                self.unless_forgotten(Sentence { why, ..told })
+                Sentence { why, ..told }
             }
             Reason::AlreadyPromised { ballot } => {
                 let texts = (words.already_promised, words.already_promised_why);
@@ -189,7 +189,7 @@ impl Tell<'_> {
             Reason::PromiseCounted { from, have, need } => {
                 let lead = if self.is_about(*from) { words.promise_counted_own } else { words.promise_counted };
                 let gaps: Gaps<'_> = &[("from", from), ("have", have), ("need", need)];
-                self.unless_unsure(self.log((lead, words.promise_counted_why), gaps, LogRule::Lead, 1, 28))
+                self.unless_mistaken(self.log((lead, words.promise_counted_why), gaps, LogRule::Lead, 1, 28))
             }
             Reason::Leads { ballot, promised_by, open: (from, end) } => {
                 let (ignoring, why) = match self.variants.has(Variant::IgnorePromises) {
@@ -199,14 +199,17 @@ impl Tell<'_> {
                 let mistake = variant_name(self.lang, Variant::IgnorePromises);
                 let (nodes, slots) = (node_list(self.lang, promised_by), slots_text(self.lang, *from, *end));
                 let gaps: Gaps<'_> = &[("ballot", ballot), ("nodes", &nodes), ("slots", &slots), ("mistake", &mistake)];
-                let told = self.log((words.leads, why), gaps, LogRule::Lead, 2, 90);
-                if ignoring { told } else { self.unless_unsure(told) }
+                let mut told = self.log((words.leads, why), gaps, LogRule::Lead, 2, 90);
+                if self.view.voters_fixed.is_none() {
+                    told.why = self.joined(&[told.why, words.leads_until_change.to_owned()]);
+                }
+                if ignoring { told } else { self.unless_mistaken(told) }
             }
             Reason::VotersChange { from, voters } => {
                 let voters = node_list(self.lang, voters);
                 let gaps: Gaps<'_> = &[("slot", from), ("voters", &voters)];
                 let texts = (words.voters_change, words.voters_change_why);
-                self.unless_unsure(self.log(texts, gaps, LogRule::Voters, 1, 88))
+                self.unless_mistaken(self.log(texts, gaps, LogRule::Voters, 1, 88))
             }
             Reason::VotersStay { change } => {
                 let (why, node) = match change {
@@ -294,27 +297,34 @@ impl Tell<'_> {
                 let entry = entry_text(self.lang, &vote.entry);
                 let gaps: Gaps<'_> = &[("slot", slot), ("entry", &entry), ("ballot", &vote.ballot)];
                 let told = self.log((words.voted, words.voted_why), gaps, LogRule::Vote, 2, 56);
-                let told = self.unless_forgotten(told);
                 Sentence { why: self.joined(&[told.why, self.vote_kept()]), ..told }
             }
             Reason::VoteCounted { from, slot, have, need } => {
                 let lead = if self.is_about(*from) { words.vote_counted_own } else { words.vote_counted };
                 let gaps: Gaps<'_> = &[("from", from), ("slot", slot), ("have", have), ("need", need)];
-                self.unless_unsure(self.log((lead, words.vote_counted_why), gaps, LogRule::Count, 1, 30))
+                self.unless_mistaken(self.log((lead, words.vote_counted_why), gaps, LogRule::Count, 1, 30))
             }
             Reason::Chosen { slot, entry, waits } => {
-                let why = if *waits { words.knows_chosen_waits } else { words.knows_chosen_why };
+                let texts = match waits {
+                    _ if !self.sure => (words.takes_chosen, words.takes_chosen_why),
+                    true => (words.knows_chosen, words.knows_chosen_waits),
+                    false => (words.knows_chosen, words.knows_chosen_why),
+                };
                 let entry = entry_text(self.lang, entry);
                 let gaps: Gaps<'_> = &[("slot", slot), ("entry", &entry)];
-                self.unless_unsure(self.log((words.knows_chosen, why), gaps, LogRule::Count, 2, 85))
+                self.log(texts, gaps, LogRule::Count, 2, 85)
             }
             Reason::Applied { slot, entry, idle, .. } => {
-                let why = if *idle { words.applied_idle } else { words.applied_why };
+                let texts = match entry {
+                    Entry::NoOp => (words.applied, words.applied_no_op),
+                    _ if *idle => (words.applied_duplicate, words.applied_idle),
+                    _ if self.sure => (words.applied, words.applied_why),
+                    _ => (words.applied, words.applied_unsure),
+                };
                 let entry = entry_text(self.lang, entry);
                 let line = if *idle { 1 } else { 2 };
                 let gaps: Gaps<'_> = &[("slot", slot), ("entry", &entry)];
-                let told = self.log((words.applied, why), gaps, LogRule::Apply, line, 60);
-                if *idle { told } else { self.unless_unsure(told) }
+                self.log(texts, gaps, LogRule::Apply, line, 60)
             }
             Reason::PassesOver { slot } => {
                 let texts = (words.passes_over, words.passes_over_why);
@@ -344,7 +354,7 @@ impl Tell<'_> {
                 };
                 let line = if *snapshot { 3 } else { 2 };
                 let told = self.log(texts, &[("to", to), ("from", from)], LogRule::CatchUp, line, 66);
-                self.if_asked(self.unless_unsure(told))
+                self.if_asked(if *snapshot { told } else { self.unless_unsure(told) })
             }
             Reason::SendsState { to, from } => {
                 let texts = (words.sends_state, words.sends_state_why);
@@ -410,7 +420,9 @@ impl Tell<'_> {
     /// The message belongs to what is over.
     pub(super) fn stale(&self, from: &NodeId) -> Sentence {
         let words = LogStepWords::of(self.lang);
-        self.passed_over((words.stale, words.stale_why), &[("from", from)])
+        let why =
+            if matches!(self.event.what, Happening::Noticed(_)) { words.stale_connection } else { words.stale_why };
+        self.passed_over((words.stale, why), &[("from", from)])
     }
 
     /// Nothing is done with what came.
@@ -438,7 +450,7 @@ impl Tell<'_> {
                     None => words.answer_nothing.to_owned(),
                 };
                 let gaps: Gaps<'_> = &[("operation", &command.operation), ("answer", &answer)];
-                let changes_voters = !self.zab && Change::of(&command.operation).is_some();
+                let changes_voters = self.view.voters_fixed.is_none() && Change::of(&command.operation).is_some();
                 let (lead, before) = match KeyValue::only_reads(&command.operation) {
                     true if changes_voters => (words.answered_done, String::new()),
                     true => (words.answered, String::new()),
@@ -446,7 +458,11 @@ impl Tell<'_> {
                     false => (words.answered_done, fill(words.answered_before_it, gaps)),
                 };
                 let why = if self.zab { self.answered_under_zab() } else { words.answered_why };
-                let told = self.unless_unsure(self.log((lead, why), gaps, LogRule::Client, 3, 88));
+                let tell = |why: &str| self.log((lead, why), gaps, LogRule::Client, 3, 88);
+                if self.faults.node_wiped {
+                    return tell(words.answered_wiped);
+                }
+                let told = self.unless_unsure(tell(why));
                 Sentence { why: self.joined(&[before, told.why]), ..told }
             }
             Asking::Busy { asked, waits_for } => {
@@ -462,50 +478,16 @@ impl Tell<'_> {
         if self.zab {
             return self.committed(slot, vote);
         }
-        let (words, view) = (LogStepWords::of(self.lang), self.view);
-        let found = view.chosen.iter().find(|chosen| chosen.slot == slot && chosen.vote == *vote);
-        let voters = found.map(|chosen| chosen.voters.as_slice()).unwrap_or_default();
-        let gaps: Gaps<'_> = &[
-            ("slot", &slot),
-            ("value", &entry_name(self.lang, &vote.value)),
-            ("ballot", &vote.ballot),
-            ("voters", &node_list(self.lang, voters)),
-            ("have", &voters.len()),
-            ("total", &voters_of(view, slot)),
-        ];
+        let words = LogStepWords::of(self.lang);
+        let why = self.why_chosen(slot, vote, voters_of(self.view, slot), words.chosen_why);
+        let gaps: Gaps<'_> = &[("slot", &slot), ("value", &entry_name(self.lang, &vote.value))];
         // It is with the acceptor's vote that it is chosen, and not once the leader has counted it.
-        self.unless_unsure(self.log((words.chosen, words.chosen_why), gaps, LogRule::Vote, 2, 95))
-    }
-
-    /// What is claimed for good, with a word on it where a mistake is switched on, or quorums need not meet.
-    pub(super) fn unless_unsure(&self, told: Sentence) -> Sentence {
-        if self.sure {
-            return told;
-        }
-        let why = self.joined(&[told.why, LogStepWords::of(self.lang).unsure.to_owned()]);
-        Sentence { why, ..told }
-    }
-
-    /// What is claimed of all that a server ever did, with a word on it where a crash may have taken some of that from it.
-    fn unless_forgotten(&self, told: Sentence) -> Sentence {
-        if self.forgets() { self.unless_unsure(told) } else { told }
+        Sentence { why, ..self.log((words.chosen, ""), gaps, LogRule::Vote, 2, 95) }
     }
 
     /// What a server sends to one that lags: without a line where that did not ask for it.
     fn if_asked(&self, told: Sentence) -> Sentence {
         Sentence { line: told.line.filter(|_| self.has_come(Kind::Fetch)), ..told }
-    }
-
-    /// Where a vote is that was just cast.
-    fn vote_kept(&self) -> String {
-        let words = LabStepWords::of(self.lang);
-        match self.variants.has(Variant::LoseVote) {
-            true => {
-                let name = variant_name(self.lang, Variant::LoseVote);
-                fill(words.vote_unwritten, &[("mistake", &fill(LabWords::of(self.lang).mistake, &[("word", &name)]))])
-            }
-            false => words.vote_written.to_owned(),
-        }
     }
 
     /// A leader's heart beats.

@@ -6,6 +6,8 @@ mod lab;
 mod log;
 #[cfg(feature = "page")]
 mod panel;
+#[cfg(test)]
+mod paxos_tests;
 mod proof;
 mod recipes;
 mod rules;

@@ -90,7 +90,7 @@ fn the_line_marked_is_the_one_that_was_applied() {
     assert_eq!(marked("n1 needs no more promises for 1.n1."), Some("if I no longer collect for b: ignore it"));
     assert_eq!(marked("n2 learns from n1 that “value1” is chosen."), Some("learned ← v, and stop proposing"));
     assert_eq!(marked("n1 counts the promise of its own acceptor"), Some("add it to the promises; too few: wait"));
-    assert_eq!(marked("n1 knows that “value1” is chosen."), Some("v is chosen; tell every learner"));
+    assert_eq!(marked("n1 knows that “value1” is chosen."), Some("v is chosen; tell all who get no votes"));
     assert_eq!(marked("Voters from slot"), Some("n votes, or votes no more, from i+α on"));
     assert_eq!(marked("n4 writes 1:1"), Some("to disk, then deliver; no ACK"));
     assert_eq!(marked("n2 hears its leader"), Some("a follower waits again from now on"));

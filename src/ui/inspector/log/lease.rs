@@ -14,7 +14,7 @@ impl Tell<'_> {
             self.log(texts, gaps, LogRule::Lease, line, weight)
         };
         let mistake = [Variant::LongLease, Variant::NoLeaseMargin].into_iter().find(|made| self.variants.has(*made));
-        let (lasts_long, long) = (mistake.is_some(), mistake.map_or("", |made| variant_name(self.lang, made)));
+        let long = mistake.map_or("", |made| variant_name(self.lang, made));
         match reason {
             Reason::AsksForLease { round, .. } => {
                 tell((words.asks_lease, words.asks_lease_why), &[("round", round)], 1, 35)
@@ -33,9 +33,10 @@ impl Tell<'_> {
             }
             Reason::HoldsLease { round, .. } => {
                 let told = |why: &str| tell((words.holds_lease, why), &[("round", round), ("mistake", &long)], 4, 72);
-                match lasts_long {
-                    true => told(words.holds_lease_long),
-                    false => self.unless_unsure(told(words.holds_lease_why)),
+                match mistake {
+                    Some(Variant::LongLease) => told(words.holds_lease_long),
+                    Some(_) => told(words.holds_lease_no_margin),
+                    None => self.unless_unsure(told(words.holds_lease_why)),
                 }
             }
             Reason::LeaseOver { round, .. } => {
@@ -62,9 +63,10 @@ impl Tell<'_> {
                     ("commit", commit),
                     ("mistake", &long),
                 ];
-                match lasts_long {
-                    true => tell((words.reads, words.reads_long), gaps, 4, 86),
-                    false => self.unless_unsure(tell((words.reads, words.reads_why), gaps, 4, 86)),
+                match mistake {
+                    Some(Variant::LongLease) => tell((words.reads, words.reads_long), gaps, 4, 86),
+                    Some(_) => tell((words.reads, words.reads_no_margin), gaps, 4, 86),
+                    None => self.unless_unsure(tell((words.reads, words.reads_why), gaps, 4, 86)),
                 }
             }
             _ => self.of_command(reason),

@@ -1,0 +1,214 @@
+//! Runs in which the usual explanation of Paxos, or of a fault, would be false.
+
+use super::sentences;
+use crate::protocol::{Kind, ProtocolName};
+use crate::scenario::{gallery, parse};
+use crate::session::{EventView, Happening, Session};
+use crate::sim::LossCause;
+use crate::ui::i18n::Lang;
+
+/// n1 has voted for "a", and its accept requests are under way.
+const PROPOSED: &str = "manual; propose n1 \"a\"; deliver n1->n2 prepare 1.n1; deliver n2->n1 promise 1.n1";
+/// n1 leads, and proposes x=1 at tick 115.
+const LOG: &str = "protocol multipaxos; seed 42; latency 20..28; timeout 400; at 10 fire n1; at 90 propose c1 \"x=1\"";
+
+fn played(text: &str) -> Session {
+    let mut session = Session::new(parse(text).expect("a scenario"));
+    session.play_out();
+    session
+}
+
+/// Every English sentence of a run, as lead and reason.
+struct Told(Vec<(String, String)>);
+
+impl Told {
+    /// Plays lines that semicolons separate.
+    fn of(lines: &str) -> Self {
+        Self::of_text(&format!("paxos 1\n{}\n", lines.replace("; ", "\n")))
+    }
+
+    fn of_gallery(name: &str) -> Self {
+        Self::of_text(gallery().iter().find(|entry| entry.name == name).expect("a lesson").text)
+    }
+
+    fn of_text(text: &str) -> Self {
+        let session = played(text);
+        let history = session.history();
+        let mut all = Vec::new();
+        for (place, event) in history.events().enumerate() {
+            assert!(!matches!(event.what, Happening::Impossible(..)), "{:?}", event.what);
+            let view = session.view_at(place + 1);
+            let [english, chinese] = Lang::ALL.map(|lang| sentences(lang, &event, history, &view));
+            for text in english.iter().chain(&chinese).flat_map(|told| [&told.lead, &told.why]) {
+                assert!(!text.is_empty() && !text.contains('{'), "{english:?} {chinese:?}");
+            }
+            all.extend(english.into_iter().map(|told| (told.lead, told.why)));
+        }
+        Self(all)
+    }
+
+    /// The last sentence with `lead` in its lead has `why` in its reason.
+    #[track_caller]
+    fn says(&self, lead: &str, why: &str) -> &Self {
+        let found = self.0.iter().rfind(|told| told.0.contains(lead));
+        assert!(found.is_some_and(|told| told.1.contains(why)), "{lead}: {found:?}");
+        self
+    }
+
+    #[track_caller]
+    fn never(&self, text: &str) -> &Self {
+        assert_eq!(self.0.iter().find(|(lead, why)| lead.contains(text) || why.contains(text)), None);
+        self
+    }
+}
+
+#[test]
+fn guarantees_end_with_a_wipe_and_not_before() {
+    Told::of_gallery("wiped-disk")
+        .says("n1 proposes “blue”", "nothing was or can still be chosen")
+        .says("n2 promises 2.n3", "as far as it remembers")
+        .says("n3 proposes “green”", "has heard of no vote")
+        .says("“green” is chosen.", "But “blue” is chosen too")
+        .says("n1 hears that", "Two values are chosen");
+    Told::of(&format!("{LOG}; at 100 wipe n2; run 100")).says("c1 is told", "a disk was wiped").never("bug lab");
+    Told::of(&format!("{LOG}; at 100 crash n2; restart n2; run 100")).never("not guaranteed");
+}
+
+#[test]
+fn guarantees_end_when_a_forged_message_arrives() {
+    Told::of_gallery("forged").says("“forged” is chosen.", "a forged message arrived");
+    let forged = format!("{LOG}; at 120 alter n1->n3 accept 1.n1@0; run 100");
+    Told::of(&forged).says("n1 takes “x=1” for chosen", "trusts").never("comes to the same state");
+    Told::of(&format!("signed; {forged}")).says("n1 knows that “x=1”", "A quorum").never("not guaranteed");
+}
+
+#[test]
+fn forged_news_is_not_a_second_chosen_value() {
+    let decided = format!("{PROPOSED}; deliver n1->n2 accept 1.n1; deliver n2->n1 accepted 1.n1");
+    let news = "n1->n2 chosen 1.n1";
+    Told::of(&format!("{decided}; duplicate {news}; alter {news} #2; deliver {news}; deliver {news} #2"))
+        .says("n2 hears that “forged”", "one of the two")
+        .never("Two values are chosen");
+}
+
+#[test]
+fn a_wipe_is_explained_by_what_the_disk_held() {
+    Told::of("protocol zab; nodes 4; observers 1; wipe n1; wipe n4; wipe c1")
+        .says("n1 loses", "epochs")
+        .says("n4 loses", "observer")
+        .says("c1 loses", "from 1 again")
+        .never("Paxos");
+    Told::of("protocol zookeeper; wipe c1").says("c1 loses", "without a session");
+    Told::of(&format!("{LOG}; at 200 wipe c1; propose c1 \"y=2\"; run 80"))
+        .says("c1 is told that “y=2”", "older command")
+        .never("“y=2” was done");
+}
+
+#[test]
+fn a_crash_before_the_write_leaves_no_promise_and_no_vote() {
+    let crash = |run: &str, message: &str, after: u8| {
+        Told::of(&format!("{run} deliver n1->n3 {message} crashing after {after}"))
+    };
+    let (synod, log) = (format!("{PROPOSED};"), format!("{LOG}; at 120"));
+    for (run, message, done) in [
+        (&synod, "prepare 1.n1", "n3 promises"),
+        (&synod, "accept 1.n1", "n3 accepts"),
+        (&log, "accept 1.n1@0", "n3 votes"),
+    ] {
+        crash(run, message, 0).says("n3 was about to", "before it wrote").never(done);
+        crash(run, message, 1).says(done, "on its disk").never("was about to");
+    }
+}
+
+#[test]
+fn a_prepare_behind_its_accept_is_no_duplicate() {
+    Told::of(&format!("{PROPOSED}; deliver n1->n3 accept 1.n1; deliver n1->n3 prepare 1.n1"))
+        .says("n3 has promised 1.n1 already", "or voted in 1.n1");
+}
+
+#[test]
+fn asking_for_the_chosen_value_is_not_refused() {
+    Told::of("nodes 1; propose n1 \"a\"; propose n1 \"a\"; propose n1 \"b\"")
+        .says("answers “a” at once", "is chosen")
+        .says("answers “a”, not “b”", "is chosen");
+}
+
+#[test]
+fn mistakes_are_explained_by_what_they_leave_on_disk() {
+    Told::of(&format!("variant no-raise; {PROPOSED}; deliver n1->n3 accept 1.n1; crash n3; restart n3"))
+        .says("n3 crashes", "the vote 1.n1 “a”, but no promise")
+        .says("n3 is back", "the vote 1.n1 “a”, but no promise");
+    Told::of(&format!("variant lose-vote; {LOG}; run 30")).says("n1 votes", "the mistake “votes not on disk”");
+}
+
+#[test]
+fn a_lease_without_a_margin_needs_drift_to_do_harm() {
+    Told::of(&format!("lease; variant no-lease-margin; {LOG}; at 200 propose c1 \"x?\"; run 40"))
+        .says("n1 holds round", "if clocks drift")
+        .says("from its own state", "if clocks drift");
+}
+
+#[test]
+fn voters_change_only_with_alpha() {
+    let run = format!("{LOG}; at 200 propose c1 \"-n3\"; run 120");
+    Told::of(&run).says("c1 has its answer to “-n3”", "rests on").never("new voters");
+    Told::of(&format!("alpha 1; {run}")).says("“-n3” is done", "rests on").says("n1 leads ballot", "new voters");
+}
+
+#[test]
+fn an_early_slot_of_a_long_log_is_not_chosen_by_nobody() {
+    Told::of("protocol multipaxos; nodes 1; load 40; at 1 fire n1; at 1500 crash n1; restart n1; fire n1")
+        .says("In slot 0,", "A quorum has voted for it in 2.n1")
+        .never("another server");
+}
+
+#[test]
+fn links_that_stay_cut_are_not_healed() {
+    Told::of("isolate n1; isolate n1; partition n1 | n2 n3").says("No link changes", "already").never("get through");
+    Told::of("protocol zookeeper; isolate c1; heal").says("Healed", "opened again");
+}
+
+#[test]
+fn a_late_revalidate_takes_the_session_away() {
+    Told::of(
+        "protocol zookeeper; clients 2; timeout 400; session 1200; at 10 fire n1; fire n2; fire n3; at 290 fire c1; fire c2; \
+         at 440 propose c1 \"create /a 1\"; at 500 break c1--n1; at 554 hold n2->n3 revalidate 2.c1; at 600 fire c1 silence; \
+         at 700 release n2->n3 revalidate 2.c1; at 712 hold n3->n2 revalidate 2.c1; release n3->n2 revalidate 2.c1",
+    )
+    .says("from n2 to n3 goes on", "gives it to n2, and so takes it away")
+    .says("from n3 to n2 goes on", "keeps messages in order")
+    .never("ballot");
+}
+
+#[test]
+fn only_messages_of_paxos_are_explained_by_ballots() {
+    let mut seen = Vec::new();
+    for entry in gallery() {
+        let session = played(entry.text);
+        let history = session.history();
+        for (id, trace) in (0..).zip(history.messages()) {
+            let kind = trace.name.label.kind;
+            if seen.contains(&(entry.protocol, kind)) {
+                continue;
+            }
+            seen.push((entry.protocol, kind));
+            let has_ballot = !entry.protocol.broadcasts() && !matches!(kind, Kind::Request | Kind::Reply);
+            let view = session.view_at(trace.sent_by + 1);
+            let sent = history.event(trace.sent_by).expect("the sending event");
+            for what in [
+                Happening::Held(id),
+                Happening::Released(id),
+                Happening::Duplicated(id, id),
+                Happening::Lost(id, LossCause::ByHand),
+            ] {
+                let event = EventView { what, reasons: Vec::new(), newly_chosen: Vec::new(), ..(*sent).clone() };
+                let why = sentences(Lang::En, &event, history, &view).remove(0).why;
+                let speaks_of_paxos = ["ballot", "acceptor", "Paxos"].iter().any(|word| why.contains(word));
+                assert!(has_ballot || !speaks_of_paxos, "{kind:?}: {why}");
+            }
+        }
+    }
+    for kind in Kind::of(ProtocolName::ZooKeeper).iter().chain(&Kind::MULTIPAXOS).chain(&Kind::SYNOD) {
+        assert!(seen.iter().any(|(_, seen)| seen == kind), "the gallery sends no {kind:?}");
+    }
+}
