@@ -10,11 +10,11 @@ catalogue! {
     /// Each promise: what it is called, and what it says; and what breaks it.
     pub struct PromiseWords {
         session_order: "Sessions keep their order" | "会话保持次序",
-        session_order_about: "What a session asks to be written is done in the order in which it asked, each thing once." | "会话请求的写入按请求的次序执行，每项只执行一次。",
-        never_older: "Nobody sees an older tree" | "看到的树不会倒退",
+        session_order_about: "A session’s writes are applied in the order in which it sent them, each at most once." | "会话的写入按发出的次序执行，每项至多执行一次。",
+        never_older: "No session sees an older tree" | "会话看到的树不会倒退",
         never_older_about: "A session is never shown an older tree than before, whichever server it comes to." | "会话无论连到哪个服务器，看到的树都不会比以前更旧。",
         event_first: "Events come first" | "事件先到",
-        event_first_about: "Who watches something hears of a change before seeing it." | "监听者先得知变化，然后才看到变化。",
+        event_first_about: "A watch event arrives before any answer that shows its change." | "监听事件先于任何显示出该变化的答复到达。",
         multi_whole: "A multi is whole" | "multi 是一个整体",
         multi_whole_about: "Of a multi, everything is done or nothing." | "multi 中的操作要么全部执行，要么都不执行。",
         nothing_outlives: "Nothing outlives its session" | "会话结束，节点不留",

@@ -31,6 +31,7 @@ mod judged;
 mod log;
 mod looks;
 mod lost;
+mod lost_commit;
 mod record;
 mod reel;
 mod searching;

@@ -1,14 +1,17 @@
 //! Why servers of Zab did what they did; in `sync`, how a leader brings others to its history, and in `rows` their state as a table.
 
+mod lost;
 mod rows;
 mod sync;
+#[cfg(test)]
+mod tests;
 
 pub(super) use self::rows::{disk_rows, message_rows, server_rows};
 
 use super::explain::{Gaps, Sentence, Tell};
 use super::rules::{Rule, ZabRule};
 use crate::protocol::zab::{Cause, Command, NotCounted, Reason, Txn, Zxid};
-use crate::protocol::{Label, NodeId, Slot, Variant, Vote};
+use crate::protocol::{Kind, Label, NodeId, Slot, Variant, Vote};
 use crate::session::{EpochsView, ReasonView};
 use crate::sim::LossCause;
 use crate::ui::i18n::Lang;
@@ -23,6 +26,10 @@ use crate::world::{Delivered, Disorder};
 impl Tell<'_> {
     /// Why, of a server of Zab or its client.
     pub(super) fn of_zab(&self, reason: &Reason) -> Sentence {
+        self.unless_commit_lost(reason, self.zab_by_phase(reason))
+    }
+
+    fn zab_by_phase(&self, reason: &Reason) -> Sentence {
         match reason {
             Reason::Looks { .. }
             | Reason::TellsVote { .. }
@@ -216,6 +223,9 @@ impl Tell<'_> {
         match by_oracle {
             true if *cause == Cause::Oracle => Sentence { why, line: None, ..told },
             true => Sentence { why: self.joined(&[why, words.looks_oracle_names.to_owned()]), line: None, ..told },
+            false if self.node.is_some_and(|node| !self.has_vote(node)) => {
+                Sentence { why: self.joined(&[why, words.looks_observes.to_owned()]), ..told }
+            }
             false => Sentence { why: self.joined(&[why, words.looks_votes.to_owned()]), ..told },
         }
     }
@@ -228,15 +238,19 @@ impl Tell<'_> {
                 self.zab(texts, &[("from", from)], ZabRule::Discover, 0, 40)
             }
             Reason::DoesNotLead { from } => {
-                self.zab((words.does_not_lead, words.does_not_lead_why), &[("from", from)], ZabRule::Connection, 3, 45)
+                let why = match self.came {
+                    None | Some((_, Kind::FollowerInfo | Kind::Notification)) => words.does_not_lead_why,
+                    Some(_) => words.not_of_leader_why,
+                };
+                self.zab((words.does_not_lead, why), &[("from", from)], ZabRule::Connection, 3, 45)
             }
             Reason::InfoCounted { from, accepted, have, need } => {
                 let gaps: Gaps<'_> = &[("from", from), ("accepted", accepted), ("have", have), ("need", need)];
-                let texts = match self.has_vote(*from) {
-                    true => (words.info_counted, words.info_counted_why),
-                    false => (words.info_noted, words.info_noted_why),
-                };
-                self.zab(texts, gaps, ZabRule::Discover, 0, 45)
+                let told = |texts| self.zab(texts, gaps, ZabRule::Discover, 0, 45);
+                match self.has_vote(*from) {
+                    true => self.unless_unsure(told((words.info_counted, words.info_counted_why))),
+                    false => told((words.info_noted, words.info_noted_why)),
+                }
             }
             Reason::TellsEpoch { to, epoch } => {
                 let gaps: Gaps<'_> = &[("to", to), ("epoch", epoch)];
@@ -304,15 +318,25 @@ impl Tell<'_> {
         self.zab(texts, gaps, rule, line, weight)
     }
 
+    fn zab_logs(&self, txn: &Txn) -> Sentence {
+        let words = ZabStepWords::of(self.lang);
+        let told = |why| self.zab_txn((words.logs, why), txn, ZabRule::Log, 2, 56);
+        if self.is_told(|reason| matches!(reason, Reason::Mistake(Variant::OldEpochProposal))) {
+            told(words.logs_stranger)
+        } else if self.variants.has(Variant::AckUnwritten) {
+            told(words.logs_unwritten)
+        } else {
+            self.unless_unsure(told(words.logs_why))
+        }
+    }
+
     fn zab_broadcast(&self, reason: &Reason) -> Sentence {
         let words = ZabStepWords::of(self.lang);
         match reason {
             Reason::Proposes { txn, .. } => {
                 self.unless_unsure(self.zab_txn((words.proposes, words.proposes_why), txn, ZabRule::Broadcast, 3, 80))
             }
-            Reason::Logs { txn } => {
-                self.unless_unsure(self.zab_txn((words.logs, words.logs_why), txn, ZabRule::Log, 2, 56))
-            }
+            Reason::Logs { txn } => self.zab_logs(txn),
             Reason::NotOnDisk { zxid } => self.not_on_disk(*zxid),
             Reason::OnDisk { count, last } => self.on_disk(*count, *last),
             Reason::Duplicate { zxid } => {
@@ -342,7 +366,13 @@ impl Tell<'_> {
                 let mistake = variant_name(self.lang, Variant::CommitWithoutQuorum);
                 let why = if early { words.commits_early } else { words.commits_why };
                 let nodes = node_list(self.lang, by);
-                let gaps: Gaps<'_> = &[("zxid", zxid), ("nodes", &nodes), ("mistake", &mistake)];
+                let gaps: Gaps<'_> = &[
+                    ("zxid", zxid),
+                    ("nodes", &nodes),
+                    ("have", &by.len()),
+                    ("need", &self.quorums.phase2),
+                    ("mistake", &mistake),
+                ];
                 self.zab((words.commits, why), gaps, ZabRule::Commit, 2, 88)
             }
             Reason::NotesCommit { zxid } => {
@@ -411,7 +441,15 @@ impl Tell<'_> {
             true => (ZabRule::Synchronize, 6),
             false => (ZabRule::Commit, 2),
         };
-        self.zab((words.committed, words.committed_why), gaps, rule, line, 95)
+        let texts = match found {
+            // The view has only the last slots of a long history.
+            None => (words.committed, words.committed_first),
+            Some(_) if voters.len() < usize::from(self.quorums.phase2) => {
+                (words.committed_early, words.committed_early_why)
+            }
+            Some(_) => (words.committed, words.committed_why),
+        };
+        self.zab(texts, gaps, rule, line, 95)
     }
 
     /// A connection breaks.

@@ -82,7 +82,7 @@ impl Tell<'_> {
             Reason::Truncates { to, lost } => {
                 let to = self.zxid(*to);
                 let gaps: Gaps<'_> = &[("to", &to), ("lost", lost)];
-                self.unless_unsure(self.zab((words.truncates, words.truncates_why), gaps, ZabRule::Take, 1, 84))
+                self.zab((words.truncates, words.truncates_why), gaps, ZabRule::Take, 1, 84)
             }
             Reason::InstallsSnapshot { count, last, behind, .. } => {
                 let gaps: Gaps<'_> = &[("count", count), ("last", last), ("behind", behind)];
