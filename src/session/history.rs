@@ -24,7 +24,7 @@ const NONE_YET: u32 = u32::MAX;
 #[derive(Clone, Copy)]
 pub struct History<'a> {
     chronicle: &'a Chronicle,
-    reel: &'a dyn Reel,
+    pub(super) reel: &'a dyn Reel,
 }
 
 /// An event that is more than time passing.

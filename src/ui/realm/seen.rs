@@ -67,7 +67,7 @@ pub fn Seen(props: &SeenProps) -> Html {
     let told = all.iter().find(is_picked).or_else(|| all.iter().find(|asked| matches!(asked.end, End::Old(_))));
     html! {
         <div class="seen" ref={root}>
-            <p class="seen-verdict" role="status">{ verdict(&all, *lang) }</p>
+            <p class="seen-verdict" role="status">{ verdict(&all, view, *lang) }</p>
             <div class="seen-chart" tabindex="0" role="group" aria-label={words.chart}>
                 <svg width={px(width)} height={px(height)}>
                     for (client, y) in names {
@@ -213,12 +213,14 @@ fn sentence(asked: &Asked, lang: Lang) -> String {
     }
 }
 
-fn verdict(all: &[Asked], lang: Lang) -> String {
+fn verdict(all: &[Asked], view: &View, lang: Lang) -> String {
     let words = SeenWords::of(lang);
     let answered = all.iter().filter(|asked| matches!(asked.end, End::Answered(_) | End::Old(_))).count();
     let old = all.iter().filter(|asked| matches!(asked.end, End::Old(_))).count();
+    let broken = view.properties.iter().any(|judged| judged.breach.is_some());
     match (answered, old) {
         (0, _) => words.none_yet.to_owned(),
+        (_, 0) if broken => fill(words.unjudged, &[("count", &answered)]),
         (_, 0) => fill(words.fits, &[("count", &answered)]),
         _ => fill(words.fits_not, &[("count", &old)]),
     }
