@@ -102,7 +102,7 @@ impl Tell<'_> {
             }
             Reason::TakesNewLeader { epoch } => {
                 let texts = (words.takes_new_leader, words.takes_new_leader_why);
-                self.unless_unsure(self.zab(texts, &[("epoch", epoch)], ZabRule::Take, 2, 70))
+                self.unless_mistaken(self.zab(texts, &[("epoch", epoch)], ZabRule::Take, 2, 70))
             }
             Reason::IsUpToDate { committed } => {
                 let texts = (words.is_up_to_date, words.is_up_to_date_why);
