@@ -30,6 +30,7 @@
 
 mod error;
 mod packing;
+mod pasted;
 
 pub use error::{Damage, LinkError};
 
@@ -114,7 +115,7 @@ pub fn encode(link: &Link) -> Result<String, LinkError> {
 }
 
 /// What a link holds. Takes what a person pastes: a whole address (all up to its last `#` is left out), spaces and line breaks
-/// anywhere, punctuation around it.
+/// anywhere, punctuation around it, percent escapes. A lost `_` or `-` at the end is restored by the checksum.
 ///
 /// # Errors
 /// The text is no link of ours, is damaged, too large, of a newer version, or holds a scenario that cannot be read.
@@ -123,7 +124,7 @@ pub fn decode(pasted: &str) -> Result<Link, LinkError> {
     if pasted.len() > 2 * MAX_LINK_CHARS {
         return Err(LinkError::TooLong { limit_chars: MAX_LINK_CHARS });
     }
-    let text = bare(pasted);
+    let text = pasted::bare(pasted);
     if text.is_empty() {
         return Err(LinkError::Empty);
     }
@@ -131,7 +132,7 @@ pub fn decode(pasted: &str) -> Result<Link, LinkError> {
         return Err(LinkError::TooLong { limit_chars: MAX_LINK_CHARS });
     }
     let payload = payload(&text)?;
-    let bytes = unseal(payload)?;
+    let bytes = pasted::unseal_restoring(payload)?;
     let (head, packed) = Head::read(&bytes)?;
     let text = packing::inflate(packed)?;
     let scenario = parse(&text).map_err(LinkError::Scenario)?;
@@ -142,15 +143,6 @@ pub fn decode(pasted: &str) -> Result<Link, LinkError> {
     let own = link.by_hand.len().saturating_sub(by_hand.len());
     link.by_hand = [by_hand, vec![false; own]].concat();
     if link.is_sound() { Ok(link) } else { Err(LinkError::Damaged(Damage::Content)) }
-}
-
-/// The link alone, without an address, spaces, and the brackets and full stops that people put around addresses.
-fn bare(pasted: &str) -> String {
-    // (%23 is what some programs make of the # when they pass an address on.)
-    let pasted = pasted.replace("%23", "#");
-    let link = pasted.rsplit('#').next().unwrap_or_default();
-    let link: String = link.chars().filter(|character| !character.is_whitespace()).collect();
-    link.trim_matches(|character: char| !is_link_character(character) || character == '.').to_owned()
 }
 
 fn is_link_character(character: char) -> bool {

@@ -162,8 +162,37 @@ fn links_are_pasted_in_many_ways() {
         format!("<https://example.org/#{link}>."),
         format!("({link}),"),
         format!("{front}\r\n  {back}"),
+        format!("> {front}\n> {back}"),
+        format!("{front}\u{200b}{back}"),
+        format!("{front}%20{back}"),
+        format!("{front}%0d%0A{back}"),
+        format!("{front}%C2%A0{back}"),
+        format!("{link}%3E"),
+        format!("{link}%22"),
+        format!("{link}%E2%80%9D%E3%80%82"),
+        format!("https%3A%2F%2Fexample.org%2F%23{front}%2520{back}"),
+        link.replace('.', "%2E").replace('-', "%2D"),
+        link.replace('-', "\\-"),
     ] {
         assert_eq!(decode(&pasted), bare, "for {pasted:?}");
+    }
+}
+
+#[test]
+fn punctuation_lost_at_the_end_is_restored() {
+    let plain = link("paxos 1");
+    let packed = packing::deflate(&format(&plain.scenario));
+    // The last character depends on the checksum and on the length, which the frontier varies.
+    let links = (0..100_000).map(|digest| {
+        let varied = Link { digest, frontiers: vec![at(1 << (digest % 3 * 7), 0)], ..plain.clone() };
+        format!("p1.{}", BASE64URL_NOPAD.encode(&seal(&varied, &packed)))
+    });
+    for end in ["_", "-", "__", "-_"] {
+        let whole = links.clone().find(|link| link.ends_with(end)).expect(end);
+        let cut = &whole[..whole.len() - end.len()];
+        assert_eq!(decode(cut), Ok(decode(&whole).expect(end)));
+        let damaged = format!("{}{}{}", &cut[..12], if &cut[12..13] == "A" { 'B' } else { 'A' }, &cut[13..]);
+        assert!(matches!(decode(&damaged), Err(LinkError::Damaged(Damage::CutOff { .. }))), "{damaged}");
     }
 }
 

@@ -1,0 +1,54 @@
+//! Undoes what browsers, mail programs and Markdown do to a link on its way.
+
+use super::{Damage, LinkError, is_link_character, unseal};
+use data_encoding::HEXLOWER_PERMISSIVE;
+
+/// Automatic linking takes these for punctuation at the end of an address, and leaves them out.
+const TRAILING_PUNCTUATION: [char; 2] = ['_', '-'];
+/// Each restored character uses up one bit of the checksum's 32.
+const MAX_RESTORED_CHARS: usize = 4;
+
+/// The link alone: without the address, percent escapes, line wrapping and the punctuation around it.
+pub(super) fn bare(pasted: &str) -> String {
+    // Twice, because a redirect escapes an escaped address again.
+    let pasted = unescape(&unescape(pasted));
+    let link = pasted.rsplit('#').next().unwrap_or_default();
+    let link: String = link.chars().filter(|character| !is_filler(*character)).collect();
+    link.trim_matches(|character: char| !is_link_character(character) || character == '.').to_owned()
+}
+
+/// White space, invisible break hints, the `>` of a quoted mail and the `\` of Markdown's `\_`.
+fn is_filler(character: char) -> bool {
+    character.is_whitespace() || matches!(character, '\u{ad}' | '\u{200b}' | '>' | '\\')
+}
+
+/// Decodes percent escapes. A `%` that begins no character stays, so that the error can point at it.
+fn unescape(mut text: &str) -> String {
+    let mut plain = String::with_capacity(text.len());
+    while let Some(at) = text.find('%') {
+        plain.push_str(&text[..at]);
+        let escaped = escaped_character(&text[at..]);
+        plain.push(escaped.unwrap_or('%'));
+        text = &text[at + escaped.map_or(1, |character| "%00".len() * character.len_utf8())..];
+    }
+    plain + text
+}
+
+/// The character whose UTF-8 bytes are escaped at the start of the text.
+fn escaped_character(text: &str) -> Option<char> {
+    let byte = |escape: &[u8]| HEXLOWER_PERMISSIVE.decode(escape.strip_prefix(b"%")?).ok()?.pop();
+    let bytes: Vec<u8> = text.as_bytes().chunks(3).take(4).map_while(byte).collect();
+    bytes.utf8_chunks().next()?.valid().chars().next()
+}
+
+/// Like [`unseal`], but restores lost punctuation at the end if the checksum confirms it.
+pub(super) fn unseal_restoring(payload: &str) -> Result<Vec<u8>, LinkError> {
+    unseal(payload).or_else(|error| match error {
+        LinkError::Damaged(Damage::CutOff { found_chars, expected_chars: Some(expected_chars) })
+            if expected_chars - found_chars <= MAX_RESTORED_CHARS =>
+        {
+            TRAILING_PUNCTUATION.iter().find_map(|last| unseal_restoring(&format!("{payload}{last}")).ok()).ok_or(error)
+        }
+        _ => Err(error),
+    })
+}
