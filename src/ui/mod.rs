@@ -43,6 +43,7 @@ mod notice;
 mod pace;
 mod platform;
 mod playground;
+mod proposal;
 mod realm;
 mod running;
 mod settings;

@@ -348,6 +348,11 @@ pub fn focus_field(selectors: &str) -> bool {
     field.focus().is_ok()
 }
 
+/// The text that the field with this id holds right now. The last render may lag behind it.
+pub fn field_value(id: &str) -> Option<String> {
+    Some(document()?.get_element_by_id(id)?.dyn_into::<HtmlInputElement>().ok()?.value())
+}
+
 /// Does, soon, what needs the second file of the WebAssembly, without standing still until that is there. (In www/boot.js.)
 pub fn when_whole(then: impl FnOnce() + 'static) {
     js_when_whole(&Closure::once_into_js(then));

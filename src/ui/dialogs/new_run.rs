@@ -24,11 +24,11 @@ pub fn NewRun(props: &DialogProps) -> Html {
     let seed = use_state(|| platform::random_seed().to_string());
     let wish = Wish::read(*protocol, &nodes, if protocol.keeps_log() { &clients } else { &proposers }, &seed);
     let on_submit = {
-        let wish = wish.clone();
+        let protocol = protocol.clone();
         let (playground, on_close) = (props.playground.clone(), props.on_close.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            if let Some(scenario) = wish.scenario() {
+            if let Some(scenario) = Wish::in_fields(*protocol).scenario() {
                 on_close.emit(());
                 playground.open_scenario(scenario);
             }
@@ -113,6 +113,14 @@ struct Wish {
 }
 
 impl Wish {
+    /// Reads the fields themselves: Enter may come before the last digit is rendered.
+    fn in_fields(protocol: ProtocolName) -> Self {
+        let asked = if protocol.keeps_log() { "new-clients" } else { "new-proposers" };
+        let [nodes, asked, seed] =
+            ["new-nodes", asked, "new-seed"].map(|id| platform::field_value(id).unwrap_or_default());
+        Self::read(protocol, &nodes, &asked, &seed)
+    }
+
     fn read(protocol: ProtocolName, nodes: &str, asked: &str, seed: &str) -> Self {
         let nodes: Option<u8> = nodes.trim().parse().ok().filter(|nodes| (1..=MAX_NODES).contains(nodes));
         let range = if protocol.keeps_log() { 1..=MAX_CLIENTS } else { 0..=nodes.unwrap_or(MAX_NODES) };

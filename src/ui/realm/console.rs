@@ -2,19 +2,19 @@
 
 use super::complete::{commands_instead, complete};
 use crate::protocol::zookeeper::Line;
-use crate::protocol::{NodeId, TimerName, Value};
+use crate::protocol::{NodeId, TimerName};
 use crate::session::{ClientView, ProgramView, View};
 use crate::sim::Command;
 use crate::tree::DataTree;
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::fill::fill;
-use crate::ui::i18n::naming::refusal_text;
 use crate::ui::i18n::zookeeper::RealmWords;
 use crate::ui::inspector::connection_text;
 use crate::ui::measure::use_size;
 use crate::ui::model::{Refusal, Selection, Shared};
 use crate::ui::palette::client_class;
 use crate::ui::platform;
+use crate::ui::proposal::ProposalReader;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
@@ -214,16 +214,20 @@ impl TypingProps {
 #[component]
 fn Typing(props: &TypingProps) -> Html {
     let words = RealmWords::of(props.lang);
+    let field = use_node_ref();
+    // Only for the hints. Renders lag behind the keys, so handlers read and write the field itself.
     let line = use_state_eq(String::new);
-    let back = use_state_eq(|| 0_usize);
+    let back = use_mut_ref(|| 0_usize);
     // What stood there before somebody went back.
-    let draft = use_state_eq(String::new);
+    let draft = use_mut_ref(String::new);
     let candidates = use_state_eq(Vec::<String>::new);
-    let most = props.view.protocol.longest_value();
-    let command =
-        Value::up_to(most, line.trim()).ok().map(|value| Command::Propose { node: props.id, value, crash_after: None });
-    let trouble =
-        command.as_ref().and_then(|command| props.refusal.of(command)).map(|error| refusal_text(props.lang, &error));
+    let reader = ProposalReader {
+        node: props.id,
+        protocol: props.view.protocol,
+        refusal: props.refusal.clone(),
+        lang: props.lang,
+    };
+    let trouble = reader.read(line.trim()).err().filter(|_| !line.trim().is_empty());
     let oninput = {
         let (line, candidates) = (line.setter(), candidates.setter());
         Callback::from(move |event: InputEvent| {
@@ -232,38 +236,47 @@ fn Typing(props: &TypingProps) -> Html {
         })
     };
     let onkeydown = {
-        let (line, back, draft, candidates) = (line.clone(), back.clone(), draft.clone(), candidates.setter());
+        let (line, back, candidates) = (line.setter(), back.clone(), candidates.setter());
         let (typed, tree) = (props.typed(), props.tree().cloned());
         Callback::from(move |event: KeyboardEvent| {
-            let step = match event.key().as_str() {
-                // (With nothing to complete, it leads on.)
-                "Tab" if !line.is_empty() && !event.shift_key() => {
-                    let completed = complete(&line, tree.as_ref());
-                    line.set(completed.line);
-                    candidates.set(completed.candidates);
-                    return event.prevent_default();
+            let field = event.target_unchecked_into::<HtmlInputElement>();
+            let (text, steps) = (field.value(), *back.borrow());
+            let recall = |steps: usize| {
+                if back.replace(steps) == 0 {
+                    draft.replace(text.clone());
                 }
-                "ArrowUp" => (*back + 1).min(typed.len()),
-                "ArrowDown" => back.saturating_sub(1),
+                steps
+                    .checked_sub(1)
+                    .and_then(|index| typed.get(index).cloned())
+                    .unwrap_or_else(|| draft.borrow().clone())
+            };
+            let text = match event.key().as_str() {
+                // In an empty field Tab moves the focus.
+                "Tab" if !text.is_empty() && !event.shift_key() => {
+                    let completed = complete(&text, tree.as_ref());
+                    candidates.set(completed.candidates);
+                    completed.line
+                }
+                "ArrowUp" => recall((steps + 1).min(typed.len())),
+                "ArrowDown" => recall(steps.saturating_sub(1)),
                 _ => return,
             };
-            let drafted = String::clone(if *back == 0 { &line } else { &draft });
-            draft.set(drafted.clone());
-            line.set(step.checked_sub(1).and_then(|place| typed.get(place).cloned()).unwrap_or(drafted));
-            back.set(step);
+            field.set_value(&text);
+            line.set(text);
             event.prevent_default();
         })
     };
     let onsubmit = {
-        let (line, back, on_command) = (line.setter(), back.setter(), props.on_command.clone());
-        let ready = command.filter(|_| trouble.is_none());
+        let (field, line, on_command) = (field.clone(), line.setter(), props.on_command.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            if let Some(command) = &ready {
-                on_command.emit(command.clone());
-                line.set(String::new());
-                back.set(0);
+            let Some(field) = field.cast::<HtmlInputElement>() else { return };
+            if let Ok(command) = reader.read(field.value().trim()) {
+                on_command.emit(command);
+                field.set_value("");
+                back.replace(0);
             }
+            line.set(field.value());
         })
     };
     html! {
@@ -271,14 +284,14 @@ fn Typing(props: &TypingProps) -> Html {
             if !candidates.is_empty() {
                 <p class="console-candidates">{ candidates.join("  ") }</p>
             }
-            if let Some(trouble) = trouble.filter(|_| !line.is_empty()) {
-                <p class="console-candidates">{ trouble }</p>
+            if let Some(trouble) = trouble {
+                <p class="console-candidates" role="status">{ trouble }</p>
                 if let Some(all) = commands_instead(&line) {
                     <p class="console-candidates">{ all }</p>
                 }
             }
             <label><span aria-hidden="true">{ "›" }</span>
-                <input type="text" value={(*line).clone()} {oninput} {onkeydown} maxlength={most.to_string()} autocomplete="off" autocapitalize="off" spellcheck="false"
+                <input type="text" ref={field} {oninput} {onkeydown} autocomplete="off" autocapitalize="off" spellcheck="false"
                     aria-label={words.type_here} placeholder={words.placeholder} />
             </label>
         </form>

@@ -4,7 +4,7 @@ use super::actions::{Offer, offers, suggestion};
 use super::geometry::{Point, Ring, place_panel};
 use super::{links, message, node, pick, time_passing};
 use crate::protocol::clients::{Fixed, Misread};
-use crate::protocol::{NodeId, ProtocolName, Value, ValueError};
+use crate::protocol::{NodeId, ProtocolName, Value};
 use crate::session::View;
 use crate::sim::Command;
 use crate::ui::draw::px;
@@ -17,6 +17,7 @@ use crate::ui::i18n::naming::{message_view_title, node_list, refusal_text};
 use crate::ui::i18n::stage::StageWords;
 use crate::ui::model::{Refusal, Selection, Shared};
 use crate::ui::platform;
+use crate::ui::proposal::ProposalReader;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
@@ -280,15 +281,14 @@ struct ProposeFormProps {
 fn ProposeForm(props: &ProposeFormProps) -> Html {
     let deeds = DeedWords::of(props.lang);
     let text = use_state_eq(|| suggestion(&props.view, props.lang));
-    let most = props.view.protocol.longest_value();
-    let value = Value::up_to(most, &text);
-    let command = |value: Value| Command::Propose { node: props.node, value, crash_after: None };
-    let trouble = match &value {
-        Ok(value) => props.refusal.of(&command(value.clone())).map(|error| refusal_text(props.lang, &error)),
-        Err(ValueError::Empty) => Some(deeds.value_empty.to_owned()),
-        Err(ValueError::TooLong(most)) => Some(fill(deeds.value_too_long, &[("count", most)])),
-        Err(ValueError::Control(_)) => Some(deeds.value_control.to_owned()),
+    let field = use_node_ref();
+    let reader = ProposalReader {
+        node: props.node,
+        protocol: props.view.protocol,
+        refusal: props.refusal.clone(),
+        lang: props.lang,
     };
+    let trouble = reader.read(&text).err();
     let oninput = {
         let text = text.setter();
         Callback::from(move |event: InputEvent| {
@@ -298,12 +298,12 @@ fn ProposeForm(props: &ProposeFormProps) -> Html {
         })
     };
     let onsubmit = {
-        let ready = value.ok().filter(|_| trouble.is_none()).map(command);
+        let field = field.clone();
         let (on_command, on_close) = (props.on_command.clone(), props.on_close.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            if let Some(command) = &ready {
-                on_command.emit(command.clone());
+            if let Some(Ok(command)) = field.cast::<HtmlInputElement>().map(|field| reader.read(&field.value())) {
+                on_command.emit(command);
                 on_close.emit(());
             }
         })
@@ -321,15 +321,14 @@ fn ProposeForm(props: &ProposeFormProps) -> Html {
     html! {
         <form class="popover-form" {onsubmit}>
             <input
-                type="text" value={(*text).clone()} {oninput} aria-label={deeds.propose_label} autocomplete="off" spellcheck="false"
-                maxlength={most.to_string()}
+                ref={field} type="text" value={(*text).clone()} {oninput} aria-label={deeds.propose_label} autocomplete="off" spellcheck="false"
             />
             <button
                 type="submit" class={classes!("popover-button", usual.then_some("is-main"))}
                 aria-disabled={trouble.is_some().then_some("true")} title={trouble.clone().or_else(|| (!usual).then(|| deeds.propose_other.to_owned()))}
             >{ submit }</button>
             if let Some(trouble) = trouble {
-                <p class="popover-why">{ trouble }</p>
+                <p class="popover-why" role="status">{ trouble }</p>
             } else if let Some(hint) = hint {
                 <p class="popover-why">{ hint }</p>
             }
