@@ -19,6 +19,8 @@ pub mod panels;
 pub mod problems;
 pub mod promises;
 pub mod recipes;
+#[cfg(feature = "page")]
+pub(crate) mod release;
 pub mod seen;
 pub mod sequence;
 pub mod shell;

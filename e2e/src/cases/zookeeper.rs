@@ -47,6 +47,8 @@ async fn a_command_comes_into_every_tree(lab: Lab) -> Result<()> {
     page.script("document.querySelector('th[title=\"/hello\"]').click()", vec![]).await?;
     page.says("/hello on n").await?;
     expect_no_violation(&page, "with a tree").await?;
+    page.click("tab", "ZooKeeper 3.8").await?;
+    page.says("The model follows ZooKeeper 3.8.0.").await?;
     lab.calm(&page).await
 }
 

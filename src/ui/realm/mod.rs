@@ -2,6 +2,7 @@
 
 mod complete;
 mod console;
+mod release;
 mod seen;
 mod tree;
 mod znode;
@@ -10,6 +11,7 @@ use self::console::Console;
 use self::seen::Seen;
 use self::tree::Trees;
 use super::i18n::Lang;
+use super::i18n::release::ReleaseWords;
 use super::i18n::seen::SeenWords;
 use super::i18n::zookeeper::RealmWords;
 use super::measure::use_size;
@@ -63,6 +65,7 @@ enum Part {
     Console,
     Seen,
     History,
+    Release,
 }
 
 /// See the module.
@@ -96,12 +99,14 @@ pub fn Realm(props: &RealmProps) -> Html {
                     }
                     { tab(Part::Seen, SeenWords::of(*lang).tab) }
                     { tab(Part::History, words.history) }
+                    { tab(Part::Release, ReleaseWords::of(*lang).name) }
                 </div>
                 { match shown {
                     Part::Trees => html! { <Trees view={view.clone()} lang={*lang} /> },
                     Part::Console => console(),
                     Part::Seen => html! { <Seen view={props.rested.clone()} history={props.history.clone()} lang={*lang} /> },
                     Part::History => html! { <LogStrip view={view.clone()} rested={props.rested.clone()} lang={*lang} different={props.different} /> },
+                    Part::Release => release::release(*lang),
                 } }
             </section>
             if is_wide {
