@@ -162,6 +162,11 @@ mod tests {
             crate::i18n::check::CheckWords::all(),
             crate::i18n::chaos::ChaosWords::all(),
             crate::i18n::guide::GuideWords::all(),
+            crate::i18n::panels::PanelWords::all(),
+            #[cfg(feature = "page")]
+            crate::i18n::release::ReleaseWords::all(),
+            #[cfg(feature = "page")]
+            crate::i18n::verdict::VerdictWords::all(),
         ];
         for (field, en, zh) in all.into_iter().flatten() {
             assert_eq!(gaps(en), gaps(zh), "{field}");

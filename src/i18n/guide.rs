@@ -17,9 +17,11 @@ catalogue! {
         again: "Play it again" | "重新播放",
         scenarios: "All scenarios" | "所有场景",
         path: "The path" | "学习路径",
-        path_about: "From the problem to a log, and on to ZooKeeper. You have finished {done} of {count}." | "从问题到日志，再到 ZooKeeper。你已完成 {done}/{count}。",
+        path_about: "From one decision to a log, and on to ZooKeeper. You have finished {done} of {count}." | "从一个决议到日志，再到 ZooKeeper。你已完成 {done}/{count}。",
+        lesson_done: "Lesson {number} of {count} finished." | "第 {number} 课已完成，共 {count} 课。",
         path_done: "You have finished the whole path." | "你已走完整条学习路径。",
         step_done: "finished" | "已完成",
+        other_run: "Written for a different run, and may not be true here:" | "这段解说是为另一次运行写的，在这里未必成立：",
         without_mistake: "Written for a run without this mistake:" | "这段解说是为不含此错误的运行写的：",
     }
 }

@@ -27,6 +27,8 @@ pub mod shell;
 pub mod spacetime;
 pub mod stage;
 pub mod taking;
+#[cfg(feature = "page")]
+pub(crate) mod verdict;
 pub mod why;
 pub mod zab;
 pub mod zookeeper;

@@ -49,7 +49,7 @@ catalogue! {
         text_title: "The run as text" | "以文本查看此次运行",
         share: "Share" | "分享",
         settings: "Settings" | "设置",
-        before_your_change: "Written before your change:" | "这段解说写于你改动之前：",
+        before_your_change: "Written before your change, and may no longer be true:" | "这段解说写于你改动之前，可能已不再成立：",
 
         to_start: "To the start" | "回到开头",
         step_back: "One step back" | "后退一步",
@@ -93,7 +93,12 @@ impl ShellWords {
     /// What stands on the chip about the properties: whether they hold, and the words.
     pub fn verdict(&self, view: &View, lang: Lang) -> (bool, String) {
         let broken = view.properties.iter().find(|judged| judged.breach.is_some());
-        let text = match broken.map(|judged| judged.property) {
+        self.verdict_on(broken.map(|judged| judged.property), view, lang)
+    }
+
+    /// The same, given the most important broken property.
+    pub(crate) fn verdict_on(&self, broken: Option<Property>, view: &View, lang: Lang) -> (bool, String) {
+        let text = match broken {
             None if view.protocol.keeps_log() => return (true, zab::verdict(lang, None)),
             None => return (true, self.agreement_holds.to_owned()),
             Some(Property::Agreement) => self.broken_agreement,

@@ -31,8 +31,8 @@ catalogue! {
         due_now: "due now" | "即将到达",
         held: "held" | "已扣住",
         copy: "a copy" | "副本",
-        at_cut: "will be lost: the link is cut" | "将会丢失：链路已切断",
-        at_down: "will be lost: {to} is down" | "将会丢失：{to} 已宕机",
+        at_cut: "will be lost if the link stays cut" | "若链路不恢复，将会丢失",
+        at_down: "will be lost if {to} stays down" | "若 {to} 不重启，将会丢失",
 
         promised: "promised {ballot}" | "承诺 {ballot}",
         promised_none: "promised –" | "承诺 –",

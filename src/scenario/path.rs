@@ -1,4 +1,4 @@
-//! The path: scenarios of the gallery in an order, from the problem to a log, and on to Zab and ZooKeeper. Each answers the question that the one before leaves.
+//! The path: scenarios of the gallery in an order, from one decision to a log, and on to Zab and ZooKeeper. Each answers the question that the one before leaves.
 
 use super::gallery::{GalleryEntry, gallery};
 
@@ -13,8 +13,10 @@ pub struct PathStep {
 
 /// The steps, in their order.
 pub const PATH: [PathStep; 14] = [
-    PathStep { name: "no-quorum", question: ["What is the problem?", "问题出在哪里？"] },
     PathStep { name: "first-run", question: ["How do three nodes agree?", "三个节点怎样达成一致？"] },
+    PathStep {
+        name: "no-quorum", question: ["Why not let one server decide?", "为什么不让一台服务器决定？"]
+    },
     PathStep { name: "minority", question: ["Why does it take a majority?", "为什么需要超过半数？"] },
     PathStep {
         name: "value-adoption", question: ["Why propose what somebody else wants?", "为什么要提出别人的值？"]
@@ -45,13 +47,11 @@ impl PathStep {
     }
 }
 
-/// Where the path leads on from this step, to somebody who has finished these: to the next one that is still to come, and after the last to what was left out.
+/// The step after this one. After the last step, the first one that is not finished.
 pub fn next_step(from: &str, finished: &[&str]) -> Option<&'static PathStep> {
     let place = PATH.iter().position(|step| step.name == from)?;
     let is_open = |step: &&PathStep| step.name != from && !finished.contains(&step.name);
-    // The page opens with the second: whoever begins there has not met the problem yet.
-    let first = PATH[..place].first().filter(|_| place == 1);
-    first.into_iter().chain(&PATH[place..]).chain(&PATH[..place]).find(is_open)
+    PATH.get(place + 1).or_else(|| PATH.iter().find(is_open))
 }
 
 #[cfg(test)]
@@ -63,17 +63,17 @@ mod tests {
         for step in &PATH {
             assert!(step.entry().is_some(), "{}", step.name);
         }
-        assert_eq!(PATH[1].name, gallery()[0].name, "what the page opens with");
+        assert_eq!(PATH[0].name, gallery()[0].name, "what the page opens with");
     }
 
     #[test]
     fn it_leads_on_and_leaves_nothing_out() {
         let next = |from: &str, finished: &[&str]| next_step(from, finished).map(|step| step.name);
-        assert_eq!(next("first-run", &["first-run"]), Some("no-quorum"));
-        assert_eq!(next("no-quorum", &["first-run", "no-quorum"]), Some("minority"));
-        assert_eq!(next("first-run", &["no-quorum"]), Some("minority"));
-        assert_eq!(next("zk-fencing", &["no-quorum"]), Some("first-run"));
         let all = PATH.map(|step| step.name);
-        assert_eq!((next("duel", &all), next("duplicate", &[])), (None, None));
+        for pair in all.windows(2) {
+            assert_eq!([next(pair[0], &[]), next(pair[0], &all)], [Some(pair[1]); 2]);
+        }
+        assert_eq!(next("zk-fencing", &["first-run"]), Some("no-quorum"));
+        assert_eq!((next("zk-fencing", &all), next("duplicate", &[])), (None, None));
     }
 }

@@ -26,12 +26,16 @@ mod chaos;
 mod check;
 mod expectation;
 mod family;
+#[cfg(feature = "page")]
+mod found;
 mod history;
 mod judged;
 mod log;
 mod looks;
 mod lost;
 mod lost_commit;
+#[cfg(feature = "page")]
+mod progress;
 mod record;
 mod reel;
 mod searching;

@@ -10,21 +10,24 @@ use super::header::{HeaderProps, header};
 use super::host::Host;
 use super::i18n::Lang;
 use super::i18n::shell::{ShellWords, bilingual};
+use super::import::dropped;
 use super::inspector::{InspectorProps, inspector};
 use super::jumps::jumps;
 use super::keep::{self, Opening};
 use super::keyboard::use_keyboard;
 use super::lab::lab_chips;
+use super::look_ahead;
 use super::model::{Refusal, Selection};
-use super::notice::NoticeBar;
+use super::notice::Notices;
 use super::pace::{FAR_PAUSE_MILLISECONDS, is_far, use_wait};
-use super::platform;
+use super::platform::{self, Listener};
 use super::playground::{CAPTIONS_KEY, Playground};
 use super::realm::{RealmProps, below_stage};
 use super::spacetime::SpaceTime;
 use super::stage::Stage;
 use super::store::{Dialog, Page, Rest, Shown};
 use super::transport::{TransportProps, transport};
+use super::verdict;
 use super::whole_page::WholePageLink;
 use crate::protocol::Quorums;
 use crate::session::digest_text;
@@ -65,13 +68,15 @@ pub fn App(props: &AppProps) -> Html {
     keep::use_kept_theme(page.theme, embedded);
     keep::use_kept_run(&playground, &page.shown, page.playing, embedded);
     use_title(&page);
+    use_dropped_files(&playground, embedded);
+    use_look_ahead(&playground, page.shown.standing.edition);
     let picks = use_picks(&playground);
     let digest = use_digest(&playground, &page);
     use_settled_clock(&playground, &page);
     let rested = use_rested(&page.shown);
     let controls = embed.map_or(Controls::Full, |embed| embed.controls);
     let full = controls == Controls::Full;
-    let panel = use_panel(&page, &picks, read_only, full.then_some(&page.shown));
+    let panel = use_panel(&playground, &page, &picks, read_only, full.then_some(&page.shown));
     let diagram = use_diagram(&playground, &page, &picks, full.then_some(&page.shown));
     html! {
         <div class={classes!("app", embedded.then_some("embedded"), layout_class(controls))} data-digest={digest}>
@@ -115,7 +120,7 @@ pub fn App(props: &AppProps) -> Html {
 }
 
 fn playground_of(opening: Opening, embed: Option<Embed>) -> Playground {
-    let playground = Playground::new(opening.session, reads_captions(embed));
+    let playground = Playground::new(opening.session, opening.is_first, reads_captions(embed));
     if opening.kept {
         playground.mark_changed();
     }
@@ -162,6 +167,9 @@ fn stage(playground: &Playground, page: &Page, rested: &Rc<Shown>, picks: &Picks
                 <h1 class="visually-hidden">{ShellWords::of(page.lang).name}</h1>
             }
             {in_lab(shown, page.lang, embed.is_none_or(Embed::has_lab).then_some(playground))}
+            if shown.revision > 0 || shown.standing.edition > 0 {
+                {verdict::alerts(playground, page)}
+            }
             {caption(playground, page, embed)}
             if let Some(beside) = &shown.beside {
                 {stages(&StagesProps {
@@ -198,14 +206,41 @@ fn stage(playground: &Playground, page: &Page, rested: &Rc<Shown>, picks: &Picks
             if shown.revision > 0 {
                 <TermTip lang={page.lang} revision={shown.revision} />
             }
-            <div class="notices">
-                if page.rest == Some(Rest::Over) && can_go_on(embed) {
-                    {guide::over(playground, page, embed)}
-                }
-                <NoticeBar playground={playground.clone()} notice={page.notice.clone()} lang={page.lang} />
-            </div>
+            if page.notice.is_some() || matches!(page.rest, Some(Rest::Over)) || shown.standing.ended {
+                {notices(playground, page, embed)}
+            }
         </main>
     }
+}
+
+#[inline(never)]
+fn notices(playground: &Playground, page: &Page, embed: Option<Embed>) -> Html {
+    let end = if can_go_on(embed) { guide::over(playground, page, embed) } else { Html::default() };
+    html! { <Notices playground={playground.clone()} notice={page.notice.clone()} lang={page.lang} {end} /> }
+}
+
+/// A frame takes no files: its host chooses what it shows.
+#[hook]
+fn use_dropped_files(playground: &Playground, embedded: bool) {
+    let playground = playground.clone();
+    use_effect_with((), move |()| {
+        let listen = |kind| {
+            let (window, playground) = (platform::window().filter(|_| !embedded)?, playground.clone());
+            Some(Listener::new(&window, kind, move |event| dropped::on_drag(&playground, &event)))
+        };
+        let listeners = [listen("dragover"), listen("drop")];
+        move || drop(listeners)
+    });
+}
+
+#[hook]
+fn use_look_ahead(playground: &Playground, edition: u32) {
+    let playground = playground.clone();
+    use_effect_with(edition, move |edition| {
+        if *edition > 0 {
+            look_ahead::start(&playground);
+        }
+    });
 }
 
 /// What the bug lab has switched on, above the stage, in frames too; nothing, mostly, and then nothing of it is needed. With the playground it
@@ -232,13 +267,21 @@ fn use_rested(shown: &Rc<Shown>) -> Rc<Shown> {
 
 /// The panel, of what it is about; nothing where there is no room for it.
 #[hook]
-fn use_panel(page: &Page, picks: &Picks, read_only: bool, shown: Option<&Rc<Shown>>) -> Rc<Html> {
+fn use_panel(
+    playground: &Playground,
+    page: &Page,
+    picks: &Picks,
+    read_only: bool,
+    shown: Option<&Rc<Shown>>,
+) -> Rc<Html> {
     // (What the parts hand back is the same for as long as the page lives.)
-    let of = (shown.cloned(), page.looks_beside, page.lang, page.selection.clone());
-    use_memo(of, |(shown, ..)| shown.as_ref().map(|shown| panel(page, picks, read_only, shown)).unwrap_or_default())
+    let of = (shown.cloned(), page.looks_beside, page.lang, page.selection.clone(), page.tally());
+    use_memo(of, |(shown, ..)| {
+        shown.as_ref().map(|shown| panel(playground, page, picks, read_only, shown)).unwrap_or_default()
+    })
 }
 
-fn panel(page: &Page, picks: &Picks, read_only: bool, shown: &Rc<Shown>) -> Html {
+fn panel(playground: &Playground, page: &Page, picks: &Picks, read_only: bool, shown: &Rc<Shown>) -> Html {
     let shown = looked_at(page, shown);
     html! {
         <aside class="side" id="why" tabindex="0" aria-label={ShellWords::of(page.lang).why}>
@@ -253,6 +296,9 @@ fn panel(page: &Page, picks: &Picks, read_only: bool, shown: &Rc<Shown>) -> Html
                 on_select: picks.on_select.clone(),
                 read_only,
             })}
+            if page.tally().total > 0 {
+                {verdict::tally_button(playground, page)}
+            }
         </aside>
     }
 }

@@ -5,7 +5,6 @@ use super::i18n::beside::BesideWords;
 use super::i18n::fill::fill;
 use super::i18n::lab::variant_name;
 use super::i18n::log::{LogWords, entry_text};
-use super::i18n::shell::ShellWords;
 use super::i18n::zookeeper::ZooKeeperWords;
 use super::inspector::sentences;
 use super::model::{HistoryHandle, HistorySource, Refusal, Selection};
@@ -13,6 +12,7 @@ use super::playground::Playground;
 use super::realm::{RealmProps, below_stage};
 use super::stage::Stage;
 use super::store::{Action, Page, Shown};
+use super::verdict;
 use crate::protocol::{ProtocolName, Slot};
 use crate::scenario::Beside;
 use crate::session::{Difference, Differing, EventView, LogView, Session, View};
@@ -116,7 +116,7 @@ fn side(
             playground.select(selection);
         })
     };
-    let (holds, verdict) = ShellWords::of(page.lang).verdict(&shown.view, page.lang);
+    let (holds, verdict) = verdict::of_run(shown, page.lang);
     let selection = page.selection.clone().filter(|_| looks);
     html! {
         <section class={classes!("stage-side", looks.then_some("is-looked-at"))} aria-label={name.to_owned()}>
@@ -125,7 +125,7 @@ fn side(
                 <button type="button" class="chip" aria-pressed={looks.to_string()} title={format!("{name} · {}", words.look)} onclick={look}>
                     <span class="ellipsis">{ name.to_owned() }</span>
                 </button>
-                <span class={classes!("ellipsis", if holds { "ok" } else { "bad" })} title={verdict.clone()}>{ verdict }</span>
+                <span class={if holds { "ellipsis ok" } else { "bad" }} title={verdict.clone()}>{ verdict }</span>
             </header>
             <div class="stage-box" id={if is_beside { "stage-beside" } else { "stage" }} tabindex="-1">
                 <Stage view={shown.view.clone()} history={shown.history.clone()} clock={playground.clock()} lang={page.lang}

@@ -2,15 +2,15 @@
 //! run has captions at all: no caption ever covers a node, or moves one by coming and going. Where time waits for its reader, the button that goes
 //! on stands beside it. Of a run that is not the one that a caption was written for, that is said.
 
-use super::beside::ShownBeside;
 use super::embed::{Controls, Embed};
 use super::guide;
-use super::i18n::Lang;
 use super::i18n::beside::both_runs;
+use super::i18n::guide::GuideWords;
 use super::i18n::shell::{ShellWords, bilingual, words};
+use super::icons::{Sign, icon};
 use super::playground::Playground;
-use super::store::{Page, Rest, Shown};
-use yew::{Html, html};
+use super::store::{Departure, Page, Rest, Shown};
+use yew::{Html, classes, html};
 
 /// Whether a reader can go on where playing stops: a frame without controls has nothing to press.
 pub fn can_go_on(embed: Option<Embed>) -> bool {
@@ -31,23 +31,34 @@ pub fn caption(playground: &Playground, page: &Page, embed: Option<Embed>) -> Ht
     };
     // What the page opens with needs no explaining, and what explains comes a little later.
     let told = if view.position > 0 || facts.run > 0 { guide::explained(page.lang, text) } else { text.into() };
-    let run_changed = caption.is_some_and(|caption| caption.run_changed);
+    let warning = caption.and_then(|caption| warning(page, caption.run_changed));
     let waits = page.rest == Some(Rest::Caption) && can_go_on(embed);
     html! {
-        <div class="caption">
+        <div class={classes!("caption", warning.map(|_| "is-outdated"))}>
             // Keyed by its words: another caption comes in anew, so that the eye notices.
-            <p key={text.to_owned()}>{prefix(page.lang, beside.as_deref(), run_changed, facts.altered && caption.is_some())}{told}</p>
+            <p key={text.to_owned()}>
+                if let Some(warning) = warning {
+                    <strong>{icon(Sign::Warning)}{warning}</strong>{" "}
+                } else if beside.is_some() {
+                    <small>{both_runs(page.lang)}</small>
+                }
+                {told}
+            </p>
             if waits { {guide::go_on(playground, page.lang)} }
         </div>
     }
 }
 
-/// For what it was written, where that is not plain.
-fn prefix(lang: Lang, beside: Option<&ShownBeside>, run_changed: bool, altered: bool) -> Html {
-    let said = match (run_changed, altered) {
-        (true, _) => Some(ShellWords::of(lang).before_your_change),
-        (_, true) => Some(guide::without_mistake(lang)),
-        _ => beside.map(|_| both_runs(lang)),
-    };
-    said.map(|said| html! { <small>{said}</small> }).unwrap_or_default()
+/// Why the caption may not fit the run. `commanded`: the reader gave a command before the cursor.
+#[inline(never)]
+fn warning(page: &Page, commanded: bool) -> Option<&'static str> {
+    let (words, view) = (GuideWords::of(page.lang), &page.shown.view);
+    let departure = page.shown.standing.departure;
+    if commanded || departure == Some(Departure::Undone) {
+        Some(ShellWords::of(page.lang).before_your_change)
+    } else if departure == Some(Departure::Lab) && guide::has_mistake(view) {
+        Some(words.without_mistake)
+    } else {
+        (departure.is_some() || page.fails_as_written()).then_some(words.other_run)
+    }
 }

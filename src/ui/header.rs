@@ -9,6 +9,7 @@ use super::icons::{Sign, icon};
 use super::playground::Playground;
 use super::settings::settings;
 use super::store::{Dialog, Shown, Theme};
+use super::verdict;
 use std::rc::Rc;
 use yew::{Callback, Html, classes, html};
 
@@ -67,11 +68,10 @@ fn cluster_text(words: &ShellWords, props: &HeaderProps) -> Html {
 }
 
 fn verdict_chip(words: &ShellWords, props: &HeaderProps, onclick: Callback<yew::MouseEvent>) -> Html {
-    let own = words.verdict(&props.shown.view, props.lang);
-    // Of two runs the worse is told: each stage says its own.
-    let (holds, text) = match &props.shown.beside {
-        Some(beside) if own.0 => words.verdict(&beside.shown.view, props.lang),
-        _ => own,
+    // Before the first event there is no history to consult, so the first screen does without that code.
+    let (holds, text) = match props.shown.view.position {
+        0 => words.verdict(&props.shown.view, props.lang),
+        _ => verdict::of_both_runs(&props.shown, props.lang),
     };
     let (class, sign) = if holds { ("ok", Sign::Check) } else { ("bad", Sign::Cross) };
     html! {

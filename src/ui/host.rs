@@ -112,11 +112,11 @@ fn do_asked(playground: &Playground, line: &str) {
         "theme" => Theme::from_word(rest).into_iter().for_each(|theme| playground.dispatch(Action::Theme(theme))),
         "language" => Lang::from_tag(rest).into_iter().for_each(|lang| playground.dispatch(Action::Lang(lang))),
         "scenario" => match parse(rest) {
-            Ok(scenario) => drop(playground.show_run(Session::new(scenario))),
+            Ok(scenario) => playground.show_run(Session::new(scenario)),
             Err(error) => tell("failed", &[&"scenario", &error.line, &error.column, &error.problem]),
         },
         "link" => match open_link(rest, false) {
-            (Some(session), _) => drop(playground.show_run(session)),
+            (Some(session), _) => playground.show_run(session),
             (None, trouble) => {
                 let error = trouble.and_then(|trouble| trouble.error);
                 tell("failed", &[&"link", &"", &"", &error.map(|error| error.to_string()).unwrap_or_default()]);

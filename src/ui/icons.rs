@@ -17,6 +17,8 @@ pub enum Sign {
     Step,
     /// To the end.
     End,
+    /// Play again.
+    Replay,
     /// Undo.
     Undo,
     /// Redo.
@@ -35,6 +37,8 @@ pub enum Sign {
     Check,
     /// Fails.
     Cross,
+    /// Needs attention.
+    Warning,
     /// Draw anew.
     Dice,
 }
@@ -48,6 +52,7 @@ impl Sign {
             Sign::Pause => "M5 3v10M11 3v10",
             Sign::Step => "M4 3l6.5 5L4 13zM12.5 3v10",
             Sign::End => "M12 3v10M3 3l6.5 5L3 13z",
+            Sign::Replay => "M2.5 2.5V6H6M3 6a5.3 5.3 0 1 1 0 4",
             Sign::Undo => "M6 3 2.5 6.5 6 10M3 6.5h6.5a3.5 3.5 0 0 1 0 7H7",
             Sign::Redo => "M10 3l3.5 3.5L10 10M13 6.5H6.5a3.5 3.5 0 0 0 0 7H9",
             Sign::Down => "M4 6l4 4 4-4",
@@ -57,6 +62,7 @@ impl Sign {
             Sign::Close => "M3.5 3.5l9 9M12.5 3.5l-9 9",
             Sign::Check => "M3 8.5 6.5 12 13 4.5",
             Sign::Cross => "M4 4l8 8M12 4l-8 8",
+            Sign::Warning => "M8 2l6.5 12h-13zM8 6.5v3M8 11.8h.01",
             Sign::Dice => "M3 3h10v10H3zM6 6h.01M10 6h.01M8 8h.01M6 10h.01M10 10h.01",
         }
     }

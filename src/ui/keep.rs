@@ -33,6 +33,8 @@ pub struct Opening {
     pub session: Session,
     /// It was kept from before, or is otherwise worth keeping as it is.
     pub kept: bool,
+    /// It is the built-in first scenario.
+    pub is_first: bool,
     /// What was wrong with the link in the address, or with the kept run.
     pub trouble: Option<LinkTrouble>,
 }
@@ -45,11 +47,11 @@ pub fn opening(embedded: bool) -> Opening {
     if place != Place::default() || (!embedded && platform::kept(browser::RUN_KEY).is_some()) {
         platform::load_second();
         match reopened(place, embedded) {
-            (Some((session, kept)), trouble) => return Opening { session, kept, trouble },
+            (Some((session, kept)), trouble) => return Opening { session, kept, is_first: false, trouble },
             (None, found) => trouble = found,
         }
     }
-    Opening { session: Session::new(first_scenario()), kept: false, trouble }
+    Opening { session: Session::new(first_scenario()), kept: false, is_first: true, trouble }
 }
 
 /// The run that was here, or that the address names, or that was kept last; and whether somebody had changed it.

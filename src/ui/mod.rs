@@ -9,6 +9,8 @@
 //! - `app`: the layout, and who gets which part of the store. `header`, `caption`, `transport`, `dialogs`: the shell around the
 //!   stage. `keyboard`: every key. `announcer`: each step, told to screen readers.
 //! - `guide`: what leads on from a caption and from the end of a run, the path, and what the field's terms mean. `jumps`: the ways about a narrow page.
+//! - `verdict`: broken properties and failed expectations. `look_ahead`: finds those failures before the reader gets there.
+//! - `import`: pasted and dropped text. `proposal`: typed values.
 //! - `lab`: the chips that say which mistakes are switched on. `checks`: searches and chaos that were asked for, and the way to the checker's
 //!   worker.
 //! - `stage`, `spacetime`, `inspector`: the run itself, seen from three sides. `model`: what they share; `clock`: the time that they show; `carry`: what
@@ -31,11 +33,13 @@ mod guide;
 mod header;
 mod host;
 mod icons;
+mod import;
 pub mod inspector;
 mod jumps;
 mod keep;
 mod keyboard;
 mod lab;
+mod look_ahead;
 pub mod measure;
 mod menu;
 pub mod model;
@@ -51,6 +55,7 @@ pub mod spacetime;
 pub mod stage;
 mod store;
 mod transport;
+mod verdict;
 mod visible;
 mod whole_page;
 

@@ -8,18 +8,22 @@ use super::i18n::naming::{command_name, refusal_text};
 use super::i18n::panels::PanelWords;
 use super::i18n::shell::{ShellWords, bilingual};
 use super::icons::{Sign, icon};
+use super::import::dropped::MAX_FILE_MEGABYTES;
 use super::lab::lab_sentences;
-use super::platform::{KeepError, Timeout};
+use super::measure::use_size;
+use super::platform::{self, KeepError, Timeout};
 use super::playground::Playground;
-use super::store::{Action, Dialog, KeepTrouble, Notice, Shown};
-use yew::{Callback, Html, Properties, component, html, use_effect_with};
+use super::store::{Action, Dialog, FileTrouble, KeepTrouble, Notice, Shown};
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
+use yew::{Callback, Html, Properties, component, html, use_effect_with, use_node_ref};
 
 /// Long enough to read two lines.
 const SHOWN_MILLISECONDS: i32 = 7_000;
 /// Long enough to decide.
 const ANSWERABLE_MILLISECONDS: i32 = 20_000;
 
-/// Properties of [`NoticeBar`].
+/// Properties of [`Notices`].
 #[derive(Properties, PartialEq)]
 pub struct NoticeProps {
     /// The run.
@@ -28,11 +32,16 @@ pub struct NoticeProps {
     pub notice: Option<(u32, Notice)>,
     /// The language.
     pub lang: Lang,
+    /// What is offered at the end of the run.
+    pub end: Html,
 }
 
-/// The notice, where one is shown. (Screen readers hear it from the announcer.)
+/// The run's end and the passing notice. (Screen readers hear that from the announcer.)
 #[component]
-pub fn NoticeBar(props: &NoticeProps) -> Html {
+pub fn Notices(props: &NoticeProps) -> Html {
+    let root = use_node_ref();
+    let size = use_size(&root);
+    use_effect_with(size, |size| reserve_height(size.map_or(0.0, |(_, height)| height)));
     use_effect_with((props.notice.clone(), props.playground.clone()), |(notice, playground)| {
         let timeout = notice.as_ref().and_then(|(number, notice)| {
             let (number, playground) = (*number, playground.clone());
@@ -42,11 +51,18 @@ pub fn NoticeBar(props: &NoticeProps) -> Html {
         });
         move || drop(timeout)
     });
-    props.notice.as_ref().map(|(number, notice)| told(props, *number, notice)).unwrap_or_default()
+    let passing = props.notice.as_ref().map(|(number, notice)| told(props, *number, notice));
+    html! { <div class="notices" ref={root}>{props.end.clone()}{passing}</div> }
 }
 
-/// The notice with what can be done about it. (Apart: the first screen has none.)
-#[inline(never)]
+/// Tells the style sheet how much room to make, so that the notices cover no explanation.
+fn reserve_height(pixels: f64) {
+    if let Some(root) = platform::root().and_then(|root| root.dyn_into::<HtmlElement>().ok()) {
+        let _ = root.style().set_property("--notices-height", &format!("{pixels}px"));
+    }
+}
+
+/// The notice with what can be done about it.
 fn told(props: &NoticeProps, number: u32, notice: &Notice) -> Html {
     let words = ShellWords::of(props.lang);
     let panels = PanelWords::of(props.lang);
@@ -95,6 +111,9 @@ pub fn notice_text(lang: Lang, notice: &Notice, shown: &Shown) -> String {
             said.extend(lab_sentences(lang, &shown.view));
             said.join(lang.pick(" ", ""))
         }
+        Notice::FileRefused(FileTrouble::Several) => panels.file_several.to_owned(),
+        Notice::FileRefused(FileTrouble::TooLarge) => fill(panels.file_too_large, &[("count", &MAX_FILE_MEGABYTES)]),
+        Notice::FileRefused(FileTrouble::NoText) => panels.file_no_text.to_owned(),
         Notice::NotKept(KeepTrouble::OnlyHere) => KeepingWords::of(lang).only_here.to_owned(),
         Notice::NotKept(KeepTrouble::Browser(KeepError::NoStorage)) => panels.not_kept_browser.to_owned(),
         Notice::NotKept(KeepTrouble::Browser(KeepError::Full)) => panels.not_kept_full.to_owned(),

@@ -4,14 +4,16 @@
 mod looking;
 mod out;
 mod reading;
+mod standing;
 
 pub use looking::look;
 pub use reading::CAPTIONS_KEY;
 
+use super::guide;
 use super::model::{Clock, HistoryHandle, Refusal, Selection};
 use super::platform::{self, Timeout};
 use super::running::RunningSession;
-use super::store::{Action, Dialog, FASTEST_SEEN, Notice, Page, Rest, SPEEDS, Shown};
+use super::store::{Action, Dialog, FASTEST_SEEN, Notice, Page, Rest, SPEEDS, Shown, Standing};
 use super::transport::{Driver, Stops, Tempo};
 use crate::chaos::Terms;
 use crate::check::Allowance;
@@ -80,13 +82,18 @@ enum Change {
 }
 
 impl Playground {
-    /// A playground with this run in it. Playing stops where a caption comes into force, or it does not.
-    pub fn new(session: Session, pause_at_captions: bool) -> Self {
+    /// A playground with this run in it. Playing stops where a caption comes into force, or it does not. `is_first`: it is the built-in first scenario.
+    pub fn new(session: Session, is_first: bool, pause_at_captions: bool) -> Self {
         let session = Rc::new(RunningSession(RefCell::new(session)));
         let facts = Rc::new(facts_of(&session.0.borrow(), 0));
         let (view, before, event) = look(&session.0.borrow(), None);
         let history = HistoryHandle::new(session.clone(), 0);
-        let shown = Shown { view, before, event, history, beside: None, facts, tempo: Tempo::EVEN, revision: 0 };
+        let standing = match is_first {
+            true => Standing::default(),
+            false => standing::after_edit(&session.0.borrow(), None, &view, Standing::default()),
+        };
+        let shown =
+            Shown { view, before, event, history, beside: None, facts, standing, tempo: Tempo::EVEN, revision: 0 };
         let shown = with_beside(&session, shown, 0, None);
         let clock = Clock::default();
         clock.show(tick_of(&shown.view));
@@ -419,17 +426,20 @@ impl Playground {
     }
 
     /// Shows another run, and says nothing of it: the page around the frame has asked for it.
-    pub fn show_run(&self, session: Session) -> Session {
+    pub fn show_run(&self, session: Session) {
+        self.swap_run(session, false);
+    }
+
+    fn swap_run(&self, session: Session, keep_old: bool) {
         self.pause();
         let old = self.0.session.0.replace(session);
+        self.0.previous.replace(keep_old.then_some(old));
         self.0.runs_opened.set(self.0.runs_opened.get() + 1);
         self.refresh(Change::Replaced);
-        old
     }
 
     fn replace(&self, session: Session) {
-        let old = self.show_run(session);
-        self.0.previous.replace(Some(old));
+        self.swap_run(session, true);
         self.notify(Notice::Opened);
         // After the dialog that it was picked in has given the focus back: Space shall play, and not press the button behind it.
         self.0.focusing.replace(Timeout::new(FOCUS_AFTER_MILLISECONDS, || platform::focus("stage")));
@@ -531,7 +541,17 @@ impl Playground {
         self.0.revision.set(self.0.revision.get() + 1);
         let history = HistoryHandle::new(self.0.session.clone(), self.0.stamp.get());
         let revision = self.0.revision.get();
-        let shown = Shown { view, before, event, history, beside: None, facts, tempo: Tempo::EVEN, revision };
+        let standing = self.read(|session| match change {
+            Change::Moved => standing::after_move(session, &view, old.standing),
+            Change::Commanded | Change::Replaced => {
+                standing::after_edit(session, self.0.previous.borrow().as_ref(), &view, old.standing)
+            }
+        });
+        let just_ended = standing.ended && !old.standing.ended;
+        if just_ended {
+            guide::finish_lesson(&facts.title);
+        }
+        let shown = Shown { view, before, event, history, beside: None, facts, standing, tempo: Tempo::EVEN, revision };
         // Of a run that was made anew nothing is comparable.
         let comparable = (change == Change::Moved).then_some(&*old);
         let mut shown = with_beside(&self.0.session, shown, self.0.stamp.get(), comparable);
@@ -552,7 +572,7 @@ impl Playground {
         }
         self.dispatch(Action::Show(shown));
         if reads {
-            self.come_to_rest(captioned);
+            self.come_to_rest(captioned, just_ended);
         }
     }
 }

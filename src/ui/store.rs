@@ -9,7 +9,7 @@ use super::platform::KeepError;
 use super::transport::Tempo;
 use crate::scenario::Bilingual;
 use crate::scenario::link::LinkError;
-use crate::session::{EventView, View};
+use crate::session::{EventView, Session, View};
 use crate::sim::{Command, CommandError};
 use std::rc::Rc;
 use yew::Reducible;
@@ -29,6 +29,8 @@ pub struct Shown {
     pub beside: Option<Rc<ShownBeside>>,
     /// What the run is called.
     pub facts: Rc<Facts>,
+    /// How it relates to its scenario.
+    pub standing: Standing,
     /// How time goes on from here, if it passes.
     pub tempo: Tempo,
     /// Counts up with every change, so that two equal views at different times can be told apart.
@@ -52,8 +54,71 @@ pub struct Facts {
     pub about: Bilingual,
     /// Captions will come (or have come): room is kept for them.
     pub captioned: bool,
-    /// They were written for a run without the mistakes that are switched on in this one.
-    pub altered: bool,
+}
+
+/// How a run relates to its scenario.
+#[derive(Clone, Copy, Default, Debug)]
+pub struct Standing {
+    /// Counts up when another run or branch is shown, or its commands change. The untouched first scenario has 0: it needs no examining, so the first
+    /// screen does without that code.
+    pub edition: u32,
+    /// The scenario has captions, and the cursor is at or past its end.
+    pub ended: bool,
+    /// The reader has given a command in this branch.
+    pub commanded: bool,
+    /// How else the run differs from the one that the captions describe.
+    pub departure: Option<Departure>,
+    /// Its expectations, as far as it was played.
+    pub tally: Tally,
+}
+
+impl Standing {
+    /// Whether the reader has changed the run, so that a failed expectation says nothing about the scenario.
+    pub fn is_changed(&self) -> bool {
+        self.commanded || matches!(self.departure, Some(Departure::Undone | Departure::Lab))
+    }
+}
+
+/// How a run differs from the one that its captions describe.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Departure {
+    /// One of the scenario's commands was undone.
+    Undone,
+    /// The scenario runs with other mistakes or quorums.
+    Lab,
+    /// A scenario of the gallery runs with other settings or commands.
+    Edited,
+}
+
+/// Counts of a run's expectations.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub struct Tally {
+    pub met: usize,
+    pub failed: usize,
+    pub total: usize,
+    /// How many lines were judged, including each `run until` that met its goal.
+    pub judged: usize,
+}
+
+impl Tally {
+    /// Those of the branch shown.
+    pub fn of(session: &Session) -> Self {
+        let all = session.expectations();
+        let count = |held| all.iter().filter(|expected| expected.held == Some(held)).count();
+        Self { met: count(true), failed: count(false), total: all.len(), judged: session.verdict_count() }
+    }
+
+    /// How many the run has not reached.
+    pub fn open(self) -> usize {
+        self.total - self.met - self.failed
+    }
+}
+
+/// A copy of the run that was played ahead, and in which an expectation failed.
+#[derive(Clone, PartialEq)]
+pub struct Forecast {
+    pub session: Shared<Session>,
+    pub tally: Tally,
 }
 
 /// The dialogs. At most one is open.
@@ -65,12 +130,16 @@ pub enum Dialog {
     NewRun,
     /// The run as text.
     Text,
+    /// The text of a dropped file that needs a correction or a choice.
+    DroppedText(Rc<str>),
     /// Links, text, embedding code.
     Share,
     /// The keys.
     Keys,
     /// The properties, and what proves that one fails.
     Properties,
+    /// The scenario's expectations.
+    Expectations,
     /// The search: every schedule.
     Check,
     /// The bug lab: mistakes, and the sizes of quorums.
@@ -111,6 +180,17 @@ pub enum Notice {
     Opened,
     /// The run is not kept over a reload, for this reason.
     NotKept(KeepTrouble),
+    /// A dropped file was not opened.
+    FileRefused(FileTrouble),
+}
+
+/// Why a dropped file was not opened.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum FileTrouble {
+    Several,
+    TooLarge,
+    /// It is a folder, is binary, or has an unknown encoding.
+    NoText,
 }
 
 /// Why the run is not kept over a reload.
@@ -202,6 +282,8 @@ pub const NORMAL_SPEED: usize = 9;
 pub struct Page {
     /// The run.
     pub shown: Rc<Shown>,
+    /// What looking ahead in it has found.
+    forecast: Option<Forecast>,
     /// Time is passing.
     pub playing: bool,
     /// Why it stands still by itself, if it does.
@@ -233,6 +315,7 @@ impl Page {
     pub fn new(shown: Rc<Shown>, lang: Lang, theme: Theme) -> Self {
         Self {
             shown,
+            forecast: None,
             playing: false,
             rest: None,
             speed: NORMAL_SPEED,
@@ -247,12 +330,29 @@ impl Page {
             theme,
         }
     }
+
+    /// The forecast, while it knows more than the run itself.
+    pub fn forecast_ahead(&self) -> Option<&Forecast> {
+        self.forecast.as_ref().filter(|forecast| forecast.tally.judged > self.shown.standing.tally.judged)
+    }
+
+    /// The expectations, as far as they are known.
+    pub fn tally(&self) -> Tally {
+        self.forecast_ahead().map_or(self.shown.standing.tally, |forecast| forecast.tally)
+    }
+
+    /// Whether an expectation fails although the reader has changed nothing.
+    pub fn fails_as_written(&self) -> bool {
+        self.tally().failed > 0 && !self.shown.standing.is_changed()
+    }
 }
 
 /// What can happen to the page.
 pub enum Action {
     /// The run has changed, or the cursor.
     Show(Rc<Shown>),
+    /// Looking ahead has found a failing expectation.
+    Forecast(Forecast),
     /// Time begins to pass, or stops.
     Play(bool),
     /// It has come to rest by itself; or what is said of that has been read.
@@ -292,6 +392,7 @@ impl Reducible for Page {
         let mut next = (*self).clone();
         match action {
             Action::Show(shown) => next.show(shown),
+            Action::Forecast(forecast) => next.forecast = Some(forecast),
             Action::Play(playing) => {
                 next.playing = playing;
                 if playing {
@@ -359,6 +460,13 @@ impl Page {
         if another_run || place(old) != place(new) {
             self.rest = None;
         }
+        if old.standing.edition != new.standing.edition {
+            self.forecast = None;
+        }
+        if old.view.position != new.view.position {
+            // The reader has begun with the new run, and the explanation needs the room.
+            self.notice.take_if(|(_, notice)| *notice == Notice::Opened);
+        }
         self.drop_passing_notice();
         self.shown = shown;
     }
@@ -368,7 +476,7 @@ impl Page {
         self.notice = Some((number, notice));
     }
 
-    /// What was said belongs to what was shown; only the offer to go back, or to see what was found, and what cannot be kept, outlive a few steps.
+    /// What was said belongs to what was shown; only the notices that ask for a decision stay.
     fn drop_passing_notice(&mut self) {
         self.notice = self
             .notice

@@ -211,7 +211,7 @@ async fn a_cut_link_loses_what_falls_due(lab: Lab) -> Result<()> {
     node_is(&page, "n1", "isolated").await?;
     page.find("button", "Link n1 – n2, cut both ways").await?;
     page.press("Escape").await?;
-    page.find("button", containing("from n1 to n2, due in 20, will be lost: the link is cut")).await?;
+    page.find("button", containing("from n1 to n2, due in 20, will be lost if the link stays cut")).await?;
     step_to(&page, "21+1").await?;
     heard(&page, "is lost on a cut link.").await?;
     page.click("button", "Faults").await?;

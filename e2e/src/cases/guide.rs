@@ -17,7 +17,7 @@ pub const CASES: &[Case] = cases![
     what_only_sets_the_stage_passes_quickly,
     terms_say_what_they_mean,
     a_mistake_without_harm_leads_to_check,
-    a_notice_covers_neither_stage_nor_diagram,
+    a_notice_covers_nothing,
     a_phone_leads_to_everything,
     a_phone_shows_that_there_are_two_runs,
 ];
@@ -145,19 +145,25 @@ async fn a_mistake_without_harm_leads_to_check(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-async fn a_notice_covers_neither_stage_nor_diagram(lab: Lab) -> Result<()> {
+async fn a_notice_covers_nothing(lab: Lab) -> Result<()> {
     const COVERED: &str = "
         const box = (one) => document.querySelector(one).getBoundingClientRect();
         const notice = box('.notice');
-        const apart = (other) => notice.top >= other.bottom || notice.bottom <= other.top || notice.left >= other.right || notice.right <= other.left;
-        return notice.width > 100 && apart(box('.diagram')) && apart(box('#stage'))";
-    let page = opened(&lab, &Want::default(), "A duel, and how it ends").await?;
-    page.find("button", "Back to the run before").await?;
-    page.until("the notice covers nothing that one looks at", COVERED).await?;
-    lab.calm(&page).await
+        const apart = (other) => [notice.top - other.bottom, other.top - notice.bottom, notice.left - other.right, other.left - notice.right]
+            .some((gap) => Math.round(gap) >= 0);
+        return notice.width > 100 && ['.diagram', '#stage', '#why', '.caption', '.announcer'].map(box).every(apart)";
+    for want in [Want::default(), phone()] {
+        let page = opened(&lab, &want, "A duel, and how it ends").await?;
+        page.find("button", "Back to the run before").await?;
+        page.until("the notice covers nothing that one looks at", COVERED).await?;
+        press_on(&page, "ArrowRight").await?;
+        ensure!(!page.has("button", "Back to the run before").await?, "the notice outlasts the first step");
+        lab.calm(&page).await?;
+    }
+    Ok(())
 }
 
-fn phone() -> Want {
+pub fn phone() -> Want {
     Want { size: (390, 844), reduced_motion: true, ..Want::default() }
 }
 

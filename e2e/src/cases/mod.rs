@@ -10,17 +10,20 @@ mod faults;
 mod forced_colors;
 mod guide;
 mod hosts;
+mod input;
 mod keeping;
 mod keyboard;
 mod lab;
 mod log;
 mod motion;
+mod path;
 mod person;
 mod recipes;
 mod settings;
 mod share;
 mod smoke;
 mod time;
+mod verdicts;
 mod zookeeper;
 
 use crate::suite::Case;
@@ -33,6 +36,9 @@ pub fn all() -> impl Iterator<Item = &'static Case> {
         time::CASES,
         motion::CASES,
         guide::CASES,
+        path::CASES,
+        verdicts::CASES,
+        input::CASES,
         faults::CASES,
         branches::CASES,
         share::CASES,

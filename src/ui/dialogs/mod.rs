@@ -6,6 +6,7 @@ mod check;
 mod check_entry;
 mod choice;
 mod copy_field;
+mod expectations;
 mod formats;
 mod frame_code;
 mod gallery;
@@ -59,12 +60,14 @@ pub fn open_dialog(playground: &Playground, page: &Page) -> Html {
     match dialog {
         Dialog::Gallery => gallery::gallery_dialog(&props),
         Dialog::NewRun => html! { <new_run::NewRun ..props /> },
-        Dialog::Text => html! { <text::TextDialog ..props /> },
+        Dialog::Text => html! { <text::TextDialog dialog={props} /> },
+        Dialog::DroppedText(text) => html! { <text::TextDialog dialog={props} dropped={text.clone()} /> },
         Dialog::Check => html! { <check::CheckDialog checks={page.checks.clone()} dialog={props} /> },
         Dialog::Lab => html! { <lab::LabDialog ..props /> },
         Dialog::Share => html! { <share::Share ..props /> },
         Dialog::Keys => keys::keys_dialog(&props),
-        Dialog::Properties => properties::properties_dialog(&props),
+        Dialog::Properties => properties::properties_dialog(&props, page),
+        Dialog::Expectations => expectations::expectations_dialog(&props, page),
         Dialog::LinkTrouble(trouble) => trouble::trouble_dialog(&props, trouble),
     }
 }

@@ -1,56 +1,54 @@
 //! Whether the run is still correct: the properties with the votes that break one, what is chosen, what the scenario expects.
 
+use super::expectations::{expectation_list, go_to};
 use super::{DialogProps, Modal};
-use crate::session::{ExpectationView, PropertyView, View};
+use crate::session::PropertyView;
 use crate::ui::beside::names;
-use crate::ui::i18n::Lang;
 use crate::ui::i18n::dialogs::DialogWords;
 use crate::ui::i18n::fill::fill;
 use crate::ui::i18n::log::log_property;
 use crate::ui::i18n::naming::{node_list, vote_text};
-use crate::ui::i18n::shell::ShellWords;
+use crate::ui::i18n::verdict::VerdictWords;
 use crate::ui::i18n::zab::order_name;
 use crate::ui::icons::{Sign, icon};
 use crate::ui::inspector::breach_text;
+use crate::ui::store::{Page, Shown};
+use crate::ui::verdict::{broken_at, first_broken};
 use crate::world::Property;
 use yew::{Html, classes, html};
 
 /// The dialog.
-pub fn properties_dialog(props: &DialogProps) -> Html {
+pub fn properties_dialog(props: &DialogProps, page: &Page) -> Html {
     let words = DialogWords::of(props.lang);
-    let expectations = props.playground.expectations();
+    let expectations = props.playground.read(|session| session.expectations());
     html! {
         <Modal key="properties" title={words.properties} lang={props.lang} on_close={props.on_close.clone()} class="modal-wide">
             <p class="dim">{words.properties_about}</p>
-            for (name, view) in runs(props) {
-                { run(props.lang, name, view) }
+            for (name, shown) in runs(props) {
+                { run(props, name, shown) }
             }
             if !expectations.is_empty() {
                 <h3>{words.expectations}</h3>
-                <ul class="plain-list">
-                    for (place, expected) in expectations.iter().enumerate() {
-                        <li key={place} class="expectation">{expectation(words, expected)}</li>
-                    }
-                </ul>
+                {expectation_list(props, page)}
             }
         </Modal>
     }
 }
 
 /// The run that is shown; where another stands beside it, both with their names, and first the one of which the header tells.
-fn runs(props: &DialogProps) -> Vec<(Option<String>, &View)> {
-    let own = &props.shown.view;
+fn runs(props: &DialogProps) -> Vec<(Option<String>, &Shown)> {
+    let own = &*props.shown;
     let Some(beside) = &props.shown.beside else { return vec![(None, own)] };
-    let [own_name, other_name] = names(props.lang, own.protocol, beside);
-    let mut runs = vec![(Some(own_name), &**own), (Some(other_name), &*beside.shown.view)];
-    let holds = |view: &View| ShellWords::of(props.lang).verdict(view, props.lang).0;
-    if holds(own) && !holds(&beside.shown.view) {
+    let [own_name, other_name] = names(props.lang, own.view.protocol, beside);
+    let mut runs = vec![(Some(own_name), own), (Some(other_name), &*beside.shown)];
+    if first_broken(own).is_none() && first_broken(&beside.shown).is_some() {
         runs.reverse();
     }
     runs
 }
 
-fn run(lang: Lang, name: Option<String>, view: &View) -> Html {
+fn run(props: &DialogProps, name: Option<String>, shown: &Shown) -> Html {
+    let (lang, view) = (props.lang, &shown.view);
     let words = DialogWords::of(lang);
     let chosen = view.chosen.iter().map(|chosen| {
         let values: [(&str, &dyn std::fmt::Display); 2] =
@@ -62,7 +60,7 @@ fn run(lang: Lang, name: Option<String>, view: &View) -> Html {
             { for name.map(|name| html! { <p class="run-name">{name}</p> }) }
             <ul class="judged-list">
                 for judged in view.properties.iter() {
-                    <li key={judged.property.word()}>{property(lang, words, judged)}</li>
+                    <li key={judged.property.word()}>{property(props, shown, judged)}</li>
                 }
             </ul>
             <h3>{words.chosen}</h3>
@@ -79,7 +77,8 @@ fn run(lang: Lang, name: Option<String>, view: &View) -> Html {
     }
 }
 
-fn property(lang: Lang, words: &DialogWords, judged: &PropertyView) -> Html {
+fn property(props: &DialogProps, shown: &Shown, judged: &PropertyView) -> Html {
+    let (lang, words) = (props.lang, DialogWords::of(props.lang));
     let (name, about) = match judged.property {
         Property::Agreement => (words.agreement, words.agreement_about),
         Property::Validity => (words.validity, words.validity_about),
@@ -91,7 +90,8 @@ fn property(lang: Lang, words: &DialogWords, judged: &PropertyView) -> Html {
             log_property(lang, judged.property)
         }
     };
-    let holds = judged.breach.is_none();
+    let broken_at = shown.history.read(|history| broken_at(judged.property, &shown.view, history));
+    let holds = judged.breach.is_none() && broken_at.is_none();
     let (class, sign, verdict) = match holds {
         true => ("ok", Sign::Check, words.holds),
         false => ("bad", Sign::Cross, words.fails),
@@ -104,17 +104,10 @@ fn property(lang: Lang, words: &DialogWords, judged: &PropertyView) -> Html {
                 <p class="dim">{about}</p>
                 if let Some(breach) = &judged.breach {
                     <p class="proof"><b>{words.proof}</b>{" "}{breach_text(lang, breach)}</p>
+                } else if let Some(moment) = broken_at {
+                    <p class="proof with-button">{fill(VerdictWords::of(lang).broken_earlier, &[("moment", &moment)])}{go_to(props, moment)}</p>
                 }
             </div>
         </>
     }
-}
-
-fn expectation(words: &DialogWords, expected: &ExpectationView) -> Html {
-    let (class, verdict) = match expected.held {
-        Some(true) => ("ok", words.expectation_met),
-        Some(false) => ("bad", words.expectation_failed),
-        None => ("dim", words.expectation_waiting),
-    };
-    html! { <><code>{expected.text.clone()}</code><span {class}>{verdict}</span></> }
 }

@@ -1,26 +1,56 @@
 //! The run as text, to read, change and play anew. What was typed is kept until it is played or thrown away.
 
 use super::{DialogProps, Modal};
-use crate::scenario::{ScenarioError, lines, parse_all};
+use crate::scenario::{ScenarioError, lines};
+use crate::ui::i18n::Lang;
 use crate::ui::i18n::dialogs::DialogWords;
-use crate::ui::i18n::problems::problem_text;
+use crate::ui::i18n::fill::fill;
+use crate::ui::i18n::problems::{link_problem_text, problem_text};
+use crate::ui::i18n::shell::{ShellWords, bilingual};
+use crate::ui::import::{Import, Obstacle};
+use std::rc::Rc;
 use web_sys::HtmlTextAreaElement;
-use yew::{Callback, Event, Html, InputEvent, TargetCast, component, html, use_effect_with, use_node_ref, use_state};
+use yew::{
+    Callback, Event, Html, InputEvent, Properties, TargetCast, component, html, use_effect_with, use_node_ref,
+    use_state,
+};
+
+/// Properties of [`TextDialog`].
+#[derive(Properties, PartialEq)]
+pub struct TextProps {
+    /// What every dialog gets.
+    pub dialog: DialogProps,
+    /// A dropped file to show in place of the run's text.
+    #[prop_or_default]
+    pub dropped: Option<Rc<str>>,
+}
 
 /// The dialog.
 #[component]
-pub fn TextDialog(props: &DialogProps) -> Html {
+pub fn TextDialog(TextProps { dialog: props, dropped }: &TextProps) -> Html {
     let words = DialogWords::of(props.lang);
     let playground = props.playground.clone();
     let several = props.shown.view.branches.len() > 1;
     let all_branches = use_state(|| several);
     let recorded = playground.text(*all_branches);
     let draft = use_state(|| playground.draft());
-    let began_with_draft = use_state(|| draft.is_some());
-    let errors = use_state(Vec::<ScenarioError>::new);
+    let intro = use_state(|| if draft.is_some() { words.text_draft } else { words.text_about });
+    let obstacle = use_state(|| None);
     let field = use_node_ref();
-    use_effect_with(((*errors).clone(), field.clone()), |(errors, field)| {
-        if let (Some(error), Some(field)) = (errors.first(), field.cast::<HtmlTextAreaElement>()) {
+    use_effect_with(dropped.clone(), {
+        let (draft, intro, obstacle) = (draft.setter(), intro.setter(), obstacle.setter());
+        move |dropped| {
+            if let Some(text) = dropped {
+                draft.set(Some(text.to_string()));
+                intro.set(words.text_dropped);
+                obstacle.set(Import::read(text).err());
+            }
+        }
+    });
+    use_effect_with(((*obstacle).clone(), field.clone()), |(obstacle, field)| {
+        if let (Some(Obstacle::Errors(errors)), Some(field)) = (obstacle, field.cast::<HtmlTextAreaElement>())
+            && let Some(error) = errors.first()
+        {
             show_place(&field, error);
         }
     });
@@ -32,32 +62,38 @@ pub fn TextDialog(props: &DialogProps) -> Html {
         })
     };
     let oninput = {
-        let set_draft = set_draft.clone();
+        let (set_draft, obstacle) = (set_draft.clone(), obstacle.clone());
         Callback::from(move |event: InputEvent| {
+            // The choices would open the text as it was before this edit.
+            if matches!(*obstacle, Some(Obstacle::Several(_))) {
+                obstacle.set(None);
+            }
             set_draft.emit(Some(event.target_unchecked_into::<HtmlTextAreaElement>().value()));
         })
     };
+    let open = {
+        let (set_draft, on_close) = (set_draft.clone(), props.on_close.clone());
+        Callback::from(move |import: Import| {
+            set_draft.emit(None);
+            on_close.emit(());
+            import.open(&playground);
+        })
+    };
     let apply = {
-        let (field, errors, set_draft, playground) =
-            (field.clone(), errors.clone(), set_draft.clone(), playground.clone());
-        let on_close = props.on_close.clone();
+        let (field, obstacle, open) = (field.clone(), obstacle.setter(), open.clone());
         Callback::from(move |_| {
             let Some(field) = field.cast::<HtmlTextAreaElement>() else { return };
-            match parse_all(&field.value()) {
-                Ok(scenario) => {
-                    set_draft.emit(None);
-                    on_close.emit(());
-                    playground.open_scenario(scenario);
-                }
-                Err(found) => errors.set(found),
+            match Import::read(&field.value()) {
+                Ok(import) => open.emit(import),
+                Err(found) => obstacle.set(Some(found)),
             }
         })
     };
     let discard = {
-        let (errors, set_draft, began) = (errors.clone(), set_draft, began_with_draft.clone());
+        let (obstacle, intro) = (obstacle.setter(), intro.setter());
         Callback::from(move |_| {
-            errors.set(Vec::new());
-            began.set(false);
+            obstacle.set(None);
+            intro.set(words.text_about);
             set_draft.emit(None);
         })
     };
@@ -68,15 +104,14 @@ pub fn TextDialog(props: &DialogProps) -> Html {
         })
     };
     let value = draft.as_ref().unwrap_or(&recorded).clone();
+    let invalid = matches!(*obstacle, Some(Obstacle::Errors(_) | Obstacle::Link(_)));
     html! {
         <Modal title={words.text} lang={props.lang} on_close={props.on_close.clone()} class="modal-wide modal-tall">
-            <p class="dim">{if *began_with_draft { words.text_draft } else { words.text_about }}</p>
+            <p class="dim">{*intro}</p>
             <textarea ref={field} class="scenario-text" {value} {oninput} spellcheck="false" autocomplete="off" wrap="off"
-                aria-label={words.text_field} aria-invalid={(!errors.is_empty()).then_some("true")} aria-describedby="text-error" />
+                aria-label={words.text_field} aria-invalid={invalid.then_some("true")} aria-describedby="text-error" />
             <div id="text-error" class="wrong" role="alert">
-                for error in errors.iter() {
-                    <p>{problem_text(props.lang, error)}</p>
-                }
+                {obstacle.as_ref().map(|obstacle| explain(props.lang, obstacle, &open))}
             </div>
             <div class="modal-buttons">
                 if several && draft.is_none() {
@@ -90,6 +125,25 @@ pub fn TextDialog(props: &DialogProps) -> Html {
             </div>
         </Modal>
     }
+}
+
+/// Says what is wrong with the text, or offers its scenarios.
+fn explain(lang: Lang, obstacle: &Obstacle, open: &Callback<Import>) -> Html {
+    let words = DialogWords::of(lang);
+    let scenarios = match obstacle {
+        Obstacle::Errors(errors) => {
+            return errors.iter().map(|error| html! { <p>{problem_text(lang, error)}</p> }).collect();
+        }
+        Obstacle::Link(error) => return html! { <p>{link_problem_text(lang, error)}</p> },
+        Obstacle::Several(scenarios) => scenarios,
+    };
+    let choices = scenarios.iter().cloned().map(|(line, scenario)| {
+        let title = bilingual(lang, &scenario.title).unwrap_or(ShellWords::of(lang).untitled);
+        let name = fill(words.text_choice, &[("line", &line), ("title", &title)]);
+        let onclick = open.reform(move |_| scenario.clone().into());
+        html! { <button type="button" class="button" {onclick}><span class="ellipsis">{name}</span></button> }
+    });
+    html! { <div class="text-choices"><p>{fill(words.text_several, &[("count", &scenarios.len())])}</p>{for choices}</div> }
 }
 
 /// Selects the word where the error is.

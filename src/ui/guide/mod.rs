@@ -14,8 +14,10 @@ use super::i18n::shell::{ShellWords, bilingual};
 use super::icons::{Sign, icon};
 use super::platform;
 use super::playground::Playground;
-use super::store::{Action, Dialog, Page, Shown};
-use crate::scenario::{Bilingual, PATH, PathStep, Scenario, gallery, next_step, parse};
+use super::store::{Action, Departure, Dialog, Page, Rest, Shown};
+use crate::scenario::{Bilingual, PATH, PathStep, Scenario, next_step, parse};
+use crate::session::View;
+use std::sync::LazyLock;
 use yew::{Callback, Html, html};
 
 /// The button that goes on from a caption.
@@ -30,16 +32,16 @@ pub fn go_on(playground: &Playground, lang: Lang) -> Html {
     }
 }
 
-/// What is said, and offered, where a run is over.
+/// What is said, and offered, where a run is over. A finished lesson keeps offering the next one, whatever the reader does after its end.
 pub fn over(playground: &Playground, page: &Page, embed: Option<Embed>) -> Html {
     let (words, shown) = (GuideWords::of(page.lang), &page.shown);
-    let step = step_of(&shown.facts.title).filter(|_| embed.is_none());
-    let next = step.and_then(|step| next_step(step.name, &finished()));
+    let lesson = (shown.standing.ended && embed.is_none()).then(|| lesson_of(&shown.facts.title)).flatten();
+    if lesson.is_none() && page.rest != Some(Rest::Over) {
+        return Html::default();
+    }
+    let next = lesson.and_then(|lesson| next_step(PATH[lesson].name, &finished()));
     let checks = did_no_harm(shown) && embed.is_none_or(Embed::has_lab);
-    let said = match (shown.view.next_tick, step) {
-        (None, _) => words.over,
-        (Some(_), _) => words.told,
-    };
+    let said = if shown.view.next_tick.is_none() { words.over } else { words.told };
     let calls = |call: fn(&Playground)| {
         let playground = playground.clone();
         Callback::from(move |_| call(&playground))
@@ -50,10 +52,15 @@ pub fn over(playground: &Playground, page: &Page, embed: Option<Embed>) -> Html 
     html! {
         <div class="notice over" role="status">
             <p>
-                <b>{said}</b>
-                if shown.view.next_tick.is_none() && !checks { <span class="over-why">{page.lang.pick(" ", "")}{why}</span> }
+                if let Some(lesson) = lesson {
+                    <b>{fill(words.lesson_done, &[("number", &(lesson + 1)), ("count", &PATH.len())])}</b>
+                    if shown.view.next_tick.is_none() { <span class="over-why">{page.lang.pick(" ", "")}{said}</span> }
+                } else {
+                    <b>{said}</b>
+                    if shown.view.next_tick.is_none() && !checks { <span class="over-why">{page.lang.pick(" ", "")}{why}</span> }
+                }
                 if checks { {page.lang.pick(" ", "")}{words.no_harm} }
-                if step.is_some() && next.is_none() { {page.lang.pick(" ", "")}{words.path_done} }
+                if lesson.is_some() && next.is_none() { {page.lang.pick(" ", "")}{words.path_done} }
             </p>
             <div class="over-buttons">
                 if checks {
@@ -61,14 +68,19 @@ pub fn over(playground: &Playground, page: &Page, embed: Option<Embed>) -> Html 
                 }
                 if let Some(next) = next {
                     {next_button(playground, page.lang, next, main(!checks))}
+                    <button type="button" class="button icon-button" aria-label={words.again} title={words.again}
+                        onclick={calls(Playground::play_again)}>{icon(Sign::Replay)}</button>
+                } else {
+                    <button type="button" class="button" onclick={calls(Playground::play_again)}>{words.again}</button>
                 }
-                <button type="button" class="button" onclick={calls(Playground::play_again)}>{words.again}</button>
-                if embed.is_none() {
+                if embed.is_none() && next.is_none() {
                     <button type="button" class="button over-all" aria-haspopup="dialog" onclick={calls(|playground| playground.open_dialog(Dialog::Gallery))}>{words.scenarios}</button>
                 }
             </div>
-            <button type="button" class="button icon-button quiet" aria-label={dismiss} title={dismiss}
-                onclick={calls(|playground| playground.dispatch(Action::Rest(None)))}>{icon(Sign::Close)}</button>
+            if lesson.is_none() {
+                <button type="button" class="button icon-button quiet" aria-label={dismiss} title={dismiss}
+                    onclick={calls(|playground| playground.dispatch(Action::Rest(None)))}>{icon(Sign::Close)}</button>
+            }
         </div>
     }
 }
@@ -78,10 +90,14 @@ fn next_button(playground: &Playground, lang: Lang, next: &'static PathStep, cla
     let title = bilingual(lang, &scenario.title).unwrap_or(next.name).to_owned();
     let onclick = {
         let playground = playground.clone();
-        Callback::from(move |_| playground.open_scenario(scenario.clone()))
+        Callback::from(move |_| {
+            playground.open_scenario(scenario.clone());
+            // The lesson's introduction waits for Go on, like each caption after it.
+            playground.dispatch(Action::Rest(Some(Rest::Caption)));
+        })
     };
     html! {
-        <button type="button" {class} {onclick} title={question(lang, next)}>
+        <button type="button" class={yew::classes!(class, "next")} {onclick} title={question(lang, next)}>
             <span class="ellipsis">{fill(GuideWords::of(lang).next, &[("title", &title)])}</span>{icon(Sign::Step)}
         </button>
     }
@@ -96,41 +112,35 @@ fn scenario_of(step: &PathStep) -> Option<Scenario> {
     parse(step.entry()?.text).ok()
 }
 
-/// The step of the path whose scenario has this title.
-fn step_of(title: &Bilingual) -> Option<&'static PathStep> {
-    PATH.iter().find(|step| scenario_of(step).is_some_and(|scenario| scenario.title == *title))
+/// The index in [`PATH`] of the lesson with this title.
+fn lesson_of(title: &Bilingual) -> Option<usize> {
+    static TITLES: LazyLock<[Option<Bilingual>; PATH.len()]> =
+        LazyLock::new(|| PATH.map(|step| scenario_of(&step).map(|scenario| scenario.title)));
+    TITLES.iter().position(|known| known.as_ref() == Some(title))
 }
 
-/// The run of this title has been played to its end: if it stands on the path, that step is done.
-pub fn finish_step(title: &Bilingual) {
+/// Records that the run of this title was played to its end, if it is a lesson.
+pub fn finish_lesson(title: &Bilingual) {
     if !platform::is_embedded()
-        && let Some(step) = step_of(title)
+        && let Some(lesson) = lesson_of(title)
     {
-        progress::finish(step.name);
+        progress::finish(PATH[lesson].name);
     }
 }
 
 /// Whether a mistake is switched on, here or in the run beside, and nothing was ever broken by it.
 fn did_no_harm(shown: &Shown) -> bool {
     let beside = shown.beside.as_ref().map(|beside| &*beside.shown);
+    // The captions of a comparison tell what the harm is: a lost write or a herd breaks no property.
+    if beside.is_some() && shown.facts.captioned && shown.standing.departure != Some(Departure::Lab) {
+        return false;
+    }
     let runs = || std::iter::once(shown).chain(beside);
-    let is_mistaken =
-        |shown: &Shown| !shown.view.variants.is_empty() || !shown.view.quorum_sizes.meet(shown.view.voter_count);
     let is_broken = |shown: &Shown| shown.history.read(|history| !history.broken().is_empty());
-    runs().any(is_mistaken) && !runs().any(is_broken)
+    runs().any(|shown| has_mistake(&shown.view)) && !runs().any(is_broken)
 }
 
-/// Whether the captions of a run were written for one without its mistakes: the gallery has it without them.
-#[inline(never)]
-pub fn is_altered(scenario: &Scenario) -> bool {
-    let written = gallery().iter().filter_map(|entry| parse(entry.text).ok());
-    let mut same = written.filter(|written| written.title == scenario.title);
-    let lab = |scenario: &Scenario| (scenario.settings.variants, scenario.settings.quorums);
-    same.next().is_some_and(|written| lab(&written) != lab(scenario))
-}
-
-/// What stands at a caption that was written for a run without the mistakes of this one.
-#[inline(never)]
-pub fn without_mistake(lang: Lang) -> &'static str {
-    GuideWords::of(lang).without_mistake
+/// Whether a mistake is switched on, or quorums need not intersect.
+pub fn has_mistake(view: &View) -> bool {
+    !view.variants.is_empty() || !view.quorum_sizes.meet(view.voter_count)
 }

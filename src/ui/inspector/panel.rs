@@ -6,16 +6,17 @@ use super::proof::breach_text;
 use super::rules::Line;
 use super::state::{Row, State};
 use crate::protocol::NodeId;
-use crate::session::{EventView, TraceView, View};
+use crate::session::{EventView, PropertyView, TraceView, View};
 use crate::ui::guide::Marks;
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::fill::fill;
 use crate::ui::i18n::naming::{entry_name, loss_word, property_name, trace_title, vote_text};
 use crate::ui::i18n::stage::StageWords;
+use crate::ui::i18n::verdict::VerdictWords;
 use crate::ui::i18n::why::{StateWords, StepWords, WhyWords};
 use crate::ui::model::{HistoryHandle, Selection, Shared};
 use crate::ui::palette::{message_class, owner_class};
-use crate::world::{Breach, Property};
+use crate::ui::verdict::broken_at;
 use yew::prelude::*;
 
 /// What [`inspector`] takes.
@@ -43,31 +44,36 @@ pub fn inspector(props: &InspectorProps) -> Html {
     html! {
         <div class="inspector">
             { why(props) }
-            { breaches(props) }
+            if let Some(event) = &props.event {
+                { breaches(props, event) }
+            }
             { picked(props) }
         </div>
     }
 }
 
-/// Properties that fail in the state shown, with the votes that prove it; those that fail just now are told in "Why".
-fn breaches(props: &InspectorProps) -> Html {
-    let just_now = props.event.as_ref().map(|event| event.newly_broken.as_slice()).unwrap_or_default();
-    let old = props.view.properties.iter().filter(|judged| !just_now.contains(&judged.property));
-    html! {
-        for (property, breach) in old.filter_map(|judged| judged.breach.as_ref().map(|breach| (judged.property, breach))) {
-            { breach_section(props.lang, property, breach) }
-        }
-    }
+/// Properties that the run has broken, with the proof; those that fail just now are told in "Why".
+#[inline(never)]
+fn breaches(props: &InspectorProps, event: &EventView) -> Html {
+    let old = props.view.properties.iter().filter(|judged| !event.newly_broken.contains(&judged.property));
+    old.filter_map(|judged| breach_section(props, judged)).collect()
 }
 
-#[inline(never)]
-fn breach_section(lang: Lang, property: Property, breach: &Breach) -> Html {
-    html! {
+fn breach_section(props: &InspectorProps, judged: &PropertyView) -> Option<Html> {
+    let (lang, property) = (props.lang, judged.property);
+    let text = match &judged.breach {
+        Some(breach) => breach_text(lang, breach),
+        None => {
+            let moment = props.history.read(|history| broken_at(property, &props.view, history))?;
+            fill(VerdictWords::of(lang).broken_earlier, &[("moment", &moment)])
+        }
+    };
+    Some(html! {
         <section class="breach" key={property.word()}>
             <h2>{ fill(StepWords::of(lang).broken, &[("property", &property_name(lang, property))]) }</h2>
-            <p>{ breach_text(lang, breach) }</p>
+            <p>{ text }</p>
         </section>
-    }
+    })
 }
 
 fn why(props: &InspectorProps) -> Html {

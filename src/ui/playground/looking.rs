@@ -1,10 +1,8 @@
 //! What is shown of a run: the state, the one before it and the event between them; the run beside; what the run is called.
 
-use crate::protocol::Quorums;
 use crate::scenario::What;
 use crate::session::{EventView, Session, View};
 use crate::ui::beside::look_beside;
-use crate::ui::guide;
 use crate::ui::model::Shared;
 use crate::ui::running::{BesideHistory, RunningSession};
 use crate::ui::store::{Facts, Shown};
@@ -40,8 +38,5 @@ pub fn look(
 pub(super) fn facts_of(session: &Session, run: u32) -> Facts {
     let scenario = session.scenario();
     let captioned = scenario.body.iter().any(|item| matches!(item.what, What::Caption(_)));
-    let settings = &scenario.settings;
-    let is_plain = settings.variants.is_empty() && settings.quorums == Quorums::majorities(settings.node_count);
-    let altered = captioned && !is_plain && guide::is_altered(scenario);
-    Facts { run, title: scenario.title.clone(), about: scenario.about.clone(), captioned, altered }
+    Facts { run, title: scenario.title.clone(), about: scenario.about.clone(), captioned }
 }

@@ -4,7 +4,7 @@ use super::Playground;
 use crate::export::{ExportError, Format, Wish};
 use crate::scenario::Scenario;
 use crate::scenario::link::LinkError;
-use crate::session::{ExpectationView, LinkOptions};
+use crate::session::{LinkOptions, Session};
 
 impl Playground {
     /// The run up to the cursor, in a format that others read.
@@ -38,9 +38,9 @@ impl Playground {
         self.session(|session| session.end_digest())
     }
 
-    /// What the scenario expects, and what came of it.
-    pub fn expectations(&self) -> Vec<ExpectationView> {
-        self.session(|session| session.expectations())
+    /// Looks at the run without changing it.
+    pub fn read<R>(&self, look: impl FnOnce(&Session) -> R) -> R {
+        look(&self.0.session.0.borrow())
     }
 
     /// The run as a scenario, with all its branches.

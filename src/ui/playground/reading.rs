@@ -1,7 +1,6 @@
 //! Time and its reader: how long a step is held, where time comes to rest by itself, and what is said there.
 
 use super::{Playground, glides};
-use crate::ui::guide;
 use crate::ui::platform::{self, Timeout};
 use crate::ui::store::{Action, Rest, Shown};
 use crate::ui::transport::{Stops, TICKS_PER_SECOND, Tempo, tempo_after};
@@ -16,21 +15,18 @@ const SETTLE_TICKS: f64 = 5.0;
 const SETTLE_MILLISECONDS: f64 = 900.0;
 
 impl Playground {
-    /// A caption has come into force, and time stops until somebody goes on.
+    /// Stops time at a new caption, or at the end of the scenario.
     fn wait_for_reader(&self) {
         if self.0.driver.is_playing() {
             self.pause();
             // Behind the last caption nothing may be left to go on to.
-            let over = self.shown().view.next_tick.is_none();
+            let over = self.shown().standing.ended || self.shown().view.next_tick.is_none();
             self.rest(if over { Rest::Over } else { Rest::Caption });
         }
     }
 
     /// Time has come to rest by itself, and the page says why.
     pub(super) fn rest(&self, rest: Rest) {
-        if rest == Rest::Over {
-            guide::finish_step(&self.shown().facts.title);
-        }
         self.dispatch(Action::Rest(Some(rest)));
     }
 
@@ -66,8 +62,8 @@ impl Playground {
     }
 
     /// After a step while time passes: it comes to rest where a caption came into force, and where the scenario has no more to tell.
-    pub(super) fn come_to_rest(&self, captioned: bool) {
-        if self.0.settling.take().is_some() {
+    pub(super) fn come_to_rest(&self, captioned: bool, just_ended: bool) {
+        if self.0.settling.take().is_some() || just_ended {
             return self.wait_for_reader();
         }
         if captioned && self.pauses_at_captions() {

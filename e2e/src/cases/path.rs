@@ -1,0 +1,91 @@
+//! The guided path, from the first lesson to the last.
+
+use super::guide::phone;
+use super::person::{open_dialog, opened, tick, until_tick};
+use crate::browser::Want;
+use crate::cases;
+use crate::page::{Page, containing, starts_with};
+use crate::suite::{Case, Lab};
+use anyhow::{Result, ensure};
+
+pub const CASES: &[Case] = cases![
+    go_on_and_next_finish_every_lesson,
+    go_on_and_next_finish_every_lesson_on_a_phone,
+    next_stays_after_the_end_of_a_lesson,
+];
+
+const LESSONS: usize = 14;
+
+/// Presses Go on, but only where a reader could: in sight and not covered. Returns the words at the lesson's end.
+const GO_ON: &str = "
+    const reachable = (one) => {
+        const box = one?.getBoundingClientRect();
+        return box && one.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2));
+    };
+    const [goOn, end] = ['.go-on', '.over .button'].map((one) => document.querySelector(one));
+    if (reachable(goOn)) goOn.click();
+    return !goOn && reachable(end) && document.querySelector('.over p').textContent";
+
+/// Sets the highest speed at which playing still stops at captions.
+async fn hurry(page: &Page) -> Result<()> {
+    for speed in ["1.5", "2", "3", "4", "5", "7", "10", "15", "20"] {
+        page.press("+").await?;
+        let is_set = format!("return document.querySelector('.speed-text').textContent === '{speed}×'");
+        page.until("the speed rises", &is_set).await?;
+    }
+    Ok(())
+}
+
+async fn play_lesson(page: &Page, number: usize) -> Result<()> {
+    let end = page.until(&format!("lesson {number} ends"), GO_ON).await?;
+    ensure!(
+        end.to_string().contains(&format!("Lesson {number} of {LESSONS} finished.")),
+        "lesson {number} ends with {end}"
+    );
+    ensure!(!end.to_string().contains("broke nothing"), "lesson {number} ends with {end}");
+    let warnings = page.text_of("return document.querySelectorAll('.alert-failed, .is-outdated').length").await?;
+    ensure!(warnings == "0", "lesson {number} does not play as written");
+    Ok(())
+}
+
+async fn play_path(lab: &Lab, want: &Want) -> Result<()> {
+    let page = lab.open_as(want, "index.html").await?;
+    hurry(&page).await?;
+    page.click("button", "Play").await?;
+    for number in 1..LESSONS {
+        play_lesson(&page, number).await?;
+        page.click("button", starts_with("Next: ")).await?;
+        page.until("the next lesson opens", "return !document.querySelector('.over')").await?;
+    }
+    play_lesson(&page, LESSONS).await?;
+    page.says("You have finished the whole path.").await?;
+    open_dialog(&page, containing("Choose a scenario"), "Scenarios").await?;
+    page.says(&format!("You have finished {LESSONS} of {LESSONS}.")).await?;
+    lab.calm(&page).await
+}
+
+async fn go_on_and_next_finish_every_lesson(lab: Lab) -> Result<()> {
+    play_path(&lab, &Want::default()).await
+}
+
+async fn go_on_and_next_finish_every_lesson_on_a_phone(lab: Lab) -> Result<()> {
+    play_path(&lab, &phone()).await
+}
+
+/// A leader's heartbeats go on for ever, so Play has something to do after the end.
+async fn next_stays_after_the_end_of_a_lesson(lab: Lab) -> Result<()> {
+    let page = opened(&lab, "How do many commands follow from one decision?").await?;
+    hurry(&page).await?;
+    page.click("button", "Play").await?;
+    play_lesson(&page, 7).await?;
+    let end = tick(&page).await?;
+    page.click("button", "Play").await?;
+    until_tick(&page, end + 50).await?;
+    page.press("Space").await?;
+    page.until("time stands still", "return document.querySelector('.play-button').textContent === 'Play'").await?;
+    page.find("button", starts_with("Next: ")).await?;
+    page.reload().await?;
+    page.mounted().await?;
+    page.find("button", starts_with("Next: ")).await?;
+    lab.calm(&page).await
+}

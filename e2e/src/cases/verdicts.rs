@@ -1,0 +1,98 @@
+//! Failed expectations, broken properties, and captions that no longer fit.
+
+use super::input::paste_text;
+use super::person::{command_node, press_on, stands_at, step_to, verdict, why_says};
+use crate::axe::expect_no_violation;
+use crate::cases;
+use crate::page::{containing, starts_with};
+use crate::suite::{Case, Lab};
+use anyhow::{Result, ensure};
+
+pub const CASES: &[Case] = cases![
+    a_failing_expectation_is_reported_before_playing,
+    a_changed_run_marks_its_captions,
+    a_broken_property_stays_broken,
+    a_broken_agreement_is_spelled_out_at_every_width,
+];
+
+/// n1 proposes "blue", and the scenario expects "green" at tick 100.
+const EXPECTS_GREEN: &str = "#p1.ACDbkBlgJaqdcoNZhmM0CjIJhFM3KFRAtS320VIAYlBNtw";
+
+/// n1 learns a value at tick 90 that is not chosen until tick 100.
+const LEARNED_TOO_EARLY: &str = r#"paxos 1
+nodes 5
+variant duplicate-vote
+manual
+propose n1 "blue"
+deliver n1->n2 prepare 1.n1
+deliver n1->n3 prepare 1.n1
+deliver n2->n1 promise 1.n1
+deliver n3->n1 promise 1.n1
+deliver n1->n2 accept 1.n1
+duplicate n2->n1 accepted 1.n1
+deliver n2->n1 accepted 1.n1
+deliver n2->n1 accepted 1.n1 #2
+expect learned-chosen broken
+deliver n1->n3 accept 1.n1
+expect learned-chosen holds"#;
+
+async fn a_failing_expectation_is_reported_before_playing(lab: Lab) -> Result<()> {
+    let page = lab.blank(&Default::default()).await?;
+    for file in ["index.html", "embed.html", "embed.html?controls=min"] {
+        page.goto(&lab.site.url(&format!("{file}{EXPECTS_GREEN}"))).await?;
+        page.says("This scenario does not play as written: 1 expectation fails.").await?;
+        stands_at(&page, "0").await?;
+        page.click("button", containing("1 expectation fails.")).await?;
+        page.says("expect chosen \"green\"").await?;
+        page.says("Found: chosen \"blue\"").await?;
+        page.click("button", "Go to t = 100").await?;
+        stands_at(&page, "100").await?;
+    }
+    expect_no_violation(&page, "with a failed expectation").await?;
+    lab.calm(&page).await
+}
+
+async fn a_changed_run_marks_its_captions(lab: Lab) -> Result<()> {
+    let page = lab.open("index.html").await?;
+    step_to(&page, "0+1").await?;
+    command_node(&page, "n2", "Crash").await?;
+    page.press("Escape").await?;
+    page.says("Written before your change, and may no longer be true:").await?;
+    step_to(&page, "20+1").await?;
+    page.says("The run was changed: 1 expectation fails.").await?;
+    expect_no_violation(&page, "with an outdated caption").await?;
+    page.press("Control+z").await?;
+    page.until("undo takes the warnings back", "return !document.querySelector('.is-outdated, .alert')").await?;
+    lab.calm(&page).await
+}
+
+async fn a_broken_property_stays_broken(lab: Lab) -> Result<()> {
+    let page = lab.open("index.html").await?;
+    paste_text(&page, LEARNED_TOO_EARLY).await?;
+    step_to(&page, "100+1").await?;
+    page.says("Expectations: 2 met").await?;
+    page.find("button", "Learned, but not chosen: details").await?;
+    why_says(&page, "The run broke this at t = 90+1.").await?;
+    let details = verdict(&page).await?;
+    ensure!(details.contains("The run broke this at t = 90+1."), "the dialog says {details}");
+    press_on(&page, "ArrowLeft").await?;
+    press_on(&page, "ArrowLeft").await?;
+    page.find("button", starts_with("Agreement holds so far")).await?;
+    lab.calm(&page).await
+}
+
+async fn a_broken_agreement_is_spelled_out_at_every_width(lab: Lab) -> Result<()> {
+    const WHOLE: &str = "return [...document.querySelectorAll('.verdict-chip span, .alert span')].filter((one) =>
+        one.textContent === 'Agreement is broken' && one.clientWidth > 0 && one.scrollWidth <= one.clientWidth
+        && one.getBoundingClientRect().right <= innerWidth).length === 1";
+    let page = lab.open("index.html").await?;
+    let title = "A very long title. ".repeat(6);
+    let text = format!("paxos 1\ntitle \"{title}\"\nquorums 1 1\nat 0 propose n1 \"a\"\nat 1 propose n2 \"b\"");
+    paste_text(&page, &text).await?;
+    step_to(&page, "1+1").await?;
+    for width in [1280, 900, 720, 390] {
+        page.resize(width, 800).await?;
+        page.until(&format!("the verdict is whole at {width} pixels"), WHOLE).await?;
+    }
+    lab.calm(&page).await
+}

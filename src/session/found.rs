@@ -1,0 +1,147 @@
+//! What a run had where an expectation failed, stated as expectations that would have held.
+
+use super::{ExpectationView, NodeView, RoleView, ServerView, Session, View};
+use crate::protocol::multipaxos::Entry;
+use crate::protocol::synod::Phase;
+use crate::protocol::zab::Stage;
+use crate::protocol::{Ballot, NodeId, Value};
+use crate::scenario::{Expectation, SlotContent};
+
+/// A log may have thousands of chosen commands.
+const MAX_CHOSEN: usize = 8;
+
+impl Session {
+    /// What was true in place of a failed expectation. Empty if it did not fail.
+    pub(crate) fn found(&self, expected: &ExpectationView) -> Vec<Expectation> {
+        match (expected.held, expected.judged_at) {
+            (Some(false), Some((position, _))) => self.found_at(&expected.expectation, position).unwrap_or_default(),
+            _ => Vec::new(),
+        }
+    }
+
+    fn found_at(&self, expectation: &Expectation, position: usize) -> Option<Vec<Expectation>> {
+        use Expectation::*;
+        let view = self.view_at(position);
+        let server = |id: NodeId| view.node(id)?.server.as_ref();
+        let found = match *expectation {
+            Beside(ref inner) => {
+                let found = self.beside()?.found_at(inner, position)?;
+                return Some(found.into_iter().map(|found| Beside(Box::new(found))).collect());
+            }
+            Chosen(_) | NothingChosen => return Some(chosen(&view)),
+            Slot(slot, _) => {
+                let first = self.history().first_chosen(slot).filter(|_| !self.is_slot_empty(slot, &view));
+                Slot(slot, first.map_or(SlotContent::Nothing, |(_, value)| slot_content(value)))
+            }
+            Learned(id, _) | Leads(id, _) | Applied(id, _) | Store(id, _) | Answered(id, _) if !view.node(id)?.up => {
+                Up(id, false)
+            }
+            Learned(id, _) => {
+                Learned(id, view.node(id)?.memory.as_ref()?.learned.as_ref().map(|(vote, _)| vote.value.clone()))
+            }
+            Promised(id, expected) => Promised(id, promised(view.node(id)?, expected)),
+            Accepted(id, _) => Accepted(id, view.node(id)?.disk_vote.clone().map(|vote| (vote.ballot, vote.value))),
+            Leads(id, _) => Leads(id, led_ballot(view.node(id)?)),
+            Applied(id, _) => Applied(id, server(id)?.commit),
+            Store(id, ref pair) => Store(id, stored(server(id)?, pair)),
+            Answered(id, _) => {
+                let client = view.node(id)?.client.as_ref()?;
+                Answered(id, client.asked - u32::from(client.waits_for.is_some()))
+            }
+            Told(id, _) => {
+                self.history().last_told(id, position).map_or(Answered(id, 0), |told| Told(id, told.clone()))
+            }
+            Up(id, up) => Up(id, !up),
+            Property(property, holds) => Property(property, !holds),
+        };
+        Some(vec![found])
+    }
+
+    /// Asks the state, because a view has only the last slots of a long log.
+    fn is_slot_empty(&self, slot: crate::protocol::Slot, view: &View) -> bool {
+        self.branch().reel.state_at(view.position, view.moment).holds(&Expectation::Slot(slot, SlotContent::Nothing))
+    }
+}
+
+fn chosen(view: &View) -> Vec<Expectation> {
+    let all = view.chosen.iter().map(|chosen| match view.log {
+        Some(_) => Expectation::Slot(chosen.slot, slot_content(&chosen.vote.value)),
+        None => Expectation::Chosen(chosen.vote.value.clone()),
+    });
+    let mut all: Vec<_> = all.collect();
+    all.dedup();
+    if all.is_empty() { vec![Expectation::NothingChosen] } else { all.split_off(all.len().saturating_sub(MAX_CHOSEN)) }
+}
+
+fn slot_content(value: &Value) -> SlotContent {
+    match Entry::of_value(value) {
+        Some(Entry::Command(command)) => SlotContent::Operation(command.operation),
+        Some(Entry::NoOp) => SlotContent::NoOp,
+        None => SlotContent::Operation(value.clone()),
+    }
+}
+
+/// Under Zab only the ballot's round counts: it is the accepted epoch.
+fn promised(node: &NodeView, expected: Option<Ballot>) -> Option<Ballot> {
+    let Some(epochs) = node.server.as_ref().and_then(|server| server.epochs) else { return node.disk_promised };
+    let ballot = expected.unwrap_or(Ballot::new(1, node.id));
+    (epochs.accepted > 0).then_some(Ballot { round: epochs.accepted, ..ballot })
+}
+
+fn led_ballot(node: &NodeView) -> Option<Ballot> {
+    if let Some(server) = &node.server {
+        return match server.role.as_ref()? {
+            RoleView::Leader(ballot, _) => Some(*ballot),
+            RoleView::Leading(leading) if leading.stage == Stage::Broadcast => leading.ballot,
+            _ => None,
+        };
+    }
+    match &node.memory.as_ref()?.phase {
+        Phase::Preparing { ballot, .. } => Some(*ballot),
+        Phase::Proposing { vote, .. } => Some(vote.ballot),
+        Phase::Idle | Phase::BackingOff { .. } => None,
+    }
+}
+
+/// The key of `pair` with the value that the server has for it.
+fn stored(server: &ServerView, pair: &Value) -> Value {
+    let key = pair.as_str().split('=').next().unwrap_or_default().trim();
+    let value = match &server.tree {
+        Some(held) => held.tree.node(key).and_then(|node| node.data.as_deref()),
+        None => server.store.iter().find(|(known, _)| known.as_str() == key).map(|(_, value)| value.as_str()),
+    };
+    Value::of_parts(&format!("{key}={}", value.unwrap_or_default()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::{Scenario, What, gallery, parse};
+
+    fn played(scenario: Scenario) -> Session {
+        let mut session = Session::new(scenario);
+        session.play_out();
+        session
+    }
+
+    /// A slower network makes many expectations of the gallery fail.
+    #[test]
+    fn what_was_found_holds_in_place_of_the_failed_expectation() {
+        let mut replaced = 0;
+        for entry in gallery() {
+            let mut scenario = parse(entry.text).expect("a scenario");
+            scenario.settings.latency = crate::sim::Span::new(25, 40).expect("a span");
+            let session = played(scenario.clone());
+            for failed in session.expectations().iter().filter(|expected| expected.held == Some(false)) {
+                let found = session.found(failed).pop().unwrap_or_else(|| panic!("{}: {}", entry.name, failed.text));
+                let item = scenario.body.iter_mut().find(|item| item.line == failed.line).expect("its line");
+                item.what = What::Expect(found);
+                replaced += 1;
+            }
+            for expected in played(scenario).expectations() {
+                assert_eq!(expected.held, Some(true), "{}: {}", entry.name, expected.text);
+            }
+        }
+        assert!(replaced > 100, "only {replaced} expectations failed");
+    }
+}

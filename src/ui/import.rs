@@ -1,0 +1,131 @@
+//! Opens pasted or dropped text: a scenario, Markdown with scenarios in it, or a link.
+
+pub mod dropped;
+mod fences;
+
+use super::playground::Playground;
+use super::store::{Dialog, LinkTrouble};
+use crate::scenario::link::LinkError;
+use crate::scenario::{Scenario, ScenarioError, parse_all};
+use crate::session::Session;
+use std::rc::Rc;
+
+/// A run that is ready to open.
+pub struct Import {
+    session: Session,
+    /// Set for a link that played differently where it was made.
+    trouble: Option<LinkTrouble>,
+}
+
+/// Why a text does not open right away.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Obstacle {
+    /// Errors, with the lines and columns of the whole text.
+    Errors(Vec<ScenarioError>),
+    /// It is a link, but an unreadable one.
+    Link(LinkError),
+    /// The reader has to choose among these scenarios. Each comes with the line of its opening fence.
+    Several(Vec<(u32, Scenario)>),
+}
+
+impl Import {
+    /// Works out what kind of text this is, and reads it.
+    pub fn read(text: &str) -> Result<Self, Obstacle> {
+        let errors = match parse_all(text) {
+            Ok(scenario) => return Ok(scenario.into()),
+            Err(errors) => errors,
+        };
+        let mut scenarios = fences::scenarios(text).map_err(Obstacle::Errors)?;
+        if scenarios.len() > 1 {
+            return Err(Obstacle::Several(scenarios));
+        }
+        if let Some((_, scenario)) = scenarios.pop() {
+            return Ok(scenario.into());
+        }
+        // A faulty scenario may quote a link in a comment.
+        if fences::begins_as_scenario(&errors) {
+            return Err(Obstacle::Errors(errors));
+        }
+        match Session::open(text) {
+            Ok(opened) => {
+                let trouble = LinkTrouble { link: text.to_owned(), error: None, kept_run: false };
+                Ok(Self { session: opened.session, trouble: (!opened.faithful).then_some(trouble) })
+            }
+            Err(LinkError::Empty | LinkError::NotOurs { .. }) => Err(Obstacle::Errors(errors)),
+            Err(error) => Err(Obstacle::Link(error)),
+        }
+    }
+
+    /// Shows the run.
+    pub fn open(self, playground: &Playground) {
+        playground.open(self.session);
+        // The address does not hold this run, so the browser has to keep it.
+        playground.mark_changed();
+        if let Some(trouble) = self.trouble {
+            playground.open_dialog(Dialog::LinkTrouble(Rc::new(trouble)));
+        }
+    }
+}
+
+impl From<Scenario> for Import {
+    fn from(scenario: Scenario) -> Self {
+        Self { session: Session::new(scenario), trouble: None }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::session::LinkOptions;
+
+    fn node_count(text: &str) -> Result<u8, Obstacle> {
+        Import::read(text).map(|import| import.session.scenario().settings.node_count)
+    }
+
+    fn link() -> String {
+        Session::new(parse_all("paxos 1\nnodes 5").expect("a scenario")).link(LinkOptions::default()).expect("a link")
+    }
+
+    #[test]
+    fn scenarios_markdown_and_links_open() {
+        let link = link();
+        for text in [
+            "paxos 1\nnodes 5",
+            "```paxos\npaxos 1\nnodes 5\n```",
+            "\u{feff}```paxos\r\npaxos 1\r\nnodes 5\r\n```\r\n",
+            "Paxos is simple.\n\n```sh\npaxos-playground run\n```\n\n~~~~ {.Paxos}\npaxos 1\nnodes 5\n~~~~\nThe end.",
+            "```\n# no language\npaxos 1\nnodes 5\n```",
+            "> ```paxos\n> paxos 1\n>\n> nodes 5\n\nThe quotation has ended.",
+            "1. ```paxos\n   paxos 1\n   nodes 5\n   ```",
+            "```inline``` code\n```paxos\npaxos 1\nnodes 5",
+            "````md\n```paxos\npaxos 1\n```\n````\n```paxos\npaxos 1\nnodes 5\n```",
+            &link,
+            &format!("#{link}"),
+            &format!("\"https://example.org/#{link}\"\n"),
+            &format!("[A run](https://example.org/#{link})"),
+        ] {
+            assert_eq!(node_count(text), Ok(5), "{text}");
+        }
+    }
+
+    #[test]
+    fn errors_point_into_the_pasted_text() {
+        let place = |text: &str| match node_count(text) {
+            Err(Obstacle::Errors(errors)) => (errors[0].line, errors[0].column),
+            other => panic!("{text}: {other:?}"),
+        };
+        assert_eq!(place("Look:\n\n> ```paxos\n> paxos 1\n> nodes many\n> ```"), (5, 9));
+        assert_eq!(place("```paxos\nnodes 3\n```"), (2, 1));
+        assert_eq!(place(&format!("paxos 1\nnodes many\n# {}", link())), (2, 7));
+        assert_eq!(place("hello"), (1, 1));
+        assert!(matches!(node_count(&link()[..20]), Err(Obstacle::Link(LinkError::Damaged(_)))));
+    }
+
+    #[test]
+    fn several_blocks_leave_the_choice_to_the_reader() {
+        let Err(Obstacle::Several(found)) = node_count(&"```paxos\npaxos 1\n```\n".repeat(2)) else {
+            panic!("no choice")
+        };
+        assert_eq!(found.iter().map(|(line, _)| *line).collect::<Vec<_>>(), [1, 4]);
+    }
+}

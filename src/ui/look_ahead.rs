@@ -1,0 +1,40 @@
+//! Plays a copy of a newly opened run in the background, so that the page can report failing expectations before the reader gets to them.
+
+use super::model::Shared;
+use super::platform;
+use super::playground::Playground;
+use super::store::{Action, Forecast, Tally};
+use crate::session::Session;
+
+/// The copy costs time and memory. Later expectations are judged when the run reaches them.
+const MAX_EVENTS: usize = 50_000;
+/// Short enough not to delay a frame.
+const SLICE_MILLISECONDS: f64 = 10.0;
+
+/// Starts looking ahead in the run shown, unless the reader has changed it or nothing is left to judge.
+#[inline(never)]
+pub fn start(playground: &Playground) {
+    let shown = playground.shown();
+    let standing = shown.standing;
+    if !standing.is_changed() && playground.read(Session::has_lines_to_judge) && shown.view.event_count < MAX_EVENTS {
+        resume_soon(playground.clone(), playground.read(Session::clone), standing.edition);
+    }
+}
+
+fn resume_soon(playground: Playground, mut copy: Session, edition: u32) {
+    platform::soon(move || {
+        if playground.shown().standing.edition != edition {
+            return;
+        }
+        let deadline = platform::now() + SLICE_MILLISECONDS;
+        while copy.has_lines_to_judge() && copy.history().event_count() < MAX_EVENTS && copy.simulate_step() {
+            if platform::now() > deadline {
+                return resume_soon(playground, copy, edition);
+            }
+        }
+        let tally = Tally::of(&copy);
+        if tally.failed > 0 {
+            playground.dispatch(Action::Forecast(Forecast { tally, session: Shared::new(copy) }));
+        }
+    });
+}
