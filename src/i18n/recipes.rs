@@ -21,6 +21,8 @@ catalogue! {
         waits_for_any_why: "Everybody in the queue watches all of it. Each time that one leaves, all wake and ask again, and one of them gets it." | "队列中的每一个都监听整个队列。每走一个，全部都会醒来重新询问，而得到的只有一个。",
         has: "{node} has {path}: its place is the first." | "{node} 得到了 {path}：它排在第一。",
         has_why: "Nobody told it so: it has listed the queue, and has found itself in front." | "没有谁通知它：它列出队列，发现自己排在最前。",
+        steps_down: "{node} stops leading {path}." | "{node} 不再担任 {path} 的领导者。",
+        steps_down_why: "Without a connection it can’t know whether its session has expired. Like Curator’s LeaderLatch, it steps down at once and checks the queue again after reconnecting." | "没有连接，它就无法知道会话是否已过期。与 Curator 的 LeaderLatch 一样，它立即卸任，重连后再检查队列。",
         wrote: "{node} has written to {path}." | "{node} 写入了 {path}。",
         wrote_why: "With the write it names the node by which it holds the lock. Both are one transaction." | "写入时它指明自己持锁所凭的节点，两者是同一个事务。",
         wrote_unfenced_why: "Nothing in the write says that it still holds the lock. If it does not, somebody else’s work is gone." | "写入中没有任何东西表明它仍持有锁。如果已不持有，别人写的内容就没了。",
@@ -31,7 +33,7 @@ catalogue! {
         counts: "{node} finds {count:nobody|1 client|# clients} at the barrier, and waits." | "{node} 看到屏障处有 {count} 个客户端，于是等待。",
         counts_why: "It watches for the node “ready”, which the last to come makes." | "它监听节点“ready”，由最后到来的一方创建。",
         sees_off: "{node} is done, and waits for {count:1 other|# others}." | "{node} 已完成，还在等待 {count} 个客户端。",
-        sees_off_why: "Nobody leaves before all are done. It watches the children." | "全部完成之前谁也不离开。它监听子节点。",
+        sees_off_why: "It watches one node: the highest if its own is the lowest, otherwise the lowest. So only the last deletion wakes more than one client." | "它只监听一个节点：自己的节点最小时监听最大的，否则监听最小的。因此只有最后一次删除才会唤醒多个客户端。",
         enters: "{node} goes on: all have come." | "{node} 继续：全部到齐。",
         enters_why: "The node “ready” says so, also to who is slow: it stays when the first already leave." | "节点“ready”说明了这一点，对迟缓者也是：先走的离开时，它仍然在。",
         leaves: "{node} leaves: all have gone." | "{node} 离开：全部走了。",
@@ -47,8 +49,8 @@ catalogue! {
         gives_up: "The program of {node} gives up: {error}." | "{node} 的程序放弃：{error}。",
         gives_up_why: "It has no answer to that." | "它无法应对这种情况。",
 
-        rule_queue: "a lock, or who leads:\n  make a node of mine, with a number\n  list the queue\n    mine is first: I have it\n    else: watch the one before\n  that is gone: list again\n  write only while my node is there\n  done: delete my node" | "锁，或选出领导者：\n  创建自己的节点，带序号\n  列出队列\n    自己排在第一：得到它\n    否则：监听前面的那个\n  它消失了：重新列出\n  自己的节点还在，才写入\n  完成：删除自己的节点",
-        rule_barrier: "a barrier for n clients:\n  make a node of mine\n  “ready” is there: go on\n  n are there: make “ready”, and go on\n  else: wait for “ready”\n  done: delete my node\n  nobody is there: leave; else wait" | "供 n 个客户端使用的屏障：\n  创建自己的节点\n  “ready”已存在：继续\n  够 n 个：创建“ready”并继续\n  否则：等待“ready”\n  完成：删除自己的节点\n  已空无一人：离开；否则等待",
+        rule_queue: "a lock, or who leads:\n  make a node of mine, with a number\n  list the queue\n    mine is first: I have it\n    else: watch the one before\n  that is gone: list again\n  write only while my node is there\n  done: delete my node\n  elected, and disconnected: step down" | "锁，或选出领导者：\n  创建自己的节点，带序号\n  列出队列\n    自己排在第一：得到它\n    否则：监听前面的那个\n  它消失了：重新列出\n  自己的节点还在，才写入\n  完成：删除自己的节点\n  当选后连接断开：卸任",
+        rule_barrier: "a barrier for n clients:\n  make a node of mine\n  “ready” is there: go on\n  n are there: make “ready”, and go on\n  else: wait for “ready”\n  done: delete my node; the lowest goes last\n  none is left: leave; else watch one" | "供 n 个客户端使用的屏障：\n  创建自己的节点\n  “ready”已存在：继续\n  够 n 个：创建“ready”并继续\n  否则：等待“ready”\n  完成：删除自己的节点，最小的最后删\n  已空无一人：离开；否则监听一个",
         rule_take: "take from a queue:\n  list it; it is empty: watch, and wait\n  read the first, and delete it\n  deleted: it is mine\n  it was gone: look for the next" | "从队列中取：\n  列出；若为空：监听并等待\n  读取第一个，然后删除\n  删除成功：归自己\n  已不存在：找下一个",
     }
 }
@@ -65,6 +67,7 @@ pub fn says_words(lang: Lang, says: &Says) -> (&'static str, &'static str, Strin
         Says::HasTwo(other) => (words.has_two, words.has_two_why, other.to_string()),
         Says::Waits(before) => (words.waits, words.waits_why, before.to_string()),
         Says::Has(path) => (words.has, words.has_why, path.to_string()),
+        Says::StepsDown(path) => (words.steps_down, words.steps_down_why, path.to_string()),
         Says::Wrote(path) => (words.wrote, words.wrote_why, path.to_string()),
         Says::Fenced(path) => (words.fenced, words.fenced_why, path.to_string()),
         Says::LetsGo(path) => (words.lets_go, words.lets_go_why, path.to_string()),

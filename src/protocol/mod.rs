@@ -224,6 +224,15 @@ pub enum Wait {
     Grant,
 }
 
+/// A client's attempt to connect. During the attempt, [`Wait::SessionSilence`] has a limit of its own.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Dialing {
+    /// The number of servers that the client may try.
+    pub servers: u8,
+    /// The client has no session yet.
+    pub opens_session: bool,
+}
+
 /// A node, and what may still happen to it: what a search asks by whether a message matters.
 #[derive(Clone, Copy, Debug)]
 pub struct Outlook<'a, P: Protocol> {
@@ -279,6 +288,16 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Canonical + Renamed {
 
     /// Why what a person asks for means nothing, if it does: as the program that it is typed into would say it.
     fn refuses(_request: &Self::Request) -> Option<String> {
+        None
+    }
+
+    /// Like [`Protocol::refuses`], and also refuses a request that names something that this cluster lacks.
+    fn refuses_in(_config: &Self::Config, request: &Self::Request) -> Option<String> {
+        Self::refuses(request)
+    }
+
+    /// The attempt to connect that this client is making, if any.
+    fn dialing(&self) -> Option<Dialing> {
         None
     }
 

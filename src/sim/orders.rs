@@ -36,7 +36,9 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
                 self.known(*node)?;
                 Err(CommandError::NotAsked(*node))
             }
-            Command::Propose { value, .. } if let Some(said) = P::refuses(value) => Err(CommandError::Refused(said)),
+            Command::Propose { value, .. } if let Some(said) = P::refuses_in(self.world.config(), value) => {
+                Err(CommandError::Refused(said))
+            }
             Command::Propose { node, .. } | Command::Pause { node, .. } => self.awake(*node),
             Command::Crash(node) => self.up(*node),
             Command::Fire { node, .. } => {

@@ -496,7 +496,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
             Wait::Begin => u64::from(timeout_ticks) * 2,
             Wait::Session => u64::from(self.setup.session_ticks),
             Wait::SessionPing => u64::from(self.setup.session_ticks / 3),
-            Wait::SessionSilence => u64::from(self.setup.session_ticks) * 2 / 3,
+            Wait::SessionSilence => self.silence_ticks(id),
             // By the same clock, and from the same tick on, it would still run out later.
             Wait::Grant => u64::from(timeout_ticks) + 1,
         };
@@ -506,6 +506,25 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         let due_tick = tick.saturating_add(ticks.max(1));
         self.timers.insert((id, timer), ArmedTimer { set_tick: tick, due_tick });
         self.agenda.insert((due_tick, Due::Timer(id, timer)));
+    }
+
+    /// How long a client waits for its server (`readTimeout` and `connectTimeout` in ZooKeeper's `ClientCnxn`).
+    fn silence_ticks(&self, id: NodeId) -> u64 {
+        /// Client to follower, to leader, proposal, acknowledgement, commit, answer.
+        const HOPS_TO_OPEN_A_SESSION: u64 = 6;
+        let session = u64::from(self.setup.session_ticks);
+        let connected = session * 2 / 3;
+        let dialing = self.world.place(id).and_then(|place| place.running.as_ref()?.node.dialing());
+        let Some(dialing) = dialing else { return connected };
+        let share = session / u64::from(dialing.servers.max(1));
+        if !dialing.opens_session {
+            return share;
+        }
+        // A real session lasts thousands of round trips, and ours a dozen. With seven servers and the default
+        // settings, the share alone would end every attempt before a healthy cluster can commit a new session.
+        let FaultProfile { latency, disk, .. } = &self.setup.profile;
+        let writes = disk.map_or(0, |disk| 2 * u64::from(disk.high_ticks));
+        share.max(connected.min(HOPS_TO_OPEN_A_SESSION * u64::from(latency.high_ticks) + writes))
     }
 
     /// For how long a leader counts on its lease, by its own clock. If that is the slowest that there may be, and the clock of whoever granted it the fastest, the grant still

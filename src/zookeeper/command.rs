@@ -127,6 +127,8 @@ pub enum Command {
     Redo(usize),
     /// `multi`, which is none of `zkCli`'s: several operations, between semicolons, all or none.
     Multi(Vec<Op>),
+    /// `connect HOSTS`, with the connection string.
+    ConnectTo(Text),
 }
 
 /// Why a line is no command.
@@ -147,6 +149,17 @@ type Read<T> = Result<T, Refused>;
 const ELSEWHERE: [&str; 10] =
     ["config", "delquota", "listquota", "printwatches", "quit", "reconfig", "setquota", "version", "whoami", "exit"];
 
+/// Options that `zkCli` gained after 3.8.0, by command.
+const NEWER_OPTIONS: [(&str, &str); 3] = [("get", "bx"), ("set", "b"), ("removewatches", "pr")];
+
+/// The first of the [`NEWER_OPTIONS`] that a line uses.
+fn newer_option(name: &str, words: &[String]) -> Option<char> {
+    let (_, newer) = NEWER_OPTIONS.iter().find(|(command, _)| *command == name)?;
+    let options = words.iter().take_while(|word| *word != "--").filter_map(|word| word.strip_prefix('-'));
+    // Longer words are data that starts with a dash.
+    options.filter(|letters| letters.len() <= 2).flat_map(str::chars).find(|letter| newer.contains(*letter))
+}
+
 fn said(text: impl Into<String>) -> Refused {
     Refused::Said(vec![text.into()])
 }
@@ -159,6 +172,9 @@ impl Command {
     pub fn read(line: &str) -> Read<(Self, Remarks)> {
         let mut words = words(line);
         let name = words.first().cloned().unwrap_or_default();
+        if let Some(letter) = newer_option(&name, &words) {
+            return Err(Refused::LeftOut(format!("{name} -{letter}")));
+        }
         let mut remarks = deprecated(&name, &mut words);
         let command = Self::of_words(&name, &words, &mut remarks)?;
         Ok((command, remarks))
@@ -191,7 +207,7 @@ impl Command {
                 Ok(Command::AddAuth { scheme: word(1), auth: word(2) })
             }
             "close" => Ok(Command::Close),
-            "connect" => Ok(Command::Connect),
+            "connect" => Ok(words.get(1).map_or(Command::Connect, |hosts| Command::ConnectTo(hosts.as_str().into()))),
             "history" => Ok(Command::History),
             "redo" => {
                 let number = words.get(1).and_then(|word| word.parse().ok());

@@ -67,6 +67,8 @@ pub enum Typed {
     Connect,
     /// It is a command of `zkCli` that is not here: its name.
     LeftOut(String),
+    /// Like [`Typed::Connect`], with a new connection string.
+    ConnectTo(Text),
 }
 
 impl Default for Console {
@@ -88,6 +90,7 @@ impl Console {
     fn run(&mut self, line: &str, is_over: bool) -> Typed {
         let (command, remarks) = match Command::read(line) {
             Ok((Command::Connect, _)) => return Typed::Connect,
+            Ok((Command::ConnectTo(hosts), _)) => return Typed::ConnectTo(hosts),
             Ok((Command::Redo(number), _)) => return self.redo(number, is_over),
             // (Which it looks at only behind that.)
             Ok((Command::History, _)) if is_over => {

@@ -88,7 +88,7 @@ impl Ensemble {
                 self.close(place);
                 return Ok(printed);
             }
-            Typed::Connect => self.connect(place),
+            Typed::Connect | Typed::ConnectTo(_) => self.connect(place),
         }
         Ok(Printed::default())
     }

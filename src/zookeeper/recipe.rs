@@ -1,4 +1,5 @@
-//! The recipes of ZooKeeper's documentation, as programs that a client runs by itself: a lock, an election, a barrier, and a queue.
+//! Programs that a client runs by itself: a lock, an election, a barrier, and a queue. They follow the recipes of
+//! ZooKeeper's documentation. The lock adds fencing, which neither that recipe nor Curator has.
 //!
 //! `run lock /lock 60 /data` queues for a lock, works for 60 ticks, writes what came of that, and lets go. Whoever typed the line goes on as before: a program asks beside.
 //!
@@ -31,7 +32,7 @@ pub enum Recipe {
         /// The node to write to, if there is one.
         resource: Option<Text>,
     },
-    /// Lead, for as long as the session lives.
+    /// Lead while first in the queue and connected, as Curator's `LeaderLatch` does.
     Election {
         /// Where the queue is.
         path: Text,
@@ -50,7 +51,7 @@ pub enum Recipe {
     },
 }
 
-/// The usual mistakes.
+/// The switches of the bug lab that change a program.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Hash, Debug)]
 pub struct Habits {
     /// Who waits watches the whole queue.
@@ -99,8 +100,12 @@ enum Stage {
     Goes,
     /// It looks whether that was the only one.
     Checks,
-    /// It waits until all have gone.
+    /// It lists the clients that are still at the barrier.
     SeesOff,
+    /// It sets a watch on one of those clients.
+    Watches,
+    /// It waits for that client to leave.
+    Lingers,
     /// It closes the barrier behind them.
     Closes,
     /// It reads the first thing of a queue.
@@ -306,11 +311,11 @@ impl Program {
             Stage::Searches => self.list(Stage::Searches, false),
             Stage::Writes => self.write(),
             Stage::Goes => self.leave(),
-            Stage::SeesOff => self.list(Stage::SeesOff, true),
+            Stage::SeesOff | Stage::Watches => self.list(Stage::SeesOff, false),
             Stage::Checks => self.list(Stage::Checks, false),
             Stage::Takes(path, data) | Stage::TakesAgain(path, data) => self.take(Stage::TakesAgain(path, data)),
             Stage::Looks | Stage::Asks | Stage::Opens | Stage::Tidies | Stage::Reads(_) => self.look(),
-            Stage::Rests | Stage::Works => Deed::Rest,
+            Stage::Rests | Stage::Works | Stage::Lingers => Deed::Rest,
             Stage::Closes => Deed::End,
         }
     }
@@ -341,19 +346,14 @@ impl Program {
             (Stage::Asks, _) if error == Some(Code::NoNode) => self.look(),
             (Stage::Writes, answer) => self.wrote(&answer, says),
             (Stage::Tidies, _) => self.look(),
-            (Stage::Goes, _) => self.left(says),
+            (Stage::Goes, _) if !self.is_barrier() || matches!(error, None | Some(Code::NoNode)) => self.left(says),
             (Stage::Checks, Answer::Children(names, _)) => self.checked(&names, says),
-            (Stage::SeesOff, Answer::Children(names, _)) => match come(&names) {
-                0 => {
-                    says(Says::Leaves);
-                    let ready = delete(self.ready());
-                    self.turn(Stage::Closes, ready)
-                }
-                count => {
-                    says(Says::SeesOff(count));
-                    Deed::Rest
-                }
-            },
+            (Stage::SeesOff, Answer::Children(names, _)) => self.see_off(names, says),
+            (Stage::Watches, Answer::Data(..)) => {
+                self.stage = Stage::Lingers;
+                Deed::Rest
+            }
+            (Stage::Watches, _) if error == Some(Code::NoNode) => self.list(Stage::SeesOff, false),
             (Stage::Closes, _) => Deed::End,
             (Stage::Reads(path), Answer::Data(data, _)) => self.take(Stage::Takes(path, data.unwrap_or_default())),
             (Stage::Takes(_, data) | Stage::TakesAgain(_, data), Answer::Done(Done::Ok)) => {
@@ -372,6 +372,25 @@ impl Program {
                 Deed::End
             }
         }
+    }
+
+    /// Leaves a double barrier. The lowest node stays to the end: its owner watches the highest node, and all other
+    /// clients watch the lowest. So only the last deletion wakes more than one client.
+    fn see_off(&mut self, mut names: Vec<Text>, says: &mut impl FnMut(Says)) -> Deed {
+        debug_assert!(names.is_sorted(), "all clients must agree on the lowest node");
+        names.retain(|name| &**name != READY);
+        let (watched, others) = match names.as_slice() {
+            [] => {
+                says(Says::Leaves);
+                return self.turn(Stage::Closes, delete(self.ready()));
+            }
+            [lowest, .., highest] if *lowest == self.mark => (highest, names.len() - 1),
+            _ if names.contains(&self.mark) => return self.leave(),
+            [lowest, ..] => (lowest, names.len()),
+        };
+        says(Says::SeesOff(others));
+        let path = format!("{}/{watched}", self.recipe.path()).into();
+        self.turn(Stage::Watches, Request::Read(Read::Data { path, watch: true }))
     }
 
     fn take(&mut self, stage: Stage) -> Deed {
@@ -447,6 +466,7 @@ impl Program {
             // Its session ended meanwhile.
             _ if self.stage != Stage::Works => Deed::Rest,
             Recipe::Lock { resource: Some(_), .. } => self.write(),
+            Recipe::Barrier { .. } => self.list(Stage::SeesOff, false),
             _ => self.leave(),
         }
     }
@@ -485,7 +505,7 @@ impl Program {
 
     fn left(&mut self, says: &mut impl FnMut(Says)) -> Deed {
         if self.is_barrier() {
-            return self.list(Stage::SeesOff, true);
+            return self.list(Stage::SeesOff, false);
         }
         if self.may_have_two {
             return self.list(Stage::Checks, false);
@@ -511,7 +531,19 @@ impl Program {
         let concerns = event.path == *path || event.path.starts_with(&format!("{path}/"));
         match self.stage {
             Stage::Rests if concerns => self.look(),
-            Stage::SeesOff if concerns => self.list(Stage::SeesOff, true),
+            Stage::Lingers if concerns => self.list(Stage::SeesOff, false),
+            _ => Deed::Rest,
+        }
+    }
+
+    /// The connection is lost. An elected client stops leading at once, because its session may expire unnoticed. It
+    /// checks the queue again once it has reconnected.
+    pub(crate) fn suspended(&mut self, says: &mut impl FnMut(Says)) -> Deed {
+        match &self.recipe {
+            Recipe::Election { path } if self.holds() => {
+                says(Says::StepsDown(path.clone()));
+                self.look()
+            }
             _ => Deed::Rest,
         }
     }

@@ -121,7 +121,7 @@ impl Visitor<'_> {
                 watch(*wished, Table::Data, path);
                 Ok(Answer::Data(node.data.clone(), node.stat()))
             }
-            // (In release 3.8 no right is needed. What is not there can be watched too.)
+            // Before 3.8.4 this needs no right. A missing node can be watched too.
             Read::Exists { path, watch: wished } => {
                 watch(*wished, Table::Data, path);
                 tree.node(path).map(|node| Answer::Exists(node.stat())).ok_or(Code::NoNode)

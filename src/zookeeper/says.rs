@@ -22,7 +22,7 @@ pub enum Says {
     Has(Text),
     /// It has written to this node.
     Wrote(Text),
-    /// By mistake it has, whether or not it still holds the lock.
+    /// It has written without fencing, whether or not it still holds the lock.
     WroteUnfenced(Text),
     /// It could not, since its lock is gone.
     Fenced(Text),
@@ -46,6 +46,8 @@ pub enum Says {
     BeginsAnew,
     /// Something cannot be.
     GivesUp(Code),
+    /// The elected client has lost its connection, and stops leading.
+    StepsDown(Text),
 }
 
 /// What it prints.
@@ -64,6 +66,7 @@ impl fmt::Display for Says {
             Says::LetsGo(path) => write!(f, "lets go of {path}"),
             Says::Counts(count) => write!(f, "{count} are there"),
             Says::SeesOff(count) => write!(f, "{count} are there still"),
+            Says::StepsDown(path) => write!(f, "stops leading {path}"),
             Says::Enters => f.write_str("enters"),
             Says::Leaves => f.write_str("leaves"),
             Says::Took(data) => write!(f, "has taken {data}"),

@@ -65,7 +65,12 @@ pub fn check_line(line: &str) -> std::result::Result<(), Refused> {
     }
     let (command, remarks) = Command::read(line)?;
     match command {
-        Command::AddAuth { .. } | Command::Close | Command::Connect | Command::History | Command::Redo(_) => Ok(()),
+        Command::AddAuth { .. }
+        | Command::Close
+        | Command::Connect
+        | Command::ConnectTo(_)
+        | Command::History
+        | Command::Redo(_) => Ok(()),
         command => match Task::begin(command, remarks).1 {
             Next::Print(printed) => Err(Refused::Said(printed.text.lines().map(str::to_owned).collect())),
             Next::Ask(_) => Ok(()),

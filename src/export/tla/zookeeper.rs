@@ -20,7 +20,7 @@ pub(super) const MODULE: Module = Module {
         "requests" => {
             let about_rights = wish::is_about_rights(&requests::all(session));
             requests::lines(session, |client, line| {
-                let wish = wish::of(client, line, about_rights);
+                let wish = wish::of(client, line, about_rights, session.scenario().settings.node_count);
                 format!("{}, wish |-> {wish}", requests::asked(client, line))
             })
         }

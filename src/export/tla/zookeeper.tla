@@ -77,7 +77,7 @@ Started(n, kept) ==
 \*: if rights
         shown |-> <<>>,
 \*: end
-        waiting |-> <<>>, watched |-> NothingWatched, mode |-> "recursive", typed |-> <<>>]
+        hosts |-> <<>>, waiting |-> <<>>, watched |-> NothingWatched, mode |-> "recursive", typed |-> <<>>]
   ELSE [up |-> TRUE, disk |-> kept, delivered |-> kept.snapshot.count, store |-> kept.snapshot.store, desk |-> Desk,
 \*: if disk
         waiting |-> <<>>, writing |-> 0,  \* What the disk has yet to write, and how much of that it is about to.
@@ -158,7 +158,7 @@ BeDone(c) ==
       done == [Step(c) EXCEPT !.memory.isAtWork = FALSE]
   IN /\ memory[c].up
      /\ memory[c].isAtWork
-     /\ Take(IF p = NoProgram THEN done ELSE IF p.stage.is = "works" THEN Perform(done, WriteDown(p)) ELSE done,
+     /\ Take(IF p = NoProgram THEN done ELSE IF p.stage.is = "works" THEN Perform(done, Worked(p)) ELSE done,
              "fire " \o Name(c))
      /\ UNCHANGED <<asked, wipes, breaks>>
 

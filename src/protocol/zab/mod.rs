@@ -43,7 +43,7 @@
 //! - SNAP has the leader's state as far as it is known to be committed, and what stands behind that as transactions, in one piece. ZooKeeper's leader takes its whole history for committed from
 //!   the start, and its state has it all.
 //! - Proposals that are under way follow behind NEWLEADER, not before it; and UPTODATE says up to where all is committed, where ZooKeeper sends each COMMIT.
-//! - A leader gives up when a follower turns out to be more recent, or to have accepted a later epoch. ZooKeeper's leader hangs up on the one, and the other leaves by itself.
+//! - A leader gives up when a follower turns out to be more recent. ZooKeeper's leader hangs up on that follower.
 //!
 //! As in ZooKeeper, whoever has the best vote is elected also where it hears no quorum: if it is heard by one (a link works one way only, or it reaches a single server that
 //! passes its vote on), it is elected again and again, and nothing is committed until its links are whole or it is down.
@@ -81,8 +81,8 @@ pub use zxid::Zxid;
 use super::clients::{Asking, Served};
 use super::zookeeper::Session;
 use super::{
-    Ballot, Canonical, Channel, Effect, Effects, Input, Kind, Label, NodeId, Projection, Protocol, Renamed, Renaming,
-    Set, Slot, Testimony, TimerName, Value, Variants, Wait,
+    Ballot, Canonical, Channel, Dialing, Effect, Effects, Input, Kind, Label, NodeId, Projection, Protocol, Renamed,
+    Renaming, Set, Slot, Testimony, TimerName, Value, Variants, Wait,
 };
 
 /// How a server comes to a leader.
@@ -281,6 +281,14 @@ impl<S: Service> Protocol for Zab<S> {
 
     fn refuses(request: &Value) -> Option<String> {
         S::refuses(request)
+    }
+
+    fn refuses_in(config: &Config, request: &Value) -> Option<String> {
+        S::refuses_in(config, request)
+    }
+
+    fn dialing(&self) -> Option<Dialing> {
+        self.client().and_then(S::dialing)
     }
 
     fn altered(message: &Message<S>) -> Option<Message<S>> {

@@ -2,7 +2,7 @@
 //! [ZooKeeper](super::super::zookeeper).
 
 use super::super::clients::{Applied, StateMachine};
-use super::super::{Canonical, Channel, Effects, Input, Label, NodeId, Projection, Renamed, Value};
+use super::super::{Canonical, Channel, Dialing, Effects, Input, Label, NodeId, Projection, Renamed, Value};
 use super::{Config, Message, Server, Timer, Txn, Zab};
 use std::fmt::Debug;
 use std::hash::Hash;
@@ -51,6 +51,16 @@ pub trait Service: Clone + Default + Ord + Hash + Debug {
 
     /// See [`Protocol::refuses`](super::super::Protocol::refuses).
     fn refuses(_request: &Value) -> Option<String> {
+        None
+    }
+
+    /// Like [`Service::refuses`], and also refuses a request that names something that this cluster lacks.
+    fn refuses_in(_config: &Config, request: &Value) -> Option<String> {
+        Self::refuses(request)
+    }
+
+    /// The attempt to connect that the client is making, if any.
+    fn dialing(_client: &Self::Client) -> Option<Dialing> {
         None
     }
 

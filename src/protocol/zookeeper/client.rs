@@ -4,8 +4,8 @@
 //! lives on for a while, and the library looks for another server.
 
 use super::super::zab::{self, Config, Message, Timer, Write, Zxid};
-use super::super::{Canonical, NodeId, Projection, Renamed, Renaming, Shown, Value, Variant};
-use super::{Left, Out, Reason, Session, Talk, because};
+use super::super::{Canonical, Dialing, NodeId, Projection, Renamed, Renaming, Shown, Value, Variant};
+use super::{Left, Out, Reason, Session, Talk, because, resolve_hosts};
 use crate::tree::{Code, Event, Text, Wish};
 use crate::zookeeper::{Answer, Console, Handle, Next, Printed, Program, Recipe, Request, Task, Typed};
 use rpds::QueueSync;
@@ -70,6 +70,10 @@ pub(super) enum Purpose {
 pub struct Client {
     id: NodeId,
     servers: u8,
+    /// The servers that the last `connect HOSTS` named. Empty means all servers.
+    hosts: Vec<NodeId>,
+    /// The number of commands typed since the client started.
+    typed: u32,
     /// The number of its last request. It is on its disk, so that no number is used twice.
     number: u32,
     /// The server that it is connected to, asks, or will ask next.
@@ -91,6 +95,8 @@ impl Client {
         Self {
             id,
             servers,
+            hosts: Vec::new(),
+            typed: 0,
             number,
             // Different clients begin with different servers.
             server: NodeId::all(servers).cycle().nth(id.index()).unwrap_or(id),
@@ -138,9 +144,27 @@ impl Client {
         &self.lines
     }
 
+    /// The number of commands typed since the client started.
+    pub(crate) fn commands_typed(&self) -> u32 {
+        self.typed
+    }
+
+    /// The number of typed commands that have ended. Requests of the library and of programs are no commands.
+    pub(crate) fn commands_answered(&self) -> u32 {
+        let is_command = |waiting: &&Waiting| matches!(waiting.purpose, Purpose::Command(_) | Purpose::Close { .. });
+        self.typed.saturating_sub(self.waiting.iter().filter(is_command).count() as u32)
+    }
+
+    pub(super) fn dialing(&self) -> Option<Dialing> {
+        let servers = if self.hosts.is_empty() { self.servers } else { self.hosts.len() as u8 };
+        let opens_session = self.session().is_none();
+        (self.connection == Connection::Connecting).then_some(Dialing { servers, opens_session })
+    }
+
     /// Forgets what nothing depends on.
     pub(super) fn settle(&mut self) {
         self.lines = QueueSync::new_sync();
+        self.typed = 0;
     }
 
     pub(super) fn note(&mut self, line: Line) {
@@ -172,6 +196,7 @@ impl Client {
         if self.waiting.len() >= MAX_UNDER_WAY {
             return out.explain(because(Reason::TooMany { line: line.clone() }));
         }
+        self.typed = self.typed.saturating_add(1);
         self.note(Line::Typed(line.as_str().into()));
         out.explain(because(Reason::Types { line: line.clone() }));
         if let Some(recipe) = Recipe::read(line.as_str()) {
@@ -187,25 +212,53 @@ impl Client {
                     self.ask(Request::Show(auth), Purpose::Library, out);
                 }
             }
-            Typed::ShowUnknown => self.end("AuthFailed", Code::AuthFailed, out),
+            Typed::ShowUnknown => {
+                self.program = None;
+                self.end("AuthFailed", Code::AuthFailed, out);
+            }
             Typed::Close(printed) => {
                 if !printed.text.is_empty() {
                     self.shows(&printed, out);
                 }
-                if self.connection == Connection::Up {
-                    self.program = None;
-                    self.close(false, out);
-                } else {
-                    self.end("Closed", Code::SessionExpired, out);
-                }
+                self.close(false, out);
             }
-            Typed::Connect if self.connection == Connection::Up => self.close(true, out),
-            Typed::Connect => self.begin_anew(out),
+            Typed::Connect => self.close(true, out),
+            Typed::ConnectTo(hosts) => match resolve_hosts(&hosts, self.servers) {
+                Ok(hosts) => {
+                    self.hosts = hosts;
+                    self.close(true, out);
+                }
+                Err(message) => self.shows(&Printed::text(message), out),
+            },
         }
     }
 
+    /// Closes the handle, and opens a new one if `again`. A program ends here, since its nodes go with the session.
     fn close(&mut self, again: bool, out: &mut Out) {
-        self.ask(Request::Write(Wish::CloseSession), Purpose::Close { again }, out);
+        self.program = None;
+        match self.connection {
+            Connection::Up => self.ask(Request::Write(Wish::CloseSession), Purpose::Close { again }, out),
+            _ => self.finish_closing(again, Code::SessionExpired, out),
+        }
+    }
+
+    /// If the client is closing: whether its last `close` or `connect` asked for a new session.
+    fn closing(&self) -> Option<bool> {
+        self.waiting.iter().rev().find_map(|waiting| match waiting.purpose {
+            Purpose::Close { again } => Some(again),
+            _ => None,
+        })
+    }
+
+    /// Requests that still wait fail with `code`.
+    fn finish_closing(&mut self, again: bool, code: Code, out: &mut Out) {
+        self.program = None;
+        if self.connection != Connection::Over {
+            self.end("Closed", code, out);
+        }
+        if again {
+            self.begin_anew(out);
+        }
     }
 
     fn go_on(&mut self, task: Box<Task>, next: Next, out: &mut Out) {
@@ -297,12 +350,7 @@ impl Client {
             }
             Purpose::Library => {}
             Purpose::Program => self.program_answered(answer, out),
-            Purpose::Close { again } => {
-                self.end("Closed", Code::SessionExpired, out);
-                if again {
-                    self.begin_anew(out);
-                }
-            }
+            Purpose::Close { again } => self.finish_closing(self.closing().unwrap_or(again), Code::SessionExpired, out),
         }
     }
 
@@ -338,6 +386,7 @@ impl Client {
 
     /// It asks the next server to let it in.
     fn connect(&mut self, out: &mut Out) {
+        debug_assert!(self.closing().is_none(), "a closing client never reconnects");
         self.connection = Connection::Connecting;
         let session = self.session();
         if session.is_none() {
@@ -379,10 +428,15 @@ impl Client {
     /// It has no connection any more: all that waits fails, and only then the program hears of it. The next server is asked in a little while.
     fn lose(&mut self, config: &Config, left: Left, out: &mut Out) {
         let was_up = self.connection == Connection::Up;
-        let mut again = self.retried(config, out);
-        let (server, failed) = (self.server, self.waiting.len());
+        let server = self.server;
         self.connection = Connection::Resting;
-        self.server = NodeId::new(server.number() % self.servers + 1).unwrap_or(server);
+        self.server = self.next_server();
+        if let Some(again) = self.closing() {
+            out.explain(because(Reason::ClosesUnanswered { server }));
+            return self.finish_closing(again, Code::ConnectionLoss, out);
+        }
+        let mut again = self.retried(config, out);
+        let failed = self.waiting.len();
         out.explain(because(Reason::LosesConnection { server, left, was_up, failed }));
         out.cancel_timer(Timer::Alive);
         out.cancel_timer(Timer::Hush);
@@ -393,7 +447,13 @@ impl Client {
         self.waiting = again;
         if was_up {
             self.tell("Disconnected", out);
+            self.program_suspended(out);
         }
+    }
+
+    fn next_server(&self) -> NodeId {
+        let named = self.hosts.iter().skip_while(|host| **host != self.server).nth(1).or(self.hosts.first());
+        named.copied().or(NodeId::new(self.server.number() % self.servers + 1)).unwrap_or(self.server)
     }
 
     /// By mistake: what it will ask for once more, because it has no answer yet.
@@ -439,9 +499,8 @@ impl Client {
 
     /// A new handle, which will have a session of its own.
     pub(super) fn begin_anew(&mut self, out: &mut Out) {
-        if self.connection != Connection::Over {
-            self.end("Closed", Code::SessionExpired, out);
-        }
+        debug_assert_eq!(self.connection, Connection::Over);
+        self.server = self.hosts.first().copied().unwrap_or(self.server);
         self.handle = Handle::new(0);
         self.connect(out);
     }
@@ -449,7 +508,8 @@ impl Client {
 
 impl Renamed for Client {
     fn renamed(&self, renaming: &Renaming) -> Self {
-        Self { server: self.server.renamed(renaming), ..self.clone() }
+        let hosts = self.hosts.iter().map(|host| host.renamed(renaming)).collect();
+        Self { server: self.server.renamed(renaming), hosts, ..self.clone() }
     }
 }
 
@@ -468,6 +528,7 @@ impl Canonical for Client {
             out.u8(waiting.sent.into());
         }
         out.text(&format!("{:?} {:?}", self.handle.watched, self.handle.shown));
+        self.hosts.iter().for_each(|host| host.project(out));
         if let Some(program) = &self.program {
             out.text(&format!("{program:?}"));
         }

@@ -343,7 +343,17 @@ impl Server<Tree> {
             Request::WatchAgain(watched, last) => {
                 let missed = visitor.watch_again(self.applied.tree(), &mut self.desk.watches, watched, *last);
                 let zxid = self.last_applied();
-                out.explain(because(Reason::WatchesAgain { client, missed: missed.len() }));
+                let persistent = || watched.persistent.iter().chain(&watched.recursive);
+                if watched.len() > persistent().count() {
+                    out.explain(because(Reason::WatchesAgain { client, missed: missed.len() }));
+                }
+                if persistent().next().is_some() {
+                    let tree = self.applied.tree();
+                    let is_newer =
+                        |path: &&Text| tree.node(path).is_some_and(|node| node.modified.0.max(node.pzxid) > *last);
+                    let changed = persistent().find(is_newer).cloned();
+                    out.explain(because(Reason::RestoresPersistentWatches { client, changed }));
+                }
                 missed.into_iter().for_each(|event| out.send(client, Message::Talk(Talk::Event { event, zxid })));
                 Answer::Ok
             }

@@ -26,6 +26,7 @@
 
 mod client;
 mod desk;
+mod hosts;
 mod leader;
 mod program;
 mod realm;
@@ -35,6 +36,7 @@ mod talk;
 
 pub use client::{Client, Connection, Line, MAX_UNDER_WAY, Waiting};
 pub use desk::{Desk, Queued, Visit, address};
+pub(crate) use hosts::resolve_hosts;
 pub use leader::Tracked;
 pub use realm::Realm;
 pub use reason::{Left, Reason, Refusal};
@@ -42,8 +44,8 @@ pub use session::Session;
 pub use talk::{Passed, Talk};
 
 use super::zab::{self, Config, Message, Server, Service, Timer, Txn, Zab};
-use super::{Channel, Effects, Input, Label, NodeId, Value};
-use crate::zookeeper::{Refused, check_line};
+use super::{Channel, Dialing, Effects, Input, Label, NodeId, Value};
+use crate::zookeeper::{Command, Refused, check_line};
 
 /// The broadcast, used for ZooKeeper.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -88,6 +90,18 @@ impl Service for Tree {
             Refused::Said(lines) => Some(lines.join("; ")),
             Refused::LeftOut(name) => Some(format!("{name} is left out here")),
         }
+    }
+
+    /// The parser accepts any host, so that stored runs that name an unknown one still open.
+    fn refuses_in(config: &Config, line: &Value) -> Option<String> {
+        match Command::read(line.as_str()) {
+            Ok((Command::ConnectTo(hosts), _)) => resolve_hosts(&hosts, config.servers).err(),
+            _ => Self::refuses(line),
+        }
+    }
+
+    fn dialing(client: &Client) -> Option<Dialing> {
+        client.dialing()
     }
 
     fn is_idle(client: &Client) -> bool {

@@ -52,6 +52,10 @@ impl Client {
         self.go_on_with(out, |program, _| program.worked());
     }
 
+    pub(super) fn program_suspended(&mut self, out: &mut Out) {
+        self.go_on_with(out, |program, said| program.suspended(&mut |says| said.push(says)));
+    }
+
     /// Its session is over: a program takes another.
     pub(super) fn program_ended(&mut self, out: &mut Out) {
         if self.program.is_some() {

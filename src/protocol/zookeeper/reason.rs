@@ -121,6 +121,11 @@ pub enum Reason {
         /// So many requests fail.
         failed: usize,
     },
+    /// The connection was lost while the client was closing its session.
+    ClosesUnanswered {
+        /// The server that did not answer.
+        server: NodeId,
+    },
     /// It has not asked for anything for a while: it tells that it is there.
     TellsServer {
         /// Whom.
@@ -239,6 +244,13 @@ pub enum Reason {
         client: NodeId,
         /// So many things have changed since, as far as that can be seen.
         missed: usize,
+    },
+    /// A client that has reconnected sets its persistent watches again.
+    RestoresPersistentWatches {
+        /// The client.
+        client: NodeId,
+        /// A watched node that has changed since the client's last answer, if the tree shows one.
+        changed: Option<Text>,
     },
 
     // ----- leaders

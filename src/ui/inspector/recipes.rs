@@ -24,6 +24,7 @@ fn rule_of(says: &Says) -> (ZooKeeperRule, u8) {
         Says::Waits(_) | Says::WaitsForAny(_) => (Queue, 4),
         Says::Wrote(_) | Says::WroteUnfenced(_) | Says::Fenced(_) => (Queue, 6),
         Says::LetsGo(_) | Says::HasTwo(_) => (Queue, 7),
+        Says::StepsDown(_) => (Queue, 8),
         Says::Comes(_) => (Barrier, 1),
         Says::Enters => (Barrier, 2),
         Says::Counts(_) => (Barrier, 4),

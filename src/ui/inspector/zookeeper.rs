@@ -3,10 +3,10 @@
 use super::explain::{Gaps, Sentence, Tell};
 use super::rules::{Rule, ZooKeeperRule};
 use super::state::Rows;
-use crate::protocol::NodeId;
 use crate::protocol::zab::Zxid;
 use crate::protocol::zookeeper::{Reason, Refusal};
-use crate::session::{ClientView, ProgramView};
+use crate::protocol::{NodeId, Variant};
+use crate::session::{ClientView, ProgramView, ServerView};
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::fill::fill;
 use crate::ui::i18n::naming::node_list;
@@ -40,6 +40,7 @@ impl Tell<'_> {
             Reason::Connects { .. }
             | Reason::IsOver { .. }
             | Reason::LosesConnection { .. }
+            | Reason::ClosesUnanswered { .. }
             | Reason::TellsServer { .. }
             | Reason::HearsServer { .. } => self.of_connection(reason),
             Reason::Receives { .. }
@@ -56,6 +57,7 @@ impl Tell<'_> {
             | Reason::AsksSync { .. }
             | Reason::TellsWatcher { .. }
             | Reason::HearsName { .. }
+            | Reason::RestoresPersistentWatches { .. }
             | Reason::WatchesAgain { .. } => self.of_request(reason),
             _ => self.of_zookeeper_leader(reason),
         }
@@ -113,9 +115,16 @@ impl Tell<'_> {
             }
             Reason::IsOver { .. } => self.zk((words.is_over, words.is_over_why), &[], Library, 0, 90),
             Reason::LosesConnection { server, was_up, failed, .. } => {
-                let why = if *failed > 0 { words.loses_failed } else { words.loses_why };
+                let why = match failed {
+                    0 if self.has_session() => words.loses_why,
+                    0 => words.loses_no_session,
+                    _ => words.loses_failed,
+                };
                 let lead = if *was_up { words.loses } else { words.not_let_in };
                 self.zk((lead, why), &[("server", server), ("failed", failed)], Library, 3, 85)
+            }
+            Reason::ClosesUnanswered { server } => {
+                self.zk((words.closes_unanswered, words.closes_unanswered_why), &[("server", server)], Library, 3, 85)
             }
             Reason::TellsServer { server } => {
                 self.zk((words.tells_server, words.tells_server_why), &[("server", server)], Library, 2, 30)
@@ -165,10 +174,29 @@ impl Tell<'_> {
         }
     }
 
-    /// Has another server done more than so much?
-    fn is_behind(&self, place: u64) -> bool {
-        let done = self.view.nodes.iter().filter_map(|node| node.server.as_ref()).map(|server| server.commit);
-        done.max().is_some_and(|most| most > place)
+    /// Does the client of this step have a session?
+    fn has_session(&self) -> bool {
+        let node = self.view.nodes.iter().find(|node| Some(node.id) == self.node);
+        node.and_then(|node| node.client.as_ref()?.program.as_ref()?.session).is_some()
+    }
+
+    /// Says how fresh a read is after `applied` transactions, and whether a sync can help.
+    fn freshness(&self, applied: u64) -> &'static str {
+        let words = ZooKeeperStepWords::of(self.lang);
+        let servers = || self.view.nodes.iter().filter_map(|node| Some((node.id, node.server.as_ref()?)));
+        let ahead = || servers().map(|(_, server)| server).filter(|server| server.commit > applied);
+        let epoch = |server: &ServerView| server.epochs.map(|epochs| epochs.current);
+        let own = servers().find(|(id, _)| Some(*id) == self.node).and_then(|(_, server)| epoch(server));
+        let is_own_leader = |server: &ServerView| server.leads().is_some_and(|ballot| Some(ballot.round) == own);
+        if ahead().next().is_none() {
+            words.reads_why
+        } else if ahead().any(|server| epoch(server) > own) {
+            words.reads_deposed
+        } else if ahead().any(is_own_leader) && !self.variants.has(Variant::SkipSync) {
+            words.reads_old
+        } else {
+            words.reads_behind
+        }
     }
 
     fn of_request(&self, reason: &Reason) -> Sentence {
@@ -180,7 +208,7 @@ impl Tell<'_> {
                 self.zk((words.passes, words.passes_why), gaps, Serve, 1, 60)
             }
             Reason::Reads { client, request, last, place } => {
-                let why = if self.is_behind(*place) { words.reads_old } else { words.reads_why };
+                let why = self.freshness(*place);
                 let gaps: Gaps<'_> = &[("client", client), ("request", request), ("last", last)];
                 self.zk((words.reads, why), gaps, Serve, 3, 65)
             }
@@ -199,6 +227,11 @@ impl Tell<'_> {
             Reason::HearsName { client, name } => {
                 let gaps: Gaps<'_> = &[("client", client), ("name", name)];
                 self.zk((words.hears_name, words.hears_name_why), gaps, Serve, 3, 45)
+            }
+            Reason::RestoresPersistentWatches { client, changed } => {
+                let why = if changed.is_some() { words.restores_changed } else { words.restores_why };
+                let path = changed.as_deref().unwrap_or_default();
+                self.zk((words.restores, why), &[("client", client), ("path", &path)], Serve, 5, 66)
             }
             Reason::WatchesAgain { client, missed } => {
                 let gaps: Gaps<'_> = &[("client", client), ("missed", missed)];

@@ -312,13 +312,12 @@ ChooseEpoch(s) ==
       hasQuorum == Cardinality({n \in Voter : role.infos[n] # None}) >= Quorum
   IN IF hasQuorum THEN TakeEpoch(ForEach(written, LearnersOf(role), TellEpoch)) ELSE s
 
-(* When: somebody follows it. Changes: that is noted, or if there is an epoch, told it. Safe: who has accepted a
-   higher epoch would have to refuse this one; so it gives up. *)
+(* When: somebody follows it. Changes: that is noted, or if there is an epoch, told it. Safe: a learner that has
+   accepted a higher epoch refuses this one. *)
 LetIn(s, from, accepted) ==
   LET role == s.memory.role
       connected == [s EXCEPT !.memory.role.learners[from] = Learner("connected")]
   IN IF role.epoch = 0 THEN [connected EXCEPT !.memory.role.infos[from] = accepted]
-     ELSE IF role.epoch < accepted THEN Look(Write(connected, LAMBDA d : [d EXCEPT !.accepted = accepted]))
      ELSE TellEpoch(s, from)
 
 HearFollowerInfo(s, from, accepted) ==

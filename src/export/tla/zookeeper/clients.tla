@@ -78,7 +78,8 @@ RunAll(s, waiting, answer) ==
   LET first == Head(waiting)
       next == CASE first.for = "errand" -> Run(s, GoOnErrand(first.errand, answer))
 \*: if programs
-                [] first.for = "program" /\ answer.why = "ConnectionLoss" -> Perform(s, HearLoss(s.memory.program))
+                [] first.for = "program" /\ answer.why = "ConnectionLoss" /\ s.memory.program # NoProgram ->
+                     Perform(s, HearLoss(s.memory.program))
 \*: end
                 [] OTHER -> s
   IN IF waiting = <<>> THEN s ELSE RunAll(next, Tail(waiting), answer)
@@ -92,20 +93,63 @@ FailAll(s, why) ==
   IN RunAll(failed, waiting, [is |-> "error", why |-> why])
 \*: else if programs
       hears == why = "ConnectionLoss" /\ \E i \in DOMAIN waiting : waiting[i].for = "program"
-  IN IF hears THEN Perform(failed, HearLoss(s.memory.program)) ELSE failed
+  IN IF hears /\ s.memory.program # NoProgram THEN Perform(failed, HearLoss(s.memory.program)) ELSE failed
 \*: else
   IN failed
 \*: end
 
 (* Its session is over for it. *)
-BeOver(s) ==
+BeOverWith(s, why) ==
   LET over == [s EXCEPT !.memory.is = "over"]
-  IN FailAll(IF s.memory.is \in {"connecting", "up"} THEN HangUp(over, s.memory.server) ELSE over, "SessionExpired")
+  IN FailAll(IF s.memory.is \in {"connecting", "up"} THEN HangUp(over, s.memory.server) ELSE over, why)
+BeOver(s) == BeOverWith(s, "SessionExpired")
+
+(* It asks a server to let it in. *)
+Connect(s) ==
+  LET m == s.memory
+      numbered == IF m.session = Nobody THEN Numbered(s) ELSE s
+      connect == [kind |-> "connect", session |-> m.session, number |-> numbered.left.disk, last |-> m.last]
+  IN Send([numbered EXCEPT !.memory.is = "connecting"], m.server, connect)
+
+(* It begins another session. *)
+BeginAnew(s) ==
+  LET over == IF s.memory.hosts = <<>> THEN s ELSE [s EXCEPT !.memory.server = s.memory.hosts[1]]
+\*: if rights
+      new == [over.memory EXCEPT !.session = Nobody, !.last = 0, !.watched = NothingWatched, !.shown = <<>>]
+\*: else
+      new == [over.memory EXCEPT !.session = Nobody, !.last = 0, !.watched = NothingWatched]
+\*: end
+  IN Connect([over EXCEPT !.memory = new])
+
+(* A program ends with the handle that it uses. *)
+\*: if programs
+Alone(s) == [s EXCEPT !.memory.program = NoProgram]
+\*: else
+Alone(s) == s
+\*: end
+
+(* Of several `close` and `connect` under way, the last decides whether a new session begins. *)
+Closings(s) == SelectSeq(s.memory.waiting, LAMBDA one : one.for \in {"end", "new one"})
+LastClosing(s) == Closings(s)[Len(Closings(s))].for
+
+FinishClosing(s, for, why) ==
+  LET over == IF s.memory.is = "over" THEN Alone(s) ELSE BeOverWith(Alone(s), why)
+  IN IF for = "new one" THEN BeginAnew(over) ELSE over
+
+CloseHandle(s, for) ==
+  IF s.memory.is = "up" THEN Ask(Alone(s), [does |-> "close"], for) ELSE FinishClosing(s, for, "SessionExpired")
+
+(* `hosts` are the servers that `connect` named. If it named none, the client tries all servers. *)
+NextServer(m) ==
+  LET before == {i \in 1 .. Len(m.hosts) - 1 : m.hosts[i] = m.server}
+  IN IF m.hosts = <<>> THEN (m.server % Servers) + 1
+     ELSE IF before = {} THEN m.hosts[1]
+     ELSE m.hosts[(CHOOSE i \in before : TRUE) + 1]
 
 (* It has lost its connection: what it has asked for may have been done or not, and fails. Its session lives on for a
-   while. *)
+   while. A closing client never comes back to that session. *)
 Lose(s) ==
-  LET next == (s.memory.server % Servers) + 1
+  LET next == NextServer(s.memory)
 \*: if retry-lost
       \* MISTAKE retry-lost: it will ask for that again.
       IsAgain(one) == one.for \in {"command", "errand", "program"}
@@ -118,24 +162,14 @@ Lose(s) ==
       lost == s.memory.waiting
 \*: end
       rests == [s EXCEPT !.memory = [@ EXCEPT !.is = "resting", !.server = next, !.waiting = lost]]
-  IN [FailAll(rests, "ConnectionLoss") EXCEPT !.memory.waiting = again \o @]
-
-(* It asks a server to let it in. *)
-Connect(s) ==
-  LET m == s.memory
-      numbered == IF m.session = Nobody THEN Numbered(s) ELSE s
-      connect == [kind |-> "connect", session |-> m.session, number |-> numbered.left.disk, last |-> m.last]
-  IN Send([numbered EXCEPT !.memory.is = "connecting"], m.server, connect)
-
-(* It begins another session. *)
-BeginAnew(s) ==
-  LET over == IF s.memory.is = "over" THEN s ELSE BeOver(s)
-\*: if rights
-      new == [over.memory EXCEPT !.session = Nobody, !.last = 0, !.watched = NothingWatched, !.shown = <<>>]
-\*: else
-      new == [over.memory EXCEPT !.session = Nobody, !.last = 0, !.watched = NothingWatched]
+      failed == [FailAll(rests, "ConnectionLoss") EXCEPT !.memory.waiting = again \o @]
+  IN IF Closings(s) # <<>>
+     THEN FinishClosing([rests EXCEPT !.memory.waiting = s.memory.waiting], LastClosing(s), "ConnectionLoss")
+\*: if programs
+     ELSE IF s.memory.is = "up" /\ failed.memory.program # NoProgram
+     THEN Perform(failed, Suspended(failed.memory.program))
 \*: end
-  IN Connect([over EXCEPT !.memory = new])
+     ELSE failed
 
 (* It is let in. First it asks for what it needs on each new connection, and then for what was asked for meanwhile. *)
 \*: if rights
@@ -209,13 +243,13 @@ HearAnswer(s, m) ==
   IN IF s.memory.waiting = <<>> THEN s
      ELSE IF first.number # m.number THEN s
      ELSE CASE first.for \in {"command", "library"} -> shown
-            [] first.for = "end" -> BeOver(shown)
-            [] first.for = "new one" -> BeginAnew(shown)
+            [] first.for \in {"end", "new one"} -> FinishClosing(shown, LastClosing(s), "SessionExpired")
 \*: if errands
             [] first.for = "errand" -> Run(shown, GoOnErrand(first.errand, m.answer))
 \*: end
 \*: if programs
-            [] first.for = "program" -> Perform(shown, HearResult(s.memory.program, m.answer))
+            [] first.for = "program" ->
+                 IF s.memory.program = NoProgram THEN shown ELSE Perform(shown, HearResult(s.memory.program, m.answer))
 \*: end
 
 HearServer(s, from, m) ==
@@ -234,22 +268,20 @@ Typed(s, wish) ==
       shows == [s EXCEPT !.memory.shown = Append(@, wish.id)]
 \*: end
 \*: if programs
-      alone == [s EXCEPT !.memory.program = NoProgram]
       mark == wish.name \o "." \o ToString(s.left.disk + 1)
       program == [recipe |-> wish, mark |-> mark, own |-> <<>>, mayHaveTwo |-> FALSE, stage |-> Stage("joins")]
       needed == IF wish.resource = <<>> THEN <<wish.path>> ELSE <<wish.path, wish.resource>>
-\*: else
-      alone == s
 \*: end
-  IN CASE wish.does = "connect" -> IF isUp THEN Ask(s, [does |-> "close"], "new one") ELSE BeginAnew(s)
+  IN CASE wish.does = "connect" ->
+            CloseHandle(IF wish.hosts = <<>> THEN s ELSE [s EXCEPT !.memory.hosts = wish.hosts], "new one")
        [] wish.does # "connect" /\ isOver -> s
        [] wish.does = "nothing" -> s
-       [] wish.does = "close" /\ ~ isOver -> IF isUp THEN Ask(alone, wish, "end") ELSE BeOver(s)
+       [] wish.does = "close" /\ ~ isOver -> CloseHandle(s, "end")
        [] wish.does = "addWatch" /\ ~ isOver ->
             Ask([s EXCEPT !.memory.mode = mode], [does |-> "addWatch", path |-> wish.path, mode |-> mode], "command")
 \*: if rights
        [] wish.does = "show" /\ ~ isOver -> IF isUp THEN Ask(shows, wish, "library") ELSE shows
-       [] wish.does = "show nothing" /\ ~ isOver -> BeOver(s)  \* (In a way that no server knows.)
+       [] wish.does = "show nothing" /\ ~ isOver -> BeOver(Alone(s))  \* (In a way that no server knows.)
 \*: end
 \*: if programs
        [] wish.does = "run" /\ ~ isOver ->

@@ -1,5 +1,6 @@
 -----------------------------------------------------------------------------
-(* WHAT CLIENTS RUN BY THEMSELVES: a lock, an election, a barrier or a queue, as ZooKeeper's documentation has them.
+(* WHAT CLIENTS RUN BY THEMSELVES: a lock, an election, a barrier or a queue, after ZooKeeper's recipes. The lock
+   adds fencing.
 
    A program knows its `recipe`, as it was typed; its `mark`, with which the names of its own nodes begin; `own`, the
    node by which it queues; whether it `mayHaveTwo` of them, since it never heard what came of one; and its `stage`.
@@ -77,10 +78,29 @@ WriteDown(p) ==
      ELSE Wants(p, Stage("writes"), [does |-> "multi", parts |-> <<check, set>>])
 \*: end
 
+Worked(p) == IF IsA(p, "barrier") THEN List(p, "sees off", FALSE) ELSE WriteDown(p)
+
+\*: if texts
+(* Leaving a barrier. The lowest node stays to the end: its owner watches the highest, and all others watch the
+   lowest. *)
+SeeOff(p, names) ==
+  LET own == Plain(p.mark)
+      lowest == CHOOSE name \in names : \A other \in names \ {name} : IsBefore(Written(name), Written(other))
+      highest == CHOOSE name \in names : \A other \in names \ {name} : IsBefore(Written(other), Written(name))
+      WaitFor(name) == Wants(p, Stage("watches"), [does |-> "get", path |-> Within(p, name), watches |-> TRUE])
+  IN IF names = {} THEN Wants(p, Stage("closes"), ToDelete(Ready(p)))
+     ELSE IF own = lowest /\ own # highest THEN WaitFor(highest)
+     ELSE IF own \in names THEN LetGo(p)
+     ELSE WaitFor(lowest)
+
+\*: end
+(* An elected client stops leading as soon as it loses its connection. *)
+Suspended(p) == IF IsA(p, "election") /\ p.stage.is = "works" THEN LookAround(p) ELSE Does(p, "rest")
+
 TakeOut(p, stage, path, data) == Wants(p, [Stage(stage) EXCEPT !.path = path, !.data = data], ToDelete(path))
 
 HasGone(p) ==
-  CASE IsA(p, "barrier") -> List(p, "sees off", TRUE)
+  CASE IsA(p, "barrier") -> List(p, "sees off", FALSE)
     [] ~ IsA(p, "barrier") /\ p.mayHaveTwo -> List(p, "checks", FALSE)
     [] OTHER -> Does(p, "end")
 
@@ -119,11 +139,11 @@ HearLoss(p) ==
        [] stage.is = "searches" -> List(p, "searches", FALSE)
        [] stage.is = "writes" -> WriteDown(p)
        [] stage.is = "goes" -> LetGo(p)
-       [] stage.is = "sees off" -> List(p, "sees off", TRUE)
+       [] stage.is \in {"sees off", "watches"} -> List(p, "sees off", FALSE)
        [] stage.is = "checks" -> List(p, "checks", FALSE)
        [] stage.is \in {"takes", "takes again"} -> TakeOut(p, "takes again", stage.path, stage.data)
        [] stage.is \in {"looks", "asks", "opens", "tidies", "reads"} -> LookAround(p)
-       [] stage.is \in {"rests", "works"} -> Does(p, "rest")
+       [] stage.is \in {"rests", "works", "lingers"} -> Does(p, "rest")
        [] stage.is = "closes" -> Does(p, "end")
 
 (* All that was asked for before its node was deleted is done by now: what is not in the queue never will be. *)
@@ -153,10 +173,13 @@ HearResult(p, answer) ==
        [] stage.is = "opens" /\ why \in {"", "NodeExists"} -> Works(p)
        [] stage.is = "writes" -> IF hasFailed THEN Does(p, "end") ELSE LetGo(p)
        [] stage.is = "tidies" -> LookAround(p)
-       [] stage.is = "goes" -> HasGone(p)
+       [] stage.is = "goes" /\ (~ isBarrier \/ why \in {"", "NoNode"}) -> HasGone(p)
        [] Gives({"checks"}, "children") -> Checked(p, names)
-       [] Gives({"sees off"}, "children") ->
-            IF Came(names) > 0 THEN Does(p, "rest") ELSE Wants(p, Stage("closes"), ToDelete(Ready(p)))
+\*: if texts
+       [] Gives({"sees off"}, "children") -> SeeOff(p, names \ {Plain("ready")})
+       [] Gives({"watches"}, "data") -> Does([p EXCEPT !.stage = Stage("lingers")], "rest")
+       [] Fails({"watches"}, "NoNode") -> List(p, "sees off", FALSE)
+\*: end
        [] Gives({"reads"}, "data") -> TakeOut(p, "takes", stage.path, answer.node.data)
        [] Gives({"takes", "takes again"}, "OK") -> LookAround(p)
        [] Fails({"reads", "takes", "takes again"}, "NoNode") -> LookAround(p)
@@ -166,7 +189,7 @@ HearResult(p, answer) ==
 HearEvent(p, path) ==
   LET isOfIt == path = p.recipe.path \/ IsBelow(path, p.recipe.path)
   IN CASE isOfIt /\ p.stage.is = "rests" -> LookAround(p)
-       [] isOfIt /\ p.stage.is = "sees off" -> List(p, "sees off", TRUE)
+       [] isOfIt /\ p.stage.is = "lingers" -> List(p, "sees off", FALSE)
        [] OTHER -> Does(p, "rest")
 
 (* Its session is over, and it has another. It queues again; but what it was about to write or to take it still

@@ -1,7 +1,7 @@
 //! What is typed at a client, as the module has it.
 
 use super::super::text::string;
-use crate::protocol::zookeeper::address;
+use crate::protocol::zookeeper::{address, resolve_hosts};
 use crate::protocol::{NodeId, Value};
 use crate::tree::{Acl, Entry, Id, Kind, Mode, Op, Text, digest, parent_of};
 use crate::zookeeper::{Command, Recipe, known};
@@ -23,11 +23,12 @@ pub(super) fn has_errands(requests: &Requests) -> bool {
 }
 
 /// Does it matter how names are written? So it does where nodes are gone through in order, where some are asked for by how their paths begin,
-/// and where a node without a number stands in a queue.
+/// where clients leave a barrier, and where a node without a number stands in a queue.
 pub(super) fn is_about_texts(requests: &Requests) -> bool {
     let queues: Vec<Text> = recipes(requests).filter(has_order).map(|it| it.path().clone()).collect();
     let is_strange = |path: &Text| !is_numbered(path) && queues.iter().any(|queue| parent_of(path) == &**queue);
     has_errands(requests)
+        || recipes(requests).any(|recipe| matches!(recipe, Recipe::Barrier { .. }))
         || commands(requests).any(|command| matches!(command, Command::GetEphemerals(Some(_))))
         || requests.iter().any(|(_, line)| made(line).iter().any(is_strange))
 }
@@ -103,7 +104,7 @@ pub(super) fn addresses(requests: &Requests, clients: u8) -> String {
 }
 
 /// What a line wishes or reads.
-pub(super) fn of(client: NodeId, line: &Value, about_rights: bool) -> String {
+pub(super) fn of(client: NodeId, line: &Value, about_rights: bool, servers: u8) -> String {
     if let Some(Ok(recipe)) = Recipe::read(line.as_str()) {
         return program(client, &recipe);
     }
@@ -157,9 +158,17 @@ pub(super) fn of(client: NodeId, line: &Value, about_rights: bool) -> String {
             _ => alone("show nothing"),
         },
         Command::Close => alone("close"),
-        Command::Connect => alone("connect"),
+        Command::Connect => connect(&[]),
+        Command::ConnectTo(hosts) => {
+            resolve_hosts(&hosts, servers).map_or_else(|_| alone("nothing"), |hosts| connect(&hosts))
+        }
         Command::History => alone("nothing"),
     }
+}
+
+fn connect(hosts: &[NodeId]) -> String {
+    let hosts: Vec<String> = hosts.iter().map(|host| host.number().to_string()).collect();
+    format!("[does |-> \"connect\", hosts |-> <<{}>>]", hosts.join(", "))
 }
 
 /// More than there ever is of anything, and no more than TLC can count.
