@@ -486,12 +486,18 @@ impl Program {
 
     fn wrote(&mut self, answer: &Answer, says: &mut impl FnMut(Says)) -> Deed {
         let Recipe::Lock { resource: Some(path), .. } = &self.recipe else { return Deed::End };
-        let has_failed = match answer {
-            Answer::Done(Done::Multi(parts)) => parts.iter().any(|part| matches!(part, Done::Failed(_))),
-            other => matches!(other, Answer::Failed(_) | Answer::Done(Done::Failed(_))),
+        let failure = match answer {
+            // The first part is the fence.
+            Answer::Done(Done::Multi(parts)) => match parts.as_slice() {
+                [Done::Failed(Some(Code::NoNode)), _] => Some(Says::Fenced(path.clone())),
+                [Done::Failed(Some(code)), _] | [_, Done::Failed(Some(code))] => Some(Says::GivesUp(*code)),
+                _ => None,
+            },
+            Answer::Failed(code) | Answer::Done(Done::Failed(Some(code))) => Some(Says::GivesUp(*code)),
+            _ => None,
         };
-        if has_failed {
-            says(Says::Fenced(path.clone()));
+        if let Some(failure) = failure {
+            says(failure);
             return Deed::End;
         }
         says(if self.habits.unfenced { Says::WroteUnfenced(path.clone()) } else { Says::Wrote(path.clone()) });

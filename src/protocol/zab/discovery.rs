@@ -32,7 +32,10 @@ impl<S: Service> Server<S> {
         let need = config.quorum();
         let Role::Leading(leading) = &mut self.role else { return };
         leading.learners.insert(from, Learner::Connected);
-        leading.heard.insert(from);
+        // A learner that must refuse the epoch adds nothing to the leader's quorum.
+        if leading.epoch.is_none_or(|epoch| accepted <= epoch) {
+            leading.heard.insert(from);
+        }
         if let Some(epoch) = leading.epoch {
             leading.learners.insert(from, Learner::Informed);
             out.explain(Reason::TellsEpoch { to: from, epoch });
