@@ -122,7 +122,7 @@ pub fn healing<P: Judging>(state: &Simulation<P>, settings: &Settings) -> Vec<Co
     if let Some(ticks) = settings.disk.filter(|disk| profile.disk != Some(*disk) || !profile.node_disk.is_empty()) {
         commands.push(Command::SetDisk { node: None, ticks });
     }
-    let held = state.flights().values().filter(|flight| flight.held_since_tick.is_some());
+    let held = state.flights.values().filter(|flight| flight.held_since_tick.is_some());
     commands.extend(held.map(|flight| Command::Release(flight.name)));
     let down = world.ids().filter(|node| !is_up(world, *node));
     commands.extend(down.map(Command::Restart));

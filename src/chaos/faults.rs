@@ -335,7 +335,7 @@ impl Kind {
 fn of_message<P: Demanding>(kind: Kind, dice: &mut Dice, state: &Simulation<P>) -> Option<Command> {
     let held = |held: Option<u64>| held.is_some() == (kind == Kind::Release);
     let fits = |held_since| !matches!(kind, Kind::Hold | Kind::Release) || held(held_since);
-    let flights = state.flights().values().filter(|flight| fits(flight.held_since_tick));
+    let flights = state.flights.values().filter(|flight| fits(flight.held_since_tick));
     let names: Vec<MessageName> = flights.map(|flight| flight.name).collect();
     let message = *dice.pick(&names)?;
     Some(match kind {

@@ -204,7 +204,7 @@ impl<P: Judging> Player<P> {
 
     /// What the message is called; of several, the one that set out first.
     fn name(&self, envelope: &Envelope<P::Message>) -> Option<MessageName> {
-        let flights = self.simulation.flights().values().filter(|flight| flight.envelope == *envelope);
+        let flights = self.simulation.flights.values().filter(|flight| flight.envelope == *envelope);
         flights.map(|flight| flight.name).min_by_key(|name| name.occurrence)
     }
 }

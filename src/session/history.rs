@@ -4,7 +4,7 @@
 use super::lost::Lost;
 use super::reel::Reel;
 use super::{EventView, Happening, ReasonView, TraceEnd, TraceHold, TraceView, Words};
-use crate::protocol::{Map, NodeId, Slot, Value};
+use crate::protocol::{Map, NodeId, Slot, Value, Vote};
 use crate::sim::{KEYFRAME_EVENTS, LossCause, Moment};
 use crate::world::Property;
 use std::cell::RefCell;
@@ -134,10 +134,29 @@ impl<'a> History<'a> {
         &self.chronicle.captions
     }
 
+    /// The events that commands caused.
+    pub fn commanded(self) -> impl Iterator<Item = &'a Noted> {
+        self.noted().iter().filter(|noted| noted.commanded)
+    }
+
+    /// The commands that could not be carried out, each with its index among all commands.
+    pub fn impossible(self) -> impl Iterator<Item = (usize, &'a EventView)> {
+        let index = move |place: usize| self.commanded().take_while(|noted| noted.place < place).count();
+        self.chronicle.impossible.iter().map(move |(place, event)| (index(*place), event))
+    }
+
+    /// When a vote became chosen in a slot.
+    pub fn chosen_at(self, slot: Slot, vote: &Vote) -> Option<Moment> {
+        let first = self.chronicle.first_chosen.get(usize::try_from(slot).ok()?)?.as_ref()?;
+        let later = self.chronicle.chosen_again.iter().filter(|(again, _)| *again == slot).map(|(_, chosen)| chosen);
+        let chosen = [first].into_iter().chain(later).find(|chosen| chosen.vote == *vote)?;
+        self.moments().get(chosen.place).copied()
+    }
+
     /// What became chosen first in a slot: the tick, and the value.
     pub(super) fn first_chosen(self, slot: Slot) -> Option<(u64, &'a Value)> {
         let first = self.chronicle.first_chosen.get(usize::try_from(slot).ok()?)?.as_ref()?;
-        Some((first.tick, &first.value))
+        Some((first.tick, &first.vote.value))
     }
 
     /// What a client was answered last, before the event of this place; nothing, if it never was.
@@ -211,6 +230,10 @@ pub(super) struct Chronicle {
     noted: Vec<Noted>,
     /// By slot.
     first_chosen: Vec<Option<FirstChosen>>,
+    /// Votes that became chosen in a slot that had a chosen vote already.
+    chosen_again: Vec<(Slot, FirstChosen)>,
+    /// Commands that could not be carried out, by the place of their event.
+    impossible: Vec<(usize, EventView)>,
     broken: Vec<(usize, Property, Slot)>,
     pub captions: Vec<(usize, Moment, Words)>,
     /// What clients were answered: the event, by its place, the client, and the answer.
@@ -240,7 +263,7 @@ pub(super) struct Lateness {
 struct FirstChosen {
     place: usize,
     tick: u64,
-    value: Value,
+    vote: Vote,
 }
 
 /// Events that follow a keyframe, as they look, with the messages that set out in them.
@@ -299,8 +322,11 @@ impl Chronicle {
         self.glimpse.take();
         let Seen { event, sent, broken } = seen;
         self.note(place, &event);
+        if matches!(event.what, Happening::Impossible(..)) {
+            self.impossible.push((place, event.clone()));
+        }
         for (slot, vote) in &event.newly_chosen {
-            self.note_chosen(*slot, FirstChosen { place, tick: event.moment.tick, value: vote.value.clone() });
+            self.note_chosen(*slot, FirstChosen { place, tick: event.moment.tick, vote: vote.clone() });
         }
         let told = event.node.zip(event.reasons.iter().find_map(ReasonView::told));
         self.told.extend(told.map(|(client, answer)| (place, client, answer.clone())));
@@ -338,7 +364,10 @@ impl Chronicle {
         if self.first_chosen.len() <= place {
             self.first_chosen.resize(place + 1, None);
         }
-        self.first_chosen[place].get_or_insert(first);
+        match &mut self.first_chosen[place] {
+            Some(_) => self.chosen_again.push((slot, first)),
+            none => *none = Some(first),
+        }
     }
 
     /// A message ends with the event of this place: lost, with how far it had come, or delivered.
@@ -435,6 +464,8 @@ impl Chronicle {
         self.first_chosen.iter_mut().for_each(|first| {
             first.take_if(|first| first.place >= position);
         });
+        self.chosen_again.retain(|(_, chosen)| chosen.place < position);
+        self.impossible.retain(|(place, _)| *place < position);
         let sent = self.sent_before(position);
         self.fates.truncate(sent);
         self.fates.iter_mut().filter(|fate| fate.ended_by as usize >= position).for_each(|fate| {

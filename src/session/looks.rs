@@ -122,7 +122,7 @@ pub(super) fn state<P: Shown>(state: &Simulation<P>) -> Look {
 
 /// Every message under way, in the order in which they set out.
 fn messages<P: Shown>(state: &Simulation<P>) -> Vec<MessageView> {
-    state.flights().iter().map(|(id, flight)| message(*id, flight, state)).collect()
+    state.flights.iter().map(|(id, flight)| message(*id, flight, state)).collect()
 }
 
 fn message<P: Shown>(id: u32, flight: &Flight<P::Message>, state: &Simulation<P>) -> MessageView {

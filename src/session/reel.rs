@@ -190,7 +190,7 @@ impl<P: Shown> Played<P> {
         chronicle.cut_back(place);
         self.lost.cut_back(place, frontier);
         // What held messages or let them go may be undone.
-        frontier.flights().keys().for_each(|id| follow_flight(chronicle, *id, frontier));
+        frontier.flights.keys().for_each(|id| follow_flight(chronicle, *id, frontier));
         self.judged = Judged::of(frontier, chronicle.broken_before(usize::MAX));
     }
 }
@@ -211,7 +211,7 @@ impl Seeing {
 
 /// What is seen of the event of a place, which led to a state.
 fn seen<P: Shown>(event: &Event<P>, state: &Simulation<P>, place: usize, judged: &mut Judged) -> Seen {
-    let flights = event.sent.iter().filter_map(|id| state.flights().get(id));
+    let flights = event.sent.iter().filter_map(|id| state.flights.get(id));
     let sent = flights.map(|flight| looks::trace::<P>(flight, event.moment, place)).collect();
     let mut view = looks::event(event);
     let broken = judged.judge(event, state.world(), &mut view);
@@ -259,7 +259,7 @@ impl<P: Shown> Reel for Played<P> {
     fn message_again(&self, id: u32, sent_by: usize) -> Option<TraceView> {
         let step = self.timeline.step_again();
         let Step { before, after, .. } = step.as_ref()?;
-        let flight = before.flights().get(&id).or_else(|| after.flights().get(&id))?;
+        let flight = before.flights.get(&id).or_else(|| after.flights().get(&id))?;
         Some(looks::trace::<P>(flight, *self.moments().get(sent_by)?, sent_by))
     }
 
@@ -363,7 +363,7 @@ impl<P: Shown> State for Simulation<P> {
 
 /// Tells of a message under way when it is due now, and where it is held, if it is.
 fn follow_flight<P: Shown>(chronicle: &mut Chronicle, id: u32, state: &Simulation<P>) {
-    let Some(flight) = state.flights().get(&id) else { return };
+    let Some(flight) = state.flights.get(&id) else { return };
     let hold = |(tick, event)| TraceHold { event, progress_permille: flight.progress_permille(tick) };
     let held = flight.held_since_tick.zip(chronicle.held_by(id)).map(hold);
     chronicle.follow(id, Lateness { due_tick: flight.due_tick, held });

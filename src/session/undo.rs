@@ -100,8 +100,7 @@ impl Session {
         let branch = self.branch();
         let is_command = |line: &&Line| matches!(line.item.what, What::Command(_));
         let earlier = branch.lines[..place].iter().filter(is_command).count();
-        let mut commanded = branch.history().noted().iter().filter(|noted| noted.commanded);
-        let position = commanded.nth(earlier)?.place;
+        let position = branch.history().commanded().nth(earlier)?.place;
         let moment = branch.reel.moments()[position];
         let before = Moment { tick: moment.tick, events: moment.events.saturating_sub(1) };
         Some((position, before))

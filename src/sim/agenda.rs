@@ -1,6 +1,6 @@
 //! What falls due, and when.
 
-use crate::protocol::{Canonical, Map, NodeId, Projection, Set};
+use crate::protocol::{Canonical, ChunkedMap, Map, NodeId, Projection, Set};
 
 /// Something that falls due by time; at one tick messages come before timers, each in the order of their numbers; then what is noticed, what clients
 /// ask for by themselves, and who goes on after a pause.
@@ -28,11 +28,10 @@ impl<T> Due<T> {
     }
 }
 
-/// All that falls due: a set for each tick, since where a hundred servers elect, tens of thousands of messages are under way. What is due at a node that stands
-/// still lies apart until that goes on.
+/// All that falls due. What is due at a node that stands still lies apart until that goes on.
 #[derive(Clone, Debug)]
 pub(super) struct Agenda<T> {
-    ticks: Map<u64, Set<Due<T>>>,
+    queue: ChunkedMap<(u64, Due<T>), ()>,
     paused: Map<NodeId, Paused<T>>,
     /// When those that have stood still went on last. What was due by then is late for that.
     woke: Map<NodeId, u64>,
@@ -46,7 +45,7 @@ struct Paused<T> {
 
 impl<T> Default for Agenda<T> {
     fn default() -> Self {
-        Self { ticks: Map::new_vec(), paused: Map::new_vec(), woke: Map::new_vec() }
+        Self { queue: ChunkedMap::default(), paused: Map::new_vec(), woke: Map::new_vec() }
     }
 }
 
@@ -56,24 +55,14 @@ impl<T: Copy + Ord> Agenda<T> {
             paused.due.insert((tick, due));
             return;
         }
-        match self.ticks.get_mut(&tick) {
-            Some(all) => drop(all.insert(due)),
-            None => {
-                let mut all = Set::default();
-                all.insert(due);
-                self.ticks.insert(tick, all);
-            }
-        }
+        self.queue.insert((tick, due), ());
     }
 
     pub fn remove(&mut self, (tick, due): &(u64, Due<T>)) {
         if let Some(paused) = due.node().and_then(|node| self.paused.get_mut(&node)) {
             paused.due.remove(&(*tick, *due));
-        } else if let Some(all) = self.ticks.get_mut(tick)
-            && all.remove(due)
-            && all.is_empty()
-        {
-            self.ticks.remove(tick);
+        } else {
+            self.queue.remove(&(*tick, *due));
         }
     }
 
@@ -82,13 +71,12 @@ impl<T: Copy + Ord> Agenda<T> {
         let is_late = || {
             due.node().and_then(|node| self.paused.get(&node)).is_some_and(|paused| paused.due.contains(&(*tick, *due)))
         };
-        self.ticks.get(tick).is_some_and(|all| all.contains(due)) || is_late()
+        self.queue.contains_key(&(*tick, *due)) || is_late()
     }
 
     /// What comes next, and when: also in the past, if it waited for a node.
     pub fn first(&self) -> Option<(u64, Due<T>)> {
-        let (tick, all) = self.ticks.first()?;
-        Some((*tick, *all.first()?))
+        self.queue.first_key().copied()
     }
 
     /// Until when the node stands still, if it does.
@@ -104,10 +92,8 @@ impl<T: Copy + Ord> Agenda<T> {
     /// The node stands still until this tick.
     pub fn pause(&mut self, node: NodeId, until_tick: u64) {
         let mut due = Set::default();
-        for (tick, all) in &self.ticks {
-            for one in all.iter().filter(|one| one.node() == Some(node)) {
-                due.insert((*tick, *one));
-            }
+        for entry in self.queue.keys().filter(|(_, due)| due.node() == Some(node)) {
+            due.insert(*entry);
         }
         due.iter().for_each(|one| self.remove(one));
         self.paused.insert(node, Paused { until_tick, due });

@@ -82,7 +82,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
             },
             Command::Alter(message) => {
                 let number = self.find(message)?;
-                match P::altered(&self.flights()[&number].envelope.message) {
+                match P::altered(&self.flights[&number].envelope.message) {
                     Some(_) => Ok(()),
                     None => Err(CommandError::NothingToAlter(*message)),
                 }
@@ -381,7 +381,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
 
     fn held(&self, name: &MessageName) -> Result<bool, CommandError> {
         let number = self.find(name)?;
-        Ok(self.flights()[&number].held_since_tick.is_some())
+        Ok(self.flights[&number].held_since_tick.is_some())
     }
 
     /// The number of a message that is known to be under way.
@@ -393,7 +393,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         self.known(name.from)?;
         self.known(name.to)?;
         let same = |other: &MessageName| (other.from, other.to, other.label) == (name.from, name.to, name.label);
-        let alike = || self.flights().iter().filter(|(_, flight)| same(&flight.name));
+        let alike = || self.flights.iter().filter(|(_, flight)| same(&flight.name));
         match alike().find(|(_, flight)| flight.name.occurrence == name.occurrence) {
             Some((number, _)) => Ok(*number),
             None => Err(CommandError::NoSuchMessage {

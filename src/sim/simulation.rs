@@ -12,12 +12,14 @@ use super::{
     Act, Entry, Event, FaultProfile, LossCause, MANUAL_PACE_TICKS, MessageName, Moment, Occurrence, QUIET_LIMIT_TICKS,
     Run, Setup, Span,
 };
-use crate::protocol::{Canonical, Channel, Effect, Label, Map, NodeId, Projection, Protocol, Value, Wait};
+use crate::protocol::{Canonical, Channel, ChunkedMap, Effect, Label, Map, NodeId, Projection, Protocol, Value, Wait};
 use crate::world::{Action, Envelope, NetworkKind, NotEnabled, Outcome, Performed, Step, World};
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 /// How often a leader is heard, if nothing is lost, in the time after which it may be missed.
 const HEARTBEATS_IN_A_TIMEOUT: u32 = 4;
+
+type SharedFlight<P> = Arc<Flight<<P as Protocol>::Message>>;
 
 /// An armed timer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -46,7 +48,9 @@ pub struct Simulation<P: Protocol> {
     pub(super) profile: FaultProfile,
     /// The moment right after the last event.
     now: Moment,
-    pub(super) flights: Map<u32, Arc<Flight<P::Message>>>,
+    pub(crate) flights: ChunkedMap<u32, SharedFlight<P>>,
+    /// What [`Simulation::flights`] returns. It is built on request and dropped at the next event.
+    flat_flights: OnceLock<Map<u32, SharedFlight<P>>>,
     next_flight: u32,
     sends: Sends,
     pub(super) timers: Map<(NodeId, P::Timer), ArmedTimer>,
@@ -68,7 +72,8 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
             profile: setup.profile.clone(),
             setup,
             now: Moment::default(),
-            flights: Map::new_vec(),
+            flights: ChunkedMap::default(),
+            flat_flights: OnceLock::new(),
             next_flight: 0,
             sends: Sends::default(),
             timers: Map::new_vec(),
@@ -109,9 +114,9 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         self.now
     }
 
-    /// Messages under way, by number.
+    /// Messages under way, by number. The first call after an event copies the list.
     pub fn flights(&self) -> &Map<u32, Arc<Flight<P::Message>>> {
-        &self.flights
+        self.flat_flights.get_or_init(|| self.flights.to_flat())
     }
 
     /// Armed timers.
@@ -253,6 +258,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
 
     /// The moment right after the next event, which happens at this tick.
     fn tick_on(&mut self, tick: u64) -> Moment {
+        self.flat_flights.take();
         self.now = self.moment_after(tick);
         self.now
     }

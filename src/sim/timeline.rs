@@ -184,7 +184,7 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
     fn keep(&mut self) {
         let (block, last) = (self.moments.len() / KEYFRAME_EVENTS, self.keyframes.last().map_or(0, |(kept, _)| *kept));
         let since = self.moments.len() - last * KEYFRAME_EVENTS;
-        if self.moments.len().is_multiple_of(KEYFRAME_EVENTS) && since >= self.frontier.flights().len() {
+        if self.moments.len().is_multiple_of(KEYFRAME_EVENTS) && since >= self.frontier.flights.len() {
             self.keyframes.push((block, Arc::new(self.frontier.clone())));
         }
     }

@@ -1,8 +1,7 @@
 //! What is under way between nodes.
 
 use super::Streams;
-use crate::protocol::{Canonical, NodeId, Projection, Renamed, Renaming};
-use std::collections::BTreeMap;
+use crate::protocol::{Canonical, ChunkedMap, NodeId, Projection, Renamed, Renaming};
 
 /// A message with its sender and receiver.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -46,14 +45,14 @@ pub enum NetworkKind {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Network<M: Ord> {
     kind: NetworkKind,
-    copies: BTreeMap<Envelope<M>, u32>,
+    copies: ChunkedMap<Envelope<M>, u32>,
     pub(super) streams: Streams<M>,
 }
 
 impl<M: Ord + Clone> Network<M> {
     /// Nothing under way.
     pub fn new(kind: NetworkKind) -> Self {
-        Self { kind, copies: BTreeMap::new(), streams: Streams::default() }
+        Self { kind, copies: ChunkedMap::default(), streams: Streams::default() }
     }
 
     /// Bag or set.
@@ -113,7 +112,7 @@ impl<M: Ord + Clone + Canonical> Canonical for Network<M> {
             NetworkKind::Set => 1,
         });
         out.u32(u32::try_from(self.copies.len()).unwrap_or(u32::MAX));
-        for (envelope, count) in &self.copies {
+        for (envelope, count) in self.copies.iter() {
             envelope.from.project(out);
             envelope.to.project(out);
             envelope.message.project(out);

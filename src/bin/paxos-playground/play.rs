@@ -2,7 +2,6 @@
 
 use super::words;
 use paxos_playground::protocol::clients::{Fixed, Misread};
-use paxos_playground::protocol::{Slot, Vote};
 use paxos_playground::scenario::{Expectation, Item, Scenario, What, format_command};
 use paxos_playground::session::{ExpectationView, Happening, Session, View, digest_text};
 use paxos_playground::sim::{Command, MAX_EVENTS, Moment, QUIET_LIMIT_TICKS, Run};
@@ -34,8 +33,8 @@ pub struct End {
     pub view: View,
     /// Its digest.
     pub digest: String,
-    /// When each vote was chosen, in the order in which they were.
-    pub chosen_at: Vec<(Vote, Moment)>,
+    /// When each of the view's chosen votes became chosen.
+    pub chosen_at: Vec<Option<Moment>>,
     /// The end of the run beside, if there is one: by what it is beside, its last state and the digest of that.
     pub beside: Option<(&'static str, View, String)>,
 }
@@ -99,16 +98,13 @@ fn play_by(scenario: Scenario, told: bool, play_out: impl Fn(&mut Session) -> bo
 
 fn end(session: &Session, line: Option<u32>) -> End {
     let history = session.history();
-    let chosen = |moment: Moment| move |(_, vote): &(Slot, Vote)| (vote.clone(), moment);
+    let view = session.view_at(usize::MAX);
     End {
         line,
         transcript: None,
-        view: session.view_at(usize::MAX),
         digest: digest_text(session.end_digest()),
-        chosen_at: history
-            .events()
-            .flat_map(|event| event.newly_chosen.iter().map(chosen(event.moment)).collect::<Vec<_>>())
-            .collect(),
+        chosen_at: view.chosen.iter().map(|chosen| history.chosen_at(chosen.slot, &chosen.vote)).collect(),
+        view,
         beside: session
             .scenario()
             .settings
@@ -144,7 +140,6 @@ fn impossible(session: &Session) -> Vec<Note> {
     let lines = session.to_scenario(false).body;
     // Each command is an event, whatever comes of it.
     let commands = lines.iter().filter(|item| matches!(item.what, What::Command(_)));
-    let commanded = history.events().filter(|event| event.commanded);
     let note = |line: u32, event: &Happening, moment: Moment| match event {
         Happening::Impossible(command, error) => {
             let text = format!("“{}” was not possible at {moment}: {error}", format_command(command));
@@ -152,7 +147,10 @@ fn impossible(session: &Session) -> Vec<Note> {
         }
         _ => None,
     };
-    commands.zip(commanded).filter_map(|(item, event)| note(item.line, &event.what, event.moment)).collect()
+    history
+        .impossible()
+        .filter_map(|(index, event)| note(commands.clone().nth(index)?.line, &event.what, event.moment))
+        .collect()
 }
 
 /// What happened in the branch shown, each step with its reasons.
@@ -169,8 +167,7 @@ fn late(session: &Session) -> Vec<Note> {
     let lines = session.to_scenario(false).body;
     let commands = lines.iter().filter(|item| matches!(item.what, What::Command(_)));
     let history = session.history();
-    let commanded = history.events().filter(|event| event.commanded);
-    let commanded = commanded.map(|event| event.wanted.is_some().then_some(event.moment));
+    let commanded = history.commanded().map(|noted| history.moments().get(noted.place).copied());
     let expected = lines.iter().filter(|item| matches!(item.what, What::Expect(_)));
     let judged = session.expectations().into_iter().map(|expected| expected.judged_at.map(|(_, moment)| moment));
     let note = |(item, done): (&Item, Option<Moment>)| {

@@ -4,7 +4,7 @@ use super::input::Input;
 use super::output::{self, Failure, Outcome};
 use super::play::{End, Played};
 use super::words;
-use paxos_playground::protocol::{NodeId, Slot, Vote};
+use paxos_playground::protocol::{NodeId, Slot};
 use paxos_playground::session::{ChosenView, View};
 use paxos_playground::sim::Moment;
 use serde::Serialize;
@@ -193,14 +193,14 @@ fn facts(end: &End) -> Vec<String> {
 }
 
 /// What is chosen, and since when as far as that is known; and what holds.
-fn outcome(view: &View, chosen_at: &[(Vote, Moment)]) -> Vec<String> {
+fn outcome(view: &View, chosen_at: &[Option<Moment>]) -> Vec<String> {
     let mut facts = Vec::new();
     if view.chosen.is_empty() {
         facts.push(words::chosen(view));
     }
-    for chosen in &view.chosen {
-        let since = chosen_at.iter().find(|(vote, _)| *vote == chosen.vote);
-        let since = since.map_or_else(String::new, |(_, moment)| format!(", since {moment}"));
+    for (index, chosen) in view.chosen.iter().enumerate() {
+        let since = chosen_at.get(index).copied().flatten();
+        let since = since.map_or_else(String::new, |moment| format!(", since {moment}"));
         facts.push(format!("{}{since}", words::one_chosen(chosen, view)));
     }
     facts.extend(view.properties.iter().map(|judged| words::property(judged.property, view)));
