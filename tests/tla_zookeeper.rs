@@ -77,7 +77,7 @@ fn tlc_finds_what_a_mistake_breaks() {
 }
 
 /// What clients ask for, in clusters that are walked through.
-const WALKED: [(&str, &[&str]); 17] = [
+const WALKED: [(&str, &[&str]); 19] = [
     (
         "nodes 1\nclients 2",
         &["c1 create -s /a- 1", "c2 create -s /a- 2", "c1 create -e /b", "c2 ls -w /", "c1 delete /a-0000000000"],
@@ -126,6 +126,8 @@ const WALKED: [(&str, &[&str]); 17] = [
         "nodes 1\nclients 2",
         &["c1 run queue /q", "c2 create /q/zz 1", "c2 create /q/b 2", "c2 create -s /q/a 3", "c2 create /q/z 4"],
     ),
+    ("nodes 2\nallow breaks 1", &["c1 connect n2,n1", "c1 run election /l", "c1 close", "c1 connect n2:2181"]),
+    ("nodes 1", &["c1 run barrier /b 1", "c1 create /b/a", "c1 create /b/z", "c1 delete /b/z"]),
 ];
 
 fn walked(head: &str, typed: &[&str], variants: &[Variant]) -> String {
@@ -243,6 +245,27 @@ fn tlc_goes_wrong_with_each_mistake() {
             Some(_) => is_broken_along(&scenario, &walk),
             None => agree_around(&scenario, &walk, 1),
         }
+    }
+}
+
+/// Random walks seldom get as far as leading or leaving a barrier.
+#[test]
+#[ignore = "it needs TLC: ./dev tla"]
+fn tlc_agrees_on_the_ends_of_programs() {
+    let round_trips = |count| "deliver c1->n1 request, deliver n1->c1 reply, ".repeat(count);
+    let start = "fire n1 naming n1, fire c1, deliver c1->n1 connect, deliver n1->c1 connected, propose c1 \"run, ";
+    let elected = format!("{start}{}fire c1 silence", round_trips(3));
+    let leaving = |trips| {
+        format!("{start}{}propose c1 \"create, {}fire c1, {}", round_trips(5), round_trips(1), round_trips(trips))
+    };
+    for (typed, way) in [
+        (["c1 run election /l", "c1 close"], elected),
+        (["c1 run barrier /b 1", "c1 create /b/a"], leaving(4)),
+        (["c1 run barrier /b 1", "c1 create /b/z"], leaving(2)),
+    ] {
+        let scenario = walked("nodes 1", &typed, &[]);
+        let way: Vec<&str> = way.split_terminator(", ").collect();
+        agree_around(&scenario, &follow::<ZooKeeper>(&scenario, &way), 2);
     }
 }
 

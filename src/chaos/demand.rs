@@ -69,7 +69,7 @@ impl Demanding for MultiPaxos<KeyValue> {
     }
 
     fn late(world: &World<Self>, asked: NodeId) -> Expectation {
-        unanswered(world, asked, |disk| disk.asked)
+        unanswered(world, asked)
     }
 }
 
@@ -111,7 +111,7 @@ impl<S: Waited> Demanding for Zab<S> {
     }
 
     fn late(world: &World<Self>, asked: NodeId) -> Expectation {
-        unanswered(world, asked, |disk| disk.asked)
+        unanswered(world, asked)
     }
 }
 
@@ -129,8 +129,8 @@ fn waiting<P: Demanding>(world: &World<P>) -> Option<NodeId> {
     NodeId::clients(P::client_count(world.config())).find(|client| !P::is_content(world, *client))
 }
 
-/// The first client that waits, or this one, has asked for so many commands, and all but the last are answered.
-fn unanswered<P: Demanding>(world: &World<P>, asked: NodeId, count: impl Fn(&P::Durable) -> u32) -> Expectation {
+/// The number of answers of the first client that waits, or else of this client.
+fn unanswered<P: Demanding>(world: &World<P>, asked: NodeId) -> Expectation {
     let client = waiting(world).unwrap_or(asked);
-    Expectation::Answered(client, world.place(client).map_or(0, |place| count(&place.disk)).saturating_sub(1))
+    Expectation::Answered(client, P::progress(client, world).unwrap_or(0) as u32)
 }

@@ -78,6 +78,9 @@ fn unexpected(found: &Found, expected: &[Expected], suggestion: Option<&str>) ->
     };
     let choices: Vec<String> = expected.iter().map(|one| expected_text(*one)).collect();
     let meant = suggestion.map(|suggestion| format!("是否想写“{suggestion}”？")).unwrap_or_default();
+    if suggestion.is_some() && expected.contains(&Expected::BodyLine) {
+        return lead + &meant;
+    }
     format!("{lead}{meant}此处应为：{}。", choices.join("、"))
 }
 
@@ -187,6 +190,9 @@ fn form_problem(problem: &Problem) -> String {
         Problem::NoValue(ValueError::Control(_)) => "值必须是一行纯文本。".to_owned(),
         Problem::NoCommand(said) => format!("zkCli 拒绝这条命令：{said}"),
         Problem::CommandLeftOut(name) => format!("“{name}”是 zkCli 的命令，这里没有实现。"),
+        Problem::InvalidPath(reason) => format!("路径无效：{reason}"),
+        Problem::HealOfNode(node) => format!("{node} 是节点，而 heal 只用于链路。是否想写“heal”（恢复全部链路）？崩溃之后请用“restart {node}”。"),
+        Problem::NoExpireCommand => "“expire”不是命令。是否想写“isolate”或“pause”？客户端没有消息，会话就会自行过期。要立即结束会话，请触发领导者的定时器，如“fire n3 session c1”。".to_owned(),
         Problem::TextNotClosed => "此文本在本行内没有结束的双引号 \"。".to_owned(),
         Problem::BadEscape(_) => "反斜杠之后只能是 \"、\\ 或 n。".to_owned(),
         Problem::ControlCharacter(character) => format!("文本中不能有控制字符 {}。", character.escape_unicode()),

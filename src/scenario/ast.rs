@@ -168,6 +168,8 @@ pub enum What {
     Expect(Expectation),
     /// A comment line, without its `#`.
     Comment(String),
+    /// `run until c1 answered 2`: time passes until an expectation holds, and at most as long as for a bare `run`.
+    RunUntil(Expectation),
 }
 
 /// Something that has to be true.
@@ -197,10 +199,14 @@ pub enum Expectation {
     Store(NodeId, Value),
     /// `expect c1 answered 2`: so many of what it asked for.
     Answered(NodeId, u32),
-    /// `expect c1 told "1"`, `expect c1 told nothing`: its last answer.
+    /// `expect c1 told "1"`, `expect c1 told nothing`: its last answer, or a recent event of ZooKeeper.
     Told(NodeId, Option<Value>),
     /// `expect beside …`: of the run beside.
     Beside(Box<Expectation>),
+    /// `expect n2 exists "/lock"`, `expect n2 absent "/lock"`: whether the server's tree has the node.
+    Exists(NodeId, Value, bool),
+    /// `expect c1 told "Expired" 0 times`: how often the client has received this answer or event.
+    ToldTimes(NodeId, Value, u32),
 }
 
 /// What is chosen in a slot.

@@ -1,13 +1,14 @@
 //! A line of the body, without its time: commands, `run`, captions and expectations.
 
-use super::ast::{Expectation, Settings, SlotContent, What};
+mod expect;
+
+use super::ast::{Settings, What};
 use super::cursor::{Cursor, Fault, Read};
 use super::error::{BODY_WORDS, Expected, Problem, Quantity, TextRole};
-use super::limits::{MAX_CAPTION_CHARS, MAX_CRASH_AFTER, MAX_RUN_TICKS, MAX_SLOT};
+use super::limits::{MAX_CAPTION_CHARS, MAX_CRASH_AFTER, MAX_RUN_TICKS};
 use crate::protocol::synod::Learning;
 use crate::protocol::{Kind, Label, NodeId, ProtocolName, Roster, TimerName, Value};
 use crate::sim::{Command, Link, MAX_SPAN_TICKS, MessageName, Moment, Run};
-use crate::world::Property;
 use crate::zookeeper::{Refused, check_line};
 
 const END: &[Expected] = &[Expected::EndOfLine];
@@ -44,6 +45,8 @@ impl<'s> BodyReader<'s> {
     /// Reads the rest of a line that begins with `first`.
     pub fn read(self, first: &'static str, rest: &mut Cursor<'_>) -> Read<What> {
         let what = match first {
+            // The run beside waits for the same goal by itself, so a goal cannot name that run.
+            "run" if rest.accept("until") => What::RunUntil(self.own_expectation(rest)?),
             "run" => What::Run(self.run(rest)?),
             "caption" => What::Caption(rest.bilingual(TextRole::Caption, MAX_CAPTION_CHARS)?),
             "expect" => What::Expect(self.expectation(rest)?),
@@ -55,7 +58,8 @@ impl<'s> BodyReader<'s> {
 
     /// The rest of `run …`.
     fn run(self, rest: &mut Cursor<'_>) -> Read<Run> {
-        const HOW_LONG: &[Expected] = &[Expected::Number, Expected::Word("to"), Expected::EndOfLine];
+        const HOW_LONG: &[Expected] =
+            &[Expected::Number, Expected::Word("to"), Expected::Word("until"), Expected::EndOfLine];
         if rest.is_at_end() {
             return Ok(Run::Quiet);
         }
@@ -99,11 +103,24 @@ impl<'s> BodyReader<'s> {
                 Command::Pause { node, ticks }
             }
             "cut" => Command::Cut(rest.link(self.nodes(), &[Expected::Link])?.0),
-            "heal" if rest.is_at_end() => Command::HealAll,
-            "heal" => Command::Heal(rest.link(self.nodes(), &[Expected::Link, Expected::EndOfLine])?.0),
+            "heal" => self.healed(rest)?,
             "partition" => self.partition(rest)?,
             _ => self.set(rest)?,
         })
+    }
+
+    /// The rest of `heal` or `heal n1--n2`.
+    fn healed(self, rest: &mut Cursor<'_>) -> Read<Command> {
+        if rest.is_at_end() {
+            return Ok(Command::HealAll);
+        }
+        let mut ahead = rest.clone();
+        if let Ok(node) = ahead.node(self.nodes())
+            && ahead.is_at_end()
+        {
+            return Err(rest.fault(Problem::HealOfNode(node)));
+        }
+        Ok(Command::Heal(rest.link(self.nodes(), &[Expected::Link, Expected::EndOfLine])?.0))
     }
 
     /// Who is asked for something: in a log a client, in the Synod protocol a node.
@@ -334,63 +351,6 @@ impl<'s> BodyReader<'s> {
         }
     }
 
-    /// The rest of `expect …`.
-    fn expectation(self, rest: &mut Cursor<'_>) -> Read<Expectation> {
-        if let Some(settings) = self.settings.of_beside().filter(|_| rest.accept("beside")) {
-            let of_beside = BodyReader { settings: &settings, reached: self.reached };
-            return Ok(Expectation::Beside(Box::new(of_beside.expectation(rest)?)));
-        }
-        let subject_words = match self.settings.protocol {
-            ProtocolName::Synod => SUBJECT,
-            ProtocolName::MultiPaxos => MULTIPAXOS_SUBJECT,
-            ProtocolName::Zab => ZAB_SUBJECT,
-            ProtocolName::ZooKeeper => ZOOKEEPER_SUBJECT,
-        };
-        if rest.accept("chosen") {
-            return Ok(Expectation::Chosen(self.value(rest, &[Expected::Text])?));
-        }
-        if rest.accept("nothing") {
-            rest.require("chosen", &[Expected::Word("chosen")])?;
-            return Ok(Expectation::NothingChosen);
-        }
-        let column = rest.column();
-        if rest.accept("slot") {
-            self.of_log("slot", column)?;
-            return self.expected_slot(rest);
-        }
-        let subject = rest.peek_word().ok_or_else(|| rest.unexpected(subject_words))?;
-        if let Some(property) = Property::from_word(subject.text) {
-            if !Property::of(self.settings.protocol).contains(&property) {
-                return Err(self.strange(property.word(), column));
-            }
-            rest.word(subject_words)?;
-            let holds = rest.choice(&[Expected::Word("holds"), Expected::Word("broken")], |word| match word {
-                "holds" => Some(true),
-                "broken" => Some(false),
-                _ => None,
-            })?;
-            return Ok(Expectation::Property(property, holds));
-        }
-        let node = subject.named_node(subject_words)?.within(self.nodes())?;
-        rest.word(subject_words)?;
-        self.expectation_of(node, rest)
-    }
-
-    /// The rest of `expect slot …`.
-    fn expected_slot(self, rest: &mut Cursor<'_>) -> Read<Expectation> {
-        const CONTENT: &[Expected] = &[Expected::Text, Expected::Word("no-op"), Expected::Word("nothing")];
-        let slot = rest.word(&[Expected::Number])?.number(Quantity::Slot, 0, MAX_SLOT)?;
-        rest.require("chosen", &[Expected::Word("chosen")])?;
-        let content = if rest.accept("no-op") {
-            SlotContent::NoOp
-        } else if rest.accept("nothing") {
-            SlotContent::Nothing
-        } else {
-            SlotContent::Operation(self.value(rest, CONTENT)?)
-        };
-        Ok(Expectation::Slot(slot, content))
-    }
-
     /// What a client is to type has to be a command.
     fn understood(self, line: &Value, column: u32) -> Read<()> {
         if self.settings.protocol != ProtocolName::ZooKeeper {
@@ -408,11 +368,6 @@ impl<'s> BodyReader<'s> {
         rest.value_up_to(self.settings.protocol.longest_value(), expected)
     }
 
-    /// What may stand there in a scenario of the Synod protocol, or of a log.
-    fn of_protocol(self, synod: &'static [Expected], log: &'static [Expected]) -> &'static [Expected] {
-        if self.settings.protocol.keeps_log() { log } else { synod }
-    }
-
     /// May a line name connections? Under another protocol beside there are none such.
     fn is_of_zab_alone(self) -> bool {
         self.settings.protocol.broadcasts() && !self.settings.is_of_two_protocols()
@@ -421,109 +376,8 @@ impl<'s> BodyReader<'s> {
     fn strange(self, word: &'static str, column: u32) -> Fault {
         Fault { column, problem: Problem::NotOfProtocol { word, protocol: self.settings.protocol } }
     }
-
-    /// Such an expectation is of a log.
-    fn of_log(self, word: &'static str, column: u32) -> Read<()> {
-        if self.settings.protocol.keeps_log() { Ok(()) } else { Err(self.strange(word, column)) }
-    }
-
-    /// The rest of `expect n2 applied …`, `expect n2 store …`, `expect c1 answered …` and `expect c1 told …`.
-    fn expectation_of_log(self, id: NodeId, verb: &str, column: u32, rest: &mut Cursor<'_>) -> Read<Expectation> {
-        let of_client = matches!(verb, "answered" | "told");
-        if id.is_client() != of_client {
-            let suggestion = if of_client { NodeId::clients(1).next() } else { Some(NodeId::FIRST) };
-            let problem = Problem::WrongRole { found: id, suggestion: suggestion.unwrap_or(id) };
-            return Err(Fault { column, problem });
-        }
-        Ok(match verb {
-            "applied" => Expectation::Applied(id, rest.word(&[Expected::Number])?.number(Quantity::Slot, 0, MAX_SLOT)?),
-            "store" => Expectation::Store(id, self.value(rest, &[Expected::Text])?),
-            "told" if rest.accept("nothing") || rest.accept_empty_text() => Expectation::Told(id, None),
-            "told" => Expectation::Told(id, Some(self.value(rest, &[Expected::Text, Expected::Word("nothing")])?)),
-            _ => {
-                let word = rest.word(&[Expected::Number])?;
-                Expectation::Answered(id, word.small_number(Quantity::Commands, 0, u32::MAX)?)
-            }
-        })
-    }
-
-    /// The rest of `expect n2 …`.
-    fn expectation_of(self, node: NodeId, rest: &mut Cursor<'_>) -> Read<Expectation> {
-        let column = rest.column();
-        let verb = |word: &str| VERBS.iter().chain(LOG_VERBS).flat_map(|verb| verb.words()).find(|verb| *verb == word);
-        let verb = rest.choice(self.of_protocol(VERBS, LOG_VERBS), verb)?;
-        Ok(match verb {
-            "up" => Expectation::Up(node, true),
-            "down" => Expectation::Up(node, false),
-            "applied" | "store" | "answered" | "told" => {
-                self.of_log(verb, column)?;
-                self.expectation_of_log(node, verb, column, rest)?
-            }
-            "learned" | "accepted" if self.settings.protocol.keeps_log() => {
-                return Err(self.strange(verb, column));
-            }
-            "learned" if rest.accept("nothing") => Expectation::Learned(node, None),
-            "learned" => {
-                Expectation::Learned(node, Some(self.value(rest, &[Expected::Text, Expected::Word("nothing")])?))
-            }
-            "accepted" if rest.accept("nothing") => Expectation::Accepted(node, None),
-            "accepted" => {
-                let ballot = rest.ballot(self.nodes(), BALLOT_OR_NOTHING)?;
-                Expectation::Accepted(node, Some((ballot, self.value(rest, &[Expected::Text])?)))
-            }
-            verb => {
-                let ballot = match rest.accept("nothing") {
-                    true => None,
-                    false => Some(rest.ballot(self.nodes(), BALLOT_OR_NOTHING)?),
-                };
-                if verb == "leads" { Expectation::Leads(node, ballot) } else { Expectation::Promised(node, ballot) }
-            }
-        })
-    }
 }
 
-const SUBJECT: &[Expected] =
-    &[Expected::Word("chosen"), Expected::Word("nothing"), Expected::Node, Expected::Property(ProtocolName::Synod)];
-const MULTIPAXOS_SUBJECT: &[Expected] = &[
-    Expected::Word("chosen"),
-    Expected::Word("nothing"),
-    Expected::Word("slot"),
-    Expected::Node,
-    Expected::Property(ProtocolName::MultiPaxos),
-];
-const ZAB_SUBJECT: &[Expected] = &[
-    Expected::Word("chosen"),
-    Expected::Word("nothing"),
-    Expected::Word("slot"),
-    Expected::Node,
-    Expected::Property(ProtocolName::Zab),
-];
-const ZOOKEEPER_SUBJECT: &[Expected] = &[
-    Expected::Word("chosen"),
-    Expected::Word("nothing"),
-    Expected::Word("slot"),
-    Expected::Node,
-    Expected::Property(ProtocolName::ZooKeeper),
-];
-const VERBS: &[Expected] = &[
-    Expected::Word("learned"),
-    Expected::Word("promised"),
-    Expected::Word("accepted"),
-    Expected::Word("leads"),
-    Expected::Word("up"),
-    Expected::Word("down"),
-];
-const LOG_VERBS: &[Expected] = &[
-    Expected::Word("applied"),
-    Expected::Word("store"),
-    Expected::Word("answered"),
-    Expected::Word("told"),
-    Expected::Word("promised"),
-    Expected::Word("leads"),
-    Expected::Word("up"),
-    Expected::Word("down"),
-];
-const BALLOT_OR_NOTHING: &[Expected] = &[Expected::Ballot, Expected::Word("nothing")];
 const AFTER_FIRED: &[Expected] =
     &[Expected::Timer(ProtocolName::MultiPaxos), Expected::Word("crashing"), Expected::EndOfLine];
 const AFTER_FIRED_ZAB: &[Expected] =

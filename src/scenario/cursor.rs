@@ -4,7 +4,7 @@ use super::ast::Bilingual;
 use super::error::{Expected, Found, Problem, Quantity, TextRole};
 use super::lexer::{Line, Token, TokenKind};
 use super::limits::{MAX_EVENTS, MAX_ROUND, MAX_SLOT, MAX_TICK};
-use super::suggest::closest;
+use super::suggest::{closest, command_for};
 use crate::protocol::{Ballot, MAX_NODES, MAX_VALUE_CHARS, NodeId, Roster, Slot, Value};
 use crate::sim::{Link, MAX_SPAN_TICKS, Moment, Share, Span};
 
@@ -87,7 +87,12 @@ impl<'a> Piece<'a> {
     /// This is none of what is `expected`. Without a better suggestion, the closest of the expected words is suggested.
     pub fn unexpected(self, expected: &'static [Expected], suggestion: Option<String>) -> Fault {
         let words = || expected.iter().flat_map(|one| one.words()).collect::<Vec<_>>();
-        let suggestion = suggestion.or_else(|| closest(self.text, &words()).map(str::to_owned));
+        let begins_line = expected.contains(&Expected::BodyLine);
+        if begins_line && self.text == "expire" {
+            return self.fault(Problem::NoExpireCommand);
+        }
+        let synonym = command_for(self.text).filter(|_| begins_line);
+        let suggestion = suggestion.or_else(|| synonym.or_else(|| closest(self.text, &words())).map(str::to_owned));
         self.fault(Problem::Unexpected { found: Found::Word(shortened(self.text)), expected, suggestion })
     }
 
@@ -268,6 +273,7 @@ pub(super) fn shortened(text: &str) -> String {
 }
 
 /// What is left to read of a line.
+#[derive(Clone)]
 pub(super) struct Cursor<'a> {
     tokens: &'a [Token<'a>],
     end_column: u32,

@@ -182,6 +182,12 @@ pub enum Problem {
     NoCommand(String),
     /// A client is to type a command of `zkCli` that is not here: its name.
     CommandLeftOut(String),
+    /// An expectation names an invalid path. The text is ZooKeeper's reason.
+    InvalidPath(String),
+    /// `heal` names a node instead of a link.
+    HealOfNode(NodeId),
+    /// A line begins with `expire`, for which no single command stands.
+    NoExpireCommand,
     /// A text has no closing quote on its line.
     TextNotClosed,
     /// A backslash before something else than `"`, `\` and `n` (or before nothing).
@@ -264,9 +270,12 @@ impl fmt::Display for Problem {
                     }
                     _ => write!(f, "{found} is out of place.")?,
                 }
-                // (What may stand there can be a long list.)
                 if let Some(suggestion) = suggestion {
                     write!(f, " Did you mean “{suggestion}”?")?;
+                    // The list of all commands would bury the suggestion.
+                    if expected.contains(&Expected::BodyLine) {
+                        return Ok(());
+                    }
                 }
                 write!(f, " {}", expectation(expected))
             }
@@ -353,6 +362,14 @@ impl Problem {
             Problem::MessageOfTwo => f.write_str(
                 "this scenario is played under two protocols, whose messages are not the same: name nodes, links and times instead.",
             ),
+            Problem::HealOfNode(node) => write!(
+                f,
+                "{node} is a node, and only links heal. Did you mean “heal”, for all links? After a crash, use “restart {node}”."
+            ),
+            Problem::NoExpireCommand => f.write_str(
+                "“expire” is not a command. Did you mean “isolate” or “pause”? The session of a silent client expires by itself. To end it at once, fire the leader’s timer, as in “fire n3 session c1”.",
+            ),
+            Problem::InvalidPath(reason) => write!(f, "this path is invalid: {reason}"),
             Problem::AllowedTwice(word) => write!(f, "how many {word} are allowed was said already."),
             Problem::NamedTwice(node) => write!(f, "{node} is named twice here."),
             Problem::BackInTime { at, reached } => {

@@ -38,6 +38,11 @@ pub trait Judging: Protocol<Request = Value> + 'static {
     /// (a running node remembers the same). What means nothing in the protocol does not hold; no text says such a thing.
     /// What a client was told no state knows: whoever has the history judges that.
     fn holds(expectation: &Expectation, world: &World<Self>) -> bool;
+
+    /// The number of entries that a server has applied, or of commands that a client has answers to.
+    fn progress(_node: NodeId, _world: &World<Self>) -> Option<u64> {
+        None
+    }
 }
 
 impl Judging for Synod {
@@ -85,6 +90,8 @@ impl Judging for Synod {
             | Expectation::Store(..)
             | Expectation::Answered(..)
             | Expectation::Told(..)
+            | Expectation::ToldTimes(..)
+            | Expectation::Exists(..)
             | Expectation::Beside(_) => false,
         }
     }
@@ -95,6 +102,14 @@ impl Judging for MultiPaxos<KeyValue> {
 
     fn config(settings: &Settings) -> Self::Config {
         settings.multipaxos()
+    }
+
+    fn progress(id: NodeId, world: &World<Self>) -> Option<u64> {
+        let node = running(world, id)?;
+        match node.client() {
+            Some(client) => Some(answered(client, disk(world, id)?.asked).into()),
+            None => node.server().map(|server| server.commit()),
+        }
     }
 
     fn holds(expectation: &Expectation, world: &World<Self>) -> bool {
@@ -108,12 +123,7 @@ impl Judging for MultiPaxos<KeyValue> {
                 });
                 leads == *ballot
             }
-            Expectation::Applied(node, slots) => server(*node).is_some_and(|server| server.commit() == *slots),
             Expectation::Store(node, pair) => server(*node).is_some_and(|server| stores(server.applied(), pair)),
-            Expectation::Answered(id, commands) => running(world, *id).and_then(Self::client).is_some_and(|client| {
-                let asked = disk(world, *id).map_or(0, |disk| disk.asked);
-                answered(client, asked) == *commands
-            }),
             other => holds_of_log(other, world),
         }
     }
@@ -126,6 +136,11 @@ pub trait Used: Service + 'static {
 
     /// Does a key, or a node, hold this? `x=1`, or `x=` for nothing; and nothing else is ever the case.
     fn stores(state: &Self::State, pair: &Value) -> bool;
+
+    /// Does the state have a tree with a node at this path?
+    fn has_node(_state: &Self::State, _path: &Value) -> bool {
+        false
+    }
 
     /// To how many of so many requests a client has an answer.
     fn answered(client: &Self::Client, asked: u32) -> u32;
@@ -155,8 +170,12 @@ impl Used for Tree {
         }
     }
 
-    fn answered(client: &zookeeper::Client, asked: u32) -> u32 {
-        asked.saturating_sub(client.waiting().len() as u32)
+    fn has_node(state: &Realm, path: &Value) -> bool {
+        state.tree().node(path.as_str()).is_some()
+    }
+
+    fn answered(client: &zookeeper::Client, _asked: u32) -> u32 {
+        client.commands_answered()
     }
 }
 
@@ -165,6 +184,13 @@ impl<S: Used> Judging for Zab<S> {
 
     fn config(settings: &Settings) -> zab::Config {
         settings.zab()
+    }
+
+    fn progress(id: NodeId, world: &World<Self>) -> Option<u64> {
+        match running(world, id)? {
+            Zab::Client(client) => Some(S::answered(client, disk(world, id)?.asked).into()),
+            Zab::Server(server) => Some(server.delivered()),
+        }
     }
 
     fn chosen_in(slot: Slot, ledger: &Ledger, _quorums: Quorums) -> Vec<Chosen> {
@@ -186,12 +212,10 @@ impl<S: Used> Judging for Zab<S> {
                 });
                 leads.map(|epoch| Ballot::new(epoch, *node)) == *ballot
             }
-            Expectation::Applied(node, count) => server(*node).is_some_and(|server| server.delivered() == *count),
+            Expectation::Exists(node, path, exists) => {
+                server(*node).is_some_and(|server| S::has_node(server.applied(), path) == *exists)
+            }
             Expectation::Store(node, pair) => server(*node).is_some_and(|server| S::stores(server.applied(), pair)),
-            Expectation::Answered(id, commands) => running(world, *id).and_then(Self::client).is_some_and(|client| {
-                let asked = disk(world, *id).map_or(0, |disk| disk.asked);
-                S::answered(client, asked) == *commands
-            }),
             other => holds_of_log(other, world),
         }
     }
@@ -202,6 +226,10 @@ fn holds_of_log<P: Judging>(expectation: &Expectation, world: &World<P>) -> bool
     let slots = || 0..world.ledger().end();
     match expectation {
         Expectation::Chosen(value) => slots().any(|slot| is_chosen(world, slot, Some(value))),
+        Expectation::Applied(server, count) => !server.is_client() && P::progress(*server, world) == Some(*count),
+        Expectation::Answered(client, count) => {
+            client.is_client() && P::progress(*client, world) == Some((*count).into())
+        }
         Expectation::NothingChosen => !slots().any(|slot| is_chosen(world, slot, None)),
         Expectation::Slot(slot, SlotContent::Nothing) => !is_chosen(world, *slot, None),
         Expectation::Slot(slot, SlotContent::NoOp) => chosen_entries(world, *slot).contains(&Some(Entry::NoOp)),

@@ -46,6 +46,7 @@ pub fn format_what(what: &What) -> String {
         What::Run(Run::Quiet) => "run".to_owned(),
         What::Run(Run::Ticks(ticks)) => format!("run {ticks}"),
         What::Run(Run::To(moment)) => format!("run to {moment}"),
+        What::RunUntil(goal) => format_expectation(goal).replacen("expect", "run until", 1),
         What::Caption(words) => format!("caption {}", bilingual(words)),
         What::Expect(expectation) => format_expectation(expectation),
         What::Comment(comment) => {
@@ -123,6 +124,14 @@ pub fn format_expectation(expectation: &Expectation) -> String {
         Expectation::Answered(client, commands) => format!("expect {client} answered {commands}"),
         Expectation::Told(client, None) => format!("expect {client} told nothing"),
         Expectation::Told(client, Some(answer)) => format!("expect {client} told {}", quoted(answer.as_str())),
+        Expectation::ToldTimes(client, text, count) => format!(
+            "expect {client} told {} {count} {}",
+            quoted(text.as_str()),
+            if *count == 1 { "time" } else { "times" }
+        ),
+        Expectation::Exists(node, path, exists) => {
+            format!("expect {node} {} {}", if *exists { "exists" } else { "absent" }, quoted(path.as_str()))
+        }
         Expectation::Property(property, holds) => {
             format!("expect {} {}", property.word(), if *holds { "holds" } else { "broken" })
         }

@@ -38,6 +38,7 @@ pub use path::{PATH, PathStep, next_step};
 pub use schedule::{Scheduled, Unplayable};
 #[cfg(any(feature = "page", test))]
 pub(crate) use spelling::lines;
+pub use spelling::reveal_blanks;
 pub use suggest::closest;
 pub(crate) use typed::with_protocol;
 

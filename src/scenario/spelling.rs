@@ -37,6 +37,19 @@ fn is_invisible(character: char) -> bool {
     )
 }
 
+/// Spells out the characters that look like a space or like nothing, so that two different texts never look the same
+/// in a message.
+pub fn reveal_blanks(text: &str) -> String {
+    let reveal = |character: char| match character {
+        '\u{a0}' => "<U+00A0 no-break space>".to_owned(),
+        blank if is_invisible(blank) || (blank.is_whitespace() && blank != ' ') => {
+            format!("<U+{:04X}>", u32::from(blank))
+        }
+        other => other.to_string(),
+    };
+    text.chars().map(reveal).collect()
+}
+
 /// Does it end a line? (A slide's line break is a vertical tab.)
 fn ends_line(character: char) -> bool {
     matches!(character, '\n' | '\r' | '\u{b}' | '\u{c}' | '\u{85}' | '\u{2028}' | '\u{2029}')

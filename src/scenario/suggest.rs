@@ -17,6 +17,29 @@ pub fn closest(word: &str, candidates: &[&'static str]) -> Option<&'static str> 
     }
 }
 
+/// The command that other tools call by this word.
+pub(super) fn command_for(word: &str) -> Option<&'static str> {
+    Some(match word {
+        "kill" | "stop" | "fail" | "down" | "shutdown" | "halt" => "crash",
+        "start" | "reboot" | "recover" | "revive" | "resume" | "up" => "restart",
+        "wait" | "sleep" | "tick" | "step" | "advance" | "play" => "run",
+        "delay" | "slow" | "lag" => "set latency",
+        "freeze" | "hang" | "suspend" | "stall" => "pause",
+        "disconnect" | "unplug" => "isolate",
+        "reconnect" | "repair" | "restore" | "rejoin" | "unblock" => "heal",
+        "block" | "sever" => "cut",
+        "split" => "partition",
+        "lose" | "discard" => "drop",
+        "copy" | "resend" => "duplicate",
+        "corrupt" | "forge" | "tamper" => "alter",
+        "erase" | "reset" | "format" => "wipe",
+        "send" | "request" | "write" | "submit" | "put" => "propose",
+        "assert" | "verify" => "expect",
+        "say" | "print" | "echo" => "caption",
+        _ => return None,
+    })
+}
+
 /// The one candidate that begins with `word`, if there is exactly one.
 fn only_continuation(word: &str, candidates: &[&'static str]) -> Option<&'static str> {
     let mut continuations = candidates.iter().filter(|candidate| candidate.starts_with(word));

@@ -97,6 +97,11 @@ impl Session {
         difference.filter(|difference| difference.tick <= self.cursor.moment.tick)
     }
 
+    /// Is nothing due after the frontier, neither in the branch shown nor in the run beside?
+    pub fn is_at_rest(&self) -> bool {
+        self.branch().reel.next_tick().is_none() && self.beside().is_none_or(Session::is_at_rest)
+    }
+
     /// When the next thing happens in the run beside.
     pub(super) fn due_beside(&self) -> Option<u64> {
         let beside = self.beside()?;

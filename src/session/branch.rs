@@ -4,7 +4,7 @@ use super::history::{Chronicle, History};
 use super::reel::{self, Advanced, Reel, State};
 use super::{digest_of, looks};
 use crate::scenario::{Expectation, Item, Settings, What};
-use crate::sim::{Act, Entry, Moment, Reached};
+use crate::sim::{Act, Entry, Moment, Reached, Run};
 use std::cell::Cell;
 use std::rc::Rc;
 
@@ -33,6 +33,8 @@ pub(super) struct Branch {
     digest: Cell<Option<u64>>,
     /// Expectations that were reached: the line's place, and whether it held.
     pub verdicts: Vec<(usize, bool)>,
+    /// The `run until` whose goal held last: its place, and the moment at which it ends.
+    pub goal_met: Option<(usize, Moment)>,
 }
 
 impl Line {
@@ -47,6 +49,7 @@ pub(super) fn entries(lines: &[Line]) -> Vec<Entry> {
     let act = |what: &What| match what {
         What::Command(command) => Act::Command(command.clone()),
         What::Run(run) => Act::Run(*run),
+        What::RunUntil(_) => Act::Run(Run::Quiet),
         What::Caption(_) | What::Expect(_) | What::Comment(_) => Act::Mark,
     };
     lines.iter().map(|line| Entry { at: line.item.at, act: act(&line.item.what) }).collect()
@@ -56,7 +59,7 @@ impl Branch {
     /// Nothing of these lines has been done.
     pub fn new(settings: &Settings, lines: Vec<Line>) -> Self {
         let reel = reel::reel(settings, entries(&lines));
-        Self {
+        let mut branch = Self {
             parent: None,
             lines,
             shared: 0,
@@ -64,7 +67,10 @@ impl Branch {
             chronicle: Chronicle::default(),
             digest: Cell::default(),
             verdicts: Vec::new(),
-        }
+            goal_met: None,
+        };
+        branch.watch_goal(false);
+        branch
     }
 
     /// Back to the state after this many events, with time standing at a moment before the next, and on with other lines, which agree
@@ -73,6 +79,9 @@ impl Branch {
         self.digest.take();
         self.reel.rewrite(position, moment, same, entries(&lines), &mut self.chronicle);
         self.lines = lines;
+        self.goal_met = None;
+        self.reword();
+        self.watch_goal(false);
         let is_caption = |reached: &&Reached| {
             self.lines.get(reached.place).is_some_and(|line| matches!(line.item.what, What::Caption(_)))
         };
@@ -85,7 +94,7 @@ impl Branch {
 
     /// The lines have other words for what is done by now, and for what comes in the same places.
     pub fn reword(&mut self) {
-        self.reel.reword(entries(&self.lines));
+        self.reel.reword(self.script());
     }
 
     /// The state when time stands at a moment, also where nobody has played to it.
@@ -104,6 +113,7 @@ impl Branch {
         let advanced = self.reel.advance(until, &mut self.chronicle);
         if advanced == Advanced::Event {
             self.digest.take();
+            self.watch_goal(true);
         }
         if advanced == Advanced::Line {
             self.record_reached();
@@ -152,16 +162,21 @@ impl Branch {
                 let caption = (events_before, moment, looks::words(words));
                 self.chronicle.captions.push(caption);
             }
-            Some(What::Expect(expectation)) => {
-                let holds = match expectation {
-                    Expectation::Told(client, answer) => {
-                        self.chronicle.last_told(*client, usize::MAX).is_some_and(|told| told == answer)
-                    }
-                    of_state => self.reel.frontier().holds(of_state),
-                };
-                self.verdicts.push((place, holds));
-            }
+            Some(What::Expect(expectation)) => self.verdicts.push((place, self.holds(expectation))),
+            Some(What::RunUntil(goal)) => self.verdicts.push((place, self.meets(goal))),
             _ => {}
+        }
+        self.watch_goal(false);
+    }
+
+    /// Does the expectation hold at the frontier?
+    pub fn holds(&self, expectation: &Expectation) -> bool {
+        match expectation {
+            Expectation::Told(client, text) => self.chronicle.told.holds(*client, text),
+            Expectation::ToldTimes(client, text, count) => {
+                self.chronicle.told.count(*client, text, usize::MAX) == *count as usize
+            }
+            of_state => self.reel.frontier().holds(of_state),
         }
     }
 

@@ -2,7 +2,7 @@
 
 use super::Session;
 use super::branch::Branch;
-use crate::scenario::{Expectation, What, format_expectation};
+use crate::scenario::{Expectation, What, format_expectation, format_what};
 use crate::sim::Moment;
 
 /// An expectation of the scenario, judged when the run got there.
@@ -21,7 +21,7 @@ pub struct ExpectationView {
 }
 
 impl Session {
-    /// Every expectation of the branch shown, in order.
+    /// Every expectation of the branch shown, in order, and every `run until` that ended without its goal.
     pub fn expectations(&self) -> Vec<ExpectationView> {
         let branch = self.branch();
         // The lines of the run beside are the same, one by one.
@@ -45,6 +45,13 @@ impl Session {
                     expectation: expectation.clone(),
                     held: verdict(of(expectation), place),
                     judged_at: judged_at(of(expectation), place),
+                }),
+                What::RunUntil(goal) if verdict(branch, place) == Some(false) => Some(ExpectationView {
+                    line: line.item.line,
+                    text: format_what(&line.item.what),
+                    expectation: goal.clone(),
+                    held: Some(false),
+                    judged_at: judged_at(branch, place),
                 }),
                 _ => None,
             })

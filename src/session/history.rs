@@ -3,7 +3,8 @@
 
 use super::lost::Lost;
 use super::reel::Reel;
-use super::{EventView, Happening, ReasonView, TraceEnd, TraceHold, TraceView, Words};
+use super::told::ToldIndex;
+use super::{EventView, Happening, TraceEnd, TraceHold, TraceView, Words};
 use crate::protocol::{Map, NodeId, Slot, Value, Vote};
 use crate::sim::{KEYFRAME_EVENTS, LossCause, Moment};
 use crate::world::Property;
@@ -161,7 +162,17 @@ impl<'a> History<'a> {
 
     /// What a client was answered last, before the event of this place; nothing, if it never was.
     pub fn last_told(self, client: NodeId, place: usize) -> Option<&'a Option<Value>> {
-        self.chronicle.last_told(client, place)
+        self.chronicle.told.last_answer(client, place)
+    }
+
+    /// The watch events and session states that `expect … told` accepts before the event of this place, newest first.
+    pub fn recent_notifications(self, client: NodeId, place: usize) -> impl Iterator<Item = &'a Value> {
+        self.chronicle.told.recent_notifications(client, place)
+    }
+
+    /// How often a client has received this answer or notification before the event of this place.
+    pub fn times_told(self, client: NodeId, text: &Value, place: usize) -> usize {
+        self.chronicle.told.count(client, text, place)
     }
 
     /// Commands that no disk had any more at some time.
@@ -236,8 +247,7 @@ pub(super) struct Chronicle {
     impossible: Vec<(usize, EventView)>,
     broken: Vec<(usize, Property, Slot)>,
     pub captions: Vec<(usize, Moment, Words)>,
-    /// What clients were answered: the event, by its place, the client, and the answer.
-    told: Vec<(usize, NodeId, Option<Value>)>,
+    pub told: ToldIndex,
     blocks: RefCell<Blocks>,
     /// Of another block its first events: those up to where somebody stands. Forgotten with the next that happens.
     glimpse: RefCell<Option<(usize, Rc<Block>)>>,
@@ -307,12 +317,6 @@ impl Chronicle {
         &self.broken[..self.broken.partition_point(|(broken, ..)| *broken < place)]
     }
 
-    /// What a client was answered last, before the event of this place; nothing, if it never was.
-    pub fn last_told(&self, client: NodeId, place: usize) -> Option<&Option<Value>> {
-        let before = self.told.partition_point(|(told, ..)| *told < place);
-        self.told[..before].iter().rev().find(|(_, told, _)| *told == client).map(|(.., answer)| answer)
-    }
-
     fn sent_before(&self, place: usize) -> usize {
         self.fates.partition_point(|fate| (fate.sent_by as usize) < place)
     }
@@ -328,8 +332,7 @@ impl Chronicle {
         for (slot, vote) in &event.newly_chosen {
             self.note_chosen(*slot, FirstChosen { place, tick: event.moment.tick, vote: vote.clone() });
         }
-        let told = event.node.zip(event.reasons.iter().find_map(ReasonView::told));
-        self.told.extend(told.map(|(client, answer)| (place, client, answer.clone())));
+        self.told.record(place, &event);
         self.broken.extend(broken.into_iter().map(|(property, slot)| (place, property, slot)));
         let (number, first_message) = (place / KEYFRAME_EVENTS, self.fates.len() as u32);
         let under_way = Fate { sent_by: place as u32, ended_by: NONE_YET, lost: None, progress_permille: 0 };
@@ -460,7 +463,7 @@ impl Chronicle {
         self.altered.retain(|(place, _)| *place < position);
         self.holds.retain(|(place, _)| *place < position);
         self.broken.retain(|(place, ..)| *place < position);
-        self.told.retain(|(place, ..)| *place < position);
+        self.told.cut_back(position);
         self.first_chosen.iter_mut().for_each(|first| {
             first.take_if(|first| first.place >= position);
         });

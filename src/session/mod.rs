@@ -40,8 +40,10 @@ mod record;
 mod reel;
 mod searching;
 mod shown;
+mod told;
 mod transcript;
 mod undo;
+mod until;
 mod view;
 pub mod witness;
 mod zab;
@@ -413,6 +415,9 @@ impl Session {
 
 /// A run that is under way when a command comes ends when it would have ended.
 fn fix_end_of_run(item: &mut Item, base: Moment, now: Moment) {
+    if matches!(item.what, What::RunUntil(_)) {
+        item.at = item.at.filter(|at| *at > now);
+    }
     if let What::Run(run) = &mut item.what {
         let start = item.at.unwrap_or(base);
         if start <= now {

@@ -83,6 +83,8 @@ pub(super) trait State {
     fn project(&self, out: &mut Projection);
     /// Does an expectation hold?
     fn holds(&self, expectation: &Expectation) -> bool;
+    /// See [`Judging::progress`](crate::scenario::Judging::progress).
+    fn progress(&self, node: NodeId) -> Option<u64>;
     /// What can be seen of it.
     fn look(&self) -> Look;
     /// The slot in which some server has done this command of a log.
@@ -329,6 +331,10 @@ impl<P: Shown> State for Simulation<P> {
 
     fn holds(&self, expectation: &Expectation) -> bool {
         P::holds(expectation, self.world())
+    }
+
+    fn progress(&self, node: NodeId) -> Option<u64> {
+        P::progress(node, self.world())
     }
 
     fn look(&self) -> Look {

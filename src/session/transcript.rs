@@ -1,11 +1,14 @@
 //! A run as a readable record, a block per event: what the tests keep beside each scenario, so that a change of behaviour shows as a difference
 //! that somebody has to understand.
 
-use super::{EventView, ExpectationView, Happening, History, Session, WrittenView, digest_text};
-use crate::protocol::{Kind, Slot, TimerName, Vote, Wait};
+use super::{EventView, ExpectationView, Happening, History, ReasonView, Session, WrittenView, digest_text};
+use crate::protocol::{Kind, Slot, TimerName, Vote, Wait, zab};
 use crate::scenario::{Expectation, format_command};
 use crate::sim::LossCause;
 use std::fmt::Write;
+
+/// Gives further lines about the event at a position.
+type Explainer = fn(&Session, usize, &EventView) -> Vec<String>;
 
 impl Session {
     /// The record of the branch shown, from the start to the frontier, expectations and the digest of the end included.
@@ -14,18 +17,36 @@ impl Session {
     }
 
     /// The same, of so many events at most, and with what else is `said` of each: of the how-manieth of a session's.
-    pub fn transcript_with(&self, most_events: usize, said: fn(&Session, usize, &EventView) -> Vec<String>) -> String {
+    pub fn transcript_with(&self, most_events: usize, said: Explainer) -> String {
+        self.transcript_of(most_events, said, true)
+    }
+
+    /// Like [`Session::transcript_with`], without the pings and heartbeats that change nothing.
+    pub fn transcript_without_pings(&self, most_events: usize, said: Explainer) -> String {
+        self.transcript_of(most_events, said, false)
+    }
+
+    fn transcript_of(&self, most_events: usize, said: Explainer, with_pings: bool) -> String {
         let history = self.history();
         let mut text = String::new();
         let mut captions = history.captions().iter().peekable();
-        for (position, event) in history.events().enumerate().take(most_events) {
+        let mut pings = 0;
+        let shown = history.events().enumerate().filter(|(_, event)| {
+            let is_hidden = !with_pings && is_ping(history, event);
+            pings += usize::from(is_hidden);
+            !is_hidden
+        });
+        for (position, event) in shown.take(most_events) {
             while let Some((_, moment, words)) = captions.next_if(|(before, _, _)| *before <= position) {
                 line(&mut text, &format!("{:>8}  “{}”", moment.to_string(), words.en));
             }
             describe(&mut text, history, &event, self.scenario.settings.protocol.keeps_log());
             said(self, position, &event).iter().for_each(|said| line(&mut text, &format!("{:>10}{said}", "")));
         }
-        if let more @ 1.. = history.event_count().saturating_sub(most_events) {
+        if pings > 0 {
+            line(&mut text, &format!("{:>10}keep-alive events left out: {pings}", ""));
+        }
+        if let more @ 1.. = (history.event_count() - pings).saturating_sub(most_events) {
             line(&mut text, &format!("{:>10}… and {more} more events", ""));
         }
         for (_, moment, words) in captions {
@@ -43,10 +64,26 @@ impl Session {
         line(&mut text, &format!("digest {}", digest_text(self.end_digest())));
         if let (Some(beside), Some(other)) = (self.scenario.settings.beside, self.beside()) {
             line(&mut text, &format!("\nbeside {}", beside.word()));
-            text += &other.transcript_with(most_events, said);
+            text += &other.transcript_of(most_events, said, with_pings);
         }
         text
     }
+}
+
+/// Does the event only send, answer or count pings or heartbeats?
+fn is_ping(history: History<'_>, event: &EventView) -> bool {
+    let keeps_alive = |id: &u32| {
+        history.message(*id).is_some_and(|trace| matches!(trace.name.label.kind, Kind::Ping | Kind::Heartbeat))
+    };
+    let is_routine = match &event.what {
+        Happening::Delivered(id) => keeps_alive(id),
+        _ => {
+            matches!(event.timer, Some(TimerName::Ping | TimerName::Heartbeat))
+                || matches!(event.reasons[..], [ReasonView::Zab(zab::Reason::HasQuorum { .. })])
+        }
+    };
+    let has_effect = !event.written.is_empty() || !event.decided.is_empty() || !event.sent.iter().all(keeps_alive);
+    is_routine && !has_effect && !event.commanded
 }
 
 fn line(text: &mut String, content: &str) {

@@ -1,10 +1,25 @@
 //! What of ZooKeeper can be seen, beside what its broadcast is.
 
 use super::zab::{Held, Looked};
-use super::{ClientView, MessageContent, ProgramView, RunsView, TreeView};
-use crate::protocol::Value;
-use crate::protocol::zookeeper::{Client, Desk, Realm, Talk, Tree, Waiting};
+use super::{ClientView, MessageContent, ProgramView, RunsView, Session, TreeView};
+use crate::protocol::zookeeper::{Client, Desk, Realm, Talk, Tree, Waiting, ZooKeeper};
+use crate::protocol::{NodeId, Value};
+use crate::sim::Simulation;
 use crate::tree::{Text, Watches};
+
+impl Session {
+    /// How many commands of a client have ended after this many events, and how many it has taken. Nothing if the
+    /// client is down.
+    pub fn commands_answered(&self, client: NodeId, position: usize) -> Option<(u64, u32)> {
+        let state = self.branch().reel.state_at(position, self.last_moment(position));
+        let taken = match state.as_any().downcast_ref::<Simulation<ZooKeeper>>() {
+            // The view counts requests, which include those of ZooKeeper's library.
+            Some(state) => state.world().place(client)?.running.as_ref()?.node.client()?.commands_typed(),
+            None => state.look().nodes.iter().find(|node| node.id == client)?.client.as_ref()?.asked,
+        };
+        Some((state.progress(client)?, taken))
+    }
+}
 
 impl Looked for Tree {
     fn held(state: &Realm, desk: Option<&Desk>) -> Held {

@@ -113,3 +113,11 @@ no scenario
 > expect chosen \"blue\"
 > ```
 ";
+
+/// Plays a scenario whose commands must all be possible and whose expectations must hold. Returns its transcript.
+#[track_caller]
+pub fn passing_transcript(text: &str) -> String {
+    let ran = ran_with(&["run", "-", "--strict", "--no-pings"], text.as_bytes());
+    assert_eq!(ran.status, Some(FINE), "{text}\n{}", ran.stderr);
+    ran.stdout
+}

@@ -1,8 +1,9 @@
 //! FILE: a scenario, or Markdown with scenarios in it; a file, or stdin.
 
 use super::markdown::{self, Block};
-use super::output::Failure;
+use super::output::{self, Failure};
 use paxos_playground::scenario::{Bilingual, Problem, Scenario, ScenarioError, parse_all};
+use paxos_playground::session::Session;
 use std::ffi::OsStr;
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Read};
@@ -68,6 +69,11 @@ pub fn read(file: &OsStr) -> Result<Input, Failure> {
 /// # Errors
 /// It cannot be read, or all that is wrong in it.
 pub fn read_if_any(file: &OsStr) -> Result<Option<Input>, Failure> {
+    if let Some(link) =
+        file.to_str().filter(|name| is_link(name) && !may_hold_scenarios(file) && !Path::new(file).exists())
+    {
+        return of_link("link".to_owned(), link).map(Some);
+    }
     let (name, text) = text(file)?;
     // An editor's byte order mark would hide a fence in the first line.
     let text = text.strip_prefix('\u{feff}').unwrap_or(&text);
@@ -76,9 +82,27 @@ pub fn read_if_any(file: &OsStr) -> Result<Option<Input>, Failure> {
     let scenarios = match (is_markdown, blocks.as_slice()) {
         (true, []) => return Ok(None),
         (true, blocks) => in_blocks(blocks, &name)?,
+        (false, _) if is_link(text) => return of_link(name, text).map(Some),
         (false, _) => vec![Placed { scenario: parse_all(text).map_err(|errors| at(&name, &errors))?, line: 1 }],
     };
     Ok(Some(Input { name, is_markdown, scenarios }))
+}
+
+/// Is the text a link, even a damaged one? A scenario that mentions a link in a comment is none.
+fn is_link(text: &str) -> bool {
+    let first = text.split_whitespace().next().unwrap_or_default();
+    let is_marked = first.starts_with("p1.") || first.contains("#p1") || first.contains("://");
+    is_marked && !text.to_lowercase().contains("paxos 1")
+}
+
+/// The run of a link, with all its branches. Line numbers are those of `text LINK --all-branches`.
+fn of_link(name: String, link: &str) -> Result<Input, Failure> {
+    let opened = Session::open(link).map_err(|error| Failure(format!("{name}: {error}")))?;
+    if !opened.faithful {
+        output::tell(&format!("{name}: note: the link was made by a version that plays differently."));
+    }
+    let scenario = parse_all(&opened.session.text(true)).map_err(|errors| at(&name, &errors))?;
+    Ok(Input { name, is_markdown: false, scenarios: vec![Placed { scenario, line: 1 }] })
 }
 
 /// What FILE is called in messages, and its text.

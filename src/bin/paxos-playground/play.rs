@@ -4,7 +4,7 @@ use super::words;
 use paxos_playground::protocol::clients::{Fixed, Misread};
 use paxos_playground::scenario::{Expectation, Item, Scenario, What, format_command};
 use paxos_playground::session::{ExpectationView, Happening, Session, View, digest_text};
-use paxos_playground::sim::{Command, MAX_EVENTS, Moment, QUIET_LIMIT_TICKS, Run};
+use paxos_playground::sim::{Command, CommandError, MAX_EVENTS, Moment, QUIET_LIMIT_TICKS, Run};
 use paxos_playground::ui::i18n::Lang;
 use paxos_playground::ui::inspector::sentences;
 use paxos_playground::world::Property;
@@ -12,6 +12,15 @@ use std::collections::BTreeSet;
 
 /// Of so many events it is told what happened.
 const MOST_TOLD: usize = 10_000;
+
+/// Which steps to print.
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Transcript {
+    #[default]
+    None,
+    All,
+    WithoutPings,
+}
 
 /// What came of a scenario.
 pub struct Played {
@@ -21,6 +30,8 @@ pub struct Played {
     pub expectations: Vec<Judged>,
     /// What its author should know, in the order of the branches.
     pub notes: Vec<Note>,
+    /// A console refused a line, such as `connect nowhere`. That is an error in the scenario, whatever its timing.
+    pub has_refused_line: bool,
 }
 
 /// The end of a branch.
@@ -69,28 +80,32 @@ pub struct Note {
 }
 
 /// Plays a scenario. However long it would go on, a branch ends at the bound on events.
-pub fn play(scenario: Scenario, told: bool) -> Played {
+pub fn play(scenario: Scenario, told: Transcript) -> Played {
     play_by(scenario, told, Session::play_out)
 }
 
 /// The same, with somebody else who plays the branch shown, and says whether all of its lines are done.
-fn play_by(scenario: Scenario, told: bool, play_out: impl Fn(&mut Session) -> bool) -> Played {
+fn play_by(scenario: Scenario, told: Transcript, play_out: impl Fn(&mut Session) -> bool) -> Played {
     let mut session = Session::new(scenario);
-    let mut played = Played { ends: Vec::new(), expectations: Vec::new(), notes: Vec::new() };
+    let mut played = Played { ends: Vec::new(), expectations: Vec::new(), notes: Vec::new(), has_refused_line: false };
     let sections: Vec<u32> = session.scenario().branches.iter().map(|section| section.line).collect();
     // A branch has the lines of its parent up to where it leaves it.
-    let mut seen = BTreeSet::new();
+    let (mut noted, mut seen) = (BTreeSet::new(), BTreeSet::new());
     for (branch, line) in std::iter::once(None).chain(sections.into_iter().map(Some)).enumerate() {
         session.show_branch(branch);
         let all_done = play_out(&mut session);
-        let end = End { transcript: told.then(|| step_by_step(&session)), ..end(&session, line) };
+        let end = End { transcript: step_by_step(&session, told), ..end(&session, line) };
         let notes = impossible(&session)
             .into_iter()
             .chain(late(&session))
             .chain(misread(&session))
             .chain(endless(&session, &end, all_done));
-        played.notes.extend(notes.filter(|note| seen.insert(note.line)));
-        played.expectations.extend(judged(&session).into_iter().filter(|judged| seen.insert(Some(judged.line))));
+        played.notes.extend(notes.filter(|note| noted.insert(note.line)));
+        played.expectations.extend(judged(&session).into_iter().filter(|judged| seen.insert(judged.line)));
+        played.has_refused_line |= session
+            .history()
+            .impossible()
+            .any(|(_, event)| matches!(event.what, Happening::Impossible(_, CommandError::Refused(_))));
         played.ends.push(end);
     }
     played
@@ -123,8 +138,8 @@ fn endless(session: &Session, end: &End, all_done: bool) -> Option<Note> {
         return Some(Note { line: end.line, text, impossible: false });
     }
     let lines = session.to_scenario(false).body;
-    let last = lines.iter().rfind(|item| matches!(item.what, What::Run(_) | What::Command(_)))?;
-    let restless = last.what == What::Run(Run::Quiet) && end.view.next_tick.is_some();
+    let last = lines.iter().rfind(|item| matches!(item.what, What::Run(_) | What::Command(_) | What::RunUntil(_)))?;
+    let restless = last.what == What::Run(Run::Quiet) && !session.is_at_rest();
     restless.then(|| Note {
         line: Some(last.line),
         text: format!(
@@ -154,12 +169,17 @@ fn impossible(session: &Session) -> Vec<Note> {
 }
 
 /// What happened in the branch shown, each step with its reasons.
-fn step_by_step(session: &Session) -> String {
-    session.transcript_with(MOST_TOLD, |session, position, event| {
+fn step_by_step(session: &Session, told: Transcript) -> Option<String> {
+    let transcript = match told {
+        Transcript::None => return None,
+        Transcript::All => Session::transcript_with,
+        Transcript::WithoutPings => Session::transcript_without_pings,
+    };
+    Some(transcript(session, MOST_TOLD, |session, position, event| {
         let view = session.view_at(position + 1);
         let reasons = sentences(Lang::En, event, session.history(), &view).into_iter();
         reasons.map(|sentence| format!("why: {} {}", sentence.lead, sentence.why)).collect()
-    })
+    }))
 }
 
 /// Lines of the branch shown whose time was over when the run had come to them: how far a “run” without a time goes, no text can know.
@@ -168,8 +188,10 @@ fn late(session: &Session) -> Vec<Note> {
     let commands = lines.iter().filter(|item| matches!(item.what, What::Command(_)));
     let history = session.history();
     let commanded = history.commanded().map(|noted| history.moments().get(noted.place).copied());
-    let expected = lines.iter().filter(|item| matches!(item.what, What::Expect(_)));
-    let judged = session.expectations().into_iter().map(|expected| expected.judged_at.map(|(_, moment)| moment));
+    let judged = session.expectations().into_iter().filter_map(|expected| {
+        let item = lines.iter().find(|item| item.line == expected.line && matches!(item.what, What::Expect(_)))?;
+        Some((item, expected.judged_at.map(|(_, moment)| moment)))
+    });
     let note = |(item, done): (&Item, Option<Moment>)| {
         let done = done?;
         let at = item.at.filter(|at| at.tick < done.tick)?;
@@ -179,7 +201,7 @@ fn late(session: &Session) -> Vec<Note> {
             impossible: false,
         })
     };
-    commands.zip(commanded).chain(expected.zip(judged)).filter_map(note).collect()
+    commands.zip(commanded).chain(judged).filter_map(note).collect()
 }
 
 /// What clients of the branch shown ask for, and the store takes for something else.
@@ -236,7 +258,7 @@ fn takes_time(expectation: &Expectation) -> bool {
         Expectation::Store(_, pair) => !pair.as_str().trim_end().ends_with('='),
         Expectation::Applied(_, count) => *count > 0,
         Expectation::Answered(_, count) => *count > 0,
-        Expectation::Told(..) => true,
+        Expectation::Told(..) | Expectation::ToldTimes(_, _, 1..) | Expectation::Exists(_, _, true) => true,
         Expectation::Beside(expectation) => takes_time(expectation),
         _ => false,
     }
@@ -255,7 +277,7 @@ mod tests {
             while session.history().event_count() < 10 && session.step() {}
             false
         };
-        let played = play_by(parse(text).expect("a scenario"), false, stops);
+        let played = play_by(parse(text).expect("a scenario"), Transcript::None, stops);
         let notes: Vec<_> = played.notes.iter().map(|note| (note.line, note.text.as_str())).collect();
         let cut = "the run has come to 1500000 events, the most that it may have: what its lines say after that was not played";
         assert_eq!(notes, [(None, cut)]);

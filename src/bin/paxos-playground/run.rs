@@ -3,21 +3,22 @@
 use super::files;
 use super::input::{self, Input, Placed};
 use super::output::{self, Failure, Outcome};
-use super::play::{Played, play};
+use super::play::{Played, Transcript, play};
 use super::report::{FilesReport, NamedReport, OfFile, PlacedReport, Report, for_people};
 use super::verb::Verb;
 use lexopt::Arg::{Long, Short, Value};
 use lexopt::Parser;
+use paxos_playground::scenario::reveal_blanks;
 use paxos_playground::world::Property;
 use std::ffi::OsString;
 
 /// The verb.
 pub const VERB: Verb = Verb {
     name: "run",
-    usage: "run FILE… [--strict] [--transcript] [--json]",
+    usage: "run FILE|LINK… [--strict] [--transcript] [--no-pings] [--json]",
     summary: "Plays a scenario to the end of what it says, and judges what it expects.",
     help: &[HELP, input::HELP],
-    options: &["--strict", "--transcript", "--json", "--help"],
+    options: &["--strict", "--transcript", "--no-pings", "--json", "--help"],
     main,
 };
 
@@ -31,15 +32,17 @@ const HELP: &str = "  --json   prints exactly one object (in a log “chosen” 
            and of several files, or of a folder, for each file the same with its name:
              {\"files\": [{\"file\": \"duel.paxos\", \"digest\": …}, …]}
   --transcript   prints what happened, step by step, and why
+  --no-pings     prints the transcript without the pings and heartbeats that change nothing
   --strict       fails too where a command of the scenario was not possible
 
+A link can stand in place of a file. Put it in quotes.
 There may be several files, and folders: of a folder every .paxos file is played, and every scenario in Markdown.
 Branches of a scenario are played too, and what they expect is judged and counted; all else in the object tells of the body.
 A run ends with the last line of its text: what is to happen after that is played by a last line “run”. One that would never end is
 cut short, and says so: “run” waits 20000 ticks at most, and a branch has 1500000 events at most.
 Each expectation that fails is told on stderr with its line and the reason, and so is a command that was not possible.
 
-Exit status: 0 all is well; 1 an expectation failed, a property is broken at the end and no line says “expect … broken”, or with --strict a command was not possible; 2 bad input or usage, told on stderr, and nothing on stdout.
+Exit status: 0 all is well; 1 an expectation or a “run until” failed, a console refused a line, a property is broken at the end and no line says “expect … broken”, or with --strict a command was not possible; 2 bad input or usage, told on stderr, and nothing on stdout.
 ";
 
 /// What the command line asks for.
@@ -47,7 +50,7 @@ Exit status: 0 all is well; 1 an expectation failed, a property is broken at the
 struct Asked {
     files: Vec<OsString>,
     json: bool,
-    transcript: bool,
+    transcript: Transcript,
     strict: bool,
 }
 
@@ -58,7 +61,8 @@ impl Asked {
             match argument {
                 Short('h') | Long("help") => return Ok(None),
                 Long("json") => asked.json = true,
-                Long("transcript") => asked.transcript = true,
+                Long("transcript") => asked.transcript = asked.transcript.max(Transcript::All),
+                Long("no-pings") => asked.transcript = Transcript::WithoutPings,
                 Long("strict") => asked.strict = true,
                 Value(name) => asked.files.push(name),
                 other => return Err(VERB.unexpected(&other)),
@@ -67,7 +71,7 @@ impl Asked {
         if asked.files.is_empty() {
             return Err(VERB.missing("FILE"));
         }
-        if asked.json && asked.transcript {
+        if asked.json && asked.transcript != Transcript::None {
             return Err(VERB.failure("--transcript is for people, and --json for programs: leave one of them out."));
         }
         Ok(Some(asked))
@@ -129,11 +133,12 @@ fn tell_what_went_wrong(input: &Input, place: &str, played: &Played) -> bool {
     for note in &played.notes {
         output::tell(&format!("{}: note: {}.", at(note.line), note.text));
     }
-    let mut failed = false;
+    let mut failed = played.has_refused_line;
     for judged in &played.expectations {
         if let Some(failure) = &judged.failure {
             failed = true;
-            output::tell(&format!("{}: expectation “{}” {failure}.", at(Some(judged.line)), judged.text));
+            let message = reveal_blanks(&format!("expectation “{}” {failure}", judged.text));
+            output::tell(&format!("{}: {message}.", at(Some(judged.line))));
         }
     }
     // (Whoever expects one thing to be broken knows that others may be.)

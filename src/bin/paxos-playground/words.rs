@@ -1,5 +1,6 @@
 //! Sentences about a state, and about a schedule.
 
+use super::report::counted;
 use paxos_playground::check::Question;
 use paxos_playground::protocol::synod::Phase;
 use paxos_playground::protocol::zab::Stage;
@@ -8,19 +9,31 @@ use paxos_playground::scenario::{Bilingual, Expectation, quoted};
 use paxos_playground::session::{ChosenView, NodeView, RoleView, ServerView, Session, View};
 use paxos_playground::world::{Breach, CastVote, Property};
 
-/// What a client was answered last.
-fn told(client: NodeId, answer: Option<&Option<Value>>) -> String {
-    match answer {
+/// A client's last answer, and its recent events.
+fn told(client: NodeId, run: &Session, position: usize) -> String {
+    const MOST_EVENTS: usize = 5;
+    let answer = match run.history().last_told(client, position) {
         None => format!("{client} has no answer"),
         Some(answer) => format!("{client} was told {}", or_nothing(answer.as_ref().map(value))),
-    }
+    };
+    let mut events: Vec<_> =
+        run.history().recent_notifications(client, position).take(MOST_EVENTS).map(value).collect();
+    events.reverse();
+    if events.is_empty() { answer } else { format!("{answer}; its latest events: {}", events.join(", ")) }
 }
 
 /// What is the case in a run after so many events, as far as an expectation asks for it.
 pub fn found(expectation: &Expectation, run: &Session, position: usize) -> String {
     match (expectation, run.beside()) {
         (Expectation::Beside(of_beside), Some(beside)) => found(of_beside, beside, position),
-        (Expectation::Told(client, _), _) => told(*client, run.history().last_told(*client, position)),
+        (Expectation::Told(client, _), _) => told(*client, run, position),
+        (Expectation::ToldTimes(client, text, _), _) => {
+            format!("{client} was told that {}", counted(run.history().times_told(*client, text, position), "time"))
+        }
+        (Expectation::Answered(client, _), _) => match run.commands_answered(*client, position) {
+            Some((answered, taken)) => format!("{client} has answers to {answered} of {taken} commands"),
+            None => format!("{client} is down"),
+        },
         (of_state, _) => found_in(of_state, &run.view_at(position)),
     }
 }
@@ -59,14 +72,12 @@ fn found_in(expectation: &Expectation, view: &View) -> String {
             let held = held.map_or_else(|| "nothing".to_owned(), quoted);
             format!("holds {held} under {}", quoted(key))
         }),
-        Expectation::Answered(id, _) => match node(id).and_then(|node| node.client.as_ref()) {
-            Some(client) => {
-                let answered = client.asked - u32::from(client.waits_for.is_some());
-                format!("{id} has answers to {answered} of {} commands", client.asked)
-            }
-            None => format!("{id} is no client"),
-        },
-        Expectation::Told(..) | Expectation::Beside(_) => unreachable!("no state tells"),
+        Expectation::Exists(id, path, expected) => {
+            server(*id, view, |_| format!("has {} node {}", if *expected { "no" } else { "the" }, value(path)))
+        }
+        Expectation::Answered(..) | Expectation::ToldTimes(..) | Expectation::Told(..) | Expectation::Beside(_) => {
+            unreachable!("no state tells")
+        }
     }
 }
 

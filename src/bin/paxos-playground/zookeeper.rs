@@ -22,7 +22,7 @@ pub const VERB: Verb = Verb {
 
 const HELP: &str = "\
 A line of FILE is a case: {\"name\": ..., \"steps\": [...]}. A case begins with a new tree, to which each client in it is connected.
-- is what comes on stdin. A step has
+A JSON array of cases works too. - is what comes on stdin. A step has
 
   client       who: c1, c2, ...
   do           what is typed in zkCli; also `multi op ; op`, and @cut, @back and @expire for the connection
@@ -81,11 +81,11 @@ fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
 
 fn read(name: &str, text: &str) -> Result<Vec<Case>, Failure> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
-    let lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty());
-    let case = |(number, line): (u32, &str)| {
-        serde_json::from_str(line).map_err(|error| Failure(format!("{name}:{number}: this is no case: {error}")))
+    let cases: Result<Vec<Case>, _> = match text.trim_start().starts_with('[') {
+        true => serde_json::from_str(text),
+        false => serde_json::Deserializer::from_str(text).into_iter().collect(),
     };
-    let cases: Vec<Case> = lines.map(case).collect::<Result<_, _>>()?;
+    let cases = cases.map_err(|error| Failure(format!("{name}:{}: this is no case: {error}", error.line())))?;
     if cases.is_empty() { Err(Failure(format!("{name}: there is no case in it."))) } else { Ok(cases) }
 }
 

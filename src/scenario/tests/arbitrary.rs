@@ -86,12 +86,13 @@ pub fn timed(from: Moment, steps: Vec<ArbitraryStep>) -> Vec<Item> {
 
 fn step(nodes: u8, learning: Learning) -> impl Strategy<Value = ArbitraryStep> {
     let what = prop_oneof![
-        8 => command(nodes, learning).prop_map(What::Command),
-        2 => run().prop_map(What::Run),
-        2 => bilingual().prop_map(|words| What::Caption(words.unwrap_or_else(silence))),
-        4 => expectation(nodes).prop_map(What::Expect),
-        1 => comment().prop_map(What::Comment),
-    ];
+            8 => command(nodes, learning).prop_map(What::Command),
+            2 => run().prop_map(What::Run),
+            2 => bilingual().prop_map(|words| What::Caption(words.unwrap_or_else(silence))),
+    1 => expectation(nodes).prop_map(What::RunUntil),
+            4 => expectation(nodes).prop_map(What::Expect),
+            1 => comment().prop_map(What::Comment),
+        ];
     (option::of((0..3u64, 0..3u32)), what)
 }
 

@@ -78,7 +78,7 @@ impl Tell<'_> {
                 self.zk((words.prints_nothing, words.prints_nothing_why), &[], Library, 0, 50)
             }
             Reason::Keeps { request } => {
-                self.zk((words.keeps, words.keeps_why), &[("request", request)], Library, 1, 60)
+                self.unless_unsure(self.zk((words.keeps, words.keeps_why), &[("request", request)], Library, 1, 60))
             }
             Reason::Asks { request, server, .. } => {
                 let gaps: Gaps<'_> = &[("request", request), ("server", server)];
@@ -86,7 +86,7 @@ impl Tell<'_> {
             }
             Reason::IsAnswered { request, server, last, .. } => {
                 let gaps: Gaps<'_> = &[("request", request), ("server", server), ("last", last)];
-                self.zk((words.is_answered, words.is_answered_why), gaps, Library, 1, 40)
+                self.unless_unsure(self.zk((words.is_answered, words.is_answered_why), gaps, Library, 1, 40))
             }
             Reason::IsTold { event, .. } => {
                 let (why, line) = match &**event {
@@ -222,7 +222,7 @@ impl Tell<'_> {
             }
             Reason::TellsWatcher { client, event } => {
                 let gaps: Gaps<'_> = &[("client", client), ("event", event)];
-                self.zk((words.tells_watcher, words.tells_watcher_why), gaps, Serve, 5, 68)
+                self.unless_unsure(self.zk((words.tells_watcher, words.tells_watcher_why), gaps, Serve, 5, 68))
             }
             Reason::HearsName { client, name } => {
                 let gaps: Gaps<'_> = &[("client", client), ("name", name)];

@@ -77,7 +77,7 @@ impl Stops {
             reached = item.reaches(reached);
             match item.what {
                 What::Caption(_) => stops.captions.push(reached.tick),
-                What::Run(Run::Quiet) => return stops,
+                What::Run(Run::Quiet) | What::RunUntil(_) => return stops,
                 _ => {}
             }
         }

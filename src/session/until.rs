@@ -1,0 +1,70 @@
+//! `run until`. The simulation knows no expectations, so the branch judges the goal after each event. To the
+//! simulation the line is a bare `run` while the goal is open, and `run to` once the goal holds. A replay therefore
+//! stops at the same moment without judging anything.
+
+use super::EventView;
+use super::branch::{Branch, entries};
+use crate::scenario::{Expectation, What};
+use crate::sim::{Act, Entry, Run};
+
+impl Branch {
+    /// The script, with the end of every `run until` whose end is known.
+    pub fn script(&self) -> Vec<Entry> {
+        let mut script = entries(&self.lines);
+        let ended = self.reel.reached().iter().map(|reached| (reached.place, reached.moment));
+        for (place, end) in ended.chain(self.goal_met).filter(|(place, _)| self.goal_at(*place).is_some()) {
+            script[place].act = Act::Run(Run::To(end));
+        }
+        script
+    }
+
+    fn goal_at(&self, place: usize) -> Option<&Expectation> {
+        match &self.lines.get(place)?.item.what {
+            What::RunUntil(goal) => Some(goal),
+            _ => None,
+        }
+    }
+
+    /// Judges the goal of the next line, if it has one. `after_event`: only one event has passed since the last call.
+    pub fn watch_goal(&mut self, after_event: bool) {
+        let state = self.reel.frontier();
+        let place = state.next_entry();
+        let Some(goal) = self.goal_at(place) else { return };
+        let is_unrelated = || self.history().last_event().is_some_and(|event| !may_meet(&event, goal));
+        if after_event && self.goal_met.is_none() && is_unrelated() {
+            return;
+        }
+        let start = self.lines[place].item.at.unwrap_or(state.entry_base());
+        let met = self.meets(goal).then_some((place, start.max(self.frontier())));
+        if met != self.goal_met {
+            self.goal_met = met;
+            self.reword();
+        }
+    }
+
+    /// One event can raise a count by more than one, so a count in a goal means "at least".
+    pub fn meets(&self, goal: &Expectation) -> bool {
+        match goal {
+            Expectation::Applied(node, count) => self.reel.frontier().progress(*node) >= Some(*count),
+            Expectation::Answered(node, count) => self.reel.frontier().progress(*node) >= Some((*count).into()),
+            Expectation::ToldTimes(client, text, count) => {
+                self.chronicle.told.count(*client, text, usize::MAX) >= *count as usize
+            }
+            other => self.holds(other),
+        }
+    }
+}
+
+/// Can this event have met an open goal? Some goals read the whole log, which is too slow to do after every event.
+fn may_meet(event: &EventView, goal: &Expectation) -> bool {
+    match goal {
+        // The wait begins after a command.
+        _ if event.commanded => true,
+        Expectation::Chosen(value) => {
+            event.newly_chosen.iter().any(|(_, vote)| vote.value.as_str().contains(value.as_str()))
+        }
+        Expectation::Property(property, false) => event.newly_broken.contains(property),
+        Expectation::Told(client, _) | Expectation::ToldTimes(client, ..) => event.node == Some(*client),
+        _ => true,
+    }
+}

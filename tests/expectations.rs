@@ -1,0 +1,153 @@
+//! What a scenario can expect and wait for, and how `run` reports it.
+#![cfg(feature = "cli")]
+
+use crate::common::program::{EXPECTATION_FAILED, FINE, passing_transcript, ran, ran_with, session};
+use paxos_playground::protocol::NodeId;
+use paxos_playground::scenario::{format, parse};
+use paxos_playground::session::{LinkOptions, Session};
+use paxos_playground::sim::Command;
+
+const WATCH: &str = r#"paxos 1
+protocol zookeeper
+nodes 3
+clients 2
+seed 1
+
+run until c1 told "SyncConnected"
+propose c1 "create /a v1"
+propose c1 "create /lock"
+run until c1 answered 2
+propose c2 "get -w /a"
+run until c2 answered 1
+propose c1 "set /a v2"
+run until c2 told "NodeDataChanged /a"
+expect c2 told "v1"
+expect c2 told "NodeDataChanged /a" 1 time
+expect c2 told "Expired" 0 times
+expect n1 exists "/lock"
+expect n1 absent "/other"
+expect n1 store "/lock="
+"#;
+
+#[test]
+fn events_session_states_and_nodes_can_be_expected() {
+    let expiry = "isolate c2\nrun 600\nexpect c2 told \"Disconnected\"\nheal\nrun until c2 told \"Expired\"";
+    assert!(passing_transcript(&format!("{WATCH}{expiry}")).contains("7 of 7 expectations held"));
+    assert_eq!(format(&parse(WATCH).expect("a scenario")), WATCH);
+}
+
+#[test]
+fn a_failure_says_what_was_found() {
+    for (line, found) in [
+        ("expect c2 told \"Expired\"", "c2 was told \"v1\"; its latest events: "),
+        ("expect c1 told \"NodeDataChanged /a\"", "its latest events: \"SyncConnected\""),
+        ("expect c2 told \"v1\" 2 times", "c2 was told that 1 time"),
+        ("expect c2 answered 2", "c2 has answers to 1 of 1 commands"),
+        ("expect n1 absent \"/lock\"", "n1 has the node \"/lock\""),
+        ("expect n1 exists \"/b\"", "n1 has no node \"/b\""),
+        ("crash n1\nexpect n1 absent \"/b\"", "n1 is down"),
+        ("run until c2 answered 2", "“run until c2 answered 2” did not hold at 20"),
+        ("expect c1 told \"Created\u{a0}/lock\"", "Created<U+00A0 no-break space>/lock"),
+    ] {
+        let ran = ran_with(&["run", "-"], format!("{WATCH}{line}").as_bytes());
+        assert_eq!(ran.status, Some(EXPECTATION_FAILED), "{line}");
+        assert!(ran.stderr.contains(found), "{}", ran.stderr);
+    }
+}
+
+fn played(text: &str) -> Session {
+    let mut run = session(text);
+    assert!(run.play_out());
+    run
+}
+
+#[test]
+fn run_until_stops_at_the_first_event_that_meets_its_goal() {
+    for (start, goal) in [
+        ("propose n1 \"a\"", "chosen \"a\""),
+        ("propose n1 \"a\"", "n3 learned \"a\""),
+        ("protocol multipaxos\npropose c1 \"x=1\"", "chosen \"x=1\""),
+        ("protocol zab\npropose c1 \"x=1\"", "c1 answered 1"),
+        ("protocol zookeeper\nat 300 propose c1 \"create /a\"", "n2 exists \"/a\""),
+    ] {
+        let run = played(&format!("paxos 1\n{start}\nrun until {goal}\nrun until {goal}"));
+        let [.., before, last] = run.history().moments() else { panic!("too few events") };
+        let probe = played(&format!("paxos 1\n{start}\nat {before} expect {goal}\nat {last} expect {goal}"));
+        let held: Vec<_> = probe.expectations().iter().map(|expected| expected.held).collect();
+        assert_eq!(held, [Some(false), Some(true)], "{goal}");
+        let later = played(&format!("paxos 1\n{start}\nat 900 run until {goal}"));
+        assert_eq!(later.view_at(usize::MAX).frontier.tick, 900);
+    }
+}
+
+#[test]
+fn run_until_survives_seeking_branching_links_and_undo() {
+    let whole = played(WATCH);
+    let mut live = session(WATCH);
+    for position in 1..whole.history().event_count() {
+        live.step();
+        let mut past = whole.clone();
+        past.seek_position(position);
+        assert_eq!(past.digest(), live.digest(), "after {position} events");
+        for mut run in [past, live.clone()].into_iter().filter(|_| position > 100) {
+            run.execute(Command::Pause { node: NodeId::FIRST, ticks: 7 }).expect("n1 is up");
+            let mut undone = run.clone();
+            undone.undo();
+            undone.play_out();
+            assert_eq!(undone.end_digest(), whole.end_digest(), "undo after {position} events");
+            run.play_out();
+            let link = run.link(LinkOptions { all_branches: true, here: true }).expect("a link");
+            assert!(Session::open(&link).expect("it opens").faithful, "{}", run.text(true));
+        }
+    }
+}
+
+#[test]
+fn two_finished_runs_are_at_rest() {
+    let ran = ran_with(&["run", "-"], b"paxos 1\nbeside half-quorum\npropose n1 \"a\"\nrun");
+    assert_eq!((ran.status, ran.stderr.as_str()), (Some(FINE), ""));
+}
+
+#[test]
+fn a_transcript_can_leave_out_pings() {
+    let text = format!("{WATCH}run 1000");
+    let all = ran_with(&["run", "-", "--transcript"], text.as_bytes()).stdout;
+    let short = passing_transcript(&text);
+    assert!(all.contains(" ping 0.") && !short.contains(" ping 0."));
+    let arrivals =
+        |text: &str| text.lines().filter(|line| line.ends_with("arrives") && !line.contains(" ping ")).count();
+    assert_eq!(arrivals(&all), arrivals(&short));
+}
+
+#[test]
+fn words_from_other_tools_get_one_suggestion() {
+    for (line, meant) in [
+        ("heal n1", "heal"),
+        ("kill n1", "crash"),
+        ("wait 100", "run"),
+        ("delay n1->n2 50", "set latency"),
+        ("expire c1", "isolate"),
+    ] {
+        for before in ["", "run 1\n", "at 5 "] {
+            let error = parse(&format!("paxos 1\nprotocol zookeeper\n{before}{line}")).expect_err(line).to_string();
+            assert!(error.contains(&format!("Did you mean “{meant}”")) && !error.contains("Expected"), "{error}");
+        }
+    }
+}
+
+#[test]
+fn run_plays_a_link() {
+    let link = session(WATCH).link(LinkOptions::default()).expect("a link");
+    let expected = ran_with(&["run", "-", "--json"], WATCH.as_bytes());
+    for link in [format!("https://example.org/#{link}"), format!("#{link}"), link] {
+        assert_eq!(ran(&["run", &link, "--json"]), expected);
+        assert_eq!(ran_with(&["run", "-", "--json"], link.as_bytes()), expected);
+    }
+    assert!(ran(&["run", "step1.txt"]).stderr.contains("no such file"));
+}
+
+#[test]
+fn recorded_cases_can_be_a_json_array() {
+    let cases = "[\n{\"name\": \"a\",\n\"steps\": [{\"client\": \"c1\", \"do\": \"create /a\", \"prints\": \"Created /a\"}]}\n]";
+    assert_eq!(ran_with(&["zookeeper", "-"], cases.as_bytes()).stdout, "1 of 1 cases alike\n");
+}
