@@ -151,3 +151,11 @@ fn recorded_cases_can_be_a_json_array() {
     let cases = "[\n{\"name\": \"a\",\n\"steps\": [{\"client\": \"c1\", \"do\": \"create /a\", \"prints\": \"Created /a\"}]}\n]";
     assert_eq!(ran_with(&["zookeeper", "-"], cases.as_bytes()).stdout, "1 of 1 cases alike\n");
 }
+
+#[test]
+fn a_signature_also_stops_a_forgery_that_is_delivered_by_hand() {
+    let forgery = "at 25 alter n1->n2 accept 1.n1\ndeliver n1->n2 accept 1.n1";
+    passing_transcript(&format!(
+        "paxos 1\nsigned\nlatency 10\npropose n1 \"a\"\n{forgery}\nexpect n2 accepted nothing"
+    ));
+}

@@ -164,7 +164,7 @@ impl fmt::Display for CommandError {
                 "another run is under the same script, whose messages, timers and connections are others: name nodes, links and times",
             ),
             CommandError::Refused(said) => write!(f, "this command is refused: {said}"),
-            CommandError::NothingToAlter(name) => write!(f, "{name} cannot be altered: only a message by which a server passes a value on can"),
+            CommandError::NothingToAlter(name) => write!(f, "{name} cannot be altered: it carries no value that the playground can forge"),
             CommandError::AlreadyHeld(name) => write!(f, "{name} is held already"),
             CommandError::NotHeld(name) => write!(f, "{name} is not held"),
             CommandError::NoConnection(one, other) => {

@@ -124,6 +124,9 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
             }
             Command::Deliver { message, crash_after } => {
                 let number = self.number(message);
+                if self.setup().signed && self.flights[&number].altered.is_some() {
+                    return self.lose(moment, number, LossCause::Forged);
+                }
                 let outcome = self.deliver(number, *crash_after);
                 self.event(moment, Some(message.to), Occurrence::Delivered(number), outcome)
             }
