@@ -9,6 +9,7 @@ catalogue! {
         nodes: "Nodes (up and down arrows)" | "节点（用上下方向键移动）",
         links: "Links (up and down arrows)" | "链路（用上下方向键移动）",
         messages: "Messages under way (up and down arrows)" | "途中的消息（用上下方向键移动）",
+        sample: "Showing {drawn} of {all} messages" | "显示 {all} 条消息中的 {drawn} 条",
 
         kind_prepare: "Prepare" | "准备请求",
         kind_promise: "Promise" | "承诺",

@@ -71,6 +71,11 @@ pub enum Kind {
 }
 
 impl Kind {
+    /// Do nodes send such messages all the time, even when nothing happens?
+    pub(crate) fn is_keep_alive(self) -> bool {
+        matches!(self, Kind::Heartbeat | Kind::Granted | Kind::Ping)
+    }
+
     /// Every kind of the Synod protocol, in the order in which a ballot meets them.
     pub const SYNOD: [Kind; 6] =
         [Kind::Prepare, Kind::Promise, Kind::Refuse, Kind::Accept, Kind::Accepted, Kind::Chosen];

@@ -107,6 +107,12 @@ impl<'a> History<'a> {
         self.chronicle.sent_before(place)
     }
 
+    /// How many messages are under way after this many events.
+    pub fn under_way(self, position: usize) -> usize {
+        let sent = &self.chronicle.fates[..self.sent_before(position)];
+        sent.iter().filter(|fate| fate.ended_by as usize >= position).count()
+    }
+
     /// The event with which a message ended, if it has.
     pub fn ended_by(self, id: u32) -> Option<usize> {
         let ended_by = self.chronicle.fates.get(id as usize)?.ended_by;

@@ -1,5 +1,6 @@
 //! From the simulation's types to views.
 
+use super::Sample;
 use super::reel::Look;
 use super::shown::{Inside, Shown};
 use super::view::SLOTS_SHOWN;
@@ -95,7 +96,7 @@ fn happening<P: Protocol<Request = Value>>(event: &Event<P>) -> Happening {
 }
 
 /// What can be seen of a state, but for what is broken.
-pub(super) fn state<P: Shown>(state: &Simulation<P>) -> Look {
+pub(super) fn state<P: Shown>(state: &Simulation<P>, most_messages: usize) -> Look {
     let world = state.world();
     let chosen = chosen(world);
     let log = P::log(world);
@@ -109,7 +110,7 @@ pub(super) fn state<P: Shown>(state: &Simulation<P>) -> Look {
     });
     Look {
         nodes: nodes(state),
-        messages: messages(state),
+        messages: messages(state, most_messages),
         cuts: world.cuts().iter().copied().collect(),
         connections: connections(world),
         groups: groups(world),
@@ -120,9 +121,15 @@ pub(super) fn state<P: Shown>(state: &Simulation<P>) -> Look {
     }
 }
 
-/// Every message under way, in the order in which they set out.
-fn messages<P: Shown>(state: &Simulation<P>) -> Vec<MessageView> {
-    state.flights.iter().map(|(id, flight)| message(*id, flight, state)).collect()
+/// The messages under way, in the order in which they set out. Of more than `most`: a sample, and all held ones.
+fn messages<P: Shown>(state: &Simulation<P>, most: usize) -> Vec<MessageView> {
+    let sample = Sample::new(state.flights.len(), most);
+    state
+        .flights
+        .iter()
+        .filter(|(id, flight)| sample.has(**id) || flight.held_since_tick.is_some())
+        .map(|(id, flight)| message(*id, flight, state))
+        .collect()
 }
 
 fn message<P: Shown>(id: u32, flight: &Flight<P::Message>, state: &Simulation<P>) -> MessageView {

@@ -24,6 +24,7 @@ mod beside;
 mod branch;
 mod chaos;
 mod check;
+mod crowd;
 mod expectation;
 mod family;
 #[cfg(feature = "page")]
@@ -54,6 +55,7 @@ pub use beside::{Difference, Differing};
 pub use check::{
     COVERED, Check, CheckFrom, CheckProgress, CheckRefusal, CheckResult, CheckSchedule, CheckVerdict, SAMPLE_RUNS,
 };
+pub(crate) use crowd::Sample;
 pub use expectation::ExpectationView;
 pub use history::{History, Noted};
 pub use record::{LinkOptions, Opened};
@@ -136,21 +138,26 @@ impl Session {
 
     /// The state at the cursor.
     pub fn view(&self) -> View {
-        self.view_from(&self.cursor)
+        self.view_from(&self.cursor, usize::MAX)
     }
 
     /// The state after this many events of the branch shown; at the frontier if there are not so many. The cursor stays.
     pub fn view_at(&self, position: usize) -> View {
+        self.view_from(&self.cursor_at(position), usize::MAX)
+    }
+
+    fn cursor_at(&self, position: usize) -> Cursor {
         let position = position.min(self.branch().event_count());
         let moment = self.last_moment(position);
         let state = self.branch().reel.state_at(position, moment);
-        self.view_from(&Cursor { moment, position, state })
+        Cursor { moment, position, state }
     }
 
-    fn view_from(&self, cursor: &Cursor) -> View {
+    fn view_from(&self, cursor: &Cursor, most_messages: usize) -> View {
         let branch = self.branch();
         let settings = &self.scenario.settings;
-        let Look { nodes, messages, cuts, connections, groups, chosen, quorums, network, log } = cursor.state.look();
+        let Look { nodes, messages, cuts, connections, groups, chosen, quorums, network, log } =
+            cursor.state.look(most_messages);
         View {
             moment: cursor.moment,
             position: cursor.position,
@@ -250,7 +257,7 @@ impl Session {
     /// Lets time pass up to and including a tick; the cursor stands after every event of it. False if nothing is due after it.
     pub fn play_to(&mut self, tick: u64) -> bool {
         self.seek(Moment::after_tick(tick));
-        self.next_tick(self.cursor.position).is_some() || self.due_beside().is_some()
+        self.is_anything_due()
     }
 
     /// Goes to a moment; beyond the frontier the run is played on. The cursor stands at that tick, after as many of its events as the moment says, or all.

@@ -85,8 +85,8 @@ pub(super) trait State {
     fn holds(&self, expectation: &Expectation) -> bool;
     /// See [`Judging::progress`](crate::scenario::Judging::progress).
     fn progress(&self, node: NodeId) -> Option<u64>;
-    /// What can be seen of it.
-    fn look(&self) -> Look;
+    /// What can be seen of it, with about `most_messages` at most.
+    fn look(&self, most_messages: usize) -> Look;
     /// The slot in which some server has done this command of a log.
     fn done_in(&self, command: &Value) -> Option<Slot>;
     /// Every property, judged: of what the chronicle says was broken before.
@@ -337,8 +337,8 @@ impl<P: Shown> State for Simulation<P> {
         P::progress(node, self.world())
     }
 
-    fn look(&self) -> Look {
-        looks::state(self)
+    fn look(&self, most_messages: usize) -> Look {
+        looks::state(self, most_messages)
     }
 
     fn done_in(&self, command: &Value) -> Option<Slot> {

@@ -72,9 +72,7 @@ impl Session {
 
 /// Does the event only send, answer or count pings or heartbeats?
 fn is_ping(history: History<'_>, event: &EventView) -> bool {
-    let keeps_alive = |id: &u32| {
-        history.message(*id).is_some_and(|trace| matches!(trace.name.label.kind, Kind::Ping | Kind::Heartbeat))
-    };
+    let keeps_alive = |id: &u32| history.message(*id).is_some_and(|trace| trace.name.label.kind.is_keep_alive());
     let is_routine = match &event.what {
         Happening::Delivered(id) => keeps_alive(id),
         _ => {

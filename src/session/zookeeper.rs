@@ -15,7 +15,7 @@ impl Session {
         let taken = match state.as_any().downcast_ref::<Simulation<ZooKeeper>>() {
             // The view counts requests, which include those of ZooKeeper's library.
             Some(state) => state.world().place(client)?.running.as_ref()?.node.client()?.commands_typed(),
-            None => state.look().nodes.iter().find(|node| node.id == client)?.client.as_ref()?.asked,
+            None => state.look(1).nodes.iter().find(|node| node.id == client)?.client.as_ref()?.asked,
         };
         Some((state.progress(client)?, taken))
     }

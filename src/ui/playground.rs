@@ -29,6 +29,8 @@ use yew::UseReducerDispatcher;
 
 /// A rush looks at the clock after so many ticks.
 const RUSH_TICKS: u64 = 100;
+/// A tick of a large cluster can have tens of thousands of events. The page plays about this many at a time.
+const SLICE_EVENTS: usize = 4_000;
 
 /// A dialog is gone by then.
 const FOCUS_AFTER_MILLISECONDS: i32 = 60;
@@ -297,14 +299,22 @@ impl Playground {
         }
     }
 
+    /// Plays one slice of what is due up to this tick. Returns whether that was all.
+    pub(super) fn play_towards(&self, tick: u64) -> bool {
+        let arrived = self.session(|session| session.play_towards(tick.max(session.moment().tick), SLICE_EVENTS));
+        self.refresh(Change::Moved);
+        arrived
+    }
+
     /// All that is due up to this tick, as far as so much time is enough for, shown at once. False if nothing is due any more.
     pub(super) fn rush_to(&self, tick: u64, milliseconds: f64) -> bool {
         let until = platform::now() + milliseconds;
         let more = self.session(|session| {
             loop {
                 let now = session.moment().tick;
-                let more = session.play_to(tick.min(now + RUSH_TICKS));
-                if !more || session.moment().tick >= tick || platform::now() > until {
+                let arrived = session.play_towards(tick.min(now + RUSH_TICKS), SLICE_EVENTS);
+                let more = session.is_anything_due();
+                if !more || (arrived && session.moment().tick >= tick) || platform::now() > until {
                     return more;
                 }
             }

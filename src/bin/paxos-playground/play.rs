@@ -13,6 +13,9 @@ use std::collections::BTreeSet;
 /// Of so many events it is told what happened.
 const MOST_TOLD: usize = 10_000;
 
+/// The view behind an explanation needs no full list of a large election's messages.
+const MOST_MESSAGES: usize = 500;
+
 /// Which steps to print.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Transcript {
@@ -176,7 +179,7 @@ fn step_by_step(session: &Session, told: Transcript) -> Option<String> {
         Transcript::WithoutPings => Session::transcript_without_pings,
     };
     Some(transcript(session, MOST_TOLD, |session, position, event| {
-        let view = session.view_at(position + 1);
+        let view = session.sampled_view(Some(position + 1), MOST_MESSAGES);
         let reasons = sentences(Lang::En, event, session.history(), &view).into_iter();
         reasons.map(|sentence| format!("why: {} {}", sentence.lead, sentence.why)).collect()
     }))

@@ -12,7 +12,7 @@ use crate::i18n::naming::{grouped, loss_word};
 use crate::i18n::spacetime::SpaceTimeWords;
 use crate::protocol::synod::Reason;
 use crate::protocol::{Kind, NodeId};
-use crate::session::{EventView, Happening, History, ReasonView, TraceView};
+use crate::session::{EventView, Happening, History, ReasonView, Sample, TraceView};
 use std::rc::Rc;
 
 /// What something is, for its looks.
@@ -113,6 +113,8 @@ pub const TOP: f64 = 34.0;
 const HELD_ROOM: f64 = 14.0;
 /// So many messages that set out before a stretch that is cut out are looked at: some may arrive in it.
 const MOST_EARLIER: usize = 500;
+/// Of more messages in sight than this, the page draws a sample. Exported pictures draw all.
+const MOST_LINES: usize = 1_500;
 /// The room below the last line.
 pub const BOTTOM: f64 = 22.0;
 
@@ -275,7 +277,12 @@ impl Sketch<'_> {
         };
         let comes_in =
             |id: u32| id as usize >= first || self.history.ended_by(id).is_none_or(|end| end >= stretch.start);
-        (ids.start as u32..ids.end as u32).filter(|id| !ends_before(*id) && comes_in(*id)).collect()
+        let mut meeting: Vec<u32> =
+            (ids.start as u32..ids.end as u32).filter(|id| !ends_before(*id) && comes_in(*id)).collect();
+        let is_live = self.options.until == usize::MAX;
+        let sample = Sample::new(meeting.len(), if is_live { MOST_LINES } else { usize::MAX });
+        meeting.retain(|id| sample.has(*id));
+        meeting
     }
 
     /// Where a message's line begins and ends: one that set out before the stretch begins at its edge.

@@ -5,6 +5,7 @@ use crate::session::{EventView, Session, View};
 use crate::ui::beside::look_beside;
 use crate::ui::model::Shared;
 use crate::ui::running::{BesideHistory, RunningSession};
+use crate::ui::stage::MOST_DRAWN;
 use crate::ui::store::{Facts, Shown};
 use std::rc::Rc;
 
@@ -25,12 +26,12 @@ pub fn look(
     session: &Session,
     old: Option<&Shared<View>>,
 ) -> (Shared<View>, Option<Shared<View>>, Option<Shared<EventView>>) {
-    let view = Shared::new(session.view());
+    let view = Shared::new(session.sampled_view(None, MOST_DRAWN));
     let Some(last) = view.position.checked_sub(1) else { return (view, None, None) };
     let event = session.history().event(last).map(Shared::from);
     let before = match old {
         Some(old) if old.position == last => old.clone(),
-        _ => Shared::new(session.view_at(last)),
+        _ => Shared::new(session.sampled_view(Some(last), MOST_DRAWN)),
     };
     (view, Some(before), event)
 }

@@ -34,6 +34,8 @@ use crate::session::View;
 use crate::sim::Command;
 use crate::ui::draw::px;
 use crate::ui::i18n::Lang;
+use crate::ui::i18n::fill::fill;
+use crate::ui::i18n::naming::grouped;
 use crate::ui::i18n::stage::StageWords;
 use crate::ui::measure::use_size;
 use crate::ui::model::{Clock, HistoryHandle, Refusal, Selection, Shared};
@@ -281,6 +283,10 @@ fn Scene(props: &SceneProps) -> Html {
                 }
                 <g role="group" aria-label={words.messages} class="messages">{ for messages(props, &ring) }</g>
             </svg>
+            // A sample has about half of the limit, or more.
+            if view.messages.len() > MOST_DRAWN / 4 {
+                { sample_note(props) }
+            }
             if props.open.is_some() {
                 { popover(props, &ring, &lanes) }
             }
@@ -352,6 +358,21 @@ fn nodes(props: &SceneProps, ring: &Ring) -> Html {
                 spoken: spoken(node, *lang, need, time_passing(view)),
                 lang: *lang,
             }) }
+        }
+    }
+}
+
+/// Of more messages than this, the stage draws a sample.
+pub(super) const MOST_DRAWN: usize = 1_000;
+
+fn sample_note(props: &SceneProps) -> Html {
+    let (drawn, all) =
+        (props.view.messages.len(), props.history.read(|history| history.under_way(props.view.position)));
+    let text =
+        fill(StageWords::of(props.lang).sample, &[("drawn", &grouped(drawn as f64)), ("all", &grouped(all as f64))]);
+    html! {
+        if drawn < all {
+            <p class="stage-sample">{ text }</p>
         }
     }
 }

@@ -227,7 +227,9 @@ impl Driver {
                 Some(due) if (due as f64) <= target => {
                     // Who stops at this step, or holds it, stands there, and not where the frame would have led.
                     self.time.set(due as f64);
-                    playground.play_to(due);
+                    if !playground.play_towards(due) {
+                        return;
+                    }
                     let hold = tempo(&playground.shown()).hold_milliseconds;
                     if hold > 0.0 && self.is_playing() {
                         return self.held.set(hold);

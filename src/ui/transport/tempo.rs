@@ -4,7 +4,6 @@
 //! How much a step matters is what the panel *Why* goes by when it tells the most important thing first. How long a stretch takes goes by the scenario's
 //! captions: whatever lies between two of them is told in some seconds, be it 12 ticks or 400.
 
-use crate::protocol::Kind;
 use crate::scenario::{Scenario, What};
 use crate::session::{History, View};
 use crate::sim::{Moment, Run};
@@ -137,8 +136,7 @@ pub fn tempo_after(events: std::ops::Range<usize>, history: History<'_>, view: &
 
 /// Whether nothing is under way but what tells that somebody is still there.
 fn is_idle(view: &View) -> bool {
-    let is_sign_of_life = |kind| matches!(kind, Kind::Heartbeat | Kind::Granted | Kind::Ping);
-    view.messages.iter().all(|message| message.held_since_tick.is_some() || is_sign_of_life(message.label().kind))
+    view.messages.iter().all(|message| message.held_since_tick.is_some() || message.label().kind.is_keep_alive())
 }
 
 #[cfg(test)]

@@ -1,0 +1,71 @@
+//! Runs with more messages than a screen can show. An election of 99 servers has about 100,000 under way.
+
+use super::{Session, View};
+use crate::sim::Moment;
+
+/// An even sample of messages. Membership depends on the message's number, so the sample is stable between frames.
+#[derive(Clone, Copy)]
+pub(crate) struct Sample {
+    threshold: u32,
+}
+
+impl Sample {
+    /// Takes all of `count` messages, or a half, a quarter and so on, to get down to about `most`.
+    pub fn new(count: usize, most: usize) -> Self {
+        Self { threshold: u32::MAX >> count.div_ceil(most.max(1)).next_power_of_two().ilog2() }
+    }
+
+    pub fn has(self, id: u32) -> bool {
+        // Fibonacci hashing. Taking every n-th message would pick the same receivers of each broadcast.
+        id.wrapping_mul(0x9e37_79b9) <= self.threshold
+    }
+}
+
+impl Session {
+    /// The view after `position` events, or else at the cursor, with a sample of about `most_messages` at most.
+    pub fn sampled_view(&self, position: Option<usize>, most_messages: usize) -> View {
+        let other = position.map(|position| self.cursor_at(position));
+        self.view_from(other.as_ref().unwrap_or(&self.cursor), most_messages)
+    }
+
+    /// Like [`Session::play_to`], but stops once more than `most_events` have passed, even within a tick.
+    /// Returns whether it got there.
+    pub fn play_towards(&mut self, tick: u64, most_events: usize) -> bool {
+        let (goal, limit) = (Moment::after_tick(tick), self.cursor.position.saturating_add(most_events));
+        while self.branch().event_count() <= limit && self.branch_mut().advance(goal) {}
+        let arrives = self.branch().reel.position_at(goal) <= limit;
+        match arrives {
+            true => self.seek(goal),
+            // The cursor stops at the frontier if it can, so that a command opens no branch.
+            false => self.seek_position(limit + 1),
+        }
+        arrives
+    }
+
+    /// Is anything due after the cursor?
+    pub fn is_anything_due(&self) -> bool {
+        self.next_tick(self.cursor.position).is_some() || self.due_beside().is_some()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::parse;
+
+    #[test]
+    fn a_crowd_is_played_in_slices_and_shown_as_a_sample() {
+        let mut sliced = Session::new(parse("paxos 1\nprotocol zab\nnodes 20").expect("a scenario"));
+        let mut whole = sliced.clone();
+        whole.play_to(30);
+        let slices = (0..1_000).take_while(|_| !sliced.play_towards(30, 50)).count();
+        assert_eq!(slices, whole.view().position / 51);
+        assert_eq!((sliced.moment(), sliced.digest()), (whole.moment(), whole.digest()));
+
+        let all = whole.view();
+        assert!(all.messages.len() > 400);
+        assert_eq!(whole.history().under_way(all.position), all.messages.len());
+        assert!((45..=105).contains(&whole.sampled_view(None, 100).messages.len()));
+        assert_eq!(whole.sampled_view(None, all.messages.len()), all);
+    }
+}
