@@ -62,7 +62,7 @@ fn two_servers_that_may_both_lead() {
 fn three_servers_and_what_may_happen_to_them() {
     holds(oracle(3, 1), &[(1, "x=1")], NOTHING, 58_758);
     holds(oracle(3, 1), &[(1, "x=1")], Allowed { breaks: 1, ..NOTHING }, 246_582);
-    holds(oracle(3, 1), &[], Allowed { looks: 1, ..NOTHING }, 605_572);
+    holds(oracle(3, 1), &[], Allowed { looks: 1, ..NOTHING }, 607_414);
     if is_long() {
         holds(oracle(3, 1), &[(1, "x=1"), (1, "x=2")], NOTHING, 2_163_243);
         holds(oracle(3, 1), &[(1, "x=1")], Allowed { crashes: 1, ..NOTHING }, 2_277_992);

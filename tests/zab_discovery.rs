@@ -88,7 +88,7 @@ fn a_quorum_that_agrees_waits_a_little_for_a_better_vote() {
 // ----- discovery
 
 #[test]
-fn a_leader_that_is_below_what_a_follower_has_accepted_gives_up() {
+fn a_leader_that_is_below_what_a_follower_has_accepted_goes_on() {
     let mut play = three();
     // n3 chooses epoch 1, and then 2, with nobody to take part in it.
     for _ in 0..2 {
@@ -105,8 +105,11 @@ fn a_leader_that_is_below_what_a_follower_has_accepted_gives_up() {
     assert_eq!(play.leading(1).epoch, Some(1));
     play.name(3, 1);
     play.settle();
-    assert!(play.is_looking(1), "n3 could never take part in epoch 1");
-    play.lead(1, &[2, 3]);
-    assert_eq!(play.leading(1).epoch, Some(3), "above what n3 has accepted, of which n1 has taken notice");
+    assert!(play.is_looking(3), "n3 refuses epoch 1");
+    assert_eq!((play.leading(1).epoch, play.following(2).stage), (Some(1), Progress::UpToDate));
+    play.fire(1, Timer::Quorum);
+    play.settle();
+    play.lead(1, &[3]);
+    assert_eq!(play.leading(1).epoch, Some(3), "the next election goes above what n3 has accepted");
     assert_eq!(play.following(3).stage, Progress::UpToDate);
 }

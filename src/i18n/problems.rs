@@ -78,7 +78,7 @@ fn unexpected(found: &Found, expected: &[Expected], suggestion: Option<&str>) ->
     };
     let choices: Vec<String> = expected.iter().map(|one| expected_text(*one)).collect();
     let meant = suggestion.map(|suggestion| format!("是否想写“{suggestion}”？")).unwrap_or_default();
-    if suggestion.is_some() && expected.contains(&Expected::BodyLine) {
+    if found.is_synonym_among(expected) {
         return lead + &meant;
     }
     format!("{lead}{meant}此处应为：{}。", choices.join("、"))

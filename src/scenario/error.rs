@@ -2,6 +2,7 @@
 
 use super::expected::expectation;
 pub use super::expected::{BODY_WORDS, Expected, Quantity, SETTING_WORDS, TextRole};
+use super::suggest::command_for;
 use crate::protocol::{NodeId, ProtocolName, ValueError};
 use crate::sim::{MessageName, Moment};
 use std::fmt;
@@ -248,6 +249,13 @@ impl fmt::Display for ScenarioError {
     }
 }
 
+impl Found {
+    /// Is this another tool's word for a command? Then the suggestion is enough, without the list of all commands.
+    pub(crate) fn is_synonym_among(&self, expected: &[Expected]) -> bool {
+        expected.contains(&Expected::BodyLine) && matches!(self, Found::Word(word) if command_for(word).is_some())
+    }
+}
+
 impl fmt::Display for Found {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -272,8 +280,7 @@ impl fmt::Display for Problem {
                 }
                 if let Some(suggestion) = suggestion {
                     write!(f, " Did you mean “{suggestion}”?")?;
-                    // The list of all commands would bury the suggestion.
-                    if expected.contains(&Expected::BodyLine) {
+                    if found.is_synonym_among(expected) {
                         return Ok(());
                     }
                 }

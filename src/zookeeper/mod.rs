@@ -19,6 +19,7 @@ mod request;
 mod says;
 mod task;
 
+pub(crate) use crate::tree::check_path;
 pub use command::{COMMANDS, Command, Refused};
 pub use console::{Console, Printed, Typed};
 pub use ensemble::Ensemble;

@@ -86,6 +86,8 @@ enum Stage {
     Looks,
     /// It asks whether the node before its own is there still; at a barrier, whether that is open.
     Asks,
+    /// It checks that the barrier is open, and leaves no watch that would fire when the barrier closes.
+    Confirms,
     /// It opens the barrier, being the last to come.
     Opens,
     /// It waits for what it watches.
@@ -314,7 +316,9 @@ impl Program {
             Stage::SeesOff | Stage::Watches => self.list(Stage::SeesOff, false),
             Stage::Checks => self.list(Stage::Checks, false),
             Stage::Takes(path, data) | Stage::TakesAgain(path, data) => self.take(Stage::TakesAgain(path, data)),
-            Stage::Looks | Stage::Asks | Stage::Opens | Stage::Tidies | Stage::Reads(_) => self.look(),
+            Stage::Looks | Stage::Asks | Stage::Confirms | Stage::Opens | Stage::Tidies | Stage::Reads(_) => {
+                self.look()
+            }
             Stage::Rests | Stage::Works | Stage::Lingers => Deed::Rest,
             Stage::Closes => Deed::End,
         }
@@ -335,7 +339,7 @@ impl Program {
                 None => self.join(),
             },
             (Stage::Looks, Answer::Children(names, _)) => self.looked(names, says),
-            (Stage::Asks, Answer::Exists(_)) if self.is_barrier() => self.enter(says),
+            (Stage::Asks | Stage::Confirms, Answer::Exists(_)) if self.is_barrier() => self.enter(says),
             (Stage::Asks, _) if error == Some(Code::NoNode) && self.is_barrier() => self.list(Stage::Looks, false),
             (Stage::Opens, _) if matches!(error, None | Some(Code::NodeExists)) => self.enter(says),
             (Stage::Asks, Answer::Exists(_)) => {
@@ -343,7 +347,7 @@ impl Program {
                 Deed::Rest
             }
             // It has gone in between.
-            (Stage::Asks, _) if error == Some(Code::NoNode) => self.look(),
+            (Stage::Asks | Stage::Confirms, _) if error == Some(Code::NoNode) => self.look(),
             (Stage::Writes, answer) => self.wrote(&answer, says),
             (Stage::Tidies, _) => self.look(),
             (Stage::Goes, _) if !self.is_barrier() || matches!(error, None | Some(Code::NoNode)) => self.left(says),
@@ -536,6 +540,9 @@ impl Program {
         let path = self.recipe.path();
         let concerns = event.path == *path || event.path.starts_with(&format!("{path}/"));
         match self.stage {
+            Stage::Rests if concerns && self.is_barrier() => {
+                self.turn(Stage::Confirms, Request::Read(Read::Exists { path: self.ready(), watch: false }))
+            }
             Stage::Rests if concerns => self.look(),
             Stage::Lingers if concerns => self.list(Stage::SeesOff, false),
             _ => Deed::Rest,

@@ -21,6 +21,7 @@ pub enum Cause {
         accepted: u32,
     },
     /// It leads, and this follower has accepted an epoch above its own, in which it could never take part: a new epoch has to be above both.
+    /// No run produces this cause: such a leader goes on. The variant stays for programs that name it.
     FollowerAhead {
         /// The follower.
         follower: NodeId,

@@ -4,8 +4,8 @@ use super::BodyReader;
 use crate::protocol::{NodeId, ProtocolName, Value};
 use crate::scenario::cursor::{Cursor, Fault, Read};
 use crate::scenario::{Expectation, Expected, MAX_SLOT, Problem, Quantity, SlotContent};
-use crate::tree::check_path;
 use crate::world::Property;
+use crate::zookeeper::check_path;
 
 impl BodyReader<'_> {
     /// The rest of `expect …`.

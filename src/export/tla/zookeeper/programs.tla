@@ -142,7 +142,7 @@ HearLoss(p) ==
        [] stage.is \in {"sees off", "watches"} -> List(p, "sees off", FALSE)
        [] stage.is = "checks" -> List(p, "checks", FALSE)
        [] stage.is \in {"takes", "takes again"} -> TakeOut(p, "takes again", stage.path, stage.data)
-       [] stage.is \in {"looks", "asks", "opens", "tidies", "reads"} -> LookAround(p)
+       [] stage.is \in {"looks", "asks", "confirms", "opens", "tidies", "reads"} -> LookAround(p)
        [] stage.is \in {"rests", "works", "lingers"} -> Does(p, "rest")
        [] stage.is = "closes" -> Does(p, "end")
 
@@ -168,7 +168,7 @@ HearResult(p, answer) ==
        [] Gives({"searches"}, "children") ->
             IF Marked(p, names) = {} THEN Join(p) ELSE Joined(p, Within(p, FirstOf(Marked(p, names))))
        [] Gives({"looks"}, "children") -> Looked(p, names)
-       [] Gives({"asks"}, "stat") -> IF isBarrier THEN Works(p) ELSE Rests(p)
+       [] Gives({"asks", "confirms"}, "stat") -> IF isBarrier THEN Works(p) ELSE Rests(p)
        [] Fails({"asks"}, "NoNode") -> IF isBarrier THEN List(p, "looks", FALSE) ELSE LookAround(p)
        [] stage.is = "opens" /\ why \in {"", "NodeExists"} -> Works(p)
        [] stage.is = "writes" -> IF hasFailed THEN Does(p, "end") ELSE LetGo(p)
@@ -182,13 +182,15 @@ HearResult(p, answer) ==
 \*: end
        [] Gives({"reads"}, "data") -> TakeOut(p, "takes", stage.path, answer.node.data)
        [] Gives({"takes", "takes again"}, "OK") -> LookAround(p)
-       [] Fails({"reads", "takes", "takes again"}, "NoNode") -> LookAround(p)
+       [] Fails({"confirms", "reads", "takes", "takes again"}, "NoNode") -> LookAround(p)
        [] OTHER -> Does(p, "end")
 
 (* It is told of something that it watches. *)
 HearEvent(p, path) ==
   LET isOfIt == path = p.recipe.path \/ IsBelow(path, p.recipe.path)
-  IN CASE isOfIt /\ p.stage.is = "rests" -> LookAround(p)
+  IN CASE isOfIt /\ p.stage.is = "rests" ->
+            IF IsA(p, "barrier") THEN Wants(p, Stage("confirms"), [does |-> "stat", path |-> Ready(p), watches |-> FALSE])
+            ELSE LookAround(p)
        [] isOfIt /\ p.stage.is = "lingers" -> List(p, "sees off", FALSE)
        [] OTHER -> Does(p, "rest")
 
