@@ -50,7 +50,7 @@ catalogue! {
         gives_up_why: "It has no answer to that." | "它无法应对这种情况。",
 
         rule_queue: "a lock, or who leads:\n  make a node of mine, with a number\n  list the queue\n    mine is first: I have it\n    else: watch the one before\n  that is gone: list again\n  added fence: write if my node is there\n  done: delete my node\n  elected, and disconnected: step down" | "锁，或选出领导者：\n  创建自己的节点，带序号\n  列出队列\n    自己排在第一：得到它\n    否则：监听前面的那个\n  它消失了：重新列出\n  额外的防护：自己的节点还在才写入\n  完成：删除自己的节点\n  当选后连接断开：卸任",
-        rule_barrier: "a barrier for n clients:\n  make a node of mine\n  “ready” is there: go on\n  n are there: make “ready”, and go on\n  else: wait for “ready”\n  done: delete my node; the lowest goes last\n  none is left: leave; else watch one" | "供 n 个客户端使用的屏障：\n  创建自己的节点\n  “ready”已存在：继续\n  够 n 个：创建“ready”并继续\n  否则：等待“ready”\n  完成：删除自己的节点，最小的最后删\n  已空无一人：离开；否则监听一个",
+        rule_barrier: "a barrier for n clients:\n  make a node of mine\n  “ready” is there: go on\n  n are there: make “ready”, and go on\n  else: wait for “ready”\n  done: delete my node, the lowest last\n  none is left: leave; else watch one" | "供 n 个客户端使用的屏障：\n  创建自己的节点\n  “ready”已存在：继续\n  够 n 个：创建“ready”并继续\n  否则：等待“ready”\n  完成：删除自己的节点，最小的最后删\n  已空无一人：离开；否则监听一个",
         rule_take: "take from a queue:\n  list it; it is empty: watch, and wait\n  read the first, and delete it\n  deleted: it is mine\n  it was gone: look for the next" | "从队列中取：\n  列出；若为空：监听并等待\n  读取第一个，然后删除\n  删除成功：归自己\n  已不存在：找下一个",
     }
 }

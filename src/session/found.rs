@@ -33,7 +33,9 @@ impl Session {
                 let first = self.history().first_chosen(slot).filter(|_| !self.is_slot_empty(slot, &view));
                 Slot(slot, first.map_or(SlotContent::Nothing, |(_, value)| slot_content(value)))
             }
-            Learned(id, _) | Leads(id, _) | Applied(id, _) | Store(id, _) | Answered(id, _) if !view.node(id)?.up => {
+            Learned(id, _) | Leads(id, _) | Applied(id, _) | Store(id, _) | Exists(id, ..) | Answered(id, _)
+                if !view.node(id)?.up =>
+            {
                 Up(id, false)
             }
             Learned(id, _) => {
@@ -44,9 +46,10 @@ impl Session {
             Leads(id, _) => Leads(id, led_ballot(view.node(id)?)),
             Applied(id, _) => Applied(id, server(id)?.commit),
             Store(id, ref pair) => Store(id, stored(server(id)?, pair)),
-            Answered(id, _) => {
-                let client = view.node(id)?.client.as_ref()?;
-                Answered(id, client.asked - u32::from(client.waits_for.is_some()))
+            Answered(id, _) => Answered(id, self.commands_answered(id, position)?.0.try_into().ok()?),
+            Exists(id, ref path, exists) => Exists(id, path.clone(), !exists),
+            ToldTimes(id, ref text, _) => {
+                ToldTimes(id, text.clone(), self.history().times_told(id, text, position).try_into().ok()?)
             }
             Told(id, _) => {
                 self.history().last_told(id, position).map_or(Answered(id, 0), |told| Told(id, told.clone()))
