@@ -28,6 +28,10 @@ fn panel(props: &HeaderProps) -> Html {
         let playground = props.playground.clone();
         Callback::from(move |_| playground.open_dialog(dialog.clone()))
     };
+    let go_back = {
+        let playground = props.playground.clone();
+        Callback::from(move |_| playground.back_to_previous())
+    };
     let on_pause = {
         let playground = props.playground.clone();
         Callback::from(move |event: Event| {
@@ -52,6 +56,9 @@ fn panel(props: &HeaderProps) -> Html {
                 <input type="checkbox" checked={props.pause_at_captions} onchange={on_pause} />{panels.pause_at_captions}
             </label>
             <div class="menu-links">
+                if props.playground.has_previous() {
+                    <button type="button" class="menu-item" data-closes="" onclick={go_back}>{panels.go_back}</button>
+                }
                 for (name, dialog) in [
                     (words.new_run, Dialog::NewRun),
                     (words.text_title, Dialog::Text),

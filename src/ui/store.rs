@@ -463,7 +463,7 @@ impl Page {
         if old.standing.edition != new.standing.edition {
             self.forecast = None;
         }
-        if old.view.position != new.view.position {
+        if !another_run && old.view.position != new.view.position {
             // The reader has begun with the new run, and the explanation needs the room.
             self.notice.take_if(|(_, notice)| *notice == Notice::Opened);
         }

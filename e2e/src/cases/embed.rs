@@ -1,7 +1,7 @@
 //! In other people's pages: the tutorial, its frames, and what a host may ask of a frame.
 
 use super::person::{
-    click_meanwhile, close_dialog, find_meanwhile, moment, node_is, open_dialog, open_node, stands_at, step_to,
+    click_meanwhile, close_dialog, find_meanwhile, moment, node_is, open_dialog, open_node, stands_at, step_to, tick,
     until_tick, value,
 };
 use crate::browser::Want;
@@ -166,8 +166,9 @@ async fn a_frame_does_as_it_is_asked(lab: Lab) -> Result<()> {
     lab.calm(&page).await?;
 
     let page = lab.open("embed.html?controls=min&autoplay=1&lang=zh").await?;
-    find_meanwhile(&page, "button", "暂停").await?;
-    until_tick(&page, 1).await?;
+    // Autoplay reaches the first caption within a second, too soon to catch Pause on a busy machine.
+    find_meanwhile(&page, "button", "继续").await?;
+    until_tick(&page, tick(&page).await? + 1).await?;
     click_meanwhile(&page, "button", "暂停").await?;
     page.find("button", "播放").await?;
     page.find("link", starts_with("在 Playground 中打开")).await?;

@@ -158,6 +158,9 @@ async fn a_notice_covers_nothing(lab: Lab) -> Result<()> {
         page.until("the notice covers nothing that one looks at", COVERED).await?;
         press_on(&page, "ArrowRight").await?;
         ensure!(!page.has("button", "Back to the run before").await?, "the notice outlasts the first step");
+        page.click("button", "Settings").await?;
+        page.click("button", "Back to the run before").await?;
+        page.find("button", "Choose a scenario. Now open: Three nodes agree").await?;
         lab.calm(&page).await?;
     }
     Ok(())
