@@ -35,7 +35,10 @@ const DUEL: &str = "src/scenario/gallery/duel.paxos";
 fn a_scenario_in_which_nothing_can_go_wrong_holds_and_what_was_allowed_is_said() {
     let (status, stdout, _) = check(&[DUEL], "");
     assert_eq!(status, Some(0));
-    assert!(stdout.starts_with("Holds: every state that is allowed was seen.\n"), "{stdout}");
+    assert!(
+        stdout.starts_with("Found nothing within these bounds; not searched: the run’s ballots beyond 1 per node.\n"),
+        "{stdout}"
+    );
     assert!(stdout.contains("ballots of each node: 1; crashes in all: 1; wiped disks in all: 0;"), "{stdout}");
     let (_, found) = object(&[DUEL], "");
     assert_eq!(found["verdict"], "holds");
@@ -112,13 +115,15 @@ fn a_value_that_cannot_be_chosen_is_told_and_one_beyond_the_bound_is_not_called_
     assert!(found["length"].is_null() && found["script"].is_null());
     let (_, stdout, _) = check(&[DUEL, "--can-choose", "red"], "");
     assert!(
-        stdout.starts_with("can-choose: it cannot be reached; every state that is allowed was seen.\n"),
+        stdout.starts_with(
+            "can-choose: it cannot be reached within these bounds; not searched: the run’s ballots beyond 1 per node.\n"
+        ),
         "{stdout}"
     );
     let (status, found) = object(&[DUEL, "--can-choose", "blue", "--max-depth", "3"], "");
     assert_eq!((status, &found["verdict"]), (Some(0), &"stopped".into()));
     let (_, stdout, _) = check(&[DUEL, "--can-choose", "blue", "--max-depth", "3"], "");
-    assert!(stdout.starts_with("can-choose: it was not reached within 3 steps; the rest was not seen.\n"), "{stdout}");
+    assert!(stdout.starts_with("can-choose: it was not reached within 3 steps; the rest was not seen; not searched: the run’s ballots beyond 1 per node.\n"), "{stdout}");
 }
 
 #[test]
@@ -193,7 +198,7 @@ fn a_schedule_to_a_step_that_voting_does_not_allow_says_so() {
 fn bounds_are_told() {
     let (status, stdout, _) = check(&[DUEL, "--max-states", "100"], "");
     assert_eq!(status, Some(0));
-    assert!(stdout.starts_with("Found nothing within 100 states; the rest was not seen.\n"), "{stdout}");
+    assert!(stdout.starts_with("Found nothing within 100 states; the rest was not seen; not searched: the run’s ballots beyond 1 per node.\n"), "{stdout}");
     assert_eq!(object(&[DUEL, "--max-depth", "3"], "").1["verdict"], "holds-within");
 }
 

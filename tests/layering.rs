@@ -36,7 +36,7 @@ const ROOMS: [(&str, &[&str]); 15] = [
             "export",
         ],
     ),
-    ("api", &["protocol", "tree", "world", "check", "sim", "chaos", "scenario", "session", "export"]),
+    ("api", &["protocol", "tree", "world", "check", "sim", "chaos", "scenario", "session", "i18n", "export"]),
     (
         "bin",
         &[

@@ -73,8 +73,8 @@ fn the_schedule_of_every_mistake_plays() {
 
 #[test]
 fn a_wiped_disk_is_played_as_well() {
-    let (scheduled, _) = found::<Synod>(&scenario("nodes 3\nallow crashes 1 wipes 1"), MOST_STATES)
-        .expect("a wiped disk breaks a promise");
+    let (scheduled, _) =
+        found::<Synod>(&scenario("nodes 3\nallow wipes 1"), MOST_STATES).expect("a wiped disk breaks a promise");
     check_played(&scheduled.scenario);
 }
 

@@ -130,7 +130,7 @@ fn clusters_of_four_and_five_in_which_few_propose() {
         "nodes 4\nquorums 2 2\nat 0 propose n1 \"v1\"\nat 0 propose n2 \"v2\"",
         "nodes 5\nvariant ignore-promises\nat 0 propose n1 \"v1\"\nat 0 propose n5 \"v5\"",
         "nodes 3\nallow ballots 2 crashes 1\nat 0 propose n2 \"v2\"",
-        "nodes 3\nallow crashes 1 wipes 1\nat 0 propose n2 \"v2\"",
+        "nodes 3\nallow wipes 1\nat 0 propose n2 \"v2\"",
     ];
     let named = texts.map(|text| (text.replace('\n', ", "), format!("paxos 1\n{text}\n")));
     compare_all(named.into_iter(), true, usual_or_long(4, texts.len() - 1));

@@ -21,7 +21,7 @@ const CLUSTERS: [(&str, &[u8]); 10] = [
     ("nodes 4", &[1]),
     ("nodes 2\nallow ballots 2", &[1, 2]),
     ("nodes 2\nallow ballots 2 crashes 1", &[1, 1]),
-    ("nodes 2\nallow crashes 1 wipes 1", &[1, 2]),
+    ("nodes 2\nallow wipes 1", &[1, 2]),
     ("nodes 2\nlearning votes", &[1, 2]),
     ("nodes 2\nallow ballots 2 crashes 1\nlearning votes", &[1]),
 ];

@@ -22,7 +22,7 @@ const CLUSTERS: [(&str, &[&str]); 8] = [
     ("nodes 2\nallow ballots 1 crashes 1", &[]),
     ("nodes 2", &["c1 \"x=1\""]),
     ("nodes 1\nallow ballots 2 crashes 2", &["c1 \"x=1\"", "c1 \"x?\""]),
-    ("nodes 1\nallow ballots 2 crashes 1 wipes 1", &["c1 \"x=1\""]),
+    ("nodes 1\nallow ballots 2 wipes 1", &["c1 \"x=1\""]),
     ("nodes 1\nclients 2\nwindow 1", &["c1 \"x=1\"", "c2 \"x=\""]),
     ("nodes 1\nallow ballots 2 crashes 1\nsnapshots 1", &["c1 \"x=1\"", "c1 \"x=2\""]),
     ("nodes 2\nsnapshots 1", &["c1 \"x=1\""]),
@@ -61,7 +61,7 @@ const WALKED: [(&str, &[&str]); 6] = [
         &["c1 \"-n3\"", "c2 \"x=1\"", "c2 \"+n3\""],
     ),
     ("nodes 3\nclients 2\nalpha 3 members 1\nallow ballots 2", &["c1 \"+n2\"", "c2 \"+n3\"", "c2 \"-n1\""]),
-    ("nodes 3\nclients 2\nsnapshots 2\nallow ballots 2 crashes 1 wipes 1", &["c1 \"x=1\"", "c2 \"x=2\"", "c2 \"y=2\""]),
+    ("nodes 3\nclients 2\nsnapshots 2\nallow ballots 2 wipes 1", &["c1 \"x=1\"", "c2 \"x=2\"", "c2 \"y=2\""]),
 ];
 
 fn scenario(head: &str, asked: &[&str], variants: &[Variant]) -> String {

@@ -16,7 +16,7 @@ const CLUSTERS: [(&str, &str); 12] = [
     ("nodes 2\nallow ballots 1", "c1 x=1"),
     ("nodes 2\nallow ballots 0 breaks 1", "c1 x=1"),
     ("nodes 2\nallow ballots 0 crashes 1", "c1 x=1"),
-    ("nodes 2\nallow ballots 0 crashes 1 wipes 1", "c1 x=1"),
+    ("nodes 2\nallow ballots 0 wipes 1", "c1 x=1"),
     ("nodes 2\nclients 2\nallow ballots 0", "c1 x=1, c2 x?"),
     ("nodes 2\nallow ballots 0", "c1 x=1, c1 x="),
     ("nodes 3\nallow ballots 0", ""),

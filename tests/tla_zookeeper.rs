@@ -17,7 +17,7 @@ const CLUSTERS: [(&str, &[&str], u32); 9] = [
     ("nodes 1\nallow ballots 0", &["create /a 1", "get /a"], 13),
     ("nodes 1\nallow ballots 0", &["create /a 1", "create /a/b 1", "delete /a"], 11),
     ("nodes 1\nclients 2\nallow ballots 0", &["create /a 1"], 10),
-    ("nodes 1\nsnapshots 1\nallow ballots 1 crashes 1 wipes 1", &["create /a 1"], 10),
+    ("nodes 1\nsnapshots 1\nallow ballots 1 wipes 1", &["create /a 1"], 10),
     ("nodes 2\nallow ballots 0", &[], 22),
     ("nodes 2\nobservers 1\ndisk 1..5\nallow ballots 0 breaks 1", &[], 12),
     ("nodes 3\nallow ballots 1", &["create /a 1"], 5),

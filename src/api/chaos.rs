@@ -93,6 +93,8 @@ struct Told {
     #[serde(flatten)]
     played: Played,
     found: Option<Found>,
+    /// What the scenario uses and no run of chaos does.
+    not_tried: Vec<String>,
 }
 
 /// A run that failed, shrunk.
@@ -118,7 +120,7 @@ impl Told {
             Verdict::Found(finding) => ("found", Some(Found::of(finding))),
             Verdict::Stopped => ("stopped", None),
         };
-        Self { verdict, played: Played::of(chaos), found }
+        Self { verdict, played: Played::of(chaos), found, not_tried: chaos.terms().not_tried().to_vec() }
     }
 }
 

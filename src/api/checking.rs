@@ -2,9 +2,13 @@
 
 use super::{error, link_error, to_js};
 use crate::check::{Allowance, Bound, Bounds, Coverage, Question};
+use crate::i18n::Lang;
+use crate::i18n::omission::Wording;
 use crate::protocol::{ProtocolName, Value};
 use crate::scenario::{Expectation, Scheduled, SlotContent, What};
-use crate::session::{self, CheckFrom, CheckRefusal, CheckResult, CheckSchedule, CheckVerdict, LinkOptions, Session};
+use crate::session::{
+    self, CheckFrom, CheckRefusal, CheckResult, CheckSchedule, CheckVerdict, LinkOptions, Omission, Session,
+};
 use serde::Serialize;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -13,6 +17,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[wasm_bindgen]
 pub struct Check {
     check: session::Check,
+    protocol: ProtocolName,
 }
 
 #[wasm_bindgen]
@@ -43,13 +48,13 @@ impl Check {
             .session
             .check(from, questions(protocol, asked, value)?, Allowance { ballots, crashes, wipes, breaks }, bounds)
             .map_err(refused)?;
-        Ok(Self { check })
+        Ok(Self { check, protocol })
     }
 
     /// The same from its beginning, taking no state for another: for benchmarks.
     #[must_use]
     pub fn plain(self) -> Check {
-        Self { check: self.check.plain() }
+        Self { check: self.check.plain(), ..self }
     }
 
     /// Expands at most so many states; true once there is a result.
@@ -80,7 +85,19 @@ impl Check {
     /// # Errors
     /// None that a person can cause.
     pub fn result(&mut self) -> Result<JsValue, JsValue> {
-        self.check.result().map_or(Ok(JsValue::UNDEFINED), |result| to_js(&Told::of(&result)))
+        let Some(result) = self.check.result() else { return Ok(JsValue::UNDEFINED) };
+        let omissions = match result.verdict {
+            CheckVerdict::Holds
+            | CheckVerdict::Incomplete
+            | CheckVerdict::HoldsWithin(_)
+            | CheckVerdict::Unreachable => self.check.omissions(),
+            CheckVerdict::Violated(_)
+            | CheckVerdict::Reached(_)
+            | CheckVerdict::OutOfMemory
+            | CheckVerdict::Stopped => &[],
+        };
+        let not_searched = omissions.iter().map(|omission| NotSearched::of(omission, self.protocol)).collect();
+        to_js(&Told::of(&result, not_searched))
     }
 }
 
@@ -142,6 +159,23 @@ struct Told {
     sample: Vec<Schedule>,
     /// What can be kept of it with the scenario, as a line of its head without the word `checked`.
     kept: Option<String>,
+    /// What the scenario uses and the search left out, if it found nothing.
+    not_searched: Vec<NotSearched>,
+}
+
+#[derive(Serialize)]
+struct NotSearched {
+    kind: &'static str,
+    text: String,
+    /// The text in Chinese.
+    zh: String,
+}
+
+impl NotSearched {
+    fn of(omission: &Omission, protocol: ProtocolName) -> Self {
+        let text = |lang| Wording::new(lang, protocol).text(omission);
+        Self { kind: omission.word(), text: text(Lang::En), zh: text(Lang::Zh) }
+    }
 }
 
 #[derive(Serialize)]
@@ -158,9 +192,10 @@ struct Schedule {
 }
 
 impl Told {
-    fn of(result: &CheckResult) -> Self {
+    fn of(result: &CheckResult, not_searched: Vec<NotSearched>) -> Self {
         let (verdict, bound, schedule) = match &result.verdict {
             CheckVerdict::Holds => ("holds", None, None),
+            CheckVerdict::Incomplete => ("holds-within", None, None),
             CheckVerdict::HoldsWithin(bound) => ("holds-within", Some(bound_of(*bound)), None),
             CheckVerdict::Violated(schedule) => ("violated", None, Some(Schedule::of(schedule))),
             CheckVerdict::Reached(schedule) => ("reached", None, Some(Schedule::of(schedule))),
@@ -171,7 +206,16 @@ impl Told {
         let covered = Covered::from(result.covered);
         let kept = result.kept.as_ref().map(ToString::to_string);
         let sample = result.sample.iter().map(Schedule::of).collect();
-        Self { verdict, covered, collision_chance: result.collision_chance, bound, schedule, sample, kept }
+        Self {
+            verdict,
+            covered,
+            collision_chance: result.collision_chance,
+            bound,
+            schedule,
+            sample,
+            kept,
+            not_searched,
+        }
     }
 }
 

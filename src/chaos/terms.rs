@@ -2,8 +2,8 @@
 
 use crate::protocol::zab::Election;
 use crate::protocol::{NodeId, ProtocolName, Value};
-use crate::scenario::{Scenario, Settings};
-use crate::sim::MAX_SPAN_TICKS;
+use crate::scenario::{Scenario, Settings, What};
+use crate::sim::{Command, MAX_SPAN_TICKS};
 
 /// So many ballots a proposer may begin in vain after everything has healed.
 ///
@@ -32,6 +32,7 @@ pub struct Terms {
     asked: Vec<NodeId>,
     values: Vec<Value>,
     wipes: u8,
+    not_tried: Vec<String>,
 }
 
 impl Terms {
@@ -51,6 +52,7 @@ impl Terms {
             values: filled_up(values, asked.len().max(least_values(scenario.settings.protocol)), own),
             asked,
             wipes: scenario.allowance().wipes,
+            not_tried: not_tried(scenario),
         }
     }
 
@@ -72,6 +74,11 @@ impl Terms {
     /// How many disks a run may wipe.
     pub fn wipes(&self) -> u8 {
         self.wipes
+    }
+
+    /// What the scenario uses and no run of chaos does, in the scenario's keywords.
+    pub fn not_tried(&self) -> &[String] {
+        &self.not_tried
     }
 
     /// Is progress demanded? Not where an oracle elects: it names whom it will, and may never name one to all.
@@ -104,6 +111,25 @@ impl Terms {
         };
         u64::from(self.widest_latency_ticks()) + demanded
     }
+}
+
+fn not_tried(scenario: &Scenario) -> Vec<String> {
+    let settings = &scenario.settings;
+    let (is_zookeeper, wipes) = (settings.protocol == ProtocolName::ZooKeeper, scenario.allowance().wipes);
+    let fault = |what: &What| match what {
+        What::Command(Command::Alter(_)) if !settings.signed => Some("alter".to_owned()),
+        What::Command(Command::Pause { .. }) if !is_zookeeper => Some("pause".to_owned()),
+        What::Command(Command::SetDisk { .. }) if !is_zookeeper => Some("set disk".to_owned()),
+        What::Command(Command::Wipe(node)) if node.is_client() || wipes == 0 => Some(format!("wipe {node}")),
+        _ => None,
+    };
+    let items = scenario.body.iter().chain(scenario.branches.iter().flat_map(|branch| &branch.body));
+    let mut words: Vec<String> = items.filter_map(|item| fault(&item.what)).collect();
+    words.extend(settings.load.map(|_| "load".to_owned()));
+    words.extend(settings.beside.map(|beside| format!("beside {}", beside.word())));
+    words.sort_unstable();
+    words.dedup();
+    words
 }
 
 /// Values of our own, by number: what can be decided, and what can be done.

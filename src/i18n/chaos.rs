@@ -9,7 +9,7 @@ catalogue! {
         how_schedules: "Every schedule" | "每一种调度",
         how_chaos: "Chaos: random runs with every fault" | "混沌测试：注入各种故障的随机运行",
         about: "Random runs of this cluster: values are proposed, nodes crash and come back, links are cut, messages are dropped, delayed, held and duplicated. After every event the properties are judged. Then everything heals, and a decision is demanded. The first run that fails is shrunk to the commands that matter." | "随机运行这个集群：提出值，节点崩溃又重启，链路被切断，消息被丢弃、延迟、扣住或复制。每个事件之后都判断各项性质。然后一切恢复，并要求达成决议。第一次失败的运行会被缩减到只剩必要的命令。",
-        about_log: "Random runs of this cluster: clients ask, nodes crash and come back, links are cut, connections break, messages are dropped, delayed, held and duplicated. After every event the properties are judged. Then everything heals. The first run that fails is shrunk to the commands that matter." | "随机运行这个集群：客户端发出请求，节点崩溃又重启，链路被切断，连接断开，消息被丢弃、延迟、扣住或复制。每个事件之后都判断各项性质。然后一切恢复。第一次失败的运行会被缩减到只剩必要的命令。",
+        about_log: "Random runs of this cluster: clients ask, nodes crash and come back, links are cut, connections (if any) break, messages are dropped, delayed, held and duplicated. After every event the properties are judged. Then everything heals. The first run that fails is shrunk to the commands that matter." | "随机运行这个集群：客户端发出请求，节点崩溃又重启，链路被切断，连接（如果有）断开，消息被丢弃、延迟、扣住或复制。每个事件之后都判断各项性质。然后一切恢复。第一次失败的运行会被缩减到只剩必要的命令。",
         within_log: "When everything has healed, a client asks once more, and every client has to have its answer within {ticks} ticks." | "一切恢复后，再由一个客户端发出请求；每个客户端都必须在 {ticks} 拍内得到答复。",
         within_oracle: "An oracle elects here, and may never name a leader to all. So it is only counted how many runs answer every client within {ticks} ticks." | "这里由预言者选举，它也许始终不为全体指定领导者。所以只统计有多少次运行在 {ticks} 拍内答复了每个客户端。",
         within: "When everything has healed, a node is asked once more, and has to know a decision within {ticks} ticks." | "一切恢复后，再请求一个节点，它必须在 {ticks} 拍内获知决议。",
@@ -28,6 +28,7 @@ catalogue! {
         shrinking: "Run {runs} failed and is being shrunk: {trials:1 attempt|# attempts} so far." | "第 {runs} 次运行失败，正在缩减：已尝试 {trials} 次。",
 
         nothing: "Found nothing in {runs:1 run|# runs}." | "{runs} 次运行中没有发现问题。",
+        nothing_but: "Found nothing in {runs:1 run|# runs}; not tried: {list}." | "{runs} 次运行中没有发现问题；未尝试：{list}。",
         nothing_about: "No property was broken. After everything had healed, {decided} of {runs} decided within {ticks} ticks." | "没有任何性质被破坏。一切恢复后，{runs} 次中有 {decided} 次在 {ticks} 拍内达成决议。",
         nothing_about_log: "No property was broken. After everything had healed, {decided} of {runs} answered every client within {ticks} ticks." | "没有任何性质被破坏。一切恢复后，{runs} 次中有 {decided} 次在 {ticks} 拍内答复了每个客户端。",
         cut_short: "Runs that reached the bound of {most} events, and were judged only so far: {cut}." | "达到 {most} 个事件的上限、只判断到那里的运行：{cut} 次。",

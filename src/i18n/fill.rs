@@ -160,6 +160,7 @@ mod tests {
             crate::i18n::lab::LabDialogWords::all(),
             crate::i18n::lab::LabStepWords::all(),
             crate::i18n::check::CheckWords::all(),
+            crate::i18n::omission::OmissionWords::all(),
             crate::i18n::chaos::ChaosWords::all(),
             crate::i18n::guide::GuideWords::all(),
             crate::i18n::panels::PanelWords::all(),

@@ -10,10 +10,12 @@ catalogue! {
     pub struct LabWords {
         mistakes: "{count:With a mistake|With # mistakes}: {names}" | "{count:含错误|含 # 个错误}：{names}",
         mistakes_on: "Mistakes switched on: {count}." | "打开的错误：{count} 个。",
+        plain_lock: "With a plain lock: {names}" | "使用普通的锁：{names}",
+        plain_lock_on: "Locks do not fence writes." | "锁不为写入加防护。",
         mistake: "the mistake “{name}”" | "错误“{name}”",
         quorums: "Quorums {phase1} and {phase2}" | "法定人数 {phase1} 与 {phase2}",
         quorums_on: "Quorums: {phase1} and {phase2}." | "法定人数：{phase1} 与 {phase2}。",
-        quorums_meet: "{phase1} + {phase2} is more than {nodes}, so any two quorums of the two phases share a node. That is all it takes (Flexible Paxos)." | "{phase1} + {phase2} 大于 {nodes}，所以两个阶段中达到法定人数的节点必有交集。这就足够了（Flexible Paxos）。",
+        quorums_meet: "{phase1} + {phase2} is more than {nodes}, so every quorum of promises shares a node with every quorum of votes. That is all it takes (Flexible Paxos)." | "{phase1} + {phase2} 大于 {nodes}，所以两个阶段中达到法定人数的节点必有交集。这就足够了（Flexible Paxos）。",
         quorums_apart: "{phase1} + {phase2} is no more than {nodes}: a quorum that votes need not share a node with the one that promises later. Agreement may break." | "{phase1} + {phase2} 不超过 {nodes}：投票的节点与后来承诺的节点即使都达到法定人数，也未必有交集，一致性可能被破坏。",
 
         half_quorum: "half is a quorum" | "半数即法定人数",
@@ -48,7 +50,7 @@ catalogue! {
         ballot_reuse_who: "After a restart a proposer begins a ballot that it has used: suspected of Tencent/phxpaxos (issue 145), which turned out to do it right." | "重启后，提案者再次使用用过的提案编号：有人怀疑 Tencent/phxpaxos 如此（issue 145），后来证实它做得对。",
         prepare_stores: "the prepare stores the value" | "准备请求即存值",
         prepare_stores_who: "The prepare carries a value, and whoever promises stores it at once: so a published article describes the first phase." | "准备请求带着值，承诺者立即存下：有一篇已发表的文章就是这样描述第一阶段的。",
-        ack_epoch_unwritten: "an epoch not on disk" | "纪元不写盘",
+        ack_epoch_unwritten: "an epoch not on disk" | "先确认纪元，后写盘",
         ack_epoch_unwritten_who: "An epoch is acknowledged before it is written down: a crash between the two forgets it, and the server takes part in it anew." | "先确认纪元，后写盘：若在两者之间崩溃，服务器就忘了它，会再次加入。",
         commit_without_quorum: "commits without a quorum" | "不足法定人数即提交",
         commit_without_quorum_who: "A primary commits what it alone has: backups are told after the client, as in asynchronous replication." | "主服务器提交只有自己拥有的事务：先答复客户端，再告诉备份，异步复制就是这样。",
@@ -91,7 +93,7 @@ catalogue! {
         herd: "watches the whole queue" | "监听整个队列",
         herd_who: "A program that waits for a lock watches the whole queue, not only the one before: each time that one leaves, all wake. ZooKeeper’s recipe warns of this herd." | "等锁的程序监听整个队列，而不只是排在自己前面的那个：每走一个，所有的都被惊动。ZooKeeper 的锁配方对这种羊群效应提出过警告。",
         no_fencing: "unfenced writes" | "无防护的写入",
-        no_fencing_who: "A program that holds a lock writes without naming it, and still does after it has slept through the end of its session." | "持锁的程序写入时不提自己的锁；即使会话已在暂停期间过期，它照样写入。",
+        no_fencing_who: "Neither ZooKeeper’s Locks recipe nor Curator fences writes. “run lock” adds fencing, and this switch removes it. A plain lock doesn’t stop a holder that slept through the end of its session." | "ZooKeeper 的锁配方和 Curator 都不为写入加防护（fencing）。“run lock”额外加了防护，此开关将它去掉。普通的锁拦不住在暂停期间会话已过期的持有者。",
         skip_sync: "sync asks nobody" | "sync 不询问领导者",
         skip_sync_who: "A server answers sync at once, without asking its leader: the read behind it may be as old as without." | "服务器立即答复 sync，并不询问领导者：其后的读取可能与没有 sync 时一样旧。",
     }
@@ -100,7 +102,7 @@ catalogue! {
 catalogue! {
     /// The words of the lab's dialog.
     pub struct LabDialogWords {
-        about: "Mistakes that people made, in articles and in programs. Switch some on, and the run begins anew with them; its commands, network and seed stay the same. Not every mistake does harm: guess, then check." | "人们在文章和程序中犯过的错误。打开一些，运行便从头开始，命令、网络与种子不变。错误并非都有害：先猜，再检查。",
+        about: "Mistakes that people made, in articles and in programs. Switch some on, and the run begins anew with them; its commands, network and seed stay the same. Not every mistake does harm in every cluster: guess, then check." | "人们在文章和程序中犯过的错误。打开一些，运行便从头开始，命令、网络与种子不变。错误并非在每个集群中都有害：先猜，再检查。",
         captions: "The run’s captions were written without them." | "原有的解说没有考虑这些错误。",
 
         rivals: "Also, at the start: {list}" | "另外，在开始时：{list}",
@@ -131,6 +133,7 @@ catalogue! {
         run_mistakes: "Run with these mistakes" | "带着这些错误运行",
         run_quorums: "Run with these quorums" | "按这样的法定人数运行",
         run_plain: "Run without mistakes" | "不带错误运行",
+        run_plain_lock: "Run with a plain lock" | "用普通的锁运行",
         check: "Guess, then check…" | "先猜，再检查……",
         none: "Switch all off" | "全部关闭",
         to_lab: "Switch on a mistake…" | "打开一个错误……",
@@ -140,9 +143,9 @@ catalogue! {
 catalogue! {
     /// What a step did, while a mistake is switched on.
     pub struct LabStepWords {
-        recovered_promise: "It holds to the promise {promised}, for that was written. Everything else is gone." | "它遵守承诺 {promised}，因为那写在磁盘上。其余内容都已丢失。",
-        recovered_vote: "It holds to the promise {promised} and to the vote {vote}, for these were written. Everything else is gone." | "它遵守承诺 {promised}，也记得投票 {vote}，因为它们写在磁盘上。其余内容都已丢失。",
-        restarted_why: "Its disk was blank: what it may have promised or voted was never written." | "它的磁盘是空白的：即使它承诺过或投过票，也从未写入。",
+        recovered_promise: "It reads the promise {promised} from its disk. Everything else is gone." | "它从磁盘读回承诺 {promised}。其余内容都已丢失。",
+        recovered_vote: "It reads the promise {promised} and the vote {vote} from its disk. Everything else is gone." | "它从磁盘读回承诺 {promised} 和投票 {vote}。其余内容都已丢失。",
+        restarted_why: "Its disk is blank, so it remembers no promise and no vote." | "它的磁盘是空白的，所以不记得任何承诺或投票。",
         began_asked: "A client asked it for “{value}”. First it asks every acceptor to promise {ballot}, and to tell what it voted for." | "客户端请它提出“{value}”。它先请每个接受者承诺 {ballot}，并报告自己投过的票。",
         already_decided_why: "It takes “{learned}” for chosen." | "它认为“{learned}”已被选定。",
         not_above: "{node} may have used {ballot} before." | "{node} 可能曾用过 {ballot}。",
@@ -154,7 +157,7 @@ catalogue! {
         promised_again: "It has promised {ballot} already, and should say nothing. It promises without looking: {mistake}." | "它早已承诺 {ballot}，本不应再回答。它不检查就承诺：{mistake}。",
         reports: "It reports its vote {vote}." | "它报告自己的投票 {vote}。",
         reports_none: "It has no vote to report." | "它没有投票可以报告。",
-        promise_written: "The promise is on its disk before the answer leaves." | "承诺先写入磁盘，再发出回答。",
+        promise_written: "It answers only after the promise is on its disk." | "承诺写入磁盘之后，它才会回答。",
         promise_unwritten: "The promise is only in its memory, and a crash takes it: {mistake}." | "承诺只在内存中，崩溃即丢失：{mistake}。",
         stores: "{node} stores “{value}” at once." | "{node} 立即存下“{value}”。",
         stores_why: "The prepare carries it, and it becomes the vote of {node} in {ballot} before anybody has looked at what was reported: {mistake}." | "准备请求带着它；还没有人看过报告，它就成了 {node} 在 {ballot} 中的投票：{mistake}。",
@@ -165,13 +168,13 @@ catalogue! {
         voted_below: "It has promised {promised}, which is higher, and should refuse. It votes without looking: {mistake}." | "它已承诺更高的 {promised}，本应拒绝。它不检查就投票：{mistake}。",
         voted_replaces: "Its vote {before} gives way." | "它原来的投票 {before} 被取代。",
         voted_keeps: "Its promise stays what it was rather than rise to {ballot}: {mistake}." | "它的承诺保持不变，没有提高到 {ballot}：{mistake}。",
-        vote_written: "The vote is on its disk before the answer leaves." | "投票先写入磁盘，再发出回答。",
+        vote_written: "It answers only after the vote is on its disk." | "投票写入磁盘之后，它才会回答。",
         vote_unwritten: "The vote is only in its memory, and a crash takes it: {mistake}." | "投票只在内存中，崩溃即丢失：{mistake}。",
 
         promise_counted_none: "It reports no vote. {need} are needed." | "承诺中没有报告投票。需要 {need} 个承诺。",
         promise_again_why: "It had counted this acceptor already, and counts it once more: {mistake}." | "这个接受者已经算过了，它又算了一次：{mistake}。",
         promise_stale_why: "That promise is for {ballot} and not for {led}. What {from} has voted for since, it does not tell: {mistake}." | "那个承诺是对 {ballot} 的，而不是对 {led} 的；{from} 此后投过什么，其中并没有说：{mistake}。",
-        stale_promise_why: "It does not collect promises for {ballot} any more." | "它已不再为 {ballot} 收集承诺。",
+        stale_promise_why: "It is not collecting promises for {ballot}." | "它此刻没有在为 {ballot} 收集承诺。",
         late_promise_why: "It has proposed a value in {ballot}, and settles no other." | "它已在 {ballot} 中提出了值，不再更改。",
         proposes_free: "It takes {members} for a quorum that has promised {ballot}, and has heard of no vote. So it proposes what it wants." | "它认为承诺 {ballot} 的 {members} 已达法定人数，又没有听说任何投票，于是提出自己想要的值。",
         proposes_forced: "It takes {members} for a quorum that has promised {ballot}. {who} reported its vote {vote}, the highest reported, so it proposes “{value}”." | "它认为承诺 {ballot} 的 {members} 已达法定人数。{who} 报告的投票 {vote} 编号最高，所以它提出“{value}”。",
@@ -185,12 +188,12 @@ catalogue! {
         learned_why: "It has counted {voters} as a quorum that voted for it in {ballot}." | "按它的计数，{voters} 都在 {ballot} 中投票给它，达到法定人数。",
         learned_few_why: "It has counted {need} votes, but {voters} alone cast them." | "它数到了 {need} 票，但投票者只有 {voters}。",
         learned_across_why: "{voters} have voted for it, in one ballot or another." | "{voters} 都投给了它，但不一定在同一个提案编号中。",
-        learned_told: "{node} takes “{value}” for chosen: {from} says so." | "{node} 认为“{value}”已被选定：这是 {from} 说的。",
-        learned_told_why: "{from} takes it for chosen in {ballot}, and a learner believes what it is told." | "{from} 认为它在 {ballot} 中被选定，而学习者相信别人的转告。",
+        learned_told: "{node} takes “{value}” for chosen: the message from {from} says so." | "{node} 认为“{value}”已被选定：来自 {from} 的消息这样说。",
+        learned_told_why: "The message names {ballot}, and a learner believes what it is told." | "消息中写的是 {ballot}，而学习者相信别人的转告。",
         known_already: "{node} takes “{value}” for chosen already." | "{node} 早就认为“{value}”已被选定。",
         contradicted: "{node} hears that “{value}” is chosen, but has taken “{known}” for chosen." | "{node} 听说“{value}”被选定，而它认为选定的是“{known}”。",
-        contradicted_why: "Either two values are chosen and agreement is broken, or one of the two was never chosen." | "要么选定了两个值，一致性被破坏；要么其中一个从未被选定。",
-        chosen_why: "{voters} have voted for it in {ballot}, {have} of {total}: a quorum. That it stays the only one is not sure here." | "{voters} 都在 {ballot} 中投票给它（{have}/{total}），达到法定人数。但在这里，不能保证它始终是唯一选定的值。",
+        contradicted_why: "At least one of the two is not chosen: no quorum has voted for it in one ballot." | "两者中至少有一个并未被选定：在任何一个提案编号中，投给它的都不足法定人数。",
+        chosen_why: "{voters} have voted for it in {ballot}, {have} of {total}: a quorum. Here that does not rule out another chosen value." | "{voters} 都在 {ballot} 中投票给它（{have}/{total}），达到法定人数。但在这里，不能保证它是唯一选定的值。",
         duplicated_why: "Networks do deliver twice." | "网络确实可能重复送达。",
         released_why: "Networks may deliver as late as they like." | "网络可以让消息任意迟到。",
     }

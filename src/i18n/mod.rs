@@ -15,6 +15,7 @@ pub mod keeping;
 pub mod lab;
 pub mod log;
 pub mod naming;
+pub mod omission;
 pub mod panels;
 pub mod problems;
 pub mod promises;

@@ -98,7 +98,8 @@ pub enum Variant {
     CloseApplied,
     /// A program that waits for a lock watches the whole queue, and not just the one before: each time that one leaves, all are woken. ZooKeeper's recipe for locks warns of it.
     Herd,
-    /// A program that holds a lock writes without naming it, and so still does when it has slept through the end of its session.
+    /// Removes the fencing that `run lock` adds. The result is the plain lock of ZooKeeper's recipe and of Curator, which
+    /// does not stop a holder that slept through the end of its session.
     NoFencing,
     /// A server answers `sync` at once, without asking its leader.
     SkipSync,

@@ -79,9 +79,10 @@ pub fn requests_of<'a>(commands: impl IntoIterator<Item = &'a Command>) -> Vec<(
     commands.into_iter().filter_map(request).collect()
 }
 
-/// What is allowed, and as many crashes, wipes and breaks more as these commands have.
+/// The totals of a search: `allow`, plus the crashes, wipes and breaks of these commands. Only a node that is down can
+/// restart with a blank disk, so each wipe adds a crash.
 pub fn allowance_of<'a>(allow: Allowance, commands: impl IntoIterator<Item = &'a Command>) -> Allowance {
-    let mut allowance = allow;
+    let mut allowance = Allowance { crashes: allow.crashes.saturating_add(allow.wipes), ..allow };
     for command in commands {
         allowance.breaks = allowance.breaks.saturating_add(u8::from(matches!(command, Command::Break(..))));
         let (crashes, wiped) = match command {

@@ -1,6 +1,7 @@
 //! A run, or the state that it stands at, put to the search: can this ever go wrong?
 
 use super::branch::{Branch, Line};
+use super::omission::{Omission, Scope};
 use super::searching::{Searching, Subject, searching};
 use super::{EventView, Happening, Session};
 use crate::chaos::Dice;
@@ -13,6 +14,7 @@ use crate::scenario::{
 };
 use crate::sim::{Command, CommandError, Moment, Share};
 use crate::world::{NetworkKind, Property, World};
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 /// How many runs a sample has of what a search has covered.
@@ -49,6 +51,8 @@ pub struct Check {
     from: Option<Moment>,
     subject: u64,
     allow: Allowance,
+    scope: Scope,
+    omissions: OnceCell<Vec<Omission>>,
 }
 
 /// How far a search has come.
@@ -81,8 +85,11 @@ pub struct CheckResult {
 /// A verdict.
 #[derive(Clone, PartialEq, Debug)]
 pub enum CheckVerdict {
-    /// Every state that is allowed was seen, and nothing is broken in any.
+    /// Every state that is allowed was seen, and nothing is broken in any. See [`Check::omissions`] for what was not allowed.
     Holds,
+    /// Nothing is broken in any state that is allowed, but the scenario's own run goes beyond them and breaks a property
+    /// that was asked about.
+    Incomplete,
     /// Nothing is broken, or the goal is not reached, in what was seen; this bound cut the rest off.
     HoldsWithin(Bound),
     /// A property is broken: no shorter schedule breaks any that was asked for.
@@ -207,7 +214,8 @@ impl Session {
         let asked = questions.clone();
         let search = searching(Subject { scenario: &scenario, state, requests, allowance, questions: asked }, bounds);
         let subject = self.subject(from);
-        Ok(Check { search, questions, bounds, scenario, done, from: moment, subject, allow })
+        let (scope, omissions) = (self.scope(from, allow), OnceCell::new());
+        Ok(Check { search, questions, bounds, scenario, done, from: moment, subject, allow, scope, omissions })
     }
 }
 
@@ -272,6 +280,11 @@ impl Check {
         CheckProgress { covered, frontier: self.search.frontier(), bound_permille }
     }
 
+    /// What the scenario uses and the search leaves out. Show it with every verdict that found nothing.
+    pub fn omissions(&self) -> &[Omission] {
+        self.omissions.get_or_init(|| self.scope.omissions(&self.questions))
+    }
+
     /// What it came to, if it has.
     pub fn result(&mut self) -> Option<CheckResult> {
         let covered = self.search.covered();
@@ -279,6 +292,7 @@ impl Check {
         let verdict = match self.search.verdict()? {
             Verdict::Holds => match goal.and_then(|goal| Some((goal, self.search.schedule_to(goal)?))) {
                 Some((goal, script)) => CheckVerdict::Reached(self.schedule(goal, &script)),
+                None if self.omissions().iter().any(Omission::refutes) => CheckVerdict::Incomplete,
                 None => CheckVerdict::Holds,
             },
             Verdict::HoldsWithin(bound) => CheckVerdict::HoldsWithin(bound),
@@ -302,6 +316,8 @@ impl Check {
         };
         let steps = |schedule: &CheckSchedule| u32::try_from(schedule.length).unwrap_or(u32::MAX);
         let outcome = match verdict {
+            // A `checked` line has no room for what was left out.
+            CheckVerdict::Holds | CheckVerdict::Unreachable if !self.omissions().is_empty() => return None,
             CheckVerdict::Holds => Outcome::Holds,
             CheckVerdict::HoldsWithin(Bound::States(states)) => Outcome::Within(Limit::States, u64::from(*states)),
             CheckVerdict::HoldsWithin(Bound::Depth(steps)) => Outcome::Within(Limit::Steps, u64::from(*steps)),
@@ -309,7 +325,7 @@ impl Check {
             CheckVerdict::Violated(schedule) => Outcome::Broken(Property::from_word(schedule.word)?, steps(schedule)),
             CheckVerdict::Reached(schedule) => Outcome::Chosen(steps(schedule)),
             CheckVerdict::Unreachable => Outcome::NeverChosen,
-            CheckVerdict::OutOfMemory | CheckVerdict::Stopped => return None,
+            CheckVerdict::Incomplete | CheckVerdict::OutOfMemory | CheckVerdict::Stopped => return None,
         };
         let Self { from, allow, subject: of, .. } = *self;
         Some(Checked { asked, from, allow, of, seen: covered.distinct, outcome })

@@ -25,6 +25,7 @@ mod branch;
 mod chaos;
 mod check;
 mod crowd;
+mod example;
 mod expectation;
 mod family;
 #[cfg(feature = "page")]
@@ -35,6 +36,7 @@ mod log;
 mod looks;
 mod lost;
 mod lost_commit;
+mod omission;
 #[cfg(feature = "page")]
 mod progress;
 mod record;
@@ -56,8 +58,10 @@ pub use check::{
     COVERED, Check, CheckFrom, CheckProgress, CheckRefusal, CheckResult, CheckSchedule, CheckVerdict, SAMPLE_RUNS,
 };
 pub(crate) use crowd::Sample;
+pub use example::{Example, Need};
 pub use expectation::ExpectationView;
 pub use history::{History, Noted};
+pub use omission::Omission;
 pub use record::{LinkOptions, Opened};
 pub use view::*;
 

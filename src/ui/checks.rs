@@ -10,8 +10,9 @@ use super::i18n::naming::property_name;
 use super::playground::Playground;
 use super::store::Action;
 use crate::check::Allowance;
+use crate::protocol::ProtocolName;
 use crate::scenario::{Asked, Bilingual, Checked, MAX_TITLE_CHARS, parse_checked};
-use crate::session::{COVERED, CheckFrom, LinkOptions, Session};
+use crate::session::{COVERED, CheckFrom, Example, LinkOptions, Session};
 use crate::sim::Moment;
 use crate::world::Property;
 use js_sys::{Array, Function, Object, Reflect};
@@ -44,6 +45,8 @@ pub struct Question {
     pub max_states: u32,
     /// What whoever asks believes: that it holds, or can be chosen.
     pub guess: Option<bool>,
+    /// The example that is searched in place of the run.
+    pub example: Option<&'static Example>,
 }
 
 /// What is to be done.
@@ -64,6 +67,8 @@ pub struct CheckEntry {
     pub run: u32,
     /// What that is called.
     pub title: Bilingual,
+    /// The protocol of what is checked.
+    pub protocol: ProtocolName,
     /// The moment shown when it was asked for.
     pub moment: Moment,
     /// What was asked.
@@ -132,12 +137,14 @@ pub struct Told {
     pub sample: Vec<Schedule>,
     /// What is kept of it with the scenario.
     pub kept: Option<Checked>,
+    /// What the scenario uses and the search left out.
+    pub not_searched: Vec<Bilingual>,
 }
 
 /// A verdict, as the checker tells it.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Verdict {
-    /// Everything allowed was seen, and holds.
+    /// Everything allowed was seen, and holds. [`Told::not_searched`] says what was not allowed.
     Holds,
     /// Found nothing within a bound: `states`, `depth` or `bytes`, and how many.
     HoldsWithin(String, f64),
@@ -209,7 +216,16 @@ thread_local! {
 impl Playground {
     /// Asks the checker; false if the run is too large for a link, in which the checker is handed the run.
     pub fn ask(&self, task: Task) -> bool {
-        let Ok(link) = self.link(false, true) else { return false };
+        let example = match &task {
+            Task::Schedules(question) => question.example.map(Example::session),
+            Task::Chaos(_) => None,
+        };
+        let link = match &example {
+            Some(session) => session.link(LinkOptions { all_branches: false, here: true }),
+            // The verdict names what the other branches do beyond the search.
+            None => self.link(true, true),
+        };
+        let Ok(link) = link else { return false };
         let (shown, id) = (self.shown(), self.next_check());
         let message = message(id, "start");
         set(&message, "link", &link.into());
@@ -217,12 +233,16 @@ impl Playground {
             Task::Schedules(question) => question.write(&message),
             Task::Chaos(question) => question.write(&message),
         }
-        ASKED.with_borrow_mut(|asked| asked.push((id, shown.facts.run)));
+        // The result of an example is not kept with the run.
+        if example.is_none() {
+            ASKED.with_borrow_mut(|asked| asked.push((id, shown.facts.run)));
+        }
         let entry = CheckEntry {
             id,
             run: shown.facts.run,
             title: shown.facts.title.clone(),
-            moment: shown.view.moment,
+            protocol: example.as_ref().map_or(shown.view.protocol, |session| session.scenario().settings.protocol),
+            moment: example.as_ref().map_or(shown.view.moment, Session::moment),
             task,
             state: CheckState::Waiting,
         };
@@ -336,6 +356,7 @@ fn covered(news: &JsValue) -> Covered {
 fn told(news: &JsValue) -> Told {
     let verdict = match text(news, "verdict").as_deref() {
         Some("holds") => Verdict::Holds,
+        Some("holds-within") if list(news, "bound").length() == 0 => Verdict::Holds,
         Some("holds-within") => {
             let bound = list(news, "bound");
             Verdict::HoldsWithin(
@@ -351,7 +372,16 @@ fn told(news: &JsValue) -> Told {
     };
     let sample = list(news, "sample").iter().map(|run| titled(schedule(&run))).collect();
     let kept = text(news, "kept").and_then(|kept| parse_checked(&kept).ok());
-    Told { covered: covered(news), collision_chance: number(news, "collisionChance"), verdict, sample, kept }
+    let omission = |omission: JsValue| Bilingual { en: text(&omission, "text"), zh: text(&omission, "zh") };
+    let not_searched = list(news, "notSearched").iter().map(omission).collect();
+    Told {
+        covered: covered(news),
+        collision_chance: number(news, "collisionChance"),
+        verdict,
+        sample,
+        kept,
+        not_searched,
+    }
 }
 
 fn schedule(told: &JsValue) -> Schedule {

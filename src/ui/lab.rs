@@ -32,7 +32,8 @@ pub fn lab_sentences(lang: Lang, view: &View) -> Vec<String> {
     let (words, quorums) = (LabWords::of(lang), view.quorum_sizes);
     let node_count = view.voter_count;
     let count = view.variants.len();
-    let mistakes = (count > 0).then(|| fill(words.mistakes_on, &[("count", &count)]));
+    let text = if view.variants == [Variant::NoFencing] { words.plain_lock_on } else { words.mistakes_on };
+    let mistakes = (count > 0).then(|| fill(text, &[("count", &count)]));
     let sizes = says_sizes(&view.variants, quorums, node_count)
         .then(|| fill(words.quorums_on, &[("phase1", &quorums.phase1), ("phase2", &quorums.phase2)]));
     mistakes.into_iter().chain(sizes).collect()
@@ -61,7 +62,11 @@ fn chip(text: &str, about: &str, bad: bool, opens: Option<Callback<MouseEvent>>)
 fn mistakes_text(lang: Lang, variants: &[Variant]) -> String {
     let names: Vec<_> = variants.iter().map(|variant| variant_name(lang, *variant)).collect();
     let list = names.join(WhyWords::of(lang).comma);
-    fill(LabWords::of(lang).mistakes, &[("count", &names.len()), ("names", &list)])
+    let words = LabWords::of(lang);
+    fill(
+        if variants == [Variant::NoFencing] { words.plain_lock } else { words.mistakes },
+        &[("count", &names.len()), ("names", &list)],
+    )
 }
 
 fn mistakes_about(lang: Lang, variants: &[Variant]) -> String {
@@ -89,6 +94,7 @@ mod tests {
         let two = [Variant::NoRaise, Variant::DuplicateVote];
         assert_eq!(mistakes_text(Lang::En, &two), "With 2 mistakes: a vote raises no promise, votes counted twice");
         assert_eq!(mistakes_text(Lang::Zh, &two), "含 2 个错误：投票不抬高承诺、投票重复计数");
+        assert_eq!(mistakes_text(Lang::En, &[Variant::NoFencing]), "With a plain lock: unfenced writes");
         assert_eq!(mistakes_about(Lang::En, &two).lines().count(), 2);
     }
 

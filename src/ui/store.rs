@@ -142,6 +142,8 @@ pub enum Dialog {
     Expectations,
     /// The search: every schedule.
     Check,
+    /// The search, with bounds in which a mistake that is switched on shows.
+    CheckMistake,
     /// The bug lab: mistakes, and the sizes of quorums.
     Lab,
     /// A link could not be opened, or not faithfully.
@@ -419,7 +421,7 @@ impl Reducible for Page {
             Action::Asked(entry) => Rc::make_mut(&mut next.checks).push(entry),
             Action::Heard(id, state) => {
                 // Whoever does not look on is told.
-                if next.dialog != Some(Dialog::Check)
+                if !matches!(next.dialog, Some(Dialog::Check | Dialog::CheckMistake))
                     && matches!(
                         state,
                         CheckState::Done(_) | CheckState::Played(_) | CheckState::Failed(_) | CheckState::Unloaded

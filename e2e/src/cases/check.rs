@@ -10,6 +10,7 @@ use anyhow::{Result, ensure};
 pub const CASES: &[Case] = cases![
     a_mistake_is_found_and_played,
     a_correct_cluster_holds,
+    what_is_not_searched_is_named,
     what_a_check_came_to_is_kept_with_the_scenario,
     whether_a_value_can_still_be_chosen,
     from_here_less_can_happen,
@@ -148,6 +149,28 @@ async fn a_correct_cluster_holds(lab: Lab) -> Result<()> {
     page.says("of another run: A run of your own").await?;
     page.click("button", "Remove").await?;
     page.until("it is gone", "return !document.querySelector('.check-entry')").await?;
+    lab.calm(&page).await
+}
+
+async fn what_is_not_searched_is_named(lab: Lab) -> Result<()> {
+    let page = lab.open("index.html").await?;
+    play_text(
+        &page,
+        "paxos 1\nlatency 10\npropose n1 \"blue\"\nat 25 alter n1->n2 accept 1.n1\nalter n1->n3 accept 1.n1\n",
+    )
+    .await?;
+    open_dialog(&page, "Check", DIALOG).await?;
+    ask(&page, "It holds").await?;
+    page.says("Found nothing within these bounds; not searched: “Validity”, which the scenario’s own run breaks; altered messages (alter).").await?;
+    page.says("Your guess stays open.").await?;
+    page.find_guessed("combobox", "Asked").await?.select_by_label("Can any property fail?").await?;
+    ask(&page, "It holds").await?;
+    page.says("Found nothing within these bounds; not searched: the scenario’s own run, which breaks “Validity”")
+        .await?;
+    ask_chaos(&page, "1,000", "No guess").await?;
+    page.says("Found nothing in 1,000 runs; not tried: alter.").await?;
+    close_dialog(&page, DIALOG).await?;
+    ensure!(!shared_text(&page).await?.contains("checked"), "the verdict is kept without what it left out");
     lab.calm(&page).await
 }
 

@@ -9,6 +9,7 @@ use anyhow::{Result, ensure};
 
 pub const CASES: &[Case] = cases![
     a_mistake_is_switched_on_found_played_and_switched_off,
+    a_mistake_brings_bounds_in_which_it_shows,
     quorums_say_whether_they_meet,
     what_was_done_stays_when_a_mistake_is_switched_on,
     the_lab_by_keys,
@@ -70,6 +71,31 @@ async fn a_mistake_is_switched_on_found_played_and_switched_off(lab: Lab) -> Res
     page.click("button", "Back to the run before").await?;
     page.find("button", CHIP).await?;
     lab.calm(&page).await
+}
+
+/// The run proposes one value, so the search is of the mistake's example unless a rival is added.
+async fn a_mistake_brings_bounds_in_which_it_shows(lab: Lab) -> Result<()> {
+    for with_rival in [false, true] {
+        let page = lab.open("index.html").await?;
+        super::check::play_text(&page, "paxos 1\nat 0 propose n1 \"value1\"\n").await?;
+        open_dialog(&page, "Bug lab", LAB).await?;
+        page.click("checkbox", "the lowest ballot’s value").await?;
+        if with_rival {
+            page.click("checkbox", "Also, at the start: n2 proposes “value2”").await?;
+        }
+        page.click("button", "Guess, then check…").await?;
+        page.find("dialog", CHECK).await?;
+        page.says(if with_rival { "Proposed, once each" } else { "The example has 3 nodes." }).await?;
+        page.click("radio", "It holds").await?;
+        page.click("button", "Start the check").await?;
+        page.says("“Agreement” can be broken, in 11 steps and no fewer.").await?;
+        page.fill("textbox", "Ballots per node", "1").await?;
+        page.click("button", "Start the check").await?;
+        page.says("Found nothing within these bounds; not searched: the case in which the mistake “the lowest ballot’s value” shows, with 2 ballots per node.").await?;
+        page.says("Your guess stays open.").await?;
+        lab.calm(&page).await?;
+    }
+    Ok(())
 }
 
 /// Any two sizes; those that meet are said to, and what no text may say is refused.

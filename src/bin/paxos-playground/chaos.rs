@@ -45,7 +45,8 @@ for a leader at most, and as often as there are servers as long as a client wait
 Where an oracle elects no answer is demanded, since it may never name a leader to all.
 
 The first run that fails is shrunk, until no command can be left out of it, and printed as a scenario that expects what went wrong, and as its link. It
-is played again by “run”, and by whoever opens the link. That nothing was found proves nothing.
+is played again by “run”, and by whoever opens the link. That nothing was found proves nothing. If the scenario uses something that chaos never does,
+such as alter, the first line says so, and the object has \"not_tried\": [\"alter\"].
 
 Exit status: 0 nothing was found; 1 a run failed; 2 bad input or usage; 130 it was called off with Ctrl-C, and says how many runs it had
 played (a second Ctrl-C ends it at once).
@@ -140,6 +141,8 @@ struct Report {
     decision_within_ticks: u64,
     seconds: f64,
     found: Option<Found>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    not_tried: Vec<String>,
     #[serde(skip)]
     called_off: bool,
     /// What has to come in time, if anything.
@@ -173,7 +176,19 @@ impl Report {
             (true, false) => Some("a decision was"),
         };
         let called_off = is_called_off();
-        Ok(Self { runs, events, decided, cut_short, decision_within_ticks, seconds, found, called_off, demanded })
+        let not_tried = chaos.terms().not_tried().to_vec();
+        Ok(Self {
+            runs,
+            events,
+            decided,
+            cut_short,
+            decision_within_ticks,
+            seconds,
+            found,
+            not_tried,
+            called_off,
+            demanded,
+        })
     }
 
     fn outcome(&self) -> Outcome {
@@ -202,8 +217,12 @@ impl Report {
         let played = format!(
             "{runs_of} of the seeds {first_seed} to {last_seed}, {events} events, in {seconds:.2} s; after everything healed {demanded}\n{cut}"
         );
+        let not_tried = match self.not_tried.join(", ") {
+            words if words.is_empty() => words,
+            words => format!("; not tried: {words}"),
+        };
         match found {
-            None => format!("{place}: {called_off}found nothing in {runs_of}.\n{played}"),
+            None => format!("{place}: {called_off}found nothing in {runs_of}{not_tried}.\n{played}"),
             Some(found) => format!("{place}: {}{played}", found.for_people(*within, self.called_off)),
         }
     }

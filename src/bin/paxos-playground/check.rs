@@ -10,6 +10,7 @@ use super::words;
 use lexopt::Arg::{Long, Short, Value};
 use lexopt::Parser;
 use paxos_playground::check::{Allowance, Bounds, Cluster, Lasso, MAX_REQUESTS, Question, duel};
+use paxos_playground::i18n::omission::Wording;
 use paxos_playground::protocol::clients::KeyValue;
 use paxos_playground::protocol::multipaxos::MultiPaxos;
 use paxos_playground::protocol::synod::Synod;
@@ -19,6 +20,7 @@ use paxos_playground::protocol::{self, MAX_VALUE_CHARS, ProtocolName};
 use paxos_playground::scenario::{
     Bilingual, Expectation, Item, Judging, Scenario, Scheduled, What, closest, format, quoted,
 };
+use paxos_playground::session::{CheckFrom, Session};
 use paxos_playground::world::{NetworkKind, Step, World};
 use std::ffi::OsString;
 use std::time::Instant;
@@ -68,11 +70,15 @@ const HELP: &str = "  --property WORD  asks for this alone (may be given several
                    is a script, is a text that plays it, with the copies that it needs: what was sent may be delivered again and again.
                    With --can-choose the property is can-choose, and the verdict \"holds\" (script and length are of the shortest
                    schedule to it), \"violated\" (it cannot be: every state was seen, and script and length are null) or \"stopped\"
-                   (not within the bounds; nothing is known of the rest)
+                   (not within the bounds; nothing is known of the rest).
+                   If the search finds no schedule and leaves out something that the scenario uses, the object also has
+                     \"not_searched\": [{\"kind\": \"alter\", \"text\": \"altered messages (alter)\"}, …]
+                   If the scenario's own run breaks a property that was asked for, the verdict is never \"holds\"
 
 Every message that was sent may be delivered at any time, late, never or several times; each value that the scenario proposes may be asked for at any
 time, once. What else may happen the scenario says: allow ballots 2 crashes 1 wipes 0 (one ballot for each proposer and nothing else, if it
-says nothing), and as many crashes and wipes more as it has commands for them. The verdict is about that, and nothing more.
+says nothing), and as many crashes and wipes more as it has commands for them. Each wipe brings its own crash. The verdict is about that, and nothing more.
+Its first line names what the scenario uses and the search leaves out: altered messages, more ballots, other branches, the bounds that a mistake needs.
 
 Under Zab, what travels on connections arrives in order and once, unless a connection breaks (allow breaks 1), and “ballots” says how often each server may look
 for a leader again. Who leads an oracle says, as the paper has it: at any time it may name any leader to any server, which is every election that there may be. A
@@ -188,6 +194,9 @@ impl Asked {
             let end = question.and_then(Expectation::answering);
             told(&placed.scenario, &steps, end, question.and_then(words::beyond_states))
         });
+        let allow = placed.scenario.settings.allow;
+        let omissions = || Session::new(placed.scenario.clone()).omissions(CheckFrom::Start, questions, allow);
+        let found = found.qualified(Wording::with_keywords(P::NAME), omissions);
         found.remarking(&symmetry(order)).remarking(&allowed(&placed.scenario))
     }
 

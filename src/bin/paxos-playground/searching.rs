@@ -7,6 +7,8 @@ use super::report::counted;
 use super::verb::Verb;
 use lexopt::Parser;
 use paxos_playground::check::{Bound, Bounds, Claim, Coverage, Model, Search, Verdict, collision_chance};
+use paxos_playground::i18n::omission::Wording;
+use paxos_playground::session::Omission;
 use serde::Serialize;
 use std::time::{Duration, Instant};
 
@@ -36,6 +38,9 @@ pub struct Found {
     /// How many of the schedule's last steps can be repeated for ever, if that is what it shows.
     #[serde(skip_serializing_if = "Option::is_none")]
     cycle: Option<usize>,
+    /// What the scenario uses and the search left out, if it found no schedule.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    not_searched: Vec<NotSearched>,
     #[serde(skip)]
     bound: Option<Bound>,
     /// Somebody called it off.
@@ -47,6 +52,12 @@ pub struct Found {
     /// What was allowed, and what was taken for one, in words.
     #[serde(skip)]
     remarks: String,
+}
+
+#[derive(Serialize)]
+struct NotSearched {
+    kind: &'static str,
+    text: String,
 }
 
 /// A schedule, told.
@@ -141,6 +152,7 @@ fn found<M: Model>(mut search: Search<M>, elapsed: Duration, tell: impl Fn(&M, &
         scenario: told.and_then(|told| told.scenario),
         seconds: elapsed.as_secs_f64(),
         cycle: None,
+        not_searched: Vec::new(),
         bound,
         called_off: matches!(search.verdict(), Some(Verdict::Stopped)),
         ends: (terminal, dead_ends),
@@ -169,6 +181,7 @@ impl Found {
             seconds: elapsed.as_secs_f64(),
             scenario,
             cycle: Some(cycle),
+            not_searched: Vec::new(),
             bound: None,
             called_off: false,
             ends: (0, 0),
@@ -181,6 +194,21 @@ impl Found {
     /// The same, with a remark for people.
     pub fn remarking(self, remark: &str) -> Self {
         Self { remarks: self.remarks + remark, ..self }
+    }
+
+    /// Adds what the search left out. A schedule that was found stands whatever was left out.
+    pub fn qualified(mut self, wording: Wording, omissions: impl FnOnce() -> Vec<Omission>) -> Self {
+        // Replaying the run takes time and memory, which a search that was called off or ran out of memory lacks.
+        if self.script.is_some() || (self.verdict == "stopped" && self.bound.is_none()) {
+            return self;
+        }
+        for omission in omissions() {
+            if self.verdict == "holds" && omission.refutes() {
+                self.verdict = "holds-within";
+            }
+            self.not_searched.push(NotSearched { kind: omission.word(), text: wording.text(&omission) });
+        }
+        self
     }
 
     /// Prints it.
@@ -212,20 +240,34 @@ impl Found {
             let steps = (1..).zip(script).map(|(number, step)| format!("{number:>4}  {step}\n")).collect::<String>();
             return format!("{property} is violated, by this schedule:\n{steps}{}{}", self.remarks, self.played());
         }
-        let within = self.within();
         let verdict = match (self.verdict, &self.script) {
             ("violated", Some(script)) => format!("{property} is violated, {}", after(script)),
-            ("violated", None) => format!("{property}: it cannot be reached; every state that is allowed was seen.\n"),
-            ("holds", Some(script)) => format!("{property}: it is reached, {}", after(script)),
-            ("holds", None) => "Holds: every state that is allowed was seen.\n".to_owned(),
-            ("holds-within", _) => format!("Found nothing within {within}; the rest was not seen.\n"),
-            _ if self.bound.is_some() => {
-                format!("{property}: it was not reached within {within}; the rest was not seen.\n")
+            (_, Some(script)) => format!("{property}: it is reached, {}", after(script)),
+            (_, None) if self.not_searched.is_empty() => format!("{}.\n", self.nothing_found()),
+            (_, None) => {
+                let texts: Vec<_> = self.not_searched.iter().map(|omission| omission.text.as_str()).collect();
+                format!("{}; not searched: {}.\n", self.nothing_found(), texts.join("; "))
             }
-            _ if self.called_off => "Called off: nothing was found until then; the rest was not seen.\n".to_owned(),
-            _ => "Stopped: there was no more memory, and nothing was found until then.\n".to_owned(),
         };
         verdict + &self.seen() + &self.remarks + &self.played()
+    }
+
+    /// The verdict of a search that found no schedule, without its full stop.
+    fn nothing_found(&self) -> String {
+        let (property, within) = (self.property.unwrap_or_default(), self.within());
+        let is_complete = self.not_searched.is_empty();
+        match (self.verdict, self.bound) {
+            ("violated", _) if is_complete => {
+                format!("{property}: it cannot be reached; every state that is allowed was seen")
+            }
+            ("violated", _) => format!("{property}: it cannot be reached within these bounds"),
+            ("holds", _) if is_complete => "Holds: every state that is allowed was seen".to_owned(),
+            ("holds" | "holds-within", None) => "Found nothing within these bounds".to_owned(),
+            ("holds-within", _) => format!("Found nothing within {within}; the rest was not seen"),
+            (_, Some(_)) => format!("{property}: it was not reached within {within}; the rest was not seen"),
+            _ if self.called_off => "Called off: nothing was found until then; the rest was not seen".to_owned(),
+            _ => "Stopped: there was no more memory, and nothing was found until then".to_owned(),
+        }
     }
 
     fn played(&self) -> String {

@@ -40,7 +40,7 @@ pub struct Allowance {
     pub ballots: u8,
     /// How many crashes there may be in all, between steps or within one. Restarting with the disk is always allowed.
     pub crashes: u8,
-    /// How many restarts with a blank disk there may be in all.
+    /// How many restarts with a blank disk there may be in all. Each follows a crash, so a [`Cluster`] allows at least as many crashes.
     pub wipes: u8,
     /// How often connections may break in all, where the protocol has any. (What is lost on its own may as well be late, but what is lost with a connection
     /// both ends notice.)
@@ -145,6 +145,7 @@ impl<P: Protocol> Cluster<P> {
     /// that a word suffices for ([`Question::all`]).
     pub fn new(start: World<P>, requests: Vec<(NodeId, P::Request)>, quorums: Quorums, allowance: Allowance) -> Self {
         let requests: Vec<_> = requests.into_iter().take(MAX_REQUESTS).collect();
+        let allowance = Allowance { crashes: allowance.crashes.max(allowance.wipes), ..allowance };
         let mut tables = Tables::new(start.node_count());
         let asking =
             requests.iter().map(|(node, request)| tables.actions.number(Action::Request(*node, request.clone())));

@@ -14,9 +14,10 @@ mod zookeeper;
 
 use super::{ExportError, Format, Part, Wish};
 use crate::check::{Allowance, Question};
+use crate::i18n::omission::Wording;
 use crate::protocol::{ProtocolName, Variant};
 use crate::scenario::{Settings, allowance_of};
-use crate::session::{CheckFrom, Session};
+use crate::session::{CheckFrom, Omission, Session};
 use std::fmt::Write;
 
 /// The module.
@@ -85,7 +86,14 @@ fn write_configuration(session: &Session, wish: &Wish) -> Result<String, ExportE
     let definitions = write_module(session, wish)?;
     let settings = &session.scenario().settings;
     let allowance = allowance_of(settings.allow, &session.to_come(CheckFrom::Start));
-    let mut text = format!("\\* For {}.tla, which says what each of these is.\nCONSTANTS\n", module.name);
+    let mut text = format!("\\* For {}.tla, which says what each of these is.\n", module.name);
+    let mut omissions = session.omissions(CheckFrom::Start, &Question::all_of(settings.protocol), settings.allow);
+    // These two are left out only if the search finds nothing, which is for TLC to say.
+    omissions.retain(|omission| !matches!(omission, Omission::Run(_) | Omission::Mistake(..)));
+    for omission in &omissions {
+        let _ = writeln!(text, "\\* Not searched: {}.", Wording::with_keywords(settings.protocol).text(omission));
+    }
+    text += "CONSTANTS\n";
     for (name, number) in (module.constants)(settings, allowance) {
         let _ = writeln!(text, "  {name} = {number}");
     }

@@ -32,6 +32,9 @@ CONSTANTS
   Crashes,         \* How many crashes there may be in all. A restart with the disk is always allowed.
   Wipes            \* How many restarts with a blank disk there may be in all.
 
+(* A wipe follows a crash, and Crashes counts that one too. With fewer crashes, some wipes would never be tried. *)
+ASSUME Wipes <= Crashes
+
 (* What clients ask for: each of these once, at any time. It sets a key of the store, or only reads it; "" is
    nothing. *)
 \*: insert requests

@@ -21,7 +21,9 @@ pub(super) fn string(text: &str) -> String {
 
 /// The text in a comment to the end of a line. (There any character may stand, but no new line.)
 pub(super) fn comment(text: &str) -> String {
-    let plain = |character: char| if character.is_control() { ' ' } else { character };
+    let plain = |character: char| {
+        if character.is_control() || matches!(character, '\u{2028}' | '\u{2029}') { ' ' } else { character }
+    };
     format!("\\* {}", text.chars().map(plain).collect::<String>())
 }
 
@@ -45,6 +47,7 @@ mod tests {
 
     #[test]
     fn a_comment_ends_with_its_line() {
+        assert_eq!(comment("a\u{2028}b\u{2029}c"), "\\* a b c");
         assert_eq!(comment("one *)\ntwo"), "\\* one *) two");
     }
 }

@@ -24,6 +24,9 @@ CONSTANTS
   Wipes,      \* How many restarts with a blank disk there may be in all.
   Breaks      \* How many connections may break in all.
 
+(* A wipe follows a crash, and Crashes counts that one too. With fewer crashes, some wipes would never be tried. *)
+ASSUME Wipes <= Crashes
+
 (* What clients ask for: each of these once, at any time. A key that is set to "" is removed. *)
 \*: insert requests
 

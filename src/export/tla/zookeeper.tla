@@ -26,6 +26,9 @@ CONSTANTS
   Steps,      \* How many steps from the start are searched: clients and servers never come to rest.
   Pings       \* 1 if clients tell their servers that they are there, as in `check`. (They may be given up in any case.)
 
+(* A wipe follows a crash, and Crashes counts that one too. With fewer crashes, some wipes would never be tried. *)
+ASSUME Wipes <= Crashes
+
 Plain(text) == <<text, -1>>  \* A name without a number: see THE TREE.
 NoData == "{}"               \* (In what users write there is no brace.)
 

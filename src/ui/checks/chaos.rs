@@ -62,6 +62,8 @@ pub struct Told {
     pub played: Played,
     /// The verdict.
     pub verdict: Verdict,
+    /// What the scenario uses and no run of chaos does.
+    pub not_tried: Vec<String>,
 }
 
 /// A verdict, as the checker tells it.
@@ -121,7 +123,7 @@ pub(super) fn told(news: &JsValue) -> Told {
         Some("found") => Verdict::Found(titled(finding(&get(news, "found")))),
         _ => Verdict::Stopped,
     };
-    Told { played: played(news), verdict }
+    Told { played: played(news), verdict, not_tried: lines(news, "notTried") }
 }
 
 fn played(news: &JsValue) -> Played {

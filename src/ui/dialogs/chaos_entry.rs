@@ -107,7 +107,9 @@ fn verdict(lang: Lang, common: &CheckWords, told: &Told, of_log: bool) -> (Optio
     match &told.verdict {
         Verdict::FoundNothing => {
             let about = if of_log { words.nothing_about_log } else { words.nothing_about };
-            (None, fill(words.nothing, &values), fill(about, &values))
+            let lead = if told.not_tried.is_empty() { words.nothing } else { words.nothing_but };
+            let list = told.not_tried.join(lang.pick(", ", "、"));
+            (None, fill(lead, &[values[0], ("list", &list)]), fill(about, &values))
         }
         Verdict::Stopped => (None, common.stopped.to_owned(), fill(words.stopped_about, &values)),
         Verdict::Found(found) => {
@@ -156,7 +158,7 @@ mod tests {
             within_ticks: 6_128.0,
             seconds: 2.5,
         };
-        Told { played, verdict }
+        Told { played, verdict, not_tried: Vec::new() }
     }
 
     fn found(failure: Failure, minimal: bool) -> Verdict {

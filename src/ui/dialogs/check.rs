@@ -2,13 +2,14 @@
 
 use super::chaos_form::{ChaosForm, chaos_form};
 use super::check_entry::{asked_text, check_entry};
+use super::check_example::{about_example, cluster_field, examples, first_asked, of_mistake, of_run};
 use super::kept_checks::kept_checks;
 use super::{DialogProps, Modal};
 use crate::check::Allowance;
-use crate::protocol::{ProtocolName, Value};
-use crate::scenario::Asked;
-use crate::scenario::{allowance_of, quoted, requests_of};
-use crate::session::CheckFrom;
+use crate::protocol::Value;
+use crate::protocol::zab::Election;
+use crate::scenario::{Asked, Scenario, allowance_of, quoted, requests_of};
+use crate::session::{CheckFrom, Example};
 use crate::sim::Command;
 use crate::ui::checks::{CheckEntry, Question, Task};
 use crate::ui::i18n::Lang;
@@ -19,10 +20,11 @@ use crate::ui::i18n::lab::LabDialogWords;
 use crate::ui::i18n::naming::grouped;
 use crate::ui::playground::Playground;
 use crate::ui::store::Dialog;
-use crate::world::Property;
 use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
-use yew::{Callback, Event, Html, InputEvent, Properties, TargetCast, UseStateHandle, component, html, use_state};
+use yew::{
+    Callback, Event, Html, InputEvent, Properties, TargetCast, UseStateHandle, component, html, use_memo, use_state,
+};
 
 /// The bounds on states that can be chosen.
 const MOST_STATES: [u32; 5] = [100_000, 1_000_000, 5_000_000, 20_000_000, 50_000_000];
@@ -35,6 +37,8 @@ const MOST_CHECKS: usize = 20;
 pub struct CheckDialogProps {
     /// Searches that were asked for, in their order.
     pub checks: Rc<Vec<Rc<CheckEntry>>>,
+    /// Opens with a search in which a mistake that is switched on shows.
+    pub for_mistake: bool,
     /// What every dialog has.
     pub dialog: DialogProps,
 }
@@ -46,22 +50,23 @@ pub fn CheckDialog(props: &CheckDialogProps) -> Html {
     let (words, chaos_words) = (CheckWords::of(*lang), ChaosWords::of(*lang));
     let with_chaos = use_state(|| false);
     let chaos = use_state(|| ChaosForm::new(playground));
-    let question = use_state(|| Question {
-        asked: first_asked(playground.protocol()),
-        from: CheckFrom::Start,
-        allow: playground.allowance(),
-        max_states: MOST_STATES[1],
-        guess: None,
+    let run = use_memo(props.dialog.shown.revision, |_| playground.scenario());
+    let question = use_state(|| {
+        let offered = props.for_mistake.then(|| of_mistake(&run, MOST_STATES[1])).flatten();
+        offered.unwrap_or_else(|| of_run(&run, MOST_STATES[1]))
     });
     let typed = use_state(|| typed(question.allow));
-    let allow = read(&typed);
     let too_large = use_state(|| false);
-    let task = match *with_chaos {
-        true => chaos.question().map(Task::Chaos),
-        false => allow.map(|allow| Task::Schedules(Question { allow, ..(*question).clone() })),
+    // A click may come before the last keystroke is rendered, so it reads the form again.
+    let task = {
+        let (with_chaos, chaos, question, typed) = (with_chaos.clone(), chaos.clone(), question.clone(), typed.clone());
+        move || match *with_chaos {
+            true => chaos.question().map(Task::Chaos),
+            false => read(&typed).map(|allow| Task::Schedules(Question { allow, ..(*question).clone() })),
+        }
     };
     let full = props.checks.len() >= MOST_CHECKS;
-    let disabled = full || task.is_none();
+    let disabled = full || task().is_none();
     // A button and no form: a frame without allow-forms submits none.
     let ask = {
         let (playground, too_large) = (playground.clone(), too_large.clone());
@@ -70,8 +75,8 @@ pub fn CheckDialog(props: &CheckDialogProps) -> Html {
     let on_check = {
         let ask = ask.clone();
         Callback::from(move |_| {
-            if let Some(task) = &task {
-                ask.emit(task.clone());
+            if let Some(task) = task() {
+                ask.emit(task);
             }
         })
     };
@@ -86,7 +91,8 @@ pub fn CheckDialog(props: &CheckDialogProps) -> Html {
                 if *with_chaos {
                     {chaos_form(playground, *lang, &chaos)}
                 } else {
-                    {schedules_form(&props.dialog, &question, &typed)}
+                    {cluster_field(*lang, &run, &question, replace(&question, &typed))}
+                    {schedules_form(&props.dialog, &run, &question, &typed)}
                 }
                 if full {
                     <p class="warning" role="note">{fill(words.too_many, &[("most", &MOST_CHECKS)])}</p>
@@ -109,6 +115,15 @@ pub fn CheckDialog(props: &CheckDialogProps) -> Html {
     }
 }
 
+/// Replaces the whole form.
+fn replace(question: &UseStateHandle<Question>, fields: &UseStateHandle<Typed>) -> Callback<Question> {
+    let (question, fields) = (question.clone(), fields.clone());
+    Callback::from(move |new: Question| {
+        fields.set(typed(new.allow));
+        question.set(new);
+    })
+}
+
 /// What is done, in a few sentences.
 fn about(lang: Lang, with_chaos: bool, of_log: bool) -> &'static str {
     match (with_chaos, of_log) {
@@ -120,10 +135,21 @@ fn about(lang: Lang, with_chaos: bool, of_log: bool) -> &'static str {
 }
 
 /// What is asked of the search.
-fn schedules_form(props: &DialogProps, question: &UseStateHandle<Question>, typed: &UseStateHandle<Typed>) -> Html {
+fn schedules_form(
+    props: &DialogProps,
+    run: &Scenario,
+    question: &UseStateHandle<Question>,
+    typed: &UseStateHandle<Typed>,
+) -> Html {
     let words = CheckWords::of(props.lang);
-    let to_come = props.playground.to_come(question.from);
-    let protocol = props.playground.protocol();
+    let example = question.example.map(Example::session);
+    let (searched, to_come) = match &example {
+        Some(session) => (session.scenario(), session.to_come(question.from)),
+        None => (run, props.playground.to_come(question.from)),
+    };
+    let protocol = searched.settings.protocol;
+    let by_oracle = question.from == CheckFrom::Start || searched.settings.election == Election::Oracle;
+    let proposals = if example.is_some() { to_come.clone() } else { props.playground.to_come(CheckFrom::Start) };
     let is_connected = protocol.broadcasts();
     let legend = match question.from {
         CheckFrom::Start => words.allowed_legend,
@@ -136,20 +162,24 @@ fn schedules_form(props: &DialogProps, question: &UseStateHandle<Question>, type
     let here = fill(words.from_here, &[("moment", &props.shown.view.moment)]);
     html! {
         <>
-            {what_is_asked(props.lang, question, askable(&props.playground), props.playground.keeps_log())}
-            {choices(question, "check-from", words.from, vec![
-                (words.from_start.to_owned(), question.from == CheckFrom::Start, |question| Question { from: CheckFrom::Start, ..question }),
-                (here, question.from == CheckFrom::Here, |question| Question { from: CheckFrom::Here, ..question }),
-            ])}
-            <p>{proposed(words, &to_come, protocol.keeps_log())}</p>
+            {what_is_asked(props.lang, question, askable(searched, &proposals), props.playground.keeps_log())}
+            if let Some(example) = question.example {
+                {about_example(props.lang, example)}
+            } else {
+                {choices(question, "check-from", words.from, vec![
+                    (words.from_start.to_owned(), question.from == CheckFrom::Start, |question| Question { from: CheckFrom::Start, ..question }),
+                    (here, question.from == CheckFrom::Here, |question| Question { from: CheckFrom::Here, ..question }),
+                ])}
+                <p>{proposed(words, &to_come, protocol.keeps_log())}</p>
+            }
             if is_connected {
-                <p class="dim">{if question.from == CheckFrom::Start { words.oracle } else { words.oracle_not }}</p>
+                <p class="dim">{if by_oracle { words.oracle } else { words.oracle_not }}</p>
             }
             <fieldset class="check-numbers">
                 <legend>{legend}</legend>
                 {count(words, typed, 0, if is_connected { words.given_up } else { words.ballots }, None)}
                 {count(words, typed, 1, words.crashes, more_crashes(words, &to_come))}
-                {count(words, typed, 2, words.wipes, None)}
+                {count(words, typed, 2, words.wipes, Some(words.wipe_crashes.to_owned()))}
                 if is_connected {
                     {count(words, typed, 3, words.breaks, None)}
                 }
@@ -176,25 +206,24 @@ fn to_lab(playground: &Playground, lang: Lang) -> Html {
     }
 }
 
-/// What can be asked: the two questions of safety, and whether each value that the scenario proposes can be chosen.
-fn askable(playground: &Playground) -> Vec<Asked> {
+/// What can be asked: the two questions of safety, the property that each mistake breaks, and whether each value that the scenario proposes can be chosen.
+fn askable(searched: &Scenario, commands: &[Command]) -> Vec<Asked> {
     let mut values: Vec<Value> = Vec::new();
-    for (_, value) in requests_of(&playground.to_come(CheckFrom::Start)) {
+    for (_, value) in requests_of(commands) {
         if !values.contains(&value) {
             values.push(value);
         }
     }
-    let protocol = playground.protocol();
-    let mut askable = vec![first_asked(protocol), Asked::States];
-    if !protocol.keeps_log() {
+    let mut askable = vec![first_asked(&searched.settings), Asked::States];
+    for asked in examples(&searched.settings).iter().map(|example| Asked::Holds(example.property())) {
+        if !askable.contains(&asked) {
+            askable.push(asked);
+        }
+    }
+    if !searched.settings.protocol.keeps_log() {
         askable.extend(values.into_iter().map(Asked::CanChoose));
     }
     askable
-}
-
-/// What people care about most.
-fn first_asked(protocol: ProtocolName) -> Asked {
-    Property::of(protocol).first().map_or(Asked::States, |property| Asked::Holds(*property))
 }
 
 fn what_is_asked(lang: Lang, question: &UseStateHandle<Question>, askable: Vec<Asked>, of_log: bool) -> Html {
@@ -214,8 +243,8 @@ fn what_is_asked(lang: Lang, question: &UseStateHandle<Question>, askable: Vec<A
     };
     html! {
         <div class="field">
-            <label for="check-asked">{words.asked}</label>
-            <select id="check-asked" {onchange}>
+            <label key="label" for="check-asked">{words.asked}</label>
+            <select id="check-asked" key={question.example.map_or("", |example| example.variant().word())} {onchange}>
                 for (text, selected) in texts {
                     <option key={text.clone()} {selected}>{text}</option>
                 }

@@ -2,6 +2,7 @@
 
 use super::DialogProps;
 use super::chaos_entry::{chaos_asked, played, playing};
+use super::check_example::example_name;
 use super::copy_field::CopyField;
 use crate::check::Allowance;
 use crate::protocol::ProtocolName;
@@ -45,7 +46,7 @@ pub fn check_entry(props: &DialogProps, entry: &Rc<CheckEntry>) -> Html {
 /// What was asked.
 fn asked(props: &DialogProps, words: &CheckWords, entry: &CheckEntry) -> String {
     let mut parts = match &entry.task {
-        Task::Schedules(question) => schedules_asked(props.lang, entry, question, props.shown.view.protocol),
+        Task::Schedules(question) => schedules_asked(props.lang, entry, question),
         Task::Chaos(question) => chaos_asked(props.lang, question),
     };
     if entry.run != props.shown.facts.run {
@@ -55,11 +56,12 @@ fn asked(props: &DialogProps, words: &CheckWords, entry: &CheckEntry) -> String 
     parts.join(" · ")
 }
 
-fn schedules_asked(lang: Lang, entry: &CheckEntry, question: &Question, protocol: ProtocolName) -> Vec<String> {
-    let words = CheckWords::of(lang);
+fn schedules_asked(lang: Lang, entry: &CheckEntry, question: &Question) -> Vec<String> {
+    let (words, protocol) = (CheckWords::of(lang), entry.protocol);
     let from = (question.from == CheckFrom::Here).then_some(entry.moment);
     let asked = asked_text(lang, &question.asked, protocol.keeps_log());
-    vec![asked, from_text(words, from), allowed_text(words, question.allow, protocol)]
+    let example = question.example.map(|example| example_name(lang, example));
+    example.into_iter().chain([asked, from_text(words, from), allowed_text(words, question.allow, protocol)]).collect()
 }
 
 /// Where a search began: at a moment, or at the start.
@@ -178,7 +180,9 @@ fn unloaded(props: &DialogProps, words: &CheckWords, entry: &CheckEntry) -> Html
 }
 
 fn done(props: &DialogProps, words: &CheckWords, entry: &CheckEntry, told: &Told) -> Html {
-    let (sign, lead, about) = verdict(props, words, told);
+    let (sign, lead, about) = verdict(props.lang, words, told);
+    let is_complete = told.not_searched.is_empty();
+    let (sign, lead) = if is_complete { (sign, lead) } else { (None, qualified(props.lang, words, told)) };
     let guess = match &entry.task {
         Task::Schedules(question) => question.guess,
         Task::Chaos(question) => question.guess,
@@ -187,7 +191,7 @@ fn done(props: &DialogProps, words: &CheckWords, entry: &CheckEntry, told: &Told
     let seconds = format!("{:.1}", told.covered.seconds);
     html! {
         <>
-            {lead_of(sign, lead, guessed(words, guess, holds(&told.verdict)))}
+            {lead_of(sign, lead, guessed(words, guess, holds(&told.verdict).filter(|_| is_complete)))}
             // One that was called off before it began has seen nothing.
             if told.covered.distinct > 0.0 {
                 <p>{about}</p>
@@ -198,8 +202,8 @@ fn done(props: &DialogProps, words: &CheckWords, entry: &CheckEntry, told: &Told
             }
             if let Verdict::Violated(found) | Verdict::Reached(found) = &told.verdict {
                 {schedule(props, words, found)}
-            } else if told.verdict == Verdict::Holds {
-                <p class="dim">{if props.shown.view.protocol.broadcasts() { words.next_zab } else { words.next }}</p>
+            } else if told.verdict == Verdict::Holds && is_complete {
+                <p class="dim">{if entry.protocol.broadcasts() { words.next_zab } else { words.next }}</p>
             }
             {sample(props, words, &told.sample)}
             <div class="check-buttons">
@@ -232,7 +236,7 @@ pub(super) fn lead_of(sign: Option<Sign>, lead: String, answer: Option<&'static 
 }
 
 /// What was found, in a sentence and in some more; with a sign where that is an answer.
-fn verdict(props: &DialogProps, words: &CheckWords, told: &Told) -> (Option<Sign>, String, String) {
+fn verdict(lang: Lang, words: &CheckWords, told: &Told) -> (Option<Sign>, String, String) {
     let values: [(&str, &dyn std::fmt::Display); 2] =
         [("distinct", &grouped(told.covered.distinct)), ("depth", &told.covered.depth)];
     let with = |text: &str| fill(text, &values);
@@ -248,7 +252,7 @@ fn verdict(props: &DialogProps, words: &CheckWords, told: &Told) -> (Option<Sign
         }
         Verdict::Unreachable => (Some(Sign::Cross), words.unreachable.to_owned(), with(words.unreachable_about)),
         Verdict::Violated(found) => {
-            let property = found.property.map_or("", |property| property_name(props.lang, property));
+            let property = found.property.map_or("", |property| property_name(lang, property));
             let text = if found.length > 0.0 { words.violated } else { words.broken_already };
             let lead = fill(text, &[("property", &property), ("length", &found.length)]);
             (Some(Sign::Cross), lead, with(words.violated_about))
@@ -256,6 +260,17 @@ fn verdict(props: &DialogProps, words: &CheckWords, told: &Told) -> (Option<Sign
         Verdict::OutOfMemory => (None, words.no_memory.to_owned(), with(words.cut_short)),
         Verdict::Stopped => (None, words.stopped.to_owned(), with(words.cut_short)),
     }
+}
+
+/// The first sentence of a verdict that found nothing and left something out.
+fn qualified(lang: Lang, words: &CheckWords, told: &Told) -> String {
+    let (text, bound) = match &told.verdict {
+        Verdict::HoldsWithin(kind, most) => (words.within_but, bound_text(words, kind, *most)),
+        Verdict::Unreachable => (words.unreachable_but, String::new()),
+        _ => (words.within_but, words.these_bounds.to_owned()),
+    };
+    let list: Vec<_> = told.not_searched.iter().filter_map(|omission| bilingual(lang, omission)).collect();
+    fill(text, &[("bound", &bound), ("list", &list.join(lang.pick("; ", "；")))])
 }
 
 pub(super) fn bound_text(words: &CheckWords, kind: &str, most: f64) -> String {

@@ -83,7 +83,10 @@ fn kept_check(
 /// What was found, in a sentence; with a sign where that is an answer.
 fn verdict(props: &DialogProps, words: &CheckWords, checked: &Checked) -> (Option<Sign>, String) {
     match checked.outcome {
-        Outcome::Holds => (Some(Sign::Check), words.holds.to_owned()),
+        // The line may come from a version that needed an allowed crash for each wipe.
+        Outcome::Holds | Outcome::NeverChosen if checked.allow.wipes > 0 => (None, words.kept_wipes.to_owned()),
+        // The line does not say what the search left out, and its digest ignores commands such as `alter`.
+        Outcome::Holds => (None, fill(words.within, &[("bound", &words.these_bounds)])),
         Outcome::Within(limit, most) => {
             (None, fill(words.within, &[("bound", &bound_text(words, limit.word(), most as f64))]))
         }
@@ -96,13 +99,13 @@ fn verdict(props: &DialogProps, words: &CheckWords, checked: &Checked) -> (Optio
             let text = if length > 0 { words.reached } else { words.reached_already };
             (Some(Sign::Check), fill(text, &[("length", &length)]))
         }
-        Outcome::NeverChosen => (Some(Sign::Cross), words.unreachable.to_owned()),
+        Outcome::NeverChosen => (None, words.kept_unreachable.to_owned()),
     }
 }
 
 fn again(words: &CheckWords, checked: &Checked, from: CheckFrom, max_states: u32, ask: &Callback<Task>) -> Html {
     let Checked { asked, allow, .. } = checked.clone();
-    let task = Task::Schedules(Question { asked, from, allow, max_states, guess: None });
+    let task = Task::Schedules(Question { asked, from, allow, max_states, guess: None, example: None });
     let onclick = ask.reform(move |_| task.clone());
     html! { <button type="button" class="button" {onclick}>{words.again}</button> }
 }

@@ -74,8 +74,8 @@ fn buttons(
                 <button type="button" class="button" onclick={off}>{words.none}</button>
             }
             <span class="grow"></span>
-            <button type="button" class="button" aria-haspopup="dialog" {disabled} onclick={goes(props, run, changed, true)}>{words.check}</button>
-            <button type="button" class="button primary" {disabled} onclick={goes(props, run, changed, false)}>
+            <button type="button" class="button" aria-haspopup="dialog" {disabled} onclick={goes(props, run, switches, true)}>{words.check}</button>
+            <button type="button" class="button primary" {disabled} onclick={goes(props, run, switches, false)}>
                 {run_text(words, switches, node_count)}
             </button>
         </>
@@ -190,6 +190,7 @@ fn run_text(words: &LabDialogWords, switches: &Switches, node_count: u8) -> &'st
     match switches.variants.iter().count() {
         0 if majorities => words.run_plain,
         0 => words.run_quorums,
+        1 if switches.variants.has(Variant::NoFencing) => words.run_plain_lock,
         1 => words.run_mistake,
         _ => words.run_mistakes,
     }
@@ -210,19 +211,21 @@ fn on_checked(
 fn goes(
     props: &DialogProps,
     run: &Scenario,
-    changed: &Result<Scenario, Wrong>,
+    switches: &UseStateHandle<Switches>,
     to_check: bool,
 ) -> Callback<MouseEvent> {
     let (playground, on_close) = (props.playground.clone(), props.on_close.clone());
-    let Ok(changed) = changed.clone() else { return Callback::noop() };
-    let same = changed.clone().without_lines() == run.clone().without_lines();
+    let (run, switches) = (run.clone(), switches.clone());
     Callback::from(move |_| {
+        // A click may come before the last keystroke is rendered, so it reads the form again.
+        let Ok(changed) = switches.scenario(&run) else { return };
+        let same = changed.clone().without_lines() == run.clone().without_lines();
         on_close.emit(());
         if !(to_check && same) {
-            playground.open_scenario(changed.clone());
+            playground.open_scenario(changed);
         }
         if to_check {
-            playground.open_dialog(Dialog::Check);
+            playground.open_dialog(Dialog::CheckMistake);
         }
     })
 }
@@ -272,6 +275,7 @@ mod tests {
         let words = LabDialogWords::of(Lang::En);
         let none = Switches::none(3);
         assert_eq!(run_text(words, &none, 3), "Run without mistakes");
+        assert_eq!(run_text(words, &none.clone().with(Variant::NoFencing, true), 3), "Run with a plain lock");
         let one = none.clone().with(Variant::NoRaise, true);
         assert_eq!(run_text(words, &one, 3), "Run with this mistake");
         assert_eq!(run_text(words, &one.with(Variant::AnyValue, true), 3), "Run with these mistakes");

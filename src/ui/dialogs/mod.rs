@@ -4,6 +4,7 @@ mod chaos_entry;
 mod chaos_form;
 mod check;
 mod check_entry;
+mod check_example;
 mod choice;
 mod copy_field;
 mod expectations;
@@ -62,7 +63,10 @@ pub fn open_dialog(playground: &Playground, page: &Page) -> Html {
         Dialog::NewRun => html! { <new_run::NewRun ..props /> },
         Dialog::Text => html! { <text::TextDialog dialog={props} /> },
         Dialog::DroppedText(text) => html! { <text::TextDialog dialog={props} dropped={text.clone()} /> },
-        Dialog::Check => html! { <check::CheckDialog checks={page.checks.clone()} dialog={props} /> },
+        Dialog::Check | Dialog::CheckMistake => {
+            let for_mistake = *dialog == Dialog::CheckMistake;
+            html! { <check::CheckDialog checks={page.checks.clone()} {for_mistake} dialog={props} /> }
+        }
         Dialog::Lab => html! { <lab::LabDialog ..props /> },
         Dialog::Share => html! { <share::Share ..props /> },
         Dialog::Keys => keys::keys_dialog(&props),

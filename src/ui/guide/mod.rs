@@ -64,7 +64,7 @@ pub fn over(playground: &Playground, page: &Page, embed: Option<Embed>) -> Html 
             </p>
             <div class="over-buttons">
                 if checks {
-                    <button type="button" class={main(true)} aria-haspopup="dialog" onclick={calls(|playground| playground.open_dialog(Dialog::Check))}>{words.check}</button>
+                    <button type="button" class={main(true)} aria-haspopup="dialog" onclick={calls(|playground| playground.open_dialog(Dialog::CheckMistake))}>{words.check}</button>
                 }
                 if let Some(next) = next {
                     {next_button(playground, page.lang, next, main(!checks))}

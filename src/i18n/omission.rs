@@ -1,0 +1,118 @@
+//! What a search left out, in words.
+
+use super::Lang;
+use super::fill::{catalogue, fill};
+use super::lab::variant_name;
+use super::naming::property_name;
+use crate::protocol::{ProtocolName, Variant};
+use crate::session::{Need, Omission};
+use crate::world::Property;
+
+catalogue! {
+    /// Items of the list that follows "not searched:".
+    pub(crate) struct OmissionWords {
+        run: "the scenario’s own run, which breaks “{property}”" | "场景自身的运行（它破坏了“{property}”）",
+        property: "“{property}”, which the scenario’s own run breaks" | "“{property}”（场景自身的运行破坏了它）",
+        alter: "altered messages (alter)" | "被篡改的消息（alter）",
+        clocks: "a lease that ends at a follower before it ends at the leader (pause, fire)" | "租约在跟随者处比在领导者处先到期（pause、fire）",
+        ballots: "the run’s ballots beyond {count} per node" | "运行中每个节点超过 {count} 个的提案编号",
+        elections: "the run’s new elections beyond {count} per server" | "运行中每台服务器超过 {count} 次的重新选举",
+        crashes: "crashes in another branch{count:| beyond the first| beyond the first #}" | "其他分支中{count:|超过 1 次|超过 # 次}的崩溃",
+        wipes: "wiped disks in another branch{count:| beyond the first| beyond the first #}" | "其他分支中{count:|超过 1 次|超过 # 次}的磁盘清空",
+        breaks: "the run’s broken connections{count:| beyond the first| beyond the first #} (a cut link or a lost message breaks one too)" | "运行中{count:|超过 1 次|超过 # 次}的连接断开（链路切断或消息丢失也会断开连接）",
+        branch: "the requests of another branch" | "其他分支中的请求",
+        load: "the commands that clients send by themselves (load)" | "客户端自动发出的命令（load）",
+        beside: "the second run (beside {word})" | "并排的另一次运行（beside {word}）",
+        long_run: "the end of the run, which is too long to compare with the bounds" | "运行的末段（运行太长，无法与搜索范围比较）",
+        mistake: "the case in which the mistake “{name}” shows" | "错误“{name}”会显现的情形",
+        mistake_with: "the case in which the mistake “{name}” shows, with {needs}" | "错误“{name}”会显现的情形（{needs}）",
+        harm: "the harm of “{name}”, which no property describes" | "“{name}”的危害（没有哪项性质描述它）",
+
+        and: " and " | "，",
+        need_nodes: "{count:1 node|# nodes}" | "{count} 个节点",
+        need_rivals: "2 nodes that propose different values" | "2 个节点提出不同的值",
+        need_second_value: "a node that proposes 2 values" | "同一个节点提出 2 个值",
+        need_commands: "{count:1 command|# commands}" | "{count} 条命令",
+        need_setting: "the setting “{word}”" | "设置“{word}”",
+        need_ballots: "{count:1 ballot|# ballots} per node" | "每个节点 {count} 个提案编号",
+        need_elections: "{count:1 new election|# new elections} per server" | "每台服务器重新选举 {count} 次",
+        need_crashes: "{count:1 crash|# crashes}" | "崩溃 {count} 次",
+        need_breaks: "{count:1 broken connection|# broken connections}" | "连接断开 {count} 次",
+        need_property: "a check of “{property}”" | "检查“{property}”",
+    }
+}
+
+/// Puts the omissions of one protocol's search into words.
+#[derive(Clone, Copy, Debug)]
+pub struct Wording {
+    lang: Lang,
+    protocol: ProtocolName,
+    keywords: bool,
+}
+
+impl Wording {
+    /// Names properties and mistakes as the page does.
+    pub fn new(lang: Lang, protocol: ProtocolName) -> Self {
+        Self { lang, protocol, keywords: false }
+    }
+
+    /// English that names properties and mistakes by their keywords in scenarios.
+    pub fn with_keywords(protocol: ProtocolName) -> Self {
+        Self { lang: Lang::En, protocol, keywords: true }
+    }
+
+    /// A noun phrase.
+    pub fn text(self, omission: &Omission) -> String {
+        let words = OmissionWords::of(self.lang);
+        match omission {
+            Omission::Run(property) => self.of_property(words.run, *property),
+            Omission::Property(property) => self.of_property(words.property, *property),
+            Omission::Alter => words.alter.to_owned(),
+            Omission::Clocks => words.clocks.to_owned(),
+            Omission::Ballots(count) if self.protocol.broadcasts() => counted(words.elections, *count),
+            Omission::Ballots(count) => counted(words.ballots, *count),
+            Omission::Crashes(count) => counted(words.crashes, *count),
+            Omission::Wipes(count) => counted(words.wipes, *count),
+            Omission::Breaks(count) => counted(words.breaks, *count),
+            Omission::Branch => words.branch.to_owned(),
+            Omission::Load => words.load.to_owned(),
+            Omission::Beside(beside) => fill(words.beside, &[("word", &beside.word())]),
+            Omission::LongRun => words.long_run.to_owned(),
+            Omission::Mistake(variant, needs) => {
+                let text = if needs.is_empty() { words.mistake } else { words.mistake_with };
+                let needs: Vec<_> = needs.iter().map(|need| self.need(*need)).collect();
+                fill(text, &[("name", &self.name(*variant)), ("needs", &needs.join(words.and))])
+            }
+            Omission::Harm(variant) => fill(words.harm, &[("name", &self.name(*variant))]),
+        }
+    }
+
+    fn need(self, need: Need) -> String {
+        let words = OmissionWords::of(self.lang);
+        match need {
+            Need::Nodes(count) => counted(words.need_nodes, count),
+            Need::Rivals => words.need_rivals.to_owned(),
+            Need::SecondValue => words.need_second_value.to_owned(),
+            Need::Commands(count) => counted(words.need_commands, count),
+            Need::Setting(word) => fill(words.need_setting, &[("word", &word)]),
+            Need::Ballots(count) if self.protocol.broadcasts() => counted(words.need_elections, count),
+            Need::Ballots(count) => counted(words.need_ballots, count),
+            Need::Crashes(count) => counted(words.need_crashes, count),
+            Need::Breaks(count) => counted(words.need_breaks, count),
+            Need::Property(property) => self.of_property(words.need_property, property),
+        }
+    }
+
+    fn of_property(self, text: &str, property: Property) -> String {
+        let name = if self.keywords { property.word() } else { property_name(self.lang, property) };
+        fill(text, &[("property", &name)])
+    }
+
+    fn name(self, variant: Variant) -> &'static str {
+        if self.keywords { variant.word() } else { variant_name(self.lang, variant) }
+    }
+}
+
+fn counted(text: &str, count: impl Into<usize>) -> String {
+    fill(text, &[("count", &count.into())])
+}

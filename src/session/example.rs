@@ -1,0 +1,147 @@
+//! For each mistake of the bug lab, a cluster and bounds in which the search finds it quickly.
+
+mod table;
+
+use super::{CheckFrom, Session};
+use crate::check::{Allowance, Question};
+use crate::protocol::{NodeId, ProtocolName, Value, Variant};
+use crate::scenario::{Scenario, Settings, allowance_of, parse};
+use crate::sim::Share;
+use crate::world::Property;
+
+/// Pairs of a node or client and its request.
+type Requests = &'static [(&'static str, &'static str)];
+
+/// A search that shows a mistake.
+#[derive(PartialEq, Eq, Debug)]
+pub struct Example {
+    protocol: ProtocolName,
+    variant: Variant,
+    property: Property,
+    /// Settings, including `allow`.
+    head: &'static str,
+    /// Commands that are played before the search, because a search from the start would take too long.
+    opening: &'static [&'static str],
+    requests: Requests,
+}
+
+/// Something that a mistake's example has and another search lacks.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Need {
+    /// This many nodes.
+    Nodes(u8),
+    /// Two nodes that propose different values.
+    Rivals,
+    /// One node that proposes two different values.
+    SecondValue,
+    /// This many commands from clients.
+    Commands(usize),
+    /// The setting with this keyword.
+    Setting(&'static str),
+    /// This many ballots per node; under Zab, new elections per server.
+    Ballots(u8),
+    /// This many crashes.
+    Crashes(u8),
+    /// This many broken connections.
+    Breaks(u8),
+    /// A check of this property.
+    Property(Property),
+}
+
+impl Example {
+    /// The example of a mistake, or `None` if the mistake breaks no property. ZooKeeper shares Zab's examples for the
+    /// mistakes of the broadcast.
+    pub fn of(protocol: ProtocolName, variant: Variant) -> Option<&'static Example> {
+        let fits = |other: ProtocolName| other == protocol || (other.broadcasts() && protocol.broadcasts());
+        table::EXAMPLES.iter().find(|example| example.variant == variant && fits(example.protocol))
+    }
+
+    /// The mistake that it shows.
+    pub fn variant(&self) -> Variant {
+        self.variant
+    }
+
+    /// The property that the search finds broken.
+    pub fn property(&self) -> Property {
+        self.property
+    }
+
+    /// Where the search of [`Self::session`] begins.
+    pub fn from(&self) -> CheckFrom {
+        if self.opening.is_empty() { CheckFrom::Start } else { CheckFrom::Here }
+    }
+
+    /// The cluster, its bounds, the opening and the requests.
+    pub fn scenario(&self) -> Scenario {
+        let Self { protocol, variant, head, opening, requests, .. } = self;
+        let election = if protocol.broadcasts() { "election oracle\n" } else { "" };
+        let (protocol, variant, opening) = (protocol.word(), variant.word(), opening.join("\n"));
+        let mut text =
+            format!("paxos 1\nprotocol {protocol}\n{election}variant {variant}\n{head}\nmanual\n{opening}\n");
+        text.extend(requests.iter().map(|(node, value)| format!("propose {node} \"{value}\"\n")));
+        parse(&text).expect("the tests parse every example")
+    }
+
+    /// The scenario, played to the end of the opening.
+    pub fn session(&self) -> Session {
+        let mut session = Session::new(self.scenario());
+        for _ in self.opening.iter().flat_map(|commands| commands.lines()) {
+            session.step();
+        }
+        session
+    }
+
+    /// The `allow` under which a search of `run` is as large as this example, if `run` has the same kind of cluster
+    /// and requests. Logs never qualify: their runs are too large to search from the start.
+    pub fn allow_for(&self, run: &Scenario) -> Option<Allowance> {
+        let own = self.scenario();
+        let crashes =
+            own.settings.allow.crashes.checked_sub(allowance_of(Allowance::NOTHING, run.commands()).crashes)?;
+        let size = |of: &Scenario| (of.settings.node_count, of.settings.quorums, of.requests().len());
+        let is_alike = !self.protocol.keeps_log() && size(&own) == size(run) && missing_requests(&own, run).is_none();
+        is_alike.then_some(Allowance { crashes, ..own.settings.allow })
+    }
+
+    /// What a search of `run` lacks, compared with this example.
+    pub(super) fn needs(&self, run: &Scenario, allowance: Allowance, questions: &[Question]) -> Vec<Need> {
+        let own = self.scenario();
+        let (nodes, has_nodes) = (own.settings.node_count, run.settings.node_count);
+        // Half of an odd number, rounded up, is a majority.
+        let lacks_nodes = if self.variant == Variant::HalfQuorum { has_nodes % 2 == 1 } else { has_nodes < nodes };
+        let Allowance { ballots, crashes, breaks, .. } = own.allowance();
+        let needs = [
+            lacks_nodes.then_some(Need::Nodes(nodes)),
+            missing_requests(&own, run),
+            (allowance.ballots < ballots).then_some(Need::Ballots(ballots)),
+            (allowance.crashes < crashes).then_some(Need::Crashes(crashes)),
+            (allowance.breaks < breaks).then_some(Need::Breaks(breaks)),
+            (!questions.contains(&Question::Holds(self.property))).then_some(Need::Property(self.property)),
+        ];
+        let settings = features(&own.settings).filter(|word| features(&run.settings).all(|has| has != *word));
+        needs.into_iter().flatten().chain(settings.map(Need::Setting)).collect()
+    }
+}
+
+/// The keywords of the optional settings that are on.
+fn features(settings: &Settings) -> impl Iterator<Item = &'static str> {
+    let features = [
+        ("lease", settings.lease),
+        ("drift", settings.drift != Share::default()),
+        ("alpha", settings.membership.is_some()),
+        ("disk", settings.disk.is_some()),
+    ];
+    features.into_iter().filter_map(|(word, is_on)| is_on.then_some(word))
+}
+
+fn missing_requests(example: &Scenario, run: &Scenario) -> Option<Need> {
+    let (needed, present) = (example.requests(), run.requests());
+    if example.settings.protocol.keeps_log() {
+        return (present.len() < needed.len()).then_some(Need::Commands(needed.len()));
+    }
+    let at_one_node = has_two_values(&needed, true);
+    (!has_two_values(&present, at_one_node)).then_some(if at_one_node { Need::SecondValue } else { Need::Rivals })
+}
+
+fn has_two_values(requests: &[(NodeId, Value)], at_one_node: bool) -> bool {
+    requests.iter().any(|one| requests.iter().any(|other| one.1 != other.1 && (one.0 == other.0) == at_one_node))
+}

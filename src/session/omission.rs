@@ -1,0 +1,156 @@
+//! What a scenario uses and its search does not cover. A verdict that finds nothing has to name all of it.
+//!
+//! The text alone does not tell how many ballots a run begins or whether a cut link breaks a connection, so the
+//! scenario's own runs are replayed and compared with the bounds.
+
+mod replay;
+
+use super::branch::Branch;
+use super::example::{Example, Need};
+use super::reel::State;
+use super::{CheckFrom, Session};
+use crate::check::{Allowance, Question};
+use crate::protocol::{NodeId, Value, Variant};
+use crate::scenario::{Beside, Scenario, What, allowance_of, requests_of, with_protocol};
+use crate::sim::{Entry, Moment};
+use crate::world::Property;
+use std::rc::Rc;
+
+/// The most events that are replayed, shared equally by the branches.
+const MAX_EVENTS: usize = 200_000;
+
+/// Something that a search leaves out.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Omission {
+    /// The scenario's own run breaks this property, and the search was asked about it.
+    Run(Property),
+    /// The scenario's own run breaks this property, and the search was not asked about it.
+    Property(Property),
+    /// The run alters a message that is not signed.
+    Alter,
+    /// A grant of a lease ends while the leader still counts on it, which the search assumes that clocks prevent.
+    Clocks,
+    /// A node of the run begins more ballots (under Zab, elections) than this bound.
+    Ballots(u8),
+    /// The run has more crashes than this bound.
+    Crashes(u8),
+    /// The run wipes more disks than this bound.
+    Wipes(u8),
+    /// The run breaks more connections than this bound.
+    Breaks(u8),
+    /// Another branch makes requests that the search does not make.
+    Branch,
+    /// Clients make requests by themselves.
+    Load,
+    /// The second run.
+    Beside(Beside),
+    /// The run is too long to compare all of it with the bounds.
+    LongRun,
+    /// The mistake shows in its [`Example`], which has these things that the search lacks.
+    Mistake(Variant, Vec<Need>),
+    /// No property describes the harm of this mistake.
+    Harm(Variant),
+}
+
+impl Omission {
+    /// Its kind, in JSON.
+    pub fn word(&self) -> &'static str {
+        match self {
+            Omission::Run(_) => "run",
+            Omission::Property(_) => "property",
+            Omission::Alter => "alter",
+            Omission::Clocks => "clocks",
+            Omission::Ballots(_) => "ballots",
+            Omission::Crashes(_) => "crashes",
+            Omission::Wipes(_) => "wipes",
+            Omission::Breaks(_) => "breaks",
+            Omission::Branch => "branch",
+            Omission::Load => "load",
+            Omission::Beside(_) => "beside",
+            Omission::LongRun => "long-run",
+            Omission::Mistake(..) | Omission::Harm(_) => "variant",
+        }
+    }
+
+    /// Whether it proves that a property which the search found intact can break.
+    pub fn refutes(&self) -> bool {
+        matches!(self, Omission::Run(_))
+    }
+}
+
+/// What a search covers, and the runs to compare with it.
+pub(super) struct Scope {
+    /// The branch that is searched.
+    scenario: Scenario,
+    /// Where the search begins, if not at the start.
+    state: Option<Rc<dyn State>>,
+    requests: Vec<(NodeId, Value)>,
+    allowance: Allowance,
+    runs: Vec<OwnRun>,
+}
+
+struct OwnRun {
+    script: Vec<Entry>,
+    /// How many events the reader has played beyond where the search begins. They may go past the script's end.
+    played: usize,
+}
+
+impl Session {
+    /// What [`Session::check`] leaves out when it is given the same arguments and finds nothing.
+    pub fn omissions(&self, from: CheckFrom, questions: &[Question], allow: Allowance) -> Vec<Omission> {
+        self.scope(from, allow).omissions(questions)
+    }
+
+    pub(super) fn scope(&self, from: CheckFrom, allow: Allowance) -> Scope {
+        let (branches, state, position) = match from {
+            CheckFrom::Start => (&self.branches[..], None, 0),
+            CheckFrom::Here => {
+                (std::slice::from_ref(self.branch()), Some(Rc::clone(&self.cursor.state)), self.cursor.position)
+            }
+        };
+        let run = |branch: &Branch| OwnRun {
+            script: timed_script(branch, position + MAX_EVENTS / branches.len()),
+            played: branch.event_count() - position,
+        };
+        let to_come = self.to_come(from);
+        Scope {
+            scenario: self.to_scenario(false),
+            state,
+            requests: requests_of(&to_come),
+            allowance: allowance_of(allow, &to_come),
+            runs: branches.iter().map(run).collect(),
+        }
+    }
+}
+
+/// The branch's script. Only playing the branch tells when each `run until` ends, so a copy plays up to the last one.
+fn timed_script(branch: &Branch, max_events: usize) -> Vec<Entry> {
+    let Some(last) = branch.lines.iter().rposition(|line| matches!(line.item.what, What::RunUntil(_))) else {
+        return branch.script();
+    };
+    let mut copy = branch.clone();
+    while copy.reel.frontier().next_entry() <= last && copy.event_count() < max_events && copy.advance(Moment::END) {}
+    copy.script()
+}
+
+impl Scope {
+    /// Everything that is left out, the most serious first.
+    pub fn omissions(&self, questions: &[Question]) -> Vec<Omission> {
+        let settings = &self.scenario.settings;
+        let replay::Findings { broken, beyond } = with_protocol!(settings.protocol, P => replay::replay::<P>(self));
+        let broken = || Property::of(settings.protocol).iter().copied().filter(|property| broken.contains(property));
+        let asked = broken().find(|property| questions.contains(&Question::Holds(*property)));
+        let mut omissions =
+            Vec::from_iter(asked.map(Omission::Run).or_else(|| broken().next().map(Omission::Property)));
+        omissions.extend(beyond);
+        omissions.extend(settings.load.map(|_| Omission::Load));
+        omissions.extend(settings.beside.map(Omission::Beside));
+        if questions.iter().any(|question| matches!(question, Question::Holds(_) | Question::VotingStep)) {
+            omissions.extend(settings.variants.iter().map(|variant| match Example::of(settings.protocol, variant) {
+                Some(example) => Omission::Mistake(variant, example.needs(&self.scenario, self.allowance, questions)),
+                None => Omission::Harm(variant),
+            }));
+        }
+        omissions
+    }
+}

@@ -1,0 +1,110 @@
+//! What the check dialog offers while a mistake is switched on: the bounds, or the example, in which it shows.
+
+use super::check_entry::steps;
+use crate::check::Allowance;
+use crate::scenario::{Asked, Scenario, Settings, format};
+use crate::session::{CheckFrom, Example};
+use crate::ui::checks::Question;
+use crate::ui::i18n::Lang;
+use crate::ui::i18n::check::CheckWords;
+use crate::ui::i18n::fill::fill;
+use crate::ui::i18n::lab::variant_name;
+use crate::world::Property;
+use web_sys::HtmlSelectElement;
+use yew::{Callback, Event, Html, TargetCast, html};
+
+/// The examples of the mistakes that are switched on.
+pub fn examples(settings: &Settings) -> Vec<&'static Example> {
+    settings.variants.iter().filter_map(|variant| Example::of(settings.protocol, variant)).collect()
+}
+
+/// The question that people care about most.
+pub fn first_asked(settings: &Settings) -> Asked {
+    Property::of(settings.protocol).first().map_or(Asked::States, |property| Asked::Holds(*property))
+}
+
+/// The search of the run, within its own bounds.
+pub fn of_run(run: &Scenario, max_states: u32) -> Question {
+    let (asked, allow) = (first_asked(&run.settings), run.settings.allow);
+    Question { asked, from: CheckFrom::Start, allow, max_states, guess: None, example: None }
+}
+
+fn of_example(example: &'static Example, max_states: u32) -> Question {
+    let (asked, allow) = (Asked::Holds(example.property()), example.scenario().settings.allow);
+    Question { asked, from: example.from(), allow, max_states, guess: None, example: Some(example) }
+}
+
+/// A search in which the first mistake shows: of the run if larger bounds are enough, else of the mistake's example.
+pub fn of_mistake(run: &Scenario, max_states: u32) -> Option<Question> {
+    let example = *examples(&run.settings).first()?;
+    let question = of_example(example, max_states);
+    let Some(needed) = example.allow_for(run) else { return Some(question) };
+    let own = run.settings.allow;
+    let allow = Allowance { ballots: own.ballots.max(needed.ballots), crashes: own.crashes.max(needed.crashes), ..own };
+    Some(Question { allow, example: None, ..question })
+}
+
+pub fn example_name(lang: Lang, example: &Example) -> String {
+    fill(CheckWords::of(lang).example, &[("name", &variant_name(lang, example.variant()))])
+}
+
+/// The choice between the run and the examples of its mistakes.
+pub fn cluster_field(lang: Lang, run: &Scenario, current: &Question, choose: Callback<Question>) -> Html {
+    let (words, examples) = (CheckWords::of(lang), examples(&run.settings));
+    if examples.is_empty() {
+        return html! {};
+    }
+    let mut questions = vec![of_run(run, current.max_states)];
+    questions.extend(examples.iter().map(|example| of_example(example, current.max_states)));
+    let onchange = Callback::from(move |event: Event| {
+        let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
+        if let Some(question) = usize::try_from(index).ok().and_then(|index| questions.get(index)) {
+            choose.emit(question.clone());
+        }
+    });
+    html! {
+        <div class="field">
+            <label for="check-cluster">{words.cluster}</label>
+            <select id="check-cluster" {onchange}>
+                <option selected={current.example.is_none()}>{words.this_run}</option>
+                for example in examples {
+                    <option key={example.variant().word()} selected={current.example == Some(example)}>{example_name(lang, example)}</option>
+                }
+            </select>
+        </div>
+    }
+}
+
+/// The example's size and starting point, and its text.
+pub fn about_example(lang: Lang, example: &Example) -> Html {
+    let session = example.session();
+    let (nodes, played) = (session.scenario().settings.node_count, session.history().event_count());
+    let text = format(session.scenario());
+    let lines: Vec<String> = text.lines().filter(|line| !line.is_empty()).map(str::to_owned).collect();
+    html! {
+        <details>
+            <summary>{fill(CheckWords::of(lang).example_about, &[("nodes", &nodes), ("played", &played)])}</summary>
+            {steps(&lines)}
+        </details>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::parse;
+
+    #[test]
+    fn a_mistake_brings_its_bounds_or_its_example() {
+        let offered = |lines: &str| {
+            let run = parse(&format!("paxos 1\n{lines}\npropose n1 \"a\"")).expect("a scenario");
+            of_mistake(&run, 1).map(|offer| (offer.allow.ballots, offer.allow.crashes, offer.example.is_some()))
+        };
+        assert_eq!(offered("variant lowest-ballot-value\npropose n3 \"b\""), Some((2, 0, false)));
+        assert_eq!(offered("variant lowest-ballot-value"), Some((2, 0, true)));
+        assert_eq!(offered("variant lose-vote\npropose n3 \"b\""), Some((1, 1, false)));
+        assert_eq!(offered("variant lose-vote\npropose n3 \"b\"\ncrash n2"), Some((1, 0, false)));
+        assert_eq!(offered("variant half-quorum\npropose n3 \"b\""), Some((1, 0, true)));
+        assert_eq!(offered(""), None);
+    }
+}

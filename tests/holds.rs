@@ -1,0 +1,260 @@
+//! "Holds" means what it says: `check` searches what a scenario uses, or names it as not searched.
+#![cfg(feature = "cli")]
+
+use crate::common::long::usual_or_long;
+use crate::common::program::{one_object, ran_with, session};
+use crate::common::tlc::{came, check, exported, tlc};
+use paxos_playground::chaos::{Dice, Terms, run};
+use paxos_playground::check::{Allowance, Bounds, Cluster, Question, Search, Verdict};
+use paxos_playground::protocol::clients::KeyValue;
+use paxos_playground::protocol::multipaxos::MultiPaxos;
+use paxos_playground::protocol::synod::Synod;
+use paxos_playground::protocol::zab::Zab;
+use paxos_playground::protocol::zookeeper::ZooKeeper;
+use paxos_playground::protocol::{NodeId, ProtocolName, Variant};
+use paxos_playground::scenario::{Judging, gallery, parse};
+use paxos_playground::session::{CheckFrom, CheckVerdict, Omission, Session};
+use paxos_playground::sim::Command;
+use paxos_playground::world::{NetworkKind, World};
+use serde_json::Value;
+
+const FORGED: &str = include_str!("../src/scenario/gallery/forged.paxos");
+const RIVALS: &str = "at 0 propose n1 \"a\"\npropose n3 \"b\"\n";
+
+/// For each protocol, a cluster that allows one wipe and no crash.
+const WIPED: [&str; 4] = [
+    "paxos 1\nallow wipes 1\nat 0 propose n1 \"a\"\nat 0 propose n3 \"b\"\n",
+    "paxos 1\nprotocol multipaxos\nnodes 1\nallow wipes 1\nat 0 propose c1 \"x=1\"\n",
+    "paxos 1\nprotocol zab\nnodes 1\nallow wipes 1\nat 0 propose c1 \"x=1\"\n",
+    "paxos 1\nprotocol zookeeper\nnodes 1\nallow wipes 1\nat 0 propose c1 \"create /a 1\"\n",
+];
+
+fn first_line(arguments: &[&str], text: &str) -> String {
+    let ran = ran_with(&[arguments, &["-"]].concat(), text.as_bytes());
+    ran.stdout.lines().next().unwrap_or_else(|| panic!("{ran:?}\n{text}")).to_owned()
+}
+
+fn object(arguments: &[&str], text: &str) -> Value {
+    let ran = ran_with(&[arguments, &["-", "--json"]].concat(), text.as_bytes());
+    assert!(!ran.stdout.is_empty(), "{ran:?}\n{text}");
+    one_object(&ran.stdout)
+}
+
+fn kinds(found: &Value) -> Vec<&str> {
+    found["not_searched"].as_array().into_iter().flatten().filter_map(|omission| omission["kind"].as_str()).collect()
+}
+
+#[test]
+fn an_allowed_wipe_includes_its_crash() {
+    for text in WIPED {
+        let found = object(&["check"], text);
+        assert!(found["verdict"] == "violated" && found["script"].to_string().contains("wipe "), "{text}{found}");
+        let found = object(&["chaos", "--seeds", "2000"], text);
+        assert!(found["found"]["scenario"].to_string().contains(" wipe n"), "{text}{found}");
+        assert!(exported(text, "tla-cfg").expect("a configuration").contains("Crashes = 1\n  Wipes = 1\n"), "{text}");
+    }
+    let agreement = first_line(&["check", "--property", "agreement"], WIPED[0]);
+    assert_eq!(agreement, "agreement is violated, after 9 steps and no fewer:");
+    let both = parse("paxos 1\nallow crashes 1 wipes 2\nwipe n1").expect("a scenario").allowance();
+    assert_eq!((both.crashes, both.wipes), (4, 3));
+}
+
+#[test]
+fn a_cluster_built_by_hand_tries_its_wipes() {
+    let scenario = parse(WIPED[0]).expect("a scenario");
+    let start = World::<Synod>::new(scenario.settings.config(), NetworkKind::Set);
+    let allowance = Allowance { wipes: 1, ..Allowance::DEFAULT };
+    let cluster = Cluster::new(start, scenario.requests(), scenario.settings.quorums, allowance);
+    assert!(matches!(Search::new(cluster, Bounds::default()).run(), Verdict::Violated { .. }));
+}
+
+#[test]
+#[ignore = "it needs TLC: ./dev tla"]
+fn tla_modules_try_an_allowed_wipe() {
+    fn agree<P: Judging>(text: &str) {
+        let ours = check::<P>(text, true, Question::all_of(P::NAME), 100_000).expect("a small cluster");
+        let said = tlc("wipes", text, |line| Some(line.to_owned()));
+        println!("{:?}: {ours:?}", P::NAME);
+        assert_eq!(came(&said), Some(ours), "{said}");
+        let said = tlc("wipes", text, |line| Some(line.replace("Crashes = 1", "Crashes = 0")));
+        assert!(said.contains("Error: Assumption"), "{said}");
+    }
+    agree::<Synod>(WIPED[0]);
+    agree::<MultiPaxos<KeyValue>>(WIPED[1]);
+    agree::<Zab<KeyValue>>(WIPED[2]);
+    agree::<ZooKeeper>(WIPED[3]);
+}
+
+#[test]
+fn altered_messages_are_named_everywhere() {
+    assert_eq!(
+        first_line(&["check"], FORGED),
+        "Found nothing within these bounds; not searched: the scenario’s own run, which breaks “validity”; altered messages (alter)."
+    );
+    let found = object(&["check"], FORGED);
+    assert_eq!((found["verdict"].as_str(), kinds(&found)), (Some("holds-within"), vec!["run", "alter"]));
+    assert_eq!(kinds(&object(&["check", "--property", "agreement"], FORGED)), ["property", "alter"]);
+    assert!(first_line(&["check", "--can-choose", "forged"], FORGED).ends_with("altered messages (alter)."));
+    assert_eq!(first_line(&["chaos", "--seeds", "2"], FORGED), "stdin: found nothing in 2 runs; not tried: alter.");
+    assert_eq!(object(&["chaos", "--seeds", "2"], FORGED)["not_tried"][0], "alter");
+    assert!(exported(FORGED, "tla-cfg").expect("a configuration").contains("Not searched: altered messages"));
+}
+
+#[test]
+fn a_qualified_verdict_is_not_kept_as_holds() {
+    let mut forged = session(FORGED);
+    // From here on no `alter` is left in the text, but the altered messages are under way.
+    while forged.to_come(CheckFrom::Here).iter().any(|command| matches!(command, Command::Alter(_))) {
+        forged.step();
+    }
+    for from in [CheckFrom::Start, CheckFrom::Here] {
+        let mut check =
+            forged.check(from, Question::states(), Allowance::DEFAULT, Bounds::default()).expect("one request");
+        while !check.advance(1_000) {}
+        let result = check.result().expect("the search has ended");
+        assert_eq!((result.verdict, result.kept), (CheckVerdict::Incomplete, None));
+        assert!(check.omissions().contains(&Omission::Alter));
+    }
+}
+
+#[test]
+fn each_kind_of_omission_is_named_and_nothing_else() {
+    let cases: [(&str, &[&str]); 15] = [
+        ("propose n1 \"a\"\nrun until n1 accepted 1.n1 \"a\"\nalter n1->n2 accept 1.n1", &["run", "alter"]),
+        ("propose n1 \"a\"\ncrash n2\nwipe n2\nwipe n3\npause n1 5\nrun", &[]),
+        ("signed\nlatency 10\npropose n1 \"a\"\nat 25 alter n1->n2 accept 1.n1\nrun", &[]),
+        ("propose n1 \"a\"\nfire n1\nrun", &["ballots"]),
+        ("allow ballots 2\npropose n1 \"a\"\nfire n1\nrun", &[]),
+        ("run 9\nbranch from 1 at 5\nwipe n2", &["crashes", "wipes"]),
+        ("allow wipes 1\nrun 9\nbranch from 1 at 5\ncrash n2\nwipe n2", &[]),
+        ("run 9\nbranch from 1 at 5\npropose n1 \"a\"", &["branch"]),
+        ("protocol multipaxos\nload 3", &["load"]),
+        ("protocol multipaxos\nbeside zab", &["beside"]),
+        ("protocol multipaxos\nlease\nallow ballots 99\nfire n1\nat 50 pause n1 200", &["clocks"]),
+        ("protocol multipaxos\nlease\ndrift 20%\nallow ballots 99\nfire n1\nrun 300", &[]),
+        ("protocol zab\nat 500 isolate n1", &["breaks"]),
+        ("protocol zab\nrun 500", &[]),
+        ("protocol multipaxos\nnodes 5\nrun 1000000", &["long-run"]),
+    ];
+    let named = |lines: &str| kinds(&object(&["check", "--max-states", "1"], &format!("paxos 1\n{lines}\n"))).join(" ");
+    assert_eq!(cases.map(|(lines, _)| (lines, named(lines))), cases.map(|(lines, kinds)| (lines, kinds.join(" "))));
+}
+
+#[test]
+fn a_verdict_within_smaller_bounds_than_a_mistake_needs_says_so() {
+    let verdict = |head: &str| first_line(&["check", "--property", "agreement"], &format!("paxos 1\n{head}\n{RIVALS}"));
+    for (mistake, needs) in [
+        ("lowest-ballot-value", "2 ballots per node"),
+        ("lose-vote", "1 crash"),
+        ("half-quorum", "4 nodes"),
+        ("duplicate-vote", "a check of “learned-chosen”"),
+        ("ballot-reuse", "a node that proposes 2 values and 2 ballots per node and 1 crash"),
+    ] {
+        assert_eq!(
+            verdict(&format!("variant {mistake}")),
+            format!(
+                "Found nothing within these bounds; not searched: the case in which the mistake “{mistake}” shows, with {needs}."
+            )
+        );
+    }
+    assert_eq!(
+        verdict("variant lowest-ballot-value\nallow ballots 2"),
+        "agreement is violated, after 11 steps and no fewer:"
+    );
+    assert_eq!(verdict(""), "Holds: every state that is allowed was seen.");
+    let unfenced = first_line(&["check", "--max-states", "1"], "paxos 1\nprotocol zookeeper\nvariant no-fencing\n");
+    assert!(unfenced.ends_with("the harm of “no-fencing”, which no property describes."), "{unfenced}");
+}
+
+/// A cluster that is small enough for most searches to end.
+fn random_head(protocol: ProtocolName, dice: &mut Dice) -> String {
+    let nodes = 1 + dice.below(2) + u64::from(!protocol.keeps_log());
+    let mut head = format!("paxos 1\nprotocol {}\nnodes {nodes}\nseed {}\n", protocol.word(), dice.below(1_000));
+    let mistakes: Vec<_> = Variant::ALL.into_iter().filter(|variant| protocol.makes(*variant)).collect();
+    let mistake = format!("variant {}\n", dice.pick(&mistakes).expect("every protocol has some").word());
+    let options = [
+        (true, mistake.as_str()),
+        (true, "allow ballots 0\n"),
+        (protocol.keeps_log(), "load 2\n"),
+        (protocol == ProtocolName::MultiPaxos, "lease\n"),
+    ];
+    head.extend(options.into_iter().filter(|(applies, _)| *applies && dice.once_in(3)).map(|(_, line)| line));
+    head
+}
+
+/// The text of a short run with chaos's faults, and with those that chaos lacks. Some go into new branches.
+fn random_run(protocol: ProtocolName, seed: u64) -> String {
+    let mut dice = Dice::new(seed);
+    let mut played = session(&random_head(protocol, &mut dice));
+    let terms = Terms::of(played.scenario());
+    let faults: Vec<Command> = run(&terms, seed).script.to_scenario(None).commands().cloned().collect();
+    let nodes: Vec<_> = NodeId::all(terms.settings().node_count).collect();
+    played.play_to(if protocol.keeps_log() { 500 } else { 0 });
+    for turn in 0..7 {
+        let node = *dice.pick(&nodes).expect("a node");
+        let commands = match if turn == 0 { 0 } else { dice.below(10) } {
+            0 => {
+                let node = *dice.pick(terms.asked()).expect("a proposer or a client");
+                let value = dice.pick(&terms.values()[..2]).expect("a value").clone();
+                vec![Command::Propose { node, value, crash_after: None }]
+            }
+            1..=4 => played.view().messages.iter().map(|message| Command::Alter(message.name)).collect(),
+            5 => vec![Command::Wipe(node)],
+            6 => vec![Command::Pause { node, ticks: 150 }],
+            _ => dice.pick(&faults).cloned().into_iter().collect(),
+        };
+        if let Some(command) = commands.into_iter().find(|command| played.refusal(command).is_none()) {
+            played.execute(command).expect("it was not refused");
+        }
+        played.play_to(played.moment().tick + dice.below(20));
+        if dice.once_in(8) {
+            played.step_back();
+        }
+    }
+    played.play_to(played.moment().tick + 300);
+    played.text(true)
+}
+
+fn breaks_a_property(mut played: Session) -> bool {
+    (0..=played.scenario().branches.len()).any(|branch| {
+        played.show_branch(branch);
+        played.play_out();
+        played.history().events().any(|event| !event.newly_broken.is_empty())
+    })
+}
+
+/// Checks a text whose run breaks a property. True if the search saw every allowed state and found nothing.
+fn is_never_said_to_hold(text: &str) -> bool {
+    const MAX_STATES: u64 = 5_000;
+    let found = object(&["check", "--max-states", &MAX_STATES.to_string()], text);
+    if found["verdict"] == "violated" {
+        return false;
+    }
+    let kinds = kinds(&found);
+    assert!(found["verdict"] == "holds-within" && kinds.first() == Some(&"run"), "{text}{found}");
+    // A complete search can miss the breach only if the run left its bounds, and the verdict has to say how.
+    let is_complete = found["distinct"].as_u64() < Some(MAX_STATES);
+    assert!(!is_complete || kinds.iter().any(|kind| !["run", "variant"].contains(kind)), "{text}{found}");
+    is_complete
+}
+
+#[test]
+fn a_run_that_breaks_a_property_never_holds() {
+    let counts = ProtocolName::ALL.map(|protocol| {
+        let texts = (0..usual_or_long(300, 5_000)).map(|seed| random_run(protocol, seed));
+        let broken: Vec<String> = texts.filter(|text| breaks_a_property(session(text))).collect();
+        (protocol, broken.len(), broken.iter().filter(|text| is_never_said_to_hold(text)).count())
+    });
+    println!("broken runs, and those that a complete search missed: {counts:?}");
+    for (protocol, broken, missed) in counts {
+        // ZooKeeper's sessions never come to rest, so no search of it is complete.
+        assert!(broken >= 10 && (missed > 0 || protocol == ProtocolName::ZooKeeper), "{counts:?}");
+    }
+}
+
+#[test]
+fn no_lesson_that_breaks_a_property_holds() {
+    let broken = gallery().iter().filter(|lesson| breaks_a_property(session(lesson.text)));
+    let missed: Vec<_> = broken.filter(|lesson| is_never_said_to_hold(lesson.text)).map(|lesson| lesson.name).collect();
+    assert_eq!(missed, ["forged"]);
+}

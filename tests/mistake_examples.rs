@@ -1,0 +1,68 @@
+//! Each mistake of the bug lab brings bounds in which it shows.
+
+use paxos_playground::check::{Allowance, Bounds, Question};
+use paxos_playground::protocol::{ProtocolName, Variant};
+use paxos_playground::scenario::Scenario;
+use paxos_playground::session::{
+    CheckFrom, CheckResult, CheckVerdict, Example, Happening, LinkOptions, Omission, Session,
+};
+
+/// A quarter of the page's default.
+const MAX_STATES: u32 = 250_000;
+
+/// Searches the example as the page's worker does, from its link.
+fn search(example: &Example) -> CheckResult {
+    let link = example.session().link(LinkOptions { all_branches: false, here: true }).expect("a short run");
+    let session = Session::open(&link).expect("our own link").session;
+    let is_impossible = session.history().events().any(|event| matches!(event.what, Happening::Impossible(..)));
+    assert!(!is_impossible, "{}", session.transcript());
+    let (questions, allow) = (vec![Question::Holds(example.property())], session.scenario().settings.allow);
+    let bounds = Bounds { max_states: MAX_STATES, ..Bounds::default() };
+    let mut check = session.check(example.from(), questions, allow, bounds).expect("few requests");
+    while !check.advance(10_000) {}
+    check.result().expect("the search has ended")
+}
+
+fn breaks(scenario: Scenario) -> bool {
+    let mut session = Session::new(scenario);
+    session.play_out();
+    session.history().events().any(|event| !event.newly_broken.is_empty())
+}
+
+/// What is wrong with the example, if anything.
+fn flaw(example: &Example) -> Option<String> {
+    let found = match search(example).verdict {
+        CheckVerdict::Violated(found) if found.length > 0 => found.scheduled.expect("it can be played").scenario,
+        other => return Some(format!("{other:?}")),
+    };
+    // The opening and the schedule together must stay within the bounds that verdicts name for the mistake.
+    let allow = Allowance { ballots: example.scenario().allowance().ballots, ..Allowance::NOTHING };
+    let omissions =
+        Session::new(found.clone()).omissions(CheckFrom::Start, &[Question::Holds(example.property())], allow);
+    if !matches!(omissions[..], [Omission::Run(_), Omission::Mistake(..)]) {
+        return Some(format!("{omissions:?}"));
+    }
+    let mut correct = found;
+    correct.settings.variants = Default::default();
+    // A timer that is fired by hand can end a correct lease early too.
+    (example.variant() != Variant::NoLeaseMargin && breaks(correct)).then(|| "it breaks without the mistake".to_owned())
+}
+
+#[test]
+fn every_mistake_shows_in_its_example() {
+    let (mut without_example, mut flaws, mut searched) = (Vec::new(), Vec::new(), Vec::new());
+    for protocol in ProtocolName::ALL {
+        for variant in Variant::ALL.into_iter().filter(|variant| protocol.makes(*variant)) {
+            match Example::of(protocol, variant) {
+                None => without_example.push(variant),
+                Some(example) if searched.contains(&example) => {}
+                Some(example) => {
+                    searched.push(example);
+                    flaws.extend(flaw(example).map(|flaw| format!("{protocol:?} {variant:?}: {flaw}")));
+                }
+            }
+        }
+    }
+    assert_eq!(flaws, [""; 0]);
+    assert_eq!(without_example, [Variant::Herd, Variant::NoFencing, Variant::SkipSync], "they break no property");
+}
