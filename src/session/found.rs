@@ -7,8 +7,8 @@ use crate::protocol::zab::Stage;
 use crate::protocol::{Ballot, NodeId, Value};
 use crate::scenario::{Expectation, SlotContent};
 
-/// A log may have thousands of chosen commands.
-const MAX_CHOSEN: usize = 8;
+/// A run may have thousands of chosen commands or watch events.
+const MAX_LISTED: usize = 8;
 
 impl Session {
     /// What was true in place of a failed expectation. Empty if it did not fail.
@@ -52,12 +52,23 @@ impl Session {
                 ToldTimes(id, text.clone(), self.history().times_told(id, text, position).try_into().ok()?)
             }
             Told(id, _) => {
-                self.history().last_told(id, position).map_or(Answered(id, 0), |told| Told(id, told.clone()))
+                let mut told = self.told(id, position);
+                if told.is_empty() {
+                    told = self.found_at(&Answered(id, 0), position)?;
+                }
+                return Some(told);
             }
             Up(id, up) => Up(id, !up),
             Property(property, holds) => Property(property, !holds),
         };
         Some(vec![found])
+    }
+
+    /// A client's last answer, then its recent events.
+    fn told(&self, client: NodeId, position: usize) -> Vec<Expectation> {
+        let answer = self.history().last_told(client, position).cloned();
+        let events = self.history().recent_notifications(client, position).cloned().map(Some);
+        answer.into_iter().chain(events).take(MAX_LISTED).map(|text| Expectation::Told(client, text)).collect()
     }
 
     /// Asks the state, because a view has only the last slots of a long log.
@@ -73,7 +84,7 @@ fn chosen(view: &View) -> Vec<Expectation> {
     });
     let mut all: Vec<_> = all.collect();
     all.dedup();
-    if all.is_empty() { vec![Expectation::NothingChosen] } else { all.split_off(all.len().saturating_sub(MAX_CHOSEN)) }
+    if all.is_empty() { vec![Expectation::NothingChosen] } else { all.split_off(all.len().saturating_sub(MAX_LISTED)) }
 }
 
 fn slot_content(value: &Value) -> SlotContent {

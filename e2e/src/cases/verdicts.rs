@@ -11,6 +11,7 @@ use anyhow::{Result, ensure};
 pub const CASES: &[Case] = cases![
     a_failing_expectation_is_reported_before_playing,
     a_changed_run_marks_its_captions,
+    an_unmet_goal_shows_its_no_break_space,
     a_broken_property_stays_broken,
     a_broken_agreement_is_spelled_out_at_every_width,
 ];
@@ -49,6 +50,15 @@ async fn a_failing_expectation_is_reported_before_playing(lab: Lab) -> Result<()
         stands_at(&page, "100").await?;
     }
     expect_no_violation(&page, "with a failed expectation").await?;
+    lab.calm(&page).await
+}
+
+async fn an_unmet_goal_shows_its_no_break_space(lab: Lab) -> Result<()> {
+    let page = lab.open("index.html").await?;
+    paste_text(&page, "paxos 1\npropose n1 \"a\u{a0}b\"\nrun until chosen \"a b\"").await?;
+    page.click("button", containing("1 expectation fails.")).await?;
+    page.says("run until chosen \"a b\"").await?;
+    page.says("Found: chosen \"a<U+00A0 no-break space>b\"").await?;
     lab.calm(&page).await
 }
 

@@ -1,7 +1,7 @@
 //! The scenario's expectations, and what became of each.
 
 use super::{DialogProps, Modal};
-use crate::scenario::format_expectation;
+use crate::scenario::{format_expectation, reveal_blanks};
 use crate::session::{ExpectationView, Session};
 use crate::sim::Moment;
 use crate::ui::i18n::dialogs::DialogWords;
@@ -49,12 +49,12 @@ fn row(props: &DialogProps, session: &Session, expected: &ExpectationView) -> Ht
     let found: Vec<_> = found.iter().map(|found| format_expectation(found).replacen("expect ", "", 1)).collect();
     html! {
         <li class="expectation">
-            <code>{expected.text.clone()}</code>
+            <code>{reveal_blanks(&expected.text)}</code>
             <span class={classes!("verdict", class)}>{for sign.map(icon)}{verdict}</span>
             if let (Some(false), Some((_, moment))) = (expected.held, expected.judged_at) {
                 <p class="proof with-button">
                     if !found.is_empty() {
-                        <span><b>{VerdictWords::of(props.lang).found}</b>{" "}<code>{found.join(", ")}</code></span>
+                        <span><b>{VerdictWords::of(props.lang).found}</b>{" "}<code>{reveal_blanks(&found.join(", "))}</code></span>
                     }
                     {go_to(props, moment)}
                 </p>
