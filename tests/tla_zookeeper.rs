@@ -255,9 +255,8 @@ fn tlc_agrees_on_the_ends_of_programs() {
     let round_trips = |count| "deliver c1->n1 request, deliver n1->c1 reply, ".repeat(count);
     let start = "fire n1 naming n1, fire c1, deliver c1->n1 connect, deliver n1->c1 connected, propose c1 \"run, ";
     let elected = format!("{start}{}fire c1 silence", round_trips(3));
-    let leaving = |trips| {
-        format!("{start}{}propose c1 \"create, {}fire c1, {}", round_trips(5), round_trips(1), round_trips(trips))
-    };
+    let open = format!("{start}{}deliver c1->n1 request, deliver n1->c1 event, deliver n1->c1 reply, ", round_trips(4));
+    let leaving = |trips| format!("{open}propose c1 \"create, {}fire c1, {}", round_trips(1), round_trips(trips));
     for (typed, way) in [
         (["c1 run election /l", "c1 close"], elected),
         (["c1 run barrier /b 1", "c1 create /b/a"], leaving(4)),
