@@ -9,6 +9,7 @@ use crate::sim::Simulation;
 use crate::world::World;
 
 /// A committed transaction that a leader and a quorum no longer have.
+#[cfg_attr(not(any(feature = "page", feature = "cli")), allow(dead_code))]
 pub(crate) struct LostCommit {
     pub zxid: Zxid,
     pub value: Value,
