@@ -16,14 +16,17 @@ pub const CASES: &[Case] = cases![
 
 const LESSONS: usize = 14;
 
-/// Presses Go on, but only where a reader could: in sight and not covered. Returns the words at the lesson's end.
+/// Presses Go on, but only where a reader could: in sight and not covered. Returns true if it did, or the words at the lesson's end.
 const GO_ON: &str = "
     const reachable = (one) => {
         const box = one?.getBoundingClientRect();
         return box && one.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2));
     };
     const [goOn, end] = ['.go-on', '.over .button'].map((one) => document.querySelector(one));
-    if (reachable(goOn)) goOn.click();
+    if (reachable(goOn)) {
+        goOn.click();
+        return true;
+    }
     return !goOn && reachable(end) && document.querySelector('.over p').textContent";
 
 /// Sets the highest speed at which playing still stops at captions.
@@ -37,7 +40,13 @@ async fn hurry(page: &Page) -> Result<()> {
 }
 
 async fn play_lesson(page: &Page, number: usize) -> Result<()> {
-    let end = page.until(&format!("lesson {number} ends"), GO_ON).await?;
+    // Each caption gets its own deadline: on a busy machine a whole lesson may outlast one.
+    let end = loop {
+        let seen = page.until(&format!("lesson {number} comes to a caption or its end"), GO_ON).await?;
+        if seen.is_string() {
+            break seen;
+        }
+    };
     ensure!(
         end.to_string().contains(&format!("Lesson {number} of {LESSONS} finished.")),
         "lesson {number} ends with {end}"
