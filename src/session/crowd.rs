@@ -28,18 +28,19 @@ impl Session {
         self.view_from(other.as_ref().unwrap_or(&self.cursor), most_messages)
     }
 
-    /// Like [`Session::play_to`], but stops once more than `most_events` have passed, even within a tick.
-    /// Returns whether it got there.
-    pub fn play_towards(&mut self, tick: u64, most_events: usize) -> bool {
-        let (goal, limit) = (Moment::after_tick(tick), self.cursor.position.saturating_add(most_events));
-        while self.branch().event_count() <= limit && self.branch_mut().advance(goal) {}
-        let arrives = self.branch().reel.position_at(goal) <= limit;
-        match arrives {
-            true => self.seek(goal),
-            // The cursor stops at the frontier if it can, so that a command opens no branch.
-            false => self.seek_position(limit + 1),
+    /// Like [`Session::play_to`], but stops early, even within a tick, once it has simulated `most_work` new events and
+    /// sends. Returns whether it got there.
+    pub fn play_towards(&mut self, tick: u64, most_work: usize) -> bool {
+        let work = |session: &Self| session.history().event_count() + session.history().message_count();
+        let (goal, before) = (Moment::after_tick(tick), work(self));
+        while self.branch_mut().advance(goal) {
+            if work(self) - before >= most_work.max(1) {
+                self.seek_position(usize::MAX);
+                return false;
+            }
         }
-        arrives
+        self.seek(goal);
+        true
     }
 
     /// Is anything due after the cursor?
@@ -54,12 +55,28 @@ mod tests {
     use crate::scenario::parse;
 
     #[test]
+    fn the_recent_past_of_a_crowd_is_replayed_exactly() {
+        let mut run = Session::new(parse("paxos 1\nprotocol zab\nnodes 50").expect("a scenario"));
+        let mut seen = Vec::new();
+        while !run.play_towards(32, 7_000) {
+            seen.push((run.moment(), run.digest()));
+        }
+        assert!(seen.len() > 3);
+        for (moment, digest) in seen {
+            run.seek(moment);
+            assert_eq!(run.digest(), digest, "at {moment}");
+        }
+    }
+
+    #[test]
     fn a_crowd_is_played_in_slices_and_shown_as_a_sample() {
         let mut sliced = Session::new(parse("paxos 1\nprotocol zab\nnodes 20").expect("a scenario"));
         let mut whole = sliced.clone();
         whole.play_to(30);
         let slices = (0..1_000).take_while(|_| !sliced.play_towards(30, 50)).count();
-        assert_eq!(slices, whole.view().position / 51);
+        // The last event of a slice sends at most 19 messages.
+        let work = whole.history().event_count() + whole.history().message_count();
+        assert!((work / 70..=work / 50).contains(&slices));
         assert_eq!((sliced.moment(), sliced.digest()), (whole.moment(), whole.digest()));
 
         let all = whole.view();

@@ -51,7 +51,7 @@ pub struct Simulation<P: Protocol> {
     pub(crate) flights: ChunkedMap<u32, SharedFlight<P>>,
     /// What [`Simulation::flights`] returns. It is built on request and dropped at the next event.
     flat_flights: OnceLock<Map<u32, SharedFlight<P>>>,
-    next_flight: u32,
+    pub(super) next_flight: u32,
     sends: Sends,
     pub(super) timers: Map<(NodeId, P::Timer), ArmedTimer>,
     timer_counts: Map<(NodeId, P::Timer), u32>,

@@ -8,9 +8,15 @@ use std::sync::Arc;
 /// The most events that a branch may have: what bounds its memory. (A log of 100,000 commands on three servers has about a million.)
 pub const MAX_EVENTS: usize = 1_500_000;
 
-/// So many events are a block. A keyframe is kept at the start of a block, unless more messages are under way than events came since the last: so all keyframes
-/// together take room in proportion to what has happened.
+/// So many events are a block. A keyframe is kept at the start of a block, unless the messages under way far
+/// outnumber the events and sends since the last one. So all keyframes together take room in proportion to what has happened.
 pub const KEYFRAME_EVENTS: usize = 128;
+
+/// Where keyframes are far apart, the timeline also keeps this many recent states, because the page looks just behind
+/// the frontier in every frame.
+const RECENT_STATES: usize = 6;
+/// The number of events and sends between two recent states.
+const RECENT_STATE_WORK: usize = 4_096;
 
 /// The block from whose start the state after so many events is simulated again: with its last step, so that this one is known too.
 pub fn block_before(position: usize) -> usize {
@@ -37,6 +43,8 @@ pub struct Timeline<P: Protocol> {
     script: Arc<[Entry]>,
     /// States at the starts of blocks, by the number of the block.
     keyframes: Vec<(usize, Arc<Simulation<P>>)>,
+    /// See [`RECENT_STATES`].
+    recent: Vec<(usize, Arc<Simulation<P>>)>,
     /// The state at the end of the block that was simulated again last, by the number of the next: who reads on begins there.
     read_to: RefCell<Option<(usize, Simulation<P>)>>,
     moments: Vec<Moment>,
@@ -68,6 +76,7 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         Self {
             script: script.into(),
             keyframes: Vec::new(),
+            recent: Vec::new(),
             read_to: RefCell::default(),
             moments: Vec::new(),
             last: None,
@@ -107,7 +116,8 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
             return None;
         }
         let last = self.keyframes.partition_point(|(kept, _)| *kept <= block).checked_sub(1)?;
-        let (kept, keyframe) = &self.keyframes[last];
+        let recent = self.recent.iter().rfind(|(kept, _)| (self.keyframes[last].0..=block).contains(kept));
+        let (kept, keyframe) = recent.unwrap_or(&self.keyframes[last]);
         let read_to = self.read_to.borrow();
         let nearer = read_to.as_ref().filter(|(read, _)| (*kept..=block).contains(read));
         let (from, mut state) = nearer.cloned().unwrap_or_else(|| (*kept, Simulation::clone(keyframe)));
@@ -182,10 +192,22 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
 
     /// Keeps the frontier, if it is time for a keyframe.
     fn keep(&mut self) {
-        let (block, last) = (self.moments.len() / KEYFRAME_EVENTS, self.keyframes.last().map_or(0, |(kept, _)| *kept));
-        let since = self.moments.len() - last * KEYFRAME_EVENTS;
-        if self.moments.len().is_multiple_of(KEYFRAME_EVENTS) && since >= self.frontier.flights.len() {
+        if !self.moments.len().is_multiple_of(KEYFRAME_EVENTS) {
+            return;
+        }
+        let block = self.moments.len() / KEYFRAME_EVENTS;
+        let work_since = |states: &[(usize, Arc<Simulation<P>>)]| {
+            states.last().map_or(usize::MAX, |(kept, state)| {
+                (block - kept) * KEYFRAME_EVENTS + (self.frontier.next_flight - state.next_flight) as usize
+            })
+        };
+        if work_since(&self.keyframes) >= self.frontier.flights.len() / 2 {
             self.keyframes.push((block, Arc::new(self.frontier.clone())));
+        } else if work_since(&self.keyframes).min(work_since(&self.recent)) >= RECENT_STATE_WORK {
+            if self.recent.len() == RECENT_STATES {
+                self.recent.remove(0);
+            }
+            self.recent.push((block, Arc::new(self.frontier.clone())));
         }
     }
 
@@ -288,6 +310,7 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
             frontier.set_script_position(first.place, first.base_before);
         }
         self.reached.retain(|reached| reached.place < frontier.next_entry());
+        self.recent.clear();
         self.keyframes.retain(|(kept, _)| *kept <= position / KEYFRAME_EVENTS);
         self.read_to.take();
         self.moments.truncate(position);

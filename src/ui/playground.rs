@@ -29,8 +29,8 @@ use yew::UseReducerDispatcher;
 
 /// A rush looks at the clock after so many ticks.
 const RUSH_TICKS: u64 = 100;
-/// A tick of a large cluster can have tens of thousands of events. The page plays about this many at a time.
-const SLICE_EVENTS: usize = 4_000;
+/// A tick of a large cluster can have tens of thousands of events. The page plays this many events and sends at a time.
+const SLICE_WORK: usize = 8_000;
 
 /// A dialog is gone by then.
 const FOCUS_AFTER_MILLISECONDS: i32 = 60;
@@ -301,7 +301,7 @@ impl Playground {
 
     /// Plays one slice of what is due up to this tick. Returns whether that was all.
     pub(super) fn play_towards(&self, tick: u64) -> bool {
-        let arrived = self.session(|session| session.play_towards(tick.max(session.moment().tick), SLICE_EVENTS));
+        let arrived = self.session(|session| session.play_towards(tick.max(session.moment().tick), SLICE_WORK));
         self.refresh(Change::Moved);
         arrived
     }
@@ -312,7 +312,7 @@ impl Playground {
         let more = self.session(|session| {
             loop {
                 let now = session.moment().tick;
-                let arrived = session.play_towards(tick.min(now + RUSH_TICKS), SLICE_EVENTS);
+                let arrived = session.play_towards(tick.min(now + RUSH_TICKS), SLICE_WORK);
                 let more = session.is_anything_due();
                 if !more || (arrived && session.moment().tick >= tick) || platform::now() > until {
                     return more;

@@ -363,7 +363,7 @@ fn nodes(props: &SceneProps, ring: &Ring) -> Html {
 }
 
 /// Of more messages than this, the stage draws a sample.
-pub(super) const MOST_DRAWN: usize = 1_000;
+pub(super) const MOST_DRAWN: usize = 500;
 
 fn sample_note(props: &SceneProps) -> Html {
     let (drawn, all) =

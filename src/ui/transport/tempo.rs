@@ -9,6 +9,7 @@ use crate::session::{History, View};
 use crate::sim::{Moment, Run};
 use crate::ui::i18n::Lang;
 use crate::ui::inspector::sentences;
+use crate::ui::stage::MOST_DRAWN;
 use crate::ui::store::Shown;
 
 /// What time does once a step is shown.
@@ -122,7 +123,9 @@ impl Stops {
 pub fn tempo_after(events: std::ops::Range<usize>, history: History<'_>, view: &View, stops: &Stops) -> Tempo {
     // Of many events at once nobody reads any.
     const MOST: usize = 8;
-    let last = events.rev().take(MOST).filter_map(|place| history.event(place));
+    // In a crowd, explaining any event but the last replays much of the run.
+    let most = if view.messages.len() > MOST_DRAWN / 4 { 1 } else { MOST };
+    let last = events.rev().take(most).filter_map(|place| history.event(place));
     let weights = last.map(|event| {
         let told = sentences(Lang::En, &event, history, view);
         told.first().map_or(0, |sentence| sentence.weight)
