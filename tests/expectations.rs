@@ -42,6 +42,7 @@ fn a_failure_says_what_was_found() {
         ("expect c2 told \"Expired\"", "c2 was told \"v1\"; its latest events: "),
         ("expect c1 told \"NodeDataChanged /a\"", "its latest events: \"SyncConnected\""),
         ("expect c2 told \"v1\" 2 times", "c2 was told that 1 time"),
+        ("propose c2 \"get /a\"\nexpect c2 told \"NodeDataChanged /a\"", "its latest events: \"SyncConnected\""),
         ("expect c2 answered 2", "c2 has answers to 1 of 1 commands"),
         ("expect n1 absent \"/lock\"", "n1 has the node \"/lock\""),
         ("expect n1 exists \"/b\"", "n1 has no node \"/b\""),

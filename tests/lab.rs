@@ -419,7 +419,7 @@ deliver n1->n2 accept 1.n1";
     let vote = "n2 accepts “red” in 1.n1. It has promised 1.n3, which is higher, and should refuse. It votes without looking: the \
                 mistake “votes below the promise”.";
     assert!(all.contains(vote), "{all}");
-    assert!(last_words(&head, body).ends_with("That it stays the only one is not sure here."));
+    assert!(last_words(&head, body).ends_with("Here that does not rule out another chosen value."));
 }
 
 #[test]

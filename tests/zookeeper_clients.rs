@@ -30,7 +30,7 @@ fn a_closing_client_never_returns_to_its_session() {
 fn an_attempt_to_reconnect_gets_its_share_of_the_session_time() {
     for (head, limit) in [("nodes 3", 80), ("nodes 5\nsession 500", 100)] {
         let body = r#"pause n2 1000; break c1--n1; run 600; expect n3 exists "/me""#;
-        play(head, body);
+        assert!(play(head, body).contains("c1 gives up its attempt to connect to n2"));
         let mut run = session(&scenario(head, body));
         run.play_out();
         let first = |wait| {
@@ -45,6 +45,7 @@ fn an_attempt_to_reconnect_gets_its_share_of_the_session_time() {
 #[test]
 fn a_large_healthy_cluster_opens_sessions_with_the_default_settings() {
     play("nodes 9", r#"expect c1 told "Created /me""#);
+    play("timeout 100\nset latency 25\nrun 600", r#"expect c1 told "Created /me""#);
 }
 
 #[test]
@@ -103,6 +104,16 @@ fn only_the_last_deletion_at_a_barrier_wakes_several_clients() {
         assert!(woken[0] > 1 && woken[1..].iter().all(|count| *count <= 1), "{woken:?}");
         assert!(!transcript.contains("NodeChildrenChanged"));
     }
+}
+
+#[test]
+fn a_program_still_creates_its_path_after_an_expired_session() {
+    play("", r#"isolate c1; propose c1 "run lock /l 30 /d"; run 500; heal; run until n1 store "/d=c1""#);
+}
+
+#[test]
+fn the_end_of_a_sync_is_explained() {
+    assert!(play("", r#"propose c1 "sync /"; run 100"#).contains("n1 completes the sync of c1"));
 }
 
 #[test]

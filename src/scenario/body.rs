@@ -6,6 +6,7 @@ use super::ast::{Settings, What};
 use super::cursor::{Cursor, Fault, Read};
 use super::error::{BODY_WORDS, Expected, Problem, Quantity, TextRole};
 use super::limits::{MAX_CAPTION_CHARS, MAX_CRASH_AFTER, MAX_RUN_TICKS};
+use super::reveal_blanks;
 use crate::protocol::synod::Learning;
 use crate::protocol::{Kind, Label, NodeId, ProtocolName, Roster, TimerName, Value};
 use crate::sim::{Command, Link, MAX_SPAN_TICKS, MessageName, Moment, Run};
@@ -356,7 +357,11 @@ impl<'s> BodyReader<'s> {
         if self.settings.protocol != ProtocolName::ZooKeeper {
             return Ok(());
         }
+        let revealed = reveal_blanks(line.as_str());
         let problem = |refused| match refused {
+            Refused::Said(lines) if revealed != line.as_str() => {
+                Problem::NoCommand(format!("{} ({revealed})", lines.join("; ")))
+            }
             Refused::Said(lines) => Problem::NoCommand(lines.join("; ")),
             Refused::LeftOut(name) => Problem::CommandLeftOut(name),
         };

@@ -15,7 +15,8 @@ use std::rc::Rc;
 
 /// So many blocks are kept as they look, and fewer if more messages set out in them than these.
 const MOST_BLOCKS: usize = 64;
-const MOST_MESSAGES: usize = 50_000;
+/// Enough for the 1,500 events that the diagram shows of 99 nodes, if each event is a broadcast.
+const MOST_MESSAGES: usize = 200_000;
 
 /// The end of a message that is under way.
 const NONE_YET: u32 = u32::MAX;

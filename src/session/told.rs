@@ -49,11 +49,13 @@ impl ToldIndex {
         newest_first(&self.answers, client, place).next().map(|(_, answer)| answer)
     }
 
-    /// The client's latest notification and all others since its last command, newest first.
+    /// The client's notifications since its last command and its current session state, newest first.
     pub fn recent_notifications(&self, client: NodeId, place: usize) -> impl Iterator<Item = &Value> {
         let since = newest_first(&self.commands, client, place).next().map_or(0, |(at, ())| at);
-        let mut all = newest_first(&self.notifications, client, place);
-        all.next().into_iter().chain(all.take_while(move |(at, _)| *at >= since)).map(|(_, text)| text)
+        let all = move || newest_first(&self.notifications, client, place);
+        // Only watch events name a path.
+        let state = all().find(|(_, text)| !text.as_str().contains('/')).filter(|(at, _)| *at < since);
+        all().take_while(move |(at, _)| *at >= since).chain(state).map(|(_, text)| text)
     }
 
     /// Does `expect CLIENT told TEXT` hold at the frontier? An event hides no answer, and an answer hides no event.

@@ -528,7 +528,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         }
         // A real session lasts thousands of round trips, and ours a dozen. With seven servers and the default
         // settings, the share alone would end every attempt before a healthy cluster can commit a new session.
-        let FaultProfile { latency, disk, .. } = &self.setup.profile;
+        let FaultProfile { latency, disk, .. } = &self.profile;
         let writes = disk.map_or(0, |disk| 2 * u64::from(disk.high_ticks));
         share.max(connected.min(HOPS_TO_OPEN_A_SESSION * u64::from(latency.high_ticks) + writes))
     }

@@ -154,16 +154,16 @@ impl fmt::Display for Disorder {
             }
             Disorder::NoQuorum(one, servers) => write!(f, "{one}, which only {} of them have", servers.len()),
             Disorder::DoneTwice(one, other) => write!(f, "{one}, and {other}: twice the same"),
-            Disorder::Overwritten(one, other) => write!(f, "a client was told of {one}, and {other}"),
+            Disorder::Overwritten(one, other) => write!(f, "{one} and tells its client, but {other}"),
             Disorder::Forgotten(one, later) => write!(
                 f,
-                "a client was told of {one}, and {} became the primary of epoch {} with {} transactions",
+                "{one} and tells its client, but {} became the primary of epoch {} with {} transactions",
                 later.primary, later.epoch, later.history
             ),
             Disorder::Lost(one, Some(leader)) => {
-                write!(f, "a client was told of {one}, and {leader} leads a quorum without it")
+                write!(f, "{one} and tells its client, but {leader} leads a quorum without it")
             }
-            Disorder::Lost(one, None) => write!(f, "a client was told of {one}, and no disk has it any more"),
+            Disorder::Lost(one, None) => write!(f, "{one} and tells its client, but no disk has it any more"),
         }
     }
 }

@@ -565,6 +565,7 @@ impl Program {
     pub fn ended(&mut self, says: &mut impl FnMut(Says)) -> Deed {
         says(Says::BeginsAnew);
         match self.stage.clone() {
+            Stage::Prepares(_) => self.prepare(),
             Stage::Writes => self.write(),
             Stage::Takes(path, data) | Stage::TakesAgain(path, data) => self.take(Stage::TakesAgain(path, data)),
             _ => {

@@ -129,7 +129,10 @@ impl Server<Tree> {
             Talk::Synced { client, number } => {
                 let is_it = |queued: &Queued| queued.number == number;
                 match self.desk.visits.get(&client).and_then(|visit| visit.queue.first()).is_some_and(is_it) {
-                    true => self.answer_first(config, client, Answer::Ok, out),
+                    true => {
+                        out.explain(because(Reason::CompletesSync { client }));
+                        self.answer_first(config, client, Answer::Ok, out);
+                    }
                     false => out.explain(super::zab::Reason::Stale { from }),
                 }
             }

@@ -224,6 +224,11 @@ pub enum Reason {
         /// The leader.
         leader: NodeId,
     },
+    /// The leader has answered a sync, and the server answers its client.
+    CompletesSync {
+        /// The client.
+        client: NodeId,
+    },
     /// It tells a client of a change, before anybody is answered from the tree that has it.
     TellsWatcher {
         /// Whom.

@@ -407,7 +407,7 @@ fn times() {
     check("paxos 1\nat 5+2 run to 5+1", &format!("line 2, column 15: time 5+1 {over} 5+2."));
     check("paxos 1\nrun to 5+2\nat 5+1 run", &format!("line 3, column 4: time 5+1 {over} 5+2."));
     check_body("run to", "column 7: the line ends too early. Expected a moment (58 or 58+2).");
-    check_body("run on", "column 5: “on” is out of place. Expected a number (30), to or the end of the line.");
+    check_body("run on", "column 5: “on” is out of place. Expected a number (30), to, until or the end of the line.");
     check("paxos 1\nrun 10\nat 9 run", &format!("line 3, column 4: time 9 {over} 10."));
     check("paxos 1\nat 9 run\nbranch from 1 at 5+2\nat 5 run", &format!("line 4, column 4: time 5 {over} 5+2."));
 }

@@ -4,7 +4,7 @@ use super::explain::{Gaps, Sentence, Tell};
 use super::rules::{Rule, ZooKeeperRule};
 use super::state::Rows;
 use crate::protocol::zab::Zxid;
-use crate::protocol::zookeeper::{Reason, Refusal};
+use crate::protocol::zookeeper::{Left, Reason, Refusal};
 use crate::protocol::{NodeId, Variant};
 use crate::session::{ClientView, ProgramView, ServerView};
 use crate::ui::i18n::Lang;
@@ -55,6 +55,7 @@ impl Tell<'_> {
             | Reason::Reads { .. }
             | Reason::Waits { .. }
             | Reason::AsksSync { .. }
+            | Reason::CompletesSync { .. }
             | Reason::TellsWatcher { .. }
             | Reason::HearsName { .. }
             | Reason::RestoresPersistentWatches { .. }
@@ -78,7 +79,8 @@ impl Tell<'_> {
                 self.zk((words.prints_nothing, words.prints_nothing_why), &[], Library, 0, 50)
             }
             Reason::Keeps { request } => {
-                self.unless_unsure(self.zk((words.keeps, words.keeps_why), &[("request", request)], Library, 1, 60))
+                let told = self.zk((words.keeps, words.keeps_why), &[("request", request)], Library, 1, 60);
+                if self.variants.has(Variant::RetryLost) { self.unless_unsure(told) } else { told }
             }
             Reason::Asks { request, server, .. } => {
                 let gaps: Gaps<'_> = &[("request", request), ("server", server)];
@@ -114,6 +116,9 @@ impl Tell<'_> {
                 self.zk((words.connects, why), &[("server", server)], Library, 4, 60)
             }
             Reason::IsOver { .. } => self.zk((words.is_over, words.is_over_why), &[], Library, 0, 90),
+            Reason::LosesConnection { server, was_up: false, left: Left::Silent, .. } => {
+                self.zk((words.attempt_timed_out, words.attempt_timed_out_why), &[("server", server)], Library, 4, 85)
+            }
             Reason::LosesConnection { server, was_up, failed, .. } => {
                 let why = match failed {
                     0 if self.has_session() => words.loses_why,
@@ -219,6 +224,9 @@ impl Tell<'_> {
             Reason::AsksSync { client, leader } => {
                 let gaps: Gaps<'_> = &[("client", client), ("leader", leader)];
                 self.zk((words.asks_sync, words.asks_sync_why), gaps, Serve, 2, 65)
+            }
+            Reason::CompletesSync { client } => {
+                self.zk((words.sync_done, words.sync_done_why), &[("client", client)], Serve, 2, 60)
             }
             Reason::TellsWatcher { client, event } => {
                 let gaps: Gaps<'_> = &[("client", client), ("event", event)];

@@ -198,6 +198,7 @@ HearEvent(p, path) ==
    tries. *)
 BeginAgain(p) ==
   CASE p.stage.is = "writes" -> WriteDown(p)
+    [] p.stage.is = "prepares" -> MakeReady(p, p.stage.needed)
     [] p.stage.is \in {"takes", "takes again"} -> TakeOut(p, "takes again", p.stage.path, p.stage.data)
     [] OTHER -> Join([p EXCEPT !.own = <<>>, !.mayHaveTwo = FALSE])
 
