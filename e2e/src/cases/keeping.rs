@@ -330,7 +330,7 @@ async fn a_check_after_a_failure_works(lab: Lab) -> Result<()> {
         page.says("The checker could not be loaded.").await?;
         site.mend();
         page.click("button", "Try again").await?;
-        page.says("no property is broken in any").await.with_context(|| format!("after {part} had failed"))?;
+        page.says("none breaks what was asked about").await.with_context(|| format!("after {part} had failed"))?;
     }
     Ok(())
 }
