@@ -1,6 +1,6 @@
 //! Led by the hand: captions that wait, the end of a run, the path, what a term means, and the ways about a phone.
 
-use super::person::{heard, listen, moment, open_dialog, press_on, stands_at, step_to, tick, until_tick};
+use super::person::{heard, listen, moment, open_dialog, press_on, stands_at, step_to, until_tick};
 use crate::axe::expect_no_violation;
 use crate::browser::Want;
 use crate::cases;
@@ -74,7 +74,7 @@ async fn whoever_does_not_want_to_wait_is_not_stopped(lab: Lab) -> Result<()> {
         "return document.body.innerText.includes('This run is over.') || document.querySelector('.go-on')",
     )
     .await?;
-    ensure!(tick(&page).await? == 110, "it was stopped at {}", moment(&page).await?);
+    stands_at(&page, super::person::FIRST_END).await?;
     lab.calm(&page).await
 }
 

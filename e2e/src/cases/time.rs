@@ -43,7 +43,7 @@ async fn space_plays_to_the_decision(lab: Lab) -> Result<()> {
     until_tick(&page, 110).await?;
     heard(&page, "This run is over.").await?;
     page.find("button", "Play").await?;
-    ensure!(tick(&page).await? == 110, "the run ends at {}", moment(&page).await?);
+    stands_at(&page, FIRST_END).await?;
     let told = told(&page).await?;
     ensure!(
         told.len() >= 3,
