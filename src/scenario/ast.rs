@@ -1,4 +1,4 @@
-//! A scenario as data. Its text is read by [`parse`](super::parse) and written by [`format`](super::format).
+//! The syntax tree of a scenario, produced by [`parse`](super::parse) and written by [`format`](super::format).
 
 use super::checked::Checked;
 use crate::check::Allowance;
@@ -9,7 +9,7 @@ use crate::protocol::{Ballot, Membership, NodeId, ProtocolName, Quorums, Roster,
 use crate::sim::{Command, Load, Moment, Run, Share, Span};
 use crate::world::Property;
 
-/// A text in both languages; at least one of them is written.
+/// A text in English, Chinese or both.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct Bilingual {
     /// English.
@@ -18,98 +18,94 @@ pub struct Bilingual {
     pub zh: Option<String>,
 }
 
-/// A whole scenario.
+/// A cluster's settings and a script to run on it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Scenario {
-    /// Its title.
     pub title: Bilingual,
-    /// What it is about, in a sentence or two.
+    /// A description of one or two sentences.
     pub about: Bilingual,
-    /// The cluster and the network.
     pub settings: Settings,
-    /// What searches of it came to, the earliest first.
+    /// Saved search results, oldest first.
     pub checked: Vec<Checked>,
     /// Comment lines before the first setting, without their `#`.
     pub head_comments: Vec<String>,
-    /// What happens, in order: the first branch.
+    /// The script of the first branch.
     pub body: Vec<Item>,
-    /// Further branches, each from an earlier one.
+    /// Further branches, each forking from an earlier one.
     pub branches: Vec<BranchSection>,
 }
 
-/// The cluster and the network.
+/// The configuration of the cluster and the network.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Settings {
-    /// What the nodes do.
     pub protocol: ProtocolName,
-    /// How many nodes, clients not counted.
+    /// The number of nodes, excluding clients.
     pub node_count: u8,
-    /// How many clients, of a protocol that keeps a log.
+    /// Log protocols only.
     pub client_count: u8,
-    /// How many of the nodes only observe, under Zab: the last ones.
+    /// Zab: the number of observers, which are the highest-numbered nodes.
     pub observer_count: u8,
-    /// How servers come to a leader, under Zab.
+    /// Zab's leader election method.
     pub election: Election,
-    /// In how many slots beyond what it knows to be chosen a leader proposes.
+    /// The maximum number of slots that a leader proposes beyond its chosen prefix.
     pub window: u8,
-    /// How long a log grows before a snapshot takes its place, in slots; never, if nothing is said.
+    /// The number of slots between snapshots, or `None` for no snapshots.
     pub snapshot_every: Option<u32>,
-    /// Who votes may change, by commands in the log (`+n4`, `-n2`), which hold so many slots further on; and how many vote at the start, the first ones. Never, if
-    /// nothing is said.
+    /// Enables membership changes through log commands such as `+n4` and `-n2`.
     pub membership: Option<Membership>,
-    /// A leader asks for a lease, and while it holds one answers reads from its own state.
+    /// Whether leaders acquire leases and answer reads locally.
     pub lease: bool,
-    /// What every client asks for by itself, if they do.
+    /// The requests that each client generates automatically.
     pub load: Option<Load>,
-    /// How far the clocks of nodes go wrong, either way.
+    /// The maximum clock drift in either direction.
     pub drift: Share,
-    /// How many acceptors each phase needs, unless `half-quorum` says otherwise: see [`Settings::effective_quorums`].
+    /// The configured quorum sizes. See [`Settings::effective_quorums`] for the sizes in effect.
     pub quorums: Quorums,
     /// The nodes that propose; sorted, never empty.
     pub proposers: Vec<NodeId>,
-    /// The seed of every draw.
+    /// The seed of all random choices.
     pub seed: u64,
-    /// Of every link, in ticks.
+    /// The latency of every network link, in ticks.
     pub latency: Span,
-    /// Of messages that get lost.
+    /// The probability that a message is lost.
     pub loss: Share,
-    /// Of messages that arrive twice.
+    /// The probability that a message is duplicated.
     pub duplication: Share,
-    /// Messages are signed: what was altered on its way is thrown away.
+    /// Whether messages are signed, so that receivers discard altered ones.
     pub signed: bool,
-    /// How long a disk takes to write what a server logs, in ticks; no time, if nothing is said.
+    /// The latency of a log write in ticks, or `None` for instant writes.
     pub disk: Option<Span>,
-    /// How long a proposer gives a ballot, in ticks: one wait that covers both phases, from the prepares until something is learned.
+    /// A proposer's timeout for one ballot, covering both phases.
     pub timeout_ticks: u32,
-    /// How long a client of ZooKeeper wants its session to live of which nothing is heard, in ticks: see [`Settings::negotiated_session_ticks`].
+    /// The session timeout that ZooKeeper clients request. See [`Settings::negotiated_session_ticks`].
     pub session_ticks: u32,
-    /// How long it waits after a refusal, in ticks: drawn from this range, which doubles with each attempt, up to eightfold.
+    /// The range of a proposer's wait after a refusal, in ticks. It doubles with each attempt, up to a factor of eight.
     pub backoff: Span,
-    /// How the decision gets around.
+    /// How nodes learn the decision.
     pub learning: Learning,
-    /// Mistakes that are switched on.
+    /// The enabled mistakes.
     pub variants: Variants,
-    /// What a search may do beyond the commands.
+    /// The ballots and faults that a search may add to the script.
     pub allow: Allowance,
-    /// Nothing moves unless commanded.
+    /// Whether events happen only on command.
     pub manual: bool,
-    /// Whoever plays it is not stopped at its captions.
+    /// Whether playback continues through captions instead of pausing.
     pub captions_pass: bool,
-    /// The same lines are played beside, in another way.
+    /// The comparison run, if any.
     pub beside: Option<Beside>,
 }
 
-/// In which way the same lines are played beside.
+/// How the comparison run differs from the main run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Beside {
-    /// `beside zab`: under another protocol that keeps a log.
+    /// `beside zab`: uses another log protocol.
     Protocol(ProtocolName),
-    /// `beside apply-twice`: with this mistake the other way.
+    /// `beside apply-twice`: toggles this mistake.
     Variant(Variant),
 }
 
 impl Beside {
-    /// Its word in scenarios.
+    /// Returns the keyword used in scenarios.
     pub fn word(self) -> &'static str {
         match self {
             Beside::Protocol(protocol) => protocol.word(),
@@ -118,33 +114,33 @@ impl Beside {
     }
 }
 
-/// A branch: it shares everything with its parent up to a moment, and then goes its own way.
+/// A branch that shares its parent's history up to a fork.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct BranchSection {
     /// The parent: 1 is the body, 2 the first branch section, and so on.
     pub parent: usize,
-    /// Where it leaves the parent.
+    /// The moment of the fork.
     pub from: Moment,
-    /// What happens in it from there on.
+    /// The script after the fork.
     pub body: Vec<Item>,
-    /// Its line, from 1 (0 where it was not parsed).
+    /// The 1-based line number, or 0 if the section was not parsed from text.
     pub line: u32,
 }
 
 /// One line of the body.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Item {
-    /// When; without it, right after the line before (at the head of a branch, right after the fork).
+    /// The line's time. An untimed line runs right after the previous line, or right after the fork if it starts a
+    /// branch.
     pub at: Option<Moment>,
-    /// What.
     pub what: What,
-    /// Its line, from 1 (0 where it was not parsed). Not part of the scenario's identity: see [`Scenario::without_lines`].
+    /// The 1-based line number, or 0 if the item was not parsed from text. See [`Scenario::without_lines`].
     pub line: u32,
 }
 
 impl Item {
-    /// How far the run has come at least after this line, if it had come so far before. Where a `run` without a number ends cannot be told. A line
-    /// that is timed before what the lines above it reach is an error in a text.
+    /// Returns a lower bound on the time after this line, given the bound `reached` before it. An open-ended `run` adds
+    /// nothing. The parser rejects a later line that is timed before this bound.
     pub fn reaches(&self, reached: Moment) -> Moment {
         let start = self.at.unwrap_or(reached);
         match &self.what {
@@ -155,35 +151,32 @@ impl Item {
     }
 }
 
-/// What a line of the body says.
+/// A script line without its time.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum What {
-    /// Something is done.
     Command(Command),
-    /// Time passes: so long, or until nothing is due any more.
+    /// Lets time pass.
     Run(Run),
-    /// A caption comes into force.
     Caption(Bilingual),
-    /// Something has to be true now.
     Expect(Expectation),
     /// A comment line, without its `#`.
     Comment(String),
-    /// `run until c1 answered 2`: time passes until an expectation holds, and at most as long as for a bare `run`.
+    /// `run until c1 answered 2`: lets time pass until the goal holds, but no longer than a bare `run`.
     RunUntil(Expectation),
 }
 
-/// Something that has to be true.
+/// An assertion about the state of a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Expectation {
-    /// `expect chosen "blue"`: by the ledger.
+    /// `expect chosen "blue"`. Reads the ledger.
     Chosen(Value),
-    /// `expect nothing chosen`: by the ledger.
+    /// `expect nothing chosen`. Reads the ledger.
     NothingChosen,
     /// `expect n2 learned "blue"`, `expect n2 learned nothing`.
     Learned(NodeId, Option<Value>),
-    /// `expect n2 promised 3.n1`, `expect n2 promised nothing`. Of a node that is down: what its disk holds.
+    /// `expect n2 promised 3.n1`, `expect n2 promised nothing`. Reads the disk if the node is down.
     Promised(NodeId, Option<Ballot>),
-    /// `expect n2 accepted 1.n1 "blue"`, `expect n2 accepted nothing`. Of a node that is down: what its disk holds.
+    /// `expect n2 accepted 1.n1 "blue"`, `expect n2 accepted nothing`. Reads the disk if the node is down.
     Accepted(NodeId, Option<(Ballot, Value)>),
     /// `expect n3 leads 2.n3`, `expect n3 leads nothing`.
     Leads(NodeId, Option<Ballot>),
@@ -191,17 +184,17 @@ pub enum Expectation {
     Up(NodeId, bool),
     /// `expect agreement holds`, `expect votes-safe broken`.
     Property(Property, bool),
-    /// `expect slot 3 chosen "x=1"`, `expect slot 3 chosen no-op`, `expect slot 3 chosen nothing`: by the ledger.
+    /// `expect slot 3 chosen "x=1"`, `expect slot 3 chosen no-op`, `expect slot 3 chosen nothing`. Reads the ledger.
     Slot(Slot, SlotContent),
-    /// `expect n2 applied 4`: the first four slots, and no more.
+    /// `expect n2 applied 4`: the server has applied exactly four slots.
     Applied(NodeId, Slot),
-    /// `expect n2 store "x=1"`, `expect n2 store "x="`: what a key holds.
+    /// `expect n2 store "x=1"`, `expect n2 store "x="`: the value of a key.
     Store(NodeId, Value),
-    /// `expect c1 answered 2`: so many of what it asked for.
+    /// `expect c1 answered 2`: the number of answered requests.
     Answered(NodeId, u32),
-    /// `expect c1 told "1"`, `expect c1 told nothing`: its last answer, or a recent event of ZooKeeper.
+    /// `expect c1 told "1"`, `expect c1 told nothing`: the client's last answer or a recent ZooKeeper notification.
     Told(NodeId, Option<Value>),
-    /// `expect beside …`: of the run beside.
+    /// `expect beside …`: applies to the comparison run.
     Beside(Box<Expectation>),
     /// `expect n2 exists "/lock"`, `expect n2 absent "/lock"`: whether the server's tree has the node.
     Exists(NodeId, Value, bool),
@@ -209,24 +202,23 @@ pub enum Expectation {
     ToldTimes(NodeId, Value, u32),
 }
 
-/// What is chosen in a slot.
+/// The expected content of a slot.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum SlotContent {
-    /// Nothing.
+    /// The slot is undecided.
     Nothing,
-    /// A no-op.
     NoOp,
-    /// A client's command, whoever asked for it.
+    /// A command from any client.
     Operation(Value),
 }
 
 impl Settings {
-    /// What holds where a scenario of the Synod protocol says nothing else, for this many nodes.
+    /// Returns the default settings for Synod.
     pub fn defaults(node_count: u8) -> Self {
         Self::defaults_of(ProtocolName::Synod, node_count)
     }
 
-    /// What holds where a scenario says nothing else, for this many nodes.
+    /// Returns the default settings for `protocol`.
     pub fn defaults_of(protocol: ProtocolName, node_count: u8) -> Self {
         let span = |low, high| Span::new(low, high).expect("a span in order");
         Self {
@@ -261,7 +253,7 @@ impl Settings {
         }
     }
 
-    /// The settings under which the same lines are played beside, if they are. What means nothing there stays behind.
+    /// Returns the settings of the comparison run, without the mistakes that its protocol does not support.
     pub fn of_beside(&self) -> Option<Settings> {
         let settings = Settings { beside: None, ..self.clone() };
         Some(match self.beside? {
@@ -279,17 +271,16 @@ impl Settings {
         })
     }
 
-    /// Is it under two protocols? Then its lines name nodes, links and times, and never messages.
+    /// Whether the scenario compares two protocols, in which case its lines cannot name messages.
     pub fn is_of_two_protocols(&self) -> bool {
         matches!(self.beside, Some(Beside::Protocol(_)))
     }
 
-    /// Who there is.
     pub fn roster(&self) -> Roster {
         Roster { nodes: self.node_count, clients: self.client_count }
     }
 
-    /// Those that a client may ask (in a log: the clients, to whom a person says what to ask for).
+    /// Returns the targets of `propose`: the clients of a log protocol, or else the proposers.
     pub fn asked(&self) -> Vec<NodeId> {
         match self.protocol.keeps_log() {
             true => NodeId::clients(self.client_count).collect(),
@@ -297,7 +288,7 @@ impl Settings {
         }
     }
 
-    /// Why who votes never changes, if it does not.
+    /// Returns the reason why membership is fixed, or `None` if it can change.
     pub fn voters_fixed(&self) -> Option<Fixed> {
         match self.protocol {
             ProtocolName::MultiPaxos => self.membership.is_none().then_some(Fixed::ByScenario),
@@ -305,17 +296,18 @@ impl Settings {
         }
     }
 
-    /// How long sessions live: what clients want, within 2 and 20 of ZooKeeper's ticks, of which a timeout has two.
+    /// Returns the requested session timeout, clamped to between 2 and 20 times ZooKeeper's `tickTime`. One `tickTime`
+    /// is half of `timeout_ticks`.
     pub fn negotiated_session_ticks(&self) -> u32 {
         self.session_ticks.clamp(self.timeout_ticks, self.timeout_ticks.saturating_mul(10))
     }
 
-    /// How many nodes vote.
     pub fn voter_count(&self) -> u8 {
         self.node_count - self.observer_count
     }
 
-    /// How many acceptors each phase needs. (Under Zab, how many of those that vote.)
+    /// Returns the quorum sizes in effect. Zab always uses majorities of the voters, and `half-quorum` overrides the
+    /// setting.
     pub fn effective_quorums(&self) -> Quorums {
         if self.protocol.broadcasts() {
             return Quorums::majorities(self.voter_count());
@@ -338,7 +330,7 @@ impl Scenario {
         }
     }
 
-    /// The same scenario with every line number 0: what two texts that mean the same have in common.
+    /// Sets all line numbers to 0, so that equivalent texts compare equal.
     #[must_use]
     pub fn without_lines(mut self) -> Self {
         for item in &mut self.body {

@@ -1,4 +1,4 @@
-//! A line of the body, without its time: commands, `run`, captions and expectations.
+//! Parses the part of a script line after its time: a command, `run`, caption or expectation.
 
 mod expect;
 
@@ -15,18 +15,17 @@ use crate::zookeeper::{Refused, check_line};
 const END: &[Expected] = &[Expected::EndOfLine];
 const ADDRESS: &[Expected] = &[Expected::BallotAndSlot];
 
-/// The first word of a line of the body.
+/// Returns the keyword if `word` can start a script line.
 pub(super) fn body_word(word: &str) -> Option<&'static str> {
     BODY_WORDS.into_iter().find(|first| *first == word)
 }
 
-/// An end of a message.
 enum End {
     Sender,
     Receiver,
 }
 
-/// Reads the lines of the body of one scenario.
+/// Parses script lines under a scenario's settings.
 #[derive(Clone, Copy)]
 pub(super) struct BodyReader<'s> {
     settings: &'s Settings,
@@ -34,7 +33,7 @@ pub(super) struct BodyReader<'s> {
 }
 
 impl<'s> BodyReader<'s> {
-    /// A reader for lines of a run that has come to `reached` at least.
+    /// `reached` is the earliest moment that a line may name.
     pub fn new(settings: &'s Settings, reached: Moment) -> Self {
         Self { settings, reached }
     }
@@ -46,7 +45,7 @@ impl<'s> BodyReader<'s> {
     /// Reads the rest of a line that begins with `first`.
     pub fn read(self, first: &'static str, rest: &mut Cursor<'_>) -> Read<What> {
         let what = match first {
-            // The run beside waits for the same goal by itself, so a goal cannot name that run.
+            // The comparison run waits for the same goal independently, so a goal cannot use `beside`.
             "run" if rest.accept("until") => What::RunUntil(self.own_expectation(rest)?),
             "run" => What::Run(self.run(rest)?),
             "caption" => What::Caption(rest.bilingual(TextRole::Caption, MAX_CAPTION_CHARS)?),
@@ -57,7 +56,7 @@ impl<'s> BodyReader<'s> {
         Ok(what)
     }
 
-    /// The rest of `run …`.
+    /// Parses the rest of `run …`.
     fn run(self, rest: &mut Cursor<'_>) -> Read<Run> {
         const HOW_LONG: &[Expected] =
             &[Expected::Number, Expected::Word("to"), Expected::Word("until"), Expected::EndOfLine];
@@ -110,7 +109,7 @@ impl<'s> BodyReader<'s> {
         })
     }
 
-    /// The rest of `heal` or `heal n1--n2`.
+    /// Parses the rest of `heal` or `heal n1--n2`.
     fn healed(self, rest: &mut Cursor<'_>) -> Read<Command> {
         if rest.is_at_end() {
             return Ok(Command::HealAll);
@@ -124,7 +123,7 @@ impl<'s> BodyReader<'s> {
         Ok(Command::Heal(rest.link(self.nodes(), &[Expected::Link, Expected::EndOfLine])?.0))
     }
 
-    /// Who is asked for something: in a log a client, in the Synod protocol a node.
+    /// Parses the target of a request, which must be a client in a log protocol.
     fn asked(self, rest: &mut Cursor<'_>) -> Read<NodeId> {
         let column = rest.column();
         let found = rest.node(self.nodes())?;
@@ -136,7 +135,7 @@ impl<'s> BodyReader<'s> {
         }
     }
 
-    /// `n1->n3 accept 2.n1 #2`, and whether it was counted.
+    /// Parses `n1->n3 accept 2.n1 #2`. The flag says whether the `#2` part was present.
     fn message(self, rest: &mut Cursor<'_>) -> Read<(MessageName, bool)> {
         let from_column = rest.column();
         if self.settings.is_of_two_protocols() {
@@ -170,14 +169,14 @@ impl<'s> BodyReader<'s> {
         }
     }
 
-    /// The same, where nothing may follow.
+    /// Parses a message name that must end the line.
     fn only_message(self, rest: &mut Cursor<'_>) -> Read<MessageName> {
         let (message, counted) = self.message(rest)?;
         rest.end(if counted { END } else { &[Expected::Occurrence, Expected::EndOfLine] })?;
         Ok(message)
     }
 
-    /// Most kinds of message have the owner of its ballot at one end: who begins the ballot, and whom its acceptors answer.
+    /// Reports a message whose sender or receiver should be the ballot's owner but is not.
     fn wrong_end(self, message: MessageName) -> Option<Problem> {
         let MessageName { from, to, label, .. } = message;
         let owner = label.ballot.node;
@@ -194,7 +193,7 @@ impl<'s> BodyReader<'s> {
         }
     }
 
-    /// At which end of such a message the owner of its ballot is, if it has to be at one.
+    /// Returns the end of the message at which the ballot's owner must be, if any.
     fn owners_end(self, kind: Kind) -> Option<End> {
         match kind {
             Kind::Prepare | Kind::Accept | Kind::Chosen | Kind::Heartbeat => Some(End::Sender),
@@ -202,13 +201,13 @@ impl<'s> BodyReader<'s> {
             Kind::Promise | Kind::Refuse | Kind::Accepted | Kind::Granted | Kind::Fetch | Kind::Reply => {
                 Some(End::Receiver)
             }
-            // A snapshot may come from whoever knows more, and a command from whoever passes it on.
+            // Any server can send a snapshot or forward a request.
             Kind::Install | Kind::Request => None,
             Kind::Connect => Some(End::Sender),
             Kind::Connected | Kind::Event => Some(End::Receiver),
-            // (Between servers, in the name of a client.)
+            // Servers exchange these on behalf of a client.
             Kind::Sync | Kind::Revalidate => None,
-            // A vote is for anybody.
+            // An election vote can name any server.
             Kind::Notification => None,
             Kind::FollowerInfo | Kind::AckEpoch | Kind::Ack => Some(End::Receiver),
             Kind::LeaderInfo
@@ -224,12 +223,12 @@ impl<'s> BodyReader<'s> {
         }
     }
 
-    /// The rest of `fire n1`, and of `fire n1 naming n3`, where nodes have several timers.
+    /// Parses the rest of `fire n1`, with an optional timer name as in `fire n1 naming n3`.
     fn fired(self, rest: &mut Cursor<'_>) -> Read<Command> {
         let node = rest.node(self.nodes())?;
         let is_named = rest.peek_word().is_some_and(|word| word.text != "crashing");
         let protocol = self.settings.protocol;
-        // Under another protocol beside there are none such.
+        // Timer names are protocol-specific, so a comparison of two protocols cannot use them.
         if !is_named || !protocol.keeps_log() || self.settings.is_of_two_protocols() {
             return Ok(Command::Fire { node, crash_after: crash_after(rest, AFTER_STEP)? });
         }
@@ -248,7 +247,7 @@ impl<'s> BodyReader<'s> {
         Ok(Command::FireOf { node, timer, crash_after: crash_after(rest, AFTER_STEP)? })
     }
 
-    /// A node that is no client.
+    /// Parses a node name and rejects clients.
     fn server(self, rest: &mut Cursor<'_>) -> Read<NodeId> {
         let column = rest.column();
         let found = rest.node(self.nodes())?;
@@ -258,12 +257,12 @@ impl<'s> BodyReader<'s> {
         }
     }
 
-    /// The rest of `notice n1 lost n2`.
+    /// Parses the rest of `notice n1 lost n2`.
     fn noticed(self, rest: &mut Cursor<'_>) -> Read<Command> {
         if !self.is_of_zab_alone() {
             return Err(self.strange("notice", 1));
         }
-        // (Clients of ZooKeeper have connections too.)
+        // ZooKeeper clients have connections too.
         let end = |rest: &mut Cursor<'_>| match self.settings.protocol {
             ProtocolName::ZooKeeper => rest.node(self.nodes()),
             _ => self.server(rest),
@@ -278,7 +277,7 @@ impl<'s> BodyReader<'s> {
         Ok(Command::Notice { node, peer, crash_after: crash_after(rest, AFTER_STEP)? })
     }
 
-    /// The rest of `break n1--n2`: a connection goes both ways.
+    /// Parses the rest of `break n1--n2`.
     fn broken(self, rest: &mut Cursor<'_>) -> Read<Command> {
         if !self.is_of_zab_alone() {
             return Err(self.strange("break", rest.column()));
@@ -312,7 +311,7 @@ impl<'s> BodyReader<'s> {
         }
     }
 
-    /// The rest of `set …`.
+    /// Parses the rest of `set …`.
     fn set(self, rest: &mut Cursor<'_>) -> Read<Command> {
         const WHAT: &[Expected] =
             &[Expected::Word("loss"), Expected::Word("duplication"), Expected::Word("latency"), Expected::Word("disk")];
@@ -352,7 +351,7 @@ impl<'s> BodyReader<'s> {
         }
     }
 
-    /// What a client is to type has to be a command.
+    /// Under ZooKeeper, checks that the request is a valid client command.
     fn understood(self, line: &Value, column: u32) -> Read<()> {
         if self.settings.protocol != ProtocolName::ZooKeeper {
             return Ok(());
@@ -368,12 +367,12 @@ impl<'s> BodyReader<'s> {
         check_line(line.as_str()).map_err(|refused| Fault { column, problem: problem(refused) })
     }
 
-    /// A quoted value, as long as the protocol has them.
+    /// Parses a quoted value within the protocol's length limit.
     fn value(self, rest: &mut Cursor<'_>, expected: &'static [Expected]) -> Read<Value> {
         rest.value_up_to(self.settings.protocol.longest_value(), expected)
     }
 
-    /// May a line name connections? Under another protocol beside there are none such.
+    /// Whether lines may name connections, which requires Zab and no comparison with another protocol.
     fn is_of_zab_alone(self) -> bool {
         self.settings.protocol.broadcasts() && !self.settings.is_of_two_protocols()
     }
@@ -392,7 +391,7 @@ const AFTER_FIRED_ZOOKEEPER: &[Expected] =
 const AFTER_STEP: &[Expected] = &[Expected::Word("crashing"), Expected::EndOfLine];
 const AFTER_UNCOUNTED_DELIVERY: &[Expected] = &[Expected::Occurrence, Expected::Word("crashing"), Expected::EndOfLine];
 
-/// `crashing after 1`, or the end of the line.
+/// Parses an optional `crashing after 1`.
 fn crash_after(rest: &mut Cursor<'_>, expected: &'static [Expected]) -> Read<Option<u16>> {
     if rest.is_at_end() {
         return Ok(None);

@@ -1,8 +1,8 @@
-//! What a search of the scenario's schedules came to, kept with it as a line of its head:
-//! `checked agreement from start allow ballots 1 crashes 0 wipes 0 of 20c8fd91a7d2be23 seen 1773 holds`.
+//! Search results saved in a scenario's header, such as `checked agreement from start allow ballots 1 crashes 0 wipes 0
+//! of 20c8fd91a7d2be23 seen 1773 holds`.
 //!
-//! It is what somebody's search said, and no proof: whoever doubts it checks again. Of which cluster, and of what in store, it is, the
-//! digest says; after a change of the scenario it is another one.
+//! Such a line is a claim that only a new search can confirm. Its digest identifies the search's input, which reveals
+//! when an edit has made the result stale.
 
 use super::cursor::{Cursor, Read};
 use super::error::{Expected, Quantity};
@@ -14,65 +14,61 @@ use crate::sim::{Moment, digest_text};
 use crate::world::Property;
 use std::fmt;
 
-/// What a search came to.
+/// A saved search result.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Checked {
-    /// What was asked.
     pub asked: Asked,
-    /// Where it began: at this moment of a run, or at the start.
+    /// The starting moment, or `None` for the initial state.
     pub from: Option<Moment>,
-    /// What was allowed beyond the commands.
+    /// The ballots and faults that the search could add to the script.
     pub allow: Allowance,
-    /// The digest of what was searched.
+    /// The digest of the search's input.
     pub of: u64,
-    /// How many different states were seen.
+    /// The number of distinct states visited.
     pub seen: u64,
-    /// The verdict.
     pub outcome: Outcome,
 }
 
-/// What may be asked of a search.
+/// The question of a saved search.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Asked {
-    /// Can this property fail?
+    /// Whether this property always holds.
     Holds(Property),
-    /// Can any property of states fail?
+    /// Whether all state invariants hold.
     States,
-    /// Can this value be chosen?
+    /// Whether this value can be chosen.
     CanChoose(Value),
 }
 
-/// A verdict that is worth keeping.
+/// The verdict of a saved search.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Outcome {
-    /// Every state that was allowed was seen, and nothing fails.
+    /// The properties hold in every allowed state.
     Holds,
     /// Nothing was found within this bound.
     Within(Limit, u64),
-    /// This property can be broken, in so many steps.
+    /// The violated property and the length of the counterexample.
     Broken(Property, u32),
-    /// The value can be chosen, in so many steps.
+    /// The value can be chosen in this number of steps.
     Chosen(u32),
-    /// It cannot.
     NeverChosen,
 }
 
-/// What cut a search short.
+/// The bound that ended a search early.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Limit {
-    /// The states that it may see.
+    /// The number of states.
     States,
-    /// The steps that a schedule may have.
+    /// The length of a schedule.
     Steps,
-    /// The memory that it may take, in bytes.
+    /// Memory use.
     Bytes,
 }
 
 impl Limit {
-    /// All of them.
     pub const ALL: [Limit; 3] = [Limit::States, Limit::Steps, Limit::Bytes];
 
-    /// Its word in scenarios.
+    /// Returns the keyword used in scenarios.
     pub fn word(self) -> &'static str {
         match self {
             Limit::States => "states",
@@ -82,7 +78,7 @@ impl Limit {
     }
 }
 
-/// `states`: any property of states.
+/// The keyword for all state invariants.
 const STATES: &str = "states";
 const CAN_CHOOSE: &str = "can-choose";
 
@@ -96,7 +92,7 @@ const OUTCOMES: &[Expected] = &[
 ];
 
 impl Checked {
-    /// Reads what follows the word `checked` in a scenario of this protocol, which stands above; or of any.
+    /// Parses the rest of a `checked` line. If `protocol` is not known yet, accepts the properties of every protocol.
     pub(super) fn read(protocol: Option<ProtocolName>, rest: &mut Cursor<'_>) -> Read<Checked> {
         let asked = asked(protocol, rest)?;
         rest.require("from", &[Expected::Word("from")])?;
@@ -141,13 +137,13 @@ fn asked(protocol: Option<ProtocolName>, rest: &mut Cursor<'_>) -> Read<Asked> {
     }
 }
 
-/// The property of this word, if it is one of the protocol's.
+/// Returns a parser for the protocol's property names.
 fn property_of(protocol: Option<ProtocolName>) -> impl Fn(&str) -> Option<Property> {
     let is_its = move |property: &Property| protocol.is_none_or(|protocol| Property::of(protocol).contains(property));
     move |word| Property::from_word(word).filter(is_its)
 }
 
-/// All of it, in the canonical order; the last, breaks, where there are any.
+/// Parses `ballots N crashes N wipes N`, optionally followed by `breaks N`.
 fn allowance(rest: &mut Cursor<'_>) -> Read<Allowance> {
     const EXPECTED: [&[Expected]; 3] =
         [&[Expected::Word("ballots")], &[Expected::Word("crashes")], &[Expected::Word("wipes")]];
@@ -208,7 +204,7 @@ fn count(rest: &mut Cursor<'_>) -> Read<u64> {
     rest.word(&[Expected::Number])?.number(Quantity::Seen, 0, u64::MAX)
 }
 
-/// What stands behind the word `checked`.
+/// Writes the part of the line after `checked`.
 impl fmt::Display for Checked {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Checked { asked, from, allow, of, seen, outcome } = self;

@@ -1,7 +1,7 @@
-//! Two runs on one clock: the same lines under another protocol, or with a mistake the other way, and where the two come to differ.
+//! The comparison run (`beside`): the same script under another protocol, or with one mistake toggled.
 //!
-//! The run beside has the lines of the branch shown and nothing of its own. It stands at the same tick, after all that happens at it, and is made anew when
-//! the lines change.
+//! The comparison run has no commands of its own. Its cursor follows the main run to the end of the same tick, and the
+//! run is rebuilt whenever the script changes.
 
 use super::reel::State;
 use super::{EntryView, EventView, History, NodeView, Session, View, log};
@@ -11,83 +11,81 @@ use crate::scenario::{Beside, Expectation, Item, MAX_TICK, Scenario, What};
 use crate::sim::Moment;
 use std::rc::Rc;
 
-/// The run beside, and how far the two are known to agree.
+/// The comparison run, and how much of it has been compared with the main run.
 #[derive(Clone, Debug)]
 pub(super) struct Other {
     pub session: Box<Session>,
-    /// So many events of both are the same.
+    /// The number of leading events that are equal in both runs.
     agreed: usize,
-    /// As far as the commands that both have done are the same: where each of them has got to.
+    /// The common prefix of chosen commands, in the main run and in the comparison run.
     done: [Done; 2],
-    /// Of two protocols, where they differ first, once both have gone beyond it.
+    /// The first difference between two protocols, cached once both runs are past its tick.
     parted: Option<Difference>,
 }
 
-/// How far the commands that a run has done, without a gap, have been looked at.
+/// A prefix of a log in which every slot is chosen.
 #[derive(Clone, Copy, Default, Debug)]
 struct Done {
-    /// How many they are, without no-ops.
+    /// The number of commands, excluding no-ops.
     count: usize,
-    /// In the slots below this one.
+    /// The first slot after the prefix.
     end: Slot,
-    /// Since when all of that was chosen.
+    /// The tick by which the whole prefix was chosen.
     since_tick: u64,
 }
 
 /// The first difference between two runs.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Difference {
-    /// When it came about, in ticks.
+    /// The tick at which the runs diverge.
     pub tick: u64,
-    /// What.
     pub what: Differing,
 }
 
-/// In what two runs differ.
+/// How two runs differ.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Differing {
-    /// The how-manieth command that is done, no-ops not counted, is another: in which place of each log, and what stands there.
+    /// The runs chose different commands at the same point of their command sequence.
     Command {
-        /// Which, from 0.
+        /// The index in the command sequence, which excludes no-ops.
         number: usize,
-        /// In the run itself.
+        /// The slot and entry in the main run.
         here: (Slot, EntryView),
-        /// In the run beside.
+        /// The slot and entry in the comparison run.
         beside: (Slot, EntryView),
     },
-    /// One run has done a command that stood on a disk of the other and was then, not having been done there, on none any more.
+    /// One run chose a command. The other run logged the command but lost it from every disk without choosing it.
     Lost {
-        /// It is the run beside that has lost it.
+        /// Whether the comparison run lost the command, rather than the main run.
         beside: bool,
-        /// The command.
         entry: EntryView,
-        /// The slot in which it is done in the one run.
+        /// The command's slot in the run that chose it.
         done: Slot,
-        /// The slot in which it stood last in the other.
+        /// The command's last slot in the run that lost it.
         stood: Slot,
     },
-    /// A client has its answer in one run, and in the other it has asked more than once and has none.
+    /// A client has its answer in one run. In the other run, the client has retried and is still waiting.
     Unanswered {
-        /// It is in the run beside that it waits.
+        /// Whether the client waits in the comparison run, rather than in the main run.
         beside: bool,
-        /// The client.
         client: NodeId,
-        /// What it asked for.
+        /// The client's request.
         entry: EntryView,
-        /// The slot in which that is done in the one run.
+        /// The request's slot in the run that answered it.
         done: Slot,
     },
-    /// Of all events this is the first that is not the same; of the run itself and of the run beside, where there is one.
+    /// The first events that differ, from the main run and the comparison run. `None` means that the run has no event
+    /// at that index.
     Event(Option<Rc<EventView>>, Option<Rc<EventView>>),
 }
 
 impl Session {
-    /// The run beside this one, if its scenario has one: at the same tick, after all that happens at it.
+    /// Returns the comparison run, if the scenario has one. Its cursor is at the end of this run's current tick.
     pub fn beside(&self) -> Option<&Session> {
         self.other.as_ref().map(|other| &*other.session)
     }
 
-    /// Where the two come to differ, if they have by now.
+    /// Returns the first difference from the comparison run, if the runs have diverged by the current tick.
     pub fn difference(&self) -> Option<Difference> {
         let other = self.other.as_ref()?;
         let difference = match self.scenario.settings.beside? {
@@ -97,18 +95,18 @@ impl Session {
         difference.filter(|difference| difference.tick <= self.cursor.moment.tick)
     }
 
-    /// Is nothing due after the frontier, neither in the branch shown nor in the run beside?
+    /// Whether nothing is due after the frontier in either the current branch or the comparison run.
     pub fn is_at_rest(&self) -> bool {
         self.branch().reel.next_tick().is_none() && self.beside().is_none_or(Session::is_at_rest)
     }
 
-    /// When the next thing happens in the run beside.
+    /// Returns the tick of the comparison run's next event.
     pub(super) fn due_beside(&self) -> Option<u64> {
         let beside = self.beside()?;
         beside.next_tick(beside.cursor.position)
     }
 
-    /// Begins the run beside anew, with the lines of the branch shown.
+    /// Rebuilds the comparison run from the lines of the current branch.
     pub(super) fn begin_beside(&mut self) {
         if self.scenario.settings.beside.is_some() {
             self.begin_other();
@@ -124,7 +122,7 @@ impl Session {
         self.keep_up();
     }
 
-    /// The run beside comes to the same tick.
+    /// Moves the comparison run to the current tick.
     pub(super) fn keep_up(&mut self) {
         if let Some(other) = self.other.take() {
             self.follow(other);
@@ -147,27 +145,27 @@ impl Session {
             while let Some(next) = same_command(pair, other.done) {
                 other.done = next;
             }
-            // What else happens at this very tick may not have been played.
+            // The current tick may have more events to come, so only an earlier difference is final.
             let is_settled = |difference: &Difference| difference.tick < self.cursor.moment.tick;
             other.parted = self.other_command(&other).filter(is_settled);
         }
         self.other = Some(other);
     }
 
-    /// Simulates the next event, without going there: when it is due is then known, whatever was played before.
+    /// Simulates the next event without moving the cursor, so that the reported next tick does not depend on how far
+    /// the run was played before.
     fn foresee(&mut self) {
         while self.branch().event_count() <= self.cursor.position
             && self.branch_mut().advance(Moment::after_tick(MAX_TICK))
         {}
     }
 
-    /// The first event that is not the same.
     fn other_event(&self, other: &Other) -> Option<Difference> {
         let events = |session: &Session| session.history().event(other.agreed);
         let (here, beside) = (events(self), events(&other.session));
         let tick = |event: &Option<Rc<EventView>>| event.as_ref().map(|event| event.moment.tick);
         let first = tick(&here).into_iter().chain(tick(&beside)).min()?;
-        // Of a run that has not come so far it is not known yet.
+        // A missing event is no difference while the run may still produce it.
         let known = |session: &Session, event: &Option<Rc<EventView>>| {
             event.is_some()
                 || session.cursor.moment.tick > first
@@ -177,46 +175,50 @@ impl Session {
         is_known.then_some(Difference { tick: first, what: Differing::Event(here, beside) })
     }
 
-    /// Who waits in one of two runs, as they are now, for what it was told in the other. `here` and `beside`: their views. (With and without a mistake the runs are
-    /// the same up to their first other event, and that is told.)
+    /// Finds a client that has its answer in one run and still waits in the other, given the current views of both.
+    ///
+    /// This applies only to two protocols. For a toggled mistake, [`Session::difference`] reports the first differing
+    /// event.
     pub fn unanswered(&self, here: &View, beside: &View) -> Option<Difference> {
         let other = self.beside().filter(|_| matches!(self.scenario.settings.beside, Some(Beside::Protocol(_))))?;
-        let waits = |waiting: &View, told: &View, in_told: &dyn State, beside: bool| {
-            let mut clients = waiting.nodes.iter().zip(&told.nodes);
-            clients.find_map(|(one, other)| left_waiting(one, other, in_told, beside))
+        let waits = |waiting: &View, answered: &View, other_state: &dyn State, beside: bool| {
+            let mut clients = waiting.nodes.iter().zip(&answered.nodes);
+            clients.find_map(|(one, other)| left_waiting(one, other, other_state, beside))
         };
         let what = waits(here, beside, &*other.cursor.state, false)
             .or_else(|| waits(beside, here, &*self.cursor.state, true))?;
         Some(Difference { tick: here.moment.tick, what })
     }
 
-    /// The first command that is another, or that only one of them still has.
+    /// Finds the first command that differs between the runs, or that one run has lost.
     fn other_command(&self, other: &Other) -> Option<Difference> {
         let pair = [self.history(), other.session.history()];
         let lost = |beside: bool| {
-            let [losing, doing] = if beside { [pair[1], pair[0]] } else { pair };
-            lost_commands(losing, doing, beside)
+            let [losing, choosing] = if beside { [pair[1], pair[0]] } else { pair };
+            lost_commands(losing, choosing, beside)
         };
         let all = another_command(pair, other.done).into_iter().chain(lost(false)).chain(lost(true));
         all.min_by_key(|difference| difference.tick)
     }
 }
 
-/// What the one waits for and the other does not, though it was done there. (Its number alone does not tell: a client that waits does not ask for what it is told
-/// to ask for meanwhile, and from then on counts otherwise.)
-fn left_waiting(waiting: &NodeView, told: &NodeView, in_told: &dyn State, beside: bool) -> Option<Differing> {
-    let (here, there) = (waiting.client.as_ref().filter(|client| client.asks_again)?, told.client.as_ref()?);
+/// Finds the request that is pending in `waiting` but was applied and answered in the other run.
+///
+/// Comparing sequence numbers is not enough: a waiting client ignores new requests, so the numbers of the two runs can
+/// drift apart.
+fn left_waiting(waiting: &NodeView, answered: &NodeView, other_state: &dyn State, beside: bool) -> Option<Differing> {
+    let (here, there) = (waiting.client.as_ref().filter(|client| client.asks_again)?, answered.client.as_ref()?);
     let (sequence, operation) = here.waits_for.clone()?;
     if there.asked < sequence || there.waits_for.as_ref().is_some_and(|(other, _)| *other <= sequence) {
         return None;
     }
     let command = Entry::Command(Command::new(waiting.id, sequence, operation)).value();
-    let done = in_told.done_in(&command)?;
+    let done = other_state.done_in(&command)?;
     Some(Differing::Unanswered { beside, client: waiting.id, entry: log::of_value(&command)?, done })
 }
 
 impl Done {
-    /// What is done next, with its slot, and how far that is.
+    /// Returns the next chosen command and the prefix that ends with it.
     fn next<'a>(mut self, history: History<'a>) -> Option<(&'a Value, Self)> {
         loop {
             let (tick, value) = history.first_chosen(self.end)?;
@@ -229,24 +231,24 @@ impl Done {
         }
     }
 
-    /// The slot of what was done last.
+    /// Returns the last slot of the prefix.
     fn slot(&self) -> Slot {
         self.end.saturating_sub(1)
     }
 
-    /// Everything that is done, in order.
+    /// Iterates over the chosen commands up to the first gap.
     fn all<'a>(history: History<'a>) -> impl Iterator<Item = (&'a Value, Self)> {
         std::iter::successors(Self::default().next(history), move |(_, done)| done.next(history))
     }
 }
 
-/// Both have done one more command, and it is the same.
+/// Extends both prefixes if the runs agree on the next command.
 fn same_command([here, beside]: [History<'_>; 2], [one, other]: [Done; 2]) -> Option<[Done; 2]> {
     let ((one, here), (other, beside)) = (one.next(here)?, other.next(beside)?);
     (one == other).then_some([here, beside])
 }
 
-/// The next command that both have done is another.
+/// Returns a difference if the runs disagree on the next command.
 fn another_command([here, beside]: [History<'_>; 2], [one, other]: [Done; 2]) -> Option<Difference> {
     let ((one, here), (other, beside)) = (one.next(here)?, other.next(beside)?);
     if one == other {
@@ -260,11 +262,11 @@ fn another_command([here, beside]: [History<'_>; 2], [one, other]: [Done; 2]) ->
     Some(Difference { tick: here.since_tick.max(beside.since_tick), what })
 }
 
-/// What one of them has lost, at some time, without having done it, and the other has done.
-fn lost_commands<'a>(losing: History<'a>, doing: History<'a>, beside: bool) -> impl Iterator<Item = Difference> {
+/// Finds the commands that `choosing` chose and that `losing` lost without choosing them.
+fn lost_commands<'a>(losing: History<'a>, choosing: History<'a>, beside: bool) -> impl Iterator<Item = Difference> {
     let done = |history: History<'a>, command: &Value| Done::all(history).find(|(value, _)| *value == command);
     losing.lost().iter().filter_map(move |lost| {
-        let (value, there) = done(doing, &lost.value)?;
+        let (value, there) = done(choosing, &lost.value)?;
         let tick = there.since_tick.max(lost.tick);
         let is_done = || done(losing, value).is_some_and(|(_, here)| here.since_tick <= tick);
         if !lost.is_gone_at(tick) || is_done() {
@@ -275,7 +277,8 @@ fn lost_commands<'a>(losing: History<'a>, doing: History<'a>, beside: bool) -> i
     })
 }
 
-/// What a line says to the run beside: what is expected of it, and what is done. Each line keeps its place, for others count from it.
+/// Translates a line for the comparison run. Lines that do not apply become comments, which preserves line indices and
+/// relative times.
 fn of_beside(item: &Item) -> Item {
     let what = match &item.what {
         What::Expect(Expectation::Beside(expectation)) => What::Expect((**expectation).clone()),

@@ -1,4 +1,4 @@
-//! One branch of a run: its lines, the record of what came of them, and its history as views.
+//! One branch of a run: its script lines, its timeline and its history.
 
 use super::history::{Chronicle, History};
 use super::reel::{self, Advanced, Reel, State};
@@ -8,43 +8,42 @@ use crate::sim::{Act, Entry, Moment, Reached, Run};
 use std::cell::Cell;
 use std::rc::Rc;
 
-/// A line of a branch, and who wrote it.
+/// A script line and its origin.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Line {
     pub item: Item,
-    /// Given by the person during the run, not written in the scenario.
+    /// Whether the user entered the line during the run, as opposed to the scenario's author.
     pub by_hand: bool,
-    /// What the run after it said before this one came into its midst; it meant the same.
+    /// The original form of the `run` line that this command interrupted, for undo to restore.
     pub displaced: Option<Item>,
 }
 
-/// One branch.
 #[derive(Clone, Debug)]
 pub(super) struct Branch {
-    /// The branch it came from, and where it leaves it.
+    /// The parent's index and the moment of the fork.
     pub parent: Option<(usize, Moment)>,
-    /// Every line from the start, those shared with the parent included.
+    /// All lines from the start, including those shared with the parent.
     pub lines: Vec<Line>,
-    /// How many of the lines are shared with the parent.
+    /// The number of leading lines shared with the parent.
     pub shared: usize,
     pub reel: Box<dyn Reel>,
     pub chronicle: Chronicle,
-    /// The digest of the frontier, once somebody has asked for it: of a long log it is much work.
+    /// The digest of the frontier, cached because hashing a long log is slow.
     digest: Cell<Option<u64>>,
-    /// Expectations that were reached: the line's place, and whether it held.
+    /// For each evaluated expectation, its line index and whether it held.
     pub verdicts: Vec<(usize, bool)>,
-    /// The `run until` whose goal held last: its place, and the moment at which it ends.
+    /// The line index and end moment of the `run until` whose goal was met most recently.
     pub goal_met: Option<(usize, Moment)>,
 }
 
 impl Line {
-    /// A line of the scenario.
+    /// Creates a line that comes from the scenario text.
     pub fn written(item: &Item) -> Self {
         Self { item: item.clone(), by_hand: false, displaced: None }
     }
 }
 
-/// The script of these lines.
+/// Converts lines to the simulation's script.
 pub(super) fn entries(lines: &[Line]) -> Vec<Entry> {
     let act = |what: &What| match what {
         What::Command(command) => Act::Command(command.clone()),
@@ -56,7 +55,6 @@ pub(super) fn entries(lines: &[Line]) -> Vec<Entry> {
 }
 
 impl Branch {
-    /// Nothing of these lines has been done.
     pub fn new(settings: &Settings, lines: Vec<Line>) -> Self {
         let reel = reel::reel(settings, entries(&lines));
         let mut branch = Self {
@@ -73,8 +71,10 @@ impl Branch {
         branch
     }
 
-    /// Back to the state after this many events, with time standing at a moment before the next, and on with other lines, which agree
-    /// with these on all that is done by then, but at most on the first `same`.
+    /// Rewinds to `position` events and time `moment`, then replaces the lines.
+    ///
+    /// The new lines must match the old ones that were executed by then. Lines from index `same` on may differ in any
+    /// case.
     pub fn rewrite(&mut self, position: usize, moment: Moment, same: usize, lines: Vec<Line>) {
         self.digest.take();
         self.reel.rewrite(position, moment, same, entries(&lines), &mut self.chronicle);
@@ -88,16 +88,16 @@ impl Branch {
         self.chronicle.captions.truncate(self.reel.reached().iter().filter(is_caption).count());
         let done = self.reel.frontier().next_entry();
         self.verdicts.retain(|(place, _)| *place < done);
-        // So that the frontier, which is all that a link says of it, tells which lines are done.
+        // A link records only the frontier, so the frontier must determine which lines have been executed.
         self.settle(self.frontier());
     }
 
-    /// The lines have other words for what is done by now, and for what comes in the same places.
+    /// Updates the timeline's script after lines were replaced by equivalent ones at the same indices.
     pub fn reword(&mut self) {
         self.reel.reword(self.script());
     }
 
-    /// The state when time stands at a moment, also where nobody has played to it.
+    /// Returns the state at `moment`. Simulates a copy of the branch if `moment` is beyond the frontier.
     pub fn state_by(&self, moment: Moment) -> Rc<dyn State> {
         let state = |reel: &dyn Reel| reel.state_at(reel.position_at(moment), moment);
         if self.frontier() >= moment {
@@ -108,7 +108,7 @@ impl Branch {
         state(&*played.reel)
     }
 
-    /// Takes the next thing up to and including the moment `until`: true if there was one.
+    /// Executes the next event or line that is due by `until`. Returns false if there is none.
     pub fn advance(&mut self, until: Moment) -> bool {
         let advanced = self.reel.advance(until, &mut self.chronicle);
         if advanced == Advanced::Event {
@@ -121,14 +121,14 @@ impl Branch {
         advanced != Advanced::Nothing
     }
 
-    /// Takes every line that is no event and due by this moment, which must not lie beyond the next event.
+    /// Executes the non-event lines that are due by `moment`, which must not be later than the next event.
     pub fn settle(&mut self, moment: Moment) {
         while self.reel.advance_entry(moment) {
             self.record_reached();
         }
     }
 
-    /// Plays up to and including the moment, if it has not come so far.
+    /// Extends the simulation up to and including `moment`.
     pub fn play_to(&mut self, moment: Moment) {
         while self.advance(moment) {}
         if self.reel.position_at(moment) == self.event_count() {
@@ -136,14 +136,14 @@ impl Branch {
         }
     }
 
-    /// Forgets what was simulated after the moment.
+    /// Discards everything simulated after `moment`.
     pub fn cut_to(&mut self, moment: Moment) {
         if self.frontier() > moment {
             self.rewrite(self.reel.position_at(moment), moment, usize::MAX, self.lines.clone());
         }
     }
 
-    /// Plays to the end of the lines; false if the bound on events came first.
+    /// Plays to the end of the script. Returns false if the event limit is reached first.
     pub fn play_out(&mut self) -> bool {
         while self.reel.frontier().next_entry() < self.lines.len() {
             if !self.advance(Moment::END) {
@@ -169,7 +169,7 @@ impl Branch {
         self.watch_goal(false);
     }
 
-    /// Does the expectation hold at the frontier?
+    /// Whether the expectation holds at the frontier.
     pub fn holds(&self, expectation: &Expectation) -> bool {
         match expectation {
             Expectation::Told(client, text) => self.chronicle.told.holds(*client, text),
@@ -180,24 +180,22 @@ impl Branch {
         }
     }
 
-    /// What happened in it.
     pub fn history(&self) -> History<'_> {
         self.chronicle.history(&*self.reel)
     }
 
-    /// How many events have happened in it.
     pub fn event_count(&self) -> usize {
         self.reel.moments().len()
     }
 
-    /// The digest of the furthest state.
+    /// Returns the digest of the state at the frontier.
     pub fn end_digest(&self) -> u64 {
         let digest = self.digest.get().unwrap_or_else(|| digest_of([self.reel.frontier()]));
         self.digest.set(Some(digest));
         digest
     }
 
-    /// The furthest moment simulated.
+    /// Returns the latest simulated moment.
     pub fn frontier(&self) -> Moment {
         let events = self.reel.frontier().now();
         let entries = self.reel.reached().last().map_or(Moment::default(), |reached| reached.moment);

@@ -1,4 +1,4 @@
-//! A run, or the state that it stands at, put to the search: can this ever go wrong?
+//! Model checking of a run, from its initial state or from the cursor.
 
 use super::branch::{Branch, Line};
 use super::omission::{Omission, Scope};
@@ -17,37 +17,37 @@ use crate::world::{NetworkKind, Property, World};
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-/// How many runs a sample has of what a search has covered.
+/// The number of sample runs in the result of a search that finds nothing.
 pub const SAMPLE_RUNS: usize = 5;
-/// The most steps of each.
+/// The maximum length of a sample run.
 const SAMPLE_STEPS: u32 = 200;
 
 /// Where a search begins.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum CheckFrom {
-    /// Where nothing has happened yet.
+    /// The initial state.
     Start,
-    /// The state at the cursor: what is under way stays deliverable, and what the branch shown has in store may still happen.
+    /// The state at the cursor, with its messages in flight and the remaining commands of the current branch.
     Here,
 }
 
-/// Why a run cannot be put to the search.
+/// The reason why a search cannot start.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum CheckRefusal {
-    /// More values are proposed than a model may have ([`MAX_REQUESTS`]).
+    /// The run has more than [`MAX_REQUESTS`] requests.
     TooManyProposals(usize),
-    /// This is not asked of the run's protocol.
+    /// One of the questions does not apply to this protocol.
     NotAsked(ProtocolName),
 }
 
-/// A search of a run's schedules. Advance it by budgets until it has a result.
+/// An incremental search of a run's schedules. Call [`Check::advance`] until it returns true.
 pub struct Check {
     search: Box<dyn Searching>,
     questions: Vec<Question>,
     bounds: Bounds,
     scenario: Scenario,
     done: Vec<Command>,
-    /// Where it began, if not at the start; and the digest of what is searched: see [`Session::subject`].
+    /// The starting moment, or `None` for the initial state.
     from: Option<Moment>,
     subject: u64,
     allow: Allowance,
@@ -55,71 +55,65 @@ pub struct Check {
     omissions: OnceCell<Vec<Omission>>,
 }
 
-/// How far a search has come.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct CheckProgress {
-    /// What it has covered.
     pub covered: Coverage,
-    /// States seen and not expanded yet.
+    /// The number of states found but not yet expanded.
     pub frontier: usize,
-    /// How much of the nearest bound is used up, in thousandths.
+    /// Progress towards the nearest bound, in thousandths.
     pub bound_permille: u16,
 }
 
-/// What a search came to.
 #[derive(Clone, PartialEq, Debug)]
 pub struct CheckResult {
-    /// The verdict.
     pub verdict: CheckVerdict,
-    /// What was covered.
     pub covered: Coverage,
-    /// The chance that two states were taken for one, at most.
+    /// An upper bound on the probability that two distinct states had the same hash.
     pub collision_chance: f64,
-    /// Where nothing was found, [`SAMPLE_RUNS`] of the runs that were covered, drawn by chance from the run's seed: each goes on until nothing more can
-    /// happen, or as far as everything was seen.
+    /// [`SAMPLE_RUNS`] random runs through the explored states, if the search found nothing. The scenario's seed
+    /// determines them. Each ends at a dead end, at the edge of the explored states or at a step limit.
     pub sample: Vec<CheckSchedule>,
-    /// What can be kept with the scenario, if it is an answer: see [`Session::keep_check`].
+    /// The record to pass to [`Session::keep_check`], if a `checked` line can express this result.
     pub kept: Option<Checked>,
 }
 
-/// A verdict.
 #[derive(Clone, PartialEq, Debug)]
 pub enum CheckVerdict {
-    /// Every state that is allowed was seen, and nothing is broken in any. See [`Check::omissions`] for what was not allowed.
+    /// The properties hold in every allowed state. [`Check::omissions`] lists what the search did not allow.
     Holds,
-    /// Nothing is broken in any state that is allowed, but the scenario's own run goes beyond them and breaks a property
-    /// that was asked about.
+    /// The properties hold in every allowed state, but the scenario's own run leaves those states and violates one.
     Incomplete,
-    /// Nothing is broken, or the goal is not reached, in what was seen; this bound cut the rest off.
+    /// The search hit this bound before it found a violation or the goal.
     HoldsWithin(Bound),
-    /// A property is broken: no shorter schedule breaks any that was asked for.
+    /// A shortest counterexample to any of the checked properties.
     Violated(Box<CheckSchedule>),
-    /// The goal can be reached: by no shorter schedule.
+    /// A shortest schedule that reaches the goal.
     Reached(Box<CheckSchedule>),
-    /// Every state that is allowed was seen, and the goal is reached in none.
+    /// No allowed state meets the goal.
     Unreachable,
-    /// The machine had no more memory; nothing was found until then.
+    /// Memory ran out before the search found anything.
     OutOfMemory,
-    /// It was called off; nothing was found until then.
+    /// The search was cancelled before it found anything.
     Stopped,
 }
 
-/// A schedule that a search found, or covered.
+/// A counterexample, a path to a goal, or a sample run.
 #[derive(Clone, PartialEq, Debug)]
 pub struct CheckSchedule {
-    /// What it breaks or reaches: see [`Question::word`]; of a run of a sample, [`COVERED`].
+    /// The [`Question::word`] of the violated property or reached goal, or [`COVERED`] for a sample run.
     pub word: &'static str,
-    /// How many steps it has.
+    /// The number of steps.
     pub length: usize,
-    /// A scenario that does what was done until the state that the search began with, plays the schedule, and expects its end; or why there is none.
+    /// A scenario that replays the run up to the start of the search, plays the schedule and expects its outcome.
     pub scheduled: Result<Scheduled, Unplayable>,
 }
 
-/// The word of a run that was covered.
+/// The [`CheckSchedule::word`] of a sample run.
 pub const COVERED: &str = "covered";
 
 impl Session {
-    /// The commands of the branch shown that are still to come there. The search makes its proposals at any time, and allows for its crashes.
+    /// Returns the commands of the current branch that remain after `from`. A search may make their requests at any
+    /// time, and adds their faults to its allowance.
     pub fn to_come(&self, from: CheckFrom) -> Vec<Command> {
         let command = |line: &Line| match &line.item.what {
             What::Command(command) => Some(command.clone()),
@@ -129,7 +123,8 @@ impl Session {
         self.branch().lines[done..].iter().filter_map(command).collect()
     }
 
-    /// The digest of what a search from there searches: the cluster and its mistakes, the state, and the commands to come, as far as they count.
+    /// Returns a digest that identifies a search's input: the cluster and its mistakes, the starting state, and the
+    /// remaining requests and faults.
     pub fn subject(&self, from: CheckFrom) -> u64 {
         let to_come = self.to_come(from);
         let mut subject = Projection::default();
@@ -148,7 +143,7 @@ impl Session {
         if self.scenario.settings.protocol.broadcasts() {
             subject.u8(breaks);
         }
-        // A log "holds" if all of its properties do; of one decision there are as many as there ever were.
+        // Adding a property to a log protocol must invalidate saved results. Synod's properties have never changed.
         let count = Property::of(self.scenario.settings.protocol).len();
         if self.scenario.settings.protocol.keeps_log() {
             subject.u32(u32::try_from(count).unwrap_or(u32::MAX));
@@ -156,10 +151,11 @@ impl Session {
         subject.digest()
     }
 
-    /// Keeps with the scenario what a search came to, in place of what one with the same question did, and of the oldest where there are too many.
+    /// Saves a search result in the scenario. It replaces an earlier result of the same search, or the oldest result if
+    /// the list is full.
     ///
     /// # Errors
-    /// The text has no room for it; nothing has changed.
+    /// Fails without changing the scenario if its text would grow too large.
     pub fn keep_check(&mut self, checked: Checked) -> Result<(), CommandError> {
         let before = Rc::clone(&self.scenario);
         let kept = &mut Rc::make_mut(&mut self.scenario).checked;
@@ -172,16 +168,16 @@ impl Session {
         self.room_in_text().inspect_err(|_| self.scenario = before)
     }
 
-    /// Takes what a search came to off the scenario.
+    /// Removes a saved search result from the scenario.
     pub fn forget_check(&mut self, checked: &Checked) {
         Rc::make_mut(&mut self.scenario).checked.retain(|known| known != checked);
     }
 
-    /// Puts the run to the search, which has seen nothing yet. `allow` stands for what its scenario allows, and for each crash and wiped disk among the
-    /// commands to come there is one more.
+    /// Prepares a search. `allow` replaces the scenario's allowance, and each crash or wipe among the remaining
+    /// commands allows one more.
     ///
     /// # Errors
-    /// The run is too large for it, or its protocol is not asked this.
+    /// Fails if the run has too many requests or a question does not apply to its protocol.
     pub fn check(
         &self,
         from: CheckFrom,
@@ -219,13 +215,13 @@ impl Session {
     }
 }
 
-/// Where nothing has happened yet.
+/// Appends the initial state to the digest.
 fn project_start(settings: &Settings, subject: &mut Projection) {
     let kind = NetworkKind::Set;
     with_protocol!(settings.protocol, P => World::<P>::new(P::config(settings), kind).project(subject));
 }
 
-/// What of the settings a search takes for the cluster.
+/// Appends the settings that affect a search to the digest.
 fn project_cluster(settings: &Settings, subject: &mut Projection) {
     if settings.protocol.keeps_log() {
         subject.text(settings.protocol.word());
@@ -234,7 +230,7 @@ fn project_cluster(settings: &Settings, subject: &mut Projection) {
         subject.u8(settings.window);
         subject.u32(settings.snapshot_every.unwrap_or_default());
         subject.u8(u8::from(settings.lease));
-        // (With a margin, clocks that drift change nothing in a search.)
+        // Clock drift affects a search only if leases have no margin.
         let drifts = settings.drift != Share::default() && settings.variants.has(Variant::NoLeaseMargin);
         subject.u8(u8::from(drifts));
         subject.u8(settings.membership.map_or(0, |membership| membership.alpha));
@@ -250,23 +246,23 @@ fn project_cluster(settings: &Settings, subject: &mut Projection) {
 }
 
 impl Check {
-    /// The same from its beginning, taking no state for another: as many states as any other engine sees, to compare how fast they are.
+    /// Restarts the search without state reductions, so that its state count and speed are comparable with other model
+    /// checkers.
     #[must_use]
     pub fn plain(self) -> Self {
         Self { search: self.search.plain(self.bounds), ..self }
     }
 
-    /// Expands at most so many states; true once there is a result.
+    /// Expands up to `budget` states. Returns true once the result is ready.
     pub fn advance(&mut self, budget: usize) -> bool {
         self.search.advance(budget)
     }
 
-    /// Calls it off.
+    /// Cancels the search.
     pub fn stop(&mut self) {
         self.search.stop();
     }
 
-    /// How far it has come.
     pub fn progress(&self) -> CheckProgress {
         let covered = self.search.covered();
         let share = |used: u64, most: u64| (used.min(most).saturating_mul(1000) / most.max(1)) as u16;
@@ -280,12 +276,12 @@ impl Check {
         CheckProgress { covered, frontier: self.search.frontier(), bound_permille }
     }
 
-    /// What the scenario uses and the search leaves out. Show it with every verdict that found nothing.
+    /// Returns the features of the scenario that the search does not cover. Show them whenever a search finds nothing.
     pub fn omissions(&self) -> &[Omission] {
         self.omissions.get_or_init(|| self.scope.omissions(&self.questions))
     }
 
-    /// What it came to, if it has.
+    /// Returns `None` until the search has ended.
     pub fn result(&mut self) -> Option<CheckResult> {
         let covered = self.search.covered();
         let goal = self.questions.iter().position(|question| matches!(question, Question::CanChoose(_)));
@@ -316,7 +312,7 @@ impl Check {
         };
         let steps = |schedule: &CheckSchedule| u32::try_from(schedule.length).unwrap_or(u32::MAX);
         let outcome = match verdict {
-            // A `checked` line has no room for what was left out.
+            // A `checked` line cannot record omissions.
             CheckVerdict::Holds | CheckVerdict::Unreachable if !self.omissions().is_empty() => return None,
             CheckVerdict::Holds => Outcome::Holds,
             CheckVerdict::HoldsWithin(Bound::States(states)) => Outcome::Within(Limit::States, u64::from(*states)),
@@ -331,7 +327,7 @@ impl Check {
         Some(Checked { asked, from, allow, of, seen: covered.distinct, outcome })
     }
 
-    /// A run that was covered, by chance: the nth.
+    /// Draws the `nth` sample run.
     fn covered_run(&mut self, nth: usize) -> CheckSchedule {
         let mut dice = Dice::new(self.scenario.settings.seed.wrapping_add(nth as u64));
         let (script, end) = self.search.wander(SAMPLE_STEPS, &mut |among| dice.place(among).unwrap_or_default());
@@ -349,8 +345,8 @@ impl Check {
     }
 }
 
-/// What happened in a branch until its event of this place, as commands of a manual run: there too each message is called what it is called here, for
-/// all that set out here sets out there in the same order.
+/// Converts the first `position` events to the commands of a manual run. Message names stay valid because that run
+/// sends the same messages in the same order.
 fn commands_of(branch: &Branch, position: usize) -> Vec<Command> {
     branch.history().events().take(position).filter_map(|event| command_of(branch, &event)).collect()
 }
@@ -377,7 +373,7 @@ fn command_of(branch: &Branch, event: &EventView) -> Option<Command> {
         Happening::Rewired { command, .. } | Happening::Set(command) => Some(command.clone()),
         Happening::Broken(one, other) => Some(Command::Break(*one, *other)),
         Happening::Noticed(peer) => event.node.map(|node| Command::Notice { node, peer: *peer, crash_after }),
-        // Without time nothing needs to be held; and what was not possible changed nothing.
+        // Pauses and holds do not matter in a manual run, and a failed command changed nothing.
         Happening::Paused(_) | Happening::Woke => None,
         Happening::Held(_) | Happening::Released(_) | Happening::Impossible(..) => None,
     }

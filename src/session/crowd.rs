@@ -1,4 +1,4 @@
-//! Runs with more messages than a screen can show. An election of 99 servers has about 100,000 under way.
+//! Sampling and incremental playback for large runs. An election of 99 servers has about 100,000 messages in flight.
 
 use super::{Session, View};
 use crate::sim::Moment;
@@ -22,7 +22,8 @@ impl Sample {
 }
 
 impl Session {
-    /// The view after `position` events, or else at the cursor, with a sample of about `most_messages` at most.
+    /// Returns the view after `position` events, or at the cursor, with its messages sampled down to about
+    /// `most_messages`.
     pub fn sampled_view(&self, position: Option<usize>, most_messages: usize) -> View {
         let other = position.map(|position| self.cursor_at(position));
         self.view_from(other.as_ref().unwrap_or(&self.cursor), most_messages)
@@ -43,7 +44,7 @@ impl Session {
         true
     }
 
-    /// Is anything due after the cursor?
+    /// Whether anything is due after the cursor.
     pub fn is_anything_due(&self) -> bool {
         self.next_tick(self.cursor.position).is_some() || self.due_beside().is_some()
     }
@@ -55,7 +56,7 @@ mod tests {
     use crate::scenario::parse;
 
     #[test]
-    fn the_recent_past_of_a_crowd_is_replayed_exactly() {
+    fn the_recent_past_of_a_large_run_is_replayed_exactly() {
         let mut run = Session::new(parse("paxos 1\nprotocol zab\nnodes 50").expect("a scenario"));
         let mut seen = Vec::new();
         while !run.play_towards(32, 7_000) {
@@ -69,7 +70,7 @@ mod tests {
     }
 
     #[test]
-    fn a_crowd_is_played_in_slices_and_shown_as_a_sample() {
+    fn a_large_run_is_played_in_slices_and_shown_as_a_sample() {
         let mut sliced = Session::new(parse("paxos 1\nprotocol zab\nnodes 20").expect("a scenario"));
         let mut whole = sliced.clone();
         whole.play_to(30);

@@ -12,7 +12,7 @@ use crate::world::Property;
 /// Pairs of a node or client and its request.
 type Requests = &'static [(&'static str, &'static str)];
 
-/// A search that shows a mistake.
+/// A search setup that exposes a mistake.
 #[derive(PartialEq, Eq, Debug)]
 pub struct Example {
     protocol: ProtocolName,
@@ -56,12 +56,11 @@ impl Example {
         table::EXAMPLES.iter().find(|example| example.variant == variant && fits(example.protocol))
     }
 
-    /// The mistake that it shows.
     pub fn variant(&self) -> Variant {
         self.variant
     }
 
-    /// The property that the search finds broken.
+    /// Returns the property that the mistake violates.
     pub fn property(&self) -> Property {
         self.property
     }
@@ -91,8 +90,8 @@ impl Example {
         session
     }
 
-    /// The `allow` under which a search of `run` is as large as this example, if `run` has the same kind of cluster
-    /// and requests. Logs never qualify: their runs are too large to search from the start.
+    /// Returns the allowance that makes a search of `run` as large as this example, provided that their clusters and
+    /// requests are alike. Returns `None` for log protocols, whose runs are too large to search from the start.
     pub fn allow_for(&self, run: &Scenario) -> Option<Allowance> {
         let own = self.scenario();
         let crashes =
@@ -102,7 +101,7 @@ impl Example {
         is_alike.then_some(Allowance { crashes, ..own.settings.allow })
     }
 
-    /// What a search of `run` lacks, compared with this example.
+    /// Lists the features of this example that a search of `run` lacks.
     pub(super) fn needs(&self, run: &Scenario, allowance: Allowance, questions: &[Question]) -> Vec<Need> {
         let own = self.scenario();
         let (nodes, has_nodes) = (own.settings.node_count, run.settings.node_count);

@@ -1,12 +1,14 @@
-//! What the branches of a run share, kept true in one place, so that a text and a link, which tell it once, tell the same run.
+//! Keeps branches consistent with their parents.
 //!
-//! A branch leaves its parent at its *fork* and shares with it the lines that are done there. Whatever a person has done:
+//! A branch leaves its parent at its *fork* and shares the lines executed by then. Texts and links store shared lines
+//! only once, so every edit must preserve these invariants:
 //!
-//! 1. The first [`Branch::shared`] lines of a branch are those of its parent, word for word; played to the fork, the parent has done just these.
-//! 2. None of these is timed after the fork, none of the branch's own before it, and the first of its own does not count from something before
-//!    the fork: its own lines are, as they stand, its section of a text.
+//! 1. The first [`Branch::shared`] lines of a branch equal those of its parent. At the fork, the parent has executed
+//!    exactly these lines.
+//! 2. No shared line is timed after the fork. The branch's own lines are not timed before the fork or relative to an
+//!    earlier moment, so they can be written out unchanged as a `branch` section.
 //!
-//! A branch whose fork is the start shares nothing.
+//! A branch that forks at the start shares nothing.
 
 use super::Session;
 use super::branch::{Branch, Line};
@@ -14,19 +16,19 @@ use super::record::{date_first, in_order};
 use crate::scenario::{Item, What};
 use crate::sim::{Moment, Run};
 
-/// What a branch said and shared before undo changed it.
+/// The data that redo needs to restore a branch that undo has changed.
 #[derive(Clone, Debug)]
 pub(super) struct Change {
     branch: usize,
     parent: Option<(usize, Moment)>,
     shared: usize,
-    /// From this place on, these lines were where there are so many others now.
+    /// The index at which `lines` replace the next `others` lines.
     place: usize,
     lines: Vec<Line>,
     others: usize,
 }
 
-/// What each branch says and shares.
+/// The parent, shared line count and lines of every branch.
 pub(super) type Outlines = Vec<(Option<(usize, Moment)>, usize, Vec<Line>)>;
 
 impl Session {
@@ -34,7 +36,7 @@ impl Session {
         self.branches.iter().map(|branch| (branch.parent, branch.shared, branch.lines.clone())).collect()
     }
 
-    /// What those branches were that are no longer as they were.
+    /// Returns a patch for each branch that differs from its outline.
     pub(super) fn changes_since(&self, outlines: Outlines) -> Vec<Change> {
         let changes = self.branches.iter().zip(outlines).enumerate();
         let change = |(number, (now, (parent, shared, mut lines))): (usize, (&Branch, (_, _, Vec<Line>)))| {
@@ -51,7 +53,7 @@ impl Session {
         changes.filter_map(change).collect()
     }
 
-    /// Makes branches what they were before these changes; what happens in the one shown is for the caller to play again.
+    /// Restores branches from patches. The caller must rewind the timeline of the current branch.
     pub(super) fn change_back(&mut self, changes: &[Change]) {
         for change in changes {
             let branch = &mut self.branches[change.branch];
@@ -63,14 +65,14 @@ impl Session {
         }
     }
 
-    /// The first lines of a branch, which were done by a moment, are told so that a line at that moment can follow them: in each branch that
-    /// shares them. (A line for `58+5` happens earlier if its tick has fewer events.)
+    /// Clamps the times of the first `done` lines to `now` in every branch that shares them, so that a line timed `now`
+    /// can follow. This matters because a line timed `58+5` runs earlier if tick 58 has fewer than five events.
     pub(super) fn tell_as_done(&mut self, branch: usize, done: usize, now: Moment) {
         let (mut next, mut done) = (Some(branch), done);
         while let Some(number) = next {
             let branch = &mut self.branches[number];
             let last = done.min(branch.lines.len());
-            if branch.lines[..last].iter_mut().fold(false, |told, line| told | no_later(&mut line.item, now)) {
+            if branch.lines[..last].iter_mut().fold(false, |changed, line| changed | no_later(&mut line.item, now)) {
                 branch.reword();
             }
             done = done.min(branch.shared);
@@ -79,7 +81,8 @@ impl Session {
         self.share();
     }
 
-    /// The branch leaves its parent earlier than it did: there, where so many lines are done. What it no longer shares is its own.
+    /// Moves a branch's fork back to `fork`, where `done` lines have been executed. The other lines become the branch's
+    /// own.
     pub(super) fn leave_earlier(&mut self, branch: usize, fork: Moment, done: usize) {
         let Some((parent, _)) = self.branches[branch].parent else { return };
         let shared = if fork == Moment::default() { 0 } else { done };
@@ -88,13 +91,13 @@ impl Session {
         self.tell_as_done(parent, shared, fork);
     }
 
-    /// A command of the branch shown is gone, which came after so many events, at the moment `before` the next. Branches that left it later leave it
-    /// now after the last event that is still known.
+    /// Moves forks back after undo has removed line `place` from the current branch. That command ran after `position`
+    /// events, at moment `before`. Children that forked later now fork before the command.
     pub(super) fn children_leave_earlier(&mut self, position: usize, before: Moment, place: usize) {
         let shown = self.branch();
         let leaves_later = |branch: &Branch| {
             let (_, fork) = branch.parent.filter(|(parent, _)| *parent == self.shown)?;
-            // What is no event and followed the command may come at the very moment of the fork now.
+            // Non-event lines that followed the command may now run exactly at the fork.
             (fork > before
                 || fork == before && fork > Moment::default() && shown.state_by(fork).next_entry() > branch.shared)
                 .then_some(())
@@ -106,7 +109,7 @@ impl Session {
         }
         let (fork, shared) = self.fork_before(position, place);
         for child in &children {
-            // All at once: until then they do not share what they say that they do.
+            // Update every child first, because propagating shared lines relies on correct `shared` counts.
             self.branches[*child].shared = shared;
             self.branches[*child].parent = Some((self.shown, fork));
         }
@@ -119,8 +122,8 @@ impl Session {
         self.share();
     }
 
-    /// A moment of the branch shown, no later than after so many events, by which just some of the first `place` lines are done: the latest after an
-    /// event, right before a command. And how many are.
+    /// Finds a fork within the first `position` events at which at most `place` lines have been executed. Returns its
+    /// moment and the number of executed lines.
     fn fork_before(&self, mut position: usize, mut place: usize) -> (Moment, usize) {
         loop {
             let fork = self.last_moment(position);
@@ -131,7 +134,8 @@ impl Session {
             if done <= place {
                 return (fork, done);
             }
-            // What follows comes in the same moment, and is no event: it cannot be told from what is shared.
+            // A later non-event line runs at the same moment and would count as shared, so try before the previous
+            // command.
             let lines = &self.branch().lines[..place];
             let last = lines.iter().rposition(|line| matches!(line.item.what, What::Command(_)));
             let Some((command, event)) = last.and_then(|last| Some((last, self.carried_out(last)?.0))) else {
@@ -141,7 +145,7 @@ impl Session {
         }
     }
 
-    /// Lines that a branch is to have, with its own told as its section of a text has to tell them.
+    /// Retimes the branch's own lines in `lines` so that they form a valid `branch` section.
     pub(super) fn in_own_words(&self, branch: usize, mut lines: Vec<Line>) -> Vec<Line> {
         let branch = &self.branches[branch];
         let (parent, fork) = branch.parent.unwrap_or_default();
@@ -157,12 +161,12 @@ impl Session {
         lines
     }
 
-    /// Does all of this hold?
+    /// Whether every branch meets the invariants of this module.
     pub(super) fn is_in_order(&self) -> bool {
         (0..self.branches.len()).all(|number| {
             let branch = &self.branches[number];
             let words = |lines: &[Line]| lines.iter().map(|line| line.item.clone()).collect::<Vec<_>>();
-            let told = words(&self.in_own_words(number, branch.lines.clone())) == words(&branch.lines);
+            let is_normalized = words(&self.in_own_words(number, branch.lines.clone())) == words(&branch.lines);
             let shares = match branch.parent {
                 None => branch.shared == 0,
                 Some((_, fork)) if fork == Moment::default() => branch.shared == 0,
@@ -173,20 +177,20 @@ impl Session {
                         && !lines.iter().any(|line| no_later(&mut line.item.clone(), fork))
                 }
             };
-            told && shares
+            is_normalized && shares
         })
     }
 
-    /// A branch says of what it shares what its parent says, which comes before it.
+    /// Copies shared lines from parents to children. One pass is enough because parents precede their children.
     fn share(&mut self) {
         for number in 1..self.branches.len() {
             let (before, rest) = self.branches.split_at_mut(number);
             let branch = &mut rest[0];
             let Some(parent) = branch.parent.and_then(|(parent, _)| before.get(parent)) else { continue };
             let mut reworded = false;
-            for (own, told) in branch.lines[..branch.shared].iter_mut().zip(&parent.lines) {
-                if own.item != told.item {
-                    own.item = told.item.clone();
+            for (own, inherited) in branch.lines[..branch.shared].iter_mut().zip(&parent.lines) {
+                if own.item != inherited.item {
+                    own.item = inherited.item.clone();
                     reworded = true;
                 }
             }
@@ -197,7 +201,7 @@ impl Session {
     }
 }
 
-/// A line that was done by a moment is told for no later one; true if it had been.
+/// Clamps the line's times to `now`. Returns whether any changed.
 fn no_later(item: &mut Item, now: Moment) -> bool {
     let end = match &mut item.what {
         What::Run(Run::To(end)) => Some(end),

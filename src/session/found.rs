@@ -1,4 +1,4 @@
-//! What a run had where an expectation failed, stated as expectations that would have held.
+//! The actual values behind a failed expectation, expressed as expectations that would have held.
 
 use super::{ExpectationView, NodeView, RoleView, ServerView, Session, View};
 use crate::protocol::multipaxos::Entry;
@@ -11,7 +11,7 @@ use crate::scenario::{Expectation, SlotContent};
 const MAX_LISTED: usize = 8;
 
 impl Session {
-    /// What was true in place of a failed expectation. Empty if it did not fail.
+    /// Returns expectations that hold where `expected` failed. The list is empty if it did not fail.
     pub(crate) fn found(&self, expected: &ExpectationView) -> Vec<Expectation> {
         match (expected.held, expected.judged_at) {
             (Some(false), Some((position, _))) => self.found_at(&expected.expectation, position).unwrap_or_default(),
@@ -140,7 +140,7 @@ mod tests {
 
     /// A slower network makes many expectations of the gallery fail.
     #[test]
-    fn what_was_found_holds_in_place_of_the_failed_expectation() {
+    fn the_actual_value_holds_in_place_of_the_failed_expectation() {
         let mut replaced = 0;
         for entry in gallery() {
             let mut scenario = parse(entry.text).expect("a scenario");

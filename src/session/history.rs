@@ -1,5 +1,7 @@
-//! What happened in a branch. Of every event and message little is kept for good; what they look like is worked out again from the timeline where it is
-//! looked at, a block of events at a time, and kept for a while. So a long run takes little room, and a short one is never worked out twice.
+//! The events and messages of a branch.
+//!
+//! Only a small index is stored permanently. Full views are rebuilt on demand by replaying one block of events, and
+//! recent blocks are cached. A long run therefore needs little memory, and a short run stays cached entirely.
 
 use super::lost::Lost;
 use super::reel::Reel;
@@ -13,56 +15,53 @@ use std::collections::VecDeque;
 use std::fmt;
 use std::rc::Rc;
 
-/// So many blocks are kept as they look, and fewer if more messages set out in them than these.
+/// The capacity of the block cache. [`MOST_MESSAGES`] also limits the cache.
 const MOST_BLOCKS: usize = 64;
 /// Enough for the 1,500 events that the diagram shows of 99 nodes, if each event is a broadcast.
 const MOST_MESSAGES: usize = 200_000;
 
-/// The end of a message that is under way.
+/// The `ended_by` of a message in flight.
 const NONE_YET: u32 = u32::MAX;
 
-/// What happened in the branch shown: all that was simulated, also beyond the cursor. Only ever appended to while the branch is shown and played. A copy is the
-/// same history.
+/// A cheap handle to everything simulated in a branch, including events after the cursor. Playing only appends to it.
 #[derive(Clone, Copy)]
 pub struct History<'a> {
     chronicle: &'a Chronicle,
     pub(super) reel: &'a dyn Reel,
 }
 
-/// An event that is more than time passing.
+/// A notable event: a command, a fault or a restart.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Noted {
-    /// The event, by its place.
+    /// The event's index.
     pub place: usize,
-    /// A command was carried out.
+    /// Whether a command caused the event.
     pub commanded: bool,
-    /// A fault struck: a crash, a loss, a cut.
+    /// Whether the event is a fault, such as a crash, a loss or a cut.
     pub fault: bool,
-    /// A message was lost in it, or a connection broke.
+    /// Whether a message was lost or a connection broke.
     pub loss: bool,
-    /// This node went down in it (false), or came up (true).
+    /// The node that went down (false) or came up (true).
     pub turned: Option<(NodeId, bool)>,
 }
 
 impl<'a> History<'a> {
-    /// How many events there are.
     pub fn event_count(self) -> usize {
         self.reel.moments().len()
     }
 
-    /// Has nothing happened?
     pub fn is_empty(self) -> bool {
         self.event_count() == 0
     }
 
-    /// The moments right after each event.
+    /// Returns the moment right after each event.
     pub fn moments(self) -> &'a [Moment] {
         self.reel.moments()
     }
 
-    /// The event of this place.
+    /// Returns the event with this index.
     pub fn event(self, place: usize) -> Option<Rc<EventView>> {
-        // Who has just come here asks for this one event, and not for its block.
+        // After a seek, callers often need only the last event, which is available without replaying its block.
         let again = || self.reel.event_again(place, self.chronicle).map(Rc::new);
         if let Some(event) = self.known(place).is_none().then(again).flatten() {
             return Some(event);
@@ -71,22 +70,19 @@ impl<'a> History<'a> {
         block.events.get(place % KEYFRAME_EVENTS).cloned()
     }
 
-    /// Every event, in order.
     pub fn events(self) -> impl DoubleEndedIterator<Item = Rc<EventView>> + 'a {
         (0..self.event_count()).filter_map(move |place| self.event(place))
     }
 
-    /// The last event.
     pub fn last_event(self) -> Option<Rc<EventView>> {
         self.event(self.event_count().checked_sub(1)?)
     }
 
-    /// How many messages ever set out.
+    /// Returns the number of messages ever sent.
     pub fn message_count(self) -> usize {
         self.chronicle.fates.len()
     }
 
-    /// The message of this number.
     pub fn message(self, id: u32) -> Option<Rc<TraceView>> {
         let sent_by = self.chronicle.fates.get(id as usize)?.sent_by as usize;
         let again = || self.reel.message_again(id, sent_by).filter(|_| !self.chronicle.held.contains_key(&id));
@@ -98,46 +94,46 @@ impl<'a> History<'a> {
         block.messages.get((id - block.first_message) as usize).cloned()
     }
 
-    /// Every message that ever set out; its place is its number.
+    /// Iterates over all messages ever sent. A message's ID is its index in this sequence.
     pub fn messages(self) -> impl Iterator<Item = Rc<TraceView>> + 'a {
         (0..self.message_count() as u32).filter_map(move |id| self.message(id))
     }
 
-    /// How many messages set out before the event of this place.
+    /// Returns the number of messages sent before the event with this index.
     pub fn sent_before(self, place: usize) -> usize {
         self.chronicle.sent_before(place)
     }
 
-    /// How many messages are under way after this many events.
+    /// Returns the number of messages in flight after `position` events.
     pub fn under_way(self, position: usize) -> usize {
         let sent = &self.chronicle.fates[..self.sent_before(position)];
         sent.iter().filter(|fate| fate.ended_by as usize >= position).count()
     }
 
-    /// The event with which a message ended, if it has.
+    /// Returns the index of the event that delivered or lost the message.
     pub fn ended_by(self, id: u32) -> Option<usize> {
         let ended_by = self.chronicle.fates.get(id as usize)?.ended_by;
         (ended_by != NONE_YET).then_some(ended_by as usize)
     }
 
-    /// The place of the first event that delivered an altered message.
+    /// Returns the index of the first event that delivered an altered message.
     pub fn first_forged_delivery(self) -> Option<usize> {
         let delivered =
             self.chronicle.altered.iter().filter(|(_, id)| self.chronicle.fates[*id as usize].lost.is_none());
         delivered.filter_map(|(_, id)| self.ended_by(*id)).min()
     }
 
-    /// What is more than time passing, in order.
+    /// Returns the notable events in order.
     pub fn noted(self) -> &'a [Noted] {
         &self.chronicle.noted
     }
 
-    /// What became broken in which slot: the event, by its place. It may be whole again later.
+    /// Returns each property violation as (event index, property, slot). The property may hold again later.
     pub fn broken(self) -> &'a [(usize, Property, Slot)] {
         &self.chronicle.broken
     }
 
-    /// Captions, each with the position from which it is in force.
+    /// Returns each caption with the event count and moment at which it appears.
     pub fn captions(self) -> &'a [(usize, Moment, Words)] {
         &self.chronicle.captions
     }
@@ -153,7 +149,7 @@ impl<'a> History<'a> {
         self.chronicle.impossible.iter().map(move |(place, event)| (index(*place), event))
     }
 
-    /// When a vote became chosen in a slot.
+    /// Returns the moment at which `vote` was chosen in `slot`.
     pub fn chosen_at(self, slot: Slot, vote: &Vote) -> Option<Moment> {
         let first = self.chronicle.first_chosen.get(usize::try_from(slot).ok()?)?.as_ref()?;
         let later = self.chronicle.chosen_again.iter().filter(|(again, _)| *again == slot).map(|(_, chosen)| chosen);
@@ -161,33 +157,34 @@ impl<'a> History<'a> {
         self.moments().get(chosen.place).copied()
     }
 
-    /// What became chosen first in a slot: the tick, and the value.
+    /// Returns the first value chosen in `slot`, with its tick.
     pub(super) fn first_chosen(self, slot: Slot) -> Option<(u64, &'a Value)> {
         let first = self.chronicle.first_chosen.get(usize::try_from(slot).ok()?)?.as_ref()?;
         Some((first.tick, &first.vote.value))
     }
 
-    /// What a client was answered last, before the event of this place; nothing, if it never was.
+    /// Returns the client's last answer before the event with this index.
     pub fn last_told(self, client: NodeId, place: usize) -> Option<&'a Option<Value>> {
         self.chronicle.told.last_answer(client, place)
     }
 
-    /// The watch events and session states that `expect … told` accepts before the event of this place, newest first.
+    /// Returns the watch events and session states that `expect … told` accepts before the event with this index,
+    /// newest first.
     pub fn recent_notifications(self, client: NodeId, place: usize) -> impl Iterator<Item = &'a Value> {
         self.chronicle.told.recent_notifications(client, place)
     }
 
-    /// How often a client has received this answer or notification before the event of this place.
+    /// Counts how often the client received this answer or notification before the event with this index.
     pub fn times_told(self, client: NodeId, text: &Value, place: usize) -> usize {
         self.chronicle.told.count(client, text, place)
     }
 
-    /// Commands that no disk had any more at some time.
+    /// Returns the commands that vanished from every disk at some point.
     pub(super) fn lost(self) -> &'a [Lost] {
         self.reel.lost()
     }
 
-    /// The block of the event of this place, as it looks.
+    /// Returns the block that contains the event, replaying it if it is not cached.
     fn block(self, place: usize) -> Option<Rc<Block>> {
         if place >= self.event_count() {
             return None;
@@ -201,7 +198,7 @@ impl<'a> History<'a> {
         })
     }
 
-    /// The same, if it is kept, or as much of it that the event is in it.
+    /// Returns a cached block, whole or partial, that contains the event.
     fn known(self, place: usize) -> Option<Rc<Block>> {
         let number = place / KEYFRAME_EVENTS;
         let kept = self.chronicle.blocks.borrow().get(number);
@@ -214,7 +211,6 @@ impl<'a> History<'a> {
     }
 }
 
-/// Two histories are equal if everything in them is.
 impl PartialEq for History<'_> {
     fn eq(&self, other: &Self) -> bool {
         let same_notes = self.broken() == other.broken() && self.captions() == other.captions();
@@ -228,39 +224,39 @@ impl fmt::Debug for History<'_> {
     }
 }
 
-/// An event as it looks, with the messages that set out in it, and what it broke.
+/// An event's view, the messages it sent and the violations it caused.
 pub(super) struct Seen {
     pub event: EventView,
     pub sent: Vec<TraceView>,
     pub broken: Vec<(Property, Slot)>,
 }
 
-/// What is kept of a branch's history for good.
+/// The permanent index of a branch's history, plus its cache of views.
 #[derive(Clone, Default, Debug)]
 pub(super) struct Chronicle {
     fates: Vec<Fate>,
-    /// Messages that were held at some time.
+    /// Messages that were ever held, by ID.
     held: Map<u32, Lateness>,
-    /// Events that held a message: which event, and which message.
+    /// The event index and message ID of each `hold`.
     holds: Vec<(usize, u32)>,
-    /// Altered messages: the event's place, and the message.
+    /// The event index and message ID of each `alter`.
     altered: Vec<(usize, u32)>,
     noted: Vec<Noted>,
-    /// By slot.
+    /// Indexed by slot.
     first_chosen: Vec<Option<FirstChosen>>,
     /// Votes that became chosen in a slot that had a chosen vote already.
     chosen_again: Vec<(Slot, FirstChosen)>,
-    /// Commands that could not be carried out, by the place of their event.
+    /// Failed commands, with their event indices.
     impossible: Vec<(usize, EventView)>,
     broken: Vec<(usize, Property, Slot)>,
     pub captions: Vec<(usize, Moment, Words)>,
     pub told: ToldIndex,
     blocks: RefCell<Blocks>,
-    /// Of another block its first events: those up to where somebody stands. Forgotten with the next that happens.
+    /// A partial block that ends at the cursor, left over from the last seek. The next event clears it.
     glimpse: RefCell<Option<(usize, Rc<Block>)>>,
 }
 
-/// What becomes of a message.
+/// The indices of the events that sent and ended a message, and how the message ended.
 #[derive(Clone, Copy, Debug)]
 struct Fate {
     sent_by: u32,
@@ -269,7 +265,7 @@ struct Fate {
     progress_permille: u16,
 }
 
-/// When a message is due that was held, and where it is held, if it still is.
+/// The due tick of a message that was held, and its current hold, if any.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Lateness {
     pub due_tick: u64,
@@ -283,7 +279,7 @@ struct FirstChosen {
     vote: Vote,
 }
 
-/// Events that follow a keyframe, as they look, with the messages that set out in them.
+/// The views of up to [`KEYFRAME_EVENTS`] consecutive events and of the messages they sent.
 #[derive(Clone, Default, Debug)]
 struct Block {
     first_message: u32,
@@ -291,7 +287,7 @@ struct Block {
     messages: Vec<Rc<TraceView>>,
 }
 
-/// The blocks that were looked at last, the last at the end.
+/// Cached blocks with their numbers, oldest first.
 #[derive(Clone, Default, Debug)]
 struct Blocks(VecDeque<(usize, Rc<Block>)>);
 
@@ -314,12 +310,11 @@ impl Blocks {
 }
 
 impl Chronicle {
-    /// As a history, of this timeline.
     pub fn history<'a>(&'a self, reel: &'a dyn Reel) -> History<'a> {
         History { chronicle: self, reel }
     }
 
-    /// What became broken before the event of this place.
+    /// Returns the violations that began before the event with this index.
     pub fn broken_before(&self, place: usize) -> &[(usize, Property, Slot)] {
         &self.broken[..self.broken.partition_point(|(broken, ..)| *broken < place)]
     }
@@ -328,7 +323,6 @@ impl Chronicle {
         self.fates.partition_point(|fate| (fate.sent_by as usize) < place)
     }
 
-    /// The event of this place comes, and what is seen of it.
     pub fn append(&mut self, place: usize, seen: Seen) {
         self.glimpse.take();
         let Seen { event, sent, broken } = seen;
@@ -348,7 +342,7 @@ impl Chronicle {
         if place.is_multiple_of(KEYFRAME_EVENTS) {
             blocks.put(number, Rc::new(Block { first_message, ..Block::default() }));
         }
-        // (One that is not there any more is worked out again when somebody looks.)
+        // An evicted block is rebuilt on demand.
         if let Some(block) = blocks.get_mut(number) {
             block.events.push(Rc::new(event));
             block.messages.extend(sent.into_iter().map(Rc::new));
@@ -380,7 +374,8 @@ impl Chronicle {
         }
     }
 
-    /// A message ends with the event of this place: lost, with how far it had come, or delivered.
+    /// Records that an event delivered or lost a message. `lost` has the cause and the distance travelled, in
+    /// thousandths.
     pub fn end(&mut self, id: u32, (place, moment): (usize, Moment), lost: Option<(LossCause, u16)>) {
         let Some(fate) = self.fates.get_mut(id as usize) else { return };
         fate.ended_by = place as u32;
@@ -393,23 +388,22 @@ impl Chronicle {
         self.change_trace(id, |trace| (trace.end, trace.held) = (end, None));
     }
 
-    /// The event of this place holds a message.
     pub fn holds(&mut self, id: u32, place: usize) {
         self.holds.push((place, id));
     }
 
-    /// The event that holds a message, if one does.
+    /// Returns the index of the last event that held the message.
     pub fn held_by(&self, id: u32) -> Option<usize> {
         self.holds.iter().rev().find(|(_, held)| *held == id).map(|(place, _)| *place)
     }
 
-    /// A message under way is due then, and is held there, or nowhere.
+    /// Updates the due tick and hold of a message in flight.
     pub fn follow(&mut self, id: u32, now: Lateness) {
         let known = self.held.get(&id);
         if known == Some(&now)
             || (known.is_none() && now.held.is_none() && !self.holds.iter().any(|(_, held)| *held == id))
         {
-            // It was never held, and so is due when it was.
+            // The message was never held, so its due tick is unchanged.
             return;
         }
         let Lateness { due_tick, held } = now.clone();
@@ -427,19 +421,18 @@ impl Chronicle {
         }
     }
 
-    /// Is this block kept as it looks?
     pub fn knows(&self, block: usize) -> bool {
         self.blocks.borrow().get(block).is_some()
     }
 
-    /// The first events of a block were seen again.
+    /// Caches the first events of a block.
     pub fn glimpse(&self, block: usize, seen: Vec<Seen>, moments: &[Moment]) {
         if !seen.is_empty() {
             self.glimpse.replace(Some((block, Rc::new(self.block_of(block, seen, moments)))));
         }
     }
 
-    /// The block of what was seen again, with what became of its messages.
+    /// Builds a block from replayed events, adding the later fate of each message.
     fn block_of(&self, number: usize, seen: Vec<Seen>, moments: &[Moment]) -> Block {
         let first_message = self.sent_before(number * KEYFRAME_EVENTS) as u32;
         let mut block = Block { first_message, ..Block::default() };
@@ -462,8 +455,8 @@ impl Chronicle {
         trace.end = fate.and_then(|fate| fate.end(*moments.get(fate.ended_by as usize)?));
     }
 
-    /// Leaves what happened before the event of this place. (Captions are lines, of which the branch knows; what held messages under way is for
-    /// whoever knows them.)
+    /// Keeps only the first `position` events. The caller must truncate `captions` and refresh the holds of messages in
+    /// flight.
     pub fn cut_back(&mut self, position: usize) {
         self.glimpse.take();
         self.noted.retain(|noted| noted.place < position);
@@ -493,13 +486,12 @@ impl Chronicle {
         }
     }
 
-    /// Is no whole block kept as it looks?
     #[cfg(test)]
     pub fn has_no_blocks(&self) -> bool {
         self.blocks.borrow().0.is_empty()
     }
 
-    /// Forgets what blocks look like, so that they are worked out again.
+    /// Clears the cache to force a replay.
     #[cfg(test)]
     pub fn forget_blocks(&self) {
         self.blocks.borrow_mut().0.clear();

@@ -1,4 +1,4 @@
-//! What is chosen and what is broken, judged as events come: only the slots are judged about which an event tells the ledger something.
+//! Tracks chosen values and property violations incrementally, by checking only the slots that each event touches.
 
 use super::EventView;
 use super::shown::Shown;
@@ -6,25 +6,26 @@ use crate::protocol::{Map, Protocol, Set, Slot, Vote};
 use crate::sim::{Event, Simulation};
 use crate::world::{Breach, Ledger, Property, World, slots_touched};
 
-/// What was known after the last event.
+/// The chosen values and violations as of the last event.
 #[derive(Clone, Debug)]
 pub(super) struct Judged {
-    /// What was known of slots that no event has touched since.
+    /// The ledger when tracking began. It still describes the slots that no event has touched.
     first: Ledger,
-    /// What was chosen in the others. (Not a ledger as it was: the next event would have to copy whatever that shares with it.)
+    /// The chosen votes of the touched slots. Keeping a recent ledger instead would force each event to copy shared
+    /// data.
     chosen: Map<Slot, Vec<Vote>>,
     broken: Set<(Property, Slot)>,
-    /// It is known that the events that come break nothing.
+    /// Whether the upcoming events are known to violate nothing.
     is_sound: bool,
 }
 
 impl Judged {
-    /// Of a state in which nothing is broken.
+    /// Starts from a state without violations.
     pub fn new<P: Protocol>(world: &World<P>) -> Self {
         Self { first: world.ledger().clone(), chosen: Map::new_vec(), broken: Set::default(), is_sound: false }
     }
 
-    /// Of a state before which this was broken at some time.
+    /// Starts from `state`, given the violations recorded before it.
     pub fn of<P: Shown>(state: &Simulation<P>, before: &[(usize, Property, Slot)]) -> Self {
         let mut judged = Self::new(state.world());
         for (property, slot, _) in broken(state, before) {
@@ -33,7 +34,8 @@ impl Judged {
         judged
     }
 
-    /// Of a state that is seen again: what was broken before it and with the events that come is known, and if it is nothing they are not judged again.
+    /// Starts a replay. `by_then` lists the violations up to the end of the replay; if it is empty, properties are not
+    /// checked again.
     pub fn again<P: Shown>(
         state: &Simulation<P>,
         before: &[(usize, Property, Slot)],
@@ -42,7 +44,7 @@ impl Judged {
         Self { is_sound: by_then.is_empty(), ..Self::of(state, before) }
     }
 
-    /// Judges what an event has led to, and notes in its view what is new. What it broke, and in which slots.
+    /// Fills in the `newly_chosen` and `newly_broken` fields of `view`. Returns the new violations with their slots.
     pub fn judge<P: Shown>(
         &mut self,
         event: &Event<P>,
@@ -64,7 +66,6 @@ impl Judged {
         newly_broken
     }
 
-    /// What has become chosen in a slot.
     fn newly_chosen<P: Shown>(&mut self, slot: Slot, world: &World<P>) -> Vec<Vote> {
         let votes = |ledger: &Ledger| -> Vec<Vote> {
             P::chosen_in(slot, ledger, P::quorums(world.config())).into_iter().map(|chosen| chosen.vote).collect()
@@ -74,7 +75,7 @@ impl Judged {
         now.into_iter().filter(|vote| !known.contains(vote)).collect()
     }
 
-    /// What has become broken in these slots; and what is whole again is forgotten.
+    /// Returns the new violations in `slots`, and forgets violations that have ended.
     fn newly_broken<P: Shown>(&mut self, slots: Vec<Slot>, world: &World<P>) -> Vec<(Property, Slot)> {
         let quorums = P::quorums(world.config());
         let is_broken = |(property, slot): (Property, Slot)| {
@@ -90,7 +91,7 @@ impl Judged {
     }
 }
 
-/// What of this, which was broken at some time, still is in this state, with what proves it.
+/// Returns the violations from `before` that persist in `state`, each with its evidence.
 pub(super) fn broken<'a, P: Shown>(
     state: &'a Simulation<P>,
     before: &'a [(usize, Property, Slot)],

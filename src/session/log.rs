@@ -1,4 +1,4 @@
-//! What of a log under Multi-Paxos can be seen.
+//! Builds the views of Multi-Paxos.
 
 use super::lost::{KeepsLog, OfLog};
 use super::reel::{Played, Reel};
@@ -17,10 +17,9 @@ use crate::scenario::Settings;
 use crate::sim;
 use crate::world::{self, Ledger, Place, World};
 
-/// The protocol, with the store that it drives.
+/// Multi-Paxos with a key-value store as its state machine.
 type Log = MultiPaxos<KeyValue>;
 
-/// Nothing has happened yet in a cluster of these settings.
 pub(super) fn multipaxos(settings: &Settings, script: Vec<sim::Entry>) -> Box<dyn Reel> {
     Box::new(Played::<Log>::new(settings.multipaxos(), settings, script))
 }
@@ -69,7 +68,7 @@ impl KeepsLog for Log {
 impl Shown for Log {
     type Lost = OfLog;
 
-    /// As far as whoever has done most knows.
+    /// Asks the server that has applied the most slots.
     fn voters(world: &World<Self>) -> Vec<NodeId> {
         let servers = NodeId::all(world.node_count()).filter_map(|id| world.place(id)?.running.as_ref()?.node.server());
         let most = servers.max_by_key(|server| server.commit());
@@ -139,7 +138,7 @@ impl Shown for Log {
             Role::Leader(leader) => {
                 let with_it = |id: &NodeId| world.ledger().highest(*id) == Some(leader.ballot);
                 let members: Vec<_> = voters.iter().copied().filter(with_it).collect();
-                // Once a majority has gone over to a higher ballot, what an old leader has left is no quorum.
+                // A deposed leader has no quorum once a majority has moved to a higher ballot.
                 let is_quorum = members.len() >= usize::from(need);
                 is_quorum.then_some(QuorumView { ballot: leader.ballot, votes: false, members, voter_count })
             }
@@ -169,7 +168,7 @@ impl Shown for Log {
 
 fn of_candidate(config: &Config, server: &Server<KeyValue>, candidate: &Candidate) -> CandidateView {
     let promises: Vec<NodeId> = candidate.promises.iter().copied().collect();
-    // (With enough it leads at once.)
+    // Only a fallback: a candidate with enough promises becomes leader immediately.
     let enough = (promises.len() as u8, promises.len() as u8);
     let (have, need) = server.lacking(config, &candidate.promises).unwrap_or(enough);
     CandidateView { ballot: candidate.ballot, promises, have, need }
@@ -200,7 +199,6 @@ fn server(config: &Config, disk: &Durable<KeyValue>, server: Option<&Server<KeyV
     }
 }
 
-/// What becomes of a leader's lease here.
 fn lease(server: &Server<KeyValue>) -> Option<LeaseView> {
     match (server.role(), server.grant()) {
         (Role::Leader(leader), _) if leader.lease.held.is_some() => Some(LeaseView::Held),
@@ -210,12 +208,12 @@ fn lease(server: &Server<KeyValue>) -> Option<LeaseView> {
     }
 }
 
-/// What the commands have led to.
+/// Returns the key-value pairs of the state machine.
 pub(super) fn store(applied: &Applied<KeyValue>) -> Vec<(Value, Value)> {
     applied.machine().iter().map(|(key, value)| (key.clone(), value.clone())).collect()
 }
 
-/// A client that has asked for so many commands.
+/// `asked` is the client's request count. `client` is `None` while the client is down.
 pub(super) fn client(asked: u32, client: Option<&Client>) -> ClientView {
     let waits_for = client.and_then(Client::waits_for);
     ClientView {
@@ -239,19 +237,18 @@ fn cell(place: &Place<Log>, id: NodeId, slot: Slot, ledger: &Ledger) -> CellView
     }
 }
 
-/// The last vote that a server cast in a slot, by the ledger.
+/// Looks up the server's last vote for `slot` in the ledger.
 fn gone(id: NodeId, slot: Slot, ledger: &Ledger) -> Option<CellView> {
     let votes = ledger.votes().of(slot).filter(|cast| cast.acceptor == id).map(|cast| &cast.vote);
     let vote = votes.max_by_key(|vote| vote.ballot)?;
     Some(CellView::Gone { ballot: vote.ballot, counter: None, entry: of_value(&vote.value)? })
 }
 
-/// Is it what fills a gap?
 pub(super) fn is_no_op(value: &Value) -> bool {
     Entry::is_no_op(value)
 }
 
-/// What this value of the ledger is in a log.
+/// Decodes a ledger value as a log entry.
 pub(super) fn of_value(value: &Value) -> Option<EntryView> {
     Entry::of_value(value).as_ref().map(entry)
 }
@@ -263,7 +260,6 @@ fn entry(entry: &Entry) -> EntryView {
     }
 }
 
-/// A client's command.
 pub(super) fn of_command(command: &Command) -> EntryView {
     EntryView::Command { client: command.client, sequence: command.sequence, operation: command.operation.clone() }
 }

@@ -1,4 +1,4 @@
-//! From the simulation's types to views.
+//! Converts simulation types to views.
 
 use super::Sample;
 use super::reel::Look;
@@ -13,13 +13,13 @@ use crate::scenario::Bilingual;
 use crate::sim::{Event, Flight, Moment, Occurrence, Simulation};
 use crate::world::World;
 
-/// A text in both languages.
+/// Fills in a missing language from the other one.
 pub(super) fn words(text: &Bilingual) -> Words {
     let either = |first: &Option<String>, second: &Option<String>| first.clone().or(second.clone()).unwrap_or_default();
     Words { en: either(&text.en, &text.zh), zh: either(&text.zh, &text.en) }
 }
 
-/// A message at the moment it sets out.
+/// Builds the trace of a message that has just been sent.
 pub(super) fn trace<P: Shown>(flight: &Flight<P::Message>, sent: Moment, sent_by: usize) -> TraceView {
     TraceView {
         name: flight.name,
@@ -34,7 +34,7 @@ pub(super) fn trace<P: Shown>(flight: &Flight<P::Message>, sent: Moment, sent_by
     }
 }
 
-/// An event, but for what it changed in the ledger.
+/// Builds an event's view, leaving `newly_chosen` and `newly_broken` empty.
 pub(super) fn event<P: Shown>(event: &Event<P>) -> EventView {
     let mut view = EventView {
         moment: event.moment,
@@ -69,7 +69,6 @@ pub(super) fn event<P: Shown>(event: &Event<P>) -> EventView {
     view
 }
 
-/// What an occurrence is as a view.
 fn happening<P: Protocol<Request = Value>>(event: &Event<P>) -> Happening {
     match &event.what {
         Occurrence::Requested(value) => Happening::Proposed(value.clone()),
@@ -95,12 +94,11 @@ fn happening<P: Protocol<Request = Value>>(event: &Event<P>) -> Happening {
     }
 }
 
-/// What can be seen of a state, but for what is broken.
 pub(super) fn state<P: Shown>(state: &Simulation<P>, most_messages: usize) -> Look {
     let world = state.world();
     let chosen = chosen(world);
     let log = P::log(world);
-    // Of a log, its own view says who voted where.
+    // A log's view already shows the votes of each slot.
     let votes = chosen.iter().filter(|_| log.is_none());
     let votes = votes.map(|chosen| QuorumView {
         ballot: chosen.vote.ballot,
@@ -121,7 +119,8 @@ pub(super) fn state<P: Shown>(state: &Simulation<P>, most_messages: usize) -> Lo
     }
 }
 
-/// The messages under way, in the order in which they set out. Of more than `most`: a sample, and all held ones.
+/// Returns the messages in flight, in sending order. If there are more than `most`, returns a sample plus all held
+/// messages.
 fn messages<P: Shown>(state: &Simulation<P>, most: usize) -> Vec<MessageView> {
     let sample = Sample::new(state.flights.len(), most);
     state
@@ -155,7 +154,6 @@ fn message<P: Shown>(id: u32, flight: &Flight<P::Message>, state: &Simulation<P>
     }
 }
 
-/// Every node.
 fn nodes<P: Shown>(state: &Simulation<P>) -> Vec<NodeView> {
     let world = state.world();
     let voters = P::voters(world);
@@ -201,7 +199,8 @@ fn isolated<P: Shown>(world: &World<P>, id: NodeId) -> bool {
     others.peek().is_some() && others.all(|other| cut(id, other) && cut(other, id))
 }
 
-/// Groups of nodes that can reach each other both ways, directly or over others; none while there is only one.
+/// Returns the groups of nodes that two-way network links connect, directly or indirectly. The list is empty if there
+/// is only one group.
 fn groups<P: Shown>(world: &World<P>) -> Vec<Vec<NodeId>> {
     if world.cuts().is_empty() {
         return Vec::new();
@@ -233,7 +232,7 @@ fn connections<P: Shown>(world: &World<P>) -> Vec<(NodeId, NodeId)> {
     open.iter().filter(both).copied().collect()
 }
 
-/// What is chosen, by the ledger: in the last slots, if there are many.
+/// Returns the chosen values of the last [`SLOTS_SHOWN`] slots, according to the ledger.
 fn chosen<P: Shown>(world: &World<P>) -> Vec<ChosenView> {
     let end = world.ledger().end();
     let quorums = P::quorums(world.config());
@@ -242,7 +241,6 @@ fn chosen<P: Shown>(world: &World<P>) -> Vec<ChosenView> {
     all.map(|chosen| ChosenView { slot: chosen.slot, vote: chosen.vote, voters: chosen.voters }).collect()
 }
 
-/// The network's settings.
 fn network<P: Shown>(state: &Simulation<P>) -> NetworkView {
     let profile = state.profile();
     NetworkView {

@@ -1,5 +1,6 @@
-//! Commands that stood on a server's disk, and stand on no disk any more: cut off, written over, or gone with a disk. Of two runs of two protocols one may have
-//! lost so what the other does, long before anything else stands in its place.
+//! Tracks logged commands that have vanished from every disk through truncation, overwriting or a wipe.
+//!
+//! When two protocols are compared, such a loss can reveal a difference long before another command fills the slot.
 
 use super::shown::Shown;
 use crate::protocol::{Effect, Map, NodeId, Protocol, Slot, Value};
@@ -7,39 +8,37 @@ use crate::sim::{Event, Occurrence, Simulation};
 use crate::world::World;
 use std::fmt::Debug;
 
-/// A command that the last disk which had it has no more.
+/// A command that has vanished from the last disk that held it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Lost {
-    /// The event with which that came about, by its place.
+    /// The index of the event that lost the command.
     place: usize,
-    /// When.
     pub tick: u64,
-    /// Where it stood last.
+    /// The slot that last held the command.
     pub slot: Slot,
-    /// The command, as the ledger has it.
+    /// The command as a ledger value.
     pub value: Value,
-    /// The event with which a disk had it again, by its place, and when.
+    /// The index and tick of the event that wrote the command to a disk again.
     again: Option<(usize, u64)>,
 }
 
 impl Lost {
-    /// Was it on no disk at the end of this tick?
+    /// Whether the command was missing from every disk at the end of `tick`.
     pub fn is_gone_at(&self, tick: u64) -> bool {
         self.tick <= tick && self.again.is_none_or(|(_, again)| again > tick)
     }
 }
 
-/// What is lost in a run, as its events come.
+/// Tracks lost commands event by event.
 pub(super) trait Losses<P: Protocol>: Clone + Default + Debug {
-    /// The event of this place has led to this state.
+    /// Records an event, given its index and the state after it.
     fn note(&mut self, place: usize, event: &Event<P>, state: &Simulation<P>);
-    /// Leaves what happened before the event of this place, which led to this state.
+    /// Forgets the events from this index on. `state` is the state after the remaining events.
     fn cut_back(&mut self, place: usize, state: &Simulation<P>);
-    /// All that is known.
     fn all(&self) -> &[Lost];
 }
 
-/// Where there is no log.
+/// For protocols without a log.
 impl<P: Protocol> Losses<P> for () {
     fn note(&mut self, _place: usize, _event: &Event<P>, _state: &Simulation<P>) {}
 
@@ -52,20 +51,19 @@ impl<P: Protocol> Losses<P> for () {
 
 /// A protocol whose servers keep a log.
 pub(super) trait KeepsLog: Shown {
-    /// The first slot of the log on a disk: what lies below is in a snapshot.
+    /// Returns the first log slot on the disk. A snapshot covers the earlier slots.
     fn first(disk: &Self::Durable) -> Slot;
-    /// The command that a write brings into the log.
+    /// Returns the command that `write` adds to the log.
     fn put(write: &Self::Write) -> Option<Value>;
-    /// May something be in the log no more after this write?
+    /// Whether `write` can remove commands from the log.
     fn takes(write: &Self::Write) -> bool;
-    /// What a server ever had on its disk and has not there now, each command with its slot, as far as this write took it, or all if the disk was wiped; what is
-    /// done is left out. `first`: the first slot of its log before.
+    /// Returns the unapplied commands, with their slots, that the write `by` removed from the server's disk. `by` is
+    /// `None` for a wipe. `first` is the first log slot before the write.
     fn taken(server: NodeId, by: Option<&Self::Write>, first: Slot, world: &World<Self>) -> Vec<(Slot, Value)>;
-    /// Does the log on a disk have the command? It is looked for in this slot first.
+    /// Whether the log on `disk` contains `command` anywhere. `slot` is checked first.
     fn has(disk: &Self::Durable, slot: Slot, command: &Value) -> bool;
 }
 
-/// What is lost where there is a log.
 #[derive(Clone, Default, Debug)]
 pub(super) struct OfLog {
     lost: Vec<Lost>,

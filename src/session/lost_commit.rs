@@ -1,62 +1,124 @@
-//! Finds transactions that Zab committed and then lost, after wiped disks or a bug. Servers cannot know of such a loss; the ledger does.
+//! Finds transactions that Zab committed and then lost through wiped disks or a mistake. Only the ledger can detect
+//! such a loss.
 
-use super::History;
-use crate::protocol::zab::{Durable, KeyValue, Zab, Zxid};
+use super::{Happening, History, ReasonView, TraceView};
+use crate::protocol::zab::{Durable, KeyValue, Reason, Zab, Zxid};
 use crate::protocol::zookeeper::Tree;
 use crate::protocol::{NodeId, Slot, Transaction, Value};
 use crate::scenario::Used;
 use crate::sim::Simulation;
 use crate::world::World;
+use std::cell::LazyCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
 
-/// A committed transaction that a leader and a quorum no longer have.
+/// A committed transaction that a leader and a quorum no longer have, after wiped disks or a mistake.
 #[cfg_attr(not(any(feature = "page", feature = "cli")), allow(dead_code))]
 pub(crate) struct LostCommit {
     pub zxid: Zxid,
     pub value: Value,
-    /// A server told the client that it was done.
+    /// Whether a server reported success to the client.
     pub answered: bool,
 }
 
+#[cfg_attr(not(any(feature = "page", feature = "cli")), allow(dead_code))]
 impl History<'_> {
-    /// The last commit that `leader` has lost, after the event of this index. With a `learner`, only commits in that server's history count.
-    #[cfg_attr(not(any(feature = "page", feature = "cli")), allow(dead_code))]
+    /// Returns a message with its content after `position` events. [`Self::message`] returns the content as sent.
+    pub(crate) fn message_at(self, id: u32, position: usize) -> Option<Rc<TraceView>> {
+        let sent = self.message(id)?;
+        let end = self.ended_by(id).map_or(position, |end| end.min(position));
+        let since_sent = &self.noted()[self.noted().partition_point(|noted| noted.place <= sent.sent_by)..];
+        let alteration = (since_sent.iter().take_while(|noted| noted.place < end).filter(|noted| noted.commanded))
+            .find(|noted| self.event(noted.place).is_some_and(|event| event.what == Happening::Altered(id)));
+        let Some(index) = alteration.map(|noted| noted.place) else { return Some(sent) };
+        let look = self.reel.state_at(index + 1, self.moments()[index]).look(self.message_count());
+        let content = look.messages.iter().find(|message| message.id == id)?.content.clone();
+        Some(Rc::new(TraceView { content, ..(*sent).clone() }))
+    }
+
+    /// Returns the last commit that `leader` has lost after the event at index `event`. With a `learner`, only commits
+    /// in that server's history count.
     pub(crate) fn lost_commit(self, event: usize, leader: NodeId, learner: Option<NodeId>) -> Option<LostCommit> {
         let state = self.reel.state_at(event + 1, *self.moments().get(event)?);
-        match state.as_any().downcast_ref::<Simulation<Zab<Tree>>>() {
-            Some(run) => last_lost(run.world(), leader, learner),
-            None => last_lost(state.as_any().downcast_ref::<Simulation<Zab<KeyValue>>>()?.world(), leader, learner),
+        if let Some(run) = state.as_any().downcast_ref::<Simulation<Zab<Tree>>>() {
+            return self.last_lost(run.world(), event, leader, learner);
         }
+        self.last_lost(state.as_any().downcast_ref::<Simulation<Zab<KeyValue>>>()?.world(), event, leader, learner)
+    }
+
+    fn last_lost<S: Used>(
+        self,
+        world: &World<Zab<S>>,
+        event: usize,
+        leader: NodeId,
+        learner: Option<NodeId>,
+    ) -> Option<LostCommit> {
+        let (ledger, config) = (world.ledger().broadcasts(), world.config());
+        let is_quorum = |holds_for: &dyn Fn(NodeId) -> bool| {
+            NodeId::all(config.voters()).filter(|voter| holds_for(*voter)).count() >= usize::from(config.quorum())
+        };
+        let sources: BTreeMap<_, _> =
+            world.ids().map(|id| (id, LazyCell::new(move || self.snapshot_sources(world, event, id)))).collect();
+        let mut deliveries = (0..ledger.end()).rev().flat_map(|slot| ledger.delivered().of(slot));
+        deliveries.find_map(|delivery| {
+            let (slot, txn) = (delivery.place, &delivery.transaction);
+            // Tracing a snapshot replays the run, so do it only if the slot could hold another transaction.
+            let contested = ledger.delivered().of(slot).any(|other| other.transaction != *txn);
+            let has = |server| {
+                let Some(own) = history_of(world, server) else { return false };
+                let source = (contested && slot < own.first())
+                    .then(|| sources[&server].iter().find(|source| slot >= source.first()));
+                may_contain(source.flatten().unwrap_or(own), slot, txn)
+            };
+            // A deposed leader lacks the commits of later epochs, but a quorum has those.
+            if has(leader) || !learner.is_none_or(has) || !is_quorum(&|voter| !has(voter)) {
+                return None;
+            }
+            let answered = ledger.answered().of(slot).any(|answer| answer.transaction == *txn);
+            // A faulty follower can deliver a transaction that no primary committed.
+            let committed = answered || is_quorum(&|voter| ledger.has_logged(voter, txn));
+            let zxid = Zxid::new(txn.epoch, txn.counter);
+            committed.then(|| LostCommit { zxid, value: txn.value.clone(), answered })
+        })
+    }
+
+    /// Traces the snapshot that `server` installed back to logs. Returns the sender's history at the time of sending,
+    /// then the history behind the sender's own snapshot, and so on.
+    fn snapshot_sources<S: Used>(self, world: &World<Zab<S>>, event: usize, server: NodeId) -> Vec<Durable<S>> {
+        let own = history_of(world, server).map(|history| (event, server, history.clone()));
+        let chain = std::iter::successors(own, |(event, server, history)| {
+            let snap = self.installed_snap(*event, *server, history.first())?;
+            let state = self.reel.state_at(snap.sent_by + 1, self.moments()[snap.sent_by]);
+            let earlier = state.as_any().downcast_ref::<Simulation<Zab<S>>>()?.world();
+            Some((snap.sent_by, snap.name.from, history_of(earlier, snap.name.from)?.clone()))
+        });
+        chain.skip(1).map(|(.., history)| history).collect()
+    }
+
+    /// Returns the last SNAP, up to the event at index `last`, from which `server` installed `slots` transactions.
+    fn installed_snap(self, last: usize, server: NodeId, slots: Slot) -> Option<Rc<TraceView>> {
+        if slots == 0 {
+            return None;
+        }
+        let installs = |reason: &ReasonView| match reason {
+            ReasonView::Zab(Reason::InstallsSnapshot { count, .. }) => *count == slots,
+            _ => false,
+        };
+        let mut events = (0..=last).rev().filter_map(|index| self.event(index));
+        let event = events.find(|event| event.node == Some(server) && event.reasons.iter().any(installs))?;
+        let Happening::Delivered(id) = event.what else { return None };
+        self.message(id)
     }
 }
 
-fn last_lost<S: Used>(world: &World<Zab<S>>, leader: NodeId, learner: Option<NodeId>) -> Option<LostCommit> {
-    let (ledger, config) = (world.ledger().broadcasts(), world.config());
-    let is_quorum = |holds_for: &dyn Fn(NodeId) -> bool| {
-        NodeId::all(config.voters()).filter(|voter| holds_for(*voter)).count() >= usize::from(config.quorum())
-    };
-    let mut deliveries = (0..ledger.end()).rev().flat_map(|slot| ledger.delivered().of(slot));
-    deliveries.find_map(|delivery| {
-        let (slot, txn) = (delivery.place, &delivery.transaction);
-        let has = |server| history_of(world, server).is_some_and(|history| may_contain(history, slot, txn));
-        // A deposed leader lacks the commits of later epochs, but a quorum has those.
-        if has(leader) || !learner.is_none_or(has) || !is_quorum(&|voter| !has(voter)) {
-            return None;
-        }
-        let answered = ledger.answered().of(slot).any(|answer| answer.transaction == *txn);
-        // A faulty follower can deliver what no primary committed.
-        let committed = answered || is_quorum(&|voter| ledger.has_logged(voter, txn));
-        committed.then(|| LostCommit { zxid: Zxid::new(txn.epoch, txn.counter), value: txn.value.clone(), answered })
-    })
-}
-
-/// Includes what a running server is still writing to its disk.
+/// Returns a server's history, including writes that have not reached its disk yet.
 fn history_of<S: Used>(world: &World<Zab<S>>, server: NodeId) -> Option<&Durable<S>> {
     let place = world.place(server)?;
     let running = place.running.as_ref().and_then(|running| running.node.server());
     Some(running.map_or(&place.disk, |server| server.disk()))
 }
 
-/// Compares contents, because wiped servers reuse zxids. Of a snapshot only the last zxid is known.
+/// Compares contents, because wiped servers reuse zxids. A snapshot records only its last zxid.
 fn may_contain<S: Used>(history: &Durable<S>, slot: Slot, txn: &Transaction) -> bool {
     match history.at(slot) {
         Some(logged) => logged.transaction() == *txn,

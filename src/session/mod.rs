@@ -1,24 +1,30 @@
-//! The facade of a run: commands in, plain-data views out. The page, the command line and the JavaScript API use this and nothing below it.
+//! The interface to a run. The page, the command line and the JavaScript API send commands to a [`Session`] and read
+//! plain-data views from it.
 //!
-//! A run is a scenario being played: branches of commands, and a *cursor* in one of them. The furthest state simulated in a branch is its *frontier*.
-//! Methods come in five kinds:
+//! A run is a scenario being played. It has one or more *branches*, and a *cursor* in the current branch. The latest
+//! simulated state of a branch is its *frontier*. A *position* is the number of events since the start.
 //!
-//! - *making*: [`Session::new`], [`Session::open`];
-//! - *looking*, which never changes what is seen: [`Session::view`], [`Session::history`], [`Session::digest`], [`Session::refusal`],
-//!   [`Session::expectations`];
-//! - *moving the cursor*: [`Session::step`], [`Session::step_back`], [`Session::play_to`], [`Session::seek`],
-//!   [`Session::seek_position`], [`Session::show_branch`];
-//! - *changing the run*: [`Session::execute`], [`Session::undo`], [`Session::redo`];
-//! - *taking it away*: [`Session::to_scenario`], [`Session::text`], [`Session::link`].
+//! - Create a run: [`Session::new`], [`Session::open`].
+//! - Inspect it: [`Session::view`], [`Session::history`], [`Session::digest`], [`Session::refusal`],
+//!   [`Session::expectations`].
+//! - Move the cursor: [`Session::step`], [`Session::step_back`], [`Session::play_to`], [`Session::seek`],
+//!   [`Session::seek_position`], [`Session::show_branch`].
+//! - Change the run: [`Session::execute`], [`Session::undo`], [`Session::redo`].
+//! - Export it: [`Session::to_scenario`], [`Session::text`], [`Session::link`].
 //!
-//! A command given at the frontier is added there; what the scenario still has in store stays in store. A command given in the past opens
-//! a branch, which shares the past, keeps what the scenario itself has in store from there on, and leaves out what the person
-//! did later; the old branch stays as it is. (The past is what was played, and what a branch shares with its parent.) Undo removes the last command that was carried out in the branch and never
-//! opens one; a branch that shared the command keeps it, and shares less.
+//! # Branches
 //!
-//! A run taken away as a link and opened again is the same run: the same branches, each played as far as it was, and whatever is done next comes
-//! to the same. Only what redo could give again is left behind. A text says less: opened again, nothing of it has been played,
-//! and all its lines are the scenario's own.
+//! A command at the frontier is inserted before the scenario's remaining lines. A command in the past (before a
+//! simulated event or a fork) opens a new branch and leaves the old one unchanged. The new branch keeps the scenario's
+//! remaining lines but drops the user's later commands.
+//!
+//! Undo removes the last executed command from the current branch and never opens a branch. Other branches that shared
+//! the command keep their own copy.
+//!
+//! # Links and texts
+//!
+//! A link restores the whole run except for the redo stack: the same branches, each played equally far. A text restores
+//! only the script: the run opens unplayed, and the user's commands become ordinary scenario lines.
 
 mod beside;
 mod branch;
@@ -73,10 +79,10 @@ use reel::{Look, State};
 use std::rc::Rc;
 use undo::Undone;
 
-/// The most branches that a run may have.
+/// The maximum number of branches in a run.
 pub const MAX_BRANCHES: usize = 64;
 
-/// A run.
+/// A scenario being played, with its branches, cursor and redo stack.
 #[derive(Clone, Debug)]
 pub struct Session {
     scenario: Rc<Scenario>,
@@ -87,23 +93,23 @@ pub struct Session {
     other: Option<beside::Other>,
 }
 
-/// Where in the branch the run is looked at.
+/// The point of the current branch that views show.
 #[derive(Clone, Debug)]
 struct Cursor {
-    /// Time stands here: at or after the last event before it, before the next.
+    /// The current time, between the previous event (inclusive) and the next.
     moment: Moment,
-    /// How many events have happened.
+    /// The number of events before the cursor.
     position: usize,
     state: Rc<dyn State>,
 }
 
 impl Session {
-    /// A run of this scenario, at its start: nothing has happened. If it has branches, they are opened, and the first is shown.
+    /// Creates a run with all of the scenario's branches. The cursor is at the start of the first branch.
     pub fn new(scenario: Scenario) -> Self {
         Self::with_hands(scenario, &[])
     }
 
-    /// A run of this scenario, of whose lines these were given by hand when it was played before; the rest are its own.
+    /// Like [`Session::new`], with one flag per line that says whether the user entered it.
     fn with_hands(scenario: Scenario, by_hand: &[bool]) -> Self {
         let by_hand = &mut by_hand.iter().copied();
         let lines = record::lines_of(&scenario.body, by_hand);
@@ -123,29 +129,29 @@ impl Session {
         session
     }
 
-    /// The scenario as it was loaded: its title, its settings.
+    /// Returns the loaded scenario, without the user's commands.
     pub fn scenario(&self) -> &Scenario {
         &self.scenario
     }
 
-    /// The same run under another title.
+    /// Replaces the title.
     #[must_use]
     pub fn retitled(mut self, title: Bilingual) -> Self {
         Rc::make_mut(&mut self.scenario).title = title;
         self
     }
 
-    /// Where the cursor stands.
+    /// Returns the time at the cursor.
     pub fn moment(&self) -> Moment {
         self.cursor.moment
     }
 
-    /// The state at the cursor.
+    /// Returns the state at the cursor.
     pub fn view(&self) -> View {
         self.view_from(&self.cursor, usize::MAX)
     }
 
-    /// The state after this many events of the branch shown; at the frontier if there are not so many. The cursor stays.
+    /// Returns the state after `position` events, clamped to the frontier, without moving the cursor.
     pub fn view_at(&self, position: usize) -> View {
         self.view_from(&self.cursor_at(position), usize::MAX)
     }
@@ -194,35 +200,36 @@ impl Session {
         }
     }
 
-    /// The digest of the state at the cursor: the same for the same state, on every machine. Worked out anew each time, from all of the state.
+    /// Returns a platform-independent digest of the state at the cursor. Each call hashes the whole state.
     pub fn digest(&self) -> u64 {
         digest_of([&*self.cursor.state])
     }
 
-    /// The digest of the furthest state of the branch shown.
+    /// Returns the digest of the current branch's frontier.
     pub fn end_digest(&self) -> u64 {
         self.branch().end_digest()
     }
 
-    /// What happened in the branch shown, before the cursor and after it.
+    /// Returns the history of the current branch, including events after the cursor.
     pub fn history(&self) -> History<'_> {
         self.branch().history()
     }
 
-    /// Why a command is not possible at the cursor, if it is not.
+    /// Returns the error that [`Session::execute`] would return for `command`, if any.
     pub fn refusal(&self, command: &Command) -> Option<CommandError> {
-        let of_two = match self.scenario.settings.beside {
+        let is_ambiguous = match self.scenario.settings.beside {
             Some(Beside::Protocol(_)) => command.is_of_one_protocol(),
             Some(Beside::Variant(_)) => command.names_message(),
             None => false,
         };
-        let error = of_two.then_some(CommandError::MessageOfTwo).or_else(|| self.bounds().err());
+        let error = is_ambiguous.then_some(CommandError::MessageOfTwo).or_else(|| self.bounds().err());
         error.or_else(|| self.cursor.state.refusal(command))
     }
 
     // ----- moving the cursor
 
-    /// One event forward, or where the run beside has one sooner, to that; false if nothing is due any more.
+    /// Moves to the next event of this run or the comparison run, whichever comes first. Returns false if nothing is
+    /// due.
     pub fn step(&mut self) -> bool {
         let own = self.next_tick(self.cursor.position);
         if let Some(tick) = self.due_beside().filter(|tick| own.is_none_or(|own| *tick < own)) {
@@ -232,7 +239,7 @@ impl Session {
         let target = self.cursor.position + 1;
         while self.branch().event_count() < target {
             if !self.branch_mut().advance(Moment::after_tick(MAX_TICK)) {
-                // Time may have passed with no event in it: a run that ends the script.
+                // A final `run` line can advance time without an event.
                 let moment = self.frontier();
                 let moved = moment > self.cursor.moment;
                 self.stand(self.cursor.position, moment);
@@ -243,7 +250,7 @@ impl Session {
         true
     }
 
-    /// One event back; false at the start.
+    /// Moves back by one event. Returns false at the start.
     pub fn step_back(&mut self) -> bool {
         match self.cursor.position.checked_sub(1) {
             Some(position) => {
@@ -258,15 +265,16 @@ impl Session {
         }
     }
 
-    /// Lets time pass up to and including a tick; the cursor stands after every event of it. False if nothing is due after it.
+    /// Moves to the end of `tick`. Returns whether anything is due later.
     pub fn play_to(&mut self, tick: u64) -> bool {
         self.seek(Moment::after_tick(tick));
         self.is_anything_due()
     }
 
-    /// Goes to a moment; beyond the frontier the run is played on. The cursor stands at that tick, after as many of its events as the moment says, or all.
+    /// Moves to `moment`, simulating beyond the frontier if necessary. If the tick has fewer events than `moment`
+    /// specifies, the cursor stops after the last one.
     pub fn seek(&mut self, moment: Moment) {
-        // What is recorded has to be writable.
+        // The scenario format cannot express later ticks.
         let moment = Moment { tick: moment.tick.min(MAX_TICK), ..moment };
         while self.branch_mut().advance(moment) {}
         let position = self.branch().reel.position_at(moment);
@@ -275,13 +283,14 @@ impl Session {
         self.stand(position, Moment { tick: moment.tick, events });
     }
 
-    /// Goes to where this many events have happened, or to the frontier.
+    /// Moves to the state after `position` events, clamped to the frontier.
     pub fn seek_position(&mut self, position: usize) {
         let position = position.min(self.branch().event_count());
         self.stand(position, self.last_moment(position));
     }
 
-    /// Shows another branch, at the same moment as far as it has got; false if there is no such branch.
+    /// Switches branches. The cursor keeps its moment, clamped to the new branch's frontier. Returns false if the
+    /// branch does not exist.
     pub fn show_branch(&mut self, branch: usize) -> bool {
         if branch >= self.branches.len() {
             return false;
@@ -294,10 +303,10 @@ impl Session {
 
     // ----- changing the run
 
-    /// Carries out a command at the cursor. In the past it opens a branch, which is then shown.
+    /// Executes a command at the cursor. If the cursor is in the past, opens a branch and switches to it.
     ///
     /// # Errors
-    /// The command is not possible now, or the run has reached a bound; nothing has changed.
+    /// Fails without changing the run if the command is impossible in this state or the run has reached a limit.
     pub fn execute(&mut self, command: Command) -> Result<(), CommandError> {
         if let Some(error) = self.refusal(&command) {
             return Err(error);
@@ -314,7 +323,7 @@ impl Session {
         Ok(())
     }
 
-    /// Has the run gone on from the cursor, by itself, or as what a branch and its parent share?
+    /// Whether a simulated event or a fork lies after the cursor.
     fn in_the_past(&self) -> bool {
         let now = self.cursor.moment;
         let leaves_later = |branch: &Branch| branch.parent.is_some_and(|fork| fork.0 == self.shown && fork.1 > now);
@@ -333,12 +342,12 @@ impl Session {
         self.room_in_text()
     }
 
-    /// The lines of the branch with a command put in at the cursor.
+    /// Returns the branch's lines with `command` inserted at the cursor.
     fn lines_with(&self, command: Command, keep_later_by_hand: bool) -> Vec<Line> {
         let (branch, state, now) = (self.branch(), &self.cursor.state, self.cursor.moment);
         let done = state.next_entry();
         let mut lines = branch.lines[..done].to_vec();
-        // In a manual run a command at the very end takes its pace from the one before.
+        // At the end of a manual run, a command needs no time: it follows the previous one after a fixed delay.
         let paced =
             self.scenario.settings.manual && done == branch.lines.len() && now == state.now().max(state.entry_base());
         let item = Item { at: (!paced).then_some(now), what: What::Command(command), line: 0 };
@@ -373,7 +382,7 @@ impl Session {
         self.branch_mut().rewrite(position, moment, usize::MAX, lines);
     }
 
-    // ----- within
+    // ----- helpers
 
     fn branch(&self) -> &Branch {
         &self.branches[self.shown]
@@ -383,7 +392,7 @@ impl Session {
         &mut self.branches[self.shown]
     }
 
-    /// The furthest moment of the branch shown, or the cursor's, if time has passed beyond it.
+    /// Returns the later of the branch's frontier and the cursor's moment.
     fn frontier(&self) -> Moment {
         self.branch().frontier().max(self.cursor.moment)
     }
@@ -395,7 +404,7 @@ impl Session {
         }
     }
 
-    /// The moment right after the event before this position.
+    /// Returns the moment right after the first `position` events.
     fn last_moment(&self, position: usize) -> Moment {
         let moments = self.branch().reel.moments();
         position.checked_sub(1).and_then(|last| moments.get(last)).copied().unwrap_or_default()
@@ -406,7 +415,7 @@ impl Session {
             self.branch_mut().settle(moment);
         }
         let branch = self.branch();
-        // (To begin with, and at the frontier, nothing is simulated again.)
+        // The start and the frontier need no replay, so there are no event views to cache.
         let state = match (1..branch.event_count()).contains(&position) {
             true => branch.reel.state_seen(position, moment, &branch.chronicle),
             false => branch.reel.state_at(position, moment),
@@ -424,7 +433,7 @@ impl Session {
     }
 }
 
-/// A run that is under way when a command comes ends when it would have ended.
+/// Rewrites a `run` line that a command interrupts at `now`, so that its end time stays the same.
 fn fix_end_of_run(item: &mut Item, base: Moment, now: Moment) {
     if matches!(item.what, What::RunUntil(_)) {
         item.at = item.at.filter(|at| *at > now);
@@ -454,7 +463,7 @@ fn branch_view(branch: &Branch) -> BranchView {
     }
 }
 
-/// The digest of these states together.
+/// Returns the combined digest of the states.
 fn digest_of<'a>(states: impl IntoIterator<Item = &'a dyn State>) -> u64 {
     let mut projection = Projection::default();
     for state in states {

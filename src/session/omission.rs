@@ -1,7 +1,7 @@
-//! What a scenario uses and its search does not cover. A verdict that finds nothing has to name all of it.
+//! Finds the features of a scenario that a search does not cover. A search that finds nothing must report them.
 //!
-//! The text alone does not tell how many ballots a run begins or whether a cut link breaks a connection, so the
-//! scenario's own runs are replayed and compared with the bounds.
+//! The text alone does not show how many ballots a run starts or whether a cut breaks a connection, so the scenario's
+//! own runs are replayed and compared with the bounds.
 
 mod replay;
 
@@ -16,19 +16,19 @@ use crate::sim::{Entry, Moment};
 use crate::world::Property;
 use std::rc::Rc;
 
-/// The most events that are replayed, shared equally by the branches.
+/// The maximum number of replayed events, divided equally among the branches.
 const MAX_EVENTS: usize = 200_000;
 
 /// Something that a search leaves out.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Omission {
-    /// The scenario's own run breaks this property, and the search was asked about it.
+    /// The scenario's own run violates this property, which the search checked.
     Run(Property),
-    /// The scenario's own run breaks this property, and the search was not asked about it.
+    /// The scenario's own run violates this property, which the search did not check.
     Property(Property),
     /// The run alters a message that is not signed.
     Alter,
-    /// A grant of a lease ends while the leader still counts on it, which the search assumes that clocks prevent.
+    /// A lease grant expires while the leader still relies on it. The search assumes that clocks prevent this.
     Clocks,
     /// A node of the run begins more ballots (under Zab, elections) than this bound.
     Ballots(u8),
@@ -40,20 +40,20 @@ pub enum Omission {
     Breaks(u8),
     /// Another branch makes requests that the search does not make.
     Branch,
-    /// Clients make requests by themselves.
+    /// Clients generate their own requests (`load`).
     Load,
-    /// The second run.
+    /// The comparison run.
     Beside(Beside),
     /// The run is too long to compare all of it with the bounds.
     LongRun,
-    /// The mistake shows in its [`Example`], which has these things that the search lacks.
+    /// The mistake's [`Example`] exposes it with these features, which the search lacks.
     Mistake(Variant, Vec<Need>),
     /// No property describes the harm of this mistake.
     Harm(Variant),
 }
 
 impl Omission {
-    /// Its kind, in JSON.
+    /// Returns the name used in JSON.
     pub fn word(&self) -> &'static str {
         match self {
             Omission::Run(_) => "run",
@@ -72,13 +72,13 @@ impl Omission {
         }
     }
 
-    /// Whether it proves that a property which the search found intact can break.
+    /// Whether the omission proves that a checked property can be violated after all.
     pub fn refutes(&self) -> bool {
         matches!(self, Omission::Run(_))
     }
 }
 
-/// What a search covers, and the runs to compare with it.
+/// The coverage of a search, and the runs to compare with it.
 pub(super) struct Scope {
     /// The branch that is searched.
     scenario: Scenario,
@@ -91,12 +91,13 @@ pub(super) struct Scope {
 
 struct OwnRun {
     script: Vec<Entry>,
-    /// How many events the reader has played beyond where the search begins. They may go past the script's end.
+    /// The number of events that the user has played after the start of the search, possibly past the end of the
+    /// script.
     played: usize,
 }
 
 impl Session {
-    /// What [`Session::check`] leaves out when it is given the same arguments and finds nothing.
+    /// Returns the omissions of a [`Session::check`] with the same arguments.
     pub fn omissions(&self, from: CheckFrom, questions: &[Question], allow: Allowance) -> Vec<Omission> {
         self.scope(from, allow).omissions(questions)
     }
@@ -134,7 +135,7 @@ fn timed_script(branch: &Branch, max_events: usize) -> Vec<Entry> {
 }
 
 impl Scope {
-    /// Everything that is left out, the most serious first.
+    /// Returns all omissions, most serious first.
     pub fn omissions(&self, questions: &[Question]) -> Vec<Omission> {
         let settings = &self.scenario.settings;
         let replay::Findings { broken, beyond } = with_protocol!(settings.protocol, P => replay::replay::<P>(self));

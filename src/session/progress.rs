@@ -1,22 +1,22 @@
-//! How far a run has followed its scenario, and whether the reader has departed from it.
+//! How far a run has followed its scenario, and whether the user has departed from it.
 
 use super::Session;
 use crate::scenario::What;
 use crate::sim::{Command, Moment};
 
 impl Session {
-    /// Whether the cursor is past the scenario's last line, in the run beside too.
+    /// Whether the cursor is past the scenario's last line in both this run and the comparison run.
     pub(crate) fn is_past_last_line(&self) -> bool {
         let mut remaining = self.branch().lines.iter().skip(self.cursor.state.next_entry());
         remaining.all(|line| line.by_hand) && self.beside().is_none_or(Session::is_past_last_line)
     }
 
-    /// Whether the reader has given a command in the branch shown.
+    /// Whether the user has given a command in the current branch.
     pub(crate) fn has_commands_by_hand(&self) -> bool {
         self.branch().lines.iter().any(|line| line.by_hand)
     }
 
-    /// Whether the reader has undone one of the scenario's own commands.
+    /// Whether the user has undone one of the scenario's own commands.
     pub(crate) fn has_undone_written_command(&self) -> bool {
         self.undone.iter().any(|undone| {
             let command = What::Command(undone.command().clone());
@@ -25,7 +25,7 @@ impl Session {
         })
     }
 
-    /// The scenario's own commands in the branch shown.
+    /// The scenario's own commands in the current branch.
     pub(crate) fn written_commands(&self) -> impl Iterator<Item = &Command> {
         self.branch().lines.iter().filter_map(|line| match &line.item.what {
             What::Command(command) if !line.by_hand => Some(command),
@@ -33,7 +33,7 @@ impl Session {
         })
     }
 
-    /// How many expectations have been judged. Much cheaper than [`Session::expectations`].
+    /// Returns the number of evaluated expectations. Much cheaper than [`Session::expectations`].
     pub(crate) fn verdict_count(&self) -> usize {
         self.branch().verdicts.len() + self.beside().map_or(0, Session::verdict_count)
     }

@@ -1,4 +1,4 @@
-//! The run as a scenario, a text, a link; and back.
+//! Converts a run to and from scenarios, texts and links.
 
 use super::branch::{Branch, Line};
 use super::{Session, digest_of};
@@ -7,47 +7,49 @@ use crate::scenario::{BranchSection, Item, MAX_ITEMS, MAX_TEXT_BYTES, Scenario, 
 use crate::sim::{CommandError, MANUAL_PACE_TICKS, Moment, Run};
 use std::rc::Rc;
 
-/// More than any line of a command takes in the text, but for a partition of many nodes: the longest value with its time, or 99 nodes.
+/// An upper bound on the length of a command line: enough for the longest value with its time, or a partition of 99
+/// nodes.
 const COMMAND_BYTES: usize = 600;
-/// More than `run to` takes with the latest moment.
+/// An upper bound on the length of a `run to` line.
 const FRONTIER_BYTES: usize = 32;
 
-/// What a link is to carry. In any case it carries how far each of its branches was played, and which lines were given by hand.
+/// The optional contents of a link. Every link records how far its branches were played and which lines the user
+/// entered.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
 pub struct LinkOptions {
-    /// Every branch, or only the one shown.
+    /// Whether to include every branch instead of only the current one.
     pub all_branches: bool,
-    /// To open where the cursor stands, rather than at the start.
+    /// Whether the link opens at the cursor instead of at the start.
     pub here: bool,
 }
 
-/// A run that came from a link.
+/// A run restored from a link.
 #[derive(Clone, Debug)]
 pub struct Opened {
-    /// The run, played as far as it was, at the moment that the link names.
+    /// The replayed run, with the cursor at the link's moment.
     pub session: Session,
-    /// The replay came to the states that the link recorded. If not, the link was made by a version that played differently.
+    /// Whether the replay matches the link's digest. If not, the link comes from a version that behaved differently.
     pub faithful: bool,
 }
 
-/// What of a branch's lines, from a place on, is told.
+/// Exports a branch's lines, starting at an index.
 type Telling = fn(&Branch, usize) -> Vec<Item>;
 
 impl Session {
-    /// The run as a scenario: the branch shown, or all of them (the first branch is the body).
+    /// Exports the current branch, or all branches with the first one as the scenario's body.
     pub fn to_scenario(&self, all_branches: bool) -> Scenario {
         self.tell(all_branches, items)
     }
 
-    fn tell(&self, all_branches: bool, telling: Telling) -> Scenario {
+    fn tell(&self, all_branches: bool, export: Telling) -> Scenario {
         let mut scenario = (*self.scenario).clone();
         scenario.branches = Vec::new();
-        scenario.body = telling(if all_branches { &self.branches[0] } else { self.branch() }, 0);
+        scenario.body = export(if all_branches { &self.branches[0] } else { self.branch() }, 0);
         if all_branches {
             let section = |branch: &Branch| {
                 let (parent, from) = branch.parent.unwrap_or_default();
-                let mut body = telling(branch, branch.shared);
-                // Undo may have gone back to where nothing has happened since before the fork.
+                let mut body = export(branch, branch.shared);
+                // After undo the frontier may precede the fork, and a section cannot `run to` a moment before its fork.
                 body.pop_if(
                     |last| matches!(last.what, What::Run(Run::To(moment)) if last.at.is_none() && moment < from),
                 );
@@ -58,37 +60,34 @@ impl Session {
         scenario
     }
 
-    /// The run as text.
+    /// Formats [`Session::to_scenario`] as text.
     pub fn text(&self, all_branches: bool) -> String {
         format(&self.to_scenario(all_branches))
     }
 
-    /// Is there room for one more command in the text and in the link of the run, all branches told?
-    ///
-    /// # Errors
-    /// There is none.
+    /// Checks that the text and the link of all branches have room for one more command.
     pub(super) fn room_in_text(&self) -> Result<(), CommandError> {
         if self.is_far_from_full() {
             return Ok(());
         }
         let scenario = self.tell(true, lines);
         let sections = scenario.branches.iter().map(|section| &section.body);
-        // A text has a line more for each branch, which says how far it was played.
+        // A text ends each branch with a `run to` line for its frontier.
         let frontiers = self.branches.len();
         let items: usize = sections.chain([&scenario.body]).map(Vec::len).sum::<usize>() + frontiers;
-        // A branch may take over what the scenario has in store.
-        let store: usize = if self.in_the_past() { self.branch().lines.len() } else { 0 };
-        if items + store + 2 > MAX_ITEMS {
+        // A new branch may copy the scenario's remaining lines.
+        let copied: usize = if self.in_the_past() { self.branch().lines.len() } else { 0 };
+        if items + copied + 2 > MAX_ITEMS {
             return Err(CommandError::TooManyCommands(MAX_ITEMS));
         }
-        let bytes = format(&scenario).len() + if store > 0 { format(&self.scenario).len() } else { 0 };
+        let bytes = format(&scenario).len() + if copied > 0 { format(&self.scenario).len() } else { 0 };
         if bytes + frontiers * FRONTIER_BYTES + 2 * COMMAND_BYTES > MAX_TEXT_BYTES {
             return Err(CommandError::TextFull(MAX_TEXT_BYTES));
         }
         Ok(())
     }
 
-    /// So far from the bounds that there is no need to look closely, even if no branch shared anything with another.
+    /// A quick, conservative size check that assumes that branches share no lines.
     pub(super) fn is_far_from_full(&self) -> bool {
         let lines: usize = self.branches.iter().map(|branch| branch.lines.len() + 1).sum();
         let commands_bytes = lines * COMMAND_BYTES;
@@ -97,12 +96,12 @@ impl Session {
             && format(&self.scenario).len() * self.branches.len() + commands_bytes <= MAX_TEXT_BYTES
     }
 
-    /// The run as a link, without the `#`. Whoever opens it has the same run, played as far as it is here.
+    /// Encodes the run as a URL fragment, without the `#`.
     ///
     /// # Errors
-    /// The run is too large for a link.
+    /// Fails if the run is too large for a link.
     pub fn link(&self, options: LinkOptions) -> Result<String, LinkError> {
-        // As they are, and not as a text tells them: a link says of its own how far they were played.
+        // A link stores frontiers separately, so it needs no final `run to` lines.
         let scenario = self.tell(options.all_branches, lines);
         let (branches, branch) = match options.all_branches {
             true => (&self.branches[..], self.shown),
@@ -110,7 +109,7 @@ impl Session {
         };
         let moment = options.here.then(|| self.moment());
         let mut frontiers: Vec<Moment> = branches.iter().map(Branch::frontier).collect();
-        // Where nothing is due, time may have passed beyond the frontier.
+        // The cursor may be past the frontier if time passed without events.
         frontiers[branch] = frontiers[branch].max(moment.unwrap_or_default());
         let bodies = std::iter::once(&scenario.body).chain(scenario.branches.iter().map(|section| &section.body));
         let own = |(branch, body): (&'_ Branch, &Vec<Item>)| {
@@ -122,15 +121,15 @@ impl Session {
         encode(&Link { scenario, digest, moment, branch, frontiers, by_hand })
     }
 
-    /// The run that a link holds.
+    /// Restores a run from a link.
     ///
     /// # Errors
-    /// The text is no link of ours, is damaged, too large, or of a newer version.
+    /// Fails if the text is not a playground link, or if the link is damaged, too large or from a newer version.
     pub fn open(link: &str) -> Result<Opened, LinkError> {
         let link = decode(link)?;
         let mut session = Session::with_hands(link.scenario, &link.by_hand);
         for (branch, frontier) in session.branches.iter_mut().zip(&link.frontiers) {
-            // A branch that leaves it further on has played it to there.
+            // Opening a child branch may have played this branch past its recorded frontier.
             branch.cut_to(*frontier);
             branch.play_to(*frontier);
         }
@@ -141,8 +140,8 @@ impl Session {
         Ok(Opened { session, faithful })
     }
 
-    /// Opens the branches that the scenario describes. A section whose parent is not there is left out: the parser lets none through.
-    /// The lines of each take from `by_hand` whether the person gave them.
+    /// Creates the scenario's further branches. `by_hand` yields, for each line, whether the user entered it. Sections
+    /// without a valid parent are skipped; the parser already rejects them.
     pub(super) fn open_sections(&mut self, by_hand: &mut impl Iterator<Item = bool>) {
         let scenario = Rc::clone(&self.scenario);
         for section in &scenario.branches {
@@ -168,15 +167,16 @@ impl Session {
         self.shown = 0;
     }
 
-    /// Plays the branch shown to the end of its lines, and the run beside; the cursor stays. False if the bound on events came first.
+    /// Plays the current branch and the comparison run to the end of the script, without moving the cursor. Returns
+    /// false if the event limit is reached first.
     pub fn play_out(&mut self) -> bool {
         let beside = self.other.as_mut().is_none_or(|other| other.session.play_out());
         self.branch_mut().play_out() && beside
     }
 }
 
-/// Tells lines that come after `reached` so that a text of them can be read: none is timed before what those above it reach. Such a time, which undo
-/// may leave behind, means right after the line above; a run ends when it would have ended.
+/// Makes the times of `items` non-decreasing from `reached`, as the parser requires. Undo can leave a line with an
+/// earlier time; such a line moves to right after its predecessor. A `run` line keeps its end time.
 pub(super) fn in_order(items: &mut [Item], mut reached: Moment) {
     for item in items {
         if let (Some(at), What::Run(Run::Ticks(ticks))) = (item.at.filter(|at| *at < reached), &item.what) {
@@ -191,8 +191,8 @@ pub(super) fn in_order(items: &mut [Item], mut reached: Moment) {
     }
 }
 
-/// Gives the first line of a branch a time of its own where it has none and time has passed between the line before, which was done at `base`,
-/// and the fork: what comes without a time in a branch comes right after the fork. It counts from `start`.
+/// Gives a branch's first line an explicit time if it has none and the preceding line ended at `base`, before the fork.
+/// Durations count from `start`, and the result is never earlier than `fork`.
 pub(super) fn date_first(items: &mut [Item], base: Moment, start: Moment, fork: Moment, manual: bool) {
     let first = items.iter_mut().find(|item| !matches!(item.what, What::Comment(_)));
     let Some(first) = first.filter(|first| first.at.is_none() && base < fork) else { return };
@@ -205,13 +205,13 @@ pub(super) fn date_first(items: &mut [Item], base: Moment, start: Moment, fork: 
     }
 }
 
-/// The lines of the scenario, each given by hand or not, as the iterator says.
+/// Pairs each item with the next flag from `by_hand`.
 pub(super) fn lines_of(items: &[Item], by_hand: &mut impl Iterator<Item = bool>) -> Vec<Line> {
     let line = |item| Line { by_hand: by_hand.next().unwrap_or_default(), ..Line::written(item) };
     items.iter().map(line).collect()
 }
 
-/// The digest of the states at the frontiers of these branches; of a single one, that of its state.
+/// Returns the combined digest of the branches' frontiers.
 fn frontier_digest(branches: &[Branch]) -> u64 {
     match branches {
         [branch] => branch.end_digest(),
@@ -219,25 +219,24 @@ fn frontier_digest(branches: &[Branch]) -> u64 {
     }
 }
 
-/// The lines of a branch from the `first` on.
 fn lines(branch: &Branch, first: usize) -> Vec<Item> {
     branch.lines.iter().skip(first).map(|line| line.item.clone()).collect()
 }
 
-/// The lines of a branch from the `first` on, with how far it was played where that goes beyond them.
+/// Returns the lines from index `first`, plus a final `run to` if the branch was played past its last line.
 fn items(branch: &Branch, first: usize) -> Vec<Item> {
     let mut items = lines(branch, first);
-    // How far an earlier recording went says nothing any more once something comes after it at a moment of its own.
+    // A `run to` from an earlier export is redundant if a timed line follows it.
     let timed: Vec<bool> = items.iter().skip(1).map(|next| next.at.is_some()).collect();
-    let mut place = 0;
+    let mut index = 0;
     items.retain(|item| {
-        let followed = timed.get(place).copied().unwrap_or(false);
-        place += 1;
+        let followed = timed.get(index).copied().unwrap_or(false);
+        index += 1;
         !(followed && matches!(item.what, What::Run(Run::To(_))))
     });
     let all_done = branch.reel.frontier().next_entry() >= branch.lines.len();
-    let told = branch.reel.reached().last().map_or(Moment::default(), |reached| reached.moment);
-    let last_line = branch.reel.frontier().entry_base().max(told);
+    let last_reached = branch.reel.reached().last().map_or(Moment::default(), |reached| reached.moment);
+    let last_line = branch.reel.frontier().entry_base().max(last_reached);
     if all_done && branch.frontier() > last_line {
         items.pop_if(|item| matches!(item.what, What::Run(Run::To(_))));
         items.push(Item { at: None, what: What::Run(Run::To(branch.frontier())), line: 0 });

@@ -1,4 +1,4 @@
-//! The record of one branch, of whatever protocol: what the session needs of a timeline and of a state, without their types.
+//! Trait objects that hide the protocol type of a timeline and its states.
 
 use super::history::{Chronicle, Lateness, Seen};
 use super::judged::{Judged, broken};
@@ -22,82 +22,80 @@ use std::any::Any;
 use std::fmt;
 use std::rc::Rc;
 
-/// What [`Reel::advance`] came to.
+/// The result of [`Reel::advance`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Advanced {
     /// Nothing was due.
     Nothing,
-    /// An event; it is in the history.
+    /// An event happened and was added to the history.
     Event,
-    /// A line that is no event was reached.
+    /// A non-event line, such as a caption, was executed.
     Line,
 }
 
-/// A timeline, and how what happens in it looks.
+/// A [`Timeline`] of any protocol.
 pub(super) trait Reel {
-    /// A copy.
     fn copy(&self) -> Box<dyn Reel>;
-    /// The furthest state.
+    /// Returns the latest simulated state.
     fn frontier(&self) -> &dyn State;
-    /// Lines that are no events and have been reached, in order.
+    /// Returns the executed non-event lines in order.
     fn reached(&self) -> &[Reached];
-    /// Commands that no disk had any more at some time.
+    /// Returns the commands that vanished from every disk at some point.
     fn lost(&self) -> &[Lost];
-    /// When the next thing happens beyond the frontier.
+    /// Returns the tick of the next event or line after the frontier.
     fn next_tick(&self) -> Option<u64>;
-    /// The moment right after each event.
+    /// Returns the moment right after each event.
     fn moments(&self) -> &[Moment];
-    /// The events of a block as they look, worked out again. (What became of messages later is not in it.)
-    fn seen_again(&self, block: usize, chronicle: &Chronicle) -> Vec<Seen>;
-    /// The event of a place as it looks, if its step is the one that was simulated again last: without its block.
-    fn event_again(&self, place: usize, chronicle: &Chronicle) -> Option<EventView>;
-    /// A message that sets out in the event of this place, as it looked then, if it is under way in the step that was simulated again last, and was never held.
+    /// Rebuilds a block's views by replay. The traces do not yet show how the messages ended.
+    fn seen_again(&self, block: usize, event_index: &Chronicle) -> Vec<Seen>;
+    /// Returns the event with this index if it is the most recently replayed one. This avoids replaying a block.
+    fn event_again(&self, place: usize, event_index: &Chronicle) -> Option<EventView>;
+    /// Returns a message's initial trace if it is in flight in the most recently replayed step. `sent_by` is the index
+    /// of the sending event. The message must never have been held.
     fn message_again(&self, id: u32, sent_by: usize) -> Option<TraceView>;
-    /// How many events have happened by a moment.
+    /// Returns the number of events up to `moment`.
     fn position_at(&self, moment: Moment) -> usize;
-    /// The state after so many events, when time stands at a moment before the next.
+    /// Returns the state after `position` events at time `moment`, which must precede the next event.
     fn state_at(&self, position: usize, moment: Moment) -> Rc<dyn State>;
-    /// The same, for whoever stands there and looks back: what is seen on the way there is kept for a while.
-    fn state_seen(&self, position: usize, moment: Moment, chronicle: &Chronicle) -> Rc<dyn State>;
-    /// Takes the next thing up to and including a moment.
-    fn advance(&mut self, until: Moment, chronicle: &mut Chronicle) -> Advanced;
-    /// Takes the next line if it is no event and due by this moment.
+    /// Like [`Self::state_at`], but also caches the views of the replayed events.
+    fn state_seen(&self, position: usize, moment: Moment, event_index: &Chronicle) -> Rc<dyn State>;
+    /// Executes the next event or line that is due by `until`.
+    fn advance(&mut self, until: Moment, event_index: &mut Chronicle) -> Advanced;
+    /// Executes the next line if it is due by `until` and is not an event.
     fn advance_entry(&mut self, until: Moment) -> bool;
-    /// Has another script from now on, which means the same.
+    /// Replaces the script with an equivalent one.
     fn reword(&mut self, script: Vec<Entry>);
-    /// Goes back and on with another script: see [`Timeline::rewrite`].
-    fn rewrite(&mut self, position: usize, moment: Moment, same: usize, script: Vec<Entry>, chronicle: &mut Chronicle);
+    /// Rewinds and replaces the script. See [`Timeline::rewrite`].
+    fn rewrite(&mut self, position: usize, moment: Moment, same: usize, script: Vec<Entry>, event_index: &mut Chronicle);
 }
 
-/// A state in virtual time.
+/// A [`Simulation`] of any protocol.
 pub(super) trait State {
-    /// The moment right after the last event.
+    /// Returns the moment right after the last event.
     fn now(&self) -> Moment;
-    /// The first line that is not done.
+    /// Returns the index of the next line to execute.
     fn next_entry(&self) -> usize;
-    /// When the line before it was done.
+    /// Returns the moment at which the previous line finished.
     fn entry_base(&self) -> Moment;
-    /// Why a command is not possible, if it is not.
+    /// Returns the error that `command` would cause, if any.
     fn refusal(&self, command: &Command) -> Option<CommandError>;
-    /// Appends all of it, for a digest.
+    /// Appends the whole state to a digest.
     fn project(&self, out: &mut Projection);
-    /// Does an expectation hold?
     fn holds(&self, expectation: &Expectation) -> bool;
     /// See [`Judging::progress`](crate::scenario::Judging::progress).
     fn progress(&self, node: NodeId) -> Option<u64>;
-    /// What can be seen of it, with about `most_messages` at most.
+    /// Builds the view, with its messages sampled down to about `most_messages`.
     fn look(&self, most_messages: usize) -> Look;
-    /// The slot in which some server has done this command of a log.
+    /// Returns the slot in which some server has applied `command`.
     fn done_in(&self, command: &Value) -> Option<Slot>;
-    /// Every property, judged: of what the chronicle says was broken before.
-    fn judge(&self, chronicle: &Chronicle) -> Vec<PropertyView>;
-    /// Appends its world, for the digest of what a search searches.
+    /// Returns the status of every property. Only violations recorded in the index are rechecked.
+    fn judge(&self, event_index: &Chronicle) -> Vec<PropertyView>;
+    /// Appends only the world to a digest, to identify the start of a search.
     fn project_world(&self, out: &mut Projection);
-    /// The state, by whoever knows its type.
     fn as_any(&self) -> &dyn Any;
 }
 
-/// What can be seen of a state: parts of a [`View`](super::View).
+/// The parts of a [`View`](super::View) that depend only on the state.
 pub(super) struct Look {
     pub nodes: Vec<NodeView>,
     pub messages: Vec<MessageView>,
@@ -110,7 +108,7 @@ pub(super) struct Look {
     pub log: Option<LogView>,
 }
 
-/// (Not all of it: that would have to be known of every protocol wherever one is shown.)
+/// Prints no contents, which would pull in the `Debug` code of every protocol.
 impl fmt::Debug for dyn Reel {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("Reel")
@@ -129,7 +127,7 @@ impl Clone for Box<dyn Reel> {
     }
 }
 
-/// Nothing has happened yet in a cluster of these settings.
+/// Creates an unplayed timeline for the scenario's protocol.
 pub(super) fn reel(settings: &Settings, script: Vec<Entry>) -> Box<dyn Reel> {
     match settings.protocol {
         ProtocolName::Synod => Box::new(Played::<Synod>::new(settings.config(), settings, script)),
@@ -139,7 +137,7 @@ pub(super) fn reel(settings: &Settings, script: Vec<Entry>) -> Box<dyn Reel> {
     }
 }
 
-/// A timeline of a protocol, and what is known of its frontier: to tell what an event changed.
+/// A timeline with the trackers that detect what each event changes.
 #[derive(Clone, Debug)]
 pub(super) struct Played<P: Shown> {
     timeline: Timeline<P>,
@@ -148,56 +146,55 @@ pub(super) struct Played<P: Shown> {
 }
 
 impl<P: Shown> Played<P> {
-    /// Nothing has happened yet.
     pub fn new(config: P::Config, settings: &Settings, script: Vec<Entry>) -> Self {
         let timeline = Timeline::new(config, settings.setup(), script);
         let judged = Judged::new(timeline.frontier().world());
         Self { timeline, judged, lost: P::Lost::default() }
     }
 
-    /// The last event goes into the chronicle.
-    fn record(&mut self, chronicle: &mut Chronicle) {
+    /// Adds the last event to the index.
+    fn record(&mut self, event_index: &mut Chronicle) {
         let frontier = self.timeline.frontier();
         let Some(event) = self.timeline.last_event() else { return };
         let place = self.timeline.moments().len() - 1;
-        chronicle.append(place, seen(event, frontier, place, &mut self.judged));
+        event_index.append(place, seen(event, frontier, place, &mut self.judged));
         self.lost.note(place, event, frontier);
         let here = (place, event.moment);
         match event.what {
-            Occurrence::Delivered(id) => chronicle.end(id, here, None),
-            Occurrence::Lost(id, cause, progress) => chronicle.end(id, here, Some((cause, progress))),
+            Occurrence::Delivered(id) => event_index.end(id, here, None),
+            Occurrence::Lost(id, cause, progress) => event_index.end(id, here, Some((cause, progress))),
             Occurrence::Held(id) => {
-                chronicle.holds(id, place);
-                follow_flight(chronicle, id, frontier);
+                event_index.holds(id, place);
+                follow_flight(event_index, id, frontier);
             }
-            Occurrence::Released(id) => follow_flight(chronicle, id, frontier),
+            Occurrence::Released(id) => follow_flight(event_index, id, frontier),
             _ => {}
         }
         for (id, progress) in &event.lost {
-            chronicle.end(*id, here, Some((LossCause::Disconnected, *progress)));
+            event_index.end(*id, here, Some((LossCause::Disconnected, *progress)));
         }
     }
 
-    /// Nothing of this block is seen yet.
-    fn seeing(&self, block: usize, chronicle: &Chronicle) -> Option<Seeing> {
+    /// Prepares to collect the views of a block during a replay.
+    fn seeing(&self, block: usize, event_index: &Chronicle) -> Option<Seeing> {
         let first = block * KEYFRAME_EVENTS;
-        let by_then = chronicle.broken_before(first + KEYFRAME_EVENTS);
-        let judged = Judged::again(&self.timeline.start_of(block)?, chronicle.broken_before(first), by_then);
+        let by_then = event_index.broken_before(first + KEYFRAME_EVENTS);
+        let judged = Judged::again(&self.timeline.start_of(block)?, event_index.broken_before(first), by_then);
         Some(Seeing { first, judged, all: Vec::new() })
     }
 
-    fn go_back(&mut self, chronicle: &mut Chronicle) {
+    fn go_back(&mut self, event_index: &mut Chronicle) {
         let frontier = self.timeline.frontier();
         let place = self.timeline.moments().len();
-        chronicle.cut_back(place);
+        event_index.cut_back(place);
         self.lost.cut_back(place, frontier);
-        // What held messages or let them go may be undone.
-        frontier.flights.keys().for_each(|id| follow_flight(chronicle, *id, frontier));
-        self.judged = Judged::of(frontier, chronicle.broken_before(usize::MAX));
+        // Rewinding may have undone a `hold` or a `release`.
+        frontier.flights.keys().for_each(|id| follow_flight(event_index, *id, frontier));
+        self.judged = Judged::of(frontier, event_index.broken_before(usize::MAX));
     }
 }
 
-/// The events of a block, as they are seen again one after the other.
+/// Collects the event views of a block during a replay.
 struct Seeing {
     first: usize,
     judged: Judged,
@@ -205,13 +202,13 @@ struct Seeing {
 }
 
 impl Seeing {
-    /// The next event, which leads to this state.
+    /// Adds the next event, given the state after it.
     fn see<P: Shown>(&mut self, event: &Event<P>, state: &Simulation<P>) {
         self.all.push(seen(event, state, self.first + self.all.len(), &mut self.judged));
     }
 }
 
-/// What is seen of the event of a place, which led to a state.
+/// Builds an event's record, given the state after it and its index.
 fn seen<P: Shown>(event: &Event<P>, state: &Simulation<P>, place: usize, judged: &mut Judged) -> Seen {
     let flights = event.sent.iter().filter_map(|id| state.flights.get(id));
     let sent = flights.map(|flight| looks::trace::<P>(flight, event.moment, place)).collect();
@@ -245,16 +242,16 @@ impl<P: Shown> Reel for Played<P> {
         self.timeline.moments()
     }
 
-    fn seen_again(&self, block: usize, chronicle: &Chronicle) -> Vec<Seen> {
-        let Some(mut seeing) = self.seeing(block, chronicle) else { return Vec::new() };
+    fn seen_again(&self, block: usize, event_index: &Chronicle) -> Vec<Seen> {
+        let Some(mut seeing) = self.seeing(block, event_index) else { return Vec::new() };
         self.timeline.replay_block(block, |event, state| seeing.see(event, state));
         seeing.all
     }
 
-    fn event_again(&self, place: usize, chronicle: &Chronicle) -> Option<EventView> {
+    fn event_again(&self, place: usize, event_index: &Chronicle) -> Option<EventView> {
         let step = self.timeline.step_again();
         let Step { event, before, after, .. } = step.as_ref().filter(|step| step.place == place)?;
-        let mut judged = Judged::again(before, chronicle.broken_before(place), chronicle.broken_before(place + 1));
+        let mut judged = Judged::again(before, event_index.broken_before(place), event_index.broken_before(place + 1));
         Some(seen(event, after, place, &mut judged).event)
     }
 
@@ -273,24 +270,24 @@ impl<P: Shown> Reel for Played<P> {
         Rc::new(self.timeline.state_at(position, moment))
     }
 
-    fn state_seen(&self, position: usize, moment: Moment, chronicle: &Chronicle) -> Rc<dyn State> {
+    fn state_seen(&self, position: usize, moment: Moment, event_index: &Chronicle) -> Rc<dyn State> {
         let block = block_before(position);
-        let Some(mut seeing) = self.seeing(block, chronicle).filter(|_| !chronicle.knows(block)) else {
+        let Some(mut seeing) = self.seeing(block, event_index).filter(|_| !event_index.knows(block)) else {
             return self.state_at(position, moment);
         };
         let state = self.timeline.state_seen(position, moment, |event, state| seeing.see(event, state));
-        chronicle.glimpse(block, seeing.all, self.moments());
+        event_index.glimpse(block, seeing.all, self.moments());
         Rc::new(state)
     }
 
-    fn advance(&mut self, until: Moment, chronicle: &mut Chronicle) -> Advanced {
+    fn advance(&mut self, until: Moment, event_index: &mut Chronicle) -> Advanced {
         if !self.timeline.advance(until) {
             return Advanced::Nothing;
         }
         if self.timeline.last_event().is_none() {
             return Advanced::Line;
         }
-        self.record(chronicle);
+        self.record(event_index);
         Advanced::Event
     }
 
@@ -302,9 +299,9 @@ impl<P: Shown> Reel for Played<P> {
         self.timeline.reword(script);
     }
 
-    fn rewrite(&mut self, position: usize, moment: Moment, same: usize, script: Vec<Entry>, chronicle: &mut Chronicle) {
+    fn rewrite(&mut self, position: usize, moment: Moment, same: usize, script: Vec<Entry>, event_index: &mut Chronicle) {
         self.timeline.rewrite(position, moment, same, script);
-        self.go_back(chronicle);
+        self.go_back(event_index);
     }
 }
 
@@ -345,10 +342,10 @@ impl<P: Shown> State for Simulation<P> {
         self.world().ledger().broadcasts().done(command).map(|done| done.place)
     }
 
-    fn judge(&self, chronicle: &Chronicle) -> Vec<PropertyView> {
+    fn judge(&self, event_index: &Chronicle) -> Vec<PropertyView> {
         let mut properties: Vec<PropertyView> =
             Property::of(P::NAME).iter().map(|property| PropertyView { property: *property, breach: None }).collect();
-        for (property, _, breach) in broken(self, chronicle.broken_before(usize::MAX)) {
+        for (property, _, breach) in broken(self, event_index.broken_before(usize::MAX)) {
             let judged = properties.iter_mut().find(|judged| judged.property == property);
             judged
                 .into_iter()
@@ -367,10 +364,10 @@ impl<P: Shown> State for Simulation<P> {
     }
 }
 
-/// Tells of a message under way when it is due now, and where it is held, if it is.
-fn follow_flight<P: Shown>(chronicle: &mut Chronicle, id: u32, state: &Simulation<P>) {
+/// Copies the due tick and hold of a message in flight to the index.
+fn follow_flight<P: Shown>(event_index: &mut Chronicle, id: u32, state: &Simulation<P>) {
     let Some(flight) = state.flights.get(&id) else { return };
     let hold = |(tick, event)| TraceHold { event, progress_permille: flight.progress_permille(tick) };
-    let held = flight.held_since_tick.zip(chronicle.held_by(id)).map(hold);
-    chronicle.follow(id, Lateness { due_tick: flight.due_tick, held });
+    let held = flight.held_since_tick.zip(event_index.held_by(id)).map(hold);
+    event_index.follow(id, Lateness { due_tick: flight.due_tick, held });
 }

@@ -1,4 +1,4 @@
-//! A search of a cluster, of whatever protocol: what a check needs of it, without its types.
+//! A trait object that hides the protocol type of a search.
 
 use super::reel::State;
 use crate::check::{Allowance, Bounds, Cluster, Coverage, Move, Question, Search, Verdict};
@@ -7,23 +7,21 @@ use crate::scenario::{Expectation, Judging, Scenario, Scheduled, Unplayable, wit
 use crate::sim::{Command, Simulation};
 use crate::world::{NetworkKind, World};
 
-/// A search.
+/// A [`Search`] of any protocol.
 pub(super) trait Searching {
-    /// Expands at most so many states; true once there is a verdict.
+    /// Expands up to `budget` states. Returns true once the verdict is ready.
     fn advance(&mut self, budget: usize) -> bool;
-    /// Calls it off.
     fn stop(&mut self);
-    /// What it has covered.
     fn covered(&self) -> Coverage;
-    /// States seen and not expanded yet.
+    /// Returns the number of states found but not yet expanded.
     fn frontier(&self) -> usize;
-    /// What it came to, if it has.
     fn verdict(&self) -> Option<Verdict<Move>>;
-    /// The shortest schedule to the goal of this place, if it was reached.
+    /// Returns a shortest schedule to the goal with this question index, if the goal was reached.
     fn schedule_to(&mut self, goal: usize) -> Option<Vec<Move>>;
-    /// A run of at most so many steps through what was seen, and what can be expected in its end.
+    /// Walks up to `steps` steps through the explored states. Returns the moves and an expectation that holds after
+    /// them.
     fn wander(&mut self, steps: u32, pick: &mut dyn FnMut(usize) -> usize) -> (Vec<Move>, Expectation);
-    /// A schedule as a scenario, behind what was done.
+    /// Builds a scenario that plays `done`, then `script`, and then expects `end`.
     fn told(
         &self,
         scenario: &Scenario,
@@ -31,11 +29,11 @@ pub(super) trait Searching {
         script: &[Move],
         end: Option<Expectation>,
     ) -> Result<Scheduled, Unplayable>;
-    /// The same from its beginning, taking no state for another.
+    /// Restarts the search without state reductions.
     fn plain(self: Box<Self>, bounds: Bounds) -> Box<dyn Searching>;
 }
 
-/// What is searched: from which state of the scenario's cluster, if not from its start, what may be asked, and what is allowed.
+/// The input of a search. Without a `state`, the search begins at the initial state.
 pub(super) struct Subject<'a> {
     pub scenario: &'a Scenario,
     pub state: Option<&'a dyn State>,
@@ -44,7 +42,6 @@ pub(super) struct Subject<'a> {
     pub questions: Vec<Question>,
 }
 
-/// The search of a subject.
 pub(super) fn searching(subject: Subject<'_>, bounds: Bounds) -> Box<dyn Searching> {
     with_protocol!(subject.scenario.settings.protocol, P => Box::new(searched::<P>(subject, bounds)))
 }

@@ -1,4 +1,4 @@
-//! What of each protocol can be seen: how its types become those of views.
+//! The trait that converts a protocol's types to views, and its implementation for Synod.
 
 use super::lost::Losses;
 use super::{ClientView, LogView, MemoryView, MessageContent, QuorumView, ReasonView, ServerView, WrittenView};
@@ -7,29 +7,27 @@ use crate::protocol::{Ballot, NodeId, Vote};
 use crate::scenario::Judging;
 use crate::world::{Place, World};
 
-/// A protocol that can be looked at.
+/// A protocol that can be displayed.
 pub(super) trait Shown: Judging {
-    /// What of its log is lost, if it keeps one.
+    /// The tracker of lost commands, or `()` for a protocol without a log.
     type Lost: Losses<Self>;
-    /// Who has a vote: in the next slot, where that may change, as far as what is done settles it.
+    /// Returns the voting nodes. If membership can change, these are the voters of the next slot.
     fn voters(world: &World<Self>) -> Vec<NodeId> {
         NodeId::all(world.node_count()).collect()
     }
-    /// What a node's disk and memory hold, given who has a vote.
+    /// Describes a node's disk and memory.
     fn inside(id: NodeId, place: &Place<Self>, config: &Self::Config, voters: &[NodeId]) -> Inside;
-    /// What a message carries besides its name.
+    /// Describes a message's payload.
     fn content(message: &Self::Message) -> MessageContent;
-    /// Why.
     fn reason(reason: &Self::Reason) -> ReasonView;
-    /// A write to the disk, if it is one to be shown.
+    /// Describes a disk write, or returns `None` to hide it.
     fn written(write: &Self::Write) -> Option<WrittenView>;
-    /// Quorums of promises for ballots that are led.
+    /// Returns the quorum behind each current leader.
     fn led(world: &World<Self>) -> Vec<QuorumView>;
-    /// The log, if there is one.
     fn log(world: &World<Self>) -> Option<LogView>;
 }
 
-/// What a node holds: the part of a [`NodeView`](super::NodeView) that is its protocol's.
+/// The protocol-specific fields of a [`NodeView`](super::NodeView).
 #[derive(Default)]
 pub(super) struct Inside {
     pub disk_promised: Option<Ballot>,

@@ -1,4 +1,4 @@
-//! Sessions from the outside: cursor, branches, undo and redo, and the text that a run is taken away as.
+//! Tests of the cursor, branches and text export, and helpers for the other session tests.
 
 use super::{Happening, Session, View};
 use crate::scenario::{What, parse, parse_line};
@@ -26,12 +26,12 @@ fn session_under(protocol: &str, settings: &str, body: &str) -> Session {
     Session::new(parse(&text).unwrap_or_else(|error| panic!("{error:?}\n{text}")))
 }
 
-/// The command that a person would type.
+/// Parses one command line.
 fn command(session: &Session, text: &str) -> Command {
     match parse_line(text, &session.scenario().settings) {
         Ok(Some(item)) => match item.what {
             What::Command(command) => command,
-            other => panic!("{text} is no command: {other:?}"),
+            other => panic!("{text} is not a command: {other:?}"),
         },
         other => panic!("{text}: {other:?}"),
     }
@@ -48,22 +48,22 @@ fn at(tick: u64, events: u32) -> Moment {
     Moment { tick, events }
 }
 
-/// The tick at which a command of the history was carried out.
-fn happened(session: &Session, is_it: impl Fn(&Happening) -> bool) -> Vec<Moment> {
+/// Returns the moments of the matching events.
+fn happened(session: &Session, is_match: impl Fn(&Happening) -> bool) -> Vec<Moment> {
     let history = session.history();
-    history.events().filter(|event| is_it(&event.what)).map(|event| event.moment).collect()
+    history.events().filter(|event| is_match(&event.what)).map(|event| event.moment).collect()
 }
 
 fn crashes(session: &Session) -> Vec<Moment> {
     happened(session, |what| matches!(what, Happening::Crashed))
 }
 
-/// A view without what undo is free to change: what redo would give.
+/// Clears `redo`, the only field that may differ after a command is undone.
 fn without_redo(view: View) -> View {
     View { redo: None, ..view }
 }
 
-/// Plays the run out, exports it, plays the export out: the same end.
+/// Asserts that the run and its exported text produce the same transcript.
 fn check_text_round_trip(session: &Session) {
     let mut original = session.clone();
     original.play_out();
@@ -78,7 +78,7 @@ fn check_text_round_trip(session: &Session) {
 // ----- moving the cursor
 
 #[test]
-fn a_new_session_stands_at_the_start_and_nothing_has_happened() {
+fn a_new_session_is_at_the_start_with_no_events() {
     let session = session("at 0 propose n1 \"blue\"");
     let view = session.view();
     assert_eq!((view.moment, view.position, view.event_count), (Moment::default(), 0, 0));
@@ -111,7 +111,7 @@ fn play_to_lets_time_pass_without_events() {
 }
 
 #[test]
-fn looking_at_the_future_and_coming_back_shows_what_was_there() {
+fn seeking_forward_and_back_restores_the_view() {
     let mut session = session("at 0 propose n1 \"blue\"\nat 5 caption \"five\"\nat 50 caption \"fifty\"\nrun");
     session.play_to(20);
     let (before, digest) = (session.view(), session.digest());
@@ -124,8 +124,8 @@ fn looking_at_the_future_and_coming_back_shows_what_was_there() {
     assert_eq!((after.nodes, after.messages), (before.nodes, before.messages));
 }
 
-/// The moment written `58` is before any event of tick 58. Going there from the frontier, nothing of tick 58 has been simulated:
-/// a command is then given at the frontier, and opens no branch.
+/// Moment `20` precedes every event of tick 20. Seeking there must not simulate those events, or the next command would
+/// open a branch.
 #[test]
 fn seeking_beyond_the_frontier_simulates_nothing_beyond_the_moment() {
     let mut session = session("at 0 propose n1 \"blue\"\nat 20 crash n3");
@@ -147,9 +147,9 @@ fn a_moment_too_late_for_the_format_is_not_reached() {
     check_text_round_trip(&session);
 }
 
-/// What was sent how often decides what the next message is called and what becomes of it, so it belongs to the state.
+/// Send counts determine the name and fate of the next message, so they are part of the state.
 #[test]
-fn the_digest_tells_states_apart_that_look_alike_and_go_on_differently() {
+fn the_digest_covers_state_that_views_do_not_show() {
     let states = [
         "duplicate n1->n2 prepare 1.n1|drop n1->n2 prepare 1.n1 #2",
         "hold n1->n2 prepare 1.n1|release n1->n2 prepare 1.n1",
@@ -189,7 +189,7 @@ fn a_command_in_the_past_opens_a_branch_and_the_old_one_stays() {
     assert_eq!(view.branches[1].parent, Some((0, fork.moment)));
     assert_eq!(view.branches[1].first_command, Some(command(&session, "crash n3")));
     session.play_out();
-    assert_eq!(crashes(&session), [at(12, 1), at(30, 1)], "what the scenario has in store stays in store");
+    assert_eq!(crashes(&session), [at(12, 1), at(30, 1)], "the scenario's remaining lines still run");
     assert!(session.show_branch(0));
     session.seek_position(usize::MAX);
     assert_eq!(session.transcript(), old);
@@ -197,7 +197,7 @@ fn a_command_in_the_past_opens_a_branch_and_the_old_one_stays() {
 }
 
 #[test]
-fn a_branch_leaves_out_what_the_person_did_later() {
+fn a_branch_drops_later_manual_commands() {
     let mut session = session("at 0 propose n1 \"blue\"");
     session.play_to(20);
     give(&mut session, "crash n2");
@@ -209,7 +209,7 @@ fn a_branch_leaves_out_what_the_person_did_later() {
 }
 
 #[test]
-fn showing_a_branch_does_not_play_it_on() {
+fn showing_a_branch_does_not_advance_it() {
     let mut session = session("at 0 propose n1 \"blue\"");
     session.play_to(100);
     session.seek(at(10, 0));
@@ -227,7 +227,7 @@ fn showing_a_branch_does_not_play_it_on() {
     assert_eq!(view.moment, short.frontier);
 }
 
-/// What a hand-written branch does first without a time, it does at the fork, not when the line before was done.
+/// An untimed first line runs at the fork, not at the end of the preceding shared line.
 #[test]
 fn the_first_line_of_a_branch_counts_from_the_fork() {
     let opened = |settings: &str, own: &str| {
@@ -251,7 +251,7 @@ fn the_first_line_of_a_branch_counts_from_the_fork() {
 }
 
 #[test]
-fn a_run_under_way_ends_when_it_would_have_whatever_is_commanded_meanwhile() {
+fn an_interrupted_run_line_keeps_its_end_time() {
     let mut session = session("at 0 propose n1 \"blue\"\nrun 30\ncrash n2");
     session.play_to(8);
     give(&mut session, "crash n3");
@@ -260,10 +260,10 @@ fn a_run_under_way_ends_when_it_would_have_whatever_is_commanded_meanwhile() {
     check_text_round_trip(&session);
 }
 
-// ----- taking the run away
+// ----- export
 
 #[test]
-fn a_run_to_a_moment_written_by_the_author_stays() {
+fn export_keeps_the_authors_run_to_line() {
     let mut session = session("at 0 propose n1 \"blue\"\nrun to 20\ncrash n2\nexpect n2 down");
     session.play_to(200);
     assert_eq!(crashes(&session), [at(20, 1)]);
@@ -288,7 +288,7 @@ fn moments_of_recorded_commands_never_go_back() {
 }
 
 #[test]
-fn a_scenario_command_that_comes_early_after_an_intervention_does_not_spoil_the_text() {
+fn export_round_trips_when_a_scripted_command_runs_early() {
     let mut session = session_of("nodes 3\nseed 1\nlatency 10", "at 0 propose n1 \"blue\"\nat 10+2 crash n3");
     session.step();
     give(&mut session, "drop n1->n2 prepare 1.n1");
@@ -299,9 +299,9 @@ fn a_scenario_command_that_comes_early_after_an_intervention_does_not_spoil_the_
     check_text_round_trip(&session);
 }
 
-/// Three texts at the bounds: many lines, long lines, many branches.
+/// Reaches the size limits once with many lines and once with long lines.
 #[test]
-fn a_run_can_always_be_taken_away_as_a_text_that_parses() {
+fn a_run_at_the_size_limits_exports_valid_text() {
     let many_lines = ["isolate n1", "heal"];
     let long_value = format!("propose n1 \"{}\"", "\u{754c}".repeat(40));
     let long_lines = [long_value.as_str(), "fire n1"];
@@ -324,7 +324,7 @@ fn a_run_can_always_be_taken_away_as_a_text_that_parses() {
 }
 
 #[test]
-fn a_run_with_many_branches_can_be_taken_away_as_a_text_that_parses() {
+fn a_run_with_many_branches_exports_valid_text() {
     let mut session = session("at 0 propose n1 \"blue\"");
     session.play_to(400);
     'full: for _ in 0..super::MAX_BRANCHES {
@@ -337,13 +337,13 @@ fn a_run_with_many_branches_can_be_taken_away_as_a_text_that_parses() {
             }
         }
     }
-    assert!(session.view().branches.len() > 40, "the bounds come early");
+    assert!(session.view().branches.len() > 40, "the size limit was reached too early");
     let text = session.text(true);
     assert_eq!(parse(&text).err(), None, "{} bytes, {} lines", text.len(), text.lines().count());
 }
 
 #[test]
-fn a_caption_after_a_command_by_hand_says_that_the_run_was_changed() {
+fn a_caption_after_a_manual_command_says_that_the_run_was_changed() {
     let mut session = session("at 0 propose n1 \"blue\"\nat 5 caption \"five\"\nat 50 caption \"fifty\"\nrun");
     let now = |session: &Session| session.view().caption.map(|caption| (caption.words.en, caption.run_changed));
     session.play_to(20);
@@ -356,7 +356,7 @@ fn a_caption_after_a_command_by_hand_says_that_the_run_was_changed() {
     assert_eq!(now(&session), Some(("five".to_owned(), false)), "before the change");
     session.undo();
     session.play_to(60);
-    assert_eq!(now(&session), Some(("fifty".to_owned(), false)), "taken back");
+    assert_eq!(now(&session), Some(("fifty".to_owned(), false)), "after undo");
 }
 
 #[test]
@@ -380,7 +380,7 @@ fn a_branch_whose_past_was_undone_in_its_parent_is_the_same_after_a_round_trip()
     assert_eq!(again.text(true), text);
 }
 
-/// The record of a branch, played out.
+/// Plays a branch to its end and returns its transcript.
 fn shown(session: &mut Session, branch: usize) -> String {
     assert!(session.show_branch(branch));
     session.play_out();
@@ -426,11 +426,11 @@ fn ninety_nine_nodes_run() {
 }
 
 #[test]
-fn only_what_a_quorum_still_promises_is_drawn_as_one() {
+fn a_deposed_leader_is_shown_without_a_quorum() {
     let entry = crate::scenario::gallery().iter().find(|entry| entry.name == "log-old-leader").expect("in the gallery");
-    let mut session = Session::new(parse(entry.text).expect("it reads"));
+    let mut session = Session::new(parse(entry.text).expect("a valid scenario"));
     let mut led = std::collections::BTreeSet::new();
-    // (The last line is at 460.)
+    // The last line is at tick 460.
     while session.moment().tick < 460 && session.step() {
         for quorum in session.view().quorums {
             assert!(quorum.members.len() >= 2, "{quorum:?} at {}", session.moment());

@@ -1,9 +1,9 @@
-//! What clients were told in a branch: answers, and ZooKeeper's watch events and session states.
+//! An index of the answers, watch events and session states that clients have received.
 
 use super::{EventView, Happening, ReasonView};
 use crate::protocol::{NodeId, Value, zab, zookeeper};
 
-/// Each list is in the order of the run. An entry begins with the place of its event and the client.
+/// Each list is in event order. An entry starts with the event index and the client.
 #[derive(Clone, Default, Debug)]
 pub(super) struct ToldIndex {
     answers: Vec<(usize, NodeId, Option<Value>)>,
@@ -13,52 +13,53 @@ pub(super) struct ToldIndex {
     commands: Vec<(usize, NodeId, ())>,
 }
 
-/// A client's entries before the event of this place, newest first.
-fn newest_first<T>(list: &[(usize, NodeId, T)], client: NodeId, place: usize) -> impl Iterator<Item = (usize, &T)> {
-    let before = &list[..list.partition_point(|(at, ..)| *at < place)];
+/// Returns a client's entries before event `index`, newest first.
+fn newest_first<T>(list: &[(usize, NodeId, T)], client: NodeId, index: usize) -> impl Iterator<Item = (usize, &T)> {
+    let before = &list[..list.partition_point(|(at, ..)| *at < index)];
     before.iter().rev().filter(move |(_, to, _)| *to == client).map(|(at, _, entry)| (*at, entry))
 }
 
 impl ToldIndex {
-    pub fn record(&mut self, place: usize, event: &EventView) {
+    pub fn record(&mut self, index: usize, event: &EventView) {
         let Some(client) = event.node.filter(|node| node.is_client()) else { return };
-        let mut answers = event.reasons.iter().filter_map(ReasonView::told).map(|text| (place, client, text.clone()));
+        let mut answers = event.reasons.iter().filter_map(ReasonView::told).map(|text| (index, client, text.clone()));
         self.answers.extend(answers.next());
         self.further_answers.extend(answers);
         if matches!(event.what, Happening::Proposed(_)) {
-            self.commands.push((place, client, ()));
+            self.commands.push((index, client, ()));
         }
         for reason in &event.reasons {
             if let ReasonView::Zab(zab::Reason::ZooKeeper(reason)) = reason
                 && let zookeeper::Reason::IsTold { event, .. } = &**reason
             {
-                self.notifications.push((place, client, Value::of_parts(event)));
+                self.notifications.push((index, client, Value::of_parts(event)));
             }
         }
     }
 
-    /// Forgets the event of this place and all later ones.
-    pub fn cut_back(&mut self, place: usize) {
-        self.answers.retain(|(at, ..)| *at < place);
-        self.further_answers.retain(|(at, ..)| *at < place);
-        self.notifications.retain(|(at, ..)| *at < place);
-        self.commands.retain(|(at, ..)| *at < place);
+    /// Forgets event `index` and all later ones.
+    pub fn cut_back(&mut self, index: usize) {
+        self.answers.retain(|(at, ..)| *at < index);
+        self.further_answers.retain(|(at, ..)| *at < index);
+        self.notifications.retain(|(at, ..)| *at < index);
+        self.commands.retain(|(at, ..)| *at < index);
     }
 
-    pub fn last_answer(&self, client: NodeId, place: usize) -> Option<&Option<Value>> {
-        newest_first(&self.answers, client, place).next().map(|(_, answer)| answer)
+    pub fn last_answer(&self, client: NodeId, index: usize) -> Option<&Option<Value>> {
+        newest_first(&self.answers, client, index).next().map(|(_, answer)| answer)
     }
 
     /// The client's notifications since its last command and its current session state, newest first.
-    pub fn recent_notifications(&self, client: NodeId, place: usize) -> impl Iterator<Item = &Value> {
-        let since = newest_first(&self.commands, client, place).next().map_or(0, |(at, ())| at);
-        let all = move || newest_first(&self.notifications, client, place);
+    pub fn recent_notifications(&self, client: NodeId, index: usize) -> impl Iterator<Item = &Value> {
+        let since = newest_first(&self.commands, client, index).next().map_or(0, |(at, ())| at);
+        let all = move || newest_first(&self.notifications, client, index);
         // Only watch events name a path.
         let state = all().find(|(_, text)| !text.as_str().contains('/')).filter(|(at, _)| *at < since);
         all().take_while(move |(at, _)| *at >= since).chain(state).map(|(_, text)| text)
     }
 
-    /// Does `expect CLIENT told TEXT` hold at the frontier? An event hides no answer, and an answer hides no event.
+    /// Whether `expect CLIENT told TEXT` holds at the frontier. The last answer and recent notifications both count,
+    /// whichever came later.
     pub fn holds(&self, client: NodeId, text: &Option<Value>) -> bool {
         let is_answer = newest_first(&self.answers, client, usize::MAX).next().is_some_and(|(last, answer)| {
             let further = newest_first(&self.further_answers, client, usize::MAX);
@@ -67,10 +68,10 @@ impl ToldIndex {
         is_answer || self.recent_notifications(client, usize::MAX).any(|recent| Some(recent) == text.as_ref())
     }
 
-    pub fn count(&self, client: NodeId, text: &Value, place: usize) -> usize {
-        let answers = [&self.answers, &self.further_answers].map(|list| newest_first(list, client, place));
+    pub fn count(&self, client: NodeId, text: &Value, index: usize) -> usize {
+        let answers = [&self.answers, &self.further_answers].map(|list| newest_first(list, client, index));
         let answers = answers.into_iter().flatten().filter_map(|(_, answer)| answer.as_ref());
-        let notifications = newest_first(&self.notifications, client, place).map(|(_, told)| told);
+        let notifications = newest_first(&self.notifications, client, index).map(|(_, told)| told);
         answers.chain(notifications).filter(|told| *told == text).count()
     }
 }

@@ -1,5 +1,5 @@
-//! A run as a readable record, a block per event: what the tests keep beside each scenario, so that a change of behaviour shows as a difference
-//! that somebody has to understand.
+//! Formats a run as text, with one block per event. Tests compare each gallery scenario with its stored transcript, so
+//! that any change in behaviour shows up as a diff.
 
 use super::{EventView, ExpectationView, Happening, History, ReasonView, Session, WrittenView, digest_text};
 use crate::protocol::{Kind, Slot, TimerName, Vote, Wait, zab};
@@ -7,26 +7,27 @@ use crate::scenario::{Expectation, format_command};
 use crate::sim::LossCause;
 use std::fmt::Write;
 
-/// Gives further lines about the event at a position.
+/// Returns extra lines for the event with the given index.
 type Explainer = fn(&Session, usize, &EventView) -> Vec<String>;
 
 impl Session {
-    /// The record of the branch shown, from the start to the frontier, expectations and the digest of the end included.
+    /// Returns the transcript of the current branch up to its frontier, with expectation results and the final digest.
     pub fn transcript(&self) -> String {
         self.transcript_with(usize::MAX, |_, _, _| Vec::new())
     }
 
-    /// The same, of so many events at most, and with what else is `said` of each: of the how-manieth of a session's.
-    pub fn transcript_with(&self, most_events: usize, said: Explainer) -> String {
-        self.transcript_of(most_events, said, true)
+    /// Like [`Session::transcript`], but limited to `most_events` events. `explain` adds lines to each event, given its
+    /// index.
+    pub fn transcript_with(&self, most_events: usize, explain: Explainer) -> String {
+        self.transcript_of(most_events, explain, true)
     }
 
     /// Like [`Session::transcript_with`], without the pings and heartbeats that change nothing.
-    pub fn transcript_without_pings(&self, most_events: usize, said: Explainer) -> String {
-        self.transcript_of(most_events, said, false)
+    pub fn transcript_without_pings(&self, most_events: usize, explain: Explainer) -> String {
+        self.transcript_of(most_events, explain, false)
     }
 
-    fn transcript_of(&self, most_events: usize, said: Explainer, with_pings: bool) -> String {
+    fn transcript_of(&self, most_events: usize, explain: Explainer, with_pings: bool) -> String {
         let history = self.history();
         let mut text = String::new();
         let mut captions = history.captions().iter().peekable();
@@ -41,7 +42,7 @@ impl Session {
                 line(&mut text, &format!("{:>8}  “{}”", moment.to_string(), words.en));
             }
             describe(&mut text, history, &event, self.scenario.settings.protocol.keeps_log());
-            said(self, position, &event).iter().for_each(|said| line(&mut text, &format!("{:>10}{said}", "")));
+            explain(self, position, &event).iter().for_each(|extra| line(&mut text, &format!("{:>10}{extra}", "")));
         }
         if pings > 0 {
             line(&mut text, &format!("{:>10}keep-alive events left out: {pings}", ""));
@@ -64,13 +65,13 @@ impl Session {
         line(&mut text, &format!("digest {}", digest_text(self.end_digest())));
         if let (Some(beside), Some(other)) = (self.scenario.settings.beside, self.beside()) {
             line(&mut text, &format!("\nbeside {}", beside.word()));
-            text += &other.transcript_of(most_events, said, with_pings);
+            text += &other.transcript_of(most_events, explain, with_pings);
         }
         text
     }
 }
 
-/// Does the event only send, answer or count pings or heartbeats?
+/// Whether the event only sends, answers or counts pings or heartbeats.
 fn is_ping(history: History<'_>, event: &EventView) -> bool {
     let keeps_alive = |id: &u32| history.message(*id).is_some_and(|trace| trace.name.label.kind.is_keep_alive());
     let is_routine = match &event.what {
@@ -152,7 +153,7 @@ fn vote_text(vote: &Vote) -> String {
 }
 
 impl History<'_> {
-    /// What an event of this history is, in a few words, with names as in scenarios.
+    /// Returns a one-line summary of the event, with names in scenario syntax.
     pub fn headline(self, event: &EventView) -> String {
         let name = |id: &u32| self.message(*id).map(|trace| trace.name.to_string()).unwrap_or_default();
         let node = event.node.map_or_else(String::new, |node| node.to_string());

@@ -1,4 +1,4 @@
-//! Undo and redo: the last command of the branch is taken back, and given again.
+//! Undo and redo of commands.
 
 use super::Session;
 use super::branch::{Branch, Line};
@@ -6,12 +6,12 @@ use super::family::Change;
 use crate::scenario::{Item, What};
 use crate::sim::{Command, CommandError, MANUAL_PACE_TICKS, Moment, Run};
 
-/// Something that undo took away.
+/// An entry of the redo stack.
 #[derive(Clone, Debug)]
 pub(super) enum Undone {
-    /// A line of a branch: what it changed in this branch, and in others that share something with it.
+    /// A removed line, with the patches that restore every affected branch.
     Line { branch: usize, place: usize, changes: Vec<Change>, command: Command, moment: Moment },
-    /// A whole branch, with the command that made it.
+    /// A closed branch, with the command that opened it.
     Branch { at: usize, branch: Box<Branch>, command: Command, moment: Moment },
 }
 
@@ -24,14 +24,16 @@ impl Undone {
 }
 
 impl Session {
-    /// Removes the last command that was carried out in the branch shown, and goes back to where it was given. A branch that
-    /// was made by this command alone is closed. What it removed, or nothing if no command was carried out, or if that is refused.
+    /// Removes the last executed command from the current branch and rewinds to before it. If the branch exists only
+    /// because of that command, the branch is closed.
+    ///
+    /// Returns the command, or `None` if there is none or [`Session::undo_refusal`] objects.
     pub fn undo(&mut self) -> Option<Command> {
         if self.undo_refusal().is_some() { None } else { self.take_back() }
     }
 
-    /// Why undo is not possible, if there is something to undo and it is not: two branches no longer share what they did then, and there is no room
-    /// to tell it twice.
+    /// Returns an error if undo would exceed a size limit. Undoing a shared command can grow the text, because each
+    /// branch then needs its own copy of the lines that are no longer shared.
     pub fn undo_refusal(&self) -> Option<CommandError> {
         let (place, _) = self.undoable()?;
         let shares = |branch: &Branch| branch.parent.is_some_and(|(parent, _)| parent == self.shown);
@@ -58,7 +60,7 @@ impl Session {
         Some(command)
     }
 
-    /// Gives again what undo took back last. What it gave, or nothing if there is nothing.
+    /// Restores and returns the most recently undone command.
     pub fn redo(&mut self) -> Option<Command> {
         let given = match self.undone.pop()? {
             Undone::Line { branch, place, changes, command, moment } => {
@@ -85,7 +87,7 @@ impl Session {
         Some(given)
     }
 
-    /// The last command that was carried out in the branch shown: its line, and what it says.
+    /// Returns the last executed command of the current branch, with its line index.
     pub(super) fn undoable(&self) -> Option<(usize, &Command)> {
         let branch = self.branch();
         let done = branch.reel.frontier().next_entry().min(branch.lines.len());
@@ -95,7 +97,7 @@ impl Session {
         })
     }
 
-    /// The event of a line that was carried out: its place, and the moment right before it.
+    /// For an executed command line, returns the index of its event and the moment right before that event.
     pub(super) fn carried_out(&self, place: usize) -> Option<(usize, Moment)> {
         let branch = self.branch();
         let is_command = |line: &&Line| matches!(line.item.what, What::Command(_));
@@ -106,7 +108,8 @@ impl Session {
         Some((position, before))
     }
 
-    /// Is it the first command of its branch's own, without which the branch would be what its parent has in store, and does no branch leave it?
+    /// Whether undoing this line should close the branch. That requires that the line is the branch's first own
+    /// command, that the other lines match the parent's scripted lines, and that the branch has no children.
     fn makes_the_branch(&self, place: usize) -> bool {
         let branch = self.branch();
         let Some((parent, _)) = branch.parent.filter(|_| place >= branch.shared) else { return false };
@@ -115,15 +118,15 @@ impl Session {
             return false;
         }
         let others = branch.lines.iter().enumerate().skip(branch.shared).filter(|(other, _)| *other != place);
-        let in_store = self.branches[parent].lines.iter().skip(branch.shared).filter(|line| !line.by_hand);
+        let scripted = self.branches[parent].lines.iter().skip(branch.shared).filter(|line| !line.by_hand);
         let what = |line: &Line| match &line.item.what {
-            // A run that a command came into says its length in other words.
+            // An interrupted `run` line was rewritten, so ignore its length.
             What::Run(_) => None,
             what => Some(what.clone()),
         };
         let has_children =
             self.branches.iter().any(|other| other.parent.is_some_and(|(parent, _)| parent == self.shown));
-        !has_children && others.map(|(_, line)| what(line)).eq(in_store.map(what))
+        !has_children && others.map(|(_, line)| what(line)).eq(scripted.map(what))
     }
 
     fn close_branch(&mut self, command: Command, moment: Moment) {
@@ -156,7 +159,7 @@ impl Session {
         self.children_leave_earlier(position, before, place);
         let changes = self.changes_since(outlines);
         self.undone.push(Undone::Line { branch: shown, place, changes, command, moment });
-        // A command that took its pace from the one before was given when that was done.
+        // The user entered an untimed command as soon as the previous one had finished.
         let given = if line.item.at.is_none() { self.branch().frontier() } else { before };
         self.seek(cursor.min(given));
     }
@@ -170,8 +173,8 @@ impl Session {
     }
 }
 
-/// What follows a line that is taken away happens no sooner than that would have, also where it counted from it. The line before it was done at
-/// `base`.
+/// Retimes `next` so that it runs no earlier than `before`, the moment of the removed line. The line preceding the
+/// removed one finished at `base`.
 fn no_sooner(next: &mut Item, base: Moment, before: Moment, manual: bool) {
     let start = next.at.unwrap_or(base);
     let paced = || Moment::at_tick(start.tick.saturating_add(MANUAL_PACE_TICKS));

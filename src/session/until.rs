@@ -1,6 +1,7 @@
-//! `run until`. The simulation knows no expectations, so the branch judges the goal after each event. To the
-//! simulation the line is a bare `run` while the goal is open, and `run to` once the goal holds. A replay therefore
-//! stops at the same moment without judging anything.
+//! Implements `run until`.
+//!
+//! The branch evaluates the goal after each event. The simulation sees the line as a bare `run` until the goal holds,
+//! and as `run to` afterwards. A replay therefore stops at the same moment without evaluating the goal.
 
 use super::EventView;
 use super::branch::{Branch, entries};
@@ -25,7 +26,8 @@ impl Branch {
         }
     }
 
-    /// Judges the goal of the next line, if it has one. `after_event`: only one event has passed since the last call.
+    /// Evaluates the goal of the next line, if it has one. Set `after_event` if exactly one event has happened since
+    /// the last call.
     pub fn watch_goal(&mut self, after_event: bool) {
         let state = self.reel.frontier();
         let place = state.next_entry();
@@ -55,7 +57,7 @@ impl Branch {
     }
 }
 
-/// Can this event have met an open goal? Some goals read the whole log, which is too slow to do after every event.
+/// Whether the event could have met the goal. Some goals read the whole log, which is too slow to do after every event.
 fn may_meet(event: &EventView, goal: &Expectation) -> bool {
     match goal {
         // The wait begins after a command.

@@ -1,7 +1,7 @@
-//! What can be seen of a run: plain data with public fields, and nothing of how it came about.
+//! Plain-data views of a run, for the page, the command line and the JavaScript API.
 //!
-//! The stage, the space-time diagram, the inspector, the command line and the JavaScript API read these types and nothing below them.
-//! A [`View`] is the state at the cursor; a [`History`](super::History) is what happened in the branch shown, before the cursor and after it.
+//! A [`View`] describes the state at the cursor. [`EventView`] and [`TraceView`] describe the events and messages of a
+//! [`History`](super::History).
 
 mod log;
 
@@ -19,73 +19,65 @@ use crate::world::{Breach, Property};
 /// The state at the cursor.
 #[derive(Clone, PartialEq, Debug)]
 pub struct View {
-    /// Where the cursor stands.
     pub moment: Moment,
-    /// How many events of the branch lie before the cursor.
+    /// The number of events before the cursor.
     pub position: usize,
-    /// The furthest moment that has been simulated in this branch.
+    /// The latest simulated moment of this branch.
     pub frontier: Moment,
-    /// How many events have been simulated in this branch.
+    /// The number of simulated events in this branch.
     pub event_count: usize,
-    /// The tick of the next event (simulated or still to come), if anything is due at all.
+    /// The tick of the next event, whether or not it has been simulated.
     pub next_tick: Option<u64>,
-    /// What the nodes do.
     pub protocol: ProtocolName,
-    /// How many nodes there are, clients not counted.
+    /// The number of nodes, excluding clients.
     pub node_count: u8,
-    /// How many of them vote.
     pub voter_count: u8,
-    /// Every node, in the order of their numbers, then every client.
+    /// All nodes in ID order, followed by all clients.
     pub nodes: Vec<NodeView>,
-    /// Every message under way, in the order in which they set out.
+    /// The messages in flight, in sending order.
     pub messages: Vec<MessageView>,
-    /// Directed links that are cut, sorted.
+    /// The cut network links as sorted (from, to) pairs.
     pub cuts: Vec<(NodeId, NodeId)>,
-    /// Pairs of nodes whose connection is open at both ends, sorted: under Zab.
+    /// Zab: the sorted pairs of nodes whose connection is open at both ends.
     pub connections: Vec<(NodeId, NodeId)>,
-    /// Groups of nodes that can reach each other both ways, if links are cut so that there are several; each sorted, by first node.
+    /// The sides of a network partition, or empty if there is none. Both the groups and their members are sorted.
     pub groups: Vec<Vec<NodeId>>,
-    /// Why who votes never changes in this scenario, if it does not.
+    /// The reason why membership is fixed, or `None` if it can change.
     pub voters_fixed: Option<Fixed>,
-    /// The log, of a protocol that keeps one.
     pub log: Option<LogView>,
-    /// What is chosen: values with the ballot and the acceptors that voted, by the ledger. More than one value in a slot: agreement is broken. Of a
-    /// log only the last slots are here.
+    /// The chosen values according to the ledger. Two different values in one slot violate agreement. A long log
+    /// contributes only its last slots.
     pub chosen: Vec<ChosenView>,
-    /// Every property, judged for this state.
     pub properties: Vec<PropertyView>,
-    /// Quorums that stand: of promises for ballots that are led, and of votes that chose.
+    /// The quorums that back current leaders or that chose a value.
     pub quorums: Vec<QuorumView>,
-    /// How many acceptors each phase needs.
     pub quorum_sizes: Quorums,
-    /// Mistakes of the bug lab that are switched on.
+    /// The enabled mistakes.
     pub variants: Vec<Variant>,
-    /// The caption in force at the cursor.
     pub caption: Option<CaptionView>,
-    /// The network as it is now.
     pub network: NetworkView,
-    /// True where nothing moves unless commanded.
+    /// Whether events happen only on command.
     pub manual: bool,
-    /// The nodes that propose in this scenario (the page offers "propose" on others too, less prominently).
+    /// The scenario's proposers, or its clients in a log protocol. The page features "propose" on these nodes.
     pub proposers: Vec<NodeId>,
-    /// The last command that undo would remove, and the one that redo would give again.
+    /// The command that undo would remove.
     pub undo: Option<Command>,
-    /// See `undo`.
+    /// The command that redo would restore.
     pub redo: Option<Command>,
-    /// The branches of the run, in the order in which they were opened.
+    /// All branches in creation order.
     pub branches: Vec<BranchView>,
-    /// Which of them is shown.
+    /// The index of the current branch.
     pub branch: usize,
 }
 
 impl View {
-    /// A node or a client.
+    /// Looks up a node or a client.
     pub fn node(&self, id: NodeId) -> Option<&NodeView> {
         self.nodes.get(id.place(self.node_count))
     }
 }
 
-/// A text in both languages; where only one was written, it stands in both.
+/// A text in both languages. A missing translation falls back to the other language.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct Words {
     /// English.
@@ -94,37 +86,31 @@ pub struct Words {
     pub zh: String,
 }
 
-/// A caption.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct CaptionView {
-    /// What its author wrote.
     pub words: Words,
-    /// Whether somebody changed the run before the cursor: the caption was written for another one, and may not be true of this.
+    /// Whether the user gave a command before the cursor, in which case the caption may no longer be true.
     pub run_changed: bool,
 }
 
-/// A node.
+/// A node or a client.
 #[derive(Clone, PartialEq, Debug)]
 pub struct NodeView {
-    /// Its name.
     pub id: NodeId,
-    /// Running, or crashed.
     pub up: bool,
-    /// What its disk holds: the promise.
     pub disk_promised: Option<Ballot>,
-    /// What its disk holds: the vote.
     pub disk_vote: Option<Vote>,
-    /// What it keeps in memory; nothing while it is down, and in a protocol that keeps a log.
+    /// The volatile state of a running Synod node.
     pub memory: Option<MemoryView>,
-    /// What it is and has, in a protocol that keeps a log, if it is a server.
+    /// Present for servers of log protocols.
     pub server: Option<ServerView>,
-    /// What it waits for, if it is a client.
+    /// Present for clients.
     pub client: Option<ClientView>,
-    /// Its armed timers, the one due first in front.
+    /// The armed timers, earliest first.
     pub timers: Vec<TimerView>,
-    /// Cut off from every other node in both directions.
+    /// Whether the node is cut off from all others in both directions.
     pub isolated: bool,
-    /// It stands still until this tick.
+    /// The tick at which a paused node resumes.
     pub paused_until: Option<u64>,
 }
 
@@ -135,13 +121,13 @@ pub struct MemoryView {
     pub promised: Option<Ballot>,
     /// Acceptor: the vote of the highest ballot.
     pub vote: Option<Vote>,
-    /// Proposer: what a client asked for.
+    /// Proposer: the requested value.
     pub wants: Option<Value>,
-    /// Proposer: where it stands, with the promises it has.
+    /// Proposer: the current phase, with the promises received.
     pub phase: Phase,
-    /// Proposer: ballots begun for what it wants.
+    /// Proposer: the number of ballots started for the requested value.
     pub attempts: u32,
-    /// Learner: what it knows to be chosen, and how.
+    /// Learner: the chosen vote and how the node learned it.
     pub learned: Option<(Vote, Told)>,
     /// Learner: the votes it has heard of, with the voters.
     pub votes_heard: Vec<(Vote, Vec<NodeId>)>,
@@ -150,18 +136,16 @@ pub struct MemoryView {
 /// An armed timer.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct TimerView {
-    /// What it waits for.
+    /// The timer's purpose.
     pub waits: Wait,
-    /// What a person calls it, where a node has several.
+    /// The timer's name in scenarios, if the node can have several timers.
     pub name: Option<TimerName>,
-    /// When it was armed, in ticks.
     pub set_tick: u64,
-    /// When it runs out, in ticks.
     pub due_tick: u64,
 }
 
 impl TimerView {
-    /// Of whom it is armed: of a client, where its session is waited for, else of its own node.
+    /// Returns the client whose session this timer tracks, or else the timer's own node.
     pub fn about(&self, node: &NodeView) -> NodeId {
         match self.name {
             Some(TimerName::Session(client)) => client,
@@ -170,218 +154,194 @@ impl TimerView {
     }
 }
 
-/// A message under way.
+/// A message in flight.
 #[derive(Clone, PartialEq, Debug)]
 pub struct MessageView {
-    /// Its number in the branch, from 0; stable for as long as the branch lives.
+    /// The message's index in sending order, stable within the branch.
     pub id: u32,
-    /// What it is called.
     pub name: MessageName,
-    /// What it carries.
     pub content: MessageContent,
-    /// When it set out, in ticks; later by as long as it was held.
+    /// The tick of sending, plus any time spent on hold.
     pub sent_tick: u64,
-    /// When it will arrive if nothing happens to it, in ticks. (It may be lost before; nobody knows.)
+    /// The tick of arrival, unless the message is lost first.
     pub due_tick: u64,
-    /// Held since this tick: it does not move.
     pub held_since_tick: Option<u64>,
-    /// A copy that the network or a hand made.
+    /// Whether the message is a duplicate, made by the network or by a command.
     pub copy: bool,
-    /// The message right ahead of it on its connection, if it travels on one: it is not overtaken.
+    /// The ID of the preceding message on the same connection, which must arrive first.
     pub ahead: Option<u32>,
-    /// What would become of it if it were delivered now: nothing, or why that is not possible.
     pub undeliverable: Option<Obstacle>,
 }
 
 /// Why a message cannot be delivered now.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Obstacle {
-    /// The link is cut.
     LinkCut,
-    /// The receiver is down.
     ReceiverDown,
-    /// On its connection others come first.
+    /// Earlier messages on the same connection must arrive first.
     NotNext,
 }
 
-/// A value that is chosen.
+/// A chosen value.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ChosenView {
-    /// The slot.
     pub slot: Slot,
-    /// The ballot and the value.
     pub vote: Vote,
-    /// The acceptors that voted for it in this ballot.
+    /// The acceptors that cast this vote.
     pub voters: Vec<NodeId>,
 }
 
-/// A property, judged for the state at the cursor.
+/// The status of a property at the cursor.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PropertyView {
-    /// Which.
     pub property: Property,
-    /// The votes that prove that it fails, if it does.
+    /// The evidence of a violation, or `None` if the property holds.
     pub breach: Option<Breach>,
 }
 
-/// A quorum that stands.
+/// A quorum that has formed for a ballot.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct QuorumView {
-    /// The ballot.
     pub ballot: Ballot,
     /// True for votes (phase 2), false for promises (phase 1).
     pub votes: bool,
-    /// Its members; at least as many as the phase needs.
+    /// At least as many nodes as the phase needs.
     pub members: Vec<NodeId>,
-    /// Of how many that vote.
+    /// The number of voters in the cluster.
     pub voter_count: u8,
 }
 
 /// The network's settings.
 #[derive(Clone, PartialEq, Debug)]
 pub struct NetworkView {
-    /// The seed of every draw.
+    /// The seed of all random choices.
     pub seed: u64,
-    /// Messages that get lost.
+    /// The probability that a message is lost.
     pub loss: Share,
-    /// Messages that arrive twice.
+    /// The probability that a message is duplicated.
     pub duplication: Share,
-    /// Latency of every link that has none of its own.
+    /// The default latency in ticks.
     pub latency: Span,
-    /// For how long a node is to stand still so that others miss it, in ticks.
+    /// A pause long enough for other nodes to time out on the paused node.
     pub pause_ticks: u32,
-    /// Latency of single directed links.
+    /// Latency overrides for individual (from, to) network links.
     pub link_latency: Vec<((NodeId, NodeId), Span)>,
 }
 
-/// A branch.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct BranchView {
-    /// The branch it came from, and where it leaves it.
+    /// The parent's index and the moment of the fork.
     pub parent: Option<(usize, Moment)>,
-    /// How many commands it has, those of its parents included.
+    /// The number of commands, including inherited ones.
     pub command_count: usize,
-    /// The command with which it begins to differ.
+    /// The first command after the fork.
     pub first_command: Option<Command>,
-    /// The furthest moment simulated in it.
+    /// The latest simulated moment.
     pub frontier: Moment,
 }
 
-/// One event.
 #[derive(Clone, PartialEq, Debug)]
 pub struct EventView {
-    /// The moment right after it.
+    /// The moment right after the event.
     pub moment: Moment,
-    /// What happened.
     pub what: Happening,
-    /// The node to which it happened, if to one.
+    /// The affected node, if any.
     pub node: Option<NodeId>,
-    /// Ordered to happen by a command of the scenario or the person (rather than by time).
+    /// Whether a command caused the event, rather than the scheduler.
     pub commanded: bool,
-    /// When a line of the scenario wanted it, if that was over by then.
+    /// The scripted moment, if the command ran later than scripted.
     pub wanted: Option<Moment>,
-    /// Why the node did what it did, in order.
+    /// The node's explanations of its actions, in order.
     pub reasons: Vec<ReasonView>,
-    /// Numbers of the messages that set out in it.
+    /// The IDs of the messages sent.
     pub sent: Vec<u32>,
-    /// Messages that it sent on connections that were gone, which it had yet to notice: to whom, and what. They went nowhere.
+    /// The receiver and label of each message that was discarded because the node had not yet noticed a broken
+    /// connection.
     pub vanished: Vec<(NodeId, Label)>,
-    /// What it wrote to the disk, in order: promises and votes.
+    /// The disk writes, in order.
     pub written: Vec<WrittenView>,
-    /// The node learned this in it, slot by slot.
+    /// The values that the node learned.
     pub decided: Vec<(Slot, Value)>,
-    /// The node crashed in the middle: after this many writes and sends.
+    /// If the node crashed mid-step, the number of writes and sends that it completed.
     pub crashed_after: Option<u16>,
-    /// The timer that ran out, if it was one of several that its node may have.
+    /// The timer that fired, if the node can have several.
     pub timer: Option<TimerName>,
-    /// Values that became chosen with this event, by the ledger.
+    /// The votes that became chosen, according to the ledger.
     pub newly_chosen: Vec<(Slot, Vote)>,
-    /// Properties that hold before and not after it.
+    /// The properties that held before the event and are violated after it.
     pub newly_broken: Vec<Property>,
 }
 
 /// A write to the disk.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum WrittenView {
-    /// A promise.
     Promised(Ballot),
-    /// A vote; in which slot, if there are several.
+    /// A vote, with its slot in a log protocol.
     Voted(Option<Slot>, Vote),
     /// A snapshot of everything below a slot.
     Snapshot(Slot),
-    /// Zab: the epoch accepted.
+    /// Zab's `acceptedEpoch`.
     AcceptedEpoch(u32),
-    /// Zab: the epoch of which its history is.
+    /// Zab's `currentEpoch`.
     CurrentEpoch(u32),
-    /// Zab: a transaction, with what it says.
+    /// Zab: a transaction and its operation.
     Logged(Zxid, Value),
-    /// Zab: the log was cut off behind this transaction.
+    /// Zab: the log was truncated after this transaction.
     Truncated(Zxid),
-    /// Of a client: the number of its next command.
+    /// The sequence number of the request that a client is about to send.
     Asked(u32),
 }
 
-/// What an event is.
+/// The kind of an event. Every `u32` is a message ID.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Happening {
-    /// A client asked the node for a value.
+    /// The node received a request for this value.
     Proposed(Value),
-    /// This message was delivered.
     Delivered(u32),
-    /// This message was lost.
     Lost(u32, LossCause),
-    /// This message was copied; the copy.
+    /// The original and its copy.
     Duplicated(u32, u32),
-    /// Somebody altered a message on its way.
+    /// The message's value was forged in transit.
     Altered(u32),
-    /// This message was held.
     Held(u32),
-    /// This message was released.
     Released(u32),
-    /// A timer ran out.
+    /// A timer fired.
     Fired(Wait),
-    /// The node noticed that its connection with this one is gone.
+    /// The node noticed that its connection to this peer is broken.
     Noticed(NodeId),
-    /// The node stands still until this tick.
+    /// The node was paused until this tick.
     Paused(u64),
-    /// The node goes on.
+    /// The node resumed after a pause.
     Woke,
-    /// The node crashed.
     Crashed,
-    /// The node started again with its disk.
+    /// The node restarted with its disk intact.
     Restarted,
-    /// The node lost its disk and started blank.
+    /// The node restarted with an empty disk.
     Wiped,
-    /// These directed links were cut and healed by one command (a partition does both).
+    /// A command cut or healed directed network links. A partition can do both.
     Rewired {
-        /// The command.
         command: Command,
-        /// Cut now.
         cut: Vec<(NodeId, NodeId)>,
-        /// Healed now.
         healed: Vec<(NodeId, NodeId)>,
     },
-    /// The connection of these two was broken.
+    /// The connection between these nodes broke.
     Broken(NodeId, NodeId),
     /// A setting of the network changed.
     Set(Command),
-    /// A command of the scenario could not be carried out here.
+    /// A scripted command failed.
     Impossible(Command, crate::sim::CommandError),
 }
 
-/// Why a node did what it did, in the terms of its protocol.
+/// A protocol's explanation of a node's action.
 #[derive(Clone, PartialEq, Debug)]
 pub enum ReasonView {
-    /// Of a single decision.
     Synod(synod::Reason),
-    /// Of a log under Multi-Paxos.
     MultiPaxos(multipaxos::Reason),
-    /// Of a log under Zab.
+    /// Also used by ZooKeeper.
     Zab(zab::Reason),
 }
 
 impl ReasonView {
-    /// The reason, if it is one of a single decision.
     pub fn synod(&self) -> Option<&synod::Reason> {
         match self {
             ReasonView::Synod(reason) => Some(reason),
@@ -389,7 +349,7 @@ impl ReasonView {
         }
     }
 
-    /// What its client is answered, if it is about an answer.
+    /// Returns the answer that a client received, if this reason reports one.
     pub fn told(&self) -> Option<&Option<Value>> {
         match self {
             ReasonView::MultiPaxos(multipaxos::Reason::Client(Asking::Answered { answer, .. }))
@@ -403,77 +363,71 @@ impl ReasonView {
     }
 }
 
-/// What a message carries besides its name.
+/// A message's payload.
 #[derive(Clone, Default, PartialEq, Debug)]
 pub struct MessageContent {
-    /// The value; for a promise of a single decision, the value of the vote reported.
+    /// The value. In a Synod promise, this is the value of the reported vote.
     pub value: Option<Value>,
-    /// For a promise of a single decision: the vote reported.
+    /// The vote reported by a Synod promise.
     pub reported: Option<Vote>,
-    /// For a refusal: the higher ballot promised.
+    /// The higher ballot reported by a refusal.
     pub higher: Option<Ballot>,
-    /// Everything below this slot is chosen, the sender says; or from this slot on it wants to know.
+    /// In a prepare or fetch, the first requested slot. In other messages, the slot below which everything is chosen.
     pub slot: Option<Slot>,
-    /// For a promise in a log: in how many slots it reports a vote.
+    /// The number of votes reported by a Multi-Paxos promise.
     pub votes: Option<usize>,
-    /// It brings a snapshot of everything below this slot.
+    /// The message carries a snapshot of all slots below this one.
     pub snapshot: Option<Slot>,
-    /// Zab, a notification: what its sender is, and its vote.
+    /// The sender's state and vote in a Zab election notification.
     pub vote: Option<(zab::State, Ticket)>,
-    /// Zab: the transaction that it is about.
+    /// The transaction that a Zab message refers to.
     pub zxid: Option<Zxid>,
-    /// Zab, an ACKEPOCH: the epoch of which the sender's history is; nothing in it if it must not be counted.
+    /// The sender's `currentEpoch` in an ACKEPOCH. `Some(None)` means that the acknowledgement must not be counted.
     pub current_epoch: Option<Option<u32>>,
 }
 
-/// A message's whole way.
+/// The life of a message, from sending to delivery or loss.
 #[derive(Clone, PartialEq, Debug)]
 pub struct TraceView {
-    /// What it is called.
     pub name: MessageName,
-    /// What it carries.
     pub content: MessageContent,
-    /// When it set out.
     pub sent: Moment,
-    /// The event that sent it, by its place.
+    /// The index of the sending event.
     pub sent_by: usize,
-    /// A copy that the network or a hand made.
+    /// Whether the message is a duplicate, made by the network or by a command.
     pub copy: bool,
-    /// How it ended, and the event, by its place; nothing while it is under way at the frontier.
+    /// `None` if the message is still in flight at the frontier.
     pub end: Option<TraceEnd>,
-    /// When it was due as it set out, in ticks.
+    /// The arrival tick that was scheduled at sending.
     pub first_due_tick: u64,
-    /// When it is due if it is still under way at the frontier, in ticks: later by as long as it was held. While it is held it is
-    /// not due at all, and this is what it was before.
+    /// The arrival tick, postponed by completed holds. A hold in progress is not included.
     pub due_tick: u64,
-    /// Where it is held, if it still is at the frontier.
+    /// Present if the message is on hold at the frontier.
     pub held: Option<TraceHold>,
 }
 
 /// Where a message is held.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct TraceHold {
-    /// The event that holds it, by its place.
+    /// The index of the `hold` event.
     pub event: usize,
-    /// How far it has come, in thousandths of the way.
+    /// The distance travelled, in thousandths.
     pub progress_permille: u16,
 }
 
 /// How a message ended.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct TraceEnd {
-    /// When.
     pub moment: Moment,
-    /// The event, by its place.
+    /// The index of the event that delivered or lost the message.
     pub event: usize,
-    /// Delivered, or lost for this reason.
+    /// `None` if the message was delivered.
     pub lost: Option<LossCause>,
-    /// How far it had come, in thousandths of the way: 1,000 unless it was lost or delivered early.
+    /// The distance travelled, in thousandths. Less than 1,000 only if the message was lost or delivered early.
     pub progress_permille: u16,
 }
 
 impl MessageView {
-    /// Its kind and ballot.
     pub fn label(&self) -> Label {
         self.name.label
     }

@@ -1,7 +1,8 @@
-//! What clients of ZooKeeper asked for and were answered, from question to answer; and which answers fit into no order.
+//! Collects the operations of ZooKeeper clients and finds stale reads.
 //!
-//! An order that explains all answers (linearizability: M. Herlihy and J. Wing, 1990) puts each between its question and itself. Writes have one already, their zxids. So an answer that was read is out
-//! of every order where somebody had been told of a later change to the same node, or of something that depends on that change, before it was asked for. ZooKeeper does not promise that this never happens.
+//! Linearizability (M. Herlihy and J. Wing, 1990) requires each operation to take effect between its request and its
+//! response. Zxids already order the writes. A read is therefore stale if it misses a change to its znode that some
+//! client had observed, directly or through a dependent change, before the read began. ZooKeeper allows such reads.
 
 use super::{EventView, History, ReasonView};
 use crate::protocol::zab::{self, Zxid};
@@ -11,70 +12,67 @@ use crate::sim::Moment;
 use crate::tree::{Text, Txn};
 use std::collections::BTreeMap;
 
-/// So many events back it is looked at most.
+/// The maximum number of recent events to scan.
 pub const MOST_EVENTS: usize = 2_000;
 
-/// Something that a client asked for.
+/// A client operation, from request to response.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Asked {
-    /// The client.
     pub client: NodeId,
-    /// Its number of it.
+    /// The client's sequence number for the request.
     pub number: u32,
-    /// What.
     pub request: Text,
-    /// When it was sent.
+    /// The moment of the request.
     pub from: Moment,
-    /// When it had an answer, or failed.
+    /// The moment of the response or failure.
     pub to: Option<Moment>,
-    /// What came of it.
     pub end: End,
-    /// The answer, in few words.
+    /// A summary of the response.
     pub answer: Option<Text>,
 }
 
-/// What came of something that a client asked for.
+/// The outcome of a client operation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum End {
-    /// It has no answer yet.
+    /// The response is pending.
     Waits,
-    /// The connection went before there was one: nobody can tell.
+    /// The connection was lost, so the outcome is unknown.
     Lost,
-    /// It is answered, from a tree to which this transaction had led; a write with its own.
+    /// The response reflects the tree at this zxid. For a write, this is the write's own zxid.
     Answered(Zxid),
-    /// It is answered from a tree that was too old to fit into any order.
+    /// The response is a stale read that violates linearizability.
     Old(Old),
 }
 
-/// Why an answer fits into no order.
+/// The evidence that a read is stale.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Old {
-    /// The last transaction that had led to what was read.
+    /// The last transaction that the read reflects.
     pub seen: Zxid,
-    /// One behind it that changed the same.
+    /// A later transaction that changed the same data.
     pub missed: Zxid,
-    /// Who had been told of that, or of what depends on it.
+    /// A client that had observed `missed` or a change that depends on it.
     pub told: NodeId,
-    /// When: before this was asked for.
+    /// The moment of that observation, which precedes the read's request.
     pub at: Moment,
 }
 
-/// What a run has shown its clients.
+/// Accumulates the observations of all clients.
 #[derive(Default)]
 struct Witness {
     asked: Vec<Asked>,
-    /// What each transaction does, as far as any server has done it.
+    /// The transactions that any server has applied.
     txns: BTreeMap<Zxid, Txn>,
-    /// The transactions of which somebody must know: by whose answer, and when.
+    /// For each observed transaction, the first client to observe it and the moment.
     known: BTreeMap<Zxid, (NodeId, Moment)>,
 }
 
-/// What clients asked for, in the order of asking, up to this event.
+/// Returns the client operations in the [`MOST_EVENTS`] events before index `until`, in request order.
 pub fn asked(history: History<'_>, until: usize) -> Vec<Asked> {
     let until = until.min(history.event_count());
     let mut witness = Witness::default();
-    for place in until.saturating_sub(MOST_EVENTS)..until {
-        if let Some(event) = history.event(place) {
+    for index in until.saturating_sub(MOST_EVENTS)..until {
+        if let Some(event) = history.event(index) {
             witness.look(&event);
         }
     }
@@ -107,15 +105,15 @@ impl Witness {
                 self.asked.push(Asked { client, number, request, from: now, to: None, end: End::Waits, answer: None });
             }
             Reason::IsAnswered { number, last, about, answer, shown, .. } => {
-                let place = self.asked.iter().rposition(|asked| (asked.client, asked.number) == (client, *number));
-                let Some(place) = place else { return };
-                // (What the library asks for by itself nobody waits for.)
+                let index = self.asked.iter().rposition(|asked| (asked.client, asked.number) == (client, *number));
+                let Some(index) = index else { return };
+                // Skip the client library's internal requests.
                 if shown.is_none() {
-                    self.asked.remove(place);
+                    self.asked.remove(index);
                     return;
                 }
-                let old = about.as_ref().and_then(|about| self.old(about, *last, self.asked[place].from));
-                let asked = &mut self.asked[place];
+                let old = about.as_ref().and_then(|about| self.old(about, *last, self.asked[index].from));
+                let asked = &mut self.asked[index];
                 (asked.to, asked.answer) = (Some(now), Some(answer.clone()));
                 asked.end = old.map_or(End::Answered(*last), End::Old);
                 self.learn(about.as_ref(), *last, client, now);
@@ -129,7 +127,7 @@ impl Witness {
         }
     }
 
-    /// What was missed by an answer about this, which was asked for then.
+    /// Finds a change that a read at zxid `seen` missed although it was observed before `from`.
     fn old(&self, (path, children): &(Text, bool), seen: Zxid, from: Moment) -> Option<Old> {
         let is_missed = |zxid: &Zxid| self.txns.get(zxid).is_some_and(|txn| txn.touches(path, *children));
         let mut later = self.known.iter().rev().take_while(|(zxid, _)| **zxid > seen);
@@ -137,15 +135,16 @@ impl Witness {
         Some(Old { seen, missed: *missed, told: *told, at: *at })
     }
 
-    /// An answer tells of a transaction: of the client's own, or of all that changed what was read. Whoever knows of one knows of those before it on which it depends.
+    /// Marks the transactions that a response reveals: the write itself, or all changes to the data read, plus the
+    /// earlier transactions that those depend on.
     fn learn(&mut self, about: Option<&(Text, bool)>, last: Zxid, client: NodeId, now: Moment) {
         let mut paths: Set<Text> = Set::default();
         for (zxid, txn) in self.txns.range(..=last).rev() {
-            let is_told = match about {
+            let is_revealed = match about {
                 Some((path, children)) => txn.touches(path, *children),
                 None => *zxid == last,
             };
-            if is_told || txn.paths().any(|path| paths.contains(path)) {
+            if is_revealed || txn.paths().any(|path| paths.contains(path)) {
                 self.known.entry(*zxid).or_insert((client, now));
                 for path in txn.paths() {
                     paths.insert(path.clone());

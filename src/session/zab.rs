@@ -1,4 +1,4 @@
-//! What of a log under Zab can be seen.
+//! Builds the views of Zab.
 
 use super::log::{of_command, store};
 use super::lost::{KeepsLog, OfLog};
@@ -18,24 +18,21 @@ use crate::scenario::{Judging, Settings, Used};
 use crate::sim;
 use crate::world::{Broadcasts, Place, World};
 
-/// A use of the broadcast, as far as it can be seen.
+/// A service on top of Zab that can be displayed.
 pub(super) trait Looked: Used {
-    /// What a server's state holds: the part of a [`ServerView`] that differs.
     fn held(state: &Self::State, desk: Option<&Self::Desk>) -> Held;
-    /// A client that has asked for so many things.
+    /// `asked` is the client's request count. `client` is `None` while the client is down.
     fn client(asked: u32, client: Option<&Self::Client>) -> ClientView;
-    /// What a message carries.
     fn content(talk: &Self::Talk) -> MessageContent;
 }
 
-/// What a state holds.
+/// The service-specific fields of a [`ServerView`].
 #[derive(Default)]
 pub(super) struct Held {
     pub store: Vec<(Value, Value)>,
     pub tree: Option<TreeView>,
 }
 
-/// Nothing has happened yet in a cluster of these settings.
 pub(super) fn zab<S: Looked>(settings: &Settings, script: Vec<sim::Entry>) -> Box<dyn Reel> {
     Box::new(Played::<Zab<S>>::new(settings.zab(), settings, script))
 }
@@ -76,7 +73,7 @@ impl<S: Looked> KeepsLog for Zab<S> {
 
     fn taken(server: NodeId, by: Option<&Write<S>>, _first: Slot, world: &World<Self>) -> Vec<(Slot, Value)> {
         let facts = world.ledger().broadcasts();
-        // (What was cut off to take over a snapshot may be of any epoch.)
+        // Installing a snapshot can discard transactions of any epoch.
         let behind = match by {
             Some(Write::Truncated(zxid)) => *zxid,
             _ => Zxid::default(),
@@ -156,7 +153,7 @@ impl<S: Looked> Shown for Zab<S> {
         })
     }
 
-    /// Quorums that take part in the epoch of somebody who leads.
+    /// Returns the quorum behind each leader's epoch.
     fn led(world: &World<Self>) -> Vec<QuorumView> {
         let led = |id: NodeId| {
             let server = world.place(id)?.running.as_ref()?.node.server()?;
@@ -179,7 +176,7 @@ impl<S: Looked> Shown for Zab<S> {
         };
         let end = servers.iter().map(|(_, place)| count(place)).max().unwrap_or_default();
         let mut end = end.max(facts.delivered().end());
-        // What was cut off may have stood behind all that is left.
+        // Truncated entries may lie past the end of every remaining log.
         while servers.iter().any(|(id, server)| matches!(cell(server, *id, end, facts), CellView::Gone { .. })) {
             end += 1;
         }
@@ -194,7 +191,7 @@ impl<S: Looked> Shown for Zab<S> {
     }
 }
 
-/// The voters that a leader has for the stage at which it is, itself included.
+/// Returns the voters that support the leader in its current stage, including the leader.
 fn with_it(config: &Config, id: NodeId, leading: &Leading) -> Vec<NodeId> {
     match leading.stage {
         Stage::Discovery if leading.epoch.is_none() => {
@@ -292,7 +289,7 @@ fn ballot(transaction: &Transaction, facts: &Broadcasts) -> Ballot {
     Ballot::new(transaction.epoch, facts.primary_of(transaction).unwrap_or(NodeId::FIRST))
 }
 
-/// What a server had here on its disk last, and has nowhere any more.
+/// Finds a transaction that the server once logged in this slot and no longer has.
 fn gone<S: Looked>(place: &Place<Zab<S>>, id: NodeId, at: Slot, facts: &Broadcasts) -> Option<CellView> {
     let zxid = |transaction: &Transaction| Zxid::new(transaction.epoch, transaction.counter);
     let is_gone = |one: &&Transaction| facts.has_logged(id, one) && !place.disk.has(zxid(one));

@@ -1,4 +1,4 @@
-//! What of ZooKeeper can be seen, beside what its broadcast is.
+//! Builds the views of ZooKeeper's tree and clients.
 
 use super::zab::{Held, Looked};
 use super::{ClientView, MessageContent, ProgramView, RunsView, Session, TreeView};
@@ -8,8 +8,8 @@ use crate::sim::Simulation;
 use crate::tree::{Text, Watches};
 
 impl Session {
-    /// How many commands of a client have ended after this many events, and how many it has taken. Nothing if the
-    /// client is down.
+    /// Returns how many commands the client has completed and accepted after `position` events, or `None` if the client
+    /// is down.
     pub fn commands_answered(&self, client: NodeId, position: usize) -> Option<(u64, u32)> {
         let state = self.branch().reel.state_at(position, self.last_moment(position));
         let taken = match state.as_any().downcast_ref::<Simulation<ZooKeeper>>() {

@@ -8,7 +8,7 @@ use crate::world::Property;
 use crate::zookeeper::check_path;
 
 impl BodyReader<'_> {
-    /// The rest of `expect …`.
+    /// Parses the rest of `expect …`.
     pub(super) fn expectation(self, rest: &mut Cursor<'_>) -> Read<Expectation> {
         if let Some(settings) = self.settings.of_beside().filter(|_| rest.accept("beside")) {
             let of_beside = BodyReader { settings: &settings, reached: self.reached };
@@ -17,7 +17,7 @@ impl BodyReader<'_> {
         self.own_expectation(rest)
     }
 
-    /// An expectation without `beside`.
+    /// Parses an expectation without `beside`.
     pub(super) fn own_expectation(self, rest: &mut Cursor<'_>) -> Read<Expectation> {
         let subject_words = match self.settings.protocol {
             ProtocolName::Synod => SUBJECT,
@@ -55,7 +55,7 @@ impl BodyReader<'_> {
         self.expectation_of(node, rest)
     }
 
-    /// The rest of `expect slot …`.
+    /// Parses the rest of `expect slot …`.
     fn expected_slot(self, rest: &mut Cursor<'_>) -> Read<Expectation> {
         const CONTENT: &[Expected] = &[Expected::Text, Expected::Word("no-op"), Expected::Word("nothing")];
         let slot = rest.word(&[Expected::Number])?.number(Quantity::Slot, 0, MAX_SLOT)?;
@@ -70,17 +70,16 @@ impl BodyReader<'_> {
         Ok(Expectation::Slot(slot, content))
     }
 
-    /// What may stand there in a scenario of the Synod protocol, or of a log.
     fn of_protocol(self, synod: &'static [Expected], log: &'static [Expected]) -> &'static [Expected] {
         if self.settings.protocol.keeps_log() { log } else { synod }
     }
 
-    /// Such an expectation is of a log.
+    /// Rejects `word` unless the protocol keeps a log.
     fn of_log(self, word: &'static str, column: u32) -> Read<()> {
         if self.settings.protocol.keeps_log() { Ok(()) } else { Err(self.strange(word, column)) }
     }
 
-    /// The rest of `expect n2 applied …`, `expect n2 store …`, `expect c1 answered …` and `expect c1 told …`.
+    /// Parses the arguments of a log-only verb such as `applied`, `store`, `answered` or `told`.
     fn expectation_of_log(self, id: NodeId, verb: &str, column: u32, rest: &mut Cursor<'_>) -> Read<Expectation> {
         let of_client = matches!(verb, "answered" | "told");
         if id.is_client() != of_client {
@@ -101,7 +100,7 @@ impl BodyReader<'_> {
         })
     }
 
-    /// The rest of `expect c1 told "…"`, with or without `2 times`.
+    /// Parses the rest of `expect c1 told "…"`, with or without `2 times`.
     fn expected_told(self, client: NodeId, rest: &mut Cursor<'_>) -> Read<Expectation> {
         const COUNT: &[Expected] = &[Expected::Number, Expected::EndOfLine];
         let text = self.value(rest, &[Expected::Text, Expected::Word("nothing")])?;
@@ -123,7 +122,7 @@ impl BodyReader<'_> {
         Ok(path)
     }
 
-    /// The rest of `expect n2 …`.
+    /// Parses the rest of `expect n2 …`.
     fn expectation_of(self, node: NodeId, rest: &mut Cursor<'_>) -> Read<Expectation> {
         let column = rest.column();
         let verb = |word: &str| VERBS.iter().chain(TREE_VERBS).flat_map(|verb| verb.words()).find(|verb| *verb == word);

@@ -8,14 +8,14 @@ use crate::world::{Property, World, slots_touched};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// The page plays on after the last line, so the replay does too, for at most this many events.
+/// The maximum number of events replayed after the last line. The page also keeps playing there.
 const MAX_TRAILING_EVENTS: usize = 10_000;
 
 #[derive(Default)]
 pub(super) struct Findings {
     /// Properties that some run breaks at some moment.
     pub broken: BTreeSet<Property>,
-    /// What the runs do beyond the search, each kind once.
+    /// The ways in which the runs exceed the search, without duplicates.
     pub beyond: Vec<Omission>,
 }
 
@@ -88,7 +88,7 @@ impl<P: Judging> Replay<'_, P> {
         }
     }
 
-    /// Takes the next event or line, if one is due. True for an event.
+    /// Executes the next due event or line. Returns whether it was an event, or `None` if nothing was due.
     fn advance(&mut self, run: &OwnRun, until: Moment) -> Option<bool> {
         let is_early = |(node, timer): &(NodeId, P::Timer)| !self.state.world().may_run_out(*node, *timer);
         let early: Vec<_> = self.state.timers().keys().copied().filter(is_early).collect();

@@ -1,20 +1,21 @@
-//! Two runs on one clock.
+//! Tests of the comparison run.
 
 use super::super::{Differing, EntryView, LinkOptions, Session, View};
 use crate::scenario::{format, gallery, parse};
 use crate::sim::{Command, CommandError, Moment};
 
-/// Both logs, with a leader each, and a client asked at tick 500.
+/// Multi-Paxos and Zab each elect a leader, and a client sends a request at tick 500.
 const PAIR: &str = "paxos 1\nprotocol multipaxos\nnodes 3\nseed 42\nlatency 20..28\ntimeout 400\nbeside zab\n\n\
                     at 10 fire n3\nat 500 propose c1 \"x=1\"\nrun to 700\nexpect slot 0 chosen \"x=1\"\nexpect beside slot 0 chosen \"x=1\"\n\
                     expect beside n3 leads 1.n3\nexpect beside slot 1 chosen \"x=2\"\n";
 
-/// A mistake that shows: a primary that asks nobody, and is cut off.
+/// In the comparison run, a partitioned primary commits without a quorum.
 const MISTAKE: &str = "paxos 1\nprotocol zab\nnodes 3\nclients 3\nseed 42\nlatency 20..28\ntimeout 400\nbeside commit-without-quorum\n\n\
                        at 10 fire n3\nat 400 partition n3 c3 | n1 n2\nat 410 propose c3 \"x=1\"\nrun to 900\n\
                        expect answered-kept holds\nexpect beside answered-kept broken\n";
 
-/// A client that waits under Multi-Paxos is told to ask for more, and under Zab it does; in the end nobody answers anybody.
+/// c3 ignores its second request under Multi-Paxos, where it is still waiting, but sends it under Zab. A partition then
+/// blocks the third request in both runs.
 const DRIFTED: &str = "paxos 1\nprotocol multipaxos\nnodes 3\nclients 3\nseed 7\ntimeout 200\nbeside zab\n\n\
                        at 10 fire n3\nat 230 cut n1->n3\ncut n2->n3\nat 250 propose c3 \"x=1\"\nat 700 propose c3 \"y=1\"\n\
                        at 900 heal\nat 1300 partition n1 | n2 | n3\npropose c3 \"z=1\"\nrun to 2400\n";
@@ -24,43 +25,42 @@ fn session(text: &str) -> Session {
 }
 
 #[test]
-fn the_run_beside_stands_at_the_same_tick_wherever_the_cursor_goes() {
+fn the_comparison_run_follows_the_cursor() {
     let mut session = session(PAIR);
-    assert_eq!(session.beside().expect("a run beside").moment(), Moment::default());
+    assert_eq!(session.beside().expect("a comparison run").moment(), Moment::default());
     for tick in [55, 300, 620, 40, 0, 700] {
         session.play_to(tick);
-        let beside = session.beside().expect("a run beside");
+        let beside = session.beside().expect("a comparison run");
         assert_eq!(beside.moment().tick, tick);
         let mut alone = Session::new(beside.to_scenario(false));
         alone.play_to(tick);
         assert_eq!(beside.digest(), alone.digest(), "at {tick}");
     }
     session.seek_position(0);
-    assert_eq!(session.beside().expect("a run beside").moment(), Moment::default());
+    assert_eq!(session.beside().expect("a comparison run").moment(), Moment::default());
 }
 
 #[test]
-fn a_step_goes_to_the_next_event_of_either() {
+fn a_step_goes_to_the_next_event_of_either_run() {
     let mut session = session(PAIR);
     let mut ticks = Vec::new();
     while session.moment().tick < 400 && session.step() {
         ticks.push(session.moment().tick);
     }
     for tick in [33, 36, 54, 60] {
-        assert!(ticks.contains(&tick), "{tick} is one of one of them: {ticks:?}");
+        assert!(ticks.contains(&tick), "the event at {tick} was skipped: {ticks:?}");
     }
     assert!(ticks.is_sorted());
 }
 
 #[test]
-fn what_is_expected_of_the_run_beside_is_judged_there() {
+fn expect_beside_is_evaluated_in_the_comparison_run() {
     let mut session = session(PAIR);
     session.play_out();
     let held: Vec<_> = session.expectations().into_iter().map(|expected| expected.held).collect();
     assert_eq!(held, [Some(true), Some(true), Some(true), Some(false)]);
 }
 
-/// What a command of a log does, in its words.
 fn operation(entry: &EntryView) -> String {
     match entry {
         EntryView::Command { operation, .. } => operation.to_string(),
@@ -68,102 +68,101 @@ fn operation(entry: &EntryView) -> String {
     }
 }
 
-/// Of two logs in which something else is done.
+/// The two protocols choose different commands for slot 0.
 const ANOTHER: &str = "paxos 1\nprotocol multipaxos\nnodes 3\nclients 2\nseed 42\nlatency 20..28\ntimeout 400\nbeside zab\n\n\
                        at 10 fire n3\nat 40 propose c1 \"x=1\"\nat 110 propose c2 \"y=1\"\nrun to 900\n";
 
 #[test]
-fn under_two_protocols_the_first_command_that_is_another_is_the_difference() {
+fn two_protocols_diverge_at_the_first_differing_command() {
     let mut session = session(ANOTHER);
     session.play_to(900);
-    let difference = session.difference().expect("one is asked again, and so comes later");
+    let difference = session.difference().expect("a retry reorders the commands");
     let Differing::Command { number, here, beside } = &difference.what else { panic!("{difference:?}") };
     assert_eq!((*number, here.0, beside.0), (0, 0, 0));
     assert_eq!((operation(&here.1), operation(&beside.1)), ("y=1".to_owned(), "x=1".to_owned()));
     session.play_to(difference.tick - 1);
-    assert_eq!(session.difference(), None, "it has not come to that yet");
+    assert_eq!(session.difference(), None, "the runs have not diverged yet");
     session.play_to(difference.tick);
     assert_eq!(session.difference(), Some(difference));
 }
 
 #[test]
-fn under_two_protocols_a_command_that_one_has_done_and_the_other_has_lost_is_the_difference() {
+fn two_protocols_diverge_when_one_loses_a_command_that_the_other_chose() {
     let text = include_str!("../../scenario/gallery/log-dependent.paxos");
     let mut session = session(text);
     session.play_to(1_406);
-    assert_eq!(session.difference(), None, "one has done more than the other, and nothing else");
+    assert_eq!(session.difference(), None, "one run is only ahead of the other");
     session.play_to(1_407);
     let difference = session.difference().expect("b=a+1 is cut off");
     let Differing::Lost { beside: true, entry, done: 1, stood: 1 } = &difference.what else { panic!("{difference:?}") };
     assert_eq!((difference.tick, operation(entry)), (1_407, "b=a+1".to_owned()));
     for tick in [1_820, 1_407, 2_000] {
         session.play_to(tick);
-        assert_eq!(session.difference().as_ref(), Some(&difference), "the first stays the first, at {tick}");
+        assert_eq!(session.difference().as_ref(), Some(&difference), "the first difference changed at {tick}");
     }
     session.play_to(1_406);
-    assert_eq!(session.difference(), None, "it has not come to that yet");
+    assert_eq!(session.difference(), None, "the runs have not diverged yet");
 }
 
-/// Zab has answered c1 when Multi-Paxos cannot: nobody has done another command, but one of them waits.
+/// Zab answers c3 while Multi-Paxos cannot. The logs do not conflict, so only the waiting client differs.
 #[test]
-fn who_waits_in_one_run_for_what_it_was_told_in_the_other_is_a_difference() {
+fn a_client_answered_in_only_one_run_is_a_difference() {
     let entry = gallery().iter().find(|entry| entry.name == "log-deaf-leader").expect("a scenario");
     let mut session = session(entry.text);
-    let now = |session: &Session| session.unanswered(&session.view(), &session.beside().expect("a run beside").view());
+    let now = |session: &Session| session.unanswered(&session.view(), &session.beside().expect("a comparison run").view());
     session.play_to(300);
     assert_eq!(now(&session), None, "both wait");
     session.play_to(800);
-    assert_eq!(session.difference(), None, "as far as both have come, they have done the same");
+    assert_eq!(session.difference(), None, "the logs agree so far");
     let difference = now(&session).expect("only Zab has answered c3");
     let Differing::Unanswered { beside: false, client, entry, done: 0 } = &difference.what else {
         panic!("{difference:?}")
     };
     assert_eq!((client.to_string(), operation(entry)), ("c3".to_owned(), "x=1".to_owned()));
     session.play_to(1_200);
-    assert_eq!(now(&session), None, "the links are whole again");
+    assert_eq!(now(&session), None, "the network has healed");
 }
 
-/// c3 counts its commands otherwise in the two runs, since in one of them it waits while it is told to ask for another: what bears one number is not the same.
+/// c3 skips a request in one run, so the same command has different sequence numbers.
 #[test]
 fn a_client_that_waits_in_both_runs_is_no_difference_whatever_its_numbers() {
     let mut session = session(DRIFTED);
     session.play_to(2_300);
-    let beside = session.beside().expect("a run beside");
+    let beside = session.beside().expect("a comparison run");
     let waits_for = |view: &View| view.nodes[5].client.as_ref().and_then(|client| client.waits_for.clone());
     let [here, there] = [session.view(), beside.view()].map(|view| waits_for(&view).expect("it waits"));
     assert_eq!((here.0, there.0, here.1 == there.1), (2, 3, true));
     assert_eq!(session.unanswered(&session.view(), &beside.view()), None);
 }
 
-/// Of every scenario of the gallery that has a run beside: at some time the two differ, and where is told.
 #[test]
-fn each_pair_of_the_gallery_comes_to_differ() {
+fn every_comparison_in_the_gallery_diverges() {
     for entry in gallery() {
         let mut session = session(entry.text);
         if session.beside().is_none() {
             continue;
         }
         let differs = |session: &Session| {
-            let beside = session.beside().expect("a run beside");
+            let beside = session.beside().expect("a comparison run");
             session.difference().is_some() || session.unanswered(&session.view(), &beside.view()).is_some()
         };
-        let does_by = |count: u64| {
+        let differs_by = |count: u64| {
             session.play_to(50 * count);
             differs(&session)
         };
-        assert!((1..=80).any(does_by), "{}", entry.name);
+        assert!((1..=80).any(differs_by), "{}", entry.name);
     }
 }
 
 #[test]
-fn with_and_without_a_mistake_the_first_event_that_is_another_is_the_difference() {
+fn a_toggled_mistake_diverges_at_the_first_differing_event() {
     let mut session = session(MISTAKE);
     session.play_to(420);
     assert_eq!(session.difference(), None);
     session.play_to(900);
     let difference = session.difference().expect("one of them is answered");
     let Differing::Event(Some(here), Some(beside)) = &difference.what else { panic!("{difference:?}") };
-    assert!((430..=440).contains(&difference.tick), "as the command comes to n3: {difference:?}");
+    assert!((430..=440).contains(&difference.tick), "the runs diverge when n3 receives the request: {difference:?}");
     assert_eq!((here.moment, here.node), (beside.moment, beside.node));
     assert!(here.reasons.len() < beside.reasons.len());
     let held: Vec<_> = session.expectations().into_iter().map(|expected| expected.held).collect();
@@ -171,23 +170,23 @@ fn with_and_without_a_mistake_the_first_event_that_is_another_is_the_difference(
 }
 
 #[test]
-fn a_command_is_given_to_both_and_taken_back_from_both() {
+fn commands_and_undo_apply_to_both_runs() {
     let mut session = session(PAIR);
     session.play_to(450);
     let n1 = crate::protocol::NodeId::FIRST;
     let up = |session: &Session| session.view().node(n1).is_some_and(|node| node.up);
     session.execute(Command::Crash(n1)).expect("n1 is up");
-    assert!(!up(&session) && !up(session.beside().expect("a run beside")));
+    assert!(!up(&session) && !up(session.beside().expect("a comparison run")));
     session.undo();
-    assert!(up(&session) && up(session.beside().expect("a run beside")));
+    assert!(up(&session) && up(session.beside().expect("a comparison run")));
     session.play_to(505);
     let name = session.view().messages[0].name;
     assert_eq!(session.execute(Command::Drop(name)), Err(CommandError::MessageOfTwo));
 }
 
-/// What no line of two protocols may say no hand may do: its link could not be opened.
+/// The parser rejects such commands, so accepting them would produce a link that cannot be opened.
 #[test]
-fn no_hand_does_what_a_text_of_two_protocols_cannot_say() {
+fn protocol_specific_commands_are_refused_when_comparing_protocols() {
     let zab = |beside: &str| {
         session(&format!(
             "paxos 1\nprotocol zab\nnodes 3\nseed 42\nlatency 20..28\ntimeout 400\n{beside}\nat 10 fire n3\n"
@@ -205,19 +204,19 @@ fn no_hand_does_what_a_text_of_two_protocols_cannot_say() {
 }
 
 #[test]
-fn one_link_holds_both() {
+fn a_link_restores_both_runs() {
     let mut session = session(PAIR);
     session.play_to(640);
     let link = session.link(LinkOptions { all_branches: false, here: true }).expect("a short run");
     let opened = Session::open(&link).expect("a link");
     assert!(opened.faithful);
-    let (beside, again) = (session.beside().expect("one"), opened.session.beside().expect("one"));
+    let (beside, again) = (session.beside().expect("a comparison run"), opened.session.beside().expect("a comparison run"));
     assert_eq!((beside.moment(), beside.digest()), (again.moment(), again.digest()));
     assert_eq!(format(opened.session.scenario()), format(session.scenario()));
 }
 
 #[test]
-fn what_cannot_be_beside_is_refused() {
+fn invalid_comparisons_are_rejected() {
     let error = |text: &str| parse(text).expect_err("an error").to_string();
     let twice = "paxos 1\nprotocol zab\nnodes 3\nseed 1\nbeside zab";
     assert_eq!(

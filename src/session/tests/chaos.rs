@@ -1,4 +1,4 @@
-//! Runs put to chaos.
+//! Tests of chaos runs started from a session.
 
 use super::{give, session_of};
 use crate::chaos::{Chaos, Failure, Finding, Verdict};
@@ -14,7 +14,6 @@ fn found(mut chaos: Chaos) -> Option<Finding> {
     }
 }
 
-/// What it finds opens from a link, plays, and comes to what is told.
 #[test]
 fn a_mistake_is_found_and_played_from_a_link() {
     let session = session_of("nodes 3\nvariant lose-vote", "at 0 propose n1 \"red\"\nat 0 propose n2 \"blue\"");
@@ -27,9 +26,8 @@ fn a_mistake_is_found_and_played_from_a_link() {
     assert_eq!(played.moment(), finding.failed.moment);
 }
 
-/// Whether disks are wiped is what whoever asks says, and not what the scenario allows.
 #[test]
-fn disks_are_wiped_as_often_as_was_asked() {
+fn the_wipes_argument_overrides_the_scenario() {
     let session = session_of("nodes 3\nallow wipes 1", "at 0 propose n1 \"red\"\nat 0 propose n2 \"blue\"");
     assert_eq!(session.chaos(0, 1, 1).terms().wipes(), 0);
     assert_eq!(found(session.chaos(0, 1, 300)), None);
@@ -38,10 +36,8 @@ fn disks_are_wiped_as_often_as_was_asked() {
     assert!(format(&finding.scenario).contains(" wipe n"), "{}", format(&finding.scenario));
 }
 
-/// Where the cursor stands changes nothing about the runs, which begin at the start; what was proposed by hand is asked for like the rest, also by who
-/// has the run from a link.
 #[test]
-fn what_was_done_by_hand_counts_and_where_the_cursor_stands_does_not() {
+fn chaos_uses_manual_requests_and_ignores_the_cursor() {
     let mut session = session_of("nodes 3\nvariant lose-promise", "at 0 propose n1 \"red\"");
     session.play_to(12);
     let values = |session: &Session| -> Vec<String> {

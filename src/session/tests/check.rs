@@ -1,4 +1,4 @@
-//! Runs put to the search.
+//! Tests of searches started from a session.
 
 use super::{at, give, session_of, session_under};
 use crate::check::{Bounds, Question};
@@ -14,7 +14,7 @@ fn asked(session: &Session, from: CheckFrom, questions: Vec<Question>) -> CheckR
     let bounds = Bounds { max_states: 400_000, ..Bounds::default() };
     let mut check = session.check(from, questions, session.scenario().settings.allow, bounds).expect("few proposals");
     while !check.advance(1000) {}
-    check.result().expect("it came to an end")
+    check.result().expect("the search has ended")
 }
 
 fn checked(session: &Session, from: CheckFrom) -> CheckResult {
@@ -28,9 +28,9 @@ fn breach(session: &Session, from: CheckFrom) -> CheckSchedule {
     }
 }
 
-/// Plays what was found from its text: nothing is impossible, and it ends as expected.
+/// Replays a schedule from its text, and asserts that every command succeeds and every expectation holds.
 fn play(breach: &CheckSchedule) -> Session {
-    let Scheduled { scenario, .. } = breach.scheduled.as_ref().expect("it can be played");
+    let Scheduled { scenario, .. } = breach.scheduled.as_ref().expect("a playable schedule");
     let text = format(scenario);
     let mut session = Session::new(parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}")));
     session.play_out();
@@ -50,15 +50,15 @@ fn a_correct_run_holds_and_says_what_was_covered() {
     assert!(result.collision_chance > 0.0 && result.collision_chance < 1e-6);
 }
 
-/// As many states as another engine sees: what it is compared by.
+/// Benchmarks against other model checkers rely on equal state counts.
 #[test]
-fn a_plain_search_takes_nothing_for_one() {
+fn a_plain_search_merges_no_states() {
     let session = session_of("nodes 3", "at 0 propose n1 \"a\"\nat 0 propose n2 \"b\"");
     let check =
         session.check(CheckFrom::Start, Question::states(), session.scenario().settings.allow, Bounds::default());
     let mut plain = check.expect("few proposals").plain();
     while !plain.advance(1000) {}
-    let result = plain.result().expect("it came to an end");
+    let result = plain.result().expect("the search has ended");
     assert_eq!((result.verdict, result.covered.distinct), (CheckVerdict::Holds, 53_883));
 }
 
@@ -70,9 +70,9 @@ fn a_mistake_is_found_from_the_start_and_played() {
     play(&breach);
 }
 
-/// From the state on the stage the way is shorter, by what was done already; and what was done is done again first, by hand.
+/// The counterexample is shorter than from the start. Its scenario first replays the earlier events as commands.
 #[test]
-fn a_mistake_is_found_from_the_state_on_the_stage() {
+fn a_mistake_is_found_from_the_cursor() {
     let settings = "nodes 4\nvariant half-quorum\nloss 20%\nduplication 30%\nseed 7";
     let mut session = session_of(settings, "at 0 propose n1 \"a\"\nat 90 propose n2 \"b\"");
     session.play_to(15);
@@ -87,7 +87,6 @@ fn a_mistake_is_found_from_the_state_on_the_stage() {
     assert_eq!(breach.word, Property::Agreement.word());
 }
 
-/// What can happen from here is what the branch shown has in store, and no more.
 #[test]
 fn from_the_end_of_a_run_nothing_new_is_proposed() {
     let mut session = session_of("nodes 3", "at 0 propose n1 \"a\"\nat 0 propose n2 \"b\"");
@@ -102,11 +101,11 @@ fn from_the_end_of_a_run_nothing_new_is_proposed() {
 }
 
 #[test]
-fn it_can_be_called_off_and_tells_how_far_it_came() {
+fn a_search_reports_progress_and_can_be_cancelled() {
     let session = session_of("nodes 3\nallow ballots 2 crashes 1", "at 0 propose n1 \"a\"\nat 0 propose n2 \"b\"");
     let bounds = Bounds { max_states: 20_000, ..Bounds::default() };
     let mut check =
-        session.check(CheckFrom::Start, Question::states(), session.scenario().settings.allow, bounds).expect("few");
+        session.check(CheckFrom::Start, Question::states(), session.scenario().settings.allow, bounds).expect("few proposals");
     assert!(!check.advance(100));
     let progress = check.progress();
     assert!(progress.frontier > 0 && progress.covered.expanded == 100 && progress.bound_permille > 0);
@@ -114,9 +113,8 @@ fn it_can_be_called_off_and_tells_how_far_it_came() {
     assert_eq!(check.result().map(|result| result.verdict), Some(CheckVerdict::Stopped));
 }
 
-/// “From here, can this still be chosen?”
 #[test]
-fn whether_a_value_can_still_be_chosen_is_answered_with_a_schedule_or_for_sure() {
+fn can_choose_yields_a_schedule_or_proves_the_value_unreachable() {
     let mut session = session_of("nodes 3", "at 0 propose n1 \"a\"\nat 0 propose n2 \"b\"");
     let can = |session: &Session, value: &str| {
         let question = Question::CanChoose(Value::new(value).expect("a value"));
@@ -138,7 +136,7 @@ fn whether_a_value_can_still_be_chosen_is_answered_with_a_schedule_or_for_sure()
 }
 
 #[test]
-fn where_nothing_is_found_some_of_the_runs_that_were_covered_can_be_played() {
+fn a_passing_search_yields_playable_sample_runs() {
     let mut session = session_of("nodes 3", "at 0 propose n1 \"a\"\nat 0 propose n2 \"b\"");
     session.play_to(12);
     for from in [CheckFrom::Start, CheckFrom::Here] {
@@ -156,9 +154,9 @@ fn where_nothing_is_found_some_of_the_runs_that_were_covered_can_be_played() {
     assert_eq!(checked(&broken, CheckFrom::Start).sample, []);
 }
 
-/// What is kept says by it what it is about: so it stays, in every version and on every machine.
+/// Saved results identify their input by this digest, so it must be equal across versions and platforms.
 #[test]
-fn the_digest_of_what_is_searched_stays() {
+fn the_digest_of_the_search_input_is_stable() {
     let mut session =
         session_of("nodes 3\nvariant no-raise", "at 0 propose n1 \"a\"\nat 0 propose n2 \"b\"\nat 40 crash n3");
     session.play_to(12);
@@ -166,9 +164,8 @@ fn the_digest_of_what_is_searched_stays() {
     assert_eq!(digests, ["2302ba852b575110", "c098d26e639a33b1"]);
 }
 
-/// What a search came to goes with the scenario, in its text and its link, and says of which run it is.
 #[test]
-fn what_a_check_came_to_is_kept_with_the_scenario() {
+fn results_are_saved_in_the_scenario_and_its_link() {
     let mut session = session_of("nodes 3", "at 0 propose n1 \"a\"\nat 0 propose n2 \"b\"");
     session.play_to(12);
     let kept = |session: &Session, from| checked(session, from).kept.expect("an answer");
@@ -183,11 +180,11 @@ fn what_a_check_came_to_is_kept_with_the_scenario() {
     assert_eq!(session.scenario().checked, [here.clone(), start.clone()], "the same question is kept once");
 
     let link = session.link(LinkOptions { all_branches: true, here: true }).expect("small enough");
-    let mut again = Session::open(&link).expect("our own").session;
+    let mut again = Session::open(&link).expect("a valid link").session;
     assert_eq!(again.scenario().checked, session.scenario().checked);
     assert!(start.of == again.subject(CheckFrom::Start) && here.of == again.subject(CheckFrom::Here));
     give(&mut again, "propose n3 \"c\"");
-    assert_ne!(again.subject(CheckFrom::Start), start.of, "one more is proposed");
+    assert_ne!(again.subject(CheckFrom::Start), start.of, "a new request changes the digest");
     again.forget_check(&start);
     assert_eq!(again.scenario().checked, [here]);
 
@@ -195,12 +192,12 @@ fn what_a_check_came_to_is_kept_with_the_scenario() {
         assert_eq!(again.keep_check(Checked { of: seen, ..start.clone() }), Ok(()));
     }
     let seen: Vec<u64> = again.scenario().checked.iter().map(|checked| checked.of).collect();
-    assert_eq!(seen, (MAX_CHECKED as u64..2 * MAX_CHECKED as u64).collect::<Vec<_>>(), "the latest");
+    assert_eq!(seen, (MAX_CHECKED as u64..2 * MAX_CHECKED as u64).collect::<Vec<_>>(), "only the latest results remain");
     assert!(parse(&again.text(true)).is_ok());
 }
 
 #[test]
-fn each_answer_can_be_kept_and_what_is_none_cannot() {
+fn only_results_that_a_checked_line_can_express_are_saved() {
     let broken = session_of("nodes 4\nvariant half-quorum", "at 0 propose n1 \"a\"\nat 0 propose n2 \"b\"");
     let agreement = vec![Question::Holds(Property::Agreement)];
     let outcome = |session: &Session, questions: Vec<Question>| {
@@ -210,7 +207,7 @@ fn each_answer_can_be_kept_and_what_is_none_cannot() {
     let value = |text| vec![Question::CanChoose(Value::new(text).expect("a value"))];
     assert_eq!(outcome(&broken, value("a")), Some(Outcome::Chosen(4)));
     assert_eq!(outcome(&broken, value("c")), Some(Outcome::NeverChosen));
-    assert_eq!(outcome(&broken, vec![Question::CanDecide]), None, "it has no line of its own");
+    assert_eq!(outcome(&broken, vec![Question::CanDecide]), None, "the question has no syntax");
 
     let large = session_of("nodes 3", "at 0 propose n1 \"a\"\nat 0 propose n2 \"b\"");
     let bounds = Bounds { max_states: 100, ..Bounds::default() };
@@ -226,9 +223,9 @@ fn log_session(protocol: &str, settings: &str, body: &str) -> Session {
     Session::new(parse(&text).unwrap_or_else(|error| panic!("{error:?}\n{text}")))
 }
 
-/// A sample of what was covered plays as well: with crashes, broken connections, and whoever notices.
+/// The sample runs include crashes, broken connections and `notice` steps.
 #[test]
-fn logs_hold_and_some_of_what_was_covered_can_be_played() {
+fn log_protocols_pass_and_yield_playable_sample_runs() {
     let asked = "at 0 propose c1 \"x=1\"";
     for (protocol, settings, states) in [
         ("multipaxos", "nodes 2\nallow crashes 1", 30_148),
@@ -255,9 +252,10 @@ fn logs_hold_and_some_of_what_was_covered_can_be_played() {
     }
 }
 
-/// What was done until here is done again by hand, and then come the steps that were found: under Zab as servers elect there, by messages.
+/// Unlike a search from the start, this one keeps Zab's message-based election, so that the earlier events can be
+/// replayed.
 #[test]
-fn logs_are_searched_from_the_state_on_the_stage() {
+fn logs_are_searched_from_the_cursor() {
     let body = "at 0 propose c1 \"x=1\"\nat 5000 propose c1 \"x=2\"";
     let mut session = log_session("zab", "nodes 3\nvariant apply-twice\nallow ballots 0", body);
     session.play_to(400);
@@ -275,9 +273,8 @@ fn logs_are_searched_from_the_state_on_the_stage() {
     result.sample.iter().for_each(|run| drop(play(run)));
 }
 
-/// A search is asked what its protocol is asked.
 #[test]
-fn what_a_protocol_is_not_asked_is_refused() {
+fn questions_of_other_protocols_are_refused() {
     let session = log_session("zab", "nodes 3", "at 0 propose c1 \"x=1\"");
     let check = |questions| {
         session.check(CheckFrom::Start, questions, session.scenario().settings.allow, Bounds::default()).err()
@@ -288,14 +285,14 @@ fn what_a_protocol_is_not_asked_is_refused() {
     assert_eq!(check(Question::states_of(ProtocolName::Zab)), None);
 }
 
-/// The positions that the documentation gives: a person who opens them finds what it says, within as many states as the page looks at.
+/// Each documented position must yield its counterexample within the page's state limit.
 #[test]
 fn mistakes_are_found_from_the_positions_of_the_documentation() {
     let (_, texts) =
         include_str!("../../../docs/bug-lab.md").split_once("\n## Positions to search from").expect("a part");
     let (texts, _) = texts.split_once("\n## ").expect("another part");
     let found = texts.split("t = ").skip(1).map(|text| {
-        let (tick, text) = text.split_at(text.find(|c: char| !c.is_ascii_digit()).expect("something behind"));
+        let (tick, text) = text.split_at(text.find(|c: char| !c.is_ascii_digit()).expect("text after the tick"));
         let (_, text) = text.split_once("```paxos\n").expect("a scenario");
         let (text, _) = text.split_once("```").expect("its end");
         let mut session = Session::new(parse(text).unwrap_or_else(|error| panic!("{error}\n{text}")));
@@ -305,7 +302,7 @@ fn mistakes_are_found_from_the_positions_of_the_documentation() {
         let allowance = session.scenario().settings.allow;
         let mut check = session.check(CheckFrom::Here, questions, allowance, bounds).expect("few proposals");
         while !check.advance(1000) {}
-        match check.result().expect("it came to an end").verdict {
+        match check.result().expect("the search has ended").verdict {
             CheckVerdict::Violated(breach) => {
                 play(&breach);
                 (breach.length, breach.word)
@@ -317,7 +314,7 @@ fn mistakes_are_found_from_the_positions_of_the_documentation() {
     assert_eq!(found.collect::<Vec<_>>(), stated);
 }
 
-/// A lease runs out, and what was granted for it: the schedule says which of the timers that is.
+/// Lease and grant timers are armed alongside others, so a bare `fire` would be ambiguous.
 #[test]
 fn a_schedule_names_the_timer_that_is_not_due_first() {
     let settings = "nodes 3\nclients 2\nlease\nvariant long-lease\nmanual";
@@ -329,7 +326,7 @@ fn a_schedule_names_the_timer_that_is_not_due_first() {
     let bounds = Bounds { max_states: 3_000_000, ..Bounds::default() };
     let mut check = session.check(CheckFrom::Here, vec![fresh], allow, bounds).expect("few proposals");
     while !check.advance(1000) {}
-    let verdict = check.result().expect("it came to an end").verdict;
+    let verdict = check.result().expect("the search has ended").verdict;
     let CheckVerdict::Violated(breach) = verdict else { panic!("{verdict:?}") };
     assert_eq!(breach.length, 10);
     let session = play(&breach);
@@ -337,9 +334,9 @@ fn a_schedule_names_the_timer_that_is_not_due_first() {
     assert!(named.contains("odd-lease") && named.contains("grant"), "{named}");
 }
 
-/// What a client of ZooKeeper asks for, on every schedule of so many steps from where it has asked for it; a mistake is found within them.
+/// The search is bounded by depth, and the bound is large enough to expose a mistake.
 #[test]
-fn writes_of_zookeeper_are_searched_from_where_they_are_asked_for() {
+fn a_zookeeper_write_is_searched_from_its_request() {
     const STEPS: u32 = 10;
     let run = |mistake: &str| {
         let settings = format!("nodes 3\nseed 42\n{mistake}allow ballots 0 crashes 0");
@@ -350,9 +347,9 @@ fn writes_of_zookeeper_are_searched_from_where_they_are_asked_for() {
         let bounds = Bounds { max_depth: STEPS, ..Bounds::default() };
         let questions = Question::states_of(ProtocolName::ZooKeeper);
         let mut check =
-            session.check(CheckFrom::Here, questions, session.scenario().settings.allow, bounds).expect("few");
+            session.check(CheckFrom::Here, questions, session.scenario().settings.allow, bounds).expect("few proposals");
         while !check.advance(1000) {}
-        check.result().expect("it came to an end")
+        check.result().expect("the search has ended")
     };
     let whole = run("");
     assert!(matches!(whole.verdict, CheckVerdict::HoldsWithin(_)), "{:?}", whole.verdict);

@@ -1,4 +1,4 @@
-//! What is worked out again of a history is what it was; and clients that ask by themselves.
+//! Tests of history replay and of generated client load.
 
 use super::*;
 use crate::scenario::gallery;
@@ -6,17 +6,16 @@ use crate::session::{EventView, LinkOptions, NodeView, TraceView};
 use crate::sim::KEYFRAME_EVENTS;
 use std::rc::Rc;
 
-/// Everything of a history that is worked out again.
-fn seen(session: &Session) -> (Vec<Rc<EventView>>, Vec<Rc<TraceView>>) {
+fn all_views(session: &Session) -> (Vec<Rc<EventView>>, Vec<Rc<TraceView>>) {
     (session.history().events().collect(), session.history().messages().collect())
 }
 
-/// All of it is there as it came, looked at and forgotten.
-fn is_the_same_again(session: &Session) {
-    assert!(session.history().event_count() <= 64 * KEYFRAME_EVENTS, "it is all there as it came");
-    let kept = seen(session);
+/// Asserts that replay rebuilds exactly the views that were cached while playing.
+fn assert_replay_matches(session: &Session) {
+    assert!(session.history().event_count() <= 64 * KEYFRAME_EVENTS, "the whole run fits in the cache");
+    let kept = all_views(session);
     session.branch().chronicle.forget_blocks();
-    let (events, messages) = seen(session);
+    let (events, messages) = all_views(session);
     for (place, (again, kept)) in events.iter().zip(&kept.0).enumerate() {
         assert_eq!(again, kept, "event {place}");
     }
@@ -26,26 +25,26 @@ fn is_the_same_again(session: &Session) {
     assert_eq!((events.len(), messages.len()), (kept.0.len(), kept.1.len()));
 }
 
-/// Who goes to a moment is told of its step, and of every message that is under way there, without anything of its block.
-fn is_the_same_where_one_goes(session: &mut Session) {
-    let (events, messages) = seen(session);
-    // (So that not even the first step is known from before. The last state is not simulated again.)
+/// Asserts that the last event and the messages in flight are correct after each seek with an empty cache.
+fn assert_seeks_match(session: &mut Session) {
+    let (events, messages) = all_views(session);
+    // Evict the first step from the replay cache. The loop skips the frontier, which is never replayed.
     session.seek_position(3);
     for position in if events.len() > 3 { 1..events.len() } else { 0..0 } {
         session.branch().chronicle.forget_blocks();
         session.seek_position(position);
         let (history, event) = (session.history(), &events[position - 1]);
-        // What was passed on the way, from the keyframe on,
+        // The seek cached the events since the keyframe.
         let passed = position - position.saturating_sub(1) % KEYFRAME_EVENTS - 1..position;
         let again: Vec<_> = passed.clone().filter_map(|place| history.event(place)).collect();
         assert!(again == events[passed.clone()], "events {passed:?}");
         let sent = history.sent_before(passed.start)..history.sent_before(passed.end);
         let again: Vec<_> = sent.clone().filter_map(|id| history.message(id as u32)).collect();
         assert!(again == messages[sent], "messages of events {passed:?}");
-        // and, without that, the last step alone.
+        // The last event is available even without that cache.
         session.branch().chronicle.forget_blocks();
         assert_eq!(history.event(position - 1).as_ref(), Some(event), "event {}", position - 1);
-        // (Two runs side by side are compared by their histories.)
+        // Comparing two runs reads their histories, which fills the cache.
         let compared = session.scenario().settings.beside.is_some();
         assert!(compared || session.branch().chronicle.has_no_blocks(), "event {}", position - 1);
         let under_way = session.view().messages.into_iter().map(|message| message.id);
@@ -64,18 +63,18 @@ fn is_the_same_where_one_goes(session: &mut Session) {
 }
 
 #[test]
-fn what_is_worked_out_again_is_what_it_was() {
+fn replay_rebuilds_the_history_of_every_gallery_scenario() {
     for entry in gallery() {
         let mut session = Session::new(parse(entry.text).expect("a scenario"));
         session.play_out();
-        is_the_same_again(&session);
-        is_the_same_where_one_goes(&mut session);
+        assert_replay_matches(&session);
+        assert_seeks_match(&mut session);
     }
 }
 
-/// Messages that are lost, copied, held and let go, and a history that is cut back.
+/// Also covers duplicates, releases and a truncated history.
 #[test]
-fn what_is_lost_and_held_is_told_again() {
+fn replay_rebuilds_lost_and_held_messages() {
     let head = "clients 2\nload 60\nseed 3\nloss 5%\nduplication 5%";
     let mut session = session_under("multipaxos", head, "at 200 crash n2\nat 300 restart n2");
     session.play_to(150);
@@ -83,38 +82,38 @@ fn what_is_lost_and_held_is_told_again() {
     while under_way(&session).is_none() {
         assert!(session.step());
     }
-    let name = under_way(&session).expect("it is under way");
+    let name = under_way(&session).expect("a message in flight");
     give(&mut session, &format!("hold {name}"));
     session.play_to(240);
-    is_the_same_again(&session);
+    assert_replay_matches(&session);
     give(&mut session, &format!("release {name}"));
     session.play_to(1_500);
     let counts = (session.history().event_count(), session.history().noted().len());
     assert!(counts.0 > 4 * crate::sim::KEYFRAME_EVENTS && counts.1 > 20, "{counts:?}");
-    is_the_same_again(&session);
-    is_the_same_where_one_goes(&mut session);
+    assert_replay_matches(&session);
+    assert_seeks_match(&mut session);
     session.seek(Moment::after_tick(1_500));
     session.undo();
-    is_the_same_again(&session);
+    assert_replay_matches(&session);
     session.seek(Moment::after_tick(90));
     give(&mut session, "crash n1");
-    is_the_same_again(&session);
+    assert_replay_matches(&session);
     session.play_to(1_500);
-    is_the_same_again(&session);
+    assert_replay_matches(&session);
 }
 
-/// More messages are under way than a block has events: not every block has a keyframe.
+/// With more messages in flight than a block has events, some blocks have no keyframe.
 #[test]
-fn what_happened_in_a_crowd_is_told_again() {
+fn replay_rebuilds_blocks_without_keyframes() {
     let mut session = session_under("zab", "nodes 30\nseed 1\ntimeout 400", "");
     let under_way = (1..50).map(|tens| {
         session.play_to(10 * tens);
         session.view().messages.len()
     });
-    assert!(under_way.max() > Some(4 * KEYFRAME_EVENTS), "it is a crowd");
+    assert!(under_way.max() > Some(4 * KEYFRAME_EVENTS), "too few messages in flight");
     session.play_to(500);
-    is_the_same_again(&session);
-    let events = seen(&session).0;
+    assert_replay_matches(&session);
+    let events = all_views(&session).0;
     for position in [1, 700, 701, events.len() / 2, 300] {
         session.branch().chronicle.forget_blocks();
         session.seek_position(position);
@@ -123,12 +122,11 @@ fn what_happened_in_a_crowd_is_told_again() {
     session.seek(Moment::after_tick(70));
     give(&mut session, "crash n1");
     session.play_to(500);
-    is_the_same_again(&session);
+    assert_replay_matches(&session);
 }
 
-/// A view of a moment long ago, of which nothing is kept as it looked, is what it was when it was new.
 #[test]
-fn what_is_long_over_looks_as_it_did() {
+fn an_old_view_is_unchanged_after_cache_eviction() {
     let mut session = session_under("multipaxos", "clients 2\nload 2000 pause 1\nlatency 1..3\ntimeout 100", "");
     session.play_to(1_500);
     let (early, event) = (session.view(), session.history().last_event());
@@ -142,7 +140,7 @@ fn what_is_long_over_looks_as_it_did() {
 }
 
 #[test]
-fn clients_ask_by_themselves_until_they_have_asked_for_all() {
+fn clients_send_their_whole_load() {
     for protocol in ["multipaxos", "zab"] {
         let body = "at 300 crash c1\nat 400 restart c1";
         let mut session = session_under(protocol, "clients 2\nload 25 pause 3\nseed 2", body);
@@ -154,7 +152,7 @@ fn clients_ask_by_themselves_until_they_have_asked_for_all() {
         while !is_idle(&session) {
             assert!(session.step());
         }
-        // What a person asks for comes in between.
+        // Interleave a manual request with the generated ones.
         give(&mut session, "propose c2 \"own=1\"");
         session.play_to(5_000);
         let asks = |client: &str, commanded: bool| {
@@ -168,11 +166,11 @@ fn clients_ask_by_themselves_until_they_have_asked_for_all() {
         let waiting = |node: &NodeView| node.client.as_ref().is_some_and(|client| client.waits_for.is_some());
         assert!(!view.nodes.iter().any(waiting), "{protocol}");
         let store = view.nodes[0].server.as_ref().map(|server| server.store.clone()).unwrap_or_default();
-        let told: Vec<_> = store.iter().map(|(key, value)| format!("{key}={value}")).collect();
-        assert_eq!(told, ["k0=19", "k1=25", "own=1"], "{protocol}");
-        // Whoever opens its link has the same run.
+        let pairs: Vec<_> = store.iter().map(|(key, value)| format!("{key}={value}")).collect();
+        assert_eq!(pairs, ["k0=19", "k1=25", "own=1"], "{protocol}");
+        // A link reproduces the generated requests.
         let link = session.link(LinkOptions { all_branches: true, here: true }).expect("a link");
-        let opened = Session::open(&link).expect("a link of ours");
+        let opened = Session::open(&link).expect("a valid link");
         assert!(opened.faithful);
         assert_eq!(opened.session.digest(), session.digest());
     }

@@ -1,4 +1,4 @@
-//! A run taken away as a link and opened by somebody else.
+//! Tests of exporting a run as a link and opening it.
 
 use super::{at, crashes, give, session};
 use crate::scenario::link::{Link, decode, encode};
@@ -6,8 +6,8 @@ use crate::scenario::{gallery, parse};
 use crate::session::{LinkOptions, Session};
 use crate::sim::Moment;
 
-/// The run as somebody else opens it from its link.
-fn followed(session: &Session, options: LinkOptions) -> Session {
+/// Exports a link, opens it and asserts that the replay matches.
+fn reopened(session: &Session, options: LinkOptions) -> Session {
     let link = session.link(options).unwrap_or_else(|error| panic!("{error}\n{}", session.text(true)));
     let opened = Session::open(&link).unwrap_or_else(|error| panic!("{error}\n{}", session.text(true)));
     assert!(opened.faithful, "{}", session.text(true));
@@ -19,11 +19,11 @@ const HERE: LinkOptions = LinkOptions { all_branches: true, here: true };
 const FROM_START: LinkOptions = LinkOptions { all_branches: true, here: false };
 
 #[test]
-fn a_scenario_of_which_nothing_was_played_opens_with_nothing_played() {
+fn an_unplayed_scenario_opens_unplayed() {
     for entry in gallery() {
         let session = Session::new(parse(entry.text).unwrap_or_else(|error| panic!("{}: {error}", entry.name)));
         for options in [HERE, FROM_START] {
-            let opened = followed(&session, options);
+            let opened = reopened(&session, options);
             assert_eq!(opened.view(), session.view(), "{}", entry.name);
             assert_eq!(opened.view().event_count, 0, "{}", entry.name);
         }
@@ -31,10 +31,10 @@ fn a_scenario_of_which_nothing_was_played_opens_with_nothing_played() {
 }
 
 #[test]
-fn a_run_that_was_not_played_on_opens_without_a_future() {
+fn a_link_to_the_frontier_opens_without_later_events() {
     let mut session = session("at 0 propose n1 \"blue\"\nat 60 crash n2\nrun");
     session.play_to(25);
-    let mut opened = followed(&session, HERE);
+    let mut opened = reopened(&session, HERE);
     assert_eq!(opened.view(), session.view());
     give(&mut opened, "crash n3");
     assert_eq!(opened.view().branches.len(), 1, "a command at the frontier opened a branch");
@@ -43,10 +43,10 @@ fn a_run_that_was_not_played_on_opens_without_a_future() {
 }
 
 #[test]
-fn a_link_to_the_start_has_the_future_that_was_played() {
+fn a_link_to_the_start_keeps_the_played_events() {
     let mut session = session("at 0 propose n1 \"blue\"\nat 60 crash n2\nrun");
     session.play_to(25);
-    let mut opened = followed(&session, FROM_START);
+    let mut opened = reopened(&session, FROM_START);
     assert_eq!(opened.moment(), Moment::default());
     assert_eq!(opened.history(), session.history());
     give(&mut opened, "crash n3");
@@ -61,30 +61,30 @@ fn each_branch_opens_as_far_as_it_was_played() {
     give(&mut session, "crash n3");
     session.play_to(20);
     session.show_branch(0);
-    let mut opened = followed(&session, HERE);
+    let mut opened = reopened(&session, HERE);
     assert_eq!(opened.view(), session.view());
     assert!(opened.show_branch(1) && session.show_branch(1));
     assert_eq!(opened.view(), session.view());
-    let alone = followed(&session, LinkOptions { all_branches: false, here: true });
+    let alone = reopened(&session, LinkOptions { all_branches: false, here: true });
     assert_eq!(alone.history(), session.history());
 }
 
-/// Time that passed with nothing in it belongs to a link to this moment, not to the run.
+/// Idle time after the last event is stored as the link's cursor, not as part of the run.
 #[test]
 fn a_link_to_a_moment_after_the_last_event_opens_there() {
     let mut session = session("at 0 propose n1 \"blue\"");
     session.play_to(5_000);
-    assert_eq!(followed(&session, HERE).view(), session.view());
-    let from_start = followed(&session, FROM_START).view();
+    assert_eq!(reopened(&session, HERE).view(), session.view());
+    let from_start = reopened(&session, FROM_START).view();
     assert_eq!((from_start.moment, from_start.frontier.tick < 500), (Moment::default(), true));
 }
 
 #[test]
-fn a_branch_opened_after_a_link_leaves_out_what_was_done_by_hand_before_it() {
+fn a_link_preserves_which_commands_were_manual() {
     let mut session = session("at 0 propose n1 \"blue\"\nat 30 crash n1");
     session.play_to(20);
     give(&mut session, "crash n2");
-    let mut opened = followed(&session, HERE);
+    let mut opened = reopened(&session, HERE);
     for session in [&mut session, &mut opened] {
         session.seek(at(9, 0));
         give(session, "crash n3");
@@ -94,7 +94,7 @@ fn a_branch_opened_after_a_link_leaves_out_what_was_done_by_hand_before_it() {
 }
 
 #[test]
-fn a_replay_that_comes_to_another_state_is_not_faithful() {
+fn a_replay_that_reaches_a_different_state_is_not_faithful() {
     let mut session = session("at 0 propose n1 \"blue\"");
     session.play_to(40);
     let link = session.link(HERE).and_then(|link| decode(&link)).expect("a link");
@@ -110,7 +110,7 @@ fn a_replay_that_comes_to_another_state_is_not_faithful() {
 }
 
 #[test]
-fn a_frontier_beyond_all_that_happens_is_time_that_passes() {
+fn a_far_frontier_is_played_only_to_the_last_event() {
     let mut link = Link::unplayed(parse("paxos 1\nat 0 propose n1 \"blue\"").expect("a scenario"), 0);
     link.frontiers = vec![at(crate::scenario::MAX_TICK, 7)];
     let opened = encode(&link).and_then(|link| Session::open(&link)).expect("a link");

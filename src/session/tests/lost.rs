@@ -1,4 +1,4 @@
-//! What no disk has any more: held against what all disks are seen to hold after each tick.
+//! Compares the tracked lost commands with the actual disk contents after each tick.
 
 use super::give;
 use crate::chaos::{Terms, run};
@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 
 type Commands = BTreeSet<(String, String)>;
 
-/// A command as it is known again: whose, the how-manieth, and what.
+/// Identifies a command by its operation and `client.sequence`.
 fn of_entry(entry: &EntryView) -> Option<(String, String)> {
     match entry {
         EntryView::NoOp => None,
@@ -24,10 +24,10 @@ fn of_value(value: &Value) -> Option<(String, String)> {
     Some((operation.to_owned(), number.to_owned()))
 }
 
-/// What the logs on all disks hold.
+/// Returns the commands that are in any server's log.
 fn on_disks(view: &View) -> Commands {
     let log = view.log.as_ref().expect("a log");
-    assert_eq!(log.from, 0, "too long to be seen whole");
+    assert_eq!(log.from, 0, "the log does not fit in a view");
     let cells = log.slots.iter().flat_map(|slot| &slot.servers);
     let entry = |cell: &CellView| match cell {
         CellView::Vote { entry, .. } | CellView::Late { entry, .. } => of_entry(entry),
@@ -36,8 +36,9 @@ fn on_disks(view: &View) -> Commands {
     cells.filter_map(entry).collect()
 }
 
-/// Plays a run to this tick, and holds what is said to be lost against what is seen, after each tick. What was lost at some time.
-fn held_against_disks(scenario: Scenario, until: u64) -> Commands {
+/// Plays to tick `until`, checking the tracker against the disks after each tick. Returns every command that was ever
+/// lost.
+fn check_against_disks(scenario: Scenario, until: u64) -> Commands {
     let mut session = Session::new(scenario);
     let (mut ever, mut done, mut all) = (Commands::new(), Commands::new(), Commands::new());
     while session.moment().tick < until && session.step() {
@@ -48,11 +49,11 @@ fn held_against_disks(scenario: Scenario, until: u64) -> Commands {
         ever.extend(on_disks.iter().cloned());
         if session.view().next_tick.is_none_or(|next| next > tick) {
             let gone = session.history().lost().iter().filter(|lost| lost.is_gone_at(tick));
-            let told: Commands = gone.filter_map(|lost| of_value(&lost.value)).collect();
+            let tracked: Commands = gone.filter_map(|lost| of_value(&lost.value)).collect();
             let missing = |command: &&(String, String)| !on_disks.contains(*command) && !done.contains(*command);
             let seen: Commands = ever.iter().filter(missing).cloned().collect();
             assert_eq!(
-                told.difference(&done).cloned().collect::<Commands>(),
+                tracked.difference(&done).cloned().collect::<Commands>(),
                 seen,
                 "at {tick}:\n{}",
                 session.text(true)
@@ -68,10 +69,10 @@ fn scenario(text: &str) -> Scenario {
 }
 
 #[test]
-fn what_is_told_to_be_lost_is_what_no_disk_is_seen_to_hold() {
+fn tracked_losses_match_the_disks_in_the_gallery() {
     let mut lost = Vec::new();
     for entry in gallery().iter().filter(|entry| scenario(entry.text).settings.protocol.keeps_log()) {
-        let operations = held_against_disks(scenario(entry.text), 2_500).into_iter().map(|(operation, _)| operation);
+        let operations = check_against_disks(scenario(entry.text), 2_500).into_iter().map(|(operation, _)| operation);
         lost.extend(operations.map(|operation| format!("{} {operation}", entry.name)));
     }
     let of_gallery = [
@@ -85,21 +86,20 @@ fn what_is_told_to_be_lost_is_what_no_disk_is_seen_to_hold() {
     assert_eq!(lost, of_gallery);
 }
 
-/// The same under faults of every kind, wiped disks among them; logs are short, so that snapshots go to whoever is behind.
+/// Faults include wipes. Frequent snapshots make lagging servers install them.
 #[test]
-fn what_is_told_to_be_lost_is_so_under_faults_too() {
+fn tracked_losses_match_the_disks_under_random_faults() {
     for head in ["protocol multipaxos\nsnapshots 2", "protocol zab\nsnapshots 2"] {
         let text = format!("paxos 1\n{head}\nnodes 3\nclients 3\nseed 1\nlatency 5..30\ntimeout 200\nallow wipes 1\n");
         let terms = Terms::of(&scenario(&text));
         let lost: usize =
-            (0..150).map(|seed| held_against_disks(run(&terms, seed).script.to_scenario(None), 3_000).len()).sum();
+            (0..150).map(|seed| check_against_disks(run(&terms, seed).script.to_scenario(None), 3_000).len()).sum();
         assert!(lost > 0, "{head}: {lost}");
     }
 }
 
-/// What is lost after a moment is not lost where somebody goes on from there otherwise; and what a disk had again has to be looked for again.
 #[test]
-fn what_is_lost_is_forgotten_with_the_events_that_lost_it() {
+fn rewinding_discards_later_losses() {
     let alone = |protocol: &str| {
         let text = include_str!("../../scenario/gallery/log-dependent.paxos").replace("beside zab\n", "");
         let own = |line: &&str| !line.contains("expect") && !line.contains("caption");

@@ -6,7 +6,7 @@ use crate::session::{LinkOptions, Session};
 use crate::sim::{CommandError, Moment};
 
 #[test]
-fn undo_takes_back_to_the_very_view_before_and_redo_gives_it_again() {
+fn undo_and_redo_restore_the_exact_view() {
     let mut session = session("at 0 propose n1 \"blue\"");
     session.play_to(9);
     for text in ["crash n3", "cut n1--n2", "propose n2 \"red\"", "set loss 50%", "wipe n3", "heal"] {
@@ -39,16 +39,15 @@ fn undo_then_another_command_opens_no_branch() {
     let mut session = session("at 0 propose n1 \"blue\"");
     session.step();
     let due = session.view().next_tick.expect("messages are under way");
-    // Right before the first arrival: time stands at its tick, and it has not happened.
+    // Stop one tick before the first delivery.
     session.play_to(due - 1);
     give(&mut session, "crash n3");
     session.play_to(due + 5);
     session.undo();
     give(&mut session, "cut n1--n2");
-    assert_eq!(session.view().branches.len(), 1, "undo never branches, nor does what comes after it");
+    assert_eq!(session.view().branches.len(), 1, "neither undo nor the next command opens a branch");
 }
 
-/// A command that was given between two events of one tick.
 #[test]
 fn undo_between_two_events_of_a_tick_opens_no_branch() {
     let mut session = session_of("nodes 3\nseed 1\nlatency 10", "at 0 propose n1 \"blue\"");
@@ -63,7 +62,7 @@ fn undo_between_two_events_of_a_tick_opens_no_branch() {
     assert_eq!(session.view().branches.len(), 1);
 }
 
-/// The scenario's own command, at a tick at which a message is due.
+/// The scripted crash shares its tick with a delivery.
 #[test]
 fn undo_at_the_beginning_of_a_tick_leaves_the_rest_of_the_tick_for_later() {
     let mut session = session_of("nodes 3\nseed 1\nlatency 10", "at 0 propose n1 \"blue\"\nat 10 crash n3");
@@ -74,11 +73,11 @@ fn undo_at_the_beginning_of_a_tick_leaves_the_rest_of_the_tick_for_later() {
     let view = session.view();
     assert_eq!((view.moment, view.event_count, view.position), (at(10, 0), 1, 1));
     give(&mut session, "crash n2");
-    assert_eq!(session.view().branches.len(), 1, "undo never branches, nor does what comes after it");
+    assert_eq!(session.view().branches.len(), 1, "neither undo nor the next command opens a branch");
 }
 
 #[test]
-fn redo_gives_a_command_again_that_is_followed_by_a_caption_or_an_expectation() {
+fn redo_restores_a_command_that_is_followed_by_a_caption_or_an_expectation() {
     let mut session = session("at 0 propose n1 \"blue\"\nat 5 crash n2\ncaption \"down\"\nexpect n2 down\nrun");
     session.play_out();
     let before = session.transcript();
@@ -92,7 +91,7 @@ fn redo_gives_a_command_again_that_is_followed_by_a_caption_or_an_expectation() 
 }
 
 #[test]
-fn undo_gives_a_run_under_way_its_length_back() {
+fn undo_restores_an_interrupted_run_line() {
     let mut session = session("at 0 propose n1 \"blue\"\nrun 30\ncrash n2");
     session.play_to(8);
     let text = session.text(false);
@@ -101,7 +100,7 @@ fn undo_gives_a_run_under_way_its_length_back() {
     assert_eq!(session.text(false), text);
     session.play_out();
     assert_eq!(crashes(&session), [at(30, 1)]);
-    // And redo shortens it again.
+    // Redo interrupts the `run` line again.
     session.redo();
     session.play_out();
     assert_eq!(crashes(&session), [at(8, 1), at(30, 1)]);
@@ -123,9 +122,8 @@ fn undo_of_a_release_takes_the_later_arrival_out_of_the_history() {
     assert!(session.history().messages().all(|trace| trace.held.is_none()));
 }
 
-/// What a record says of a message as it sets out does not change because it was held later.
 #[test]
-fn a_transcript_tells_when_a_message_was_due_as_it_set_out() {
+fn a_transcript_shows_the_original_due_tick_of_a_held_message() {
     let mut session = session_of("nodes 3\nseed 1\nlatency 10", "at 0 propose n1 \"blue\"");
     session.step();
     give(&mut session, "hold n1->n2 prepare 1.n1");
@@ -136,7 +134,7 @@ fn a_transcript_tells_when_a_message_was_due_as_it_set_out() {
 }
 
 #[test]
-fn a_new_command_forgets_what_could_be_redone() {
+fn a_new_command_clears_the_redo_stack() {
     let mut session = session("at 0 propose n1 \"blue\"");
     session.play_to(5);
     give(&mut session, "crash n3");
@@ -146,7 +144,7 @@ fn a_new_command_forgets_what_could_be_redone() {
     assert_eq!(session.redo(), None);
 }
 
-/// Lines without a time follow the line before them; if that is undone, they do not fall back to the one before it.
+/// An untimed line follows its predecessor, but must not move earlier when that predecessor is undone.
 #[test]
 fn undo_of_a_timed_line_leaves_the_untimed_lines_after_it_where_they_were() {
     let mut session = session("at 0 propose n1 \"blue\"\nat 14 crash n3\ncrash n2\ncaption \"down\"");
@@ -163,9 +161,9 @@ fn undo_of_a_timed_line_leaves_the_untimed_lines_after_it_where_they_were() {
     check_text_round_trip(&session);
 }
 
-/// What undo did to the line after it is taken back once redo has given the line again: in a branch it is undone at another moment.
+/// Redo must revert the retiming of the next line, because a branch may undo the same command at a different moment.
 #[test]
-fn undo_of_a_line_that_was_undone_and_given_again_before_in_another_branch() {
+fn a_redone_line_can_be_undone_in_another_branch() {
     let mut session = session("propose n1 \"blue\"\nrun 13\ncaption \"x\"");
     session.step();
     session.undo();
@@ -183,9 +181,9 @@ fn undo_of_a_line_that_was_undone_and_given_again_before_in_another_branch() {
     assert_eq!(parse(&session.text(true)).err(), None);
 }
 
-/// Undo may go back to where nothing has happened since before the fork.
+/// Undo can leave a branch's frontier before its fork.
 #[test]
-fn a_branch_that_was_undone_to_before_its_fork_can_be_taken_away() {
+fn a_branch_that_was_undone_to_before_its_fork_can_be_exported() {
     let mut session = session_of("nodes 3\nseed 1\nlatency 10", "at 0 propose n1 \"blue\"");
     session.play_to(20);
     session.seek(at(15, 0));
@@ -199,7 +197,7 @@ fn a_branch_that_was_undone_to_before_its_fork_can_be_taken_away() {
 }
 
 #[test]
-fn commands_before_a_line_that_is_due_at_the_same_tick_are_told_in_order() {
+fn commands_before_a_line_that_is_due_at_the_same_tick_are_exported_in_order() {
     let mut session = session("at 0 propose n1 \"blue\"\nat 0 crash n1\nat 0+9 restart n1");
     give(&mut session, "crash n3");
     give(&mut session, "crash n2");
@@ -207,7 +205,7 @@ fn commands_before_a_line_that_is_due_at_the_same_tick_are_told_in_order() {
     check_text_round_trip(&session);
 }
 
-/// Undone in its parent, what branches share with it has to be told in each of them.
+/// Undoing a shared command in the parent copies it into the text of every child.
 #[test]
 fn undo_is_refused_where_the_text_has_no_room_for_it() {
     let mut session = session("at 0 propose n1 \"blue\"");
@@ -232,9 +230,9 @@ fn undo_is_refused_where_the_text_has_no_room_for_it() {
     assert_eq!(session.undo(), Some(command(&session, "crash n3")), "no other branch shares it");
 }
 
-/// Undo leaves a run under way with the start that it had; where a branch begins during it, it is told by its end.
+/// Undo preserves the start of a `run` line. A branch that forks during that line exports it as `run to`.
 #[test]
-fn a_branch_that_begins_in_the_midst_of_a_run_can_be_taken_away() {
+fn a_branch_that_forks_during_a_run_line_can_be_exported() {
     let mut session = session("propose n1 \"blue\"\nrun 39\ncrash n2\nrun 13\nheal\nrun 90");
     session.play_to(39);
     assert!(!crashes(&session).is_empty());
@@ -253,25 +251,25 @@ fn a_branch_that_begins_in_the_midst_of_a_run_can_be_taken_away() {
     assert_eq!(crate::session::Session::new(again).text(true), text);
 }
 
-/// What a link brings back, and that it calls itself faithful.
+/// Exports a link, opens it and asserts that the views match.
 fn opened(session: &Session) -> Session {
     let link = session.link(LinkOptions { all_branches: true, here: true }).expect("small enough");
-    let opened = Session::open(&link).expect("our own");
+    let opened = Session::open(&link).expect("a valid export");
     assert!(opened.faithful);
     let views = [&opened.session, session].map(|session| without_redo(session.view()));
     assert_eq!(views[0], views[1]);
     opened.session
 }
 
-/// How far the first branch is known, and where the second leaves it.
-fn known_and_fork(session: &Session) -> (Moment, Moment) {
+/// Returns the frontier of the first branch and the fork of the second.
+fn frontier_and_fork(session: &Session) -> (Moment, Moment) {
     let branches = session.view().branches;
     (branches[0].frontier, branches[1].parent.expect("a branch").1)
 }
 
-/// A branch was undone, and then a command of its parent; both given again, the parent has not come to where the branch leaves it.
+/// Undo closes the branch and rewinds the parent. Redo restores both but does not play the parent up to the fork.
 #[test]
-fn a_branch_given_again_leaves_its_parent_where_that_has_not_been() {
+fn a_redone_branch_may_fork_beyond_its_parents_frontier() {
     let mut session = session("propose n1 \"blue\"");
     session.play_to(20);
     give(&mut session, "crash n3");
@@ -284,8 +282,8 @@ fn a_branch_given_again_leaves_its_parent_where_that_has_not_been() {
     for _ in 0..2 {
         assert!(session.redo().is_some());
     }
-    let (known, fork) = known_and_fork(&session);
-    assert!(fork == at(30, 0) && known < fork, "{known} {fork}");
+    let (frontier, fork) = frontier_and_fork(&session);
+    assert!(fork == at(30, 0) && frontier < fork, "{frontier} {fork}");
     opened(&session);
     // Before the fork, a command would change what the branch shares.
     session.show_branch(0);
@@ -294,9 +292,8 @@ fn a_branch_given_again_leaves_its_parent_where_that_has_not_been() {
     opened(&session);
 }
 
-/// A branch is shown before it begins: a command there is not one of its own.
 #[test]
-fn a_command_given_in_a_branch_before_it_leaves_its_parent_opens_another() {
+fn a_command_before_the_fork_opens_another_branch() {
     let mut session = session_of("nodes 3\nseed 1\nmanual", "propose n1 \"a\"\n\nbranch from 1 at 5\nat 20 crash n2");
     session.show_branch(1);
     let before = session.view();
@@ -307,9 +304,8 @@ fn a_command_given_in_a_branch_before_it_leaves_its_parent_opens_another() {
     assert_eq!(without_redo(session.view()), before);
 }
 
-/// The parent's commands were undone while its branch stayed: it leaves where the parent is known to, and after redo where it did.
 #[test]
-fn a_branch_leaves_its_parent_earlier_after_undo_there_and_where_it_did_after_redo() {
+fn undo_in_the_parent_moves_the_fork_back_and_redo_restores_it() {
     let mut session = session("at 0 propose n1 \"blue\"\nat 50 crash n2");
     session.play_to(20);
     give(&mut session, "crash n3");
@@ -322,15 +318,15 @@ fn a_branch_leaves_its_parent_earlier_after_undo_there_and_where_it_did_after_re
     while session.view().frontier.tick > 20 {
         assert!(session.undo().is_some());
     }
-    let (known, fork) = known_and_fork(&session);
-    assert!(fork <= at(20, 0) && known >= fork, "{known} {fork}");
+    let (frontier, fork) = frontier_and_fork(&session);
+    assert!(fork <= at(20, 0) && frontier >= fork, "{frontier} {fork}");
     let text = session.text(true);
     assert!(text.contains(&format!("branch from 1 at {fork}\nat 20 crash n3\nat 30 restart n3\n")), "{text}");
     assert_eq!(shown(&mut session.clone(), 1), record);
     opened(&session);
 
     assert_eq!(session.redo(), Some(command(&session, "crash n3")));
-    assert_eq!(known_and_fork(&session).1, at(30, 0));
+    assert_eq!(frontier_and_fork(&session).1, at(30, 0));
     assert_eq!(shown(&mut session.clone(), 1), record);
     let mut again = opened(&session);
     session.play_to(90);
@@ -338,9 +334,10 @@ fn a_branch_leaves_its_parent_earlier_after_undo_there_and_where_it_did_after_re
     assert_eq!(again.transcript(), session.transcript());
 }
 
-/// What follows at the very moment of what was undone, and is no event, cannot be told from what a branch shares: it leaves before another command.
+/// The caption runs at the same moment as the undone command and would count as shared, so the fork moves back by one
+/// more command.
 #[test]
-fn a_branch_leaves_its_parent_before_a_command_where_a_caption_follows() {
+fn undo_before_a_caption_moves_the_fork_before_the_previous_command() {
     let body = "at 0 propose n1 \"a\"\nat 0 crash n3\nat 0 crash n2\ncaption \"x\"";
     let mut session = session(body);
     session.play_to(30);
@@ -354,13 +351,13 @@ fn a_branch_leaves_its_parent_before_a_command_where_a_caption_follows() {
         text.contains("branch from 1 at 0+1\nat 0+1 crash n3\nat 0+1 crash n2\ncaption \"x\"\nat 9 restart n3\n"),
         "{text}"
     );
-    assert_eq!(shown(&mut Session::new(parse(&text).expect("our own")), 1), record);
+    assert_eq!(shown(&mut Session::new(parse(&text).expect("a valid export")), 1), record);
     opened(&session);
 }
 
-/// Links of earlier versions may say that a branch leaves its parent where that has not been.
+/// Earlier versions produced such links.
 #[test]
-fn a_link_whose_branch_leaves_its_parent_later_than_it_was_played_is_opened_as_it_was() {
+fn a_link_with_a_fork_beyond_the_parents_frontier_opens_unchanged() {
     let mut session = session("at 0 propose n1 \"blue\"\nat 50 crash n2");
     session.play_to(60);
     session.seek(at(30, 0));
@@ -369,18 +366,17 @@ fn a_link_whose_branch_leaves_its_parent_later_than_it_was_played_is_opened_as_i
     session.branches[0].cut_to(at(20, 0));
     session.show_branch(0);
     let mut again = opened(&session);
-    let (known, fork) = known_and_fork(&again);
-    assert!(known < fork, "{known} {fork}");
-    // Given before the fork, a command does not change what the branch shares.
+    let (frontier, fork) = frontier_and_fork(&again);
+    assert!(frontier < fork, "{frontier} {fork}");
+    // A command before the fork must not change the shared lines.
     again.seek(at(20, 0));
     give(&mut again, "crash n1");
     assert_eq!(again.view().branches.len(), 3);
     assert_eq!(shown(&mut again, 1), record);
 }
 
-/// A line of the scenario was undone before others that were due with it: what comes after it is told in an order that can be read.
 #[test]
-fn lines_due_at_the_same_tick_as_an_undone_one_are_told_in_order() {
+fn lines_due_at_the_same_tick_as_an_undone_one_are_exported_in_order() {
     let due = |tick: u64| {
         format!("at {tick} propose n1 \"a\"\ncaption \"x\"\nexpect nothing chosen\nat {tick} propose n2 \"b\"")
     };
@@ -403,9 +399,9 @@ fn lines_due_at_the_same_tick_as_an_undone_one_are_told_in_order() {
     opened(&branch);
 }
 
-/// A command before the fork was undone in the branch alone: what followed it there comes sooner than the parent's fork would have it.
+/// Undoing a shared command in the child makes its later lines run before the old fork.
 #[test]
-fn a_branch_leaves_its_parent_where_it_first_goes_its_own_way_after_undo() {
+fn undo_of_a_shared_command_in_the_child_moves_its_fork_back() {
     let mut session = session_of("nodes 3\nseed 1\nmanual", "propose n1 \"a\"\nfire n2\ncaption \"x\"\ncrash n3");
     session.play_out();
     session.seek(at(20, 1));
@@ -416,16 +412,16 @@ fn a_branch_leaves_its_parent_where_it_first_goes_its_own_way_after_undo() {
     for _ in 0..2 {
         assert!(session.undo().is_some());
     }
-    assert_eq!(session.branches[1].shared, 1, "it still has its own first line, since a branch leaves it");
+    assert_eq!(session.branches[1].shared, 1, "only the first line is still shared");
     let expected = shown(&mut session, 1);
     let text = session.text(true);
     let mut again = Session::new(parse(&text).unwrap_or_else(|error| panic!("{error:?}\n{text}")));
     assert_eq!(shown(&mut again, 1), expected, "\n{text}");
 }
 
-/// A branch that the scenario describes is not the work of a person's first command in it.
+/// The scenario created the branch, so undoing the user's command must not close it.
 #[test]
-fn undo_of_a_command_given_at_the_head_of_a_written_branch_leaves_the_branch() {
+fn undo_of_a_command_at_the_start_of_a_scripted_branch_keeps_the_branch() {
     let mut session = session("at 0 propose n1 \"blue\"\n\nbranch from 1 at 5\nat 20 crash n2");
     session.show_branch(1);
     session.seek(at(5, 0));
@@ -435,5 +431,5 @@ fn undo_of_a_command_given_at_the_head_of_a_written_branch_leaves_the_branch() {
     assert_eq!(without_redo(session.view()), before);
     session.play_to(30);
     assert_eq!(session.undo(), Some(command(&session, "crash n2")));
-    assert_eq!(session.view().branches.len(), 1, "nothing is left that its parent has not");
+    assert_eq!(session.view().branches.len(), 1, "the branch no longer differs from its parent");
 }

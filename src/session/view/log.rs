@@ -1,4 +1,4 @@
-//! What can be seen of a log: its servers and clients, and what stands in it.
+//! Views of the servers, clients and entries of a replicated log.
 
 use crate::protocol::zab::{Learner, Progress, Stage, Ticket, Zxid};
 use crate::protocol::zookeeper::{Connection, Line, Session};
@@ -9,40 +9,39 @@ use rpds::QueueSync;
 /// A server of a protocol that keeps a log.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ServerView {
-    /// What it is now; nothing while it is down.
+    /// `None` while the server is down.
     pub role: Option<RoleView>,
-    /// The first slot of the log on its disk: what lies below is in a snapshot.
+    /// The first log slot on disk. A snapshot covers the earlier slots.
     pub first: Slot,
-    /// The slot behind the last in which it has voted.
+    /// One past the last slot in which the server has voted.
     pub end: Slot,
-    /// Everything below this slot it knows to be chosen, and has done. Of a server that is down: what its snapshot holds.
+    /// The server has applied all slots below this one. While the server is down, this is the end of its snapshot.
     pub commit: Slot,
-    /// The ballot whose leader it follows, or leads itself.
+    /// The ballot that the server follows or leads.
     pub leader: Option<Ballot>,
-    /// What the commands have led to: keys with what they hold.
+    /// The key-value pairs of the state machine.
     pub store: Vec<(Value, Value)>,
-    /// What they have led to under ZooKeeper.
+    /// ZooKeeper only.
     pub tree: Option<TreeView>,
-    /// What its disk holds besides, under Zab.
+    /// Zab and ZooKeeper only.
     pub epochs: Option<EpochsView>,
-    /// It has a vote: in the next slot, where who votes may change, as far as what has been done settles it.
+    /// Whether the server is a voter. If membership can change, this refers to the next slot.
     pub votes: bool,
-    /// Who votes, where that may change, and from which slot on: as far as what it has done settles it.
+    /// If membership can change, each known voter set with the slot at which it takes effect.
     pub voters: Vec<(Slot, Vec<NodeId>)>,
-    /// What becomes of a lease here, under Multi-Paxos with leases.
+    /// Multi-Paxos with leases only.
     pub lease: Option<LeaseView>,
 }
 
-/// ZooKeeper's data at a server. (Looking at it costs nothing, however much there is: a node is looked up where somebody wants to see it.)
+/// A server's ZooKeeper data. The view shares the server's tree, so its cost does not depend on the tree's size.
 #[derive(Clone, Debug)]
 pub struct TreeView {
-    /// The nodes.
     pub tree: DataTree,
-    /// Who waits at this server for which change; nobody, while it is down.
+    /// The watches registered at this server. Empty while the server is down.
     pub watches: Watches,
 }
 
-/// (Trees are the same if what they have done is, and what it came to.)
+/// Compares trees by last zxid and digest, to avoid walking them.
 impl PartialEq for TreeView {
     fn eq(&self, other: &Self) -> bool {
         let of = |view: &Self| (view.tree.last(), view.tree.digest(), view.watches.len());
@@ -52,56 +51,55 @@ impl PartialEq for TreeView {
 
 impl Eq for TreeView {}
 
-/// A client of ZooKeeper.
+/// A ZooKeeper client.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ProgramView {
-    /// Its session, if it has one.
     pub session: Option<Session>,
-    /// How it stands to the servers.
     pub connection: Connection,
-    /// What it has asked for and has no answer to, in order.
+    /// The unanswered requests, in order.
     pub waiting: Vec<Text>,
-    /// What it watches, and of what kind.
+    /// The number of active watches.
     pub watches: usize,
-    /// The last lines of its console.
+    /// The last lines of the client's console.
     pub lines: QueueSync<Line>,
-    /// What it runs by itself, if anything.
+    /// The running recipe, if any.
     pub runs: Option<RunsView>,
 }
 
 /// A recipe that a client runs.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct RunsView {
-    /// Where its clients meet.
+    /// The znode through which the recipe's clients coordinate.
     pub path: Text,
-    /// It has what it wants: a lock, or that it leads.
+    /// Whether the client holds the lock or the leadership.
     pub holds: bool,
 }
 
-/// A lease, as a server has to do with it.
+/// A server's part in a lease.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LeaseView {
-    /// It leads, and a quorum has granted it: it answers reads from its own state.
+    /// The leader holds a lease from a quorum and answers reads locally.
     Held,
-    /// It leads, and has asked for one.
+    /// The leader has requested a lease.
     Asked,
-    /// It has granted one to the leader of this ballot, and promises nobody else anything; after a restart it does not know to whom.
+    /// The server has granted a lease to this ballot's leader and makes no promises to others. The ballot is `None`
+    /// after a restart.
     Granted(Option<Ballot>),
 }
 
-/// What the disk of a server holds under Zab, besides the log.
+/// The epochs on a Zab server's disk.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct EpochsView {
-    /// `acceptedEpoch`: it takes part in none below.
+    /// `acceptedEpoch`: the server rejects lower epochs.
     pub accepted: u32,
-    /// `currentEpoch`: the epoch of which its history is.
+    /// `currentEpoch`: the epoch of the last leader that the server synchronized with.
     pub current: u32,
-    /// The last transaction of its history.
+    /// The last logged transaction.
     pub last: Zxid,
 }
 
 impl ServerView {
-    /// The ballot that it leads, or wants to.
+    /// Returns the ballot that the server leads or is trying to lead.
     pub fn leads(&self) -> Option<Ballot> {
         match &self.role {
             Some(RoleView::Leader(ballot, _)) => Some(*ballot),
@@ -112,33 +110,31 @@ impl ServerView {
     }
 }
 
-/// What a server is besides an acceptor.
+/// A server's role. The first three variants belong to Multi-Paxos.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum RoleView {
-    /// It follows.
     Follower,
-    /// It wants to lead.
     Candidate(CandidateView),
-    /// It leads. So many commands wait for a slot.
+    /// The leader's ballot and the number of commands waiting for a slot.
     Leader(Ballot, usize),
-    /// Zab: it looks for a leader.
+    /// Zab: electing a leader.
     Looking(LookingView),
-    /// Zab: it follows a leader, or observes one.
+    /// Zab: following or observing a leader.
     Learning(LearningView),
-    /// Zab: it leads, or is to.
+    /// Zab: an established or prospective leader.
     Leading(LeadingView),
 }
 
 /// A server that wants to lead under Multi-Paxos.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct CandidateView {
-    /// Its ballot.
     pub ballot: Ballot,
-    /// Those that have promised.
+    /// The servers that have promised.
     pub promises: Vec<NodeId>,
-    /// How many of them count, and how many it needs: where who votes may change, of the first electorate of which it has too few.
+    /// The number of promises that count. If membership can change, this refers to the first voter set that lacks a
+    /// quorum.
     pub have: u8,
-    /// See `have`.
+    /// The quorum size of the voter set that `have` refers to.
     pub need: u8,
 }
 
@@ -147,136 +143,122 @@ pub struct CandidateView {
 pub struct LookingView {
     /// The round of the election.
     pub round: u32,
-    /// Its vote.
     pub vote: Ticket,
-    /// The voters of this round that vote so too, itself included.
+    /// The servers with the same vote in this round, including this one.
     pub agreeing: Vec<NodeId>,
-    /// It never votes: it observes.
+    /// Whether the server is a non-voting observer.
     pub observes: bool,
 }
 
 /// A server that follows a leader, or observes one.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LearningView {
-    /// Whom.
     pub leader: NodeId,
-    /// The leader's epoch, once it has been told.
+    /// The leader's epoch, once known.
     pub epoch: Option<u32>,
-    /// How far it has come.
     pub progress: Progress,
-    /// It only observes.
+    /// Whether the server is a non-voting observer.
     pub observes: bool,
 }
 
-/// A server that leads, or is to.
+/// An established or prospective Zab leader.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LeadingView {
-    /// Its epoch, as a ballot of its own, once there is one.
+    /// The epoch and the leader's ID, once the epoch is determined.
     pub ballot: Option<Ballot>,
-    /// How far it has come.
     pub stage: Stage,
-    /// The voters that it has for this stage, itself included.
+    /// The voters that support the leader in this stage, including the leader.
     pub with_it: Vec<NodeId>,
-    /// Those that follow and observe it, and how far each has come.
+    /// The progress of each follower and observer.
     pub learners: Vec<(NodeId, Learner)>,
-    /// How many transactions are broadcast and not committed.
+    /// The number of transactions proposed but not yet committed.
     pub outstanding: usize,
 }
 
-/// A client.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ClientView {
-    /// How many commands it has asked for.
+    /// The number of requests made.
     pub asked: u32,
-    /// What it waits for: its number of the command, and the command.
+    /// The sequence number and operation of the pending request.
     pub waits_for: Option<(u32, Value)>,
-    /// The server that it asks.
+    /// The server that receives the client's requests.
     pub server: Option<NodeId>,
-    /// It has asked before, and no answer came in time.
+    /// Whether the pending request has timed out and been retried.
     pub asks_again: bool,
-    /// What it is under ZooKeeper.
+    /// ZooKeeper only.
     pub program: Option<ProgramView>,
 }
 
-/// How many slots before the end of the log are looked at, at most.
+/// The maximum number of slots in a view, counted from the end of the log.
 pub(in crate::session) const SLOTS_SHOWN: Slot = 32;
 
-/// The first slot that is looked at of a log with this end: it moves on by several slots at a time, so that what shows the log seldom has to move what it shows.
+/// Returns the first visible slot of a log that ends at `end`. The window moves in steps, so that the display rarely
+/// shifts.
 pub(in crate::session) fn first_shown(end: Slot) -> Slot {
     const AT_A_TIME: Slot = 8;
     end.saturating_sub(SLOTS_SHOWN).next_multiple_of(AT_A_TIME)
 }
 
-/// The log, as the servers have it: of a long one, the last slots.
+/// The last slots of every server's log.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LogView {
     /// The first slot that is shown.
     pub from: Slot,
-    /// The slots from there on.
     pub slots: Vec<SlotView>,
 }
 
-/// A slot of the log.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SlotView {
-    /// What is chosen in it, by the ledger.
+    /// The chosen entry according to the ledger.
     pub chosen: Option<EntryView>,
-    /// What each server has there, in the order of their numbers.
+    /// One cell per server, in ID order.
     pub servers: Vec<CellView>,
 }
 
-/// An entry of the log.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum EntryView {
-    /// It fills a gap.
+    /// Fills a gap in the log.
     NoOp,
     /// A client's command.
     Command {
-        /// Who asked.
         client: NodeId,
-        /// The client's number of it.
+        /// The client's sequence number for the command.
         sequence: u32,
-        /// What is to be done.
         operation: Value,
     },
 }
 
-/// What a server has in a slot.
+/// The content of one slot at one server.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum CellView {
-    /// Nothing.
     Empty,
-    /// What it led to: it is in the server's snapshot.
+    /// The server's snapshot covers the slot.
     Snapshot,
     /// A vote; under Zab, a transaction on its disk.
     Vote {
-        /// The ballot in which it was cast; of a transaction, the epoch and its primary.
+        /// The vote's ballot. Under Zab, the epoch and its primary.
         ballot: Ballot,
-        /// Of a transaction, the how-manieth of its epoch it is.
+        /// Under Zab, the counter of the zxid.
         counter: Option<u32>,
-        /// For what.
         entry: EntryView,
-        /// The server knows it to be chosen, and has done it.
         applied: bool,
     },
-    /// A transaction in its log that is not on its disk yet.
+    /// A logged transaction that has not reached the disk yet.
     Late {
         /// The epoch and its primary.
         ballot: Ballot,
-        /// The how-manieth of its epoch it is.
+        /// The counter of the zxid.
         counter: Option<u32>,
-        /// What it does.
         entry: EntryView,
-        /// The server knows it to be committed, and has delivered it.
         applied: bool,
     },
-    /// Nothing, and by the ledger there once was this: it was cut off (TRUNC), lost with the disk, or, by mistake, never written.
+    /// An empty slot that once held this entry, according to the ledger. The entry was truncated, wiped or, through a
+    /// mistake, never written.
     Gone {
-        /// The ballot of the vote; of a transaction, the epoch and its primary.
+        /// The vote's ballot. Under Zab, the epoch and its primary.
         ballot: Ballot,
-        /// Of a transaction, the how-manieth of its epoch it is.
+        /// Under Zab, the counter of the zxid.
         counter: Option<u32>,
-        /// What it was.
         entry: EntryView,
     },
 }
