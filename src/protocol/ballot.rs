@@ -1,25 +1,24 @@
-//! Ballots: the numbers that order attempts.
+//! Ballot numbers, which order the attempts to choose a value.
 
 use super::{Canonical, NodeId, Projection};
 use std::fmt;
 
-/// A ballot, written `round.node`. Totally ordered, first by round, then by the node that owns it; no two nodes own the same
-/// ballot, so a ballot has one proposer (Paxos Made Simple, section 2.2: proposals have distinct numbers).
+/// A ballot, written `round.node`. Ballots are ordered by round, then by owner. Each ballot has exactly one owner, so
+/// proposals have distinct numbers (Paxos Made Simple, section 2.2).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Ballot {
-    /// The attempt, from 1.
+    /// The round number, starting at 1.
     pub round: u32,
-    /// The node that may use this ballot, and nobody else.
+    /// The only node that may propose in this ballot.
     pub node: NodeId,
 }
 
 impl Ballot {
-    /// The ballot of this round and owner.
     pub fn new(round: u32, node: NodeId) -> Self {
         Self { round, node }
     }
 
-    /// The ballot right below this one in a cluster of this size, or nothing below `1.n1`.
+    /// Returns the next lower ballot in a cluster of this size, or `None` for `1.n1`.
     pub fn below(self, node_count: u8) -> Option<Ballot> {
         match NodeId::new(self.node.number() - 1) {
             Some(node) => Some(Ballot::new(self.round, node)),

@@ -1,6 +1,6 @@
-//! What nodes take for granted, stated where it can be seen to be wrong.
+//! A helper for checking the invariants of a node.
 
-/// The first of these beliefs that is not true, if there is one.
-pub(super) fn doubt(beliefs: &[(bool, &'static str)]) -> Option<&'static str> {
-    beliefs.iter().find(|(is_true, _)| !is_true).map(|(_, belief)| *belief)
+/// Returns the description of the first violated invariant.
+pub(super) fn doubt(invariants: &[(bool, &'static str)]) -> Option<&'static str> {
+    invariants.iter().find(|(is_true, _)| !is_true).map(|(_, description)| *description)
 }

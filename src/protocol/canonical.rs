@@ -1,17 +1,18 @@
-//! The canonical projection: what of a state digests and draws are made from.
+//! A portable byte encoding of state, used as the input of digests and random draws.
 //!
-//! `derive(Hash)` differs between 32 and 64 bits and with every new field. A projection is written by hand, in fixed-width
-//! little-endian integers, collections in their sorted order behind their length. It never changes for a given version.
+//! `derive(Hash)` differs between 32-bit and 64-bit targets and changes with every new field. A projection uses
+//! fixed-width little-endian integers, and writes a collection as its length followed by its sorted items. The encoding
+//! never changes within a version.
 
 use siphasher::sip::SipHasher24;
 use std::hash::Hasher;
 
-/// A sequence of bytes that stands for a piece of state, the same on every machine.
+/// The encoding of a piece of state. The bytes are identical on every machine.
 #[derive(Clone, Default, Debug)]
 pub struct Projection(Vec<u8>);
 
-/// A thing that has a canonical projection. Two things of one type have the same projection only if they are equal, but for what is only
-/// noted to be judged, and decides nothing (see the [`Ledger`](crate::world::Ledger)).
+/// A type with a canonical projection. Values with the same projection are equal, except for data that only property
+/// checks read (see [`Ledger`](crate::world::Ledger)).
 pub trait Canonical {
     /// Appends the projection.
     fn project(&self, out: &mut Projection);
@@ -39,11 +40,11 @@ impl Projection {
         self.0.extend(text.as_bytes());
     }
 
-    /// Appends how many there are, then each.
-    pub fn all<T: Canonical>(&mut self, things: impl ExactSizeIterator<Item = T>) {
-        self.u32(u32::try_from(things.len()).unwrap_or(u32::MAX));
-        for thing in things {
-            thing.project(self);
+    /// Appends the number of items, then each item.
+    pub fn all<T: Canonical>(&mut self, items: impl ExactSizeIterator<Item = T>) {
+        self.u32(u32::try_from(items.len()).unwrap_or(u32::MAX));
+        for item in items {
+            item.project(self);
         }
     }
 
@@ -69,8 +70,8 @@ impl<T: Canonical + ?Sized> Canonical for &T {
 impl<T: Canonical> Canonical for Option<T> {
     fn project(&self, out: &mut Projection) {
         out.u8(u8::from(self.is_some()));
-        if let Some(thing) = self {
-            thing.project(out);
+        if let Some(item) = self {
+            item.project(out);
         }
     }
 }

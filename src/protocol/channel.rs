@@ -1,11 +1,12 @@
-//! How messages travel.
+//! Delivery guarantees of messages.
 
-/// How a message travels. What each of the two promises is told where networks are: in [`Network`](crate::world::Network) and
-/// [`Streams`](crate::world::Streams).
+/// The transport of a message. [`Network`](crate::world::Network) and [`Streams`](crate::world::Streams) describe the
+/// guarantees in detail.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Channel {
-    /// On its own: it may be lost, late, doubled, or overtaken.
+    /// The message may be lost, delayed, duplicated or reordered.
     Datagram,
-    /// On the connection between the two nodes: in order, each once. What is lost is a suffix, and the connection with it, which both ends notice.
+    /// The message uses the connection between the two nodes, which delivers in order and at most once. Losing a
+    /// message also loses all later ones and breaks the connection, which both ends notice.
     Stream,
 }

@@ -1,13 +1,13 @@
-//! Small sorted collections. Those of a cluster's state hold a few entries; kept in a vector, in order, they are quick to clone, compare and hash, and
-//! take a tenth of the code that a tree would take in WebAssembly.
+//! Small sorted collections. Most collections in a cluster state have only a few entries. Sorted vectors are fast to
+//! clone, compare and hash, and need a tenth of a tree's code in WebAssembly.
 
 use super::{Canonical, Projection};
 use litemap::LiteMap;
 
-/// A map in the order of its keys. Insertion and removal move what comes after.
+/// A map sorted by key. Insertion and removal take linear time.
 pub type Map<K, V> = LiteMap<K, V>;
 
-/// A set in order. Insertion and removal move what comes after.
+/// A sorted set. Insertion and removal take linear time.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Set<T>(Map<T, ()>);
 
@@ -18,43 +18,38 @@ impl<T> Default for Set<T> {
 }
 
 impl<T: Ord> Set<T> {
-    /// Puts it in; false if it was there already.
-    pub fn insert(&mut self, thing: T) -> bool {
-        self.0.insert(thing, ()).is_none()
+    /// Returns whether the item was newly inserted.
+    pub fn insert(&mut self, item: T) -> bool {
+        self.0.insert(item, ()).is_none()
     }
 
-    /// Takes it out; false if it was not there.
-    pub fn remove(&mut self, thing: &T) -> bool {
-        self.0.remove(thing).is_some()
+    /// Returns whether the item was present.
+    pub fn remove(&mut self, item: &T) -> bool {
+        self.0.remove(item).is_some()
     }
 
-    /// Is it there?
-    pub fn contains(&self, thing: &T) -> bool {
-        self.0.contains_key(thing)
+    pub fn contains(&self, item: &T) -> bool {
+        self.0.contains_key(item)
     }
 
-    /// How many there are.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Is there none?
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// The first.
     pub fn first(&self) -> Option<&T> {
-        self.0.first().map(|(thing, ())| thing)
+        self.0.first().map(|(item, ())| item)
     }
 
-    /// All of them, in order.
     pub fn iter(&self) -> SetIter<'_, T> {
-        self.0.as_slice().iter().map(|(thing, ())| thing)
+        self.0.as_slice().iter().map(|(item, ())| item)
     }
 }
 
-/// The things of a [`Set`], in order.
+/// An iterator over a [`Set`] in ascending order.
 pub type SetIter<'a, T> = std::iter::Map<std::slice::Iter<'a, (T, ())>, fn(&'a (T, ())) -> &'a T>;
 
 impl<'a, T: Ord> IntoIterator for &'a Set<T> {

@@ -1,45 +1,39 @@
-//! What a node wants done: an appendable list, in order.
+//! The effects that a node asks its driver to perform.
 
 use super::{NodeId, Protocol, Slot, Value};
 
-/// One thing that a node wants done. See the table in [`protocol`](super).
+/// One operation that the driver performs for a node. [`Protocol`] implementations have no other output.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Effect<P: Protocol> {
     /// Write to the disk.
     Persist(P::Write),
-    /// Send a message; to itself, it is handled at once.
+    /// Send a message. A node handles a message to itself immediately.
     Send {
-        /// The receiver.
         to: NodeId,
-        /// What it says.
         message: P::Message,
     },
-    /// Close the connection with another node: what was sent on it still arrives, and what is under way to this node is lost.
+    /// Close the connection to a peer. Outgoing messages still arrive; incoming messages are lost.
     Close {
-        /// The other end.
         peer: NodeId,
     },
-    /// Arm a timer (again, if it was armed).
+    /// Arm a timer, or restart it if it is already armed.
     SetTimer {
-        /// Which.
         timer: P::Timer,
-        /// The how-manieth attempt it belongs to, from 1: later attempts may wait longer.
+        /// The attempt number, starting at 1. Later attempts may wait longer.
         attempt: u32,
     },
     /// Disarm a timer.
     CancelTimer(P::Timer),
-    /// The node has learned what is chosen.
+    /// Report that the node has learned the chosen value of a slot.
     Decide {
-        /// In which slot.
         slot: Slot,
-        /// The value.
         value: Value,
     },
-    /// Why the node did what it did.
+    /// Report the reason for the node's behaviour.
     Explain(P::Reason),
 }
 
-/// The effects of one input, in the order in which they are to happen.
+/// The effects of one input, in execution order.
 #[derive(Clone, Debug)]
 pub struct Effects<P: Protocol>(Vec<Effect<P>>);
 
@@ -55,13 +49,12 @@ impl<P: Protocol> Effects<P> {
         self.0.push(Effect::Persist(write));
     }
 
-    /// Sends one message.
     pub fn send(&mut self, to: NodeId, message: P::Message) {
         self.0.push(Effect::Send { to, message });
     }
 
-    /// Sends to every node: to the sender itself first, then the others in order. Itself first, because handling its own
-    /// message may write to the disk, and that has to be there before anybody else hears of it.
+    /// Sends to the sender itself, then to all other nodes in order. The sender comes first because handling its own
+    /// message may write to the disk, and that write must finish before any other node sees the message.
     pub fn broadcast(&mut self, sender: NodeId, node_count: u8, message: &P::Message) {
         self.send(sender, message.clone());
         self.send_to_others(sender, node_count, message);
@@ -89,17 +82,16 @@ impl<P: Protocol> Effects<P> {
         self.0.push(Effect::CancelTimer(timer));
     }
 
-    /// Tells that the node knows what is chosen.
+    /// Reports that the node has learned the chosen value of a slot.
     pub fn decide(&mut self, slot: Slot, value: Value) {
         self.0.push(Effect::Decide { slot, value });
     }
 
-    /// Tells why.
+    /// Reports the reason for the node's behaviour.
     pub fn explain(&mut self, reason: P::Reason) {
         self.0.push(Effect::Explain(reason));
     }
 
-    /// The effects, in order.
     pub fn into_vec(self) -> Vec<Effect<P>> {
         self.0
     }

@@ -1,82 +1,82 @@
-//! What a person calls a message.
+//! The labels that identify messages in scenarios and on the page.
 
 use super::{Ballot, Canonical, Projection, ProtocolName, Slot};
 use std::fmt;
 
-/// The kinds of message, of all protocols.
+/// The message kinds of all protocols.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Kind {
     /// Phase 1a: a proposer asks for promises.
     Prepare,
     /// Phase 1b: an acceptor promises, and reports its vote.
     Promise,
-    /// An acceptor turns a ballot down and names the higher one that it promised.
+    /// An acceptor rejects a ballot and reports the higher ballot that it promised.
     Refuse,
     /// Phase 2a: a proposer asks for votes.
     Accept,
     /// Phase 2b: an acceptor's vote.
     Accepted,
-    /// A learner tells that a value is chosen.
+    /// A learner announces the chosen value.
     Chosen,
-    /// A leader tells that it still leads.
+    /// A leader announces that it is still leading.
     Heartbeat,
-    /// A server asks for what was chosen.
+    /// A server requests chosen entries that it lacks.
     Fetch,
     /// A snapshot for a server that lags too far behind.
     Install,
     /// A client's command.
     Request,
-    /// A client's answer.
+    /// The reply to a client.
     Reply,
     /// Election: a vote.
     Notification,
     /// Discovery: a learner tells its leader which epoch it has accepted.
     FollowerInfo,
-    /// Discovery: a leader tells its epoch.
+    /// Discovery: a leader announces its new epoch.
     LeaderInfo,
-    /// Discovery: a learner takes part in an epoch.
+    /// Discovery: a learner accepts the new epoch.
     AckEpoch,
-    /// Synchronization: what the learner lacks follows.
+    /// Synchronization: the learner's missing transactions follow.
     Diff,
-    /// Synchronization: the learner is to cut its log off.
+    /// Synchronization: the learner must truncate its log.
     Trunc,
-    /// Synchronization: a state for a learner that lags too far behind.
+    /// Synchronization: a snapshot for a learner that lags too far behind.
     Snap,
-    /// Synchronization: the learner has the history of the epoch.
+    /// Synchronization: the leader has sent the epoch's entire initial history.
     NewLeader,
-    /// A learner has it on its disk.
+    /// A learner confirms that it has persisted a proposal or the new history.
     Ack,
-    /// Synchronization, its end: the leader is established.
+    /// End of synchronization: the leader is established.
     UpToDate,
     /// A transaction is proposed.
     Proposal,
-    /// A quorum has a transaction.
+    /// A quorum has acknowledged a transaction.
     Commit,
     /// A committed transaction for an observer.
     Inform,
-    /// A leader or a learner tells that it is there.
+    /// A keep-alive message.
     Ping,
     /// A server grants a round of a leader's lease.
     Granted,
-    /// A client wants to be let in.
+    /// A client asks to open or resume a session.
     Connect,
-    /// A client is let in, or its session is over.
+    /// A server accepts a client, or reports that the session has expired.
     Connected,
-    /// What a client watches has changed.
+    /// A watch has fired.
     Event,
-    /// A server wants to know all that its leader has proposed, or does by then.
+    /// A server asks to catch up with the leader's proposals, or the leader confirms that it has.
     Sync,
-    /// Whether a session lives that has come to another server.
+    /// Checks that a session is still alive after its client moves to another server.
     Revalidate,
 }
 
 impl Kind {
-    /// Do nodes send such messages all the time, even when nothing happens?
+    /// Whether nodes send this kind periodically, even when the cluster is idle.
     pub(crate) fn is_keep_alive(self) -> bool {
         matches!(self, Kind::Heartbeat | Kind::Granted | Kind::Ping)
     }
 
-    /// Every kind of the Synod protocol, in the order in which a ballot meets them.
+    /// The kinds of the Synod protocol, in the order in which a ballot uses them.
     pub const SYNOD: [Kind; 6] =
         [Kind::Prepare, Kind::Promise, Kind::Refuse, Kind::Accept, Kind::Accepted, Kind::Chosen];
 
@@ -115,13 +115,13 @@ impl Kind {
         Kind::Reply,
     ];
 
-    /// Every kind of ZooKeeper: those of its broadcast, and those of its clients.
+    /// The kinds of ZooKeeper: Zab's kinds, followed by those for client sessions.
     pub const ZOOKEEPER: [Kind; 21] = {
         let mut all = [Kind::Connect; 21];
-        let mut place = 0;
-        while place < Self::ZAB.len() {
-            all[place] = Self::ZAB[place];
-            place += 1;
+        let mut index = 0;
+        while index < Self::ZAB.len() {
+            all[index] = Self::ZAB[index];
+            index += 1;
         }
         [all[17], all[18], all[19], all[20]] = [Kind::Connected, Kind::Event, Kind::Sync, Kind::Revalidate];
         all
@@ -137,7 +137,7 @@ impl Kind {
         }
     }
 
-    /// Its word in scenarios.
+    /// Returns the keyword used in scenarios.
     pub fn word(self) -> &'static str {
         match self {
             Kind::Prepare => "prepare",
@@ -174,12 +174,12 @@ impl Kind {
         }
     }
 
-    /// The kind that scenarios of a protocol call so.
+    /// Parses a scenario keyword of the given protocol.
     pub fn from_word(protocol: ProtocolName, word: &str) -> Option<Kind> {
         Self::of(protocol).iter().copied().find(|kind| kind.word() == word)
     }
 
-    /// Does it travel on a connection in this protocol?
+    /// Whether the protocol sends this kind over a connection.
     pub fn is_on_connection(self, protocol: ProtocolName) -> bool {
         match protocol {
             ProtocolName::Synod | ProtocolName::MultiPaxos => false,
@@ -188,12 +188,12 @@ impl Kind {
         }
     }
 
-    /// Does such a message always carry a value, or a command?
+    /// Whether this kind always carries a value or a command.
     pub fn carries_value(self) -> bool {
         matches!(self, Kind::Accept | Kind::Accepted | Kind::Chosen | Kind::Proposal | Kind::Inform)
     }
 
-    /// Is such a message about one slot, in a protocol that has many? (Or about one zxid: then its counter stands where slots do.)
+    /// Whether this kind refers to a single slot in a log protocol. In Zab, the zxid's counter serves as the slot.
     pub fn has_slot(self) -> bool {
         let of_log = matches!(self, Kind::Accept | Kind::Accepted);
         let of_zxid =
@@ -202,25 +202,24 @@ impl Kind {
     }
 }
 
-/// A message's kind, its ballot, and its slot if it is about one: with sender and receiver, what it is addressed by. Written `accept 2.n1`, or
-/// `accept 2.n1@5`.
+/// A message's kind, ballot and optional slot, written `accept 2.n1` or `accept 2.n1@5`. Scenarios identify a message
+/// by its sender, receiver and label.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Label {
-    /// What kind of message.
     pub kind: Kind,
-    /// The ballot it belongs to; for a refusal, the ballot refused. Of a client's command: its number, and the client.
+    /// The message's ballot. A refusal uses the refused ballot. A client command uses its sequence number and client.
     pub ballot: Ballot,
-    /// The slot of the log that it is about.
+    /// The log slot that the message refers to.
     pub slot: Option<Slot>,
 }
 
 impl Label {
-    /// Of a message that is about no slot, or about the only one.
+    /// Creates a label without a slot.
     pub fn of_ballot(kind: Kind, ballot: Ballot) -> Self {
         Self { kind, ballot, slot: None }
     }
 
-    /// All but its kind: `2.n1`, or `2.n1@5`.
+    /// Formats the ballot and slot, as in `2.n1` or `2.n1@5`.
     pub fn place(&self) -> String {
         self.slot.map_or_else(|| self.ballot.to_string(), |slot| format!("{}@{slot}", self.ballot))
     }
@@ -236,7 +235,7 @@ impl Canonical for Label {
     fn project(&self, out: &mut Projection) {
         out.text(self.kind.word());
         self.ballot.project(out);
-        // (Nothing where there is none, as before there were slots: what was ever drawn for a label stays.)
+        // A missing slot adds no bytes. A presence tag would change the random draws of existing scenarios.
         self.slot.iter().for_each(|slot| out.u64(*slot));
     }
 }

@@ -1,30 +1,31 @@
-//! Who votes in which slot of a log, where that may change: by a command in the log itself (L. Lamport, *Paxos Made Simple*, section 3: "the set of servers that execute instance
-//! i + alpha of the consensus algorithm \[is\] specified by the state after execution of the i-th state machine command").
+//! Membership changes. Commands in the log decide which servers vote in later slots (L. Lamport, *Paxos Made Simple*,
+//! section 3: "the set of servers that execute instance i + alpha of the consensus algorithm \[is\] specified by the
+//! state after execution of the i-th state machine command").
 
 use super::{Canonical, NodeId, Projection, Renamed, Renaming, Slot, Value};
 
-/// How who votes may change.
+/// The settings for membership changes.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Membership {
-    /// Who votes in a slot is settled by what stands in the slots that lie so many below it, and further below.
+    /// A change chosen in slot `i` takes effect in slot `i + alpha`.
     pub alpha: u8,
-    /// How many vote at the start: the first ones.
+    /// The number of initial voters, counted from `n1`.
     pub first: u8,
-    /// How many servers there are: nobody else can come to vote.
+    /// The total number of servers. Only these can become voters.
     pub servers: u8,
 }
 
-/// A change of who votes.
+/// A change to the set of voters.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Change {
-    /// `+n4`: it votes too.
+    /// `+n4`: adds a voter.
     Add(NodeId),
-    /// `-n2`: it votes no more.
+    /// `-n2`: removes a voter.
     Remove(NodeId),
 }
 
 impl Change {
-    /// What the operation changes, if it changes who votes.
+    /// Parses an operation. Returns `None` if it is not a membership change.
     pub fn of(operation: &Value) -> Option<Change> {
         let text = operation.as_str();
         let node = |name: &str| NodeId::new(name.strip_prefix('n')?.parse().ok()?);
@@ -34,53 +35,53 @@ impl Change {
         }
     }
 
-    /// The same of a client's command as the ledger has it: the operation, and behind it who asked for it.
+    /// Parses a command in the ledger's format, such as `+n4 #c1.7`.
     pub fn of_command(value: &Value) -> Option<Change> {
         let (operation, _) = value.as_str().rsplit_once(" #")?;
         Change::of(&Value::new(operation).ok()?)
     }
 }
 
-/// Who votes, as far as the log is known: from which slot on, and who, in order. Nothing where it never changes.
+/// The known voter sets, each with its first slot, in slot order. Empty if membership is fixed.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Electorates(Vec<(Slot, Vec<NodeId>)>);
 
 impl Electorates {
-    /// Those at the start.
+    /// Starts with the initial voters.
     pub fn first(membership: Membership) -> Self {
         Self(vec![(0, NodeId::all(membership.first).collect())])
     }
 
-    /// Is there nothing that could change?
+    /// Whether membership is fixed.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Who votes in the slot, as far as that is known.
+    /// Returns the voters of a slot, according to the changes known so far.
     pub fn of(&self, slot: Slot) -> &[NodeId] {
         let holding = self.0.iter().rev().find(|(from, _)| *from <= slot);
         holding.map_or(&[], |(_, members)| members)
     }
 
-    /// Do others vote from this slot on than before?
+    /// Whether a new voter set takes effect in this slot.
     pub fn change_at(&self, slot: Slot) -> bool {
         self.0.iter().skip(1).rev().any(|(from, _)| *from == slot)
     }
 
-    /// Every electorate of a slot from the first to the one before the second.
+    /// Returns the voter sets of the slots `from..end`.
     pub fn within(&self, from: Slot, end: Slot) -> impl Iterator<Item = &[NodeId]> {
         let ends = self.0.iter().skip(1).map(|(next, _)| *next).chain([Slot::MAX]);
         let held = self.0.iter().zip(ends).filter(move |((begin, _), until)| *begin < end && *until > from);
         held.map(|((_, members), _)| members.as_slice())
     }
 
-    /// All of them, with the slot from which each holds.
+    /// Returns each voter set with its first slot.
     pub fn iter(&self) -> impl Iterator<Item = (Slot, &[NodeId])> {
         self.0.iter().map(|(from, members)| (*from, members.as_slice()))
     }
 
-    /// What stands in this slot changes who votes, alpha slots further on. True if it does: who is added is a server and did not vote before, and somebody
-    /// always votes.
+    /// Applies the change chosen in `slot`, effective `alpha` slots later. Returns `false` and does nothing if the
+    /// change is redundant, adds an unknown server or removes the last voter.
     pub fn change(&mut self, slot: Slot, membership: Membership, change: Change) -> bool {
         let Some((_, members)) = self.0.last() else { return false };
         let mut members = members.clone();
@@ -111,7 +112,7 @@ impl Renamed for Electorates {
 }
 
 impl Canonical for Electorates {
-    /// (Nothing where it never changes, as before it could.)
+    /// Adds no bytes if membership is fixed, which keeps existing digests stable.
     fn project(&self, out: &mut Projection) {
         for (from, members) in &self.0 {
             out.u64(*from);
@@ -133,7 +134,7 @@ mod tests {
     }
 
     #[test]
-    fn an_operation_says_what_it_changes() {
+    fn parses_membership_changes() {
         assert_eq!((change("+n4"), change("-n2")), (Some(Change::Add(node(4))), Some(Change::Remove(node(2)))));
         for other in ["n4", "+4", "+n0", "+n100", "x=+n4", "+n4=1", "-"] {
             assert_eq!(change(other), None, "{other}");
@@ -142,13 +143,13 @@ mod tests {
         assert_eq!(Change::of_command(&command), Some(Change::Add(node(4))));
     }
 
-    /// The state after slot i says who votes in slot i + alpha.
+    /// The state after slot i determines the voters of slot i + alpha.
     #[test]
-    fn who_votes_is_settled_alpha_slots_before() {
+    fn a_change_takes_effect_alpha_slots_later() {
         let membership = Membership { alpha: 3, first: 3, servers: 4 };
         let mut electorates = Electorates::first(membership);
         assert!(electorates.change(2, membership, Change::Add(node(4))));
-        assert!(!electorates.change(3, membership, Change::Add(node(4))), "it votes already");
+        assert!(!electorates.change(3, membership, Change::Add(node(4))), "n4 is already a voter");
         assert!(electorates.change(4, membership, Change::Remove(node(1))));
         let numbers = |slot| electorates.of(slot).iter().map(|node| node.number()).collect::<Vec<_>>();
         assert_eq!((numbers(0), numbers(4)), (vec![1, 2, 3], vec![1, 2, 3]));
@@ -158,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn somebody_always_votes() {
+    fn the_last_voter_cannot_be_removed() {
         let membership = Membership { alpha: 1, first: 1, servers: 1 };
         let mut electorates = Electorates::first(membership);
         assert!(!electorates.change(0, membership, Change::Remove(node(1))));
@@ -166,7 +167,7 @@ mod tests {
     }
 
     #[test]
-    fn only_servers_come_to_vote() {
+    fn only_existing_servers_can_become_voters() {
         let membership = Membership { alpha: 1, first: 2, servers: 3 };
         let mut electorates = Electorates::first(membership);
         assert!(!electorates.change(0, membership, Change::Add(node(4))), "there is no n4");

@@ -1,25 +1,27 @@
-//! What one node does with one input. Pure: a protocol knows no clock, no network, no chance and no other node's state.
+//! The behaviour of a single node. A protocol is pure: it has no access to a clock, the network, randomness or another
+//! node's state.
 //!
 //! # The contract with the driver
 //!
-//! A driver (the [`World`](crate::world::World), on behalf of a scheduler, a hand, a replay or a search) does this, for ever:
+//! The driver is the [`World`](crate::world::World), or the model checker. It follows these rules:
 //!
-//! 1. It calls [`Protocol::boot`] when a node starts, with what the node's disk kept, or [`Protocol::handle`] with one
-//!    [`Input`]. Neither fails: a stale message is a normal outcome and is told as a [`Effect::Explain`].
-//! 2. It performs the [`Effects`] **in the order given**. A crash may cut them after any prefix; what was persisted
-//!    before the cut stays, what would have been sent after it never existed. So whoever promises, persists first.
-//! 3. A message to the node itself is handled at once, in its place in the order, and never enters the network.
-//! 4. A timer that was set is fired at some time after, unless it is cancelled or the node crashes. How long that takes
-//!    is the driver's affair: the node says only which timer and the how-manieth attempt it is.
+//! 1. It calls [`Protocol::boot`] with the disk contents when a node starts, and [`Protocol::handle`] for each
+//!    [`Input`]. Neither call can fail. A stale message is normal, and the node reports it with [`Effect::Explain`].
+//! 2. It performs the [`Effects`] **in order**. The node may crash after any prefix: earlier writes survive, and later
+//!    messages are never sent. A node must therefore persist a promise before sending it.
+//! 3. A node handles a message to itself immediately, before the remaining effects. The message never enters the
+//!    network.
+//! 4. An armed timer eventually fires, unless the node cancels it or crashes. The node supplies the timer and an
+//!    attempt number, and the driver chooses the delay.
 //!
-//! | effect | survives a crash | seen by others |
+//! | effect | survives a crash | visible to |
 //! | --- | --- | --- |
-//! | `Persist` | yes: folded into the disk by [`Protocol::fold`] | no |
-//! | `Send` | travels on | yes |
-//! | `Close` | a crash closes as well | in time: by [`Input::Closed`] |
-//! | `SetTimer`, `CancelTimer` | no | no |
-//! | `Decide` | no | told to the person and the properties |
-//! | `Explain` | no | told to the person |
+//! | `Persist` | yes, applied to the disk by [`Protocol::fold`] | the node only |
+//! | `Send` | yes, the message stays in flight | the receiver |
+//! | `Close` | yes, and a crash closes all connections | the peer, later, as [`Input::Closed`] |
+//! | `SetTimer`, `CancelTimer` | no | the node only |
+//! | `Decide` | no | the user and the property checks |
+//! | `Explain` | no | the user |
 
 mod ballot;
 mod beliefs;
@@ -68,10 +70,10 @@ pub use variant::{Variant, Variants};
 use std::fmt::Debug;
 use std::hash::Hash;
 
-/// Which decision of a sequence; single-decree protocols decide only slot 0.
+/// A position in the log. Single-decree protocols use only slot 0.
 pub type Slot = u64;
 
-/// An acceptor's acceptance of a value in a ballot: the one fact on which everything rests.
+/// An acceptor's vote for a value in a ballot.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Vote {
     /// The ballot in which the vote was cast.
@@ -87,142 +89,135 @@ impl Canonical for Vote {
     }
 }
 
-/// One thing that happens to a node.
+/// An input that a node handles.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Input<P: Protocol> {
     /// A message arrives.
     Deliver {
-        /// Who sent it.
         from: NodeId,
-        /// What it says.
         message: P::Message,
     },
-    /// A timer that this node set runs out.
+    /// One of the node's timers fires.
     Fire(P::Timer),
-    /// A client asks something of this node.
+    /// The user, or the scenario's load, submits a request to this node.
     Request(P::Request),
-    /// The connection with another node is gone, and with it whatever was sent on it and has not arrived. The next message to it opens a new one.
+    /// The connection to a peer has closed, and its undelivered messages are lost. The next message to the peer opens a
+    /// new connection.
     Closed {
-        /// The other end.
         peer: NodeId,
     },
 }
 
-/// What can be wrong with a state by itself.
+/// An inconsistency within one server's replicated state.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Flaw {
-    /// Of several things that were to be done at once, some were done, and others not.
+    /// An atomic group of operations was applied only in part.
     Torn,
-    /// A session is over, and something that belongs to it is there.
+    /// Data owned by a session still exists after the session has ended.
     Outlives,
 }
 
-/// What a client with a session was shown: an answer from a state, or an event.
+/// A reply or watch event that a client session received.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Shown {
-    /// The session.
     pub session: u64,
-    /// The last transaction that led to the state; or the one of which the event tells. An epoch, and a place in it.
+    /// The epoch and counter of a transaction. For a reply, this is the last transaction that the server had applied.
+    /// For a watch event, it is the transaction that triggered the watch.
     pub last: (u32, u32),
-    /// It is an event.
+    /// Whether this is a watch event rather than a reply.
     pub is_event: bool,
 }
 
-/// What an effect testifies to the ledger: facts about votes and transactions that stay true whatever a node forgets later.
+/// A fact that the ledger derives from an effect. The ledger keeps the fact even if the node later forgets it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Testimony {
-    /// The acceptor will take part in no ballot below this one.
+    /// The acceptor has promised to ignore all lower ballots.
     Promised(Ballot),
     /// The acceptor has voted.
     Voted(Slot, Vote),
-    /// This may be chosen: a client has asked for it, or the protocol itself may put it in.
+    /// The value is valid to choose, because a client requested it or the protocol may insert it.
     Asked(Value),
-    /// A primary broadcasts a transaction, having delivered so many.
+    /// A primary broadcasts a transaction.
     Broadcast {
-        /// The transaction.
         transaction: Transaction,
-        /// How many it has delivered.
+        /// The number of transactions that the primary has delivered.
         delivered: u64,
     },
-    /// A server has a transaction on its disk.
+    /// A server has persisted a transaction.
     Logged(Transaction),
-    /// A server has several on its disk at once.
+    /// A server has persisted several transactions in one write.
     LoggedAll(Vec<Transaction>),
     /// A server delivers a transaction.
     Delivered {
-        /// How many it has delivered before.
+        /// The slot of the transaction.
         place: u64,
-        /// The transaction.
         transaction: Transaction,
-        /// It did something: its command had not been done before.
+        /// Whether the server executed the command, rather than skipping it as a duplicate.
         done: bool,
-        /// A digest of the state that it led to.
+        /// A digest of the resulting state.
         state: u64,
-        /// What is wrong with that state by itself, whatever others have.
+        /// An inconsistency within the resulting state.
         flaw: Option<Flaw>,
     },
-    /// A client was shown something of the state.
+    /// A client session received a reply or a watch event.
     Shown(Shown),
-    /// A client has been told that its command is done.
+    /// A server has acknowledged a transaction to its client.
     Answered {
-        /// How many transactions come before that of its command.
+        /// The slot of the transaction.
         place: u64,
-        /// That transaction.
         transaction: Transaction,
     },
-    /// As [`Testimony::Asked`], of a command that only reads: what anybody was told until now its answer has to know.
+    /// Like [`Testimony::Asked`], for a read-only command. The reply must reflect everything acknowledged so far.
     AskedToRead(Value),
-    /// A client has been answered from a server's own state: a command that only reads.
+    /// A server has answered a read-only command from its local state.
     Read {
-        /// The command.
         value: Value,
-        /// How many entries have led to the state.
+        /// The number of entries that the server had applied.
         place: Slot,
     },
-    /// A client has been told that the command of this value is done, wherever in the log that is.
+    /// A server has acknowledged this command to its client. The ledger looks up the slot.
     Told(Value),
-    /// A server has taken over the state that the first so many entries led to.
+    /// A server has installed a snapshot.
     TookOver {
-        /// How many.
+        /// The number of entries that the snapshot covers.
         up_to: Slot,
         /// A digest of the state.
         state: u64,
     },
     /// A server is the primary of an epoch: a quorum has its history.
     Established {
-        /// The epoch.
         epoch: u32,
-        /// How many transactions the history has.
+        /// The number of transactions in the primary's history.
         history: u64,
     },
 }
 
-/// What a timer waits for; how long that takes is the driver's affair.
+/// The purpose of a timer, from which the driver derives its duration.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Wait {
-    /// For answers that should have come by then.
+    /// The deadline for replies.
     Timeout,
-    /// For others to get done first: randomized, and longer with each attempt.
+    /// A random delay that lets competitors finish. It grows with each attempt.
     BackOff,
-    /// For a leader to be heard: randomized, so that not all miss it at once.
+    /// The election timeout. It is random, so that servers rarely time out together.
     Election,
-    /// For the next time that a leader has to be heard: well within what others wait for it.
+    /// The interval between a leader's heartbeats, well below the election timeout.
     Heartbeat,
-    /// For as long as a leader counts on its lease: by clocks that go as wrong as they may, still less than it was granted for.
+    /// The time for which a leader relies on its lease. It ends before the grant, even at maximum clock drift.
     Lease,
-    /// For servers to have chosen a leader by then.
+    /// An initial delay that gives the servers time to elect a leader.
     Begin,
-    /// For a session of ZooKeeper to be heard of.
+    /// The ZooKeeper session timeout.
     Session,
-    /// For the next time that a client has to be heard: well within that.
+    /// The interval between a client's pings, well below the session timeout.
     SessionPing,
-    /// For a client's server to be heard: so that there is time left to find another.
+    /// The time that a client waits for a silent server. It leaves time to reach another server within the session.
     SessionSilence,
-    /// For work that takes so many ticks as it says.
+    /// Simulated work. The timer's `attempt` gives the duration in ticks.
     Work,
-    /// For a disk to write what it was given.
+    /// The latency of a disk write.
     Disk,
-    /// For as long as a server is bound by a lease that it has granted: by clocks that go alike longer than the leader counts on it.
+    /// The time for which a server honours a lease that it granted. It outlasts [`Wait::Lease`].
     Grant,
 }
 
@@ -235,60 +230,59 @@ pub struct Dialing {
     pub opens_session: bool,
 }
 
-/// A node, and what may still happen to it: what a search asks by whether a message matters.
+/// A node's state and the faults that it may still suffer. The search uses this to prune irrelevant messages.
 #[derive(Clone, Copy, Debug)]
 pub struct Outlook<'a, P: Protocol> {
-    /// Its disk.
     pub disk: &'a P::Durable,
-    /// Its memory, if it is up.
+    /// The node's memory, or `None` while it is down.
     pub node: Option<&'a P>,
-    /// It will begin no ballot again, on its own or asked.
+    /// Whether the node has started its last ballot.
     pub spent: bool,
-    /// It may crash.
+    /// Whether the node may still crash.
     pub may_crash: bool,
-    /// Its disk may be lost.
+    /// Whether the node may still lose its disk.
     pub may_be_wiped: bool,
 }
 
-/// A node's behaviour. See the module's page for the contract.
+/// A node's behaviour. The module documentation describes the contract with the driver.
 pub trait Protocol: Clone + Eq + Hash + Debug + Canonical + Renamed {
-    /// What every node knows from the start: the cluster's size, the quorums, the options.
+    /// The settings shared by all nodes, such as the cluster size and the quorums.
     type Config: Clone + Eq + Hash + Debug;
-    /// What nodes say to each other.
+    /// A message between nodes.
     type Message: Clone + Ord + Hash + Debug + Canonical + Renamed;
-    /// What a client may ask.
+    /// A request from outside the cluster.
     type Request: Clone + Ord + Hash + Debug;
     /// The timers that a node may set; each is armed at most once at a time.
     type Timer: Copy + Ord + Hash + Debug + Canonical;
-    /// What the disk holds; the default is a blank disk.
+    /// The disk contents. The default value is a blank disk.
     type Durable: Clone + Default + Eq + Hash + Debug + Canonical + Renamed;
-    /// One write to the disk, small whatever the disk holds already.
+    /// One write to the disk. Its size should not depend on how much the disk already holds.
     type Write: Clone + Eq + Debug;
-    /// Why a node did what it did, as data; the sentence is made in the interface.
+    /// An explanation of the node's behaviour. The user interface turns it into a sentence.
     type Reason: Clone + Eq + Debug;
 
-    /// A node starts, with what its disk kept (a blank disk on the first start).
+    /// Starts a node from its disk, which is blank on the first start.
     fn boot(id: NodeId, config: &Self::Config, disk: &Self::Durable, out: &mut Effects<Self>) -> Self;
 
-    /// The node handles one input and says what is to be done.
+    /// Handles one input and appends the resulting effects to `out`.
     fn handle(&mut self, config: &Self::Config, input: Input<Self>, out: &mut Effects<Self>);
 
-    /// What the node takes for granted of itself and is not true, if there is such a thing: whatever happened, only a mistake that is switched on may do that.
-    /// Asked after every step where assertions are on.
+    /// Returns the first violated invariant of this node. No fault may violate an invariant; only an enabled mistake
+    /// may. Builds with debug assertions call this after every step.
     fn doubt(&self, config: &Self::Config) -> Option<&'static str>;
 
-    /// What one write makes of the disk.
+    /// Applies a write to the disk.
     fn fold(disk: &mut Self::Durable, write: &Self::Write);
 
-    /// Does any message belong to a stream? Where none does, nobody looks for connections.
+    /// Whether any message uses a connection. If not, the drivers skip all connection handling.
     const STREAMS: bool = false;
 
-    /// How the message travels.
+    /// Returns the transport that the message uses.
     fn channel(_message: &Self::Message) -> Channel {
         Channel::Datagram
     }
 
-    /// Why what a person asks for means nothing, if it does: as the program that it is typed into would say it.
+    /// Returns an error message if the request is malformed, worded as the real system's client would word it.
     fn refuses(_request: &Self::Request) -> Option<String> {
         None
     }
@@ -303,27 +297,29 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Canonical + Renamed {
         None
     }
 
-    /// The message as somebody on the way could have altered it: with another value. Nothing, if it carries none.
+    /// Returns the message with a forged value, or `None` if it carries no value.
     fn altered(_message: &Self::Message) -> Option<Self::Message> {
         None
     }
 
-    /// What a person calls the message of this sender to this receiver: its kind and ballot, and the slot if it is about one.
+    /// Returns the label that identifies the message in scenarios and on the page.
     fn label(from: NodeId, to: NodeId, message: &Self::Message) -> Label;
 
-    /// What the timer waits for.
+    /// Returns the purpose of the timer, which determines its duration.
     fn wait(timer: Self::Timer) -> Wait;
 
-    /// Do timers of different nodes depend on each other, by clocks that go alike? Where none do, nobody looks.
+    /// Whether the protocol relies on bounded clock drift. If not, the drivers skip [`Protocol::may_run_out`].
     const CLOCKS: bool = false;
 
-    /// Does who holds a lease count on it for less than it was granted for, by as much as clocks may drift?
+    /// Whether a lease holder shortens its lease to allow for clock drift.
     fn has_lease_margin(_config: &Self::Config) -> bool {
         true
     }
 
-    /// May this timer of a node, which is armed, run out now, by clocks that go no more wrong than they may? What it depends on is other nodes that are up. Asked by a search, which knows no
-    /// time, and where a hand has it run out; in virtual time clocks say.
+    /// Whether an armed timer can fire now without exceeding the bound on clock drift. The callback returns the state
+    /// of any running node.
+    ///
+    /// The search and manual `fire` commands need this check because they ignore due times.
     fn may_run_out<'a>(
         _config: &Self::Config,
         _timer: (NodeId, Self::Timer),
@@ -335,26 +331,27 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Canonical + Renamed {
         true
     }
 
-    /// What the timer is called, if a node has several of which a person may mean one.
+    /// Returns the timer's name in scenarios, for protocols in which a node has several timers.
     fn timer_name(_timer: Self::Timer) -> Option<TimerName> {
         None
     }
 
-    /// What performing the effect testifies to the ledger, if anything. A vote counts from the first of its being written and its being sent.
+    /// Returns the fact that the ledger records for this effect. A vote counts as soon as it is either persisted or
+    /// sent.
     fn testimony(effect: &Effect<Self>) -> Option<Testimony>;
 
-    /// The ballot that the effect shows to be begun, if it does: what a search allows only so often.
+    /// Returns the ballot that this effect starts. The search limits the number of ballots per node.
     fn begun(effect: &Effect<Self>) -> Option<Ballot>;
 
-    /// The value that a client asks for: what may be chosen, if the protocol is valid. Nothing, if an effect testifies to it instead.
+    /// Returns the requested value, for the validity check. Returns `None` if a later effect reports the value instead.
     fn asked_value(request: &Self::Request) -> Option<Value>;
 
-    /// Forgets what can make no difference any more, neither to what others see nor to the ledger, whatever happens: a search then takes for one
-    /// what differs in nothing else. `spent`: the node will begin no ballot again.
+    /// Normalizes the node by clearing state that can never again affect other nodes or the ledger, so that the search
+    /// can merge equivalent states. `spent` means that the node has started its last ballot.
     fn settle(&mut self, _config: &Self::Config, _timers: &mut Set<Self::Timer>, _spent: bool) {}
 
-    /// Can this message make no difference any more, however late it comes and whatever happens until then? Asked by a search; no is
-    /// always right.
+    /// Whether the message is irrelevant in every possible future, so that the search can discard it. Returning `false`
+    /// is always safe.
     fn is_futile<'a>(
         _config: &Self::Config,
         _to: NodeId,
@@ -367,63 +364,67 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Canonical + Renamed {
         false
     }
 
-    /// Does the message do nothing but tell its receiver what others voted, or what is chosen, and does who has learned so do nothing for it but
-    /// less: no promise, no vote and no ballot that it would not do without? Asked by a search; no is always right.
+    /// Whether the message is only used for learning: it reports votes or a chosen value, and never enables a promise,
+    /// vote or ballot that would be impossible without it. The search can often skip such messages. Returning `false`
+    /// is always safe.
     fn only_teaches(_message: &Self::Message) -> bool {
         false
     }
 
-    /// Are nodes that no client asks alike: do they begin no ballot of their own, and does every node do the same whatever they are called?
-    /// Crashes are not the question; but a node may crash, or lose its disk, between two ballots that it begins, or not. Asked by a
-    /// search; no is always right.
+    /// Whether nodes that receive no requests are interchangeable: they start no ballots, and no node's behaviour
+    /// depends on their ids. This enables symmetry reduction in the search. Returning `false` is always safe.
+    ///
+    /// The flags say whether a node may crash, or lose its disk, between two of its ballots. The search itself accounts
+    /// for a crash in the middle of a broadcast.
     fn are_alike(_config: &Self::Config, _crashes_between: bool, _wipes_between: bool) -> bool {
         false
     }
 
-    /// How many nodes the cluster has; they are numbered from 1.
+    /// Returns the number of nodes, excluding clients. Nodes are numbered from 1.
     fn node_count(config: &Self::Config) -> u8;
 
-    /// How many clients it has, who are nodes as well and are numbered from 1 again.
+    /// Returns the number of clients. Clients run like nodes and are numbered separately, from 1.
     fn client_count(_config: &Self::Config) -> u8 {
         0
     }
 
-    /// May a person ask this node for something? Where there are clients, they are asked.
+    /// Whether the user may submit a request to this node. In a cluster with clients, only clients accept requests.
     fn may_be_asked(config: &Self::Config, node: NodeId) -> bool {
         node.is_client() == (Self::client_count(config) > 0)
     }
 
-    /// Is it a client that waits for nothing, and so can ask for the next thing?
+    /// Whether this node is a client that is ready for its next request.
     fn is_idle_client(&self) -> bool {
         false
     }
 
-    /// What a client asks for by itself, where a scenario has a load: about one of a few things, by number; `fresh`, if it has not asked about that one before.
+    /// Generates a client's next request for a scenario with a load. `about` is the index of the key, `fresh` marks the
+    /// client's first use of that key, and `asked` is the request number, starting at 1.
     fn demand(_client: NodeId, about: u32, _fresh: bool, asked: u32) -> String {
         format!("k{about}={asked}")
     }
 
-    /// How many acceptors each phase needs.
+    /// Returns the quorum sizes of both phases.
     fn quorums(config: &Self::Config) -> Quorums {
         Quorums::majorities(Self::acceptor_count(config))
     }
 
-    /// If the effect shows that the node comes to lead a log: how many entries of it, from the first on, it knows then.
+    /// If this effect makes the node a leader, returns the length of the log prefix that the node knows.
     fn leads_with(_effect: &Effect<Self>) -> Option<Slot> {
         None
     }
 
-    /// Does the disk hold what stands at this place of a log, by itself or in a snapshot?
-    fn has_entry(_disk: &Self::Durable, _place: Slot) -> bool {
+    /// Whether the disk holds the entry of this slot, either in the log or in a snapshot.
+    fn has_entry(_disk: &Self::Durable, _slot: Slot) -> bool {
         false
     }
 
-    /// How who votes may change, if it may.
+    /// Returns the settings for membership changes, or `None` if membership is fixed.
     fn membership(_config: &Self::Config) -> Option<Membership> {
         None
     }
 
-    /// How many of them vote: the first ones; or may come to vote.
+    /// Returns the number of nodes, counted from `n1`, that vote or may become voters.
     fn acceptor_count(config: &Self::Config) -> u8 {
         Self::node_count(config)
     }

@@ -1,27 +1,25 @@
-//! The protocols that there are.
+//! The supported protocols.
 
 use super::{MAX_VALUE_CHARS, Variant};
 
-/// A protocol.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum ProtocolName {
     /// Single-decree Paxos: one value is chosen, once.
     #[default]
     Synod,
-    /// One value after the other: a log of commands, under a leader.
+    /// Multi-Paxos: a leader replicates a log of commands.
     MultiPaxos,
-    /// A log of transactions that a primary broadcasts, as ZooKeeper's servers agree on them.
+    /// Zab, ZooKeeper's atomic broadcast: a primary replicates a log of transactions.
     Zab,
-    /// ZooKeeper itself, over that.
+    /// The ZooKeeper service on top of Zab.
     ZooKeeper,
 }
 
 impl ProtocolName {
-    /// All of them.
     pub const ALL: [ProtocolName; 4] =
         [ProtocolName::Synod, ProtocolName::MultiPaxos, ProtocolName::Zab, ProtocolName::ZooKeeper];
 
-    /// Its word in scenarios.
+    /// Returns the keyword used in scenarios.
     pub fn word(self) -> &'static str {
         match self {
             ProtocolName::Synod => "synod",
@@ -31,12 +29,12 @@ impl ProtocolName {
         }
     }
 
-    /// The protocol that scenarios call so.
+    /// Parses a scenario keyword.
     pub fn from_word(word: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|name| name.word() == word)
     }
 
-    /// Does it keep a log of what its clients ask for?
+    /// Whether the protocol replicates a log of client commands.
     pub fn keeps_log(self) -> bool {
         match self {
             ProtocolName::Synod => false,
@@ -44,7 +42,8 @@ impl ProtocolName {
         }
     }
 
-    /// How many characters a client may ask for something in: on messages it has to be readable, but for ZooKeeper's, whose commands have data.
+    /// Returns the maximum length of a request in characters. Requests must fit on a drawn message, except for
+    /// ZooKeeper commands, which carry data.
     pub fn longest_value(self) -> usize {
         match self {
             ProtocolName::Synod | ProtocolName::MultiPaxos | ProtocolName::Zab => MAX_VALUE_CHARS,
@@ -52,7 +51,7 @@ impl ProtocolName {
         }
     }
 
-    /// Is what its clients ask for a small store's? Then the same lines mean the same under another such protocol.
+    /// Whether clients use the key-value store. A request means the same in all such protocols.
     pub fn keeps_store(self) -> bool {
         match self {
             ProtocolName::Synod | ProtocolName::ZooKeeper => false,
@@ -60,7 +59,7 @@ impl ProtocolName {
         }
     }
 
-    /// Does a primary broadcast in epochs, on connections that may break? Otherwise there are ballots, and nodes vote.
+    /// Whether the protocol uses primaries, epochs and connections, rather than ballots and votes.
     pub fn broadcasts(self) -> bool {
         match self {
             ProtocolName::Synod | ProtocolName::MultiPaxos => false,
@@ -68,7 +67,7 @@ impl ProtocolName {
         }
     }
 
-    /// Does it make this mistake, if that is switched on?
+    /// Whether the protocol implements this mistake.
     pub fn makes(self, variant: Variant) -> bool {
         match self {
             ProtocolName::Synod => Variant::SYNOD.contains(&variant),

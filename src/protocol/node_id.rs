@@ -1,18 +1,18 @@
-//! The name of a node.
+//! Identifiers of nodes and clients.
 
 use super::{Canonical, Projection};
 use std::fmt;
 
-/// The largest cluster that runs.
+/// The maximum number of nodes in a cluster.
 pub const MAX_NODES: u8 = 99;
 
-/// The most clients that a cluster may have.
+/// The maximum number of clients in a cluster.
 pub const MAX_CLIENTS: u8 = 20;
 
-/// What is added to a client's number, so that clients come behind all nodes.
+/// The offset added to a client's number, so that clients sort after all nodes.
 const CLIENTS: u8 = 100;
 
-/// The name of a node, written `n1` to `n99`, or of a client of the cluster, written `c1` to `c20`. Clients come behind nodes.
+/// Identifies a node (`n1` to `n99`) or a client (`c1` to `c20`). Clients sort after nodes.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct NodeId(u8);
 
@@ -30,22 +30,22 @@ impl NodeId {
         (1..=MAX_CLIENTS).contains(&number).then(|| Self(CLIENTS + number))
     }
 
-    /// Is it a client's?
     pub fn is_client(self) -> bool {
         self.0 > CLIENTS
     }
 
-    /// The number in its name, from 1.
+    /// Returns the number in the name, such as 3 for both `n3` and `c3`.
     pub fn number(self) -> u8 {
         if self.is_client() { self.0 - CLIENTS } else { self.0 }
     }
 
-    /// Its place in a list of all nodes, or of all clients, from 0.
+    /// Returns the zero-based index among the nodes, or among the clients.
     pub fn index(self) -> usize {
         usize::from(self.number()) - 1
     }
 
-    /// Its place in a list of so many nodes with the clients behind them, from 0. (Behind the end, if there is no such node.)
+    /// Returns the index in a list of `node_count` nodes followed by the clients. The index of an unknown node is out
+    /// of range.
     pub fn place(self, node_count: u8) -> usize {
         match (self.is_client(), self.index()) {
             (true, index) => usize::from(node_count) + index,
@@ -54,7 +54,7 @@ impl NodeId {
         }
     }
 
-    /// The node or client of this place.
+    /// The inverse of [`NodeId::place`].
     pub fn at_place(place: u8, node_count: u8) -> Option<Self> {
         match place.checked_sub(node_count) {
             Some(client) => Self::client(client.checked_add(1)?),
@@ -62,18 +62,18 @@ impl NodeId {
         }
     }
 
-    /// Every node of a cluster of this size, in the order of their numbers.
+    /// Returns the first `node_count` nodes, in order.
     pub fn all(node_count: u8) -> impl Iterator<Item = NodeId> + Clone {
         (1..=node_count.min(MAX_NODES)).map(NodeId)
     }
 
-    /// Every client of a cluster with so many, in the order of their numbers.
+    /// Returns the first `client_count` clients, in order.
     pub fn clients(client_count: u8) -> impl Iterator<Item = NodeId> + Clone {
         (1..=client_count.min(MAX_CLIENTS)).map(|number| NodeId(CLIENTS + number))
     }
 }
 
-/// How many nodes a cluster has, and how many clients.
+/// The numbers of nodes and clients in a cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Roster {
     /// Nodes, from `n1` on.
@@ -83,7 +83,7 @@ pub struct Roster {
 }
 
 impl Roster {
-    /// Is there such a node or client?
+    /// Whether the cluster has this node or client.
     pub fn has(self, id: NodeId) -> bool {
         id.number() <= if id.is_client() { self.clients } else { self.nodes }
     }

@@ -1,17 +1,18 @@
-//! Quorums: how many are enough.
+//! Quorum sizes.
 
-/// The smallest number of `node_count` nodes of which any two sets must share a node: floor(n/2) + 1.
+/// Returns floor(n/2) + 1, the smallest size at which any two sets of nodes intersect.
 pub fn majority(node_count: u8) -> u8 {
     node_count / 2 + 1
 }
 
-/// Half of `node_count` nodes, rounded up: what is too few where the number is even (see [`Variant::HalfQuorum`](super::Variant::HalfQuorum)).
+/// Returns ceil(n/2). This is too small for a quorum if n is even (see
+/// [`Variant::HalfQuorum`](super::Variant::HalfQuorum)).
 pub fn half(node_count: u8) -> u8 {
     node_count.div_ceil(2)
 }
 
-/// How many acceptors each phase needs. Safe when every phase-1 quorum meets every phase-2 quorum, that is when
-/// `phase1 + phase2 > n` (Flexible Paxos, section 3).
+/// The number of acceptors that each phase needs. The sizes are safe if every phase-1 quorum intersects every phase-2
+/// quorum, that is, if `phase1 + phase2 > n` (Flexible Paxos, section 3).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Quorums {
     /// Promises needed before a value may be proposed.
@@ -33,7 +34,7 @@ impl Quorums {
         Self { phase1: enough, phase2: enough }
     }
 
-    /// Does every phase-1 quorum share an acceptor with every phase-2 quorum?
+    /// Whether every phase-1 quorum intersects every phase-2 quorum.
     pub fn meet(self, node_count: u8) -> bool {
         u16::from(self.phase1) + u16::from(self.phase2) > u16::from(node_count)
     }
@@ -43,7 +44,7 @@ impl Quorums {
 mod tests {
     use super::{Quorums, half, majority};
 
-    /// Each row: nodes, majority, what it shows.
+    /// The cluster size, its majority, and the point of the case.
     const TABLE: [(u8, u8, &str); 8] = [
         (4, 3, "an even cluster: two of four are only half, and the other half could choose something else"),
         (1, 1, "a cluster of one decides alone"),
@@ -59,13 +60,13 @@ mod tests {
     fn majorities() {
         for (nodes, expected, shows) in TABLE {
             assert_eq!(majority(nodes), expected, "{nodes} nodes: {shows}");
-            assert!(2 * u32::from(majority(nodes)) > u32::from(nodes), "two majorities of {nodes} must meet");
+            assert!(2 * u32::from(majority(nodes)) > u32::from(nodes), "two majorities of {nodes} must intersect");
             assert!(2 * u32::from(majority(nodes) - 1) <= u32::from(nodes), "the majority of {nodes} is the smallest");
         }
     }
 
     #[test]
-    fn halves_meet_only_where_the_number_is_odd() {
+    fn halves_intersect_only_in_odd_clusters() {
         for nodes in 1..=99 {
             assert!(Quorums::majorities(nodes).meet(nodes));
             assert_eq!(Quorums::halves(nodes).meet(nodes), nodes % 2 == 1, "{nodes} nodes");
@@ -74,7 +75,7 @@ mod tests {
     }
 
     #[test]
-    fn flexible_quorums_meet_when_they_are_more_than_all_together() {
+    fn flexible_quorums_intersect_if_their_sum_exceeds_the_cluster_size() {
         for (phase1, phase2, meet) in [(4, 2, true), (2, 4, true), (1, 5, true), (2, 3, false), (1, 1, false)] {
             assert_eq!(Quorums { phase1, phase2 }.meet(5), meet, "{phase1} and {phase2} of 5");
         }

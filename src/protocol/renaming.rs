@@ -1,8 +1,8 @@
-//! The same, with other names: what a search needs to see that two states differ in nothing but who did it, or in which round.
+//! Relabeling of states. The checker uses it to recognize states that differ only in node ids or round numbers.
 
 use super::{Ballot, Map, NodeId, Set, Vote};
 
-/// Other names for nodes, and other rounds for ballots.
+/// A permutation of node ids, or a shift of ballot rounds.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Renaming {
     names: Vec<NodeId>,
@@ -11,39 +11,39 @@ pub struct Renaming {
 }
 
 impl Renaming {
-    /// Each node gets the name that stands in its place. Ballots keep theirs: who owns one is what orders them, so that only nodes which
-    /// own none can be taken for one another.
+    /// Maps the node with index `i` to `names[i]`. Ballots stay unchanged because their owners determine their order,
+    /// so only nodes that own no ballot may be permuted.
     pub fn of_nodes(names: Vec<NodeId>) -> Self {
         Self { names, rounds_later: 0, counts_attempts: true }
     }
 
-    /// Every ballot becomes that of so many rounds later; nodes keep their names. How often a node has tried is forgotten: it only tells the
-    /// driver how long to wait.
+    /// Adds `rounds_later` to the round of every ballot. Attempt counters are reset, since they only affect timer
+    /// durations.
     pub fn of_rounds(node_count: u8, rounds_later: u32) -> Self {
         Self { names: NodeId::all(node_count).collect(), rounds_later, counts_attempts: false }
     }
 
-    /// The round that becomes of this one; 0 is none, and stays it.
+    /// Maps a round. Round 0 means "no round" and stays 0.
     pub fn round(&self, round: u32) -> u32 {
         if round == 0 { 0 } else { round + self.rounds_later }
     }
 
-    /// What becomes of a number of attempts.
+    /// Maps an attempt counter.
     pub fn attempts(&self, attempts: u32) -> u32 {
         if self.counts_attempts { attempts } else { 0 }
     }
 }
 
-/// A thing in which nodes and ballots are named.
+/// A type that contains node ids or ballots.
 pub trait Renamed {
-    /// The same with other names.
+    /// Returns a copy with all node ids and ballots relabeled.
     #[must_use]
     fn renamed(&self, renaming: &Renaming) -> Self;
 }
 
 impl Renamed for NodeId {
     fn renamed(&self, renaming: &Renaming) -> Self {
-        // (Clients keep their names.)
+        // Clients keep their ids.
         let name = renaming.names.get(self.index()).filter(|_| !self.is_client());
         name.copied().unwrap_or(*self)
     }
@@ -63,15 +63,15 @@ impl Renamed for Vote {
 
 impl<T: Renamed> Renamed for Option<T> {
     fn renamed(&self, renaming: &Renaming) -> Self {
-        self.as_ref().map(|thing| thing.renamed(renaming))
+        self.as_ref().map(|item| item.renamed(renaming))
     }
 }
 
 impl<T: Renamed + Ord> Renamed for Set<T> {
     fn renamed(&self, renaming: &Renaming) -> Self {
         let mut set = Self::default();
-        for thing in self {
-            set.insert(thing.renamed(renaming));
+        for item in self {
+            set.insert(item.renamed(renaming));
         }
         set
     }
@@ -84,7 +84,6 @@ impl<K: Renamed + Ord, V: Renamed> Renamed for Map<K, V> {
 }
 
 impl Renamed for u8 {
-    /// A number names nobody.
     fn renamed(&self, _: &Renaming) -> Self {
         *self
     }
@@ -94,7 +93,6 @@ impl Renamed for u8 {
 mod tests {
     use super::*;
 
-    /// Whatever nodes are called, clients keep their names.
     #[test]
     fn clients_keep_their_names() {
         let swapped = Renaming::of_nodes([2, 1].map(|number| NodeId::new(number).expect("a node")).to_vec());

@@ -1,46 +1,46 @@
-//! What timers are called where a node has several.
+//! Timer names, for protocols in which a node has several timers.
 
 use super::{NodeId, ProtocolName};
 use std::fmt;
 
-/// A timer, as a person names it.
+/// The name of a timer in scenarios.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum TimerName {
-    /// `election`: no leader was heard.
+    /// `election`: the server has not heard from a leader.
     Election,
-    /// `heartbeat`: time to be heard.
+    /// `heartbeat`: the next heartbeat is due.
     Heartbeat,
-    /// `odd-lease`: a round of a lease with an odd number. (Two rounds may be under way.)
+    /// `odd-lease`: an odd-numbered lease round expires. Two rounds may overlap.
     OddLease,
-    /// `even-lease`: one with an even number.
+    /// `even-lease`: an even-numbered lease round expires.
     EvenLease,
-    /// `grant`: what was granted.
+    /// `grant`: a lease that the server granted expires.
     Grant,
-    /// `notify`: time to tell its vote again.
+    /// `notify`: the server resends its election vote.
     Notify,
-    /// `finalize`: no better vote has come.
+    /// `finalize`: the server stops waiting for a better election vote.
     Finalize,
-    /// `ping`: time to be heard.
+    /// `ping`: the next ping is due.
     Ping,
-    /// `quorum`: time to look whether a quorum is there.
+    /// `quorum`: the leader checks that it has a quorum.
     Quorum,
-    /// `disk`: the disk has written what it was given.
+    /// `disk`: a disk write completes.
     Disk,
-    /// `silence`: a client has heard nothing of its server for too long.
+    /// `silence`: a client has not heard from its server for too long.
     Silence,
     /// `naming n3`: the oracle names this leader.
     Naming(NodeId),
-    /// `session c1`: nothing was heard of this client's session.
+    /// `session c1`: this client's session times out.
     Session(NodeId),
 }
 
 impl TimerName {
-    /// The word of one that names a leader.
+    /// The keyword of [`TimerName::Naming`].
     pub const NAMING: &'static str = "naming";
-    /// The word of one that waits for a client.
+    /// The keyword of [`TimerName::Session`].
     pub const SESSION: &'static str = "session";
 
-    /// The timers of a protocol that are named by their word alone.
+    /// Returns the protocol's timers whose names take no argument.
     fn alone(protocol: ProtocolName) -> &'static [TimerName] {
         use TimerName::{
             Disk, Election, EvenLease, Finalize, Grant, Heartbeat, Notify, OddLease, Ping, Quorum, Silence,
@@ -53,7 +53,6 @@ impl TimerName {
         }
     }
 
-    /// Its word.
     fn word(self) -> &'static str {
         match self {
             TimerName::Election => "election",
@@ -72,14 +71,14 @@ impl TimerName {
         }
     }
 
-    /// The words that a protocol has for its timers.
+    /// Returns the protocol's timer keywords.
     pub fn words(protocol: ProtocolName) -> Vec<&'static str> {
         let naming = protocol.broadcasts().then_some(Self::NAMING);
         let session = (protocol == ProtocolName::ZooKeeper).then_some(Self::SESSION);
         Self::alone(protocol).iter().map(|name| name.word()).chain(naming).chain(session).collect()
     }
 
-    /// The timer that the protocol calls by this word, if that is all of its name.
+    /// Parses the name of a timer that takes no argument.
     pub fn from_word(protocol: ProtocolName, word: &str) -> Option<Self> {
         Self::alone(protocol).iter().copied().find(|name| name.word() == word)
     }
@@ -100,7 +99,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_is_called_by_its_word() {
+    fn timer_keywords_round_trip() {
         for (protocol, count) in [(ProtocolName::Synod, 0), (ProtocolName::MultiPaxos, 5), (ProtocolName::Zab, 6)] {
             let words = TimerName::words(protocol);
             assert_eq!(words.len(), count);
@@ -110,7 +109,7 @@ mod tests {
             }
         }
         assert_eq!(TimerName::from_word(ProtocolName::MultiPaxos, "ping"), None);
-        assert_eq!(TimerName::from_word(ProtocolName::Zab, TimerName::NAMING), None, "it names somebody");
+        assert_eq!(TimerName::from_word(ProtocolName::Zab, TimerName::NAMING), None, "needs an argument");
         assert_eq!(TimerName::Naming(NodeId::FIRST).to_string(), "naming n1");
     }
 }

@@ -1,21 +1,21 @@
-//! What a primary broadcasts, as the ledger has it.
+//! Transactions as the ledger records them.
 
 use super::Value;
 use std::fmt;
 
-/// A transaction of a primary-backup protocol: two are the same only if all of this is.
+/// A transaction of a primary-backup protocol. Its identity includes the value as well as the epoch and counter.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Transaction {
     /// The epoch of the primary that broadcast it.
     pub epoch: u32,
-    /// The how-manieth of that epoch it is, from 1.
+    /// The sequence number within the epoch, starting at 1.
     pub counter: u32,
-    /// What it says.
+    /// The command.
     pub value: Value,
 }
 
 impl Transaction {
-    /// What stands in a slot of a log that no primary broadcasts: it is of no epoch.
+    /// Wraps a log entry of a protocol without primaries. The epoch and counter are 0.
     pub fn in_slot(value: Value) -> Self {
         Self { epoch: 0, counter: 0, value }
     }

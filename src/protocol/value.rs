@@ -1,29 +1,28 @@
-//! Values: what clients want chosen.
+//! The values that clients propose.
 
 use super::{Canonical, Projection};
 use std::fmt;
 use std::sync::Arc;
 
-/// The longest value, in characters: it has to be readable on a message.
+/// The maximum length of a value in characters. A value must fit on a drawn message.
 pub const MAX_VALUE_CHARS: usize = 40;
 
 /// A value that a client may propose: some short text. Cheap to clone.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Value(Arc<str>);
 
-/// Why a text is no value.
+/// The reason why a text is not a valid value.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ValueError {
-    /// Nothing was given.
     Empty,
-    /// More characters than this.
+    /// The text exceeds this number of characters.
     TooLong(usize),
-    /// A control character, at this place (counted in characters from 0).
+    /// The text has a control character at this zero-based character index.
     Control(usize),
 }
 
 impl Value {
-    /// What who alters a message puts in.
+    /// The value that the `alter` command puts into a message.
     pub const FORGED: &str = "forged";
 
     /// The value of this text.
@@ -34,16 +33,16 @@ impl Value {
         Self::up_to(MAX_VALUE_CHARS, text)
     }
 
-    /// The same, where a text may have so many characters.
+    /// Like [`Value::new`], with a custom length limit.
     ///
     /// # Errors
-    /// The text is empty, longer than that, or holds a control character.
-    pub fn up_to(most: usize, text: &str) -> Result<Self, ValueError> {
+    /// The text is empty, longer than `max_chars`, or contains a control character.
+    pub fn up_to(max_chars: usize, text: &str) -> Result<Self, ValueError> {
         if text.is_empty() {
             return Err(ValueError::Empty);
         }
-        if text.chars().nth(most).is_some() {
-            return Err(ValueError::TooLong(most));
+        if text.chars().nth(max_chars).is_some() {
+            return Err(ValueError::TooLong(max_chars));
         }
         match text.chars().position(char::is_control) {
             Some(at) => Err(ValueError::Control(at)),
@@ -51,12 +50,11 @@ impl Value {
         }
     }
 
-    /// A text made of a value and numbers, which may be longer than what clients may ask for.
+    /// Wraps generated text without validation. The text may exceed the length limit for requests.
     pub(crate) fn of_parts(text: &str) -> Self {
         Self(text.into())
     }
 
-    /// Its text.
     pub fn as_str(&self) -> &str {
         &self.0
     }

@@ -1,123 +1,131 @@
-//! The bug lab's switches: mistakes that implementations and texts made, each of which the protocol really makes when it is switched on.
+//! The mistakes of the bug lab. Many come from real implementations and articles. Enabling a mistake changes the
+//! protocol's actual behaviour.
 
 use std::fmt;
 
-/// A mistake. Each says who made it; whether it does any harm is for the properties, and for the checker, to tell.
+/// A mistake that the user can enable. The property checks show whether it causes harm in a given run.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Variant {
-    /// Half of the acceptors, ceil(n/2), are enough for a quorum of either phase. A published article counts so,
-    /// and student solutions that ask `acks * 2 >= n - 1`. With an odd number of nodes it is a majority, and no mistake.
+    /// Both phases accept ceil(n/2) acceptors as a quorum. A published article does this, as do student solutions that
+    /// test `acks * 2 >= n - 1`. It is harmless if n is odd.
     HalfQuorum,
-    /// A promise is not written to the disk. Replicas that answer before, or without, a sync: in efficient/epaxos (issue 28) writing was an
-    /// option.
+    /// An acceptor does not persist its promise, like a replica that replies without syncing. Persistence was optional
+    /// in efficient/epaxos (issue 28).
     LosePromise,
-    /// A vote is not written to the disk (that it raises the promise still is). Replicas that came back with less than they had
-    /// said, such as with a disk that was replaced: *Paxos Made Live*, section 5.1, has a procedure of its own against it.
+    /// An acceptor does not persist its vote, although it persists the raised promise. A replaced disk has a similar
+    /// effect, and *Paxos Made Live*, section 5.1, has a recovery procedure for it.
     LoseVote,
-    /// The proposer proposes its own value, whatever the promises report. A published article never says what the
-    /// reports are for.
+    /// The proposer ignores the votes reported in promises and proposes its own value. A published article omits this
+    /// rule.
     IgnorePromises,
-    /// It proposes any value that is reported: here that of the promiser with the lowest number. Whoever stops reading *Paxos Made
-    /// Simple* at "a value reported by an acceptor" does this.
+    /// The proposer takes any reported value, here the one from the lowest-numbered acceptor. This follows from an
+    /// incomplete reading of *Paxos Made Simple*.
     AnyValue,
-    /// It proposes the value reported with the lowest ballot: a comparison turned round, as published code has one in its prepare.
+    /// The proposer takes the reported value with the lowest ballot. Published code has such a reversed comparison in
+    /// its prepare phase.
     LowestBallotValue,
-    /// It proposes the greatest value reported. Published code compares the values themselves, and
-    /// not their ballots.
+    /// The proposer takes the greatest reported value. Published code compares values instead of ballots.
     GreatestValue,
-    /// An acceptor votes without looking at what it has promised; its promise then falls to the ballot of the vote. The `accept` in
-    /// published code looks at no number.
+    /// An acceptor votes without checking its promise, and lowers the promise to the ballot of the vote. Published code
+    /// omits this check in `accept`.
     AcceptUnchecked,
-    /// A vote leaves the promise where it is. A reading of *Paxos Made Simple* that M. Brooker warned of ("The Bug in Paxos Made
-    /// Simple", 2021), argued over at apache/cassandra (pull request 1327).
+    /// Voting does not raise the promise. M. Brooker warned of this reading ("The Bug in Paxos Made Simple", 2021), and
+    /// apache/cassandra debated it (pull request 1327).
     NoRaise,
-    /// An acceptor promises any ballot, also one that is not above its promise, which then falls. Published code has its check turned
-    /// round: it takes part where the number is *lower*.
+    /// An acceptor promises any ballot, even if that lowers its promise. Published code reverses the check and accepts
+    /// *lower* numbers.
     PromiseUnchecked,
-    /// Promises are counted, not acceptors: the same one twice makes two. "Proposers simply count the number of promise messages",
-    /// says the tutorial *Neat Algorithms: Paxos*.
+    /// The proposer counts a duplicated promise twice. The tutorial *Neat Algorithms: Paxos* says: "Proposers simply
+    /// count the number of promise messages".
     DuplicatePromise,
-    /// Votes are counted, not acceptors. In jjzhang/booth (pull request 47) the votes came to exceed the number of acceptors.
+    /// A learner counts a duplicated vote twice. In jjzhang/booth (pull request 47), the vote count exceeded the number
+    /// of acceptors.
     DuplicateVote,
-    /// A promise of an older ballot of the same proposer counts for the present one: luohaha/MyPaxos, issue 18.
+    /// The proposer counts promises for its older ballots towards the current one (luohaha/MyPaxos, issue 18).
     StalePromises,
-    /// Votes for a value, in a log for a slot, count together whatever their ballots: jjzhang/booth (pull request 47) had no number in its messages to tell
-    /// them apart.
+    /// Votes from different ballots count together, per value or, in a log, per slot. The messages of jjzhang/booth
+    /// (pull request 47) had no ballot number.
     VotesAcrossBallots,
-    /// A proposer counts its rounds from its memory alone, so that after a restart it begins a ballot that it has used. Suspected of
-    /// Tencent/phxpaxos (issue 145), which turned out to ask its acceptor, as it should.
+    /// A proposer keeps its round only in memory and reuses a ballot after a restart. Tencent/phxpaxos was suspected of
+    /// this (issue 145), but it correctly consults its acceptor.
     BallotReuse,
-    /// The prepare carries a value, and whoever promises stores it at once as its vote: so a published article
-    /// describes the first phase.
+    /// A prepare carries a value, which the acceptor immediately stores as its vote. A published article describes
+    /// phase 1 this way.
     PrepareStoresValue,
-    /// An epoch is acknowledged before it is written down, so that a crash between the two forgets it.
+    /// A learner acknowledges an epoch before persisting it, so a crash in between loses the epoch.
     AckEpochUnwritten,
-    /// A primary commits what nobody has but itself. Backups that are told after the client is, as in asynchronous replication.
+    /// A primary commits without waiting for its followers, as in asynchronous replication.
     CommitWithoutQuorum,
-    /// A follower acknowledges a transaction before its disk has it, so that a crash between the two takes what was counted. ZooKeeper with `forceSync=no` does so, and is fast.
+    /// A follower acknowledges a transaction before persisting it, so a crash can lose a copy that the leader counted.
+    /// ZooKeeper with `forceSync=no` does this for speed.
     AckUnwritten,
-    /// A learner keeps what TRUNC tells it to cut off.
+    /// A learner does not truncate its log on TRUNC.
     SkipTrunc,
-    /// A leader is active as soon as a quorum takes part in its epoch, before any has its history: phase 2 taken for a courtesy.
+    /// A leader becomes active as soon as a quorum accepts its epoch, without waiting for synchronization (phase 2).
     ActiveUnsynchronized,
-    /// A follower that has left a leader keeps the connection, and takes that leader's proposals, whatever their epoch.
+    /// A follower stays connected to its former leader and accepts that leader's proposals regardless of their epoch.
     OldEpochProposal,
-    /// Proposals go only to followers that have acknowledged NEWLEADER, and not to those that were sent the history and have yet to: one of the slips that
-    /// the authors of ZooKeeper's specification list.
+    /// The leader sends no proposals to followers that have been sent the history but have not yet acknowledged
+    /// NEWLEADER. The authors of ZooKeeper's specification list this mistake.
     ForgetLateJoiner,
-    /// A command that is asked for again is broadcast again, and done again: requests taken for distinct because their transactions are.
+    /// Servers do not deduplicate requests, so a retried command is executed twice.
     ApplyTwice,
-    /// A new leader leaves a gap in the log open rather than fill it with a no-op, and servers take a slot of which they know nothing for an empty one, and pass
-    /// over it. *Paxos Made Simple*, section 3, says what would be wrong with that: what comes behind a gap cannot be done before the gap is closed.
+    /// A new leader does not fill gaps in the log with no-ops, and servers skip unknown slots. *Paxos Made Simple*,
+    /// section 3, requires a gap to be filled before later commands are executed.
     SkipGap,
-    /// A leader counts on its lease for longer than those who granted it: twice as long. Leases that were measured from when the grant came in, or by clocks that were
-    /// trusted too far.
+    /// A leader relies on its lease for twice the granted time. Measuring a lease from the arrival of the grant, or
+    /// trusting clocks too much, has a similar effect.
     LongLease,
-    /// A leader counts on its lease for as long as it was granted, although clocks may drift. *Leases* (C. Gray and D. Cheriton, 1989) takes an allowance for that off the
-    /// holder's term.
+    /// A leader relies on its lease for the full granted time, although clocks may drift. *Leases* (C. Gray and D.
+    /// Cheriton, 1989) subtracts a margin from the holder's term.
     NoLeaseMargin,
-    /// A leader proposes in slots of which it is not settled yet who votes there: its window is wider than alpha. It takes those for the voters that it knows of last.
+    /// A leader's window exceeds alpha, so it proposes in slots whose voters are still undecided. It uses the latest
+    /// voter set that it knows.
     WideWindow,
-    /// A learner writes down that its history is of the leader's epoch, and only then writes that history: a crash between the two leaves an old history that passes for a new one
-    /// (ZOOKEEPER-4643).
+    /// A learner persists the leader's epoch before the leader's history. After a crash in between, its old history
+    /// looks current (ZOOKEEPER-4643).
     EpochFirst,
-    /// A learner takes over a snapshot, and does not write it down before it says that it has it.
+    /// A learner acknowledges a snapshot without persisting it.
     SnapshotInMemory,
-    /// A server lets in a client that has seen more than it has itself. ZooKeeper compares zxids for that (`ZooKeeperServer.processConnectRequest`).
+    /// A server accepts a client that has seen a newer state than its own. ZooKeeper prevents this by comparing zxids
+    /// in `ZooKeeperServer.processConnectRequest`.
     AdmitBehind,
-    /// A server answers from the new state, and only then tells who watches.
+    /// A server replies from the new state before it sends the watch events.
     LateEvent,
-    /// Any server ends a session of which it has heard nothing for too long, and clears up after it at once, by itself. In ZooKeeper only the leader does, by a transaction.
+    /// Any server expires a silent session and deletes its data locally. In ZooKeeper, only the leader expires
+    /// sessions, and it uses a transaction.
     ExpireAnywhere,
-    /// A client asks again for what was under way when it lost its connection, though that may have been done. ZooKeeper's documentation warns of it, and so does
-    /// *Error handling* in its list of recipes.
+    /// After a connection loss, a client retries requests that may already have been executed. ZooKeeper's
+    /// documentation warns against this, including under *Error handling* in its recipes.
     RetryLost,
-    /// A leader prepares the parts of a multi one by one, and leaves those that can be where another cannot.
+    /// A leader keeps the successful operations of a multi when another operation fails.
     TornMulti,
-    /// A leader that ends a session looks for what belongs to it in its tree, and not among what is under way.
+    /// When a leader closes a session, it deletes the ephemeral nodes in its tree but misses those in pending
+    /// transactions.
     CloseApplied,
-    /// A program that waits for a lock watches the whole queue, and not just the one before: each time that one leaves, all are woken. ZooKeeper's recipe for locks warns of it.
+    /// A client waiting for a lock watches the whole queue instead of its predecessor, so every release wakes all
+    /// clients. ZooKeeper's lock recipe warns against this herd effect.
     Herd,
-    /// Removes the fencing that `run lock` adds. The result is the plain lock of ZooKeeper's recipe and of Curator, which
-    /// does not stop a holder that slept through the end of its session.
+    /// Removes the fencing that `run lock` adds. The result is the plain lock of ZooKeeper's recipe and of Curator,
+    /// which does not stop a holder that slept through the end of its session.
     NoFencing,
     /// A server answers `sync` at once, without asking its leader.
     SkipSync,
 }
 
 impl Variant {
-    /// Those that single-decree Paxos makes.
+    /// The mistakes available in single-decree Paxos.
     pub const SYNOD: [Variant; 16] = {
         let mut first = [Variant::HalfQuorum; 16];
-        let mut place = 0;
-        while place < first.len() {
-            first[place] = Self::ALL[place];
-            place += 1;
+        let mut index = 0;
+        while index < first.len() {
+            first[index] = Self::ALL[index];
+            index += 1;
         }
         first
     };
 
-    /// Those that Multi-Paxos makes.
+    /// The mistakes available in Multi-Paxos.
     pub const MULTIPAXOS: [Variant; 10] = [
         Variant::HalfQuorum,
         Variant::LosePromise,
@@ -131,7 +139,7 @@ impl Variant {
         Variant::WideWindow,
     ];
 
-    /// Those that Zab makes.
+    /// The mistakes available in Zab.
     pub const ZAB: [Variant; 10] = [
         Variant::AckEpochUnwritten,
         Variant::CommitWithoutQuorum,
@@ -145,7 +153,7 @@ impl Variant {
         Variant::SnapshotInMemory,
     ];
 
-    /// Those that ZooKeeper makes: of the broadcast's, all but the one that is about commands done twice.
+    /// The mistakes available in ZooKeeper. They include all of Zab's except [`Variant::ApplyTwice`].
     pub const ZOOKEEPER: [Variant; 18] = [
         Variant::AckEpochUnwritten,
         Variant::CommitWithoutQuorum,
@@ -167,7 +175,7 @@ impl Variant {
         Variant::SkipSync,
     ];
 
-    /// All of them, in the order in which they are written.
+    /// All mistakes, in the order in which scenarios list them.
     pub const ALL: [Variant; 39] = [
         Variant::HalfQuorum,
         Variant::LosePromise,
@@ -210,7 +218,7 @@ impl Variant {
         Variant::SkipSync,
     ];
 
-    /// Its word in scenarios.
+    /// Returns the keyword used in scenarios.
     pub fn word(self) -> &'static str {
         match self {
             Variant::HalfQuorum => "half-quorum",
@@ -255,40 +263,38 @@ impl Variant {
         }
     }
 
-    /// The mistake that scenarios call so.
+    /// Parses a scenario keyword.
     pub fn from_word(word: &str) -> Option<Variant> {
         Self::ALL.into_iter().find(|variant| variant.word() == word)
     }
 }
 
-/// The mistakes that are switched on; none, unless somebody switches them on.
+/// A set of enabled mistakes. The default is empty.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Variants(u64);
 
 impl Variants {
-    /// Is it on?
     pub fn has(self, variant: Variant) -> bool {
         self.0 & Self::bit(variant) != 0
     }
 
-    /// The same with this one on.
+    /// Returns the set with this mistake enabled.
     #[must_use]
     pub fn with(self, variant: Variant) -> Self {
         Self(self.0 | Self::bit(variant))
     }
 
-    /// The same with this one off.
+    /// Returns the set with this mistake disabled.
     #[must_use]
     pub fn without(self, variant: Variant) -> Self {
         Self(self.0 & !Self::bit(variant))
     }
 
-    /// Is none on?
     pub fn is_empty(self) -> bool {
         self.0 == 0
     }
 
-    /// Those that are on, in the order of [`Variant::ALL`].
+    /// Returns the enabled mistakes in the order of [`Variant::ALL`].
     pub fn iter(self) -> impl Iterator<Item = Variant> {
         Variant::ALL.into_iter().filter(move |variant| self.has(*variant))
     }
@@ -315,7 +321,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_mistake_has_a_word_of_its_own() {
+    fn mistake_keywords_round_trip() {
         for variant in Variant::ALL {
             assert_eq!(Variant::from_word(variant.word()), Some(variant));
         }
@@ -323,7 +329,7 @@ mod tests {
     }
 
     #[test]
-    fn a_set_is_in_order_whatever_was_switched_on_first() {
+    fn iteration_order_is_independent_of_insertion_order() {
         let set: Variants = [Variant::NoRaise, Variant::HalfQuorum, Variant::NoRaise].into_iter().collect();
         assert_eq!(set.iter().collect::<Vec<_>>(), [Variant::HalfQuorum, Variant::NoRaise]);
         assert!(set.has(Variant::NoRaise) && !set.has(Variant::LoseVote));

@@ -1,4 +1,4 @@
-//! What the ledger holds of primaries and their transactions.
+//! The ledger's record of primaries and their transactions.
 
 use super::numbered::{Number, number_of_command};
 use super::{Chosen, Ledger, Numbered, OfSlot, Slotted};
@@ -6,23 +6,22 @@ use crate::protocol::{Ballot, Flaw, NodeId, Renamed, Renaming, Slot, Testimony, 
 use rpds::RedBlackTreeSetSync;
 use std::fmt;
 
-/// More than there ever are.
+/// An upper bound on the number of servers.
 const MOST_SERVERS: usize = 100;
 
-/// A transaction that a server delivered, or a client was told of, at a place of the history.
+/// A transaction that a server delivered, or acknowledged to a client.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Delivered {
-    /// How many transactions come before it.
+    /// The slot of the transaction.
     pub place: u64,
-    /// The transaction.
     pub transaction: Transaction,
-    /// The server.
     pub server: NodeId,
-    /// It did something: its command had not been done before.
+    /// Whether the server executed the command, rather than skipping it as a duplicate.
     pub done: bool,
-    /// A digest of the state that it led to. (Of what a client was told, 0.) No server's name is in a state, so that it is the same whatever servers are called.
+    /// A digest of the resulting state, or 0 for an acknowledgement. The state contains no server ids, so relabeling
+    /// does not affect it.
     pub state: u64,
-    /// What is wrong with that state by itself.
+    /// An inconsistency within the resulting state.
     pub flaw: Option<Flaw>,
 }
 
@@ -32,12 +31,11 @@ impl fmt::Display for Delivered {
     }
 }
 
-/// A server that took over the state to which the first so many entries led.
+/// A snapshot that a server installed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct TookOver {
-    /// How many.
+    /// The number of entries that the snapshot covers.
     pub up_to: Slot,
-    /// The server.
     pub server: NodeId,
     /// A digest of the state.
     pub state: u64,
@@ -46,44 +44,41 @@ pub struct TookOver {
 /// A server that became the primary of an epoch.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Established {
-    /// The epoch.
     pub epoch: u32,
-    /// The server.
     pub primary: NodeId,
-    /// How many transactions its history had.
+    /// The number of transactions in the primary's initial history.
     pub history: u64,
 }
 
-/// That what clients were told of is gone.
+/// An entry that was acknowledged to a client and later lost.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Lost {
-    /// At this place.
+    /// The slot of the entry.
     pub place: Slot,
-    /// This server came to lead without it, and a quorum lacks it too; nobody, if no disk has it any more.
+    /// The server that became leader while both it and a quorum lacked the entry. `None` if no disk has the entry.
     pub leader: Option<NodeId>,
 }
 
-/// That a primary broadcast a transaction.
+/// A transaction that a primary broadcast.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Broadcast {
-    /// The transaction.
     pub transaction: Transaction,
-    /// The primary.
     pub primary: NodeId,
-    /// How many it had delivered by then.
+    /// The number of transactions that the primary had delivered at that point.
     pub delivered: u64,
 }
 
-/// Every transaction ever broadcast, written, delivered and answered, and every primary, without order or time. A copy costs the same however much that is.
+/// All primaries, and all transactions that were broadcast, persisted, delivered or acknowledged, without order or
+/// time. Cloning takes constant time.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Broadcasts {
-    /// By epoch and counter.
+    /// Indexed by epoch and counter.
     broadcast: Numbered<Broadcast>,
-    /// By epoch and counter: on whose disk it ever was.
+    /// The servers that ever persisted each transaction, indexed by epoch and counter.
     logged: Numbered<(Transaction, NodeId)>,
     delivered: Slotted<Delivered>,
     answered: Slotted<Delivered>,
-    /// By client and number of a command: the places at which servers did it.
+    /// The slots in which servers executed each command, indexed by client and sequence number.
     done: Numbered<(NodeId, Value, u64)>,
     took_over: RedBlackTreeSetSync<TookOver>,
     established: RedBlackTreeSetSync<Established>,
@@ -115,12 +110,11 @@ impl OfSlot for Delivered {
 }
 
 impl Broadcasts {
-    /// Was it broadcast?
     pub fn is_broadcast(&self, transaction: &Transaction) -> bool {
         self.primary_of(transaction).is_some()
     }
 
-    /// What was broadcast under this number: several transactions only if something is wrong.
+    /// Returns the transactions broadcast with this number. A correct run has at most one.
     pub fn broadcast_as(&self, epoch: u32, counter: u32) -> impl Iterator<Item = &Transaction> {
         self.broadcast.of((epoch, counter)).map(|broadcast| &broadcast.transaction)
     }
@@ -131,51 +125,53 @@ impl Broadcasts {
         above.flat_map(|epoch| self.broadcast.of((epoch, 1)))
     }
 
-    /// The places at which a server did what this command says, in order: several only if something is wrong.
+    /// Returns the slots in which the server executed the command, in order. A correct run has at most one.
     pub(super) fn done_at<'a>(&'a self, server: NodeId, value: &'a Value) -> impl Iterator<Item = u64> + 'a {
         let same = move |(other, done, _): &&(NodeId, Value, u64)| (*other, done) == (server, value);
         self.done.of(number_of_command(value)).filter(same).map(|(.., place)| *place)
     }
 
-    /// What a server did under the number of a command, and under the next of the same client of which it did anything, with its places.
+    /// Returns the server's executions of this command number and of the same client's next executed command, each with
+    /// its slot.
     pub(super) fn done_next(&self, server: NodeId, number: Number) -> Vec<(&Value, u64)> {
         let its = |facts: &(NodeId, Value, u64)| facts.0 == server;
-        // (Each server does it once, or twice if something is wrong.)
+        // Each server executes a command once, or twice with a mistake, which bounds the scan.
         let next = self.done.above_within(number).take(2 * MOST_SERVERS).find(|fact| its(fact));
         self.done.of(number).filter(|fact| its(fact)).chain(next).map(|(_, value, place)| (value, *place)).collect()
     }
 
-    /// The primaries of each epoch: by what they were established, and by what they broadcast. Some of them more than once.
+    /// Returns the epoch and id of each server that was established as primary or has broadcast. May contain
+    /// duplicates.
     pub(super) fn primaries(&self) -> Vec<(u32, NodeId)> {
         let mut primaries: Vec<_> = self.established().map(|one| (one.epoch, one.primary)).collect();
-        // Whoever broadcasts anything has broadcast a first.
+        // Every server that broadcasts in an epoch starts at counter 1.
         primaries.extend(self.firsts_above(0).map(|first| (first.transaction.epoch, first.primary)));
         primaries
     }
 
-    /// Who broadcast the transaction first, if anybody did: the primary of its epoch.
+    /// Returns the primary that broadcast the transaction.
     pub fn primary_of(&self, transaction: &Transaction) -> Option<NodeId> {
         let mut all = self.broadcast.of((transaction.epoch, transaction.counter));
         all.find(|broadcast| broadcast.transaction == *transaction).map(|broadcast| broadcast.primary)
     }
 
-    /// The place behind the last at which anything was delivered.
+    /// Returns one past the highest delivered or acknowledged slot.
     pub fn end(&self) -> Slot {
         self.delivered.end().max(self.answered.end())
     }
 
-    /// The servers that ever had the transaction on their disks, as a list of its own, in order.
+    /// Returns the servers that ever persisted the transaction, in order.
     pub fn logged_by(&self, transaction: &Transaction) -> Vec<NodeId> {
         let all = self.logged.of((transaction.epoch, transaction.counter));
         all.filter(|(other, _)| other == transaction).map(|(_, server)| *server).collect()
     }
 
-    /// Which transactions above this number were ever on whose disk, by number.
+    /// Returns the persisted transactions with higher numbers, in order, once for each server.
     pub fn logged_above(&self, number: Number) -> impl Iterator<Item = &(Transaction, NodeId)> {
         self.logged.above(number)
     }
 
-    /// The place of a transaction in the history of the primary that broadcast it.
+    /// Returns the slot of a transaction in the history of its primary.
     pub fn place_of(&self, transaction: &Transaction) -> Option<Slot> {
         let primary = self.primary_of(transaction)?;
         let is_its = |one: &&Established| (one.epoch, one.primary) == (transaction.epoch, primary);
@@ -183,66 +179,67 @@ impl Broadcasts {
         Some(established.history + u64::from(transaction.counter.checked_sub(1)?))
     }
 
-    /// Did the server ever have the transaction on its disk?
+    /// Whether the server ever persisted the transaction.
     pub fn has_logged(&self, server: NodeId, transaction: &Transaction) -> bool {
         let mut all = self.logged.of((transaction.epoch, transaction.counter));
         all.any(|(other, by)| (other, *by) == (transaction, server))
     }
 
-    /// Everything that servers ever delivered, by place.
+    /// Returns all deliveries, by slot.
     pub fn delivered(&self) -> &Slotted<Delivered> {
         &self.delivered
     }
 
-    /// Everything of which clients were told that it is done, by place; the server is the one that told.
+    /// Returns all acknowledgements to clients, by slot, each with the server that replied.
     pub fn answered(&self) -> &Slotted<Delivered> {
         &self.answered
     }
 
-    /// Could the server go on at this place: because it has delivered what stands before it, or has taken over the state to which that led?
+    /// Whether the server has delivered the previous slot or installed a snapshot that ends there.
     pub fn has_come_to(&self, server: NodeId, place: u64) -> bool {
         let delivered = |before: u64| self.delivered.of(before).any(|delivered| delivered.server == server);
         let took_over = || self.took_over_at(place).any(|took_over| took_over.server == server);
         place.checked_sub(1).is_none_or(delivered) || took_over()
     }
 
-    /// The servers that took over the state to which the first so many entries led.
+    /// Returns the installed snapshots that cover exactly `up_to` entries.
     fn took_over_at(&self, up_to: Slot) -> impl Iterator<Item = &TookOver> {
         let all = self.took_over.range(TookOver { up_to, server: NodeId::FIRST, state: 0 }..);
         all.take_while(move |took_over| took_over.up_to == up_to)
     }
 
-    /// The servers that came to a state by what was delivered up to this place, each with a digest of it.
+    /// Returns each server's state digest after this slot.
     pub fn states_at(&self, place: u64) -> impl Iterator<Item = (NodeId, u64)> {
         let delivered = self.delivered.of(place).map(|delivered| (delivered.server, delivered.state));
         delivered.chain(self.took_over_at(place + 1).map(|took_over| (took_over.server, took_over.state)))
     }
 
-    /// Two servers, or twice the same, whose states part at this place: by what was delivered up to here they are different, and were the same by what was delivered before.
+    /// Returns two servers whose states differ after this slot but agreed before it. Both may be the same server.
     pub(super) fn parted(&self, place: u64) -> Option<[NodeId; 2]> {
         let differ = |place| {
             let mut all = self.states_at(place);
             let (one, state) = all.next()?;
             all.find(|(_, other)| *other != state).map(|(other, _)| [one, other])
         };
-        // (Else each place behind it would tell of it again.)
+        // Report only the slot in which the divergence starts.
         differ(place).filter(|_| place.checked_sub(1).is_none_or(|before| differ(before).is_none()))
     }
 
-    /// The last delivery at which the command of this value was done, whoever did it.
+    /// Returns the execution of this command with the highest slot, on any server.
     pub fn done(&self, value: &Value) -> Option<&Delivered> {
         let is_it = |delivered: &&Delivered| delivered.done && delivered.transaction.value == *value;
         let places = self.done.of(number_of_command(value)).filter(|(_, done, _)| done == value);
         self.delivered.of(places.map(|(.., place)| *place).max()?).find(is_it)
     }
 
-    /// What was done under the number of a command that a client is told to be done: that command, or, if the client has used the number twice, another one.
+    /// Returns the execution that an acknowledgement refers to. If the client reused a sequence number, this can be a
+    /// different command with the same number.
     pub(super) fn told_at(&self, value: &Value) -> Option<&Delivered> {
         let same_number = || self.done.of(number_of_command(value)).find_map(|(_, other, _)| self.done(other));
         self.done(value).or_else(same_number)
     }
 
-    /// What the primaries broadcast at a place of the history, the last epochs first. (No more than some epochs are looked at.)
+    /// Returns the transactions broadcast for a slot, newest epoch first. Only the last eight epochs are searched.
     pub fn broadcast_at(&self, place: u64) -> impl Iterator<Item = &Transaction> {
         const MOST_EPOCHS: usize = 8;
         let at = move |one: &Established| {
@@ -258,17 +255,17 @@ impl Broadcasts {
         self.established.iter()
     }
 
-    /// The epochs, if any, whose primary was established more than once: they were counted anew.
+    /// Returns the epochs in which the same primary was established twice, which means that an epoch number was reused.
     pub(super) fn established_again(&self) -> impl Iterator<Item = &(u32, NodeId)> {
         self.established_again.iter()
     }
 
-    /// What clients were told of and is gone, by place.
+    /// Returns the acknowledged entries that were lost, by slot.
     pub fn lost(&self) -> impl Iterator<Item = &Lost> {
         self.lost.iter()
     }
 
-    /// Notes that what clients were told of is gone.
+    /// Records the loss of an acknowledged entry.
     pub(super) fn lose(&mut self, lost: Lost) {
         self.lost.insert_mut(lost);
     }
@@ -277,7 +274,7 @@ impl Broadcasts {
         self.logged.insert((transaction.epoch, transaction.counter), (transaction, server));
     }
 
-    /// Notes what a server testifies, if it is of this kind.
+    /// Records an observation about transactions and ignores all others.
     pub(super) fn record(&mut self, server: NodeId, testimony: Testimony) {
         match testimony {
             Testimony::Broadcast { transaction, delivered } => {
@@ -319,7 +316,8 @@ impl Broadcasts {
     }
 }
 
-/// What was delivered at a place of the history, by transaction: with the ballot of the epoch and its primary, and the servers that ever had it on their disks.
+/// Returns the transactions delivered in a slot as chosen values. The epoch and primary form the ballot, and the
+/// servers that ever persisted the transaction are the voters.
 pub fn delivered_in(place: Slot, ledger: &Ledger) -> Vec<Chosen> {
     let facts = ledger.broadcasts();
     let mut found: Vec<&Transaction> = facts.delivered().of(place).map(|delivered| &delivered.transaction).collect();

@@ -1,6 +1,7 @@
-//! The ghost ledger: what was ever asked, promised, voted and learned. No node sees it; it never forgets, whatever happens to disks.
+//! The ledger is a ghost variable that records every request, promise, vote and learned value. Nodes cannot read it,
+//! and it survives crashes and wipes.
 //!
-//! Properties are stated on it, since what nodes believe may be what a mistake has made of it.
+//! Properties are checked on the ledger because a mistake can corrupt the nodes' own state.
 
 use super::numbered::{Number, number_of_command};
 use super::{Broadcasts, Chosen, Lost, Numbered, OfSlot, Read, Reads, Sights, Slotted};
@@ -12,29 +13,24 @@ use crate::protocol::{
 /// A vote with the acceptor that cast it.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct CastVote {
-    /// The slot.
     pub slot: Slot,
-    /// The ballot and the value.
     pub vote: Vote,
-    /// The acceptor.
     pub acceptor: NodeId,
 }
 
-/// Something that a node took for chosen.
+/// A value that a node believed to be chosen.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Learned {
-    /// The slot.
     pub slot: Slot,
-    /// The value.
     pub value: Value,
-    /// The node.
     pub node: NodeId,
 }
 
-/// Everything ever asked, promised, voted, learned and broadcast, without order or time. A copy costs the same however much that is.
+/// All requests, promises, votes, learned values and broadcasts of a run, without order or time. Cloning is cheap
+/// however long the run is.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Ledger {
-    /// By client and number of a command.
+    /// The requested values, indexed by client and sequence number.
     asked: Numbered<Value>,
     votes: Slotted<CastVote>,
     highest: Map<NodeId, Ballot>,
@@ -42,10 +38,10 @@ pub struct Ledger {
     broadcasts: Broadcasts,
     reads: Reads,
     sights: Sights,
-    /// How who votes may change, if it may. (Part of what is given, not of what happens.)
+    /// The settings for membership changes. They are constant during a run.
     membership: Option<Membership>,
-    /// The slots with votes for a change of who votes, and those below with votes for what makes such a change void. (What is chosen in all of them decides who votes above: it is
-    /// looked up again and again.)
+    /// The slots that can affect membership: those with a vote for a change, and earlier ones with a vote for a command
+    /// that supersedes a change. This index saves a scan of the log on each lookup of voters.
     changes: Set<Slot>,
 }
 
@@ -65,12 +61,11 @@ impl Default for Ledger {
     }
 }
 
-/// Who votes in a slot, and how many are enough.
+/// The voters and quorum sizes of a slot.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Electorate {
-    /// How many each phase needs.
     pub quorums: Quorums,
-    /// Who votes; every acceptor, if nothing is said.
+    /// `None` means that all acceptors vote.
     voters: Option<Vec<NodeId>>,
 }
 
@@ -79,15 +74,15 @@ impl Electorate {
         Self { quorums: Quorums::majorities(voters.len() as u8), voters: Some(voters.to_vec()) }
     }
 
-    /// Does it vote?
+    /// Whether the acceptor is a voter.
     pub fn has(&self, acceptor: NodeId) -> bool {
         self.voters.as_ref().is_none_or(|voters| voters.contains(&acceptor))
     }
 
-    /// What of these votes of a slot is chosen, by ballot and value. Votes of others do not count.
+    /// Returns the values that the votes of one slot choose, sorted by ballot and value. Ignores non-voters.
     pub fn chosen<'a>(&self, votes: impl Iterator<Item = &'a CastVote>) -> Vec<Chosen> {
         let mut found: Vec<Chosen> = Vec::new();
-        // Votes are sorted by ballot and value, so voters of one thing stand together.
+        // Votes are sorted by ballot and value, so matching votes are adjacent.
         for cast in votes.filter(|cast| self.has(cast.acceptor)) {
             match found.last_mut() {
                 Some(last) if last.vote == cast.vote => last.voters.push(cast.acceptor),
@@ -111,20 +106,20 @@ impl OfSlot for Learned {
     }
 }
 
-/// Is a command void where this one of the same client was done before?
+/// Whether servers skip a command because they have already executed the command `done`.
 fn is_void((client, sequence): Number, done: Number) -> bool {
     client == done.0 && sequence <= done.1
 }
 
 impl Ledger {
-    /// Values that clients ever asked for, in order.
+    /// Returns all requested values, sorted.
     pub fn asked(&self) -> Vec<&Value> {
         let mut asked: Vec<_> = self.asked.iter().map(|(_, value)| value).collect();
         asked.sort_unstable();
         asked
     }
 
-    /// Did a client ever ask for the value?
+    /// Whether a client has requested the value.
     pub fn is_asked(&self, value: &Value) -> bool {
         self.asked.contains(number_of_command(value), value)
     }
@@ -139,22 +134,23 @@ impl Ledger {
         self.highest.get(&acceptor).copied()
     }
 
-    /// Everything that nodes ever took for chosen.
+    /// Returns every value that a node has learned.
     pub fn learned(&self) -> &Slotted<Learned> {
         &self.learned
     }
 
-    /// Every transaction that a primary ever broadcast, and what came of it.
+    /// Returns the record of broadcast, persisted and delivered transactions.
     pub fn broadcasts(&self) -> &Broadcasts {
         &self.broadcasts
     }
 
-    /// Nothing told yet, of a cluster in which who votes may change.
+    /// Creates an empty ledger. `membership` is `None` if the voters are fixed.
     pub fn of(membership: Option<Membership>) -> Self {
         Self { membership, ..Self::default() }
     }
 
-    /// Who votes in a slot, and how many are enough: as what is chosen in the slots that settle it says. (Where nothing is chosen, nothing is changed.)
+    /// Computes the voters and quorum sizes of a slot from the changes chosen at least alpha slots earlier. Undecided
+    /// slots count as no change.
     pub fn electorate(&self, slot: Slot, quorums: Quorums) -> Electorate {
         let Some(membership) = self.membership else { return Electorate { quorums, voters: None } };
         let mut electorates = Electorates::first(membership);
@@ -164,7 +160,7 @@ impl Ledger {
             let here = Electorate::majority_of(electorates.of(below));
             let Some(chosen) = here.chosen(self.votes.of(below)).into_iter().next() else { continue };
             let number = number_of_command(&chosen.vote.value);
-            // (Nobody does a command twice, or after a later one of its client.)
+            // Servers never execute a command twice, or after a later command of the same client.
             if done.iter().any(|done| is_void(number, *done)) {
                 continue;
             }
@@ -176,12 +172,12 @@ impl Ledger {
         Electorate::majority_of(electorates.of(slot))
     }
 
-    /// Is there a vote in the slot for a change of who votes, or for what makes one void? Then who votes in slots above may depend on what is chosen here.
+    /// Whether the value chosen in this slot can affect the voters of later slots.
     pub(super) fn may_change_voters(&self, slot: Slot) -> bool {
         self.changes.contains(&slot)
     }
 
-    /// Before a vote for this value in this slot is told: does it bear on who votes?
+    /// Updates the index of slots that can affect membership. Call this before recording the vote.
     fn note_change(&mut self, slot: Slot, value: &Value) {
         if self.votes.of(slot).any(|cast| cast.vote.value == *value) {
             return;
@@ -203,42 +199,41 @@ impl Ledger {
         }
     }
 
-    /// Every command that only reads, and what came of it.
+    /// Returns the record of read-only commands and their replies.
     pub fn reads(&self) -> &Reads {
         &self.reads
     }
 
-    /// What clients with sessions were shown.
+    /// Returns the record of replies and watch events that sessions received.
     pub fn sights(&self) -> &Sights {
         &self.sights
     }
 
-    /// The slot behind the last of which anything is told.
+    /// Returns one past the highest slot with a recorded fact.
     pub fn end(&self) -> Slot {
         self.votes.end().max(self.learned.end()).max(self.broadcasts.end()).max(self.reads.answered().end())
     }
 
-    /// A node takes something for chosen.
     pub(super) fn learn(&mut self, learned: Learned) {
         self.learned.insert(learned);
     }
 
-    /// What clients were told of is gone.
+    /// Records the loss of an acknowledged entry.
     pub(crate) fn lose(&mut self, lost: Lost) {
         self.broadcasts.lose(lost);
     }
 
-    /// A client has asked for a value.
+    /// Records that a client has requested the value.
     pub(crate) fn ask(&mut self, value: Value) {
         self.asked.insert(number_of_command(&value), value);
     }
 
-    /// Does an effect tell the ledger anything?
+    /// Whether the ledger records anything for this effect.
     pub(crate) fn concerns<P: Protocol>(effect: &Effect<P>) -> bool {
         P::testimony(effect).is_some() || matches!(effect, Effect::Decide { .. })
     }
 
-    /// A node performs an effect.
+    /// Records an effect that the node performed.
     pub(crate) fn hear<P: Protocol>(&mut self, node: NodeId, effect: &Effect<P>) {
         if let Some(testimony) = P::testimony(effect) {
             self.record(node, testimony);
@@ -294,7 +289,7 @@ impl Renamed for Ledger {
             learned: self.learned.renamed(renaming),
             broadcasts: self.broadcasts.renamed(renaming),
             reads: self.reads.renamed(renaming),
-            // (Clients keep their names.)
+            // Relabeling does not affect clients.
             sights: self.sights.clone(),
             membership: self.membership,
             changes: self.changes.clone(),
@@ -311,8 +306,8 @@ impl Canonical for CastVote {
 }
 
 impl Canonical for Ledger {
-    /// All but what was learned, what became of transactions and what was read: that decides nothing of how a run goes on, and is only there to be judged. (So digests are what they
-    /// were before it was noted.)
+    /// Omits learned values, transactions and reads. They cannot affect the rest of a run, and including them would
+    /// change existing digests.
     fn project(&self, out: &mut Projection) {
         out.all(self.asked().into_iter());
         out.u32(u32::try_from(self.votes.len()).unwrap_or(u32::MAX));

@@ -1,11 +1,14 @@
-//! What clients were told of, and is gone: no disk has it any more, or somebody comes to lead without it.
+//! Detects the loss of entries that were acknowledged to clients.
 
 use super::broadcasts::Lost;
 use super::ledger::Ledger;
 use crate::protocol::{NodeId, Protocol, Slot};
 
-/// The first that is gone, if anything is: all disks lack it; or one comes to `lead`, which knows only the first so many entries, and as many others lack it as it takes for
-/// that. (Who comes to lead late, by promises from before it was chosen, may not know it: then a quorum has it.)
+/// Returns the first acknowledged entry that is lost.
+///
+/// Without `lead`, an entry is lost if no disk has it. Otherwise `lead` holds a new leader and the length of its log,
+/// and an entry is lost if both the leader and a phase-1 quorum lack it. The leader alone proves nothing, since it may
+/// have won with delayed promises that predate the entry.
 pub fn lost<'a, P: Protocol>(
     config: &P::Config,
     ledger: &Ledger,
@@ -15,7 +18,7 @@ pub fn lost<'a, P: Protocol>(
 where
     P::Durable: 'a,
 {
-    let told = ledger.broadcasts().answered();
+    let acknowledged = ledger.broadcasts().answered();
     let lacks = |id: &NodeId, place: Slot| !P::has_entry(disk(*id), place);
     let is_gone = |place: Slot| match lead {
         None => NodeId::all(P::node_count(config)).all(|id| lacks(&id, place)),
@@ -26,6 +29,6 @@ where
         }
     };
     let known = lead.map_or(0, |(_, known)| known);
-    let place = (known..told.end()).find(|place| told.of(*place).next().is_some() && is_gone(*place))?;
+    let place = (known..acknowledged.end()).find(|place| acknowledged.of(*place).next().is_some() && is_gone(*place))?;
     Some(Lost { place, leader: lead.map(|(leader, _)| leader) })
 }

@@ -1,8 +1,8 @@
-//! A cluster as a transition system: nodes, their disks, the network between them, and the ledger of what was ever promised, voted and learned.
+//! A cluster as a transition system: the nodes, their disks, the network and the ledger.
 //!
-//! One relation for everybody: a [`World`] lists the steps it allows now ([`World::enabled`]) and takes one ([`World::apply`]). Who
-//! chooses the step (virtual time, a hand, a record, a search) is not known here, and neither is any time: message numbers,
-//! positions and due times belong to the simulation above. Equal states are equal, and have equal projections.
+//! A [`World`] lists its enabled steps ([`World::enabled`]) and takes one ([`World::apply`]). The scheduler, the user,
+//! a replay or the search chooses the step. A world has no times or message numbers, so schedules that reach the same
+//! state produce equal worlds with equal projections.
 
 mod broadcasts;
 mod ledger;
@@ -42,7 +42,7 @@ pub use voting::{Misvote, VOTING_STEP, misvote};
 use crate::protocol::{Canonical, Channel, Effect, Input, NodeId, Projection, Protocol, Set, Slot};
 use std::sync::Arc;
 
-/// A state of the whole cluster. Cheap to clone: places, network and ledger are shared until they change.
+/// The state of a whole cluster. Cloning is cheap because hosts, network and ledger are copied on write.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct World<P: Protocol> {
     config: Arc<P::Config>,
@@ -50,12 +50,12 @@ pub struct World<P: Protocol> {
     network: Arc<Network<P::Message>>,
     cuts: Arc<Set<(NodeId, NodeId)>>,
     ledger: Arc<Ledger>,
-    /// Somebody was told what nobody had said: from then on a node may be mistaken about itself.
+    /// Whether a forged message has been delivered. Node invariants are no longer checked after that.
     deceived: bool,
 }
 
 impl<P: Protocol> World<P> {
-    /// Every node running on a blank disk, nothing under way.
+    /// Creates a cluster with all nodes running, blank disks and an empty network.
     pub fn new(config: P::Config, kind: NetworkKind) -> Self {
         let boot = |id| Arc::new(Place::first(id, &config));
         let membership = P::membership(&config);
@@ -71,7 +71,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// A world of these parts: what was sent stays deliverable, and no link is cut.
+    /// Assembles a world with a [`NetworkKind::Set`] network and no cut network links.
     pub(crate) fn of(config: P::Config, places: Vec<Place<P>>, sent: &[Envelope<P::Message>], ledger: Ledger) -> Self {
         let mut network = Network::new(NetworkKind::Set);
         sent.iter().for_each(|envelope| network.insert(envelope));
@@ -85,33 +85,31 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// The same with these connections.
+    /// Replaces the connections.
     pub(crate) fn connected(mut self, streams: Streams<P::Message>) -> Self {
         Arc::make_mut(&mut self.network).streams = streams;
         self
     }
 
-    /// What every node knows.
     pub fn config(&self) -> &P::Config {
         &self.config
     }
 
-    /// How many nodes there are, clients not counted.
+    /// Returns the number of nodes, excluding clients.
     pub fn node_count(&self) -> u8 {
         P::node_count(&self.config)
     }
 
-    /// How many of them vote: the first ones.
+    /// Returns the number of voting nodes, counted from `n1`.
     pub fn acceptor_count(&self) -> u8 {
         P::acceptor_count(&self.config)
     }
 
-    /// A node's place, if there is such a node.
+    /// Returns the disk and volatile state of a node, or `None` for an unknown id.
     pub fn place(&self, id: NodeId) -> Option<&Place<P>> {
         self.places.get(self.place_of(id)).map(|place| &**place)
     }
 
-    /// What is under way.
     pub fn network(&self) -> &Network<P::Message> {
         &self.network
     }
@@ -121,20 +119,19 @@ impl<P: Protocol> World<P> {
         &self.cuts
     }
 
-    /// What was ever asked, promised, voted and learned.
     pub fn ledger(&self) -> &Ledger {
         &self.ledger
     }
 
-    /// The steps allowed now, whole ones (a crash may cut each that a node handles, see [`Action`]), in this order:
+    /// Appends the enabled steps to `out`, without their variants that crash midway (see [`Step`]). The order is:
     ///
-    /// 1. deliver, drop, duplicate each message under way (by sender, receiver, message; dropping and duplicating only in a bag);
-    /// 2. fire each armed timer (by node, then timer), but for those that wait for another, however far clocks drift;
-    /// 3. each of `requests` to a node that is up (in the order given: what clients may ask is open-ended, so the caller names it);
-    /// 4. crash each node that is up; restart, and restart wiped, each that is down (by node);
-    /// 5. cut each whole link and heal each cut one (by sender, then receiver);
-    /// 6. where there are connections, deliver the next message of each direction or notice its end (by sender, then receiver), and break each connection (by the
-    ///    lower node, then the higher).
+    /// 1. Deliver each datagram, by sender, receiver and content. In a bag, also drop and duplicate it.
+    /// 2. Fire each armed timer that [`World::may_run_out`] allows, by node and timer.
+    /// 3. Submit each of `requests` whose node is up. The caller supplies them because possible requests are unlimited.
+    /// 4. By node: crash a running node, or restart a crashed one with and without its disk.
+    /// 5. Cut or heal each network link, by sender and receiver.
+    /// 6. Deliver the next message or close notification of each connection, by sender and receiver.
+    /// 7. Break each connection, by lower and then higher node.
     pub fn enabled(&self, requests: &[(NodeId, P::Request)], out: &mut Vec<Step<P>>) {
         let whole = |action| Step { action, crash_after: None };
         let bag = self.network.kind() == NetworkKind::Bag;
@@ -172,7 +169,7 @@ impl<P: Protocol> World<P> {
         self.enabled_on_streams(out);
     }
 
-    /// May this timer of the node run out now? Not if it waits for another, however far clocks drift.
+    /// Whether the timer can fire now. It cannot if bounded clock drift forces another timer to fire first.
     pub fn may_run_out(&self, id: NodeId, timer: P::Timer) -> bool {
         if !P::CLOCKS {
             return true;
@@ -248,12 +245,12 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Every node, then every client, in the order of their places.
+    /// Returns all nodes, then all clients.
     pub fn ids(&self) -> impl Iterator<Item = NodeId> + Clone + use<P> {
         NodeId::all(self.node_count()).chain(NodeId::clients(P::client_count(&self.config)))
     }
 
-    /// The place of a node or client among all; behind the end, if there is none.
+    /// Returns the index of `id` in [`World::ids`]. The index of an unknown id is out of range.
     pub fn place_of(&self, id: NodeId) -> usize {
         id.place(self.node_count())
     }
@@ -281,7 +278,7 @@ impl<P: Protocol> World<P> {
         self.running(envelope.to).map(|_| ())
     }
 
-    /// The message arrives, as this.
+    /// Delivers `envelope` with `message` as its content, which differs from the original if it was forged.
     fn deliver(
         &mut self,
         envelope: &Envelope<P::Message>,
@@ -357,7 +354,7 @@ impl<P: Protocol> World<P> {
         Ok(Outcome::default())
     }
 
-    /// A node has crashed: its connections are closed.
+    /// Closes the connections of a crashed node.
     fn hang_up(&mut self, id: NodeId) {
         if !self.network.streams().is_empty() {
             Arc::make_mut(&mut self.network).streams.crash(id);
@@ -373,7 +370,7 @@ impl<P: Protocol> World<P> {
         self.tell(id, outcome)
     }
 
-    /// What a node did beyond its own place: messages go out, and the ledger is told.
+    /// Applies a node's effects to the network and the ledger.
     fn tell(&mut self, id: NodeId, mut outcome: Outcome<P>) -> Outcome<P> {
         for performed in &mut outcome.performed {
             if Ledger::concerns(&performed.effect) {
@@ -401,7 +398,7 @@ impl<P: Protocol> World<P> {
         outcome
     }
 
-    /// Is something gone of which a client was told?
+    /// Records in the ledger if an acknowledged entry has been lost.
     fn look_for_lost(&mut self, lead: Option<(NodeId, Slot)>) {
         let disk = |id: NodeId| &self.places[self.place_of(id)].disk;
         if let Some(lost) = lost::<P>(&self.config, &self.ledger, lead, disk) {
@@ -411,7 +408,7 @@ impl<P: Protocol> World<P> {
 }
 
 impl<P: Protocol> Canonical for World<P> {
-    /// Places in the order of the nodes (disk, then whether it runs, memory, timers), the network sorted, the cuts sorted, the ledger.
+    /// Encodes the hosts in node order, then the network, the cut network links and the ledger.
     fn project(&self, out: &mut Projection) {
         out.all(self.places.iter().map(|place| &**place));
         self.network.project(out);

@@ -1,4 +1,4 @@
-//! What is under way between nodes.
+//! The messages in flight between nodes.
 
 use super::Streams;
 use crate::protocol::{Canonical, ChunkedMap, NodeId, Projection, Renamed, Renaming};
@@ -6,11 +6,8 @@ use crate::protocol::{Canonical, ChunkedMap, NodeId, Projection, Renamed, Renami
 /// A message with its sender and receiver.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Envelope<M> {
-    /// Who sent it.
     pub from: NodeId,
-    /// Whom it is for.
     pub to: NodeId,
-    /// What it says.
     pub message: M,
 }
 
@@ -31,17 +28,17 @@ impl<M: Renamed + Ord + Clone> Renamed for Network<M> {
     }
 }
 
-/// How a network treats what was sent on no connection.
+/// The network model for datagrams.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum NetworkKind {
-    /// As played: a message is delivered, dropped or duplicated, and is gone.
+    /// Used in simulation. The network counts copies, and delivering or dropping a message removes one copy.
     Bag,
-    /// As checked: what was sent stays deliverable for ever, which is all loss, duplication and delay at once.
+    /// Used in model checking. A sent message stays deliverable forever, which covers all loss, duplication and delay.
     Set,
 }
 
-/// The messages under way: those that travel on their own, sorted by sender, receiver and content; and the connections, which are the same in a bag and a
-/// set.
+/// The datagrams in flight, sorted by sender, receiver and content, and the connections. The [`NetworkKind`] does not
+/// affect connections.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Network<M: Ord> {
     kind: NetworkKind,
@@ -50,32 +47,28 @@ pub struct Network<M: Ord> {
 }
 
 impl<M: Ord + Clone> Network<M> {
-    /// Nothing under way.
     pub fn new(kind: NetworkKind) -> Self {
         Self { kind, copies: ChunkedMap::default(), streams: Streams::default() }
     }
 
-    /// Bag or set.
     pub fn kind(&self) -> NetworkKind {
         self.kind
     }
 
-    /// Every connection.
     pub fn streams(&self) -> &Streams<M> {
         &self.streams
     }
 
-    /// Is at least one such message under way on its own?
+    /// Whether at least one copy of this datagram is in flight.
     pub fn contains(&self, envelope: &Envelope<M>) -> bool {
         self.copies.contains_key(envelope)
     }
 
-    /// Each different message under way on its own, in order.
+    /// Returns the distinct datagrams in flight, in order.
     pub fn distinct(&self) -> impl Iterator<Item = &Envelope<M>> {
         self.copies.keys()
     }
 
-    /// One more message.
     pub(super) fn insert(&mut self, envelope: &Envelope<M>) {
         match (self.kind, self.copies.get_mut(envelope)) {
             (NetworkKind::Bag, Some(count)) => *count += 1,
@@ -86,7 +79,7 @@ impl<M: Ord + Clone> Network<M> {
         }
     }
 
-    /// One message less.
+    /// Removes one copy.
     pub(super) fn remove(&mut self, envelope: &Envelope<M>) {
         match self.copies.get_mut(envelope) {
             Some(count) if *count > 1 => *count -= 1,
@@ -96,7 +89,7 @@ impl<M: Ord + Clone> Network<M> {
         }
     }
 
-    /// A message arrives: a bag loses it, a set keeps it.
+    /// Removes a delivered message from a bag. A set keeps the message.
     pub(super) fn deliver(&mut self, envelope: &Envelope<M>) {
         if self.kind == NetworkKind::Bag {
             self.remove(envelope);
@@ -105,7 +98,7 @@ impl<M: Ord + Clone> Network<M> {
 }
 
 impl<M: Ord + Clone + Canonical> Canonical for Network<M> {
-    /// The kind, what travels on its own, and connections if there are any.
+    /// Encodes the kind, the datagrams, and the connections if there are any.
     fn project(&self, out: &mut Projection) {
         out.u8(match self.kind {
             NetworkKind::Bag => 0,

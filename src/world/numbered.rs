@@ -1,22 +1,22 @@
-//! Facts about what is numbered by somebody: transactions by the primary of an epoch, commands by their client.
+//! A set of facts indexed by transaction number or command number.
 
 use crate::protocol::clients::Command;
 use crate::protocol::{Paged, Set, Value};
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-/// A number of two parts: an epoch and a counter, or a client and the how-manieth of its commands it is.
+/// An epoch and a counter, or a client and a sequence number.
 pub type Number = (u32, u32);
 
-/// Facts of numbers that differ in no more than this stand together.
+/// The number of consecutive sequence numbers in a block.
 const BLOCK: u32 = 4;
 
-/// The number of a command that stands in the ledger in these words; of what is no command, none of those that there are.
+/// Parses the client and sequence number of a command. Returns the unused number `(0, 0)` for any other value.
 pub fn number_of_command(value: &Value) -> Number {
     Command::number_of(value).map_or((0, 0), |(client, sequence)| (client.number().into(), sequence))
 }
 
-/// A set of facts, in order, that only grows. A copy costs the same however many there are, and so does a fact whose number is near that of the last.
+/// A sorted, grow-only set of facts. Cloning takes constant time, as does inserting near the previous number.
 #[derive(Clone, Debug)]
 pub struct Numbered<T> {
     blocks: Paged<u32, Facts<T>>,
@@ -32,13 +32,12 @@ impl<T> Default for Numbered<T> {
 }
 
 impl<T: Clone + Ord> Numbered<T> {
-    /// Puts it in, if it was not there.
     pub fn insert(&mut self, (of, number): Number, fact: T) {
         let put = |facts: &mut Facts<T>| Arc::make_mut(facts).insert((number, fact));
         self.len += usize::from(self.blocks.change(of, (number / BLOCK).into(), put));
     }
 
-    /// Those of a number, in order.
+    /// Returns the facts with this number, in order.
     pub fn of(&self, (of, number): Number) -> impl Iterator<Item = &T> {
         let facts = self.blocks.get(of, (number / BLOCK).into()).into_iter().flat_map(|facts| facts.iter());
         facts
@@ -47,40 +46,37 @@ impl<T: Clone + Ord> Numbered<T> {
             .map(|(_, fact)| fact)
     }
 
-    /// Those of higher numbers, in order.
+    /// Returns the facts with higher numbers, in order.
     pub fn above(&self, above: Number) -> impl Iterator<Item = &T> {
         let blocks = self.blocks.iter_from(above.0, (above.1 / BLOCK).into());
         let facts = blocks.flat_map(|(of, _, facts)| facts.iter().map(move |(number, fact)| ((of, *number), fact)));
         facts.skip_while(move |(number, _)| *number <= above).map(|(_, fact)| fact)
     }
 
-    /// Those of higher numbers with the same first part, in order.
+    /// Returns the facts with higher numbers in the same epoch or from the same client, in order.
     pub fn above_within(&self, (of, above): Number) -> impl Iterator<Item = &T> {
         let facts = self.blocks.iter_of(of, (above / BLOCK).into()).flat_map(|facts| facts.iter());
         facts.skip_while(move |(number, _)| *number <= above).map(|(_, fact)| fact)
     }
 
-    /// Is it there?
     pub fn contains(&self, number: Number, fact: &T) -> bool {
         self.of(number).any(|other| other == fact)
     }
 
-    /// How many there are.
     pub fn len(&self) -> usize {
         self.len
     }
 
-    /// Is there none?
     pub fn is_empty(&self) -> bool {
         self.len == 0
     }
 
-    /// All of them with their numbers, in order.
+    /// Returns all facts with their numbers, in order.
     pub fn iter(&self) -> impl Iterator<Item = (Number, &T)> {
         self.blocks.iter().flat_map(|(of, _, facts)| facts.iter().map(move |(number, fact)| ((of, *number), fact)))
     }
 
-    /// The first parts of the numbers of which there are facts, in order.
+    /// Returns the epochs or clients that have facts, in order.
     pub fn firsts(&self) -> impl Iterator<Item = u32> {
         self.blocks.keys()
     }
@@ -114,9 +110,9 @@ mod tests {
     use super::*;
     use std::collections::BTreeSet;
 
-    /// In whatever order they come, and however often, it is a set of them in order; numbers may be far apart.
+    /// Covers unordered, repeated and widely spaced numbers.
     #[test]
-    fn it_is_a_set_in_order() {
+    fn behaves_like_a_sorted_set() {
         let numbers = [(2, 7), (1, 15), (1, 16), (1, 0), (2, u32::MAX), (1, 15), (9, 3), (2, 8), (2, 7)];
         let facts: Vec<(Number, char)> =
             numbers.into_iter().flat_map(|number| ['b', 'a'].map(|fact| (number, fact))).collect();

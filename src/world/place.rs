@@ -1,29 +1,28 @@
-//! One node with its disk: what it does with one input. Nothing of the network or the ledger is known here, so that what comes of it
-//! depends on the place and the input alone.
+//! One node and its disk. The result of an input depends only on this state, which lets the checker cache it.
 
 use super::{Outcome, Performed};
 use crate::protocol::{Canonical, Effect, Effects, Input, NodeId, Projection, Protocol, Renamed, Renaming, Set};
 
-/// A node's place in the world: its disk, and while it runs its memory and timers.
+/// The machine that runs a node: its disk and, while the node is up, its memory and timers.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Place<P: Protocol> {
-    /// What survives a crash.
+    /// The state that survives a crash.
     pub disk: P::Durable,
-    /// What does not; nothing while the node is down.
+    /// The volatile state, or `None` while the node is down.
     pub running: Option<Running<P>>,
 }
 
-/// What a crash takes.
+/// The state that a node loses in a crash.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Running<P: Protocol> {
     /// The node's memory.
     pub node: P,
-    /// Its armed timers.
+    /// The armed timers.
     pub timers: Set<P::Timer>,
 }
 
 impl<P: Protocol> Place<P> {
-    /// A node that starts for the first time. It may set timers, and has nothing else to do.
+    /// Boots a node for the first time. The only effect allowed here is setting a timer.
     pub fn first(id: NodeId, config: &P::Config) -> Self {
         let (disk, mut out) = (P::Durable::default(), Effects::default());
         let node = P::boot(id, config, &disk, &mut out);
@@ -33,13 +32,13 @@ impl<P: Protocol> Place<P> {
                 Effect::SetTimer { timer, .. } => {
                     timers.insert(timer);
                 }
-                other => debug_assert!(false, "a first start has nothing to write, to say or to explain: {other:?}"),
+                other => debug_assert!(false, "the first boot may only set timers: {other:?}"),
             }
         }
         Self { disk, running: Some(Running { node, timers }) }
     }
 
-    /// The node, which is down, starts with its disk or with a blank one.
+    /// Restarts a node that is down. If `wiped` is set, the node starts with a blank disk.
     pub fn restart(&mut self, id: NodeId, config: &P::Config, wiped: bool) -> Outcome<P> {
         if wiped {
             self.disk = P::Durable::default();
@@ -50,8 +49,10 @@ impl<P: Protocol> Place<P> {
         self.perform(id, config, out, None)
     }
 
-    /// The node handles an input, if it is up; a timer that fires is armed no more. The crash cuts after `crash_after` writes and sends to others:
-    /// only these can be told apart afterwards.
+    /// Handles an input, unless the node is down. Firing a timer disarms it.
+    ///
+    /// With `crash_after`, the node crashes after that number of writes and sends to other nodes. Other effects do not
+    /// count because they leave no trace after a crash.
     pub fn handle(&mut self, id: NodeId, config: &P::Config, input: Input<P>, crash_after: Option<u16>) -> Outcome<P> {
         let Some(running) = &mut self.running else { return Outcome::default() };
         if let Input::Fire(timer) = &input {
@@ -62,9 +63,10 @@ impl<P: Protocol> Place<P> {
         self.perform(id, config, out, crash_after)
     }
 
-    /// Performs effects in order. What the node sends to itself it handles at once, and the effects of that come before the rest.
+    /// Performs effects in order. The node handles a message to itself immediately, and the resulting effects run
+    /// before the remaining ones.
     fn perform(&mut self, id: NodeId, config: &P::Config, effects: Effects<P>, crash_after: Option<u16>) -> Outcome<P> {
-        // The next one is at the end.
+        // A stack, with the next effect on top.
         let mut pending = effects.into_vec();
         pending.reverse();
         let mut outcome = Outcome { performed: Vec::with_capacity(pending.len()), crashed_after: None };
@@ -87,14 +89,14 @@ impl<P: Protocol> Place<P> {
         outcome
     }
 
-    /// What the node takes for granted of itself is so.
+    /// Checks the node's invariants if debug assertions are enabled.
     pub fn assert_beliefs(&self, id: NodeId, config: &P::Config) {
         if let Some(running) = &self.running {
-            debug_assert_eq!(running.node.doubt(config), None, "{id} is mistaken about itself: {:?}", running.node);
+            debug_assert_eq!(running.node.doubt(config), None, "{id} violates an invariant: {:?}", running.node);
         }
     }
 
-    /// What one effect does to the place, and what the node wants done because of it.
+    /// Applies one effect locally. If it is a message to the node itself, returns the effects of handling it.
     fn perform_one(&mut self, id: NodeId, config: &P::Config, performed: &Performed<P>) -> Effects<P> {
         let mut inner = Effects::default();
         match (&performed.effect, &mut self.running) {

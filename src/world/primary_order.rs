@@ -1,41 +1,41 @@
-//! What must be true of primaries and their transactions, stated on the ledger by the names of *Zab: High-performance broadcast for primary-backup
-//! systems* (DSN 2011), section III.
+//! The atomic broadcast properties, named as in *Zab: High-performance broadcast for primary-backup systems* (DSN
+//! 2011), section III.
 //!
-//! A server that comes back from a crash delivers again, from its snapshot on: what it delivers where it delivered before has to be the same. What it takes over as
-//! a snapshot it delivers in a lump; so its deliveries may have gaps, and what is judged is what is there.
+//! After a restart, a server redelivers everything since its snapshot, and each slot must match the earlier delivery.
+//! Installing a snapshot leaves a gap in a server's deliveries. The checks cover only recorded deliveries.
 
 use super::{Broadcast, Broadcasts, Delivered, Established};
 use crate::protocol::{NodeId, Transaction, majority};
 use std::fmt;
 
-/// A property of every state.
+/// An invariant of atomic broadcast.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum PrimaryOrder {
-    /// Who delivers a transaction delivers one that was broadcast.
+    /// Every delivered transaction was broadcast.
     Integrity,
-    /// If one delivers a before b, whoever delivers b delivers a before it.
+    /// If a server delivers `a` before `b`, every server that delivers `b` delivers `a` first.
     TotalOrder,
-    /// Of two servers that deliver a and b, one delivers both.
+    /// If one server delivers `a` and another delivers `b`, at least one of them delivers both.
     Agreement,
-    /// If a primary broadcasts a before b, whoever delivers b delivers a before it.
+    /// If a primary broadcasts `a` before `b`, every server that delivers `b` delivers `a` first.
     LocalPrimaryOrder,
-    /// If a is broadcast in a lower epoch than b, whoever delivers both delivers a first.
+    /// If `a` has a lower epoch than `b`, every server that delivers both delivers `a` first.
     GlobalPrimaryOrder,
-    /// Whatever anybody delivers of lower epochs a primary has delivered before it broadcasts.
+    /// Before a primary broadcasts, it has delivered every transaction from earlier epochs that any server delivers.
     PrimaryIntegrity,
-    /// An epoch has one primary, once (Leadership, of ZooKeeper's specification).
+    /// An epoch has at most one primary, which is established once (`Leadership` in ZooKeeper's specification).
     OnePrimary,
-    /// What is delivered is on the disks of a quorum, or was.
+    /// A quorum has persisted every delivered transaction at some point.
     QuorumLogged,
-    /// A command is done once.
+    /// A server executes each command in at most one slot.
     DoneOnce,
-    /// What a client was told to be done stays so: it is in the history of every primary established in a later epoch, at its place, and nothing else is delivered
-    /// there; and whoever comes to lead after it was told, in whatever epoch, it or a quorum has it.
+    /// An acknowledged command is never lost. Every primary of a later epoch has it in the same slot, and no server
+    /// delivers anything else there. Whenever a server becomes leader, either that server or a quorum has the command.
     AnsweredKept,
 }
 
 impl PrimaryOrder {
-    /// All of them, the one that people care about most first.
+    /// All properties, most important first.
     pub const ALL: [PrimaryOrder; 10] = [
         PrimaryOrder::AnsweredKept,
         PrimaryOrder::Agreement,
@@ -49,7 +49,7 @@ impl PrimaryOrder {
         PrimaryOrder::QuorumLogged,
     ];
 
-    /// Its word, as it is to stand in scenarios.
+    /// Returns the keyword used in scenarios.
     pub fn word(self) -> &'static str {
         match self {
             PrimaryOrder::Integrity => "integrity",
@@ -65,17 +65,17 @@ impl PrimaryOrder {
         }
     }
 
-    /// The property of this word.
+    /// Parses a scenario keyword.
     pub fn from_word(word: &str) -> Option<PrimaryOrder> {
         Self::ALL.into_iter().find(|property| property.word() == word)
     }
 
-    /// Judges the property in a cluster of so many voters; if it fails, what proves it.
+    /// Checks the property in all slots and returns the first violation.
     pub fn judge(self, facts: &Broadcasts, voters: u8) -> Option<Disorder> {
         (0..facts.end().max(1)).find_map(|place| self.judge_at(place, facts, voters))
     }
 
-    /// The same of one place of the history. What is about epochs, and no place, is judged at the first.
+    /// Checks the property in one slot. Properties of whole epochs are checked in slot 0.
     pub fn judge_at(self, place: u64, facts: &Broadcasts, voters: u8) -> Option<Disorder> {
         match self {
             PrimaryOrder::Integrity => integrity(place, facts),
@@ -96,45 +96,43 @@ impl PrimaryOrder {
     }
 }
 
-/// Proof that a property fails.
+/// Evidence that an atomic broadcast property is violated.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Disorder {
-    /// This was delivered and never broadcast.
+    /// The transaction was delivered but never broadcast.
     NeverBroadcast(Delivered),
-    /// These stand at the same place, and one of the servers delivers the other's as well, elsewhere.
+    /// Two transactions share a slot, and one of the servers delivers the other transaction in a different slot.
     Reordered(Delivered, Delivered),
-    /// These stand at the same place, and neither server delivers the other's.
+    /// Two transactions share a slot, and neither server delivers the other's transaction.
     Diverged(Delivered, Delivered),
-    /// The server delivered this without the one that its primary broadcast right before it.
+    /// The server delivered a transaction without its predecessor from the same primary.
     WithoutPredecessor(Delivered, Transaction),
-    /// The server delivered the first before the second, which is of a lower epoch.
+    /// The server delivered the first transaction before the second, which has a lower epoch.
     EpochsReversed(Delivered, Delivered),
-    /// The primary broadcast this, having delivered so many, without having delivered that of a lower epoch.
+    /// The primary broadcast before it had delivered a transaction from an earlier epoch.
     NotDelivered {
-        /// What it broadcast.
         broadcast: Transaction,
-        /// The primary.
         primary: NodeId,
-        /// How many transactions it had delivered.
+        /// The number of transactions that the primary had delivered.
         delivered: u64,
-        /// What it had not.
+        /// The delivery that the primary missed.
         missed: Delivered,
     },
-    /// Both were the primary of one epoch: established, or by what they broadcast; or the same server was, twice.
+    /// Two servers were established or broadcast in the same epoch, or one server was established twice.
     TwoPrimaries(u32, NodeId, NodeId),
-    /// This was delivered, and only these servers ever had it on their disks.
+    /// The transaction was delivered although only these servers ever persisted it.
     NoQuorum(Delivered, Vec<NodeId>),
-    /// The server did this at both places.
+    /// The server executed one command in two slots.
     DoneTwice(Delivered, Delivered),
-    /// A client was told of the first, and the second stands at its place.
+    /// The first transaction was acknowledged, but the second was delivered in its slot.
     Overwritten(Delivered, Delivered),
-    /// A client was told of this, and the history of that later primary ends before it.
+    /// The transaction was acknowledged, but the history of a later primary ends before its slot.
     Forgotten(Delivered, Established),
-    /// A client was told of this, and a quorum with this leader lacks it; or every server, if none is named.
+    /// The transaction was acknowledged, but this leader and a quorum lack it. With `None`, all servers lack it.
     Lost(Delivered, Option<NodeId>),
 }
 
-/// In English, for programs and tests; the interface has its own words.
+/// English text for programs and tests. The page uses its own translations.
 impl fmt::Display for Disorder {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -168,7 +166,7 @@ impl fmt::Display for Disorder {
     }
 }
 
-/// What the server delivered at a place, if that is known.
+/// Returns the server's recorded deliveries in a slot.
 fn at(facts: &Broadcasts, server: NodeId, place: Option<u64>) -> impl Iterator<Item = &Delivered> {
     let here = place.into_iter().flat_map(|place| facts.delivered().of(place));
     here.filter(move |delivered| delivered.server == server)
@@ -179,7 +177,7 @@ fn integrity(place: u64, facts: &Broadcasts) -> Option<Disorder> {
     here.find(|delivered| !facts.is_broadcast(&delivered.transaction)).cloned().map(Disorder::NeverBroadcast)
 }
 
-/// Two transactions at one place: where the order differs, or what is delivered at all.
+/// Finds two different transactions in one slot and classifies them as reordered or diverged.
 fn two_at_a_place(place: u64, facts: &Broadcasts) -> Option<Disorder> {
     let one = facts.delivered().of(place).next()?;
     let other = facts.delivered().of(place).find(|other| other.transaction != one.transaction)?;
@@ -194,11 +192,11 @@ fn two_at_a_place(place: u64, facts: &Broadcasts) -> Option<Disorder> {
 
 fn local_primary_order(place: u64, facts: &Broadcasts) -> Option<Disorder> {
     for delivered in facts.delivered().of(place).filter(|delivered| delivered.transaction.counter > 1) {
-        // Of the places below, downwards, for as long as they are known.
+        // Search backwards for the predecessor, stopping at a gap in the server's deliveries.
         let mut place = delivered.place.checked_sub(1);
         let (epoch, before) = (delivered.transaction.epoch, delivered.transaction.counter - 1);
-        let is_it = |other: &Delivered| (other.transaction.epoch, other.transaction.counter) == (epoch, before);
-        while at(facts, delivered.server, place).next().is_some() && !at(facts, delivered.server, place).any(is_it) {
+        let is_predecessor = |other: &Delivered| (other.transaction.epoch, other.transaction.counter) == (epoch, before);
+        while at(facts, delivered.server, place).next().is_some() && !at(facts, delivered.server, place).any(is_predecessor) {
             place = place.and_then(|place| place.checked_sub(1));
         }
         if place.is_none()
@@ -218,7 +216,7 @@ fn global_primary_order(place: u64, facts: &Broadcasts) -> Option<Disorder> {
     })
 }
 
-/// (Whoever broadcasts its first transaction has delivered least.)
+/// Only each primary's first broadcast needs checking, because its delivered count is lowest then.
 fn primary_integrity(place: u64, facts: &Broadcasts) -> Option<Disorder> {
     facts.delivered().of(place).find_map(|missed| {
         let mut above = facts.firsts_above(missed.transaction.epoch);

@@ -1,43 +1,43 @@
-//! What ZooKeeper promises to sessions, stated on the ledger. (That everybody has the same tree, and that nothing answered is lost, is promised of any log: see
-//! [`Property`](super::Property).)
+//! ZooKeeper's session guarantees. [`Property`](super::Property) covers equal trees and durability, which apply to
+//! every replicated log.
 
 use super::numbered::number_of_command;
 use super::{Delivered, Ledger, Sight};
 use crate::protocol::{Flaw, Slot, Value};
 use std::fmt;
 
-/// A promise to sessions: a property of every state.
+/// A session guarantee that must hold in every state.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Promise {
-    /// What a session asks to be written is done in the order in which it asked, each thing once.
+    /// A session's writes are executed in request order, each at most once.
     SessionOrder,
-    /// No session is shown an older tree than it was shown before, whichever server it comes to.
+    /// A session never sees an older tree than before, even after moving to another server.
     NeverOlder,
-    /// A session hears of a change that it watches before it is shown the change.
+    /// A session receives a watch event before it sees the change.
     EventFirst,
-    /// Of a multi, everything is done or nothing.
+    /// A multi is atomic.
     MultiWhole,
-    /// What belongs to a session ends with it.
+    /// A session's ephemeral nodes are deleted when the session ends.
     NothingOutlives,
 }
 
-/// Proof that a promise is broken.
+/// Evidence that a session guarantee is violated.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Broken {
-    /// The server did the first before the second, which was asked for earlier; or it is the same, done twice.
+    /// The server executed two writes in reverse request order, or the same write twice.
     OutOfOrder(Delivered, Delivered),
     /// The client was shown an older tree.
     Older(Sight),
-    /// The client heard of the change too late.
+    /// The watch event arrived after the client had seen the change.
     Late(Sight),
-    /// The server did this in part.
+    /// The server applied only part of this transaction.
     Torn(Delivered),
-    /// Behind this, the server still had something that belongs to a session that is over.
+    /// After this transaction, the server still had data owned by an ended session.
     Outlives(Delivered),
 }
 
 impl Promise {
-    /// All of them, the one that people care about most first.
+    /// All guarantees, most important first.
     pub const ALL: [Promise; 5] = [
         Promise::SessionOrder,
         Promise::NeverOlder,
@@ -46,7 +46,7 @@ impl Promise {
         Promise::NothingOutlives,
     ];
 
-    /// Its word in scenarios.
+    /// Returns the keyword used in scenarios.
     pub fn word(self) -> &'static str {
         match self {
             Promise::SessionOrder => "session-order",
@@ -57,7 +57,7 @@ impl Promise {
         }
     }
 
-    /// Judges the promise at a place of the history; what is about no place, at the first.
+    /// Checks the guarantee in one slot. Guarantees that have no slot are checked in slot 0.
     pub fn judge_at(self, place: Slot, ledger: &Ledger) -> Option<Broken> {
         let of_state = |flaw: Flaw| {
             let mut here = ledger.broadcasts().delivered().of(place);
@@ -74,13 +74,14 @@ impl Promise {
     }
 }
 
-/// That a session begins or ends has its number too, and no place among what it asked for. What came from a server that it had left, or when it was over, is refused for just that.
+/// Whether the transaction opens or closes a session, or rejects a request from an expired or moved session. These have
+/// sequence numbers but are exempt from the session's write order.
 fn is_of_session(value: &Value) -> bool {
     let words = ["createSession", "closeSession", "error SessionExpired", "error SessionMoved"];
     words.iter().any(|word| value.as_str().starts_with(word))
 }
 
-/// Each is held against what the same client asked for next: if those are in order, all are.
+/// Compares each write with the same client's next write. By transitivity, this checks the whole order.
 fn session_order(place: Slot, ledger: &Ledger) -> Option<Broken> {
     let facts = ledger.broadcasts();
     let asked = |one: &&Delivered| !is_of_session(&one.transaction.value);
@@ -94,14 +95,14 @@ fn session_order(place: Slot, ledger: &Ledger) -> Option<Broken> {
 }
 
 impl Broken {
-    /// Was the same asked for once, and done twice?
+    /// Whether a single request was executed twice.
     pub fn is_done_twice(&self) -> bool {
         let number = |done: &Delivered| number_of_command(&done.transaction.value);
         matches!(self, Broken::OutOfOrder(first, second) if number(first) == number(second))
     }
 }
 
-/// In English, for programs and tests; the interface has its own words.
+/// English text for programs and tests. The page uses its own translations.
 impl fmt::Display for Broken {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let number = |(epoch, counter): (u32, u32)| format!("{epoch}:{counter}");

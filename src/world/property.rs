@@ -1,10 +1,10 @@
-//! What must be true, stated on the ledger: of votes as in Lamport's Voting specification (`Voting.tla` of the TLA+ Examples), and of primaries and their
-//! transactions as the Zab paper has it (see [`PrimaryOrder`]), and of what ZooKeeper promises to sessions (see [`Promise`]).
+//! The safety properties, checked on the ledger. Properties of votes follow Lamport's `Voting.tla` in the TLA+
+//! Examples. [`PrimaryOrder`] follows the Zab paper, and [`Promise`] covers ZooKeeper's session guarantees.
 
 use super::{Broken, CastVote, Delivered, Disorder, Electorate, Learned, Ledger, PrimaryOrder, Promise, Read};
 use crate::protocol::{Ballot, Map, NodeId, ProtocolName, Quorums, Slot, Vote};
 
-/// A property of every state.
+/// An invariant that must hold in every state.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Property {
     /// At most one value is chosen (in a slot).
@@ -13,28 +13,31 @@ pub enum Property {
     Validity,
     /// No two votes of one ballot are for different values (`OneValuePerBallot`).
     OneValuePerBallot,
-    /// Every vote is for a value that is safe at its ballot: no other value has been or ever can be chosen below (`VotesSafe`).
+    /// Every vote is for a value that is safe at its ballot: no other value has been or can be chosen in a lower ballot
+    /// (`VotesSafe`).
     VotesSafe,
-    /// A node learns only what is chosen (Paxos Made Simple, section 2.1: "A process never learns that a value has been chosen unless it
-    /// actually has been"). What was learned too early fails it until it is chosen, if it ever is.
+    /// A node learns only chosen values (Paxos Made Simple, section 2.1: "A process never learns that a value has been
+    /// chosen unless it actually has been"). A value learned too early is a violation until the value is chosen.
     LearnedChosen,
-    /// One of primaries and their transactions.
+    /// A property of atomic broadcast.
     Order(PrimaryOrder),
-    /// Of a log: a server does what is chosen slot by slot. Before what it does it has done what stands in the slot below, or taken over the state to which that
-    /// led (Paxos Made Simple, section 3: commands 138 to 140 "can't be executed because commands 136 and 137 haven't yet been chosen").
+    /// A server executes a slot only after executing the previous slot or installing a snapshot that ends there (Paxos
+    /// Made Simple, section 3: commands 138 to 140 "can't be executed because commands 136 and 137 haven't yet been
+    /// chosen").
     NothingSkipped,
-    /// Of a log: a command that only reads is answered from a state to which everything belongs that any client was told before it was asked for
-    /// (linearizability, of reads: M. Herlihy and J. Wing, 1990).
+    /// Reads are linearizable (M. Herlihy and J. Wing, 1990): a read reflects everything that was acknowledged to any
+    /// client before the read was requested.
     FreshReads,
-    /// Of a log: servers that have done as much of it have come to the same state (F. Schneider, Implementing Fault-Tolerant Services Using the State Machine Approach, 1990).
-    /// Where the same was done, the machine is then a function of what it does, and a snapshot the state that it stands for.
+    /// Servers that have applied the same number of entries have the same state (F. Schneider, Implementing
+    /// Fault-Tolerant Services Using the State Machine Approach, 1990). This detects nondeterministic state machines
+    /// and incorrect snapshots.
     EqualStates,
-    /// One that ZooKeeper makes to sessions.
+    /// A ZooKeeper session guarantee.
     Session(Promise),
 }
 
 impl Property {
-    /// Those of votes, the one that people care about most first.
+    /// The properties of votes, most important first.
     pub const VOTES: [Property; 5] = [
         Property::Agreement,
         Property::Validity,
@@ -43,18 +46,18 @@ impl Property {
         Property::LearnedChosen,
     ];
 
-    /// Those of primaries and their transactions, the one that people care about most first.
+    /// The properties of atomic broadcast, most important first.
     pub const ORDER: [Property; 10] = {
         let mut all = [Property::Order(PrimaryOrder::AnsweredKept); 10];
-        let mut place = 0;
-        while place < all.len() {
-            all[place] = Property::Order(PrimaryOrder::ALL[place]);
-            place += 1;
+        let mut index = 0;
+        while index < all.len() {
+            all[index] = Property::Order(PrimaryOrder::ALL[index]);
+            index += 1;
         }
         all
     };
 
-    /// Those of a log that is chosen vote by vote: of each slot what is true of a single decision, and of what is done.
+    /// The properties of Multi-Paxos: those of votes, applied to each slot, and those of execution.
     pub const LOG: [Property; 12] = [
         Property::Agreement,
         Property::Validity,
@@ -70,31 +73,31 @@ impl Property {
         Property::EqualStates,
     ];
 
-    /// Those of primaries and their transactions, and of what these lead to.
+    /// The properties of atomic broadcast, plus [`Property::EqualStates`].
     pub const ZAB: [Property; 11] = {
         let mut all = [Property::EqualStates; 11];
-        let mut place = 0;
-        while place < Self::ORDER.len() {
-            all[place] = Self::ORDER[place];
-            place += 1;
+        let mut index = 0;
+        while index < Self::ORDER.len() {
+            all[index] = Self::ORDER[index];
+            index += 1;
         }
         all
     };
 
-    /// The same, and what ZooKeeper promises to sessions.
+    /// The properties of Zab, plus the session guarantees.
     pub const ZOOKEEPER: [Property; 16] = {
         let mut all = [Property::EqualStates; 16];
-        let mut place = 0;
-        while place < all.len() {
+        let mut index = 0;
+        while index < all.len() {
             let of_zab = Self::ZAB.len();
-            all[place] =
-                if place < of_zab { Self::ZAB[place] } else { Property::Session(Promise::ALL[place - of_zab]) };
-            place += 1;
+            all[index] =
+                if index < of_zab { Self::ZAB[index] } else { Property::Session(Promise::ALL[index - of_zab]) };
+            index += 1;
         }
         all
     };
 
-    /// What must be true of a protocol.
+    /// Returns the properties that the protocol must satisfy.
     pub fn of(protocol: ProtocolName) -> &'static [Property] {
         match protocol {
             ProtocolName::Synod => &Self::VOTES,
@@ -104,7 +107,6 @@ impl Property {
         }
     }
 
-    /// All of them.
     pub fn all() -> impl Iterator<Item = Property> + Clone {
         let of_logs =
             Self::LOG.into_iter().filter(|property| !Self::VOTES.contains(property) && !Self::ORDER.contains(property));
@@ -112,7 +114,7 @@ impl Property {
         Self::VOTES.into_iter().chain(Self::ORDER).chain(of_logs).chain(of_sessions)
     }
 
-    /// Its word in scenarios.
+    /// Returns the keyword used in scenarios.
     pub fn word(self) -> &'static str {
         match self {
             Property::Agreement => "agreement",
@@ -128,19 +130,19 @@ impl Property {
         }
     }
 
-    /// The property that scenarios call so.
+    /// Parses a scenario keyword.
     pub fn from_word(word: &str) -> Option<Property> {
         Self::all().find(|property| property.word() == word)
     }
 
-    /// Judges the property; if it fails, the votes that prove it.
+    /// Checks the property in all slots and returns the first violation.
     pub fn judge(self, ledger: &Ledger, quorums: Quorums, acceptor_count: u8) -> Option<Breach> {
-        // What is about no slot is judged at the first.
+        // Always check slot 0, which also covers the properties that have no slot.
         (0..ledger.end().max(1)).find_map(|slot| self.judge_slot(slot, ledger, quorums, acceptor_count))
     }
 
-    /// The same of one slot. What is voted and learned in one decides nothing in another; of what is delivered, a property of several places is judged at each
-    /// of them.
+    /// Checks the property in one slot. Properties of votes treat each slot separately. A property of deliveries that
+    /// spans several slots is checked in each of them.
     pub fn judge_slot(self, slot: Slot, ledger: &Ledger, quorums: Quorums, acceptor_count: u8) -> Option<Breach> {
         match self {
             Property::Agreement => agreement(slot, ledger, quorums),
@@ -160,51 +162,47 @@ impl Property {
     }
 }
 
-/// Proof that a property fails.
+/// Evidence that a property is violated.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Breach {
-    /// Both are chosen, with different values.
+    /// Two different values are chosen in one slot.
     TwoChosen(Chosen, Chosen),
-    /// This is chosen, and no client ever asked for it.
+    /// A value is chosen that no client requested.
     NeverAsked(Chosen),
     /// Two votes of one ballot for different values.
     TwoValues(CastVote, CastVote),
-    /// This vote is for a value that was not safe: in the ballot below, another value is or may yet be chosen, by these acceptors.
+    /// A vote is unsafe, because another value is or can still be chosen in a lower ballot.
     Unsafe {
-        /// The vote.
         vote: CastVote,
-        /// The ballot below it.
+        /// The lower ballot.
         below: Ballot,
         /// Votes cast in that ballot for another value.
         others: Vec<CastVote>,
         /// Acceptors that could still vote in that ballot, having promised nothing above it.
         undecided: Vec<NodeId>,
     },
-    /// The node has learned what is not chosen.
+    /// A node has learned a value that is not chosen.
     NotChosen {
-        /// What it learned.
         learned: Learned,
-        /// All votes for this value, in whatever ballots: too few in each.
+        /// All votes for the value. They form no quorum in any single ballot.
         votes: Vec<CastVote>,
     },
-    /// Primaries or their transactions are out of order.
+    /// A property of atomic broadcast is violated.
     Order(Disorder),
-    /// The server has done this without what stands in the slot below.
+    /// The server executed this entry without the previous one.
     Skipped(Delivered),
-    /// The command was answered from a state of too few entries.
+    /// A read returned an outdated state.
     Stale {
-        /// The answer.
         read: Read,
-        /// How many entries had led to what some client was told before the command was asked for.
+        /// The number of entries that the read had to reflect, given the replies sent before it was requested.
         told: Slot,
     },
-    /// A promise to a session is broken.
+    /// A session guarantee is violated.
     Promise(Broken),
-    /// Both have done the entries up to this one, and have come to different states; before it they had not. (Or the same server, when it did them again.)
+    /// The states of two servers diverge in this slot. Both may be the same server, if it replayed its log.
     TwoStates {
-        /// The last of these entries, from 0.
+        /// The slot in which the states diverge.
         place: Slot,
-        /// The servers.
         servers: [NodeId; 2],
     },
 }
@@ -212,20 +210,18 @@ pub enum Breach {
 /// A value that is chosen: a quorum has voted for it in one ballot (`ChosenAt`).
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Chosen {
-    /// The slot.
     pub slot: Slot,
-    /// The ballot and the value.
     pub vote: Vote,
     /// The acceptors that voted.
     pub voters: Vec<NodeId>,
 }
 
-/// Everything that is chosen, by slot, ballot and value.
+/// Returns all chosen values, sorted by slot, ballot and value.
 pub fn chosen(ledger: &Ledger, quorums: Quorums) -> Vec<Chosen> {
     (0..ledger.votes().end()).flat_map(|slot| chosen_in(slot, ledger, quorums)).collect()
 }
 
-/// What is chosen in a slot, by ballot and value.
+/// Returns the values chosen in one slot, sorted by ballot and value.
 pub fn chosen_in(slot: Slot, ledger: &Ledger, quorums: Quorums) -> Vec<Chosen> {
     ledger.electorate(slot, quorums).chosen(ledger.votes().of(slot))
 }
@@ -270,9 +266,9 @@ fn fresh_reads(slot: Slot, ledger: &Ledger) -> Option<Breach> {
     Some(Breach::Stale { told: ledger.reads().has_to_know(&read.value), read })
 }
 
-/// Every vote must be `SafeAt` its ballot: for every lower ballot `c`, no other value was or can be chosen in `c`
-/// (`NoneOtherChoosableAt`): a quorum of acceptors each voted in `c` for the same value, or did not vote in `c` and has
-/// promised more than `c`, so never will.
+/// Checks that every vote is `SafeAt` its ballot, which requires `NoneOtherChoosableAt` for every lower ballot `c`.
+/// That holds if each member of some quorum either voted for the same value in `c`, or promised a higher ballot without
+/// voting in `c`.
 fn votes_safe(slot: Slot, ledger: &Ledger, quorums: Quorums, acceptor_count: u8) -> Option<Breach> {
     let mut by_ballot = ByBallot::new_vec();
     let electorate = ledger.electorate(slot, quorums);
@@ -298,8 +294,8 @@ fn votes_safe(slot: Slot, ledger: &Ledger, quorums: Quorums, acceptor_count: u8)
 /// The votes of a slot.
 type ByBallot<'a> = Map<Ballot, Vec<&'a CastVote>>;
 
-/// The ballots below a vote that have to be judged: those with votes, and the highest without any. (Of ballots without votes the
-/// condition is that a quorum has promised more, and whoever promised more than the highest promised more than all of them.)
+/// Returns the lower ballots to check: all that have votes, and the highest without votes. A ballot without votes only
+/// requires that a quorum has promised a higher one, so the highest covers the rest.
 fn ballots_to_judge(by_ballot: &ByBallot<'_>, cast: &CastVote, acceptor_count: u8) -> Vec<Ballot> {
     let mut ballots: Vec<_> = by_ballot.keys().filter(|ballot| **ballot < cast.vote.ballot).copied().collect();
     let mut unvoted = cast.vote.ballot.below(acceptor_count);

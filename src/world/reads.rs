@@ -1,25 +1,24 @@
-//! What the ledger holds of commands that only read: what each has to know, and from which state it was answered.
+//! The ledger's record of read-only commands, used to detect stale reads.
 
 use super::{Broadcasts, Delivered, OfSlot, Slotted};
 use crate::protocol::{NodeId, Renamed, Renaming, Slot, Value};
 use rpds::RedBlackTreeMapSync;
 
-/// An answer from a server's own state.
+/// A read that a server answered from its local state.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Read {
-    /// How many entries have led to the state.
+    /// The number of entries that the server had applied.
     pub place: Slot,
-    /// The command that only reads.
+    /// The read-only command.
     pub value: Value,
-    /// The server.
     pub server: NodeId,
 }
 
-/// Every command that only reads, and every answer from a server's own state. There is no time in here: of each command it is noted, when it is asked for first, what
-/// anybody had been told by then.
+/// All read-only commands and local replies. The ledger has no timestamps, so it stores how much of the log had been
+/// acknowledged when each read was first requested.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Reads {
-    /// By command: how many entries had led to what anybody was told before it was asked for.
+    /// The number of entries that each read must reflect.
     asked: RedBlackTreeMapSync<Value, Slot>,
     answered: Slotted<Read>,
 }
@@ -37,31 +36,31 @@ impl OfSlot for Read {
 }
 
 impl Reads {
-    /// How many entries had led to what anybody was told before the command was asked for; 0 of one that was not, or that does not only read.
+    /// Returns the number of entries that the read must reflect, or 0 if the value is not a requested read.
     pub fn has_to_know(&self, value: &Value) -> Slot {
         self.asked.get(value).copied().unwrap_or_default()
     }
 
-    /// Every answer from a server's own state, by how many entries had led to it.
+    /// Returns all local replies, indexed by the number of applied entries.
     pub fn answered(&self) -> &Slotted<Read> {
         &self.answered
     }
 
-    /// A client asks for a command that only reads; the first time counts. (That it was told is taken from when the answer set out.)
+    /// Records a read request and ignores retries. An entry counts as acknowledged as soon as the reply is sent.
     pub(super) fn ask(&mut self, value: Value, told: &Broadcasts) {
         if !self.asked.contains_key(&value) {
-            // What was answered from a state of so many entries tells of the last of them.
+            // An earlier read reveals all entries that its server had applied.
             let read = self.answered.end().saturating_sub(1);
             self.asked.insert_mut(value, read.max(told.answered().end()));
         }
     }
 
-    /// A server answers from its own state.
+    /// Records a local reply.
     pub(super) fn answer(&mut self, read: Read) {
         self.answered.insert(read);
     }
 
-    /// An answer from a state of so many entries, or of a command that only reads in this slot, which does not know what it has to.
+    /// Returns a stale read that saw exactly `place` entries, whether it was answered locally or through the log.
     pub(super) fn stale(&self, place: Slot, told: &Broadcasts) -> Option<Read> {
         let misses = |value: &Value| self.has_to_know(value) > place;
         let through_log = |told: &Delivered| Read { place, value: told.transaction.value.clone(), server: told.server };

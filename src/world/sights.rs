@@ -1,20 +1,18 @@
-//! What clients with sessions were shown, and in which order.
+//! Tracks the order of the replies and watch events that sessions receive.
 
 use crate::protocol::{NodeId, Shown};
 use rpds::{RedBlackTreeMapSync, RedBlackTreeSetSync};
 
-/// Something that a client was shown, and by then should not have been.
+/// A reply or watch event that reached a client out of order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Sight {
-    /// What.
     pub shown: Shown,
-    /// The client.
     pub client: NodeId,
-    /// The last transaction that had led to what the session was shown before.
+    /// The epoch and counter of the newest state that the session had already seen.
     pub before: (u32, u32),
 }
 
-/// Of each session the newest state that it was shown, and whatever came out of order. Nothing else is kept: so it does not grow with what is right.
+/// The newest state that each session has seen, and all ordering violations. Correct replies take no extra memory.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Sights {
     newest: RedBlackTreeMapSync<u64, (u32, u32)>,
@@ -28,22 +26,23 @@ impl Default for Sights {
 }
 
 impl Sights {
-    /// Did anything come out of order?
+    /// Whether any reply or watch event arrived out of order.
     pub fn is_disordered(&self) -> bool {
         !self.disordered.is_empty()
     }
 
-    /// An answer from an older state than the session had been shown.
+    /// Returns a reply that was based on an older state than the session had already seen.
     pub fn older(&self) -> Option<&Sight> {
         self.disordered.iter().find(|sight| !sight.shown.is_event)
     }
 
-    /// An event that came when the session had been shown the change already.
+    /// Returns a watch event that arrived after the session had already seen the change.
     pub fn late(&self) -> Option<&Sight> {
         self.disordered.iter().find(|sight| sight.shown.is_event)
     }
 
-    /// A client is shown something. (What an event tells of is no state: it comes before that is shown.)
+    /// Records a reply or watch event. Only a reply advances the session's newest state, because an event must precede
+    /// the state that it announces.
     pub(super) fn record(&mut self, client: NodeId, shown: Shown) {
         let before = self.newest.get(&shown.session).copied().unwrap_or_default();
         let is_in_order = if shown.is_event { shown.last > before } else { shown.last >= before };

@@ -1,16 +1,14 @@
-//! Facts about slots: sets of them, slot by slot.
+//! A set of facts indexed by slot.
 
 use crate::protocol::{Growing, Renamed, Renaming, Set, Slot};
 use std::sync::Arc;
 
 /// A fact about a slot.
 pub trait OfSlot {
-    /// Which.
     fn slot(&self) -> Slot;
 }
 
-/// A set of facts, in order, that only grows. A copy costs the same however many there are, and a fact about one slot costs the same however
-/// many slots there are.
+/// A sorted, grow-only set of facts. Cloning, and access to recent slots, take constant time.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Slotted<T> {
     slots: Growing<Arc<Set<T>>>,
@@ -24,48 +22,44 @@ impl<T> Default for Slotted<T> {
 }
 
 impl<T: OfSlot + Ord + Clone> Slotted<T> {
-    /// Puts it in, if it was not there.
     pub fn insert(&mut self, fact: T) {
-        let place = place(fact.slot());
-        while self.slots.len() <= place {
+        let index = index_of(fact.slot());
+        while self.slots.len() <= index {
             self.slots.push(Arc::default());
         }
-        if let Some(slot) = self.slots.get_mut(place) {
+        if let Some(slot) = self.slots.get_mut(index) {
             self.len += usize::from(Arc::make_mut(slot).insert(fact));
         }
     }
 
-    /// Is it there?
     pub fn contains(&self, fact: &T) -> bool {
-        self.slots.get(place(fact.slot())).is_some_and(|slot| slot.contains(fact))
+        self.slots.get(index_of(fact.slot())).is_some_and(|slot| slot.contains(fact))
     }
 
-    /// How many there are.
     pub fn len(&self) -> usize {
         self.len
     }
 
-    /// Is there none?
     pub fn is_empty(&self) -> bool {
         self.len == 0
     }
 
-    /// All of them, by slot.
+    /// Returns all facts in slot order.
     pub fn iter(&self) -> impl Iterator<Item = &T> {
         self.slots.iter().flat_map(|slot| slot.iter())
     }
 
-    /// Those of a slot, in order.
+    /// Returns the facts of one slot, in order.
     pub fn of(&self, slot: Slot) -> impl Iterator<Item = &T> + Clone {
-        self.slots.get(place(slot)).into_iter().flat_map(|slot| slot.iter())
+        self.slots.get(index_of(slot)).into_iter().flat_map(|slot| slot.iter())
     }
 
-    /// The slot behind the last of which there is one.
+    /// Returns one past the highest slot with a fact.
     pub fn end(&self) -> Slot {
         self.slots.len() as Slot
     }
 
-    /// Those that are not in a set from which this one has grown, by slot.
+    /// Returns the facts added since `before`, an earlier version of this set, in slot order.
     pub fn since<'a>(&'a self, before: &'a Self) -> impl Iterator<Item = &'a T> {
         let nothing = None;
         let known = before.slots.iter().map(Some).chain(std::iter::repeat(nothing));
@@ -76,7 +70,7 @@ impl<T: OfSlot + Ord + Clone> Slotted<T> {
     }
 }
 
-fn place(slot: Slot) -> usize {
+fn index_of(slot: Slot) -> usize {
     usize::try_from(slot).unwrap_or(usize::MAX)
 }
 

@@ -1,76 +1,76 @@
-//! Steps of a world, and what came of them.
+//! The steps of a world and their outcomes.
 
 use super::Envelope;
 use crate::protocol::{Effect, NodeId, Protocol, Renamed, Renaming};
 
-/// One step: an action, cut by a crash of the node that handles it or not.
+/// An action, optionally interrupted by a crash of the node that handles it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Step<P: Protocol> {
-    /// What happens.
     pub action: Action<P>,
-    /// The node crashes after this many of the writes and sends that the action makes it do, and loses its memory;
-    /// only deliver, fire, request and notice have any. A number that is not reached means a crash right after the last.
+    /// Crashes the node after this number of writes and sends, or after the last one if there are fewer. Applies only
+    /// to deliveries, timers, requests and close notifications.
     pub crash_after: Option<u16>,
 }
 
-/// What happens in a step.
+/// A transition of the world.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Action<P: Protocol> {
-    /// A message arrives; its link is whole and its receiver up. On a connection, it is the next.
+    /// Delivers a message. The network link must be intact and the receiver up. On a connection, the message must be
+    /// first in the queue.
     Deliver(Envelope<P::Message>),
-    /// The same, but somebody on the way has put this in its place. Its sender and receiver know nothing of it.
+    /// Delivers a message with forged content. Neither the sender nor the receiver notices.
     DeliverAltered(Envelope<P::Message>, P::Message),
-    /// A message is lost, which travels on its own.
+    /// Drops a datagram.
     Drop(Envelope<P::Message>),
-    /// A message is copied, which travels on its own.
+    /// Duplicates a datagram.
     Duplicate(Envelope<P::Message>),
-    /// An armed timer runs out.
+    /// Fires an armed timer.
     Fire(NodeId, P::Timer),
-    /// A client asks a node that is up.
+    /// Submits a request to a running node.
     Request(NodeId, P::Request),
-    /// A node that is up keeps its disk and loses the rest.
+    /// Crashes a running node, which keeps only its disk.
     Crash(NodeId),
-    /// A node that is down starts with its disk.
+    /// Restarts a crashed node from its disk.
     Restart(NodeId),
-    /// A node that is down starts with a blank disk.
+    /// Restarts a crashed node with a blank disk.
     RestartWiped(NodeId),
-    /// Nothing can be delivered from the first to the second any more.
+    /// Cuts the network link from the first node to the second.
     Cut(NodeId, NodeId),
-    /// It can again.
+    /// Heals the network link from the first node to the second.
     Heal(NodeId, NodeId),
-    /// A node that is up notices that the connection on which the first sent is gone. No link has to be whole: it is its own system that tells it.
+    /// Notifies a running node that a connection has closed. This works even if the network link is cut, because the
+    /// notification comes from the node's own operating system.
     Notice {
-        /// The other end.
+        /// The peer.
         from: NodeId,
-        /// The node.
+        /// The node that is notified.
         to: NodeId,
     },
-    /// The connection of the two breaks: what is under way on it is lost, and both will notice.
+    /// Breaks a connection. Its messages in flight are lost, and both ends notice later.
     Break(NodeId, NodeId),
 }
 
-/// What came of a step.
+/// The result of a step.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Outcome<P: Protocol> {
-    /// Every effect that was performed, in order, those of messages of the node to itself right behind the sending.
+    /// The performed effects, in order. The effects of a message to the node itself directly follow its send.
     pub performed: Vec<Performed<P>>,
-    /// The node crashed in the step, after this many writes and sends.
+    /// If the node crashed during the step, the number of writes and sends that it completed.
     pub crashed_after: Option<u16>,
 }
 
 /// An effect that was performed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Performed<P: Protocol> {
-    /// The effect.
     pub effect: Effect<P>,
-    /// It is a message of the node to itself, handled at once.
+    /// Whether the effect is a message to the node itself, which was handled immediately.
     pub to_itself: bool,
-    /// It is a message on a connection that is gone already: it went nowhere.
+    /// Whether the effect is a message that was discarded because its connection had already closed.
     pub vanished: bool,
 }
 
 impl<P: Protocol> Action<P> {
-    /// The node that it happens to; of a link, the one that sends.
+    /// Returns the affected node. For a network link, this is the sender.
     pub fn node(&self) -> NodeId {
         match self {
             Action::Deliver(envelope)
@@ -120,12 +120,13 @@ impl<P: Protocol> Renamed for Step<P> {
 }
 
 impl<P: Protocol> Performed<P> {
-    /// Can it be told afterwards that it was performed, by the disk or by others? Between such effects a crash may cut.
+    /// Whether the effect outlasts a crash, as writes and sends to other nodes do. Crash points lie between such
+    /// effects.
     pub fn lasts(&self) -> bool {
         matches!(self.effect, Effect::Persist(_)) || (matches!(self.effect, Effect::Send { .. }) && !self.to_itself)
     }
 
-    /// The message that went out, sent by this node, if one did.
+    /// Returns the message that this effect put into the network, with `from` as its sender.
     pub fn sent_by(&self, from: NodeId) -> Option<Envelope<P::Message>> {
         match &self.effect {
             Effect::Send { to, message } if !self.to_itself && !self.vanished => {
@@ -142,18 +143,16 @@ impl<P: Protocol> Default for Outcome<P> {
     }
 }
 
-/// Why a step is not allowed now.
+/// The reason why a step is not enabled.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum NotEnabled {
     /// The cluster has no such node.
     NoSuchNode(NodeId),
-    /// No such message is under way, or on a connection it is not the next (in a set, and on connections, nothing can be dropped or duplicated).
+    /// The message is not in flight, or is not first on its connection. Also returned for dropping or duplicating a
+    /// message in a set or on a connection.
     NoSuchMessage,
-    /// The node is down.
     NodeDown(NodeId),
-    /// The node is up.
     NodeUp(NodeId),
-    /// The timer is not armed.
     TimerNotArmed,
     /// The link is cut.
     LinkCut(NodeId, NodeId),
@@ -161,8 +160,8 @@ pub enum NotEnabled {
     LinkWhole(NodeId, NodeId),
     /// A node has no link to itself.
     SelfLink(NodeId),
-    /// The second has nothing to notice next of the connection with the first.
+    /// The next item from the first node to the second is not a close notification.
     NothingToNotice(NodeId, NodeId),
-    /// The two have no connection that could break.
+    /// The two nodes have no connection.
     NotConnected(NodeId, NodeId),
 }

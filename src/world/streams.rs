@@ -1,45 +1,46 @@
-//! Connections: what is under way in order, between two nodes.
+//! TCP-like connections between pairs of nodes.
 //!
-//! A message that belongs to a [`Stream`](crate::protocol::Channel::Stream) travels on the connection of its pair of nodes. Each direction, a
-//! [`Way`], is a queue; only its head arrives. What a connection promises is what TCP does: in order, each once, and what is lost is a *suffix*,
-//! of which both ends are told. They are told by a [`Item::Closed`], which stands in the queue like a message and is noticed when it is the head.
+//! A [`Stream`](crate::protocol::Channel::Stream) message uses the connection between its sender and receiver. Each
+//! direction is a queue, a [`Way`], that delivers in order and at most once. Only a *suffix* of the messages can be
+//! lost, and both ends find out: an [`Item::Closed`] is queued like a message and notifies the receiver when it reaches
+//! the head.
 //!
-//! | what happens | to what the node has sent | to what was sent to it |
-//! | --- | --- | --- |
-//! | it sends | behind all that; but if there is a `Closed` that it has yet to notice, the connection is gone, and the message vanishes | |
-//! | it closes its end | arrives, with a `Closed` behind it | lost, up to where the other end closed, if it did; it has nothing to notice |
-//! | it crashes | arrives, with a `Closed` behind it | lost, all of it |
-//! | the connection breaks | lost, all of it | lost, all of it; each end that was open has a `Closed` to notice |
+//! - **Send:** the message is appended. If the sender has a pending `Closed`, the message is discarded instead.
+//! - **Close:** outgoing messages still arrive, followed by a `Closed`. Incoming messages are lost, up to the peer's
+//!   own `Closed` if there is one. The closing node gets no notification.
+//! - **Crash:** outgoing messages still arrive, followed by a `Closed`. All incoming messages are lost.
+//! - **Break:** all messages in both directions are lost, and each open end gets a `Closed`.
 //!
-//! Who has noticed opens a new connection with the next message that it sends; it stands behind the `Closed` that the other end may have yet to
-//! notice, so that nobody takes what belongs to one connection for the other's. An end is *open* from when the node has sent or received on it until it has
-//! closed it or noticed that it is gone. An end that never was open has nothing to notice: its node never knew that it was to be one.
+//! After a notification, the node's next message opens a new connection. That message queues behind the peer's pending
+//! `Closed`, so old and new connections never mix.
 //!
-//! Why a break loses everything, and not some suffix of it: what arrived before the loss may as well have arrived before the break, so every suffix is
-//! lost in some schedule.
+//! An end is *open* from its node's first send or receive until the node closes it or is notified. An end that was
+//! never open gets no notification.
+//!
+//! A break always loses the whole queue. This still covers every suffix, because a schedule can deliver any prefix
+//! before the break.
 
 use crate::protocol::{Canonical, Map, NodeId, Projection, Renamed, Renaming};
 use rpds::QueueSync;
 use std::hash::Hash;
 
-/// What stands in a queue.
+/// An item in a connection's queue.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Item<M> {
-    /// A message.
     Message(M),
-    /// The receiver has yet to notice that the connection is gone.
+    /// A pending notification that the connection has closed.
     Closed,
 }
 
-/// One direction of a connection. A copy costs the same however much is under way.
+/// One direction of a connection. Cloning takes constant time.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Way<M> {
     items: QueueSync<Item<M>>,
-    /// How many of them are `Closed`.
+    /// The number of `Closed` items.
     closed: u32,
-    /// The last of them, if there is one, is `Closed`.
+    /// Whether the last item is `Closed`.
     ends_closed: bool,
-    /// The receiver's end is open.
+    /// Whether the receiver's end is open.
     open: bool,
 }
 
@@ -50,37 +51,35 @@ impl<M> Default for Way<M> {
 }
 
 impl<M: Clone> Way<M> {
-    /// What is under way, the next first.
+    /// Returns the queued items in delivery order.
     pub fn items(&self) -> impl Iterator<Item = &Item<M>> {
         self.items.iter()
     }
 
-    /// How much that is.
     pub(crate) fn len(&self) -> usize {
         self.items.len()
     }
 
-    /// The next.
     pub fn head(&self) -> Option<&Item<M>> {
         self.items.peek()
     }
 
-    /// Is the receiver's end open?
+    /// Whether the receiver's end is open.
     pub fn is_open(&self) -> bool {
         self.open
     }
 
-    /// Has the receiver something to notice?
+    /// Whether a close notification is pending.
     pub fn is_closing(&self) -> bool {
         self.closed > 0
     }
 
-    /// Is there nothing of a connection?
+    /// Whether the queue is empty and the receiver's end is closed.
     pub(crate) fn is_blank(&self) -> bool {
         self.items.is_empty() && !self.open
     }
 
-    /// The same with other messages.
+    /// Returns a copy with each message converted.
     pub(crate) fn map<N>(&self, mut message: impl FnMut(&M) -> N) -> Way<N> {
         let item = |item: &Item<M>| match item {
             Item::Message(here) => Item::Message(message(here)),
@@ -94,7 +93,7 @@ impl<M: Clone> Way<M> {
         self.items.len() > self.closed as usize
     }
 
-    /// Once all that is under way has arrived, is the receiver's end open?
+    /// Whether the receiver's end will be open after all queued items have arrived.
     fn stays_open(&self) -> bool {
         if self.items.is_empty() { self.open } else { !self.ends_closed }
     }
@@ -105,7 +104,7 @@ impl<M: Clone> Way<M> {
         self.items.enqueue_mut(item);
     }
 
-    /// The head is gone: it has arrived, or was noticed.
+    /// Removes and returns the head.
     fn pop(&mut self) -> Option<Item<M>> {
         let head = self.items.peek().cloned()?;
         self.items.dequeue_mut();
@@ -118,7 +117,7 @@ impl<M: Clone> Way<M> {
         *self = Self { open: self.open, ..Self::default() };
     }
 
-    /// The head arrives: a message opens the receiver's end, and a `Closed` closes it.
+    /// Delivers the head. A message opens the receiver's end, and a `Closed` closes it.
     pub(crate) fn arrive(&mut self) {
         let head = self.pop();
         self.open = matches!(head, Some(Item::Message(_)));
@@ -130,7 +129,7 @@ impl<M: Clone> Way<M> {
         }
     }
 
-    /// Its part of a break: all is lost, and an open end has something to notice.
+    /// Discards all items, and queues a close notification if the receiver's end is open.
     fn lose(&mut self) {
         self.clear();
         if self.open {
@@ -139,7 +138,8 @@ impl<M: Clone> Way<M> {
     }
 }
 
-/// A node sends: `out` leads away from it, and `back` to it. False if the message vanishes, since the connection is gone and the node has yet to notice.
+/// Queues a message. `out` is the sender's outgoing queue and `back` its incoming queue. Returns `false` and discards
+/// the message if the sender has a pending close notification.
 pub(crate) fn send<M: Clone>(out: &mut Way<M>, back: &mut Way<M>, message: M) -> bool {
     if back.is_closing() {
         return false;
@@ -149,7 +149,7 @@ pub(crate) fn send<M: Clone>(out: &mut Way<M>, back: &mut Way<M>, message: M) ->
     true
 }
 
-/// A node closes its end, if it is open. What stands behind a `Closed` that it did not notice belongs to a later connection.
+/// Closes a node's end if it is open. Incoming items after a pending `Closed` belong to a newer connection and stay.
 pub(crate) fn close<M: Clone>(out: &mut Way<M>, back: &mut Way<M>) {
     if !back.open {
         return;
@@ -163,27 +163,27 @@ pub(crate) fn close<M: Clone>(out: &mut Way<M>, back: &mut Way<M>) {
     }
 }
 
-/// A node crashes.
+/// Closes the end of a crashed node.
 pub(crate) fn crash<M: Clone>(out: &mut Way<M>, back: &mut Way<M>) {
     *back = Way::default();
     out.close_behind();
 }
 
-/// Would a break change anything?
+/// Whether breaking the connection would change anything.
 pub(crate) fn can_break<M: Clone>(one: &Way<M>, other: &Way<M>) -> bool {
     [one, other].iter().any(|way| way.has_messages() || (way.open && !way.is_closing()))
 }
 
-/// The connection breaks.
+/// Breaks the connection in both directions.
 pub(crate) fn break_both<M: Clone>(one: &mut Way<M>, other: &mut Way<M>) {
     one.lose();
     other.lose();
 }
 
-/// Every direction of every connection.
+/// The queues of all connections.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Streams<M> {
-    /// By sender and receiver; only those of which there is anything.
+    /// Keyed by sender and receiver. Unused queues are omitted.
     ways: Map<(NodeId, NodeId), Way<M>>,
 }
 
@@ -194,28 +194,27 @@ impl<M> Default for Streams<M> {
 }
 
 impl<M: Clone> Streams<M> {
-    /// Of which there is anything, by sender and receiver.
+    /// Returns the queues in use, sorted by sender and receiver.
     pub fn iter(&self) -> impl Iterator<Item = (NodeId, NodeId, &Way<M>)> {
         self.ways.iter().map(|((from, to), way)| (*from, *to, way))
     }
 
-    /// One direction, if there is anything of it.
+    /// Returns the queue of one direction, if it is in use.
     pub fn way(&self, from: NodeId, to: NodeId) -> Option<&Way<M>> {
         self.ways.get(&(from, to))
     }
 
-    /// Is there nothing at all?
     pub fn is_empty(&self) -> bool {
         self.ways.is_empty()
     }
 
-    /// Would it change anything if the connection of these two broke?
+    /// Whether breaking the connection between these nodes would change anything.
     pub fn can_break(&self, one: NodeId, other: NodeId) -> bool {
         let way = |from, to| self.ways.get(&(from, to)).cloned().unwrap_or_default();
         can_break(&way(one, other), &way(other, one))
     }
 
-    /// Puts in what is under way in one direction.
+    /// Replaces the queue of one direction.
     pub(crate) fn put(&mut self, from: NodeId, to: NodeId, way: Way<M>) {
         match way.is_blank() {
             true => self.ways.remove(&(from, to)),
@@ -223,14 +222,14 @@ impl<M: Clone> Streams<M> {
         };
     }
 
-    /// The head of a direction arrives.
+    /// Delivers the head of one queue.
     pub(super) fn arrive(&mut self, from: NodeId, to: NodeId) {
         let mut way = self.ways.remove(&(from, to)).unwrap_or_default();
         way.arrive();
         self.put(from, to, way);
     }
 
-    /// Does something to both directions of a connection, that from `node` to `peer` first.
+    /// Calls `change` with the outgoing and incoming queues of `node`'s connection to `peer`.
     pub(super) fn with_both<T>(
         &mut self,
         node: NodeId,
@@ -245,7 +244,7 @@ impl<M: Clone> Streams<M> {
         result
     }
 
-    /// A node crashes: all its connections are closed.
+    /// Closes all connections of a crashed node.
     pub(super) fn crash(&mut self, node: NodeId) {
         let peers: Vec<NodeId> =
             self.ways.keys().flat_map(|(from, to)| [*from, *to]).filter(|id| *id != node).collect();
@@ -274,7 +273,7 @@ impl<M: Canonical> Canonical for Item<M> {
 }
 
 impl<M: Canonical> Canonical for Streams<M> {
-    /// Each direction by sender and receiver: whether the receiver's end is open, and what is under way. (The rest follows from that.)
+    /// Encodes each queue's endpoints, open flag and items. The other fields are derived from the items.
     fn project(&self, out: &mut Projection) {
         out.u32(u32::try_from(self.ways.len()).unwrap_or(u32::MAX));
         for (ends, way) in &self.ways {

@@ -1,5 +1,5 @@
-//! Random walks through the transition system, each state held against Lamport's definitions written out naively.
-//! `PAXOS_LONG=1` makes them forty times as many.
+//! Random walks through the transition system. Each state is checked against a naive implementation of Lamport's
+//! definitions. `PAXOS_LONG=1` runs forty times as many walks.
 
 mod lab;
 mod log;
@@ -16,7 +16,7 @@ use voting::{holds, is_voting_step, safe_at};
 
 type Cluster = World<Synod>;
 
-/// SplitMix64: a walk is a function of its seed.
+/// A SplitMix64 generator, so that a seed reproduces a walk.
 struct Dice(u64);
 
 impl Dice {
@@ -69,7 +69,7 @@ fn enabled(world: &Cluster, requests: &[(NodeId, Value)]) -> Vec<Step<Synod>> {
     steps
 }
 
-/// A walk in progress, with what only its whole history tells.
+/// A walk in progress, with the history that the checks need.
 struct Walk {
     world: Cluster,
     steps: Vec<Step<Synod>>,
@@ -90,11 +90,11 @@ impl Walk {
         self.wiped |= matches!(step.action, Action::RestartWiped(_));
         self.steps.push(step);
         self.check_step(&before);
-        // A crash before anything was written or sent leaves no trace of a ballot: it may be begun again.
-        let left_a_trace = outcome.performed.iter().any(|performed| matches!(performed.effect, Effect::Persist(_)));
+        // A node may reuse a ballot if it crashed before writing or sending anything.
+        let persisted = outcome.performed.iter().any(|performed| matches!(performed.effect, Effect::Persist(_)));
         for Performed { effect, .. } in outcome.performed {
             match effect {
-                Effect::Explain(Reason::Began { ballot, .. }) if left_a_trace => {
+                Effect::Explain(Reason::Began { ballot, .. }) if persisted => {
                     assert!(self.began.insert(ballot) || self.wiped, "{ballot} begun twice\n{}", self.script());
                 }
                 Effect::Send { message: Message::Accept { ballot, value }, .. } => {
@@ -106,17 +106,17 @@ impl Walk {
         }
     }
 
-    /// What has to be known to walk this way again.
+    /// Formats the steps needed to reproduce the walk.
     fn script(&self) -> String {
         let lines: Vec<String> = self.steps.iter().map(|step| format!("{step:?}")).collect();
         format!("replay, {:?}:\n{}", self.world.config(), lines.join("\n"))
     }
 
-    /// What holds in every state, wiped or not.
+    /// Checks the invariants that hold even after a wipe.
     fn check_always(&self) {
         let (world, ledger) = (&self.world, self.world.ledger());
         for id in NodeId::all(world.node_count()) {
-            let place = world.place(id).expect("a place");
+            let place = world.place(id).expect("the node exists");
             let Some(running) = &place.running else { continue };
             let remembered = (running.node.acceptor().promised(), running.node.acceptor().vote());
             assert_eq!(remembered, (place.disk.promised, place.disk.vote.as_ref()), "{id}\n{}", self.script());
@@ -127,13 +127,13 @@ impl Walk {
             }
         }
         for envelope in world.network().distinct() {
-            assert_ne!(envelope.from, envelope.to, "a message to itself is under way\n{}", self.script());
+            assert_ne!(envelope.from, envelope.to, "a message to itself is in flight\n{}", self.script());
             self.check_message(envelope);
         }
         self.check_judgements();
     }
 
-    /// The step is judged as Voting says, and without wiped disks and mistakes it is one of Voting's.
+    /// Checks that `misvote` agrees with the Voting specification, and that only wipes and mistakes violate it.
     fn check_step(&self, before: &Cluster) {
         let (quorums, nodes) = (before.config().quorums, before.node_count());
         let misvote = misvote(before.ledger(), self.world.ledger(), quorums, nodes);
@@ -141,7 +141,7 @@ impl Walk {
         assert!(self.wiped || misvote.is_none(), "{misvote:?}\n{}", self.script());
     }
 
-    /// Properties are judged as their definitions say, whatever nodes do.
+    /// Checks that each property check agrees with the naive definition.
     fn check_judgements(&self) {
         let (world, ledger) = (&self.world, self.world.ledger());
         for property in Property::VOTES {
@@ -151,7 +151,7 @@ impl Walk {
         }
     }
 
-    /// Messages say what is true (`MsgInv` of Paxos.tla).
+    /// Checks the message invariant (`MsgInv` of Paxos.tla).
     fn check_message(&self, envelope: &Envelope<Message>) {
         let ledger = self.world.ledger();
         let cast = |vote: &Vote, acceptor| CastVote { slot: 0, vote: vote.clone(), acceptor };
@@ -183,10 +183,10 @@ impl Walk {
                 chosen(ledger, self.world.config().quorums).iter().any(|chosen| chosen.vote == vote)
             }
         };
-        assert!(true_now, "{envelope:?} says what is not true\n{}", self.script());
+        assert!(true_now, "{envelope:?} violates MsgInv\n{}", self.script());
     }
 
-    /// A breach names votes that are in the ledger and prove it.
+    /// Checks that the votes cited by a violation are in the ledger and prove it.
     fn check_breach(&self, breach: &Breach) {
         let (ledger, quorums) = (self.world.ledger(), self.world.config().quorums);
         let is_cast = |cast: &CastVote| ledger.votes().contains(cast);
@@ -227,7 +227,7 @@ impl Walk {
                 let chosen_too = chosen(ledger, quorums).iter().any(|chosen| chosen.vote.value == learned.value);
                 ledger.learned().contains(learned) && votes.iter().all(of_it) && !chosen_too
             }
-            // No vote can break it.
+            // Votes cannot violate these properties.
             Breach::Order(_) | Breach::Promise(_) => false,
             Breach::Skipped(_) | Breach::Stale { .. } | Breach::TwoStates { .. } => false,
         };
@@ -237,11 +237,11 @@ impl Walk {
 
 // ----- walks
 
-/// Walks at random: mostly deliveries, enough of everything else. Checks every state.
+/// Takes random steps, mostly deliveries, and checks every state.
 fn walk(seed: u64, mut world: Cluster, steps: usize, wipes: bool) -> Walk {
     let mut dice = Dice(seed);
     let nodes = world.node_count();
-    // Some walks begin with links cut: quorums then form in few ways, and more goes wrong.
+    // Some walks start with cut network links. Fewer quorums can form then, which exposes more failures.
     for _ in 0..dice.below(3) {
         let (from, to) = (node(1 + dice.below(nodes.into()) as u8), node(1 + dice.below(nodes.into()) as u8));
         let _ = world.apply(&whole(Action::Cut(from, to)));
@@ -317,10 +317,9 @@ fn random_walks_through_the_set_keep_every_property() {
     assert!(decided > 50, "the walks decide too rarely to show anything: {decided}");
 }
 
-/// A wiped disk may break everything but Validity and that only what is chosen is learned, and the ledger shows it. (Every breach is checked
-/// in the walk.)
+/// A wipe can violate every property except `Validity` and `LearnedChosen`. The walk verifies each violation.
 #[test]
-fn wiped_disks_break_agreement_at_times_and_the_votes_that_prove_it_are_named() {
+fn wipes_can_violate_agreement_with_valid_evidence() {
     let mut broken: BTreeMap<Property, u32> = BTreeMap::new();
     for walk in walks(times(600), NetworkKind::Bag, true).chain(walks(times(300), NetworkKind::Set, true)) {
         for property in Property::VOTES {
@@ -333,7 +332,7 @@ fn wiped_disks_break_agreement_at_times_and_the_votes_that_prove_it_are_named() 
     assert_eq!((broken[&Property::Validity], broken[&Property::LearnedChosen]), (0, 0));
 }
 
-/// Each step that a node handles, cut after each number of writes and sends.
+/// Crashes the node at every possible point of every input that it handles.
 #[test]
 fn a_crash_after_every_prefix_of_every_step_keeps_every_property() {
     for seed in 0..times(8) {
@@ -368,7 +367,7 @@ fn check_prefixes(before: &Cluster, step: &Step<Synod>) {
     for crash_after in 0..=lasting + 1 {
         let step = Step { action: step.action.clone(), crash_after: Some(crash_after) };
         let mut world = before.clone();
-        let outcome = world.apply(&step).expect("the same step, cut");
+        let outcome = world.apply(&step).expect("the same step with a crash");
         let explain = || format!("{step:?} in {before:?}");
         assert_eq!(outcome.crashed_after, Some(crash_after.min(lasting)), "{}", explain());
         assert_eq!(outcome.performed, all.performed[..outcome.performed.len()], "{}", explain());
@@ -379,7 +378,7 @@ fn check_prefixes(before: &Cluster, step: &Step<Synod>) {
             Action::Fire(id, _) | Action::Request(id, _) => *id,
             other => panic!("{other:?} is not handled by a node"),
         };
-        let mut disk = before.place(id).expect("a place").disk.clone();
+        let mut disk = before.place(id).expect("the node exists").disk.clone();
         for performed in &done {
             if let Effect::Persist(write) = &performed.effect {
                 Synod::fold(&mut disk, write);
@@ -390,13 +389,13 @@ fn check_prefixes(before: &Cluster, step: &Step<Synod>) {
             assert_eq!(world.place(other), before.place(other), "{}", explain());
         }
         world.apply(&whole(Action::Restart(id))).expect("a restart");
-        let running = world.place(id).and_then(|place| place.running.as_ref()).expect("it runs");
+        let running = world.place(id).and_then(|place| place.running.as_ref()).expect("the node is up");
         assert_eq!(running.node.acceptor().promised(), disk.promised);
         assert!(running.timers.is_empty());
         let mut walk = Walk::new(world);
         walk.check_always();
         check_all_hold(&walk);
-        // The next ballot is new: nobody has ever heard of it.
+        // The node's next ballot must be unused.
         walk.take(whole(Action::Request(id, value("c"))));
         let next = walk.began.first().copied().expect("a ballot begins");
         let heard = |message: &Message| Synod::label(node(1), node(2), message).ballot;
@@ -442,10 +441,10 @@ fn every_state_of_a_small_cluster_keeps_every_property() {
     assert!(decided > 1_000, "{decided} of {} states are decided", seen.len());
 }
 
-// ----- the relation itself
+// ----- the transition relation
 
 #[test]
-fn what_is_enabled_can_be_taken_and_what_is_not_changes_nothing() {
+fn enabled_steps_succeed_and_disabled_steps_change_nothing() {
     for seed in 0..times(60) {
         let kind = if seed % 2 == 0 { NetworkKind::Bag } else { NetworkKind::Set };
         let walk = walk(seed, cluster(3, Learning::Notification, kind), 40, true);
@@ -458,7 +457,7 @@ fn what_is_enabled_can_be_taken_and_what_is_not_changes_nothing() {
             let mut after = world.clone();
             assert!(after.apply(step).is_ok(), "{step:?}\n{}", walk.script());
         }
-        // Steps of other walks: mostly not enabled here.
+        // Most steps of another walk are not enabled in this state.
         let other = self::walk(seed + 1_000, cluster(5, Learning::Notification, NetworkKind::Bag), 40, true);
         for step in enabled(&other.world, &requests).into_iter().chain(other.steps) {
             let mut after = world.clone();
@@ -478,7 +477,7 @@ fn equal_projections_mean_equal_states() {
     for seed in 0..times(150) {
         let walk = walk(seed, cluster(3, Learning::Notification, NetworkKind::Bag), 25, true);
         let known = seen.entry(bytes(&walk.world)).or_insert_with(|| walk.world.clone());
-        // What was learned and forgotten again is noted for the properties alone, and not projected.
+        // The projection omits the ledger's learned values, which only property checks read.
         let parts = |world: &Cluster| {
             let asked: Vec<_> = world.ledger.asked().into_iter().cloned().collect();
             let ledger = (asked, world.ledger.votes().clone());
@@ -494,7 +493,7 @@ fn steps_are_enabled_in_the_documented_order() {
     let mut world = cluster(2, Learning::Notification, NetworkKind::Bag);
     let request = (node(1), value("a"));
     world.apply(&whole(Action::Request(node(1), value("a")))).expect("n1 is up");
-    world.apply(&whole(Action::Cut(node(2), node(1)))).expect("the link is whole");
+    world.apply(&whole(Action::Cut(node(2), node(1)))).expect("the link is not cut");
     let prepare = Message::Prepare { ballot: Ballot::new(1, node(1)) };
     let envelope = Envelope { from: node(1), to: node(2), message: prepare };
     let expected = vec![
@@ -522,14 +521,14 @@ fn a_bag_counts_copies_and_a_set_keeps_what_was_sent() {
             world.apply(&whole(Action::Duplicate(envelope.clone()))).expect("a bag");
         }
         for expected in left {
-            world.apply(&whole(Action::Deliver(envelope.clone()))).expect("it is under way");
+            world.apply(&whole(Action::Deliver(envelope.clone()))).expect("the message is in flight");
             assert_eq!(world.network().contains(&envelope), expected, "{kind:?}");
         }
     }
 }
 
 #[test]
-fn effects_happen_in_order_and_what_a_node_says_to_itself_at_once() {
+fn effects_run_in_order_and_self_messages_are_handled_immediately() {
     let mut world = cluster(3, Learning::Notification, NetworkKind::Bag);
     let outcome = world.apply(&whole(Action::Request(node(1), value("a")))).expect("n1 is up");
     let ballot = Ballot::new(1, node(1));
@@ -566,7 +565,7 @@ fn a_cluster_of_one_decides_in_one_step() {
     world.apply(&whole(Action::Request(node(1), value("a")))).expect("n1 is up");
     let chosen = chosen(world.ledger(), Quorums::majorities(1));
     assert_eq!(chosen.len(), 1);
-    let running = world.place(node(1)).and_then(|place| place.running.as_ref()).expect("it runs");
+    let running = world.place(node(1)).and_then(|place| place.running.as_ref()).expect("the node is up");
     assert!(running.timers.is_empty(), "nothing is left to wait for");
     assert!(running.node.learner().learned().is_some());
 }

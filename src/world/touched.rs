@@ -1,10 +1,13 @@
-//! Of which slots an event tells something: only those have to be judged after it.
+//! Finds the slots whose properties must be rechecked after an event.
 
 use super::{Ledger, Performed};
 use crate::protocol::{Effect, Protocol, Slot, Testimony};
 
-/// The slots, or places of the history, about which these effects tell the ledger, which has heard them, something that can break anything there; in order.
-/// Where something is lost, that is told by no effect, but by a disk that is blank. (That a promise is made only makes votes safer, and what was asked only grows.)
+/// Returns the slots in which these effects may have violated a property, in order. The ledger must already include the
+/// effects.
+///
+/// Slots with lost entries are always included, because a wipe loses entries without any effect. Promises and requests
+/// cannot cause a violation.
 pub fn slots_touched<P: Protocol>(performed: &[Performed<P>], ledger: &Ledger) -> Vec<Slot> {
     let facts = ledger.broadcasts();
     let mut slots: Vec<Slot> = Vec::new();
@@ -14,15 +17,15 @@ pub fn slots_touched<P: Protocol>(performed: &[Performed<P>], ledger: &Ledger) -
             effect => match P::testimony(effect) {
                 Some(Testimony::Voted(slot, _)) => {
                     slots.push(slot);
-                    // Who votes above, and so what is chosen there.
+                    // A membership change affects which values are chosen in later slots.
                     if ledger.may_change_voters(slot) {
                         slots.extend(slot + 1..ledger.end());
                     }
                 }
-                // What stands behind may be of a lower epoch.
+                // The next slot may hold a transaction from a lower epoch.
                 Some(Testimony::Delivered { place, .. }) => slots.extend([place, place + 1]),
                 Some(Testimony::Answered { place, .. }) => slots.push(place),
-                // What it should have delivered before; and who is the primary is judged at the first place.
+                // Recheck the slots that the primary has not delivered. Slot 0 covers the uniqueness of primaries.
                 Some(Testimony::Broadcast { delivered, .. }) => {
                     slots.push(0);
                     slots.extend(delivered..facts.delivered().end());
@@ -33,9 +36,9 @@ pub fn slots_touched<P: Protocol>(performed: &[Performed<P>], ledger: &Ledger) -
                 }
                 Some(Testimony::Told(value)) => slots.extend(facts.told_at(&value).map(|told| told.place)),
                 Some(Testimony::Read { place, .. }) => slots.push(place),
-                // Whether all came in order is judged at the first place, and known.
+                // The order of replies and watch events is checked in slot 0.
                 Some(Testimony::Shown(_)) if ledger.sights().is_disordered() => slots.push(0),
-                // The state is that of whoever has done what stands below; whether states part behind it depends on it too.
+                // A snapshot adds a state to its last slot, which also affects the divergence check of the next slot.
                 Some(Testimony::TookOver { up_to, .. }) => slots.extend(up_to.saturating_sub(1)..=up_to),
                 Some(
                     Testimony::Promised(_)

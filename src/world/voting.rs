@@ -1,20 +1,22 @@
-//! The property of steps: each is one of Lamport's Voting specification (`Voting.tla` of the TLA+ Examples), or changes nothing there.
+//! Checks that every step refines Lamport's Voting specification (`Voting.tla` in the TLA+ Examples).
 //!
-//! The ledger is Voting's state: the votes ever cast are its `votes`, and the highest ballot that an acceptor ever promised or voted in
-//! is its `maxBal`. What a specification may do that refines another is to be seen in each step alone, without any history: whatever
-//! Voting promises of its states (`VotesSafe`, `OneValuePerBallot`, and where quorums meet, agreement) holds for as long as every
-//! step is one of its own. So this fails no later than those do, and often earlier: with the first vote that should not have been cast,
-//! however well it ends.
+//! The ledger is Voting's state. Its votes map to `votes`, and the highest ballot that an acceptor has promised or
+//! voted in maps to `maxBal`. Each step must either be a Voting step or leave that state unchanged.
 //!
-//! | step of Voting | when |
-//! | --- | --- |
-//! | `IncreaseMaxBal(a, b)` | b > maxBal\[a\] |
-//! | `VoteFor(a, b, v)` | maxBal\[a\] <= b; nobody has voted in b for another value, nor a for any; some phase-1 quorum shows v safe at b (`ShowsSafeAt`). maxBal\[a\] becomes b |
+//! Refinement implies Voting's invariants: `VotesSafe`, `OneValuePerBallot` and, if quorums intersect, agreement. This
+//! check therefore fails no later than they do. It reports the first illegal vote, even if that vote turns out to be
+//! harmless.
+//!
+//! Voting has two steps:
+//!
+//! - `IncreaseMaxBal(a, b)` requires `b > maxBal[a]`.
+//! - `VoteFor(a, b, v)` sets `maxBal[a]` to `b`. It requires that `maxBal[a] <= b`, that `a` has not voted in `b`, that
+//!   all votes in `b` are for `v`, and that a phase-1 quorum shows `v` safe at `b` (`ShowsSafeAt`).
 
 use super::{CastVote, Electorate, Ledger};
 use crate::protocol::{Ballot, NodeId, Quorums, Set, Testimony};
 
-/// What the property is called in scenarios and on the command line.
+/// The name of this property in scenarios and on the command line.
 pub const VOTING_STEP: &str = "voting-step";
 
 /// A vote that Voting does not allow.
@@ -22,30 +24,26 @@ pub const VOTING_STEP: &str = "voting-step";
 pub enum Misvote {
     /// The acceptor had promised a higher ballot, or voted in one.
     BelowPromise {
-        /// The vote.
         vote: CastVote,
         /// The higher ballot.
         promised: Ballot,
     },
-    /// In the same ballot somebody has voted for another value.
+    /// The same ballot already has a vote for another value.
     OtherValue {
-        /// The vote.
         vote: CastVote,
-        /// The other.
         other: CastVote,
     },
     /// No quorum shows that the value is safe at the ballot.
     NotShownSafe {
-        /// The vote.
         vote: CastVote,
     },
 }
 
-/// Judges the step between two ledgers; if it is none of Voting, the first vote in it that is not allowed.
+/// Returns the first vote added between two ledgers that Voting does not allow.
 ///
-/// A step of a world may be several of Voting, all of one acceptor: where one promise is enough, a proposer's acceptor promises and votes
-/// in one go. They are judged in the order of their ballots. Promises need no judgement: a ledger's highest ballots never sink, so that
-/// they are `IncreaseMaxBal`, or nothing.
+/// One world step can contain several Voting steps of the same acceptor. For example, with a phase-1 quorum of one, a
+/// proposer promises and votes in a single step. Votes are checked in ballot order. Promises need no check, because the
+/// ledger's highest ballots never decrease.
 pub fn misvote(before: &Ledger, after: &Ledger, quorums: Quorums, node_count: u8) -> Option<Misvote> {
     let mut now = before.clone();
     for cast in after.votes().since(before.votes()) {
@@ -58,7 +56,7 @@ pub fn misvote(before: &Ledger, after: &Ledger, quorums: Quorums, node_count: u8
     None
 }
 
-/// `VoteFor`: what of it fails. (That maxBal may first have been raised to the ballot is `IncreaseMaxBal`.)
+/// Returns the violated precondition of `VoteFor`. An `IncreaseMaxBal` to the same ballot may precede the vote.
 fn vote_for(ledger: &Ledger, cast: &CastVote, quorums: Quorums, node_count: u8) -> Option<Misvote> {
     let vote = cast.clone();
     if let Some(promised) = ledger.highest(cast.acceptor).filter(|promised| *promised > cast.vote.ballot) {
@@ -72,13 +70,13 @@ fn vote_for(ledger: &Ledger, cast: &CastVote, quorums: Quorums, node_count: u8) 
     (!is_shown_safe(ledger, cast, &electorate, node_count)).then_some(Misvote::NotShownSafe { vote })
 }
 
-/// `ShowsSafeAt(Q, b, v)` for some quorum Q of so many acceptors: each has promised or voted in b or more, and either none of them has
-/// voted below b, or the highest ballot below b in which any of them has voted is one in which one of them has voted for v.
+/// Whether `ShowsSafeAt(Q, b, v)` holds for some phase-1 quorum Q. Every member must have reached ballot b. If any
+/// member voted below b, the highest such ballot must have a member's vote for v.
 fn is_shown_safe(ledger: &Ledger, cast: &CastVote, electorate: &Electorate, node_count: u8) -> bool {
     let ballot = cast.vote.ballot;
     let below = || ledger.votes().of(cast.slot).filter(|other| other.vote.ballot < ballot);
     let has_reached = |acceptor: &NodeId| *acceptor == cast.acceptor || ledger.highest(*acceptor) >= Some(ballot);
-    // Those that have voted nowhere between c and b: of them a quorum for c may be formed.
+    // The candidates for Q are the acceptors without a vote between c and b.
     let silent_above = |c: Option<Ballot>| {
         let spoke = |acceptor: &NodeId| below().any(|other| other.acceptor == *acceptor && Some(other.vote.ballot) > c);
         NodeId::all(node_count)

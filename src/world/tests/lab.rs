@@ -1,15 +1,15 @@
-//! Random walks with mistakes switched on, and with quorums of any size: nothing panics, properties are judged as their definitions say, and
-//! what is switched on does what it does to the properties.
+//! Random walks with mistakes and with arbitrary quorum sizes. The property checks must still match their naive
+//! definitions.
 
 use super::*;
 use crate::protocol::{Variant, Variants};
 
-/// Walks as those of correct clusters go, but crashes come more often.
+/// Takes a random walk with frequent crashes.
 fn walk_in_lab(seed: u64, config: Config) -> Walk {
     let kind = if seed.is_multiple_of(3) { NetworkKind::Set } else { NetworkKind::Bag };
     let mut dice = Dice(seed);
     let mut walk = Walk::new(World::new(config, kind));
-    // Only what a correct cluster never does twice is noted of a walk; here that may be.
+    // Disable the assertions that hold only in a correct cluster.
     walk.wiped = true;
     for _ in 0..100 {
         let nodes = usize::from(walk.world.node_count());
@@ -32,7 +32,7 @@ fn walk_in_lab(seed: u64, config: Config) -> Walk {
     walk
 }
 
-/// Which properties fail at the end of some of so many walks.
+/// Returns the properties that fail at the end of at least one walk.
 fn broken(count: u64, config: impl Fn(u64) -> Config) -> BTreeSet<Property> {
     let mut broken = BTreeSet::new();
     for seed in 0..times(count) {
@@ -50,7 +50,7 @@ fn with(seed: u64, nodes: u8, variants: Variants) -> Config {
 }
 
 #[test]
-fn every_mistake_alone_is_judged_right() {
+fn property_checks_are_correct_with_each_mistake() {
     for variant in Variant::SYNOD {
         let nodes = |seed: u64| [3, 4, 5, 3, 2, 1][(seed % 6) as usize];
         let found = broken(24, |seed| with(seed, nodes(seed), [variant].into_iter().collect()));
@@ -59,7 +59,7 @@ fn every_mistake_alone_is_judged_right() {
 }
 
 #[test]
-fn mistakes_together_are_judged_right() {
+fn property_checks_are_correct_with_combined_mistakes() {
     for seed in 0..times(60) {
         let mut dice = Dice(seed);
         let variants = Variant::SYNOD.into_iter().filter(|_| dice.one_in(3)).collect();
@@ -80,7 +80,7 @@ fn half_of_an_odd_number_breaks_nothing() {
 }
 
 #[test]
-fn quorums_that_meet_break_nothing_whatever_their_sizes() {
+fn intersecting_quorums_of_any_size_are_safe() {
     let flexible = |seed| {
         let (phase1, phase2) = [(1, 4), (2, 3), (3, 2), (4, 1), (4, 2)][(seed % 5) as usize];
         Config { quorums: Quorums { phase1, phase2 }, ..with(seed, 4, Variants::default()) }
@@ -89,7 +89,7 @@ fn quorums_that_meet_break_nothing_whatever_their_sizes() {
 }
 
 #[test]
-fn quorums_that_need_not_meet_break_agreement() {
+fn disjoint_quorums_violate_agreement() {
     let apart = |seed| {
         let (phase1, phase2) = [(1, 2), (2, 2), (1, 1)][(seed % 3) as usize];
         Config { quorums: Quorums { phase1, phase2 }, ..with(seed, 4, Variants::default()) }

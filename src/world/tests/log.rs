@@ -1,4 +1,4 @@
-//! The properties of a log fail where they should, and nowhere else.
+//! Checks the log properties on small, explicit ledgers.
 
 use super::node;
 use crate::protocol::{Ballot, Quorums, Testimony, Transaction, Value, Vote};
@@ -8,10 +8,18 @@ fn value(text: &str) -> Value {
     Value::new(text).expect("a value")
 }
 
-/// What happened, a word each: `v1/0=x` n1 votes for x in slot 0, in the first ballot of all, and `w1/0=x` in one of n2 above it; `p1` it promises that one; `l1/0=x` it learns
-/// that x is chosen there; `d1/0=x` n1 does x in slot 0; `i1/0=x` it finds it done already; `s1/3` n1 takes over a snapshot of the first three; `~7` behind either, that the state it comes to is the
-/// seventh (the noughth, if nothing is said); `t1=x` n1 tells the client of x;
-/// `q4=x` a client asks for x, which only reads, and `r1/3=x` n1 answers it from the state after three. Everything but `never` was asked for.
+/// Builds a ledger in which `a` and `b` were requested. Each word adds one fact:
+///
+/// - `v1/0=x`: n1 votes for x in slot 0, in ballot 1.n1. `w1/0=x` uses ballot 2.n2.
+/// - `p1`: n1 promises ballot 2.n2.
+/// - `l1/0=x`: n1 learns x in slot 0.
+/// - `d1/0=x`: n1 executes x in slot 0. `i1/0=x` skips it as a duplicate.
+/// - `s1/3`: n1 installs a snapshot of three entries.
+/// - `t1=x`: n1 acknowledges x to the client.
+/// - `q4=x`: a client requests the read x.
+/// - `r1/3=x`: n1 answers the read x after applying three entries.
+///
+/// A suffix such as `~7` sets the digest of the resulting state, which defaults to 0.
 fn ledger(words: &str) -> Ledger {
     let mut ledger = Ledger::default();
     ["a", "b"].into_iter().for_each(|asked| ledger.ask(value(asked)));
@@ -50,7 +58,7 @@ fn breach(property: Property, words: &str) -> Option<Breach> {
 }
 
 #[test]
-fn what_is_done_follows_what_stands_below_or_a_snapshot_of_it() {
+fn execution_requires_the_previous_slot_or_a_snapshot() {
     for good in ["", "d1/0=a d1/1=b d2/0=a", "s1/3 d1/3=d", "d1/0=a s1/3 d1/3=d d1/4=e", "d1/0=a i1/1=a d1/2=b"] {
         assert_eq!(breach(Property::NothingSkipped, good), None, "{good}");
     }
@@ -63,20 +71,20 @@ fn what_is_done_follows_what_stands_below_or_a_snapshot_of_it() {
 }
 
 #[test]
-fn what_a_client_was_told_stands_where_it_was_done() {
+fn an_acknowledgement_is_recorded_in_the_executed_slot() {
     let answered = |words: &str| {
         let ledger = ledger(words);
         let all = ledger.broadcasts().answered().iter();
         all.map(|told| (told.place, told.transaction.value.to_string(), told.server)).collect::<Vec<_>>()
     };
     assert_eq!(answered("d1/0=a t1=a"), [(0, "a".to_owned(), node(1))]);
-    // By a server that took it over with a snapshot; and of a command that stands in the log twice, the slot in which it was done.
+    // The server may know the command only from a snapshot. For a duplicated command, the executed slot counts.
     assert_eq!(answered("d1/0=a s2/1 t2=a"), [(0, "a".to_owned(), node(2))]);
     assert_eq!(answered("d1/0=a i1/1=a t1=a"), [(0, "a".to_owned(), node(1))]);
-    assert_eq!(answered("t1=a"), [], "nobody did it");
+    assert_eq!(answered("t1=a"), [], "no server executed the command");
 }
 
-/// What has to be true of a log, a run each that breaks it, and those that fail in it.
+/// Each case lists a run and the properties that it violates.
 #[test]
 fn each_property_of_a_log_has_a_run_that_breaks_it() {
     const DELIVERED: [Property; 4] = [
@@ -92,18 +100,18 @@ fn each_property_of_a_log_has_a_run_that_breaks_it() {
         ("v1/3=never v2/3=never", &[Property::Validity]),
         ("v1/3=a v2/3=b", &[Property::OneValuePerBallot]),
         ("w1/3=a", &[Property::VotesSafe]),
-        // What a server applies is a prefix of what is chosen.
+        // A server applies a prefix of the chosen log.
         ("v1/3=a l1/3=a", &[Property::LearnedChosen]),
         ("d1/0=a d1/2=b", &[Property::NothingSkipped]),
         // Equal states at equal slots.
         ("d1/0=a d2/0=b", &[same_everywhere]),
         ("d1/0=a d1/1=b d2/0=b d2/1=a", &[same_order]),
-        // Nothing that was acknowledged is lost: another server does something else there.
+        // An acknowledged command is lost if another server executes a different command in its slot.
         ("d1/0=a t1=a d2/0=b", &[answered_kept, same_everywhere]),
         // At most once.
         ("d1/0=a d1/1=a", &[done_once]),
         ("d1/0=a t1=a q4=c r2/0=c", &[Property::FreshReads]),
-        // Equal states: by doing the same, from a snapshot, and when it is done again.
+        // States must match after execution, after a snapshot and after a replay.
         ("d1/0=a~1 d2/0=a~2", &[Property::EqualStates]),
         ("d1/0=a~1 d1/1=b~2 s2/2~3", &[Property::EqualStates]),
         ("d1/0=a~1 d1/0=a~2", &[Property::EqualStates]),
@@ -118,9 +126,8 @@ fn each_property_of_a_log_has_a_run_that_breaks_it() {
     }
 }
 
-/// What is voted, learned and done in one slot breaks nothing in another.
 #[test]
-fn slots_are_judged_each_for_itself() {
+fn slots_are_checked_independently() {
     for good in [
         "v1/0=a v2/0=a v1/1=b v2/1=b l3/0=a l3/1=b d3/0=a d3/1=b t3=a t3=b",
         "v1/1=a v2/1=a w2/2=b p1 w3/2=b l1/1=a l2/2=b",
@@ -133,9 +140,9 @@ fn slots_are_judged_each_for_itself() {
     }
 }
 
-/// What has to be known is what anybody was told before the command was asked for, by an answer to a read as well; not what was told since.
+/// A read must reflect all earlier replies, including replies to other reads.
 #[test]
-fn a_read_is_stale_only_if_more_was_told_before_it_was_asked_for() {
+fn a_read_is_stale_only_if_it_misses_an_earlier_reply() {
     for good in ["d1/0=a t1=a q4=c r2/1=c", "q4=c d1/0=a t1=a r2/0=c", "d1/0=a q4=c r2/0=c", "q4=c r1/2=c q5=e r2/2=e"]
     {
         assert_eq!(breach(Property::FreshReads, good), None, "{good}");
@@ -146,18 +153,18 @@ fn a_read_is_stale_only_if_more_was_told_before_it_was_asked_for() {
     }
 }
 
-/// Told is where states part, and not each place behind it, where they still differ.
+/// Later slots in which the states still differ are not reported.
 #[test]
-fn states_part_where_they_first_differ() {
+fn divergence_is_reported_in_its_first_slot() {
     let parted = |words: &str| {
         let judged =
             |slot: &u64| Property::EqualStates.judge_slot(*slot, &ledger(words), Quorums::majorities(3), 3).is_some();
         (0..6).filter(judged).collect::<Vec<_>>()
     };
     assert_eq!(parted("d1/0=a~1 d2/0=a~1 d1/1=b~2 d2/1=b~3 d1/2=c~4 d2/2=c~5 d1/3=d~6 d2/3=d~7"), [1]);
-    // They may meet again, and part again.
+    // States can converge and then diverge again.
     assert_eq!(parted("d1/0=a~1 d2/0=a~2 d1/1=b~3 d2/1=b~3 d1/2=c~4 s2/3~5"), [0, 2]);
-    // What becomes known of a place below is told there.
+    // A divergence discovered in an earlier slot moves the report to that slot.
     assert_eq!(parted("d1/0=a~1 d1/1=b~2 s2/2~3"), [1]);
     assert_eq!(parted("d1/0=a~1 d1/1=b~2 s2/2~3 d3/0=a~4"), [0]);
 }

@@ -1,10 +1,10 @@
-//! Each property of primaries and their transactions fails where it should, and nowhere else.
+//! Checks the atomic broadcast properties on small, explicit ledgers.
 
 use super::node;
 use crate::protocol::{Testimony, Transaction, Value};
 use crate::world::{Broadcasts, Disorder, PrimaryOrder};
 
-/// A transaction named by its number: `2:1`, or with another text `2:1x`.
+/// Parses a transaction such as `2:1`. A suffix, as in `2:1x`, gives it a different value.
 fn transaction(name: &str) -> Transaction {
     let (epoch, rest) = name.split_once(':').expect("a number");
     let counter: String = rest.chars().take_while(char::is_ascii_digit).collect();
@@ -15,12 +15,17 @@ fn transaction(name: &str) -> Transaction {
     }
 }
 
-/// What happened, a word each: `b1/0=1:1` n1 broadcasts 1:1 having delivered 0; `l1=1:1` n1 writes it; `d1/0=1:1` n1 delivers it first; `a1/0=1:1` n1 tells
-/// its client; `e1/3=2` n1 is established in epoch 2 with 3 transactions.
+/// Builds a record in which each word adds one fact:
+///
+/// - `b1/0=1:1`: n1 broadcasts 1:1 after delivering 0 transactions.
+/// - `l1=1:1`: n1 persists 1:1.
+/// - `d1/0=1:1`: n1 delivers 1:1 in slot 0.
+/// - `a1/0=1:1`: n1 acknowledges 1:1 to its client.
+/// - `e1/3=2`: n1 is established in epoch 2 with 3 transactions.
 fn facts(words: &str) -> Broadcasts {
     let mut facts = Broadcasts::default();
     for word in words.split_whitespace() {
-        let (head, tail) = word.split_once('=').expect("what");
+        let (head, tail) = word.split_once('=').expect("an equals sign");
         let (who, count) = head[1..].split_once('/').unwrap_or((&head[1..], "0"));
         let count: u64 = count.parse().expect("a number");
         let testimony = match &head[..1] {
@@ -37,7 +42,7 @@ fn facts(words: &str) -> Broadcasts {
     facts
 }
 
-/// Of three voters; the properties that fail.
+/// Returns the properties that fail in a cluster of three voters.
 fn failing(words: &str) -> Vec<PrimaryOrder> {
     let facts = facts(words);
     PrimaryOrder::ALL.into_iter().filter(|property| property.judge(&facts, 3).is_some()).collect()
@@ -84,7 +89,7 @@ fn each_property_has_a_run_that_breaks_it() {
 }
 
 #[test]
-fn a_command_done_at_two_places_is_done_twice() {
+fn executing_a_command_in_two_slots_violates_done_once() {
     let mut facts = facts("b1/0=1:1 l1=1:1 l2=1:1 d1/0=1:1 b1/1=1:2 l1=1:2 l2=1:2");
     assert_eq!(PrimaryOrder::DoneOnce.judge(&facts, 3), None);
     let again = Transaction { value: Value::new("1:1").expect("a value"), ..transaction("1:2") };
@@ -93,10 +98,10 @@ fn a_command_done_at_two_places_is_done_twice() {
 }
 
 #[test]
-fn words_lead_back_to_properties() {
+fn property_keywords_round_trip() {
     for property in PrimaryOrder::ALL {
         assert_eq!(PrimaryOrder::from_word(property.word()), Some(property));
         let all = crate::world::Property::from_word(property.word());
-        assert_eq!(all, Some(crate::world::Property::Order(property)), "no property of votes is called so");
+        assert_eq!(all, Some(crate::world::Property::Order(property)), "the keyword must be unique");
     }
 }

@@ -1,18 +1,18 @@
-//! Properties on ledgers made by hand: what is a breach, and what is none.
+//! Checks the properties of votes on small, explicit ledgers.
 
 use super::{Breach, Learned, Ledger, Misvote, Property, misvote, node, value};
 use crate::protocol::{Ballot, Quorums, Testimony, Vote};
 
-/// Something that an acceptor of three did: it promised the ballot, or voted in it.
-type Deed = (u8, (u32, u8), Option<&'static str>);
+/// An acceptor, a ballot, and the value that it voted for, or `None` for a promise.
+type AcceptorAction = (u8, (u32, u8), Option<&'static str>);
 
-/// A ledger of these deeds, in which "blue" and "red" were asked for.
-fn ledger(deeds: &[Deed]) -> Ledger {
+/// Builds a ledger from the actions, with "blue" and "red" as the requested values.
+fn ledger(actions: &[AcceptorAction]) -> Ledger {
     let mut ledger = Ledger::default();
     for asked in ["blue", "red"] {
         ledger.ask(value(asked));
     }
-    for (acceptor, (round, owner), voted) in deeds {
+    for (acceptor, (round, owner), voted) in actions {
         let ballot = Ballot::new(*round, node(*owner));
         let testimony = match voted {
             None => Testimony::Promised(ballot),
@@ -23,19 +23,19 @@ fn ledger(deeds: &[Deed]) -> Ledger {
     ledger
 }
 
-/// Exactly these properties fail in a cluster of three with this ledger.
-fn check(deeds: &[Deed], broken: &[Property]) {
-    let ledger = ledger(deeds);
+/// Asserts that exactly the `broken` properties fail in a cluster of three.
+fn check(actions: &[AcceptorAction], broken: &[Property]) {
+    let ledger = ledger(actions);
     let fails = |property: &Property| property.judge(&ledger, Quorums::majorities(3), 3).is_some();
     let found: Vec<Property> = Property::VOTES.into_iter().filter(fails).collect();
-    assert_eq!(found, broken, "{deeds:?}");
+    assert_eq!(found, broken, "{actions:?}");
 }
 
 const FIRST: (u32, u8) = (1, 1);
 const SECOND: (u32, u8) = (1, 2);
 
 #[test]
-fn nothing_fails_where_nothing_has_happened() {
+fn an_empty_ledger_violates_nothing() {
     check(&[], &[]);
 }
 
@@ -49,7 +49,7 @@ fn a_vote_is_safe_once_a_quorum_can_vote_in_no_lower_ballot() {
     check(&[(1, SECOND, None), (2, SECOND, Some("blue"))], &[]);
 }
 
-/// "Cannot vote" is to have promised more than the ballot below, not the same.
+/// An acceptor can still vote in a ballot until it promises a strictly higher one.
 #[test]
 fn a_vote_is_unsafe_while_others_may_still_vote_below() {
     check(&[(2, SECOND, Some("blue"))], &[Property::VotesSafe]);
@@ -57,16 +57,16 @@ fn a_vote_is_unsafe_while_others_may_still_vote_below() {
     check(&[(1, FIRST, None), (2, FIRST, Some("blue")), (3, SECOND, Some("red"))], &[Property::VotesSafe]);
 }
 
-/// To have voted below for the same value is as good as never to vote there.
+/// For safety, an earlier vote for the same value counts like a promise not to vote.
 #[test]
 fn votes_for_the_same_value_below_do_no_harm() {
     check(&[(1, FIRST, Some("blue")), (2, SECOND, Some("blue"))], &[]);
     check(&[(1, FIRST, Some("blue")), (2, SECOND, Some("red"))], &[Property::VotesSafe]);
 }
 
-/// To have promised more is no help to one that has voted below already.
+/// A later promise does not cancel an earlier vote.
 #[test]
-fn a_vote_cast_below_stays_cast_whatever_is_promised_since() {
+fn earlier_votes_still_count_after_a_higher_promise() {
     let both_moved_on = [(1, FIRST, Some("blue")), (1, (3, 1), None), (2, (3, 1), None), (3, SECOND, Some("red"))];
     check(&both_moved_on, &[]);
     let both_voted = [(1, FIRST, Some("blue")), (1, (3, 1), None), (2, FIRST, Some("blue")), (3, SECOND, Some("red"))];
@@ -74,7 +74,7 @@ fn a_vote_cast_below_stays_cast_whatever_is_promised_since() {
 }
 
 #[test]
-fn two_values_in_one_ballot_are_a_breach_whoever_voted() {
+fn two_values_in_one_ballot_are_a_violation() {
     check(&[(1, FIRST, Some("blue")), (2, FIRST, Some("red"))], &[Property::OneValuePerBallot]);
     check(&[(1, FIRST, Some("blue")), (1, FIRST, Some("red"))], &[Property::OneValuePerBallot]);
 }
@@ -100,7 +100,7 @@ fn votes_in_different_ballots_choose_nothing() {
 }
 
 #[test]
-fn what_is_learned_has_to_be_chosen() {
+fn a_learned_value_must_be_chosen() {
     let mut ledger = ledger(&[(1, FIRST, Some("blue")), (2, SECOND, Some("blue"))]);
     let judge = |ledger: &Ledger| Property::LearnedChosen.judge(ledger, Quorums::majorities(3), 3);
     assert_eq!(judge(&ledger), None);
@@ -113,7 +113,7 @@ fn what_is_learned_has_to_be_chosen() {
 }
 
 #[test]
-fn an_unsafe_vote_is_told_with_who_did_and_who_could_vote_otherwise() {
+fn an_unsafe_vote_reports_conflicting_and_undecided_acceptors() {
     let ledger = ledger(&[(1, FIRST, None), (2, FIRST, Some("blue")), (3, SECOND, Some("red"))]);
     let breach = Property::VotesSafe.judge(&ledger, Quorums::majorities(3), 3);
     let Some(Breach::Unsafe { vote, below, others, undecided }) = breach else { panic!("{breach:?}") };
@@ -122,12 +122,12 @@ fn an_unsafe_vote_is_told_with_who_did_and_who_could_vote_otherwise() {
     assert_eq!(undecided, [node(1)]);
 }
 
-/// The last of these deeds is a vote; what Voting says of it.
+/// Checks the last action, which must be a vote, against the Voting specification.
 #[track_caller]
-fn check_vote(deeds: &[Deed], expected: fn(&Option<Misvote>) -> bool) {
-    let (before, after) = (ledger(&deeds[..deeds.len() - 1]), ledger(deeds));
+fn check_vote(actions: &[AcceptorAction], expected: fn(&Option<Misvote>) -> bool) {
+    let (before, after) = (ledger(&actions[..actions.len() - 1]), ledger(actions));
     let found = misvote(&before, &after, Quorums::majorities(3), 3);
-    assert!(expected(&found), "{deeds:?}: {found:?}");
+    assert!(expected(&found), "{actions:?}: {found:?}");
 }
 
 #[test]
@@ -139,19 +139,19 @@ fn a_vote_is_a_step_of_voting_if_a_quorum_shows_that_it_is_safe() {
     let heard = |text| [(1, FIRST, Some("blue")), (1, SECOND, None), (2, SECOND, Some(text))];
     check_vote(&heard("blue"), Option::is_none);
     check_vote(&heard("red"), |found| matches!(found, Some(Misvote::NotShownSafe { .. })));
-    // n2 and n3 have both voted nowhere below, and are a quorum: what n1 voted for alone can be passed over.
+    // n2 and n3 form a quorum without earlier votes, so the proposer may ignore n1's vote.
     check_vote(&[(1, FIRST, Some("blue")), (3, SECOND, None), (2, SECOND, Some("red"))], Option::is_none);
 }
 
 #[test]
-fn a_vote_below_a_promise_is_no_step_of_voting_though_it_may_be_for_what_is_safe() {
-    let deeds = [(1, FIRST, Some("blue")), (2, SECOND, None), (2, FIRST, Some("blue"))];
-    check_vote(&deeds, |found| matches!(found, Some(Misvote::BelowPromise { .. })));
-    check(&deeds, &[]);
+fn voting_forbids_a_vote_below_a_promise_even_for_a_safe_value() {
+    let actions = [(1, FIRST, Some("blue")), (2, SECOND, None), (2, FIRST, Some("blue"))];
+    check_vote(&actions, |found| matches!(found, Some(Misvote::BelowPromise { .. })));
+    check(&actions, &[]);
 }
 
 #[test]
-fn a_second_value_in_a_ballot_is_no_step_of_voting() {
+fn voting_forbids_a_second_value_in_a_ballot() {
     check_vote(
         &[(1, FIRST, None), (1, FIRST, Some("blue")), (2, FIRST, Some("red"))],
         |found| matches!(found, Some(Misvote::OtherValue { other, .. }) if other.acceptor == node(1)),
@@ -159,7 +159,7 @@ fn a_second_value_in_a_ballot_is_no_step_of_voting() {
 }
 
 #[test]
-fn promises_are_steps_of_voting_and_learning_is_none() {
+fn promising_and_learning_never_violate_voting() {
     let before = ledger(&[(1, FIRST, Some("blue"))]);
     let mut after = before.clone();
     after.record(node(2), Testimony::Promised(Ballot::new(7, node(3))));

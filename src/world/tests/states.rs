@@ -1,4 +1,4 @@
-//! Equal states at equal slots, and a machine that does not keep to it.
+//! Checks that `EqualStates` detects a nondeterministic state machine.
 
 use super::super::{Action, Breach, Envelope, NetworkKind, Property, Step, World};
 use crate::protocol::clients::{KeyValue, Served, StateMachine};
@@ -10,11 +10,11 @@ thread_local! {
     static DONE: Cell<u64> = const { Cell::new(0) };
 }
 
-/// It is no function of what it does: each time it comes to another state, whichever server it belongs to.
+/// A state machine that reaches a different state on every call.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-struct Moody(u64);
+struct Nondeterministic(u64);
 
-impl StateMachine for Moody {
+impl StateMachine for Nondeterministic {
     fn size(&self) -> u64 {
         1
     }
@@ -25,7 +25,7 @@ impl StateMachine for Moody {
     }
 }
 
-impl Canonical for Moody {
+impl Canonical for Nondeterministic {
     fn project(&self, out: &mut Projection) {
         out.u64(self.0);
     }
@@ -35,23 +35,23 @@ fn next<S: StateMachine>(world: &World<MultiPaxos<S>>) -> Option<Envelope<Messag
     world.network().distinct().next().cloned()
 }
 
-/// Three servers: n1 leads, a client's command is chosen, and all do it.
+/// Runs three servers, led by n1, until all have executed one client command.
 fn played<S: StateMachine>() -> World<MultiPaxos<S>> {
     let mut world = World::<MultiPaxos<S>>::new(Config::majorities(3, 1), NetworkKind::Bag);
     let client = NodeId::client(1).expect("a client");
     let ask = Action::Request(client, Value::new("x=1").expect("a value"));
     for action in [Action::Fire(NodeId::FIRST, Timer::Election), ask, Action::Fire(NodeId::FIRST, Timer::Heartbeat)] {
-        world.apply(&Step { action, crash_after: None }).expect("it is possible");
+        world.apply(&Step { action, crash_after: None }).expect("the step is enabled");
         while let Some(envelope) = next(&world) {
-            world.apply(&Step { action: Action::Deliver(envelope), crash_after: None }).expect("it is under way");
+            world.apply(&Step { action: Action::Deliver(envelope), crash_after: None }).expect("the message is in flight");
         }
     }
     let done = |server| world.place(server)?.running.as_ref()?.node.done().map(|(count, _)| count);
-    assert!(NodeId::all(3).all(|server| done(server) == Some(1)), "all have done one command");
+    assert!(NodeId::all(3).all(|server| done(server) == Some(1)), "all have executed one command");
     world
 }
 
-/// The properties that fail, each with what proves it.
+/// Returns the violated properties with their evidence.
 fn broken<S: StateMachine>(world: &World<MultiPaxos<S>>) -> Vec<(Property, Breach)> {
     let quorums = world.config().quorums;
     let judged = |property: &Property| Some((*property, property.judge(world.ledger(), quorums, 3)?));
@@ -59,13 +59,13 @@ fn broken<S: StateMachine>(world: &World<MultiPaxos<S>>) -> Vec<(Property, Breac
 }
 
 #[test]
-fn servers_that_have_done_as_much_are_in_the_same_state() {
+fn equal_logs_produce_equal_states() {
     assert_eq!(broken(&played::<KeyValue>()), []);
 }
 
-/// All else is in order all the same: the same is done everywhere.
+/// All other properties hold, because every server executes the same command.
 #[test]
-fn a_machine_that_is_no_function_of_what_it_does_is_found() {
+fn a_nondeterministic_state_machine_is_detected() {
     let servers = [1, 2].map(|number| NodeId::new(number).expect("a server"));
-    assert_eq!(broken(&played::<Moody>()), [(Property::EqualStates, Breach::TwoStates { place: 0, servers })]);
+    assert_eq!(broken(&played::<Nondeterministic>()), [(Property::EqualStates, Breach::TwoStates { place: 0, servers })]);
 }

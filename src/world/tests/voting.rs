@@ -58,14 +58,14 @@ pub fn holds(property: Property, world: &Cluster) -> bool {
         Property::LearnedChosen => {
             world.ledger().learned().iter().all(|learned| chosen_values.contains(&learned.value))
         }
-        Property::Order(order) => panic!("{} is not of votes", order.word()),
+        Property::Order(order) => panic!("{} is not a property of votes", order.word()),
         Property::NothingSkipped | Property::FreshReads | Property::EqualStates | Property::Session(_) => {
-            panic!("{} is not of votes", property.word())
+            panic!("{} is not a property of votes", property.word())
         }
     }
 }
 
-/// `ShowsSafeAt`, with maxBal of the voter raised to the ballot; `c` goes over every ballot below, and nothing stands for -1.
+/// `ShowsSafeAt`, with the voter's maxBal raised to the ballot. `c` ranges over all lower ballots, with `None` for -1.
 fn shows_safe_at(world: &Cluster, ledger: &Ledger, quorum: &[NodeId], cast: &CastVote) -> bool {
     let CastVote { vote: Vote { ballot, value }, acceptor: voter, .. } = cast;
     let rounds = 1..=ballot.round;
@@ -86,7 +86,7 @@ fn shows_safe_at(world: &Cluster, ledger: &Ledger, quorum: &[NodeId], cast: &Cas
     all_there && (silent_above(None) || below.iter().any(shown_at))
 }
 
-/// Is the step one of Voting, or several in the order of their ballots, or none?
+/// Whether the step equals zero or more Voting steps, taken in ballot order.
 pub fn is_voting_step(before: &Cluster, after: &Cluster) -> bool {
     let mut ledger = before.ledger().clone();
     after.ledger().votes().iter().filter(|cast| !before.ledger().votes().contains(cast)).all(|cast| {
