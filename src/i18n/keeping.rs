@@ -9,7 +9,7 @@ catalogue! {
         heading: "Your runs" | "你的运行",
         about: "This browser keeps them: the last ones that you changed." | "此浏览器保存着你最近改动过的运行。",
         aside: "The run stays under “Scenarios”: another version of this page may be able to open it." | "该运行仍保留在“场景”中：本页面的其他版本也许能打开它。",
-        unreadable: "A run of another version of this page" | "本页面另一个版本的运行",
+        unreadable: "A run that this page cannot read" | "本页面无法读取的运行",
         checker_unloaded: "The checker could not be loaded. Check the connection, then ask again." | "检查程序加载失败。请检查网络连接，然后重试。",
         again: "Try again" | "重试",
         at: "Last changed {time}" | "最后改动：{time}",

@@ -188,7 +188,7 @@ fn form_problem(problem: &Problem) -> String {
         Problem::NoValue(ValueError::Empty) => "值至少要有一个字符。".to_owned(),
         Problem::NoValue(ValueError::TooLong(most)) => format!("值太长：上限为 {most} 个字符。"),
         Problem::NoValue(ValueError::Control(_)) => "值必须是一行纯文本。".to_owned(),
-        Problem::NoCommand(said) => format!("zkCli 拒绝这条命令：{said}"),
+        Problem::NoCommand(said) => format!("这条命令被拒绝：{said}"),
         Problem::CommandLeftOut(name) => format!("“{name}”是 zkCli 的命令，这里没有实现。"),
         Problem::InvalidPath(reason) => format!("路径无效：{reason}"),
         Problem::HealOfNode(node) => format!("{node} 是节点，而 heal 只用于链路。是否想写“heal”（恢复全部链路）？崩溃之后请用“restart {node}”。"),
@@ -242,5 +242,20 @@ fn role_name(role: TextRole) -> &'static str {
         TextRole::Title => "标题",
         TextRole::About => "简介",
         TextRole::Caption => "解说",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// `run` is the playground's own command, so zkCli cannot have refused it.
+    #[test]
+    fn a_refused_recipe_is_not_blamed_on_zkcli() {
+        let error = crate::scenario::parse("paxos 1\nprotocol zookeeper\npropose c1 \"run lock\"").unwrap_err();
+        assert!(matches!(error.problem, Problem::NoCommand(_)), "{error}");
+        for lang in Lang::ALL {
+            assert!(!problem_text(lang, &error).contains("zkCli"));
+        }
     }
 }

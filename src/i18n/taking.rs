@@ -18,7 +18,7 @@ catalogue! {
         preview: "Preview" | "预览",
         formats: "In another format" | "其他格式",
         format: "Format" | "格式",
-        up_to_here: "What happened up to this moment, t = {moment}." | "截至此刻（t = {moment}）发生的一切。",
+        up_to_here: "Pictures, diagrams and logs stop at this moment, t = {moment}." | "图和日志都截至此刻（t = {moment}）。",
         format_stage: "Picture of this moment (SVG)" | "此刻的图（SVG）",
         format_diagram: "Space-time diagram (SVG)" | "时空图（SVG）",
         format_animation: "Picture that plays (SVG)" | "会播放的图（SVG）",

@@ -84,8 +84,8 @@ catalogue! {
         stale_refusal_why: "It no longer leads {ballot}. It only takes note that {promised} exists, to go above it next time." | "它已不再主持 {ballot}，只记下 {promised} 的存在，下次用更高的提案编号。",
 
         promised: "{node} promises {ballot}." | "{node} 承诺 {ballot}。",
-        promised_first: "It had promised nothing yet. From now on it takes part in no ballot below {ballot}." | "它此前没有承诺过。从现在起，它不再参与编号低于 {ballot} 的提案。",
-        promised_higher: "{ballot} is higher than {before}, which it had promised before. From now on it takes part in no ballot below {ballot}." | "{ballot} 高于它此前承诺的 {before}。从现在起，它不再参与编号低于 {ballot} 的提案。",
+        promised_first: "It had promised nothing yet. From now on it must take part in no ballot below {ballot}." | "它此前没有承诺过。从现在起，它不得参与编号低于 {ballot} 的提案。",
+        promised_higher: "{ballot} is higher than {before}, which it had promised before. From now on it must take part in no ballot below {ballot}." | "{ballot} 高于它此前承诺的 {before}。从现在起，它不得参与编号低于 {ballot} 的提案。",
         promised_reports: "It reports its vote {vote}, since “{value}” may be chosen. Both are on its disk before the answer leaves." | "它报告自己的投票 {vote}，因为“{value}”可能已被选定。承诺和投票都先写入磁盘，再发出回答。",
         promised_blank: "It has no vote to report. The promise is on its disk before the answer leaves." | "它没有投票可以报告。承诺先写入磁盘，再发出回答。",
         already_promised: "{node} has promised {ballot} already, and says nothing." | "{node} 早已承诺 {ballot}，不再回答。",
@@ -117,6 +117,7 @@ catalogue! {
         chosen_why: "{voters} voted for it in {ballot}, {have} of {total}: a quorum. Even if nobody knows it yet, no other value can be chosen, unless a disk is lost or a message forged." | "{voters} 在 {ballot} 中投票给它（{have}/{total}），达到法定人数。即使还没有人知道，也不可能再选定别的值，除非磁盘丢失或消息被伪造。",
         chosen_second: "{voters} voted for it in {ballot}, {have} of {total}: a quorum. But “{other}” is chosen too." | "{voters} 在 {ballot} 中投票给它（{have}/{total}），达到法定人数。但“{other}”也已被选定。",
         chosen_unsure: "{voters} voted for it in {ballot}, {have} of {total}: a quorum. Normally no other value could be chosen now." | "{voters} 在 {ballot} 中投票给它（{have}/{total}），达到法定人数。正常情况下，此后不可能再选定别的值。",
+        condition: "This assumes that no disk is lost and no message is forged." | "前提是磁盘不丢失、消息不被伪造。",
         unsure_wiped: "But a disk was wiped in this run, so that is not guaranteed." | "但此次运行中有磁盘被清空，所以不能保证如此。",
         unsure_forged: "But a forged message arrived in this run, so that is not guaranteed." | "但此次运行中有伪造的消息送达，所以不能保证如此。",
         crashed_after: "It crashed in the middle of the step." | "它在这一步中途崩溃。",

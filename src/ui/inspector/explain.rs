@@ -98,7 +98,7 @@ pub fn sentence(lang: Lang, event: &EventView, history: History<'_>, view: &View
 /// Which step this was, in a few words: the message that arrived, or the like.
 pub fn occasion(lang: Lang, event: &EventView, history: History<'_>) -> Option<String> {
     let Happening::Delivered(id) = event.what else { return None };
-    let trace = history.message(id)?;
+    let trace = history.message_at(id, history.event_count())?;
     let title = with_way(lang, &trace_title(lang, &trace), &trace.name);
     Some(fill(StepWords::of(lang).delivered, &[("message", &title), ("to", &trace.name.to)]))
 }
@@ -172,7 +172,7 @@ impl Tell<'_> {
 
     fn happening(&self, event: &EventView, view: &View) -> Option<Sentence> {
         let (words, lab) = (self.words, LabStepWords::of(self.lang));
-        let trace = |id: u32| self.history.message(id);
+        let trace = |id: u32| self.history.message_at(id, view.position);
         Some(match &event.what {
             Happening::Proposed(_) => return None,
             // The crash cut the step short, and has its own sentence.
@@ -187,8 +187,9 @@ impl Tell<'_> {
             }
             Happening::Delivered(_) => return None,
             Happening::Lost(id, cause) => self.lost(&*trace(*id)?, *cause),
-            Happening::Duplicated(id, _) => self.duplicated(&*trace(*id)?),
-            Happening::Altered(id) => self.altered(&*trace(*id)?),
+            // A copy carries the content as sent, even if the original was altered.
+            Happening::Duplicated(id, _) => self.duplicated(&*self.history.message(*id)?),
+            Happening::Altered(id) => self.altered(&*self.history.message(*id)?),
             Happening::Held(id) => self.on_message(&*trace(*id)?, words.held, words.held_why, 3),
             Happening::Released(id) => self.released(&*trace(*id)?),
             Happening::Fired(Wait::Heartbeat) if !self.zab && !self.resigns() => self.heartbeat(),
@@ -303,7 +304,7 @@ impl Tell<'_> {
             true if self.zab => told(words.healed_connections),
             true if self.of_log => told(LogStepWords::of(self.lang).healed_why),
             true => told(words.healed_why),
-            false if self.zab => self.unless_unsure(told(self.cut_under_zab())),
+            false if self.zab => self.guarantee(told(self.cut_under_zab())),
             false => told(words.cut_why),
         }
     }
@@ -341,7 +342,15 @@ impl Tell<'_> {
 
     fn reason(&self, reason: &Reason) -> Sentence {
         let told = self.by_the_book(reason);
-        if self.sure { told } else { self.in_lab(reason, told) }
+        match reason {
+            _ if !self.sure => self.in_lab(reason, told),
+            Reason::AlreadyDecided { .. }
+            | Reason::PromiseCounted { vote: None, counted_before: false, .. }
+            | Reason::Proposes { reported: None, .. }
+            | Reason::LearnedByVotes { .. }
+            | Reason::LearnedByNotification { .. } => self.guarantee(told),
+            _ => told,
+        }
     }
 
     fn by_the_book(&self, reason: &Reason) -> Sentence {

@@ -251,7 +251,7 @@ impl Tell<'_> {
                 let gaps: Gaps<'_> = &[("ballot", ballot), ("higher", higher)];
                 let told = |why: &str| self.log((words.gives_up, why), gaps, LogRule::Refused, 2, 70);
                 match led {
-                    true => self.unless_unsure(told(words.gives_up_why)),
+                    true => self.guarantee(told(words.gives_up_why)),
                     false => told(words.gives_up_candidate),
                 }
             }
@@ -275,7 +275,7 @@ impl Tell<'_> {
                 self.log((words.reported, words.reported_why), gaps, LogRule::Lead, 3, 80)
             }
             Reason::FillsGap { slot } => {
-                self.unless_unsure(self.log((words.fills, words.fills_why), &[("slot", slot)], LogRule::Lead, 4, 80))
+                self.guarantee(self.log((words.fills, words.fills_why), &[("slot", slot)], LogRule::Lead, 4, 80))
             }
             Reason::Proposes { slot, command } => {
                 let gaps: Gaps<'_> = &[("slot", slot), ("entry", &command.operation)];
@@ -324,7 +324,8 @@ impl Tell<'_> {
                 let entry = entry_text(self.lang, entry);
                 let line = if *idle { 1 } else { 2 };
                 let gaps: Gaps<'_> = &[("slot", slot), ("entry", &entry)];
-                self.log(texts, gaps, LogRule::Apply, line, 60)
+                let told = self.log(texts, gaps, LogRule::Apply, line, 60);
+                if texts.1 == words.applied_why { self.guarantee(told) } else { told }
             }
             Reason::PassesOver { slot } => {
                 let texts = (words.passes_over, words.passes_over_why);
@@ -354,7 +355,7 @@ impl Tell<'_> {
                 };
                 let line = if *snapshot { 3 } else { 2 };
                 let told = self.log(texts, &[("to", to), ("from", from)], LogRule::CatchUp, line, 66);
-                self.if_asked(if *snapshot { told } else { self.unless_unsure(told) })
+                self.if_asked(if *snapshot { told } else { self.guarantee(told) })
             }
             Reason::SendsState { to, from } => {
                 let texts = (words.sends_state, words.sends_state_why);
@@ -442,7 +443,7 @@ impl Tell<'_> {
                 let gaps: Gaps<'_> =
                     &[("operation", &command.operation), ("server", server), ("sequence", &command.sequence)];
                 let told = self.log(texts, gaps, LogRule::Client, if *attempt == 1 { 1 } else { 2 }, 65);
-                if *attempt == 1 { told } else { self.unless_unsure(told) }
+                if *attempt == 1 { told } else { self.guarantee(told) }
             }
             Asking::Answered { command, answer } => {
                 let answer = match answer {
@@ -462,7 +463,7 @@ impl Tell<'_> {
                 if self.faults.node_wiped {
                     return tell(words.answered_wiped);
                 }
-                let told = self.unless_unsure(tell(why));
+                let told = self.guarantee(tell(why));
                 Sentence { why: self.joined(&[before, told.why]), ..told }
             }
             Asking::Busy { asked, waits_for } => {

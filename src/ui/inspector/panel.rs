@@ -6,7 +6,7 @@ use super::proof::breach_text;
 use super::rules::Line;
 use super::state::{Row, State};
 use crate::protocol::NodeId;
-use crate::session::{EventView, PropertyView, TraceView, View};
+use crate::session::{EventView, PropertyView, View};
 use crate::ui::guide::Marks;
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::fill::fill;
@@ -238,14 +238,8 @@ fn rows(rows: &[Row]) -> Html {
 
 #[inline(never)]
 fn message_state(props: &InspectorProps, id: u32) -> Html {
-    let Some(trace) = props.history.read(|history| history.message(id)) else {
+    let Some(trace) = props.history.read(|history| history.message_at(id, props.view.position)) else {
         return Html::default();
-    };
-    // (On its way somebody may have altered it.)
-    let now = props.view.messages.iter().find(|message| message.id == id).map(|message| message.content.clone());
-    let trace = &match now {
-        Some(content) => TraceView { content, ..(*trace).clone() },
-        None => (*trace).clone(),
     };
     let lang = props.lang;
     let (words, why) = (StateWords::of(lang), WhyWords::of(lang));
@@ -273,11 +267,11 @@ fn message_state(props: &InspectorProps, id: u32) -> Html {
     if let Some(value) = trace.content.value.as_ref().filter(|_| trace.content.reported.is_none()) {
         rows.push((words.message_value, fill(why.quoted, &[("value", &entry_name(lang, value))])));
     }
-    rows.extend(log::message_rows(trace, lang));
+    rows.extend(log::message_rows(&trace, lang));
     html! {
         <section class={classes!("state", message_class(&name.label))}>
             <h2>{ words.message }</h2>
-            <p><b>{ trace_title(lang, trace) }</b></p>
+            <p><b>{ trace_title(lang, &trace) }</b></p>
             <table><tbody>
                 for (head, text) in rows {
                     <tr><th scope="row">{ head }</th><td>{ text }</td></tr>

@@ -1,6 +1,6 @@
 //! Runs in which the usual explanation of Paxos, or of a fault, would be false.
 
-use super::sentences;
+use super::{occasion, sentences};
 use crate::protocol::{Kind, ProtocolName};
 use crate::scenario::{gallery, parse};
 use crate::session::{EventView, Happening, Session};
@@ -211,4 +211,30 @@ fn only_messages_of_paxos_are_explained_by_ballots() {
     for kind in Kind::of(ProtocolName::ZooKeeper).iter().chain(&Kind::MULTIPAXOS).chain(&Kind::SYNOD) {
         assert!(seen.iter().any(|(_, seen)| seen == kind), "the gallery sends no {kind:?}");
     }
+}
+
+#[test]
+fn an_altered_message_is_named_by_its_current_value() {
+    let accept = "n1->n3 accept 1.n1@0";
+    let run = format!("{LOG}; at 120 hold {accept}; alter {accept}; release {accept}; deliver {accept}");
+    Told::of(&format!("signed; {run}"))
+        .says("“x=1” from n1 to n3 is held", "until it is released")
+        .says("“x=1” from n1 to n3 is altered", "“forged” now")
+        .says("“x=forged” from n1 to n3 goes on", "its ballot")
+        .says("n3 throws Accept 1.n1@0 “x=forged”", "signed");
+    let session = played(&format!("paxos 1; {run}").replace("; ", "\n"));
+    let history = session.history();
+    let arrival = history.first_forged_delivery().and_then(|index| history.event(index)).expect("a forged delivery");
+    for lang in Lang::ALL {
+        assert!(occasion(lang, &arrival, history).is_some_and(|text| text.contains("“x=forged”")));
+    }
+}
+
+#[test]
+fn guarantees_state_their_condition_before_any_wipe() {
+    const CONDITION: &str = "assumes that no disk is lost and no message is forged";
+    Told::of_gallery("wiped-disk").says("n1 proposes “blue”", CONDITION).says("n1 knows that “blue”", CONDITION);
+    Told::of("propose n1 \"a\"; run; propose n1 \"b\"").says("n2 learns", CONDITION).says("n1 answers", CONDITION);
+    Told::of(&format!("{LOG}; run 120")).says("c1 is told", CONDITION);
+    Told::of("protocol zab; run 300; propose c1 \"x=1\"; run 100").says("c1 is told", CONDITION);
 }

@@ -248,7 +248,7 @@ impl Tell<'_> {
                 let gaps: Gaps<'_> = &[("from", from), ("accepted", accepted), ("have", have), ("need", need)];
                 let told = |texts| self.zab(texts, gaps, ZabRule::Discover, 0, 45);
                 match self.has_vote(*from) {
-                    true => self.unless_unsure(told((words.info_counted, words.info_counted_why))),
+                    true => self.guarantee(told((words.info_counted, words.info_counted_why))),
                     false => told((words.info_noted, words.info_noted_why)),
                 }
             }
@@ -278,7 +278,7 @@ impl Tell<'_> {
             Reason::EpochAckCounted { from, have, need } => {
                 let gaps: Gaps<'_> = &[("from", from), ("have", have), ("need", need)];
                 let texts = (words.epoch_ack_counted, words.epoch_ack_counted_why);
-                self.unless_unsure(self.zab(texts, gaps, ZabRule::Discover, 4, 50))
+                self.guarantee(self.zab(texts, gaps, ZabRule::Discover, 4, 50))
             }
             Reason::EpochAckNotCounted { from, because } => {
                 let why = match because {
@@ -381,10 +381,10 @@ impl Tell<'_> {
             Reason::Delivered { txn, done, .. } => {
                 let why = if *done { words.delivered_why } else { words.delivered_idle };
                 let told = self.zab_txn((words.delivered, why), txn, ZabRule::Deliver, 1, 60);
-                if *done { self.unless_unsure(told) } else { told }
+                if *done { self.guarantee(told) } else { told }
             }
             Reason::Answers { txn, .. } => {
-                self.unless_unsure(self.zab_txn((words.answers, words.answers_why), txn, ZabRule::Commit, 3, 50))
+                self.guarantee(self.zab_txn((words.answers, words.answers_why), txn, ZabRule::Commit, 3, 50))
             }
             Reason::TookSnapshot { count } => {
                 self.zab((words.took_snapshot, words.took_snapshot_why), &[("count", count)], ZabRule::Deliver, 2, 64)

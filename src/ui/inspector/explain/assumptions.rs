@@ -44,6 +44,15 @@ impl Tell<'_> {
         Sentence { why: self.with_caveat(told.why), ..told }
     }
 
+    /// Qualifies a claim about the rest of the run. The user can wipe a disk or forge a message at any later point, so
+    /// the claim states its condition even while the run meets it.
+    pub(in crate::ui::inspector) fn guarantee(&self, told: Sentence) -> Sentence {
+        if !self.sure {
+            return self.unless_unsure(told);
+        }
+        Sentence { why: self.joined(&[told.why, self.words.condition.to_owned()]), ..told }
+    }
+
     /// Like [`Self::unless_unsure`], for a claim that wipes and forgeries leave true.
     pub(in crate::ui::inspector) fn unless_mistaken(&self, told: Sentence) -> Sentence {
         if self.has_wrong_rules() { self.unless_unsure(told) } else { told }

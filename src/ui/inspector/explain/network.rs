@@ -15,7 +15,7 @@ impl Tell<'_> {
             Kind::Notification => words.released_notification,
             Kind::Request | Kind::Reply if !self.faults.client_wiped => words.released_command,
             _ if !self.sure => no_claim,
-            Kind::Chosen => words.released_chosen,
+            Kind::Chosen => return self.guarantee(self.on_message(trace, words.released, words.released_chosen, 3)),
             Kind::Granted => words.released_grant,
             Kind::Prepare | Kind::Promise | Kind::Refuse | Kind::Accept | Kind::Accepted | Kind::Heartbeat => {
                 words.released_why

@@ -29,14 +29,14 @@ impl Tell<'_> {
             Reason::GrantCounted { from, have, need } => {
                 let lead = if self.is_about(*from) { words.grant_counted_own } else { words.grant_counted };
                 let gaps: Gaps<'_> = &[("from", from), ("have", have), ("need", need)];
-                self.unless_unsure(tell((lead, words.grant_counted_why), gaps, 4, 27))
+                self.guarantee(tell((lead, words.grant_counted_why), gaps, 4, 27))
             }
             Reason::HoldsLease { round, .. } => {
                 let told = |why: &str| tell((words.holds_lease, why), &[("round", round), ("mistake", &long)], 4, 72);
                 match mistake {
                     Some(Variant::LongLease) => told(words.holds_lease_long),
                     Some(_) => told(words.holds_lease_no_margin),
-                    None => self.unless_unsure(told(words.holds_lease_why)),
+                    None => self.guarantee(told(words.holds_lease_why)),
                 }
             }
             Reason::LeaseOver { round, .. } => {
@@ -66,7 +66,7 @@ impl Tell<'_> {
                 match mistake {
                     Some(Variant::LongLease) => tell((words.reads, words.reads_long), gaps, 4, 86),
                     Some(_) => tell((words.reads, words.reads_no_margin), gaps, 4, 86),
-                    None => self.unless_unsure(tell((words.reads, words.reads_why), gaps, 4, 86)),
+                    None => self.guarantee(tell((words.reads, words.reads_why), gaps, 4, 86)),
                 }
             }
             _ => self.of_command(reason),

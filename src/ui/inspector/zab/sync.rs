@@ -48,7 +48,7 @@ impl Tell<'_> {
                 let gaps: Gaps<'_> = &[("from", from), ("have", have), ("need", need)];
                 let told = |texts| self.zab(texts, gaps, ZabRule::Synchronize, 5, 52);
                 match self.has_vote(*from) {
-                    true => self.unless_unsure(told((words.new_leader_acked, words.new_leader_acked_why))),
+                    true => self.guarantee(told((words.new_leader_acked, words.new_leader_acked_why))),
                     false => told((words.new_leader_noted, words.observes)),
                 }
             }

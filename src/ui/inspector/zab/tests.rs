@@ -127,3 +127,17 @@ fn one_shot_watches_hear_what_the_lesson_on_recursive_watches_says() {
     let events = |read| Told::lesson("zk-recursive-watch", "addWatch /app", read).starting("c1 is told: Node").len();
     assert_eq!([events("addWatch /app"), events("get -w /app"), events("ls -w /app")], [4, 0, 1]);
 }
+
+#[test]
+fn a_lost_commit_is_found_when_the_leader_has_its_slot_only_in_a_snapshot() {
+    // "y=1" takes the slot of "x=1". Each further wipe passes it on in a SNAP: from n3 to n2, and back to n3.
+    let text = "paxos 1\nprotocol zab\nseed 1\nclients 2\nrun 300\npropose c1 \"x=1\"\nrun 80\n\
+                crash n1\nwipe n2\nwipe n3\nrun 300\ncrash n3\nrestart n3\nrun 400\npropose c2 \"y=1\"\nrun 400\n\
+                wipe n2\nrun 400\nwipe n3\nrun 400\nrestart n1\nrun 200";
+    let told = Told::of(text, Lang::En);
+    for lead in ["n2 makes its history", "n2 sends n1 its state", "n1 takes over"] {
+        told.says(lead, "“x=1” (1:1) was committed and then lost");
+    }
+    told.never("“y=1” (2:1) was committed and then lost");
+    Told::of(text, Lang::Zh).says("n2 把自己的历史", "（1:1）曾经提交，后来丢失了");
+}
