@@ -1,9 +1,8 @@
-//! How fast each protocol runs, and of those that keep a log, how the cost of a step grows with it: ratios from one run, on whatever machine this is, and never a timed test.
-//! `cargo bench --bench log`.
+//! Measures the speed of each protocol, and how the cost of a step grows with the log: `cargo bench --bench log`.
 //!
-//! A step is an event in virtual time: a message arrives, a timer runs out, or a command is given. While steps are timed, states are kept as the record of a run keeps
-//! them, one in every 128, so that what a copy costs is in it. Short and long logs take turns, from the same two states each time, and the best turn of each counts: what else
-//! the machine does meanwhile slows both.
+//! A step is one event in virtual time: a delivery, a timeout or a command. The timed loop clones the state every 128
+//! steps, as a timeline does, to include the cost of keyframes. Short and long logs are timed alternately from the same
+//! two starting states, so background load affects both equally. The best time of each counts.
 #![cfg(not(target_arch = "wasm32"))]
 
 use paxos_playground::protocol::multipaxos::MultiPaxos;
@@ -17,30 +16,29 @@ use std::time::{Duration, Instant};
 
 const SERVERS: u8 = 3;
 
-/// So many commands stand in a short log,
+/// The number of commands in a short log.
 const SHORT: usize = 1_000;
 
-/// and so many in a long one.
+/// The number of commands in a long log.
 const LONG: usize = 100_000;
 
-/// So many commands more are timed.
+/// The number of further commands that are timed.
 const WINDOW: usize = 1_000;
 
-/// How often each is timed: with fewer turns, what else the machine does is a tenth of the ratio.
+/// The number of repetitions. With fewer, background load shifts the ratio by about 10%.
 const TURNS: usize = 41;
 
-/// A command comes when the one before it is done: four messages later, of three ticks each at most.
+/// The gap between commands. A command completes within four messages of at most three ticks each.
 const PACE_TICKS: u64 = 16;
 
-/// Where who votes may change: what stands in a slot says who votes so many slots further on.
+/// The number of slots after which a membership change takes effect.
 const ALPHA: u8 = 4;
 
-/// A state is kept after so many steps.
 const KEYFRAME_STEPS: usize = 128;
 
 /// A protocol that keeps a log.
 trait Log: Protocol<Request = Value> {
-    /// How many commands a server has done.
+    /// Returns the number of applied commands, or `None` for a client.
     fn done(&self) -> Option<u64>;
 }
 
@@ -78,16 +76,16 @@ fn asked(at_tick: u64, node: NodeId, text: &str) -> Entry {
     Entry { at: Some(Moment::at_tick(at_tick)), act: Act::Command(propose) }
 }
 
-/// One command after the other, of one client.
+/// Returns a sequence of requests from one client.
 fn script() -> Vec<Entry> {
     let client = NodeId::client(1).expect("a client");
     let command =
-        // (All equally long: how long they are is another matter than how many there are.)
+        // All values have the same length, so only the length of the log varies.
         |number: usize| asked(1_000 + number as u64 * PACE_TICKS, client, &format!("k{}={number:06}", number % 10));
     (0..LONG + WINDOW).map(command).collect()
 }
 
-/// Plays until so many entries of the script are done; how many steps that took.
+/// Plays the script up to entry `until` and returns the number of steps.
 fn play<P: Protocol<Request = Value>>(
     state: &mut Simulation<P>,
     script: &[Entry],
@@ -106,7 +104,7 @@ fn play<P: Protocol<Request = Value>>(
     steps
 }
 
-/// Seconds a step, while the log grows from what it is by one window.
+/// Returns the seconds per step while the log grows by [`WINDOW`] commands.
 fn cost<P: Log>(start: &Simulation<P>, script: &[Entry]) -> f64 {
     let (mut state, mut kept) = (start.clone(), Vec::new());
     let until = start.next_entry() + WINDOW;
@@ -119,7 +117,7 @@ fn cost<P: Log>(start: &Simulation<P>, script: &[Entry]) -> f64 {
     started.elapsed().as_secs_f64() / steps as f64
 }
 
-/// How many commands the server has done that has done most.
+/// Returns the highest number of commands that any server has applied.
 fn done<P: Log>(state: &Simulation<P>) -> u64 {
     let running = NodeId::all(SERVERS).filter_map(|id| state.world().place(id)?.running.as_ref());
     running.filter_map(|running| running.node.done()).max().unwrap_or_default()
@@ -144,7 +142,7 @@ fn measure<P: Log>(name: &str, config: P::Config, script: &[Entry]) {
     println!("  done by then: {} and {}", done(&short), done(&long));
 }
 
-/// One decision after the other, each in a run of its own: two of three nodes propose.
+/// Times many separate decisions, in each of which two of three nodes propose.
 fn measure_synod() {
     const RUNS: u64 = 2_000;
     let script: Vec<_> = [(0, 1, "blue"), (5, 3, "green")]
@@ -156,7 +154,7 @@ fn measure_synod() {
         for seed in 0..RUNS {
             let mut state = Simulation::<Synod>::new(synod::Config::majorities(SERVERS), setup(seed));
             let started = Instant::now();
-            // (Until nothing is due any more.)
+            // Plays until no event is pending.
             steps += play(&mut state, &script, usize::MAX, |_, _| {});
             elapsed += started.elapsed();
         }
@@ -169,14 +167,15 @@ fn measure_synod() {
     println!("  a run takes {:.0} steps", turns[0].0 as f64 / RUNS as f64);
 }
 
-/// So much do servers have of ZooKeeper's: nodes, and watches on some of them.
+/// The size of a ZooKeeper tree, as (nodes, watches).
 const SMALL: (usize, usize) = (50, 1);
 const LARGE: (usize, usize) = (50_000, 1_000);
 
-/// A write of ZooKeeper's takes two messages more: to the leader, and back from the client's own server.
+/// The gap between ZooKeeper writes. They pass through the client's own server, which takes two more messages.
 const WRITE_TICKS: u64 = 24;
 
-/// A client makes so many nodes, watches some, and then sets others, one after the other. What stands before that, and all.
+/// Returns the number of setup entries and the whole script. The setup creates nodes and watches. The remaining entries
+/// write to unwatched nodes.
 fn tree_script((nodes, watches): (usize, usize)) -> (usize, Vec<Entry>) {
     let client = NodeId::client(1).expect("a client");
     let made = (0..nodes).map(|number| format!("create /k{number:05}"));
@@ -187,7 +186,7 @@ fn tree_script((nodes, watches): (usize, usize)) -> (usize, Vec<Entry>) {
     (nodes + watches, all.map(|(number, line)| asked(at(number), client, &line)).collect())
 }
 
-/// A step with a small tree and with a large one; and beside one of Zab with its small store, at the same pace.
+/// Compares the cost of a step for a small tree, a large tree, and Zab's key-value store at the same request rate.
 fn measure_zookeeper() {
     type Played = (Simulation<Zab<Tree>>, Vec<Entry>);
     let begun = |size| -> Played {
@@ -227,7 +226,7 @@ fn main() {
     let config = multipaxos::Config::majorities(SERVERS, 1);
     measure::<MultiPaxos<KeyValue>>("Multi-Paxos", config.clone(), &script);
     let may_change = multipaxos::Config { alpha: Some(ALPHA), ..config };
-    measure::<MultiPaxos<KeyValue>>("Multi-Paxos, where who votes may change", may_change, &script);
+    measure::<MultiPaxos<KeyValue>>("Multi-Paxos with membership changes enabled", may_change, &script);
     measure::<Zab<KeyValue>>("Zab", zab::Config::majorities(SERVERS, 1), &script);
     measure_zookeeper();
 }

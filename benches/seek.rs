@@ -1,12 +1,12 @@
-//! A log of 100,000 commands, as the page plays it: how many steps a second it takes, and how long it takes to go to any moment of it; of a short log too, for
-//! comparison; and of logs that twenty clients share. `cargo bench --bench seek`. (In a browser the same is measured by `./dev measure`.)
+//! Measures playback speed and seek time for logs of 1,000 and 100,000 commands, with 1 and 20 clients.
+//!
+//! Run `cargo bench --bench seek`. `./dev measure` takes the same measurements in a browser.
 #![cfg(not(target_arch = "wasm32"))]
 
 use paxos_playground::scenario::parse;
 use paxos_playground::session::Session;
 use std::time::Instant;
 
-/// So many moments are gone to.
 const SEEKS: usize = 1_001;
 
 fn session(protocol: &str, clients: usize, commands: usize) -> Session {
@@ -17,7 +17,7 @@ fn session(protocol: &str, clients: usize, commands: usize) -> Session {
     Session::new(parse(&text).expect("a scenario"))
 }
 
-/// Plays until every command is answered: steps, and steps a second.
+/// Plays until every command is answered. Returns the number of steps, and steps per second.
 fn play(session: &mut Session, each: usize) -> (usize, f64) {
     let started = Instant::now();
     let answered = |session: &Session| {
@@ -29,24 +29,24 @@ fn play(session: &mut Session, each: usize) -> (usize, f64) {
     while !answered(session) {
         tick += 1_000;
         session.play_to(tick);
-        assert!(session.view().event_count < 1_500_000, "a run ends there");
+        assert!(session.view().event_count < 1_500_000, "the run reached the event limit");
     }
     let steps = session.view().event_count;
     (steps, steps as f64 / started.elapsed().as_secs_f64())
 }
 
-/// How long it takes to stand at a moment, see the state and the step that led to it, in milliseconds: the median, and the slowest.
+/// Returns the median and maximum milliseconds to seek to an event and read the state and the event.
 fn seek(session: &mut Session) -> (f64, f64) {
     let count = session.view().event_count;
-    let mut place = 0;
+    let mut index = 0;
     let mut taken: Vec<f64> = (0..SEEKS)
         .map(|_| {
-            // Far from the moment before, and from where anything is kept.
-            place = (place + count * 618_034 / 1_000_000) % count;
+            // A golden-ratio stride lands far from the previous position, which defeats caches.
+            index = (index + count * 618_034 / 1_000_000) % count;
             let started = Instant::now();
-            session.seek_position(place);
-            let seen = (session.view(), session.history().event(place));
-            assert!(seen.0.position == place && seen.1.is_some());
+            session.seek_position(index);
+            let seen = (session.view(), session.history().event(index));
+            assert!(seen.0.position == index && seen.1.is_some());
             started.elapsed().as_secs_f64() * 1_000.0
         })
         .collect();

@@ -1,5 +1,6 @@
-//! Every native test, in one program: each program of tests would be linked with the whole crate and with what it makes of it.
-//! `cargo test --test all zab_paper::` runs those of one file. What several of them need stands in `common`.
+//! All integration tests. They share one binary, because each test binary has to link the whole crate.
+//!
+//! `cargo test --test all zab_paper::` runs the tests of one file. Shared helpers are in `common`.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod adapter;

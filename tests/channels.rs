@@ -1,4 +1,6 @@
-//! Connections: in order, each once, and what is lost is a suffix of which both ends are told. In a world, in virtual time, and searched.
+//! Tests connections in a world, in virtual time and in a search.
+//!
+//! A connection delivers messages in order and at most once. It can lose only a suffix, and then notifies both ends.
 
 use crate::common::golden;
 use crate::common::long::usual_or_long;
@@ -24,7 +26,7 @@ fn take(world: &mut Cast, action: Action<Talk>) -> Result<(), NotEnabled> {
     world.apply(&Step { action, crash_after: None }).map(|_| ())
 }
 
-/// The node says, or closes, what is asked of it.
+/// Submits a [`Talk`] request at the node.
 fn ask(world: &mut Cast, number: u8, asked: &str) {
     assert_eq!(take(world, Action::Request(node(number), value(asked))), Ok(()));
 }
@@ -37,7 +39,7 @@ fn notice(from: u8, to: u8) -> Action<Talk> {
     Action::Notice { from: node(from), to: node(to) }
 }
 
-/// What is under way in a direction: `a b |` for two messages and an end.
+/// Formats one direction's queue. `a b |` means two messages and a close notification.
 fn under_way(world: &Cast, from: u8, to: u8) -> String {
     let way = world.network().streams().way(node(from), node(to));
     let text = |item: &Item<Words>| match item {
@@ -48,12 +50,12 @@ fn under_way(world: &Cast, from: u8, to: u8) -> String {
 }
 
 fn heard(world: &Cast, number: u8) -> Vec<(u8, String)> {
-    let running = world.place(node(number)).and_then(|place| place.running.as_ref()).expect("it runs");
+    let running = world.place(node(number)).and_then(|place| place.running.as_ref()).expect("the node is running");
     running.node.heard.iter().map(|(from, text)| (from.number(), text.clone())).collect()
 }
 
 #[test]
-fn only_the_head_of_a_queue_arrives_and_each_once_in_a_bag_and_in_a_set() {
+fn only_the_head_of_a_queue_is_delivered_and_only_once() {
     for kind in [NetworkKind::Bag, NetworkKind::Set] {
         let mut world: Cast = World::new(3, kind);
         ask(&mut world, 1, "n2 a,b");
@@ -66,21 +68,21 @@ fn only_the_head_of_a_queue_arrives_and_each_once_in_a_bag_and_in_a_set() {
 }
 
 #[test]
-fn nothing_on_a_connection_is_dropped_or_doubled_alone() {
+fn a_single_message_on_a_connection_cannot_be_dropped_or_duplicated() {
     let mut world = three();
     ask(&mut world, 1, "n2 a");
-    let Action::Deliver(envelope) = words(1, 2, "a") else { panic!("it delivers") };
+    let Action::Deliver(envelope) = words(1, 2, "a") else { panic!("expected a delivery") };
     assert_eq!(take(&mut world, Action::Drop(envelope.clone())), Err(NotEnabled::NoSuchMessage));
     assert_eq!(take(&mut world, Action::Duplicate(envelope)), Err(NotEnabled::NoSuchMessage));
 }
 
 #[test]
-fn a_cut_link_and_a_node_that_is_down_stop_messages_and_no_link_is_needed_to_notice() {
+fn a_cut_blocks_messages_but_not_close_notifications() {
     let mut world = three();
     ask(&mut world, 1, "n2 a,close");
     assert_eq!(take(&mut world, Action::Cut(node(1), node(2))), Ok(()));
     assert_eq!(take(&mut world, words(1, 2, "a")), Err(NotEnabled::LinkCut(node(1), node(2))));
-    assert_eq!(take(&mut world, notice(1, 2)), Err(NotEnabled::NothingToNotice(node(1), node(2))), "a is the next");
+    assert_eq!(take(&mut world, notice(1, 2)), Err(NotEnabled::NothingToNotice(node(1), node(2))), "message a comes first");
     assert_eq!(take(&mut world, Action::Heal(node(1), node(2))), Ok(()));
     assert_eq!(take(&mut world, words(1, 2, "a")), Ok(()));
     assert_eq!(take(&mut world, Action::Cut(node(1), node(2))), Ok(()));
@@ -89,7 +91,7 @@ fn a_cut_link_and_a_node_that_is_down_stop_messages_and_no_link_is_needed_to_not
 }
 
 #[test]
-fn a_break_loses_all_that_is_under_way_and_both_ends_that_are_open_notice() {
+fn a_break_loses_all_queued_messages_and_notifies_both_ends() {
     let mut world = three();
     ask(&mut world, 1, "n2 a,b,c");
     assert_eq!(take(&mut world, words(1, 2, "a")), Ok(()));
@@ -100,7 +102,7 @@ fn a_break_loses_all_that_is_under_way_and_both_ends_that_are_open_notice() {
 }
 
 #[test]
-fn who_never_knew_of_a_connection_has_nothing_to_notice() {
+fn a_node_that_received_nothing_is_not_notified_of_a_break() {
     let mut world = three();
     ask(&mut world, 1, "n2 a");
     assert_eq!(take(&mut world, Action::Break(node(2), node(1))), Ok(()));
@@ -108,20 +110,20 @@ fn who_never_knew_of_a_connection_has_nothing_to_notice() {
 }
 
 #[test]
-fn what_is_sent_before_the_end_is_noticed_vanishes_and_after_it_opens_a_new_connection() {
+fn sends_are_lost_until_the_break_is_noticed_and_then_reconnect() {
     let mut world = three();
     ask(&mut world, 1, "n2 a");
     assert_eq!(take(&mut world, words(1, 2, "a")), Ok(()));
     assert_eq!(take(&mut world, Action::Break(node(1), node(2))), Ok(()));
     let step = Step { action: Action::Request(node(1), value("n2 b")), crash_after: None };
-    let outcome = world.apply(&step).expect("it is up");
+    let outcome = world.apply(&step).expect("the node is up");
     assert!(outcome.performed[0].vanished);
     assert_eq!(under_way(&world, 1, 2), "|");
     assert_eq!(take(&mut world, notice(2, 1)), Ok(()));
     ask(&mut world, 1, "n2 c");
-    assert_eq!(under_way(&world, 1, 2), "| c", "behind the end that n2 has yet to notice");
+    assert_eq!(under_way(&world, 1, 2), "| c", "c is queued after the close notification");
     assert_eq!(take(&mut world, words(1, 2, "c")), Err(NotEnabled::NoSuchMessage));
-    // n2 has not noticed: what it sends goes into the old one.
+    // n2 has not noticed the break yet, so it sends on the old connection.
     ask(&mut world, 2, "n1 d");
     assert_eq!(under_way(&world, 2, 1), "");
     assert_eq!(take(&mut world, notice(1, 2)), Ok(()));
@@ -131,7 +133,7 @@ fn what_is_sent_before_the_end_is_noticed_vanishes_and_after_it_opens_a_new_conn
 }
 
 #[test]
-fn a_break_of_a_new_connection_leaves_the_end_of_the_old_one() {
+fn breaking_a_new_connection_keeps_the_old_close_notification() {
     let mut world = three();
     ask(&mut world, 1, "n2 a");
     assert_eq!(take(&mut world, words(1, 2, "a")), Ok(()));
@@ -143,7 +145,7 @@ fn a_break_of_a_new_connection_leaves_the_end_of_the_old_one() {
 }
 
 #[test]
-fn who_closes_is_heard_to_the_end_and_hears_no_more_and_has_nothing_to_notice() {
+fn closing_keeps_outgoing_messages_and_discards_incoming_ones() {
     let mut world = three();
     ask(&mut world, 1, "n2 a");
     assert_eq!(take(&mut world, words(1, 2, "a")), Ok(()));
@@ -159,7 +161,7 @@ fn who_closes_is_heard_to_the_end_and_hears_no_more_and_has_nothing_to_notice() 
 }
 
 #[test]
-fn who_closes_what_is_gone_keeps_what_belongs_to_a_later_connection() {
+fn closing_an_old_connection_keeps_messages_of_a_newer_one() {
     let mut world = three();
     ask(&mut world, 1, "n2 a");
     assert_eq!(take(&mut world, words(1, 2, "a")), Ok(()));
@@ -178,7 +180,7 @@ fn a_crash_closes_every_connection() {
     assert_eq!(take(&mut world, Action::Crash(node(1))), Ok(()));
     assert_eq!((under_way(&world, 1, 2), under_way(&world, 2, 1)), ("a |".to_owned(), String::new()));
     assert_eq!((under_way(&world, 1, 3), under_way(&world, 3, 1)), ("|".to_owned(), String::new()));
-    // To a node that is down a new connection may be on its way.
+    // A node can start connecting to a peer that is down.
     assert_eq!(take(&mut world, notice(1, 3)), Ok(()));
     ask(&mut world, 3, "n1 d");
     assert_eq!(take(&mut world, words(3, 1, "d")), Err(NotEnabled::NodeDown(node(1))));
@@ -187,15 +189,15 @@ fn a_crash_closes_every_connection() {
 }
 
 #[test]
-fn a_crash_in_the_middle_of_a_step_closes_behind_what_was_sent() {
+fn a_crash_during_a_step_keeps_the_messages_already_sent() {
     let mut world = three();
     let action = Action::Request(node(1), value("n2 a,b"));
-    world.apply(&Step { action, crash_after: Some(1) }).expect("it is up");
+    world.apply(&Step { action, crash_after: Some(1) }).expect("the node is up");
     assert_eq!(under_way(&world, 1, 2), "a |");
 }
 
 #[test]
-fn enabled_lists_heads_ends_and_breaks_last_and_in_order() {
+fn enabled_lists_connection_steps_last_and_in_order() {
     let mut world = three();
     ask(&mut world, 3, "n1 a,b");
     ask(&mut world, 1, "n2 c,close");
@@ -208,7 +210,7 @@ fn enabled_lists_heads_ends_and_breaks_last_and_in_order() {
 }
 
 #[test]
-fn without_connections_a_network_is_what_it_was() {
+fn closed_connections_do_not_affect_the_projection() {
     let bytes = |world: &Cast| {
         let mut projection = Projection::default();
         world.network().project(&mut projection);
@@ -219,7 +221,7 @@ fn without_connections_a_network_is_what_it_was() {
     ask(&mut world, 1, "n2 a");
     assert!(bytes(&world).len() > 5);
     assert_eq!(take(&mut world, words(1, 2, "a")), Ok(()));
-    // Both have noticed: two worlds that differ in nothing are equal.
+    // Once both ends have noticed the break, the connection leaves no trace in the state.
     let open = world.clone();
     assert_eq!(take(&mut world, Action::Break(node(1), node(2))), Ok(()));
     assert_ne!(world, open);
@@ -228,9 +230,9 @@ fn without_connections_a_network_is_what_it_was() {
     assert_eq!(bytes(&world), [0, 0, 0, 0, 0]);
 }
 
-/// Whatever happens, what a node hears from another between two ends is the beginning of what the other said on one connection, and nothing is heard twice.
+/// Messages carry increasing numbers, so a reordered or duplicated message would show.
 #[test]
-fn whatever_happens_what_is_heard_is_a_prefix_of_what_was_said_on_one_connection() {
+fn random_walks_never_reorder_or_duplicate_messages() {
     for seed in 0..usual_or_long(300, 20_000) {
         let (mut world, mut dice) = (three(), Dice(seed));
         let mut said = 0;
@@ -250,10 +252,10 @@ fn whatever_happens_what_is_heard_is_a_prefix_of_what_was_said_on_one_connection
                 move |step| keep(step)
             });
             if let Some(step) = dice.pick(&steps) {
-                world.apply(step).expect("it is enabled");
+                world.apply(step).expect("the step is enabled");
             }
             for number in 1..=3 {
-                let Some(running) = &world.place(node(number)).expect("a place").running else { continue };
+                let Some(running) = &world.place(node(number)).expect("the node exists").running else { continue };
                 for peer in 1..=3 {
                     let numbers: Vec<u32> = (running.node.heard.iter())
                         .filter(|(from, _)| *from == node(peer))
@@ -286,7 +288,7 @@ fn setup(latency: (u32, u32), loss: u16) -> Setup {
     }
 }
 
-/// An event: when, what, and which messages were lost with a connection, and how far they had come.
+/// An event's tick, its kind, and the ID and progress of each message that was lost with a connection.
 type Happened = (u64, Occurrence<Talk>, Vec<(u32, u16)>);
 
 fn play(setup: Setup, commands: Vec<(u64, Command)>) -> (Simulation<Talk>, Vec<Happened>) {
@@ -308,7 +310,7 @@ fn say(number: u8, text: &str) -> Command {
 }
 
 #[test]
-fn in_time_messages_keep_their_order_whatever_latencies_are_drawn_and_nothing_is_doubled() {
+fn the_scheduler_never_reorders_or_duplicates_messages() {
     let commands = (0..20).map(|number| (number, say(1, &format!("n2 {number}")))).collect();
     let (state, _) = play(setup((1, 100), 0), commands);
     let expected: Vec<_> = (0..20).map(|number| (1, number.to_string())).collect();
@@ -316,13 +318,13 @@ fn in_time_messages_keep_their_order_whatever_latencies_are_drawn_and_nothing_is
 }
 
 #[test]
-fn in_time_a_loss_breaks_the_connection_and_both_notice_after_a_latency() {
+fn a_loss_breaks_the_connection_and_both_ends_notice_one_latency_later() {
     let cut = Command::Cut(Link { from: node(1), to: node(2), both_ways: false });
     let commands = vec![(0, say(1, "n2 a")), (50, say(1, "n2 b,c")), (51, cut)];
     let (state, events) = play(setup((10, 10), 0), commands);
     let lost = events.iter().find(|(_, what, _)| matches!(what, Occurrence::Lost(1, LossCause::LinkCut, _)));
     let (tick, _, others) = lost.expect("b is lost");
-    assert_eq!((*tick, others.as_slice()), (60, &[(2, 1_000)][..]), "and c with it, at the end of its way");
+    assert_eq!((*tick, others.as_slice()), (60, &[(2, 1_000)][..]), "c is lost too, just before it would arrive");
     let noticed: Vec<_> =
         events.iter().filter(|(_, what, _)| matches!(what, Occurrence::Noticed(_))).map(|(tick, ..)| *tick).collect();
     assert_eq!(noticed, [70, 70]);
@@ -332,7 +334,7 @@ fn in_time_a_loss_breaks_the_connection_and_both_notice_after_a_latency() {
 }
 
 #[test]
-fn in_time_a_crash_is_noticed_behind_what_was_sent_and_who_speaks_to_the_dead_notices() {
+fn peers_notice_a_crash_after_pending_messages_or_when_they_send() {
     let commands = vec![(0, say(1, "n2 a")), (1, Command::Crash(node(1))), (30, say(2, "n1 b")), (60, say(3, "n1 c"))];
     let (state, events) = play(setup((10, 10), 0), commands);
     assert_eq!(heard(state.world(), 2), [(1, "a".to_owned()), (1, "closed".to_owned()), (1, "closed".to_owned())]);
@@ -342,7 +344,7 @@ fn in_time_a_crash_is_noticed_behind_what_was_sent_and_who_speaks_to_the_dead_no
 }
 
 #[test]
-fn in_time_what_is_held_holds_up_what_is_behind_it() {
+fn a_held_message_blocks_later_messages() {
     let entry = |tick, command| Entry { at: Some(Moment::at_tick(tick)), act: Act::Command(command) };
     let mut state = Simulation::<Talk>::new(3, Arc::new(setup((10, 10), 0)));
     let script = [entry(0, say(1, "n2 a,b")), Entry { at: None, act: Act::Run(Run::Ticks(5)) }];
@@ -370,9 +372,9 @@ fn in_time_what_is_held_holds_up_what_is_behind_it() {
     assert_eq!(ticks, [44, 44]);
 }
 
-/// The second is held when it is overdue already, and let go when the first has arrived.
+/// The second message is already overdue when it is held. It is released after the first has arrived.
 #[test]
-fn in_time_what_is_let_go_too_late_arrives_at_once_and_once() {
+fn an_overdue_message_arrives_once_as_soon_as_it_is_released() {
     let entry = |tick, command| Entry { at: Some(Moment::at_tick(tick)), act: Act::Command(command) };
     let mut state = Simulation::<Talk>::new(3, Arc::new(setup((10, 10), 0)));
     let mut script = vec![entry(0, say(1, "n2 a,b"))];
@@ -393,7 +395,7 @@ fn in_time_what_is_let_go_too_late_arrives_at_once_and_once() {
 }
 
 #[test]
-fn in_time_a_drop_by_hand_breaks_the_connection() {
+fn a_manual_drop_breaks_the_connection() {
     let mut state = Simulation::<Talk>::new(3, Arc::new(setup((10, 10), 0)));
     let entry = |tick, command| Entry { at: Some(Moment::at_tick(tick)), act: Act::Command(command) };
     let mut script = vec![entry(0, say(1, "n2 a,b"))];
@@ -403,12 +405,12 @@ fn in_time_a_drop_by_hand_breaks_the_connection() {
     script.push(Entry { at: None, act: Act::Run(Run::Quiet) });
     while state.advance(&script, Moment::END).is_some() {}
     assert_eq!(heard(state.world(), 1), [(2, "closed".to_owned())]);
-    assert!(heard(state.world(), 2).is_empty(), "it never knew");
+    assert!(heard(state.world(), 2).is_empty(), "n2 never saw the connection");
 }
 
-/// Virtual time never takes a step that the world does not allow, and comes to rest, whatever is lost.
+/// Under any faults, the scheduler takes only enabled steps and finally empties every queue.
 #[test]
-fn in_time_all_that_is_lost_is_noticed() {
+fn every_loss_is_eventually_noticed() {
     for seed in 0..usual_or_long(100, 5_000) {
         let mut dice = Dice(seed);
         let mut commands: Vec<(u64, Command)> = Vec::new();
@@ -433,9 +435,9 @@ fn in_time_all_that_is_lost_is_noticed() {
     }
 }
 
-// ----- searched
+// ----- search
 
-/// Rows are worlds, breaks and crashes included: what comes of each move is what the world makes of the same step.
+/// Each move of the search's compact model has the same result as the world's step, including breaks and crashes.
 #[test]
 fn a_search_takes_the_steps_of_the_world() {
     let requests: Vec<_> = [(1, "n2 a,b"), (2, "n1 c"), (1, "n2 close"), (2, "n1 d"), (1, "n2 e")]
@@ -460,7 +462,7 @@ fn a_search_takes_the_steps_of_the_world() {
     }
 }
 
-/// The number of states is that of a search of the worlds themselves.
+/// Compares the state count with a naive search over whole worlds.
 #[test]
 fn a_search_sees_every_state() {
     let requests = vec![(node(1), value("n2 a,b")), (node(2), value("n1 c"))];
@@ -487,7 +489,7 @@ fn a_search_sees_every_state() {
                 Action::Request(node, value) => left.retain(|request| *request != (*node, value.clone())),
                 _ => {}
             }
-            next.apply(&step).expect("it is enabled");
+            next.apply(&step).expect("the step is enabled");
             let state = (next, left, breaks);
             if !seen.contains(&state) {
                 seen.push(state);

@@ -1,5 +1,5 @@
-//! Chaos against the bug lab: which mistakes it finds, in how many runs; that it finds nothing where there is no mistake; and that what it
-//! finds is a scenario, which any session plays to the same end.
+//! Tests that chaos finds each mistake in a known number of runs, finds nothing in correct protocols, and reports
+//! counterexamples that a session can replay.
 //!
 //! `PAXOS_LONG=1 cargo test --release --test all chaos::` plays many more runs.
 
@@ -20,7 +20,7 @@ fn scenario(head: &str) -> Scenario {
     parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
-/// What is found in so many runs, if anything, and in how many it was.
+/// Plays up to `runs` runs. Returns the first finding and the number of runs it took.
 fn found(scenario: &Scenario, runs: u64) -> Option<(Finding, u64)> {
     let mut chaos = Chaos::new(scenario, 1, runs);
     while !chaos.advance(1_000) {}
@@ -33,7 +33,7 @@ fn found(scenario: &Scenario, runs: u64) -> Option<(Finding, u64)> {
 
 // ----- the bug lab
 
-/// Each mistake with a cluster in which it does harm, and in the how-manieth run it is found there. (Every one is found.)
+/// (Synod mistake, settings in which it does harm, number of runs until chaos finds it)
 const FOUND_IN: [(Variant, &str, u64); 16] = [
     (Variant::HalfQuorum, "nodes 4", 14),
     (Variant::LosePromise, "nodes 3", 156),
@@ -53,7 +53,7 @@ const FOUND_IN: [(Variant, &str, u64); 16] = [
     (Variant::PrepareStoresValue, "nodes 3", 1),
 ];
 
-/// The same for what is no switch of its own: nothing is written at all, and quorums that do not meet.
+/// Like [`FOUND_IN`], for two combined mistakes and for quorums that do not intersect.
 const FOUND_TOO: [(&str, u64); 6] = [
     ("nodes 3\nvariant lose-promise\nvariant lose-vote", 1),
     ("nodes 3\nquorums 1 2", 4),
@@ -63,22 +63,23 @@ const FOUND_TOO: [(&str, u64); 6] = [
     ("nodes 5\nquorums 3 2", 58),
 ];
 
-/// One leads, another does, and the first again, while its followers' votes are still under way.
+/// Leadership moves away from a server and back while votes for its first ballot are still in flight.
 const OFTEN_LED: &str = "nodes 5\nclients 3\nlatency 5..60\ntimeout 100";
 
-/// Clients that read, and leaders with leases.
+/// Clients read from leaders that hold leases.
 const READ: &str = "nodes 3\nclients 3\nlease\n\nat 0 propose c1 \"x?\"\nat 0 propose c2 \"x=1\"";
 
-/// Who votes changes.
+/// The membership changes.
 const CHANGED: &str = "nodes 5\nclients 3\nalpha 1 members 3\n\nat 0 propose c1 \"+n4\"\nat 0 propose c1 \"-n4\"\nat 0 propose c2 \"+n5\"\nat 0 propose c3 \"x=1\"";
 
-/// A new leader is there long before the old one knows.
+/// A new leader is elected long before the old one notices.
 const SWIFT: &str = "nodes 5\nclients 4\nlatency 1..2\ntimeout 200\nsession 300";
 
-/// Mistakes that break no promise of ZooKeeper's: a herd costs, and the others are about what was never promised.
+/// Mistakes that violate no ZooKeeper guarantee. A herd is only slow, and the others rely on behaviour that ZooKeeper
+/// never promised.
 const UNPROMISED: [Variant; 3] = [Variant::Herd, Variant::NoFencing, Variant::SkipSync];
 
-/// Each mistake of a log, with a cluster in which it does harm, and in the how-manieth run it is found there.
+/// Like [`FOUND_IN`], for the protocols that keep a log.
 const FOUND_IN_LOGS: [(ProtocolName, Variant, &str, u64); 25] = [
     (ProtocolName::MultiPaxos, Variant::HalfQuorum, "nodes 4", 15),
     (ProtocolName::MultiPaxos, Variant::LosePromise, "nodes 3", 1_088),
@@ -107,18 +108,18 @@ const FOUND_IN_LOGS: [(ProtocolName, Variant, &str, u64); 25] = [
     (ProtocolName::ZooKeeper, Variant::CloseApplied, "nodes 3\nclients 3", 431),
 ];
 
-/// It does harm only if somebody reads from a leader that was cut off, in the little time by which clocks have come apart: `multipaxos_lease` plays just that.
+/// This mistake needs a read from an isolated leader in the short window that clock drift opens. The lease tests
+/// construct that case directly.
 const TOO_RARE: Variant = Variant::NoLeaseMargin;
 
-/// After so many it is given up.
 const MOST_RUNS: u64 = 100_000;
 
-/// A cluster in which it does no harm that votes count across ballots: of three servers a leader and one other are a quorum of the older ballot as well, for the
-/// same entry.
+/// With three servers, counting votes across ballots is harmless: the leader and one other server also form a quorum
+/// for the same entry in the older ballot.
 const LOG_NO_HARM: &str = "protocol multipaxos\nclients 2";
 
-/// Mistakes with a cluster in which they are none: half of an odd number is a majority, and of three the two that a proposer needs are itself and
-/// one other, however often it hears of that.
+/// Cluster sizes at which a mistake is harmless. Half of an odd number, rounded up, is a majority. With three nodes, a
+/// proposer needs only one other promise, so counting it twice changes nothing.
 const NO_HARM: [(Variant, &str); 3] =
     [(Variant::HalfQuorum, "nodes 3"), (Variant::HalfQuorum, "nodes 5"), (Variant::DuplicatePromise, "nodes 3")];
 
@@ -128,7 +129,7 @@ fn with(head: &str, variant: Variant) -> Scenario {
 
 #[test]
 fn every_mistake_is_found_in_the_stated_number_of_runs() {
-    assert_eq!(FOUND_IN.map(|(variant, ..)| variant), Variant::SYNOD, "each once");
+    assert_eq!(FOUND_IN.map(|(variant, ..)| variant), Variant::SYNOD, "the table must list every mistake once");
     let wrong = FOUND_IN.map(|(variant, head, stated)| found_otherwise(&with(head, variant), stated));
     assert_eq!(wrong.into_iter().flatten().collect::<Vec<_>>(), Vec::<String>::new());
 }
@@ -137,17 +138,17 @@ fn every_mistake_is_found_in_the_stated_number_of_runs() {
 fn every_mistake_of_a_log_is_found_in_the_stated_number_of_runs() {
     for protocol in [ProtocolName::MultiPaxos, ProtocolName::Zab, ProtocolName::ZooKeeper] {
         let stated = FOUND_IN_LOGS.iter().filter(|(of, ..)| *of == protocol).map(|(_, variant, ..)| *variant);
-        // (Those of the broadcast are looked for under Zab.)
+        // Mistakes in the broadcast layer are tested under Zab.
         let is_own = |variant: &Variant| protocol != ProtocolName::ZooKeeper || !ProtocolName::Zab.makes(*variant);
         let makes = Variant::ALL.into_iter().filter(|variant| protocol.makes(*variant)).filter(is_own);
         let makes: BTreeSet<Variant> = makes.filter(|one| *one != TOO_RARE && !UNPROMISED.contains(one)).collect();
         assert_eq!(stated.clone().count(), makes.len());
-        assert_eq!(stated.collect::<BTreeSet<_>>(), makes, "each once");
+        assert_eq!(stated.collect::<BTreeSet<_>>(), makes, "the table must list every mistake once");
     }
     let with = |protocol: ProtocolName, variant: Variant, head| {
         scenario(&format!("protocol {}\nvariant {}\n{head}", protocol.word(), variant.word()))
     };
-    // (Some take minutes.)
+    // The higher run counts take minutes.
     let played = FOUND_IN_LOGS.into_iter().filter(|(.., stated)| is_long() || *stated < 1_000);
     let wrong =
         played.filter_map(|(protocol, variant, head, stated)| found_otherwise(&with(protocol, variant, head), stated));
@@ -155,19 +156,19 @@ fn every_mistake_of_a_log_is_found_in_the_stated_number_of_runs() {
 }
 
 #[test]
-fn what_is_no_switch_of_its_own_is_found_in_the_stated_number_of_runs() {
+fn combined_mistakes_and_disjoint_quorums_are_found_in_the_stated_number_of_runs() {
     let wrong = FOUND_TOO.map(|(head, stated)| found_otherwise(&scenario(head), stated));
     assert_eq!(wrong.into_iter().flatten().collect::<Vec<_>>(), Vec::<String>::new());
 }
 
-/// What is said if it is not found in so many runs.
+/// Returns an error message unless chaos finds a violation in exactly `stated` runs.
 fn found_otherwise(scenario: &Scenario, stated: u64) -> Option<String> {
     let finding = found(scenario, MOST_RUNS);
     if let Some((finding, _)) = &finding {
         check_finding(finding);
     }
     let runs = finding.map(|(_, runs)| runs);
-    (runs != Some(stated)).then(|| format!("found in {runs:?} runs, and not in {stated}:\n{}", format(scenario)))
+    (runs != Some(stated)).then(|| format!("found in {runs:?} runs instead of {stated}:\n{}", format(scenario)))
 }
 
 #[test]
@@ -180,7 +181,7 @@ fn mistakes_that_do_no_harm_are_not_found() {
     assert_eq!(found(&with(LOG_NO_HARM, Variant::VotesAcrossBallots), runs), None);
 }
 
-/// Clusters of logs, and networks.
+/// Settings for correct replicated logs.
 const LOGS: [&str; 10] = [
     "protocol multipaxos",
     "protocol multipaxos\nnodes 5\nclients 3\nsnapshots 3\nwindow 2",
@@ -194,9 +195,9 @@ const LOGS: [&str; 10] = [
     "protocol multipaxos\nnodes 5\nclients 3\nalpha 3 members 3\n\nat 0 propose c1 \"+n4\"\nat 0 propose c2 \"-n4\"\nat 0 propose c3 \"x=1\"",
 ];
 
-/// No property of theirs is broken, and every client has its answer in time.
+/// No property is violated, and every client gets its answer in time.
 #[test]
-fn in_logs_nothing_is_found() {
+fn nothing_is_found_in_correct_logs() {
     let runs = if is_long() { 10_000 } else { 100 };
     for head in LOGS {
         let mut chaos = Chaos::new(&scenario(head), 1, runs);
@@ -207,9 +208,9 @@ fn in_logs_nothing_is_found() {
     }
 }
 
-/// Whatever a client was told is chosen. (Of Zab that is a property.)
+/// Covers Multi-Paxos. For Zab, a property already checks this.
 #[test]
-fn what_was_acknowledged_is_never_lost() {
+fn acknowledged_commands_are_never_lost() {
     let runs = if is_long() { 10_000 } else { 100 };
     for head in &LOGS[..4] {
         let terms = Terms::of(&scenario(head));
@@ -221,7 +222,7 @@ fn what_was_acknowledged_is_never_lost() {
     }
 }
 
-/// How many answers there were.
+/// Asserts that every acknowledged command is chosen. Returns the number of acknowledged commands.
 fn check_acknowledged(script: &Script) -> u64 {
     let setup = Arc::new(script.settings.setup());
     let mut state = Simulation::<log::Node>::new(script.settings.multipaxos(), setup);
@@ -240,7 +241,8 @@ fn check_acknowledged(script: &Script) -> u64 {
     told.len() as u64
 }
 
-/// Chaos found it: n4 leads, and knows by a snapshot that in the slot in which it was told of c1's third command another was chosen.
+/// A chaos counterexample. Promises report c1's third command to the leader n4, but a snapshot shows that another
+/// command was chosen in that slot.
 const SUPERSEDED: &str = r#"paxos 1
 protocol multipaxos
 nodes 5
@@ -280,19 +282,19 @@ at 1089 propose c2 "x=3"
 at 3357 expect c1 answered 3
 "#;
 
-/// A command of which a vote was reported, where something else was chosen since, is not under way: it is proposed in another slot.
+/// The leader must not treat the displaced command as pending. It must propose it in another slot.
 #[test]
 fn a_command_that_lost_its_slot_is_proposed_again() {
     let session = played(&parse(SUPERSEDED).expect("a scenario"));
     assert_eq!(session.expectations()[0].held, Some(true), "{}", session.transcript());
 }
 
-/// A leader cannot be heard in time, so that there is never one for long.
+/// The latency exceeds the timeout, so no leader lasts.
 #[test]
-fn a_log_that_makes_no_progress_is_found_and_told_as_what_it_is() {
+fn a_stalled_log_is_reported_as_no_answer() {
     for protocol in ["multipaxos", "zab"] {
         let hasty = scenario(&format!("protocol {protocol}\nnodes 3\nlatency 100..120\ntimeout 40"));
-        let (finding, _) = found(&hasty, 100).expect("nobody leads for long");
+        let (finding, _) = found(&hasty, 100).expect("no leader lasts");
         assert_eq!(finding.failed.failure, Failure::NoAnswer, "{}", format(&finding.scenario));
         let session = played(&finding.scenario);
         let judged: Vec<_> =
@@ -307,8 +309,8 @@ fn a_log_that_makes_no_progress_is_found_and_told_as_what_it_is() {
     }
 }
 
-/// It is a text that says what it finds, a link, and a run that comes to the same in a session; no command of it can be left out; and it
-/// is the mistake that is to blame.
+/// Asserts that the counterexample survives round trips through text and link, replays to the same violation, is
+/// minimal, and violates nothing without the mistake.
 fn check_finding(finding: &Finding) {
     let text = format(&finding.scenario);
     assert!(finding.minimal, "{text}");
@@ -327,16 +329,16 @@ fn check_finding(finding: &Finding) {
     let mut correct = finding.scenario.clone();
     correct.settings.variants = Variants::default();
     correct.settings.quorums = Quorums::majorities(correct.settings.node_count);
-    assert_eq!(broken_at(&played(&correct), property), None, "without the mistake as well:\n{text}");
+    assert_eq!(broken_at(&played(&correct), property), None, "also violated without the mistake:\n{text}");
 }
 
-/// Without any of its commands the property does not fail, however long one waits.
+/// Asserts that removing any one command prevents the violation, even after extra time.
 fn check_minimal(scenario: &Scenario, property: Property) {
     let patience_ticks = Terms::of(scenario).patience_ticks();
-    for place in (0..scenario.body.len()).filter(|place| matches!(scenario.body[*place].what, What::Command(_))) {
+    for index in (0..scenario.body.len()).filter(|index| matches!(scenario.body[*index].what, What::Command(_))) {
         let mut without = scenario.clone();
-        let left_out = without.body.remove(place);
-        // (Time is given from the last command on, not from where the property failed.)
+        let left_out = without.body.remove(index);
+        // The extra time starts at the last command, so remove the later expectation.
         without.body.retain(|item| matches!(item.what, What::Command(_)));
         let mut session = played(&without);
         session.play_to(session.moment().tick + patience_ticks);
@@ -344,7 +346,7 @@ fn check_minimal(scenario: &Scenario, property: Property) {
     }
 }
 
-/// The run of a scenario, played to the end of its lines.
+/// Plays a scenario to its last line.
 fn played(scenario: &Scenario) -> Session {
     let mut session = Session::new(scenario.clone());
     session.play_out();
@@ -352,7 +354,7 @@ fn played(scenario: &Scenario) -> Session {
     session
 }
 
-/// When the property first failed.
+/// Returns the moment when the property was first violated.
 fn broken_at(session: &Session, property: Property) -> Option<Moment> {
     let history = session.history();
     history.events().find(|event| event.newly_broken.contains(&property)).map(|event| event.moment)
@@ -360,9 +362,9 @@ fn broken_at(session: &Session, property: Property) -> Option<Moment> {
 
 // ----- no mistake
 
-/// But for the one whose body wipes a disk, from which Paxos is not safe, and the one that shows what happens without a quorum.
+/// Two lessons are unsafe by design: one wipes a disk, and the other works without proper quorums.
 #[test]
-fn in_the_gallery_nothing_is_found_but_what_a_wiped_disk_breaks() {
+fn only_the_unsafe_lessons_have_counterexamples() {
     let runs = if is_long() { 200_000 } else { 1_000 };
     for entry in gallery_of(ProtocolName::Synod) {
         let finding = found(&parse(entry.text).expect("a scenario of the gallery"), runs);
@@ -376,9 +378,9 @@ fn in_the_gallery_nothing_is_found_but_what_a_wiped_disk_breaks() {
     }
 }
 
-/// Quorums of other sizes that meet, other clusters, bad networks, and little time.
+/// Covers flexible quorums, different cluster sizes, unreliable networks and short timeouts.
 #[test]
-fn where_a_decision_can_be_had_it_is() {
+fn correct_clusters_always_decide() {
     let runs = if is_long() { 100_000 } else { 300 };
     for head in [
         "nodes 1",
@@ -394,9 +396,9 @@ fn where_a_decision_can_be_had_it_is() {
     }
 }
 
-/// A ballot takes four messages, one after the other: up to 160 ticks.
+/// A ballot needs four consecutive messages, which take up to 160 ticks here.
 #[test]
-fn a_timeout_that_is_too_short_is_found_and_told_as_what_it_is() {
+fn too_short_a_timeout_is_reported_as_no_decision() {
     let (finding, _) = found(&scenario("nodes 3\nlatency 30..40\ntimeout 60"), 100).expect("no ballot can be finished");
     assert_eq!(finding.failed.failure, Failure::NoDecision);
     assert!(finding.minimal && finding.commands < finding.commands_before);
@@ -414,7 +416,7 @@ fn golden_runs() {
     golden::check_chaos();
 }
 
-/// A run is the same scenario in a session, event by event.
+/// A session replays every command of a chaos run.
 #[test]
 fn a_run_is_a_scenario() {
     for entry in gallery_of(ProtocolName::Synod) {

@@ -1,4 +1,4 @@
-//! The command line, from outside: what it prints, where, and its exit status.
+//! Black-box tests of the command line's errors, help and links.
 #![cfg(feature = "cli")]
 
 use crate::common::program::*;
@@ -10,7 +10,7 @@ use std::path::PathBuf;
 // ----- bad input
 
 #[test]
-fn bad_input_is_one_error_and_nothing_else() {
+fn bad_input_prints_only_one_error() {
     let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR"));
     let folder = folder.to_str().expect("a path in UTF-8");
     let no_utf8 = file("no-utf8.paxos", b"paxos 1\n# \xc3\xa9\ntitle \"\xe9\"\n");
@@ -57,7 +57,7 @@ fn bad_input_is_one_error_and_nothing_else() {
 }
 
 #[test]
-fn what_cannot_be_asked_is_one_error_and_nothing_else() {
+fn bad_arguments_print_only_one_error() {
     let table: [(&[&str], &str); 14] = [
         (&["rnu"], "paxos-playground: there is no verb “rnu”. Did you mean “run”?"),
         (
@@ -101,7 +101,7 @@ fn what_cannot_be_asked_is_one_error_and_nothing_else() {
 }
 
 #[test]
-fn everything_has_its_help() {
+fn help_and_version_are_printed() {
     let help = ran(&["--help"]);
     assert_eq!((help.status, help.stderr.as_str()), (Some(FINE), ""));
     for (verb, option) in [("run", "--json"), ("link", "--base"), ("text", "--all-branches"), ("export", "--as")] {
@@ -122,7 +122,7 @@ fn everything_has_its_help() {
 // ----- links
 
 #[test]
-fn a_link_says_what_the_text_says_and_back() {
+fn lessons_round_trip_through_links() {
     for entry in gallery() {
         let link = ran(&["link", &gallery_file(entry.name)]);
         assert_eq!((link.status, link.stderr.as_str()), (Some(FINE), ""));
@@ -144,7 +144,7 @@ fn a_link_says_what_the_text_says_and_back() {
 }
 
 #[test]
-fn all_branches_go_through_a_link() {
+fn all_branches_round_trip_through_a_link() {
     let text = "paxos 1\nprotocol synod\nnodes 3\nseed 1\n\nat 0 propose n1 \"blue\"\nrun\n\nbranch from 1 at 5\nat 5 crash n2\nrun\n";
     let link = ran_with(&["link", "-"], text.as_bytes());
     let all = ran(&["text", "--all-branches", link.stdout.trim()]);
@@ -155,7 +155,7 @@ fn all_branches_go_through_a_link() {
 }
 
 #[test]
-fn markdown_gives_a_link_for_each_scenario_behind_its_line() {
+fn markdown_yields_a_line_number_and_link_per_scenario() {
     let links = ran_with(&["link", "-"], TWO.as_bytes());
     assert_eq!((links.status, links.stderr.as_str()), (Some(FINE), ""));
     let lines: Vec<_> = links.stdout.lines().map(|line| line.split_once(": #p1.").map(|(line, _)| line)).collect();
@@ -163,7 +163,7 @@ fn markdown_gives_a_link_for_each_scenario_behind_its_line() {
 }
 
 #[test]
-fn a_link_that_cannot_be_opened_is_one_error_and_nothing_else() {
+fn an_invalid_link_prints_only_one_error() {
     let link = ran(&["link", &gallery_file("duel")]).stdout.trim().to_owned();
     let middle = link.len() / 2;
     let other = if link.as_bytes()[middle] == b'A' { "B" } else { "A" };
@@ -192,7 +192,7 @@ fn a_link_that_cannot_be_opened_is_one_error_and_nothing_else() {
 }
 
 #[test]
-fn a_link_that_played_differently_gives_its_text_and_says_so() {
+fn a_link_with_a_wrong_digest_prints_its_text_and_a_note() {
     let text = "paxos 1\nprotocol synod\nnodes 3\nseed 1\n";
     let scenario = parse(text).expect("a scenario");
     let link = encode(&Link::unplayed(scenario, 1)).expect("a link");
@@ -204,10 +204,10 @@ fn a_link_that_played_differently_gives_its_text_and_says_so() {
 // ----- stdout
 
 #[test]
-fn a_reader_that_leaves_is_no_failure() {
+fn a_closed_stdout_is_not_an_error() {
     for arguments in [&["run", "-"][..], &["run", "-", "--json"], &["link", "-"]] {
         let mut child = program().args(arguments).spawn().expect("the program starts");
-        // It waits for its input meanwhile, so it finds nobody there.
+        // The program is still waiting for input, so the pipe closes before its first write.
         drop(child.stdout.take());
         child.stdin.take().expect("a pipe").write_all(gallery()[0].text.as_bytes()).expect("the program reads");
         let output = child.wait_with_output().expect("the program ends");

@@ -1,4 +1,4 @@
-//! `chaos FILE` on the command line, from outside.
+//! Black-box tests of `chaos FILE`.
 #![cfg(feature = "cli")]
 
 use paxos_playground::scenario::parse;
@@ -6,12 +6,12 @@ use serde_json::Value;
 use std::io::Write;
 use std::process::{Command, Stdio};
 
-/// Exit status, stdout and stderr of these arguments, with this on stdin.
+/// Runs the program and returns its exit status, stdout and stderr.
 fn ran(arguments: &[&str], stdin: &str) -> (Option<i32>, String, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_paxos-playground"));
     command.current_dir(env!("CARGO_MANIFEST_DIR")).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.args(arguments).spawn().expect("the program starts");
-    // It may have ended without reading.
+    // The program may exit without reading its input.
     let _ = child.stdin.take().expect("a pipe").write_all(stdin.as_bytes());
     let output = child.wait_with_output().expect("the program ends");
     let text = |bytes| String::from_utf8(bytes).expect("UTF-8");
@@ -22,7 +22,7 @@ fn chaos(arguments: &[&str], stdin: &str) -> (Option<i32>, String, String) {
     ran(&[&["chaos"], arguments].concat(), stdin)
 }
 
-/// The one object that comes of it, and the exit status.
+/// Runs `chaos --json` and returns the exit status and the parsed output.
 #[track_caller]
 fn object(arguments: &[&str], stdin: &str) -> (Option<i32>, Value) {
     let (status, stdout, stderr) = chaos(&[arguments, &["--json"]].concat(), stdin);
@@ -34,7 +34,7 @@ const DUEL: &str = "src/scenario/gallery/duel.paxos";
 const MISTAKEN: &str = "paxos 1\nnodes 3\nvariant lose-promise\n";
 
 #[test]
-fn where_nothing_is_found_it_says_in_how_many_runs_and_claims_no_more() {
+fn finding_nothing_reports_the_run_count_and_never_says_holds() {
     let (status, stdout, _) = chaos(&[DUEL, "--seeds", "50"], "");
     assert_eq!(status, Some(0));
     assert!(
@@ -43,18 +43,18 @@ fn where_nothing_is_found_it_says_in_how_many_runs_and_claims_no_more() {
     );
     assert!(stdout.ends_with("; after everything healed a decision was demanded within 6944 ticks\n"), "{stdout}");
     assert!(!stdout.contains("hold"), "{stdout}");
-    let (status, told) = object(&[DUEL, "--seeds", "50"], "");
-    assert_eq!((status, &told["runs"], &told["cut_short"]), (Some(0), &50.into(), &0.into()));
-    assert_eq!((&told["decision_within_ticks"], &told["found"]), (&6_944.into(), &Value::Null));
-    assert!(told["events"].as_u64().is_some_and(|events| events > 500), "{told}");
+    let (status, report) = object(&[DUEL, "--seeds", "50"], "");
+    assert_eq!((status, &report["runs"], &report["cut_short"]), (Some(0), &50.into(), &0.into()));
+    assert_eq!((&report["decision_within_ticks"], &report["found"]), (&6_944.into(), &Value::Null));
+    assert!(report["events"].as_u64().is_some_and(|events| events > 500), "{report}");
 }
 
 #[test]
-fn what_is_found_is_a_scenario_that_comes_true_and_a_link_to_it() {
-    let (status, told) = object(&["-", "--seeds", "1000"], MISTAKEN);
-    let found = &told["found"];
+fn a_finding_includes_a_playable_scenario_and_its_link() {
+    let (status, report) = object(&["-", "--seeds", "1000"], MISTAKEN);
+    let found = &report["found"];
     assert_eq!((status, &found["property"], &found["minimal"]), (Some(1), &"votes-safe".into(), &true.into()));
-    assert_eq!(found["seed"], told["runs"], "seeds count from 1");
+    assert_eq!(found["seed"], report["runs"], "seeds count from 1");
     let text = found["scenario"].as_str().expect("a text");
     let commands = text.lines().filter(|line| line.starts_with("at ") && !line.contains(" expect ")).count();
     assert_eq!(found["commands"], commands, "{text}");
@@ -78,15 +78,15 @@ fn what_is_found_is_a_scenario_that_comes_true_and_a_link_to_it() {
 }
 
 #[test]
-fn a_seed_is_found_again_on_its_own() {
-    let (_, told) = object(&["-", "--seeds", "1000"], MISTAKEN);
-    let seed = told["found"]["seed"].to_string();
+fn the_reported_seed_reproduces_the_finding() {
+    let (_, report) = object(&["-", "--seeds", "1000"], MISTAKEN);
+    let seed = report["found"]["seed"].to_string();
     let (status, alone) = object(&["-", "--seeds", "1", "--first-seed", &seed], MISTAKEN);
-    assert_eq!((status, &alone["runs"], &alone["found"]), (Some(1), &1.into(), &told["found"]));
+    assert_eq!((status, &alone["runs"], &alone["found"]), (Some(1), &1.into(), &report["found"]));
 }
 
 #[test]
-fn without_a_decision_it_is_told_as_what_it_is() {
+fn a_missing_decision_is_reported() {
     let hasty = "paxos 1\nnodes 3\nlatency 30..40\ntimeout 60\n";
     let (status, stdout, _) = chaos(&["-", "--seeds", "100"], hasty);
     assert_eq!(status, Some(1));
@@ -95,10 +95,10 @@ fn without_a_decision_it_is_told_as_what_it_is() {
 }
 
 #[test]
-fn markdown_is_told_by_the_lines_of_its_blocks() {
+fn markdown_results_name_the_line_of_each_block() {
     let page = format!("# Two\n\n```paxos\npaxos 1\n```\n\nand\n\n```paxos\n{MISTAKEN}```\n");
-    let (status, told) = object(&["-", "--seeds", "200"], &page);
-    let scenarios = told["scenarios"].as_array().expect("scenarios");
+    let (status, report) = object(&["-", "--seeds", "200"], &page);
+    let scenarios = report["scenarios"].as_array().expect("scenarios");
     assert_eq!((status, scenarios.len()), (Some(1), 2));
     assert_eq!((&scenarios[0]["line"], &scenarios[0]["found"]), (&3.into(), &Value::Null));
     assert_eq!((&scenarios[1]["line"], &scenarios[1]["found"]["property"]), (&9.into(), &"votes-safe".into()));
@@ -108,24 +108,24 @@ fn markdown_is_told_by_the_lines_of_its_blocks() {
             && stdout.contains("\nstdin:9: votes-safe is broken, "),
         "{stdout}"
     );
-    let (status, told) = object(&["README.md", "--seeds", "20"], "");
-    assert_eq!((status, told["scenarios"].as_array().map(Vec::len)), (Some(0), Some(1)));
+    let (status, report) = object(&["README.md", "--seeds", "20"], "");
+    assert_eq!((status, report["scenarios"].as_array().map(Vec::len)), (Some(0), Some(1)));
 }
 
 #[test]
-fn what_the_help_shows_is_an_object_of_ours() {
+fn the_help_lists_every_json_key() {
     let (status, help, _) = chaos(&["--help"], "");
     assert_eq!(status, Some(0));
-    let (_, told) = object(&["-", "--seeds", "1000"], MISTAKEN);
+    let (_, report) = object(&["-", "--seeds", "1000"], MISTAKEN);
     let keys = |object: &Value| object.as_object().expect("an object").keys().cloned().collect::<Vec<_>>();
-    for key in keys(&told).into_iter().chain(keys(&told["found"])) {
+    for key in keys(&report).into_iter().chain(keys(&report["found"])) {
         assert!(help.contains(&format!("\"{key}\":")), "{key} is not in the help");
     }
-    parse(told["found"]["scenario"].as_str().expect("a text")).expect("a scenario");
+    parse(report["found"]["scenario"].as_str().expect("a text")).expect("a scenario");
 }
 
 #[test]
-fn what_cannot_be_understood_is_one_error() {
+fn bad_input_prints_only_one_error() {
     let refused = |arguments: &[&str], stdin: &str, expected: &str| {
         assert_eq!(chaos(arguments, stdin), (Some(2), String::new(), format!("{expected}\n")));
     };
@@ -149,13 +149,13 @@ fn what_cannot_be_understood_is_one_error() {
     assert_eq!(
         (status, stdout.as_str(), stderr.lines().count()),
         (Some(2), "", 1),
-        "nothing is played before all is read"
+        "all blocks must be parsed before any is played"
     );
     assert!(stderr.starts_with("stdin:9:1: "), "{stderr}");
 }
 
 #[test]
-fn logs_are_played_and_answers_demanded() {
+fn logs_must_answer_clients_after_healing() {
     let (status, stdout, _) = chaos(&["-", "--seeds", "20"], "paxos 1\nprotocol zab\n");
     assert_eq!(status, Some(0));
     assert!(stdout.ends_with("; after everything healed answers were demanded within 2148 ticks\n"), "{stdout}");
@@ -165,9 +165,9 @@ fn logs_are_played_and_answers_demanded() {
         "{stdout}"
     );
     let mistaken = "paxos 1\nprotocol zab\nvariant apply-twice\n";
-    let (status, told) = object(&["-", "--seeds", "20"], mistaken);
-    assert_eq!((status, &told["found"]["minimal"]), (Some(1), &true.into()));
-    let (status, played, _) = ran(&["run", "-"], told["found"]["scenario"].as_str().expect("a text"));
+    let (status, report) = object(&["-", "--seeds", "20"], mistaken);
+    assert_eq!((status, &report["found"]["minimal"]), (Some(1), &true.into()));
+    let (status, played, _) = ran(&["run", "-"], report["found"]["scenario"].as_str().expect("a text"));
     assert!(status == Some(0) && played.contains("1 of 1 expectations held"), "{played}");
     let hasty = "paxos 1\nprotocol multipaxos\nlatency 100..120\ntimeout 40\n";
     let (status, stdout, _) = chaos(&["-", "--seeds", "100"], hasty);

@@ -1,4 +1,4 @@
-//! `check FILE` on the command line, from outside.
+//! Black-box tests of `check FILE`.
 #![cfg(feature = "cli")]
 
 use crate::common::long::usual_or_long;
@@ -8,19 +8,19 @@ use serde_json::Value;
 use std::io::Write;
 use std::process::{Command, Stdio};
 
-/// Exit status, stdout and stderr of `check` with these arguments and this on stdin.
+/// Runs `check` and returns its exit status, stdout and stderr.
 fn check(arguments: &[&str], stdin: &str) -> (Option<i32>, String, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_paxos-playground"));
     command.current_dir(env!("CARGO_MANIFEST_DIR")).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.arg("check").args(arguments).spawn().expect("the program starts");
-    // It may have ended without reading.
+    // The program may exit without reading its input.
     let _ = child.stdin.take().expect("a pipe").write_all(stdin.as_bytes());
     let output = child.wait_with_output().expect("the program ends");
     let text = |bytes| String::from_utf8(bytes).expect("UTF-8");
     (output.status.code(), text(output.stdout), text(output.stderr))
 }
 
-/// The one object that comes of it, and the exit status.
+/// Runs `check --json` and returns the exit status and the parsed output.
 #[track_caller]
 fn object(arguments: &[&str], stdin: &str) -> (Option<i32>, Value) {
     let (status, stdout, stderr) = check(&[arguments, &["--json"]].concat(), stdin);
@@ -32,7 +32,7 @@ const WIPED: &str = "src/scenario/gallery/wiped-disk.paxos";
 const DUEL: &str = "src/scenario/gallery/duel.paxos";
 
 #[test]
-fn a_scenario_in_which_nothing_can_go_wrong_holds_and_what_was_allowed_is_said() {
+fn a_safe_scenario_holds_and_reports_its_allowance() {
     let (status, stdout, _) = check(&[DUEL], "");
     assert_eq!(status, Some(0));
     assert!(
@@ -46,7 +46,7 @@ fn a_scenario_in_which_nothing_can_go_wrong_holds_and_what_was_allowed_is_said()
 }
 
 #[test]
-fn without_the_reduction_it_sees_more_states_and_comes_to_the_same() {
+fn disabling_reduction_gives_more_states_and_the_same_verdict() {
     let text = "paxos 1\nnodes 3\nat 0 propose n1 \"blue\"\nat 0 propose n2 \"green\"\n";
     let (_, reduced) = object(&["-"], text);
     let (_, plain) = object(&["-", "--no-reduction"], text);
@@ -55,7 +55,7 @@ fn without_the_reduction_it_sees_more_states_and_comes_to_the_same() {
 }
 
 #[test]
-fn without_symmetry_it_sees_more_states_and_comes_to_the_same() {
+fn disabling_symmetry_gives_more_states_and_the_same_verdict() {
     let text = "paxos 1\nnodes 5\nat 0 propose n1 \"blue\"\n";
     let (_, stdout, _) = check(&["-"], text);
     assert!(
@@ -83,9 +83,9 @@ fn a_wiped_disk_is_found_with_its_schedule() {
     assert_eq!(found["script"][0], "propose n1 \"blue\"");
 }
 
-/// What goes wrong first is a vote that should not have been cast; then one that is not safe; then two values are chosen.
+/// A wiped disk leads first to an illegal vote, then to an unsafe vote, and finally to two chosen values.
 #[test]
-fn what_is_asked_is_what_is_told() {
+fn only_the_selected_properties_are_checked() {
     let told = |arguments: &[&str]| {
         let (status, found) = object(&[&[WIPED], arguments].concat(), "");
         (status, found["property"].as_str().map(str::to_owned), found["length"].as_u64())
@@ -98,10 +98,10 @@ fn what_is_asked_is_what_is_told() {
 }
 
 #[test]
-fn whether_a_value_can_be_chosen_is_told_with_the_shortest_schedule() {
+fn can_choose_reports_the_shortest_schedule() {
     let (status, found) = object(&[DUEL, "--can-choose", "blue"], "");
     assert_eq!((status, &found["verdict"], &found["property"]), (Some(0), &"holds".into(), &"can-choose".into()));
-    // Asked, one prepare, one promise (its own vote follows at once), one accept.
+    // The steps are the request, a prepare, a promise and an accept. The proposer votes as it handles the promise.
     assert_eq!((&found["length"], &found["depth"]), (&4.into(), &5.into()));
     assert_eq!(found["script"].as_array().map(Vec::len), Some(4));
     let (_, stdout, _) = check(&[DUEL, "--can-choose", "blue"], "");
@@ -109,7 +109,7 @@ fn whether_a_value_can_be_chosen_is_told_with_the_shortest_schedule() {
 }
 
 #[test]
-fn a_value_that_cannot_be_chosen_is_told_and_one_beyond_the_bound_is_not_called_so() {
+fn can_choose_distinguishes_unreachable_from_beyond_the_bound() {
     let (status, found) = object(&[DUEL, "--can-choose", "red"], "");
     assert_eq!((status, &found["verdict"], &found["property"]), (Some(1), &"violated".into(), &"can-choose".into()));
     assert!(found["length"].is_null() && found["script"].is_null());
@@ -127,14 +127,14 @@ fn a_value_that_cannot_be_chosen_is_told_and_one_beyond_the_bound_is_not_called_
 }
 
 #[test]
-fn from_every_state_of_a_duel_it_can_still_decide() {
+fn a_decision_is_reachable_from_every_state_of_a_duel() {
     let (status, found) = object(&[DUEL, "--property", "can-decide"], "");
     assert_eq!((status, &found["verdict"]), (Some(0), &"holds".into()));
 }
 
-/// The schedule is one of the scenario format: played by hand, it goes as it says, and decides nothing.
+/// The schedule is valid scenario text. Replaying it chooses no value.
 #[test]
-fn a_duel_is_a_schedule_whose_end_can_be_repeated_for_ever() {
+fn a_duel_is_a_schedule_that_ends_in_a_cycle() {
     let (status, found) = object(&[DUEL, "--duel"], "");
     assert_eq!(
         (status, &found["verdict"], &found["property"]),
@@ -144,7 +144,7 @@ fn a_duel_is_a_schedule_whose_end_can_be_repeated_for_ever() {
     let cycle = found["cycle"].as_u64().expect("a number") as usize;
     assert!(0 < cycle && cycle < lines.len());
     let begun = lines[lines.len() - cycle..].iter().filter(|line| line.starts_with("fire ")).count();
-    assert_eq!(begun, 2, "each begins a ballot in it");
+    assert_eq!(begun, 2, "both proposers start a ballot in the cycle");
     let text = format!(
         "paxos 1\nnodes 3\nmanual\n\n{}\nexpect nothing chosen\nexpect n1 learned nothing\nexpect n2 learned nothing\n",
         lines.join("\n")
@@ -158,7 +158,7 @@ fn a_duel_is_a_schedule_whose_end_can_be_repeated_for_ever() {
     assert_eq!(check(&["-", "--duel"], alone), (Some(2), String::new(), refusal.to_owned()));
 }
 
-/// Two proposers with one ballot each can stand in each other's way for good.
+/// Two proposers with one ballot each can block each other forever.
 #[test]
 fn dead_ends_are_counted() {
     let (_, stdout, _) = check(&[DUEL], "");
@@ -167,7 +167,7 @@ fn dead_ends_are_counted() {
 }
 
 #[test]
-fn what_a_mistake_breaks_is_found_within_what_the_scenario_allows() {
+fn mistakes_are_found_within_the_allowance() {
     let with = |lines: &str| {
         let text = format!("paxos 1\nnodes 3\n{lines}\nat 0 propose n1 \"blue\"\nat 0 propose n2 \"green\"\n");
         object(&["-"], &text).1
@@ -181,21 +181,21 @@ fn what_a_mistake_breaks_is_found_within_what_the_scenario_allows() {
     assert_eq!(with("quorums 3 1")["verdict"], "holds");
 }
 
-/// A vote that should not have been cast is no state: the schedule says so, where it has nothing to expect.
+/// `voting-step` is a property of steps, which `expect` cannot express. The counterexample uses a caption instead.
 #[test]
-fn a_schedule_to_a_step_that_voting_does_not_allow_says_so() {
+fn a_voting_step_counterexample_ends_with_a_caption() {
     let text = "paxos 1\nnodes 3\nvariant ignore-promises\nat 0 propose n1 \"blue\"\nat 0 propose n2 \"green\"\n";
     let (status, found) = object(&["-", "--property", "voting-step"], text);
     assert_eq!((status, &found["property"]), (Some(1), &"voting-step".into()));
-    let mut session = Session::new(parse(found["scenario"].as_str().expect("a text")).expect("our own"));
+    let mut session = Session::new(parse(found["scenario"].as_str().expect("a text")).expect("a valid scenario"));
     assert!(session.play_out());
     session.seek_position(usize::MAX);
-    let caption = session.view().caption.expect("one").words;
+    let caption = session.view().caption.expect("a caption").words;
     assert!(caption.en.contains("voting-step") && caption.zh.contains("voting-step"), "{caption:?}");
 }
 
 #[test]
-fn bounds_are_told() {
+fn reached_bounds_are_reported() {
     let (status, stdout, _) = check(&[DUEL, "--max-states", "100"], "");
     assert_eq!(status, Some(0));
     assert!(stdout.starts_with("Found nothing within 100 states; the rest was not seen; not searched: the run’s ballots beyond 1 per node.\n"), "{stdout}");
@@ -203,7 +203,7 @@ fn bounds_are_told() {
 }
 
 #[test]
-fn what_cannot_be_understood_is_one_error() {
+fn bad_input_prints_only_one_error() {
     let refused = |arguments: &[&str], stdin: &str, expected: &str| {
         assert_eq!(check(arguments, stdin), (Some(2), String::new(), format!("{expected}\n")));
     };
@@ -237,7 +237,7 @@ fn what_cannot_be_understood_is_one_error() {
     );
 }
 
-/// Every block is searched, each behind its line, and one that fails is what the status tells.
+/// Each result names its block's line. One violation is enough for exit status 1.
 #[test]
 fn every_marked_block_of_markdown_is_checked() {
     let block =
@@ -260,7 +260,7 @@ const LOG: &str = "paxos 1\nprotocol multipaxos\nnodes 2\nallow crashes 1\nat 0 
 const CONNECTED: &str = "paxos 1\nprotocol zab\nnodes 3\nallow ballots 0 breaks 1\n";
 
 #[test]
-fn logs_are_searched_and_what_was_allowed_is_said() {
+fn logs_are_searched_and_report_their_allowance() {
     let (status, found) = object(&["-"], LOG);
     assert_eq!((status, &found["verdict"], found["distinct"].as_u64()), (Some(0), &"holds".into(), Some(30_148)));
     let (status, stdout, _) = check(&["-"], &format!("{CONNECTED}at 0 propose c1 \"x=1\"\n"));
@@ -271,7 +271,7 @@ fn logs_are_searched_and_what_was_allowed_is_said() {
 }
 
 #[test]
-fn a_schedule_of_zab_is_a_scenario_that_plays() {
+fn a_zab_counterexample_is_a_playable_scenario() {
     let text = format!("{CONNECTED}variant commit-without-quorum\nat 0 propose c1 \"x=1\"\n");
     let (status, found) = object(&["-", "--property", "quorum-logged"], &text);
     assert_eq!((status, &found["property"], found["length"].as_u64()), (Some(1), &"quorum-logged".into(), Some(10)));
@@ -283,7 +283,7 @@ fn a_schedule_of_zab_is_a_scenario_that_plays() {
 }
 
 #[test]
-fn what_a_protocol_is_not_asked_is_one_error() {
+fn a_question_for_another_protocol_is_an_error() {
     let refused = |arguments: &[&str], stdin: &str, expected: &str| {
         assert_eq!(check(arguments, stdin), (Some(2), String::new(), format!("{expected}\n")));
     };
@@ -301,12 +301,12 @@ fn what_a_protocol_is_not_asked_is_one_error() {
     );
 }
 
-/// The cells of a line of a table.
+/// Splits a Markdown table row.
 fn cells(line: &str) -> Vec<&str> {
     line.trim_matches('|').split('|').map(str::trim).collect()
 }
 
-/// The scenario that a row of the tables in docs/checking.md is about, and how many states and steps it states.
+/// Converts a table row of docs/checking.md to its scenario, state count and depth.
 fn searched(row: &str, protocol: &str) -> (String, u64, Option<u64>) {
     let cells = cells(row);
     let number = |cell: &str| cell.replace(',', "").parse::<u64>().unwrap_or_else(|_| panic!("{cell} in {row}"));
@@ -330,7 +330,7 @@ fn searched(row: &str, protocol: &str) -> (String, u64, Option<u64>) {
     (format!("paxos 1\n{settings}{asked}"), number(states), depth)
 }
 
-/// What docs/checking.md says was searched to the end, and found to hold: the rows of few states, and with `PAXOS_LONG` all of them, which takes a quarter of an hour.
+/// Repeats the small searches listed in docs/checking.md. `PAXOS_LONG=1` repeats all of them, in about 15 minutes.
 #[test]
 fn the_table_of_what_was_searched_is_true() {
     let page = include_str!("../docs/checking.md");

@@ -1,11 +1,11 @@
-//! `export` on the command line: which run comes out, and what is said where none does.
+//! Black-box tests of `export FILE`.
 #![cfg(feature = "cli")]
 
 use crate::common::program::*;
 use paxos_playground::export::FORMATS;
 use std::fs;
 
-/// What is printed; nothing else is said.
+/// Runs `export`, asserts that it succeeds with an empty stderr, and returns stdout.
 #[track_caller]
 fn exported(arguments: &[&str]) -> String {
     let ran = ran(&[&["export"], arguments].concat());
@@ -26,7 +26,7 @@ fn the_help_lists_every_format() {
 const BRANCHES: &str = "paxos 1\nprotocol multipaxos\ntitle \"Two\"\nnodes 3\nclients 1\nbeside zab\nat 150 propose c1 \"x=1\"\nrun 200\n\nbranch from 1 at 100\n  at 150 propose c1 \"x=2\"\n  run 50\n";
 
 #[test]
-fn a_stretch_a_branch_and_the_run_beside_come_out() {
+fn options_select_a_time_range_a_branch_or_the_comparison_run() {
     let file = file("export-branches.paxos", BRANCHES);
     let [body, branch, beside] = [&[][..], &["--branch", "2"], &["--beside"]]
         .map(|which| exported(&[&[file.as_str(), "--as", "mermaid", "--from", "150", "--to", "200"], which].concat()));
@@ -38,7 +38,7 @@ fn a_stretch_a_branch_and_the_run_beside_come_out() {
 }
 
 #[test]
-fn a_scenario_of_markdown_is_chosen_by_its_line() {
+fn a_markdown_scenario_is_selected_by_line() {
     let two = file("export-two.md", TWO);
     assert!(exported(&[&two, "--as", "json", "--line", "4"]).contains("\"en\":\"Fine\""));
     assert!(exported(&[&two, "--as", "json", "--line", "17"]).contains("\"en\":null"));
@@ -52,7 +52,7 @@ fn a_scenario_of_markdown_is_chosen_by_its_line() {
 }
 
 #[test]
-fn what_cannot_be_exported_is_one_error_and_nothing_else() {
+fn bad_arguments_print_only_one_error() {
     let duel = gallery_file("duel");
     let table: [(&[&str], &str); 11] = [
         (&[], "--as FORMAT is missing. See paxos-playground export --help."),
@@ -125,9 +125,8 @@ fn a_failed_export_overwrites_nothing() {
     assert!(refused.stderr.starts_with(&format!("paxos-playground export: cannot write {nowhere}: ")), "{refused:?}");
 }
 
-/// The page about formats shows what is printed.
 #[test]
-fn the_page_shows_what_is_printed() {
+fn the_documented_examples_match_the_output() {
     let page = include_str!("../docs/export.md");
     let shown = page.split("```mermaid\n").nth(1).and_then(|rest| rest.split("```").next()).expect("a diagram");
     assert_eq!(shown, exported(&[&gallery_file("duel"), "--as", "mermaid", "--from", "262+1"]));

@@ -1,4 +1,4 @@
-//! `run FILE…` on the command line, from outside.
+//! Black-box tests of `run FILE…`.
 #![cfg(feature = "cli")]
 
 use crate::common::long::is_long;
@@ -9,27 +9,27 @@ use paxos_playground::session::{ChosenView, PropertyView, View, digest_text};
 use paxos_playground::sim::{MAX_EVENTS, QUIET_LIMIT_TICKS};
 use serde_json::{Value, json};
 
-/// What is chosen, as a program is told; in a log, with its slot.
+/// Returns the expected JSON for the chosen values. Entries of a log include their slot.
 fn chosen(view: &View) -> Vec<Value> {
-    let told = |chosen: &ChosenView| {
+    let to_json = |chosen: &ChosenView| {
         let voters: Vec<_> = chosen.voters.iter().map(NodeId::to_string).collect();
         let (ballot, value) = (chosen.vote.ballot.to_string(), chosen.vote.value.as_str());
-        let mut told = json!({ "ballot": ballot, "value": value, "voters": voters });
+        let mut object = json!({ "ballot": ballot, "value": value, "voters": voters });
         if view.log.is_some() {
-            told["slot"] = chosen.slot.into();
+            object["slot"] = chosen.slot.into();
         }
-        told
+        object
     };
-    view.chosen.iter().map(told).collect()
+    view.chosen.iter().map(to_json).collect()
 }
 
 fn properties(view: &View) -> Value {
-    let told = |judged: &PropertyView| (judged.property.word().to_owned(), judged.breach.is_none().into());
-    Value::Object(view.properties.iter().map(told).collect())
+    let to_json = |judged: &PropertyView| (judged.property.word().to_owned(), judged.breach.is_none().into());
+    Value::Object(view.properties.iter().map(to_json).collect())
 }
 
 #[test]
-fn every_scenario_of_the_gallery_comes_to_what_it_comes_to_in_a_session() {
+fn every_lesson_has_the_same_result_as_in_a_session() {
     for entry in gallery() {
         let mut session = session(entry.text);
         assert!(session.play_out(), "{}", entry.name);
@@ -58,9 +58,9 @@ fn every_scenario_of_the_gallery_comes_to_what_it_comes_to_in_a_session() {
 }
 
 #[test]
-fn people_are_told_what_came_of_it() {
-    let told = ran(&["run", &gallery_file("duel")]);
-    assert_eq!((told.status, told.stderr.as_str()), (Some(FINE), ""));
+fn the_summary_describes_the_result() {
+    let output = ran(&["run", &gallery_file("duel")]);
+    assert_eq!((output.status, output.stderr.as_str()), (Some(FINE), ""));
     let expected = "\
 src/scenario/gallery/duel.paxos: A duel, and how it ends
   45 events up to tick 318, digest 20c8fd91a7d2be23
@@ -72,46 +72,46 @@ src/scenario/gallery/duel.paxos: A duel, and how it ends
   learned-chosen holds
   9 of 9 expectations held
 ";
-    assert_eq!(told.stdout, expected);
+    assert_eq!(output.stdout, expected);
     let json = ran(&["run", "--json", &gallery_file("duel")]).stdout;
     let page = include_str!("../docs/command-line.md");
-    assert!(page.contains(&json), "docs/command-line.md shows another object than {json}");
+    assert!(page.contains(&json), "docs/command-line.md does not show {json}");
 }
 
 #[test]
-fn what_a_client_was_told_can_be_expected() {
+fn a_clients_answer_can_be_expected() {
     for protocol in ["multipaxos", "zab"] {
         let text = format!(
             "paxos 1\nprotocol {protocol}\nnodes 3\nrun 3000\npropose c1 \"x=1\"\nexpect c1 told nothing\nrun 1000\nexpect c1 told nothing\n\
              propose c1 \"x?\"\nrun 1000\nexpect c1 told \"1\"\nexpect c1 told \"2\"\n"
         );
-        let told = ran_with(&["run", "-"], text.as_bytes());
-        let failures: Vec<&str> = told.stderr.lines().map(|line| line.rsplit(": ").next().unwrap_or(line)).collect();
+        let output = ran_with(&["run", "-"], text.as_bytes());
+        let failures: Vec<&str> = output.stderr.lines().map(|line| line.rsplit(": ").next().unwrap_or(line)).collect();
         assert_eq!(
-            (told.status, failures),
+            (output.status, failures),
             (Some(EXPECTATION_FAILED), vec!["c1 has no answer.", "c1 was told \"1\"."])
         );
     }
 }
 
 #[test]
-fn mistakes_that_are_switched_on_are_told() {
-    let told = ran_with(&["run", "-"], b"paxos 1\nvariant no-raise\nvariant lose-vote\nrun");
-    assert_eq!((told.status, told.stderr.as_str()), (Some(FINE), ""));
-    assert!(told.stdout.contains("\n  mistakes switched on: lose-vote, no-raise\n"), "{}", told.stdout);
+fn enabled_mistakes_are_listed() {
+    let output = ran_with(&["run", "-"], b"paxos 1\nvariant no-raise\nvariant lose-vote\nrun");
+    assert_eq!((output.status, output.stderr.as_str()), (Some(FINE), ""));
+    assert!(output.stdout.contains("\n  mistakes switched on: lose-vote, no-raise\n"), "{}", output.stdout);
 }
 
 #[test]
-fn what_is_still_to_come_at_the_end_is_told() {
-    let told = ran_with(&["run", "-"], b"paxos 1\nnodes 3\nat 0 propose n1 \"blue\"\n");
-    assert_eq!((told.status, told.stderr.as_str()), (Some(FINE), ""));
-    assert!(told.stdout.contains("  1 event up to tick 0, "), "{}", told.stdout);
-    assert!(told.stdout.contains("\n  2 messages under way at the end\n  nothing is chosen\n"), "{}", told.stdout);
-    assert!(told.stdout.ends_with("\n  nothing is expected\n"), "{}", told.stdout);
+fn messages_in_flight_at_the_end_are_reported() {
+    let output = ran_with(&["run", "-"], b"paxos 1\nnodes 3\nat 0 propose n1 \"blue\"\n");
+    assert_eq!((output.status, output.stderr.as_str()), (Some(FINE), ""));
+    assert!(output.stdout.contains("  1 event up to tick 0, "), "{}", output.stdout);
+    assert!(output.stdout.contains("\n  2 messages under way at the end\n  nothing is chosen\n"), "{}", output.stdout);
+    assert!(output.stdout.ends_with("\n  nothing is expected\n"), "{}", output.stdout);
 }
 
 #[test]
-fn every_marked_block_of_markdown_is_a_scenario_with_the_lines_of_the_file() {
+fn markdown_blocks_are_played_and_reported_with_file_line_numbers() {
     for text in [TWO.to_owned(), TWO.replace('\n', "\r\n")] {
         let path = file("two.md", text);
         let failures = format!(
@@ -119,13 +119,13 @@ fn every_marked_block_of_markdown_is_a_scenario_with_the_lines_of_the_file() {
              {path}:24: expectation “expect chosen \"green\"” did not hold at 49+1: \"blue\" is chosen in 1.n1 by n1 n2 n3.\n"
         );
         let progress = [format!("{path}:4: playing 1 of 2\n"), format!("{path}:17: playing 2 of 2\n")].concat();
-        let told = ran(&["run", &path]);
-        assert_eq!((told.status, &told.stderr), (Some(EXPECTATION_FAILED), &format!("{progress}{failures}")));
-        let headings: Vec<&str> = told.stdout.lines().filter(|line| !line.starts_with(' ')).collect();
+        let output = ran(&["run", &path]);
+        assert_eq!((output.status, &output.stderr), (Some(EXPECTATION_FAILED), &format!("{progress}{failures}")));
+        let headings: Vec<&str> = output.stdout.lines().filter(|line| !line.starts_with(' ')).collect();
         assert_eq!(headings, [format!("{path}:4: Fine"), format!("{path}:17")]);
 
         let json = ran(&["run", &path, "--json"]);
-        assert_eq!((json.status, &json.stderr), (told.status, &told.stderr));
+        assert_eq!((json.status, &json.stderr), (output.status, &output.stderr));
         let object = one_object(&json.stdout);
         let scenarios = object["scenarios"].as_array().expect("a list");
         let lines_and_counts = scenarios.iter().map(|scenario| (&scenario["line"], &scenario["expectations"]));
@@ -139,7 +139,7 @@ fn every_marked_block_of_markdown_is_a_scenario_with_the_lines_of_the_file() {
 }
 
 #[test]
-fn several_files_are_played_and_all_that_a_folder_has() {
+fn several_files_or_a_whole_folder_can_be_played() {
     let one = "paxos 1\nnodes 3\nat 0 propose n1 \"a\"\nrun\nexpect chosen \"a\"\n";
     let markdown = format!("```paxos\n{one}```\n");
     let folder = folder(
@@ -154,9 +154,9 @@ fn several_files_are_played_and_all_that_a_folder_has() {
     );
     let names = [format!("{folder}/a/deep.md"), format!("{folder}/b.paxos")];
     for arguments in [&["run", "--json", &folder][..], &["run", "--json", &names[0], &names[1]]] {
-        let told = ran(arguments);
-        assert_eq!(told.status, Some(FINE), "{}", told.stderr);
-        let object = one_object(&told.stdout);
+        let output = ran(arguments);
+        assert_eq!(output.status, Some(FINE), "{}", output.stderr);
+        let object = one_object(&output.stdout);
         let files = object["files"].as_array().expect("a list");
         assert_eq!(files.iter().map(|file| &file["file"]).collect::<Vec<_>>(), [&json!(names[0]), &json!(names[1])]);
         assert_eq!(files[0]["scenarios"][0]["digest"], files[1]["digest"]);
@@ -168,11 +168,11 @@ fn several_files_are_played_and_all_that_a_folder_has() {
 }
 
 #[test]
-fn of_several_files_all_errors_are_told() {
+fn errors_of_all_files_are_reported() {
     let folder = folder("wrong", &[("a.paxos", "paxos 1\ncrash n4\ncrash n5\n"), ("b.paxos", "paxos 1\nsed 1\n")]);
-    let told = ran(&["run", &folder]);
-    let places: Vec<&str> = told.stderr.lines().filter_map(|line| line.split(": ").next()).collect();
-    assert_eq!((told.status, told.stdout.as_str()), (Some(BAD_INPUT), ""));
+    let output = ran(&["run", &folder]);
+    let places: Vec<&str> = output.stderr.lines().filter_map(|line| line.split(": ").next()).collect();
+    assert_eq!((output.status, output.stdout.as_str()), (Some(BAD_INPUT), ""));
     let places_expected = ["a.paxos:2:7", "a.paxos:3:7", "b.paxos:2:1"].map(|place| format!("{folder}/{place}"));
     assert_eq!(places, places_expected);
     let empty = self::folder("empty", &[("readme.txt", "")]);
@@ -181,16 +181,16 @@ fn of_several_files_all_errors_are_told() {
 }
 
 #[test]
-fn a_run_is_told_step_by_step_with_its_reasons() {
-    let told = ran(&["run", &gallery_file("duel"), "--transcript"]);
-    assert_eq!((told.status, told.stderr.as_str()), (Some(FINE), ""));
+fn the_transcript_explains_each_step() {
+    let output = ran(&["run", &gallery_file("duel"), "--transcript"]);
+    assert_eq!((output.status, output.stderr.as_str()), (Some(FINE), ""));
     for line in
         ["    22+2  n1->n3 prepare 1.n1 arrives", "          disk: promised 1.n1", "          why: n3 promises 1.n1."]
     {
         assert!(
-            told.stdout.lines().any(|told| told.trim_start().starts_with(line.trim_start())),
+            output.stdout.lines().any(|output| output.trim_start().starts_with(line.trim_start())),
             "{line}\n{}",
-            told.stdout
+            output.stdout
         );
     }
     let both = ran(&["run", &gallery_file("duel"), "--transcript", "--json"]);
@@ -199,28 +199,28 @@ fn a_run_is_told_step_by_step_with_its_reasons() {
 }
 
 #[test]
-fn a_time_that_is_over_after_a_run_without_one_is_told() {
+fn a_time_that_has_already_passed_gets_a_note() {
     let text = "paxos 1\nnodes 3\nat 0 propose n1 \"a\"\nrun\nat 30 crash n2\nat 40 expect n2 down\n";
-    let told = ran_with(&["run", "-"], text.as_bytes());
+    let output = ran_with(&["run", "-"], text.as_bytes());
     let over = |line: u32, at: u32, done: &str| {
         format!("stdin:{line}: note: {at} was over: the run had come to {done}, and this line counts from there.\n")
     };
-    assert_eq!((told.status, told.stderr), (Some(FINE), over(5, 30, "49+2") + &over(6, 40, "49+2")));
+    assert_eq!((output.status, output.stderr), (Some(FINE), over(5, 30, "49+2") + &over(6, 40, "49+2")));
 }
 
 #[test]
-fn markdown_is_known_by_its_blocks_where_its_name_does_not_tell() {
+fn markdown_is_detected_by_its_content() {
     let markdown = "# paxos\n\n```paxos\npaxos 1\n```\n";
     let on_stdin = ran_with(&["run", "-"], markdown.as_bytes());
     assert_eq!((on_stdin.status, on_stdin.stdout.lines().next()), (Some(FINE), Some("stdin:3")));
-    // A single scenario is told as one of several, so that a program need not count them first.
+    // Markdown always yields an array, even for one scenario, so that scripts need no special case.
     let json = ran(&["run", "--json", &file("one.markdown", markdown)]);
     assert_eq!(one_object(&json.stdout)["scenarios"][0]["line"], 3);
     assert_eq!(ran(&["run", "README.md"]).status, Some(FINE));
 }
 
 #[test]
-fn every_expectation_that_fails_says_what_was_the_case_instead() {
+fn a_failed_expectation_reports_the_actual_state() {
     let text = "paxos 1\nnodes 3\nseed 1\nat 0 propose n1 \"blue\"\nrun\ncrash n3\nexpect ";
     for (expectation, found) in [
         ("nothing chosen", "\"blue\" is chosen in 1.n1 by n1 n2 n3"),
@@ -234,51 +234,51 @@ fn every_expectation_that_fails_says_what_was_the_case_instead() {
         ("n2 down", "n2 is up"),
         ("agreement broken", "agreement holds"),
     ] {
-        let told = ran_with(&["run", "-"], format!("{text}{expectation}\n").as_bytes());
+        let output = ran_with(&["run", "-"], format!("{text}{expectation}\n").as_bytes());
         let expected = format!("stdin:7: expectation “expect {expectation}” did not hold at 49+2: {found}.\n");
-        assert_eq!((told.status, told.stderr), (Some(EXPECTATION_FAILED), expected));
+        assert_eq!((output.status, output.stderr), (Some(EXPECTATION_FAILED), expected));
     }
 }
 
 #[test]
-fn a_broken_property_is_told_with_its_proof() {
+fn a_violated_property_is_reported_with_evidence() {
     let wiped = gallery().iter().find(|entry| entry.name == "wiped-disk").expect("a gallery with a wiped disk");
     let lines = wiped.text.lines().count();
     let text = format!("{}expect agreement holds\nexpect votes-safe holds\n", wiped.text);
-    let told = ran_with(&["run", "-"], text.as_bytes());
-    assert_eq!(told.status, Some(EXPECTATION_FAILED));
+    let output = ran_with(&["run", "-"], text.as_bytes());
+    assert_eq!(output.status, Some(EXPECTATION_FAILED));
     let agreement =
         "agreement is broken: \"blue\" is chosen in 1.n1 by n1 n2, and \"green\" is chosen in 2.n3 by n1 n2 n3";
     let votes = "votes-safe is broken: n1 voted for \"green\" in 2.n3, while in 1.n1 another value is chosen or still could be: \
                  n1 voted for \"blue\" in 1.n1, n2 voted for \"blue\" in 1.n1";
     for (line, word, found) in [(lines + 1, "agreement", agreement), (lines + 2, "votes-safe", votes)] {
         let expected = format!("stdin:{line}: expectation “expect {word} holds” did not hold at 236+1: {found}.\n");
-        assert!(told.stderr.contains(&expected), "{expected}{}", told.stderr);
-        assert!(told.stdout.contains(&format!("\n  {found}\n")), "{}", told.stdout);
+        assert!(output.stderr.contains(&expected), "{expected}{}", output.stderr);
+        assert!(output.stdout.contains(&format!("\n  {found}\n")), "{}", output.stdout);
     }
 }
 
 #[test]
-fn branches_are_played_and_what_they_expect_is_judged_once() {
+fn branches_are_played_and_each_expectation_counts_once() {
     let text = "paxos 1\nnodes 3\n\nat 0 propose n1 \"blue\"\nexpect n2 down\nrun\nexpect chosen \"blue\"\n\n\
                 branch from 1 at 5\nat 5 crash n2\nrun\nexpect n2 up\nexpect chosen \"blue\"\n";
     let failures = "stdin:5: expectation “expect n2 down” did not hold at 0+1: n2 is up.\n\
                     stdin:12: expectation “expect n2 up” did not hold at 50+1: n2 is down.\n";
-    let told = ran_with(&["run", "-"], text.as_bytes());
-    assert_eq!((told.status, told.stderr.as_str()), (Some(EXPECTATION_FAILED), failures));
-    assert!(told.stdout.contains("\n  branch 2, of line 9\n    10 events up to tick 50, "), "{}", told.stdout);
+    let output = ran_with(&["run", "-"], text.as_bytes());
+    assert_eq!((output.status, output.stderr.as_str()), (Some(EXPECTATION_FAILED), failures));
+    assert!(output.stdout.contains("\n  branch 2, of line 9\n    10 events up to tick 50, "), "{}", output.stdout);
     let json = one_object(&ran_with(&["run", "--json", "-"], text.as_bytes()).stdout);
     assert_eq!(json["expectations"], json!({ "passed": 2, "failed": 2 }));
     assert_eq!(json["chosen"][0]["voters"], json!(["n1", "n2", "n3"]), "the body, in which n2 is up");
 }
 
 #[test]
-fn a_command_that_is_not_possible_is_told_and_a_failure_only_if_asked_for() {
+fn an_impossible_command_gets_a_note_and_fails_only_with_strict() {
     let text = "paxos 1\nnodes 3\nat 0 propose n1 \"a\"\nat 3 crash n2\ncrash n2\n\nbranch from 1 at 4\nat 4 crash n3\nrestart n1\n";
-    let told = ran_with(&["run", "-"], text.as_bytes());
+    let output = ran_with(&["run", "-"], text.as_bytes());
     let notes = "stdin:5: note: “crash n2” was not possible at 3+2: n2 is down: restart it first.\n\
                  stdin:9: note: “restart n1” was not possible at 4+2: n1 is up already.\n";
-    assert_eq!((told.status, told.stderr.as_str()), (Some(FINE), notes));
+    assert_eq!((output.status, output.stderr.as_str()), (Some(FINE), notes));
     let strict = ran_with(&["run", "--strict", "-"], text.as_bytes());
     let demanded = format!("{notes}stdin: a command was not possible, and --strict demands that all are.\n");
     assert_eq!((strict.status, strict.stderr), (Some(EXPECTATION_FAILED), demanded));
@@ -287,29 +287,29 @@ fn a_command_that_is_not_possible_is_told_and_a_failure_only_if_asked_for() {
 }
 
 #[test]
-fn a_run_without_end_is_bounded_and_says_so() {
+fn an_endless_run_stops_with_a_note() {
     let restless = "paxos 1\nnodes 3\ntimeout 10\nat 0 propose n1 \"a\"\nisolate n1\nrun\nexpect chosen \"a\"\n";
-    let told = ran_with(&["run", "-"], restless.as_bytes());
+    let output = ran_with(&["run", "-"], restless.as_bytes());
     let expected = "stdin:6: note: this “run” does not come to rest: it waits 20000 ticks, and something is due after that.\n\
                     stdin:7: expectation “expect chosen \"a\"” did not hold at 20000: nothing is chosen.\n";
-    assert_eq!((told.status, told.stderr.as_str()), (Some(EXPECTATION_FAILED), expected));
+    assert_eq!((output.status, output.stderr.as_str()), (Some(EXPECTATION_FAILED), expected));
 
     let help = ran(&["run", "--help"]).stdout;
     let bounds = format!("“run” waits {QUIET_LIMIT_TICKS} ticks at most, and a branch has {MAX_EVENTS} events at most");
     assert!(help.contains(&bounds), "{help}");
 }
 
-/// (What is told there is tested always, beside the code that tells it: see `play.rs`.)
+/// Runs only with `PAXOS_LONG=1`. A unit test of the command line always checks the message.
 #[test]
-fn a_branch_ends_at_its_bound_and_says_so() {
+fn a_branch_stops_at_the_event_limit_with_a_note() {
     if !is_long() {
         return;
     }
-    // The least that can happen a million times: one proposes, and nobody hears it.
+    // An isolated proposer that keeps retrying is the cheapest source of a million events.
     let lonely = "paxos 1\nnodes 3\nlatency 1\ntimeout 1\nbackoff 0\nat 0 propose n1 \"a\"\nisolate n1\nrun 1000000\nexpect nothing chosen\n";
-    let told = ran_with(&["run", "-"], lonely.as_bytes());
+    let output = ran_with(&["run", "-"], lonely.as_bytes());
     let expected = "stdin: note: the run has come to 1500000 events, the most that it may have: what its lines say after that was not \
                     played.\nstdin:9: expectation “expect nothing chosen” was not reached: the run has come to 1500000 events, the most \
                     that it may have.\n";
-    assert_eq!((told.status, told.stderr.as_str()), (Some(EXPECTATION_FAILED), expected));
+    assert_eq!((output.status, output.stderr.as_str()), (Some(EXPECTATION_FAILED), expected));
 }

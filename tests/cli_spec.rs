@@ -1,10 +1,10 @@
-//! `spec paxos` on the command line, from outside.
+//! Black-box tests of `spec paxos`.
 #![cfg(feature = "cli")]
 
 use serde_json::Value;
 use std::process::Command;
 
-/// Exit status, stdout and stderr of `spec paxos` with these arguments.
+/// Runs `spec` and returns its exit status, stdout and stderr.
 fn spec(arguments: &str) -> (Option<i32>, String, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_paxos-playground"));
     let output = command.arg("spec").args(arguments.split_whitespace()).output().expect("the program starts");
@@ -12,7 +12,7 @@ fn spec(arguments: &str) -> (Option<i32>, String, String) {
     (output.status.code(), text(output.stdout), text(output.stderr))
 }
 
-/// The one object that comes of a search, and the exit status.
+/// Runs `spec --json` and returns the exit status and the parsed output.
 #[track_caller]
 fn object(arguments: &str) -> (Option<i32>, Value) {
     let (status, stdout, stderr) = spec(&format!("{arguments} --json"));
@@ -21,7 +21,7 @@ fn object(arguments: &str) -> (Option<i32>, Value) {
     (status, serde_json::from_str(&stdout).unwrap_or_else(|error| panic!("{error}: {stdout:?}")))
 }
 
-/// It is refused with this line and nothing else.
+/// Asserts that the arguments are rejected with exactly this message.
 #[track_caller]
 fn refused(arguments: &str, expected: &str) {
     assert_eq!(spec(arguments), (Some(2), String::new(), format!("paxos-playground spec: {expected}\n")));
@@ -30,7 +30,7 @@ fn refused(arguments: &str, expected: &str) {
 const SMALL: &str = "paxos --acceptors 3 --values 2 --ballots 1";
 
 #[test]
-fn a_space_that_was_seen_whole_holds_with_its_counts() {
+fn a_complete_search_holds_and_reports_its_counts() {
     for (arguments, distinct, depth) in [("", 3921, 17), ("--symmetry", 443, 17)] {
         let (status, found) = object(&format!("{SMALL} {arguments}"));
         assert_eq!((status, &found["verdict"]), (Some(0), &"holds".into()), "{arguments}");
@@ -53,14 +53,14 @@ fn a_violation_comes_with_its_schedule_and_exit_status_1() {
 }
 
 #[test]
-fn deciding_is_blocked_where_those_who_promised_may_not_vote() {
+fn accept_strict_makes_a_decision_unreachable() {
     assert_eq!(object(&format!("{SMALL} --property can-decide")).1["verdict"], "holds");
     let (status, found) = object(&format!("{SMALL} --property can-decide --mutation accept-strict"));
     assert_eq!((status, &found["verdict"], &found["length"]), (Some(1), &"violated".into(), &0.into()));
 }
 
 #[test]
-fn a_bound_that_cut_the_search_is_told() {
+fn reached_bounds_are_reported() {
     let bounds = [
         ("--max-states 100", "100 states"),
         ("--max-states 1", "1 state"),
@@ -77,7 +77,7 @@ fn a_bound_that_cut_the_search_is_told() {
 }
 
 #[test]
-fn what_cannot_be_understood_is_said() {
+fn bad_arguments_print_only_one_error() {
     refused("", "The specification (paxos) is missing. See paxos-playground spec --help.");
     refused("zab", "there is no specification “zab”. There is: paxos.");
     refused("paxos --values 2", "--acceptors N is missing. See paxos-playground spec --help.");
@@ -99,10 +99,9 @@ fn what_cannot_be_understood_is_said() {
     refused("paxos --acceptors 16 --values 1 --ballots 1", "there can be 1 to 15 acceptors, not 16.");
 }
 
-/// Ctrl-C: the object says what was seen until then.
 #[cfg(unix)]
 #[test]
-fn called_off_it_says_what_it_has_seen() {
+fn ctrl_c_prints_the_partial_result() {
     use std::io::{BufRead, BufReader, Read};
     use std::process::Stdio;
     let mut running = Command::new(env!("CARGO_BIN_EXE_paxos-playground"))
@@ -117,7 +116,7 @@ fn called_off_it_says_what_it_has_seen() {
     assert!(progress.contains(" states a second"), "{progress}");
     let pid = running.id().to_string();
     assert!(Command::new("kill").args(["-INT", &pid]).status().expect("kill starts").success());
-    assert_eq!(running.wait().expect("it ends").code(), Some(130));
+    assert_eq!(running.wait().expect("the program exits").code(), Some(130));
     let mut stdout = String::new();
     running.stdout.take().expect("piped").read_to_string(&mut stdout).expect("UTF-8");
     let found: Value = serde_json::from_str(&stdout).unwrap_or_else(|error| panic!("{error}: {stdout:?}"));

@@ -1,9 +1,10 @@
-//! `zookeeper FILE`, from outside.
+//! Black-box tests of `zookeeper FILE`.
 #![cfg(feature = "cli")]
 
 use crate::common::program::{Ran, ran_with};
 
-/// Two clients; the second is told what the first does. The places of the two `{}` are what the second reads, and how many transactions the first takes.
+/// Builds a case in which c2 watches a node that c1 creates. `reads` is the expected output of c2's `get`, and `taken`
+/// is the expected number of transactions for c1's `create`.
 fn case(name: &str, reads: &str, taken: u32) -> String {
     format!(
         r#"{{"name": "{name}", "steps": [
@@ -19,7 +20,7 @@ fn played(text: &str) -> Ran {
 }
 
 #[test]
-fn the_first_difference_of_each_case_is_told() {
+fn the_first_difference_of_each_case_is_reported() {
     let alike = played(&format!("\u{feff}{}\r\n\r\n", case("one", "x", 1)));
     assert_eq!((alike.status, alike.stdout.as_str()), (Some(0), "1 of 1 cases alike\n"));
     let text = [case("one", "x", 1), case("two", "y", 1), case("three", "y", 2)].join("\n");
@@ -30,7 +31,7 @@ fn the_first_difference_of_each_case_is_told() {
 }
 
 #[test]
-fn what_is_no_case_or_left_out_is_said() {
+fn malformed_cases_and_unsupported_commands_are_reported() {
     for (text, expected) in [
         ("", "stdin: there is no case in it."),
         ("{\"name\": \"one\"}", "stdin:1: this is no case: missing field `steps`"),

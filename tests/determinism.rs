@@ -1,4 +1,4 @@
-//! The same run on every machine, every time, and after being taken away and brought back.
+//! Tests that a run is identical on every machine, on every replay, and after a round trip through text or a link.
 
 use crate::common::golden;
 
@@ -13,16 +13,16 @@ fn golden_digests() {
 }
 
 #[test]
-fn two_hundred_runs_with_faults_end_as_ever_also_after_a_text_and_a_link() {
+fn synod_runs_keep_their_digests_through_text_and_links() {
     golden::check_folded();
 }
 
 #[test]
-fn logs_with_faults_are_as_ever_also_after_a_text_and_a_link() {
+fn log_runs_keep_their_digests_through_text_and_links() {
     golden::check_logs_folded();
 }
 
-/// The end-to-end tests hold the WebAssembly that is sent to browsers against the same values (e2e/src/cases/api.rs).
+/// Writes the values that the end-to-end tests compare the WebAssembly build against.
 #[test]
 #[cfg(feature = "cli")]
 fn golden_values_are_handed_to_the_browsers() {
@@ -31,7 +31,7 @@ fn golden_values_are_handed_to_the_browsers() {
         .unwrap_or_else(|error| panic!("{}: {error}", file.display()));
 }
 
-/// Not only where a run ends: everything that happens in it.
+/// Compares every event as well as the final state.
 #[test]
 fn a_run_played_twice_is_the_same_run() {
     for seed in 0..40 {
@@ -41,9 +41,8 @@ fn a_run_played_twice_is_the_same_run() {
     }
 }
 
-/// How far the run is played at a time makes no difference.
 #[test]
-fn steps_and_leaps_come_to_the_same() {
+fn the_playback_step_size_does_not_affect_the_run() {
     for seed in 0..40 {
         let text = golden::scenario(seed);
         let mut leaps = golden::session(&text);
@@ -59,7 +58,6 @@ fn steps_and_leaps_come_to_the_same() {
     }
 }
 
-/// A different seed is a different run, or the seed does nothing.
 #[test]
 fn the_seed_matters() {
     let digest = |seed| {

@@ -1,4 +1,4 @@
-//! What a scenario can expect and wait for, and how `run` reports it.
+//! Tests `expect` and `run until`, and how the command line reports them.
 #![cfg(feature = "cli")]
 
 use crate::common::program::{EXPECTATION_FAILED, FINE, passing_transcript, ran, ran_with, session};
@@ -98,7 +98,7 @@ fn run_until_survives_seeking_branching_links_and_undo() {
             assert_eq!(undone.end_digest(), whole.end_digest(), "undo after {position} events");
             run.play_out();
             let link = run.link(LinkOptions { all_branches: true, here: true }).expect("a link");
-            assert!(Session::open(&link).expect("it opens").faithful, "{}", run.text(true));
+            assert!(Session::open(&link).expect("a valid link").faithful, "{}", run.text(true));
         }
     }
 }
@@ -154,7 +154,7 @@ fn recorded_cases_can_be_a_json_array() {
 }
 
 #[test]
-fn a_signature_also_stops_a_forgery_that_is_delivered_by_hand() {
+fn a_signature_also_stops_a_manually_delivered_forgery() {
     let forgery = "at 25 alter n1->n2 accept 1.n1\ndeliver n1->n2 accept 1.n1";
     passing_transcript(&format!(
         "paxos 1\nsigned\nlatency 10\npropose n1 \"a\"\n{forgery}\nexpect n2 accepted nothing"

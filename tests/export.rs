@@ -1,4 +1,4 @@
-//! Runs in the formats that others read. (That the readers themselves take them `./dev formats` shows.)
+//! Tests the text of exports. `./dev formats` checks that the external tools accept it.
 #![cfg(feature = "export")]
 
 use boon::{Compiler, Schemas};
@@ -10,7 +10,7 @@ use paxos_playground::sim::Moment;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Two nodes, of which one crashes, and a value that is chosen then.
+/// One of two nodes crashes and restarts, and then a value is chosen.
 const SMALL: &str = "paxos 1
 title \"A crash\" zh \"一次崩溃\"
 nodes 2
@@ -33,12 +33,12 @@ fn played(text: &str) -> Session {
 const ALL: Wish = Wish { from: Moment { tick: 0, events: 0 }, to: Moment::END, dark: false, chinese: false };
 
 fn written(format: &str, text: &str, wish: &Wish) -> Result<String, ExportError> {
-    Format::of(format).expect("there is such a format").write(&played(text), wish)
+    Format::of(format).expect("a known format").write(&played(text), wish)
 }
 
 #[track_caller]
 fn check(format: &str, text: &str, wish: &Wish, expected: &str) {
-    let written = written(format, text, wish).expect("it fits");
+    let written = written(format, text, wish).expect("the export succeeds");
     assert_eq!(written, expected, "\n{written}");
 }
 
@@ -67,7 +67,7 @@ fn mermaid_is_written() {
     check("mermaid", SMALL, &ALL, expected);
 }
 
-/// In Chinese, a stretch that begins with a caption in force, and ends with a message under way.
+/// Exports in Chinese. The range starts while a caption is showing and ends with a message in flight.
 #[test]
 fn plantuml_is_written() {
     let wish = Wish { from: Moment::at_tick(55), to: Moment { tick: 90, events: 1 }, chinese: true, ..ALL };
@@ -124,11 +124,11 @@ fn json_is_written() {
     check("json", SMALL, &wish, expected);
 }
 
-// ----- what users wrote
+// ----- escaping
 
-/// Every sign that means something to one of them, in a title and in a value.
+/// The title and the value contain the special characters of both diagram formats.
 #[test]
-fn what_users_wrote_stays_text() {
+fn user_text_is_escaped() {
     let text = r#"paxos 1
 title "<b>a</b> #1; %%{x}%% $$y$$ @enduml **c** \\t &#65; <U+0041>"
 nodes 1
@@ -141,32 +141,32 @@ at 0 propose n1 "end; <script>"
     Note over n1: “end#59; #60;script>” is chosen
 ";
     check("mermaid", text, &ALL, mermaid);
-    // (Between some signs there is a space without width: it would read the second reading.)
+    // Zero-width spaces stop PlantUML from interpreting the decoded characters as another escape.
     let title = "title <U+003C>b<U+003E>a<U+003C><U+002F>b<U+003E> <U+0023>1; <U+0025><U+0025><U+007B>x<U+007D><U+0025><U+0025> \
                  <U+0024><U+0024>y<U+0024><U+0024> <U+0040>enduml <U+002A><U+002A>c<U+002A><U+002A> <U+005C>\u{200b}t \
                  <U+0026>\u{200b}<U+0023>65; <U+003C>\u{200b}U+0041<U+003E>\n";
-    let plantuml = written("plantuml", text, &ALL).expect("it fits");
+    let plantuml = written("plantuml", text, &ALL).expect("the export succeeds");
     assert!(plantuml.contains(title), "{plantuml}");
     assert_eq!(plantuml.matches('@').count(), 2, "{plantuml}");
-    // (It strikes out what stands between two dashes and two others.)
+    // PlantUML strikes through text between two pairs of dashes.
     let plantuml =
-        written("plantuml", "paxos 1\ntitle \"n1--n2 --- x\"\nat 0 propose n1 \"a\"", &ALL).expect("it fits");
+        written("plantuml", "paxos 1\ntitle \"n1--n2 --- x\"\nat 0 propose n1 \"a\"", &ALL).expect("the export succeeds");
     assert!(plantuml.contains("title n1-<U+002D>n2 -<U+002D><U+002D> x\n"), "{plantuml}");
 }
 
-/// A line of a caption is a line of its note, and no line of the diagram; and what PlantUML would not break is broken.
+/// A line break in a caption stays inside its note. Long Chinese text is wrapped, because PlantUML does not wrap it.
 #[test]
-fn captions_have_lines() {
+fn captions_can_span_several_lines() {
     let text = "paxos 1\nnodes 1\ncaption \"one\\nparticipant x\" zh \"很长的一句话，很长的一句话，很长的一句话，很长的一句话，很长的一句话。\"\nat 0 propose n1 \"a\"\n";
-    let mermaid = written("mermaid", text, &ALL).expect("it fits");
+    let mermaid = written("mermaid", text, &ALL).expect("the export succeeds");
     assert!(mermaid.contains("\n    Note over n1: wrap: one<br/>participant x\n"), "{mermaid}");
-    let plantuml = written("plantuml", text, &Wish { chinese: true, ..ALL }).expect("it fits");
+    let plantuml = written("plantuml", text, &Wish { chinese: true, ..ALL }).expect("the export succeeds");
     let note = ": 很长的一句话，很长的一句话，很长的一句话，很长的一句话，\\n很长的一句话。\n";
     assert!(plantuml.contains(note), "{plantuml}");
 }
 
 #[test]
-fn unicode_line_breaks_end_no_line_of_an_export() {
+fn unicode_line_separators_are_never_written_raw() {
     for sign in ['\u{2028}', '\u{2029}'] {
         let text =
             format!("paxos 1\ntitle \"a{sign}b\"\nnodes 2\ncaption \"c{sign}d\"\nat 0 propose n1 \"e{sign}f\"\nrun\n");
@@ -180,25 +180,25 @@ fn unicode_line_breaks_end_no_line_of_an_export() {
             ("animation", &[">a b<", ">c d<"]),
         ];
         for (format, parts) in table {
-            let export = written(format, &text, &ALL).expect("it fits");
+            let export = written(format, &text, &ALL).expect("the export succeeds");
             assert!(!export.contains(sign) && parts.iter().all(|part| export.contains(part)), "{format}: {export}");
         }
     }
 }
 
 #[test]
-fn plantuml_gets_no_title_that_it_cannot_read() {
+fn plantuml_titles_are_sanitized() {
     let table = [("😀?", "<U+200B>😀?"), (":a", "<U+200B>:a"), ("a\u{ffff}\u{e000}", "a\u{fffd}\u{fffd}")];
     for (title, expected) in table {
         let text = format!("paxos 1\ntitle \"{title}\"\nat 0 propose n1 \"a\"");
-        let plantuml = written("plantuml", &text, &ALL).expect("it fits");
+        let plantuml = written("plantuml", &text, &ALL).expect("the export succeeds");
         assert!(plantuml.contains(&format!("\ntitle {expected}\n")), "{plantuml}");
     }
 }
 
-/// PlantUML takes a title or a note without a word in it for an error.
+/// PlantUML rejects an empty title or note.
 #[test]
-fn what_is_empty_is_left_out() {
+fn empty_titles_and_captions_are_omitted() {
     let text = "paxos 1\ntitle \" \"\nnodes 1\ncaption \"\"\nat 0 propose n1 \" \"\n";
     check(
         "plantuml",
@@ -211,15 +211,15 @@ fn what_is_empty_is_left_out() {
 // ----- limits
 
 #[test]
-fn what_readers_do_not_take_is_refused() {
+fn oversized_and_empty_diagrams_are_refused() {
     let long = "paxos 1\nprotocol multipaxos\nnodes 5\nclients 1\nrun 20000\n";
-    let refused = written("mermaid", long, &ALL).expect_err("it is too long");
+    let refused = written("mermaid", long, &ALL).expect_err("the diagram is too long");
     let ExportError::TooMuchText { last, .. } = refused else { panic!("{refused}") };
     let said = format!(
         " are too many for one diagram, which may have 50000 characters: end it at {last} at the latest, or begin it later."
     );
     assert!(refused.to_string().ends_with(&said), "{refused}");
-    let fits = written("mermaid", long, &Wish { to: last, ..ALL }).expect("it says how much fits");
+    let fits = written("mermaid", long, &Wish { to: last, ..ALL }).expect("the suggested range fits");
     let length = fits.encode_utf16().count();
     assert!((49_000..=50_000).contains(&length), "{length}");
     let nothing = Wish { from: Moment::at_tick(300), ..ALL };
@@ -228,13 +228,13 @@ fn what_readers_do_not_take_is_refused() {
         assert_eq!(refused.to_string(), "nothing happens in this stretch. The run has come to 110+1.");
     }
     let empty: Value =
-        serde_json::from_str(&written("json", SMALL, &nothing).expect("a program takes it")).expect("JSON");
+        serde_json::from_str(&written("json", SMALL, &nothing).expect("JSON allows an empty range")).expect("JSON");
     assert_eq!(empty["events"], json!([]));
 }
 
 // ----- every scenario of the gallery
 
-/// The schema, stricter than it is: it allows fields that later versions may have, and here there are none.
+/// Forbids undeclared fields. The published schema allows them for later versions, but this version must write none.
 fn strict(schema: &mut Value) {
     if let Value::Object(object) = schema {
         if object.contains_key("properties") {
@@ -245,26 +245,26 @@ fn strict(schema: &mut Value) {
 }
 
 #[test]
-fn json_is_as_its_schema_says() {
+fn json_matches_its_schema() {
     let mut schema: Value = serde_json::from_str(include_str!("../docs/run.schema.json")).expect("JSON");
     strict(&mut schema);
     let (mut schemas, mut compiler) = (Schemas::new(), Compiler::new());
     compiler.add_resource("run.schema.json", schema).expect("a schema");
     let schema = compiler.compile("run.schema.json", &mut schemas).expect("a schema");
     for one in gallery() {
-        let text = written("json", one.text, &ALL).expect("it fits");
+        let text = written("json", one.text, &ALL).expect("the export succeeds");
         let mut run: Value = serde_json::from_str(&text).expect("JSON");
         schemas.validate(&run, schema).unwrap_or_else(|error| panic!("{}: {error}", one.name));
-        // It can find something.
+        // Confirm that validation can fail.
         run["events"][0]["kind"] = json!("happened");
         assert!(schemas.validate(&run, schema).is_err(), "{}", one.name);
     }
 }
 
-/// How many events of each node happened before one, itself included.
+/// A vector clock: for each node, the number of its events that happened before an event, including that event.
 type Clock = BTreeMap<String, usize>;
 
-/// The clocks of a log, in order, each with its node.
+/// Parses the node and vector clock of each entry in a ShiViz log.
 fn clocks(log: &str) -> Vec<(String, Clock)> {
     let lines: Vec<&str> = log.lines().skip(2).collect();
     assert!(log.starts_with("\n\n") && lines.len().is_multiple_of(2));
@@ -275,30 +275,30 @@ fn clocks(log: &str) -> Vec<(String, Clock)> {
     lines.chunks(2).map(clock).collect()
 }
 
-/// The same, by what vector clocks are to tell: who happened before whom, going back event by event.
+/// Computes the vector clocks independently, from each event's full set of causal predecessors.
 fn happened_before(session: &Session, wish: &Wish) -> Vec<(String, Clock)> {
     let history = session.history();
     let mut before: Vec<BTreeSet<usize>> = Vec::new();
     let mut at: BTreeMap<usize, usize> = BTreeMap::new();
     let (mut last, mut nodes): (BTreeMap<NodeId, usize>, Vec<NodeId>) = Default::default();
-    for (place, event) in
+    for (index, event) in
         history.events().enumerate().filter(|(_, event)| event.moment > wish.from && event.moment <= wish.to)
     {
         let Some(node) = event.node else { continue };
         let mut all = BTreeSet::from([before.len()]);
         all.extend(last.get(&node).into_iter().flat_map(|last| &before[*last]).copied());
         if let Happening::Delivered(id) = event.what {
-            // A copy set out with its original.
+            // A duplicate has the same send event as its original.
             let sender = |mut id: u32| loop {
-                let place = history.message(id).expect("a message").sent_by;
-                match history.event(place).expect("an event").what {
+                let index = history.message(id).expect("a message").sent_by;
+                match history.event(index).expect("an event").what {
                     Happening::Duplicated(original, _) => id = original,
-                    _ => return place,
+                    _ => return index,
                 }
             };
             all.extend(at.get(&sender(id)).into_iter().flat_map(|sent| &before[*sent]).copied());
         }
-        at.insert(place, before.len());
+        at.insert(index, before.len());
         last.insert(node, before.len());
         nodes.push(node);
         before.push(all);
@@ -312,14 +312,14 @@ fn happened_before(session: &Session, wish: &Wish) -> Vec<(String, Clock)> {
 }
 
 #[test]
-fn clocks_tell_what_happened_before() {
-    let format = Format::of("shiviz").expect("there is such a format");
+fn vector_clocks_match_the_happened_before_relation() {
+    let format = Format::of("shiviz").expect("a known format");
     let mut copies = 0;
     for one in gallery() {
         let session = played(one.text);
         let middle = session.history().moments()[session.history().event_count() / 3];
         for wish in [ALL, Wish { from: middle, ..ALL }] {
-            let log = format.write(&session, &wish).expect("it fits");
+            let log = format.write(&session, &wish).expect("the export succeeds");
             assert_eq!(clocks(&log), happened_before(&session, &wish), "{} from {}", one.name, wish.from);
         }
         copies += session.history().messages().filter(|trace| trace.copy).count();
@@ -328,30 +328,29 @@ fn clocks_tell_what_happened_before() {
 }
 
 #[test]
-fn every_scenario_fits_every_format_that_is_for_it() {
+fn every_lesson_exports_to_every_applicable_format() {
     for one in gallery() {
         let session = played(one.text);
         for format in FORMATS {
             for chinese in [false, true] {
-                let is_for_it = match format.write(&session, &Wish { chinese, ..ALL }) {
+                let is_acceptable = match format.write(&session, &Wish { chinese, ..ALL }) {
                     Ok(text) => !text.is_empty(),
-                    // Nobody looks at a picture of all that happens in a long run.
+                    // Only pictures limit the number of events.
                     Err(ExportError::TooLong { .. }) => format.media == "image/svg+xml",
-                    // A model says what it lacks.
+                    // Only TLA+ exports may reject unsupported features.
                     Err(ExportError::Unwritable(_)) => format.word.starts_with("tla"),
                     Err(_) => false,
                 };
-                assert!(is_for_it, "{} as {}", one.name, format.word);
+                assert!(is_acceptable, "{} as {}", one.name, format.word);
             }
         }
     }
 }
 
-/// What arrives is what somebody has put in.
 #[test]
-fn an_altered_message_says_what_it_says_then() {
+fn an_altered_message_shows_its_forged_value() {
     let forged = gallery().iter().find(|one| one.name == "forged").expect("there is such a scenario");
-    let diagram = written("mermaid", forged.text, &ALL).expect("it fits");
+    let diagram = written("mermaid", forged.text, &ALL).expect("the export succeeds");
     assert!(diagram.contains("Note over n1,n2: accept 1.n1 is altered on its way\n"), "{diagram}");
     assert!(diagram.contains(" accept 1.n1 “forged”\n") && !diagram.contains(" accept 1.n1 “blue”\n"), "{diagram}");
 }

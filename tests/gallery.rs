@@ -1,7 +1,6 @@
-//! The gallery's scenarios are lessons, and each lesson is a test: it is written as it should be, it plays out as it says, and what
-//! happened is recorded in the transcript beside it.
+//! Tests that every lesson is well formed, meets its expectations and matches its recorded transcript.
 //!
-//! `UPDATE_TRANSCRIPTS=1 cargo test --test all gallery::` writes the transcripts anew. Read the difference before you keep it.
+//! `UPDATE_TRANSCRIPTS=1 cargo test --test all gallery::` rewrites the transcripts. Review the diff before committing.
 
 use paxos_playground::scenario::{Bilingual, Expectation, GalleryEntry, Item, Scenario, What, format, gallery, parse};
 use paxos_playground::session::{Happening, Session, View};
@@ -11,12 +10,12 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// They travel with the page.
+/// Lessons are downloaded with the page, so their size is limited.
 const MAX_BYTES_EACH: usize = 3 * 1024;
 const MAX_BYTES_TOGETHER: usize = 128 * 1024;
 const LEAST_SCENARIOS: usize = 68;
 const LEAST_CAPTIONS: usize = 3;
-/// A caption stays for long enough to be noticed: more than a second at speed 1.
+/// The minimum duration of a caption: just over a second at speed 1.
 const CAPTION_TICKS: u64 = 12;
 
 fn folder() -> PathBuf {
@@ -33,7 +32,7 @@ fn played_out(entry: &GalleryEntry) -> Result<Session, String> {
     Ok(session)
 }
 
-/// Every scenario must pass the check; all that do not are named.
+/// Runs `check` on every lesson and reports all failures together.
 #[track_caller]
 fn check_each(check: impl Fn(&GalleryEntry) -> Result<(), String>) {
     let failures: Vec<String> = gallery()
@@ -57,7 +56,7 @@ fn captions(scenario: &Scenario) -> Vec<(&Item, &Bilingual)> {
         .collect()
 }
 
-/// Where two texts first differ, with the lines before it.
+/// Formats the first line that differs, with some context before it.
 fn first_difference(expected: &str, found: &str) -> String {
     const LINES_BEFORE: usize = 3;
     let (expected, found): (Vec<_>, Vec<_>) = (expected.lines().collect(), found.lines().collect());
@@ -72,14 +71,14 @@ fn first_difference(expected: &str, found: &str) -> String {
 }
 
 #[test]
-fn there_are_enough_and_no_two_have_one_name() {
+fn there_are_enough_lessons_and_their_names_are_unique() {
     let names: BTreeSet<_> = gallery().iter().map(|entry| entry.name).collect();
-    assert_eq!(names.len(), gallery().len(), "a name stands twice");
+    assert_eq!(names.len(), gallery().len(), "duplicate name");
     assert!(names.len() >= LEAST_SCENARIOS, "only {} scenarios", names.len());
-    assert_eq!(gallery().first().map(|entry| entry.name), Some("first-run"), "what the page opens with");
+    assert_eq!(gallery().first().map(|entry| entry.name), Some("first-run"), "the page opens with the first lesson");
     check_each(|entry| {
         let kebab = entry.name.split('-').all(|word| !word.is_empty() && word.chars().all(|c| c.is_ascii_lowercase()));
-        demand(kebab, || "the name is not of lower-case words with hyphens".to_owned())
+        demand(kebab, || "the name is not in kebab-case".to_owned())
     });
 }
 
@@ -115,7 +114,7 @@ fn texts_are_canonical() {
 }
 
 #[test]
-fn everything_is_said_in_both_languages() {
+fn every_text_exists_in_both_languages() {
     check_each(|entry| {
         let scenario = parsed(entry)?;
         let captions = captions(&scenario);
@@ -140,7 +139,7 @@ fn in_both_languages(what: &str, words: &Bilingual) -> Result<(), String> {
 }
 
 #[test]
-fn captions_come_when_they_say_and_stay() {
+fn captions_appear_on_time_and_stay_long_enough() {
     check_each(|entry| {
         let session = played_out(entry)?;
         let (scenario, history) = (session.scenario(), session.history());
@@ -187,7 +186,7 @@ fn expectations_are_met() {
 }
 
 #[test]
-fn only_what_a_lesson_breaks_is_broken() {
+fn only_the_expected_properties_are_violated() {
     check_each(|entry| {
         let mut session = played_out(entry)?;
         session.seek_position(usize::MAX);
@@ -220,7 +219,7 @@ fn transcripts_are_as_recorded() {
         demand(recorded == transcript, || {
             let difference = first_difference(&recorded, &transcript);
             format!(
-                "not as recorded (-) but otherwise (+), {difference}\n  \
+                "the recorded (-) and actual (+) transcripts differ at {difference}\n  \
                  If that is right: UPDATE_TRANSCRIPTS=1 cargo test --test all gallery::"
             )
         })
@@ -228,14 +227,14 @@ fn transcripts_are_as_recorded() {
 }
 
 #[test]
-fn seeking_anywhere_shows_what_playing_shows() {
+fn seeking_and_playing_give_the_same_views() {
     check_each(|entry| {
         let mut session = played_out(entry)?;
         let last = session.history().event_count();
         let played = views_while_playing(parsed(entry)?, last);
         demand(played.len() == last + 1, || "stepping ends before playing does".to_owned())?;
-        // Back and forth, and in leaps.
-        let leaps = (0..=last).map(|place| if place % 2 == 0 { place / 2 } else { last - place / 2 });
+        // Seek backward, then forward, then alternately from both ends.
+        let leaps = (0..=last).map(|index| if index % 2 == 0 { index / 2 } else { last - index / 2 });
         for position in (0..=last).rev().chain(0..=last).chain(leaps) {
             session.seek_position(position);
             let (sought, expected) = (only_here(&session), &played[position]);
@@ -243,18 +242,18 @@ fn seeking_anywhere_shows_what_playing_shows() {
             demand(sought == *expected, || format!("position {position} at {moment} looks different"))?;
             let mut fresh = Session::new(parsed(entry)?);
             fresh.seek(moment);
-            demand(fresh.digest() == expected.1, || format!("a fresh run comes to another state at {moment}"))?;
+            demand(fresh.digest() == expected.1, || format!("a fresh run reaches a different state at {moment}"))?;
         }
         Ok(())
     });
 }
 
-/// What is seen at each position, up to the last, when the scenario is stepped through for the first time.
+/// Steps through a fresh session and returns the view and digest at each position up to `last`.
 fn views_while_playing(scenario: Scenario, last: usize) -> Vec<(View, u64)> {
     let mut session = Session::new(scenario);
     let mut views = vec![only_here(&session)];
     while views.len() <= last && session.step() {
-        // A step may go to an event of the run beside.
+        // A step may advance only the comparison run.
         if session.view().position == views.len() {
             views.push(only_here(&session));
         }
@@ -262,7 +261,7 @@ fn views_while_playing(scenario: Scenario, last: usize) -> Vec<(View, u64)> {
     views
 }
 
-/// A view without what it tells of the branch beyond the cursor, and the digest.
+/// Returns the view without any information about events after the cursor, and the digest.
 fn only_here(session: &Session) -> (View, u64) {
     let beyond = View { frontier: Moment::default(), event_count: 0, next_tick: None, ..session.view() };
     (View { undo: None, redo: None, branches: Vec::new(), ..beyond }, session.digest())

@@ -1,4 +1,4 @@
-//! "Holds" means what it says: `check` searches what a scenario uses, or names it as not searched.
+//! Tests that a "holds" verdict is sound: `check` searches every feature that a scenario uses, or lists it as omitted.
 #![cfg(feature = "cli")]
 
 use crate::common::long::usual_or_long;
@@ -60,7 +60,7 @@ fn an_allowed_wipe_includes_its_crash() {
 }
 
 #[test]
-fn a_cluster_built_by_hand_tries_its_wipes() {
+fn a_directly_constructed_cluster_tries_its_wipes() {
     let scenario = parse(WIPED[0]).expect("a scenario");
     let start = World::<Synod>::new(scenario.settings.config(), NetworkKind::Set);
     let allowance = Allowance { wipes: 1, ..Allowance::DEFAULT };
@@ -69,7 +69,7 @@ fn a_cluster_built_by_hand_tries_its_wipes() {
 }
 
 #[test]
-#[ignore = "it needs TLC: ./dev tla"]
+#[ignore = "needs TLC: ./dev tla"]
 fn tla_modules_try_an_allowed_wipe() {
     fn agree<P: Judging>(text: &str) {
         let ours = check::<P>(text, true, Question::all_of(P::NAME), 100_000).expect("a small cluster");
@@ -182,7 +182,7 @@ fn random_head(protocol: ProtocolName, dice: &mut Dice) -> String {
     head
 }
 
-/// The text of a short run with chaos's faults, and with those that chaos lacks. Some go into new branches.
+/// Generates a short run with the faults of chaos plus alterations, wipes and pauses. Some commands open new branches.
 fn random_run(protocol: ProtocolName, seed: u64) -> String {
     let mut dice = Dice::new(seed);
     let mut played = session(&random_head(protocol, &mut dice));
@@ -223,7 +223,8 @@ fn breaks_a_property(mut played: Session) -> bool {
     })
 }
 
-/// Checks a text whose run breaks a property. True if the search saw every allowed state and found nothing.
+/// Asserts that `check` does not report "holds" for a run that violates a property. Returns whether the search was
+/// complete and still found nothing.
 fn is_never_said_to_hold(text: &str) -> bool {
     const MAX_STATES: u64 = 5_000;
     let found = object(&["check", "--max-states", &MAX_STATES.to_string()], text);

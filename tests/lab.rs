@@ -1,5 +1,5 @@
-//! The bug lab: every mistake is really made by the code, and breaks what it breaks. One schedule by hand for each; the same commands without
-//! the mistake break nothing. And each step says what was done, and by which mistake.
+//! Tests each Synod mistake with a manual schedule. The schedule must violate exactly the expected properties with the
+//! mistake, and none without it. The explanations of the steps must name the mistake.
 
 #![cfg(feature = "page")]
 
@@ -22,19 +22,18 @@ fn played(head: &str, body: &str) -> Session {
     session
 }
 
-/// Every property that ever failed.
 fn ever_broken(session: &Session) -> BTreeSet<Property> {
     let history = session.history();
     history.events().flat_map(|event| event.newly_broken.clone()).collect()
 }
 
-/// What is said of every step, in both languages: without gaps, and of each something.
+/// Returns the explanations of all steps in both languages. Asserts that none is empty or has an unfilled placeholder.
 fn told(session: &Session) -> String {
     let history = session.history();
     let mut told = String::new();
-    for (place, event) in history.events().enumerate() {
+    for (index, event) in history.events().enumerate() {
         for lang in Lang::ALL {
-            let sentences = sentences(lang, &event, history, &session.view_at(place + 1));
+            let sentences = sentences(lang, &event, history, &session.view_at(index + 1));
             assert!(!sentences.is_empty(), "{event:?}");
             for sentence in sentences {
                 assert!(!sentence.lead.is_empty() && !sentence.why.is_empty(), "{sentence:?} of {event:?}");
@@ -46,7 +45,7 @@ fn told(session: &Session) -> String {
     told
 }
 
-/// With these lines in its head the schedule plays as it says, and breaks exactly this; without them it breaks nothing.
+/// Asserts that `body` violates exactly `expected` with the settings in `mistake`, and nothing without them.
 #[track_caller]
 fn breaks(head: &str, mistake: &str, body: &str, expected: &[Property]) {
     let session = played(&format!("{head}\n{mistake}"), body);
@@ -59,13 +58,13 @@ fn breaks(head: &str, mistake: &str, body: &str, expected: &[Property]) {
     let words = mistake.lines().filter_map(|line| line.strip_prefix("variant "));
     for made in words.filter_map(Variant::from_word).filter(|made| *made != Variant::HalfQuorum) {
         let name = variant_name(Lang::En, made);
-        assert!(told(&session).contains(&format!("“{name}”")), "nobody says that “{name}” was made\n{record}");
+        assert!(told(&session).contains(&format!("“{name}”")), "no explanation names “{name}”\n{record}");
     }
     let correct = played(head, body);
     assert_eq!(ever_broken(&correct), BTreeSet::new(), "without “{mistake}”\n{}", correct.transcript());
 }
 
-/// n1 gets “red” chosen by itself and n2.
+/// n1 and n2 choose “red”.
 const RED_CHOSEN: &str = "propose n1 \"red\"
 deliver n1->n2 prepare 1.n1
 deliver n2->n1 promise 1.n1
@@ -73,7 +72,7 @@ deliver n1->n2 accept 1.n1
 expect chosen \"red\"
 ";
 
-/// n3 then asks n2 as well, and gets “green” chosen by the two of them.
+/// n3 and n2 then choose “green”.
 const GREEN_CHOSEN_TOO: &str = "propose n3 \"green\"
 deliver n3->n2 prepare 1.n3
 deliver n2->n3 promise 1.n3
@@ -81,7 +80,7 @@ deliver n3->n2 accept 1.n3
 expect chosen \"green\"
 expect agreement broken";
 
-/// n1 votes for “red” and nobody else does; n2 and n3 choose “green”; then n1 asks n2 in a higher ballot, and hears of both.
+/// Only n1 votes for “red”, and n2 and n3 choose “green”. Then n1 starts a higher ballot and sees both votes.
 const RED_AFTER_GREEN: &str = "propose n1 \"red\"
 deliver n1->n2 prepare 1.n1
 deliver n2->n1 promise 1.n1
@@ -99,7 +98,7 @@ deliver n1->n2 accept 2.n1
 expect chosen \"red\"
 expect agreement broken";
 
-/// Two ballots of disjoint halves of four.
+/// Each half of a four-node cluster completes its own ballot.
 const TWO_HALVES: &str = "propose n1 \"red\"
 deliver n1->n2 prepare 1.n1
 deliver n2->n1 promise 1.n1
@@ -113,19 +112,19 @@ expect chosen \"green\"";
 
 // ----- quorums
 
-/// Both votes are safe as far as such quorums go: it is the quorums that are wrong.
+/// `VotesSafe` holds, because it is evaluated with the same faulty quorums.
 #[test]
 fn half_quorum_lets_two_halves_choose() {
     breaks("nodes 4", "variant half-quorum", TWO_HALVES, &[Agreement]);
 }
 
 #[test]
-fn quorums_that_need_not_meet_choose_twice() {
+fn disjoint_quorums_choose_two_values() {
     breaks("nodes 4", "quorums 2 2", TWO_HALVES, &[Agreement]);
 }
 
 #[test]
-fn quorums_that_meet_are_safe_however_small_one_of_them_is() {
+fn intersecting_quorums_are_safe_at_any_size() {
     for quorums in ["quorums 3 2", "quorums 2 3", "quorums 4 1"] {
         let session = played(&format!("nodes 4\n{quorums}"), TWO_HALVES);
         assert_eq!(ever_broken(&session), BTreeSet::new(), "{quorums}\n{}", session.transcript());
@@ -133,7 +132,7 @@ fn quorums_that_meet_are_safe_however_small_one_of_them_is() {
 }
 
 #[test]
-fn one_vote_chooses_where_all_have_promised() {
+fn one_vote_is_enough_if_all_nodes_must_promise() {
     let body = "propose n1 \"red\"
 deliver n1->n2 prepare 1.n1
 deliver n2->n1 promise 1.n1
@@ -147,9 +146,9 @@ expect n1 learned \"red\"";
     assert_eq!(session.view().quorum_sizes, Quorums { phase1: 3, phase2: 1 });
 }
 
-// ----- what is not written
+// ----- persistence
 
-/// n2 has promised 1.n3 and forgets it; so 1.n1 gets its vote after all, and then 1.n3 does.
+/// n2 forgets its promise for 1.n3, so it votes in 1.n1 and then in 1.n3.
 #[test]
 fn lose_promise_lets_a_lower_ballot_finish() {
     let body = "propose n1 \"red\"
@@ -167,9 +166,9 @@ expect chosen \"green\"";
     breaks("nodes 3", "variant lose-promise", body, &[Agreement, VotesSafe]);
 }
 
-/// A proposer counts on its acceptor's promise to know which ballots it has begun.
+/// A proposer relies on its own stored promise to know which ballots it has used.
 #[test]
-fn lose_promise_lets_a_ballot_be_begun_twice() {
+fn lose_promise_lets_a_ballot_start_twice() {
     let body = "propose n1 \"red\"
 deliver n1->n2 prepare 1.n1
 crash n1
@@ -186,15 +185,15 @@ fn lose_vote_hides_what_was_chosen() {
 }
 
 #[test]
-fn with_nothing_written_a_restart_is_like_a_new_disk() {
+fn without_persistence_a_restart_acts_like_a_wipe() {
     let body = format!("{RED_CHOSEN}crash n2\nrestart n2\nexpect n2 promised nothing\n{GREEN_CHOSEN_TOO}");
     breaks("nodes 3", "variant lose-promise\nvariant lose-vote", &body, &[Agreement, VotesSafe]);
 }
 
-// ----- which value is proposed
+// ----- value selection
 
 #[test]
-fn ignore_promises_proposes_against_what_is_chosen() {
+fn ignore_promises_overrides_the_chosen_value() {
     breaks("nodes 3", "variant ignore-promises", &format!("{RED_CHOSEN}{GREEN_CHOSEN_TOO}"), &[Agreement, VotesSafe]);
 }
 
@@ -204,17 +203,17 @@ fn any_value_may_be_the_wrong_one() {
 }
 
 #[test]
-fn lowest_ballot_value_goes_by_what_was_given_up() {
+fn lowest_ballot_value_revives_an_abandoned_value() {
     breaks("nodes 3", "variant lowest-ballot-value", RED_AFTER_GREEN, &[Agreement, VotesSafe]);
 }
 
 /// “red” is greater than “green”.
 #[test]
-fn greatest_value_goes_by_the_alphabet() {
+fn greatest_value_picks_alphabetically() {
     breaks("nodes 3", "variant greatest-value", RED_AFTER_GREEN, &[Agreement, VotesSafe]);
 }
 
-// ----- what is promised and voted
+// ----- promises and votes
 
 #[test]
 fn accept_unchecked_breaks_a_promise() {
@@ -232,7 +231,7 @@ expect chosen \"green\"";
     breaks("nodes 3", "variant accept-unchecked", body, &[Agreement, VotesSafe]);
 }
 
-/// n1 votes in 2.n3 and then in the lower 1.n2; its last vote, which is not its highest, is what it reports to 3.n2.
+/// n1 votes in 2.n3 and then in the lower 1.n2. It reports its latest vote to 3.n2 instead of its highest.
 #[test]
 fn no_raise_hides_a_vote_behind_a_lower_one() {
     let body = "propose n2 \"red\"
@@ -254,7 +253,7 @@ expect chosen \"red\"";
     breaks("nodes 3", "variant no-raise", body, &[Agreement, VotesSafe]);
 }
 
-/// n2 promises 1.n3 and then the lower 1.n1, votes in that, and is free to vote in 1.n3.
+/// n2 promises 1.n3 and then the lower 1.n1, and votes in both.
 #[test]
 fn promise_unchecked_takes_a_promise_back() {
     let body = "propose n3 \"green\"
@@ -271,9 +270,9 @@ expect chosen \"green\"";
     breaks("nodes 3", "variant promise-unchecked", body, &[Agreement, VotesSafe]);
 }
 
-/// Whoever asks for promises has overwritten the votes that it should have been told of.
+/// A prepare overwrites the votes that the promise should have reported.
 #[test]
-fn prepare_stores_value_chooses_before_anybody_is_asked_to_vote() {
+fn prepare_stores_value_chooses_during_phase_1() {
     let body = "propose n1 \"red\"
 deliver n1->n2 prepare 1.n1
 expect chosen \"red\"
@@ -286,9 +285,9 @@ expect chosen \"green\"";
 
 // ----- counting
 
-/// n5 has its own promise and that of n4, the latter twice: three of five, which know of no vote.
+/// n5 counts its own promise once and n4's twice. That looks like three of five, and none reports a vote.
 #[test]
-fn duplicate_promise_makes_two_a_quorum_of_five() {
+fn duplicate_promise_makes_two_of_five_a_quorum() {
     let body = "propose n1 \"red\"
 deliver n1->n2 prepare 1.n1
 deliver n1->n3 prepare 1.n1
@@ -308,9 +307,9 @@ expect chosen \"green\"";
     breaks("nodes 5", "variant duplicate-promise", body, &[Agreement, VotesSafe]);
 }
 
-/// n3 hears of one vote, twice, and takes it for two; then something else is chosen.
+/// n3 counts one duplicated vote as two and learns “red”. Then “green” is chosen.
 #[test]
-fn duplicate_vote_makes_a_node_believe_what_is_not_chosen() {
+fn duplicate_vote_makes_a_node_learn_an_unchosen_value() {
     let body = "propose n1 \"red\"
 deliver n1->n2 prepare 1.n1
 deliver n2->n1 promise 1.n1
@@ -329,9 +328,9 @@ expect learned-chosen broken";
     breaks("nodes 3\nlearning votes", "variant duplicate-vote", body, &[LearnedChosen]);
 }
 
-/// As in MyPaxos, issue 18: n2 promised 1.n1 before it voted for “green”; that promise, late, is counted for 2.n1.
+/// Reproduces MyPaxos issue 18. n2 promises 1.n1 and then votes for “green”. n1 counts the delayed promise for 2.n1.
 #[test]
-fn stale_promises_know_nothing_of_later_votes() {
+fn stale_promises_miss_later_votes() {
     let body = "propose n1 \"red\"
 deliver n1->n2 prepare 1.n1
 propose n3 \"green\"
@@ -346,7 +345,7 @@ expect chosen \"red\"";
     breaks("nodes 3", "variant stale-promises", body, &[Agreement, VotesSafe]);
 }
 
-/// One vote for “red” in 1.n1 and one in 2.n2: n2 takes it for chosen, and “green” can still be, and is.
+/// n2 adds up one vote for “red” in 1.n1 and one in 2.n2, and learns “red”. Then “green” is chosen.
 #[test]
 fn votes_across_ballots_are_no_quorum() {
     let body = "propose n1 \"red\"
@@ -372,7 +371,7 @@ expect learned-chosen broken";
     breaks("nodes 3\nlearning votes", "variant votes-across-ballots", body, &[LearnedChosen]);
 }
 
-/// As feared in phxpaxos, issue 145: after its restart n1 begins 1.n1 again, and promises from before count for it.
+/// The concern raised in phxpaxos issue 145. n1 reuses 1.n1 after a restart and counts promises from before the crash.
 #[test]
 fn ballot_reuse_gives_one_ballot_two_values() {
     let body = "propose n1 \"red\"
@@ -393,9 +392,9 @@ expect chosen \"green\"";
     breaks("nodes 3", "variant ballot-reuse", body, &[Agreement, OneValuePerBallot]);
 }
 
-// ----- told
+// ----- explanations
 
-/// What is said of the last step, in English.
+/// Returns the English explanation of the last step.
 fn last_words(head: &str, body: &str) -> String {
     let session = played(head, body);
     let history = session.history();
@@ -407,7 +406,7 @@ fn last_words(head: &str, body: &str) -> String {
 const THREE: &str = "nodes 3\nvariant";
 
 #[test]
-fn a_vote_below_the_promise_is_told_as_what_it_is() {
+fn a_vote_below_the_promise_is_explained() {
     let body = "propose n1 \"red\"
 deliver n1->n2 prepare 1.n1
 deliver n2->n1 promise 1.n1
@@ -423,7 +422,7 @@ deliver n1->n2 accept 1.n1";
 }
 
 #[test]
-fn promises_that_are_not_on_disk_are_not_said_to_be() {
+fn a_promise_kept_only_in_memory_is_explained() {
     let body = "propose n1 \"red\"\ndeliver n1->n2 prepare 1.n1";
     assert_eq!(
         last_words(&format!("{THREE} lose-promise"), body),
@@ -434,7 +433,7 @@ fn promises_that_are_not_on_disk_are_not_said_to_be() {
 }
 
 #[test]
-fn a_wrong_choice_names_the_report_that_it_passed_over() {
+fn a_wrong_proposal_names_the_ignored_vote() {
     let body = format!("{RED_CHOSEN}propose n3 \"green\"\ndeliver n3->n2 prepare 1.n3\ndeliver n2->n3 promise 1.n3");
     let all = told(&played(&format!("{THREE} ignore-promises"), &body));
     let proposal = "n3 proposes “green” in 1.n3. n2 reported its vote 1.n1 “red”, the highest reported: it must propose “red”. It \
@@ -443,7 +442,7 @@ fn a_wrong_choice_names_the_report_that_it_passed_over() {
 }
 
 #[test]
-fn what_is_only_believed_is_not_said_to_be_known() {
+fn a_wrongly_learned_value_is_not_described_as_known() {
     let body = "propose n1 \"red\"
 deliver n1->n2 prepare 1.n1
 deliver n2->n1 promise 1.n1
@@ -456,7 +455,7 @@ deliver n1->n3 accepted 1.n1 #2";
     assert!(!all.contains("knows that “red” is chosen"), "{all}");
 }
 
-// ----- carried along
+// ----- texts and links
 
 #[test]
 fn text_and_link_carry_mistakes_and_quorums() {

@@ -1,4 +1,4 @@
-//! Each mistake of the bug lab brings bounds in which it shows.
+//! Tests that a search finds each mistake in the example that the bug lab provides for it.
 
 use paxos_playground::check::{Allowance, Bounds, Question};
 use paxos_playground::protocol::{ProtocolName, Variant};
@@ -18,7 +18,7 @@ fn search(example: &Example) -> CheckResult {
     assert!(!is_impossible, "{}", session.transcript());
     let (questions, allow) = (vec![Question::Holds(example.property())], session.scenario().settings.allow);
     let bounds = Bounds { max_states: MAX_STATES, ..Bounds::default() };
-    let mut check = session.check(example.from(), questions, allow, bounds).expect("few requests");
+    let mut check = session.check(example.from(), questions, allow, bounds).expect("within the request limit");
     while !check.advance(10_000) {}
     check.result().expect("the search has ended")
 }
@@ -29,10 +29,10 @@ fn breaks(scenario: Scenario) -> bool {
     session.history().events().any(|event| !event.newly_broken.is_empty())
 }
 
-/// What is wrong with the example, if anything.
+/// Returns a description of the example's defect, if it has one.
 fn flaw(example: &Example) -> Option<String> {
     let found = match search(example).verdict {
-        CheckVerdict::Violated(found) if found.length > 0 => found.scheduled.expect("it can be played").scenario,
+        CheckVerdict::Violated(found) if found.length > 0 => found.scheduled.expect("a playable schedule").scenario,
         other => return Some(format!("{other:?}")),
     };
     // The opening and the schedule together must stay within the bounds that verdicts name for the mistake.
@@ -44,7 +44,7 @@ fn flaw(example: &Example) -> Option<String> {
     }
     let mut correct = found;
     correct.settings.variants = Default::default();
-    // A timer that is fired by hand can end a correct lease early too.
+    // A manually fired timer can also end a correct lease early.
     (example.variant() != Variant::NoLeaseMargin && breaks(correct)).then(|| "it breaks without the mistake".to_owned())
 }
 

@@ -1,5 +1,5 @@
-//! Multi-Paxos in a world of its own, driven by hand: what *Paxos Made Simple* leaves to whoever builds it, clients that ask again, servers that lag, snapshots. (Its claims stand in
-//! `multipaxos_paper.rs`.)
+//! Manually driven tests of the parts of Multi-Paxos that *Paxos Made Simple* leaves open: client retries, lagging
+//! servers and snapshots.
 
 use crate::common::log;
 use crate::common::multipaxos;
@@ -9,7 +9,7 @@ use paxos_playground::protocol::multipaxos::{Command, Config, Entry, KeyValue, M
 use paxos_playground::protocol::{Ballot, Effect, Kind, Quorums, Variant, Variants};
 use paxos_playground::world::{Action, Breach, Envelope, Property};
 
-/// Three servers, and two clients n4 and n5.
+/// Three servers and two clients.
 fn three() -> Play {
     Play::new(Config::majorities(3, 2))
 }
@@ -17,26 +17,26 @@ fn three() -> Play {
 // ----- a log in the steady state
 
 #[test]
-fn a_command_is_chosen_done_everywhere_and_answered() {
+fn a_command_is_chosen_applied_everywhere_and_answered() {
     let mut play = three();
     play.lead(1);
     play.ask(1, "x=1");
     play.settle();
     assert_eq!(play.holds(1, "x").as_deref(), Some("1"));
-    // The others hear of it with the next heartbeat.
+    // The followers learn of the commit from the next heartbeat.
     assert_eq!(play.server(2).commit(), 0);
     play.fire(1, Timer::Heartbeat);
     play.settle();
     for server in 1..=3 {
         assert_eq!((play.server(server).commit(), play.holds(server, "x").as_deref()), (1, Some("1")), "n{server}");
     }
-    let client = play.world.place(client(1)).and_then(|place| place.running.as_ref()).expect("it runs");
-    assert_eq!(client.node.client().expect("a client").waits_for(), None, "it has its answer");
+    let client = play.world.place(client(1)).and_then(|place| place.running.as_ref()).expect("the node is running");
+    assert_eq!(client.node.client().expect("a client").waits_for(), None, "the client has its answer");
 }
 
-/// Flexible quorums: five servers, of which four have to promise, and two to vote.
+/// With five servers, phase 1 needs four promises and phase 2 needs two votes.
 #[test]
-fn quorums_of_the_two_phases_are_as_large_as_they_are_set() {
+fn each_phase_uses_its_configured_quorum() {
     let quorums = Quorums { phase1: 4, phase2: 2 };
     let mut play = Play::new(Config { quorums, ..Config::majorities(5, 1) });
     play.fire(1, Timer::Election);
@@ -57,7 +57,7 @@ fn quorums_of_the_two_phases_are_as_large_as_they_are_set() {
 // ----- clients
 
 #[test]
-fn a_command_that_is_asked_for_again_is_done_once_and_answered_again() {
+fn a_retried_command_is_applied_once_and_answered_again() {
     let mut play = three();
     play.lead(1);
     play.ask(1, "x=1");
@@ -66,19 +66,19 @@ fn a_command_that_is_asked_for_again_is_done_once_and_answered_again() {
     play.settle();
     play.fire(1, Timer::Retry);
     play.settle();
-    assert_eq!(play.holds(1, "x").as_deref(), Some("2"), "it was not set back");
+    assert_eq!(play.holds(1, "x").as_deref(), Some("2"), "the retry must not overwrite x");
     assert_eq!(play.server(1).commit(), 2);
-    let client = play.world.place(client(1)).and_then(|place| place.running.as_ref()).expect("it runs");
-    assert_eq!(client.node.client().expect("a client").waits_for(), None, "it has its answer");
+    let client = play.world.place(client(1)).and_then(|place| place.running.as_ref()).expect("the node is running");
+    assert_eq!(client.node.client().expect("a client").waits_for(), None, "the client has its answer");
 }
 
 #[test]
-fn a_client_without_an_answer_asks_the_next_server_and_in_the_end_all() {
+fn a_client_retries_each_server_in_turn() {
     let mut play = three();
     play.ask(1, "x=1");
     let mut asked = Vec::new();
     for _ in 0..4 {
-        let envelope = play.under_way(|envelope| matches!(envelope.message, Message::Request { .. })).expect("it asks");
+        let envelope = play.under_way(|envelope| matches!(envelope.message, Message::Request { .. })).expect("a request is in flight");
         asked.push(envelope.to);
         play.take(Action::Drop(envelope));
         play.fire(1, Timer::Retry);
@@ -86,10 +86,10 @@ fn a_client_without_an_answer_asks_the_next_server_and_in_the_end_all() {
     assert_eq!(asked, [node(1), node(2), node(3), node(1)]);
 }
 
-/// The old leader proposed a command in slot 1, where one server heard of it; the client asks the next leader, which does not know, and it is chosen in
-/// slot 0; the one after that knows both. It is in the log twice, and done once.
+/// n1 proposes a command in slot 1, and only n2 receives it. The client retries with the next leader, n3, which gets it
+/// chosen in slot 0. When n2 leads, it recovers both slots.
 #[test]
-fn a_command_that_is_chosen_twice_is_done_once() {
+fn a_command_chosen_twice_is_applied_once() {
     let mut play = Play::new(Config::majorities(5, 2));
     play.lead(1);
     play.ask(2, "y=1");
@@ -108,22 +108,22 @@ fn a_command_that_is_chosen_twice_is_done_once() {
     assert_eq!(play.log(3), ["x=1 #c1.1"]);
     play.crash(3);
     play.restart(2);
-    // Its first ballot is below that of n3.
+    // n2's first ballot is lower than n3's, so it needs a second election.
     play.fire(2, Timer::Election);
     play.settle();
     play.lead(2);
     assert_eq!(play.log(2), ["x=1 #c1.1", "x=1 #c1.1"]);
-    let answered = play.server(2).applied().answered(client(1)).expect("it was done");
-    assert_eq!(answered.answer, None, "nothing was there before it: had it been done twice, there would have been");
+    let answered = play.server(2).applied().answered(client(1)).expect("the command was applied");
+    assert_eq!(answered.answer, None, "a second execution would return a previous value");
 }
 
 #[test]
-fn a_follower_passes_a_command_on_to_the_leader_it_believes_in() {
+fn a_follower_forwards_requests_to_its_leader() {
     let mut play = three();
     play.lead(1);
-    // n5 begins with n2.
+    // c2 contacts n2 first.
     play.ask(2, "x=1");
-    let request = play.under_way(|envelope| envelope.to == node(2)).expect("it asks n2");
+    let request = play.under_way(|envelope| envelope.to == node(2)).expect("a request to n2");
     let outcome = play.take(Action::Deliver(request));
     let passed_on = |effect: &Effect<Node>| matches!(effect, Effect::Send { to, message: Message::Request { forwarded: true, .. } } if *to == node(1));
     assert!(outcome.performed.iter().any(|performed| passed_on(&performed.effect)));
@@ -131,9 +131,9 @@ fn a_follower_passes_a_command_on_to_the_leader_it_believes_in() {
     assert_eq!(play.holds(1, "x").as_deref(), Some("1"));
 }
 
-/// What two servers that take each other for the leader pass on does not go on for ever.
+/// Otherwise two servers that each consider the other the leader would forward a request forever.
 #[test]
-fn a_command_is_passed_on_once() {
+fn a_request_is_forwarded_only_once() {
     let mut play = three();
     play.lead(1);
     play.crash(1);
@@ -157,14 +157,14 @@ fn a_server_that_missed_slots_fetches_them() {
     play.fire(1, Timer::Heartbeat);
     let mut lossy = play.clone();
     lossy.settle_without(|envelope| matches!(envelope.message, Message::Accept { slot: 32.., .. }));
-    assert_eq!(lossy.server(3).commit(), 32, "so many at a time");
+    assert_eq!(lossy.server(3).commit(), 32, "one batch");
     play.settle();
-    assert_eq!(play.server(3).commit(), 50, "and once it has them it asks for more");
+    assert_eq!(play.server(3).commit(), 50, "n3 fetches the next batch");
     assert_eq!(play.server(3).applied(), play.server(1).applied());
 }
 
 #[test]
-fn a_server_that_missed_what_is_in_no_log_any_more_gets_a_snapshot() {
+fn a_server_that_missed_compacted_slots_gets_a_snapshot() {
     let mut play = Play::new(Config { snapshot_every: Some(10), ..Config::majorities(3, 1) });
     play.lead(1);
     for number in 0..25 {
@@ -178,7 +178,7 @@ fn a_server_that_missed_what_is_in_no_log_any_more_gets_a_snapshot() {
     play.fire(1, Timer::Heartbeat);
     play.settle();
     assert_eq!((play.server(3).commit(), play.server(3).applied()), (25, play.server(1).applied()));
-    // And it can lead with that.
+    // The restored server can become leader.
     play.crash(1);
     play.lead(3);
     play.ask(1, "after=1");
@@ -187,9 +187,9 @@ fn a_server_that_missed_what_is_in_no_log_any_more_gets_a_snapshot() {
     assert_eq!(play.holds(3, "after").as_deref(), Some("1"));
 }
 
-/// A candidate whose log is behind the snapshots of all who promise: they send them along.
+/// Promises include a snapshot when the candidate's log ends before it.
 #[test]
-fn a_candidate_that_knows_less_than_those_who_promise_leads_from_their_snapshot() {
+fn a_lagging_candidate_gets_a_snapshot_with_its_promises() {
     let mut play = Play::new(Config { snapshot_every: Some(4), ..Config::majorities(3, 1) });
     play.lead(1);
     for number in 0..6 {
@@ -204,7 +204,7 @@ fn a_candidate_that_knows_less_than_those_who_promise_leads_from_their_snapshot(
 }
 
 #[test]
-fn a_server_that_restarts_has_its_votes_and_learns_again_what_was_chosen() {
+fn a_restarted_server_keeps_its_votes_and_relearns_commits() {
     let mut play = Play::new(Config { snapshot_every: Some(2), ..Config::majorities(3, 1) });
     play.lead(1);
     for number in 0..3 {
@@ -215,15 +215,15 @@ fn a_server_that_restarts_has_its_votes_and_learns_again_what_was_chosen() {
     play.settle();
     play.crash(2);
     play.restart(2);
-    assert_eq!((play.server(2).commit(), play.server(2).disk().end()), (2, 3), "what is in its snapshot");
+    assert_eq!((play.server(2).commit(), play.server(2).disk().end()), (2, 3), "only the snapshot is known to be chosen");
     play.fire(1, Timer::Heartbeat);
     play.settle();
     assert_eq!(play.server(2).applied(), play.server(1).applied());
 }
 
-/// A ballot that was begun is on the disk before anybody hears of it.
+/// A server stores a new ballot before it sends the prepares.
 #[test]
-fn no_ballot_is_begun_twice_over_a_restart() {
+fn a_ballot_is_not_reused_after_a_restart() {
     let mut play = three();
     play.lead(1);
     let before = play.server(1).leader();
@@ -235,7 +235,7 @@ fn no_ballot_is_begun_twice_over_a_restart() {
 }
 
 #[test]
-fn two_entries_have_one_value_in_the_ledger_only_if_they_are_the_same() {
+fn different_entries_have_different_ledger_values() {
     let command = |number: u8, sequence, operation: &str| {
         Entry::Command(Command::new(client(number), sequence, value(operation)))
     };
@@ -256,8 +256,8 @@ fn two_entries_have_one_value_in_the_ledger_only_if_they_are_the_same() {
 
 // ----- a mistake
 
-/// n1 and n2 vote for x in 1.n1, and n3 alone for y in 2.n3; n1 leads again and proposes y, for which n4 votes; then the vote of n2 for x comes.
-/// That is the third for the slot, and of those for y in the ballot there are two: of five, too few.
+/// n1 and n2 vote for x in 1.n1, and only n3 votes for y in 2.n3. n1 leads again and proposes y, and n4 votes for it.
+/// Then n2's old vote for x arrives. It is the third vote for the slot, but only two of five voted in this ballot.
 fn a_late_vote_of_another_ballot(variants: Variants) -> Play {
     let config = Config { variants, ..Config::majorities(5, 2) };
     let mut play = Play::unjudged(config);
@@ -284,12 +284,12 @@ fn a_late_vote_of_another_ballot(variants: Variants) -> Play {
 }
 
 #[test]
-fn votes_of_different_ballots_choose_nothing_together() {
+fn votes_of_different_ballots_do_not_form_a_quorum() {
     let play = a_late_vote_of_another_ballot(Variants::default());
     play.check();
     assert_eq!(play.server(1).commit(), 0);
     let mistaken = a_late_vote_of_another_ballot(Variants::default().with(Variant::VotesAcrossBallots));
-    assert_eq!(mistaken.server(1).commit(), 1, "it takes y for chosen");
+    assert_eq!(mistaken.server(1).commit(), 1, "n1 considers y chosen");
     let (config, ledger) = (mistaken.world.config(), mistaken.world.ledger());
     let breach = Property::LearnedChosen.judge(ledger, config.quorums, config.servers);
     assert!(matches!(breach, Some(Breach::NotChosen { .. })), "{breach:?}");

@@ -1,4 +1,4 @@
-//! Multi-Paxos, searched: every schedule within what is allowed.
+//! Model-checks Multi-Paxos.
 
 use crate::common::log;
 use crate::common::long::is_long;
@@ -14,14 +14,14 @@ fn cluster(config: Config, operations: &[(u8, &str)], allowance: Allowance) -> C
     cluster_from(Play::unjudged(config), operations, allowance)
 }
 
-/// From what was played by hand.
+/// Builds a model that starts from a manually prepared state.
 fn cluster_from(start: Play, operations: &[(u8, &str)], allowance: Allowance) -> Cluster<Node> {
     let quorums = start.world.config().quorums;
     let request = |(number, operation): &(u8, &str)| (client(*number), value(operation));
     Cluster::new(start.world, operations.iter().map(request).collect(), quorums, allowance)
 }
 
-/// What a search within so many steps comes to, and how many states it saw.
+/// Searches up to `max_depth` steps. Returns the verdict and the number of distinct states.
 fn run(model: Cluster<Node>, max_depth: u32) -> (Verdict<<Cluster<Node> as Model>::Step>, u64) {
     let mut search = Search::new(model, Bounds { max_depth, ..Bounds::default() });
     (search.run().clone(), search.covered().distinct)
@@ -29,7 +29,7 @@ fn run(model: Cluster<Node>, max_depth: u32) -> (Verdict<<Cluster<Node> as Model
 
 const ONE_BALLOT: Allowance = Allowance { ballots: 1, crashes: 0, wipes: 0, breaks: 0 };
 
-/// Every state was seen, so many of them, and every property holds in each, that of steps as well.
+/// Asserts that an exhaustive search visits `distinct` states and violates no state or step property.
 #[track_caller]
 fn holds(config: Config, operations: &[(u8, &str)], allowance: Allowance, distinct: u64) {
     let (verdict, seen) = run(cluster(config, operations, allowance), u32::MAX);
@@ -43,7 +43,7 @@ fn two_servers_that_may_both_lead() {
     holds(Config::majorities(2, 1), &[(1, "x=1"), (1, "x=2")], ONE_BALLOT, 200_598);
 }
 
-/// What is only searched with `PAXOS_LONG`: a minute, and some gigabytes.
+/// Runs only with `PAXOS_LONG=1`, because it needs a minute and several gigabytes.
 #[test]
 fn two_servers_and_two_ballots() {
     if is_long() {
@@ -51,38 +51,37 @@ fn two_servers_and_two_ballots() {
     }
 }
 
-/// A command asks for a server that there is not: in no schedule does anybody ask that one for anything.
+/// A command adds a nonexistent server. No schedule may send a message to that server.
 #[test]
-fn who_is_no_server_is_never_asked() {
+fn a_nonexistent_server_is_never_contacted() {
     let config = Config { alpha: Some(1), members: 2, ..Config::majorities(2, 1) };
     let (verdict, _) = run(cluster(config, &[(1, "+n3"), (1, "x=1")], ONE_BALLOT), u32::MAX);
     assert!(matches!(verdict, Verdict::Holds), "{verdict:?}");
 }
 
-/// A snapshot after every command.
 #[test]
-fn two_servers_whose_logs_are_always_short() {
+fn two_servers_with_a_snapshot_after_every_command() {
     let config = Config { snapshot_every: Some(1), ..Config::majorities(2, 1) };
     holds(config, &[(1, "x=1"), (1, "x=2")], ONE_BALLOT, 280_278);
 }
 
-/// Nobody asks for anything: all that three candidates may do to each other.
+/// Covers all interleavings of three candidates, without client requests.
 #[test]
 fn three_servers_that_may_all_lead() {
     holds(Config::majorities(3, 1), &[], ONE_BALLOT, 384_271);
 }
 
-/// With a command there are more than 60 million states.
+/// The full search would have more than 60 million states.
 #[test]
-fn three_servers_and_a_command_as_far_as_it_goes() {
+fn three_servers_and_a_command_up_to_depth_12() {
     let (verdict, seen) = run(cluster(Config::majorities(3, 1), &[(1, "x=1")], ONE_BALLOT), 12);
     assert!(matches!(verdict, Verdict::HoldsWithin(Bound::Depth(12))));
     assert!(seen > 300_000, "only {seen}");
 }
 
-/// One vote is enough, and two promises are: two leaders choose two commands for one slot.
+/// With quorums of two promises and one vote, two leaders choose different commands for one slot.
 #[test]
-fn quorums_that_do_not_meet_are_found() {
+fn disjoint_quorums_are_found() {
     let config = Config { quorums: Quorums { phase1: 2, phase2: 1 }, ..Config::majorities(3, 1) };
     let model = cluster(config, &[(1, "x=1"), (1, "x=2")], ONE_BALLOT);
     let mut search = Search::new(model.asked(vec![Question::Holds(Property::Agreement)]), Bounds::default());
@@ -90,7 +89,7 @@ fn quorums_that_do_not_meet_are_found() {
     assert_eq!(script.len(), 12);
 }
 
-/// A start, what clients may ask from there, and what else may happen.
+/// The starting state, client requests and allowance of a search.
 struct Trial {
     config: Config,
     start: fn(Config) -> Play,
@@ -98,10 +97,11 @@ struct Trial {
     allowance: Allowance,
 }
 
-/// A mistake is found within so many states.
+/// Each mistake must be found within this many states.
 const MOST_STATES: u64 = 2_500_000;
 
-/// With the mistake the property is broken after so many steps and no fewer; without it, it holds within as many.
+/// Asserts that the mistake's shortest counterexample has `steps` steps, and that the correct protocol has none up to
+/// that depth.
 #[track_caller]
 fn found(variant: Variant, question: &Question, trial: &Trial, steps: usize) {
     let run = |config: Config, max_depth: u32| {
@@ -118,19 +118,18 @@ fn found(variant: Variant, question: &Question, trial: &Trial, steps: usize) {
     assert!(matches!(verdict, Verdict::Holds | Verdict::HoldsWithin(Bound::Depth(_))), "{verdict:?}");
 }
 
-/// Nothing has happened.
 fn fresh(config: Config) -> Play {
     Play::unjudged(config)
 }
 
-/// n1 leads, and all know.
+/// n1 leads n2 and n3.
 fn led(config: Config) -> Play {
     let mut play = Play::unjudged(config);
     play.elect(1, &[2, 3]);
     play
 }
 
-/// n1 has proposed x, and n2 has voted for it, which nobody knows; n1 is down.
+/// n1 proposed x and crashed before it received n2's vote.
 fn chosen_unknown(config: Config) -> Play {
     let mut play = led(config);
     play.ask(1, "x=1");
@@ -140,7 +139,7 @@ fn chosen_unknown(config: Config) -> Play {
     play
 }
 
-/// A leader that does not look at what was reported proposes in an open slot what it likes.
+/// The new leader ignores the reported votes and proposes another command in the open slot.
 #[test]
 fn a_leader_that_ignores_reports_is_found() {
     let question = Question::Holds(Property::VotesSafe);
@@ -159,15 +158,15 @@ fn a_leader_that_ignores_reports_is_found() {
     }
 }
 
-/// What a client asks for again gets another slot, and is done again there.
+/// A retried command gets a second slot and is applied again.
 #[test]
-fn a_command_done_twice_is_found() {
+fn a_command_applied_twice_is_found() {
     let trial =
         Trial { config: Config::majorities(3, 1), start: led, operations: &[(1, "x=1")], allowance: ONE_BALLOT };
     found(Variant::ApplyTwice, &Question::Holds(Property::Order(PrimaryOrder::DoneOnce)), &trial, 7);
 }
 
-/// n1 has led and proposed in slots 0 and 1; only what stands in 1 came to anybody: to n2. n1 is down.
+/// n1 proposed in slots 0 and 1 and crashed. Only the accept for slot 1 arrived, at n2.
 fn gap_left(config: Config) -> Play {
     let mut play = led(config);
     play.ask(1, "x=1");
@@ -180,14 +179,15 @@ fn gap_left(config: Config) -> Play {
     play
 }
 
-/// n2 leads without n1, and passes over slot 0.
+/// n2 becomes leader without n1 and skips slot 0.
 #[test]
-fn a_gap_that_is_passed_over_is_found() {
+fn a_skipped_gap_is_found() {
     let trial = Trial { config: Config::majorities(3, 2), start: gap_left, operations: &[], allowance: ONE_BALLOT };
     found(Variant::SkipGap, &Question::Holds(Property::NothingSkipped), &trial, 5);
 }
 
-/// n1 proposed x in 1.n1, for which n2 voted; it crashed, leads again, and proposes x in 2.n1: for that n3 votes. In neither ballot have three of the four voted.
+/// n1 proposed x in 1.n1, n2 voted for it, and n1 restarted. From here n1 can propose x in 2.n1 and get n3's vote. That
+/// makes three voters of four, but no quorum in either ballot.
 fn voted_in_two_ballots(config: Config) -> Play {
     let mut play = led(config);
     play.ask(1, "x=1");
@@ -205,7 +205,7 @@ fn votes_of_different_ballots_counted_together_are_found() {
     found(Variant::VotesAcrossBallots, &Question::Holds(Property::LearnedChosen), &trial, 8);
 }
 
-/// From where nothing has happened yet. What was promised or voted, and forgotten in a crash, is missed by the first vote that should not have been cast.
+/// A promise or vote that a crash erased shows up as the first illegal vote after it.
 #[test]
 fn mistakes_are_found_from_the_start() {
     let once: &[(u8, &str)] = &[(1, "x=1")];
@@ -215,7 +215,7 @@ fn mistakes_are_found_from_the_start() {
     let (skipped, learned) = (Question::Holds(Property::NothingSkipped), Question::Holds(Property::LearnedChosen));
     let two_ballots = Allowance { ballots: 2, ..ONE_BALLOT };
     let three = || Config::majorities(3, 1);
-    // With one promise enough there is less to do before something goes wrong.
+    // A phase 1 quorum of one shortens the counterexamples.
     let quorums = |servers: u8, phase1: u8, phase2: u8| Config {
         quorums: Quorums { phase1, phase2 },
         ..Config::majorities(servers, 2)
@@ -238,7 +238,7 @@ fn leasing(servers: u8, clients: u8) -> Config {
     Config { lease: true, ..Config::majorities(servers, clients) }
 }
 
-/// n1 leads, and holds a lease that n2 has granted; c2 has asked n2 for something.
+/// n1 leads and holds a lease from n2. c2's write is on its way to n2.
 fn leased(config: Config) -> Play {
     let mut play = Play::unjudged(config);
     play.elect(1, &[2]);
@@ -249,14 +249,14 @@ fn leased(config: Config) -> Play {
 
 const READ: &[(u8, &str)] = &[(1, "x?")];
 
-/// n2 promises n3 something while n1 counts on its lease: n1 answers from what it knows, and a client was told more.
+/// n2 promises n3's ballot while n1 still relies on its lease, so n1 serves a stale read.
 #[test]
 fn a_lease_that_lasts_too_long_is_found() {
     let trial = Trial { config: leasing(3, 2), start: leased, operations: READ, allowance: ONE_BALLOT };
     found(Variant::LongLease, &Question::Holds(Property::FreshReads), &trial, 10);
 }
 
-/// With clocks that drift, and a lease without a margin for that, the grant of n2 may run out first; with the margin it never does.
+/// With clock drift, n2's grant can expire before n1's lease. The margin prevents that.
 #[test]
 fn a_lease_without_a_margin_is_broken_by_clocks_that_drift() {
     let drifting = Config { drift: true, ..leasing(3, 2) };
@@ -272,15 +272,15 @@ fn a_lease_without_a_margin_is_broken_by_clocks_that_drift() {
     assert!(matches!(verdict, Verdict::HoldsWithin(Bound::Depth(_))), "{verdict:?}");
 }
 
-/// A leader with a lease and one that comes after it, to the end.
+/// Exhaustively searches a leader change with leases.
 #[test]
 fn two_servers_with_leases() {
     holds(leasing(2, 1), &[(1, "x?")], ONE_BALLOT, 104_123);
 }
 
-// ----- who votes changes
+// ----- membership changes
 
-/// n1 leads three voters, promised by n2; it has been asked to add n4, from the next slot on, and for something that may come next.
+/// n1 leads three voters with n2's promise. It has received a request to add n4 from the next slot on, then a write.
 fn about_to_change(config: Config) -> Play {
     let mut play = Play::unjudged(config);
     play.elect(1, &[2]);
@@ -292,7 +292,8 @@ fn about_to_change(config: Config) -> Play {
     play
 }
 
-/// A leader that proposes in slot 1 before slot 0 says who votes there: two of three are enough for it, and it takes three of four.
+/// The leader proposes in slot 1 before slot 0 has fixed the voters. It accepts two votes of three, but needs three of
+/// four.
 #[test]
 fn a_window_wider_than_alpha_is_found() {
     let config = Config { alpha: Some(1), members: 3, ..Config::majorities(4, 2) };
@@ -300,9 +301,9 @@ fn a_window_wider_than_alpha_is_found() {
     found(Variant::WideWindow, &Question::Holds(Property::LearnedChosen), &trial, 4);
 }
 
-/// One of two voters is removed, to the end.
+/// Exhaustively searches the removal of one of two voters.
 #[test]
-fn two_servers_of_which_one_votes_no_more() {
+fn two_servers_with_one_removed() {
     let config = Config { alpha: Some(1), members: 2, ..Config::majorities(2, 1) };
     holds(config, &[(1, "-n2"), (1, "x=1")], ONE_BALLOT, 576_316);
 }

@@ -1,4 +1,4 @@
-//! Leases of Multi-Paxos, driven by hand and in virtual time. `PAXOS_LONG=1` plays fifty times as many seeds.
+//! Tests Multi-Paxos leases, manually and in virtual time. `PAXOS_LONG=1` plays 50 times as many seeds.
 
 use crate::common::log;
 use crate::common::long::usual_or_long;
@@ -16,11 +16,11 @@ fn leasing(servers: u8, clients: u8) -> Config {
 }
 
 fn has(outcome: &Outcome<Node>, wanted: impl Fn(&Reason) -> bool) -> bool {
-    let is_it = |effect: &Effect<Node>| matches!(effect, Effect::Explain(reason) if wanted(reason));
-    outcome.performed.iter().any(|performed| is_it(&performed.effect))
+    let is_match = |effect: &Effect<Node>| matches!(effect, Effect::Explain(reason) if wanted(reason));
+    outcome.performed.iter().any(|performed| is_match(&performed.effect))
 }
 
-/// n1 leads; it has done x=1, and holds a lease that all have granted.
+/// n1 leads, has applied x=1, and holds a lease from all servers.
 fn leased() -> Play {
     let mut play = Play::new(leasing(3, 2));
     play.lead(1);
@@ -33,17 +33,17 @@ fn leased() -> Play {
 fn request_arrives(play: &mut Play, from: NodeId) -> Outcome<Node> {
     let is_request =
         |envelope: &Envelope<_>| envelope.from == from && matches!(envelope.message, Message::Request { .. });
-    let request = play.under_way(is_request).expect("it asks");
+    let request = play.under_way(is_request).expect("a request is in flight");
     play.take(Action::Deliver(request))
 }
 
 fn timers(play: &Play, number: u8) -> Vec<Timer> {
     let running = play.world.place(node(number)).and_then(|place| place.running.as_ref());
-    running.expect("it runs").timers.iter().copied().collect()
+    running.expect("the node is running").timers.iter().copied().collect()
 }
 
 #[test]
-fn with_a_lease_what_only_reads_is_answered_without_a_slot() {
+fn with_a_lease_reads_need_no_slot() {
     let mut play = leased();
     play.ask(1, "x?");
     let outcome = request_arrives(&mut play, client(1));
@@ -52,8 +52,8 @@ fn with_a_lease_what_only_reads_is_answered_without_a_slot() {
         _ => None,
     };
     assert_eq!(outcome.performed.iter().find_map(|performed| answer(&performed.effect)), Some(value("1")));
-    assert_eq!((play.server(1).commit(), play.server(1).disk().end()), (1, 1), "no slot for it");
-    // What writes gets one all the same.
+    assert_eq!((play.server(1).commit(), play.server(1).disk().end()), (1, 1), "the read takes no slot");
+    // A write still takes a slot.
     play.settle();
     play.ask(1, "x=2");
     play.settle();
@@ -74,31 +74,31 @@ fn without_a_lease_reads_go_through_the_log() {
     assert_eq!(over.server(1).commit(), 2);
 }
 
-/// Two rounds may be under way: the next is asked for before the one that counts is over.
+/// Two lease rounds can overlap, so each has its own timer.
 #[test]
-fn a_lease_is_asked_for_again_before_it_is_over() {
+fn a_lease_is_renewed_before_it_expires() {
     let mut play = leased();
     assert!(timers(&play, 1).contains(&Timer::OddLease));
     play.fire(1, Timer::Heartbeat);
     assert!([Timer::OddLease, Timer::EvenLease].iter().all(|timer| timers(&play, 1).contains(timer)));
-    let Role::Leader(leader) = play.server(1).role() else { panic!("it leads") };
+    let Role::Leader(leader) = play.server(1).role() else { panic!("expected a leader") };
     assert_eq!((leader.lease.asked, leader.lease.held), (2, Some(1)));
     play.settle();
-    let Role::Leader(leader) = play.server(1).role() else { panic!("it leads") };
+    let Role::Leader(leader) = play.server(1).role() else { panic!("expected a leader") };
     assert_eq!(leader.lease.held, Some(2));
-    assert!(!timers(&play, 1).contains(&Timer::OddLease), "what was granted later lasts longer");
-    // A round that nobody grants is over in its time, and it asks for the next.
+    assert!(!timers(&play, 1).contains(&Timer::OddLease), "the new round replaces the old one");
+    // If the grants for the next round are lost, both rounds expire and the leader has no lease.
     play.fire(1, Timer::Heartbeat);
     play.settle_without(|envelope| matches!(envelope.message, Message::Granted { .. }));
     play.fire(1, Timer::EvenLease);
     play.fire(1, Timer::OddLease);
-    let Role::Leader(leader) = play.server(1).role() else { panic!("it leads") };
+    let Role::Leader(leader) = play.server(1).role() else { panic!("expected a leader") };
     assert_eq!((leader.lease.asked, leader.lease.held), (3, None));
 }
 
-/// A grant that comes when the round is over counts for nothing: the one who granted it may be free again.
+/// Once the round has expired, the granting server may already be free to promise another ballot.
 #[test]
-fn a_late_grant_is_no_lease() {
+fn a_late_grant_is_ignored() {
     let mut play = Play::new(leasing(3, 1));
     play.fire(1, Timer::Election);
     play.settle_without(|envelope| matches!(envelope.message, Message::Granted { .. }) && envelope.from == node(3));
@@ -120,10 +120,10 @@ fn a_late_grant_is_no_lease() {
 }
 
 #[test]
-fn who_has_granted_a_lease_promises_nobody_else_until_its_timer_has_run_out() {
+fn a_grant_blocks_promises_to_other_servers_until_it_expires() {
     let mut play = leased();
     play.crash(1);
-    // It does not begin a ballot itself either.
+    // A server that granted a lease does not start a ballot either.
     let outcome = play.take(Action::Fire(node(3), Timer::Election));
     assert!(has(&outcome, |reason| matches!(reason, Reason::WaitsForGrant)));
     play.fire(3, Timer::Grant);
@@ -136,9 +136,9 @@ fn who_has_granted_a_lease_promises_nobody_else_until_its_timer_has_run_out() {
     assert!(matches!(play.server(3).role(), Role::Leader(_)));
 }
 
-/// It counts itself among those who granted its lease.
+/// The leader's own grant is part of the quorum for its lease.
 #[test]
-fn a_leader_that_holds_a_lease_promises_nobody_else_either() {
+fn a_lease_holder_does_not_promise_other_ballots() {
     let mut play = leased();
     play.fire(3, Timer::Grant);
     play.fire(3, Timer::Election);
@@ -153,18 +153,18 @@ fn a_leader_that_holds_a_lease_promises_nobody_else_either() {
     assert!(!matches!(play.server(1).role(), Role::Leader(_)), "without a lease it is free to promise");
 }
 
-/// n3 hears nobody, and asks for promises again and again.
+/// n3 receives no messages, so it keeps starting new ballots.
 #[test]
-fn with_a_lease_a_server_that_hears_nobody_deposes_no_leader() {
+fn a_server_that_receives_nothing_cannot_depose_a_lease_holder() {
     log::goes_as_expected(
         "paxos 1\nprotocol multipaxos\nnodes 3\nseed 1\nclients 1\nload 1000\nlease\n\nat 10 fire n1\nat 100 cut n1->n3\ncut n2->n3\n\
          at 20000 expect n1 leads 1.n1\nexpect n3 leads nothing\n",
     );
 }
 
-/// What it had granted was in its memory only.
+/// Grants are not stored on disk.
 #[test]
-fn who_restarts_waits_as_if_it_had_granted_a_lease() {
+fn a_restarted_server_waits_as_if_it_had_granted_a_lease() {
     let mut play = leased();
     [2, 3].iter().for_each(|number| play.crash(*number));
     [2, 3].iter().for_each(|number| play.restart(*number));
@@ -174,40 +174,41 @@ fn who_restarts_waits_as_if_it_had_granted_a_lease() {
     play.fire(3, Timer::Election);
     play.settle();
     assert!(matches!(play.server(3).role(), Role::Candidate(_)), "n2 waits");
-    // Who has never heard of anything has granted nothing.
+    // A server with an empty disk cannot have granted a lease.
     let mut fresh = Play::new(leasing(3, 1));
     fresh.crash(2);
     fresh.restart(2);
     assert!(!timers(&fresh, 2).contains(&Timer::Grant));
 }
 
-/// A new leader knows of what was chosen before only what was reported: it has to be done first.
+/// Until it applies the entries reported in phase 1, a new leader's state may lack chosen commands.
 #[test]
-fn a_new_leader_reads_nothing_until_what_was_reported_is_done() {
+fn a_new_leader_applies_reported_entries_before_reading_locally() {
     let mut play = Play::new(leasing(3, 2));
     play.lead(1);
     play.ask(1, "x=1");
     play.settle_without(|envelope| matches!(envelope.message, Message::Accept { .. }) && envelope.to == node(3));
     play.crash(1);
     [2, 3].iter().for_each(|number| play.fire(*number, Timer::Grant));
-    // n3 leads and holds a lease; its votes are still under way.
+    // n3 becomes leader and gets a lease while its accepts are still in flight.
     play.fire(3, Timer::Election);
     let is_accept = |envelope: &Envelope<Message<_>>| matches!(envelope.message, Message::Accept { .. });
     while let Some(envelope) = play.under_way(|envelope| !is_accept(envelope)) {
         let down = envelope.to == node(1);
         play.take(if down { Action::Drop(envelope) } else { Action::Deliver(envelope) });
     }
-    let Role::Leader(leader) = play.server(3).role() else { panic!("it leads") };
+    let Role::Leader(leader) = play.server(3).role() else { panic!("expected a leader") };
     assert!(leader.lease.held.is_some() && leader.reported_end == 1);
     play.ask(2, "x?");
     request_arrives(&mut play, client(2));
     let outcome = request_arrives(&mut play, node(2));
-    assert!(has(&outcome, |reason| matches!(reason, Reason::Queued { .. })), "it gets a slot");
+    assert!(has(&outcome, |reason| matches!(reason, Reason::Queued { .. })), "the read takes a slot");
     play.settle();
     assert_eq!(play.server(3).commit(), 2);
 }
 
-/// The clocks of a search: that of a grant runs out after the leader's, and only then; unless clocks drift and the lease has no margin for that.
+/// A search has no clocks. It enables a grant's timer only after the leader's lease has expired, unless clocks drift
+/// and the lease has no margin.
 #[test]
 fn a_grant_outlasts_the_lease() {
     let fires = |play: &Play, number: u8| {
@@ -221,19 +222,19 @@ fn a_grant_outlasts_the_lease() {
     assert!(fires(&play, 2));
     let mut next = leased();
     next.fire(1, Timer::Heartbeat);
-    assert!(!fires(&next, 2), "the first round counts still");
+    assert!(!fires(&next, 2), "the first round is still valid");
     next.pass(1, 3, Kind::Heartbeat);
     next.pass(3, 1, Kind::Granted);
-    assert!(fires(&next, 2) && !fires(&next, 3), "n2 was not heard in the second");
+    assert!(fires(&next, 2) && !fires(&next, 3), "n2 did not grant the second round");
     let mut crashed = leased();
     crashed.crash(2);
     crashed.restart(2);
-    assert!(!fires(&crashed, 2), "it does not know which round");
+    assert!(!fires(&crashed, 2), "n2 forgot which round it granted");
     crashed.fire(1, Timer::Heartbeat);
-    assert!(!fires(&crashed, 2), "nor does anybody know yet who grants the next");
+    assert!(!fires(&crashed, 2), "the next round has no quorum yet");
     crashed.pass(1, 3, Kind::Heartbeat);
     crashed.pass(3, 1, Kind::Granted);
-    assert!(fires(&crashed, 2), "on the next n1 counts without it");
+    assert!(fires(&crashed, 2), "the next round does not rely on n2");
     for (mistakes, runs_out) in [(Variants::default(), false), (Variants::default().with(Variant::NoLeaseMargin), true)]
     {
         let mut drifting = Play::new(Config { drift: true, variants: mistakes, ..leasing(3, 1) });
@@ -246,7 +247,7 @@ fn a_grant_outlasts_the_lease() {
 
 const TIMEOUT_TICKS: u32 = 200;
 
-/// Those that write: each begins with another server.
+/// The number of writing clients. Their first requests are spread over all servers.
 const WRITERS: u8 = 19;
 
 fn setup(seed: u64, drift_percent: u16) -> Setup {
@@ -275,7 +276,8 @@ fn leader(state: &Simulation<Node>) -> Option<NodeId> {
     NodeId::all(3).find(|id| server(*id).is_some_and(|server| matches!(server.role(), Role::Leader(_))))
 }
 
-/// A leader is cut off with c1, which reads from it again and again; the others write to whoever comes to lead behind its back. What is broken in the end.
+/// Isolates the leader together with c1, which keeps reading, while the other clients write through a new leader.
+/// Returns the first violated property.
 fn cut_off(config: &Config, seed: u64, drift_percent: u16) -> Option<Property> {
     const CUT: u64 = 1_500;
     let mut state = Simulation::<Node>::new(config.clone(), Arc::new(setup(seed, drift_percent)));
@@ -283,7 +285,7 @@ fn cut_off(config: &Config, seed: u64, drift_percent: u16) -> Option<Property> {
     let ask = |tick: u64, number: u8, operation: &str| {
         at(tick, Command::Propose { node: client(number), value: value(operation), crash_after: None })
     };
-    // (Left to themselves, the one whose clock is fast would come to lead: and its lease is soon over.)
+    // Force n1 to lead. Otherwise the server with the fastest clock wins, and its lease expires safely early.
     let mut script = vec![at(1, Command::Fire { node: node(1), crash_after: None }), ask(1_000, 1, "x=0")];
     played(&mut state, &script, CUT - 1);
     let leader = leader(&state).expect("somebody leads by now");
@@ -303,7 +305,7 @@ fn seeds() -> u64 {
     usual_or_long(200, 10_000)
 }
 
-/// How many of so many seeds read what is stale; nothing else is ever broken.
+/// Returns the number of seeds with a stale read. Asserts that no other property is violated.
 fn stale(config: &Config, drift_percent: u16) -> usize {
     let found: Vec<_> = (0..seeds()).filter_map(|seed| cut_off(config, seed, drift_percent)).collect();
     assert!(found.iter().all(|property| *property == Property::FreshReads), "{found:?}");
@@ -311,7 +313,7 @@ fn stale(config: &Config, drift_percent: u16) -> usize {
 }
 
 #[test]
-fn a_leader_that_is_cut_off_reads_nothing_stale_however_clocks_drift_unless_it_counts_too_long() {
+fn an_isolated_leader_serves_stale_reads_only_with_a_lease_mistake() {
     let config = leasing(3, 1 + WRITERS);
     let with = |mistake| Config { variants: config.variants.with(mistake), ..config.clone() };
     assert_eq!([0, 1, 5, 40].map(|drift| stale(&config, drift)), [0; 4]);
@@ -325,7 +327,7 @@ fn a_leader_that_is_cut_off_reads_nothing_stale_however_clocks_drift_unless_it_c
     assert!(unguarded[2] > unguarded[1] && long > 0);
 }
 
-/// A lease in a scenario: three servers, and a read that takes no slot.
+/// The read takes a slot only if the `lease` setting is removed.
 #[test]
 fn a_scenario_with_a_lease_is_played() {
     let text = "paxos 1\nprotocol multipaxos\nnodes 3\nseed 1\nlease\n\nat 10 fire n1\nrun 100\npropose c1 \"x=1\"\nrun 100\n\
@@ -334,16 +336,16 @@ fn a_scenario_with_a_lease_is_played() {
     log::goes_as_expected(&text.replace("lease\n", "").replace("n1 applied 1", "n1 applied 2"));
 }
 
-/// n1 reaches n2 alone. It gets no lease any more, and does not bind n2 by asking again and again: with n2's promise n3 or n4 comes to lead.
+/// n1 can reach only n2. It must stop renewing n2's grant, so that n3 or n4 can win with n2's promise.
 #[test]
-fn a_leader_without_a_quorum_keeps_nobody_from_another() {
+fn a_leader_without_a_quorum_does_not_block_elections() {
     log::goes_as_expected(
         "paxos 1\nprotocol multipaxos\nnodes 4\nclients 1\nlatency 10\ntimeout 400\nlease\n\nat 10 fire n1\nat 60 propose c1 \"x=1\"\n\
          at 150 expect c1 answered 1\ncut n1--n3\ncut n1--n4\npropose c1 \"x=2\"\nrun 20000\nexpect c1 answered 2\n",
     );
 }
 
-/// Without a quorum's grant it has no lease; with the next command that a quorum votes for it asks again, and holds one.
+/// A leader that lost its lease requests a new one once a quorum votes for a command.
 #[test]
 fn a_lease_comes_back_with_the_next_command() {
     log::goes_as_expected(

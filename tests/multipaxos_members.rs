@@ -1,4 +1,5 @@
-//! Multi-Paxos in which who votes changes, driven by hand: the claims of *Paxos Made Simple*, section 3, last paragraph, and what follows from them.
+//! Manually driven tests of membership changes in Multi-Paxos. The quotations are from the last paragraph of *Paxos
+//! Made Simple*, section 3.
 
 use crate::common::log;
 use crate::common::multipaxos;
@@ -8,7 +9,7 @@ use paxos_playground::protocol::multipaxos::{Config, KeyValue, Message, Role, Ti
 use paxos_playground::protocol::{NodeId, Variant, Variants};
 use paxos_playground::world::{Action, Envelope, chosen_in};
 
-/// So many servers of which three vote at the start.
+/// Configures `servers` servers, three of which vote initially.
 fn changing(servers: u8, alpha: u8) -> Config {
     Config { alpha: Some(alpha), members: 3, ..Config::majorities(servers, 4) }
 }
@@ -17,7 +18,7 @@ fn numbers(voters: &[NodeId]) -> Vec<u8> {
     voters.iter().map(|voter| voter.number()).collect()
 }
 
-/// Requests arrive, and nothing else does.
+/// Delivers client requests and no other messages.
 fn requests_arrive(play: &mut Play) {
     let is_request = |envelope: &Envelope<Message<KeyValue>>| matches!(envelope.message, Message::Request { .. });
     while let Some(request) = play.under_way(is_request) {
@@ -49,13 +50,14 @@ fn s3_the_set_of_servers_is_part_of_the_state_and_changed_with_ordinary_commands
             assert_eq!(numbers(play.server(server).voters_of(slot + 2)), voters, "n{server}, after {operation}");
         }
     }
-    // A server that comes back finds it where it finds the rest of the state: on its disk, since those that voted before may be gone.
+    // The membership must survive a restart, because the previous voters may be gone.
     play.crash(3);
     play.restart(3);
     assert_eq!(numbers(play.server(3).voters_of(9)), [1, 3, 4]);
 }
 
-/// "... letting the set of servers that execute instance i + alpha of the consensus algorithm be specified by the state after execution of the i-th state machine command."
+/// "... letting the set of servers that execute instance i + alpha of the consensus algorithm be specified by the state
+/// after execution of the i-th state machine command."
 #[test]
 fn s3_the_state_after_command_i_says_who_executes_instance_i_plus_alpha() {
     let mut play = Play::new(changing(4, 3));
@@ -84,14 +86,14 @@ fn s3_a_leader_gets_alpha_commands_ahead_and_no_further() {
         play.lead(1);
         (1..=4).for_each(|client| play.ask(client, &format!("k{client}=1")));
         requests_arrive(&mut play);
-        let Role::Leader(leader) = play.server(1).role() else { panic!("it leads") };
+        let Role::Leader(leader) = play.server(1).role() else { panic!("expected a leader") };
         assert_eq!((leader.open.len(), leader.waiting.len()), (ahead, 4 - ahead), "{variants:?}");
     }
 }
 
-/// A command may ask for what cannot be: it stands in the log like any other, and who votes stays as it is.
+/// An invalid or redundant change takes a slot like any command, but leaves the voters unchanged.
 #[test]
-fn who_is_no_server_comes_never_to_vote() {
+fn invalid_membership_changes_have_no_effect() {
     let mut play = Play::new(changing(4, 1));
     play.lead(1);
     for operation in ["+n9", "+n2", "-n4"] {
@@ -102,7 +104,7 @@ fn who_is_no_server_comes_never_to_vote() {
     }
 }
 
-/// Of four voters three have to vote: two that were enough of three are not.
+/// After a fourth voter joins, a quorum needs three votes instead of two.
 #[test]
 fn a_slot_is_chosen_by_its_own_voters() {
     let mut play = Play::new(changing(4, 1));
@@ -118,36 +120,37 @@ fn a_slot_is_chosen_by_its_own_voters() {
     assert_eq!(play.server(1).commit(), 2);
 }
 
-/// Voters that come later have promised nothing yet: the leader asks them, and proposes in their slots once a quorum has.
+/// New voters have not promised yet. The leader proposes in their slots only after a quorum of the new set has
+/// promised.
 #[test]
-fn a_leader_is_promised_by_the_voters_of_each_slot() {
+fn a_leader_needs_promises_from_the_voters_of_each_slot() {
     let mut play = Play::new(changing(4, 1));
     play.fire(1, Timer::Election);
     play.settle_without(|envelope| envelope.to == node(3));
     done(&mut play, 1, "+n4");
     play.ask(1, "x=1");
     requests_arrive(&mut play);
-    let Role::Leader(leader) = play.server(1).role() else { panic!("it leads") };
+    let Role::Leader(leader) = play.server(1).role() else { panic!("expected a leader") };
     assert_eq!((leader.next, leader.promises.len()), (1, 2), "two of four have promised");
     play.settle();
     play.fire(1, Timer::Heartbeat);
     play.settle();
-    let Role::Leader(leader) = play.server(1).role() else { panic!("it leads") };
+    let Role::Leader(leader) = play.server(1).role() else { panic!("expected a leader") };
     assert!(leader.next == 2 && leader.promises.len() == 4);
 }
 
 #[test]
-fn who_votes_no_more_leads_no_more() {
+fn a_removed_leader_steps_down() {
     let mut play = Play::new(changing(4, 2));
     play.lead(1);
     done(&mut play, 1, "-n1");
     done(&mut play, 1, "x=1");
-    assert!(matches!(play.server(1).role(), Role::Leader(_)), "slot 1 is still its");
+    assert!(matches!(play.server(1).role(), Role::Leader(_)), "n1 still votes in slot 1");
     play.fire(1, Timer::Heartbeat);
     play.settle();
     assert!(matches!(play.server(1).role(), Role::Follower));
     play.fire(1, Timer::Election);
-    assert!(matches!(play.server(1).role(), Role::Follower), "and it begins nothing");
+    assert!(matches!(play.server(1).role(), Role::Follower), "n1 starts no ballot");
     play.lead(2);
     play.ask(2, "x=2");
     play.settle();
@@ -155,9 +158,9 @@ fn who_votes_no_more_leads_no_more() {
     assert_eq!(play.server(2).disk().vote(2).map(|vote| vote.ballot.node), Some(node(2)));
 }
 
-/// A server that votes later is brought up by the state itself, who votes included; and it can lead with that.
+/// The new server receives the current state, which includes the membership.
 #[test]
-fn who_is_added_knows_what_was_done_and_can_lead() {
+fn an_added_server_catches_up_and_can_lead() {
     let mut play = Play::new(changing(4, 1));
     play.lead(1);
     for operation in ["x=1", "+n4", "y=1"] {

@@ -1,5 +1,5 @@
-//! The claims of L. Lamport, *Paxos Made Simple* (2001), section 3, *Implementing a State Machine*, one test each, in the paper's order. Those of its last paragraph, on servers
-//! that change, stand in `multipaxos_members.rs`. Every property is judged after every step.
+//! One test for each claim in L. Lamport, *Paxos Made Simple* (2001), section 3, *Implementing a State Machine*, in the
+//! paper's order. Every property is checked after every step. The membership tests cover the last paragraph.
 
 use crate::common::log;
 use crate::common::multipaxos;
@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 
 type Sent = Envelope<Message<KeyValue>>;
 
-/// Three servers, and so many clients: c1 and c4 begin with n1, c2 and c5 with n2.
+/// Creates a three-server cluster. c1 and c4 contact n1 first, and c2 and c5 contact n2 first.
 fn three(clients: u8) -> Play {
     Play::new(Config::majorities(3, clients))
 }
@@ -22,7 +22,7 @@ fn kind(sent: &Sent) -> Kind {
     Node::label(sent.from, sent.to, &sent.message).kind
 }
 
-/// Everything arrives until nothing is under way, but for what is lost: what arrived.
+/// Empties the network, dropping the messages that match `lost`. Returns the other messages.
 fn settled_without(play: &mut Play, lost: impl Fn(&Sent) -> bool) -> Vec<Sent> {
     let arrived = RefCell::new(Vec::new());
     play.settle_without(|sent| {
@@ -39,7 +39,8 @@ fn settled(play: &mut Play) -> Vec<Sent> {
     settled_without(play, |_| false)
 }
 
-/// What of this is under way arrives, and what of it that sends; everything else stays under way. What arrived, and why what came of it was done.
+/// Delivers matching messages, including newly sent ones, and leaves the rest in flight. Returns the delivered messages
+/// and the receivers' explanations.
 fn arrive(play: &mut Play, wanted: impl Fn(&Sent) -> bool) -> (Vec<Sent>, Vec<Reason>) {
     let (mut arrived, mut reasons) = (Vec::new(), Vec::new());
     let runs = |play: &Play, sent: &Sent| play.world.place(sent.to).is_some_and(|place| place.running.is_some());
@@ -67,7 +68,7 @@ fn leader(play: &Play, number: u8) -> &Leader {
     }
 }
 
-/// The client asks, and its command is done, and everybody knows.
+/// Submits a request and runs until every server has applied it.
 fn done(play: &mut Play, leader: u8, client: u8, operation: &str) {
     play.ask(client, operation);
     play.settle();
@@ -75,7 +76,7 @@ fn done(play: &mut Play, leader: u8, client: u8, operation: &str) {
     play.settle();
 }
 
-/// What is chosen, by slot, as the ledger has it.
+/// Returns the chosen value of each slot according to the ledger.
 fn all_chosen(play: &Play) -> BTreeMap<Slot, String> {
     let chosen = chosen(play.world.ledger(), play.world.config().quorums);
     chosen.into_iter().map(|chosen| (chosen.slot, chosen.vote.value.to_string())).collect()
@@ -89,15 +90,16 @@ fn is_phase_1(sent: &Sent) -> bool {
     matches!(kind(sent), Kind::Prepare | Kind::Promise)
 }
 
-/// A request of a client, which may be passed on; nothing else is delivered.
+/// Whether the message is a client request, direct or forwarded.
 fn is_request(sent: &Sent) -> bool {
     kind(sent) == Kind::Request
 }
 
 // ----- a state machine on many servers
 
-/// "Because the state machine is deterministic, all the servers will produce the same sequences of states and outputs if they all execute the same sequence of
-/// commands. A client issuing a command can then use the output generated for it by any server."
+/// "Because the state machine is deterministic, all the servers will produce the same sequences of states and outputs
+/// if they all execute the same sequence of commands. A client issuing a command can then use the output generated for
+/// it by any server."
 #[test]
 fn s3_servers_that_execute_the_same_commands_come_to_the_same_states_and_outputs() {
     let mut play = three(3);
@@ -109,10 +111,10 @@ fn s3_servers_that_execute_the_same_commands_come_to_the_same_states_and_outputs
             assert_eq!(play.server(other).applied(), play.server(1).applied(), "{operation}");
         }
     }
-    // What n1 tells c1 is lost, and n1 crashes; c2 sets the key again. Of n2 the client has what n1 would have told it.
+    // n1's reply to c1 is lost, n1 crashes, and c2 overwrites the key. n2 must still give c1 the original answer.
     play.ask(1, "x=4");
     play.settle_without(|sent| kind(sent) == Kind::Reply);
-    let told_by_n1 = play.server(1).applied().answered(client(1)).cloned().expect("it was done");
+    let told_by_n1 = play.server(1).applied().answered(client(1)).cloned().expect("the command was applied");
     play.crash(1);
     play.fire(2, Timer::Election);
     play.settle_without(|sent| kind(sent) == Kind::Reply);
@@ -123,7 +125,7 @@ fn s3_servers_that_execute_the_same_commands_come_to_the_same_states_and_outputs
         _ => None,
     };
     let answers: Vec<_> = settled(&mut play).iter().filter_map(answer).collect();
-    assert_eq!(answers, [Some("3".to_owned())], "what stood there before");
+    assert_eq!(answers, [Some("3".to_owned())], "the previous value of x");
     assert_eq!(told_by_n1.answer.map(|answer| answer.to_string()).as_deref(), Some("3"));
 }
 
@@ -153,13 +155,14 @@ fn s3_each_server_is_proposer_acceptor_and_learner() {
         done(&mut play, number, 1, "x=1");
         for server in 1..=3 {
             let vote = play.server(server).disk().vote(0).expect("an acceptor");
-            assert_eq!(vote.ballot.node, node(number), "which n{number} proposed");
+            assert_eq!(vote.ballot.node, node(number), "n{number} is the proposer");
             assert_eq!((play.server(server).commit(), play.holds(server, "x").as_deref()), (1, Some("1")), "a learner");
         }
     }
 }
 
-/// "A single server is elected to be the leader, which acts as the distinguished proposer (the only one that tries to issue proposals) in all instances."
+/// "A single server is elected to be the leader, which acts as the distinguished proposer (the only one that tries to
+/// issue proposals) in all instances."
 #[test]
 fn s3_only_the_leader_issues_proposals() {
     let mut play = three(3);
@@ -180,21 +183,22 @@ fn s3_the_leader_decides_where_in_the_sequence_a_command_appears() {
     play.lead(1);
     play.ask(1, "x=first");
     play.ask(4, "x=second");
-    // The one that asked second is heard first.
+    // The second request arrives first.
     arrive(&mut play, |sent| is_request(sent) && sent.from == client(4));
     play.settle();
     assert_eq!(play.log(1), ["x=second #c4.1", "x=first #c1.1"]);
 }
 
-/// "It might fail because ... another server also believes itself to be the leader and has a different idea of what the 135th command should be. But the consensus algorithm
-/// ensures that at most one command can be chosen as the 135th one."
+/// "It might fail because ... another server also believes itself to be the leader and has a different idea of what the
+/// 135th command should be. But the consensus algorithm ensures that at most one command can be chosen as the 135th
+/// one."
 #[test]
 fn s3_at_most_one_command_is_chosen_where_two_leaders_have_different_ideas() {
     let mut play = three(2);
     play.lead(1);
     play.ask(1, "x=one");
     arrive(&mut play, is_request);
-    // n2 leads with n3; n1 hears nothing of it, and its messages are slow.
+    // n2 becomes leader with n3's promise. n1 is unaware of that, and its accepts are delayed.
     play.fire(2, Timer::Election);
     arrive(&mut play, |sent| is_phase_1(sent) && sent.to != node(1));
     assert!(leader(&play, 1).ballot < leader(&play, 2).ballot);
@@ -206,7 +210,7 @@ fn s3_at_most_one_command_is_chosen_where_two_leaders_have_different_ideas() {
     play.settle();
     assert_eq!(all_chosen(&play).into_values().collect::<Vec<_>>(), ["x=other #c2.1"]);
     play.lead(1);
-    assert_eq!(play.log(1), ["x=other #c2.1"], "which the other learns when it leads again");
+    assert_eq!(play.log(1), ["x=other #c2.1"], "n1 learns the result when it leads again");
 }
 
 /// "Key to the efficiency of this approach is that ... the value to be proposed is not chosen until phase 2."
@@ -216,7 +220,7 @@ fn s3_the_value_to_be_proposed_is_not_chosen_until_phase_2() {
     play.fire(1, Timer::Election);
     for sent in arrive(&mut play, is_phase_1).0 {
         match sent.message {
-            // There is nothing else in it: no value.
+            // The pattern lists every field, so a prepare cannot carry a value.
             Message::Prepare { ballot: _, from: 0 } => {}
             Message::Promise { ballot: _, snapshot: None, votes } => assert!(votes.is_empty()),
             message => panic!("{message:?}"),
@@ -243,8 +247,11 @@ fn s3_at_startup_every_value_is_free_and_there_is_no_gap() {
     assert_eq!(all_chosen(&play), BTreeMap::new());
 }
 
-/// The example of section 3. The new leader knows commands 1 to 134; the outcome of phase 1 determines what it proposes in 135 and 140, and leaves it
-/// unconstrained elsewhere. Here: 0 is known, 1 and 4 are determined, 2 and 3 are the gap. n1, which led, is down; n2 heard of 1 and 4; n3 of nothing.
+/// A smaller version of the example in section 3, where the new leader knows commands 1 to 134 and phase 1 determines
+/// only 135 and 140.
+///
+/// Here slot 0 is known, 1 and 4 are determined, and 2 and 3 form the gap. The old leader n1 is down. n2 received the
+/// accepts for 1 and 4, and n3 received neither.
 fn example() -> Play {
     let mut play = three(5);
     play.lead(1);
@@ -263,7 +270,7 @@ fn example() -> Play {
     play
 }
 
-/// The same, when n2 has finished phase 1.
+/// The [`example`] after n2 has finished phase 1.
 fn example_led() -> Play {
     let mut play = example();
     play.fire(2, Timer::Election);
@@ -271,8 +278,8 @@ fn example_led() -> Play {
     play
 }
 
-/// "A newly chosen leader executes phase 1 for infinitely many instances ... Using the same proposal number for all instances, it can do this by sending a single
-/// reasonably short message to the other servers."
+/// "A newly chosen leader executes phase 1 for infinitely many instances ... Using the same proposal number for all
+/// instances, it can do this by sending a single reasonably short message to the other servers."
 #[test]
 fn s3_phase_1_of_infinitely_many_instances_is_a_single_short_message() {
     for commands in [0, 1, 50] {
@@ -286,15 +293,16 @@ fn s3_phase_1_of_infinitely_many_instances_is_a_single_short_message() {
         let sent: Vec<_> = play.world.network().distinct().cloned().collect();
         assert_eq!(sent.iter().map(|sent| sent.to).collect::<Vec<_>>(), [node(1), node(3)], "one to each other server");
         for sent in sent {
-            // For every instance that it does not know; and there is nothing else in it, however long the log is.
+            // Two fields cover all unknown instances, regardless of the log's length.
             let Message::Prepare { ballot, from } = sent.message else { panic!("{sent:?}") };
             assert_eq!((ballot, from), (Ballot::new(2, node(2)), commands));
         }
     }
 }
 
-/// "In phase 1, an acceptor responds with more than a simple OK only if it has already received a phase 2 message from some proposer. (In the scenario, this was the case only
-/// for instances 135 and 140.) Thus, a server (acting as acceptor) can respond for all instances with a single reasonably short message."
+/// "In phase 1, an acceptor responds with more than a simple OK only if it has already received a phase 2 message from
+/// some proposer. (In the scenario, this was the case only for instances 135 and 140.) Thus, a server (acting as
+/// acceptor) can respond for all instances with a single reasonably short message."
 #[test]
 fn s3_an_acceptor_responds_with_more_than_ok_only_where_it_received_a_phase_2_message() {
     let mut play = example();
@@ -308,8 +316,8 @@ fn s3_an_acceptor_responds_with_more_than_ok_only_where_it_received_a_phase_2_me
         panic!("a single message of n2: {promises:?}")
     };
     let slots: Vec<_> = votes.iter().map(|(slot, _)| *slot).collect();
-    assert_eq!((*from, slots), (node(2), vec![1, 4]), "and 0 was not asked about");
-    // The other way round, n3 answers with a simple OK.
+    assert_eq!((*from, slots), (node(2), vec![1, 4]), "the prepare excludes slot 0");
+    // With the roles swapped, n3 answers with a simple OK.
     let mut play = example();
     play.fire(2, Timer::Election);
     let (sent, _) = arrive(&mut play, is_phase_1);
@@ -317,7 +325,8 @@ fn s3_an_acceptor_responds_with_more_than_ok_only_where_it_received_a_phase_2_me
     assert_eq!(sent.iter().filter(ok).map(|sent| sent.from).collect::<Vec<_>>(), [node(3)]);
 }
 
-/// "The leader then executes phase 2 for instances 135 and 140 ... we let it fill the gap immediately by proposing, as commands 136 and 137, a special 'no-op' command."
+/// "The leader then executes phase 2 for instances 135 and 140 ... we let it fill the gap immediately by proposing, as
+/// commands 136 and 137, a special 'no-op' command."
 #[test]
 fn s3_a_new_leader_proposes_what_phase_1_determined_and_fills_the_gap_with_no_ops() {
     let mut play = example_led();
@@ -334,8 +343,8 @@ fn s3_a_new_leader_proposes_what_phase_1_determined_and_fills_the_gap_with_no_op
     }
 }
 
-/// "It can't execute commands 138-140, which it also knows, because commands 136 and 137 have yet to be chosen. ... Once these no-op commands have been chosen, commands 138-140
-/// can be executed."
+/// "It can't execute commands 138-140, which it also knows, because commands 136 and 137 have yet to be chosen. ...
+/// Once these no-op commands have been chosen, commands 138-140 can be executed."
 #[test]
 fn s3_what_is_chosen_behind_a_gap_cannot_be_executed_before_the_gap_is_filled() {
     let mut play = example_led();
@@ -369,8 +378,9 @@ fn s3_a_no_op_leaves_the_state_unchanged() {
     assert_eq!((play.server(2).commit(), play.server(2).applied()), (4, &before));
 }
 
-/// "The leader has also completed phase 1 for all instances greater than 140 ... It assigns command number 141 to the next command requested by a client, proposing it
-/// as the value in phase 2 of instance 141 ... the next client command it receives as command 142, and so on."
+/// "The leader has also completed phase 1 for all instances greater than 140 ... It assigns command number 141 to the
+/// next command requested by a client, proposing it as the value in phase 2 of instance 141 ... the next client command
+/// it receives as command 142, and so on."
 #[test]
 fn s3_the_next_commands_get_the_next_numbers_without_phase_1() {
     let mut play = example_led();
@@ -391,7 +401,7 @@ fn s3_the_next_commands_get_the_next_numbers_without_phase_1() {
 
 // ----- the steady state
 
-/// n1 leads; what it proposes in slot 0 is lost, and what it proposes in slot 1 is chosen.
+/// n1 leads. Its accepts for slot 0 are lost, and slot 1 is chosen.
 fn second_before_first() -> Play {
     let mut play = three(4);
     play.lead(1);
@@ -403,8 +413,9 @@ fn second_before_first() -> Play {
     play
 }
 
-/// "The leader can propose command 142 before it learns that its proposed command 141 has been chosen. It's possible for all the messages it sent in proposing command 141 to be
-/// lost, and for command 142 to be chosen before any other server has learned what the leader proposed as command 141."
+/// "The leader can propose command 142 before it learns that its proposed command 141 has been chosen. It's possible
+/// for all the messages it sent in proposing command 141 to be lost, and for command 142 to be chosen before any other
+/// server has learned what the leader proposed as command 141."
 #[test]
 fn s3_a_command_can_be_chosen_before_any_other_server_knows_of_the_one_before_it() {
     let play = second_before_first();
@@ -413,7 +424,8 @@ fn s3_a_command_can_be_chosen_before_any_other_server_knows_of_the_one_before_it
     assert_eq!(play.server(1).commit(), 0, "and nothing is executed");
 }
 
-/// "When the leader fails to receive the expected response to its phase 2 messages in instance 141, it will retransmit those messages."
+/// "When the leader fails to receive the expected response to its phase 2 messages in instance 141, it will retransmit
+/// those messages."
 #[test]
 fn s3_a_leader_retransmits_what_was_not_answered() {
     let mut play = second_before_first();
@@ -426,12 +438,12 @@ fn s3_a_leader_retransmits_what_was_not_answered() {
         Message::Accept { slot, .. } => Some((sent.to, slot)),
         _ => None,
     });
-    assert_eq!(slots.collect::<Vec<_>>(), [(node(2), 0), (node(3), 0)], "and only those");
+    assert_eq!(slots.collect::<Vec<_>>(), [(node(2), 0), (node(3), 0)], "only slot 0 is retransmitted");
     assert_eq!(play.log(1), ["k1=1 #c1.1", "k4=1 #c4.1"]);
 }
 
-/// "However, it could fail first, leaving a gap in the sequence of chosen commands. In general, suppose a leader can get alpha commands ahead ... A gap of up to alpha - 1 commands could
-/// then arise."
+/// "However, it could fail first, leaving a gap in the sequence of chosen commands. In general, suppose a leader can
+/// get alpha commands ahead ... A gap of up to alpha - 1 commands could then arise."
 #[test]
 fn s3_a_leader_that_fails_leaves_a_gap_of_at_most_alpha_minus_1_commands() {
     for alpha in 1..=5_u8 {
@@ -442,9 +454,9 @@ fn s3_a_leader_that_fails_leaves_a_gap_of_at_most_alpha_minus_1_commands() {
             play.ask(asks, &format!("k{asks}=1"));
             arrive(&mut play, is_request);
         }
-        assert_eq!(leader(&play, 1).open.len(), ahead, "no further ahead than that");
+        assert_eq!(leader(&play, 1).open.len(), ahead, "at most alpha slots are open");
         assert_eq!(leader(&play, 1).waiting.len(), 7 - ahead);
-        // Of what it has proposed, only the last is heard.
+        // Only the last proposal arrives.
         let last = Slot::from(alpha) - 1;
         play.settle_without(|sent| match &sent.message {
             Message::Accept { slot, .. } => *slot != last,
@@ -459,7 +471,8 @@ fn s3_a_leader_that_fails_leaves_a_gap_of_at_most_alpha_minus_1_commands() {
     }
 }
 
-/// "The effective cost of executing a state machine command ... is the cost of executing only phase 2 of the consensus algorithm."
+/// "The effective cost of executing a state machine command ... is the cost of executing only phase 2 of the consensus
+/// algorithm."
 #[test]
 fn s3_a_command_costs_one_phase_2() {
     for servers in [3, 5, 7] {
@@ -499,13 +512,14 @@ fn s3_without_a_leader_nothing_is_proposed() {
     assert_eq!(all_chosen(&play), before);
 }
 
-/// "If multiple servers think they are leaders, then they can all propose values in the same instance of the consensus algorithm, which could prevent any value from being
-/// chosen. However, safety is preserved ... Election of a single leader is needed only to ensure progress."
+/// "If multiple servers think they are leaders, then they can all propose values in the same instance of the consensus
+/// algorithm, which could prevent any value from being chosen. However, safety is preserved ... Election of a single
+/// leader is needed only to ensure progress."
 #[test]
 fn s3_several_leaders_can_prevent_progress_and_break_no_safety() {
     let mut play = three(2);
     for (round, (number, other)) in [(1, 2), (2, 1), (1, 2), (2, 1)].into_iter().enumerate() {
-        // n3 takes part, and the two never hear each other.
+        // Both leaders reach n3, but not each other.
         let with_n3 = |sent: &Sent| sent.from != node(other) && sent.to != node(other);
         play.fire(number, Timer::Election);
         arrive(&mut play, |sent| is_phase_1(sent) && with_n3(sent));
@@ -515,14 +529,14 @@ fn s3_several_leaders_can_prevent_progress_and_break_no_safety() {
         }
         let (ballot, idea) = (leader(&play, number).ballot, leader(&play, number).open[&0].entry.to_string());
         assert_eq!(idea, format!("x={number} #c{number}.1"), "both propose in the same instance");
-        // What the one before proposed comes now.
+        // The previous leader's accept arrives too late.
         let of = |sent: &Sent| Node::label(sent.from, sent.to, &sent.message).ballot;
         let (late, _) = arrive(&mut play, |sent| is_accept(sent) && of(sent) < ballot && sent.to == node(3));
         assert_eq!(late.len(), usize::from(round > 0));
         arrive(&mut play, |sent| kind(sent) == Kind::Refuse);
         assert_eq!(all_chosen(&play), BTreeMap::new(), "nothing is chosen");
     }
-    // n2 is left alone.
+    // Let n2 finish undisturbed.
     play.settle();
     play.fire(2, Timer::Heartbeat);
     play.settle();
@@ -532,7 +546,7 @@ fn s3_several_leaders_can_prevent_progress_and_break_no_safety() {
     }
 }
 
-/// Nor can one that still thinks that it leads, and that nobody hears, choose anything; and it finds out.
+/// An isolated old leader cannot get a command chosen. It steps down when it is refused.
 #[test]
 fn s3_an_old_leader_in_the_minority_chooses_nothing() {
     let mut play = three(2);
@@ -543,19 +557,18 @@ fn s3_an_old_leader_in_the_minority_chooses_nothing() {
     assert!(leader(&play, 1).ballot < leader(&play, 2).ballot);
     play.ask(1, "x=late");
     play.settle_without(|sent| away(sent) && sent.from != client(1));
-    assert_eq!(play.server(1).commit(), 0, "it has its own vote only");
+    assert_eq!(play.server(1).commit(), 0, "n1 has only its own vote");
     play.fire(1, Timer::Heartbeat);
     play.settle();
-    assert!(matches!(play.server(1).role(), Role::Follower), "it was refused");
+    assert!(matches!(play.server(1).role(), Role::Follower), "n1 was refused");
 }
 
-/// What the old leader got chosen stays, whatever the new one wants.
 #[test]
 fn s3_what_was_chosen_stays_chosen_under_a_new_leader() {
     let mut play = three(2);
     play.lead(1);
     play.ask(1, "x=old");
-    // n1 and n2 choose it; n3 hears nothing of it, and nobody hears that it is chosen.
+    // n1 and n2 choose the command. n3 receives nothing, and no node learns the result.
     play.settle_without(|sent| sent.to == node(3) || matches!(kind(sent), Kind::Accepted | Kind::Reply));
     assert_eq!(all_chosen(&play).len(), 1);
     play.crash(1);

@@ -1,11 +1,11 @@
-//! Runs in which a log once came to stand still for good, or did what it should not, told as scenarios.
+//! Regression scenarios for stalls and safety violations in Multi-Paxos.
 
 use crate::common::log;
 use log::goes_as_expected;
 
-/// n1 is voted out, and of n2, which alone votes now, a heartbeat is lost that would have said so. n2 hears no leader, and asks.
+/// n1 is removed, and the heartbeat that would tell n2 it is the only voter is lost. n2 times out and asks n1.
 #[test]
-fn who_votes_now_and_does_not_know_it_asks_those_who_voted_before() {
+fn an_uninformed_new_voter_asks_the_previous_voters() {
     goes_as_expected(
         "paxos 1\nprotocol multipaxos\nnodes 2\nclients 2\nseed 1\nlatency 10..10\ntimeout 400\nalpha 1 members 1\n\n\
          at 5 fire n1\nat 20 propose c1 \"+n2\"\nat 25 propose c2 \"-n1\"\nat 106 drop n1->n2 heartbeat 1.n1 #2\nat 200 expect n1 applied 2\n\
@@ -13,9 +13,10 @@ fn who_votes_now_and_does_not_know_it_asks_those_who_voted_before() {
     );
 }
 
-/// `+n4` comes to stand in the log twice, since n1 had it alone, and was cut off. In between `-n4` was done: of that the second changes nothing.
+/// n1 proposes `+n4` while isolated, so the retried command is chosen in two slots with `-n4` between them. The second
+/// `+n4` must have no effect.
 #[test]
-fn who_votes_is_changed_once_by_a_command_that_is_chosen_twice() {
+fn a_membership_change_chosen_twice_is_applied_once() {
     goes_as_expected(
         "paxos 1\nprotocol multipaxos\nnodes 4\nclients 5\nseed 1\nlatency 10..10\ntimeout 400\nalpha 4 members 3\n\n\
          at 5 fire n1\nat 60 cut n1->n2\ncut n1->n3\npropose c3 \"a=1\"\npropose c4 \"b=1\"\nat 90 propose c1 \"+n4\"\nat 125 crash c3\ncrash c4\n\
@@ -26,9 +27,10 @@ fn who_votes_is_changed_once_by_a_command_that_is_chosen_twice() {
     );
 }
 
-/// n3 led before, and sends its state to n1, which leads by now; with it comes n2's ballot, which is higher. n1 leads no more: else it would take what was chosen in that for chosen in its own.
+/// The former leader n3 sends its state, including n2's higher ballot, to the leader n1. n1 must step down, or it would
+/// treat entries chosen in that ballot as chosen in its own.
 #[test]
-fn a_leader_that_is_sent_the_state_of_a_higher_ballot_leads_no_more() {
+fn a_leader_steps_down_on_receiving_state_from_a_higher_ballot() {
     goes_as_expected(
         "paxos 1\nprotocol multipaxos\nnodes 5\nclients 3\nlatency 10\ntimeout 400\nalpha 3\n\nat 10 fire n3\nat 50 cut n3->n1\n\
          propose c3 \"x=0\"\nat 85 heal n3->n1\nat 90 fire n3\nat 101 hold n1->n3 fetch 1.n3\nat 150 cut n1--n2\ncut n2--n5\nfire n1\n\
@@ -38,9 +40,9 @@ fn a_leader_that_is_sent_the_state_of_a_higher_ballot_leads_no_more() {
     );
 }
 
-/// c1 has gone on when its `+n4` is chosen at last: no server does it, and so it changes nothing for the ledger either.
+/// c1's `+n4` is chosen after c1's next command. The servers skip it, so the ledger must skip it too.
 #[test]
-fn a_change_of_who_votes_that_comes_after_a_later_command_is_void() {
+fn a_superseded_membership_change_has_no_effect() {
     goes_as_expected(
         "paxos 1\nprotocol multipaxos\nnodes 4\nclients 2\nlatency 10\ntimeout 400\nalpha 2 members 3\n\nat 10 fire n1\n\
          at 60 propose c1 \"+n4\"\nhold c1->n1 request 1.c1\nat 61 crash c1\nrestart c1\nat 62 propose c1 \"x=1\"\n\
@@ -50,9 +52,9 @@ fn a_change_of_who_votes_that_comes_after_a_later_command_is_void() {
     );
 }
 
-/// n1 missed that n4 and n5 were added, and leads; of those that it takes for voters n2 and n3 are gone. n4 and n5 know more, and tell it.
+/// n1 leads without knowing that n4 and n5 were added. The old voters n2 and n3 crash, so n4 and n5 must update n1.
 #[test]
-fn a_leader_that_lags_is_told_who_votes_now() {
+fn a_lagging_leader_learns_the_current_voters() {
     goes_as_expected(
         "paxos 1\nprotocol multipaxos\nnodes 5\nclients 2\nlatency 10\ntimeout 400\nalpha 1 members 3\n\nat 10 fire n3\nat 45 isolate n1\n\
          propose c2 \"+n4\"\nrun 1000\npropose c2 \"+n5\"\nrun 1000\nexpect c2 answered 2\nexpect n1 applied 0\nheal\nfire n1\nrun 11\n\
@@ -60,9 +62,9 @@ fn a_leader_that_lags_is_told_who_votes_now() {
     );
 }
 
-/// That n1 was voted out it hears from a promise that comes late, while it waits for votes in a slot that is done.
+/// n1 learns of its removal from a late promise, while it waits for votes in a slot that is already chosen.
 #[test]
-fn a_leader_that_was_voted_out_gives_up_also_where_a_promise_tells_it() {
+fn a_leader_steps_down_when_a_promise_reveals_its_removal() {
     goes_as_expected(
         "paxos 1\nprotocol multipaxos\nnodes 3\nclients 2\nlatency 10\ntimeout 400\nalpha 1\n\nat 10 fire n3\nat 50 cut n3->n2\n\
          propose c1 \"-n1\"\nat 91 expect n3 applied 1\ncut n3->n1\nheal n3->n2\nat 141 hold n2->n3 fetch 1.n3\nat 150 fire n1\n\
@@ -72,9 +74,9 @@ fn a_leader_that_was_voted_out_gives_up_also_where_a_promise_tells_it() {
     );
 }
 
-/// n3 and n4 alone vote, and start again when n1 and n2, who voted before, are gone.
+/// The only voters, n3 and n4, restart after the former voters n1 and n2 have crashed.
 #[test]
-fn who_votes_now_is_known_after_a_restart() {
+fn membership_survives_a_restart() {
     goes_as_expected(
         "paxos 1\nprotocol multipaxos\nnodes 4\nclients 1\nlatency 10\ntimeout 400\nalpha 1 members 3\n\nat 10 fire n3\n\
          at 60 propose c1 \"+n4\"\nrun 1000\npropose c1 \"-n1\"\nrun 1000\npropose c1 \"-n2\"\nrun 1000\ncrash n1\ncrash n2\n\
@@ -83,9 +85,10 @@ fn who_votes_now_is_known_after_a_restart() {
     );
 }
 
-/// n1 alone votes, and does not know: it asks for three promises of four, and gets one, with the state.
+/// n1 does not know that it is the only voter. It waits for three promises of four, and gets one that carries the
+/// state.
 #[test]
-fn a_candidate_that_lags_is_told_who_votes_now() {
+fn a_lagging_candidate_learns_the_current_voters() {
     goes_as_expected(
         "paxos 1\nprotocol multipaxos\nnodes 4\nclients 2\nlatency 10\ntimeout 400\nalpha 1\n\nat 10 fire n4\nat 50 cut n4->n1\n\
          propose c1 \"-n2\"\nat 200 expect n4 applied 1\ncrash n2\npropose c1 \"-n3\"\nat 300 expect n4 applied 2\ncrash n3\n\
@@ -94,9 +97,9 @@ fn a_candidate_that_lags_is_told_who_votes_now() {
     );
 }
 
-/// Messages are lost, and clients never rest: who missed something catches up as fast as the others go on.
+/// Under constant load and message loss, a follower must catch up as fast as the log grows.
 #[test]
-fn who_misses_something_now_and_then_does_not_fall_behind() {
+fn followers_keep_up_despite_message_loss() {
     let text = "paxos 1\nprotocol multipaxos\nnodes 3\nclients 20\nseed 1\nlatency 1..2\nloss 2%\ntimeout 1000\nload 2000 pause 1\n\nat 5 fire n1\n";
     let mut session = log::played(text);
     session.play_to(20_000);
@@ -106,9 +109,9 @@ fn who_misses_something_now_and_then_does_not_fall_behind() {
     assert!(*most > 5_000 && most - least < 500, "{done:?}");
 }
 
-/// A client that has lost the number of its last command uses it again, and is answered what it was told then. The ledger knows that the new command was never done.
+/// A wiped client reuses a sequence number and gets the old answer. The ledger detects that the new command never ran.
 #[test]
-fn a_client_that_forgets_its_numbers_is_told_what_is_not_so() {
+fn a_client_that_reuses_sequence_numbers_gets_a_wrong_answer() {
     let text = "paxos 1\nprotocol multipaxos\nnodes 3\nclients 2\nseed 1\n\nat 5 fire n1\nat 60 propose c1 \"x=1\"\nrun 100\nwipe c1\n\
                 at 300 propose c1 \"y=7\"\nrun 500\nexpect c1 answered 1\nexpect answered-kept broken\n";
     goes_as_expected(text);
@@ -118,9 +121,9 @@ fn a_client_that_forgets_its_numbers_is_told_what_is_not_so() {
     );
 }
 
-/// n3 alone votes now, and does not know it. n2 does, which has no vote: it asks n3, and n3 asks it back.
+/// n3 does not know that it is the only voter. The non-voter n2 knows, so n3 must fetch from n2 when n2 contacts it.
 #[test]
-fn who_is_asked_by_one_that_knows_more_asks_it_back() {
+fn a_server_fetches_from_a_requester_that_is_further_ahead() {
     goes_as_expected(
         "paxos 1\nprotocol multipaxos\nnodes 3\nclients 2\nlatency 10\ntimeout 400\nalpha 1 members 1\n\nat 10 fire n1\nat 20 propose c1 \"+n3\"\n\
          at 150 expect n3 applied 1\npropose c1 \"-n1\"\nat 211 drop n1->n3 heartbeat 1.n1 #3\nat 245 expect n2 applied 2\nexpect n3 applied 1\n\
@@ -128,9 +131,10 @@ fn who_is_asked_by_one_that_knows_more_asks_it_back() {
     );
 }
 
-/// n5 knows slot 1 to be chosen, of which n1, that leads now, waits for votes of servers that are gone. That n5 has voted behind it in n1's ballot does not tell n1.
+/// The leader n1 waits for crashed servers to vote in slot 1, which n5 knows to be chosen. n5's votes in later slots do
+/// not reveal that, so n5 must report it.
 #[test]
-fn a_leader_is_told_what_it_waits_for_also_by_one_that_votes_for_it() {
+fn a_follower_reports_chosen_slots_that_its_leader_still_waits_for() {
     goes_as_expected(
         "paxos 1\nprotocol multipaxos\nnodes 5\nclients 3\nlatency 10\ntimeout 400\nalpha 2 members 4\n\nat 10 fire n4\nat 50 propose c1 \"+n5\"\n\
          at 160 propose c1 \"a=1\"\npropose c2 \"b=1\"\nat 185 hold n4->n5 accept 1.n4@2\ndrop n4->n1 accept 1.n4@2\ndrop n4->n2 accept 1.n4@2\n\

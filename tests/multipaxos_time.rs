@@ -1,5 +1,5 @@
-//! Multi-Paxos in virtual time, under every fault and then healed: nothing breaks, nothing that was acknowledged is lost, and all is done in time.
-//! `PAXOS_LONG=1` plays 10,000 seeds.
+//! Runs Multi-Paxos in virtual time under random faults, then heals the cluster. Every property must hold, every
+//! acknowledged command must survive, and recovery must finish in time. `PAXOS_LONG=1` plays 10,000 seeds.
 
 use crate::common::faults;
 use crate::common::log;
@@ -15,10 +15,10 @@ use std::collections::BTreeSet;
 const SERVERS: u8 = 5;
 const CLIENTS: u8 = 3;
 
-/// So long after all is healed, at most, each client has its answer and every server has done the same.
+/// The time limit after healing for all clients to get answers and all servers to catch up.
 const PROGRESS_WITHIN_TICKS: u64 = 1_000;
 
-/// The same with leases: whoever is bound by one promises nothing yet, and candidates try again.
+/// Recovery takes longer with leases, because candidates must retry until the grants expire.
 const PROGRESS_WITH_LEASES_TICKS: u64 = 2_000;
 
 const FAULTS: Faults = Faults {
@@ -44,7 +44,7 @@ fn check_state(state: &Simulation<Node>, acknowledged: &BTreeSet<String>) {
     }
 }
 
-/// Plays a seed: how long after it was healed all was done, and how many slots there were.
+/// Plays one seed. Returns the recovery time in ticks and the number of applied slots.
 fn play(seed: u64, config: &Config) -> (u64, u64) {
     let patience = if config.lease { PROGRESS_WITH_LEASES_TICKS } else { PROGRESS_WITHIN_TICKS };
     let mut told = BTreeSet::new();
@@ -55,7 +55,7 @@ fn play(seed: u64, config: &Config) -> (u64, u64) {
 }
 
 #[test]
-fn under_every_fault_nothing_breaks_and_healed_all_is_done_in_time() {
+fn the_cluster_is_safe_under_faults_and_recovers_in_time() {
     let seeds = usual_or_long(100, 10_000);
     let plain = Config::majorities(SERVERS, CLIENTS);
     let small = Config { window: 2, snapshot_every: Some(5), ..plain.clone() };
@@ -67,6 +67,6 @@ fn under_every_fault_nothing_breaks_and_healed_all_is_done_in_time() {
         latest = latest.max(ticks);
         slots += count;
     }
-    eprintln!("{seeds} seeds, {slots} slots; all was done within {latest} ticks after healing");
+    eprintln!("{seeds} seeds, {slots} slots; recovered within {latest} ticks after healing");
     assert!(slots > 10 * seeds, "only {slots}");
 }

@@ -1,5 +1,5 @@
-//! Multi-Paxos, walked at random: whatever happens, every vote is one that Lamport's Voting specification allows, and every property holds.
-//! `PAXOS_LONG=1` walks a hundred times as much.
+//! Random walks through Multi-Paxos. Every vote must be allowed by Lamport's Voting specification, and every property
+//! must hold. `PAXOS_LONG=1` takes 100 times as many walks.
 
 use crate::common::golden;
 use crate::common::log;
@@ -15,12 +15,12 @@ use paxos_playground::world::{Action, NetworkKind, Outcome, Step, World, chosen,
 use std::collections::BTreeSet;
 use walk::{States, drawn};
 
-/// What servers have done so far, and what was acknowledged.
+/// The server states and acknowledged commands observed during a walk.
 #[derive(Default)]
 struct Seen {
     states: States<Node>,
     acknowledged: BTreeSet<String>,
-    /// Most changes of who votes, of any server.
+    /// The highest number of membership changes on any server.
     changes: usize,
 }
 
@@ -31,17 +31,17 @@ impl Seen {
             let running = world.place(node(number)).and_then(|place| place.running.as_ref());
             let Some(server) = running.and_then(|running| running.node.server()) else { continue };
             self.changes = self.changes.max(server.voters().iter().count().saturating_sub(1));
-            // What the leader of a ballot knows to be chosen is taken for chosen in that: it may know of none above.
+            // A leader attributes chosen entries to its own ballot, so it must not know of a higher ballot.
             let ballot = server.role().ballot();
             assert!(
                 ballot.is_none() || server.disk().promised <= ballot,
-                "n{number} leads {ballot:?}, and promised more"
+                "n{number} leads {ballot:?} but promised a higher ballot"
             );
         }
         self.acknowledged.extend(acknowledged(&outcome.performed));
     }
 
-    /// Nothing that was acknowledged is lost: it is chosen, and in one slot only it is done (see [`Applied`]); or it was read without a slot.
+    /// Asserts that every acknowledged command is chosen, or was a read served without a slot.
     fn check_acknowledged(&self, world: &Cluster) {
         let config = world.config();
         let chosen = chosen(world.ledger(), config.quorums);
@@ -54,7 +54,7 @@ impl Seen {
     }
 }
 
-/// One step of a random walk: mostly messages arrive.
+/// Picks a random step, usually a delivery.
 fn random_step(world: &Cluster, dice: &mut Dice) -> Option<Step<Node>> {
     let config = world.config();
     let mut operation = || {
@@ -79,7 +79,7 @@ fn random_step(world: &Cluster, dice: &mut Dice) -> Option<Step<Node>> {
     })
 }
 
-/// How many slots were done, and how often who votes was changed.
+/// Takes one walk. Returns the number of applied slots and the number of membership changes.
 fn walk(config: &Config, seed: u64, steps: usize) -> (u64, usize) {
     let mut world = World::new(config.clone(), NetworkKind::Bag);
     let (mut dice, mut seen) = (Dice(seed), Seen::default());
@@ -96,9 +96,9 @@ fn walk(config: &Config, seed: u64, steps: usize) -> (u64, usize) {
     (seen.states.most(), seen.changes)
 }
 
-/// Loss, copies, any order, crashes in the middle of a step: every vote is one that Lamport's Voting specification allows, and every property holds.
+/// The walks include loss, duplication, reordering and crashes during a step.
 #[test]
-fn whatever_happens_every_property_holds() {
+fn every_property_holds_on_random_walks() {
     let configs = [
         Config::majorities(3, 2),
         Config { window: 1, ..Config::majorities(3, 2) },
@@ -122,7 +122,6 @@ fn whatever_happens_every_property_holds() {
     assert!(done > 800 && changes > 40, "only {done} slots were done in all, and {changes} changes");
 }
 
-/// Each mistake is found out, by some walk.
 #[test]
 fn mistakes_are_found() {
     for variant in
@@ -134,7 +133,6 @@ fn mistakes_are_found() {
     }
 }
 
-/// So is a window wider than alpha.
 #[test]
 fn a_window_wider_than_alpha_is_found() {
     let variants = Variants::default().with(Variant::WideWindow);
@@ -143,9 +141,9 @@ fn a_window_wider_than_alpha_is_found() {
     assert!((0..200).any(fails));
 }
 
-/// Quorums that do not meet are found out: the walks can fail.
+/// Confirms that the walks can fail.
 #[test]
-fn quorums_that_do_not_meet_are_found() {
+fn disjoint_quorums_are_found() {
     let quorums = Quorums { phase1: 2, phase2: 2 };
     let config = Config { quorums, ..Config::majorities(4, 2) };
     let fails = |seed| std::panic::catch_unwind(|| walk(&config, seed, 600)).is_err();

@@ -1,4 +1,4 @@
-//! Pictures of every scenario of the gallery, read by a parser that others wrote.
+//! Checks the SVG exports of every lesson with an independent XML parser.
 
 use paxos_playground::drawing::draw::text_width;
 use paxos_playground::export::{ExportError, Format, Wish};
@@ -22,7 +22,7 @@ fn picture(session: &Session, word: &str, wish: &Wish) -> Result<String, ExportE
     Format::of(word).expect("a format").write(session, wish)
 }
 
-/// A place on the whole picture: how much larger than where it is drawn, and its corner.
+/// The scale and offset that map an element's coordinates to the picture's coordinates.
 #[derive(Clone, Copy)]
 struct Frame {
     scale: f64,
@@ -42,7 +42,7 @@ impl Frame {
                     frame.y += numbers[1] * frame.scale;
                 }
                 "scale" => frame.scale *= numbers[0],
-                // Only rings are turned.
+                // Only circles are rotated, which does not change their bounds.
                 "rotate" => {}
                 other => panic!("{other}"),
             }
@@ -51,7 +51,7 @@ impl Frame {
     }
 }
 
-/// Every text, ring and box of an element lies inside a picture of this size.
+/// Asserts that every text, circle and rectangle under `node` lies inside the picture.
 fn check_inside(node: Node<'_, '_>, frame: Frame, (width, height): (f64, f64)) {
     let frame = node.attribute("transform").map_or(frame, |transform| frame.within(transform));
     let number = |name: &str| node.attribute(name).map_or(0.0, |number| number.parse().expect("a number"));
@@ -83,7 +83,7 @@ fn check_inside(node: Node<'_, '_>, frame: Frame, (width, height): (f64, f64)) {
     node.children().filter(Node::is_element).for_each(|child| check_inside(child, frame, (width, height)));
 }
 
-/// It is an SVG that says how large it is, and refers to nothing outside.
+/// Asserts that the SVG is well formed and self-contained. Returns its width and height.
 fn check(svg: &str) -> (f64, f64) {
     let document = Document::parse(svg).unwrap_or_else(|error| panic!("{error}"));
     let root = document.root_element();
@@ -101,12 +101,12 @@ fn check(svg: &str) -> (f64, f64) {
 }
 
 #[test]
-fn a_moment_of_every_scenario_lies_on_its_slide() {
+fn the_stage_of_every_lesson_fits_its_picture() {
     for entry in gallery() {
         let session = played(entry.text);
         let end = session.view().frontier.tick;
-        for (place, tick) in [end / 5, end / 3, end / 2, end * 3 / 4, end].into_iter().enumerate() {
-            let svg = picture(&session, "stage", &wish(0, tick, place % 2 == 1)).expect("a picture");
+        for (index, tick) in [end / 5, end / 3, end / 2, end * 3 / 4, end].into_iter().enumerate() {
+            let svg = picture(&session, "stage", &wish(0, tick, index % 2 == 1)).expect("a picture");
             let size = check(&svg);
             assert_eq!(size, (1280.0, 720.0));
             let document = Document::parse(&svg).expect("XML");
@@ -116,7 +116,7 @@ fn a_moment_of_every_scenario_lies_on_its_slide() {
 }
 
 #[test]
-fn a_stretch_of_every_scenario_lies_on_its_slide() {
+fn the_diagram_of_every_lesson_fits_its_picture() {
     for entry in gallery() {
         let session = played(entry.text);
         let end = session.view().frontier.tick;
@@ -132,7 +132,7 @@ fn a_stretch_of_every_scenario_lies_on_its_slide() {
 }
 
 #[test]
-fn every_scenario_plays_by_itself_in_a_file_of_bounded_size() {
+fn the_animation_of_every_lesson_has_a_bounded_size() {
     for entry in gallery() {
         let session = played(entry.text);
         let svg = picture(&session, "animation", &wish(0, 400, false)).expect("a picture");
@@ -143,7 +143,7 @@ fn every_scenario_plays_by_itself_in_a_file_of_bounded_size() {
 }
 
 #[test]
-fn what_users_wrote_stays_text_and_keeps_within_its_room() {
+fn user_text_is_escaped_and_fits_the_picture() {
     let title = "<script>alert(1)</script> & \"more\" ".repeat(3);
     let value = format!("<b>&{}שלום", "W".repeat(20));
     let text = format!(
@@ -193,7 +193,7 @@ fn quoted(text: &str) -> String {
 }
 
 #[test]
-fn many_nodes_and_clients_have_room() {
+fn large_clusters_fit_the_picture() {
     for (nodes, clients) in [(1, 0), (7, 0), (9, 0), (25, 0), (99, 0), (5, 20), (9, 3)] {
         let head = match clients {
             0 => format!("nodes {nodes}\nproposers n1\nlatency 10..20\nat 0 propose n1 \"blue\"\n"),
@@ -212,7 +212,7 @@ fn many_nodes_and_clients_have_room() {
 }
 
 #[test]
-fn what_is_too_long_is_refused() {
+fn a_range_with_too_many_events_is_refused() {
     let text = "paxos 1\nprotocol multipaxos\nnodes 5\nclients 2\nat 5 fire n1\nrun 20000\n";
     let session = played(text);
     let whole = Wish { to: Moment::END, ..wish(0, 0, false) };

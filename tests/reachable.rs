@@ -1,4 +1,4 @@
-//! What can still be chosen, asked of a run from wherever it stands.
+//! Tests the search for values that can still be chosen from the middle of a run.
 
 use paxos_playground::check::{Bounds, Cluster, Model, Question, Search, Verdict};
 use paxos_playground::protocol::synod::{Message, Synod};
@@ -12,14 +12,14 @@ fn value(text: &str) -> Value {
     Value::new(text).expect("a value")
 }
 
-/// The length of the shortest schedule on which the value is chosen from here; nothing if there is none. The schedule is taken, and does.
+/// Returns the length of the shortest schedule that chooses the value from `world`, if any. Verifies it by replay.
 fn still(scenario: &Scenario, world: &World<Synod>, text: &str) -> Option<usize> {
     let model = Cluster::new(world.clone(), scenario.requests(), world.config().quorums, scenario.allowance());
     let mut search = Search::new(model.asked(vec![Question::CanChoose(value(text))]), Bounds::default());
     match search.run().clone() {
         Verdict::Unreachable { property: 0 } => None,
         Verdict::Holds => {
-            let (_, script) = search.schedule_to(0).expect("it was reached");
+            let (_, script) = search.schedule_to(0).expect("the goal was reached");
             assert_eq!(search.model().properties()[0].name, "can-choose");
             let mut played = world.clone();
             for step in &script {
@@ -36,13 +36,13 @@ fn still(scenario: &Scenario, world: &World<Synod>, text: &str) -> Option<usize>
     }
 }
 
-/// n1 asks for promises and votes of n2 alone, as a bag has it; what can be chosen after each step.
+/// n1 runs both phases with n2 only. “green” stays possible until “blue” is chosen.
 #[test]
-fn what_can_still_be_chosen_changes_as_a_run_goes_on() {
+fn other_values_become_unreachable_once_one_is_chosen() {
     let scenario = parse(BOTH).expect("a scenario");
     let mut world = World::new(scenario.settings.config(), NetworkKind::Bag);
     assert_eq!((still(&scenario, &world, "blue"), still(&scenario, &world, "green")), (Some(4), Some(4)));
-    assert_eq!(still(&scenario, &world, "red"), None, "nobody asks for it");
+    assert_eq!(still(&scenario, &world, "red"), None, "no node proposes red");
     let [n1, n2] = [1, 2].map(|number| NodeId::new(number).expect("a node"));
     let take = |world: &mut World<Synod>, action| {
         world.apply(&Step { action, crash_after: None }).expect("an enabled step");
@@ -54,8 +54,8 @@ fn what_can_still_be_chosen_changes_as_a_run_goes_on() {
         let mut sent = world.network().distinct();
         let next = sent.find(|sent| (sent.from, sent.to) == between && is_next(&sent.message)).cloned();
         drop(sent);
-        assert!(still(&scenario, &world, "green").is_some(), "not all is lost before anything is chosen");
-        take(&mut world, Action::Deliver(next.expect("it is under way")));
+        assert!(still(&scenario, &world, "green").is_some(), "green is possible until a value is chosen");
+        take(&mut world, Action::Deliver(next.expect("a message in flight")));
     }
     assert_eq!((still(&scenario, &world, "blue"), still(&scenario, &world, "green")), (Some(0), None));
 }

@@ -1,4 +1,4 @@
-//! What the README, the pages under docs/ and the tutorials show as scenarios are scenarios, and what they expect comes true.
+//! Plays the scenarios in the README, the docs and the tutorials, and checks their expectations.
 
 use paxos_playground::scenario::parse;
 use paxos_playground::session::Session;
@@ -19,13 +19,13 @@ fn check(page: &str, text: &str) {
     }
 }
 
-/// The parts of a page between two marks.
+/// Returns each part of `page` between a `start` marker and the next `end` marker.
 fn between<'a>(page: &'a str, start: &'a str, end: &'a str) -> impl Iterator<Item = &'a str> {
     page.split(start).skip(1).filter_map(move |rest| rest.split(end).next())
 }
 
 #[test]
-fn the_readme_is_true() {
+fn the_readme_scenario_passes() {
     let page = include_str!("../README.md");
     let blocks: Vec<_> = between(page, "```paxos\n", "```").collect();
     assert_eq!(blocks.len(), 1);
@@ -34,15 +34,15 @@ fn the_readme_is_true() {
     }
 }
 
-/// What the command line prints of it stands there as it is printed, but for the lines left out at `…`.
+/// The README's sample output must match the real output. A `…` stands for omitted lines.
 #[test]
 #[cfg(feature = "cli")]
-fn the_readme_shows_what_is_printed() {
+fn the_readme_output_matches_the_program() {
     let page = include_str!("../README.md");
-    let shown = between(page, "```console\n$ cargo run -- run README.md\n", "```").next().expect("it is shown");
+    let shown = between(page, "```console\n$ cargo run -- run README.md\n", "```").next().expect("the README has sample output");
     let program =
         std::process::Command::new(env!("CARGO_BIN_EXE_paxos-playground")).args(["run", "README.md"]).output();
-    let printed = String::from_utf8(program.expect("it runs").stdout).expect("text");
+    let printed = String::from_utf8(program.expect("the program starts").stdout).expect("text");
     let mut rest = printed.lines().map(str::trim);
     for line in shown.lines().map(str::trim).filter(|line| *line != "…") {
         assert!(rest.any(|printed| printed == line), "{line}\n{printed}");
@@ -50,7 +50,7 @@ fn the_readme_shows_what_is_printed() {
 }
 
 #[test]
-fn the_pages_are_true() {
+fn the_docs_scenarios_pass() {
     let files = fs::read_dir("docs").expect("the pages").map(|file| file.expect("a file").path());
     let pages = files.filter(|path| path.extension().is_some_and(|ending| ending == "md"));
     let mut count = 0;
@@ -65,7 +65,7 @@ fn the_pages_are_true() {
 }
 
 #[test]
-fn the_tutorials_are_true() {
+fn the_tutorial_scenarios_pass() {
     for (name, page) in [
         ("tutorial.html", include_str!("../www/tutorial.html")),
         ("tutorial.zh.html", include_str!("../www/tutorial.zh.html")),

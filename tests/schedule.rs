@@ -1,5 +1,7 @@
-//! What a search finds, the stage can play: a schedule of the network as a set, exported to the network as a bag, ends in the breach that was found,
-//! and nothing is broken before its last step.
+//! Tests that a session can replay every counterexample.
+//!
+//! A search models the network as a set, and a session models it as a bag. The converted schedule must still violate
+//! the same property, and only at its last step.
 
 use paxos_playground::check::{Bounds, Model, Question, Search, Verdict};
 use paxos_playground::protocol::Variant;
@@ -12,10 +14,10 @@ use paxos_playground::scenario::{Expectation, Judging, Scenario, Scheduled, What
 use paxos_playground::session::{Happening, Session};
 use paxos_playground::world::{PrimaryOrder, Property};
 
-/// More states than this are not worth the time here.
+/// Limits each search to keep the test fast.
 const MOST_STATES: u32 = 300_000;
 
-/// So many schedules are found among the mistakes, at least, and so many of them deliver something twice.
+/// The minimum number of counterexamples. `LEAST_WITH_COPIES` of them must deliver a message twice.
 const LEAST_FOUND: usize = 19;
 const LEAST_WITH_COPIES: usize = 2;
 
@@ -23,10 +25,10 @@ fn scenario(lines: &str) -> Scenario {
     parse(&format!("paxos 1\n{lines}\nat 0 propose n1 \"red\"\nat 0 propose n2 \"blue\"\n")).expect("a scenario")
 }
 
-/// The shortest schedule that breaks something, as a scenario, and how long it is; nothing if none is found.
+/// Returns the shortest counterexample as a scenario, and its number of steps.
 fn found<P: Judging>(scenario: &Scenario, max_states: u32) -> Option<(Scheduled, usize)> {
     let bounds = Bounds { max_states, ..Bounds::default() };
-    let model = scenario.model_of::<P>().expect("few requests");
+    let model = scenario.model_of::<P>().expect("within the request limit");
     let mut search = Search::new(model.asked(Question::states_of(P::NAME)), bounds);
     let Verdict::Violated { property, script, .. } = search.run().clone() else { return None };
     let steps: Vec<_> = script.iter().map(|a_move| search.model().step(*a_move)).collect();
@@ -36,7 +38,7 @@ fn found<P: Judging>(scenario: &Scenario, max_states: u32) -> Option<(Scheduled,
     Some((scheduled, steps.len()))
 }
 
-/// Plays it: each line is possible, nothing is broken before the last event, and the end is as expected.
+/// Asserts that every command is possible, only the last event violates a property, and the expectations hold.
 fn check_played(scenario: &Scenario) {
     let text = format(scenario);
     let mut session = Session::new(parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}")));
@@ -63,7 +65,7 @@ fn the_schedule_of_every_mistake_plays() {
             check_played(&scenario);
             assert_eq!(places.len(), length);
             schedules += 1;
-            // Its expectation is the last line.
+            // The body has one line per step and one expectation. Any further line is a `duplicate` command.
             with_copies += usize::from(scenario.body.len() > length + 1);
         }
     }
@@ -78,7 +80,7 @@ fn a_wiped_disk_is_played_as_well() {
     check_played(&scheduled.scenario);
 }
 
-/// The head of a log's scenario and its body; how long the shortest schedule is that breaks something, and what it breaks.
+/// (settings, body, length of the shortest counterexample, violated property)
 type OfLog = (&'static str, &'static str, usize, Property);
 
 const DONE_ONCE: Property = Property::Order(PrimaryOrder::DoneOnce);
@@ -97,7 +99,7 @@ fn check_log<P: Judging>((head, body, length, broken): OfLog) {
     check_played(&scheduled.scenario);
 }
 
-/// Quorums of one leader alone, a command that is done twice, and quorums that do not meet.
+/// Covers a leader that is a quorum by itself, a command applied twice, and disjoint quorums.
 #[test]
 fn schedules_of_multipaxos_play() {
     for of_log in [
@@ -109,7 +111,7 @@ fn schedules_of_multipaxos_play() {
     }
 }
 
-/// By oracle; and what is told of connections that break is who notices.
+/// These schedules use the election oracle, and name the node that notices each closed connection.
 #[test]
 fn schedules_of_zab_play() {
     for of_log in [
@@ -134,9 +136,9 @@ fn schedules_of_zab_play() {
 
 const FROM_TWO: &str = "at 0 propose c1 \"x=1\"\nat 0 propose c2 \"x=2\"";
 
-/// A client of ZooKeeper hears nothing of its server for too long, and both notice that their connection is gone.
+/// A ZooKeeper client times out on its server, and both notice that the connection has closed.
 #[test]
-fn a_schedule_in_which_a_connection_of_a_client_ends_plays() {
+fn a_schedule_with_a_client_disconnect_plays() {
     let head = "paxos 1\nprotocol zookeeper\nnodes 1\nallow ballots 0\nvariant retry-lost";
     let scenario = parse(&format!("{head}\nat 0 propose c1 \"create /a 1\"\n")).expect("a scenario");
     let (Scheduled { scenario, .. }, _) = found::<ZooKeeper>(&scenario, MOST_STATES).expect("a node is made twice");

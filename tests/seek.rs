@@ -1,5 +1,5 @@
-//! Time travel: wherever the cursor goes and whatever is commanded, undone and redone, each state is that of a replay from the start.
-//! `PAXOS_LONG=1` tries thirty times as much.
+//! Property tests of time travel. After any sequence of seeks, commands, undos and redos, each state must equal that of
+//! a replay from the start. `PAXOS_LONG=1` runs 30 times as many cases.
 
 use crate::common::golden;
 use crate::common::long::usual_or_long;
@@ -9,22 +9,22 @@ use paxos_playground::sim::Moment;
 use proptest::collection::vec;
 use proptest::prelude::*;
 
-/// Something that a person does to a session.
+/// An action that a user performs on a session.
 #[derive(Clone, Debug)]
 enum Deed {
     Step(u8),
     StepBack(u8),
     Play(u64),
-    /// To this many thousandths of all events.
+    /// Seeks to a position, given in thousandths of the event count.
     Seek(usize),
-    /// To this many thousandths of all ticks, before anything of that tick.
+    /// Seeks to the start of a tick, given in thousandths of the run's duration.
     SeekTick(u64),
-    /// A command drawn from what is possible.
+    /// Executes a random command generated from this seed.
     Command(u64),
     Undo,
     Redo,
     Show(usize),
-    /// Take the run away as a text of all branches, and open that.
+    /// Writes all branches as text and opens that text.
     Reopen,
 }
 
@@ -43,7 +43,7 @@ fn deed() -> impl Strategy<Value = Deed> {
     ]
 }
 
-/// A scenario of a single decision or of a log under either protocol, now and then manual, now and then with runs rather than times.
+/// Generates a Synod, Multi-Paxos or Zab scenario. Some are manual, and some use `run` lines instead of `at` times.
 fn start() -> impl Strategy<Value = String> {
     (any::<u64>(), 0..5_u8, 0..4_u8).prop_map(|(seed, form, which)| {
         let text = match which {
@@ -66,12 +66,12 @@ fn start() -> impl Strategy<Value = String> {
     })
 }
 
-/// What is seen, and the digest of all that is not.
+/// Returns the view and the digest, which also covers hidden state.
 fn seen(session: &Session) -> (View, u64) {
     (session.view(), session.digest())
 }
 
-/// What is seen of the state itself: not how far the run was simulated, nor its branches, nor which commands were given by hand.
+/// Strips everything but the cluster's state from a view: the simulated extent, the branches and the undo history.
 fn state((view, digest): &(View, u64)) -> (View, u64) {
     let caption = view.caption.clone().map(|caption| CaptionView { run_changed: false, ..caption });
     let view = View {
@@ -88,7 +88,7 @@ fn state((view, digest): &(View, u64)) -> (View, u64) {
     (view, *digest)
 }
 
-/// What undo restores: all but what redo would give. Where time had passed beyond the cursor with no event in it, that is not kept.
+/// Strips the parts that undo does not restore: the redo command, and idle time simulated after the last event.
 fn restored((view, digest): &(View, u64)) -> (View, u64) {
     let mut view = View { redo: None, ..view.clone() };
     if view.position == view.event_count {
@@ -99,7 +99,7 @@ fn restored((view, digest): &(View, u64)) -> (View, u64) {
     (view, *digest)
 }
 
-/// What the other branches are, by their records up to a tick.
+/// Returns the transcripts up to `tick` of all branches except the current one.
 fn others(session: &Session, tick: u64) -> Vec<String> {
     let count = session.view().branches.len();
     let shown = session.view().branch;
@@ -154,7 +154,7 @@ fn do_it(session: &mut Session, deed: &Deed) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-/// Step and step back are inverse.
+/// Checks that stepping forward and stepping back are inverses.
 fn check_step(session: &mut Session) -> Result<(), TestCaseError> {
     session.seek_position(session.view().position);
     let before = seen(session);
@@ -170,7 +170,8 @@ fn check_step(session: &mut Session) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-/// A command in the past opens a branch and leaves every other as it was; undo restores exactly the state before, and redo gives it back.
+/// Checks that a command in the past opens a branch, that other branches stay unchanged, and that undo and redo restore
+/// the exact states before and after the command.
 fn check_command(session: &mut Session, seed: u64) -> Result<(), TestCaseError> {
     let seen_before = seen(session);
     let before = &seen_before.0;
@@ -197,7 +198,7 @@ fn check_command(session: &mut Session, seed: u64) -> Result<(), TestCaseError> 
     let future = played_out(session);
     prop_assert_eq!(session.undo(), Some(command.clone()));
     if session.view().branches.len() < before.branches.len() && says_what_its_parent_says(&session_before) {
-        // Without the command it says nothing of its own: it is closed, although it did not before either.
+        // Undo closes a branch that equals its parent, even if the branch existed before the command.
         prop_assert_eq!(session.redo(), Some(command));
         prop_assert_eq!(&seen(session), &seen_after, "redo of {}", text);
         return Ok(());
@@ -213,7 +214,7 @@ fn check_command(session: &mut Session, seed: u64) -> Result<(), TestCaseError> 
     Ok(())
 }
 
-/// Does the branch shown leave its parent, or another leave it, later than at the cursor?
+/// Whether the current branch or one of its children forks after the cursor.
 fn forks_later(view: &View) -> bool {
     let fork = |(number, branch): (usize, &BranchView)| {
         branch.parent.filter(|(parent, _)| number == view.branch || *parent == view.branch).map(|(_, fork)| fork)
@@ -221,7 +222,7 @@ fn forks_later(view: &View) -> bool {
     view.branches.iter().enumerate().filter_map(fork).any(|fork| fork > view.moment)
 }
 
-/// Does the branch shown say nothing that its parent does not? Nobody makes such a branch by a command, but a text may have one.
+/// Whether the current branch has the same text as its parent. Only a scenario text can create such a branch.
 fn says_what_its_parent_says(session: &Session) -> bool {
     let view = session.view();
     let Some((parent, _)) = view.branches[view.branch].parent else { return false };
@@ -233,14 +234,14 @@ fn says_what_its_parent_says(session: &Session) -> bool {
     told(view.branch) == told(parent)
 }
 
-/// The text of the branch shown, out of a text of all branches.
+/// Extracts the text of the session's current branch from a text of all branches.
 fn text_of(all: &str, session: &Session) -> String {
     let mut again = golden::session(all);
     again.show_branch(session.view().branch);
     again.text(false)
 }
 
-/// Undo never opens a branch; undo and redo come to where it was.
+/// Checks that undo never opens a branch and that redo reverses it.
 fn check_undo(session: &mut Session) -> Result<(), TestCaseError> {
     let before = session.view();
     let end = before.frontier.tick + 100;
@@ -257,7 +258,7 @@ fn check_undo(session: &mut Session) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-/// Every position of the branch shown against a replay of its text from the start.
+/// Compares every position of the current branch with a replay of its text.
 fn check_against_replay(session: &Session) -> Result<(), TestCaseError> {
     let mut session = session.clone();
     let text = session.text(false);
@@ -275,7 +276,7 @@ fn check_against_replay(session: &Session) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-/// All branches as a text and back: the same branches, as far as anybody plays them.
+/// Checks that all branches survive a round trip through text.
 fn check_branches_round_trip(session: &Session) -> Result<(), TestCaseError> {
     let original = all_played_out(session);
     let text = original.text(true);
@@ -287,31 +288,31 @@ fn check_branches_round_trip(session: &Session) -> Result<(), TestCaseError> {
         let records = (record(&again, branch, end), record(&original, branch, end));
         prop_assert_eq!(records.0, records.1, "branch {} of\n{}", branch, text);
     }
-    // A line that says nothing any more may go; then the text stays as it is.
+    // The first round trip may remove redundant lines. After that, the text must be stable.
     let text = all_played_out(&again).text(true);
     prop_assert_eq!(all_played_out(&golden::session(&text)).text(true), text);
     Ok(())
 }
 
-/// The run as a link and back: the same run, as far as it was played, with the cursor where it was or at the start; and whatever is done
-/// next comes to the same in both. (What could be given again with redo is not in a link.)
+/// Checks that a link restores the run and the cursor, and that the actions in `next` have the same effect on the
+/// original and the copy. A link does not include the redo history.
 fn check_link_round_trip(session: &Session, undone: bool, next: &[Deed]) -> Result<(), TestCaseError> {
     for (all_branches, here) in [(true, true), (true, false), (false, true), (false, false)] {
         let options = LinkOptions { all_branches, here };
         let link = session.link(options).map_err(|error| TestCaseError::fail(error.to_string()))?;
         let opened = Session::open(&link).map_err(|error| TestCaseError::fail(error.to_string()))?;
-        prop_assert!(opened.faithful, "another digest");
+        prop_assert!(opened.faithful, "the digest differs");
         let (mut original, mut again) = (session.clone(), opened.session);
         if !here {
             original.seek(Moment::default());
         }
-        prop_assert_eq!(again.link(options), Ok(link), "another link");
-        // Of a branch that comes alone the others are not there to be shown, or to be gone back to.
+        prop_assert_eq!(again.link(options), Ok(link), "the link differs");
+        // A link to a single branch cannot support actions that involve other branches.
         let comparable = |deed: &&Deed| all_branches || !matches!(deed, Deed::Show(_) | Deed::Undo | Deed::Reopen);
         let mut undone = undone;
         for deed in [None].into_iter().chain(next.iter().filter(comparable).map(Some)) {
             if let Some(deed) = deed {
-                // Where a branch that comes alone was to leave another, or another it, nothing keeps a command from being given any more.
+                // Before a fork, a command opens a branch in the original. The single-branch copy has no such fork.
                 if !all_branches && matches!(deed, Deed::Command(_)) && forks_later(&original.view()) {
                     continue;
                 }
@@ -319,7 +320,7 @@ fn check_link_round_trip(session: &Session, undone: bool, next: &[Deed]) -> Resu
             }
             prop_assert_eq!(carried(&again, all_branches), carried(&original, all_branches), "after {:?}", deed);
             prop_assert_eq!(&again.history(), &original.history(), "after {:?}", deed);
-            // A run that a command had shortened says its length in other words after undo: `run to 30` for `run 30`.
+            // Undo may restore a shortened `run 30` as the equivalent `run to 30`.
             undone |= matches!(deed, Some(Deed::Undo));
             let texts = (again.text(all_branches), original.text(all_branches));
             if undone && texts.0 != texts.1 {
@@ -332,14 +333,14 @@ fn check_link_round_trip(session: &Session, undone: bool, next: &[Deed]) -> Resu
     Ok(())
 }
 
-/// What happens in each branch of a text, to the end of its lines.
+/// Returns the full transcript of each branch of a text.
 fn records(text: &str) -> Vec<String> {
     let mut session = all_played_out(&golden::session(text));
     let branches = 0..session.view().branches.len();
     branches.map(|branch| (session.show_branch(branch), session.transcript()).1).collect()
 }
 
-/// What a link carries of what is seen. A branch that comes alone is told from the start.
+/// Returns the parts of the view that a link preserves, and the digest. A single branch becomes the root branch.
 fn carried(session: &Session, all_branches: bool) -> (View, u64) {
     let mut view = View { redo: None, ..session.view() };
     if !all_branches {
@@ -387,7 +388,7 @@ proptest! {
     #![proptest_config(cases(300))]
 
     #[test]
-    fn whatever_is_done_every_state_is_that_of_a_replay(start in start(), deeds in vec(deed(), 1..30)) {
+    fn every_state_matches_a_replay_after_random_actions(start in start(), deeds in vec(deed(), 1..30)) {
         let mut session = golden::session(&start);
         for deed in &deeds {
             do_it(&mut session, deed).map_err(|error| told(error, &start, &session))?;
@@ -397,7 +398,7 @@ proptest! {
     }
 
     #[test]
-    fn whatever_is_done_a_link_brings_the_same_run(
+    fn a_link_restores_the_run_after_random_actions(
         start in start(), deeds in vec(deed(), 1..20), next in vec(deed(), 0..6),
     ) {
         let mut session = golden::session(&start);
@@ -409,7 +410,7 @@ proptest! {
     }
 }
 
-/// With what is needed to replay it.
+/// Adds the scenario and the run to a failure, so that it can be reproduced.
 fn told(error: TestCaseError, start: &str, session: &Session) -> TestCaseError {
     match error {
         TestCaseError::Fail(reason) => {

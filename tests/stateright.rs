@@ -1,5 +1,5 @@
-//! The checker held against stateright: the same models, searched by an engine that others trust, have the same states and the same verdicts.
-//! `PAXOS_LONG=1` compares larger ones, for minutes.
+//! Tests that our checker and stateright report the same state counts and verdicts. `PAXOS_LONG=1` adds larger models
+//! and takes several minutes.
 
 use crate::adapter::Plain;
 use crate::common::harmful;
@@ -10,14 +10,14 @@ use paxos_playground::protocol::{ProtocolName, Variant};
 use paxos_playground::scenario::{gallery_of, parse};
 use stateright::{Checker, Model};
 
-/// More states than this take stateright too long here.
+/// Stateright is too slow for models with more states.
 fn most_states() -> u32 {
     usual_or_long(8_000, 80_000)
 }
 
-/// How many states there are, or there are within so many steps, if there are not too many.
+/// Counts the states within the depth bound. Returns `None` if the search hits another bound.
 fn states(model: &Plain, bounds: Bounds) -> Option<u64> {
-    // Asked for nothing, it does not stop at what is broken.
+    // With no properties to check, the search continues past violations.
     let mut search = Search::new(model.cluster().asked(Vec::new()), bounds);
     match search.run() {
         Verdict::Holds | Verdict::HoldsWithin(Bound::Depth(_)) => Some(search.covered().distinct),
@@ -25,13 +25,13 @@ fn states(model: &Plain, bounds: Bounds) -> Option<u64> {
     }
 }
 
-/// What both engines came to.
+/// The result on which both checkers agree.
 struct Agreed {
     broken_after: Option<u32>,
 }
 
-/// Both engines see the same states and come to the same verdict: all states, or where those are too many and something is broken, all up to there.
-/// Nothing if there are too many to compare.
+/// Asserts that both checkers report the same state count and verdict. A model that is too large is compared up to the
+/// depth of its first violation. Returns `None` if it is too large and no violation is found.
 fn agree(model: &Plain, most_states: u32) -> Option<Agreed> {
     let bounds = Bounds { max_states: most_states, ..Bounds::default() };
     let all = states(model, bounds);
@@ -47,19 +47,19 @@ fn agree(model: &Plain, most_states: u32) -> Option<Agreed> {
     Some(Agreed { broken_after })
 }
 
-/// After how many steps something is broken, if anything is: by both engines.
+/// Returns the length of the shortest counterexample, and asserts that stateright agrees.
 fn broken_after(model: &Plain, bounds: Bounds) -> Option<u32> {
     let mut search = Search::new(model.cluster(), bounds);
     let Verdict::Violated { script, .. } = search.run() else { return None };
     let length = script.len();
-    // It counts states, and cuts before it judges the last one.
+    // Stateright measures depth in states and does not check the states at its depth limit.
     let within = |states| model.clone().checker().target_max_depth(states).spawn_bfs().join();
-    assert!(within(length + 1).discovery("all hold").is_none(), "it finds a shorter one");
-    assert!(within(length + 2).discovery("all hold").is_some(), "it finds none as short");
+    assert!(within(length + 1).discovery("all hold").is_none(), "stateright finds a shorter counterexample");
+    assert!(within(length + 2).discovery("all hold").is_some(), "stateright misses the counterexample");
     u32::try_from(length).ok()
 }
 
-/// The same for three nodes with these lines, and proposals of the first so many.
+/// Runs [`agree`] on three nodes with the settings in `lines`. The first `proposals` nodes propose.
 fn check(lines: &str, proposals: u32) {
     let model = Plain::of(&parse(&text(lines, proposals)).expect("a scenario"));
     assert!(agree(&model, u32::MAX - 1).is_some(), "too many states");
@@ -102,7 +102,7 @@ fn every_scenario_of_the_gallery_that_is_small_enough() {
     assert!(compared.len() >= usual_or_long(5, 9), "only {compared:?}");
 }
 
-/// Three nodes, two that propose, and for mistakes that show only then a crash: some of them do no harm there.
+/// Uses three nodes and two proposers, with and without a crash. Some mistakes are harmless in this cluster.
 #[test]
 fn every_mistake_that_is_small_enough() {
     let mut compared = 0;
@@ -117,7 +117,7 @@ fn every_mistake_that_is_small_enough() {
     assert!(compared >= usual_or_long(10, 22), "only {compared}");
 }
 
-/// The same states, and the harm no sooner. (Most of these searches, to the end, would take stateright hours.)
+/// Most of these searches stop at the depth of the violation. Completing them would take stateright hours.
 #[test]
 fn every_mistake_where_it_does_harm() {
     let mut compared = 0;

@@ -1,5 +1,7 @@
-//! What a search takes for one changes no verdict: every scenario of the gallery and every mistake, searched with and without symmetry and
-//! with and without the reduction. `cargo test --test all taken_for_one:: -- --nocapture` prints the factors, and `PAXOS_LONG=1` compares ten times as many states.
+//! Tests that symmetry and reduction change no verdict, for every Synod lesson and mistake.
+//!
+//! `cargo test --test all taken_for_one:: -- --nocapture` prints the reduction factors. `PAXOS_LONG=1` compares ten
+//! times as many states.
 
 use crate::common::harmful;
 use crate::common::long::{is_long, usual_or_long};
@@ -9,18 +11,18 @@ use paxos_playground::protocol::synod::Synod;
 use paxos_playground::protocol::{ProtocolName, Variant};
 use paxos_playground::scenario::{gallery_of, parse};
 
-/// More states than this, taken for nothing but themselves, take too long here: then the first steps are compared.
+/// A model with more unreduced states is compared only up to the depth that this limit reaches.
 fn most_states() -> u32 {
     usual_or_long(12_000, 120_000)
 }
 
-/// Can a decision be reached from each state? More states than this take too long.
+/// A lower limit for the expensive `can-decide` question.
 const MOST_STATES_TO_DECIDE: u32 = 4_000;
 
-/// What a search came to: its verdict, how long the schedule is, if there is one, and how many states were seen.
+/// A description of the verdict, including the schedule's length, and the number of distinct states.
 type Found = (String, u64);
 
-/// The verdict of a search within bounds that it must not exceed but in depth.
+/// Runs a search. If it hits a bound other than depth, returns the depth reached as the error.
 fn search(model: Cluster<Synod>, bounds: Bounds) -> Result<Found, u32> {
     let mut search = Search::new(model, bounds);
     let name = |search: &Search<Cluster<Synod>>, property: usize| search.model().properties()[property].name;
@@ -32,7 +34,7 @@ fn search(model: Cluster<Synod>, bounds: Bounds) -> Result<Found, u32> {
         Verdict::Violated { property, script, .. } => {
             format!("{} broken after {}", name(&search, property), script.len())
         }
-        // Also to the end, where the reduction leaves nothing beyond these steps.
+        // A reduced search may finish before the depth limit, which counts as the same verdict.
         Verdict::Holds | Verdict::Unreachable { .. } | Verdict::HoldsWithin(Bound::Depth(_))
             if bounds.max_depth < u32::MAX =>
         {
@@ -45,18 +47,19 @@ fn search(model: Cluster<Synod>, bounds: Bounds) -> Result<Found, u32> {
     Ok((found, search.covered().distinct))
 }
 
-/// One model, searched in all four ways: to the end, or as far as there are not too many states. True if that was the end.
+/// Asserts the same verdict for all four combinations of symmetry and reduction. Returns whether the searches finished
+/// without a depth limit.
 fn compare(name: &str, model: &Cluster<Synod>, most_states: u32) -> bool {
     let plainly = model.clone().unreduced().without_symmetry();
     let mut bounds = Bounds { max_states: most_states, ..Bounds::default() };
     let (found, plain) = search(plainly.clone(), bounds).unwrap_or_else(|depth| {
         bounds.max_depth = depth;
         bounds.max_states = u32::MAX - 1;
-        search(plainly, bounds).expect("no bound but that on depth")
+        search(plainly, bounds).expect("only the depth is bounded")
     });
     let ways = [model.clone().unreduced(), model.clone().without_symmetry(), model.clone()];
     let counts = ways.map(|way| {
-        let (other, count) = search(way, bounds).unwrap_or_else(|_| panic!("{name}: more states than without"));
+        let (other, count) = search(way, bounds).unwrap_or_else(|_| panic!("{name}: more states than the unreduced search"));
         assert_eq!(other, found, "{name}");
         count
     });
@@ -68,12 +71,13 @@ fn compare(name: &str, model: &Cluster<Synod>, most_states: u32) -> bool {
     bounds.max_depth == u32::MAX
 }
 
-/// Of these scenarios so many are small enough to be compared to the end, at least. Each question by itself is `asked_alone` as well, or only if all is to be tried.
+/// Compares every scenario, and asserts that at least `least` need no depth limit. With `asked_alone` or
+/// `PAXOS_LONG=1`, also compares individual questions.
 fn compare_all(scenarios: impl Iterator<Item = (String, String)>, asked_alone: bool, least: usize) {
     let mut to_the_end = 0;
     for (name, text) in scenarios {
         let scenario = parse(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
-        let model = scenario.model().expect("few requests");
+        let model = scenario.model().expect("within the request limit");
         to_the_end += usize::from(compare(&name, &model, most_states()));
         if !asked_alone && !is_long() {
             continue;

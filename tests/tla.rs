@@ -1,4 +1,5 @@
-//! The TLA+ module of the Synod protocol: its text, and, where TLC is there, what TLC comes to, held against our own search. `./dev tla` runs all of it.
+//! Tests the text of the Synod TLA+ module, and compares TLC's results with our search. `./dev tla` includes the tests
+//! that need TLC.
 
 use crate::common::harmful::harmful;
 use crate::common::long::is_long;
@@ -9,10 +10,10 @@ use paxos_playground::protocol::synod::Synod;
 use paxos_playground::scenario::gallery;
 use paxos_playground::world::Property;
 
-/// A cluster in which most mistakes make a difference, and who is asked.
+/// The settings and proposers of a cluster that most mistakes affect.
 const CRASHING: (&str, &[u8]) = ("nodes 2\nallow ballots 2 crashes 1", &[1]);
 
-/// Clusters in which mistakes make a difference, and who is asked.
+/// (settings, proposers)
 const CLUSTERS: [(&str, &[u8]); 10] = [
     CRASHING,
     ("nodes 3", &[1, 2]),
@@ -32,26 +33,27 @@ fn scenario((head, asked): (&str, &[u8]), variants: &[Variant]) -> String {
     format!("paxos 1\n{head}\n{variants}{}", asked.collect::<String>())
 }
 
-/// What our own search sees of the scenario, whatever else is broken there, if there are not too many states. (Where nothing is asked about learning, the reduction
-/// leaves out more than the module does.)
+/// Counts the states with our search. Returns `None` if there are too many.
+///
+/// A reduced search checks `LearnedChosen`, because it would otherwise merge more states than the module does.
 fn seen(scenario: &str, reduced: bool) -> Option<Came> {
     let asked = if reduced { vec![Question::Holds(Property::LearnedChosen)] } else { Vec::new() };
     check::<Synod>(scenario, reduced, asked, 2_000)
 }
 
-/// TLC sees the same.
+/// Asserts that TLC's result equals `ours`.
 fn agree(scenario: &str, reduced: bool, ours: &Came) {
     println!("{ours:?} of {}", scenario.replace('\n', "; "));
-    let said = tlc("states", scenario, |line| match line.split_once(' ') {
+    let tlc_output = tlc("states", scenario, |line| match line.split_once(' ') {
         Some(("VIEW", _)) if !reduced => Some("VIEW Everything".to_owned()),
         Some(("INVARIANT" | "PROPERTY", property)) if !reduced || property != "LearnedChosen" => None,
         _ => Some(line.to_owned()),
     });
-    assert_eq!(came(&said).as_ref(), Some(ours), "{scenario}\n{said}");
+    assert_eq!(came(&tlc_output).as_ref(), Some(ours), "{scenario}\n{tlc_output}");
 }
 
 #[test]
-#[ignore = "it needs TLC: ./dev tla"]
+#[ignore = "needs TLC: ./dev tla"]
 fn tlc_sees_as_many_states() {
     for cluster in CLUSTERS {
         let scenario = scenario(cluster, &[]);
@@ -61,9 +63,9 @@ fn tlc_sees_as_many_states() {
     }
 }
 
-/// The same with a mistake, where it makes a difference; and with `PAXOS_LONG=1` with any two of them.
+/// Covers each cluster whose result a mistake changes. `PAXOS_LONG=1` adds every pair of mistakes.
 #[test]
-#[ignore = "it needs TLC: ./dev tla"]
+#[ignore = "needs TLC: ./dev tla"]
 fn tlc_sees_as_many_states_with_mistakes() {
     for variant in Variant::SYNOD {
         for (cluster, reduced) in CLUSTERS.into_iter().flat_map(|cluster| [(cluster, true), (cluster, false)]) {
@@ -80,18 +82,18 @@ fn tlc_sees_as_many_states_with_mistakes() {
     }
 }
 
-/// The same property, after as many steps; and the schedule that TLC tells plays here.
+/// TLC must find the same violation at the same depth, and its schedule must replay in a session.
 #[test]
-#[ignore = "it needs TLC: ./dev tla"]
+#[ignore = "needs TLC: ./dev tla"]
 fn tlc_finds_what_each_mistake_breaks() {
     for (scenario, _) in harmful() {
-        let ours = check::<Synod>(&scenario, true, Question::all(), u32::MAX - 1).expect("it is broken");
+        let ours = check::<Synod>(&scenario, true, Question::all(), u32::MAX - 1).expect("expected a violation");
         println!("{ours:?} by {}", scenario.replace('\n', "; "));
-        let said = tlc("mistakes", &scenario, |line| Some(line.to_owned()));
-        assert_eq!(came(&said).as_ref(), Some(&ours), "{scenario}\n{said}");
-        let Came::Broken { property, .. } = ours else { panic!("it is broken") };
-        let broken = played(&scenario, &schedule(&said));
-        assert!(property == "VotingStep" || broken.contains(&property), "{broken:?}\n{scenario}\n{said}");
+        let tlc_output = tlc("mistakes", &scenario, |line| Some(line.to_owned()));
+        assert_eq!(came(&tlc_output).as_ref(), Some(&ours), "{scenario}\n{tlc_output}");
+        let Came::Broken { property, .. } = ours else { panic!("expected a violation") };
+        let broken = played(&scenario, &schedule(&tlc_output));
+        assert!(property == "VotingStep" || broken.contains(&property), "{broken:?}\n{scenario}\n{tlc_output}");
     }
 }
 
@@ -99,7 +101,7 @@ const CLUSTER: &str = "paxos 1\ntitle \"Blue *)\"\nnodes 5\nquorums 4 2\nallow b
 propose n1 \"blue\"\npropose n5 \"\\\"蓝\\\"\"\ncrash n1\n";
 
 #[test]
-fn the_configuration_has_the_bounds_that_check_has() {
+fn the_configuration_has_the_same_bounds_as_check() {
     let expected = "\\* For Synod.tla, which says what each of these is.
 CONSTANTS
   Nodes = 5
@@ -124,7 +126,7 @@ PROPERTY VotingStep
     }
 }
 
-/// Of every protocol, with all that the lessons use.
+/// Covers all protocols.
 #[test]
 fn every_lesson_can_be_written() {
     for lesson in gallery() {
@@ -135,7 +137,7 @@ fn every_lesson_can_be_written() {
 }
 
 #[test]
-fn what_users_wrote_stays_text() {
+fn user_text_is_escaped() {
     let module = exported(CLUSTER, "tla").expect("a module");
     let requests = r#"
 Requests == <<
@@ -146,9 +148,9 @@ Requests == <<
     assert!(module.contains(requests) && module.contains("\n\\* Blue *)\n"), "{module}");
 }
 
-/// Only the mistakes that are switched on stand in the module. (That half of the nodes are enough is a number of the configuration.)
+/// `half-quorum` is excluded, because it changes only a constant in the configuration.
 #[test]
-fn a_mistake_stands_where_it_is_made() {
+fn the_module_contains_only_enabled_mistakes() {
     let named = |variants: &[Variant]| {
         let module = exported(&scenario(("nodes 3", &[1]), variants), "tla").expect("a module");
         assert!(!module.contains("\\*:"), "{module}");

@@ -1,4 +1,5 @@
-//! The TLA+ module of Multi-Paxos: its text, and, where TLC is there, what TLC comes to, held against our own search. `./dev tla` runs all of it.
+//! Tests the text of the Multi-Paxos TLA+ module, and compares TLC's results with our search. `./dev tla` includes the
+//! tests that need TLC.
 
 use crate::common::around::{Walk, agree_around, agree_around_walks, is_broken_along, states_around, walk};
 use crate::common::log::Node;
@@ -7,7 +8,7 @@ use crate::common::tlc::{Came, came, check, exported, played, schedule, tlc};
 use paxos_playground::check::Question;
 use paxos_playground::protocol::{ProtocolName, Variant};
 
-/// Mistakes that stand in the module wherever they are made. (That half of the servers are enough is a number of the configuration.)
+/// Mistakes that change the module under any settings. `half-quorum` changes only a constant in the configuration.
 const IN_MODULE: [Variant; 6] = [
     Variant::LosePromise,
     Variant::LoseVote,
@@ -17,7 +18,7 @@ const IN_MODULE: [Variant; 6] = [
     Variant::SkipGap,
 ];
 
-/// Clusters of a few thousand states at most, in which everything happens that the module knows, and what clients ask for.
+/// The settings and requests of clusters that cover the basic protocol. Each has at most a few thousand states.
 const CLUSTERS: [(&str, &[&str]); 8] = [
     ("nodes 2\nallow ballots 1 crashes 1", &[]),
     ("nodes 2", &["c1 \"x=1\""]),
@@ -29,7 +30,8 @@ const CLUSTERS: [(&str, &[&str]); 8] = [
     ("nodes 1\nallow ballots 2 crashes 1", &["c1 \"x=1\"", "c1 \"y=2\""]),
 ];
 
-/// Where each mistake does harm within few steps, and what clients ask for. (With `votes-across-ballots` it takes 700,000 states.)
+/// Settings and requests with a short counterexample. `votes-across-ballots` is omitted because it needs 700,000
+/// states.
 const HARMFUL: [(Variant, &str, &[&str]); 6] = [
     (Variant::HalfQuorum, "nodes 2", &["c1 \"x=1\""]),
     (Variant::LosePromise, "nodes 2\nquorums 1 2\nallow crashes 1", &["c1 \"x=1\""]),
@@ -39,7 +41,7 @@ const HARMFUL: [(Variant, &str, &[&str]); 6] = [
     (Variant::SkipGap, "nodes 2\nquorums 2 1", &["c1 \"x=1\"", "c1 \"x=2\""]),
 ];
 
-/// The same with leases, and where who votes may change.
+/// Like [`CLUSTERS`], with leases or membership changes.
 const WIDER: [(&str, &[&str]); 8] = [
     ("nodes 2\nlease", &[]),
     ("nodes 1\nlease\nallow ballots 2 crashes 1", &["c1 \"x=1\"", "c1 \"x?\""]),
@@ -51,7 +53,7 @@ const WIDER: [(&str, &[&str]); 8] = [
     ("nodes 1\nalpha 1 members 1\nsnapshots 1\nallow ballots 2 crashes 1", &["c1 \"+n2\""]),
 ];
 
-/// Larger clusters, which are walked through.
+/// Larger clusters, for random walks.
 const WALKED: [(&str, &[&str]); 6] = [
     ("nodes 3\nlease\nallow ballots 4 crashes 1", &["c1 \"x=1\"", "c1 \"x?\"", "c1 \"x=2\""]),
     ("nodes 3\nclients 2\nlease\nallow ballots 6", &["c1 \"x=1\"", "c2 \"x?\"", "c2 \"x? \""]),
@@ -70,27 +72,27 @@ fn scenario(head: &str, asked: &[&str], variants: &[Variant]) -> String {
     format!("paxos 1\nprotocol multipaxos\n{head}\n{variants}{asked}")
 }
 
-/// What our own search sees of the scenario, whatever is broken there, if there are not too many states.
+/// Counts the states with our search, without checking properties. Returns `None` if there are too many.
 fn seen(scenario: &str) -> Option<Came> {
     check::<Node>(scenario, true, Vec::new(), 4_000)
 }
 
-/// How many there may be of the wider ones.
+/// The state limit for [`WIDER`].
 const MANY: u32 = 20_000;
 
-/// TLC sees the same.
+/// Asserts that TLC's result equals `ours`.
 fn agree(scenario: &str, ours: &Came) {
     println!("{ours:?} of {}", scenario.replace('\n', "; "));
-    let said = tlc("multipaxos", scenario, |line| match line.split_once(' ') {
+    let tlc_output = tlc("multipaxos", scenario, |line| match line.split_once(' ') {
         Some(("VIEW", _)) => Some("VIEW Everything".to_owned()),
         Some(("INVARIANT" | "PROPERTY", _)) => None,
         _ => Some(line.to_owned()),
     });
-    assert_eq!(came(&said).as_ref(), Some(ours), "{scenario}\n{said}");
+    assert_eq!(came(&tlc_output).as_ref(), Some(ours), "{scenario}\n{tlc_output}");
 }
 
 #[test]
-#[ignore = "it needs TLC: ./dev tla"]
+#[ignore = "needs TLC: ./dev tla"]
 fn tlc_sees_as_many_states() {
     for (head, asked) in CLUSTERS {
         let scenario = scenario(head, asked, &[]);
@@ -102,18 +104,18 @@ fn tlc_sees_as_many_states() {
     }
 }
 
-/// Far from the start too.
+/// Covers states far from the initial state.
 #[test]
-#[ignore = "it needs TLC: ./dev tla"]
+#[ignore = "needs TLC: ./dev tla"]
 fn tlc_sees_as_many_states_along_schedules() {
     let scenarios = WALKED.map(|(head, asked)| scenario(head, asked, &[]));
     agree_around_walks::<Node>(&scenarios, usual_or_long(2, 20), 60);
 }
 
-/// The same with the mistakes of leases, and of who votes, where they make a difference; and where they break something, that is broken for TLC too.
+/// Finds a walk that each mistake affects. TLC must report the same violation, or else the same state count.
 #[test]
-#[ignore = "it needs TLC: ./dev tla"]
-fn tlc_goes_wrong_with_leases_and_voters() {
+#[ignore = "needs TLC: ./dev tla"]
+fn tlc_agrees_on_lease_and_membership_mistakes() {
     for (variant, places) in [(Variant::LongLease, 0..2), (Variant::NoLeaseMargin, 0..2), (Variant::WideWindow, 2..5)] {
         let all = (0..200).flat_map(|seed| WALKED[places.clone()].iter().map(move |what| (seed, *what)));
         let mut all = all.map(|(seed, (head, asked))| {
@@ -124,7 +126,7 @@ fn tlc_goes_wrong_with_leases_and_voters() {
         let differs = |(walk, right, wrong): &(Walk<Node>, String, String)| {
             walk.broken.is_some() || states_around(wrong, walk, 1) != states_around(right, walk, 1)
         };
-        let (walk, _, scenario) = all.find(differs).expect("it makes a difference");
+        let (walk, _, scenario) = all.find(differs).expect("the mistake affects some walk");
         match walk.broken {
             Some(_) => is_broken_along(&scenario, &walk),
             None => agree_around(&scenario, &walk, 1),
@@ -132,9 +134,9 @@ fn tlc_goes_wrong_with_leases_and_voters() {
     }
 }
 
-/// The same with a mistake, where it makes a difference.
+/// Covers each cluster whose result a mistake changes.
 #[test]
-#[ignore = "it needs TLC: ./dev tla"]
+#[ignore = "needs TLC: ./dev tla"]
 fn tlc_sees_as_many_states_with_mistakes() {
     for (variant, (head, asked)) in IN_MODULE.into_iter().flat_map(|variant| CLUSTERS.map(|cluster| (variant, cluster)))
     {
@@ -144,20 +146,20 @@ fn tlc_sees_as_many_states_with_mistakes() {
     }
 }
 
-/// The same property, after as many steps; and the schedule that TLC tells plays here.
+/// TLC must find the same violation at the same depth, and its schedule must replay in a session.
 #[test]
-#[ignore = "it needs TLC: ./dev tla"]
+#[ignore = "needs TLC: ./dev tla"]
 fn tlc_finds_what_mistakes_break() {
     for (variant, head, asked) in HARMFUL {
         let scenario = scenario(head, asked, &[variant]);
         let questions = Question::all_of(ProtocolName::MultiPaxos);
-        let ours = check::<Node>(&scenario, true, questions, u32::MAX - 1).expect("it is broken");
+        let ours = check::<Node>(&scenario, true, questions, u32::MAX - 1).expect("expected a violation");
         println!("{ours:?} by {}", scenario.replace('\n', "; "));
-        let said = tlc("multipaxos-mistakes", &scenario, |line| Some(line.to_owned()));
-        assert_eq!(came(&said).as_ref(), Some(&ours), "{scenario}\n{said}");
-        let Came::Broken { property, .. } = ours else { panic!("it is broken") };
-        let broken = played(&scenario, &schedule(&said));
-        assert!(property == "VotingStep" || broken.contains(&property), "{broken:?}\n{scenario}\n{said}");
+        let tlc_output = tlc("multipaxos-mistakes", &scenario, |line| Some(line.to_owned()));
+        assert_eq!(came(&tlc_output).as_ref(), Some(&ours), "{scenario}\n{tlc_output}");
+        let Came::Broken { property, .. } = ours else { panic!("expected a violation") };
+        let broken = played(&scenario, &schedule(&tlc_output));
+        assert!(property == "VotingStep" || broken.contains(&property), "{broken:?}\n{scenario}\n{tlc_output}");
     }
 }
 
@@ -167,7 +169,7 @@ allow ballots 2 crashes 1\n
 propose c1 \"x = 1\"\npropose c2 \"蓝?\"\npropose c2 \"x=\"\ncrash n1\n";
 
 #[test]
-fn the_configuration_has_the_bounds_that_check_has() {
+fn the_configuration_has_the_same_bounds_as_check() {
     let expected = "\\* For MultiPaxos.tla, which says what each of these is.
 CONSTANTS
   Servers = 5
@@ -183,7 +185,7 @@ SPECIFICATION Spec
 VIEW View
 ";
     let configuration = exported(CLUSTER, "tla-cfg").expect("a configuration");
-    let asked = configuration.strip_prefix(expected).expect("that begins it");
+    let asked = configuration.strip_prefix(expected).expect("the configuration starts with the constants");
     let names: Vec<&str> = asked.lines().filter_map(|line| line.split_once(' ')).map(|(_, name)| name).collect();
     assert_eq!(names.len(), Question::all_of(ProtocolName::MultiPaxos).len());
     let module = exported(CLUSTER, "tla").expect("a module");
@@ -193,7 +195,7 @@ VIEW View
 }
 
 #[test]
-fn what_users_wrote_stays_text_and_is_understood() {
+fn requests_are_parsed_and_escaped() {
     let module = exported(CLUSTER, "tla").expect("a module");
     let requests = r#"
 Requests == <<
@@ -205,9 +207,8 @@ Requests == <<
     assert!(module.contains(requests) && module.contains("\n\\* Blue *)\n"), "{module}");
 }
 
-/// Only the mistakes that are switched on stand in the module, and snapshots only where there are any.
 #[test]
-fn only_what_there_is_stands_in_the_module() {
+fn the_module_contains_only_enabled_mistakes_and_features() {
     let module = |head: &str, variants: &[Variant]| {
         let module = exported(&scenario(head, &[], variants), "tla").expect("a module");
         assert!(!module.contains("\\*:"), "{module}");

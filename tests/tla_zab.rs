@@ -1,4 +1,5 @@
-//! The TLA+ module of Zab, as `tests/tla.rs` has that of the Synod protocol. `./dev tla` runs all of it.
+//! Tests the text of the Zab TLA+ module, and compares TLC's results with our search. `./dev tla` includes the tests
+//! that need TLC.
 
 use crate::common::long::is_long;
 use crate::common::tlc::{Came, came, check, exported, in_tla, schedule, tlc};
@@ -9,7 +10,7 @@ use paxos_playground::protocol::zab::Zab;
 use paxos_playground::scenario::parse;
 use paxos_playground::session::{Happening, Session};
 
-/// Clusters that are searched whole, with what their clients ask for.
+/// The settings and requests of clusters that are searched exhaustively.
 const CLUSTERS: [(&str, &str); 12] = [
     ("nodes 2\nallow ballots 0", "c1 x=1"),
     ("nodes 2\nallow ballots 1", ""),
@@ -25,14 +26,14 @@ const CLUSTERS: [(&str, &str); 12] = [
     ("nodes 2\ndisk 1..5\nallow ballots 0 crashes 1", "c1 x=1"),
 ];
 
-/// Where mistakes make a difference, and nothing is broken by them that ends a search; with `PAXOS_LONG=1` there are more.
+/// Clusters whose state counts are compared with mistakes enabled. The larger searches need `PAXOS_LONG=1`.
 const MISTAKEN: [(&str, &str); 3] = [
     ("nodes 2\nallow ballots 0 crashes 1", "c1 x=1"),
     ("nodes 2\nallow ballots 1", "c1 x=1"),
     ("nodes 2\nallow ballots 1 crashes 1", "c1 x=1"),
 ];
 
-/// Where mistakes do harm within few steps.
+/// Settings and requests for which a mistake has a short counterexample.
 const HARMFUL: [(Variant, &str, &str); 4] = [
     (Variant::CommitWithoutQuorum, "nodes 3\nallow ballots 0", "c1 x=1"),
     (Variant::ApplyTwice, "nodes 2\nallow ballots 0", "c1 x=1"),
@@ -47,77 +48,78 @@ fn scenario((head, asked): (&str, &str), variants: &[Variant]) -> String {
     format!("paxos 1\nprotocol zab\n{head}\n{variants}{asked}")
 }
 
-/// What our own search sees of the scenario, whatever is broken there, if there are not too many states. (A client forgets how often it has asked: that is all of the reduction.)
+/// Counts the states with our search, without checking properties. Returns `None` if there are too many. The only
+/// reduction for Zab is to ignore a client's retry count.
 fn seen(scenario: &str) -> Option<Came> {
     check::<Zab<KeyValue>>(scenario, true, Vec::new(), if is_long() { 200_000 } else { 12_000 })
 }
 
-/// TLC sees the same.
+/// Asserts that TLC's result equals `ours`.
 fn agree(scenario: &str, ours: &Came) {
     println!("{ours:?} of {}", scenario.replace('\n', "; "));
-    let said = tlc("zab", scenario, |line| (!line.starts_with("INVARIANT")).then(|| line.to_owned()));
-    assert_eq!(came(&said).as_ref(), Some(ours), "{scenario}\n{said}");
+    let tlc_output = tlc("zab", scenario, |line| (!line.starts_with("INVARIANT")).then(|| line.to_owned()));
+    assert_eq!(came(&tlc_output).as_ref(), Some(ours), "{scenario}\n{tlc_output}");
 }
 
 #[test]
-#[ignore = "it needs TLC: ./dev tla"]
+#[ignore = "needs TLC: ./dev tla"]
 fn tlc_sees_as_many_states() {
     for cluster in CLUSTERS {
         let scenario = scenario(cluster, &[]);
-        agree(&scenario, &seen(&scenario).expect("not too many"));
+        agree(&scenario, &seen(&scenario).expect("within the state limit"));
     }
 }
 
-/// The same with a mistake, where it makes a difference.
+/// Covers each cluster whose result a mistake changes.
 #[test]
-#[ignore = "it needs TLC: ./dev tla"]
+#[ignore = "needs TLC: ./dev tla"]
 fn tlc_sees_as_many_states_with_mistakes() {
     for (cluster, variant) in MISTAKEN.into_iter().flat_map(|cluster| Variant::ZAB.map(|variant| (cluster, variant))) {
         let mistaken = scenario(cluster, &[variant]);
-        // (What is broadcast again and again comes to no end.)
+        // A mistake that keeps rebroadcasting a request has infinitely many states and is skipped.
         let ours = seen(&mistaken).filter(|ours| seen(&scenario(cluster, &[])).as_ref() != Some(ours));
         ours.iter().for_each(|ours| agree(&mistaken, ours));
     }
 }
 
-/// The same property, after as many steps; and the schedule that TLC tells plays here.
+/// TLC must find the same violation at the same depth, and its schedule must replay in a session.
 #[test]
-#[ignore = "it needs TLC: ./dev tla"]
+#[ignore = "needs TLC: ./dev tla"]
 fn tlc_finds_what_mistakes_break() {
     for (variant, head, asked) in HARMFUL {
         let scenario = scenario((head, asked), &[variant]);
         let ours = check::<Zab<KeyValue>>(&scenario, true, Question::primary_order(), u32::MAX - 1);
         println!("{ours:?} by {}", scenario.replace('\n', "; "));
-        let said = tlc("zab-mistakes", &scenario, |line| Some(line.to_owned()));
-        assert_eq!(came(&said), ours, "{scenario}\n{said}");
-        let Some(Came::Broken { property, .. }) = ours else { panic!("it is broken") };
-        let broken = broken_by(&scenario, &schedule(&said));
-        assert!(broken.contains(&property), "{broken:?}\n{scenario}\n{said}");
+        let tlc_output = tlc("zab-mistakes", &scenario, |line| Some(line.to_owned()));
+        assert_eq!(came(&tlc_output), ours, "{scenario}\n{tlc_output}");
+        let Some(Came::Broken { property, .. }) = ours else { panic!("expected a violation") };
+        let broken = broken_by(&scenario, &schedule(&tlc_output));
+        assert!(broken.contains(&property), "{broken:?}\n{scenario}\n{tlc_output}");
     }
 }
 
-/// What breaks when the scenario's cluster goes by this schedule.
+/// Replays the schedule on the scenario's cluster and returns the TLA+ names of the violated properties.
 fn broken_by(scenario: &str, schedule: &[String]) -> Vec<String> {
     let head = scenario.lines().filter(|line| !line.starts_with("at "));
     let mut text = head.map(|line| format!("{line}\n")).collect::<String>() + "election oracle\nmanual\n\n";
-    for (place, line) in schedule.iter().enumerate() {
+    for (index, line) in schedule.iter().enumerate() {
         let (name, rest) = line.split_at(line.find(" crashing").unwrap_or(line.len()));
-        // What arrives again on its own was copied before.
+        // A datagram that is delivered more than once must be duplicated before its first delivery.
         let is_copied = [" request ", " reply "].iter().any(|kind| name.contains(kind));
-        if is_copied && !schedule[..place].contains(line) {
-            let copies = schedule[place + 1..].iter().filter(|other| *other == line).count();
+        if is_copied && !schedule[..index].contains(line) {
+            let copies = schedule[index + 1..].iter().filter(|other| *other == line).count();
             text += &format!("{}\n", name.replace("deliver", "duplicate")).repeat(copies);
         }
-        // Others of the same name may have been sent before.
+        // Earlier messages may have had the same name, so also try numbered names.
         let numbered = (2..9).map(|number| format!("{name} #{number}{rest}\n"));
         let lines = std::iter::once(format!("{line}\n")).chain(numbered);
         let next = lines.map(|line| text.clone() + &line).find(|text| played(text).is_some());
         text = next.unwrap_or_else(|| panic!("{line} cannot be played\n{text}"));
     }
-    played(&text).expect("it can be played")
+    played(&text).expect("a playable schedule")
 }
 
-/// What breaks in the scenario, if all of it can be played.
+/// Returns the violated properties, or `None` if the scenario is invalid or has an impossible command.
 fn played(scenario: &str) -> Option<Vec<String>> {
     let mut session = Session::new(parse(scenario).ok()?);
     session.play_out();
@@ -129,7 +131,7 @@ fn played(scenario: &str) -> Option<Vec<String>> {
 }
 
 #[test]
-fn the_configuration_has_the_bounds_that_check_has() {
+fn the_configuration_has_the_same_bounds_as_check() {
     let cluster = "nodes 5\nobservers 2\nclients 3\nsnapshots 4\nallow ballots 2 crashes 1 breaks 1";
     let scenario = scenario((cluster, "c1 x=1"), &[]) + "crash n1\nwipe n2\nbreak n1--n2\n";
     let expected = "\\* For Zab.tla, which says what each of these is.
@@ -164,7 +166,7 @@ INVARIANT EqualStates
 }
 
 #[test]
-fn what_users_wrote_stays_text() {
+fn user_text_is_escaped() {
     let module = exported(&scenario(("nodes 3", "c1 x = 1, c1 蓝?"), &[]), "tla").expect("a module");
     let requests = r#"
 Requests == <<
@@ -175,9 +177,8 @@ Requests == <<
     assert!(module.contains(requests), "{module}");
 }
 
-/// Only the mistakes that are switched on stand in the module.
 #[test]
-fn a_mistake_stands_where_it_is_made() {
+fn the_module_contains_only_enabled_mistakes() {
     for settings in ["", "\nobservers 1\nsnapshots 2\ndisk 1..5"] {
         let named = |variants: &[Variant]| {
             let head = format!("nodes 4{settings}");

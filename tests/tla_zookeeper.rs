@@ -1,4 +1,5 @@
-//! The TLA+ module of ZooKeeper, as `tests/tla.rs` has that of the Synod protocol. `./dev tla` runs all of it.
+//! Tests the text of the ZooKeeper TLA+ module, and compares TLC's results with our search. `./dev tla` includes the
+//! tests that need TLC.
 
 use crate::common::around::{Walk, agree_around, agree_around_walks, follow, is_broken_along, states_around, walk};
 use crate::common::long::usual_or_long;
@@ -9,8 +10,9 @@ use paxos_playground::protocol::{ProtocolName, Variant};
 use paxos_playground::scenario::parse;
 use paxos_playground::world::Property;
 
-/// Clusters with what is typed at their clients, and how many steps from the start they are searched. With one server a session begins after 9 steps, and with two after 14; there the
-/// client can come to the other one within 22.
+/// (settings, client commands, search depth)
+///
+/// A session opens after 9 steps with one server and after 14 with two. Moving to the second server takes up to 22.
 const CLUSTERS: [(&str, &[&str], u32); 9] = [
     ("nodes 1\nallow ballots 0", &["create /a 1", "set -v 0 /a 2"], 12),
     ("nodes 1\nallow ballots 0", &["create -e /a 1", "close"], 14),
@@ -23,7 +25,7 @@ const CLUSTERS: [(&str, &[&str], u32); 9] = [
     ("nodes 3\nallow ballots 1", &["create /a 1"], 5),
 ];
 
-/// Where the mistakes make a difference that the module has beside those of the broadcast.
+/// Like [`CLUSTERS`], for mistakes in the layer above Zab.
 const MISTAKEN: [(Variant, &str, &[&str], u32); 2] = [
     (Variant::RetryLost, "nodes 1\nallow ballots 0", &["create /a 1"], 12),
     (Variant::ExpireAnywhere, "nodes 2\nallow ballots 0", &["create /a 1"], 19),
@@ -35,48 +37,48 @@ fn scenario(head: &str, typed: &[&str], variants: &[Variant]) -> String {
     format!("paxos 1\nprotocol zookeeper\n{head}\n{variants}{typed}")
 }
 
-/// TLC sees as many states as our own search within so many steps, whatever is broken there.
+/// Asserts that both checkers count the same number of states within `steps` steps. Properties are not checked.
 fn agree(scenario: &str, steps: u32) {
-    let model = parse(scenario).expect("a scenario").model_of::<ZooKeeper>().expect("of ZooKeeper").asked(Vec::new());
+    let model = parse(scenario).expect("a scenario").model_of::<ZooKeeper>().expect("a ZooKeeper scenario").asked(Vec::new());
     let mut search = Search::new(model, Bounds { max_depth: steps, ..Bounds::default() });
-    assert!(matches!(search.run(), Verdict::HoldsWithin(Bound::Depth(_))), "it comes to no end");
+    assert!(matches!(search.run(), Verdict::HoldsWithin(Bound::Depth(_))), "the search must reach its depth limit");
     let ours = Came::Through { states: search.covered().distinct, depth: steps };
     println!("{ours:?} of {}", scenario.replace('\n', "; "));
-    let said = tlc("zookeeper", scenario, |line| match line.split_once(" = ") {
+    let tlc_output = tlc("zookeeper", scenario, |line| match line.split_once(" = ") {
         Some(("  Steps", _)) => Some(format!("  Steps = {steps}")),
         Some(("  Pings", _)) => Some("  Pings = 1".to_owned()),
         _ => (!line.starts_with("INVARIANT")).then(|| line.to_owned()),
     });
-    assert_eq!(came(&said), Some(ours), "{scenario}\n{said}");
+    assert_eq!(came(&tlc_output), Some(ours), "{scenario}\n{tlc_output}");
 }
 
 #[test]
-#[ignore = "it needs TLC: ./dev tla"]
+#[ignore = "needs TLC: ./dev tla"]
 fn tlc_sees_as_many_states() {
     CLUSTERS.into_iter().for_each(|(head, typed, steps)| agree(&scenario(head, typed, &[]), steps));
 }
 
 #[test]
-#[ignore = "it needs TLC: ./dev tla"]
+#[ignore = "needs TLC: ./dev tla"]
 fn tlc_sees_as_many_states_with_mistakes() {
     for (variant, head, typed, steps) in MISTAKEN {
         agree(&scenario(head, typed, &[variant]), steps);
     }
 }
 
-/// With the bounds that are exported: what is left out by them shortens no schedule here.
+/// Uses the exported bounds unchanged. They do not affect the length of this counterexample.
 #[test]
-#[ignore = "it needs TLC: ./dev tla"]
+#[ignore = "needs TLC: ./dev tla"]
 fn tlc_finds_what_a_mistake_breaks() {
     let scenario = scenario("nodes 2\nallow ballots 0", &["create -e /a 1"], &[Variant::CloseApplied]);
     let ours = check::<ZooKeeper>(&scenario, true, Question::all_of(ProtocolName::ZooKeeper), u32::MAX - 1);
     println!("{ours:?} of {}", scenario.replace('\n', "; "));
-    let said = tlc("zookeeper-mistakes", &scenario, |line| Some(line.to_owned()));
-    assert_eq!(came(&said), ours, "{scenario}\n{said}");
-    assert!(matches!(ours, Some(Came::Broken { .. })), "it is broken");
+    let tlc_output = tlc("zookeeper-mistakes", &scenario, |line| Some(line.to_owned()));
+    assert_eq!(came(&tlc_output), ours, "{scenario}\n{tlc_output}");
+    assert!(matches!(ours, Some(Came::Broken { .. })), "expected a violation");
 }
 
-/// What clients ask for, in clusters that are walked through.
+/// The settings and client commands for random walks.
 const WALKED: [(&str, &[&str]); 19] = [
     (
         "nodes 1\nclients 2",
@@ -137,24 +139,24 @@ fn walked(head: &str, typed: &[&str], variants: &[Variant]) -> String {
     format!("paxos 1\nprotocol zookeeper\n{head}\n{variants}{typed}")
 }
 
-/// Far from the start too, with every command, and with every program that a client runs by itself.
+/// Covers states far from the initial state, with every command and every recipe.
 #[test]
-#[ignore = "it needs TLC: ./dev tla"]
+#[ignore = "needs TLC: ./dev tla"]
 fn tlc_sees_as_many_states_along_schedules() {
     let scenarios = WALKED.map(|(head, typed)| walked(head, typed, &[]));
     agree_around_walks::<ZooKeeper>(&scenarios, usual_or_long(1, 10), 70);
 }
 
-/// Two servers come to serve.
+/// The steps until both servers are ready for clients.
 const SERVING: &str = "fire n1 naming n1, fire n2 naming n1, deliver n2->n1 followerinfo, deliver n1->n2 leaderinfo, \
     deliver n2->n1 ackepoch, deliver n1->n2 diff, deliver n1->n2 newleader, deliver n2->n1 ack, deliver n1->n2 uptodate";
-/// The first lets in a client, and the second another one.
+/// The steps that open c1's session at n1. `SECOND_IN` opens c2's session at n2.
 const FIRST_IN: &str =
     "fire c1, deliver c1->n1 connect, deliver n1->n2 proposal, deliver n2->n1 ack, deliver n1->c1 connected";
 const SECOND_IN: &str = "fire c2, deliver c2->n2 connect, deliver n2->n1 request, deliver n1->n2 proposal, deliver n2->n1 ack, \
     deliver n1->n2 commit, deliver n2->c2 connected";
 
-/// Mistakes that seldom make a difference, with the way on which they do.
+/// Mistakes that random walks rarely trigger, with client commands and a schedule that triggers them.
 const SELDOM: [(Variant, &[&str], &[&str]); 6] = [
     (
         Variant::AdmitBehind,
@@ -218,10 +220,10 @@ const SELDOM: [(Variant, &[&str], &[&str]); 6] = [
     (Variant::SkipSync, &["c2 sync /"], &[SERVING, SECOND_IN, "propose c2, deliver c2->n2 request"]),
 ];
 
-/// What a mistake makes a difference to, or breaks, is so for TLC too.
+/// On a schedule that the mistake affects, TLC must report the same violation, or else the same state count.
 #[test]
-#[ignore = "it needs TLC: ./dev tla"]
-fn tlc_goes_wrong_with_each_mistake() {
+#[ignore = "needs TLC: ./dev tla"]
+fn tlc_agrees_on_each_mistake() {
     for (variant, typed, way) in SELDOM {
         let [right, wrong] = [&[][..], &[variant]].map(|variants| walked("nodes 2\nclients 2", typed, variants));
         let way: Vec<&str> = way.iter().flat_map(|part| part.split(", ")).map(str::trim).collect();
@@ -236,11 +238,11 @@ fn tlc_goes_wrong_with_each_mistake() {
             let (right, wrong) = (walked(head, typed, &[]), walked(head, typed, &[variant]));
             (seed, walk::<ZooKeeper>(&wrong, seed, 70), right, wrong)
         });
-        // After some seeds it is enough if nothing is broken, and some states are others.
+        // Prefer a violation. After ten seeds, accept any difference in the nearby states.
         let differs = |(seed, walk, right, wrong): &(u64, Walk<ZooKeeper>, String, String)| {
             walk.broken.is_some() || (*seed >= 10 && states_around(wrong, walk, 1) != states_around(right, walk, 1))
         };
-        let (_, walk, _, scenario) = all.find(differs).expect("it makes a difference");
+        let (_, walk, _, scenario) = all.find(differs).expect("the mistake affects some walk");
         match walk.broken {
             Some(_) => is_broken_along(&scenario, &walk),
             None => agree_around(&scenario, &walk, 1),
@@ -250,7 +252,7 @@ fn tlc_goes_wrong_with_each_mistake() {
 
 /// Random walks seldom get as far as leading or leaving a barrier.
 #[test]
-#[ignore = "it needs TLC: ./dev tla"]
+#[ignore = "needs TLC: ./dev tla"]
 fn tlc_agrees_on_the_ends_of_programs() {
     let round_trips = |count| "deliver c1->n1 request, deliver n1->c1 reply, ".repeat(count);
     let start = "fire n1 naming n1, fire c1, deliver c1->n1 connect, deliver n1->c1 connected, propose c1 \"run, ";
@@ -269,7 +271,7 @@ fn tlc_agrees_on_the_ends_of_programs() {
 }
 
 #[test]
-fn what_is_typed_becomes_a_wish() {
+fn client_commands_become_request_records() {
     for (line, wish) in [
         (
             "create -e /a 1",
@@ -314,7 +316,7 @@ fn what_is_typed_becomes_a_wish() {
 }
 
 #[test]
-fn rights_are_for_somebody() {
+fn acls_and_client_identities_are_exported() {
     let lines = ["create /a 1 ip:10.0.0.0/30:rw,auth::a,nobody:x:r", "addauth digest me:x"];
     let module = exported(&scenario("nodes 3\nclients 5", &lines, &[]), "tla").expect("a module");
     for part in [
@@ -327,7 +329,7 @@ fn rights_are_for_somebody() {
 }
 
 #[test]
-fn each_mistake_stands_in_the_module_alone() {
+fn the_module_contains_only_enabled_mistakes() {
     let typed = ["create /a 1", "run lock /l 9 /a"];
     for variant in Variant::ZOOKEEPER {
         let module = exported(&scenario("nodes 3", &typed, &[variant]), "tla").expect("a module");
@@ -338,7 +340,7 @@ fn each_mistake_stands_in_the_module_alone() {
 }
 
 #[test]
-fn the_configuration_asks_for_every_property() {
+fn the_configuration_checks_every_property() {
     let configuration = exported(&scenario("nodes 3", &["create /a 1"], &[]), "tla-cfg").expect("a configuration");
     let asked: Vec<&str> = configuration.lines().filter_map(|line| line.strip_prefix("INVARIANT ")).collect();
     assert_eq!(asked, Property::ZOOKEEPER.into_iter().map(Property::word).map(in_tla).collect::<Vec<_>>());

@@ -1,5 +1,5 @@
-//! Zab in a world of its own, driven by hand: what ZooKeeper adds to the paper, whose claims stand in `zab_paper.rs`: each way in which a learner is brought up, observers, pings,
-//! clients. Every property is judged after every step.
+//! Manually driven tests of ZooKeeper's additions to the Zab paper: synchronization methods, observers, pings and
+//! clients. Every property is checked after every step.
 
 use crate::common::zab;
 use paxos_playground::protocol::zab::{Beyond, Config, Message, Progress, Reason, Stage, SyncBy, Talk, Timer, Txn};
@@ -9,7 +9,7 @@ use zab::{Node, Play, asked, behind, broken, done, has, missed, node, oracle, re
 
 // ----- synchronization
 
-/// How a learner was brought up.
+/// Connects a learner to the leader and returns the synchronization method that the leader picks.
 fn synced(play: &mut Play, learner: u8, leader: u8) -> SyncBy {
     play.name(learner, leader);
     loop {
@@ -27,7 +27,7 @@ fn synced(play: &mut Play, learner: u8, leader: u8) -> SyncBy {
 }
 
 #[test]
-fn a_learner_that_has_all_gets_an_empty_diff() {
+fn an_up_to_date_learner_gets_an_empty_diff() {
     let mut play = behind(oracle(3, 2), 0);
     assert_eq!(synced(&mut play, 3, 1), SyncBy::Nothing);
     assert!(play.arrived.iter().any(|text| text == "n1->n3 DIFF(1:1)"));
@@ -35,8 +35,8 @@ fn a_learner_that_has_all_gets_an_empty_diff() {
 }
 
 #[test]
-fn a_learner_that_lacks_a_little_gets_a_diff_from_what_is_at_hand() {
-    // A snapshot takes nothing from the log.
+fn a_learner_slightly_behind_gets_a_diff_from_memory() {
+    // Taking a snapshot does not truncate the log.
     for snapshot_every in [None, Some(1)] {
         let mut play = behind(Config { snapshot_every, ..oracle(3, 2) }, 4);
         assert_eq!(synced(&mut play, 3, 1), SyncBy::CommittedLog);
@@ -46,29 +46,29 @@ fn a_learner_that_lacks_a_little_gets_a_diff_from_what_is_at_hand() {
 }
 
 #[test]
-fn a_learner_that_lacks_more_gets_a_diff_from_the_log() {
+fn a_learner_further_behind_gets_a_diff_from_the_log() {
     let mut play = behind(Config { committed_log: 2, ..oracle(3, 2) }, 5);
     assert_eq!(synced(&mut play, 3, 1), SyncBy::TransactionLog);
     assert_eq!(play.server(3).delivered(), 6);
 }
 
-/// More than a third of the state.
+/// The missing transactions exceed a third of the snapshot's size.
 #[test]
-fn a_learner_that_lacks_too_much_gets_the_state() {
+fn a_learner_far_behind_gets_a_snapshot() {
     let small = Config { committed_log: 2, snapshot_every: Some(3), ..oracle(3, 2) };
     let mut play = behind(small, 8);
     assert_eq!(synced(&mut play, 3, 1), SyncBy::Snapshot(Beyond::Log));
     assert_eq!((play.log(3), play.server(3).delivered()), (vec![], 9));
     assert_eq!(play.server(3).applied(), play.server(1).applied());
     done(&mut play, 1, "next=1");
-    // It keeps that over a crash.
+    // The snapshot survives a crash.
     play.crash(3);
     play.restart(3);
     assert_eq!((play.log(3), play.server(3).delivered()), (vec!["1:10".to_owned()], 9));
 }
 
 #[test]
-fn a_blank_learner_gets_the_state() {
+fn a_blank_learner_gets_a_snapshot() {
     for count in [0, 5] {
         let mut play = missed(oracle(3, 2), count);
         assert_eq!(synced(&mut play, 3, 1), SyncBy::Snapshot(Beyond::Nothing));
@@ -77,9 +77,10 @@ fn a_blank_learner_gets_the_state() {
     }
 }
 
-/// n1 and n2 have done something, and start again, as n3 does, which is blank: nobody knows what is committed. What n1 sends is a state that is empty, and the log in one piece with it.
+/// After all servers restart, none knows which transactions are committed. n1 sends the blank n3 an empty snapshot and
+/// the whole log in one message.
 #[test]
-fn what_is_not_known_to_be_committed_comes_with_the_state() {
+fn uncommitted_transactions_are_sent_with_the_snapshot() {
     let mut play = missed(oracle(3, 2), 3);
     (1..=3).for_each(|number| play.crash(number));
     play.settle();
@@ -91,7 +92,7 @@ fn what_is_not_known_to_be_committed_comes_with_the_state() {
     assert!(play.arrived.iter().any(|text| text == "n1->n3 SNAP(1:3)"));
 }
 
-/// n1 broadcasts what nobody hears of, in front of what all have; the next primary never had it.
+/// After `before` committed transactions, n1 logs a proposal that no follower receives, and crashes. n2 takes over.
 fn left_over(before: u32) -> Play {
     let mut play = missed(oracle(3, 2), before);
     asked(&mut play, 1, "lost=1");
@@ -104,7 +105,7 @@ fn left_over(before: u32) -> Play {
 }
 
 #[test]
-fn a_learner_above_what_is_committed_cuts_that_off() {
+fn a_learner_truncates_uncommitted_transactions() {
     let mut play = left_over(1);
     play.restart(1);
     assert_eq!(synced(&mut play, 1, 2), SyncBy::Truncation);
@@ -113,7 +114,7 @@ fn a_learner_above_what_is_committed_cuts_that_off() {
 }
 
 #[test]
-fn a_learner_with_more_than_a_leader_without_history_gets_the_state() {
+fn a_learner_ahead_of_an_empty_leader_gets_a_snapshot() {
     let mut play = left_over(0);
     play.restart(1);
     assert_eq!(synced(&mut play, 1, 2), SyncBy::Snapshot(Beyond::Nothing));
@@ -121,7 +122,7 @@ fn a_learner_with_more_than_a_leader_without_history_gets_the_state() {
 }
 
 #[test]
-fn a_learner_whose_last_is_none_of_the_history_gets_the_state_where_another_epoch_follows() {
+fn a_learner_that_diverged_in_an_earlier_epoch_gets_a_snapshot() {
     let mut play = left_over(1);
     done(&mut play, 2, "kept=1");
     play.restart(1);
@@ -130,9 +131,9 @@ fn a_learner_whose_last_is_none_of_the_history_gets_the_state_where_another_epoc
     assert_eq!(play.holds(1, "kept").as_deref(), Some("1"));
 }
 
-/// n3 has led, and nothing was broadcast. It looks for a leader again: its last zxid is the beginning of its epoch, above everybody's, whatever the numbers are.
+/// n3's last zxid is the start of its epoch, so it wins the next election even against servers with higher IDs.
 #[test]
-fn who_led_last_leads_again_if_nothing_was_broadcast() {
+fn the_last_leader_is_reelected_if_nothing_was_broadcast() {
     let mut play = Play::new(Config::majorities(5, 1));
     play.crash(5);
     play.crash(4);
@@ -172,14 +173,14 @@ fn a_command_is_proposed_acknowledged_committed_delivered_and_answered() {
     }
 }
 
-/// A proposal that comes twice is acknowledged twice, and stands in the log once.
+/// A duplicate proposal is acknowledged again but logged only once.
 #[test]
 fn a_duplicate_proposal_is_tolerated() {
     let mut play = three();
     play.lead(1, &[2]);
     done(&mut play, 1, "x=1");
     let config = play.world.config().clone();
-    let mut server = play.running(2).expect("it runs").clone();
+    let mut server = play.running(2).expect("the node is running").clone();
     let txn: Txn = play.server(2).disk().log().next().expect("x").clone();
     let mut out = Effects::<Node>::default();
     server.handle(&config, Input::Deliver { from: node(1), message: Message::Proposal { txn } }, &mut out);
@@ -188,9 +189,9 @@ fn a_duplicate_proposal_is_tolerated() {
     assert!(effects.contains(&Effect::Send { to: node(1), message: Message::Ack { zxid: zxid(1, 1) } }));
 }
 
-/// A follower acknowledges, leaves, comes back and is told to cut that off: what it said before does not count any more.
+/// A follower acknowledges a proposal, reconnects and must truncate it. The leader must discard the acknowledgement.
 #[test]
-fn what_a_follower_acknowledged_before_it_came_back_does_not_count() {
+fn acknowledgements_from_before_a_reconnect_do_not_count() {
     let mut play = Play::new(oracle(5, 1));
     play.lead(1, &[2, 3, 4, 5]);
     asked(&mut play, 1, "x=1");
@@ -206,13 +207,13 @@ fn what_a_follower_acknowledged_before_it_came_back_does_not_count() {
             false => play.next(2, 1),
         };
     }
-    assert_eq!(play.leading(1).outstanding[0].acks.len(), 1, "its own");
+    assert_eq!(play.leading(1).outstanding[0].acks.len(), 1, "only the leader's acknowledgement remains");
     play.settle();
     assert_eq!(play.holds(2, "x").as_deref(), Some("1"));
 }
 
 #[test]
-fn an_observer_is_told_what_is_committed_and_never_counts() {
+fn an_observer_receives_commits_but_never_counts_toward_a_quorum() {
     let mut play = Play::new(Config { servers: 4, observers: 1, ..oracle(4, 1) });
     play.name(1, 1);
     play.name(4, 1);
@@ -226,13 +227,13 @@ fn an_observer_is_told_what_is_committed_and_never_counts() {
     assert!(play.arrived.contains(&"n1->n4 INFORM(1:1)".to_owned()));
     assert!(!play.arrived.iter().any(|text| text.starts_with("n4->n1 ACK")));
     assert_eq!(play.holds(4, "x").as_deref(), Some("1"));
-    // And by its own votes it is never elected.
+    // An observer never wins an election, even with the highest ID.
     let mut play = Play::new(Config { servers: 4, observers: 1, ..Config::majorities(4, 1) });
     play.elect();
     assert_eq!(play.following(4).leader, node(3));
 }
 
-// ----- who is there
+// ----- failure detection
 
 #[test]
 fn pings_keep_a_leader_and_its_followers_together() {
@@ -249,10 +250,10 @@ fn pings_keep_a_leader_and_its_followers_together() {
 // ----- clients
 
 #[test]
-fn a_follower_passes_a_command_on_and_a_command_asked_for_again_is_done_once() {
+fn a_forwarded_and_retried_command_is_applied_once() {
     let mut play = three();
     play.lead(1, &[2, 3]);
-    // n5 begins with n2.
+    // c2 contacts n2 first.
     play.ask(2, "x=1");
     play.settle_without(|_, _, message| matches!(message, Some(Message::Talk(Talk::Reply { .. }))));
     assert_eq!(play.holds(1, "x").as_deref(), Some("1"));
@@ -263,9 +264,10 @@ fn a_follower_passes_a_command_on_and_a_command_asked_for_again_is_done_once() {
     assert_eq!((play.holds(1, "x").as_deref(), play.log(1).len()), (Some("2"), 2));
 }
 
-/// n1 commits, and crashes before it tells its client. n2 does the transaction, comes to lead, and is asked for it again: what it answers is what a client was told, like any answer.
+/// n1 commits and crashes before it replies. n2 applies the transaction, becomes leader and answers the client's retry.
+/// The ledger must record that answer like any other.
 #[test]
-fn an_answer_that_is_given_again_is_one_that_must_be_kept() {
+fn the_ledger_records_the_answer_to_a_retry() {
     let mut play = three();
     play.lead(1, &[2]);
     asked(&mut play, 1, "x=1");
@@ -276,12 +278,12 @@ fn an_answer_that_is_given_again_is_one_that_must_be_kept() {
     play.next(1, 2);
     let told =
         |play: &Play| play.world.ledger().broadcasts().answered().of(0).map(|told| told.server).collect::<Vec<_>>();
-    assert_eq!((play.server(2).delivered(), told(&play)), (1, vec![]), "n2 has done it, and nobody was told");
+    assert_eq!((play.server(2).delivered(), told(&play)), (1, vec![]), "n2 applied the transaction without replying");
     play.settle();
     play.name(3, 2);
     play.name(2, 2);
     play.settle();
-    assert_eq!(told(&play), [], "a new primary answers only what it does then");
+    assert_eq!(told(&play), [], "a new primary does not reply for transactions it applied earlier");
     while play.client(1).waits_for().is_some() {
         play.fire(1, Timer::Retry);
         play.settle();
@@ -289,13 +291,13 @@ fn an_answer_that_is_given_again_is_one_that_must_be_kept() {
     assert_eq!(told(&play), [node(2)]);
 }
 
-/// A client that has gone on is not told of what it asked for before: a request that comes late is not answered.
+/// The request arrives again after the client has completed a later one.
 #[test]
-fn a_request_of_long_ago_is_not_answered() {
+fn a_superseded_request_is_not_answered() {
     let mut play = three();
     play.lead(1, &[2, 3]);
     play.ask(1, "x=1");
-    let Envelope { from, message, .. } = play.world.network().distinct().next().cloned().expect("it asks");
+    let Envelope { from, message, .. } = play.world.network().distinct().next().cloned().expect("a request is in flight");
     play.settle();
     done(&mut play, 1, "x=2");
     let (config, mut server) = (play.world.config().clone(), play.running(1).expect("n1 runs").clone());
@@ -307,16 +309,15 @@ fn a_request_of_long_ago_is_not_answered() {
 
 // ----- mistakes
 
-/// A mistake that is made says so.
 #[test]
-fn a_mistake_is_told_where_it_is_made() {
+fn the_step_that_makes_a_mistake_names_it() {
     let mut play = Play::unjudged(with(oracle(3, 2), Variant::CommitWithoutQuorum));
     play.lead(1, &[2]);
     play.ask(1, "x=1");
-    let request = play.world.network().distinct().next().cloned().expect("it asks");
+    let request = play.world.network().distinct().next().cloned().expect("a request is in flight");
     let outcome = play.take(Action::Deliver(request));
     assert!(has(&outcome, |reason| matches!(reason, Reason::Mistake(Variant::CommitWithoutQuorum))));
-    let (property, disorder) = broken(&play.world).expect("it is broken");
+    let (property, disorder) = broken(&play.world).expect("expected a violation");
     assert_eq!(property, PrimaryOrder::QuorumLogged);
     assert!(matches!(disorder, Disorder::NoQuorum(_, servers) if servers == [node(1)]));
 }

@@ -1,5 +1,5 @@
-//! Zab, searched: every schedule within what is allowed. An oracle names leaders and has servers give up, at any time: every election there may be, and every failure of
-//! one.
+//! Model-checks Zab. An oracle can name any leader or make a server abandon its leader at any time, which covers every
+//! successful or failed election.
 
 use crate::common::long::is_long;
 use crate::common::zab;
@@ -9,7 +9,7 @@ use paxos_playground::protocol::{Quorums, Variant};
 use paxos_playground::world::{Action, Envelope, NetworkKind, PrimaryOrder, Property, World};
 use zab::{Node, Play, client, node, oracle, value, with};
 
-/// What is allowed: `looks` is how often each server may give up a leader.
+/// The allowance of a search. `looks` is the number of times each server may abandon its leader.
 #[derive(Clone, Copy)]
 struct Allowed {
     looks: u8,
@@ -31,14 +31,14 @@ fn fresh(config: Config) -> World<Node> {
     World::new(config, NetworkKind::Set)
 }
 
-/// What a search within so many steps comes to, and how many states it saw.
+/// Searches up to `max_depth` steps. Returns the verdict and the number of distinct states.
 fn search(model: Cluster<Node>, max_depth: u32) -> (Verdict<<Cluster<Node> as Model>::Step>, u64) {
     let mut search = Search::new(model, Bounds { max_depth, ..Bounds::default() });
     let verdict = search.run().clone();
     (verdict, search.covered().distinct)
 }
 
-/// Every state was seen, so many of them, and every property holds in each.
+/// Asserts that an exhaustive search visits `distinct` states and finds no violation.
 #[track_caller]
 fn holds(config: Config, operations: &[(u8, &str)], allowed: Allowed, distinct: u64) {
     let (verdict, seen) = search(cluster(fresh(config), operations, allowed), u32::MAX);
@@ -59,7 +59,7 @@ fn two_servers_that_may_both_lead() {
 }
 
 #[test]
-fn three_servers_and_what_may_happen_to_them() {
+fn three_servers_with_faults() {
     holds(oracle(3, 1), &[(1, "x=1")], NOTHING, 58_758);
     holds(oracle(3, 1), &[(1, "x=1")], Allowed { breaks: 1, ..NOTHING }, 246_582);
     holds(oracle(3, 1), &[], Allowed { looks: 1, ..NOTHING }, 607_414);
@@ -69,26 +69,26 @@ fn three_servers_and_what_may_happen_to_them() {
     }
 }
 
-/// Fast leader election itself, by its notifications.
 #[test]
-fn two_servers_that_elect() {
+fn two_servers_with_fast_leader_election() {
     let config = Config { election: Election::Fast, ..Config::majorities(2, 1) };
     let (verdict, seen) = search(cluster(fresh(config), &[], NOTHING), 14);
     assert!(matches!(verdict, Verdict::HoldsWithin(Bound::Depth(14))), "{verdict:?}");
     assert!(seen > 500, "only {seen}");
 }
 
-/// A start, what clients may ask from there, and what else may happen.
+/// The starting state, client requests and allowance of a search.
 struct Trial {
     start: fn(Config) -> Play,
     operations: &'static [(u8, &'static str)],
     allowed: Allowed,
 }
 
-/// A mistake is found within so many states.
+/// Each mistake must be found within this many states.
 const MOST_STATES: u64 = 1_100_000;
 
-/// With the mistake the property is broken after so many steps and no fewer; without it, it holds within as many.
+/// Asserts that the mistake's shortest counterexample has `steps` steps, and that the correct protocol has none up to
+/// that depth.
 #[track_caller]
 fn found(variant: Variant, property: PrimaryOrder, trial: &Trial, steps: usize) {
     let model = |config: Config| {
@@ -113,14 +113,14 @@ fn led(config: Config) -> Play {
 
 const LOOKS: Allowed = Allowed { looks: 1, ..NOTHING };
 
-/// A primary that asks nobody, is answered for, and gives up.
+/// The primary answers the client without waiting for a quorum, then loses leadership.
 #[test]
 fn commit_without_quorum_is_found() {
     let trial = Trial { start: led, operations: &[(1, "x=1")], allowed: LOOKS };
     found(Variant::CommitWithoutQuorum, PrimaryOrder::AnsweredKept, &trial, 11);
 }
 
-/// n3 is sent the history, a proposal is made, then n3 acknowledges the history, and the next proposal.
+/// n3 misses a proposal made during its synchronization, then acknowledges the next one.
 #[test]
 fn forget_late_joiner_is_found() {
     let trial = Trial { start: led, operations: &[(1, "x=1"), (2, "x=2")], allowed: NOTHING };
@@ -133,14 +133,14 @@ fn apply_twice_is_found() {
     found(Variant::ApplyTwice, PrimaryOrder::DoneOnce, &trial, 7);
 }
 
-/// n2 leaves n1 for n3, and acknowledges a proposal of n1 all the same.
+/// n2 switches from n1 to n3 but still acknowledges a proposal from n1.
 #[test]
 fn old_epoch_proposal_is_found() {
     let trial = Trial { start: led, operations: &[(1, "x=1")], allowed: LOOKS };
     found(Variant::OldEpochProposal, PrimaryOrder::AnsweredKept, &trial, 13);
 }
 
-/// n1 broadcast what nobody heard, crashed and came back; n2 leads n3. What n1 has nobody else has, and it is told to cut it off.
+/// n1 logged a proposal that no follower received, and restarted. n2 leads n3, so n1 must truncate when it joins.
 fn left_over(config: Config) -> Play {
     let mut play = led(config);
     zab::done(&mut play, 1, "x=0");
@@ -160,7 +160,8 @@ fn skip_trunc_is_found() {
     found(Variant::SkipTrunc, PrimaryOrder::TotalOrder, &trial, 13);
 }
 
-/// n2 acknowledges an epoch of n1 and crashes before anything else: whether that stands on its disk is the question.
+/// n2 crashes after the first effect of handling n1's new epoch. That effect is normally the disk write, but with the
+/// mistake it is the acknowledgement.
 fn crashed_in_discovery(config: Config) -> Play {
     let mut play = Play::unjudged(config);
     play.name(1, 1);
@@ -171,23 +172,23 @@ fn crashed_in_discovery(config: Config) -> Play {
     play
 }
 
-/// n3 leads epoch 1 with n2, which then comes to n1, who takes it for one of its own epoch 1.
+/// n3 establishes epoch 1 with n2. Then n2 joins n1, which counts it toward its own epoch 1.
 #[test]
 fn ack_epoch_unwritten_is_found() {
     let trial = Trial { start: crashed_in_discovery, operations: &[], allowed: LOOKS };
     found(Variant::AckEpochUnwritten, PrimaryOrder::OnePrimary, &trial, 18);
 }
 
-/// n1 is active before anybody has its history: what is committed in its epoch and what was in its history are two things.
+/// n1 starts serving before any follower has its history, so it delivers a transaction that no quorum has logged.
 #[test]
 fn active_unsynchronized_is_found() {
     let trial = Trial { start: left_over, operations: &[], allowed: LOOKS };
     found(Variant::ActiveUnsynchronized, PrimaryOrder::QuorumLogged, &trial, 8);
 }
 
-/// Those that take longest, from where nothing has happened yet: minutes.
+/// Runs only with `PAXOS_LONG=1`, because these searches take minutes.
 #[test]
-fn from_the_very_beginning() {
+fn deep_mistakes_are_found_from_the_initial_state() {
     if !is_long() {
         return;
     }

@@ -1,15 +1,13 @@
-//! Zab in a world of its own, driven by hand: fast leader election, which the paper leaves open, the handshake in ZooKeeper's words, and what follows from both. (The claims of the
-//! paper on discovery stand in `zab_paper.rs`.)
+//! Manually driven tests of ZooKeeper's handshake and of fast leader election, which the Zab paper leaves open.
 
 use crate::common::zab;
 use paxos_playground::protocol::zab::{Config, Progress, State, Timer};
 use zab::{Play, done, node, three};
 
-// ----- the handshake, and election
+// ----- handshake and election
 
-/// FOLLOWERINFO, LEADERINFO, ACKEPOCH, DIFF, NEWLEADER, ACK, UPTODATE, in exactly this order.
 #[test]
-fn a_handshake_in_its_order() {
+fn the_handshake_messages_arrive_in_order() {
     let mut play = three();
     play.name(1, 1);
     play.name(2, 1);
@@ -27,11 +25,11 @@ fn a_handshake_in_its_order() {
 }
 
 #[test]
-fn the_most_recent_by_epoch_then_zxid_then_number_is_elected() {
+fn elections_compare_epoch_then_zxid_then_server_id() {
     let mut play = Play::new(Config::majorities(3, 1));
     play.elect();
-    assert_eq!(play.server(3).state(), State::Leading, "by number");
-    // n1 and n2 go on without n3; it comes back with less, and is not elected whatever its number.
+    assert_eq!(play.server(3).state(), State::Leading, "the highest ID wins");
+    // n1 and n2 continue without n3. n3 returns with an older history and loses despite its higher ID.
     play.crash(3);
     play.settle();
     play.elect();
@@ -41,14 +39,14 @@ fn the_most_recent_by_epoch_then_zxid_then_number_is_elected() {
     play.crash(2);
     [1, 3].into_iter().for_each(|number| play.restart(number));
     play.elect();
-    assert_eq!(play.leading(1).epoch, Some(3), "it has x, and n3 has not");
+    assert_eq!(play.leading(1).epoch, Some(3), "n1 has x and n3 does not");
 }
 
-/// Each of two votes for itself, and neither has a quorum: the votes are compared, and the split is over.
+/// Two candidates get two votes each. Once the halves can communicate, the higher vote wins.
 #[test]
 fn a_split_vote_is_settled_by_the_order_of_votes() {
     let mut play = Play::new(Config::majorities(4, 1));
-    // n1 and n2 hear each other only, and so do n3 and n4: two of four are no quorum.
+    // Partition n1 and n2 from n3 and n4, so that neither half has a quorum.
     let apart = |from: u8, to: u8| (from <= 2) != (to <= 2);
     (1..=4).for_each(|number| drop(play.fire(number, Timer::Notify)));
     play.settle_without(|from, to, _| apart(from.number(), to.number()));
@@ -60,7 +58,7 @@ fn a_split_vote_is_settled_by_the_order_of_votes() {
 }
 
 #[test]
-fn who_comes_late_joins_those_that_have_settled_whatever_its_round() {
+fn a_late_server_adopts_the_established_leader_and_round() {
     let mut play = Play::new(Config::majorities(3, 1));
     play.crash(3);
     play.elect();
@@ -78,7 +76,7 @@ fn a_quorum_that_agrees_waits_a_little_for_a_better_vote() {
     let from_3 = |from, to| from == node(3) || to == node(3);
     [1, 2].into_iter().for_each(|number| drop(play.fire(number, Timer::Notify)));
     play.settle_without(|from, to, _| from_3(from, to));
-    assert!(play.is_looking(1), "it waits");
+    assert!(play.is_looking(1), "n1 waits for a better vote");
     play.fire(3, Timer::Notify);
     play.settle();
     play.elect();
@@ -88,9 +86,9 @@ fn a_quorum_that_agrees_waits_a_little_for_a_better_vote() {
 // ----- discovery
 
 #[test]
-fn a_leader_that_is_below_what_a_follower_has_accepted_goes_on() {
+fn a_leader_continues_when_a_follower_has_accepted_a_higher_epoch() {
     let mut play = three();
-    // n3 chooses epoch 1, and then 2, with nobody to take part in it.
+    // n3 accepts epochs 1 and 2 without establishing either.
     for _ in 0..2 {
         play.name(3, 3);
         play.name(2, 3);

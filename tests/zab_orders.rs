@@ -1,6 +1,9 @@
-//! The claims of F. Junqueira, B. Reed, M. Serafini, *Zab: High-performance broadcast for primary-backup systems* (DSN 2011), section III: the six properties of primary order atomic broadcast,
-//! one test each; and what the proofs in its analysis rest on. Each is stated here once more, in the paper's words, of what random walks show:
-//! `world` judges the same on its ledger. The last two tests show that each can fail.
+//! Tests the six properties of primary order atomic broadcast, and the invariants behind their proofs, from F.
+//! Junqueira, B. Reed, M. Serafini, *Zab: High-performance broadcast for primary-backup systems* (DSN 2011), section
+//! III.
+//!
+//! Each claim is restated here in the paper's terms, independently of the ledger, and checked on random walks. The last
+//! two tests show that each check can fail.
 
 use crate::common::golden;
 use crate::common::long::usual_or_long;
@@ -19,31 +22,31 @@ use zab_walk::random_step;
 struct Broadcast {
     transaction: Transaction,
     primary: NodeId,
-    /// What the primary had delivered by then.
+    /// The transactions that the primary had delivered before this broadcast.
     had: BTreeSet<Transaction>,
-    /// A primary had been established in this epoch, and it was this one.
+    /// Whether the sender was the established primary of the epoch.
     established: bool,
 }
 
-/// What a follower did, in order.
+/// An action of a follower.
 enum Deed {
-    /// It wrote down that it acknowledges NEWEPOCH.
+    /// Stored its acknowledgement of NEWEPOCH for this epoch.
     Acknowledges(u32),
-    /// It accepted a proposal in phase 3; and what its f.p was then.
+    /// Accepted a proposal in phase 3. The second field is the follower's f.p at that time.
     Accepts(Zxid, u32),
 }
 
-/// What a walk shows.
+/// The observations from one walk.
 #[derive(Default)]
 struct Record {
     broadcast: Vec<Broadcast>,
-    /// What each server delivered, by place. One that comes back from a crash begins anew, and has to deliver the same.
+    /// Each server's delivered transactions, by slot. After a crash, a server must deliver the same sequence again.
     delivered: BTreeMap<NodeId, Vec<Transaction>>,
-    /// The servers that delivered two things at one place.
+    /// The servers that delivered two different transactions in one slot.
     delivered_otherwise: BTreeSet<NodeId>,
-    /// What each server has delivered since it started.
+    /// Each server's delivered transactions since its last start.
     since_start: BTreeMap<NodeId, Vec<Transaction>>,
-    /// Delivered when so many voters had ever written it down, which were too few.
+    /// Transactions delivered before a quorum had logged them, with the number of servers that had.
     delivered_too_early: Vec<(Transaction, usize)>,
     logged: BTreeMap<Transaction, BTreeSet<NodeId>>,
     /// Epoch, primary, and initial history.
@@ -68,14 +71,14 @@ impl Record {
         }
         if matches!(step.action, Action::Crash(_)) || outcome.crashed_after.is_some() {
             self.crashes += 1;
-            // (What a snapshot on its disk stands for it need not deliver again.)
+            // Transactions in the stored snapshot count as delivered after the restart.
             let kept = world.place(server).map_or(0, |place| place.disk.snapshot().count as usize);
             let ever = self.delivered.get(&server).into_iter().flatten();
             self.since_start.insert(server, ever.take(kept).cloned().collect());
         }
     }
 
-    /// Who takes over a state has delivered what led to it: what the other has delivered.
+    /// Records an installed snapshot. The receiver is treated as having delivered all the transactions in it.
     fn take_over(&mut self, from: NodeId, server: NodeId, history: &History<KeyValue>) {
         for txn in &history.log {
             self.logged.entry(txn.transaction()).or_default().insert(server);
@@ -116,7 +119,7 @@ impl Record {
                 self.committed.insert(*zxid);
             }
             Effect::Explain(Reason::Established { epoch, .. }) => {
-                let disk = &world.place(server).expect("a place").disk;
+                let disk = &world.place(server).expect("the node exists").disk;
                 let before = self.delivered.get(&server).into_iter().flatten().take(disk.first() as usize);
                 let before = before.map(|txn| Zxid::new(txn.epoch, txn.counter));
                 let history = before.chain(disk.log().map(|txn| txn.zxid)).collect();
@@ -150,10 +153,9 @@ impl Record {
     }
 }
 
-/// Is it so in what a walk shows?
 type Claim = fn(&Record) -> bool;
 
-/// Does it deliver `second`, and not `first` before it?
+/// Whether `order` contains `second` without `first` before it.
 fn lacks_before(order: &[Transaction], first: &Transaction, second: &Transaction) -> bool {
     let at = |one: &Transaction| order.iter().position(|other| other == one);
     at(second).is_some_and(|second| at(first).is_none_or(|first| first > second))
@@ -165,21 +167,23 @@ fn integrity(record: &Record) -> bool {
     record.orders().flatten().all(|transaction| broadcast.contains(transaction))
 }
 
-/// "If some process delivers ⟨v, z⟩ before ⟨v', z'⟩, then any process that delivers ⟨v', z'⟩ must also deliver ⟨v, z⟩ and deliver ⟨v, z⟩ before ⟨v', z'⟩." (If it is so of
-/// neighbours, it is so of all.)
+/// "If some process delivers ⟨v, z⟩ before ⟨v', z'⟩, then any process that delivers ⟨v', z'⟩ must also deliver ⟨v, z⟩
+/// and deliver ⟨v, z⟩ before ⟨v', z'⟩." By transitivity, checking adjacent pairs is enough.
 fn total_order(record: &Record) -> bool {
     let mut pairs = record.orders().flat_map(|order| order.windows(2));
     let kept = pairs.all(|pair| !record.orders().any(|order| lacks_before(order, &pair[0], &pair[1])));
     kept && record.delivered_otherwise.is_empty()
 }
 
-/// "If some process p delivers ⟨v, z⟩ and some process q delivers ⟨v', z'⟩, then either p delivers ⟨v', z'⟩ or q delivers ⟨v, z⟩."
+/// "If some process p delivers ⟨v, z⟩ and some process q delivers ⟨v', z'⟩, then either p delivers ⟨v', z'⟩ or q
+/// delivers ⟨v, z⟩."
 fn agreement(record: &Record) -> bool {
     let sets: Vec<BTreeSet<_>> = record.orders().map(|order| order.iter().collect()).collect();
     sets.iter().all(|p| sets.iter().all(|q| p.is_subset(q) || q.is_subset(p)))
 }
 
-/// "If a primary broadcasts ⟨v, z⟩ before it broadcasts ⟨v', z'⟩, then a process that delivers ⟨v', z'⟩ must also deliver ⟨v, z⟩ before ⟨v', z'⟩."
+/// "If a primary broadcasts ⟨v, z⟩ before it broadcasts ⟨v', z'⟩, then a process that delivers ⟨v', z'⟩ must also
+/// deliver ⟨v, z⟩ before ⟨v', z'⟩."
 fn local_primary_order(record: &Record) -> bool {
     let mut by_primary = BTreeMap::<_, Vec<_>>::new();
     for broadcast in &record.broadcast {
@@ -189,13 +193,14 @@ fn local_primary_order(record: &Record) -> bool {
     pairs.all(|pair| !record.orders().any(|order| lacks_before(order, pair[0], pair[1])))
 }
 
-/// "A primary ρ broadcasts ⟨v, z⟩, and a primary ρ' after ρ broadcasts ⟨v', z'⟩. If a process delivers both, then it must deliver ⟨v, z⟩ before ⟨v', z'⟩."
+/// "A primary ρ broadcasts ⟨v, z⟩, and a primary ρ' after ρ broadcasts ⟨v', z'⟩. If a process delivers both, then it
+/// must deliver ⟨v, z⟩ before ⟨v', z'⟩."
 fn global_primary_order(record: &Record) -> bool {
     record.orders().all(|order| order.windows(2).all(|pair| pair[0].epoch <= pair[1].epoch))
 }
 
-/// "If a primary ρ of epoch e broadcasts ⟨v, z⟩, and some process delivers ⟨v', z'⟩ such that ⟨v', z'⟩ has been broadcast by a primary of epoch e' < e, then ρ must deliver ⟨v', z'⟩
-/// before it broadcasts ⟨v, z⟩."
+/// "If a primary ρ of epoch e broadcasts ⟨v, z⟩, and some process delivers ⟨v', z'⟩ such that ⟨v', z'⟩ has been
+/// broadcast by a primary of epoch e' < e, then ρ must deliver ⟨v', z'⟩ before it broadcasts ⟨v, z⟩."
 fn primary_integrity(record: &Record) -> bool {
     let delivered: BTreeSet<_> = record.orders().flatten().collect();
     record.broadcast.iter().all(|Broadcast { transaction, had, .. }| {
@@ -216,7 +221,8 @@ fn one_primary_of_an_epoch(record: &Record) -> bool {
     record.established.iter().all(|(epoch, primary, _)| *primaries.entry(epoch).or_insert(primary) == primary)
 }
 
-/// A follower that acknowledged NEWEPOCH(e') accepts nothing of an epoch below e' any more; and in phase 3 of no other epoch than its f.p.
+/// A follower acknowledges strictly increasing epochs. In phase 3 it accepts proposals only from its f.p, the last
+/// epoch it acknowledged.
 fn accepted_only_in_the_acknowledged_epoch(record: &Record) -> bool {
     record.deeds.values().all(|deeds| {
         let mut acknowledged = 0;
@@ -235,7 +241,7 @@ fn delivered_only_with_a_quorum(record: &Record) -> bool {
     record.delivered_too_early.is_empty()
 }
 
-/// A primary that is not established broadcasts nothing, and what it broadcasts is numbered from 1 on in its own epoch.
+/// Only an established primary broadcasts, and it numbers the transactions of its epoch consecutively from 1.
 fn broadcast_only_once_established_and_in_order(record: &Record) -> bool {
     let mut counters = BTreeMap::<_, u32>::new();
     record.broadcast.iter().all(|Broadcast { transaction, primary, established, .. }| {
@@ -245,7 +251,6 @@ fn broadcast_only_once_established_and_in_order(record: &Record) -> bool {
     })
 }
 
-/// A walk of so many steps.
 fn walk(config: &Config, seed: u64, steps: usize) -> Record {
     let mut world: Cluster = World::new(config.clone(), NetworkKind::Bag);
     let (mut dice, mut record) = (Dice(seed), Record::default());
@@ -260,7 +265,7 @@ fn walk(config: &Config, seed: u64, steps: usize) -> Record {
 
 const STEPS: usize = 2_000;
 
-/// Loss, copies, any order, connections that break, crashes in the middle of a step.
+/// Returns the shared walks. They include loss, duplication, reordering, broken connections and crashes during a step.
 fn walks() -> &'static [Record] {
     static WALKS: OnceLock<Vec<Record>> = OnceLock::new();
     WALKS.get_or_init(|| {
@@ -279,7 +284,7 @@ fn check(property: Claim) {
 }
 
 #[test]
-fn the_walks_show_something() {
+fn the_walks_include_lost_transactions_leader_changes_and_crashes() {
     let walks = walks();
     let sum = |count: fn(&Record) -> usize| walks.iter().map(count).sum::<usize>();
     let lost = |record: &Record| {
@@ -328,7 +333,7 @@ fn s3_primary_integrity() {
     check(primary_integrity);
 }
 
-// ----- the analysis: what the proofs rest on
+// ----- invariants from the paper's analysis
 
 #[test]
 fn analysis_the_initial_history_of_an_epoch_has_all_that_was_committed_before_it() {
@@ -355,9 +360,9 @@ fn analysis_a_primary_broadcasts_only_once_it_is_established_and_in_the_order_of
     check(broadcast_only_once_established_and_in_order);
 }
 
-// ----- each can fail
+// ----- each check can fail
 
-/// Each with a mistake under which some walk breaks it.
+/// Pairs each claim with a mistake that violates it on some walk.
 const BROKEN_BY: [(Claim, Variant); 7] = [
     (total_order, Variant::SkipTrunc),
     (agreement, Variant::SkipTrunc),
@@ -369,7 +374,7 @@ const BROKEN_BY: [(Claim, Variant); 7] = [
 ];
 
 #[test]
-fn mistakes_break_what_they_should() {
+fn mistakes_violate_the_expected_claims() {
     for (property, variant) in BROKEN_BY {
         let config = with(oracle(3, 2), variant);
         let mut records = (0..60).map(|seed| walk(&config, seed, STEPS));
@@ -377,9 +382,9 @@ fn mistakes_break_what_they_should() {
     }
 }
 
-/// The rest, of records made by hand: n1 delivers these.
+/// Uses constructed records for the claims that are missing from [`BROKEN_BY`].
 #[test]
-fn what_no_walk_breaks_can_fail_as_well() {
+fn the_remaining_claims_can_also_fail() {
     let transaction = |epoch, counter| Transaction { epoch, counter, value: value("x") };
     let delivers = |all: &[(u32, u32)]| Record {
         delivered: BTreeMap::from([(

@@ -1,8 +1,17 @@
-//! The claims of F. Junqueira, B. Reed, M. Serafini, *Zab: High-performance broadcast for primary-backup systems* (DSN 2011), sections II and IV, one test each: s2 what it asks
-//! of a protocol, s4_1 to s4_3 the steps of its three phases. Those of section III stand in `zab_orders.rs`. Every property is judged after every step.
+//! One test for each claim in sections II and IV of F. Junqueira, B. Reed, M. Serafini, *Zab: High-performance
+//! broadcast for primary-backup systems* (DSN 2011). The `s2` tests cover the requirements, and `s4_1` to `s4_3` cover
+//! the three phases. Every property is checked after every step.
 //!
-//! The paper's words and ZooKeeper's: CEPOCH is FOLLOWERINFO, NEWEPOCH is LEADERINFO, ACK-E is ACKEPOCH; f.p is `acceptedEpoch`, f.a is `currentEpoch`. The leader is elected to be the most recent,
-//! so that the initial history of an epoch is its own, and ACK-E carries the last zxid in place of a history.
+//! | Paper | ZooKeeper |
+//! | --- | --- |
+//! | CEPOCH | FOLLOWERINFO |
+//! | NEWEPOCH | LEADERINFO |
+//! | ACK-E | ACKEPOCH |
+//! | f.p | `acceptedEpoch` |
+//! | f.a | `currentEpoch` |
+//!
+//! ZooKeeper elects the server with the most recent history. An epoch therefore starts from the leader's own history,
+//! and ACK-E carries only the last zxid.
 
 use crate::common::zab;
 use paxos_playground::protocol::zab::{Cause, Config, Message, Progress, Reason, Stage, Talk, Timer, Txn, Write};
@@ -14,9 +23,10 @@ fn delivered(play: &Play, numbers: &[u8]) -> Vec<u64> {
     numbers.iter().map(|number| play.server(*number).delivered()).collect()
 }
 
-// ----- II: what primary-backup systems need
+// ----- II: requirements of primary-backup systems
 
-/// "Multiple outstanding transactions": a primary broadcasts the next before the one before it is delivered, and they are delivered in order.
+/// "Multiple outstanding transactions": a primary broadcasts without waiting for earlier transactions, and delivery
+/// keeps their order.
 #[test]
 fn s2_several_transactions_are_outstanding_at_a_time() {
     let mut play = Play::new(oracle(3, 3));
@@ -32,9 +42,9 @@ fn s2_several_transactions_are_outstanding_at_a_time() {
     }
 }
 
-/// "Efficient recovery": which transactions are to be recovered is told by the last zxid alone, and what everybody has is not sent again, however long it is.
+/// "Efficient recovery": the last zxid alone determines which transactions to send. Shared history is never resent.
 #[test]
-fn s2_recovery_compares_last_zxids_and_sends_nothing_that_is_there() {
+fn s2_recovery_compares_last_zxids_and_sends_only_missing_transactions() {
     let mut play = missed(oracle(3, 2), 50);
     play.fire(1, Timer::Quorum);
     play.settle();
@@ -52,12 +62,12 @@ fn s2_recovery_compares_last_zxids_and_sends_nothing_that_is_there() {
     assert_eq!(play.arrived, expected);
 }
 
-/// The example of section II: with Paxos slot by slot, B may be chosen without the A that it depends on. Here it is not.
+/// The example in section II. Paxos can choose B in one slot and lose the A that B depends on. Zab cannot.
 #[test]
-fn s2_what_depends_on_what_is_lost_is_lost_with_it() {
+fn s2_dependents_of_a_lost_transaction_are_lost_too() {
     let mut play = Play::new(oracle(3, 3));
     play.lead(1, &[2, 3]);
-    // n1 broadcasts A and B, and nobody hears.
+    // n1 broadcasts A and B, but no follower receives them.
     asked(&mut play, 1, "a=1");
     asked(&mut play, 2, "b=1");
     play.crash(1);
@@ -65,14 +75,14 @@ fn s2_what_depends_on_what_is_lost_is_lost_with_it() {
         play.take(Action::Break(node(1), node(peer)));
     }
     play.settle();
-    // n2 broadcasts C, and nobody hears.
+    // n2 broadcasts C, but no follower receives it.
     play.lead(2, &[3]);
     asked(&mut play, 3, "c=1");
     assert_eq!((play.log(1).len(), play.log(2)), (2, vec!["2:1".to_owned()]));
     play.crash(2);
     play.take(Action::Break(node(2), node(3)));
     play.settle();
-    // n1 and n2 come back. Of all three n2 is the most recent: what n1 has is of an epoch that was over when n2 was established.
+    // n1 and n2 restart. n2 has the most recent history, because n1's transactions belong to an earlier epoch.
     play.restart(1);
     play.restart(2);
     play.lead(2, &[1, 3]);
@@ -87,9 +97,9 @@ fn s2_what_depends_on_what_is_lost_is_lost_with_it() {
 
 // ----- IV, phase 1: discovery
 
-/// Step f.1.1 and f.1.2: CEPOCH carries f.p, and ACK-E carries f.a and how far the history goes. After NEWEPOCH f.p is ahead of f.a.
+/// Steps f.1.1 and f.1.2: CEPOCH carries f.p, and ACK-E carries f.a and the last zxid. After NEWEPOCH, f.p exceeds f.a.
 #[test]
-fn s4_1_a_follower_tells_f_p_and_then_f_a_and_its_last_zxid() {
+fn s4_1_a_follower_reports_f_p_and_then_f_a_and_its_last_zxid() {
     let mut play = missed(oracle(3, 2), 3);
     play.fire(1, Timer::Quorum);
     play.settle();
@@ -103,9 +113,9 @@ fn s4_1_a_follower_tells_f_p_and_then_f_a_and_its_last_zxid() {
     assert_eq!((disk.accepted_epoch, disk.current_epoch), (2, 1));
 }
 
-/// "Upon receiving CEPOCH(e) messages from a quorum of followers": and not before.
+/// The leader proposes an epoch only "upon receiving CEPOCH(e) messages from a quorum of followers".
 #[test]
-fn s4_1_no_epoch_is_proposed_before_a_quorum_has_told_what_it_acknowledged() {
+fn s4_1_no_epoch_is_proposed_before_a_quorum_has_sent_cepoch() {
     let mut play = Play::new(oracle(5, 1));
     [1, 2].into_iter().for_each(|number| play.name(number, 1));
     play.settle();
@@ -126,10 +136,10 @@ fn s4_1_the_new_epoch_is_later_than_any_that_a_quorum_has_acknowledged() {
         play.settle();
     }
     play.lead(2, &[3]);
-    assert_eq!(play.leading(2).epoch, Some(4), "n3 knew of none, and n2 of 3");
+    assert_eq!(play.leading(2).epoch, Some(4), "n2 had accepted epoch 3");
 }
 
-/// What is acknowledged stands on the disk before, whatever crashes.
+/// No crash point leaves an epoch acknowledged but not stored.
 #[test]
 fn s4_1_an_epoch_is_on_stable_storage_before_it_is_acknowledged() {
     for crash_after in 0..2 {
@@ -141,13 +151,14 @@ fn s4_1_an_epoch_is_on_stable_storage_before_it_is_acknowledged() {
         let envelope = Envelope { from: node(1), to: node(2), message };
         play.crash_in(Action::Deliver(envelope), Some(crash_after));
         let said = play.on_way(2, 1).iter().any(|text| text.starts_with("ACKEPOCH"));
-        let written = play.world.place(node(2)).expect("a place").disk.accepted_epoch == 1;
+        let written = play.world.place(node(2)).expect("the node exists").disk.accepted_epoch == 1;
         assert!(written || !said);
         assert_eq!((written, said), (crash_after == 1, false));
     }
 }
 
-/// A follower answers an epoch that it has accepted before, but is not counted: it may have been another leader's.
+/// A follower replies to an epoch that it has already accepted, but the leader does not count the reply. The follower
+/// may have accepted that epoch from another leader.
 #[test]
 fn s4_1_an_epoch_acknowledged_before_is_not_acknowledged_again() {
     let mut play = three();
@@ -158,7 +169,7 @@ fn s4_1_an_epoch_acknowledged_before_is_not_acknowledged_again() {
     play.crash(2);
     play.restart(2);
     play.name(2, 3);
-    // What it said before, that it is gone, and that it follows again.
+    // Deliver n2's old ACKEPOCH, the close notification and the new FOLLOWERINFO.
     (0..3).for_each(|_| drop(play.next(2, 3)));
     let outcome = play.next(3, 2);
     assert!(has(&outcome, |reason| matches!(reason, Reason::AcceptedBefore { epoch: 1 })), "{outcome:?}");
@@ -169,7 +180,7 @@ fn s4_1_an_epoch_acknowledged_before_is_not_acknowledged_again() {
     assert_eq!(play.leading(3).epoch_acks.len(), before);
 }
 
-/// "f.p: the last new epoch proposal follower f acknowledged": it takes part in none below.
+/// "f.p: the last new epoch proposal follower f acknowledged". The follower joins no lower epoch.
 #[test]
 fn s4_1_an_earlier_epoch_is_refused() {
     let mut play = three();
@@ -178,13 +189,13 @@ fn s4_1_an_earlier_epoch_is_refused() {
     play.settle();
     play.lead(1, &[2]);
     assert_eq!(play.leading(1).epoch, Some(2));
-    // n3 knows of no epoch; of what n1 has accepted it hears nothing in time.
+    // n3 knows no epoch and proposes epoch 1 before it learns that n1 has accepted epoch 2.
     play.crash(1);
     play.settle();
     play.restart(1);
     play.crash(2);
     play.name(3, 3);
-    let mut server = play.running(1).expect("it runs").clone();
+    let mut server = play.running(1).expect("the node is running").clone();
     let mut out = Effects::<Node>::default();
     let config = play.world.config().clone();
     server.handle(&config, Input::Fire(Timer::Oracle(node(3))), &mut out);
@@ -193,15 +204,15 @@ fn s4_1_an_earlier_epoch_is_refused() {
     server.handle(&config, Input::Deliver { from: node(3), message }, &mut out);
     let effects = out.into_vec();
     let refused = Cause::OldEpoch { leader: node(3), epoch: 1, accepted: 2 };
-    let is_it =
+    let is_match =
         |effect: &Effect<Node>| matches!(effect, Effect::Explain(Reason::Looks { cause, .. }) if *cause == refused);
-    assert!(effects.iter().any(is_it), "{effects:?}");
+    assert!(effects.iter().any(is_match), "{effects:?}");
     assert!(effects.contains(&Effect::Close { peer: node(3) }));
 }
 
-/// The leader of an epoch is at least as recent as everybody of its quorum; one that finds it is not gives up.
+/// A leader steps down if a member of its quorum has a more recent history.
 #[test]
-fn s4_1_nobody_of_the_quorum_is_more_recent_than_the_leader() {
+fn s4_1_no_quorum_member_is_more_recent_than_the_leader() {
     let mut play = three();
     play.lead(1, &[2]);
     done(&mut play, 1, "x=1");
@@ -214,8 +225,8 @@ fn s4_1_nobody_of_the_quorum_is_more_recent_than_the_leader() {
     assert_eq!(play.log(3), [""; 0]);
 }
 
-/// Of histories that of the latest f.a is selected, and only among those of the same that of the latest zxid: n1 has a transaction and n3 has none, but n3 was of a later epoch, in
-/// which nobody had it.
+/// Histories are compared by f.a first and by last zxid second. n3's empty history from epoch 2 beats n1's single
+/// transaction from epoch 1.
 #[test]
 fn s4_1_f_a_decides_before_the_last_zxid() {
     let mut play = three();
@@ -234,14 +245,14 @@ fn s4_1_f_a_decides_before_the_last_zxid() {
     play.name(1, 1);
     play.name(3, 1);
     play.settle();
-    assert!(play.is_looking(1), "n1 is not the more recent, for all that it has");
+    assert!(play.is_looking(1), "n1's history is longer but older");
     play.lead(3, &[1]);
-    assert_eq!((play.leading(3).stage, play.log(1)), (Stage::Broadcast, Vec::new()), "and it takes the history of n3");
+    assert_eq!((play.leading(3).stage, play.log(1)), (Stage::Broadcast, Vec::new()), "n1 adopts n3's history");
 }
 
 // ----- IV, phase 2: synchronization
 
-/// Step f.2.1: "if f.p is not e'", a follower does not take NEWLEADER(e'): it has acknowledged a later epoch since.
+/// Step f.2.1: a follower rejects NEWLEADER(e') "if f.p is not e'".
 #[test]
 fn s4_2_a_follower_that_acknowledged_a_later_epoch_does_not_take_the_history() {
     let mut play = Play::new(oracle(5, 1));
@@ -250,13 +261,13 @@ fn s4_2_a_follower_that_acknowledged_a_later_epoch_does_not_take_the_history() {
     play.settle_without(|_, _, message| is_new_leader(message));
     assert_eq!(play.on_way(1, 2), ["NEWLEADER(1:0)"]);
     play.fire(2, Timer::Silence);
-    assert_eq!(play.on_way(1, 2), [""; 0], "what was under way is gone with the connection");
+    assert_eq!(play.on_way(1, 2), [""; 0], "queued messages are lost with the connection");
     [4, 5, 2].into_iter().for_each(|number| play.name(number, 4));
     play.settle_without(|_, _, message| is_new_leader(message));
     assert_eq!(play.server(2).disk().accepted_epoch, 2);
-    // And should it come through, it is not taken.
+    // The follower would ignore the message even if it arrived.
     let config = play.world.config().clone();
-    let mut server = play.running(2).expect("it runs").clone();
+    let mut server = play.running(2).expect("the node is running").clone();
     let mut out = Effects::<Node>::default();
     server.handle(&config, Input::Deliver { from: node(1), message: Message::NewLeader { epoch: 1 } }, &mut out);
     let effects = out.into_vec();
@@ -264,7 +275,8 @@ fn s4_2_a_follower_that_acknowledged_a_later_epoch_does_not_take_the_history() {
     assert!(!effects.iter().any(takes), "{effects:?}");
 }
 
-/// "Upon receiving acknowledgements from a quorum of followers", and not before, the leader sends a commit; what n1 got to n2 alone is committed with the history of n2.
+/// The leader commits only "upon receiving acknowledgements from a quorum of followers". n1's proposal reached only n2,
+/// and is committed as part of n2's history.
 #[test]
 fn s4_2_the_history_is_committed_once_a_quorum_has_acknowledged_it() {
     let mut play = Play::new(oracle(5, 1));
@@ -290,7 +302,7 @@ fn s4_2_the_history_is_committed_once_a_quorum_has_acknowledged_it() {
     assert_eq!(delivered(&play, &[3, 4]), [1, 1]);
 }
 
-/// History first, then its epoch, then the acknowledgement: who has the epoch has the history, whatever crashes.
+/// A follower stores the history, then the epoch, then acknowledges. No crash can leave the epoch without its history.
 #[test]
 fn s4_2_the_history_is_accepted_before_its_epoch_is_acknowledged() {
     let mut play = behind(oracle(3, 2), 2);
@@ -312,8 +324,8 @@ fn s4_2_the_history_is_accepted_before_its_epoch_is_acknowledged() {
     assert_eq!(log, ["1:2", "1:3", "current 1", "ack 1:0"]);
 }
 
-/// "The leader proposes its initial history, and a quorum accepts it, before it broadcasts anything" (phase 2): the history is committed with it, also what was
-/// not before.
+/// "The leader proposes its initial history, and a quorum accepts it, before it broadcasts anything" (phase 2). This
+/// also commits previously uncommitted transactions in that history.
 #[test]
 fn s4_2_the_commit_delivers_the_whole_initial_history() {
     let mut play = missed(oracle(3, 2), 0);
@@ -330,7 +342,7 @@ fn s4_2_the_commit_delivers_the_whole_initial_history() {
 
 // ----- IV, phase 3: broadcast
 
-/// "In increasing order of zxid, such that for each proposal epoch(z) = e'": from the first counter on, whatever the history ends with.
+/// "In increasing order of zxid, such that for each proposal epoch(z) = e'". The counter restarts at 1 in each epoch.
 #[test]
 fn s4_3_a_primary_proposes_in_the_order_of_zxids_of_its_own_epoch() {
     let mut play = Play::new(oracle(3, 3));
@@ -348,7 +360,8 @@ fn s4_3_a_primary_proposes_in_the_order_of_zxids_of_its_own_epoch() {
     }
 }
 
-/// A follower "accepts proposals from the leader following reception order and appends them to its history", and acknowledges what is on its disk.
+/// A follower "accepts proposals from the leader following reception order and appends them to its history". It
+/// acknowledges a proposal only after storing it.
 #[test]
 fn s4_3_a_follower_appends_in_the_order_of_reception_and_then_acknowledges() {
     let mut play = three();
@@ -368,12 +381,12 @@ fn s4_3_a_follower_appends_in_the_order_of_reception_and_then_acknowledges() {
             .collect();
         assert_eq!(steps, [format!("log 1:{counter}"), format!("ack 1:{counter}")]);
     }
-    // A crash in between leaves what was not acknowledged, and never the other way round.
+    // A crash can leave a proposal stored but unacknowledged, never the reverse.
     for crash_after in 0..2 {
         let mut play = three();
         play.lead(1, &[2, 3]);
         asked(&mut play, 1, "a=1");
-        let txn: Txn = play.server(1).disk().log().next().expect("it").clone();
+        let txn: Txn = play.server(1).disk().log().next().expect("a logged transaction").clone();
         let proposal = Envelope { from: node(1), to: node(3), message: Message::Proposal { txn } };
         play.crash_in(Action::Deliver(proposal), Some(crash_after));
         let said = play.on_way(3, 1).contains(&"ACK(1:1)".to_owned());
@@ -381,8 +394,8 @@ fn s4_3_a_follower_appends_in_the_order_of_reception_and_then_acknowledges() {
     }
 }
 
-/// "Upon receiving acknowledgments from a quorum of followers to a given proposal, the leader sends a commit to all followers": those that have not acknowledged it as well, behind the
-/// proposal.
+/// "Upon receiving acknowledgments from a quorum of followers to a given proposal, the leader sends a commit to all
+/// followers". For a slow follower, the commit is queued after the proposal.
 #[test]
 fn s4_3_a_quorum_of_acknowledgements_commits_for_everybody() {
     let mut play = Play::new(oracle(5, 1));
@@ -412,17 +425,17 @@ fn s4_3_a_primary_broadcasts_only_once_a_quorum_has_its_history() {
     assert_eq!(play.log(1), [""; 0], "the client will ask again");
 }
 
-/// "If a primary broadcasts ⟨v, z⟩ before ⟨v', z'⟩, a process that delivers the second delivers the first before it": nothing is committed out of order, whatever
-/// order acknowledgements come in.
+/// "If a primary broadcasts ⟨v, z⟩ before ⟨v', z'⟩, a process that delivers the second delivers the first before it".
+/// This holds even if acknowledgements arrive out of order.
 #[test]
-fn s4_3_a_transaction_is_committed_only_behind_all_that_come_before_it() {
+fn s4_3_a_transaction_is_committed_only_after_its_predecessors() {
     let mut play = Play::new(oracle(5, 2));
     play.lead(1, &[2, 3, 4, 5]);
     asked(&mut play, 1, "a=1");
     asked(&mut play, 2, "b=1");
     assert_eq!(play.leading(1).outstanding.len(), 2);
     let config = play.world.config().clone();
-    let mut server = play.running(1).expect("it runs").clone();
+    let mut server = play.running(1).expect("the node is running").clone();
     let ack = |server: &mut Node, from: u8, counter: u32| {
         let mut out = Effects::<Node>::default();
         let message = Message::Ack { zxid: zxid(1, counter) };
@@ -430,18 +443,18 @@ fn s4_3_a_transaction_is_committed_only_behind_all_that_come_before_it() {
         out.into_vec()
     };
     let delivered = |effects: &[Effect<Node>]| {
-        let is_it = |effect: &&Effect<Node>| matches!(effect, Effect::Explain(Reason::Delivered { .. }));
-        effects.iter().filter(is_it).count()
+        let is_match = |effect: &&Effect<Node>| matches!(effect, Effect::Explain(Reason::Delivered { .. }));
+        effects.iter().filter(is_match).count()
     };
     assert_eq!(delivered(&ack(&mut server, 2, 2)), 0);
     let effects = ack(&mut server, 3, 2);
     assert_eq!(delivered(&effects), 0, "2 has a quorum, and 1 has not");
     assert!(effects.iter().any(|effect| matches!(effect, Effect::Explain(Reason::WaitsForOrder { .. }))));
     assert_eq!(delivered(&ack(&mut server, 2, 1)), 0);
-    assert_eq!(delivered(&ack(&mut server, 3, 1)), 2, "and then both");
+    assert_eq!(delivered(&ack(&mut server, 3, 1)), 2, "both transactions are delivered");
 }
 
-/// A follower delivers a transaction once it has delivered all with a lower zxid: told that the second is committed, it delivers the first before it.
+/// A commit for the second transaction makes the follower deliver the first and then the second.
 #[test]
 fn s4_3_a_follower_delivers_in_the_order_of_zxids() {
     let mut play = three();
@@ -450,7 +463,7 @@ fn s4_3_a_follower_delivers_in_the_order_of_zxids() {
     asked(&mut play, 2, "b=1");
     (1..=2).for_each(|_| drop(play.next(1, 2)));
     assert_eq!((play.log(2).len(), play.server(2).delivered()), (2, 0));
-    let (config, mut follower) = (play.world.config().clone(), play.running(2).expect("it runs").clone());
+    let (config, mut follower) = (play.world.config().clone(), play.running(2).expect("the node is running").clone());
     let mut out = Effects::<Node>::default();
     let message = Message::Commit { zxid: zxid(1, 2) };
     follower.handle(&config, Input::Deliver { from: node(1), message }, &mut out);
@@ -461,9 +474,9 @@ fn s4_3_a_follower_delivers_in_the_order_of_zxids() {
     assert_eq!(delivered.collect::<Vec<_>>(), [zxid(1, 1), zxid(1, 2)]);
 }
 
-/// Liveness: a quorum is up, has the same leader, and messages between them arrive. Then what the leader proposes is committed, whichever quorum it is.
+/// Liveness: a proposal is committed if any quorum is up, agrees on the leader and can exchange messages.
 #[test]
-fn what_is_proposed_to_a_quorum_that_is_up_is_committed() {
+fn any_live_quorum_commits_proposals() {
     for absent in [[2, 3], [2, 4], [2, 5], [3, 4], [3, 5], [4, 5]] {
         let mut play = Play::new(oracle(5, 1));
         absent.iter().for_each(|number| play.crash(*number));
@@ -476,7 +489,7 @@ fn what_is_proposed_to_a_quorum_that_is_up_is_committed() {
     }
 }
 
-/// Who joins while proposals are under way gets them behind its history, and those that are made before it has acknowledged that.
+/// A joining follower receives the history, then the outstanding proposals, then those made during its synchronization.
 #[test]
 fn s4_3_a_late_follower_gets_the_history_and_what_was_broadcast_since() {
     let mut play = three();
@@ -493,7 +506,7 @@ fn s4_3_a_late_follower_gets_the_history_and_what_was_broadcast_since() {
     assert_eq!((play.log(3), play.server(3).delivered()), (vec!["1:1".to_owned(), "1:2".to_owned()], 2));
 }
 
-/// "Global primary order", and who has left an epoch takes nothing of it any more.
+/// "Global primary order" depends on this rule.
 #[test]
 fn s4_3_a_follower_that_has_left_an_epoch_accepts_no_proposal_of_it() {
     let mut play = three();
@@ -502,14 +515,14 @@ fn s4_3_a_follower_that_has_left_an_epoch_accepts_no_proposal_of_it() {
     play.fire(3, Timer::Silence);
     asked(&mut play, 1, "late=1");
     play.settle_without(|from, _, _| from == node(1));
-    assert_eq!((play.log(1), play.on_way(1, 2)), (vec!["1:1".to_owned()], Vec::new()), "it vanishes");
+    assert_eq!((play.log(1), play.on_way(1, 2)), (vec!["1:1".to_owned()], Vec::new()), "the proposal is lost");
     play.lead(2, &[3]);
     play.settle();
     assert_eq!((play.log(2), play.log(3)), (Vec::new(), Vec::new()));
-    // And should it come through, it is not taken.
+    // The follower would ignore the proposal even if it arrived.
     let config = play.world.config().clone();
-    let mut server = play.running(3).expect("it runs").clone();
-    let txn: Txn = play.world.place(node(1)).expect("a place").disk.log().next().expect("it").clone();
+    let mut server = play.running(3).expect("the node is running").clone();
+    let txn: Txn = play.world.place(node(1)).expect("the node exists").disk.log().next().expect("a logged transaction").clone();
     for from in [1, 2] {
         let mut out = Effects::<Node>::default();
         let message = Message::Proposal { txn: txn.clone() };
@@ -553,7 +566,8 @@ fn s4_3_a_follower_that_loses_its_leader_goes_back_to_phase_0() {
     assert_eq!(play.following(2).stage, Progress::UpToDate);
 }
 
-/// "Upon receiving an acknowledgment of NEWLEADER from f, Q is Q and f": from then on it is one of the quorum, and before it is not.
+/// "Upon receiving an acknowledgment of NEWLEADER from f, Q is Q and f". The follower counts toward quorums only after
+/// that acknowledgement.
 #[test]
 fn s4_3_a_late_follower_is_one_of_the_quorum_once_it_has_the_history() {
     let mut play = three();

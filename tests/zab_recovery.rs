@@ -1,9 +1,10 @@
-//! Runs in which Zab once took far too long to come to a leader that stays, told as scenarios.
+//! Regression scenarios in which Zab must reach a stable leader quickly.
 
 use crate::common::log;
 use log::goes_as_expected;
 
-/// For a long time n4 was elected again and again without being able to lead, and the observer accepted each of its epochs. The next leader is far below: it gives up once, not once an epoch.
+/// n4 keeps winning elections but cannot lead, and the observer accepts each of its epochs. The next leader starts from
+/// a far lower epoch. Recovery must not take one election per missed epoch.
 #[test]
 fn an_observer_that_has_accepted_far_more_epochs_costs_one_election() {
     goes_as_expected(
@@ -12,7 +13,7 @@ fn an_observer_that_has_accepted_far_more_epochs_costs_one_election() {
     );
 }
 
-/// The same of a voter, that is further away than the others and so is never among the first to say what it has accepted.
+/// Here a voter has the high epoch. Its latency is high, so it is never in the quorum that determines the new epoch.
 #[test]
 fn a_late_follower_that_has_accepted_far_more_epochs_costs_one_election() {
     goes_as_expected(

@@ -1,5 +1,5 @@
-//! Zab in virtual time, under every fault and then healed: nothing breaks, nothing that was acknowledged is lost, and all is done in time.
-//! `PAXOS_LONG=1` plays 10,000 seeds.
+//! Runs Zab in virtual time under random faults, then heals the cluster. Every property must hold, every acknowledged
+//! command must survive, and recovery must finish in time. `PAXOS_LONG=1` plays 10,000 seeds.
 
 use crate::common::faults;
 use crate::common::long::usual_or_long;
@@ -15,7 +15,7 @@ use zab::{Node, broken};
 const SERVERS: u8 = 5;
 const CLIENTS: u8 = 3;
 
-/// So long after all is healed, at most, each client has its answer and every server has done the same.
+/// The time limit after healing for all clients to get answers and all servers to catch up.
 const PROGRESS_WITHIN_TICKS: u64 = 1_000;
 
 const FAULTS: Faults = Faults {
@@ -33,7 +33,7 @@ fn servers(state: &Simulation<Node>) -> impl Iterator<Item = &Server<KeyValue>> 
     NodeId::all(state.world().config().servers).filter_map(move |id| running(id)?.node.server())
 }
 
-/// What a run came to.
+/// The observations from one run.
 #[derive(Default)]
 struct Run {
     told: BTreeSet<(NodeId, u32)>,
@@ -69,7 +69,7 @@ fn check_state(state: &Simulation<Node>, run: &Run) {
     }
 }
 
-/// Plays a seed: how long after it was healed all was done, what it came to, and how many transactions there were.
+/// Plays one seed. Returns the recovery time in ticks, the observations and the number of applied transactions.
 fn play(faults: &Faults, seed: u64, config: &Config) -> (u64, Run, u64) {
     let mut run = Run::default();
     let (state, ticks) = faults.play::<Node>(seed, config, PROGRESS_WITHIN_TICKS, |event| run.note(event));
@@ -78,7 +78,7 @@ fn play(faults: &Faults, seed: u64, config: &Config) -> (u64, Run, u64) {
 }
 
 #[test]
-fn under_every_fault_nothing_breaks_and_healed_all_is_done_in_time() {
+fn the_cluster_is_safe_under_faults_and_recovers_in_time() {
     let seeds = usual_or_long(100, 10_000);
     let plain = Config::majorities(SERVERS, CLIENTS);
     let small = Config { committed_log: 3, snapshot_every: Some(5), ..plain.clone() };
@@ -93,15 +93,15 @@ fn under_every_fault_nothing_breaks_and_healed_all_is_done_in_time() {
         noticed += run.broken_connections;
     }
     eprintln!(
-        "{seeds} seeds, {count} transactions, {established} primaries, {noticed} ends of connections noticed; all was done within {latest} ticks \
+        "{seeds} seeds, {count} transactions, {established} primaries, {noticed} close notifications; recovered within {latest} ticks \
          after healing"
     );
     assert!(count > 5 * seeds && established > 2 * seeds, "only {count} transactions, {established} primaries");
 }
 
-/// Disks that take longer than messages, and nodes that stand still for longer than others wait for them.
+/// Disk writes can be slower than messages, and pauses can exceed the timeout.
 #[test]
-fn with_late_disks_and_nodes_that_stand_still_nothing_breaks_either() {
+fn the_cluster_is_safe_with_slow_disks_and_pauses() {
     let seeds = usual_or_long(60, 10_000);
     let faults = Faults { disk_ticks: 100, weights: [24, 1, 3, 4, 1, 1, 1, 4, 1], ..FAULTS };
     let plain = Config { late_disks: true, ..Config::majorities(SERVERS, CLIENTS) };

@@ -1,4 +1,5 @@
-//! Zab, walked at random: whatever happens, every property of the paper holds after every step. `PAXOS_LONG=1` walks a hundred times as much.
+//! Random walks through Zab. Every property of the paper must hold after every step. `PAXOS_LONG=1` takes 100 times as
+//! many walks.
 
 use crate::common::golden;
 use crate::common::long::usual_or_long;
@@ -14,16 +15,16 @@ use walk::States;
 use zab::{Cluster, Node, broken, node, oracle, reasons, with};
 use zab_walk::random_step;
 
-/// What a walk came to.
+/// Statistics accumulated over several walks.
 #[derive(Default)]
 struct Walk {
-    /// What servers have done so far.
+    /// The server states of the current walk.
     states: States<Node>,
-    /// Clients' commands of which they were told.
+    /// The number of answered client commands.
     answered: u64,
-    /// Leaders that were established.
+    /// The number of established leaders.
     established: u64,
-    /// Learners brought up, by how.
+    /// The number of synchronized learners, by method.
     synced: BTreeMap<String, u64>,
 }
 
@@ -52,7 +53,7 @@ impl Walk {
     }
 }
 
-/// Walks so many steps, and stops at what is broken.
+/// Takes up to `steps` random steps and returns the first violation.
 fn walk(config: &Config, seed: u64, steps: usize, crash_in: u64, sum: &mut Walk) -> Option<(PrimaryOrder, Disorder)> {
     let mut world: Cluster = World::new(config.clone(), NetworkKind::Bag);
     let mut dice = Dice(seed);
@@ -74,9 +75,9 @@ fn small_logs(config: Config) -> Config {
     Config { committed_log: 2, snapshot_every: Some(3), ..config }
 }
 
-/// Loss, copies, any order, connections that break, crashes in the middle of a step.
+/// The walks include loss, duplication, reordering, broken connections and crashes during a step.
 #[test]
-fn whatever_happens_every_property_holds() {
+fn every_property_holds_on_random_walks() {
     let observed = Config { servers: 5, observers: 2, ..Config::majorities(5, 2) };
     let configs = [
         Config::majorities(3, 2),
@@ -100,7 +101,7 @@ fn whatever_happens_every_property_holds() {
     assert_eq!(sum.synced.len(), 9, "{:?}", sum.synced);
 }
 
-/// Each mistake is found out, by some walk. (The one that needs a crash between a message and a write is given many crashes, and many walks.)
+/// `AckEpochUnwritten` needs a crash between a send and a write, so it gets more crashes and more walks.
 #[test]
 fn mistakes_are_found() {
     for variant in Variant::ZAB {

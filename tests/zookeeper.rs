@@ -1,4 +1,4 @@
-//! ZooKeeper, as its clients meet it: what it promises to sessions holds, and each promise is broken by the mistake that it excludes.
+//! Tests ZooKeeper's guarantees to clients, and that each mistake violates the corresponding guarantee.
 
 use crate::common::long::usual_or_long;
 use paxos_playground::chaos::{Chaos, Verdict};
@@ -11,7 +11,7 @@ fn scenario(text: &str) -> Scenario {
     parse(text).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
-/// What a run has come to at this tick.
+/// Plays the scenario up to `tick` and returns the view.
 fn played(text: &str, tick: u64) -> View {
     let mut session = Session::new(scenario(text));
     session.play_to(tick);
@@ -23,11 +23,11 @@ fn broken(view: &View) -> Vec<&'static str> {
     broken.map(|judged| judged.property.word()).collect()
 }
 
-/// Servers that elect n3 at once, and clients that are let in soon.
+/// The servers elect n3 immediately, and both clients connect soon after.
 const STEADY: &str =
     "seed 42\ntimeout 600\nsession 1800\n\nat 10 fire n1\nfire n2\nfire n3\nat 290 fire c1\nat 300 fire c2\n";
 
-/// n3 leads and is cut off. It does not know yet that n2 does; c1, which has seen what was written there, comes to it.
+/// The isolated n3 does not know yet that n2 has replaced it as leader. c1 reads a newer value and then moves to n3.
 const MOVED: &str = "at 440 propose c2 \"create /a old\"
 at 800 partition n3 | n1 n2 c1 c2
 at 1120 propose c2 \"set /a new\"
@@ -36,14 +36,14 @@ at 1220 partition n3 c1 | n1 n2 c2
 break c1--n1
 at 1300 propose c1 \"get /a\"";
 
-/// c2 moves from a server that goes on waiting for it.
+/// c2 moves away from an isolated server, which keeps waiting for its pings.
 const LEFT: &str = "at 440 propose c2 \"create -e /a\"
 at 620 partition n2 | n1 n3 c1 c2
 at 2600 propose c1 \"create /b\"
 at 2680 heal
 at 3600 propose c1 \"create /c\"";
 
-/// Each mistake, what is done, and what is broken then.
+/// (mistake, scenario body, violated properties)
 const HARM: [(Variant, &str, &[&str]); 6] = [
     (Variant::AdmitBehind, MOVED, &["never-older"]),
     (
@@ -58,7 +58,7 @@ const HARM: [(Variant, &str, &[&str]); 6] = [
 ];
 
 #[test]
-fn each_mistake_breaks_the_promise_that_excludes_it() {
+fn each_mistake_violates_its_guarantee() {
     for (variant, body, promises) in HARM {
         let text =
             |mistake: &str| format!("paxos 1\nprotocol zookeeper\nnodes 3\nclients 2\n{mistake}{STEADY}{body}\n");
@@ -68,16 +68,15 @@ fn each_mistake_breaks_the_promise_that_excludes_it() {
     }
 }
 
-/// Clusters, and networks.
 const CLUSTERS: [&str; 3] = [
     "nodes 3\nclients 3",
     "nodes 5\nclients 3\nlatency 5..40\ntimeout 150\nsession 400",
     "nodes 5\nclients 4\nobservers 1\nsnapshots 3\ndisk 1..30",
 ];
 
-/// Nodes crash and stand still, links are cut and lose messages, disks are slow, sessions come and go.
+/// Covers crashes, pauses, cut and lossy network links, slow disks, and sessions that end and begin.
 #[test]
-fn nothing_is_broken_under_every_fault() {
+fn every_property_holds_under_random_faults() {
     for head in CLUSTERS {
         let scenario = scenario(&format!("paxos 1\nprotocol zookeeper\n{head}"));
         let mut chaos = Chaos::new(&scenario, 1, usual_or_long(60, 10_000));
@@ -94,31 +93,31 @@ fn holders(view: &View) -> usize {
     view.nodes.iter().filter_map(|node| node.client.as_ref()?.program.as_ref()).filter(|program| holds(program)).count()
 }
 
-/// Four clients want the same lock. One has it at a time, each in its turn, and what they write is what the last one wrote.
+/// Four clients compete for a lock. It is acquired four times and never has two holders.
 #[test]
-fn a_lock_is_held_by_one_at_a_time() {
-    for habits in ["", "variant herd\n"] {
+fn a_lock_has_one_holder_at_a_time() {
+    for mistake in ["", "variant herd\n"] {
         let runs = (1..=4).map(|client| format!("at 600 propose c{client} \"run lock /lock 40 /data\"\n"));
         let runs = runs.collect::<String>();
-        let text = format!("paxos 1\nprotocol zookeeper\nnodes 3\nclients 4\nsession 600\n{habits}\n{runs}");
+        let text = format!("paxos 1\nprotocol zookeeper\nnodes 3\nclients 4\nsession 600\n{mistake}\n{runs}");
         let mut session = Session::new(scenario(&text));
         session.play_to(600);
         let (mut most, mut turns, mut held) = (0, 0, 0);
         while session.view().moment.tick < 3_000 {
-            assert!(session.step(), "time goes on");
+            assert!(session.step(), "another event is pending");
             let now = holders(&session.view());
             turns += usize::from(now > held);
             held = now;
             most = most.max(now);
         }
-        assert_eq!((most, turns, held), (1, 4, 0), "{habits}");
+        assert_eq!((most, turns, held), (1, 4, 0), "{mistake}");
         assert_eq!(broken(&session.view()), [""; 0]);
     }
 }
 
-/// Who slept writes when another has the lock. With fencing that fails; without, it overwrites.
+/// A paused client resumes and writes after another client has taken the lock. Only fencing rejects that write.
 #[test]
-fn fencing_stops_who_slept() {
+fn fencing_rejects_the_write_of_a_paused_holder() {
     let data = |mistake: &str| {
         let text = format!(
             "paxos 1\nprotocol zookeeper\nnodes 3\nclients 2\nseed 42\nlatency 8..12\ntimeout 100\nsession 300\n{mistake}
@@ -136,18 +135,19 @@ at 1800 run 1"
         let view = session.view();
         (told(&view, "may not write"), told(&view, "has written to /data"))
     };
-    assert!(data("").0, "with fencing it may not");
+    assert!(data("").0, "fencing must reject the write");
     assert_eq!(data("variant no-fencing\n"), (false, true));
 }
 
-/// Clients c1 and c2 run what they are told, by short sessions; c1 loses its connection so many ticks later, and the leader stands still while it comes back.
+/// Plays `body` with short session timeouts. c1 loses its connection `later` ticks after `body` starts, and the leader
+/// pauses while c1 reconnects.
 fn interrupted(head: &str, body: &str, later: u64) -> View {
     let at = 420 + later;
     let faults = format!("at {at} break c1--n1\nbreak c1--n2\nbreak c1--n3\nat {} pause n3 100", at + 4);
     played(&format!("paxos 1\nprotocol zookeeper\nclients 2\nsession 120\n{head}\nat 420 {body}\n{faults}\n"), 5_000)
 }
 
-/// What is below this node.
+/// Returns the paths of all descendants of `path`.
 fn below(view: &View, path: &str) -> Vec<String> {
     let tree = view.nodes.iter().find_map(|node| node.server.as_ref()?.tree.as_ref()).expect("a server that is up");
     let all = tree.tree.iter().map(|(path, _)| path.to_string());
@@ -155,7 +155,7 @@ fn below(view: &View, path: &str) -> Vec<String> {
 }
 
 #[test]
-fn a_lock_is_let_go_whenever_a_connection_is_lost() {
+fn a_lock_is_released_despite_a_disconnect_at_any_time() {
     for later in (0..usual_or_long(360, 3_600)).step_by(10) {
         let (later, seed) = (later % 360, later / 360);
         let body = "propose c1 \"run lock /lock 20 /data\"\npropose c2 \"run lock /lock 20 /data\"";
@@ -165,9 +165,9 @@ fn a_lock_is_let_go_whenever_a_connection_is_lost() {
     }
 }
 
-/// A client by itself makes as many nodes as the load says, where that leaves it two commands for each.
+/// A client under `load` creates one node per key, provided that it has two commands for each key.
 #[test]
-fn a_load_is_about_as_many_nodes_as_it_says() {
+fn a_load_creates_the_configured_number_of_nodes() {
     for (load, count) in [("400", 10), ("400 keys 7", 7), ("400 keys 200 pause 1", 200), ("30 keys 20", 16)] {
         let text = format!("paxos 1\nprotocol zookeeper\nnodes 3\nclients 1\nseed 1\nload {load}\n");
         let nodes = below(&played(&text, 50_000), "");
@@ -175,9 +175,9 @@ fn a_load_is_about_as_many_nodes_as_it_says() {
     }
 }
 
-/// Nothing disappears from a queue without a word.
+/// A lost connection must not make a queue item disappear unreported.
 #[test]
-fn what_is_taken_from_a_queue_is_told_of() {
+fn a_dequeued_item_is_reported_exactly_once() {
     for later in (100..460).step_by(10) {
         let body = "propose c2 \"create /q\"\npropose c2 \"create -s /q/j- job\"\nat 520 propose c1 \"run queue /q\"";
         let view = interrupted("seed 1", body, later);
@@ -187,7 +187,7 @@ fn what_is_taken_from_a_queue_is_told_of() {
     }
 }
 
-/// What was asked for and is too old for any order, in a run of the gallery at this tick: by whom, what, and the transaction that was missed.
+/// Plays a lesson up to `tick` and returns its non-linearizable reads as (client, request, missed transaction).
 fn out_of_order(name: &str, tick: u64) -> Vec<(String, String, String)> {
     let entry = gallery().iter().find(|entry| entry.name == name).expect("a scenario of the gallery");
     let mut session = Session::new(scenario(entry.text));
@@ -201,9 +201,9 @@ fn out_of_order(name: &str, tick: u64) -> Vec<(String, String, String)> {
     old.collect()
 }
 
-/// A read from a server that is behind fits into no order once somebody was told of the change; one that comes before that does, and so does every read of a run without faults.
+/// A stale read violates linearizability only if it starts after a client has seen the newer write.
 #[test]
-fn answers_that_fit_into_no_order_are_found() {
+fn non_linearizable_reads_are_found() {
     let one = |client: &str, request: &str, missed: &str| vec![(client.into(), request.into(), missed.into())];
     assert_eq!(out_of_order("zk-sync-deposed", 1_000), one("c3", "get /a", "2:1"));
     for name in ["zk-write", "zk-lock", "zk-versions", "zk-multi", "zk-session-moves"] {
@@ -211,9 +211,9 @@ fn answers_that_fit_into_no_order_are_found() {
     }
 }
 
-/// What somebody alters on its way no protocol here notices; where messages are signed it is as if it had been lost.
+/// These protocols cannot detect a forged message. With signatures, a forgery is equivalent to a lost message.
 #[test]
-fn what_is_altered_breaks_a_promise_unless_messages_are_signed() {
+fn a_forgery_violates_a_property_unless_messages_are_signed() {
     let runs = [
         (
             "synod\nproposers n1\nlatency 10\ntimeout 200\n",

@@ -1,8 +1,9 @@
-//! How fast the checker is, and how little it keeps: ratios from one run, on whatever machine this is, and never a timed test.
-//! `cargo bench --bench checker` measures what is native; `./dev bench` also what is in a browser, and fetches TLC.
+//! Measures the checker's speed relative to stateright and TLC, and its memory use.
 //!
-//! Each engine has its turn several times, one after the other. Told are the best of each, the spread, and the ratio: of the best, and of our
-//! slowest run to the other's fastest.
+//! `cargo bench --bench checker` runs the native benchmarks. `./dev bench` also fetches TLC and measures in a browser.
+//!
+//! Each checker runs several times. The report shows the best and worst time of each, and two ratios: best against
+//! best, and our worst against the other checker's best.
 #![cfg(not(target_arch = "wasm32"))]
 
 #[path = "../../tests/adapter/mod.rs"]
@@ -14,7 +15,7 @@ mod tlc;
 use paxos_playground::check::{Bounds, Model, Search, Verdict};
 use std::time::Instant;
 
-/// How often each engine has its turn.
+/// The number of runs per checker.
 const TURNS: usize = 3;
 
 fn main() {
@@ -23,7 +24,7 @@ fn main() {
     memory::tell();
 }
 
-/// How fast an engine was.
+/// A checker's best and worst time, in seconds.
 struct Speed {
     states: u64,
     best: f64,
@@ -31,7 +32,6 @@ struct Speed {
 }
 
 impl Speed {
-    /// An engine that has seen so many states and had no turn yet.
     fn of(states: u64) -> Self {
         Self { states, best: f64::MAX, worst: 0.0 }
     }
@@ -52,21 +52,21 @@ impl Speed {
         );
     }
 
-    /// Tells how many times faster this was.
+    /// Prints the speedup over `other`.
     fn tell_ratio(&self, other: &Speed) {
         println!("  {:<12}{:>10.1} times; {:.1} at worst", "ratio", other.best / self.best, other.best / self.worst);
     }
 }
 
-/// Searches to the end: how many states there are, and how many steps the furthest is away.
+/// Searches exhaustively. Returns the number of states and the depth in steps.
 fn search<M: Model>(model: M) -> (u64, u32) {
     let mut search = Search::new(model, Bounds { max_bytes: usize::MAX, ..Bounds::default() });
-    assert!(matches!(search.run(), Verdict::Holds), "it was searched to the end");
+    assert!(matches!(search.run(), Verdict::Holds), "the search must be complete");
     let covered = search.covered();
     (covered.distinct, covered.depth)
 }
 
-/// How many seconds it takes, and what comes of it.
+/// Returns the elapsed seconds and the result of `work`.
 fn time<T>(work: impl FnOnce() -> T) -> (f64, T) {
     let started = Instant::now();
     let result = work();

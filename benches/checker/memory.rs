@@ -1,4 +1,4 @@
-//! How much is kept of a state once it was seen: its place in the set, and how it was reached.
+//! Measures the bytes per visited state: its entry in the seen set and the pointer to its parent.
 
 use paxos_playground::check::{Bounds, Search};
 use paxos_playground::scenario::parse;
@@ -11,14 +11,14 @@ at 0 propose n1 \"blue\"
 at 0 propose n2 \"green\"
 ";
 
-/// States that are expanded between two looks.
+/// The number of states expanded between two samples.
 const BUDGET: usize = 100;
 
-/// From so many states on: before, what is laid out in advance is more than what is used.
+/// Sampling starts at this many states. Below that, preallocated memory dominates.
 const MANY: u64 = 100_000;
 
 pub fn tell() {
-    let model = parse(SCENARIO).expect("a scenario").model().expect("few requests");
+    let model = parse(SCENARIO).expect("a scenario").model().expect("within the request limit");
     let mut search = Search::new(model, Bounds { max_bytes: usize::MAX, ..Bounds::default() });
     let mut most = 0.0_f64;
     while !search.advance(BUDGET) {

@@ -1,12 +1,12 @@
-//! The same World, searched by our engine and, through an adapter that derives `Hash` and `Clone` plainly, by stateright's breadth-first
-//! search: both on one thread, both to the end, and neither takes anything for one.
+//! Compares our checker with stateright's breadth-first search on the same Synod cluster. Both search exhaustively on
+//! one thread, without reduction or symmetry.
 
 use super::adapter::Plain;
 use super::{Speed, TURNS, search, time};
 use paxos_playground::scenario::parse;
 use stateright::{Checker, Model};
 
-/// The cluster. The benchmark of the browser (`e2e/src/bench.rs`) searches the same.
+/// The browser benchmark searches the same scenario.
 const SCENARIO: &str = include_str!("synod.paxos");
 
 pub fn compare() {
@@ -19,7 +19,7 @@ pub fn compare() {
         assert_eq!(unique as u64, states, "both see the same states");
         theirs.add(seconds);
     }
-    println!("Synod, three nodes, two proposers of one ballot, one crash, taking nothing for one: {states} states");
+    println!("Synod, three nodes, two proposers of one ballot, one crash, no reduction or symmetry: {states} states");
     ours.tell("ours");
     theirs.tell("stateright");
     ours.tell_ratio(&theirs);

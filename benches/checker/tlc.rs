@@ -1,5 +1,6 @@
-//! Lamport's specification, searched by our engine and by TLC with one worker. TLC's time begins when it has worked out the initial state and
-//! ends when it says that it is through: the start of the Java machine and the reading of the specification are not in it.
+//! Compares our checker with single-worker TLC on Lamport's specification.
+//!
+//! TLC is timed from its initial state to the end of its search, which excludes JVM startup and parsing.
 
 use super::{Speed, TURNS, search, time};
 use paxos_playground::check::spec::paxos::{Constants, Paxos, Question};
@@ -10,18 +11,18 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 use std::time::Instant;
 
-/// Names the file tla2tools.jar.
+/// The environment variable that holds the path of tla2tools.jar.
 const JAR: &str = "TLA2TOOLS";
 const SPECIFICATION: &str = include_str!("Paxos.tla");
 const ACCEPTORS: u8 = 5;
 const VALUES: u8 = 2;
 const HIGHEST_BALLOT: u8 = 1;
 
-/// What TLC came to.
+/// The result of one TLC run.
 struct Run {
     seconds: f64,
     distinct: u64,
-    /// In steps; TLC counts states.
+    /// The depth in steps, which is one less than TLC reports.
     depth: u32,
 }
 
@@ -60,18 +61,18 @@ pub fn compare() {
     ours.tell_ratio(&theirs);
 }
 
-/// Has TLC search, with one worker.
+/// Runs TLC with one worker.
 fn run(jar: &OsStr) -> Result<Run, String> {
     let jar = std::fs::canonicalize(jar).map_err(|error| format!("{}: {error}", jar.to_string_lossy()))?;
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("tlc");
     prepare(&folder).map_err(|error| format!("{}: {error}", folder.display()))?;
     let mut java = Command::new("java");
-    // What TLC itself recommends; and no complaint about states from which nothing leads on.
+    // TLC recommends this garbage collector. `-deadlock` turns deadlock detection off.
     java.arg("-XX:+UseParallelGC").arg("-cp").arg(jar).args(["tlc2.TLC", "-workers", "1", "-deadlock", "Paxos"]);
     let child = java.current_dir(&folder).stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn();
     let mut child = child.map_err(|error| format!("java does not start ({error})"))?;
     let (mut started, mut seconds, mut distinct, mut depth) = (None, None, None, None);
-    let mut said = Vec::new();
+    let mut tlc_output = Vec::new();
     for line in child.stdout.take().into_iter().flat_map(|output| BufReader::new(output).lines()).map_while(Result::ok)
     {
         if line.starts_with("Finished computing initial states") {
@@ -83,18 +84,18 @@ fn run(jar: &OsStr) -> Result<Run, String> {
         } else if line.starts_with("The depth of the complete state graph search is") {
             depth = numbers(&line).next();
         }
-        said.push(line);
+        tlc_output.push(line);
     }
     let status = child.wait().map_err(|error| error.to_string())?;
     match (seconds, distinct, depth) {
         (Some(seconds), Some(distinct), Some(depth)) if status.success() => {
             Ok(Run { seconds, distinct, depth: depth as u32 - 1 })
         }
-        _ => Err(format!("TLC did not come to its end ({status}); it said:\n{}", said.join("\n"))),
+        _ => Err(format!("TLC did not finish ({status}); its output:\n{}", tlc_output.join("\n"))),
     }
 }
 
-/// A folder with nothing but the specification and its constants.
+/// Creates a fresh folder with the specification and its configuration.
 fn prepare(folder: &Path) -> std::io::Result<()> {
     if folder.exists() {
         std::fs::remove_dir_all(folder)?;
@@ -111,7 +112,6 @@ fn prepare(folder: &Path) -> std::io::Result<()> {
     std::fs::write(folder.join("Paxos.cfg"), format!("{constants}\nSPECIFICATION Spec\nINVARIANT Agreement\n"))
 }
 
-/// The numbers in a line.
 fn numbers(line: &str) -> impl Iterator<Item = u64> {
     line.split(|character: char| !character.is_ascii_digit()).filter_map(|digits| digits.parse().ok())
 }

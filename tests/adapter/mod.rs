@@ -1,5 +1,6 @@
-//! The same World for stateright, shared by the test that compares the engines and the benchmark that times them. It is written
-//! plainly, with derived `Hash` and `Clone`, on the World alone: nothing of our engine or its tables is in it.
+//! Adapts [`World`] to stateright, for the test and the benchmark that compare the two checkers.
+//!
+//! To keep the comparison independent, the adapter derives `Hash` and `Clone` and uses none of our search code.
 
 use paxos_playground::check::{Allowance, Cluster, Question};
 use paxos_playground::protocol::synod::{Config, Synod};
@@ -8,7 +9,7 @@ use paxos_playground::scenario::Scenario;
 use paxos_playground::world::{self, Action, NetworkKind, Outcome, Step, World};
 use stateright::{Expectation, Model, Property};
 
-/// What is searched: a cluster whose nodes are asked for these values, each once.
+/// A Synod cluster in which each request can be submitted once.
 #[derive(Clone)]
 pub struct Plain {
     config: Config,
@@ -16,7 +17,7 @@ pub struct Plain {
     allowance: Allowance,
 }
 
-/// A world, what is left to ask for, and what of the allowance was used.
+/// A world, the remaining requests, and the used part of the allowance.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct State {
     world: World<Synod>,
@@ -27,13 +28,12 @@ pub struct State {
 }
 
 impl Plain {
-    /// The cluster of a scenario.
     pub fn of(scenario: &Scenario) -> Self {
         let (config, allowance) = (scenario.settings.config(), scenario.allowance());
         Self { config, requests: scenario.requests(), allowance }
     }
 
-    /// The same for our engine.
+    /// Returns the equivalent model for our checker.
     pub fn cluster(&self) -> Cluster<Synod> {
         let cluster = Cluster::new(self.start(), self.requests.clone(), self.config.quorums, self.allowance);
         cluster.asked(Question::states()).unreduced().without_symmetry()
@@ -44,9 +44,9 @@ impl Plain {
     }
 }
 
-/// Where a crash may cut the step: between any two writes and sends.
+/// Returns the number of writes and sends in the step. A crash can occur between any two of them.
 fn cuts(state: &State, step: &Step<Synod>) -> u16 {
-    let outcome = state.world.clone().apply(step).expect("it is enabled");
+    let outcome = state.world.clone().apply(step).expect("the step is enabled");
     outcome.performed.iter().filter(|performed| performed.lasts()).count() as u16
 }
 
@@ -76,7 +76,8 @@ impl Model for Plain {
         }
     }
 
-    /// What would go on for ever is bounded by [`Self::within_boundary`]. (Cutting links is loss, and what is lost may as well be late.)
+    /// Skips cut network links, because a lost message is equivalent to a late one. [`Self::within_boundary`] keeps the
+    /// state space finite.
     fn next_state(&self, state: &State, step: Step<Synod>) -> Option<State> {
         let mut next = state.clone();
         let outcome = next.world.apply(&step).ok()?;
@@ -97,7 +98,8 @@ impl Model for Plain {
         state.crashes <= crashes && state.wipes <= wipes && state.begun.iter().all(|begun| *begun <= ballots)
     }
 
-    /// It stops as soon as every property has been decided: the first of these never is.
+    /// Stateright stops once every property has a counterexample. The first property never fails, so the search goes
+    /// on.
     fn properties(&self) -> Vec<Property<Self>> {
         let all_hold = |_: &Self, state: &State| {
             let (ledger, quorums) = (state.world.ledger(), state.world.config().quorums);

@@ -1,4 +1,5 @@
-//! What lies around a schedule, by our own search and by TLC. So modules are compared where a search from the start would not come in years.
+//! Compares our search with TLC on the states near a given schedule. This covers states that are far too deep for a
+//! search from the initial state.
 
 use super::golden::Dice;
 use super::tlc::{Came, came, exported, in_tla, tlc_with};
@@ -8,21 +9,21 @@ use paxos_playground::scenario::{Judging, parse};
 use paxos_playground::world::{Action, Envelope, Step};
 use std::collections::BTreeSet;
 
-/// A schedule at random.
+/// A schedule through a model.
 pub struct Walk<P: Judging> {
-    /// Its steps, as the module tells them.
+    /// The steps, in the notation of the TLA+ module.
     pub lines: Vec<String>,
-    /// What was sent, with the step.
+    /// Each sent message, with the index of the step that sent it.
     sent: Vec<(usize, Envelope<P::Message>)>,
-    /// The first property that it breaks, with its last step.
+    /// The first property that the last step violates, if any.
     pub broken: Option<String>,
 }
 
 impl<P: Judging> Walk<P> {
-    /// The step as the module tells it behind so many of these.
-    fn line(&self, behind: usize, step: &Step<P>) -> String {
+    /// Formats `step` as the module would after the first `prefix_len` steps of this walk.
+    fn line(&self, prefix_len: usize, step: &Step<P>) -> String {
         let line = match &step.action {
-            Action::Deliver(envelope) => self.delivery(behind, envelope),
+            Action::Deliver(envelope) => self.delivery(prefix_len, envelope),
             Action::Fire(node, timer) => match P::timer_name(*timer) {
                 Some(name) => format!("fire {node} {name}"),
                 None => format!("fire {node}"),
@@ -38,12 +39,12 @@ impl<P: Judging> Walk<P> {
         line + &step.crash_after.map(|after| format!(" crashing after {after}")).unwrap_or_default()
     }
 
-    /// What does not travel on a connection is counted, where several are called the same.
-    fn delivery(&self, behind: usize, envelope: &Envelope<P::Message>) -> String {
+    /// Formats a delivery. Datagrams that share a name are numbered in the order they were sent.
+    fn delivery(&self, prefix_len: usize, envelope: &Envelope<P::Message>) -> String {
         let title = |one: &Envelope<P::Message>| {
             format!("{}->{} {}", one.from, one.to, P::label(one.from, one.to, &one.message))
         };
-        let before = self.sent.iter().take_while(|(step, one)| *step < behind && one != envelope);
+        let before = self.sent.iter().take_while(|(step, one)| *step < prefix_len && one != envelope);
         let same = before.filter(|(_, one)| title(one) == title(envelope)).count();
         let is_counted = same > 0 && P::channel(&envelope.message) == Channel::Datagram;
         format!("deliver {}", title(envelope)) + &if is_counted { format!(" #{}", same + 1) } else { String::new() }
@@ -51,14 +52,14 @@ impl<P: Judging> Walk<P> {
 }
 
 fn model<P: Judging>(scenario: &str, questions: Vec<Question>) -> Cluster<P> {
-    let model = parse(scenario).expect("a scenario").model_of::<P>().expect("of this protocol");
+    let model = parse(scenario).expect("a scenario").model_of::<P>().expect("the scenario uses this protocol");
     model.without_symmetry().asked(questions)
 }
 
 type State<P> = <Cluster<P> as Model>::State;
 type Move<P> = <Cluster<P> as Model>::Step;
 
-/// The steps that change something, with what comes of them.
+/// Returns the steps that change the state, each with its successor state.
 fn steps<P: Judging>(model: &mut Cluster<P>, state: &State<P>) -> Vec<(Move<P>, State<P>)> {
     let mut moves = Vec::new();
     model.steps(state, &mut moves);
@@ -67,7 +68,7 @@ fn steps<P: Judging>(model: &mut Cluster<P>, state: &State<P>) -> Vec<(Move<P>, 
     all.into_iter().filter(|(_, next)| model.fingerprint(next) != here).collect()
 }
 
-/// Does it lead on? What ends something comes now and then.
+/// Whether a step tends to make progress, unlike timeouts, faults and competing elections.
 fn leads_on(line: &str) -> bool {
     let ends = ["silence", "quorum", "session", "ping", "crashing", "lease", "grant", "crash", "break"];
     let gives_up = line.starts_with("fire n") && line.split(' ').count() == 2;
@@ -76,7 +77,7 @@ fn leads_on(line: &str) -> bool {
     !ends.iter().any(|word| line.contains(word)) && !gives_up && !is_other
 }
 
-/// So many steps at random, or as many as it takes to break something.
+/// Takes `length` random steps, preferring those that make progress. Stops early at a violation.
 pub fn walk<P: Judging>(scenario: &str, seed: u64, length: usize) -> Walk<P> {
     let mut dice = Dice(seed);
     let one_in = if seed.is_multiple_of(2) { 20 } else { 6 };
@@ -88,33 +89,33 @@ pub fn walk<P: Judging>(scenario: &str, seed: u64, length: usize) -> Walk<P> {
     })
 }
 
-/// The steps of which these are the beginnings.
+/// Follows a schedule in which each step is given by a prefix of its line.
 pub fn follow<P: Judging>(scenario: &str, way: &[&str]) -> Walk<P> {
-    go(scenario, way.len(), |lines: &[String], behind| {
-        let wanted = way[behind];
+    go(scenario, way.len(), |lines: &[String], prefix_len| {
+        let wanted = way[prefix_len];
         let exact = lines.iter().position(|line| line == wanted);
         let found = exact.or_else(|| lines.iter().position(|line| line.starts_with(wanted)));
         Some(found.unwrap_or_else(|| panic!("{wanted} is none of {lines:#?}")))
     })
 }
 
-/// Steps as they are chosen, by their lines, and by how many there were before.
+/// Builds a walk. `choose` gets the lines of the enabled steps and the number of steps so far, and returns an index.
 fn go<P: Judging>(scenario: &str, length: usize, mut choose: impl FnMut(&[String], usize) -> Option<usize>) -> Walk<P> {
     let questions = Question::all_of(P::NAME);
     let mut model = model::<P>(scenario, questions.clone());
     let mut state = model.initial_states().remove(0);
     let mut walk = Walk { lines: Vec::new(), sent: Vec::new(), broken: None };
     while walk.lines.len() < length && walk.broken.is_none() {
-        let behind = walk.lines.len();
+        let prefix_len = walk.lines.len();
         let all = steps(&mut model, &state);
-        let lines: Vec<String> = all.iter().map(|(one, _)| walk.line(behind, &model.step(*one))).collect();
-        let Some(chosen) = choose(&lines, behind) else { break };
+        let lines: Vec<String> = all.iter().map(|(one, _)| walk.line(prefix_len, &model.step(*one))).collect();
+        let Some(chosen) = choose(&lines, prefix_len) else { break };
         let (taken, next) = all[chosen].clone();
         let step = model.step(taken);
         walk.lines.push(lines[chosen].clone());
-        let outcome = model.world(&state).apply(&step).expect("it is enabled");
+        let outcome = model.world(&state).apply(&step).expect("the step is enabled");
         let node = step.action.node();
-        walk.sent.extend(outcome.performed.iter().filter_map(|performed| Some((behind, performed.sent_by(node)?))));
+        walk.sent.extend(outcome.performed.iter().filter_map(|performed| Some((prefix_len, performed.sent_by(node)?))));
         let fails = |place: &usize| match questions[*place] {
             Question::VotingStep => !model.step_holds(*place, &state, &taken, &next),
             _ => !model.holds(*place, &next),
@@ -125,7 +126,7 @@ fn go<P: Judging>(scenario: &str, length: usize, mut choose: impl FnMut(&[String
     walk
 }
 
-/// The states that lie no further than `away` steps from the schedule, each with where that is left, and how far away it is.
+/// Returns the states within `away` steps of the schedule, as (state, steps along the schedule, steps off it).
 pub fn states_around<P: Judging>(scenario: &str, way: &Walk<P>, away: usize) -> BTreeSet<(Fingerprint, usize, usize)> {
     let mut model = model::<P>(scenario, Vec::new());
     let first = model.initial_states().remove(0);
@@ -143,19 +144,19 @@ pub fn states_around<P: Judging>(scenario: &str, way: &Walk<P>, away: usize) -> 
     seen
 }
 
-/// Both see as many, whatever is broken there.
+/// Asserts that both checkers count the same number of states near the schedule. Properties are not checked.
 pub fn agree_around<P: Judging>(scenario: &str, way: &Walk<P>, away: usize) {
     let ours = states_around::<P>(scenario, way, away).len() as u64;
     println!("{ours} states around {} steps of {}", way.lines.len(), scenario.replace('\n', "; "));
-    let said = along(scenario, &way.lines, away, false);
-    let theirs = match came(&said) {
+    let tlc_output = along(scenario, &way.lines, away, false);
+    let theirs = match came(&tlc_output) {
         Some(Came::Through { states, .. }) => Some(states),
         _ => None,
     };
-    assert_eq!(theirs, Some(ours), "{scenario}\n{}\n{said}", way.lines.join("\n"));
+    assert_eq!(theirs, Some(ours), "{scenario}\n{}\n{tlc_output}", way.lines.join("\n"));
 }
 
-/// The same around schedules at random, so many of each scenario. Nothing is broken on them.
+/// Runs [`agree_around`] on `seeds` random walks per scenario. The walks must violate no property.
 pub fn agree_around_walks<P: Judging>(scenarios: &[String], seeds: u64, length: usize) {
     for (seed, scenario) in (0..seeds).flat_map(|seed| scenarios.iter().map(move |scenario| (seed, scenario))) {
         let walk = walk::<P>(scenario, seed, length);
@@ -164,21 +165,21 @@ pub fn agree_around_walks<P: Judging>(scenarios: &[String], seeds: u64, length: 
     }
 }
 
-/// What is broken along the schedule is broken there for TLC too, and not before.
+/// Asserts that TLC finds the walk's violation at the same step.
 pub fn is_broken_along<P: Judging>(scenario: &str, way: &Walk<P>) {
-    let (property, steps) = (way.broken.clone().expect("it is broken"), way.lines.len() as u32);
+    let (property, steps) = (way.broken.clone().expect("expected a violation"), way.lines.len() as u32);
     println!("{property} after {steps} steps of {}", scenario.replace('\n', "; "));
-    let said = along(scenario, &way.lines, 0, true);
-    assert_eq!(came(&said), Some(Came::Broken { property, steps }), "{scenario}\n{}\n{said}", way.lines.join("\n"));
+    let tlc_output = along(scenario, &way.lines, 0, true);
+    assert_eq!(came(&tlc_output), Some(Came::Broken { property, steps }), "{scenario}\n{}\n{tlc_output}", way.lines.join("\n"));
 }
 
-/// What TLC says of what lies around a schedule; with `judges`, also of what is broken there.
-fn along(scenario: &str, way: &[String], away: usize, judges: bool) -> String {
+/// Runs TLC on the states within `away` steps of a schedule and returns its output.
+fn along(scenario: &str, way: &[String], away: usize, check_properties: bool) -> String {
     let way: Vec<String> = way.iter().map(|line| format!("\"{}\"", line.replace('"', "\\\""))).collect();
     let module = exported(scenario, "tla").expect("a module");
     let name = module.split_whitespace().nth(2).expect("its name");
     let view = if module.contains("\nEverything ==") { "Everything" } else { "View" };
-    // (A constraint would not do: TLC judges also what does not meet it.)
+    // A state constraint would not work, because TLC also checks properties on states that fail the constraint.
     let around = format!(
         "---- MODULE Along ----
 EXTENDS {name}
@@ -191,12 +192,12 @@ Where == <<{view}, On, Len(schedule) - On>>
 ====\n",
         way.join(",\n")
     );
-    let turned = |line: &str| match line.split_once(" = ") {
+    let rewrite = |line: &str| match line.split_once(" = ") {
         Some(("  Steps", _)) => Some("  Steps = 1000".to_owned()),
         Some(("  Pings", _)) => Some("  Pings = 1".to_owned()),
         _ if line.starts_with("VIEW") => Some("VIEW Where".to_owned()),
         _ if line.starts_with("SPECIFICATION") => Some("SPECIFICATION Nearby".to_owned()),
-        _ => (judges || !line.starts_with("INVARIANT") && !line.starts_with("PROPERTY")).then(|| line.to_owned()),
+        _ => (check_properties || !line.starts_with("INVARIANT") && !line.starts_with("PROPERTY")).then(|| line.to_owned()),
     };
-    tlc_with("along", scenario, turned, Some(&around))
+    tlc_with("along", scenario, rewrite, Some(&around))
 }

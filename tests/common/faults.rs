@@ -1,4 +1,4 @@
-//! A log in virtual time under every fault, and then healed: what happens to it, drawn from a seed.
+//! Runs a replicated log in virtual time under seeded random faults, then heals the cluster.
 
 use super::golden::Dice;
 use paxos_playground::protocol::clients::Served;
@@ -8,24 +8,24 @@ use paxos_playground::sim::{
 };
 use std::sync::Arc;
 
-/// How much happens.
+/// The size of the cluster and the mix of faults.
 pub struct Faults {
     pub servers: u8,
     pub clients: u8,
-    /// Commands and faults come this far apart at most.
+    /// The upper bound on the gap between two commands.
     pub pace_ticks: u64,
-    /// How often, in comparison: a client asks, a timer runs out and the node crashes in it, a node crashes, one restarts, one is isolated, the cluster is parted, a link is cut, everything
-    /// heals, and messages are lost more or less often.
+    /// The relative frequencies of: request, crash while handling a timer, crash, restart, isolation, partition, cut
+    /// network link, heal, and change of the loss rate.
     pub weights: [u64; 9],
-    /// How many of a hundred messages are lost at most: from the start, and later.
+    /// Upper bounds on the loss rate, as (initial rate, later rates).
     pub loss_percent: (u64, u64),
-    /// One in five commands only reads.
+    /// Whether one request in five is a read.
     pub reads: bool,
-    /// Disks take up to so long for a write, and half of those that would crash stand still for a while instead. (0: disks write at once, and nobody stands still.)
+    /// The upper bound on disk latency. A nonzero value also turns half of the crashes into pauses.
     pub disk_ticks: u64,
 }
 
-/// How long faults go on.
+/// The duration of the phase with faults.
 const DISTURBED_TICKS: u64 = 4_000;
 
 const TIMEOUT_TICKS: u32 = 200;
@@ -34,14 +34,14 @@ fn share(percent: u64) -> Share {
     Share::from_basis_points(percent as u16 * 100).expect("a share")
 }
 
-/// How many entries each server that runs has done.
+/// Returns the number of applied entries for each running server.
 pub fn done<P: Served>(state: &Simulation<P>) -> impl Iterator<Item = u64> {
     let running = |id| state.world().place(id).and_then(|place| place.running.as_ref());
     let done = move |id| running(id)?.node.done().map(|(count, _)| count);
     NodeId::all(P::servers(state.world().config())).filter_map(done)
 }
 
-/// Has every client its answer, and every server done as much?
+/// Whether every client has its answer, and all servers are up and have applied the same number of entries.
 fn all_is_done<P: Served>(state: &Simulation<P>) -> bool {
     let world = state.world();
     let idle = |id| {
@@ -54,7 +54,7 @@ fn all_is_done<P: Served>(state: &Simulation<P>) -> bool {
 }
 
 impl Faults {
-    /// Plays a seed's faults, and on until all is done; how many ticks after everything had healed that was.
+    /// Plays the seed's faults and waits for recovery. Returns the final state and the ticks from healing to recovery.
     pub fn play<P: Served>(
         &self,
         seed: u64,
@@ -77,7 +77,7 @@ impl Faults {
             }
         }
         let counts: Vec<u64> = done(&state).collect();
-        panic!("seed {seed}: not all was done {patience_ticks} ticks after everything had healed: {counts:?}");
+        panic!("seed {seed}: no recovery within {patience_ticks} ticks after healing: {counts:?}");
     }
 
     fn setup(&self, seed: u64, dice: &mut Dice) -> Setup {
@@ -99,7 +99,7 @@ impl Faults {
         }
     }
 
-    /// Faults and requests, each at its tick; then all is healed.
+    /// Generates timed faults and requests, followed by commands that heal the cluster.
     fn script(&self, dice: &mut Dice) -> Vec<Entry> {
         let mut entries = Vec::new();
         let mut tick = 0;
@@ -111,7 +111,7 @@ impl Faults {
         entries.push(entry(tick, Command::HealAll));
         entries.push(entry(tick, Command::SetLoss(share(0))));
         entries.extend(NodeId::all(self.servers).map(|server| entry(tick, Command::Restart(server))));
-        // (Who still waits for an answer asks for nothing else.)
+        // This request has no effect if the client is still waiting for an answer.
         entries.push(entry(tick, self.request(dice)));
         entries
     }
@@ -124,9 +124,9 @@ impl Faults {
         let server = self.any_server(dice);
         let mut drawn = dice.below(self.weights.iter().sum());
         let kind = self.weights.iter().position(|weight| {
-            let is_it = drawn < *weight;
+            let is_match = drawn < *weight;
             drawn = drawn.saturating_sub(*weight);
-            is_it
+            is_match
         });
         Some(match kind? {
             0 => self.request(dice),

@@ -1,4 +1,6 @@
-//! What a run comes to, on every machine and for ever, natively and in browsers ([`for_browsers`]). A number here may change only with a version of the draws or of the projection, which breaks links.
+//! Golden values that must be identical on every machine, natively and in browsers ([`for_browsers`]).
+//!
+//! A value may change only with a new version of the random draws or the projection. Such a change breaks links.
 
 use paxos_playground::chaos::{self, Chaos, Terms, Verdict};
 use paxos_playground::protocol::{Projection, ProtocolName};
@@ -6,22 +8,22 @@ use paxos_playground::scenario::{What, format, parse, parse_line};
 use paxos_playground::session::{LinkOptions, Session, View, digest_text};
 use paxos_playground::sim::{Command, Moment};
 
-/// How many seeds are folded into [`FOLDED`].
+/// The number of seeds in [`FOLDED`].
 pub const SEEDS: u64 = 200;
 
-/// The end digests of the runs of all seeds, folded.
+/// The combined final digests of the Synod runs.
 pub const FOLDED: u64 = 0x93f0_874b_e78a_0177;
 
-/// How many seeds are folded into [`LOGS_FOLDED`].
+/// The number of seeds in [`LOGS_FOLDED`] and [`ZAB_FOLDED`].
 pub const LOG_SEEDS: u64 = 60;
 
-/// The digests of logs under Zab of these seeds, folded.
+/// The combined final digests of the Zab runs.
 pub const ZAB_FOLDED: u64 = 0xd42b_82fe_73f3_d417;
 
-/// The digests of logs of these seeds, folded.
+/// The combined final digests of the Multi-Paxos runs.
 pub const LOGS_FOLDED: u64 = 0x97fa_1155_d28b_62ce;
 
-/// The end digests of single runs, to tell at once which kind of thing has changed.
+/// Final digests of individual runs. They help to locate the cause when a combined digest changes.
 pub const DIGESTS: [(&str, &str, u64); 5] = [
     ("nothing has happened", "seed 1", 0x729d_aa25_6019_90db),
     ("a decision", "seed 42\n\nat 0 propose n1 \"value1\"\nrun", 0x8139_76e7_905f_73ef),
@@ -35,7 +37,7 @@ pub const DIGESTS: [(&str, &str, u64); 5] = [
     ),
 ];
 
-/// When the first messages of seed 42 are due: the draws themselves.
+/// Delivery times of the first messages with seed 42. They pin the random draws directly.
 pub const DUE: [(&str, u64); 4] = [
     ("n1->n2 prepare 1.n1", 4_263),
     ("n1->n3 prepare 1.n1", 19_332),
@@ -43,10 +45,10 @@ pub const DUE: [(&str, u64); 4] = [
     ("n1->n5 prepare 1.n1", 47_727),
 ];
 
-/// The runs of chaos of the first hundred seeds, as texts and with how many events they have, folded.
+/// A hash of the texts and event counts of the first 100 chaos runs.
 pub const CHAOS_FOLDED: u64 = 0x09e9_55d0_6797_6857;
 
-/// What chaos finds of a mistake: the number of runs, and the digest of the text.
+/// The number of runs that chaos needs for [`MISTAKEN`], and the digest of the counterexample's text.
 pub const CHAOS_FOUND: (u64, u64) = (156, 0x854e_0297_b79d_3988);
 
 const MISTAKEN: &str = "paxos 1\nnodes 3\nvariant lose-promise\n";
@@ -68,12 +70,12 @@ impl Dice {
     }
 
     pub fn pick<'a, T>(&mut self, things: &'a [T]) -> Option<&'a T> {
-        let place = self.below(things.len() as u64);
-        things.get(usize::try_from(place).unwrap_or_default())
+        let index = self.below(things.len() as u64);
+        things.get(usize::try_from(index).unwrap_or_default())
     }
 }
 
-/// A scenario with faults: a cluster of 3 to 7 nodes, a bad network, and commands at their times.
+/// Generates a Synod scenario with 3 to 7 nodes, an unreliable network and timed commands.
 pub fn scenario(seed: u64) -> String {
     let mut dice = Dice(seed);
     let nodes = 3 + dice.below(5);
@@ -118,7 +120,7 @@ fn command_without_messages(dice: &mut Dice, nodes: u64, number: u64) -> String 
     }
 }
 
-/// A command that a person might give in the state shown; it may be impossible.
+/// Generates a command that a user might give in this state. The command may be impossible.
 pub fn command(dice: &mut Dice, view: &View) -> String {
     let nodes = u64::from(view.node_count);
     let Some(message) = dice.pick(&view.messages).filter(|_| dice.throw().is_multiple_of(2)) else {
@@ -137,7 +139,7 @@ pub fn command(dice: &mut Dice, view: &View) -> String {
     }
 }
 
-/// In a log a client asks: the first or the second.
+/// Moves a `propose` command to c1 or c2, because only clients submit requests to a log.
 fn by_client(text: &str, dice: &mut Dice) -> String {
     match text.strip_prefix("propose n").and_then(|rest| rest.split_once(' ')) {
         Some((_, rest)) => format!("propose c{} {rest}", 1 + dice.below(2)),
@@ -145,7 +147,7 @@ fn by_client(text: &str, dice: &mut Dice) -> String {
     }
 }
 
-/// The same for a replicated log of three or five servers and two clients, whose log is short now and then.
+/// Generates a Multi-Paxos scenario with three or five servers and two clients. Half of the seeds enable snapshots.
 pub fn log_scenario(seed: u64) -> String {
     let mut dice = Dice(seed);
     let nodes = 3 + 2 * dice.below(2);
@@ -169,14 +171,14 @@ pub fn log_scenario(seed: u64) -> String {
     text
 }
 
-/// The same under Zab.
+/// Like [`log_scenario`], for Zab.
 pub fn zab_scenario(seed: u64) -> String {
     let text = breaking(&log_scenario(seed).replacen("multipaxos", "zab", 1));
-    // The last server observes, now and then.
+    // With every third seed, the last server is an observer.
     if seed.is_multiple_of(3) { text.replacen("\nseed", "\nobservers 1\nseed", 1) } else { text }
 }
 
-/// Where a link is cut both ways, the connection breaks instead.
+/// Replaces each two-way `cut` with a `break` of the connection.
 fn breaking(text: &str) -> String {
     let line = |line: &str| match line.split_once("cut n") {
         Some((time, ends)) if ends.contains("--") => format!("{time}break n{ends}"),
@@ -186,23 +188,22 @@ fn breaking(text: &str) -> String {
     lines.join("\n")
 }
 
-/// The command that a line of text says.
+/// Parses one line as a command.
 pub fn read(session: &Session, text: &str) -> Command {
     match parse_line(text, &session.scenario().settings) {
         Ok(Some(item)) => match item.what {
             What::Command(command) => command,
-            other => panic!("{text} is no command: {other:?}"),
+            other => panic!("{text} is not a command: {other:?}"),
         },
         other => panic!("{text}: {other:?}"),
     }
 }
 
-/// A session of this text.
 pub fn session(text: &str) -> Session {
     Session::new(parse(text).unwrap_or_else(|error| panic!("{error:?}\n{text}")))
 }
 
-/// The run of a seed: its scenario, and a person who interferes.
+/// Plays the seed's scenario, interleaved with random user commands.
 pub fn run(seed: u64) -> Session {
     let mut session = session(&scenario(seed));
     let mut dice = Dice(!seed);
@@ -210,7 +211,7 @@ pub fn run(seed: u64) -> Session {
         session.play_to(session.moment().tick + dice.below(25));
         let text = command(&mut dice, &session.view());
         let command = read(&session, &text);
-        // What is not possible is refused, and changes nothing.
+        // An impossible command is refused and has no effect.
         let _ = session.execute(command);
     }
     session.play_to(session.moment().tick + 400);
@@ -218,16 +219,16 @@ pub fn run(seed: u64) -> Session {
     session
 }
 
-/// The run taken away as text and brought back: the same end.
+/// Asserts that the run survives a round trip through its text.
 pub fn check_text(original: &Session) {
     let text = original.text(false);
     let mut again = session(&text);
     again.play_out();
-    assert_eq!(again.end_digest(), original.end_digest(), "the text brings about another end:\n{text}");
-    assert_eq!(again.transcript(), original.transcript(), "the text brings about another run:\n{text}");
+    assert_eq!(again.end_digest(), original.end_digest(), "the text replays to a different digest:\n{text}");
+    assert_eq!(again.transcript(), original.transcript(), "the text replays to a different transcript:\n{text}");
 }
 
-/// The run taken away as a link and brought back: the same end, at the moment that the link names.
+/// Asserts that the run and its cursor survive a round trip through a link.
 pub fn check_link(original: &Session) {
     let moment = Moment::at_tick(30);
     let mut original = original.clone();
@@ -240,7 +241,7 @@ pub fn check_link(original: &Session) {
     assert_eq!(opened.session.end_digest(), original.end_digest(), "{link}\n{}", original.text(false));
 }
 
-/// Every seed's run, each there and back again, and their digests folded into one number.
+/// Checks the round trips and the combined digest of the Synod runs.
 pub fn check_folded() {
     let mut folded = 0_u64;
     for seed in 0..SEEDS {
@@ -249,10 +250,10 @@ pub fn check_folded() {
         check_text(&run);
         check_link(&run);
     }
-    assert_eq!(folded, FOLDED, "the runs of {SEEDS} seeds are not what they were: {folded:#018x}");
+    assert_eq!(folded, FOLDED, "the runs of {SEEDS} seeds have changed: {folded:#018x}");
 }
 
-/// Runs of logs under both protocols, the digests of each folded into one number.
+/// Checks the round trips and the combined digests of the Multi-Paxos and Zab runs.
 pub fn check_logs_folded() {
     check_logs(log_scenario, LOGS_FOLDED);
     check_logs(zab_scenario, ZAB_FOLDED);
@@ -267,10 +268,9 @@ fn check_logs(scenario: fn(u64) -> String, golden: u64) {
         check_text(&run);
         check_link(&run);
     }
-    assert_eq!(folded, golden, "the logs of {LOG_SEEDS} seeds are not what they were: {folded:#018x}");
+    assert_eq!(folded, golden, "the logs of {LOG_SEEDS} seeds have changed: {folded:#018x}");
 }
 
-/// The digests of single runs.
 pub fn check_digests() {
     for (what, body, golden) in DIGESTS {
         let text = format!("paxos 1\nprotocol synod\nnodes 3\n{body}\n");
@@ -281,7 +281,6 @@ pub fn check_digests() {
     }
 }
 
-/// The draws, as they show in the times at which messages are due.
 pub fn check_due() {
     let mut session = session("paxos 1\nprotocol synod\nnodes 5\nseed 42\nlatency 0..99999\n\nat 0 propose n1 \"a\"\n");
     session.play_to(0);
@@ -291,7 +290,7 @@ pub fn check_due() {
     assert_eq!(due, golden);
 }
 
-/// Runs of chaos: what is drawn, and what comes of it.
+/// Checks [`CHAOS_FOLDED`] and [`CHAOS_FOUND`].
 pub fn check_chaos() {
     let parsed = |text: &str| parse(text).unwrap_or_else(|error| panic!("{error:?}\n{text}"));
     let text_digest = |text: &str| {
@@ -306,12 +305,12 @@ pub fn check_chaos() {
         let text = format(&run.script.to_scenario(run.failed));
         folded = (folded.rotate_left(7) ^ text_digest(&text) ^ run.events as u64).wrapping_mul(0x9E37_79B9_7F4A_7C15);
     }
-    assert_eq!(folded, CHAOS_FOLDED, "the runs of chaos are not what they were: {folded:#018x}");
+    assert_eq!(folded, CHAOS_FOLDED, "the runs of chaos have changed: {folded:#018x}");
     let (runs, text) = chaos_finds();
     assert_eq!((runs, text_digest(&text)), CHAOS_FOUND, "{:#018x}\n{text}", text_digest(&text));
 }
 
-/// After how many runs chaos finds the mistake of [`MISTAKEN`], and the run that shows it.
+/// Returns the number of runs that chaos needs for [`MISTAKEN`], and the counterexample's text.
 fn chaos_finds() -> (u64, String) {
     let scenario = parse(MISTAKEN).unwrap_or_else(|error| panic!("{error:?}"));
     let mut search = Chaos::new(&scenario, 1, 1_000);
@@ -320,7 +319,7 @@ fn chaos_finds() -> (u64, String) {
     (search.progress().runs, format(&found.scenario))
 }
 
-/// What these runs come to, for the tests in browsers: a link to where each ends, and the digest there.
+/// Returns the golden runs for the browser tests: a link to the end of each run, and the digest there.
 #[cfg(feature = "cli")]
 pub fn for_browsers() -> serde_json::Value {
     let logs = (0..LOG_SEEDS).flat_map(|seed| [log_scenario(seed), zab_scenario(seed)]).map(|text| {

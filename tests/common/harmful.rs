@@ -1,8 +1,8 @@
-//! Where each mistake of the bug lab does harm within few steps: shared by the tests that compare how it is found.
+//! For each Synod mistake, a small scenario in which it violates a property.
 
 use paxos_playground::protocol::Variant;
 
-/// A mistake, what it takes besides, who is asked, and after how many steps the first property of states is broken.
+/// (mistake, extra settings, proposers, length of the shortest counterexample to a state property)
 const HARMFUL: [(Variant, &str, &[u8], u32); 16] = [
     (Variant::HalfQuorum, "nodes 4", &[1, 2], 8),
     (Variant::LosePromise, "allow crashes 1", &[1, 2], 8),
@@ -22,9 +22,9 @@ const HARMFUL: [(Variant, &str, &[u8], u32); 16] = [
     (Variant::PrepareStoresValue, "", &[1, 2], 1),
 ];
 
-/// Each mistake in a scenario in which it does harm, and after how many steps.
+/// Returns each scenario's text and the length of its shortest counterexample.
 pub fn harmful() -> Vec<(String, u32)> {
-    assert!(HARMFUL.iter().map(|(variant, ..)| *variant).eq(Variant::SYNOD), "each of them");
+    assert!(HARMFUL.iter().map(|(variant, ..)| *variant).eq(Variant::SYNOD), "the table must list every mistake");
     let scenario = |(variant, head, asked, length): (Variant, &str, &[u8], u32)| {
         let nodes = if head.starts_with("nodes") { "" } else { "nodes 3\n" };
         let values = asked.iter().zip(1..);

@@ -1,4 +1,4 @@
-//! A replicated log in the tests: its nodes, and what its clients were told.
+//! Helpers for tests of replicated logs.
 
 use paxos_playground::protocol::multipaxos::{KeyValue, Message, MultiPaxos};
 use paxos_playground::protocol::{Effect, NodeId, Value};
@@ -20,7 +20,7 @@ pub fn value(text: &str) -> Value {
     Value::new(text).expect("a value")
 }
 
-/// How the commands end, in the ledger, whose client is told that they are done.
+/// Returns the ledger suffix, such as ` #c1.2`, of each command that these effects acknowledge to a client.
 pub fn acknowledged(performed: &[Performed<Node>]) -> impl Iterator<Item = String> {
     performed.iter().filter_map(|performed| match &performed.effect {
         Effect::Send { to, message: Message::Reply { sequence, .. } } => Some(format!(" #{to}.{sequence}")),
@@ -28,12 +28,12 @@ pub fn acknowledged(performed: &[Performed<Node>]) -> impl Iterator<Item = Strin
     })
 }
 
-/// A run of a scenario, at its start.
+/// Opens a scenario without playing it.
 pub fn played(text: &str) -> Session {
     Session::new(parse(text).unwrap_or_else(|error| panic!("{error}\n{text}")))
 }
 
-/// The scenario is played to its end, and all comes as it expects.
+/// Plays the scenario to its end and asserts that all its expectations hold.
 #[track_caller]
 pub fn goes_as_expected(text: &str) {
     let mut session = played(text);

@@ -1,4 +1,4 @@
-//! Multi-Paxos in a world of its own, driven by hand.
+//! A manually driven Multi-Paxos cluster.
 
 use super::log::{Node, client, node, value};
 use paxos_playground::protocol::multipaxos::Role;
@@ -6,7 +6,7 @@ use paxos_playground::protocol::multipaxos::{Config, KeyValue, Message, Server, 
 use paxos_playground::protocol::{Kind, NodeId, Protocol, ProtocolName};
 use paxos_playground::world::{Action, Breach, Envelope, NetworkKind, Outcome, Property, Step, World};
 
-/// What must be true of a log, and is not.
+/// Returns the first violated property.
 pub fn broken(world: &Cluster) -> Option<(Property, Breach)> {
     let (config, ledger) = (world.config(), world.ledger());
     let breach = |property: Property| Some((property, property.judge(ledger, config.quorums, config.servers)?));
@@ -15,11 +15,10 @@ pub fn broken(world: &Cluster) -> Option<(Property, Breach)> {
 
 pub type Cluster = World<Node>;
 
-/// A cluster that is driven by hand.
 #[derive(Clone)]
 pub struct Play {
     pub world: Cluster,
-    /// Every property is judged after every step.
+    /// Whether every property is checked after every step.
     pub judged: bool,
 }
 
@@ -28,7 +27,7 @@ impl Play {
         Self { world: World::new(config, NetworkKind::Bag), judged: true }
     }
 
-    /// The same, whatever is broken; and each message may come whenever it suits.
+    /// Creates a cluster that does not check properties. Its network is a set, so a message can arrive repeatedly.
     pub fn unjudged(config: Config) -> Self {
         Self { world: World::new(config, NetworkKind::Set), judged: false }
     }
@@ -50,7 +49,7 @@ impl Play {
 
     pub fn server(&self, number: u8) -> &Server<KeyValue> {
         let place = self.world.place(node(number)).and_then(|place| place.running.as_ref());
-        place.and_then(|running| running.node.server()).expect("a server that runs")
+        place.and_then(|running| running.node.server()).expect("a running server")
     }
 
     pub fn fire(&mut self, number: u8, timer: Timer) {
@@ -58,7 +57,7 @@ impl Play {
         self.take(Action::Fire(of, timer));
     }
 
-    /// The client asks for something.
+    /// Submits a request at client `number`.
     pub fn ask(&mut self, number: u8, operation: &str) {
         self.take(Action::Request(client(number), value(operation)));
     }
@@ -71,7 +70,7 @@ impl Play {
         self.take(Action::Restart(node(number)));
     }
 
-    /// The message of this kind and of the highest ballot that goes from one to the other arrives; what it breaks is for the caller to judge.
+    /// Delivers the highest-ballot message of this kind from `from` to `to`, without checking properties.
     #[track_caller]
     pub fn pass(&mut self, from: u8, to: u8, kind: Kind) {
         self.pass_from(node(from), to, kind);
@@ -79,17 +78,17 @@ impl Play {
 
     #[track_caller]
     pub fn pass_from(&mut self, from: NodeId, to: u8, kind: Kind) {
-        let is_it = |envelope: &&Envelope<Message<KeyValue>>| {
+        let is_match = |envelope: &&Envelope<Message<KeyValue>>| {
             (envelope.from, envelope.to) == (from, node(to))
                 && Node::label(from, envelope.to, &envelope.message).kind == kind
         };
-        let envelope = self.world.network().distinct().filter(is_it).last().cloned();
+        let envelope = self.world.network().distinct().filter(is_match).last().cloned();
         let envelope = envelope.unwrap_or_else(|| panic!("no {} from {from} to n{to}", kind.word()));
         let step = Step { action: Action::Deliver(envelope), crash_after: None };
         assert!(self.world.apply(&step).is_ok());
     }
 
-    /// The first message under way of which this is true.
+    /// Returns the first in-flight message that matches `wanted`.
     pub fn under_way(
         &self,
         wanted: impl Fn(&Envelope<Message<KeyValue>>) -> bool,
@@ -97,7 +96,7 @@ impl Play {
         self.world.network().distinct().find(|envelope| wanted(envelope)).cloned()
     }
 
-    /// Delivers what is under way until nothing is: but what is for nodes that are down, or of which this is true, is lost.
+    /// Delivers messages until none is left. Drops those that match `lost` or go to a crashed node.
     pub fn settle_without(&mut self, lost: impl Fn(&Envelope<Message<KeyValue>>) -> bool) {
         while let Some(envelope) = self.under_way(|_| true) {
             let down = self.world.place(envelope.to).is_none_or(|place| place.running.is_none());
@@ -110,7 +109,7 @@ impl Play {
         self.settle_without(|_| false);
     }
 
-    /// The server leads, promised by these.
+    /// Makes the server leader with promises from `others` only.
     pub fn elect(&mut self, number: u8, others: &[u8]) {
         self.fire(number, Timer::Election);
         for other in others {
@@ -121,14 +120,14 @@ impl Play {
         assert!(matches!(self.server(number).role(), Role::Leader(_)), "n{number} leads");
     }
 
-    /// The server leads, and everybody knows.
+    /// Makes the server leader and delivers all messages.
     pub fn lead(&mut self, number: u8) {
         self.fire(number, Timer::Election);
         self.settle();
         assert!(matches!(self.server(number).role(), Role::Leader(_)), "n{number} leads");
     }
 
-    /// What is chosen in each slot, as the server knows it, from the start of its log.
+    /// Returns the entries that the server knows to be chosen, from the start of its log.
     pub fn log(&self, number: u8) -> Vec<String> {
         let server = self.server(number);
         let known = server.disk().votes_from(0).filter(|(slot, _)| *slot < server.commit());

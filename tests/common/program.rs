@@ -1,4 +1,4 @@
-//! The command line's program, from outside.
+//! Runs the command line as a subprocess.
 
 use paxos_playground::scenario::parse;
 use paxos_playground::session::Session;
@@ -8,14 +8,13 @@ use std::io::Write;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-/// Exit status: all is well.
+/// Exit status for success.
 pub const FINE: i32 = 0;
-/// Exit status: something that is expected did not come true.
+/// Exit status for a failed expectation.
 pub const EXPECTATION_FAILED: i32 = 1;
-/// Exit status: it cannot be understood.
+/// Exit status for invalid arguments or input.
 pub const BAD_INPUT: i32 = 2;
 
-/// What came of the program.
 #[derive(PartialEq, Eq, Debug)]
 pub struct Ran {
     pub status: Option<i32>,
@@ -31,7 +30,7 @@ pub fn program() -> Command {
 
 pub fn ran_with(arguments: &[&str], stdin: &[u8]) -> Ran {
     let mut child = program().args(arguments).spawn().expect("the program starts");
-    // It may have ended without reading.
+    // The program may exit without reading its input.
     let _ = child.stdin.take().expect("a pipe").write_all(stdin);
     let output = child.wait_with_output().expect("the program ends");
     let text = |bytes| String::from_utf8(bytes).expect("UTF-8");
@@ -42,10 +41,10 @@ pub fn ran(arguments: &[&str]) -> Ran {
     ran_with(arguments, b"")
 }
 
-/// A file with this content; its path.
+/// Writes a temporary file and returns its path.
 pub fn file(name: &str, content: impl AsRef<[u8]>) -> String {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
-    fs::write(&path, content).expect("the folder for tests can be written");
+    fs::write(&path, content).expect("the temporary folder is writable");
     path.to_str().expect("a path in UTF-8").to_owned()
 }
 
@@ -57,34 +56,34 @@ pub fn session(text: &str) -> Session {
     Session::new(parse(text).unwrap_or_else(|error| panic!("{error}\n{text}")))
 }
 
-/// The one object that stands there, on a line of its own.
+/// Parses output that must be one JSON object on one line.
 #[track_caller]
 pub fn one_object(stdout: &str) -> Value {
     assert!(stdout.ends_with("}\n") && stdout.matches('\n').count() == 1, "{stdout:?}");
     serde_json::from_str(stdout).unwrap_or_else(|error| panic!("{error}: {stdout:?}"))
 }
 
-/// It is an error: exit status 2, nothing on stdout, and on stderr this one line.
+/// Asserts exit status 2, an empty stdout, and `expected` as the only line on stderr.
 #[track_caller]
 pub fn check_error(ran: &Ran, expected: &str) {
     let expected = Ran { status: Some(BAD_INPUT), stdout: String::new(), stderr: format!("{expected}\n") };
     assert_eq!(*ran, expected);
 }
 
-/// A folder of the folder for tests, new each time.
+/// Creates a fresh temporary folder with these files and returns its path.
 pub fn folder(name: &str, files: &[(&str, &str)]) -> String {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     let _ = fs::remove_dir_all(&folder);
-    fs::create_dir_all(&folder).expect("the folder for tests can be written");
+    fs::create_dir_all(&folder).expect("the temporary folder is writable");
     for (name, text) in files {
         let path = folder.join(name);
-        fs::create_dir_all(path.parent().expect("it lies in the folder")).expect("as above");
-        fs::write(path, text).expect("as above");
+        fs::create_dir_all(path.parent().expect("a parent folder")).expect("the temporary folder is writable");
+        fs::write(path, text).expect("the temporary folder is writable");
     }
     folder.to_str().expect("a path in UTF-8").to_owned()
 }
 
-/// Two scenarios in Markdown, of which the second fails.
+/// Markdown with two scenarios. The second one fails.
 pub const TWO: &str = "\
 # Two scenarios
 

@@ -1,4 +1,4 @@
-//! Nodes that say what they are asked to, and remember what they heard: a protocol with nothing in it but channels.
+//! A minimal protocol for testing channels. Nodes send the text they are given and record the text they receive.
 
 use paxos_playground::protocol::{
     Ballot, Canonical, Channel, Effect, Effects, Input, Kind, Label, NodeId, Projection, Protocol, Renamed, Renaming,
@@ -13,7 +13,10 @@ pub fn value(text: &str) -> Value {
     Value::new(text).expect("a value")
 }
 
-/// Asked `n2 text`, it says so on the connection with n2; asked `n2 ~text`, it says so on its own; asked `n2 close`, it closes the connection.
+/// Understands three requests:
+/// - `n2 text` sends `text` over the connection to n2.
+/// - `n2 ~text` sends a datagram.
+/// - `n2 close` closes the connection.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Talk {
     pub heard: Vec<(NodeId, String)>,
@@ -70,7 +73,7 @@ impl Renamed for Talk {
 }
 
 impl Protocol for Talk {
-    /// How many nodes.
+    /// The number of nodes.
     type Config = u8;
     type Message = Words;
     type Request = Value;
@@ -91,7 +94,7 @@ impl Protocol for Talk {
             Input::Closed { peer } => self.heard.push((peer, "closed".to_owned())),
             Input::Fire(NoTimer) => {}
             Input::Request(asked) => {
-                let (to, text) = asked.as_str().split_once(' ').expect("to whom, and what");
+                let (to, text) = asked.as_str().split_once(' ').expect("a receiver and a text");
                 let to = node(to[1..].parse().expect("a number"));
                 for text in text.split(',') {
                     match text {

@@ -1,4 +1,4 @@
-//! A replicated log, walked at random.
+//! Random walks through a replicated log.
 
 use super::golden::Dice;
 use paxos_playground::protocol::clients::{Applied, Served};
@@ -6,7 +6,7 @@ use paxos_playground::protocol::{NodeId, Value};
 use paxos_playground::world::{Action, Step, World};
 use std::collections::BTreeMap;
 
-/// A step that is enabled, where this may be asked for, drawn by weight. Of those that a node takes, one in so many is cut by a crash.
+/// Picks an enabled step at random, by weight. A crash interrupts one in `crash_in` of the steps that run a handler.
 pub fn drawn<P: Served>(
     world: &World<P>,
     requests: &[(NodeId, Value)],
@@ -31,7 +31,7 @@ pub fn drawn<P: Served>(
     Some(step)
 }
 
-/// What servers have come to: after as many entries always the same state, whoever did them and when.
+/// Checks that all servers have the same state after applying the same number of entries.
 pub struct States<P: Served>(BTreeMap<u64, Applied<P::Machine>>);
 
 impl<P: Served> Default for States<P> {
@@ -47,16 +47,16 @@ impl<P: Served> States<P> {
             let Some((count, state)) = running.and_then(|running| running.node.done()) else { continue };
             let same = self.0.entry(count).or_insert_with(|| state.clone());
             assert_eq!(same, state, "two states after {count} entries");
-            // The ledger has noted it.
+            // The ledger must have recorded this state.
             let noted = |place| world.ledger().broadcasts().states_at(place).any(|at| at == (server, state.digest()));
             assert!(
                 count.checked_sub(1).is_none_or(noted),
-                "{server} has done {count} entries, and nobody knows to what end"
+                "{server} applied {count} entries, but the ledger lacks the resulting state"
             );
         }
     }
 
-    /// Most entries that any server has done.
+    /// Returns the highest number of entries that any server has applied.
     pub fn most(&self) -> u64 {
         self.0.keys().last().copied().unwrap_or_default()
     }

@@ -1,4 +1,4 @@
-//! Zab in the tests: a cluster that is driven by hand, every property judged after every step.
+//! A manually driven Zab cluster that checks every property after every step.
 
 use paxos_playground::protocol::zab::{
     Client, Config, Election, Following, KeyValue, Leading, Message, Reason, Role, Server, Talk, Timer, Zab, Zxid,
@@ -25,7 +25,7 @@ pub fn zxid(epoch: u32, counter: u32) -> Zxid {
     Zxid::new(epoch, counter)
 }
 
-/// What is broken in a world, if anything is.
+/// Returns the first violated property.
 pub fn broken(world: &Cluster) -> Option<(PrimaryOrder, Disorder)> {
     let (facts, voters) = (world.ledger().broadcasts(), world.config().voters());
     PrimaryOrder::ALL.into_iter().find_map(|property| Some((property, property.judge(facts, voters)?)))
@@ -39,7 +39,7 @@ pub fn oracle(servers: u8, clients: u8) -> Config {
     Config { election: Election::Oracle, ..Config::majorities(servers, clients) }
 }
 
-/// What a message is, in ZooKeeper's words.
+/// Formats a message with ZooKeeper's packet names.
 pub fn says(message: &Message<KeyValue>) -> String {
     match message {
         Message::Notification { round, state, vote } => format!("notification({round} {state:?} {})", vote.leader),
@@ -62,13 +62,13 @@ pub fn says(message: &Message<KeyValue>) -> String {
     }
 }
 
-/// A cluster that is driven by hand.
+/// A manually driven cluster.
 #[derive(Clone)]
 pub struct Play {
     pub world: Cluster,
-    /// Every property is judged after every step.
+    /// Whether every property is checked after every step.
     pub judged: bool,
-    /// Everything that arrived: `n2->n1 FOLLOWERINFO(0)`.
+    /// Every delivered message, for example `n2->n1 FOLLOWERINFO(0)`.
     pub arrived: Vec<String>,
 }
 
@@ -77,7 +77,7 @@ impl Play {
         Self { world: World::new(config, NetworkKind::Bag), judged: true, arrived: Vec::new() }
     }
 
-    /// The same, whatever is broken.
+    /// Creates a cluster that does not check properties.
     pub fn unjudged(config: Config) -> Self {
         Self { judged: false, ..Self::new(config) }
     }
@@ -110,12 +110,12 @@ impl Play {
 
     #[track_caller]
     pub fn server(&self, number: u8) -> &Server<KeyValue> {
-        self.running(number).and_then(Zab::server).expect("a server that runs")
+        self.running(number).and_then(Zab::server).expect("a running server")
     }
 
     pub fn client(&self, number: u8) -> &Client {
         let place = self.world.place(client(number)).and_then(|place| place.running.as_ref());
-        place.and_then(|running| running.node.client()).expect("a client that runs")
+        place.and_then(|running| running.node.client()).expect("a running client")
     }
 
     #[track_caller]
@@ -144,7 +144,7 @@ impl Play {
         self.take(Action::Fire(of, timer))
     }
 
-    /// The oracle names a leader to a server.
+    /// Makes the election oracle tell server `number` that `leader` leads.
     #[track_caller]
     pub fn name(&mut self, number: u8, leader: u8) {
         self.fire(number, Timer::Oracle(node(leader)));
@@ -162,7 +162,7 @@ impl Play {
         self.take(Action::Restart(node(number)));
     }
 
-    /// What comes next from one to the other on their connection, whatever that is.
+    /// Delivers the next item on the connection: a message or the close notification.
     #[track_caller]
     pub fn next(&mut self, from: u8, to: u8) -> Outcome<Node> {
         let (from, to) = (node(from), node(to));
@@ -173,7 +173,7 @@ impl Play {
         }
     }
 
-    /// What is said on the connection from one to the other, in order.
+    /// Returns the items queued on the connection from `from` to `to`, in order.
     pub fn on_way(&self, from: u8, to: u8) -> Vec<String> {
         let way = self.world.network().streams().way(node(from), node(to));
         let text = |item: &Item<Message<KeyValue>>| match item {
@@ -183,7 +183,8 @@ impl Play {
         way.map(|way| way.items().map(text).collect()).unwrap_or_default()
     }
 
-    /// Everything that is under way arrives, until nothing is, but for what this is true of: that on its own is lost, and that on connections stays.
+    /// Delivers messages until none is left, except those that match `without`. Matching datagrams are dropped, and
+    /// matching items on connections stay queued.
     pub fn settle_without(&mut self, without: impl Fn(NodeId, NodeId, Option<&Message<KeyValue>>) -> bool) {
         loop {
             let datagram = self.world.network().distinct().next().cloned();
@@ -221,7 +222,7 @@ impl Play {
         }
     }
 
-    /// An election among those that look for a leader, to the end.
+    /// Runs a complete election among the servers that are looking for a leader.
     pub fn elect(&mut self) {
         self.fire_everywhere(Timer::Notify);
         self.settle();
@@ -229,7 +230,7 @@ impl Play {
         self.settle();
     }
 
-    /// By oracle: this one leads and these follow, and all is settled.
+    /// Elects `leader` through the oracle and synchronizes `followers` with it.
     #[track_caller]
     pub fn lead(&mut self, leader: u8, followers: &[u8]) {
         self.name(leader, leader);
@@ -237,10 +238,10 @@ impl Play {
         self.settle();
     }
 
-    /// The numbers of the transactions of a server's log.
+    /// Returns the zxids in a server's log.
     #[track_caller]
     pub fn log(&self, number: u8) -> Vec<String> {
-        let place = self.world.place(node(number)).expect("a place");
+        let place = self.world.place(node(number)).expect("the node exists");
         place.disk.log().map(|txn| txn.zxid.to_string()).collect()
     }
 
@@ -249,7 +250,7 @@ impl Play {
     }
 }
 
-/// Why the node did what it did in a step.
+/// Returns the explanations that the node gave for a step.
 pub fn reasons(outcome: &Outcome<Node>) -> Vec<Reason> {
     let reason = |effect: &Effect<Node>| match effect {
         Effect::Explain(reason) => Some(reason.clone()),
@@ -258,7 +259,7 @@ pub fn reasons(outcome: &Outcome<Node>) -> Vec<Reason> {
     outcome.performed.iter().filter_map(|performed| reason(&performed.effect)).collect()
 }
 
-/// Three servers and two clients; an oracle names leaders.
+/// Three servers and two clients, with an election oracle.
 pub fn three() -> Play {
     Play::new(oracle(3, 2))
 }
@@ -267,7 +268,7 @@ pub fn has(outcome: &Outcome<Node>, wanted: impl Fn(&Reason) -> bool) -> bool {
     reasons(outcome).iter().any(wanted)
 }
 
-/// The client asks, and its server is asked again until one answers.
+/// Submits a request and retries until the client has an answer.
 pub fn done(play: &mut Play, client: u8, operation: &str) {
     play.ask(client, operation);
     play.settle();
@@ -280,13 +281,13 @@ pub fn done(play: &mut Play, client: u8, operation: &str) {
     assert_eq!(play.client(client).waits_for(), None, "{operation}");
 }
 
-/// The client's command reaches the leader, and nothing else happens.
+/// Submits a request and delivers it to the leader. No other message is delivered.
 pub fn asked(play: &mut Play, client: u8, operation: &str) {
     play.ask(client, operation);
     play.settle_without(|_, _, message| !matches!(message, Some(Message::Talk(Talk::Request { .. }))));
 }
 
-/// n1 leads everybody, and all have done one transaction; then n3 left, and missed so many.
+/// Returns a cluster led by n1, in which n3 applied one transaction, disconnected and missed `count` more.
 pub fn behind(config: Config, count: u32) -> Play {
     let mut play = Play::new(config);
     play.lead(1, &[2, 3]);
@@ -297,7 +298,7 @@ pub fn behind(config: Config, count: u32) -> Play {
     play
 }
 
-/// n1 leads n2, with whom it has done so many transactions; the others missed them.
+/// Returns a cluster in which n1 and its follower n2 applied `count` transactions. The other servers are empty.
 pub fn missed(config: Config, count: u32) -> Play {
     let mut play = Play::new(config);
     play.lead(1, &[2]);

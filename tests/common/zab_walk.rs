@@ -1,4 +1,4 @@
-//! Zab, walked at random.
+//! Random walks through Zab.
 
 use super::golden::Dice;
 use super::walk::drawn;
@@ -7,7 +7,7 @@ use paxos_playground::protocol::NodeId;
 use paxos_playground::protocol::zab::Timer;
 use paxos_playground::world::{Action, Step};
 
-/// One step of a random walk: mostly messages arrive. One in so many steps is cut by a crash.
+/// Picks a random step, usually a delivery. A crash interrupts about one step in `crash_in`.
 pub fn random_step(world: &Cluster, dice: &mut Dice, crash_in: u64) -> Option<Step<Node>> {
     let clients = NodeId::clients(world.config().clients);
     let requests: Vec<_> =
