@@ -1,100 +1,92 @@
-//! A client: it asks for one thing at a time, and asks again elsewhere when no answer comes.
+//! A client that sends one command at a time and retries at the next server after a timeout.
 
 use super::super::{Canonical, Effects, NodeId, Projection, Protocol, Renamed, Renaming, Value};
 use super::{Applied, Command, StateMachine};
 
-/// A protocol whose servers clients ask: what a client does, in its words.
+/// A protocol that serves a [`Client`]. Maps the client's actions to the protocol's own types.
 pub trait Served: Protocol<Request = Value> {
-    /// What the log drives.
+    /// The replicated state machine.
     type Machine: StateMachine;
 
-    /// Of a server: how many entries of its log it has done, and what they have led to.
+    /// Returns a server's number of applied entries and the resulting state, or `None` for a client.
     fn done(&self) -> Option<(u64, &Applied<Self::Machine>)>;
 
-    /// How many servers there are: the nodes from 1 on.
+    /// Returns the number of servers, which are numbered from 1.
     fn servers(config: &Self::Config) -> u8;
 
-    /// The timer of a client that waits for an answer.
+    /// Returns the timer for a client's request timeout.
     fn retry() -> Self::Timer;
 
-    /// The message that asks for a command.
+    /// Returns the message that submits `command`.
     fn ask(command: Command) -> Self::Message;
 
-    /// The write that keeps the number of a client's last command.
+    /// Returns the write that persists a client's latest sequence number.
     fn asked(sequence: u32) -> Self::Write;
 
-    /// Why a client did what it did.
+    /// Wraps a client's reason in the protocol's reason type.
     fn explain(why: Asking) -> Self::Reason;
 }
 
-/// Why a client did what it did.
+/// The explanation of a client's step.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Asking {
-    /// It asks a server.
+    /// The client sends a command. Attempts are numbered from 1.
     Asks {
-        /// The command.
         command: Command,
-        /// Whom.
         server: NodeId,
-        /// The how-manieth time, from 1.
         attempt: u32,
     },
-    /// It has its answer.
+    /// The client receives the answer to its command.
     Answered {
-        /// The command.
         command: Command,
-        /// The answer.
         answer: Option<Value>,
     },
-    /// It waits for an answer: it asks for one thing at a time.
+    /// The client rejects the operation `asked` because the command `waits_for` is pending.
     Busy {
-        /// What it was to ask for.
         asked: Value,
-        /// What it waits for.
         waits_for: Command,
     },
-    /// The answer belongs to what is over.
+    /// The client ignores a reply to an earlier command.
     Stale {
-        /// Whose.
         from: NodeId,
     },
 }
 
-/// A client's memory. The number of its last command is on its disk, so that no number is used twice.
+/// A client's in-memory state. The sequence number is also persisted, so that a restart never reuses one.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Client {
     id: NodeId,
     sequence: u32,
-    /// The server that it asks next: the one that answered last.
+    /// The server for the next request. A reply sets it to the sender, and a timeout advances it.
     server: NodeId,
     waits_for: Option<Command>,
     attempts: u32,
 }
 
 impl Client {
-    /// A client that has used this number last.
+    /// Starts a client whose last used sequence number is `sequence`.
     pub(in super::super) fn boot(id: NodeId, servers: u8, sequence: u32) -> Self {
-        // Different clients begin with different servers.
+        // Spread the clients across the servers.
         let server = NodeId::all(servers).cycle().nth(id.index()).unwrap_or(id);
         Self { id, sequence, server, waits_for: None, attempts: 0 }
     }
 
-    /// What it waits for.
+    /// Returns the pending command.
     pub fn waits_for(&self) -> Option<&Command> {
         self.waits_for.as_ref()
     }
 
-    /// The server that it asks.
+    /// Returns the server that the client currently uses.
     pub fn server(&self) -> NodeId {
         self.server
     }
 
-    /// It has asked for it before, and no answer came in time.
+    /// Returns whether the client has had to retry its latest command.
     pub fn asks_again(&self) -> bool {
         self.attempts > 1
     }
 
-    /// A person has it ask for something.
+    /// Submits an operation unless a command is pending.
     pub(in super::super) fn request<P: Served>(&mut self, operation: Value, out: &mut Effects<P>) {
         if let Some(waits_for) = &self.waits_for {
             return out.explain(P::explain(Asking::Busy { asked: operation, waits_for: waits_for.clone() }));
@@ -106,7 +98,7 @@ impl Client {
         self.ask(command, out);
     }
 
-    /// No answer came: it asks the next server for the same.
+    /// Resends the pending command to the next server.
     pub(in super::super) fn retry<P: Served>(&mut self, config: &P::Config, out: &mut Effects<P>) {
         let Some(command) = self.waits_for.take() else { return };
         self.server = NodeId::new(self.server.number() % P::servers(config) + 1).unwrap_or(self.server);
@@ -121,12 +113,11 @@ impl Client {
         out.send(self.server, P::ask(command));
     }
 
-    /// Forgets how often it has asked.
+    /// Resets the attempt counter, which only affects timer durations.
     pub(in super::super) fn settle(&mut self) {
         self.attempts = 0;
     }
 
-    /// An answer.
     pub(in super::super) fn reply<P: Served>(
         &mut self,
         from: NodeId,

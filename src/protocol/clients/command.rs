@@ -1,48 +1,44 @@
-//! What clients ask for.
+//! Client commands.
 
 use super::super::{Canonical, NodeId, Projection, Renamed, Renaming, Value};
 use crate::tree;
 use std::fmt;
 use std::sync::Arc;
 
-/// What a client wants done, once: it is known again by the client and the number that it gave it.
+/// An operation to be applied exactly once. The client and sequence number identify duplicates.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Command {
-    /// Who asks.
     pub client: NodeId,
-    /// The client's number of it, from 1: it numbers what it asks for, and asks for one thing at a time.
+    /// The client's sequence number, starting at 1.
     pub sequence: u32,
-    /// What is to be done, in the words of the state machine.
+    /// The input to the state machine.
     pub operation: Value,
-    /// All of it as one value. Written once: every vote for it is told to the ledger with this.
+    /// The command's ledger value. It is cached because the ledger records it with every vote.
     value: Value,
-    /// What is to be done, where a primary makes results of wishes before it broadcasts anything.
+    /// The transaction that a ZooKeeper leader prepared from the request, if any.
     prepared: Option<Arc<Prepared>>,
 }
 
-/// A transaction of ZooKeeper.
+/// A ZooKeeper transaction and the session that requested it.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Prepared {
-    /// The session of the client.
     pub session: u64,
-    /// What every server does.
     pub txn: tree::Txn,
 }
 
 impl Command {
-    /// What this client asks for under this number.
     pub fn new(client: NodeId, sequence: u32, operation: Value) -> Self {
         let value = Value::of_parts(&format!("{operation} #{client}.{sequence}"));
         Self { client, sequence, operation, value, prepared: None }
     }
 
-    /// What a primary has made of what this client asked for under this number.
+    /// Returns a command that carries a prepared transaction.
     pub fn of_prepared(client: NodeId, sequence: u32, prepared: Prepared) -> Self {
         let operation = Value::of_parts(&prepared.txn.to_string());
         Self { prepared: Some(Arc::new(prepared)), ..Self::new(client, sequence, operation) }
     }
 
-    /// The same command with something else to be done, as who alters it on its way would have it. Nothing, where there is no value.
+    /// Returns the command with a forged value, or `None` if it writes no value.
     pub fn altered(&self) -> Option<Command> {
         let other = match &self.prepared {
             Some(prepared) => {
@@ -58,17 +54,16 @@ impl Command {
         Some(Self::new(self.client, self.sequence, Value::of_parts(&other)))
     }
 
-    /// What a primary has made of it, if it has.
     pub fn prepared(&self) -> Option<&Prepared> {
         self.prepared.as_deref()
     }
 
-    /// The command as the ledger has it.
+    /// Returns the command's ledger value, such as `x=1 #c1.2`.
     pub fn value(&self) -> Value {
         self.value.clone()
     }
 
-    /// The client and its number of a command, as the ledger has it.
+    /// Extracts the client and sequence number from a command's ledger value.
     pub fn number_of(value: &Value) -> Option<(NodeId, u32)> {
         let (_, from) = value.as_str().rsplit_once(" #")?;
         let (client, sequence) = from.strip_prefix('c')?.split_once('.')?;
@@ -85,7 +80,7 @@ impl fmt::Display for Command {
 impl Renamed for Command {
     fn renamed(&self, renaming: &Renaming) -> Self {
         let client = self.client.renamed(renaming);
-        // (Clients keep their names.)
+        // Clients are normally not relabeled, so the cached value can be reused.
         if client == self.client {
             return self.clone();
         }
@@ -98,7 +93,7 @@ impl Canonical for Command {
         self.client.project(out);
         out.u32(self.sequence);
         self.operation.project(out);
-        // (The operation says all of it that its client does not know.)
+        // The text in `operation` stands in for the transaction, so only the session is added.
         self.prepared.iter().for_each(|prepared| out.u64(prepared.session));
     }
 }

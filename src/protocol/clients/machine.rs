@@ -1,4 +1,4 @@
-//! The state machine that the log drives: every server applies the same commands in the same order, and so comes to the same state
+//! The replicated state machine. All servers apply the same commands in the same order and so reach the same state
 //! (Paxos Made Simple, section 3).
 
 use super::super::{Canonical, Change, Map, NodeId, Projection, Renamed, Renaming, Value};
@@ -6,38 +6,39 @@ use super::Command;
 use std::fmt::Debug;
 use std::hash::Hash;
 
-/// A deterministic machine. Nothing of clients, slots or ballots is known to it.
+/// A deterministic state machine.
 pub trait StateMachine: Clone + Default + Ord + Hash + Debug + Canonical {
-    /// Does what the operation says; what its client is told.
+    /// Applies an operation and returns the answer for the client.
     fn apply(&mut self, operation: &Value) -> Option<Value>;
 
-    /// How many things it holds: what a snapshot of it weighs, where a command in a log weighs one.
+    /// Returns the number of stored items. This is the size of a snapshot, in units of one log entry.
     fn size(&self) -> u64;
 
-    /// Does the operation change nothing, whatever the state is?
+    /// Returns whether the operation is read-only in every state.
     fn only_reads(_operation: &Value) -> bool {
         false
     }
 }
 
-/// A small store: `key=value` sets a key and answers what it held before; `key?`, or the key alone, is answered with what it holds. Spaces around `=` and `?` belong to
-/// neither.
+/// A small key-value store.
+///
+/// `key=value` sets a key and `key=` removes it; both return the previous value. `key?` or a bare `key` returns the
+/// current value. Spaces around `=` and `?` are ignored.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct KeyValue(Map<Value, Value>);
 
 impl KeyValue {
-    /// What the key holds.
     pub fn get(&self, key: &Value) -> Option<&Value> {
         self.0.get(key)
     }
 
-    /// All keys with what they hold, in order.
+    /// Returns the keys and values in key order.
     pub fn iter(&self) -> impl Iterator<Item = (&Value, &Value)> {
         self.0.iter()
     }
 }
 
-/// What an operation asks of the store.
+/// A parsed key-value operation.
 enum Asked {
     Set(Value, Value),
     Remove(Value),
@@ -49,7 +50,7 @@ impl Asked {
         let text = operation.as_str().trim();
         let set = text.split_once('=').and_then(|(key, value)| Some((Value::new(key.trim()).ok()?, value.trim())));
         if let Some((key, value)) = set {
-            // To hold nothing is to be no key.
+            // An empty value removes the key.
             return Value::new(value).map_or(Asked::Remove(key.clone()), |value| Asked::Set(key, value));
         }
         let key = text.strip_suffix('?').and_then(|key| Value::new(key.trim()).ok());
@@ -75,55 +76,53 @@ impl StateMachine for KeyValue {
     }
 }
 
-/// Why an operation that is answered probably does nothing of what was meant.
+/// A likely user error: the store treats the operation as a read, although it looks like something else.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Misread {
-    /// `incr x`: the store takes it for the name of a key.
+    /// The operation looks like a command that the store lacks, such as `incr x`.
     NoCommand,
-    /// `+n4`, where who votes does not change: the same.
+    /// The operation is a membership change, such as `+n4`, but the voters are fixed.
     NoMember(Fixed),
 }
 
-/// Why who votes does not change.
+/// The reason why the voters cannot change.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Fixed {
-    /// It would with the setting `alpha`.
+    /// The scenario does not set `alpha`.
     ByScenario,
-    /// It never does under this protocol.
+    /// The protocol does not support reconfiguration.
     ByProtocol,
 }
 
 impl Misread {
-    /// If the store takes the operation for something else than it looks like. `fixed`: why who votes does not change, if it does not.
+    /// Returns the likely user error in `operation`, if any. `fixed` is `None` if the voters can change.
     pub fn of(operation: &Value, fixed: Option<Fixed>) -> Option<Misread> {
         match Asked::of(operation) {
             _ if Change::of(operation).is_some() => fixed.map(Misread::NoMember),
             Asked::Read(key) => {
-                let is_said = operation.as_str().trim_end().ends_with('?');
-                (!is_said && key.as_str().contains(char::is_whitespace)).then_some(Misread::NoCommand)
+                let is_explicit_read = operation.as_str().trim_end().ends_with('?');
+                (!is_explicit_read && key.as_str().contains(char::is_whitespace)).then_some(Misread::NoCommand)
             }
             Asked::Set(..) | Asked::Remove(_) => None,
         }
     }
 }
 
-/// A machine, and of each client the last command that was done with what it was answered: who asks again is answered again, and nothing is done twice.
+/// A state machine with each client's last answer, so that a retried command is answered but not applied again.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Applied<S> {
     machine: S,
     sessions: Sessions,
 }
 
-/// What each client was answered last.
+/// The last answer for each client.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 struct Sessions(Map<NodeId, Answered>);
 
-/// What a client was answered.
+/// The sequence number and result of an applied command.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Answered {
-    /// The number of its command.
     pub sequence: u32,
-    /// What it came to.
     pub answer: Option<Value>,
 }
 
@@ -134,40 +133,39 @@ impl Default for Sessions {
 }
 
 impl<S: StateMachine> Applied<S> {
-    /// The machine.
     pub fn machine(&self) -> &S {
         &self.machine
     }
 
-    /// What the client was answered last.
+    /// Returns the client's last answer.
     pub fn answered(&self, client: NodeId) -> Option<&Answered> {
         self.sessions.0.get(&client)
     }
 
-    /// What the client was answered to this command, if none came after it.
+    /// Returns the answer to `command` if it is the client's latest applied command.
     pub fn last_answer(&self, command: &Command) -> Option<&Answered> {
         self.answered(command.client).filter(|answered| answered.sequence == command.sequence)
     }
 
-    /// A digest of it, by which states are compared where they are not kept.
+    /// Returns a digest, so that states can be compared without storing them.
     pub fn digest(&self) -> u64 {
         let mut projection = Projection::default();
         self.project(&mut projection);
         projection.digest()
     }
 
-    /// Has this command of the client been done, or a later one?
+    /// Returns whether this command or a later one from the same client has been applied.
     pub fn has_done(&self, command: &Command) -> bool {
         self.answered(command.client).is_some_and(|answered| answered.sequence >= command.sequence)
     }
 
-    /// Does a command, even if it was done before: a mistake.
+    /// Applies a command without checking for duplicates.
     pub(in super::super) fn apply_again(&mut self, command: &Command) {
         let answer = self.machine.apply(&command.operation);
         self.sessions.0.insert(command.client, Answered { sequence: command.sequence, answer });
     }
 
-    /// Does a command, unless it was done before. True if it was done now.
+    /// Applies a command unless it is a duplicate. Returns whether it was applied.
     pub fn apply(&mut self, command: &Command) -> bool {
         if self.has_done(command) {
             return false;
@@ -217,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn a_key_holds_what_it_was_set_to() {
+    fn keys_can_be_set_read_and_removed() {
         let mut store = KeyValue::default();
         assert_eq!(store.apply(&value("x")), None);
         assert_eq!(store.apply(&value("x=1")), None);
@@ -232,7 +230,7 @@ mod tests {
     }
 
     #[test]
-    fn what_only_reads_changes_nothing_and_what_changes_nothing_reads() {
+    fn only_reads_leave_the_store_unchanged() {
         for (operation, reads) in [
             ("x", true),
             ("x?", true),
@@ -255,7 +253,7 @@ mod tests {
     }
 
     #[test]
-    fn what_means_nothing_to_the_store_is_known() {
+    fn likely_user_errors_are_detected() {
         for (operation, misread) in [
             ("x", None),
             ("x = 1", None),
@@ -271,14 +269,14 @@ mod tests {
     }
 
     #[test]
-    fn a_command_is_done_once_and_answered_as_often_as_it_is_asked_for() {
+    fn a_command_is_applied_once_and_its_answer_is_kept() {
         let mut applied = Applied::<KeyValue>::default();
         assert!(applied.apply(&command(4, 1, "x=1")));
         assert!(applied.apply(&command(5, 1, "x=2")));
-        assert!(!applied.apply(&command(4, 1, "x=1")), "it was done before");
+        assert!(!applied.apply(&command(4, 1, "x=1")), "the command is a duplicate");
         assert_eq!(applied.machine().get(&value("x")), Some(&value("2")));
         assert!(applied.apply(&command(4, 2, "x")));
-        assert!(!applied.apply(&command(4, 1, "x=1")), "a later one was done");
+        assert!(!applied.apply(&command(4, 1, "x=1")), "a later command was applied");
         let answered = Answered { sequence: 2, answer: Some(value("2")) };
         assert_eq!(applied.answered(NodeId::new(4).expect("a node")), Some(&answered));
     }

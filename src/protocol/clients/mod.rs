@@ -1,7 +1,7 @@
-//! What replicated logs have in common, whatever orders them: clients with their commands, and the machine that does them.
+//! The clients, commands and state machine shared by all replicated logs.
 //!
-//! A client numbers what it asks for and asks for one thing at a time; a machine keeps what it answered each client last. So a command that is asked for
-//! twice, because its answer was lost, is done once.
+//! A client numbers its commands and sends one at a time. Servers keep each client's last answer, so a command that is
+//! retried after a lost reply is applied only once.
 
 mod client;
 mod command;

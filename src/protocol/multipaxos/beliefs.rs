@@ -1,4 +1,4 @@
-//! What a server takes for granted of itself.
+//! The local invariants of a Multi-Paxos server.
 
 use super::super::Slot;
 use super::super::beliefs::doubt;
@@ -6,14 +6,14 @@ use super::server::{Role, Server};
 use super::{Config, Leader, StateMachine};
 
 impl<S: StateMachine> Server<S> {
-    /// The first belief that is not true, if there is one.
+    /// Returns the first violated invariant.
     pub(super) fn doubt(&self, config: &Config) -> Option<&'static str> {
         let ballot = self.role.ballot();
         doubt(&[
-            (self.commit >= self.disk.first(), "what its snapshot stands for is done"),
-            (ballot.is_none_or(|ballot| ballot.node == self.id), "it leads ballots of its own"),
-            (ballot.is_none_or(|ballot| self.disk.promised <= Some(ballot)), "it leads nothing below what it promised"),
-            (ballot.is_none_or(|ballot| ballot.round <= self.highest_round), "it knows of the round that it leads"),
+            (self.commit >= self.disk.first(), "every slot in the snapshot is applied"),
+            (ballot.is_none_or(|ballot| ballot.node == self.id), "a server leads only its own ballots"),
+            (ballot.is_none_or(|ballot| self.disk.promised <= Some(ballot)), "the ballot is not below the promise"),
+            (ballot.is_none_or(|ballot| ballot.round <= self.highest_round), "the highest round covers the ballot"),
         ])
         .or_else(|| match &self.role {
             Role::Leader(leader) => self.doubt_of_leader(leader, config),
@@ -24,12 +24,12 @@ impl<S: StateMachine> Server<S> {
     fn doubt_of_leader(&self, leader: &Leader, config: &Config) -> Option<&'static str> {
         let (first, last) = (leader.open.first().map(|(slot, _)| *slot), leader.open.last().map(|(slot, _)| *slot));
         doubt(&[
-            (self.leader == Some(leader.ballot), "it follows itself"),
-            (self.commit <= leader.next, "it has proposed in every slot that is done"),
-            (leader.next <= self.commit + Slot::from(config.window), "it proposes within its window"),
-            (first.is_none_or(|first| first >= self.commit), "what is done is not open"),
-            (last.is_none_or(|last| last < leader.next), "what is open it has proposed"),
-            (leader.open.len() as Slot == leader.next - self.commit, "in every slot up to the next something is open"),
+            (self.leader == Some(leader.ballot), "a leader records itself as the leader"),
+            (self.commit <= leader.next, "the next slot is not below the commit index"),
+            (leader.next <= self.commit + Slot::from(config.window), "proposals stay within the window"),
+            (first.is_none_or(|first| first >= self.commit), "no applied slot is open"),
+            (last.is_none_or(|last| last < leader.next), "every open slot is below the next slot"),
+            (leader.open.len() as Slot == leader.next - self.commit, "the open slots have no gaps"),
         ])
     }
 }

@@ -1,33 +1,29 @@
-//! What a slot of the log holds.
+//! Log entries and the votes for them.
 
 use super::super::clients::Command;
 use super::super::{Ballot, Canonical, Projection, Renamed, Renaming, Value, Vote};
 use std::fmt;
 
-/// How the ledger has what does nothing.
+/// The ledger value of a no-op.
 const NO_OP: &str = "no-op";
 
-/// What is chosen in a slot.
+/// The content of a log slot.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Entry {
-    /// Nothing is to be done: it fills a gap, so that what comes behind it can be done (Paxos Made Simple, section 3: a "no-op" command
-    /// that leaves the state unchanged).
+    /// Fills a gap without changing the state, so that later slots can be applied (Paxos Made Simple, section 3).
     NoOp,
-    /// A client's command.
     Command(Command),
 }
 
 /// An acceptor's vote in a slot.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct SlotVote {
-    /// The ballot in which it was cast.
     pub ballot: Ballot,
-    /// The entry voted for.
     pub entry: Entry,
 }
 
 impl Entry {
-    /// The entry as a value of the ledger: two are the same exactly if the entries are.
+    /// Returns the entry's ledger value. Two entries are equal exactly if their values are.
     pub fn value(&self) -> Value {
         match self {
             Entry::NoOp => Value::of_parts(NO_OP),
@@ -37,12 +33,12 @@ impl Entry {
 }
 
 impl Entry {
-    /// Is this what a no-op has in the ledger?
+    /// Returns whether `value` is the ledger value of a no-op.
     pub fn is_no_op(value: &Value) -> bool {
         value.as_str() == NO_OP
     }
 
-    /// The entry that has this value in the ledger, if one has.
+    /// Parses a ledger value back into its entry.
     pub fn of_value(value: &Value) -> Option<Entry> {
         let Some((operation, _)) = value.as_str().rsplit_once(" #") else {
             return Self::is_no_op(value).then_some(Entry::NoOp);
@@ -54,7 +50,7 @@ impl Entry {
 }
 
 impl SlotVote {
-    /// The vote as the ledger has it.
+    /// Returns the vote in the form that the ledger records.
     pub fn vote(&self) -> Vote {
         Vote { ballot: self.ballot, value: self.entry.value() }
     }
@@ -109,7 +105,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_value_of_the_ledger_tells_the_entry() {
+    fn an_entry_round_trips_through_its_ledger_value() {
         let operation = |text| Value::new(text).expect("a value");
         let of = |client, sequence, text| {
             Entry::Command(Command::new(NodeId::client(client).expect("a client"), sequence, operation(text)))

@@ -1,4 +1,4 @@
-//! How a server comes to lead, and what it does then.
+//! The candidate and leader roles: running phase 1, proposing entries, and answering clients.
 
 use super::super::{
     Ballot, Canonical, Effects, Map, NodeId, Projection, Renamed, Renaming, Set, Slot, Variant, majority,
@@ -8,59 +8,56 @@ use super::server::{Role, Server};
 use super::{Command, Config, Entry, Message, MultiPaxos, Reason, SlotVote, Snapshot, StateMachine, Timer};
 use std::sync::Arc;
 
-/// Commands that may wait for a slot.
+/// The maximum number of commands waiting for a slot.
 pub const MAX_WAITING: usize = 1_000;
 
-/// Slots that are sent again at once to a server that lags behind.
+/// The maximum number of slots resent to a lagging server per fetch.
 pub(super) const CATCH_UP_SLOTS: Slot = 32;
 
-/// Phase 1: what a server that wants to lead has heard.
+/// The state of a server in phase 1.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Candidate {
-    /// Its ballot.
     pub ballot: Ballot,
-    /// Who promised.
     pub promises: Set<NodeId>,
-    /// In each slot the reported vote of the highest ballot.
+    /// The highest reported vote in each slot.
     pub reported: Map<Slot, SlotVote>,
 }
 
-/// Phase 2: what a leader is about.
+/// The state of a server in phase 2.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Leader {
-    /// Its ballot.
     pub ballot: Ballot,
-    /// The first slot in which it has proposed nothing.
+    /// The next slot to propose in.
     pub next: Slot,
-    /// What binds it in slots from there on.
+    /// The highest reported vote in each slot. From `next` on, the leader must propose these entries.
     pub reported: Map<Slot, SlotVote>,
-    /// The slot behind the last of these.
+    /// One past the last slot with a reported vote.
     pub reported_end: Slot,
-    /// What it has proposed and is not done, by slot.
+    /// The proposals that are not applied yet.
     pub open: Map<Slot, Open>,
-    /// Commands that wait for a slot, the first first.
+    /// The commands waiting for a slot, oldest first.
     pub waiting: Vec<Command>,
-    /// For how long it may answer reads from its own state.
     pub lease: Lease,
-    /// Who has promised, where who votes may change: of slots that it comes to later others vote.
+    /// The servers that have promised. Kept only with reconfiguration, because later slots may have other voters.
     pub promises: Set<NodeId>,
 }
 
-/// A slot in which it has proposed.
+/// A proposal that is not applied yet.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Open {
-    /// What.
     pub entry: Entry,
-    /// Who has voted for it.
+    /// The servers that have voted for the entry.
     pub voters: Set<NodeId>,
-    /// It was open when the leader was last heard: votes that are missing are asked for again the next time.
+    /// Whether the slot was open at the last heartbeat. If so, the next heartbeat requests the missing votes again.
     pub overdue: bool,
-    /// Who votes there, where that may change: as was known when it was proposed.
+    /// The servers entitled to vote in the slot, as known at the time of the proposal. Empty without reconfiguration.
     pub electorate: Vec<NodeId>,
 }
 
 impl<S: StateMachine> Server<S> {
-    /// Phase 1a, for every slot from the first that it does not know. When: no leader was heard for too long. Safe: it only asks, and the ballot is new.
+    /// Phase 1a: starts a ballot for all slots from the commit index on, after an election timeout.
+    ///
+    /// This is safe at any time because the ballot is unused and a prepare proposes nothing.
     pub(super) fn begin(&mut self, config: &Config, out: &mut Effects<MultiPaxos<S>>) {
         if matches!(self.role, Role::Leader(_)) {
             return;
@@ -85,7 +82,7 @@ impl<S: StateMachine> Server<S> {
         self.send_prepares(config, ballot, &Set::default(), out);
     }
 
-    /// A promise. With enough of them it leads.
+    /// Counts a promise, and becomes the leader once a quorum has promised.
     pub(super) fn promise(
         &mut self,
         config: &Config,
@@ -136,7 +133,8 @@ impl<S: StateMachine> Server<S> {
         self.lead(config, ballot, promises, reported, out);
     }
 
-    /// It leads: in every open slot what was reported binds it, and where nothing was, a no-op fills the gap (Paxos Made Simple, section 3).
+    /// Becomes the leader, proposes the reported entries again, and fills the gaps between them with no-ops (Paxos Made
+    /// Simple, section 3).
     fn lead(
         &mut self,
         config: &Config,
@@ -165,8 +163,11 @@ impl<S: StateMachine> Server<S> {
         self.fill(config, out);
     }
 
-    /// Tells the others that it leads, and asks again for votes that have been missing since it was last heard. Whoever hears that waits, also where nothing reaches the leader:
-    /// who is to lead is no matter of the protocol (Paxos Made Simple, section 2.4), and here only silence tells that a leader has failed. (In Zab it needs to hear a quorum.)
+    /// Sends heartbeats, and resends accepts that have been unanswered since the previous heartbeat.
+    ///
+    /// Heartbeats hold off elections even if no reply reaches the leader. Paxos leaves leader election open (Paxos Made
+    /// Simple, section 2.4), and this implementation detects a failed leader only by its silence. A Zab leader, by
+    /// contrast, must hear from a quorum.
     pub(super) fn beat(&mut self, config: &Config, is_quorum_heard: bool, out: &mut Effects<MultiPaxos<S>>) {
         let lease = self.ask_for_lease(config, is_quorum_heard, out);
         let Role::Leader(leader) = &mut self.role else { return };
@@ -187,7 +188,7 @@ impl<S: StateMachine> Server<S> {
         self.ask_new_voters(config, out);
     }
 
-    /// Phase 2a, in as many slots as the window allows. What is open from before comes first.
+    /// Phase 2a: proposes in as many slots as the window allows. Slots left by earlier ballots come first.
     pub(super) fn fill(&mut self, config: &Config, out: &mut Effects<MultiPaxos<S>>) {
         let commit = self.commit;
         while self.may_propose(config, out)
@@ -225,7 +226,7 @@ impl<S: StateMachine> Server<S> {
         }
     }
 
-    /// A vote. With enough of them in the next slot, it is chosen and done; and in those behind it that were waiting for it.
+    /// Counts a vote, then applies any entries that have become ready.
     pub(super) fn accepted(
         &mut self,
         config: &Config,
@@ -262,7 +263,7 @@ impl<S: StateMachine> Server<S> {
         self.advance(config, out);
     }
 
-    /// Does what is chosen, in order; then there is room for more.
+    /// Applies chosen entries in slot order, then refills the window.
     fn advance(&mut self, config: &Config, out: &mut Effects<MultiPaxos<S>>) {
         while let Role::Leader(leader) = &mut self.role {
             match leader.open.get(&self.commit) {
@@ -271,7 +272,7 @@ impl<S: StateMachine> Server<S> {
                     leader.open.remove(&self.commit);
                     self.learn(config, entry, out);
                 }
-                // It has left a gap, and something behind it is under way.
+                // The mistake left this slot empty and went on to later slots.
                 None if self.commit < leader.next && config.variants.has(Variant::SkipGap) => self.pass_over(out),
                 _ => break,
             }
@@ -279,7 +280,10 @@ impl<S: StateMachine> Server<S> {
         self.fill(config, out);
     }
 
-    /// A server asks for what was chosen from a slot on: it is proposed again in this ballot, as P2c would have it.
+    /// Handles a lagging server's request for the entries chosen from `first` on.
+    ///
+    /// The leader proposes them again in its own ballot, which P2c allows. It sends a snapshot instead if the log no
+    /// longer has them, or if reconfiguration is enabled.
     pub(super) fn fetch(
         &mut self,
         config: &Config,
@@ -316,7 +320,7 @@ impl<S: StateMachine> Server<S> {
         }
     }
 
-    /// A server knows by a snapshot what was chosen in slots that this one proposes in.
+    /// Drops the proposals that an installed snapshot covers, then continues applying and proposing.
     pub(super) fn installed(&mut self, config: &Config, out: &mut Effects<MultiPaxos<S>>) {
         let commit = self.commit;
         if let Role::Leader(leader) = &mut self.role {
@@ -327,7 +331,7 @@ impl<S: StateMachine> Server<S> {
         self.advance(config, out);
     }
 
-    /// Some acceptor has promised a higher ballot.
+    /// Steps down if an acceptor has refused the current ballot.
     pub(super) fn refused(&mut self, from: NodeId, ballot: Ballot, higher: Ballot, out: &mut Effects<MultiPaxos<S>>) {
         self.highest_round = self.highest_round.max(higher.round);
         if self.role.ballot() != Some(ballot) {
@@ -338,7 +342,7 @@ impl<S: StateMachine> Server<S> {
         out.set_timer(Timer::Election, self.attempts.max(1));
     }
 
-    /// A client, or a server in its place, asks for a command.
+    /// Handles a client's command, which another server may have forwarded.
     pub(super) fn request(
         &mut self,
         config: &Config,
@@ -346,8 +350,8 @@ impl<S: StateMachine> Server<S> {
         forwarded: bool,
         out: &mut Effects<MultiPaxos<S>>,
     ) {
-        let leads = self.leader.filter(|ballot| ballot.node != self.id && !forwarded);
-        match (&self.role, leads) {
+        let forward_to = self.leader.filter(|ballot| ballot.node != self.id && !forwarded);
+        match (&self.role, forward_to) {
             (Role::Leader(_), _) => self.propose_once(config, command, out),
             (_, Some(ballot)) => {
                 out.explain(Reason::Forwards { command: command.clone(), to: ballot.node });
@@ -357,14 +361,14 @@ impl<S: StateMachine> Server<S> {
         }
     }
 
-    /// A command that is done is answered again, and one that is under way is not proposed again.
+    /// Queues a command unless it is a duplicate or a read under a lease. An applied command is answered again.
     fn propose_once(&mut self, config: &Config, command: Command, out: &mut Effects<MultiPaxos<S>>) {
         let Role::Leader(leader) = &mut self.role else { return };
         let (done, under_way) = (self.applied.has_done(&command), leader.has_under_way(&command));
         if (done || under_way) && config.variants.has(Variant::ApplyTwice) {
             out.explain(Reason::Mistake(Variant::ApplyTwice));
         } else if done {
-            // (To one who has gone on since, nothing can be said any more.)
+            // Only the answer to a client's latest command is stored.
             out.explain(match self.applied.last_answer(&command) {
                 Some(_) => Reason::AnsweredBefore { command: command.clone() },
                 None => Reason::Stale { from: command.client },
@@ -391,7 +395,7 @@ impl<S: StateMachine> Server<S> {
         }
     }
 
-    /// Tells a client what its command came to, if it is the last that it asked for.
+    /// Sends the stored answer if `command` is the client's latest applied command.
     pub(super) fn reply(&self, command: &Command, out: &mut Effects<MultiPaxos<S>>) {
         if let Some(answered) = self.applied.last_answer(command) {
             let (sequence, answer) = (answered.sequence, answered.answer.clone());
@@ -402,12 +406,12 @@ impl<S: StateMachine> Server<S> {
 }
 
 impl Open {
-    /// Has this server a vote there, which is missing?
+    /// Returns whether `voter` may vote in this slot and has not voted yet.
     fn misses(&self, voter: NodeId) -> bool {
         (self.electorate.is_empty() || self.electorate.contains(&voter)) && !self.voters.contains(&voter)
     }
 
-    /// How many votes it takes.
+    /// Returns the quorum size for this slot.
     fn needs(&self, config: &Config) -> u8 {
         match self.electorate.is_empty() {
             true => config.quorums.phase2,
@@ -417,13 +421,13 @@ impl Open {
 }
 
 impl Leader {
-    /// Does the command wait, or is it proposed or bound to be? (A snapshot may have told what became of slots in which a vote was reported: nothing is
-    /// proposed there any more.)
+    /// Returns whether `command` is queued, proposed, or due to be proposed because of a reported vote. Reports below
+    /// `next` do not count, because a snapshot has superseded them.
     fn has_under_way(&self, command: &Command) -> bool {
-        let is_it = |entry: &Entry| matches!(entry, Entry::Command(other) if other == command);
+        let is_same = |entry: &Entry| matches!(entry, Entry::Command(other) if other == command);
         self.waiting.contains(command)
-            || self.open.values().any(|open| is_it(&open.entry))
-            || self.reported.iter().any(|(slot, vote)| *slot >= self.next && is_it(&vote.entry))
+            || self.open.values().any(|open| is_same(&open.entry))
+            || self.reported.iter().any(|(slot, vote)| *slot >= self.next && is_same(&vote.entry))
     }
 }
 
@@ -492,11 +496,11 @@ impl Canonical for Leader {
             open.entry.project(out);
             open.voters.project(out);
             out.u8(u8::from(open.overdue));
-            // (Nothing where it cannot change, as before it could; and so of promises.)
+            // An empty electorate, like empty promises, adds no bytes. This keeps existing digests stable.
             open.electorate.iter().for_each(|voter| voter.project(out));
         });
         out.all(self.waiting.iter());
-        // (Nothing where none was asked for, as before there were leases.)
+        // An unused lease adds no bytes, which keeps existing digests stable.
         if self.lease.asked > 0 {
             self.lease.project(out);
         }

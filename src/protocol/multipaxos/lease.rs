@@ -1,14 +1,15 @@
-//! Leases: for as long as a quorum of phase 2 has promised to promise nobody else anything, no other server can come to lead; so what the leader has done is
-//! all that anybody was ever told, and it answers a read from its own state. (*Paxos Made Live*, section 5.2, "master leases"; Gray and Cheriton, *Leases*,
-//! 1989.)
+//! Leader leases (*Paxos Made Live*, section 5.2, "master leases"; Gray and Cheriton, *Leases*, 1989).
 //!
-//! A leader asks for its lease in rounds, with its heartbeats. Each server that hears it grants the round: from then on it promises nothing to any other candidate, until its
-//! own timer has run out. The leader's timer runs from when it first asked for the round, and theirs from when they heard of it, later; and it runs for less, by as much as
-//! clocks may drift. So the leader's runs out first, and that is all that is asked of clocks ([`may_run_out`]). A server that restarts does not know what it has granted,
-//! and waits as if it had.
+//! While a phase 2 quorum refuses to promise other candidates, no other server can become the leader. The leader's
+//! state then includes every acknowledged write, so the leader can answer reads locally.
 //!
-//! Where no quorum grants a round before its timer has run out, the leader asks for no other until a quorum has voted for something again: it would bind the few that hear it, and
-//! keep them from helping another quorum to a leader.
+//! The leader requests its lease in numbered rounds, with its heartbeats. A server that grants a round ignores other
+//! candidates until its grant timer fires. The leader's timer starts earlier, at the first request for the round, and
+//! is shorter by the maximum clock drift. It therefore fires first, which is the only assumption about clocks (see
+//! [`may_run_out`]). A restarted server has forgotten its grants and waits as if it had just made one.
+//!
+//! If a round expires without a quorum, the leader requests no more rounds until a quorum votes for one of its
+//! proposals. Further rounds would keep the few servers it reaches from helping to elect a new leader.
 
 use super::super::{Ballot, Canonical, Effects, NodeId, Projection, Renamed, Renaming, Set, Variant};
 use super::leader::Leader;
@@ -18,53 +19,54 @@ use super::{Command, Config, Message, MultiPaxos, Reason, StateMachine, Timer};
 /// A leader's lease.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
 pub struct Lease {
-    /// The round asked for last, from 1; 0: none yet.
+    /// The last round requested, starting at 1. Zero before the first request.
     pub asked: u32,
-    /// Who has granted it, the leader itself among them; nobody, once the round's timer has run out.
+    /// The servers that have granted round `asked`, including the leader. Cleared when the round expires.
     pub granted_by: Set<NodeId>,
-    /// The last round that a quorum has granted, until its timer runs out: on this it counts.
+    /// The last round granted by a quorum, until it expires.
     pub held: Option<u32>,
-    /// Its timer has run out, and it counts on it all the same: a mistake.
+    /// Whether the leader still relies on an expired lease. Set only by the mistake [`Variant::LongLease`].
     pub overdue: bool,
 }
 
-/// What a server has granted, until its timer runs out.
+/// A lease that a server has granted. It binds the server until the grant timer fires.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Grant {
-    /// To the leader of this ballot; not known after a restart.
+    /// The leader's ballot, or `None` after a restart.
     pub ballot: Option<Ballot>,
-    /// The last round of it.
+    /// The highest round granted.
     pub round: u32,
 }
 
 impl Lease {
-    /// Is the timer of a round up to this one running, as it should?
+    /// Returns whether the timer of `round` or an earlier round is running. An overdue lease does not count.
     fn runs_up_to(&self, round: u32) -> bool {
         (self.is_asking() && self.asked <= round) || (!self.overdue && self.held.is_some_and(|held| held <= round))
     }
 
-    /// May it come to count, or does it count, on what this server has granted at some time?
+    /// Returns whether the lease relies, or may come to rely, on a grant from `server`.
     fn needs(&self, server: NodeId) -> bool {
         self.is_asking() || (!self.overdue && self.held.is_some() && self.granted_by.contains(&server))
     }
 
-    /// Did the last round run out without a quorum, and without another to count on?
+    /// Returns whether the last round has expired and no lease is held.
     pub(super) fn has_failed(&self) -> bool {
         self.asked > 0 && self.granted_by.is_empty() && self.held.is_none()
     }
 
-    /// Is a round asked for, and neither granted by a quorum nor over?
+    /// Returns whether a round is still waiting for a quorum.
     fn is_asking(&self) -> bool {
         !self.granted_by.is_empty() && self.held != Some(self.asked)
     }
 }
 
-/// The timer of a round: two rounds may be under way, one that is counted on and the next.
+/// Returns the timer of a round. Two timers alternate because the held round and the next one overlap.
 fn timer_of(round: u32) -> Timer {
     if round.is_multiple_of(2) { Timer::EvenLease } else { Timer::OddLease }
 }
 
-/// May this timer of the node run out now, if clocks go no more wrong than they may? That of a grant runs out after the leader's timer of the same round.
+/// Returns whether the timer may fire now, given bounded clock drift. A grant timer may fire only after the leader's
+/// timer for the same round.
 pub(super) fn may_run_out<'a, S: StateMachine + 'a>(
     config: &Config,
     (id, timer): (NodeId, Timer),
@@ -78,7 +80,7 @@ pub(super) fn may_run_out<'a, S: StateMachine + 'a>(
     let counts = |leader: NodeId| match server(leader).map(Server::role) {
         Some(Role::Leader(leader)) => match grant.ballot {
             Some(ballot) => leader.ballot == ballot && leader.lease.runs_up_to(grant.round),
-            // What it granted before it restarted nobody knows but the leader.
+            // After a restart, only the leader's state shows which rounds the server granted.
             None => leader.lease.needs(id),
         },
         _ => false,
@@ -87,29 +89,30 @@ pub(super) fn may_run_out<'a, S: StateMachine + 'a>(
 }
 
 impl<S: StateMachine> Server<S> {
-    /// What it has granted, and is bound by.
+    /// Returns the grant that currently binds this server.
     pub fn grant(&self) -> Option<Grant> {
         self.grant
     }
 
-    /// A server that restarts does not know what it has granted.
+    /// Starts a grant for an unknown leader, because a restarted server has forgotten its grants.
     pub(super) fn assume_granted(&mut self, out: &mut Effects<MultiPaxos<S>>) {
         self.grant = Some(Grant { ballot: None, round: 0 });
         out.explain(Reason::AssumesGranted);
         out.set_timer(Timer::Grant, 1);
     }
 
-    /// Is it bound to promise nothing to this candidate? By what it has granted; and a leader by the lease that it holds, since it counts itself among those who granted it.
+    /// Returns whether a lease forbids a promise to `candidate`. A leader's own lease also does, because the leader
+    /// counts itself in the granting quorum.
     pub(super) fn is_bound_against(&self, candidate: NodeId) -> bool {
         self.holds_lease() || self.grant.is_some_and(|grant| grant.ballot.is_none_or(|ballot| ballot.node != candidate))
     }
 
-    /// Does it lead, and count on a lease?
     pub(super) fn holds_lease(&self) -> bool {
         matches!(&self.role, Role::Leader(leader) if leader.lease.held.is_some())
     }
 
-    /// The round that goes with a heartbeat: the next, once the one before has been granted. After one that was not, there is none until a quorum is heard.
+    /// Returns the round to send with a heartbeat, and starts a new round if none is pending. After a failed round,
+    /// returns `None` until a quorum responds again.
     pub(super) fn ask_for_lease(
         &mut self,
         config: &Config,
@@ -117,7 +120,7 @@ impl<S: StateMachine> Server<S> {
         out: &mut Effects<MultiPaxos<S>>,
     ) -> Option<u32> {
         let Role::Leader(leader) = &mut self.role else { return None };
-        // (Who grants it would have to be a quorum of whoever votes then.)
+        // Reconfiguration disables leases, because the grants would have to form a quorum of the changing voters.
         if !config.lease || config.alpha.is_some() || (leader.lease.has_failed() && !is_quorum_heard) {
             return None;
         }
@@ -132,8 +135,10 @@ impl<S: StateMachine> Server<S> {
         Some(leader.lease.asked)
     }
 
-    /// A follower grants a round. When: it hears the leader of a ballot not lower than the promised one. Changes: it is bound until its timer runs out. Safe: that it will
-    /// not promise is no promise; and its disk says that it heard of the ballot, so that after a restart it waits.
+    /// Grants a round to a leader whose ballot is not below the promise. The grant lasts until its timer fires.
+    ///
+    /// Withholding promises is always safe. The server persists the ballot so that a restart finds a non-empty disk and
+    /// waits for the grant to expire.
     pub(super) fn grant_lease(
         &mut self,
         config: &Config,
@@ -144,7 +149,7 @@ impl<S: StateMachine> Server<S> {
         if self.disk.promised < Some(ballot) {
             self.write(config, super::Write::Promised(ballot), out);
         }
-        // A heartbeat that comes late takes nothing back.
+        // A delayed heartbeat must not lower the granted round.
         let known = self.grant.filter(|grant| grant.ballot == Some(ballot)).map_or(0, |grant| grant.round);
         self.grant = Some(Grant { ballot: Some(ballot), round: round.max(known) });
         out.explain(Reason::Grants { ballot, round });
@@ -152,13 +157,13 @@ impl<S: StateMachine> Server<S> {
         out.send(ballot.node, Message::Granted { ballot, round });
     }
 
-    /// Its grant has run out: it is free to promise again.
+    /// Handles the expiry of the grant, after which the server may promise any candidate.
     pub(super) fn grant_over(&mut self, out: &mut Effects<MultiPaxos<S>>) {
         self.grant = None;
         out.explain(Reason::GrantOver);
     }
 
-    /// A server has granted a round.
+    /// Handles a `Granted` message.
     pub(super) fn granted(
         &mut self,
         config: &Config,
@@ -196,7 +201,7 @@ impl<S: StateMachine> Server<S> {
         }
     }
 
-    /// The timer of a round has run out: it counts on it no more.
+    /// Handles the expiry of a round at the leader.
     pub(super) fn lease_over(&mut self, config: &Config, timer: Timer, out: &mut Effects<MultiPaxos<S>>) {
         let Role::Leader(leader) = &mut self.role else { return };
         let lease = &mut leader.lease;
@@ -214,28 +219,30 @@ impl<S: StateMachine> Server<S> {
         if !is_held && lease.overdue {
             return;
         }
-        // What was asked for earlier is over as well: both timers go by one clock.
+        // The earlier round has expired too, because both timers use the same clock.
         if let Some(held) = lease.held.take().filter(|_| !is_held) {
             out.cancel_timer(timer_of(held));
         }
         lease.overdue = false;
     }
 
-    /// Answers a command that only reads, without a slot. When: it holds a lease, and has done everything that was reported to it when it came to lead. Safe: whatever any client
-    /// was told is then in its state.
+    /// Returns whether the leader may answer `command` without a slot.
+    ///
+    /// The command must be read-only, and the leader must hold a lease and have applied every slot reported in phase 1.
+    /// Its state then includes every acknowledged write.
     pub(super) fn reads_now(&self, config: &Config, command: &Command) -> bool {
         let holds = |leader: &Leader| leader.lease.held.is_some() && self.commit >= leader.reported_end;
         config.lease && S::only_reads(&command.operation) && matches!(&self.role, Role::Leader(leader) if holds(leader))
     }
 
-    /// What its state says.
+    /// Answers a read from the local state.
     pub(super) fn read(&self, command: Command, out: &mut Effects<MultiPaxos<S>>) {
         let answer = self.applied.machine().clone().apply(&command.operation);
         out.send(command.client, Message::Reply { sequence: command.sequence, answer });
         out.explain(Reason::Reads { command, commit: self.commit });
     }
 
-    /// It leads no more, and counts on nothing.
+    /// Cancels the lease timers when the leader steps down.
     pub(super) fn drop_lease(&self, out: &mut Effects<MultiPaxos<S>>) {
         let Role::Leader(leader) = &self.role else { return };
         if leader.lease.asked > 0 {

@@ -1,43 +1,40 @@
-//! The log on a server's disk: its votes, slot by slot, behind a snapshot of everything below.
+//! A server's durable log: a snapshot, followed by the votes in later slots.
 
 use super::super::{Ballot, Canonical, Electorates, Growing, Projection, Renamed, Renaming, Slot};
 use super::{Applied, SlotVote, StateMachine};
 use std::hash::Hash;
 use std::sync::Arc;
 
-/// The state that all commands below a slot lead to.
+/// The state after applying all slots below `up_to`.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Snapshot<S> {
-    /// The first slot that is not in it.
     pub up_to: Slot,
-    /// The state.
     pub applied: Applied<S>,
-    /// Who votes, where that may change: as far as these slots settle it.
+    /// The voters as determined by these slots. Empty without reconfiguration.
     pub voters: Electorates,
 }
 
-/// What the disk of a node holds. A copy is cheap however long the log is: copies share what they have in common.
+/// The state on a node's disk. Clones share structure, so cloning is cheap even for a long log.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Durable<S: StateMachine> {
     /// The highest ballot promised or voted in, for all slots at once.
     pub promised: Option<Ballot>,
-    /// Of a client: the number of its last command.
+    /// Clients only: the sequence number of the last command.
     pub asked: u32,
     snapshot: Arc<Snapshot<S>>,
-    /// The vote of the highest ballot in each slot from the snapshot on, if there is one.
+    /// The highest vote in each slot after the snapshot.
     votes: Growing<Option<SlotVote>>,
 }
 
 /// A write to the disk.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Write<S: StateMachine> {
-    /// The ballot promised.
     Promised(Ballot),
-    /// A vote; it raises the promise as well.
+    /// Stores a vote and raises the promise to its ballot.
     Voted(Slot, SlotVote),
-    /// A snapshot, which takes the place of all votes below it.
+    /// Stores a snapshot and discards the votes that it covers.
     Snapshot(Arc<Snapshot<S>>),
-    /// Of a client: the number of its next command.
+    /// Clients only: stores the sequence number of the command about to be sent.
     Asked(u32),
 }
 
@@ -48,33 +45,32 @@ impl<S: StateMachine> Default for Durable<S> {
 }
 
 impl<S: StateMachine> Durable<S> {
-    /// Everything below the first slot of the log.
     pub fn snapshot(&self) -> &Arc<Snapshot<S>> {
         &self.snapshot
     }
 
-    /// The first slot of the log.
+    /// Returns the first slot after the snapshot.
     pub fn first(&self) -> Slot {
         self.snapshot.up_to
     }
 
-    /// The slot behind the last in which there is a vote.
+    /// Returns the slot one past the end of the log.
     pub fn end(&self) -> Slot {
         self.first() + self.votes.len() as Slot
     }
 
-    /// The vote of the highest ballot in a slot, if it is in the log and there is one.
+    /// Returns the highest vote in `slot`, or `None` if there is none or the snapshot covers the slot.
     pub fn vote(&self, slot: Slot) -> Option<&SlotVote> {
         self.votes.get(self.place(slot)?)?.as_ref()
     }
 
-    /// The votes from a slot on, in order.
+    /// Returns the votes from `slot` on, in order.
     pub fn votes_from(&self, slot: Slot) -> impl Iterator<Item = (Slot, &SlotVote)> {
         let from = slot.max(self.first());
         (from..self.end()).filter_map(|slot| Some((slot, self.vote(slot)?)))
     }
 
-    /// What a write makes of it.
+    /// Applies a write.
     pub fn fold(&mut self, write: &Write<S>) {
         match write {
             Write::Promised(ballot) => self.promised = Some(*ballot),
@@ -92,18 +88,18 @@ impl<S: StateMachine> Durable<S> {
     }
 
     fn put(&mut self, slot: Slot, vote: SlotVote) {
-        let Some(place) = self.place(slot) else { return };
-        while self.votes.len() <= place {
+        let Some(index) = self.place(slot) else { return };
+        while self.votes.len() <= index {
             self.votes.push(None);
         }
-        if let Some(here) = self.votes.get_mut(place) {
+        if let Some(here) = self.votes.get_mut(index) {
             *here = Some(vote);
         }
     }
 
     fn begin_after(&mut self, snapshot: Arc<Snapshot<S>>) {
-        let left = usize::try_from(snapshot.up_to.saturating_sub(self.first())).unwrap_or(usize::MAX);
-        self.votes = self.votes.iter().skip(left).cloned().collect();
+        let covered = usize::try_from(snapshot.up_to.saturating_sub(self.first())).unwrap_or(usize::MAX);
+        self.votes = self.votes.iter().skip(covered).cloned().collect();
         self.snapshot = snapshot;
     }
 }
@@ -157,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn votes_stand_in_their_slots_and_the_latest_counts() {
+    fn each_slot_keeps_its_latest_vote() {
         let mut disk = Durable::<KeyValue>::default();
         disk.fold(&Write::Voted(2, vote(1, "c")));
         disk.fold(&Write::Voted(0, vote(1, "a")));
@@ -168,14 +164,14 @@ mod tests {
     }
 
     #[test]
-    fn a_snapshot_takes_the_place_of_what_is_below_it() {
+    fn a_snapshot_replaces_the_votes_that_it_covers() {
         let mut disk = Durable::<KeyValue>::default();
         (0..5).for_each(|slot| disk.fold(&Write::Voted(slot, vote(1, "a"))));
         let snapshot = Arc::new(Snapshot { up_to: 3, ..Snapshot::default() });
         disk.fold(&Write::Snapshot(Arc::clone(&snapshot)));
         assert_eq!((disk.first(), disk.end(), disk.vote(2)), (3, 5, None));
         assert_eq!(disk.vote(3), Some(&vote(1, "a")));
-        // A vote below it says nothing any more.
+        // A vote in a slot that the snapshot covers is discarded.
         disk.fold(&Write::Voted(1, vote(2, "z")));
         assert_eq!((disk.first(), disk.end(), disk.vote(1)), (3, 5, None));
         let beyond = Arc::new(Snapshot { up_to: 9, ..Snapshot::default() });

@@ -1,9 +1,12 @@
-//! Who votes, where that may change: a command in the log adds a server or removes one, and the state after slot i says who votes in slot i + alpha (Paxos Made
-//! Simple, section 3). So a leader proposes in at most alpha slots beyond what it knows to be chosen: of these it is settled who votes.
+//! Reconfiguration: commands in the log add and remove voters.
 //!
-//! A leader needs promises from a quorum of whoever votes in the slots that it proposes in; of voters that come later it asks for theirs when it comes to their slots. Who lags, a
-//! candidate and a leader too, is sent the state rather than asked to vote again: of a slot that is done others may have voted than vote now, and may be gone. A server that hears no leader and takes itself for none that votes asks all
-//! others for their state: the leader that was voted out last may be the only one that knows who votes now.
+//! The state after slot i determines the voters of slot i + alpha (Paxos Made Simple, section 3). A leader therefore
+//! proposes at most alpha slots beyond its commit index. It needs promises from a quorum of each slot's voters, and
+//! asks new voters when it reaches their slots.
+//!
+//! A lagging server, even a candidate or leader, receives a snapshot instead of repeated proposals, because the voters
+//! of old slots may be gone. A server that hears no leader and believes that it is not a voter asks all other servers
+//! for their state, because a removed leader may be the only server that knows the current voters.
 
 use super::super::{Ballot, Change, Effects, Electorates, Membership, NodeId, Set, Slot, Variant, majority};
 use super::server::{Role, Server};
@@ -11,34 +14,33 @@ use super::{Config, Entry, Message, MultiPaxos, Reason, SlotVote, Snapshot, Stat
 use std::sync::Arc;
 
 impl Config {
-    /// How who votes may change, if it may.
+    /// Returns the reconfiguration settings, or `None` if the voters are fixed.
     pub fn membership(&self) -> Option<Membership> {
         self.alpha.map(|alpha| Membership { alpha, first: self.members, servers: self.servers })
     }
 }
 
 impl<S: StateMachine> Server<S> {
-    /// Who votes, as far as what it has done settles it.
+    /// Returns the voters as determined by the applied slots.
     pub fn voters(&self) -> &Electorates {
         &self.voters
     }
 
-    /// Who votes in the slot, as far as it knows; nobody in particular, where that never changes.
+    /// Returns the voters of `slot` as known to this server. Empty without reconfiguration.
     pub fn voters_of(&self, slot: Slot) -> &[NodeId] {
         self.voters.of(slot)
     }
 
-    /// Does the server vote in the slot?
     pub(super) fn votes_in(&self, slot: Slot, id: NodeId) -> bool {
         self.voters.is_empty() || self.voters.of(slot).contains(&id)
     }
 
-    /// The slot behind those of which it is settled who votes there.
+    /// Returns the first slot whose voters are not determined yet.
     fn settled_end(&self, config: &Config) -> Slot {
         self.commit.saturating_add(config.alpha.map_or(Slot::MAX, Slot::from))
     }
 
-    /// What stands in a slot may change who votes.
+    /// Updates the voters if `entry` is a membership change.
     pub(super) fn change_voters(
         &mut self,
         config: &Config,
@@ -56,21 +58,22 @@ impl<S: StateMachine> Server<S> {
         }
     }
 
-    /// The state that it has come to.
     pub(super) fn snapshot_now(&self) -> Snapshot<S> {
         Snapshot { up_to: self.commit, applied: self.applied.clone(), voters: self.voters.clone() }
     }
 
-    /// Sends the state itself to a server that lags. Whoever is asked may do so, also one that does not lead: what it knows is chosen, and was so in no ballot above the one that it
-    /// has promised.
+    /// Sends the current state to a lagging server. Any server may do this, because its applied entries were all chosen
+    /// in ballots no higher than its promise.
     pub(super) fn send_state(&self, to: NodeId, ballot: Ballot, from: Slot, out: &mut Effects<MultiPaxos<S>>) {
         let ballot = self.disk.promised.map_or(ballot, |promised| promised.max(ballot));
         out.explain(Reason::SendsState { to, from });
         out.send(to, Message::Install { ballot, snapshot: Arc::new(self.snapshot_now()) });
     }
 
-    /// What goes along with a promise to one that asks about slots from this one on: what the log has no more; and where who votes may change, all that it knows and the
-    /// candidate does not, who may take others for voters than vote now.
+    /// Returns the snapshot to attach to a promise for the slots from `first` on.
+    ///
+    /// A snapshot is needed if the log starts after `first`. With reconfiguration, every lagging candidate receives the
+    /// current state, because its list of voters may be outdated.
     pub(super) fn state_for(&self, config: &Config, first: Slot) -> Option<Arc<Snapshot<S>>> {
         if config.alpha.is_some() && first < self.commit {
             return Some(Arc::new(self.snapshot_now()));
@@ -78,8 +81,10 @@ impl<S: StateMachine> Server<S> {
         (first < self.disk.first()).then(|| Arc::clone(self.disk.snapshot()))
     }
 
-    /// Its leader knows less than it does: it may wait for votes of servers that vote no more. So it is sent the state, unless it is only that its heartbeat is late: then this
-    /// server has voted in its ballot where it had come to, and as long as it has that vote, those who vote there vote in all that it knows.
+    /// Sends the current state to a lagging leader, which may otherwise wait for votes from removed servers.
+    ///
+    /// If this server holds a vote in the leader's ballot at slot `commit`, the heartbeat was only delayed. The voters
+    /// cannot have changed since that slot, because a change replaces the log with a snapshot.
     pub(super) fn tell_leader(
         &self,
         config: &Config,
@@ -94,8 +99,8 @@ impl<S: StateMachine> Server<S> {
         }
     }
 
-    /// No leader is heard, and as far as it knows it has no vote. Whoever had it may have been voted out since, and so nobody would begin: it asks the others what it
-    /// does not know.
+    /// Asks all other servers for newer state. A non-voter that hears no leader does this because it may have become a
+    /// voter, and the old voters, once removed, would never start a ballot.
     pub(super) fn ask_around(&self, config: &Config, out: &mut Effects<MultiPaxos<S>>) {
         out.explain(Reason::AsksAround { from: self.commit });
         let ballot = self.disk.promised.unwrap_or(Ballot::new(0, self.id));
@@ -103,14 +108,15 @@ impl<S: StateMachine> Server<S> {
         NodeId::all(config.servers).filter(|id| *id != self.id).for_each(|to| out.send(to, message.clone()));
     }
 
-    /// Who asks what was chosen from a slot on that it has not come to itself knows more than it does. That one may have no vote, and wait for it to lead: so it asks back.
+    /// Fetches from a server whose own fetch shows that it is further ahead. That server may be a non-voter waiting for
+    /// this one to lead.
     pub(super) fn ask_back(&self, of: NodeId, slot: Slot, out: &mut Effects<MultiPaxos<S>>) {
         out.explain(Reason::AsksBack { of, slot });
         let ballot = self.disk.promised.unwrap_or(Ballot::new(0, self.id));
         out.send(of, Message::Fetch { ballot, from: self.commit });
     }
 
-    /// Of the voters of some slot too few have promised: so many, of so many.
+    /// Returns `(have, need)` for the first set of voters in which `promises` is short of a quorum.
     pub fn lacking(&self, config: &Config, promises: &Set<NodeId>) -> Option<(u8, u8)> {
         if self.voters.is_empty() {
             let (have, need) = (promises.len() as u8, config.quorums.phase1);
@@ -119,7 +125,7 @@ impl<S: StateMachine> Server<S> {
         self.voters.within(self.commit, self.settled_end(config)).find_map(|voters| lacking_of(voters, promises))
     }
 
-    /// Asks for promises: whoever votes in slots of which that is settled, but for those that have promised.
+    /// Sends a prepare to the known voters of all upcoming slots, except those that have promised.
     pub(super) fn send_prepares(
         &self,
         config: &Config,
@@ -138,7 +144,7 @@ impl<S: StateMachine> Server<S> {
         missing.for_each(|to| out.send(to, message.clone()));
     }
 
-    /// Asks for votes: itself first, if it votes there.
+    /// Sends `message` to the voters of `slot`, starting with this server if it is one.
     pub(super) fn send_to_voters(
         &self,
         config: &Config,
@@ -154,8 +160,10 @@ impl<S: StateMachine> Server<S> {
         voters.iter().filter(|voter| **voter == self.id).chain(others).for_each(|to| out.send(*to, message.clone()));
     }
 
-    /// May it propose in its next slot? The slot has to lie within the window, and it has to be settled who votes there; of those a quorum has to have promised, and it has
-    /// to be one of them.
+    /// Returns whether the leader has an entry to propose and may use its next slot.
+    ///
+    /// The slot must be within the window, and its voters must be determined. They must include the leader, and a
+    /// quorum of them must have promised.
     pub(super) fn may_propose(&self, config: &Config, out: &mut Effects<MultiPaxos<S>>) -> bool {
         let Role::Leader(leader) = &self.role else { return false };
         let (next, has_work) = (leader.next, leader.next < leader.reported_end || !leader.waiting.is_empty());
@@ -174,14 +182,14 @@ impl<S: StateMachine> Server<S> {
         promised && settled
     }
 
-    /// It leads no more.
     fn resign(&mut self, out: &mut Effects<MultiPaxos<S>>) {
         out.cancel_timer(Timer::Heartbeat);
         (self.role, self.leader) = (Role::Follower, None);
         out.set_timer(Timer::Election, 1);
     }
 
-    /// Of the voters of its next slot a quorum has not promised yet: those that have not are asked. And if it votes there no more, it gives up.
+    /// Requests missing promises if the next slot's voters lack a quorum. A leader that is not among those voters
+    /// resigns once its open proposals are applied.
     pub(super) fn ask_new_voters(&mut self, config: &Config, out: &mut Effects<MultiPaxos<S>>) {
         let Role::Leader(leader) = &self.role else { return };
         let (ballot, next) = (leader.ballot, leader.next);
@@ -204,7 +212,7 @@ impl<S: StateMachine> Server<S> {
         }
     }
 
-    /// A promise to one that leads: of a voter of slots that it comes to later. What it reports binds there as well.
+    /// Handles a promise that arrives while leading. Its reported votes constrain the slots not yet proposed in.
     pub(super) fn promised_later(
         &mut self,
         config: &Config,
@@ -227,7 +235,7 @@ impl<S: StateMachine> Server<S> {
     }
 }
 
-/// Too few of these voters have promised: so many, of so many.
+/// Returns `(have, need)` if fewer than a majority of `voters` have promised.
 fn lacking_of(voters: &[NodeId], promises: &Set<NodeId>) -> Option<(u8, u8)> {
     let have = voters.iter().filter(|voter| promises.contains(voter)).count() as u8;
     let need = majority(voters.len() as u8);

@@ -1,103 +1,79 @@
-//! What servers and clients say to each other. The table in [`multipaxos`](super) says who sends what to whom.
+//! The messages of Multi-Paxos. The table in [`multipaxos`](super) lists their senders and receivers.
 
 use super::super::{Ballot, Canonical, Projection, Renamed, Renaming, Slot, Value};
 use super::{Command, Entry, SlotVote, Snapshot, StateMachine};
 use std::sync::Arc;
 
-/// A message of Multi-Paxos.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Message<S: StateMachine> {
-    /// 1a, for every slot at once. "Will you take part in this ballot, and in none below it? Of slots from here on I know nothing."
+    /// Phase 1a for all slots: asks for a promise and for the votes in slot `from` and later.
     Prepare {
-        /// The ballot to be begun.
         ballot: Ballot,
-        /// The first slot that its owner does not know.
         from: Slot,
     },
-    /// 1b, for every slot at once. "I promise. My last votes were these."
+    /// Phase 1b for all slots: promises `ballot` and reports earlier votes.
     Promise {
-        /// The ballot promised.
         ballot: Ballot,
-        /// What stands for the slots that were asked about and are in the log no more.
+        /// Covers requested slots that are no longer in the log or, with reconfiguration, are already applied.
         snapshot: Option<Arc<Snapshot<S>>>,
-        /// In each slot that was asked about, the vote of the highest ballot, if there is one.
+        /// The highest vote in each requested slot that has one.
         votes: Vec<(Slot, SlotVote)>,
     },
-    /// "No: I have promised a higher ballot."
+    /// Rejects `ballot` because the sender has promised the higher ballot `promised`.
     Refuse {
-        /// The ballot refused.
         ballot: Ballot,
-        /// The higher ballot promised.
         promised: Ballot,
     },
-    /// 2a. "Vote for this in this slot."
+    /// Phase 2a: asks for a vote for `entry` in `slot`. All slots below `commit` are chosen.
     Accept {
-        /// The ballot.
         ballot: Ballot,
-        /// The slot.
         slot: Slot,
-        /// What is to be chosen there.
         entry: Entry,
-        /// Everything below this slot is chosen.
         commit: Slot,
     },
-    /// 2b. "I have voted."
+    /// Phase 2b: reports a vote.
     Accepted {
-        /// The ballot.
         ballot: Ballot,
-        /// The slot.
         slot: Slot,
-        /// For what.
         entry: Entry,
     },
-    /// "I still lead."
+    /// Shows that the leader is alive. All slots below `commit` are chosen.
     Heartbeat {
-        /// The ballot.
         ballot: Ballot,
-        /// Everything below this slot is chosen.
         commit: Slot,
-        /// The round of the lease that it asks for, if it asks for one.
+        /// The lease round requested, if any.
         lease: Option<u32>,
     },
-    /// "For a while I promise nobody else anything."
+    /// Grants a lease round to the leader of `ballot`.
     Granted {
-        /// The ballot in which the receiver leads.
         ballot: Ballot,
-        /// The round of its lease.
         round: u32,
     },
-    /// "I do not know what was chosen from this slot on."
+    /// Asks for the entries chosen in slot `from` and later.
     Fetch {
-        /// The ballot in which the receiver leads.
         ballot: Ballot,
-        /// The first slot that is not known.
         from: Slot,
     },
-    /// "What was chosen there is not in my log any more: this is what it led to."
+    /// Transfers a snapshot to a lagging server.
     Install {
-        /// The ballot.
         ballot: Ballot,
-        /// The state.
         snapshot: Arc<Snapshot<S>>,
     },
-    /// "Do this." Of a client, or of a server that takes the receiver for the leader.
+    /// Asks a server to execute a command.
     Request {
-        /// The command.
         command: Command,
-        /// A server passes it on: it is not passed on again.
+        /// Whether a server forwarded the request. A request is forwarded at most once.
         forwarded: bool,
     },
-    /// "It is done."
+    /// Answers the client's command with this sequence number.
     Reply {
-        /// The client's number of the command.
         sequence: u32,
-        /// What it came to.
         answer: Option<Value>,
     },
 }
 
 impl<S: StateMachine> Message<S> {
-    /// The same with another value, if it carries a command that has one.
+    /// Returns the message with a forged value, or `None` if it carries no command with a value.
     pub(super) fn altered(&self) -> Option<Message<S>> {
         let mut altered = self.clone();
         match &mut altered {
@@ -180,7 +156,7 @@ impl<S: StateMachine> Canonical for Message<S> {
             Message::Heartbeat { ballot, commit, lease } => {
                 tagged(6, ballot);
                 out.u64(*commit);
-                // (Nothing where none is asked for, as before there were leases.)
+                // An absent lease adds no bytes, which keeps existing digests stable.
                 lease.iter().for_each(|round| out.u32(*round));
             }
             Message::Granted { ballot, round } => {

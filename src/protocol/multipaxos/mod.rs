@@ -1,35 +1,36 @@
-//! Multi-Paxos: the servers choose one command after the other, and each does them in that order.
+//! Multi-Paxos: the servers choose a sequence of commands and apply them in order.
 //!
-//! Source: L. Lamport, *Paxos Made Simple* (2001), section 3. A log of *slots*; each is an instance of the Synod protocol, and phase 1 is done for all
-//! of them at once. What a server needs to keep is on its disk: promise, votes, and a snapshot of what the first commands have led to.
+//! Source: L. Lamport, *Paxos Made Simple* (2001), section 3. Each slot of the log is an instance of the Synod
+//! protocol, and a leader runs phase 1 once for all slots. A server persists its promise, its votes and a snapshot.
 //! Clients are nodes too.
 //!
-//! | word | what it means |
+//! | term | meaning |
 //! | --- | --- |
-//! | slot | a place in the log, from 0; one entry is chosen for it |
-//! | entry | a client's command, or a no-op |
-//! | window | how many slots beyond the commit index a leader proposes in |
-//! | alpha | where who votes may change: what stands in a slot says who votes so many slots further on; no window is wider |
-//! | commit index | the first slot that is not known to be chosen; everything below is done |
-//! | snapshot | the state that all entries below a slot lead to |
-//! | lease | for a while no other server can come to lead: the leader answers reads from its own state |
+//! | slot | a position in the log, starting at 0, for which one entry is chosen |
+//! | entry | a client's command or a no-op |
+//! | commit index | the first slot not known to be chosen; all earlier slots are applied |
+//! | window | the number of slots beyond the commit index in which a leader may propose |
+//! | alpha | the number of slots until a membership change takes effect; also limits the window |
+//! | snapshot | the state after applying all entries below a slot |
+//! | lease | a period in which no other server can lead, so the leader answers reads locally |
 //!
 //! | message | from | to | purpose |
 //! | --- | --- | --- | --- |
-//! | prepare (1a) | a server that missed the leader | every server | asks for promises, and for the votes in every slot that it does not know |
-//! | promise (1b) | server | the candidate | promises, and reports its votes; its snapshot, if its log begins later than that |
-//! | refuse | server | candidate or leader | turns the ballot down, and names the higher one promised |
-//! | accept (2a) | leader | every server | asks for votes in a slot; says up to where all is chosen |
-//! | accepted (2b) | server | the leader | the vote |
-//! | heartbeat | leader | every server | it still leads; up to where all is chosen; asks for its lease |
-//! | granted | server | leader | for a while the server promises nobody else anything |
-//! | fetch | server that lags | leader; every server, if it hears none and has no vote; one that knows more | asks for what was chosen from a slot on |
-//! | install | leader, or a server that knows more than it | server | a snapshot, where the log begins later |
-//! | request | client, or a server that passes it on | server | a command |
-//! | reply | leader | client | what it came to |
+//! | prepare (1a) | candidate | every server | asks for promises and for votes from the commit index on |
+//! | promise (1b) | server | candidate | promises and reports votes, with a snapshot if needed |
+//! | refuse | server | candidate or leader | rejects the ballot and names the higher one promised |
+//! | accept (2a) | leader | every server | asks for votes in a slot and carries the commit index |
+//! | accepted (2b) | server | leader | reports a vote |
+//! | heartbeat | leader | every server | holds off elections, carries the commit index, requests a lease |
+//! | granted | server | leader | grants a lease round |
+//! | fetch | lagging server | leader; with reconfiguration, any server | asks for chosen entries |
+//! | install | a server that is ahead | lagging server | transfers a snapshot |
+//! | request | client or forwarding server | server | submits a command |
+//! | reply | leader | client | returns the command's result |
 //!
-//! Who is to lead is only a guess, as in the paper: a server that is heard and hears nobody can keep a cluster waiting while it leads, and can depose one leader after the other while
-//! it does not. A lease keeps the others from promising it.
+//! As in the paper, leader election is only a heuristic. A server that can send but not receive can stall the cluster
+//! as its leader, or depose one leader after another as a candidate. A lease keeps the other servers from promising
+//! such a candidate.
 
 mod beliefs;
 mod entry;
@@ -56,34 +57,33 @@ use super::{
     Renaming, Set, Slot, Testimony, TimerName, Transaction, Value, Variant, Variants, Wait,
 };
 
-/// What every node knows.
+/// The configuration shared by all nodes.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Config {
-    /// How many servers.
     pub servers: u8,
-    /// How many clients.
     pub clients: u8,
-    /// How many servers each phase needs.
+    /// The number of servers that each phase needs.
     pub quorums: Quorums,
-    /// In how many slots beyond its commit index a leader proposes.
+    /// The number of slots beyond the commit index in which a leader may propose.
     pub window: u8,
-    /// How long a log grows before a snapshot takes its place; never, if nothing is said.
+    /// The number of applied slots between snapshots. `None` disables periodic snapshots.
     pub snapshot_every: Option<u32>,
-    /// A leader asks for a lease, and while it holds one answers reads from its own state (see [`Lease`]).
+    /// Whether the leader requests a [`Lease`] and answers reads locally while it holds one.
     pub lease: bool,
-    /// Clocks may drift: who counts on a lease without a margin may count on it for too long. Only a search asks, and a hand; in virtual time the driver's clocks say.
+    /// Whether clocks may drift, so that a lease without a margin can outlast its grants. This affects only searches
+    /// and manual steps. In virtual time, the simulated clocks decide.
     pub drift: bool,
-    /// Who votes may change, by commands in the log: what stands in a slot says who votes so many slots further on (Lamport's alpha). Quorums are then majorities
-    /// of whoever votes. Never, if nothing is said.
+    /// Enables reconfiguration. A membership change takes effect this many slots later (Lamport's alpha), and quorums
+    /// are majorities of each slot's voters.
     pub alpha: Option<u8>,
-    /// Where who votes may change: how many servers vote at the start, the first ones.
+    /// With reconfiguration, servers 1 to `members` are the initial voters.
     pub members: u8,
-    /// Mistakes that are switched on. Of those that there are, this protocol makes [`Variant::MULTIPAXOS`](super::Variant::MULTIPAXOS).
+    /// The enabled mistakes. This protocol supports those in [`Variant::MULTIPAXOS`](super::Variant::MULTIPAXOS).
     pub variants: Variants,
 }
 
 impl Config {
-    /// So many servers with majority quorums, so many clients, a window of 8, and no snapshots.
+    /// Returns a configuration with majority quorums, a window of 8 and no snapshots.
     pub fn majorities(servers: u8, clients: u8) -> Self {
         let variants = Variants::default();
         Self {
@@ -101,34 +101,30 @@ impl Config {
     }
 }
 
-/// A node: a server, or a client.
+/// A Multi-Paxos node.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum MultiPaxos<S: StateMachine> {
-    /// One of the cluster.
     Server(Box<Server<S>>),
-    /// One that asks the cluster.
     Client(Client),
 }
 
-/// The timers of a node.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Timer {
-    /// Of a server: no leader was heard, or too few promised.
+    /// A server has not heard from a leader, or has not collected enough promises, in time.
     Election,
-    /// Of a leader: time to be heard.
+    /// The leader's next heartbeat is due.
     Heartbeat,
-    /// Of a client: no answer came.
+    /// A client's request has timed out.
     Retry,
-    /// Of a leader: a round of its lease with an odd number.
+    /// An odd-numbered lease round expires at the leader.
     OddLease,
-    /// Of a leader: a round of its lease with an even number.
+    /// An even-numbered lease round expires at the leader.
     EvenLease,
-    /// Of a server: what it has granted.
+    /// A server's grant expires.
     Grant,
 }
 
 impl<S: StateMachine> MultiPaxos<S> {
-    /// The server, if it is one.
     pub fn server(&self) -> Option<&Server<S>> {
         match self {
             MultiPaxos::Server(server) => Some(server),
@@ -136,7 +132,6 @@ impl<S: StateMachine> MultiPaxos<S> {
         }
     }
 
-    /// The client, if it is one.
     pub fn client(&self) -> Option<&Client> {
         match self {
             MultiPaxos::Server(_) => None,
@@ -188,7 +183,7 @@ impl<S: StateMachine> Protocol for MultiPaxos<S> {
             (MultiPaxos::Server(server), Input::Deliver { from, message }) => {
                 server.deliver(config, from, message, out);
             }
-            // Nothing that it sends belongs to a connection.
+            // Multi-Paxos uses no connections.
             (_, Input::Closed { .. }) => {}
             (MultiPaxos::Server(server), Input::Fire(Timer::Heartbeat)) => server.beat(config, false, out),
             (MultiPaxos::Server(server), Input::Fire(Timer::Grant)) => server.grant_over(out),
@@ -196,7 +191,7 @@ impl<S: StateMachine> Protocol for MultiPaxos<S> {
                 server.lease_over(config, timer, out);
             }
             (MultiPaxos::Server(server), Input::Fire(_)) => server.begin(config, out),
-            // Whom nobody asks in the name of a client asks nothing.
+            // Servers ignore direct requests.
             (MultiPaxos::Server(_), Input::Request(_)) => {}
             (MultiPaxos::Client(client), Input::Deliver { from, message: Message::Reply { sequence, answer } }) => {
                 client.reply(from, sequence, answer, out);
@@ -300,7 +295,7 @@ impl<S: StateMachine> Protocol for MultiPaxos<S> {
     fn begun(effect: &Effect<Self>) -> Option<Ballot> {
         match effect {
             Effect::Explain(Reason::Began { ballot, .. }) => Some(*ballot),
-            // (The first round goes with coming to lead.)
+            // The first lease round counts as part of starting the ballot.
             Effect::Explain(Reason::AsksForLease { ballot, round }) if *round > 1 => Some(*ballot),
             _ => None,
         }
@@ -324,7 +319,7 @@ impl<S: StateMachine> Protocol for MultiPaxos<S> {
     }
 
     fn asked_value(_request: &Value) -> Option<Value> {
-        // The client makes a command of it first.
+        // The ledger records the request once the client has turned it into a numbered command.
         None
     }
 
@@ -355,8 +350,8 @@ impl<S: StateMachine> Protocol for MultiPaxos<S> {
         config.clients
     }
 
-    /// How often it has tried tells only the driver how long to wait; what it asks for once it has the rest it may ask for with any heartbeat; and who may begin no ballot
-    /// waits for no leader.
+    /// Attempt counters only affect timer durations, and any heartbeat can restart a fetch, so both are reset. A server
+    /// that may start no more ballots needs no election timer.
     fn settle(&mut self, _config: &Config, timers: &mut Set<Timer>, spent: bool) {
         match self {
             MultiPaxos::Server(server) => (server.attempts, server.fetched) = (0, None),

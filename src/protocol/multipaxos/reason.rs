@@ -1,367 +1,285 @@
-//! Why a server or a client did what it did, as data; the sentence is made in the interface.
+//! Structured explanations of a node's steps, from which captions are generated.
 
 use super::super::clients::Asking;
 use super::super::{Ballot, Change, NodeId, Slot, Variant};
 use super::{Command, Entry, SlotVote};
 
-/// Why.
+/// An action of a node and the facts that led to it.
+///
+/// A node `from` is the sender of the message, `have` the count so far, and `need` the quorum size.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Reason {
-    /// It started with this on its disk.
+    /// The server restarts with this state from its disk. `log` is a half-open range of slots.
     Recovered {
-        /// The highest ballot promised.
         promised: Option<Ballot>,
-        /// The first slot of its log, and the one behind the last.
         log: (Slot, Slot),
     },
-    /// A ballot begins: nothing was heard of a leader for too long, or too few promised the ballot before.
+    /// The server starts a ballot after an election timeout.
     Began {
-        /// The ballot.
         ballot: Ballot,
-        /// The first slot that it asks about.
+        /// The first slot that the prepare covers.
         from: Slot,
-        /// The leader that was not heard, if one was ever.
+        /// The ballot of the leader that went silent, if any.
         missed: Option<Ballot>,
-        /// It has tried before, and in vain.
+        /// Whether this is a retry after a failed ballot.
         again: bool,
     },
-    /// It takes part in the ballot, and in none below.
+    /// The server promises `ballot`.
     Promised {
-        /// Whose.
         from: NodeId,
-        /// The ballot.
         ballot: Ballot,
-        /// What was promised before.
+        /// The previous promise.
         before: Option<Ballot>,
-        /// In how many slots it reports a vote.
+        /// The number of reported votes.
         votes: usize,
-        /// It sends a snapshot along, since its log begins later than what was asked about.
+        /// Whether the promise includes a snapshot.
         snapshot: bool,
     },
-    /// It has promised this very ballot, and answered.
+    /// The server ignores a repeated prepare.
     AlreadyPromised {
-        /// The ballot.
         ballot: Ballot,
     },
-    /// It has promised a higher ballot.
+    /// The server refuses a ballot below its promise.
     Refused {
-        /// Who is turned down.
         from: NodeId,
-        /// The ballot.
         ballot: Ballot,
-        /// The higher one.
         promised: Ballot,
     },
-    /// One promise more, and too few yet.
+    /// The candidate counts a promise and has no quorum yet.
     PromiseCounted {
-        /// Whose.
         from: NodeId,
-        /// So many.
         have: u8,
-        /// Of so many.
         need: u8,
     },
-    /// Enough have promised: it leads, for every slot from here on.
+    /// A quorum has promised, so the candidate becomes the leader.
     Leads {
-        /// The ballot.
         ballot: Ballot,
-        /// Who promised.
         promised_by: Vec<NodeId>,
-        /// Slots in which votes were reported, or that lie below such a slot: from here, to here.
+        /// The half-open range of slots from the commit index through the last reported vote.
         open: (Slot, Slot),
     },
-    /// The promise comes when it leads already.
+    /// A promise arrives after the server has become the leader.
     NotNeeded {
-        /// Whose.
         from: NodeId,
     },
-    /// A higher ballot stands in the way.
+    /// The server abandons `ballot` because it has seen a higher one.
     GivesUp {
-        /// The ballot given up.
         ballot: Ballot,
-        /// The higher one.
         higher: Ballot,
-        /// It led, and was not only a candidate.
+        /// Whether the server was the leader rather than a candidate.
         led: bool,
     },
-    /// In an open slot the reported vote of the highest ballot binds (P2c of Paxos Made Simple).
+    /// The leader proposes the entry of the slot's highest reported vote (P2c of Paxos Made Simple).
     ProposesReported {
-        /// The slot.
         slot: Slot,
-        /// The vote.
         vote: SlotVote,
     },
-    /// Nobody reported a vote in this slot, and what comes behind it waits: it is filled.
+    /// The leader proposes a no-op in a slot without reported votes, so that later slots can be applied.
     FillsGap {
-        /// The slot.
         slot: Slot,
     },
-    /// A client's command is next.
+    /// The leader proposes a client's command.
     Proposes {
-        /// The slot.
         slot: Slot,
-        /// The command.
         command: Command,
     },
-    /// It votes.
+    /// The server votes. `before` is its previous vote in the slot.
     Voted {
-        /// The slot.
         slot: Slot,
-        /// The vote.
         vote: SlotVote,
-        /// Its vote there before.
         before: Option<SlotVote>,
     },
-    /// One vote more, and too few yet.
+    /// The leader counts a vote and has no quorum yet.
     VoteCounted {
-        /// Whose.
         from: NodeId,
-        /// The slot.
         slot: Slot,
-        /// So many.
         have: u8,
-        /// Of so many.
         need: u8,
     },
-    /// A quorum has voted.
+    /// A quorum has voted for the entry.
     Chosen {
-        /// The slot.
         slot: Slot,
-        /// The entry.
         entry: Entry,
-        /// Something below is not chosen yet: it has to wait.
+        /// Whether the entry must wait for an earlier slot before it is applied.
         waits: bool,
     },
-    /// It knows that the entry is chosen, and does what it says: as the leader that counted, or because the leader says so of all
-    /// slots below its commit index, and it has voted there in the leader's ballot.
+    /// The server applies a chosen entry. A leader knows from the votes that it is chosen. A follower knows because the
+    /// slot is below the leader's commit index and holds a vote in the leader's ballot.
     Applied {
-        /// The slot.
         slot: Slot,
-        /// The entry.
         entry: Entry,
-        /// It changed nothing: a no-op, or a command that was done before.
+        /// Whether the entry was a no-op or a duplicate command.
         idle: bool,
-        /// A digest of the state that it led to.
+        /// The digest of the resulting state.
         state: u64,
     },
-    /// It takes the slot for an empty one, and goes on behind it: a mistake.
+    /// The server skips a slot because of the mistake [`Variant::SkipGap`].
     PassesOver {
-        /// The slot.
         slot: Slot,
     },
-    /// The client has been told what its command came to.
+    /// The leader sends the command's result to the client.
     Answers {
-        /// The command.
         command: Command,
     },
-    /// With its heartbeats it asks for a round of its lease.
+    /// The leader requests a new lease round with its heartbeats.
     AsksForLease {
-        /// Its ballot.
         ballot: Ballot,
-        /// The round.
         round: u32,
     },
-    /// It grants a round of the leader's lease.
+    /// The server grants a lease round.
     Grants {
-        /// The leader's ballot.
         ballot: Ballot,
-        /// The round.
         round: u32,
     },
-    /// One grant more, and too few yet, or more than are needed.
+    /// The leader counts a grant, either short of a quorum or beyond it.
     GrantCounted {
-        /// Whose.
         from: NodeId,
-        /// So many.
         have: u8,
-        /// Of so many.
         need: u8,
     },
-    /// A quorum has granted a round: until its timer runs out the leader counts on it.
+    /// A quorum has granted the round, so the leader holds the lease.
     HoldsLease {
-        /// Its ballot.
         ballot: Ballot,
-        /// The round.
         round: u32,
     },
-    /// The timer of a round has run out: the leader counts on it no more.
+    /// A lease round expires at the leader.
     LeaseOver {
-        /// Its ballot.
         ballot: Ballot,
-        /// The round.
         round: u32,
     },
-    /// Its own timer has run out: it is free to promise.
+    /// The server's grant expires, so it may promise any candidate again.
     GrantOver,
-    /// It has granted a lease that is not over, and promises another candidate nothing.
+    /// The server ignores a prepare because a lease is active.
     Bound {
-        /// The candidate.
         from: NodeId,
-        /// Its ballot.
         ballot: Ballot,
-        /// The lease is its own.
+        /// Whether the server itself holds the lease.
         leads: bool,
     },
-    /// It would begin a ballot, and has granted a lease that is not over.
+    /// The server postpones a ballot because its grant is active.
     WaitsForGrant,
-    /// It has restarted, and does not know what it has granted: it waits as if it had.
+    /// The restarted server has forgotten its grants and waits as if it had just made one.
     AssumesGranted,
-    /// It holds a lease, and answers a command that only reads from its own state.
+    /// The lease holder answers a read from its local state, which covers the slots below `commit`.
     Reads {
-        /// The command.
         command: Command,
-        /// The first slot that is not in the state.
         commit: Slot,
     },
-    /// What stands in the slot that it has just done changes who votes.
+    /// The applied entry changes the voters of slot `from` and later.
     VotersChange {
-        /// From this slot on.
         from: Slot,
-        /// Who votes then.
         voters: Vec<NodeId>,
     },
-    /// What stands in the slot that it has just done was to change who votes, and changes nothing.
+    /// The applied membership change has no effect.
     VotersStay {
-        /// What it asks for.
         change: Change,
     },
-    /// It leads, and in its next slot others vote than have promised: they are asked.
+    /// The server asks the new voters of `slot` for their promises.
     AsksNewVoters {
-        /// Its ballot.
         ballot: Ballot,
-        /// The slot.
         slot: Slot,
     },
-    /// It leads, and somebody has promised who votes in slots that it comes to.
+    /// The leader records an additional promise, which later slots may need.
     PromisedLater {
-        /// Who.
         from: NodeId,
     },
-    /// It does not vote in this slot, and so does not lead.
+    /// The server is not a voter of `slot`, so it cannot lead.
     IsNoMember {
-        /// The slot.
         slot: Slot,
     },
-    /// It hears the leader.
+    /// The server hears from a new leader.
     Follows {
-        /// The leader's ballot.
         ballot: Ballot,
     },
-    /// It leads, and cannot propose in its next slot yet.
+    /// The leader cannot propose in its next slot yet.
     HasToWait {
-        /// The slot.
         slot: Slot,
-        /// So many slots are open already; or else it is not settled yet who votes there, or too few of those have promised.
+        /// Whether the window is full. Otherwise the slot's voters are undetermined, or too few have promised.
         is_full: bool,
     },
-    /// The vote comes when its slot is chosen already.
+    /// A vote arrives for a slot that is already chosen.
     VoteNotNeeded {
-        /// Whose.
         from: NodeId,
-        /// The slot.
         slot: Slot,
     },
-    /// It is asked what was chosen, and knows no more than the server that asks.
+    /// The server cannot answer a fetch because it is not ahead of the sender.
     KnowsNoMore {
-        /// Who asks.
         from: NodeId,
     },
-    /// It is sent a state, and has done all that led to it.
+    /// The server ignores a snapshot because it has already applied those slots.
     KnowsAll {
-        /// By whom.
         from: NodeId,
     },
-    /// It leads, and asks again for votes that have been missing since it was last heard.
+    /// The leader resends overdue accepts, starting at `slot`.
     AsksAgain {
-        /// The first slot in which some are missing.
         slot: Slot,
     },
-    /// It hears no leader, and asks all others what was chosen from a slot on: by now it may have a vote.
+    /// A non-voter without a leader fetches from all servers, starting at slot `from`, in case it is now a voter.
     AsksAround {
-        /// The first slot that it does not know.
         from: Slot,
     },
-    /// It is asked about slots that it has not come to: whoever asks knows more, and is asked back.
+    /// A fetch for `slot` shows that its sender `of` is further ahead, so the server fetches from it.
     AsksBack {
-        /// Who asked.
         of: NodeId,
-        /// From which slot on.
         slot: Slot,
     },
-    /// The leader knows of chosen entries that it has not got: it asks for them.
+    /// The server fetches the chosen entries between slot `from` and the leader's commit index.
     LagsBehind {
-        /// The first of them.
         from: Slot,
-        /// The leader's commit index.
         commit: Slot,
     },
-    /// It sends what was chosen again.
+    /// The server resends chosen entries, starting at slot `from`.
     CatchesUp {
-        /// To whom.
         to: NodeId,
-        /// From this slot on.
         from: Slot,
-        /// It is in the log no more: a snapshot goes instead.
+        /// Whether a snapshot replaces entries that are no longer in the log.
         snapshot: bool,
     },
-    /// It sends its state to one that does not know it: where who votes may change.
+    /// With reconfiguration, the server sends its state to a server that lacks slot `from` and later.
     SendsState {
-        /// To whom.
         to: NodeId,
-        /// The first slot that is not known there.
         from: Slot,
     },
-    /// It replaces the log below this slot by the state that it led to.
+    /// The server replaces its log below `up_to` with a snapshot.
     TookSnapshot {
-        /// The first slot that is not in it.
         up_to: Slot,
     },
-    /// It takes over another server's snapshot.
+    /// The server installs another server's snapshot of the slots below `up_to`. `state` is its digest.
     InstalledSnapshot {
-        /// The first slot that is not in it.
         up_to: Slot,
-        /// A digest of the state.
         state: u64,
     },
-    /// It leads: the command waits for a slot.
+    /// The leader queues a command for a slot.
     Queued {
-        /// The command.
         command: Command,
     },
-    /// It passes the command on to the server that it takes for the leader.
+    /// The server forwards a command to the presumed leader.
     Forwards {
-        /// The command.
         command: Command,
-        /// To whom.
         to: NodeId,
     },
-    /// It knows no leader, or the leader it was taken for it is not: the client will ask elsewhere.
+    /// The server drops a command because it knows no leader or the command was already forwarded. The client will
+    /// retry elsewhere.
     KnowsNoLeader {
-        /// The command.
         command: Command,
     },
-    /// The command is under way already.
+    /// The leader ignores a duplicate of a pending command.
     UnderWay {
-        /// The command.
         command: Command,
     },
-    /// The command was done before: its client is told again.
+    /// The leader resends the answer to an applied command.
     AnsweredBefore {
-        /// The command.
         command: Command,
     },
-    /// So many commands wait for a slot already: the client will ask again.
+    /// The leader drops a command because its queue is full. The client will retry.
     TooManyWait {
-        /// The command.
         command: Command,
     },
-    /// What a client does.
     Client(Asking),
-    /// It does so by a mistake that is switched on.
+    /// An enabled mistake changed the server's behaviour.
     Mistake(Variant),
-    /// The message belongs to what is over.
+    /// The node ignores an outdated message.
     Stale {
-        /// Whose.
         from: NodeId,
     },
 }

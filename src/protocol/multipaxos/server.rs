@@ -1,4 +1,4 @@
-//! A server: it votes, follows a leader or leads, and does in order what is chosen.
+//! The behaviour common to all servers: promising, voting, and applying chosen entries in order.
 
 use super::super::{Ballot, Canonical, Effects, Electorates, NodeId, Projection, Renamed, Renaming, Slot, Variant};
 use super::leader::{CATCH_UP_SLOTS, Candidate, Leader};
@@ -9,41 +9,39 @@ use super::{
 };
 use std::sync::Arc;
 
-/// A server's memory. Its votes and promises are what is on its disk.
+/// A server's in-memory state, including a copy of its disk.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Server<S: StateMachine> {
     pub(super) id: NodeId,
     pub(super) disk: Durable<S>,
-    /// Everything below this slot is chosen, known and done.
+    /// The commit index. All earlier slots are chosen and applied.
     pub(super) commit: Slot,
     pub(super) applied: Applied<S>,
     pub(super) role: Role,
-    /// The ballot in which it last heard a leader.
+    /// The ballot of the last known leader.
     pub(super) leader: Option<Ballot>,
     pub(super) highest_round: u32,
-    /// Ballots begun since a leader was heard.
+    /// The number of ballots started since the server last heard from a leader.
     pub(super) attempts: u32,
-    /// It has asked for what was chosen below this slot, and goes on asking from there.
+    /// The end of the batch being fetched. Reaching it triggers the next fetch.
     pub(super) fetched: Option<Slot>,
-    /// What it has granted to a leader.
     pub(super) grant: Option<Grant>,
-    /// Who votes, where that may change: as far as what it has done settles it.
+    /// The voters as determined by the applied slots. Empty without reconfiguration.
     pub(super) voters: Electorates,
 }
 
-/// What a server is besides an acceptor.
+/// A server's role. Servers act as acceptors in every role.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Role {
-    /// It follows whoever leads.
     Follower,
-    /// Phase 1: it collects promises.
+    /// Running phase 1.
     Candidate(Candidate),
-    /// Phase 2, for one slot after the other.
+    /// Running phase 2.
     Leader(Leader),
 }
 
 impl<S: StateMachine> Server<S> {
-    /// A server that starts with what its disk kept. What it knew to be chosen beyond its snapshot it hears again from a leader.
+    /// Starts a server from its disk. It learns from a leader which slots after its snapshot are chosen.
     pub(super) fn boot(id: NodeId, config: &Config, disk: &Durable<S>, out: &mut Effects<MultiPaxos<S>>) -> Self {
         if *disk != Durable::default() {
             out.explain(Reason::Recovered { promised: disk.promised, log: (disk.first(), disk.end()) });
@@ -73,32 +71,30 @@ impl<S: StateMachine> Server<S> {
         server
     }
 
-    /// What its disk holds.
     pub fn disk(&self) -> &Durable<S> {
         &self.disk
     }
 
-    /// Everything below this slot it knows to be chosen, and has done.
+    /// Returns the commit index. All earlier slots are chosen and applied.
     pub fn commit(&self) -> Slot {
         self.commit
     }
 
-    /// The state that this has led to.
+    /// Returns the state after applying all slots below the commit index.
     pub fn applied(&self) -> &Applied<S> {
         &self.applied
     }
 
-    /// What it is besides an acceptor.
     pub fn role(&self) -> &Role {
         &self.role
     }
 
-    /// The ballot in which it last heard a leader, or leads.
+    /// Returns the ballot of the last known leader, which may be this server.
     pub fn leader(&self) -> Option<Ballot> {
         self.leader
     }
 
-    /// What it remembers it writes down, but for what a mistake forgets.
+    /// Applies a write in memory and persists it, unless a mistake skips the disk.
     pub(super) fn write(&mut self, config: &Config, write: Write<S>, out: &mut Effects<MultiPaxos<S>>) {
         self.disk.fold(&write);
         let forgotten = match write {
@@ -112,8 +108,10 @@ impl<S: StateMachine> Server<S> {
         }
     }
 
-    /// Phase 1b. When: a prepare for a ballot higher than any promised. Changes: the promise, for every slot. Safe: as in the Synod protocol,
-    /// slot by slot; what the log has no more is chosen, and goes as a snapshot.
+    /// Phase 1b: promises `ballot` for all slots if it is above the current promise.
+    ///
+    /// The Synod safety argument applies to each slot. Slots that are no longer in the log are chosen, and are reported
+    /// as a snapshot.
     pub(super) fn prepare(
         &mut self,
         config: &Config,
@@ -124,7 +122,7 @@ impl<S: StateMachine> Server<S> {
     ) {
         match self.disk.promised {
             Some(promised) if promised > ballot => return self.refuse(from, ballot, promised, out),
-            // (Of a leader that comes to slots in which it votes, the promise may have been lost.)
+            // With reconfiguration, a leader repeats its prepare to new voters, so a lost promise must be resent.
             Some(promised) if promised == ballot && config.alpha.is_none() => {
                 return out.explain(Reason::AlreadyPromised { ballot });
             }
@@ -155,7 +153,7 @@ impl<S: StateMachine> Server<S> {
         out.send(from, Message::Promise { ballot, snapshot, votes });
     }
 
-    /// Phase 2b, in one slot. When: an accept for a ballot not lower than the promised one. Safe: as in the Synod protocol.
+    /// Phase 2b: votes in one slot unless a higher ballot was promised, as in the Synod protocol.
     pub(super) fn accept(
         &mut self,
         config: &Config,
@@ -170,7 +168,7 @@ impl<S: StateMachine> Server<S> {
         }
         self.hear_leader(from, ballot, out);
         if slot < self.disk.first() {
-            // It leads without knowing what is chosen here.
+            // The leader does not know that this slot is already chosen.
             return self.install_at(from, ballot, slot, out);
         }
         let before = self.disk.vote(slot).cloned();
@@ -181,13 +179,13 @@ impl<S: StateMachine> Server<S> {
         }
         out.send(from, Message::Accepted { ballot, slot, entry });
         self.raise_commit(config, ballot, commit, out);
-        // (Also once it has got all, so that nothing is left of it.)
+        // This also clears `fetched` once the server has caught up.
         if self.fetched.is_some_and(|end| self.commit >= end.min(commit)) {
             self.fetch_missing(from, ballot, commit, out);
         }
     }
 
-    /// The leader is there, and everything below a slot is chosen.
+    /// Handles a heartbeat by granting any requested lease and catching up to the leader's commit index.
     pub(super) fn heartbeat(
         &mut self,
         config: &Config,
@@ -208,7 +206,7 @@ impl<S: StateMachine> Server<S> {
         self.tell_leader(config, from, ballot, commit, out);
     }
 
-    /// Asks the leader for what is chosen below its commit index, if there is something that it has not got.
+    /// Asks the leader for any missing entries below its commit index.
     fn fetch_missing(&mut self, from: NodeId, ballot: Ballot, commit: Slot, out: &mut Effects<MultiPaxos<S>>) {
         self.fetched = (self.commit < commit).then_some(self.commit.saturating_add(CATCH_UP_SLOTS));
         if self.fetched.is_some() {
@@ -233,12 +231,12 @@ impl<S: StateMachine> Server<S> {
             out.explain(Reason::Follows { ballot });
         }
         self.attempts = 0;
-        // Should it want to lead itself, it would be refused below this.
+        // This server's next ballot would be refused unless it exceeds the leader's.
         self.highest_round = self.highest_round.max(ballot.round);
         out.set_timer(Timer::Election, 1);
     }
 
-    /// A higher ballot is under way: it leads none any more. (Commands that waited are asked for again by their clients.)
+    /// Becomes a follower if `higher` exceeds this server's ballot. Queued commands are dropped; their clients retry.
     pub(super) fn step_down(&mut self, higher: Ballot, out: &mut Effects<MultiPaxos<S>>) {
         let Some(ballot) = self.role.ballot().filter(|ballot| *ballot < higher) else { return };
         let led = matches!(self.role, Role::Leader(_));
@@ -250,10 +248,11 @@ impl<S: StateMachine> Server<S> {
         self.role = Role::Follower;
     }
 
-    /// Does what the leader of a ballot knows to be chosen, below a slot, as far as it has voted there in this very ballot.
+    /// Applies slots below the leader's commit index, as long as each holds a vote in the leader's `ballot`.
     ///
-    /// Safe: the leader has one entry for a slot in its ballot. If the slot's entry was chosen below the ballot, P2c makes it this one; if in the
-    /// ballot, it is this one; and of what is chosen above it nobody knows who has not promised that higher ballot, as the leader has not.
+    /// Such a vote is for the chosen entry, because a ballot proposes one entry per slot. If the slot was chosen in a
+    /// lower ballot, P2c forced the leader to propose the same entry. The leader cannot have learned it from a higher
+    /// ballot, because it would then have promised that ballot and stepped down.
     fn raise_commit(&mut self, config: &Config, ballot: Ballot, commit: Slot, out: &mut Effects<MultiPaxos<S>>) {
         while self.commit < commit {
             match self.disk.vote(self.commit).filter(|vote| vote.ballot == ballot) {
@@ -267,22 +266,22 @@ impl<S: StateMachine> Server<S> {
         }
     }
 
-    /// Does it take its next slot for an empty one, by mistake? It has no vote there, and one in this ballot behind it.
+    /// Returns whether the mistake [`Variant::SkipGap`] skips the next slot. It does if that slot has no vote and a
+    /// later committed slot has one in `ballot`.
     fn takes_for_empty(&self, config: &Config, ballot: Ballot, commit: Slot) -> bool {
-        let mut behind = self.disk.votes_from(self.commit).take_while(|(slot, _)| *slot < commit);
+        let mut later = self.disk.votes_from(self.commit).take_while(|(slot, _)| *slot < commit);
         config.variants.has(Variant::SkipGap)
             && self.disk.vote(self.commit).is_none()
-            && behind.any(|(_, vote)| vote.ballot == ballot)
+            && later.any(|(_, vote)| vote.ballot == ballot)
     }
 
-    /// It goes on behind its next slot, of which it knows nothing.
     pub(super) fn pass_over(&mut self, out: &mut Effects<MultiPaxos<S>>) {
         out.explain(Reason::Mistake(Variant::SkipGap));
         out.explain(Reason::PassesOver { slot: self.commit });
         self.commit += 1;
     }
 
-    /// The entry of the next slot is chosen: it is done.
+    /// Applies `entry`, which is chosen in the slot at the commit index.
     pub(super) fn learn(&mut self, config: &Config, entry: Entry, out: &mut Effects<MultiPaxos<S>>) {
         let slot = self.commit;
         self.commit += 1;
@@ -299,15 +298,15 @@ impl<S: StateMachine> Server<S> {
             self.reply(command, out);
         }
         let length = self.commit - self.disk.first();
-        // From here on others vote: whoever restarts must not need those that voted before, who may be gone.
-        if self.voters.change_at(self.commit) || config.snapshot_every.is_some_and(|most| length >= Slot::from(most)) {
+        // Take a snapshot when the voters change, so that a restart does not depend on voters that may be gone.
+        if self.voters.change_at(self.commit) || config.snapshot_every.is_some_and(|interval| length >= Slot::from(interval)) {
             out.explain(Reason::TookSnapshot { up_to: self.commit });
             let snapshot = self.snapshot_now();
             self.write(config, Write::Snapshot(Arc::new(snapshot)), out);
         }
     }
 
-    /// Does a command, unless it was done before; true if it was done now.
+    /// Applies a command unless it is a duplicate. Returns whether it was applied.
     fn apply(&mut self, config: &Config, command: &Command, out: &mut Effects<MultiPaxos<S>>) -> bool {
         let done = self.applied.apply(command);
         let again = !done && config.variants.has(Variant::ApplyTwice);
@@ -318,14 +317,16 @@ impl<S: StateMachine> Server<S> {
         done || again
     }
 
-    /// Sends a snapshot instead of what the log has no more.
+    /// Sends the snapshot in place of slots that are no longer in the log.
     pub(super) fn install_at(&self, to: NodeId, ballot: Ballot, from: Slot, out: &mut Effects<MultiPaxos<S>>) {
         out.explain(Reason::CatchesUp { to, from, snapshot: true });
         out.send(to, Message::Install { ballot, snapshot: Arc::clone(self.disk.snapshot()) });
     }
 
-    /// A snapshot that comes with a ballot: of its leader, or for it. The promise rises to the ballot, so that what a server knows to be chosen
-    /// was never chosen above what it promised, and whoever led a lower one leads no more: [`Self::raise_commit`] rests on that.
+    /// Handles an `Install` message.
+    ///
+    /// The server raises its promise to `ballot` and abandons any lower ballot of its own. It thus never knows of an
+    /// entry chosen above its promise, which [`Self::raise_commit`] relies on.
     pub(super) fn receive_snapshot(
         &mut self,
         config: &Config,
@@ -353,7 +354,7 @@ impl<S: StateMachine> Server<S> {
         }
     }
 
-    /// Takes over a snapshot that reaches further than it knows; true if it does.
+    /// Installs a snapshot if it extends beyond the commit index. Returns whether it was installed.
     pub(super) fn install(
         &mut self,
         config: &Config,
@@ -373,7 +374,7 @@ impl<S: StateMachine> Server<S> {
 }
 
 impl Role {
-    /// The ballot that it leads or wants to lead.
+    /// Returns the ballot of a candidate or leader.
     pub fn ballot(&self) -> Option<Ballot> {
         match self {
             Role::Follower => None,
@@ -431,7 +432,7 @@ impl<S: StateMachine> Canonical for Server<S> {
         self.leader.project(out);
         out.u32(self.highest_round);
         out.u32(self.attempts);
-        // (Nothing where there is none, as before there were leases; and so of what was asked for.)
+        // Absent values add no bytes, which keeps existing digests stable.
         self.fetched.iter().for_each(|end| out.u64(*end));
         self.grant.iter().for_each(|grant| grant.project(out));
         self.voters.project(out);

@@ -1,53 +1,52 @@
-//! The acceptor: it promises and votes, and writes both down before it says so (but for what mistakes are switched on).
+//! The acceptor promises and votes. It persists each promise and vote before it replies, unless a mistake is enabled.
 
 use super::super::{Ballot, Canonical, Effects, NodeId, Projection, Renamed, Renaming, Value, Variant, Variants, Vote};
 use super::{Config, Learning, Message, Mistake, Reason, Synod};
 
-/// What an acceptor remembers. The same is on its disk, unless it is a mistake: it says nothing that it has not written.
+/// An acceptor's in-memory state. It equals the state on disk unless a mistake skips a write.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Acceptor {
     memory: Durable,
 }
 
-/// What the disk of a node holds.
+/// The state on a node's disk.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
 pub struct Durable {
     /// The highest ballot promised or voted in (`maxBal`).
     pub promised: Option<Ballot>,
-    /// The vote of the highest ballot (`maxVBal`, `maxVal`).
+    /// The vote with the highest ballot (`maxVBal`, `maxVal`).
     pub vote: Option<Vote>,
 }
 
 /// A write to the disk.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Write {
-    /// The ballot promised.
     Promised(Ballot),
-    /// The vote; it raises the promise as well.
+    /// Stores the vote and sets the promise to its ballot.
     Voted(Vote),
-    /// The vote, which leaves the promise as it is: only with the mistake [`Variant::NoRaise`].
+    /// Stores the vote without raising the promise. Used only by the mistake [`Variant::NoRaise`].
     VoteAlone(Vote),
 }
 
 impl Acceptor {
-    /// An acceptor that remembers what its disk kept.
     pub fn recover(disk: &Durable) -> Self {
         Self { memory: disk.clone() }
     }
 
-    /// The highest ballot it promised or voted in.
+    /// Returns the highest ballot promised or voted in.
     pub fn promised(&self) -> Option<Ballot> {
         self.memory.promised
     }
 
-    /// Its vote of the highest ballot.
+    /// Returns the vote with the highest ballot.
     pub fn vote(&self) -> Option<&Vote> {
         self.memory.vote.as_ref()
     }
 
-    /// Phase 1b. When: a prepare for a ballot higher than any promised or voted in (P1a of Paxos Made Simple). Changes: the
-    /// promise rises to it. Safe: what it reports is its last vote below the ballot for good, since it will cast no other there.
-    /// A prepare that it has answered already gets no second answer; one of a lower ballot is refused.
+    /// Phase 1b: promises `ballot` if it is higher than every ballot promised or voted in (P1a of Paxos Made Simple).
+    /// Ignores a repeated prepare and refuses a lower ballot.
+    ///
+    /// The proposer can rely on the reported vote because the acceptor never votes below `ballot` again.
     pub fn prepare(
         &mut self,
         config: &Config,
@@ -74,9 +73,10 @@ impl Acceptor {
         }
     }
 
-    /// Phase 2b. When: an accept for a ballot not lower than the promised one (P1a). Changes: the vote becomes it, and the
-    /// promise rises to its ballot. Safe: the ballot's owner asked for a value that is safe at that ballot, and for only one.
-    /// A vote already cast is told again: a vote is a fact, and hearing it twice changes nothing.
+    /// Phase 2b: votes unless a higher ballot was promised (P1a), and raises the promise to the vote's ballot.
+    ///
+    /// This is safe because the ballot's owner proposes only one value, which is safe at that ballot. A repeated accept
+    /// is answered again, since learners count each vote only once.
     pub fn accept(&mut self, id: NodeId, config: &Config, from: NodeId, vote: Vote, out: &mut Effects<Synod>) {
         let promised = self.memory.promised;
         let checks = !config.variants.has(Variant::AcceptUnchecked);
@@ -107,7 +107,7 @@ impl Acceptor {
     }
 }
 
-/// Writes a promise down, and what was stored with it, but for what a mistake forgets.
+/// Persists a promise and any vote stored with it, unless a mistake skips the write.
 fn write_promise(variants: Variants, ballot: Ballot, stored: Option<Vote>, out: &mut Effects<Synod>) {
     match stored.filter(|_| !variants.has(Variant::LoseVote)) {
         Some(vote) => out.persist(Write::Voted(vote)),
@@ -116,7 +116,7 @@ fn write_promise(variants: Variants, ballot: Ballot, stored: Option<Vote>, out: 
     }
 }
 
-/// Writes a vote down, and that it moved the promise, if it did; but for what a mistake forgets.
+/// Persists a vote, unless a mistake skips the write. `moved` says whether the vote changed the promise.
 fn write_vote(variants: Variants, moved: bool, vote: Vote, out: &mut Effects<Synod>) {
     if !variants.has(Variant::LoseVote) {
         out.persist(if variants.has(Variant::NoRaise) { Write::VoteAlone(vote) } else { Write::Voted(vote) });
@@ -167,7 +167,7 @@ mod tests {
         Vote { ballot: ballot(round, owner), value: Value::new(value).expect("a value") }
     }
 
-    /// The acceptor n2 of three, with this on its disk, gets one message from n1; its effects without the explanations.
+    /// Delivers `message` from n1 to acceptor n2 of three and checks the effects, ignoring explanations.
     fn check(disk: Durable, message: Message, expected: Vec<Effect<Synod>>) -> Acceptor {
         let mut acceptor = Acceptor::recover(&disk);
         let mut out = Effects::default();
@@ -273,7 +273,7 @@ mod tests {
     }
 
     #[test]
-    fn a_repeated_accept_is_told_again_and_not_written_again() {
+    fn a_repeated_accept_is_answered_again_but_not_written_again() {
         let disk = Durable { promised: Some(ballot(1, 1)), vote: Some(vote(1, 1, "blue")) };
         check(disk, accept(vote(1, 1, "blue")), vec![send(accepted(vote(1, 1, "blue")))]);
     }

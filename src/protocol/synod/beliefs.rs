@@ -1,10 +1,10 @@
-//! What a node takes for granted of itself.
+//! The local invariants of a Synod node.
 
 use super::super::beliefs::doubt;
 use super::{Config, Phase, Synod};
 
 impl Synod {
-    /// The first belief that is not true, if there is one.
+    /// Returns the first violated invariant.
     pub(super) fn first_doubt(&self, config: &Config) -> Option<&'static str> {
         let (promised, vote) = (self.acceptor.promised(), self.acceptor.vote());
         let need = usize::from(config.quorums.phase1);
@@ -15,9 +15,9 @@ impl Synod {
         };
         doubt(&[
             (vote.is_none_or(|vote| Some(vote.ballot) <= promised), "a vote raises the promise"),
-            (ballot.is_none_or(|ballot| ballot.node == self.id), "it leads ballots of its own"),
-            (ballot <= promised, "it takes part in the ballot that it leads"),
-            (has_quorum, "it proposes as soon as a quorum has promised, and not before"),
+            (ballot.is_none_or(|ballot| ballot.node == self.id), "a proposer leads only its own ballots"),
+            (ballot <= promised, "a node has promised the ballot that it leads"),
+            (has_quorum, "a proposer proposes as soon as a quorum has promised, and not before"),
         ])
     }
 }

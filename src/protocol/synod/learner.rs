@@ -1,47 +1,48 @@
-//! The learner: it counts votes, and knows what is chosen when a quorum has voted in one ballot.
+//! The learner counts votes. It learns a value once a quorum has voted for it in one ballot.
 
 use super::super::{Canonical, Effects, Map, NodeId, Projection, Renamed, Renaming, Set, Variant, Variants, Vote};
 use super::{Config, Learning, Message, Mistake, ONLY_SLOT, Reason, Synod};
 
-/// A learner's memory; none of it is on the disk.
+/// A learner's state. None of it survives a crash.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
 pub struct Learner {
     votes: Map<Vote, Set<NodeId>>,
-    /// How often votes were counted again, at most until there are enough; empty but with the mistake [`Variant::DuplicateVote`].
+    /// The number of duplicates counted per vote, up to a quorum. Used only by the mistake [`Variant::DuplicateVote`].
     repeats: Map<Vote, u8>,
     learned: Option<Learned>,
 }
 
-/// What a learner knows to be chosen.
+/// The decision that a learner knows.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Learned {
     /// The value and the ballot in which it was chosen.
     pub vote: Vote,
-    /// How it got to know.
+    /// How the learner found out.
     pub told: Told,
 }
 
-/// How a learner got to know.
+/// How a learner found out about the decision.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Told {
-    /// It heard the votes of a quorum.
+    /// The learner counted a quorum of votes.
     ByVotes,
-    /// This node told it.
+    /// The given node sent a `Chosen` message.
     By(NodeId),
 }
 
 impl Learner {
-    /// What it knows to be chosen.
     pub fn learned(&self) -> Option<&Learned> {
         self.learned.as_ref()
     }
 
-    /// The votes it has heard of: who voted, by ballot and value.
+    /// Returns the known voters for each ballot and value.
     pub fn votes(&self) -> &Map<Vote, Set<NodeId>> {
         &self.votes
     }
 
-    /// A vote is heard. A quorum of votes in one ballot is a decision (Paxos Made Simple, section 2.3). True if this vote completed it.
+    /// Counts a vote. A quorum of votes in one ballot is a decision (Paxos Made Simple, section 2.3).
+    ///
+    /// Returns whether this vote made the learner learn the decision.
     pub fn accepted(
         &mut self,
         id: NodeId,
@@ -81,7 +82,7 @@ impl Learner {
         true
     }
 
-    /// Counts a vote once more, unless there are enough of it already; true if it did.
+    /// Counts a duplicate vote unless the count has reached `need`. Returns whether it was counted.
     fn count_again(&mut self, vote: &Vote, need: u8) -> bool {
         let voters = self.votes.get(vote).map_or(0, Set::len);
         let repeats = self.repeats.get(vote).copied().unwrap_or_default();
@@ -92,7 +93,7 @@ impl Learner {
         counts
     }
 
-    /// Who has voted so, and how many votes that makes: of the one ballot and each acceptor once, but by mistake.
+    /// Returns the voters for `vote` and the vote count. Only mistakes include duplicates or other ballots.
     fn tally(&self, variants: Variants, vote: &Vote) -> (Vec<NodeId>, u8) {
         let across = variants.has(Variant::VotesAcrossBallots);
         let counts = |other: &Vote| other == vote || (across && other.value == vote.value);
@@ -107,7 +108,7 @@ impl Learner {
         (all.iter().copied().collect(), u8::try_from(all.len() + repeats).unwrap_or(u8::MAX))
     }
 
-    /// Somebody tells what is chosen. True if it was news.
+    /// Handles a `Chosen` message. Returns whether the learner learned the decision from it.
     pub fn told(&mut self, from: NodeId, vote: Vote, out: &mut Effects<Synod>) -> bool {
         match &self.learned {
             Some(known) if known.vote.value == vote.value => {
@@ -168,7 +169,7 @@ impl Canonical for Learner {
             out.all(voters.iter());
         }
         if !self.repeats.is_empty() {
-            // What follows otherwise begins with 0 or 1.
+            // Tag 2 is unambiguous because the encoding of `learned` starts with 0 or 1.
             out.u8(2);
             out.u32(u32::try_from(self.repeats.len()).unwrap_or(u32::MAX));
             for (vote, count) in &self.repeats {
@@ -203,24 +204,23 @@ mod tests {
         Vote { ballot: Ballot::new(round, node(owner)), value: Value::new(value).expect("a value") }
     }
 
-    /// What a learner hears.
-    enum Hears {
-        /// A vote of this acceptor.
+    enum Received {
+        /// A vote from the given acceptor.
         Vote(u8, Vote),
-        /// This node tells what is chosen.
-        Told(u8, Vote),
+        /// A `Chosen` message from the given node.
+        Chosen(u8, Vote),
     }
 
-    /// The learner n1 of three hears this; the last of it has exactly these effects, and is news or not.
-    fn check(learning: Learning, hears: Vec<Hears>, news: bool, expected: Vec<Effect<Synod>>) -> Learner {
+    /// Feeds the inputs to learner n1 of three and checks the return value and effects of the last one.
+    fn check(learning: Learning, inputs: Vec<Received>, news: bool, expected: Vec<Effect<Synod>>) -> Learner {
         let config = Config { learning, ..Config::majorities(3) };
         let mut learner = Learner::default();
         let mut last = (false, Vec::new());
-        for heard in hears {
+        for input in inputs {
             let mut out = Effects::default();
-            let is_news = match heard {
-                Hears::Vote(from, vote) => learner.accepted(node(1), &config, node(from), vote, &mut out),
-                Hears::Told(from, vote) => learner.told(node(from), vote, &mut out),
+            let is_news = match input {
+                Received::Vote(from, vote) => learner.accepted(node(1), &config, node(from), vote, &mut out),
+                Received::Chosen(from, vote) => learner.told(node(from), vote, &mut out),
             };
             last = (is_news, out.into_vec());
         }
@@ -246,7 +246,7 @@ mod tests {
     #[test]
     fn one_vote_of_three_is_not_enough() {
         let blue = vote(1, 1, "blue");
-        let one = vec![Hears::Vote(1, blue.clone())];
+        let one = vec![Received::Vote(1, blue.clone())];
         let learner = check(Learning::Notification, one, false, vec![counted(1, blue, 1, false)]);
         assert_eq!(learner.learned(), None);
     }
@@ -254,24 +254,24 @@ mod tests {
     #[test]
     fn the_same_vote_twice_is_counted_once() {
         let blue = vote(1, 1, "blue");
-        let twice = vec![Hears::Vote(2, blue.clone()), Hears::Vote(2, blue.clone())];
+        let twice = vec![Received::Vote(2, blue.clone()), Received::Vote(2, blue.clone())];
         check(Learning::Notification, twice, false, vec![counted(2, blue, 1, true)]);
     }
 
     #[test]
-    fn the_owner_of_the_ballot_tells_the_others() {
+    fn the_owner_of_the_ballot_notifies_the_others() {
         let blue = vote(1, 1, "blue");
-        let quorum = vec![Hears::Vote(3, blue.clone()), Hears::Vote(1, blue.clone())];
+        let quorum = vec![Received::Vote(3, blue.clone()), Received::Vote(1, blue.clone())];
         let expected = [learned(&blue, &[1, 3]), vec![chosen(2, &blue), chosen(3, &blue)]].concat();
         let learner = check(Learning::Notification, quorum, true, expected);
         assert_eq!(learner.learned(), Some(&Learned { vote: blue, told: Told::ByVotes }));
     }
 
     #[test]
-    fn where_votes_are_broadcast_nobody_tells() {
+    fn broadcast_votes_need_no_notification() {
         for owner in [1, 2] {
             let blue = vote(1, owner, "blue");
-            let quorum = vec![Hears::Vote(3, blue.clone()), Hears::Vote(1, blue.clone())];
+            let quorum = vec![Received::Vote(3, blue.clone()), Received::Vote(1, blue.clone())];
             check(Learning::Votes, quorum, true, learned(&blue, &[1, 3]));
         }
     }
@@ -279,47 +279,47 @@ mod tests {
     #[test]
     fn votes_of_different_ballots_do_not_add_up() {
         let (first, second) = (vote(1, 1, "blue"), vote(2, 1, "blue"));
-        let both = vec![Hears::Vote(1, first), Hears::Vote(2, second.clone())];
+        let both = vec![Received::Vote(1, first), Received::Vote(2, second.clone())];
         check(Learning::Notification, both, false, vec![counted(2, second, 1, false)]);
     }
 
     #[test]
-    fn a_third_vote_is_no_news() {
+    fn a_vote_after_the_decision_is_only_counted() {
         let blue = vote(1, 1, "blue");
-        let all = (1..=3).map(|from| Hears::Vote(from, blue.clone())).collect();
+        let all = (1..=3).map(|from| Received::Vote(from, blue.clone())).collect();
         check(Learning::Notification, all, false, vec![counted(3, blue, 3, false)]);
     }
 
     #[test]
-    fn what_it_is_told_it_knows_and_once_is_enough() {
+    fn a_repeated_notification_decides_only_once() {
         let blue = vote(1, 2, "blue");
         let decide = Effect::Decide { slot: ONLY_SLOT, value: blue.value.clone() };
         let told = Effect::Explain(Reason::LearnedByNotification { from: node(2), vote: blue.clone() });
-        let once = vec![Hears::Told(2, blue.clone())];
+        let once = vec![Received::Chosen(2, blue.clone())];
         let learner = check(Learning::Notification, once, true, vec![told, decide]);
         assert_eq!(learner.learned(), Some(&Learned { vote: blue.clone(), told: Told::By(node(2)) }));
         let again = Effect::Explain(Reason::KnownAlready { from: node(3), vote: blue.clone() });
-        let twice = vec![Hears::Told(2, blue.clone()), Hears::Told(3, blue)];
+        let twice = vec![Received::Chosen(2, blue.clone()), Received::Chosen(3, blue)];
         check(Learning::Notification, twice, false, vec![again]);
     }
 
     #[test]
-    fn the_same_value_of_another_ballot_contradicts_nothing() {
+    fn the_same_value_in_another_ballot_is_no_contradiction() {
         let (first, second) = (vote(1, 2, "blue"), vote(4, 3, "blue"));
-        let both = vec![Hears::Told(2, first), Hears::Told(3, second.clone())];
+        let both = vec![Received::Chosen(2, first), Received::Chosen(3, second.clone())];
         let known = Effect::Explain(Reason::KnownAlready { from: node(3), vote: second });
         check(Learning::Notification, both, false, vec![known]);
     }
 
     #[test]
-    fn another_value_contradicts_and_what_it_knows_stays() {
+    fn a_conflicting_value_is_reported_and_the_learned_value_is_kept() {
         let (blue, red) = (vote(1, 2, "blue"), vote(4, 3, "red"));
-        let told = vec![Hears::Told(2, blue.clone()), Hears::Told(3, red.clone())];
+        let told = vec![Received::Chosen(2, blue.clone()), Received::Chosen(3, red.clone())];
         let contradicted =
             |from| Effect::Explain(Reason::Contradicted { from: node(from), vote: red.clone(), known: blue.clone() });
         let learner = check(Learning::Notification, told, false, vec![contradicted(3)]);
         assert_eq!(learner.learned().map(|learned| &learned.vote), Some(&blue));
-        let voted = vec![Hears::Told(2, blue.clone()), Hears::Vote(1, red.clone()), Hears::Vote(2, red.clone())];
+        let voted = vec![Received::Chosen(2, blue.clone()), Received::Vote(1, red.clone()), Received::Vote(2, red.clone())];
         check(Learning::Notification, voted, false, vec![contradicted(2)]);
     }
 }

@@ -1,62 +1,48 @@
-//! What nodes say to each other. The table in [`synod`](super) says who sends what to whom.
+//! The messages of the Synod protocol. The table in [`synod`](super) lists their senders and receivers.
 
 use super::super::{Ballot, Canonical, Projection, Renamed, Renaming, Value, Vote};
 
-/// A message of the Synod protocol.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Message {
-    /// 1a. "Will you take part in this ballot, and in none below it?"
+    /// Phase 1a: asks an acceptor to promise that it will ignore lower ballots.
     Prepare {
-        /// The ballot to be begun.
         ballot: Ballot,
     },
-    /// 1a with a value to be stored at once: only sent with the mistake
+    /// Phase 1a with a value that the acceptor stores immediately. Used only by the mistake
     /// [`PrepareStoresValue`](super::super::Variant::PrepareStoresValue).
     PrepareValue {
-        /// The ballot to be begun.
         ballot: Ballot,
-        /// The value.
         value: Value,
     },
-    /// 1b. "I promise. My last vote was this."
+    /// Phase 1b: promises `ballot` and reports the acceptor's highest vote, if any.
     Promise {
-        /// The ballot promised.
         ballot: Ballot,
-        /// The acceptor's vote of the highest ballot, if it ever voted.
         vote: Option<Vote>,
     },
-    /// "No: I have promised a higher ballot."
+    /// Rejects `ballot` because the acceptor has promised the higher ballot `promised`.
     Refuse {
-        /// The ballot refused.
         ballot: Ballot,
-        /// The higher ballot promised.
         promised: Ballot,
     },
-    /// 2a. "Vote for this value in this ballot."
+    /// Phase 2a: asks an acceptor to vote for `value`.
     Accept {
-        /// The ballot.
         ballot: Ballot,
-        /// The value.
         value: Value,
     },
-    /// 2b. "I have voted."
+    /// Phase 2b: reports a vote.
     Accepted {
-        /// The ballot.
         ballot: Ballot,
-        /// The value.
         value: Value,
     },
-    /// "A quorum has voted: this is chosen."
+    /// Announces that a quorum has voted for `value` in `ballot`.
     Chosen {
-        /// The ballot in which it was chosen.
         ballot: Ballot,
-        /// The value chosen.
         value: Value,
     },
 }
 
 impl Message {
-    /// The same with another value, if it carries one.
+    /// Returns the message with a forged value, or `None` if it carries no value.
     pub(super) fn altered(&self) -> Option<Message> {
         let forged = || Value::of_parts(Value::FORGED);
         let mut altered = self.clone();
@@ -71,7 +57,7 @@ impl Message {
         Some(altered)
     }
 
-    /// The value that it carries; for a promise, the one reported.
+    /// Returns the value in the message. For a promise, this is the value of the reported vote.
     pub fn value(&self) -> Option<&Value> {
         match self {
             Message::Prepare { .. } | Message::Refuse { .. } => None,

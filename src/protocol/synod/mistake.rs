@@ -1,91 +1,70 @@
-//! What a node did that it should not have done, because a mistake of the bug lab is switched on; as data, like every reason.
+//! Explanations of steps in which a bug lab mistake changed a node's behaviour.
 
 use super::super::{Ballot, NodeId, Variant, Vote};
 
-/// A wrong rule that made a difference in this step. Where it makes none, the ordinary reason is told.
+/// A mistake that affected this step. A mistake that has no effect produces the ordinary reason instead.
+///
+/// `from` is the sender of the message, `have` the count so far, and `need` the quorum size.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Mistake {
-    /// `ballot-reuse`: it begins a ballot that is not above what its own acceptor has promised.
+    /// `ballot-reuse`: the proposer starts a ballot that is not above its own acceptor's promise.
     BallotNotAbove {
-        /// The ballot begun.
         ballot: Ballot,
-        /// What its acceptor has promised.
         promised: Ballot,
     },
-    /// `prepare-stores-value`: it stores what the prepare carries, as its vote.
+    /// `prepare-stores-value`: the acceptor stores the prepare's value as its vote, overwriting `before`.
     StoresValue {
-        /// Who asked for a promise.
         from: NodeId,
-        /// What it stores.
         vote: Vote,
-        /// The vote that was there.
         before: Option<Vote>,
     },
-    /// `duplicate-promise`: it counts a promise that it has counted.
+    /// `duplicate-promise`: the proposer counts a promise twice.
     CountsPromiseAgain {
-        /// Who promised.
         from: NodeId,
-        /// The ballot.
         ballot: Ballot,
-        /// Promises counted so far.
         have: u8,
-        /// Promises needed.
         need: u8,
     },
-    /// `stale-promises`: it counts a promise of an older ballot.
+    /// `stale-promises`: the proposer counts a promise for the older `ballot` towards its current ballot, `led`.
     CountsStalePromise {
-        /// Who promised.
         from: NodeId,
-        /// The ballot promised.
         ballot: Ballot,
-        /// The ballot for which it is counted.
         led: Ballot,
-        /// Promises counted so far.
         have: u8,
-        /// Promises needed.
         need: u8,
     },
-    /// It proposes another value than the one that it must.
+    /// The proposer proposes a value other than the one that the promises require.
     Proposes {
-        /// By which wrong rule.
+        /// The mistake that selected the value.
         variant: Variant,
         /// The ballot and the value proposed.
         vote: Vote,
-        /// The report that it went by, if by any, and whose it is.
+        /// The acceptor and reported vote that the value was taken from, if any.
         used: Option<(NodeId, Vote)>,
-        /// The highest vote reported, whose value it must propose, and who reported it.
+        /// The acceptor and reported vote that the value should have been taken from.
         forced: (NodeId, Vote),
-        /// Whose promises it counted.
         promised_by: Vec<NodeId>,
     },
-    /// `duplicate-vote`: it counts a vote that it has counted.
+    /// `duplicate-vote`: the learner counts a vote twice.
     CountsVoteAgain {
-        /// Who voted.
         from: NodeId,
-        /// The vote.
         vote: Vote,
-        /// Votes counted so far.
         have: u8,
-        /// Votes needed.
         need: u8,
     },
-    /// `votes-across-ballots`: it counts a vote together with those of other ballots.
+    /// `votes-across-ballots`: the learner adds up votes from different ballots.
     CountsVotesAcross {
-        /// Who voted.
         from: NodeId,
-        /// The vote.
         vote: Vote,
-        /// Who has voted for its value, in whatever ballots.
+        /// The acceptors that voted for the value in any ballot.
         voters: Vec<NodeId>,
-        /// Votes counted so far.
         have: u8,
-        /// Votes needed.
         need: u8,
     },
 }
 
 impl Mistake {
-    /// Which mistake it is.
+    /// Returns the bug lab switch that caused this step.
     pub fn variant(&self) -> Variant {
         match self {
             Mistake::BallotNotAbove { .. } => Variant::BallotReuse,

@@ -1,31 +1,30 @@
-//! Single-decree Paxos, which Lamport calls the Synod protocol: the cluster chooses one value.
+//! Single-decree Paxos, which Lamport calls the Synod protocol. The cluster chooses one value.
 //!
-//! Source: L. Lamport, *Paxos Made Simple* (2001), section 2; the names of the steps are those of `Paxos.tla`.
-//! Every node plays three roles, each a state machine of its own: [`Proposer`], [`Acceptor`] and [`Learner`].
+//! Source: L. Lamport, *Paxos Made Simple* (2001), section 2. The steps are named as in `Paxos.tla`. Every node plays
+//! three roles, each a separate state machine: [`Proposer`], [`Acceptor`] and [`Learner`].
 //!
-//! | word | what it means |
+//! | term | meaning |
 //! | --- | --- |
-//! | ballot | an attempt, numbered `round.node`; its node is the only one that may lead it |
-//! | promise | an acceptor's word that it takes part in no lower ballot |
+//! | ballot | an attempt to choose a value, numbered `round.node`; only that node may lead it |
+//! | promise | an acceptor's commitment to reject lower ballots |
 //! | vote | an acceptor's acceptance of a value in a ballot |
 //! | chosen | a quorum has voted for the value in one ballot |
-//! | learned | a node knows that a value is chosen |
+//! | learned | a node knows that the value is chosen |
 //!
 //! | message | from | to | purpose |
 //! | --- | --- | --- | --- |
-//! | prepare (1a) | proposer | every acceptor | asks for promises, and for what was voted |
-//! | promise (1b) | acceptor | the proposer | promises, and reports its last vote |
-//! | refuse | acceptor | the proposer | turns the ballot down, and names the higher one promised |
+//! | prepare (1a) | proposer | every acceptor | asks for promises and earlier votes |
+//! | promise (1b) | acceptor | the proposer | promises the ballot and reports the last vote |
+//! | refuse | acceptor | the proposer | rejects the ballot and names the higher one promised |
 //! | accept (2a) | proposer | every acceptor | asks for votes for one value |
-//! | accepted (2b) | acceptor | the proposer, or every learner | the vote |
-//! | chosen | the proposer's learner | every learner | tells what was chosen |
+//! | accepted (2b) | acceptor | the proposer, or every learner | reports a vote |
+//! | chosen | the proposer's learner | every learner | announces the chosen value |
 //!
-//! Only the acceptor writes to the disk. A proposer needs nothing there: it begins a ballot above everything that its own
-//! acceptor has promised, and that acceptor's promise is on the disk before anybody else hears of the ballot, so that no
-//! ballot is used twice over a restart.
+//! Only the acceptor writes to disk. A proposer starts each ballot above its own acceptor's promise, and that acceptor
+//! persists its new promise before any other node sees the ballot. A restart therefore never reuses a ballot.
 //!
-//! All that is so unless one of the mistakes in [`Config::variants`] is switched on: then the node that should know better does it
-//! wrong, and tells so ([`Mistake`]). Without any, no effect and no state is other than if there were no such switches.
+//! The mistakes in [`Config::variants`] break these rules on purpose, and a node reports their effect as a [`Mistake`].
+//! A disabled mistake has no influence on effects or state.
 
 mod acceptor;
 mod beliefs;
@@ -48,24 +47,22 @@ use super::{
     Renaming, Set, Testimony, Value, Variant, Variants, Vote, Wait,
 };
 
-/// The only slot there is.
+/// The slot under which the single decision is recorded.
 pub const ONLY_SLOT: super::Slot = 0;
 
-/// What every node knows.
+/// The configuration shared by all nodes.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Config {
-    /// How many nodes; each is proposer, acceptor and learner.
     pub node_count: u8,
-    /// How many acceptors each phase needs.
+    /// The number of acceptors that each phase needs.
     pub quorums: Quorums,
-    /// How the decision gets around.
     pub learning: Learning,
-    /// Mistakes that are switched on: none, but in the bug lab.
+    /// The enabled mistakes. Empty outside the bug lab.
     pub variants: Variants,
 }
 
 impl Config {
-    /// A cluster of this size with majority quorums, learning by notification.
+    /// Returns a configuration with majority quorums and learning by notification.
     pub fn majorities(node_count: u8) -> Self {
         Self {
             node_count,
@@ -76,12 +73,12 @@ impl Config {
     }
 }
 
-/// How learners get to know (Paxos Made Simple, section 2.3).
+/// How learners find out about the decision (Paxos Made Simple, section 2.3).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Learning {
-    /// Acceptors vote to the ballot's owner, whose learner tells the others: few messages.
+    /// Acceptors send their votes to the ballot's owner, which notifies the other learners.
     Notification,
-    /// Acceptors vote to every learner: one message delay less, and n times as many messages.
+    /// Acceptors send their votes to every learner. This saves one message delay but takes n times as many messages.
     Votes,
 }
 
@@ -95,17 +92,14 @@ pub struct Synod {
 }
 
 impl Synod {
-    /// Its proposer, to be looked at.
     pub fn proposer(&self) -> &Proposer {
         &self.proposer
     }
 
-    /// Its acceptor, to be looked at.
     pub fn acceptor(&self) -> &Acceptor {
         &self.acceptor
     }
 
-    /// Its learner, to be looked at.
     pub fn learner(&self) -> &Learner {
         &self.learner
     }
@@ -152,7 +146,7 @@ impl Protocol for Synod {
     fn handle(&mut self, config: &Config, input: Input<Self>, out: &mut Effects<Self>) {
         match input {
             Input::Deliver { from, message } => self.deliver(config, from, message, out),
-            // Nothing that it sends belongs to a connection.
+            // The Synod protocol uses no connections.
             Input::Closed { .. } => {}
             Input::Fire(timer) => self.proposer.fire(self.id, config, self.acceptor.promised(), timer, out),
             Input::Request(value) => match self.learner.learned() {
@@ -238,20 +232,23 @@ impl Protocol for Synod {
         config.node_count
     }
 
-    /// Votes and decisions are heard by the learner alone. Once it has learned, the proposer is done, and requests are answered with what is
-    /// known: it begins nothing and proposes nothing any more. A crash takes what was learned and what the proposer was about alike.
+    /// Only the learner handles votes and decisions. Learning can only stop the proposer, since the node then answers
+    /// requests with the learned value. A crash resets both the learner and the proposer.
     fn only_teaches(message: &Message) -> bool {
         matches!(message, Message::Accepted { .. } | Message::Chosen { .. })
     }
 
-    /// They begin a ballot only when asked. The one place in which a node looks at names is where several promises report votes of one
-    /// ballot: of these it takes the first. That makes no difference if they are for one value, as they are unless a ballot is begun
-    /// twice: by a node that lost its disk, or, where a mistake forgets or lowers promises, its memory. (`prepare-stores-value` gives a ballot
-    /// two values without that, and `any-value` takes the first report whatever its ballot.)
+    /// Nodes start ballots only on request, and use node ids only as a tie-break: among several reported votes of one
+    /// ballot, the proposer takes the first.
+    ///
+    /// The tie-break matters only if a ballot has two values. That happens when a ballot is started twice: after a disk
+    /// wipe, or after a crash with a mistake that loses or lowers promises. Two mistakes always break the symmetry:
+    /// `prepare-stores-value` gives a ballot two values, and `any-value` takes the first report regardless of its
+    /// ballot.
     fn are_alike(config: &Config, crashes_between: bool, wipes_between: bool) -> bool {
         let begun_twice = wipes_between || (crashes_between && !config.variants.is_empty());
-        let looks_at_names = [Variant::AnyValue, Variant::PrepareStoresValue];
-        !begun_twice && !looks_at_names.into_iter().any(|variant| config.variants.has(variant))
+        let asymmetric = [Variant::AnyValue, Variant::PrepareStoresValue];
+        !begun_twice && !asymmetric.into_iter().any(|variant| config.variants.has(variant))
     }
 
     fn settle(&mut self, _config: &Config, timers: &mut Set<Timer>, spent: bool) {
@@ -295,7 +292,7 @@ impl Canonical for Synod {
     }
 }
 
-/// The ballot that a node may begin next: its own, above everything it has seen and everything its acceptor has promised.
+/// Returns the node's next ballot, which is above every round it has seen and above its acceptor's promise.
 fn next_ballot(id: NodeId, highest_round: u32, promised: Option<Ballot>) -> Ballot {
     let above = highest_round.max(promised.map_or(0, |ballot| ballot.round));
     Ballot::new(above.saturating_add(1), id)

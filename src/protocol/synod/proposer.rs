@@ -1,14 +1,14 @@
-//! The proposer: it begins ballots, chooses what to propose, and tries again.
+//! The proposer starts ballots, selects the value to propose, and retries.
 
 use super::super::{
     Ballot, Canonical, Effects, Map, NodeId, Projection, Renamed, Renaming, Value, Variant, Variants, Vote,
 };
 use super::{BallotCause, Config, Message, Mistake, Reason, Synod, next_ballot};
 
-/// Who promised, and the vote each reported.
+/// The acceptors that have promised, each with its reported vote.
 pub type Promises = Map<NodeId, Option<Vote>>;
 
-/// A proposer's memory; none of it is on the disk.
+/// A proposer's state. None of it survives a crash.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
 pub struct Proposer {
     wants: Option<Value>,
@@ -17,33 +17,28 @@ pub struct Proposer {
     phase: Phase,
 }
 
-/// Where a proposer stands.
+/// The progress of a proposer's current ballot.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
 pub enum Phase {
-    /// It leads no ballot.
     #[default]
     Idle,
-    /// Phase 1: it collects promises.
+    /// Phase 1: collecting promises.
     Preparing {
-        /// The ballot it leads.
         ballot: Ballot,
-        /// The promises so far.
         promises: Promises,
-        /// How many were counted again; 0 but with the mistake [`Variant::DuplicatePromise`].
+        /// The number of duplicate promises counted. Used only by the mistake [`Variant::DuplicatePromise`].
         repeats: u8,
     },
-    /// Phase 2: it has asked for votes. (Its learner counts them.)
+    /// Phase 2: waiting for votes, which the node's learner counts.
     Proposing {
-        /// The ballot it leads, and the value it proposes.
+        /// The current ballot and the proposed value.
         vote: Vote,
-        /// The promises that allowed it.
+        /// The promises that completed phase 1.
         promises: Promises,
     },
-    /// A higher ballot stood in the way; it waits before it tries again.
+    /// Waiting to retry after `higher` preempted `ballot`.
     BackingOff {
-        /// The ballot it gave up.
         ballot: Ballot,
-        /// The higher ballot.
         higher: Ballot,
     },
 }
@@ -51,29 +46,28 @@ pub enum Phase {
 /// The timers of a proposer; at most one is armed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Timer {
-    /// Armed when a ballot begins: the answers are overdue.
+    /// Set when a ballot starts. Fires when the replies are overdue.
     Timeout,
-    /// Armed when a ballot was refused: time to try again.
+    /// Set when a ballot is refused. Fires when it is time to retry.
     BackOff,
 }
 
 impl Proposer {
-    /// What a client asked it to propose.
+    /// Returns the value of the pending request.
     pub fn wants(&self) -> Option<&Value> {
         self.wants.as_ref()
     }
 
-    /// How many ballots it has begun for what it wants.
+    /// Returns the number of ballots started for the pending request.
     pub fn attempts(&self) -> u32 {
         self.attempts
     }
 
-    /// Where it stands.
     pub fn phase(&self) -> &Phase {
         &self.phase
     }
 
-    /// A client asks for a value. One at a time: a second wish is turned away.
+    /// Handles a request to propose `value`. Rejects it if another request is pending.
     pub fn request(
         &mut self,
         id: NodeId,
@@ -89,7 +83,7 @@ impl Proposer {
         self.begin(id, config, promised, BallotCause::Asked(value), out);
     }
 
-    /// A timer ran out: the next ballot begins.
+    /// Handles an expired timer by starting the next ballot.
     pub fn fire(
         &mut self,
         id: NodeId,
@@ -112,8 +106,10 @@ impl Proposer {
         self.begin(id, config, promised, cause, out);
     }
 
-    /// Phase 1a. When: at any time. Changes: nothing that anybody relies on. Safe: it only asks, and the ballot is new,
-    /// since it is above everything that this node's acceptor, which promises it at once, ever promised.
+    /// Phase 1a: starts a ballot.
+    ///
+    /// This is safe at any time because a prepare proposes nothing. The ballot is unused because it is above the
+    /// promise of this node's acceptor, which immediately promises each ballot that the node starts.
     fn begin(
         &mut self,
         id: NodeId,
@@ -140,8 +136,8 @@ impl Proposer {
         out.broadcast(id, config.node_count, &prepare);
     }
 
-    /// Phase 2a. When: a quorum has promised this ballot, and no value was proposed in it yet. Changes: the ballot's value is
-    /// settled. Safe: see [`choose_value`].
+    /// Counts a promise and starts phase 2a once a quorum has promised. This fixes the ballot's value; `choose_value`
+    /// explains why that value is safe.
     pub fn promise(
         &mut self,
         id: NodeId,
@@ -208,8 +204,8 @@ impl Proposer {
         out.broadcast(id, config.node_count, &Message::Accept { ballot, value });
     }
 
-    /// An acceptor has promised a higher ballot: this one is given up, and the next waits, so that whoever holds the higher
-    /// ballot has a chance to finish (Paxos Made Simple, section 2.4, on progress).
+    /// Handles a refusal by abandoning the ballot and backing off, so that the higher ballot has time to finish (Paxos
+    /// Made Simple, section 2.4).
     pub fn refuse(&mut self, from: NodeId, ballot: Ballot, promised: Ballot, out: &mut Effects<Synod>) {
         self.highest_round = self.highest_round.max(promised.round);
         let leads = match &self.phase {
@@ -226,12 +222,12 @@ impl Proposer {
         out.set_timer(Timer::BackOff, self.attempts);
     }
 
-    /// The same without what only a next ballot would need.
+    /// Returns a copy without the counters that only a later ballot needs.
     pub(super) fn without_future(&self) -> Self {
         Self { wants: self.wants.clone(), phase: self.phase.clone(), ..Self::default() }
     }
 
-    /// The decision is known: nothing is left to propose.
+    /// Stops the proposer once the node has learned the decision.
     pub fn finish(&mut self, out: &mut Effects<Synod>) {
         match self.phase {
             Phase::Idle => {}
@@ -244,32 +240,32 @@ impl Proposer {
     }
 }
 
-/// The value to propose, and the reported vote that forces it.
+/// Returns the value to propose and the reported vote that forces it, if any.
 ///
-/// Why the highest reported vote's value (P2c of Paxos Made Simple; `ShowsSafeAt` of Voting.tla):
-/// 1. Suppose a value `v` was, or may yet be, chosen in a ballot `c` below ours: then a quorum votes for it in `c`.
-/// 2. That quorum shares an acceptor with the one that promised us. Having promised, it votes in no lower ballot any more; so it had
-///    voted for `v` in `c` before it answered, and what it reports is of ballot `c` or higher.
-/// 3. So the highest reported ballot `d` is at least `c`. If `d = c`, its value is `v`, since a ballot has one value. If
-///    `d > c`, its owner followed this same rule, and by induction its value is `v`.
-/// 4. If nobody reports a vote, nothing was or can be chosen below: any value is safe.
+/// The value of the highest reported vote is safe (P2c of Paxos Made Simple; `ShowsSafeAt` in Voting.tla):
+/// 1. Suppose that a value `v` was or will be chosen in a ballot `c` below ours. Then a quorum votes for `v` in `c`.
+/// 2. That quorum shares an acceptor with the quorum that promised our ballot. This acceptor cannot vote in `c` after
+///    its promise, so it voted before, and it reports a vote in `c` or higher.
+/// 3. The highest reported ballot `d` is therefore at least `c`. If `d = c`, its value is `v`, since a ballot has one
+///    value. If `d > c`, its owner followed this same rule, so its value is `v` by induction.
+/// 4. If no acceptor reports a vote, no lower ballot can choose a value, so any value is safe.
 fn choose_value(promises: &Promises, wants: Value) -> (Value, Option<(NodeId, Vote)>) {
     let votes = promises.iter().filter_map(|(from, vote)| Some((*from, vote.clone()?)));
-    // Of several reports of the highest ballot the first acceptor's is named.
+    // `max_by_key` returns the last maximum, so `rev` makes the first acceptor win a tie.
     match votes.rev().max_by_key(|(_, vote)| vote.ballot) {
         Some((from, vote)) => (vote.value.clone(), Some((from, vote))),
         None => (wants, None),
     }
 }
 
-/// A value chosen by a wrong rule.
+/// A value selected by a mistake, and the reported vote that it came from.
 struct Wrong {
     variant: Variant,
     value: Value,
     used: Option<(NodeId, Vote)>,
 }
 
-/// What the mistake makes it propose that is switched on: the first of these, if there are several.
+/// Selects a value according to the first enabled mistake that affects value selection.
 fn choose_wrongly(variants: Variants, promises: &Promises, wants: &Value) -> Option<Wrong> {
     const RULES: [Variant; 4] =
         [Variant::IgnorePromises, Variant::AnyValue, Variant::LowestBallotValue, Variant::GreatestValue];
@@ -383,7 +379,7 @@ mod tests {
         Finish,
     }
 
-    /// The proposer n1 of three, whose acceptor has promised this, gets one input.
+    /// Feeds one input to proposer n1 of three, whose acceptor has promised `promised`.
     fn give(proposer: &mut Proposer, promised: Option<Ballot>, input: To) -> Vec<Effect<Synod>> {
         let (id, config) = (node(1), Config::majorities(3));
         let mut out = Effects::default();
@@ -397,7 +393,7 @@ mod tests {
         out.into_vec()
     }
 
-    /// The last of these inputs has exactly these effects.
+    /// Checks the effects of the last input.
     fn check(inputs: impl IntoIterator<Item = To>, expected: Vec<Effect<Synod>>) -> Proposer {
         let mut proposer = Proposer::default();
         let mut effects = Vec::new();
@@ -443,20 +439,20 @@ mod tests {
     }
 
     #[test]
-    fn a_second_request_is_turned_away() {
+    fn a_second_request_is_rejected() {
         let busy = Effect::Explain(Reason::Busy { asked: value("red"), wants: value("blue") });
         let proposer = check([To::Request("blue"), To::Request("red")], vec![busy]);
         assert_eq!(proposer.wants(), Some(&value("blue")));
     }
 
     #[test]
-    fn p2c_with_no_vote_reported_it_proposes_what_it_wants() {
+    fn p2c_proposes_the_requested_value_if_no_vote_is_reported() {
         let promises = [To::Request("blue"), To::Promise(1, ballot(1, 1), None), To::Promise(3, ballot(1, 1), None)];
         check(promises, proposes(&vote(1, 1, "blue"), None, &[1, 3]));
     }
 
     #[test]
-    fn p2c_it_proposes_the_value_of_the_highest_vote_reported() {
+    fn p2c_proposes_the_value_of_the_highest_vote_reported() {
         let low = To::Promise(1, ballot(1, 1), Some(vote(1, 2, "green")));
         let high = To::Promise(2, ballot(1, 1), Some(vote(1, 3, "red")));
         check([To::Request("blue"), low, high], proposes(&vote(1, 1, "red"), Some((2, vote(1, 3, "red"))), &[1, 2]));
@@ -470,7 +466,7 @@ mod tests {
     }
 
     #[test]
-    fn of_equal_votes_the_first_acceptors_is_named() {
+    fn a_tie_between_reported_votes_names_the_first_acceptor() {
         let reported = || Some(vote(1, 3, "red"));
         let promises = [To::Promise(3, ballot(1, 1), reported()), To::Promise(2, ballot(1, 1), reported())];
         check(
@@ -509,21 +505,21 @@ mod tests {
     }
 
     #[test]
-    fn too_few_promises_in_time_begin_a_higher_ballot() {
+    fn a_timeout_in_phase_1_begins_a_higher_ballot() {
         let cause = BallotCause::NoQuorum { ballot: ballot(1, 1), promises: 1 };
         let inputs = [To::Request("blue"), To::Promise(1, ballot(1, 1), None), To::Fire(Timer::Timeout)];
         check(inputs, begins(ballot(2, 1), cause, 2));
     }
 
     #[test]
-    fn no_decision_in_time_begins_a_higher_ballot() {
+    fn a_timeout_in_phase_2_begins_a_higher_ballot() {
         let quorum = [To::Promise(1, ballot(1, 1), None), To::Promise(2, ballot(1, 1), None)];
         let inputs = [To::Request("blue")].into_iter().chain(quorum).chain([To::Fire(Timer::Timeout)]);
         check(inputs, begins(ballot(2, 1), BallotCause::NoDecision { ballot: ballot(1, 1) }, 2));
     }
 
     #[test]
-    fn a_refused_ballot_is_given_up_and_the_next_waits() {
+    fn a_refusal_abandons_the_ballot_and_starts_a_back_off() {
         let (led, higher) = (ballot(1, 1), ballot(5, 3));
         let expected = vec![
             Effect::Explain(Reason::GivesUp { from: node(2), ballot: led, higher }),
@@ -534,14 +530,14 @@ mod tests {
     }
 
     #[test]
-    fn after_the_back_off_it_begins_above_the_ballot_that_stood_in_the_way() {
+    fn the_retry_begins_above_the_preempting_ballot() {
         let (led, higher) = (ballot(1, 1), ballot(5, 3));
         let inputs = [To::Request("blue"), To::Refuse(2, led, higher), To::Fire(Timer::BackOff)];
         check(inputs, begins(ballot(6, 1), BallotCause::BackedOff { ballot: led, higher }, 2));
     }
 
     #[test]
-    fn promises_that_come_while_it_backs_off_do_not_count() {
+    fn promises_during_the_back_off_do_not_count() {
         let (led, higher) = (ballot(1, 1), ballot(5, 3));
         let inputs = [To::Request("blue"), To::Promise(1, led, None), To::Refuse(2, led, higher)];
         let stale = Effect::Explain(Reason::StalePromise { from: node(3), ballot: led });
@@ -549,7 +545,7 @@ mod tests {
     }
 
     #[test]
-    fn a_refusal_of_an_older_ballot_is_remembered_and_stops_nothing() {
+    fn a_stale_refusal_only_raises_the_next_round() {
         let stale = Reason::StaleRefusal { from: node(2), ballot: ballot(1, 1), promised: ballot(9, 3) };
         let inputs = [To::Request("blue"), To::Fire(Timer::Timeout), To::Refuse(2, ballot(1, 1), ballot(9, 3))];
         let mut proposer = check(inputs, vec![Effect::Explain(stale)]);

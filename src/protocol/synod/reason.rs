@@ -1,217 +1,164 @@
-//! Why a node did what it did, as data. The sentence that a person reads is made in the interface.
+//! Structured explanations of a node's steps, from which captions are generated.
 
 use super::super::{Ballot, NodeId, Value, Vote};
 use super::Mistake;
 
-/// One reason: what happened in one handler, and the facts that decided it.
+/// An action of a node and the facts that led to it.
+///
+/// `from` is the sender of the message, `have` the count so far, and `need` the quorum size. `counted_before` marks a
+/// duplicate from the same acceptor.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Reason {
     // ----- the node
-    /// It starts with what its disk kept.
+    /// The node restarts with this state from its disk.
     Recovered {
-        /// The promise kept.
         promised: Option<Ballot>,
-        /// The vote kept.
         vote: Option<Vote>,
     },
     // ----- the proposer
-    /// It begins a ballot (phase 1a).
+    /// The proposer starts a ballot (phase 1a).
     Began {
-        /// The new ballot.
         ballot: Ballot,
-        /// Why now.
         cause: BallotCause,
     },
-    /// It is asked for a value while it still wants another.
+    /// The proposer rejects a request for `asked` because a request for `wants` is pending.
     Busy {
-        /// The value asked for.
         asked: Value,
-        /// The value it wants already.
         wants: Value,
     },
-    /// It is asked for a value when it knows the decision.
+    /// A request for `asked` arrives after the node has learned the decision.
     AlreadyDecided {
-        /// The value asked for.
         asked: Value,
-        /// The value it knows to be chosen.
         learned: Value,
     },
-    /// A timer ran out, and there was nothing to try again.
+    /// A timer fires with no ballot to retry.
     NothingToRetry,
-    /// A promise counts, and it takes more.
+    /// The proposer counts a promise that reports `vote`, and has no quorum yet.
     PromiseCounted {
-        /// Who promised.
         from: NodeId,
-        /// The ballot.
         ballot: Ballot,
-        /// The vote reported.
         vote: Option<Vote>,
-        /// Promises so far.
         have: u8,
-        /// Promises needed.
         need: u8,
-        /// The same acceptor's promise had been counted already.
         counted_before: bool,
     },
-    /// A promise of a ballot that it no longer leads, or never led.
+    /// A promise arrives for a ballot that the proposer is not leading.
     StalePromise {
-        /// Who promised.
         from: NodeId,
-        /// The ballot.
         ballot: Ballot,
     },
-    /// A promise of its ballot, after the value was settled.
+    /// A promise for the current ballot arrives after phase 2 has started.
     LatePromise {
-        /// Who promised.
         from: NodeId,
-        /// The ballot.
         ballot: Ballot,
     },
-    /// A quorum has promised: it proposes (phase 2a).
+    /// A quorum has promised, so the proposer proposes `value` (phase 2a).
     Proposes {
-        /// The ballot.
         ballot: Ballot,
-        /// The value proposed.
         value: Value,
-        /// The value it wants.
+        /// The requested value.
         wants: Value,
-        /// The reported vote that forced the value, and who reported it.
+        /// The acceptor and reported vote that forced `value`, if any.
         reported: Option<(NodeId, Vote)>,
-        /// The quorum.
         promised_by: Vec<NodeId>,
     },
-    /// It gives its ballot up, since an acceptor has promised a higher one.
+    /// The proposer abandons its ballot because an acceptor has promised a higher one.
     GivesUp {
-        /// Who refused.
         from: NodeId,
-        /// The ballot given up.
         ballot: Ballot,
-        /// The higher ballot.
         higher: Ballot,
     },
-    /// A refusal of a ballot that it no longer leads.
+    /// A refusal arrives for a ballot that the proposer no longer leads.
     StaleRefusal {
-        /// Who refused.
         from: NodeId,
-        /// The ballot refused.
         ballot: Ballot,
-        /// The higher ballot.
         promised: Ballot,
     },
     // ----- the acceptor
-    /// It promises (phase 1b).
+    /// The acceptor promises `ballot` and reports `vote` (phase 1b).
     Promised {
-        /// Who asked.
         from: NodeId,
-        /// The ballot.
         ballot: Ballot,
-        /// What it had promised before; less than this ballot, but by mistake.
+        /// The previous promise. It is below `ballot` unless a mistake is enabled.
         before: Option<Ballot>,
-        /// The vote it reports.
         vote: Option<Vote>,
     },
-    /// It has promised this ballot already, and says nothing.
+    /// The acceptor ignores a repeated prepare.
     AlreadyPromised {
-        /// Who asked.
         from: NodeId,
-        /// The ballot.
         ballot: Ballot,
     },
-    /// It refuses: the ballot is lower than the one promised.
+    /// The acceptor refuses a ballot below its promise.
     Refused {
-        /// Who asked.
         from: NodeId,
-        /// The ballot refused.
         ballot: Ballot,
-        /// The ballot promised.
         promised: Ballot,
-        /// True if a vote was asked for, false if a promise.
+        /// Whether the refused message was an accept rather than a prepare.
         vote_asked: bool,
     },
-    /// It votes (phase 2b).
+    /// The acceptor votes (phase 2b).
     Voted {
-        /// Who asked.
         from: NodeId,
-        /// The vote.
         vote: Vote,
-        /// Its vote before.
+        /// The previous vote.
         before: Option<Vote>,
-        /// What it had promised before; never more than the vote's ballot, but by mistake.
+        /// The previous promise. It is at most the vote's ballot unless a mistake is enabled.
         promised: Option<Ballot>,
-        /// It had cast this very vote already, and only tells it again.
+        /// Whether the acceptor only resends a vote that it had already cast.
         again: bool,
     },
     // ----- the learner
-    /// A vote counts, and it takes more, or the decision is known already.
+    /// The learner counts a vote, and either has no quorum yet or already knows the decision.
     VoteCounted {
-        /// Who voted.
         from: NodeId,
-        /// The vote.
         vote: Vote,
-        /// Votes so far in this ballot.
         have: u8,
-        /// Votes needed.
         need: u8,
-        /// The same acceptor's vote had been counted already.
         counted_before: bool,
     },
-    /// A quorum has voted: it knows the decision.
+    /// The learner learns the decision from a quorum of votes.
     LearnedByVotes {
-        /// What is chosen.
         vote: Vote,
-        /// The quorum.
         voters: Vec<NodeId>,
     },
-    /// It is told the decision.
+    /// The learner learns the decision from a `Chosen` message.
     LearnedByNotification {
-        /// Who told.
         from: NodeId,
-        /// What is chosen.
         vote: Vote,
     },
-    /// It is told what it knows.
+    /// A `Chosen` message repeats the learned value.
     KnownAlready {
-        /// Who told.
         from: NodeId,
-        /// What is chosen.
         vote: Vote,
     },
-    /// It is told a decision other than the one it knows: agreement is broken.
+    /// The decision `vote` conflicts with the learned decision `known`, which violates agreement.
     Contradicted {
-        /// Who told.
         from: NodeId,
-        /// What it is told.
         vote: Vote,
-        /// What it knows.
         known: Vote,
     },
     // ----- the bug lab
-    /// It did what it should not have done: a mistake is switched on.
+    /// An enabled mistake changed the node's behaviour.
     Mistake(Mistake),
 }
 
 /// Why a proposer begins a ballot.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum BallotCause {
-    /// A client asked for this value.
+    /// A client requested this value.
     Asked(Value),
-    /// Its last ballot got too few promises in time.
+    /// The previous ballot timed out in phase 1 with this number of promises.
     NoQuorum {
-        /// The last ballot.
         ballot: Ballot,
-        /// How many promises it got.
         promises: u8,
     },
-    /// Its last ballot proposed a value, and it heard of no decision in time.
+    /// The previous ballot timed out in phase 2.
     NoDecision {
-        /// The last ballot.
         ballot: Ballot,
     },
-    /// It has waited long enough after a refusal.
+    /// The back-off ended after `higher` preempted `ballot`.
     BackedOff {
-        /// The ballot given up.
         ballot: Ballot,
-        /// The higher ballot.
         higher: Ballot,
     },
 }

@@ -1,11 +1,12 @@
-//! What can make no difference any more: for a search, which then has fewer states to see. Each rule says why it is right; that it is, is
-//! also held against searches without them.
+//! Rules that shrink the search by discarding state and messages that can no longer affect a run.
+//!
+//! Each rule states why it is sound. Tests also compare the results with searches that do not use the rules.
 
 use super::super::{Ballot, NodeId, Outlook, Variant};
 use super::{Config, Durable, Learner, Message, Phase, Proposer, Synod};
 
 impl Learner {
-    /// Once it knows what is chosen, more votes tell it nothing, nor does it matter who told it: it only ever says that it knows.
+    /// Discards the votes and the source of the decision once it is learned, since neither affects later steps.
     pub(super) fn settle(&mut self) {
         if self.learned().is_some() {
             self.forget_votes();
@@ -14,8 +15,8 @@ impl Learner {
 }
 
 impl Proposer {
-    /// A proposer that begins no ballot again needs nothing for the next one. Of the present one all that is left to do, once the value is
-    /// proposed or the ballot given up, is nothing: its votes are the learner's affair.
+    /// Discards state of a proposer that will start no more ballots. Only an unfinished phase 1 still matters, because
+    /// the learner counts the votes of phase 2.
     pub(super) fn settle(&mut self) {
         *self = match self.phase() {
             Phase::Preparing { .. } => self.without_future(),
@@ -24,16 +25,16 @@ impl Proposer {
     }
 }
 
-/// Can this message make no difference any more?
+/// Returns whether `message` can no longer affect the run.
 ///
-/// Each rule is also right with mistakes switched on, but where it says how they change it:
+/// The rules remain sound with mistakes enabled:
 ///
-/// - What is lost (`lose-promise`, `lose-vote`) is not on the disk, which is all that is looked at here; what is in memory is never below
-///   it. Where promises may sink (`accept-unchecked`, `promise-unchecked`), nothing is concluded from them.
-/// - `stale-promises` makes promises of older ballots count, for whoever prepares a later one.
-/// - Ballots that are begun again (`ballot-reuse`) are begun by who is not spent, and of these nothing is concluded.
-/// - The rest changes what is proposed, stored or counted, but not by which messages; and one that has learned looks at no more votes,
-///   however it counts them.
+/// - `lose-promise`, `lose-vote`: the rules use only the promise on disk, and the promise in memory is never lower.
+/// - `accept-unchecked`, `promise-unchecked`: promises can decrease, so the rules ignore them.
+/// - `stale-promises`: a promise stays relevant while its proposer prepares a later ballot.
+/// - `ballot-reuse`: the rules keep the messages of every proposer that can still start a ballot.
+/// - The other mistakes change how a message is handled, but not which messages matter. A learner ignores votes after
+///   the decision, however it counts them.
 pub(super) fn is_futile<'a>(
     config: &Config,
     to: NodeId,
@@ -42,8 +43,8 @@ pub(super) fn is_futile<'a>(
 ) -> bool {
     let has = |variant| config.variants.has(variant);
     let receiver = outlook(to);
-    // Answers to a ballot matter to its owner while it collects promises for it; a spent owner never will again. (Where ballots are
-    // still begun, a refusal tells how high, and a wiped disk may begin one twice.)
+    // Replies matter while the owner collects promises for the ballot. They also matter while it can start more
+    // ballots, because a refusal raises the next round and a disk wipe can repeat a ballot.
     let is_over = |ballot: Ballot| {
         let owner = outlook(ballot.node);
         let counts = |led: Ballot| led == ballot || (has(Variant::StalePromises) && ballot < led);
@@ -51,17 +52,17 @@ pub(super) fn is_futile<'a>(
             |node: &Synod| matches!(node.proposer().phase(), Phase::Preparing { ballot: led, .. } if counts(*led));
         owner.spent && !owner.node.is_some_and(prepares)
     };
-    // A promise never sinks but with its disk, or by mistake.
-    let sinks = receiver.may_be_wiped || has(Variant::AcceptUnchecked) || has(Variant::PromiseUnchecked);
-    let promised = |disk: &Durable| disk.promised.filter(|_| !sinks);
+    // Only a disk wipe or a mistake lowers a promise.
+    let may_decrease = receiver.may_be_wiped || has(Variant::AcceptUnchecked) || has(Variant::PromiseUnchecked);
+    let promised = |disk: &Durable| disk.promised.filter(|_| !may_decrease);
     match message {
         Message::Promise { ballot, .. } | Message::Refuse { ballot, .. } => is_over(*ballot),
-        // It is promised already, or will be refused; and the refusal is futile.
+        // The acceptor will ignore or refuse the prepare, and the refusal is irrelevant.
         Message::Prepare { ballot } => promised(receiver.disk) >= Some(*ballot) && is_over(*ballot),
-        // It will be refused. (One that was voted for is answered again: the first answer may have been cut off by a crash.)
+        // The acceptor will refuse. A repeated accept stays relevant, since a crash may have lost the first reply.
         Message::Accept { ballot, .. } => promised(receiver.disk) > Some(*ballot) && is_over(*ballot),
         Message::PrepareValue { .. } => false,
-        // Who knows, and does not crash, knows for ever.
+        // A learner keeps the decision unless it crashes.
         Message::Accepted { .. } | Message::Chosen { .. } => {
             !receiver.may_crash && receiver.node.is_some_and(|node| node.learner().learned().is_some())
         }

@@ -1,4 +1,4 @@
-//! Each mistake of the bug lab, made by a node: everything that it then does, beside what it does without.
+//! Compares a node's effects with and without each bug lab mistake.
 
 use super::super::Variant;
 use super::*;
@@ -55,8 +55,8 @@ fn mistaken(mistake: Mistake) -> Effect<Synod> {
     Effect::Explain(Reason::Mistake(mistake))
 }
 
-/// The last effects of the node n1 of three with this on its disk, after these inputs, with these mistakes switched on. (What it sends to
-/// itself does not arrive.)
+/// Boots n1 of three from `disk` and feeds it `inputs`. Returns the node and the effects of the last input. Messages
+/// that the node sends to itself are not delivered.
 fn last(variants: &[Variant], disk: &Durable, inputs: &[Input<Synod>]) -> (Synod, Vec<Effect<Synod>>) {
     let config = Config { variants: variants.iter().copied().collect(), ..Config::majorities(3) };
     let mut node = Synod::boot(node(1), &config, disk, &mut Effects::default());
@@ -69,7 +69,7 @@ fn last(variants: &[Variant], disk: &Durable, inputs: &[Input<Synod>]) -> (Synod
     (node, effects)
 }
 
-/// With the mistake the last input has exactly these effects, and without it others.
+/// Checks that the last input has the expected effects with the mistake, and different effects without it.
 #[track_caller]
 fn check(variant: Variant, disk: &Durable, inputs: &[Input<Synod>], expected: Vec<Effect<Synod>>) -> Synod {
     let (node, effects) = last(&[variant], disk, inputs);
@@ -78,7 +78,7 @@ fn check(variant: Variant, disk: &Durable, inputs: &[Input<Synod>], expected: Ve
     node
 }
 
-/// What is left of the disk, once these effects were performed.
+/// Returns the disk after the writes in `effects`.
 fn written(disk: &Durable, effects: &[Effect<Synod>]) -> Durable {
     let mut disk = disk.clone();
     for effect in effects {
@@ -95,8 +95,8 @@ fn promised(round: u32, owner: u8) -> Durable {
     Durable { promised: Some(ballot(round, owner)), vote: None }
 }
 
-fn voted(text: Vote) -> Durable {
-    Durable { promised: Some(text.ballot), vote: Some(text) }
+fn voted(vote: Vote) -> Durable {
+    Durable { promised: Some(vote.ballot), vote: Some(vote) }
 }
 
 // ----- the acceptor
@@ -109,7 +109,7 @@ fn lose_promise_answers_and_writes_nothing() {
         send(2, promise(first, None)),
     ];
     let acceptor = check(Variant::LosePromise, &BLANK, &[from(2, Message::Prepare { ballot: first })], expected);
-    assert_eq!(acceptor.acceptor().promised(), Some(first), "it remembers until it crashes");
+    assert_eq!(acceptor.acceptor().promised(), Some(first), "the state in memory is still updated");
 }
 
 #[test]
@@ -121,18 +121,18 @@ fn lose_promise_keeps_the_promise_that_a_vote_makes() {
 #[test]
 fn lose_vote_writes_only_that_the_promise_has_moved() {
     let blue = vote(1, 2, "blue");
-    let told =
+    let reason =
         |promised| explain(Reason::Voted { from: node(2), vote: blue.clone(), before: None, promised, again: false });
     let inputs = [from(2, accept(blue.clone()))];
-    let expected = vec![told(None), Effect::Persist(Write::Promised(blue.ballot)), send(2, accepted(blue.clone()))];
+    let expected = vec![reason(None), Effect::Persist(Write::Promised(blue.ballot)), send(2, accepted(blue.clone()))];
     let acceptor = check(Variant::LoseVote, &BLANK, &inputs, expected);
-    assert_eq!(acceptor.acceptor().vote(), Some(&blue), "it remembers until it crashes");
-    let expected = vec![told(Some(blue.ballot)), send(2, accepted(blue.clone()))];
+    assert_eq!(acceptor.acceptor().vote(), Some(&blue), "the state in memory is still updated");
+    let expected = vec![reason(Some(blue.ballot)), send(2, accepted(blue.clone()))];
     check(Variant::LoseVote, &promised(1, 2), &inputs, expected);
 }
 
 #[test]
-fn with_both_lost_nothing_is_ever_written() {
+fn lose_promise_with_lose_vote_writes_nothing() {
     let both = [Variant::LosePromise, Variant::LoseVote];
     for message in [Message::Prepare { ballot: ballot(1, 2) }, accept(vote(1, 2, "blue"))] {
         let (_, effects) = last(&both, &BLANK, &[from(2, message)]);
@@ -144,19 +144,19 @@ fn with_both_lost_nothing_is_ever_written() {
 fn accept_unchecked_votes_below_its_promise_and_the_promise_falls() {
     let blue = vote(1, 2, "blue");
     let disk = promised(2, 3);
-    let told = Reason::Voted { from: node(2), vote: blue.clone(), before: None, promised: disk.promised, again: false };
-    let expected = vec![explain(told), Effect::Persist(Write::Voted(blue.clone())), send(2, accepted(blue.clone()))];
+    let reason = Reason::Voted { from: node(2), vote: blue.clone(), before: None, promised: disk.promised, again: false };
+    let expected = vec![explain(reason), Effect::Persist(Write::Voted(blue.clone())), send(2, accepted(blue.clone()))];
     let acceptor = check(Variant::AcceptUnchecked, &disk, &[from(2, accept(blue.clone()))], expected.clone());
     assert_eq!(acceptor.acceptor().promised(), Some(blue.ballot));
     assert_eq!(written(&disk, &expected), voted(blue));
 }
 
 #[test]
-fn no_raise_votes_and_may_promise_less_afterwards() {
+fn no_raise_votes_and_then_promises_a_lower_ballot() {
     let (disk, blue) = (promised(1, 1), vote(2, 3, "blue"));
-    let told = Reason::Voted { from: node(3), vote: blue.clone(), before: None, promised: disk.promised, again: false };
+    let reason = Reason::Voted { from: node(3), vote: blue.clone(), before: None, promised: disk.promised, again: false };
     let expected =
-        vec![explain(told), Effect::Persist(Write::VoteAlone(blue.clone())), send(3, accepted(blue.clone()))];
+        vec![explain(reason), Effect::Persist(Write::VoteAlone(blue.clone())), send(3, accepted(blue.clone()))];
     let vote_first = from(3, accept(blue.clone()));
     check(Variant::NoRaise, &disk, std::slice::from_ref(&vote_first), expected.clone());
     assert_eq!(written(&disk, &expected), Durable { vote: Some(blue.clone()), ..disk.clone() });
@@ -170,7 +170,7 @@ fn no_raise_votes_and_may_promise_less_afterwards() {
 }
 
 #[test]
-fn promise_unchecked_promises_lower_ballots_and_the_same_again() {
+fn promise_unchecked_promises_lower_and_repeated_ballots() {
     for ballot in [ballot(1, 2), ballot(2, 3)] {
         let disk = voted(vote(2, 3, "blue"));
         let expected = vec![
@@ -214,7 +214,7 @@ fn prepare_stores_value_puts_the_value_into_the_prepare() {
 // ----- the proposer
 
 #[test]
-fn ballot_reuse_begins_what_its_acceptor_has_promised() {
+fn ballot_reuse_begins_an_already_promised_ballot() {
     let disk = promised(1, 1);
     let expected = [
         explain(Reason::Began { ballot: ballot(1, 1), cause: BallotCause::Asked(value("blue")) }),
@@ -226,7 +226,7 @@ fn ballot_reuse_begins_what_its_acceptor_has_promised() {
 }
 
 #[test]
-fn duplicate_promise_takes_one_acceptor_for_a_quorum() {
+fn duplicate_promise_counts_one_acceptor_as_a_quorum() {
     let own = ballot(1, 1);
     let again = [asked("blue"), from(2, promise(own, None)), from(2, promise(own, None))];
     let expected = [
@@ -244,7 +244,7 @@ fn duplicate_promise_takes_one_acceptor_for_a_quorum() {
 }
 
 #[test]
-fn stale_promises_count_for_the_ballot_that_is_led() {
+fn stale_promises_count_for_the_current_ballot() {
     let (old, led) = (ballot(1, 1), ballot(2, 1));
     let inputs = [asked("blue"), Input::Fire(Timer::Timeout), from(2, promise(led, None)), from(3, promise(old, None))];
     let expected = [
@@ -262,7 +262,7 @@ fn stale_promises_count_for_the_ballot_that_is_led() {
 }
 
 #[test]
-fn a_stale_promise_hides_no_report_of_the_ballot_that_is_led() {
+fn a_stale_promise_does_not_overwrite_a_report_for_the_current_ballot() {
     let (old, led) = (ballot(1, 1), ballot(2, 1));
     let report = promise(led, Some(vote(1, 2, "red")));
     let inputs = [
@@ -277,7 +277,8 @@ fn a_stale_promise_hides_no_report_of_the_ballot_that_is_led() {
     assert_eq!(*proposed, vote(2, 1, "red"));
 }
 
-/// With n2 and n3 reporting these votes, the proposer n1 that wants "blue" proposes this, and says by which report.
+/// Checks the value that n1 proposes for the request "blue" when n2 and n3 report these votes. `used` is the acceptor
+/// whose report n1 should cite.
 #[track_caller]
 fn check_choice(variant: Variant, reports: [Vote; 2], proposed: &str, used: Option<u8>) {
     let led = ballot(9, 1);
@@ -299,7 +300,7 @@ fn check_choice(variant: Variant, reports: [Vote; 2], proposed: &str, used: Opti
 }
 
 #[test]
-fn each_wrong_choice_goes_by_its_own_report() {
+fn each_value_selection_mistake_cites_the_report_it_used() {
     let reports = || [vote(1, 2, "red"), vote(2, 3, "green")];
     check_choice(Variant::IgnorePromises, reports(), "blue", None);
     check_choice(Variant::AnyValue, reports(), "red", Some(2));
@@ -308,7 +309,7 @@ fn each_wrong_choice_goes_by_its_own_report() {
 }
 
 #[test]
-fn a_wrong_choice_that_comes_to_the_right_value_is_no_mistake() {
+fn a_mistake_that_selects_the_right_value_is_not_reported() {
     let led = ballot(9, 1);
     let report = |text| promise(led, Some(vote(2, 3, text)));
     let inputs = [asked("blue"), from(2, report("blue")), from(3, promise(led, None))];
@@ -331,7 +332,7 @@ fn learns(vote: &Vote, voters: &[u8]) -> Vec<Effect<Synod>> {
 }
 
 #[test]
-fn duplicate_vote_takes_one_voter_for_a_quorum() {
+fn duplicate_vote_counts_one_voter_as_a_quorum() {
     let blue = vote(1, 1, "blue");
     let twice = [from(2, accepted(blue.clone())), from(2, accepted(blue.clone()))];
     let counted = Mistake::CountsVoteAgain { from: node(2), vote: blue.clone(), have: 2, need: 2 };
@@ -355,15 +356,15 @@ fn votes_across_ballots_add_up() {
 }
 
 #[test]
-fn votes_across_ballots_for_other_values_do_not() {
+fn votes_across_ballots_do_not_add_up_for_different_values() {
     let both = [from(2, accepted(vote(1, 1, "blue"))), from(3, accepted(vote(2, 1, "red")))];
     let (learner, _) = last(&[Variant::VotesAcrossBallots], &BLANK, &both);
     assert_eq!(learner.learner().learned(), None);
 }
 
-/// The same message for ever: what is counted again has a bound, so that a search comes to an end.
+/// Redelivering a message must reach finitely many states, or a search would never end.
 #[test]
-fn what_is_counted_again_has_a_bound() {
+fn duplicate_counts_are_bounded() {
     let config = Config {
         variants: [Variant::DuplicateVote, Variant::DuplicatePromise].into_iter().collect(),
         ..Config::majorities(9)
@@ -381,12 +382,11 @@ fn what_is_counted_again_has_a_bound() {
             states.push(projection.bytes().to_vec());
         }
     }
-    assert_eq!(states.len(), 5, "as many as make a quorum of nine");
+    assert_eq!(states.len(), 5, "counting stops at a majority of nine");
 }
 
-/// Half as many as are needed: only the configuration is wrong.
 #[test]
-fn half_quorum_is_a_matter_of_the_configuration() {
+fn half_quorum_only_changes_the_quorum_sizes() {
     assert_eq!(Quorums::halves(4), Quorums { phase1: 2, phase2: 2 });
     let config = Config { quorums: Quorums::halves(4), ..Config::majorities(4) };
     let mut node = Synod::boot(node(1), &config, &BLANK, &mut Effects::default());

@@ -1,4 +1,4 @@
-//! What a server takes for granted of itself.
+//! The local invariants of a Zab server.
 
 use super::super::beliefs::doubt;
 use super::follower::{Following, Progress};
@@ -8,16 +8,16 @@ use super::service::Service;
 use super::{Config, Zxid};
 
 impl<S: Service> Server<S> {
-    /// The first belief that is not true, if there is one.
+    /// Returns the first violated invariant.
     pub(super) fn doubt(&self, config: &Config) -> Option<&'static str> {
         let (disk, count) = (&self.disk, self.disk.count());
         let before_last = if count > 1 { disk.last_of(count - 1) } else { Zxid::ZERO };
         doubt(&[
-            (self.delivered >= disk.snapshot().count, "what its snapshot stands for is delivered"),
-            (self.delivered <= count, "what is delivered is in its history"),
-            (disk.current_epoch <= disk.accepted_epoch, "it has accepted the epoch of its history"),
-            (disk.last().epoch <= disk.accepted_epoch, "it has accepted the epochs of its transactions"),
-            (count == disk.snapshot().count || before_last < disk.last(), "its history is in order"),
+            (self.delivered >= disk.snapshot().count, "every transaction in the snapshot is delivered"),
+            (self.delivered <= count, "every delivered transaction is in the history"),
+            (disk.current_epoch <= disk.accepted_epoch, "the current epoch is at most the accepted epoch"),
+            (disk.last().epoch <= disk.accepted_epoch, "no transaction is above the accepted epoch"),
+            (count == disk.snapshot().count || before_last < disk.last(), "the history is in zxid order"),
         ])
         .or_else(|| match &self.role {
             Role::Looking(_) => None,
@@ -30,15 +30,15 @@ impl<S: Service> Server<S> {
         let (disk, epoch) = (&self.disk, following.epoch.unwrap_or_default());
         let committed = following.committed.min(disk.last());
         doubt(&[
-            (following.leader != self.id, "it follows another"),
-            (epoch <= disk.accepted_epoch, "it has accepted the epoch that it is told"),
+            (following.leader != self.id, "a follower does not follow itself"),
+            (epoch <= disk.accepted_epoch, "a follower has accepted its leader's epoch"),
             (
                 following.stage < Progress::Synchronized || epoch == disk.current_epoch,
-                "its history is of its leader's epoch",
+                "a synchronized follower's current epoch is its leader's",
             ),
             (
                 following.stage < Progress::UpToDate || committed <= self.committed(),
-                "what is committed it has delivered",
+                "an up-to-date follower has delivered every commit",
             ),
         ])
     }
@@ -50,14 +50,14 @@ impl<S: Service> Server<S> {
         let all = self.delivered + outstanding.len() as u64;
         let last = outstanding.last().map(|last| last.txn.zxid);
         doubt(&[
-            (!leading.learners.contains_key(&self.id), "it is no learner of its own"),
-            (epoch.is_none_or(|epoch| epoch == disk.accepted_epoch), "it takes part in its epoch"),
-            (leading.stage == Stage::Discovery || epoch == Some(disk.current_epoch), "its history is of its epoch"),
+            (!leading.learners.contains_key(&self.id), "a leader is not its own learner"),
+            (epoch.is_none_or(|epoch| epoch == disk.accepted_epoch), "a leader has accepted its own epoch"),
+            (leading.stage == Stage::Discovery || epoch == Some(disk.current_epoch), "after discovery, the leader's epoch is its current epoch"),
             (!is_primary || leading.history_acks.len() >= need, "a quorum has the history of a primary"),
-            (!is_primary || all == disk.count(), "what is not outstanding is delivered"),
+            (!is_primary || all == disk.count(), "every transaction is outstanding or delivered"),
             (is_primary || outstanding.is_empty(), "only a primary broadcasts"),
-            (last.is_none_or(|last| last == disk.last()), "it has what it broadcast"),
-            (outstanding.first().is_none_or(|first| first.acks.len() < need), "what a quorum has is committed"),
+            (last.is_none_or(|last| last == disk.last()), "the last proposal ends the leader's log"),
+            (outstanding.first().is_none_or(|first| first.acks.len() < need), "the oldest outstanding proposal lacks a quorum"),
         ])
     }
 }

@@ -1,5 +1,7 @@
-//! Phase 3, broadcast: a two-phase commit without aborts, in order. A quorum has each transaction on its disk before it is committed, and each is committed only
-//! when all before it are (Zab, section IV, phase 3).
+//! Phase 3, broadcast: an ordered two-phase commit without aborts.
+//!
+//! A transaction commits once a quorum has persisted it and all earlier transactions have committed (Zab, section IV,
+//! phase 3).
 
 use super::super::clients::Command;
 use super::super::{Effects, NodeId, Set, Variant};
@@ -8,24 +10,26 @@ use super::server::{Role, Server};
 use super::service::Service;
 use super::{Config, Message, Progress, Reason, Txn, Zab, Zxid};
 
-/// Transactions that may be under way at a time.
+/// The maximum number of uncommitted proposals.
 pub const MAX_OUTSTANDING: usize = 1_000;
 
 impl<S: Service> Server<S> {
-    /// The number of the next transaction, if it is a primary.
+    /// Returns the zxid for the next proposal, if this server leads an epoch.
     pub(in super::super) fn next_zxid(&self) -> Option<Zxid> {
         let Role::Leading(leading) = &self.role else { return None };
         Some(Zxid::new(leading.epoch?, leading.counter.saturating_add(1)))
     }
 
-    /// The last transaction that is broadcast and not committed, if there is one.
+    /// Returns the zxid of the last uncommitted proposal.
     pub(in super::super) fn last_outstanding(&self) -> Option<Zxid> {
         let Role::Leading(leading) = &self.role else { return None };
         leading.outstanding.last().map(|last| last.txn.zxid)
     }
 
-    /// Broadcasts to every follower that takes part in its epoch and was sent its history, in the order of the transactions, and writes to its own disk beside it: so a
-    /// follower may have it and the leader not, if it crashes meanwhile.
+    /// Proposes a transaction to every follower that has been sent the history.
+    ///
+    /// The leader writes its own log in parallel, so after a crash a follower may have a transaction that the leader
+    /// lacks.
     pub(in super::super) fn propose(&mut self, config: &Config, command: Command, out: &mut Effects<Zab<S>>) {
         let delivered = self.delivered;
         let Role::Leading(leading) = &mut self.role else { return };
@@ -52,7 +56,7 @@ impl<S: Service> Server<S> {
         self.commit_in_order(config, out);
     }
 
-    /// ACK: of a transaction, or with the counter 0 of the history.
+    /// Handles an ACK of a proposal, or of NEWLEADER if the counter is 0.
     pub(super) fn acked(&mut self, config: &Config, from: NodeId, zxid: Zxid, out: &mut Effects<Zab<S>>) {
         self.hear(from);
         let need = config.quorum();
@@ -82,7 +86,7 @@ impl<S: Service> Server<S> {
         self.commit_in_order(config, out);
     }
 
-    /// Commits what a quorum has, the first first, and nothing before what comes before it.
+    /// Commits proposals in zxid order, up to the first one that lacks a quorum.
     pub(super) fn commit_in_order(&mut self, config: &Config, out: &mut Effects<Zab<S>>) {
         while let Role::Leading(leading) = &mut self.role
             && let Some(first) = leading.outstanding.first()
@@ -111,7 +115,7 @@ impl<S: Service> Server<S> {
 
     // ----- the learner's side
 
-    /// PROPOSAL of its leader: it writes it down, and says so. One that it has is acknowledged again.
+    /// Logs and acknowledges a PROPOSAL. A duplicate is acknowledged again.
     pub(super) fn proposed(
         &mut self,
         config: &Config,
@@ -125,7 +129,7 @@ impl<S: Service> Server<S> {
         }
         if zxid <= self.disk.last() {
             out.explain(Reason::Duplicate { zxid });
-            // (What is not on disk yet is acknowledged when it is.)
+            // A pending write is acknowledged when it completes.
             if self.disk.has(zxid) && !self.journal.has(zxid) {
                 out.send(from, Message::Ack { zxid });
             }
@@ -141,7 +145,7 @@ impl<S: Service> Server<S> {
         }
     }
 
-    /// COMMIT, or INFORM of what it has: it is done if it serves already, and noted otherwise.
+    /// Records a commit. Delivery waits until the learner is up to date.
     pub(super) fn committed_at(&mut self, config: &Config, zxid: Zxid, out: &mut Effects<Zab<S>>) {
         let Role::Following(following) = &mut self.role else { return };
         following.committed = following.committed.max(zxid);
@@ -151,7 +155,7 @@ impl<S: Service> Server<S> {
         }
     }
 
-    /// INFORM, at an observer: it writes the transaction down, which is committed.
+    /// Handles INFORM at an observer by logging and committing the transaction.
     pub(super) fn informed(&mut self, config: &Config, txn: Txn, out: &mut Effects<Zab<S>>) {
         let zxid = txn.zxid;
         self.take(config, txn, |txn| Reason::TakesInformed { txn }, out);

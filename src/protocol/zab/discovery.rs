@@ -1,7 +1,9 @@
-//! Phase 1, discovery: an epoch above every one in which a quorum has taken part, and a quorum that takes part in it.
+//! Phase 1, discovery: the leader picks an epoch above all epochs that a quorum has accepted, and gets a quorum to
+//! accept it.
 //!
-//! As in phase 1 of Paxos, whoever takes part in an epoch takes part in none below: so no primary of a lower epoch gets anything committed from then on
-//! without one of this quorum, of whom none is more recent than the leader.
+//! As with a promise in Paxos, a server that accepts an epoch rejects all lower ones. An older primary can then commit
+//! nothing more, because it would need a member of this quorum. The leader also checks that no member has a more recent
+//! history than its own.
 
 use super::super::{Effects, Map, NodeId, Variant};
 use super::leader::{Learner, Stage};
@@ -11,7 +13,7 @@ use super::service::Service;
 use super::{Config, Message, Reason, Write, Zab, Zxid};
 
 impl<S: Service> Server<S> {
-    /// FOLLOWERINFO. Somebody follows: it is let in, or if this server may yet be elected, kept for later.
+    /// Handles FOLLOWERINFO. A server that is still electing keeps the message in case it wins.
     pub(super) fn follower_info(&mut self, config: &Config, from: NodeId, accepted: u32, out: &mut Effects<Zab<S>>) {
         match &mut self.role {
             Role::Looking(looking) => {
@@ -45,8 +47,10 @@ impl<S: Service> Server<S> {
         out.explain(Reason::InfoCounted { from, accepted, have: leading.informants(config), need });
     }
 
-    /// Once a quorum has told what it has accepted, itself included: an epoch one above the highest that anybody has told, observers too. It is the first to take part in it, and writes that
-    /// down before anybody hears of it.
+    /// Picks the new epoch once a quorum, including the leader, has reported its accepted epochs.
+    ///
+    /// The epoch is one above the highest reported by any server, including observers. The leader persists it before
+    /// announcing it.
     pub(super) fn choose_epoch(&mut self, config: &Config, out: &mut Effects<Zab<S>>) {
         let Role::Leading(leading) = &mut self.role else { return };
         if leading.epoch.is_some() || leading.informants(config) < config.quorum() {
@@ -64,8 +68,10 @@ impl<S: Service> Server<S> {
         self.take_epoch(config, out);
     }
 
-    /// LEADERINFO, at a follower. A newer epoch is accepted, and written down before that is said; one that it has accepted before is answered, but must not be
-    /// counted, since it may have been another's; an older one is refused.
+    /// Handles LEADERINFO at a learner.
+    ///
+    /// The learner persists a newer epoch before acknowledging it, and refuses an older one. It acknowledges an equal
+    /// epoch in a way that does not count, because it may have accepted that epoch from another leader.
     pub(super) fn leader_info(&mut self, config: &Config, leader: NodeId, epoch: u32, out: &mut Effects<Zab<S>>) {
         let accepted = self.disk.accepted_epoch;
         if epoch < accepted {
@@ -90,7 +96,7 @@ impl<S: Service> Server<S> {
         }
     }
 
-    /// ACKEPOCH, at the leader. It gives up if the follower is more recent than it is itself.
+    /// Handles ACKEPOCH. During discovery, the leader steps down if the follower's history is more recent.
     pub(super) fn epoch_acked(
         &mut self,
         config: &Config,
@@ -131,7 +137,7 @@ impl<S: Service> Server<S> {
         }
     }
 
-    /// Once a quorum takes part in its epoch, its history is that of the epoch: phase 2 begins.
+    /// Starts phase 2 once a quorum has accepted the epoch. The leader's history becomes the epoch's initial history.
     fn take_epoch(&mut self, config: &Config, out: &mut Effects<Zab<S>>) {
         let Role::Leading(leading) = &mut self.role else { return };
         let Some(epoch) = leading.epoch.filter(|_| leading.epoch_acks.len() >= usize::from(config.quorum())) else {

@@ -1,25 +1,26 @@
-//! Phase 0: which server is to lead. Fast leader election, as ZooKeeper has it (the paper takes an oracle for granted, section III).
+//! Phase 0: ZooKeeper's fast leader election. The paper assumes an oracle instead (section III).
 //!
-//! Nothing that is safe rests on it: two servers may well be elected, and then at most one of them finds a quorum that takes part in its epoch. It serves
-//! liveness, and it elects one that is as recent as anybody of the quorum that voted, so that its history can be that of the epoch as it is.
+//! Safety does not depend on the election. If two servers are elected, at most one keeps a quorum for its epoch. The
+//! election provides liveness: its winner has the most recent history in the voting quorum, so that history can start
+//! the new epoch unchanged.
 
 use super::super::{Canonical, Effects, Map, NodeId, Projection, Renamed, Renaming, majority};
 use super::server::{Role, Server};
 use super::service::Service;
 use super::{Config, Election, Message, Reason, State, Ticket, Timer, Zab, Zxid};
 
-/// What a server that looks for a leader has heard.
+/// The state of a server during an election.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Looking {
-    /// Its vote.
+    /// This server's current vote.
     pub vote: Ticket,
-    /// The votes of this round, by voter, its own included if it is one.
+    /// The votes of this round by voter, including this server's if it is a voter.
     pub received: Map<NodeId, Ticket>,
-    /// What servers say that have settled, by server: whom they follow, whether they lead, and in which round that was.
+    /// For each server that has finished the election: its leader, whether it is leading, and its round.
     pub settled: Map<NodeId, (NodeId, bool, u32)>,
-    /// Those that have taken it for their leader already, and what they have accepted.
+    /// The servers that sent FOLLOWERINFO before this election ended, with their accepted epochs.
     pub early: Map<NodeId, u32>,
-    /// A quorum agrees: it waits a little.
+    /// Whether a quorum agrees and the server is briefly waiting for a better vote.
     pub finalizing: bool,
 }
 
@@ -32,7 +33,7 @@ impl Default for Looking {
 }
 
 impl Looking {
-    /// The beginning of a round, with a vote for itself.
+    /// Starts a round with the server's vote for itself.
     pub(super) fn of(config: &Config, own: Ticket) -> Self {
         let mut looking = Self { vote: own, ..Self::default() };
         looking.count_own(config, own.leader);
@@ -45,19 +46,19 @@ impl Looking {
         }
     }
 
-    /// How many vote as it does.
+    /// Returns the number of votes that match this server's vote.
     pub fn agreeing(&self) -> u8 {
         self.received.values().filter(|vote| **vote == self.vote).count() as u8
     }
 }
 
-/// Is the one vote for a more recent server than the other? An observer's for itself is for nobody: its weight is 0.
+/// Returns whether `one` is the better vote. A vote for an observer has weight 0 and loses to any vote for a voter.
 fn beats(config: &Config, one: Ticket, other: Ticket) -> bool {
     (config.is_voter(one.leader), one) > (config.is_voter(other.leader), other)
 }
 
 impl<S: Service> Server<S> {
-    /// Arms what a server that looks for a leader waits for.
+    /// Sets the election timers.
     pub(super) fn wait_for_leader(&self, config: &Config, out: &mut Effects<Zab<S>>) {
         match config.election {
             Election::Fast => out.set_timer(Timer::Notify, 1),
@@ -65,7 +66,7 @@ impl<S: Service> Server<S> {
         }
     }
 
-    /// Tells the voters its vote.
+    /// Sends this server's vote to the other voters.
     pub(super) fn tell_vote(&self, config: &Config, out: &mut Effects<Zab<S>>) {
         if config.election == Election::Fast {
             let message = self.notification();
@@ -79,7 +80,7 @@ impl<S: Service> Server<S> {
         Message::Notification { round: self.round, state: self.state(), vote: self.vote() }
     }
 
-    /// Nothing has come of the round: it tells its vote, as it does now and then.
+    /// Periodically resends the vote while the election is undecided.
     pub(super) fn notify_again(&mut self, config: &Config, out: &mut Effects<Zab<S>>) {
         if !matches!(self.role, Role::Looking(_)) {
             return;
@@ -90,7 +91,6 @@ impl<S: Service> Server<S> {
         self.check_agreement(config, out);
     }
 
-    /// A notification.
     pub(super) fn notified(
         &mut self,
         config: &Config,
@@ -113,13 +113,13 @@ impl<S: Service> Server<S> {
         out.send(to, self.notification());
     }
 
-    /// The vote of one that looks for a leader too.
+    /// Handles a vote from another server that is still electing.
     fn vote_heard(&mut self, config: &Config, from: NodeId, round: u32, vote: Ticket, out: &mut Effects<Zab<S>>) {
         let own = self.own_ticket();
         let (id, need) = (self.id, config.quorum());
         if round < self.round {
             out.explain(Reason::OldRound { from, round });
-            // Nobody joins an observer's round; and a voter would answer it, again and again.
+            // An observer must not reply. The voter would answer without joining its round, in an endless loop.
             if config.is_voter(id) {
                 out.send(from, self.notification());
             }
@@ -157,7 +157,7 @@ impl<S: Service> Server<S> {
         self.check_agreement(config, out);
     }
 
-    /// Does a quorum vote as it does? Then it waits a little.
+    /// Starts the finalization timer if a quorum shares this server's vote.
     fn check_agreement(&mut self, config: &Config, out: &mut Effects<Zab<S>>) {
         let Role::Looking(looking) = &mut self.role else { return };
         let (have, need) = (looking.agreeing(), config.quorum());
@@ -168,7 +168,7 @@ impl<S: Service> Server<S> {
         }
     }
 
-    /// It has waited: if the quorum still agrees, that is its leader.
+    /// Ends the election if the quorum still agrees when the finalization timer fires.
     pub(super) fn finalize(&mut self, config: &Config, out: &mut Effects<Zab<S>>) {
         let Role::Looking(looking) = &mut self.role else { return };
         looking.finalizing = false;
@@ -179,8 +179,10 @@ impl<S: Service> Server<S> {
         self.check_agreement(config, out);
     }
 
-    /// One that has settled says whom it follows. If it did so in this round, its vote counts in it; and if a quorum follows one leader, which says itself that it
-    /// leads, that is its leader too, whatever the round.
+    /// Handles a notification from a server that has finished the election.
+    ///
+    /// Its vote counts if it is from the current round. Regardless of the round, this server joins a leader that a
+    /// quorum follows and that itself confirms that it leads.
     fn settled_heard(
         &mut self,
         config: &Config,
@@ -188,21 +190,21 @@ impl<S: Service> Server<S> {
         (round, state, vote): (u32, State, Ticket),
         out: &mut Effects<Zab<S>>,
     ) {
-        let (id, mine, need) = (self.id, self.round, config.quorum());
+        let (id, own_round, need) = (self.id, self.round, config.quorum());
         let Role::Looking(looking) = &mut self.role else { return };
         if !config.is_voter(from) {
             return out.explain(Reason::Stale { from });
         }
         let leader = vote.leader;
         looking.settled.insert(from, (leader, state == State::Leading, round));
-        if round == mine {
+        if round == own_round {
             looking.received.insert(from, vote);
         }
         let follow = looking.settled.values().filter(|(other, ..)| *other == leader).count() as u8;
         let in_round = looking.received.values().filter(|other| other.leader == leader).count() as u8;
-        let says_so = looking.settled.get(&leader).is_some_and(|(other, leads, _)| *other == leader && *leads);
-        let confirmed = if leader == id { round == mine } else { says_so };
-        let have = follow.max(if round == mine { in_round } else { 0 });
+        let leader_confirms = looking.settled.get(&leader).is_some_and(|(other, leads, _)| *other == leader && *leads);
+        let confirmed = if leader == id { round == own_round } else { leader_confirms };
+        let have = follow.max(if round == own_round { in_round } else { 0 });
         out.explain(Reason::CountsSettled { from, leader, have, need, confirmed });
         if have >= need && confirmed {
             self.round = round;
@@ -210,7 +212,7 @@ impl<S: Service> Server<S> {
         }
     }
 
-    /// The oracle names a leader.
+    /// Adopts the leader that the oracle names.
     pub(super) fn oracle(&mut self, config: &Config, leader: NodeId, out: &mut Effects<Zab<S>>) {
         let vote = Ticket { leader, ..self.own_ticket() };
         self.settle_on(config, vote, out);
@@ -237,13 +239,15 @@ impl<S: Service> Server<S> {
 }
 
 impl Config {
-    /// The epoch whose beginning a server remembers, to tell it in the next election. An oracle compares nobody, and names whom it likes: a leader that turned out
-    /// to be behind by this alone would give up, for nothing.
+    /// Returns the epoch whose start (`epoch:0`) a server reports as its last zxid in the next election.
+    ///
+    /// With an oracle this is always 0. The oracle ignores zxids, so a leader that was behind only by this marker would
+    /// step down needlessly.
     pub(super) fn told_apart(&self, epoch: u32) -> u32 {
         if self.election == Election::Fast { epoch } else { 0 }
     }
 
-    /// How many voters a quorum has.
+    /// Returns the number of voters in a quorum.
     pub fn quorum(&self) -> u8 {
         majority(self.voters())
     }

@@ -1,4 +1,4 @@
-//! What one that follows a leader does (a follower, which votes, or an observer, which does not).
+//! The learner role, shared by followers and by observers, which do not vote.
 
 use super::super::{Canonical, Effects, NodeId, Projection, Renamed, Renaming, Variant};
 use super::reason::Cause;
@@ -6,36 +6,34 @@ use super::server::{Role, Server};
 use super::service::Service;
 use super::{Config, Election, Message, Reason, Ticket, Timer, Zab, Zxid};
 
-/// A follower, or an observer.
+/// The state of a follower or observer.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Following {
-    /// The vote by which it came to follow.
+    /// The vote that ended the election.
     pub vote: Ticket,
-    /// Whom.
     pub leader: NodeId,
-    /// How far it has come.
     pub stage: Progress,
-    /// The leader's epoch, once it has been told.
+    /// The leader's epoch, once LEADERINFO has arrived.
     pub epoch: Option<u32>,
-    /// The last transaction that the leader has said to be committed, or none.
+    /// The highest zxid announced by COMMIT or INFORM, or zero.
     pub committed: Zxid,
 }
 
-/// How far a learner has come, as it knows itself.
+/// A learner's own view of its progress.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Progress {
-    /// Phase 1: it has said that it follows, and waits for the epoch.
+    /// Phase 1: agreeing on the epoch.
     Discovery,
-    /// Phase 2: it takes the leader's history.
+    /// Phase 2: receiving the leader's history.
     Synchronization,
-    /// It has the history, of the leader's epoch; the leader may not be established yet.
+    /// The learner has acknowledged NEWLEADER. The leader may not be established yet.
     Synchronized,
-    /// Phase 3: it serves.
+    /// Phase 3: serving clients.
     UpToDate,
 }
 
 impl<S: Service> Server<S> {
-    /// It has a leader, and says that it follows.
+    /// Starts following the elected leader by sending FOLLOWERINFO.
     pub(super) fn follow(&mut self, config: &Config, vote: Ticket, out: &mut Effects<Zab<S>>) {
         let (leader, accepted) = (vote.leader, self.disk.accepted_epoch);
         out.explain(Reason::Follows { leader, accepted, named: config.election == Election::Oracle });
@@ -45,13 +43,13 @@ impl<S: Service> Server<S> {
         out.send(leader, Message::FollowerInfo { accepted });
     }
 
-    /// Nothing was heard of the leader for too long.
+    /// Starts a new election after the leader has been silent for too long.
     pub(super) fn missed_leader(&mut self, config: &Config, out: &mut Effects<Zab<S>>) {
         let Role::Following(following) = &self.role else { return };
         self.look(config, Cause::LeaderSilent(following.leader), out);
     }
 
-    /// A message such as leaders send: of its own leader it is handled as far as it has come; on anybody else it hangs up.
+    /// Dispatches a leader's message according to the learner's progress.
     pub(super) fn of_leader(&mut self, config: &Config, from: NodeId, message: Message<S>, out: &mut Effects<Zab<S>>) {
         let followed = match &self.role {
             Role::Following(following) if following.leader == from => Some(following.clone()),
@@ -101,7 +99,7 @@ impl<S: Service> Server<S> {
         }
     }
 
-    /// Of one that is not its leader it takes nothing: that belongs to an epoch that it has left.
+    /// Rejects a message from a leader that this server does not follow, and closes the connection.
     fn of_stranger(&mut self, config: &Config, from: NodeId, message: Message<S>, out: &mut Effects<Zab<S>>) {
         match message {
             Message::Proposal { txn } if config.variants.has(Variant::OldEpochProposal) => {

@@ -1,39 +1,39 @@
-//! A log's way to the disk where that takes its time: one write after another, each with all that has come by its start, as ZooKeeper's `SyncRequestProcessor`
-//! has it. What a server knows it goes by at once; what counts as being on its disk counts when it is there, and a crash takes the rest.
+//! Asynchronous log writes with group commit, as in ZooKeeper's `SyncRequestProcessor`.
+//!
+//! The disk writes one batch at a time, containing every transaction queued when the write starts. A server uses a
+//! transaction in memory immediately but acknowledges it only after the write. A crash loses unwritten transactions.
 
 use super::super::{Canonical, Effects, Projection, Renamed, Renaming, Variant};
 use super::server::{Role, Server};
 use super::service::Service;
 use super::{Config, Message, Progress, Reason, Timer, Txn, Write, Zab, Zxid};
 
-/// Transactions that a server has in its log, and its disk has not.
+/// The transactions that are in a server's in-memory log but not yet on disk.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
 pub struct Journal {
-    /// Those, in order.
+    /// The unwritten transactions, oldest first.
     waiting: Vec<Txn>,
-    /// The first so many are being written.
+    /// The number of transactions at the front of `waiting` that are being written.
     writing: usize,
 }
 
 impl Journal {
-    /// How many there are.
     pub fn len(&self) -> usize {
         self.waiting.len()
     }
 
-    /// Is everything on the disk?
     pub fn is_empty(&self) -> bool {
         self.waiting.is_empty()
     }
 
-    /// Is this one among them?
+    /// Returns whether the transaction is still waiting to reach the disk.
     pub fn has(&self, zxid: Zxid) -> bool {
         self.waiting.iter().any(|txn| txn.zxid == zxid)
     }
 }
 
 impl<S: Service> Server<S> {
-    /// Puts a transaction at the end of its log. Is it on the disk with that?
+    /// Appends a transaction to the log. Returns whether it was persisted immediately.
     pub(super) fn log(&mut self, config: &Config, txn: Txn, out: &mut Effects<Zab<S>>) -> bool {
         if !config.late_disks {
             self.write(Write::Logged(txn), out);
@@ -46,7 +46,7 @@ impl<S: Service> Server<S> {
         false
     }
 
-    /// The disk takes all that waits, unless it is busy.
+    /// Starts writing all queued transactions, unless a write is in progress.
     fn begin_write(&mut self, out: &mut Effects<Zab<S>>) {
         if self.journal.writing == 0 && !self.journal.is_empty() {
             self.journal.writing = self.journal.len();
@@ -54,7 +54,7 @@ impl<S: Service> Server<S> {
         }
     }
 
-    /// The disk has written what it was given: a follower acknowledges that, and a leader counts itself.
+    /// Handles a completed write. A follower acknowledges the batch, and a leader counts its own acknowledgement.
     pub(super) fn written(&mut self, config: &Config, out: &mut Effects<Zab<S>>) {
         let count = std::mem::take(&mut self.journal.writing);
         let done: Vec<Txn> = self.journal.waiting.drain(..count).collect();
@@ -62,7 +62,7 @@ impl<S: Service> Server<S> {
         out.explain(Reason::OnDisk { count, last });
         done.iter().for_each(|txn| out.persist(Write::Logged(txn.clone())));
         match &self.role {
-            // What came before NEWLEADER is acknowledged with that.
+            // Before synchronization ends, the ACK of NEWLEADER covers all transactions.
             Role::Following(following) if following.stage >= Progress::Synchronized && config.is_voter(self.id) => {
                 let early = config.variants.has(Variant::AckUnwritten);
                 for txn in done.iter().filter(|_| !early) {
@@ -89,7 +89,7 @@ impl<S: Service> Server<S> {
         self.commit_in_order(config, out);
     }
 
-    /// All that waits is written now: whoever gives up a leader, or takes another's history, waits for that.
+    /// Persists all queued transactions immediately. This precedes a new election and any replacement of the history.
     pub(super) fn flush(&mut self, out: &mut Effects<Zab<S>>) {
         let Journal { waiting, .. } = std::mem::take(&mut self.journal);
         if waiting.is_empty() {

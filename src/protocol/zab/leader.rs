@@ -1,4 +1,4 @@
-//! What a leader is about, from its election until it gives up.
+//! The leader's state and its liveness checks.
 
 use super::super::{Canonical, Effects, Map, NodeId, Projection, Renamed, Renaming, Set};
 use super::reason::Cause;
@@ -6,75 +6,73 @@ use super::server::{Role, Server};
 use super::service::Service;
 use super::{Config, Election, Message, Reason, Ticket, Timer, Txn, Zab, Zxid};
 
-/// How many times it waits for a quorum before it is established, and has the quorum to find.
+/// The number of quorum checks after which a leader that is not yet established steps down.
 const PATIENCE: u8 = 3;
 
-/// A leader.
+/// The state of an elected leader.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Leading {
-    /// The vote by which it was elected.
+    /// The vote that ended the election.
     pub vote: Ticket,
-    /// How far it has come.
     pub stage: Stage,
-    /// Its epoch, once a quorum has told what it has accepted.
+    /// The new epoch, once a quorum has reported its accepted epochs.
     pub epoch: Option<u32>,
-    /// What those that follow and observe it have accepted, itself included.
+    /// The accepted epochs reported by FOLLOWERINFO, plus the leader's own.
     pub infos: Map<NodeId, u32>,
-    /// The voters that take part in its epoch, itself included.
+    /// The voters that have accepted the epoch, including the leader.
     pub epoch_acks: Set<NodeId>,
-    /// The voters that have its history, itself included.
+    /// The voters that have acknowledged NEWLEADER, including the leader.
     pub history_acks: Set<NodeId>,
-    /// Those that follow and observe it, with how far each has come.
+    /// The progress of each connected follower and observer.
     pub learners: Map<NodeId, Learner>,
-    /// How many transactions it has broadcast.
+    /// The number of transactions proposed in this epoch.
     pub counter: u32,
-    /// What it has broadcast and is not committed, in order.
+    /// The uncommitted proposals, in zxid order.
     pub outstanding: Vec<Outstanding>,
-    /// Learners heard since it last looked.
+    /// The learners heard from since the last quorum check.
     pub heard: Set<NodeId>,
-    /// How many times it has looked without being established.
+    /// The number of quorum checks at which the leader was not yet established.
     pub waited: u8,
 }
 
-/// How far a leader has come.
+/// The phase that a leader is in.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Stage {
-    /// Phase 1: it finds out an epoch and a quorum that takes part in it.
+    /// Phase 1: getting a quorum to accept a new epoch.
     Discovery,
-    /// Phase 2: it brings a quorum to its history.
+    /// Phase 2: copying the leader's history to a quorum.
     Synchronization,
-    /// Phase 3: it is the primary of its epoch, and broadcasts.
+    /// Phase 3: broadcasting as the primary of the epoch.
     Broadcast,
 }
 
-/// How far a learner has come, as its leader knows.
+/// The leader's view of a learner's progress.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Learner {
-    /// It has said that it follows.
+    /// FOLLOWERINFO has arrived.
     Connected,
-    /// It has been told the epoch.
+    /// LEADERINFO has been sent.
     Informed,
-    /// It takes part in the epoch, and its history ends here.
+    /// ACKEPOCH has arrived with this last zxid.
     InEpoch(Zxid),
-    /// It has been sent the history, and gets all proposals from then on.
+    /// The history and NEWLEADER have been sent. The learner receives all later transactions.
     Syncing,
-    /// It has the history.
+    /// The learner has acknowledged NEWLEADER.
     Synced,
-    /// It has been told that it may serve.
+    /// UPTODATE has been sent.
     UpToDate,
 }
 
-/// A transaction that is broadcast and not committed.
+/// A proposal that is not committed yet.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Outstanding {
-    /// The transaction.
     pub txn: Txn,
-    /// Which voters have it on their disks.
+    /// The voters that have persisted the transaction.
     pub acks: Set<NodeId>,
 }
 
 impl Learner {
-    /// Does it get proposals and commits?
+    /// Returns whether the learner receives proposals and commits.
     pub fn is_in_sync_or_later(self) -> bool {
         self >= Learner::Syncing
     }
@@ -97,12 +95,12 @@ impl Leading {
         }
     }
 
-    /// How many voters have told what they have accepted, itself included.
+    /// Returns the number of voters that have reported their accepted epoch, including the leader.
     pub fn informants(&self, config: &Config) -> u8 {
         self.infos.keys().filter(|id| config.is_voter(**id)).count() as u8
     }
 
-    /// A learner is gone. What it took part in stays: that stands on its disk.
+    /// Removes a disconnected learner. Its acknowledgements still count, because they reflect its disk.
     pub(super) fn forget(&mut self, learner: NodeId) {
         self.learners.remove(&learner);
         self.heard.remove(&learner);
@@ -113,7 +111,7 @@ impl Leading {
 }
 
 impl<S: Service> Server<S> {
-    /// It has been elected: those that follow it already are let in.
+    /// Becomes the leader and registers the learners that connected during the election.
     pub(super) fn lead(
         &mut self,
         config: &Config,
@@ -135,7 +133,6 @@ impl<S: Service> Server<S> {
         self.choose_epoch(config, out);
     }
 
-    /// Time to be heard.
     pub(super) fn ping(&mut self, out: &mut Effects<Zab<S>>) {
         let Role::Leading(leading) = &self.role else { return };
         out.explain(Reason::Pings);
@@ -143,13 +140,13 @@ impl<S: Service> Server<S> {
         out.set_timer(Timer::Ping, 1);
     }
 
-    /// A learner is there.
+    /// Handles a learner's reply to a ping.
     pub(in super::super) fn ponged(&mut self, from: NodeId, out: &mut Effects<Zab<S>>) {
         self.hear(from);
         out.explain(Reason::Heard { from });
     }
 
-    /// It notes that it has heard of a learner.
+    /// Marks a learner as alive for the next quorum check.
     pub(super) fn hear(&mut self, from: NodeId) {
         if let Role::Leading(leading) = &mut self.role
             && leading.learners.contains_key(&from)
@@ -158,8 +155,8 @@ impl<S: Service> Server<S> {
         }
     }
 
-    /// It looks whether a quorum is still there, and gives up if none is, or if it has not become established for too long. (An oracle that lets it look knows
-    /// that none is.)
+    /// Steps down if no quorum has responded since the last check, or if establishing the epoch takes too long. With an
+    /// oracle, this timer always makes the leader step down.
     pub(super) fn check_quorum(&mut self, config: &Config, out: &mut Effects<Zab<S>>) {
         let need = config.quorum();
         let Role::Leading(leading) = &mut self.role else { return };
@@ -168,11 +165,11 @@ impl<S: Service> Server<S> {
         if leading.stage != Stage::Broadcast {
             leading.waited += 1;
         }
-        let impatient = leading.stage != Stage::Broadcast && leading.waited >= PATIENCE;
+        let timed_out = leading.stage != Stage::Broadcast && leading.waited >= PATIENCE;
         let cause = match config.election {
             Election::Oracle => Some(Cause::Oracle),
             Election::Fast if have < need => Some(Cause::NoQuorum { have, need }),
-            Election::Fast => impatient.then_some(Cause::NotEstablished),
+            Election::Fast => timed_out.then_some(Cause::NotEstablished),
         };
         if let Some(cause) = cause {
             return self.look(config, cause, out);

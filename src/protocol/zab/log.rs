@@ -1,5 +1,7 @@
-//! What a server keeps: two epochs, and its history: transactions in a log, and in a snapshot the state to which the first of them led. A snapshot of its own
-//! shortens no log, so that others can be sent what they lack. What another has sent it as a snapshot is in no log of its own.
+//! A server's durable state: two epochs, a snapshot and a transaction log.
+//!
+//! Taking a snapshot does not shorten the log, so the server can still send old transactions to lagging learners.
+//! Installing a leader's snapshot replaces the log.
 
 use super::super::clients::Command;
 use super::super::{Canonical, Growing, Projection, Renamed, Renaming, Transaction};
@@ -9,17 +11,15 @@ use std::fmt;
 use std::hash::Hash;
 use std::sync::Arc;
 
-/// A transaction: what a primary broadcasts.
+/// A command with the zxid under which the primary broadcast it.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Txn {
-    /// Its number.
     pub zxid: Zxid,
-    /// What is to be done.
     pub command: Command,
 }
 
 impl Txn {
-    /// The transaction as the ledger has it.
+    /// Returns the transaction in the form that the ledger records.
     pub fn transaction(&self) -> Transaction {
         let Zxid { epoch, counter } = self.zxid;
         Transaction { epoch, counter, value: self.command.value() }
@@ -32,44 +32,42 @@ impl fmt::Display for Txn {
     }
 }
 
-/// The state to which the first transactions lead.
+/// The state after applying the first `count` transactions.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Snapshot<S: Service> {
-    /// How many they are.
     pub count: u64,
-    /// The last of them.
+    /// The zxid of the last transaction included.
     pub last: Zxid,
-    /// The state.
     pub applied: S::State,
 }
 
-/// What a server takes over of another.
+/// The history that a leader transfers in a SNAP message.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct History<S: Service> {
-    /// The state that the other has come to.
+    /// The leader's applied state.
     pub snapshot: Snapshot<S>,
-    /// What stands behind that in its history, and is not known to be committed.
+    /// The transactions after the snapshot, which are not known to be committed.
     pub log: Vec<Txn>,
 }
 
 impl<S: Service> History<S> {
-    /// How many transactions it stands for.
+    /// Returns the number of transactions, including those in the snapshot.
     pub fn count(&self) -> u64 {
         self.snapshot.count + self.log.len() as u64
     }
 }
 
-/// What the disk of a node holds. A copy is cheap however long the log is.
+/// The state on a node's disk. Cloning is cheap even for a long log.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Durable<S: Service> {
-    /// `acceptedEpoch`, f.p of the paper: the highest epoch whose LEADERINFO it has accepted. It takes part in none below.
+    /// `acceptedEpoch` (f.p in the paper): the highest epoch accepted from a LEADERINFO. Lower epochs are refused.
     pub accepted_epoch: u32,
-    /// `currentEpoch`, f.a of the paper: the last epoch whose NEWLEADER it has accepted. Its history is of that epoch.
+    /// `currentEpoch` (f.a in the paper): the epoch of the last NEWLEADER accepted, and so of the history.
     pub current_epoch: u32,
-    /// Of a client: the number of its last command.
+    /// Clients only: the sequence number of the last command.
     pub asked: u32,
     snapshot: Arc<Snapshot<S>>,
-    /// How many transactions come before the log, and the last of them.
+    /// The number of transactions before the log, and the zxid of the last one.
     before: (u64, Zxid),
     log: Growing<Txn>,
 }
@@ -77,19 +75,17 @@ pub struct Durable<S: Service> {
 /// A write to the disk.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Write<S: Service> {
-    /// The epoch accepted.
     AcceptedEpoch(u32),
-    /// The epoch whose history this is.
     CurrentEpoch(u32),
-    /// A transaction, at the end of the log.
+    /// Appends a transaction to the log.
     Logged(Txn),
-    /// The log is cut off behind this transaction.
+    /// Removes all transactions after this zxid.
     Truncated(Zxid),
-    /// A snapshot of its own.
+    /// Stores the server's own snapshot and keeps the log.
     Saved(Arc<Snapshot<S>>),
-    /// The history of another, which takes the place of its own.
+    /// Replaces the snapshot and log with the leader's.
     Installed(Arc<History<S>>),
-    /// Of a client: the number of its next command.
+    /// Clients only: stores the sequence number of the command about to be sent.
     Asked(u32),
 }
 
@@ -107,63 +103,61 @@ impl<S: Service> Default for Durable<S> {
 }
 
 impl<S: Service> Durable<S> {
-    /// The state from which it starts again.
     pub fn snapshot(&self) -> &Arc<Snapshot<S>> {
         &self.snapshot
     }
 
-    /// The place of the first transaction of the log, from 0: what comes before it is in a snapshot only.
+    /// Returns the first slot in the log, counting from 0. Earlier transactions exist only in the snapshot.
     pub fn first(&self) -> u64 {
         self.before.0
     }
 
-    /// The log, in order.
     pub fn log(&self) -> impl Iterator<Item = &Txn> {
         self.log.iter()
     }
 
-    /// How many transactions the history has, those before the log included.
+    /// Returns the number of transactions in the history, including those before the log.
     pub fn count(&self) -> u64 {
         self.first() + self.log.len() as u64
     }
 
-    /// The last transaction of the history.
+    /// Returns the last zxid in the history.
     pub fn last(&self) -> Zxid {
         self.last_of(self.count())
     }
 
-    /// The last of the first so many transactions.
+    /// Returns the zxid that ends the first `count` transactions.
     pub fn last_of(&self, count: u64) -> Zxid {
-        let place = count.checked_sub(1);
-        place.and_then(|place| self.at(place)).map_or(self.before.1, |txn| txn.zxid)
+        let slot = count.checked_sub(1);
+        slot.and_then(|slot| self.at(slot)).map_or(self.before.1, |txn| txn.zxid)
     }
 
-    /// The transaction at a place of the history, from 0, if it is in the log.
-    pub fn at(&self, place: u64) -> Option<&Txn> {
-        self.log.get(usize::try_from(place.checked_sub(self.first())?).ok()?)
+    /// Returns the transaction in `slot`, if the log has it.
+    pub fn at(&self, slot: u64) -> Option<&Txn> {
+        self.log.get(usize::try_from(slot.checked_sub(self.first())?).ok()?)
     }
 
-    /// How many transactions of the history are not above this one.
+    /// Returns the number of transactions up to and including `zxid`.
     pub fn count_up_to(&self, zxid: Zxid) -> u64 {
-        // Newest first: what is asked about is mostly near the end.
+        // Search backwards, since most lookups are for recent transactions.
         let above =
-            (0..self.log.len()).rev().take_while(|place| self.log.get(*place).is_some_and(|txn| txn.zxid > zxid));
+            (0..self.log.len()).rev().take_while(|index| self.log.get(*index).is_some_and(|txn| txn.zxid > zxid));
         self.count() - above.count() as u64
     }
 
-    /// Is this one of the log, or the last before it?
+    /// Returns whether `zxid` is in the log or immediately precedes it.
     pub fn has(&self, zxid: Zxid) -> bool {
         self.last_of(self.count_up_to(zxid)) == zxid
     }
 
-    /// What a write makes of it.
+    /// Applies a write.
     pub fn fold(&mut self, write: &Write<S>) {
         match write {
             Write::AcceptedEpoch(epoch) => self.accepted_epoch = *epoch,
             Write::CurrentEpoch(epoch) => self.current_epoch = *epoch,
             Write::Logged(txn) => self.log.push(txn.clone()),
             Write::Truncated(zxid) => {
-                // (What a snapshot has only mistakes would cut off.)
+                // Never truncate into the snapshot. Only a mistake can ask for that.
                 while self.count() > self.snapshot.count && self.log.last().is_some_and(|txn| txn.zxid > *zxid) {
                     self.log.pop();
                 }
@@ -237,7 +231,7 @@ impl<S: Service> Canonical for Durable<S> {
         out.u32(self.current_epoch);
         out.u32(self.asked);
         self.snapshot.project(out);
-        // Where the log begins is said only if that is not where the snapshot ends.
+        // The start of the log is encoded only if it differs from the end of the snapshot.
         let (length, begins_before) = (self.log.len() as u32, self.first() != self.snapshot.count);
         out.u32(length | u32::from(begins_before) << 31);
         if begins_before {

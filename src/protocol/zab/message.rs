@@ -1,116 +1,99 @@
-//! What servers and clients say to each other. The table in [`zab`](super) says who sends what to whom.
+//! The messages of Zab. The table in [`zab`](super) lists their senders and receivers.
 
 use super::super::{Canonical, NodeId, Projection, Renamed, Renaming};
 use super::service::Service;
 use super::{History, Txn, Zxid};
 use std::sync::Arc;
 
-/// Whom a server wants to lead, and how recent that server is. Ordered as election compares: by epoch, then by last transaction, then by number.
+/// A vote in a leader election. Votes are ordered by epoch, then by zxid, then by server id.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Ticket {
-    /// The current epoch of the one voted for.
+    /// The candidate's current epoch.
     pub epoch: u32,
-    /// The last transaction of its history.
+    /// The candidate's last zxid.
     pub zxid: Zxid,
-    /// The one voted for.
+    /// The candidate.
     pub leader: NodeId,
 }
 
-/// What a server is, as it tells others in an election.
+/// The role that a server reports in election notifications.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum State {
-    /// It looks for a leader.
     Looking,
-    /// It follows one (an observer observes one).
+    /// Following or observing a leader.
     Following,
-    /// It leads.
     Leading,
 }
 
-/// A message of Zab.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Message<S: Service> {
-    /// Election. "This is my vote."
+    /// Election: reports the sender's round, role and vote.
     Notification {
-        /// The round of the election in which it was cast.
         round: u32,
-        /// What its sender is.
         state: State,
-        /// The vote.
         vote: Ticket,
     },
-    /// Discovery: CEPOCH of the paper. "I follow you. I have accepted this epoch."
+    /// Discovery (CEPOCH in the paper): a learner connects and reports its `acceptedEpoch`.
     FollowerInfo {
-        /// `acceptedEpoch`.
         accepted: u32,
     },
-    /// Discovery: NEWEPOCH of the paper. "This is to be my epoch."
+    /// Discovery (NEWEPOCH in the paper): the leader announces its epoch.
     LeaderInfo {
-        /// The epoch.
         epoch: u32,
     },
-    /// Discovery: ACK-E of the paper. "I take part in your epoch, and in none below."
+    /// Discovery (ACK-E in the paper): a learner accepts the epoch and will reject lower ones.
     AckEpoch {
-        /// `currentEpoch`; nothing if it had accepted this very epoch before, so that it must not be counted.
+        /// The learner's `currentEpoch`, or `None` if it had already accepted the new epoch and must not be counted.
         current: Option<u32>,
-        /// The last transaction of its history.
+        /// The learner's last zxid.
         last: Zxid,
     },
-    /// Synchronization. "You lack what follows, up to this transaction."
+    /// Synchronization: the missing transactions up to `to` follow as proposals.
     Diff {
-        /// The last transaction that it is brought to.
         to: Zxid,
     },
-    /// Synchronization. "Cut your log off behind this transaction."
+    /// Synchronization: the learner must remove all transactions after `to`.
     Trunc {
-        /// The last transaction that it keeps.
         to: Zxid,
     },
-    /// Synchronization. "Take this for your history."
+    /// Synchronization: replaces the learner's history.
     Snap {
-        /// The history: a state, and what is behind it.
         history: Arc<History<S>>,
-        /// The last transaction that it is brought to, or the beginning of an epoch in which there is none yet.
+        /// The last zxid in the history, or `epoch:0` if the epoch has no transactions yet.
         to: Zxid,
     },
-    /// Synchronization. "You have my history now, of this epoch."
+    /// Synchronization: the learner now has the leader's history and must make `epoch` its current epoch.
     NewLeader {
-        /// The epoch.
         epoch: u32,
     },
-    /// "I have it on my disk": the transaction, or with the counter 0 the history of the epoch.
+    /// Confirms that a transaction is on disk. A counter of 0 acknowledges NEWLEADER.
     Ack {
-        /// What.
         zxid: Zxid,
     },
-    /// Synchronization, its end: COMMIT-LD of the paper. "A quorum has my history. Up to here all is committed."
+    /// Ends synchronization (COMMIT-LD in the paper): all transactions up to `committed` are committed.
     UpToDate {
-        /// The last committed transaction.
         committed: Zxid,
     },
-    /// Broadcast; and before NEWLEADER, a transaction of the history.
+    /// Broadcast: proposes a transaction. Before NEWLEADER, it carries part of the leader's history instead.
     Proposal {
-        /// The transaction.
         txn: Txn,
     },
-    /// Broadcast. "A quorum has it."
+    /// Broadcast: a quorum has persisted the transaction.
     Commit {
-        /// The transaction.
         zxid: Zxid,
     },
-    /// Broadcast, to an observer: proposal and commit in one.
+    /// Broadcast: a combined proposal and commit for an observer.
     Inform {
-        /// The transaction.
         txn: Txn,
     },
-    /// "I am here", both ways.
+    /// A leader's heartbeat, or a learner's reply to it.
     Ping,
-    /// What is said to a client, by one, or in the name of one.
+    /// A message of the [`Service`], sent to, by or on behalf of a client.
     Talk(S::Talk),
 }
 
 impl<S: Service> Message<S> {
-    /// The same with another value, if it carries a transaction that has one.
+    /// Returns the message with a forged value, or `None` if it carries no transaction with a value.
     pub(super) fn altered(&self) -> Option<Message<S>> {
         let mut altered = self.clone();
         match &mut altered {
@@ -186,7 +169,7 @@ impl<S: Service> Canonical for Message<S> {
             Message::Commit { zxid } => tagged(12, zxid, out),
             Message::Inform { txn } => tagged(13, txn, out),
             Message::Ping => out.u8(14),
-            // (Each has a tag of its own, from 15 on.)
+            // Service messages write their own tags, starting at 15.
             Message::Talk(talk) => talk.project(out),
         }
     }

@@ -1,52 +1,55 @@
-//! Zab: a primary broadcasts transactions, and every server delivers them in the order in which they were broadcast, whoever is the primary.
+//! Zab: a primary broadcasts transactions, and every server delivers them in that order, even across leader changes.
 //!
-//! Source: F. Junqueira, B. Reed, M. Serafini, *Zab: High-performance broadcast for primary-backup systems* (DSN 2011), with the names that ZooKeeper gives
-//! to what it sends. It differs from Multi-Paxos in what it promises: a transaction may depend on all that were broadcast before it ("primary order"), so none
-//! is delivered without those.
+//! Source: F. Junqueira, B. Reed, M. Serafini, *Zab: High-performance broadcast for primary-backup systems* (DSN 2011).
+//! Messages have their ZooKeeper names. Unlike Multi-Paxos, Zab guarantees "primary order": a transaction may depend on
+//! those that its primary broadcast earlier, and is never delivered without them.
 //!
-//! | word | what it means |
+//! | term | meaning |
 //! | --- | --- |
-//! | epoch | the reign of one leader; the next is above all in which a quorum takes part |
-//! | zxid | an epoch, and a counter in it: orders transactions |
-//! | `acceptedEpoch` | f.p of the paper: a server takes part in none below; on its disk |
-//! | `currentEpoch` | f.a of the paper: the epoch of which its history is; on its disk, written later |
-//! | history | the transactions of a server, in order: a snapshot, and a log behind it |
-//! | established | a quorum has the leader's history: the leader is the primary of its epoch |
-//! | learner | one that follows a leader: a follower, which votes, or an observer, which does not |
+//! | epoch | one leader's term; a new epoch exceeds every epoch that a quorum has accepted |
+//! | zxid | a transaction's id: its epoch and a counter within that epoch |
+//! | `acceptedEpoch` | the persisted epoch below which a server rejects leaders (f.p in the paper) |
+//! | `currentEpoch` | the epoch of a server's history, persisted after synchronization (f.a in the paper) |
+//! | history | a server's transactions in order, stored as a snapshot and a log |
+//! | established | a quorum has the leader's history, which makes the leader the primary of its epoch |
+//! | learner | a follower, which votes, or an observer, which does not |
 //!
-//! Servers are the nodes from 1 on, the last of them observers, if there are any; clients are nodes behind them.
+//! Servers are numbered from 1, voters first and observers last. Clients are nodes too.
 //!
 //! | phase | message | from | to | purpose |
 //! | --- | --- | --- | --- | --- |
-//! | 0 election | notification | server | voters, or one that asks | its vote, and whether it has settled |
-//! | 1 discovery | FOLLOWERINFO | learner | leader | it follows; the epoch that it has accepted (ZooKeeper says OBSERVERINFO where an observer does) |
-//! | | LEADERINFO | leader | learner | the new epoch |
-//! | | ACKEPOCH | learner | leader | it takes part; how recent it is |
-//! | 2 synchronization | DIFF, TRUNC, SNAP | leader | learner | what follows is what it lacks; cut off behind; take this state |
-//! | | PROPOSAL | leader | learner | a transaction of the history |
-//! | | NEWLEADER | leader | learner | that was the history of the epoch |
-//! | | ACK | learner | leader | it has it on its disk |
-//! | | UPTODATE | leader | learner | the leader is established; up to where all is committed |
-//! | 3 broadcast | PROPOSAL | leader | follower | a transaction |
-//! | | ACK | follower | leader | it has it on its disk |
-//! | | COMMIT | leader | follower | a quorum has it |
-//! | | INFORM | leader | observer | a transaction that a quorum has |
-//! | always | ping | leader, learner | each other | it is there |
-//! | | request | client, or a server that passes it on | server | a command |
-//! | | reply | leader | client | what it came to |
+//! | 0 election | notification | server | voters, or a server that asks | reports a vote and the sender's role |
+//! | 1 discovery | FOLLOWERINFO | learner | leader | reports the accepted epoch; also stands for OBSERVERINFO |
+//! | | LEADERINFO | leader | learner | announces the new epoch |
+//! | | ACKEPOCH | learner | leader | accepts the epoch and reports the current epoch and last zxid |
+//! | 2 synchronization | DIFF, TRUNC, SNAP | leader | learner | extends, truncates or replaces the history |
+//! | | PROPOSAL | leader | learner | carries a missing transaction |
+//! | | NEWLEADER | leader | learner | marks the end of the history |
+//! | | ACK | learner | leader | confirms that the history is on disk |
+//! | | UPTODATE | leader | learner | lets the learner serve and names the last committed zxid |
+//! | 3 broadcast | PROPOSAL | leader | follower | proposes a transaction |
+//! | | ACK | follower | leader | confirms that the transaction is on disk |
+//! | | COMMIT | leader | follower | commits the transaction |
+//! | | INFORM | leader | observer | carries a committed transaction |
+//! | any | ping | leader, learner | each other | shows that the sender is alive |
+//! | | request | client or forwarding server | server | submits a command |
+//! | | reply | leader | client | returns the command's result |
 //!
-//! Notifications, requests and replies travel on their own; everything else on connections, in order, and a connection that is gone sends a learner back to
-//! phase 0. Left out of ZooKeeper's own: SYNC and local reads, sessions and watches, weights and groups of voters, and changes of who votes.
+//! Notifications, requests and replies are datagrams. All other messages travel in order on connections, and a learner
+//! that loses its connection returns to phase 0. Weighted voters, voter groups and reconfiguration are not modelled.
+//! SYNC, local reads, sessions and watches belong to the ZooKeeper [`Service`].
 //!
-//! Otherwise than in ZooKeeper, and no less safe:
+//! These differences from ZooKeeper do not affect safety:
 //!
-//! - SNAP has the leader's state as far as it is known to be committed, and what stands behind that as transactions, in one piece. ZooKeeper's leader takes its whole history for committed from
-//!   the start, and its state has it all.
-//! - Proposals that are under way follow behind NEWLEADER, not before it; and UPTODATE says up to where all is committed, where ZooKeeper sends each COMMIT.
-//! - A leader gives up when a follower turns out to be more recent. ZooKeeper's leader hangs up on that follower.
+//! - SNAP carries the state known to be committed, together with the later transactions. ZooKeeper's leader treats its
+//!   whole history as committed from the start, so its snapshot includes everything.
+//! - Outstanding proposals are sent after NEWLEADER rather than before it. UPTODATE carries the last committed zxid,
+//!   whereas ZooKeeper sends a COMMIT for each transaction.
+//! - A leader steps down if a follower has a more recent history. ZooKeeper's leader disconnects that follower.
 //!
-//! As in ZooKeeper, whoever has the best vote is elected also where it hears no quorum: if it is heard by one (a link works one way only, or it reaches a single server that
-//! passes its vote on), it is elected again and again, and nothing is committed until its links are whole or it is down.
+//! As in ZooKeeper, the best candidate wins an election if its vote reaches a quorum, even if it cannot hear that
+//! quorum. This happens with one-way network links, or when a single server relays the vote. The candidate is then
+//! elected repeatedly, and nothing commits until its network links recover or it goes down.
 
 mod beliefs;
 mod broadcast;
@@ -85,39 +88,38 @@ use super::{
     Renaming, Set, Slot, Testimony, TimerName, Value, Variants, Wait,
 };
 
-/// How a server comes to a leader.
+/// How servers select a leader.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Election {
-    /// By fast leader election; a leader and its learners find out by pings whether the other is there.
+    /// Fast leader election, with pings to detect failures.
     Fast,
-    /// By an oracle that may say anything at any time, as the paper has it: it names any voter to any server, and has a leader or a learner give up. That is every
-    /// election and every failure of one, in far fewer steps: for searches, and to try what the other phases stand.
+    /// An unreliable oracle, as in the paper. At any time it may name any voter as a server's leader, or make a leader
+    /// or learner start over. This covers every election outcome in far fewer steps, which suits searches and stresses
+    /// the other phases.
     Oracle,
 }
 
-/// What every node knows.
+/// The configuration shared by all nodes.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Config {
-    /// How many servers.
+    /// The number of servers, including observers.
     pub servers: u8,
-    /// How many of them only observe: the last ones.
+    /// The number of observers. They are the highest-numbered servers.
     pub observers: u8,
-    /// How many clients.
     pub clients: u8,
-    /// How many committed transactions a leader keeps at hand to bring learners up: in ZooKeeper 500.
+    /// The number of committed transactions that a leader caches for synchronizing learners. ZooKeeper keeps 500.
     pub committed_log: u32,
-    /// How many delivered transactions a log holds before a snapshot takes their place; never, if nothing is said.
+    /// The number of delivered transactions between snapshots. `None` disables periodic snapshots.
     pub snapshot_every: Option<u32>,
-    /// How a server comes to a leader.
     pub election: Election,
-    /// What a server logs is on its disk only later.
+    /// Whether log writes complete asynchronously (see [`Journal`]).
     pub late_disks: bool,
-    /// Mistakes that are switched on. Of those that there are, this protocol makes [`Variant::ZAB`](super::Variant::ZAB).
+    /// The enabled mistakes. This protocol supports those in [`Variant::ZAB`](super::Variant::ZAB).
     pub variants: Variants,
 }
 
 impl Config {
-    /// So many servers that all vote, so many clients, fast leader election, 500 transactions at hand and no snapshots.
+    /// Returns a configuration with fast leader election, 500 cached transactions, no observers and no snapshots.
     pub fn majorities(servers: u8, clients: u8) -> Self {
         Self {
             servers,
@@ -131,17 +133,15 @@ impl Config {
         }
     }
 
-    /// How many servers vote: the first ones.
+    /// Returns the number of voters. They are the lowest-numbered servers.
     pub fn voters(&self) -> u8 {
         self.servers - self.observers
     }
 
-    /// Does it vote?
     pub fn is_voter(&self, id: NodeId) -> bool {
         !id.is_client() && id.number() <= self.voters()
     }
 
-    /// Does it observe?
     pub fn is_observer(&self, id: NodeId) -> bool {
         !id.is_client() && !self.is_voter(id)
     }
@@ -151,50 +151,46 @@ impl Config {
     }
 }
 
-/// A node: a server, or a client.
+/// A Zab node.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Zab<S: Service> {
-    /// One of the cluster.
     Server(Box<Server<S>>),
-    /// One that asks the cluster.
     Client(S::Client),
 }
 
-/// The timers of a node.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Timer {
-    /// Of a server that looks for a leader: time to tell its vote again.
+    /// An electing server resends its vote.
     Notify,
-    /// Of a server whose vote a quorum shares: no better vote has come.
+    /// An electing server stops waiting for a better vote than the quorum's.
     Finalize,
-    /// Of a server that looks for a leader: the oracle names this one.
+    /// The oracle names the given leader to an electing server.
     Oracle(NodeId),
-    /// Of a leader: time to be heard.
+    /// The leader's next ping is due.
     Ping,
-    /// Of a leader: time to look whether a quorum is there.
+    /// The leader checks that it still has a quorum.
     Quorum,
-    /// Of a learner: the leader was not heard.
+    /// A learner has not heard from its leader in time.
     Silence,
-    /// Of a server: its disk has written what it was given.
+    /// A server's disk write completes.
     Disk,
-    /// Of a client: no answer came.
+    /// A client's request has timed out.
     Retry,
-    /// Of a leader: nothing was heard of a session.
+    /// The leader has not heard from the session in time.
     Session(Session),
-    /// Of a client of ZooKeeper: it begins.
+    /// A ZooKeeper client connects for the first time.
     Begin,
-    /// The same: it asks the next server to let it in.
+    /// A ZooKeeper client tries the next server.
     Connect,
-    /// The same: time to be heard.
+    /// A ZooKeeper client's next ping is due.
     Alive,
-    /// The same: its server was not heard.
+    /// A ZooKeeper client has not heard from its server in time.
     Hush,
-    /// The same: its program has worked for so long.
+    /// A ZooKeeper client's recipe finishes its simulated work.
     Work,
 }
 
 impl<S: Service> Zab<S> {
-    /// The server, if it is one.
     pub fn server(&self) -> Option<&Server<S>> {
         match self {
             Zab::Server(server) => Some(server),
@@ -202,7 +198,6 @@ impl<S: Service> Zab<S> {
         }
     }
 
-    /// The client, if it is one.
     pub fn client(&self) -> Option<&S::Client> {
         match self {
             Zab::Server(_) => None,
@@ -249,7 +244,7 @@ impl<S: Service> Protocol for Zab<S> {
             (Zab::Server(server), Input::Deliver { from, message }) => server.deliver(config, from, message, out),
             (Zab::Server(server), Input::Fire(timer)) => server.fire(config, timer, out),
             (Zab::Server(server), Input::Closed { peer }) => server.closed(config, peer, out),
-            // Whom nobody asks in the name of a client asks nothing.
+            // Servers ignore direct requests.
             (Zab::Server(_), Input::Request(_)) => {}
             (Zab::Client(client), input) => S::handle(client, config, input, out),
         }
@@ -357,7 +352,7 @@ impl<S: Service> Protocol for Zab<S> {
         }
     }
 
-    /// Each search for a leader but the first after a start.
+    /// Every election counts as a ballot, except a server's first one after booting.
     fn begun(effect: &Effect<Self>) -> Option<Ballot> {
         match effect {
             Effect::Explain(Reason::Looks { round, .. }) => Some(Ballot::new(*round, NodeId::FIRST)),
@@ -366,7 +361,7 @@ impl<S: Service> Protocol for Zab<S> {
     }
 
     fn asked_value(_request: &Value) -> Option<Value> {
-        // The client makes a command of it first.
+        // The ledger records the request once the client has turned it into a numbered command.
         None
     }
 
@@ -393,7 +388,7 @@ impl<S: Service> Protocol for Zab<S> {
         place < disk.count()
     }
 
-    /// How often a client has tried tells only the driver how long to wait.
+    /// Discards client state that cannot affect a search, such as the attempt counter.
     fn settle(&mut self, _config: &Config, _timers: &mut Set<Timer>, _spent: bool) {
         if let Zab::Client(client) = self {
             S::settle(client);
@@ -401,8 +396,10 @@ impl<S: Service> Protocol for Zab<S> {
     }
 }
 
-/// What a message is called. Of an election: the round, and the server voted for. Of a leader and its learners: the epoch, with the leader as its owner, and
-/// where it is about one transaction, that one's zxid: the epoch, and the counter as the slot.
+/// Returns the label that identifies a message.
+///
+/// For a notification, the label's ballot is the round and the candidate. Otherwise it is the epoch and the leader. If
+/// the message names a zxid, its counter becomes the label's slot.
 fn label<S: Service>(from: NodeId, to: NodeId, message: &Message<S>) -> Label {
     let at = |kind: Kind, zxid: Zxid, leader: NodeId| Label {
         kind,

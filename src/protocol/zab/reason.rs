@@ -1,528 +1,417 @@
-//! Why a node did what it did, as data: the sentence is made where sentences are made. Every step has one.
+//! Structured explanations of a node's steps, from which captions are generated. Every step has one.
 
 use super::super::clients::{Asking, Command};
 use super::super::{Flaw, NodeId, Variant, zookeeper};
 use super::{Ticket, Txn, Zxid};
 
-/// Why a server looks for a leader (again).
+/// Why a server starts a new election.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Cause {
-    /// The connection with its leader is gone.
+    /// The connection to the leader closed.
     LeaderGone(NodeId),
-    /// Nothing was heard of its leader for too long.
+    /// The leader was silent for too long.
     LeaderSilent(NodeId),
-    /// Its leader wants an epoch below the one that it has accepted: it refuses.
+    /// The leader announced an epoch below the one that this server has accepted.
     OldEpoch {
-        /// The leader.
         leader: NodeId,
-        /// The epoch that it wants.
         epoch: u32,
-        /// The epoch accepted.
         accepted: u32,
     },
-    /// It leads, and this follower has accepted an epoch above its own, in which it could never take part: a new epoch has to be above both.
-    /// No run produces this cause: such a leader goes on. The variant stays for programs that name it.
+    /// A follower has accepted an epoch above the leader's. Never produced, because such a leader continues; the
+    /// variant remains for compatibility.
     FollowerAhead {
-        /// The follower.
         follower: NodeId,
-        /// The epoch that it has accepted.
         accepted: u32,
-        /// The leader's.
         epoch: u32,
     },
-    /// It leads, and too few were heard: so many of so many, itself included.
+    /// The leader heard from only `have` of the `need` voters required, counting itself.
     NoQuorum {
-        /// Voters heard.
         have: u8,
-        /// Voters needed.
         need: u8,
     },
-    /// It was elected, and did not become established for too long, though a quorum is heard.
+    /// The leader hears from a quorum but did not become established in time.
     NotEstablished,
-    /// The oracle that elects here lets it look for another leader.
+    /// The oracle made the leader step down.
     Oracle,
-    /// It leads, and this follower is more recent than it is: by current epoch, then by last transaction.
+    /// A follower's history is more recent than the leader's, compared by current epoch and then by last zxid.
     FollowerMoreRecent {
-        /// The follower.
         follower: NodeId,
-        /// How recent that is.
         theirs: (u32, Zxid),
-        /// How recent it is itself.
         ours: (u32, Zxid),
     },
 }
 
-/// Why a server that takes part in an epoch does not count towards its quorum.
+/// Why an ACKEPOCH does not count towards the quorum.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum NotCounted {
-    /// It has no vote.
+    /// The sender is an observer.
     Observes,
-    /// It had accepted the epoch before, maybe of another leader.
+    /// The sender had already accepted the epoch, possibly from another leader.
     AcceptedBefore,
-    /// A quorum takes part already.
+    /// A quorum has already accepted the epoch.
     Late,
 }
 
-/// In which way a learner is brought to the leader's history.
+/// How the leader synchronizes a learner.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum SyncBy {
-    /// It has all of it: an empty DIFF.
+    /// An empty DIFF, because the histories match.
     Nothing,
-    /// It is above the leader's history: TRUNC.
+    /// TRUNC, because the learner has transactions that the leader lacks.
     Truncation,
-    /// It is above what is committed, and in the leader's history: TRUNC, and what is cut off follows again.
+    /// TRUNC, because the learner has outstanding proposals. The leader then sends them again.
     TruncationToCommitted,
-    /// DIFF from the transactions that the leader keeps at hand.
+    /// A DIFF from the leader's cache of committed transactions.
     CommittedLog,
-    /// DIFF from the log on its disk: it reaches further back than what is kept at hand.
+    /// A DIFF from the log on disk, which reaches further back than the cache.
     TransactionLog,
-    /// SNAP: nothing that the log has would do.
+    /// SNAP, for the given reason.
     Snapshot(Beyond),
 }
 
-/// Why a learner gets the state instead of transactions.
+/// Why a learner receives a snapshot instead of transactions.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Beyond {
-    /// One of the two has no history.
+    /// The leader's or the learner's history is empty.
     Nothing,
-    /// The log does not reach so far back, or what the learner lacks is more than a third of the state.
+    /// The log does not reach back far enough, or the missing transactions exceed a third of the snapshot's size.
     Log,
-    /// Its last transaction is none of this history, and the next is of another epoch.
+    /// The learner's last transaction is not in the leader's history, which continues in another epoch.
     Epoch,
-    /// It ends with the beginning of an epoch, and the history with what was before that.
+    /// The learner's last zxid is the start of an epoch (`epoch:0`) beyond the leader's last transaction.
     Beginning,
 }
 
-/// Why a node did what it did.
+/// An action of a node and the facts that led to it.
+///
+/// `from` is the sender of the message, `have` the number of voters counted so far, including the server itself, and
+/// `need` the quorum size.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Reason {
-    /// It starts again with what its disk kept.
+    /// The server restarts with this accepted epoch, current epoch and last zxid from its disk.
     Recovered {
-        /// The epoch accepted.
         accepted: u32,
-        /// The epoch of its history.
         current: u32,
-        /// The last transaction of its history. What of it is committed it will be told.
         last: Zxid,
     },
 
     // ----- election
-    /// It begins a round of the election, with a vote for itself.
+    /// The server starts an election round and votes for itself.
     Looks {
-        /// The round.
         round: u32,
-        /// Why.
         cause: Cause,
-        /// An oracle elects here: it tells nobody a vote.
+        /// Whether an oracle elects, in which case no votes are sent.
         by_oracle: bool,
     },
-    /// Nothing has come of the round so far: it tells its vote, as it does now and then.
+    /// The server resends its vote because the election is undecided.
     TellsVote {
-        /// The round.
         round: u32,
-        /// The vote.
         vote: Ticket,
     },
-    /// A vote for one more recent than the one it votes for: it votes so too.
+    /// The server replaces its vote `before` with a better one.
     TakesVote {
-        /// Who voted so.
         from: NodeId,
-        /// The vote.
         vote: Ticket,
-        /// Its own before.
         before: Ticket,
     },
-    /// A vote that is not better than its own is counted.
+    /// The server records a vote that is no better than its own. `have` counts the votes that match its own.
     CountsVote {
-        /// Who voted so.
         from: NodeId,
-        /// The vote.
         vote: Ticket,
-        /// How many of this round vote as it does.
         have: u8,
-        /// How many are needed.
         need: u8,
     },
-    /// Somebody is in a later round: it joins that, and what it has counted is void.
+    /// The server joins the sender's later round and discards the votes collected so far.
     JoinsRound {
-        /// Who.
         from: NodeId,
-        /// The later round.
         round: u32,
     },
-    /// The vote is of an earlier round: its sender is told the present one.
+    /// A vote from an earlier round arrives. A voter replies with its current round.
     OldRound {
-        /// Whose.
         from: NodeId,
-        /// The earlier round.
         round: u32,
     },
-    /// Somebody looks for a leader: it is told whom this server follows, or votes for.
+    /// The server sends its leader or vote to a server that is electing.
     TellsState {
-        /// To whom.
         to: NodeId,
     },
-    /// A quorum votes as it does: it waits a little whether a better vote comes.
+    /// A quorum shares the server's vote, so it waits briefly for a better one.
     QuorumAgrees {
-        /// The vote.
         vote: Ticket,
-        /// How many.
         have: u8,
-        /// How many are needed.
         need: u8,
     },
-    /// What others follow already is noted: so many follow that leader, and whether it says itself that it leads.
+    /// The server records the leader of a server that has finished the election.
     CountsSettled {
-        /// Who follows or leads.
         from: NodeId,
-        /// The leader.
         leader: NodeId,
-        /// How many follow it, are it, or vote for it in this round.
+        /// The number of voters that have settled on `leader`, or vote for it in this round.
         have: u8,
-        /// How many are needed.
         need: u8,
-        /// The leader says so itself.
+        /// Whether `leader` has confirmed that it leads.
         confirmed: bool,
     },
-    /// It has taken this one for its leader.
+    /// The server starts following `leader` and reports its accepted epoch.
     Follows {
-        /// The leader.
         leader: NodeId,
-        /// The epoch that it tells it to have accepted.
         accepted: u32,
-        /// An oracle has named it.
+        /// Whether the oracle named the leader.
         named: bool,
     },
-    /// It has been elected.
+    /// The server wins the election.
     Leads {
-        /// The round.
         round: u32,
-        /// An oracle has named it.
+        /// Whether the oracle named the server.
         named: bool,
     },
 
     // ----- discovery
-    /// A server wants to follow it before it knows that it leads.
+    /// The server keeps a FOLLOWERINFO that arrived before its election ended.
     KeepsForLater {
-        /// Who.
         from: NodeId,
     },
-    /// It leads nobody: it hangs up.
+    /// The server closes the connection to a peer that it neither leads nor follows.
     DoesNotLead {
-        /// On whom.
         from: NodeId,
     },
-    /// A follower has told which epoch it has accepted.
+    /// The leader records a learner's accepted epoch.
     InfoCounted {
-        /// Who.
         from: NodeId,
-        /// The epoch.
         accepted: u32,
-        /// How many have, itself included.
         have: u8,
-        /// How many are needed.
         need: u8,
     },
-    /// An observer, or a follower that comes late, is told the epoch.
+    /// The leader sends its epoch to a learner that connected after the epoch was picked.
     TellsEpoch {
-        /// Whom.
         to: NodeId,
-        /// The epoch.
         epoch: u32,
     },
-    /// A quorum has told which epochs it has accepted: its own is to be one above the highest.
+    /// The leader picks an epoch one above the highest reported in `accepted`.
     NewEpoch {
-        /// The epoch.
         epoch: u32,
-        /// What each has accepted.
         accepted: Vec<(NodeId, u32)>,
     },
-    /// The leader's epoch is above the one it has accepted: it accepts that, and tells how recent it is.
+    /// The learner raises its accepted epoch from `before` and sends ACKEPOCH.
     AcceptsEpoch {
-        /// The epoch.
         epoch: u32,
-        /// The one before.
         before: u32,
     },
-    /// It has accepted this very epoch before: it answers, but must not be counted.
+    /// The learner had already accepted this epoch, so it sends an ACKEPOCH that does not count.
     AcceptedBefore {
-        /// The epoch.
         epoch: u32,
     },
-    /// A follower takes part in the epoch.
+    /// The leader counts an ACKEPOCH.
     EpochAckCounted {
-        /// Who.
         from: NodeId,
-        /// How many do, itself included.
         have: u8,
-        /// How many are needed.
         need: u8,
     },
-    /// A server takes part in the epoch, but is not counted.
+    /// The leader receives an ACKEPOCH that does not count.
     EpochAckNotCounted {
-        /// Who.
         from: NodeId,
-        /// Why not.
         because: NotCounted,
     },
 
     // ----- synchronization
-    /// A quorum takes part in its epoch, and nobody of it is more recent: its history is that of the epoch.
+    /// A quorum has accepted the epoch, so the leader's history becomes the epoch's initial history.
     TakesEpoch {
-        /// The epoch.
         epoch: u32,
-        /// How many transactions its history has.
+        /// The number of transactions in the history.
         history: u64,
     },
-    /// It brings a learner to its history.
+    /// The leader synchronizes a learner from zxid `last` to zxid `to`.
     Synchronizes {
-        /// Whom.
         learner: NodeId,
-        /// How.
         by: SyncBy,
-        /// The last transaction of that learner.
         last: Zxid,
-        /// The last that it is brought to.
         to: Zxid,
     },
-    /// Transactions that are under way are queued behind what brings the learner up.
+    /// The leader sends `count` outstanding proposals after NEWLEADER.
     QueuesOutstanding {
-        /// For whom.
         learner: NodeId,
-        /// How many.
         count: usize,
     },
-    /// It lacks what follows.
+    /// The learner receives DIFF and expects the transactions up to `to`.
     IsBroughtTo {
-        /// The last transaction.
         to: Zxid,
     },
-    /// It cuts off what the leader does not have.
+    /// The learner removes the `lost` transactions after `to` from its log.
     Truncates {
-        /// The last transaction that it keeps.
         to: Zxid,
-        /// How many it loses.
         lost: u64,
     },
-    /// It takes over the leader's state.
+    /// The learner installs the leader's snapshot of `count` transactions, ending at `last`.
     InstallsSnapshot {
-        /// How many transactions led to it.
         count: u64,
-        /// The last of them.
         last: Zxid,
-        /// How many transactions come with it that are not known to be committed.
+        /// The number of transactions sent with the snapshot that are not known to be committed.
         behind: usize,
-        /// A digest of the state.
+        /// The digest of the snapshot's state.
         state: u64,
     },
-    /// A transaction that is committed, told to an observer.
+    /// The observer logs a transaction from INFORM.
     TakesInformed {
-        /// The transaction.
         txn: Txn,
     },
-    /// A transaction of the leader's history.
+    /// The learner logs a transaction during synchronization.
     TakesHistory {
-        /// The transaction.
         txn: Txn,
     },
-    /// It has the leader's history now: it is of this epoch.
+    /// The learner receives NEWLEADER and persists `epoch` as its current epoch.
     TakesNewLeader {
-        /// The epoch.
         epoch: u32,
     },
-    /// A learner has its history.
+    /// The leader receives an ACK of NEWLEADER.
     NewLeaderAcked {
-        /// Who.
         from: NodeId,
-        /// How many voters have, itself included.
         have: u8,
-        /// How many are needed.
         need: u8,
     },
-    /// A quorum has its history: all of that is committed, and it is the primary of the epoch.
+    /// A quorum has the leader's history. The leader commits it and becomes the primary.
     Established {
-        /// The epoch.
         epoch: u32,
-        /// How many transactions the history has.
+        /// The number of transactions in the history.
         history: u64,
     },
-    /// A learner may serve from here on.
+    /// The leader sends UPTODATE.
     TellsUpToDate {
-        /// Whom.
         to: NodeId,
-        /// The last committed transaction.
         committed: Zxid,
     },
-    /// It may serve from here on.
+    /// The learner receives UPTODATE and starts serving.
     IsUpToDate {
-        /// The last committed transaction.
         committed: Zxid,
     },
 
     // ----- broadcast
-    /// It broadcasts a transaction.
+    /// The leader proposes a transaction.
     Proposes {
-        /// The transaction.
         txn: Txn,
-        /// How many transactions it has delivered by then.
+        /// The number of transactions that the leader has delivered so far.
         delivered: u64,
     },
-    /// It writes the transaction down, and says so.
+    /// The follower logs a proposal in order to acknowledge it.
     Logs {
-        /// The transaction.
         txn: Txn,
     },
-    /// What it has put into its log is on its disk only later.
+    /// The transaction is queued for an asynchronous write.
     NotOnDisk {
-        /// The transaction.
         zxid: Zxid,
     },
-    /// Its disk has written what it was given.
+    /// The disk has written `count` transactions, ending at `last`.
     OnDisk {
-        /// How many transactions.
         count: usize,
-        /// The last of them.
         last: Zxid,
     },
-    /// It has this transaction already.
+    /// The learner already has this transaction.
     Duplicate {
-        /// The transaction.
         zxid: Zxid,
     },
-    /// The transaction is not of the epoch that it follows, or not of its leader.
+    /// The server rejects a proposal from the wrong epoch or the wrong leader.
     NotOfEpoch {
-        /// Whose.
         from: NodeId,
-        /// The transaction.
         zxid: Zxid,
-        /// The epoch that it follows, if it does.
+        /// The epoch that the server follows, if any.
         epoch: Option<u32>,
-        /// It follows another, or none, and so hangs up.
+        /// Whether the server closes the connection because the sender is not its leader.
         hangs_up: bool,
     },
-    /// A follower has the transaction on its disk.
+    /// The leader counts an ACK of a proposal.
     AckCounted {
-        /// Who.
         from: NodeId,
-        /// The transaction.
         zxid: Zxid,
-        /// How many voters have it, itself included.
         have: u8,
-        /// How many are needed.
         need: u8,
     },
-    /// A quorum has the transaction, but one before it is not committed: it waits for that.
+    /// The proposal has a quorum but must wait for the earlier proposal `first`.
     WaitsForOrder {
-        /// The transaction.
         zxid: Zxid,
-        /// The one that it waits for.
         first: Zxid,
     },
-    /// A quorum has it, and all before it are committed: it commits it.
+    /// The leader commits a transaction that the voters in `by` have acknowledged.
     Commits {
-        /// The transaction.
         zxid: Zxid,
-        /// Who has it.
         by: Vec<NodeId>,
     },
-    /// What is committed it will do once it is up to date.
+    /// The learner records a commit, to be delivered once it is up to date.
     NotesCommit {
-        /// The transaction.
         zxid: Zxid,
     },
-    /// It delivers a transaction.
+    /// The server delivers a transaction.
     Delivered {
-        /// Its place in the history, from 0.
+        /// The transaction's slot, starting at 0.
         place: u64,
-        /// The transaction.
         txn: Txn,
-        /// It did something: its command had not been done before.
+        /// Whether the command was applied rather than skipped as a duplicate.
         done: bool,
-        /// A digest of the state that it led to.
+        /// The digest of the resulting state.
         state: u64,
-        /// What is wrong with that state by itself.
+        /// An invariant that the resulting state violates, if any.
         flaw: Option<Flaw>,
     },
-    /// The client has been told.
+    /// The server answers the client of the transaction in slot `place`.
     Answers {
-        /// The transaction's place in the history, from 0.
         place: u64,
-        /// The transaction.
         txn: Txn,
     },
-    /// It writes the state down to which its first transactions have led.
+    /// The server saves a snapshot of its first `count` transactions.
     TookSnapshot {
-        /// How many transactions led to it.
         count: u64,
     },
 
-    // ----- who is there
-    /// It tells its followers that it is there.
+    // ----- failure detection
+    /// The leader pings its learners.
     Pings,
-    /// Its leader is there; it is too.
+    /// The learner answers the leader's ping.
     AnswersPing,
-    /// A follower is there.
+    /// The leader receives a reply to its ping.
     Heard {
-        /// Who.
         from: NodeId,
     },
-    /// A quorum was heard.
+    /// The leader passes its quorum check.
     HasQuorum {
-        /// Voters heard, itself included.
         have: u8,
-        /// Voters needed.
         need: u8,
     },
-    /// The connection with a learner is gone.
+    /// The connection to a learner closed.
     LearnerGone {
-        /// Who.
         learner: NodeId,
     },
 
     // ----- clients
-    /// It passes the command on to its leader.
+    /// The learner forwards a command to its leader.
     Forwards {
-        /// The command.
         command: Command,
-        /// To whom.
         to: NodeId,
     },
-    /// It knows no leader that serves: the client will ask elsewhere.
+    /// The server drops a command because it knows no established leader. The client will retry elsewhere.
     KnowsNoLeader {
-        /// The command.
         command: Command,
     },
-    /// The command is under way already.
+    /// The leader ignores a duplicate of an outstanding command.
     UnderWay {
-        /// The command.
         command: Command,
     },
-    /// The command was done before: its client is told again.
+    /// The leader resends the answer to an applied command.
     AnsweredBefore {
-        /// The command.
         command: Command,
     },
-    /// So many transactions are under way already: the client will ask again.
+    /// The leader drops a command because too many proposals are outstanding. The client will retry.
     TooManyWait {
-        /// The command.
         command: Command,
     },
-    /// What a client does.
     Client(Asking),
-    /// What is done for ZooKeeper beside the broadcast.
+    /// An action of the ZooKeeper service.
     ZooKeeper(Box<zookeeper::Reason>),
-    /// It does so by a mistake that is switched on.
+    /// An enabled mistake changed the node's behaviour.
     Mistake(Variant),
-    /// The acknowledgement comes when the transaction is committed already.
+    /// An ACK arrives for a transaction that is already committed.
     AckNotNeeded {
-        /// Whose.
         from: NodeId,
-        /// The transaction.
         zxid: Zxid,
     },
-    /// The message belongs to what is over.
+    /// The node ignores an outdated message.
     Stale {
-        /// Whose.
         from: NodeId,
     },
 }

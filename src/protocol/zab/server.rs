@@ -1,4 +1,4 @@
-//! A server, whatever it is at the moment: what it keeps, what it has delivered, and how it comes to look for a leader.
+//! The behaviour common to all roles: recovery, disk writes, delivery, and returning to the election.
 
 use super::super::{Canonical, Effects, NodeId, Projection, Renamed, Renaming, Variant};
 use super::election::Looking;
@@ -10,38 +10,36 @@ use super::service::Service;
 use super::{Config, Durable, Election, Message, Reason, Snapshot, State, Ticket, Timer, Write, Zab, Zxid};
 use std::sync::Arc;
 
-/// A server's memory. What it has promised and what its history is stands on its disk.
+/// A server's in-memory state, including a copy of its disk.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Server<S: Service> {
     pub(in super::super) id: NodeId,
-    /// What it has written, and given to its disk to write.
+    /// The state of the disk once the writes in `journal` complete.
     pub(super) disk: Durable<S>,
     pub(super) journal: Journal,
-    /// The first so many transactions of its history are committed and done.
+    /// The number of transactions committed and applied.
     pub(super) delivered: u64,
     pub(in super::super) applied: S::State,
-    /// What it keeps of its clients.
+    /// The service's in-memory state about clients.
     pub(in super::super) desk: S::Desk,
-    /// The last epoch at whose beginning it stood, as its leader or by a state of that moment. Only memory keeps that.
+    /// The last epoch that this server established, or received by SNAP before its first transaction. Not persisted.
     pub(super) begun: u32,
-    /// The round of the election.
+    /// The election round.
     pub(super) round: u32,
     pub(in super::super) role: Role,
 }
 
-/// What a server is.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Role {
-    /// It looks for a leader.
+    /// Electing a leader.
     Looking(Looking),
-    /// It follows one; an observer observes one.
+    /// Following or observing a leader.
     Following(Following),
-    /// It leads.
     Leading(Box<Leading>),
 }
 
 impl<S: Service> Server<S> {
-    /// A server that starts with what its disk kept. What of its log is committed it is told by a leader, or finds out as one.
+    /// Starts a server from its disk. The next synchronization determines which logged transactions are committed.
     pub(super) fn boot(id: NodeId, config: &Config, disk: &Durable<S>, out: &mut Effects<Zab<S>>) -> Self {
         if *disk != Durable::default() {
             let (accepted, current) = (disk.accepted_epoch, disk.current_epoch);
@@ -65,47 +63,46 @@ impl<S: Service> Server<S> {
         server
     }
 
-    /// What its disk holds, and will hold once it has written all that it was given.
+    /// Returns the state of the disk once pending writes complete.
     pub fn disk(&self) -> &Durable<S> {
         &self.disk
     }
 
-    /// What its disk has yet to write.
+    /// Returns the pending log writes.
     pub fn journal(&self) -> &Journal {
         &self.journal
     }
 
-    /// The first so many transactions of its history it knows to be committed, and has done.
+    /// Returns the number of transactions committed and applied.
     pub fn delivered(&self) -> u64 {
         self.delivered
     }
 
-    /// The last transaction that it knows to be committed.
+    /// Returns the zxid of the last delivered transaction.
     pub fn committed(&self) -> Zxid {
         self.disk.last_of(self.delivered)
     }
 
-    /// The state that this has led to.
+    /// Returns the state after all delivered transactions.
     pub fn applied(&self) -> &S::State {
         &self.applied
     }
 
-    /// What it keeps of its clients.
+    /// Returns the service's in-memory state about clients.
     pub fn desk(&self) -> &S::Desk {
         &self.desk
     }
 
-    /// The round of the election.
+    /// Returns the election round.
     pub fn round(&self) -> u32 {
         self.round
     }
 
-    /// What it is.
     pub fn role(&self) -> &Role {
         &self.role
     }
 
-    /// Its vote: of one that has settled, whom it follows, or itself.
+    /// Returns the current vote, or the vote that ended the election.
     pub fn vote(&self) -> Ticket {
         match &self.role {
             Role::Looking(looking) => looking.vote,
@@ -114,17 +111,18 @@ impl<S: Service> Server<S> {
         }
     }
 
-    /// Its last zxid, as it tells it: its last transaction, or the beginning of an epoch after it. So who led last leads again where nothing was broadcast since.
+    /// Returns the last zxid that the server reports: its last transaction, or `epoch:0` if it began a later epoch. The
+    /// previous leader therefore wins again if it broadcast nothing.
     pub fn last(&self) -> Zxid {
         self.disk.last().max(Zxid::new(self.begun, 0))
     }
 
-    /// A vote for itself.
+    /// Returns this server's vote for itself.
     pub(super) fn own_ticket(&self) -> Ticket {
         Ticket { epoch: self.disk.current_epoch, zxid: self.last(), leader: self.id }
     }
 
-    /// What it tells of itself in an election.
+    /// Returns the role reported in election notifications.
     pub fn state(&self) -> State {
         match self.role {
             Role::Looking(_) => State::Looking,
@@ -133,12 +131,12 @@ impl<S: Service> Server<S> {
         }
     }
 
-    /// How recent it is: what the leader of an epoch must have the most of.
+    /// Returns the current epoch and last zxid. A leader must have the highest such pair in its quorum.
     pub(super) fn recency(&self) -> (u32, Zxid) {
         (self.disk.current_epoch, self.last())
     }
 
-    /// Writes to the disk, and remembers. (What the disk was given before comes before.)
+    /// Applies a write in memory and persists it. Pending log writes go first, except when saving a snapshot.
     pub(super) fn write(&mut self, write: Write<S>, out: &mut Effects<Zab<S>>) {
         if !matches!(write, Write::Saved(_)) {
             self.flush(out);
@@ -147,7 +145,7 @@ impl<S: Service> Server<S> {
         out.persist(write);
     }
 
-    /// It gives up what it is, closes its connections, and looks for a leader in a new round.
+    /// Leaves the current role, closes its connections, and starts a new election round.
     pub(super) fn look(&mut self, config: &Config, cause: Cause, out: &mut Effects<Zab<S>>) {
         self.flush(out);
         self.round = self.round.saturating_add(1);
@@ -174,7 +172,7 @@ impl<S: Service> Server<S> {
         self.tell_vote(config, out);
     }
 
-    /// Delivers the transactions of its history up to this one, in order.
+    /// Delivers the transactions up to and including `zxid`, in order.
     pub(super) fn deliver_up_to(&mut self, config: &Config, zxid: Zxid, out: &mut Effects<Zab<S>>) {
         while self.disk.at(self.delivered).is_some_and(|txn| txn.zxid <= zxid) {
             self.deliver_next(config, out);
@@ -182,25 +180,25 @@ impl<S: Service> Server<S> {
     }
 
     fn deliver_next(&mut self, config: &Config, out: &mut Effects<Zab<S>>) {
-        let place = self.delivered;
-        let Some(txn) = self.disk.at(place).cloned() else { return };
+        let slot = self.delivered;
+        let Some(txn) = self.disk.at(slot).cloned() else { return };
         self.delivered += 1;
-        S::deliver(self, config, place, txn, out);
+        S::deliver(self, config, slot, txn, out);
         self.save_if_due(config, out);
     }
 
-    /// Takes a snapshot, if it has delivered enough since the last, and all of that is on its disk.
+    /// Takes a snapshot if one is due and all delivered transactions are on disk.
     pub(super) fn save_if_due(&mut self, config: &Config, out: &mut Effects<Zab<S>>) {
         let is_on_disk = self.delivered + self.journal.len() as u64 <= self.disk.count();
         let length = self.delivered - self.disk.snapshot().count;
-        if is_on_disk && config.snapshot_every.is_some_and(|most| length >= u64::from(most)) {
+        if is_on_disk && config.snapshot_every.is_some_and(|interval| length >= u64::from(interval)) {
             let (count, last) = (self.delivered, self.committed());
             out.explain(Reason::TookSnapshot { count });
             self.write(Write::Saved(Arc::new(Snapshot { count, last, applied: self.applied.clone() })), out);
         }
     }
 
-    /// What its history has lost cannot stay done: it goes back to its snapshot. (Without mistakes nothing that was delivered is ever cut off.)
+    /// Reverts to the snapshot if a truncation removed delivered transactions. Only a mistake can cause that.
     pub(super) fn rebuild(&mut self) {
         if self.delivered > self.disk.count() {
             let Snapshot { count, applied, .. } = (**self.disk.snapshot()).clone();
@@ -208,7 +206,7 @@ impl<S: Service> Server<S> {
         }
     }
 
-    /// The connection with another server is gone.
+    /// Handles a closed connection.
     pub(super) fn closed(&mut self, config: &Config, peer: NodeId, out: &mut Effects<Zab<S>>) {
         if peer.is_client() {
             return S::hung_up(self, peer, out);
@@ -229,7 +227,7 @@ impl<S: Service> Server<S> {
         }
     }
 
-    /// A message on a connection that it takes no part in: it hangs up, so that the other end notices.
+    /// Closes an unwanted connection, so that the peer stops waiting.
     pub(super) fn hang_up(&self, from: NodeId, out: &mut Effects<Zab<S>>) {
         out.explain(Reason::DoesNotLead { from });
         out.close(from);
@@ -243,7 +241,7 @@ impl<S: Service> Server<S> {
             Message::AckEpoch { current, last } => self.epoch_acked(config, from, current, last, out),
             Message::Ack { zxid } => self.acked(config, from, zxid, out),
             Message::Ping if matches!(self.role, Role::Leading(_)) => self.ponged(from, out),
-            of_leader => self.of_leader(config, from, of_leader, out),
+            message => self.of_leader(config, from, message, out),
         }
     }
 }
@@ -282,20 +280,20 @@ impl<S: Service> Canonical for Server<S> {
         self.applied.project(out);
         self.desk.project(out);
         out.u32(self.round);
-        // What comes before its last transaction makes no difference.
+        // `begun` matters only if it is later than the last transaction.
         let begun = if self.last() > self.disk.last() { self.begun } else { 0 };
-        let of_role = |role: u8| role | u8::from(begun > 0) << 7 | u8::from(!self.journal.is_empty()) << 6;
+        let role_tag = |role: u8| role | u8::from(begun > 0) << 7 | u8::from(!self.journal.is_empty()) << 6;
         match &self.role {
             Role::Looking(looking) => {
-                out.u8(of_role(0));
+                out.u8(role_tag(0));
                 looking.project(out);
             }
             Role::Following(following) => {
-                out.u8(of_role(1));
+                out.u8(role_tag(1));
                 following.project(out);
             }
             Role::Leading(leading) => {
-                out.u8(of_role(2));
+                out.u8(role_tag(2));
                 leading.project(out);
             }
         }

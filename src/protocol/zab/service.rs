@@ -1,5 +1,5 @@
-//! What the broadcast is used for: what its transactions lead to, and what servers and clients do beside it. There are two uses: a small store, as any log has one (`store`), and
-//! [ZooKeeper](super::super::zookeeper).
+//! The interface between Zab and the application that it replicates, which is either a plain [`StateMachine`] or
+//! ZooKeeper.
 
 use super::super::clients::{Applied, StateMachine};
 use super::super::{Canonical, Channel, Dialing, Effects, Input, Label, NodeId, Projection, Renamed, Value};
@@ -7,12 +7,12 @@ use super::{Config, Message, Server, Timer, Txn, Zab};
 use std::fmt::Debug;
 use std::hash::Hash;
 
-/// What transactions lead to: the same at every server that has done the same.
+/// The replicated state. It is equal on all servers that have applied the same transactions.
 pub trait State: Clone + Default + Ord + Hash + Debug + Canonical + Renamed {
-    /// How many things it holds: what a snapshot of it weighs, where a transaction weighs one.
+    /// Returns the number of stored items. This is the size of a snapshot, in units of one transaction.
     fn size(&self) -> u64;
 
-    /// A digest of it, by which states are compared where they are not kept.
+    /// Returns a digest, so that states can be compared without storing them.
     fn digest(&self) -> u64 {
         let mut projection = Projection::default();
         self.project(&mut projection);
@@ -26,27 +26,27 @@ impl<S: StateMachine> State for Applied<S> {
     }
 }
 
-/// A use of the broadcast.
+/// An application replicated by Zab, including its clients.
 pub trait Service: Clone + Default + Ord + Hash + Debug {
-    /// What the transactions lead to.
+    /// The replicated state.
     type State: State;
-    /// What servers keep in memory of their clients.
+    /// A server's in-memory state about its clients.
     type Desk: Clone + Default + Eq + Hash + Debug + Canonical + Renamed;
-    /// The memory of a client.
+    /// A client's in-memory state.
     type Client: Clone + Eq + Hash + Debug + Canonical + Renamed;
-    /// What clients and servers say to each other, and servers in the name of clients.
+    /// The messages sent to, by or on behalf of clients.
     type Talk: Clone + Ord + Hash + Debug + Canonical + Renamed;
 
-    /// How it travels.
+    /// Returns whether a message travels as a datagram or on a connection.
     fn channel(talk: &Self::Talk) -> Channel;
 
-    /// What a person calls it.
+    /// Returns the label that identifies a message.
     fn label(from: NodeId, to: NodeId, talk: &Self::Talk) -> Label;
 
-    /// A client starts, that has used this number last.
+    /// Starts a client whose last used sequence number is `asked`.
     fn boot(id: NodeId, config: &Config, asked: u32, out: &mut Effects<Zab<Self>>) -> Self::Client;
 
-    /// A client handles one input.
+    /// Handles one input at a client.
     fn handle(client: &mut Self::Client, config: &Config, input: Input<Zab<Self>>, out: &mut Effects<Zab<Self>>);
 
     /// See [`Protocol::refuses`](super::super::Protocol::refuses).
@@ -59,43 +59,43 @@ pub trait Service: Clone + Default + Ord + Hash + Debug {
         Self::refuses(request)
     }
 
-    /// The attempt to connect that the client is making, if any.
+    /// Returns the client's current connection attempt, if any.
     fn dialing(_client: &Self::Client) -> Option<Dialing> {
         None
     }
 
-    /// Does the client wait for nothing?
+    /// Returns whether the client is ready for another request.
     fn is_idle(client: &Self::Client) -> bool;
 
-    /// What a client asks for by itself: see [`Protocol::demand`](super::super::Protocol::demand).
+    /// Returns a request for the generated workload. See [`Protocol::demand`](super::super::Protocol::demand).
     fn demand(_client: NodeId, about: u32, _fresh: bool, asked: u32) -> String {
         format!("k{about}={asked}")
     }
 
-    /// The client forgets what only tells the driver how long to wait.
+    /// Discards client state that cannot affect a search.
     fn settle(client: &mut Self::Client);
 
-    /// A server is told something.
+    /// Handles a service message at a server.
     fn hear(server: &mut Server<Self>, config: &Config, from: NodeId, talk: Self::Talk, out: &mut Effects<Zab<Self>>);
 
-    /// A server does what a committed transaction says, which stands at this place of its history.
+    /// Applies the committed transaction in slot `place`.
     fn deliver(server: &mut Server<Self>, config: &Config, place: u64, txn: Txn, out: &mut Effects<Zab<Self>>);
 
-    /// A server serves from now on, as the primary of its epoch or as a learner.
+    /// Called when a server starts serving, as the primary or as a learner.
     fn open(_server: &mut Server<Self>, _out: &mut Effects<Zab<Self>>) {}
 
-    /// It serves no more.
+    /// Called when a server stops serving.
     fn shut(_server: &mut Server<Self>, _out: &mut Effects<Zab<Self>>) {}
 
-    /// Its connection with a client is gone.
+    /// Called when a server's connection to a client closes.
     fn hung_up(_server: &mut Server<Self>, client: NodeId, out: &mut Effects<Zab<Self>>) {
         out.explain(super::Reason::Stale { from: client });
     }
 
-    /// A timer of the service runs out at a server.
+    /// Handles one of the service's timers at a server.
     fn fire(_server: &mut Server<Self>, _config: &Config, _timer: Timer, _out: &mut Effects<Zab<Self>>) {}
 
-    /// By what a learner answers its leader's ping.
+    /// Returns a learner's reply to its leader's ping.
     fn pong(_server: &mut Server<Self>) -> Message<Self> {
         Message::Ping
     }

@@ -1,4 +1,5 @@
-//! The broadcast, used for a state machine: a client asks for one command at a time, and asks another server for the same if no answer comes. The leader answers.
+//! The [`Service`] for a plain state machine. A client sends one command at a time and retries at another server after
+//! a timeout. The leader answers.
 
 use super::super::clients::{Answered, Applied, Client, Command, StateMachine};
 use super::super::{
@@ -9,21 +10,17 @@ use super::server::{Role, Server};
 use super::service::Service;
 use super::{Config, MAX_OUTSTANDING, Message, Progress, Reason, Txn, Zab};
 
-/// What a client and servers say to each other. Each travels on its own.
+/// A datagram between a client and the servers.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Talk {
-    /// "Do this." Of a client, or of a server that passes it on to its leader.
+    /// Asks a server to execute a command. `forwarded` is set when a learner relays it to the leader.
     Request {
-        /// The command.
         command: Command,
-        /// A server passes it on.
         forwarded: bool,
     },
-    /// "It is done."
+    /// Answers the client's command with this sequence number.
     Reply {
-        /// The client's number of the command.
         sequence: u32,
-        /// What it came to.
         answer: Option<Value>,
     },
 }
@@ -93,7 +90,7 @@ impl<M: StateMachine> Service for M {
 }
 
 impl<M: StateMachine> Server<M> {
-    /// A client's command: a primary broadcasts it, and who follows one passes it on.
+    /// Handles a client's command. The primary proposes it, and a learner forwards it.
     fn request(&mut self, config: &Config, command: Command, forwarded: bool, out: &mut Effects<Zab<M>>) {
         match &self.role {
             Role::Leading(leading) if leading.stage == Stage::Broadcast => self.propose_once(config, command, out),
@@ -106,7 +103,7 @@ impl<M: StateMachine> Server<M> {
         }
     }
 
-    /// A command that is done is answered again, and one that is under way is not broadcast again.
+    /// Proposes a command unless it is a duplicate. An applied command is answered again.
     fn propose_once(&mut self, config: &Config, command: Command, out: &mut Effects<Zab<M>>) {
         let Role::Leading(leading) = &self.role else { return };
         let is_same = |outstanding: &Outstanding| outstanding.txn.command == command;
@@ -115,7 +112,7 @@ impl<M: StateMachine> Server<M> {
         if (done || under_way) && config.variants.has(Variant::ApplyTwice) {
             out.explain(Reason::Mistake(Variant::ApplyTwice));
         } else if done {
-            // (To one who has gone on since, nothing can be said any more.)
+            // Only the answer to a client's latest command is stored.
             out.explain(match self.applied.last_answer(&command) {
                 Some(_) => Reason::AnsweredBefore { command: command.clone() },
                 None => Reason::Stale { from: command.client },
@@ -130,7 +127,7 @@ impl<M: StateMachine> Server<M> {
         }
     }
 
-    /// Tells a client what its command came to, if it is the last that it asked for.
+    /// Sends the stored answer if `command` is the client's latest applied command.
     fn reply(&self, command: &Command, out: &mut Effects<Zab<M>>) {
         if let Some(Answered { sequence, answer }) = self.applied.last_answer(command).cloned() {
             out.send(command.client, Message::Talk(Talk::Reply { sequence, answer }));

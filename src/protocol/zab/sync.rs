@@ -1,8 +1,11 @@
-//! Phase 2, synchronization: a quorum is brought to the leader's history before anything new is broadcast.
+//! Phase 2, synchronization: the leader copies its history to a quorum before it broadcasts anything new.
 //!
-//! Each learner gets what it lacks and loses what the leader never had, by its last transaction; then NEWLEADER, behind which come the proposals that are under
-//! way. It acknowledges NEWLEADER once its history and the epoch of it stand on its disk, in this order: who has the epoch has the history. With a quorum of
-//! those the leader is established, and its whole history is committed (Zab, section IV: phase 2; the commit that ends it carries the last committed zxid).
+//! The leader extends, truncates or replaces each learner's history, depending on the learner's last zxid. It then
+//! sends NEWLEADER, followed by any outstanding proposals.
+//!
+//! A learner persists the history, then the epoch, and only then acknowledges NEWLEADER. This order ensures that a
+//! server with the epoch on disk also has its history. Once a quorum has acknowledged, the leader is established and
+//! its whole history is committed (Zab, section IV, phase 2).
 
 use super::super::{Effects, NodeId, Variant};
 use super::leader::{Learner, Stage};
@@ -13,14 +16,14 @@ use super::{Config, History, Message, Reason, Snapshot, Txn, Zab, Zxid};
 use std::sync::Arc;
 
 impl<S: Service> Server<S> {
-    /// Brings a learner that takes part in the epoch to the history, if it has not been.
+    /// Synchronizes a learner that has accepted the epoch and has not been sent the history yet.
     pub(super) fn synchronize(&mut self, config: &Config, learner: NodeId, out: &mut Effects<Zab<S>>) {
         let Role::Leading(leading) = &self.role else { return };
         let (Some(epoch), Some(Learner::InEpoch(last))) = (leading.epoch, leading.learners.get(&learner).copied())
         else {
             return;
         };
-        // What is outstanding follows behind.
+        // Outstanding proposals are sent after NEWLEADER.
         let end = if leading.stage == Stage::Broadcast { self.delivered } else { self.disk.count() };
         self.send_history(config, learner, last, end, out);
         out.send(learner, Message::NewLeader { epoch });
@@ -31,13 +34,13 @@ impl<S: Service> Server<S> {
         }
         out.explain(Reason::QueuesOutstanding { learner, count: leading.outstanding.len() });
         for outstanding in &mut leading.outstanding {
-            // It may have had it before, and just have been told to cut it off.
+            // An earlier ACK no longer counts, because TRUNC may just have removed the transaction.
             outstanding.acks.remove(&learner);
             out.send(learner, Message::Proposal { txn: outstanding.txn.clone() });
         }
     }
 
-    /// Sends the first so many transactions of its history, as far as they are not there, to one whose last zxid is known.
+    /// Sends the messages that bring a learner from zxid `last` to the leader's first `end` transactions.
     fn send_history(&self, config: &Config, to: NodeId, last: Zxid, end: u64, out: &mut Effects<Zab<S>>) {
         let (by, from) = self.plan(config, last, end);
         out.explain(Reason::Synchronizes { learner: to, by, last, to: self.disk.last_of(end) });
@@ -51,23 +54,23 @@ impl<S: Service> Server<S> {
                 SyncBy::Snapshot(_) => Message::Snap { history: self.history(end), to: self.come_to(end) },
             },
         );
-        for place in from..end {
-            if let Some(txn) = self.disk.at(place) {
+        for slot in from..end {
+            if let Some(txn) = self.disk.at(slot) {
                 out.send(to, Message::Proposal { txn: txn.clone() });
             }
         }
     }
 
-    /// How to bring one with this last zxid to the first so many of its history, and from which place on transactions follow: as ZooKeeper decides it
-    /// (`LearnerHandler.syncFollower`).
+    /// Decides how to bring a learner from zxid `last` to the leader's first `end` transactions, following ZooKeeper's
+    /// `LearnerHandler.syncFollower`. Returns the method and the first slot to send as a proposal.
     fn plan(&self, config: &Config, last: Zxid, end: u64) -> (SyncBy, u64) {
-        let (disk, to, come_to) = (&self.disk, self.disk.last_of(end), self.come_to(end));
+        let (disk, to, reached) = (&self.disk, self.disk.last_of(end), self.come_to(end));
         let has_log = end > disk.first();
-        if last == come_to || (has_log && last == to) {
+        if last == reached || (has_log && last == to) {
             return (SyncBy::Nothing, end);
         }
-        let (highest, is_beginning) = (if has_log { to } else { come_to }, last.counter == 0);
-        if last > highest && !is_beginning && highest > Zxid::ZERO {
+        let (highest, is_epoch_start) = (if has_log { to } else { reached }, last.counter == 0);
+        if last > highest && !is_epoch_start && highest > Zxid::ZERO {
             return (if disk.has(last) { SyncBy::TruncationToCommitted } else { SyncBy::Truncation }, end);
         }
         if end == 0 || last == Zxid::ZERO {
@@ -76,22 +79,23 @@ impl<S: Service> Server<S> {
         if last > highest {
             return (SyncBy::Snapshot(Beyond::Beginning), end);
         }
-        let lowest = |place: u64| disk.at(place).filter(|_| place < end).map(|txn| txn.zxid);
-        let is_behind = |place: u64| lowest(place).is_some_and(|lowest| lowest <= last);
-        let at_hand = is_behind(disk.first().max(end.saturating_sub(u64::from(config.committed_log))));
+        let lowest = |slot: u64| disk.at(slot).filter(|_| slot < end).map(|txn| txn.zxid);
+        let covers_learner = |slot: u64| lowest(slot).is_some_and(|lowest| lowest <= last);
+        let in_cache = covers_learner(disk.first().max(end.saturating_sub(u64::from(config.committed_log))));
         let from = disk.count_up_to(last);
-        let in_log = at_hand || (is_behind(disk.first()) && self.is_short(end - from));
+        let in_log = in_cache || (covers_learner(disk.first()) && self.is_short(end - from));
         if !in_log {
             return (SyncBy::Snapshot(Beyond::Log), end);
         }
-        if !is_beginning && !disk.has(last) {
-            // (Of one epoch there is one order, without gaps: so what comes next is of another.)
+        if !is_epoch_start && !disk.has(last) {
+            // An epoch's transactions have no gaps, so the leader's next transaction is from another epoch.
             return (SyncBy::Snapshot(Beyond::Epoch), end);
         }
-        (if at_hand { SyncBy::CommittedLog } else { SyncBy::TransactionLog }, from)
+        (if in_cache { SyncBy::CommittedLog } else { SyncBy::TransactionLog }, from)
     }
 
-    /// The zxid to which the first so many of its history have led: a primary has begun its epoch, also before it broadcasts anything.
+    /// Returns the zxid reached after the first `end` transactions. This is `epoch:0` if an established epoch has no
+    /// transactions yet.
     fn come_to(&self, end: u64) -> Zxid {
         let begun = match &self.role {
             Role::Leading(leading) if leading.stage == Stage::Broadcast => leading.epoch.unwrap_or_default(),
@@ -100,20 +104,20 @@ impl<S: Service> Server<S> {
         self.disk.last_of(end).max(Zxid::new(begun, 0))
     }
 
-    /// Are so many transactions of the log on disk less than a snapshot, by far? In ZooKeeper: at most a third of its size.
+    /// Returns whether a DIFF from disk is much smaller than a snapshot. As in ZooKeeper, the limit is one third.
     fn is_short(&self, transactions: u64) -> bool {
         let snapshot = self.disk.snapshot();
         snapshot.count == 0 || transactions * 3 <= snapshot.applied.size()
     }
 
-    /// The first so many of its history, for one that takes it over: a state, and what is not known to be committed behind it.
+    /// Returns the payload of a SNAP: the applied state and the undelivered transactions below slot `end`.
     fn history(&self, end: u64) -> Arc<History<S>> {
         let (count, last) = (self.delivered, self.committed());
-        let log = (count..end).filter_map(|place| self.disk.at(place).cloned()).collect();
+        let log = (count..end).filter_map(|slot| self.disk.at(slot).cloned()).collect();
         Arc::new(History { snapshot: Snapshot { count, last, applied: self.applied.clone() }, log })
     }
 
-    /// ACK of NEWLEADER: a learner has the history.
+    /// Handles an ACK of NEWLEADER.
     pub(super) fn new_leader_acked(&mut self, config: &Config, from: NodeId, out: &mut Effects<Zab<S>>) {
         let (need, committed) = (config.quorum(), self.committed());
         let Role::Leading(leading) = &mut self.role else { return };
@@ -138,7 +142,7 @@ impl<S: Service> Server<S> {
         }
     }
 
-    /// It is the primary of its epoch: its whole history is committed, and those that have it may serve.
+    /// Becomes the primary, commits the whole history, and sends UPTODATE to the synchronized learners.
     pub(super) fn establish(&mut self, config: &Config, out: &mut Effects<Zab<S>>) {
         let (history, last) = (self.disk.count(), self.disk.last());
         let Role::Leading(leading) = &mut self.role else { return };
@@ -162,7 +166,7 @@ impl<S: Service> Server<S> {
 
     // ----- the learner's side
 
-    /// TRUNC: it cuts off what the leader does not have.
+    /// Handles TRUNC.
     pub(super) fn truncate(&mut self, config: &Config, to: Zxid, out: &mut Effects<Zab<S>>) {
         let lost = self.disk.count() - self.disk.count_up_to(to);
         if config.variants.has(Variant::SkipTrunc) && lost > 0 {
@@ -174,7 +178,7 @@ impl<S: Service> Server<S> {
         self.rebuild();
     }
 
-    /// SNAP: it takes over the leader's history. What it has done itself and finds there again stays done.
+    /// Handles SNAP. The learner keeps its applied state if that is ahead of the snapshot and matches the new history.
     pub(super) fn install(&mut self, config: &Config, history: Arc<History<S>>, to: Zxid, out: &mut Effects<Zab<S>>) {
         let Snapshot { count, last, applied } = history.snapshot.clone();
         out.explain(Reason::InstallsSnapshot { count, last, behind: history.log.len(), state: applied.digest() });
@@ -193,12 +197,12 @@ impl<S: Service> Server<S> {
         }
     }
 
-    /// A transaction of the leader's history.
+    /// Logs a transaction received during synchronization.
     pub(super) fn take_history(&mut self, config: &Config, txn: Txn, out: &mut Effects<Zab<S>>) {
         self.take(config, txn, |txn| Reason::TakesHistory { txn }, out);
     }
 
-    /// A transaction that needs no acknowledgement: it writes it down, unless it has it.
+    /// Logs a transaction without acknowledging it. Ignores duplicates.
     pub(super) fn take(&mut self, config: &Config, txn: Txn, why: fn(Txn) -> Reason, out: &mut Effects<Zab<S>>) {
         if txn.zxid <= self.disk.last() {
             return out.explain(Reason::Duplicate { zxid: txn.zxid });
@@ -207,7 +211,7 @@ impl<S: Service> Server<S> {
         self.log(config, txn, out);
     }
 
-    /// NEWLEADER: it has the history, so the history is of this epoch. That stands on its disk before it says so.
+    /// Handles NEWLEADER by persisting the history and the epoch, then acknowledging.
     pub(super) fn take_new_leader(&mut self, leader: NodeId, epoch: u32, out: &mut Effects<Zab<S>>) {
         let Role::Following(following) = &mut self.role else { return };
         following.stage = super::Progress::Synchronized;
@@ -216,7 +220,7 @@ impl<S: Service> Server<S> {
         out.send(leader, Message::Ack { zxid: Zxid::new(epoch, 0) });
     }
 
-    /// UPTODATE: the leader is established, and up to here all is committed.
+    /// Handles UPTODATE by delivering the committed transactions and starting to serve.
     pub(super) fn up_to_date(&mut self, config: &Config, committed: Zxid, out: &mut Effects<Zab<S>>) {
         let Role::Following(following) = &mut self.role else { return };
         following.stage = super::Progress::UpToDate;

@@ -1,29 +1,27 @@
-//! What orders transactions.
+//! Transaction ids.
 
 use super::super::{Canonical, Projection};
 use std::fmt;
 
-/// The number of a transaction: the epoch of the primary that broadcast it, and how many it had broadcast by then, itself included. Ordered by epoch first
-/// (Zab, section IV). Written `2:1`; ZooKeeper keeps both in 64 bits, `epoch << 32 | counter`.
+/// A transaction id, ordered by epoch and then by counter (Zab, section IV). Displayed as `2:1`.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Zxid {
-    /// The epoch.
+    /// The epoch of the primary that proposed the transaction.
     pub epoch: u32,
-    /// The place among the epoch's transactions, from 1. 0 stands for the beginning of the epoch: no transaction has it.
+    /// The position within the epoch, starting at 1. Zero marks the start of the epoch and names no transaction.
     pub counter: u32,
 }
 
 impl Zxid {
-    /// Before every transaction.
+    /// The zxid below every transaction.
     pub const ZERO: Zxid = Zxid { epoch: 0, counter: 0 };
 
-    /// The transaction of this epoch and place.
     pub fn new(epoch: u32, counter: u32) -> Self {
         Self { epoch, counter }
     }
 }
 
-/// As ZooKeeper keeps it.
+/// ZooKeeper's 64-bit encoding.
 impl From<Zxid> for u64 {
     fn from(zxid: Zxid) -> u64 {
         u64::from(zxid.epoch) << 32 | u64::from(zxid.counter)

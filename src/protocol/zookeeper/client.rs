@@ -1,7 +1,8 @@
-//! A client: a program with the client library in it (`ClientCnxn`), which does what somebody types in `zkCli`.
+//! A ZooKeeper client: a `zkCli` console on top of the client library (`ClientCnxn`).
 //!
-//! The library sends requests in order, without waiting for answers. When the connection goes, all of them fail, and none is sent again: whether what they asked for was done, nobody can tell. The session
-//! lives on for a while, and the library looks for another server.
+//! The library sends requests in order without waiting for replies. If the connection is lost, all pending requests
+//! fail and are not resent, because the client cannot know whether they took effect. The session survives until it
+//! times out, and meanwhile the library tries other servers.
 
 use super::super::zab::{self, Config, Message, Timer, Write, Zxid};
 use super::super::{Canonical, Dialing, NodeId, Projection, Renamed, Renaming, Shown, Value, Variant};
@@ -10,62 +11,60 @@ use crate::tree::{Code, Event, Text, Wish};
 use crate::zookeeper::{Answer, Console, Handle, Next, Printed, Program, Recipe, Request, Task, Typed};
 use rpds::QueueSync;
 
-/// So many requests may be under way at a time.
+/// The maximum number of pending requests.
 pub const MAX_UNDER_WAY: usize = 100;
 
-/// So many lines of its console are kept.
+/// The maximum number of console lines kept.
 const LINES: usize = 200;
 
-/// How a client stands to the servers.
+/// The state of a client's connection.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Connection {
-    /// It has none, and waits before it tries the next server.
+    /// Disconnected, and waiting before it tries the next server.
     Resting,
-    /// It has asked a server to let it in.
+    /// Waiting for the reply to a connect request.
     Connecting,
-    /// It is connected.
+    /// Connected.
     Up,
-    /// Its session is over, or was refused: until somebody types `connect`, it asks for nothing.
+    /// The session has ended or was refused. The client sends nothing until the user types `connect`.
     Over,
 }
 
-/// A line of its console.
+/// A line in a client's console.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Line {
-    /// Somebody has typed this.
+    /// The user's input.
     Typed(Text),
-    /// That came of it.
+    /// The output of a command or recipe.
     Printed(Text),
-    /// It was told this of its session, or of what it watches.
+    /// A session event or watch event.
     Event(Text),
 }
 
-/// Something that it has asked for, or will.
+/// A request that has not been answered yet.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Waiting {
-    /// Its number.
+    /// The client's sequence number.
     pub number: u32,
-    /// What.
     pub request: Request,
-    /// It is sent.
     pub sent: bool,
     purpose: Purpose,
 }
 
-/// For whom a request is.
+/// The origin of a request, which receives its answer.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) enum Purpose {
-    /// For a command.
+    /// A console command.
     Command(Box<Task>),
-    /// For the library itself.
+    /// The client library itself.
     Library,
-    /// For what it runs by itself.
+    /// The running recipe.
     Program,
-    /// It ends the session. Another is to begin, or not.
+    /// Closing the session. A new session follows if `again` is set.
     Close { again: bool },
 }
 
-/// A client's memory.
+/// A client's in-memory state.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Client {
     id: NodeId,
@@ -74,22 +73,22 @@ pub struct Client {
     hosts: Vec<NodeId>,
     /// The number of commands typed since the client started.
     typed: u32,
-    /// The number of its last request. It is on its disk, so that no number is used twice.
+    /// The last sequence number used. It is also persisted, so that a restart never reuses one.
     number: u32,
-    /// The server that it is connected to, asks, or will ask next.
+    /// The current server, or the next one to try.
     server: NodeId,
     connection: Connection,
-    /// What the library keeps; its session is 0 as long as there is none.
+    /// The library's state. Its session id is 0 until a session opens.
     handle: Handle,
     console: Console,
     waiting: Vec<Waiting>,
     lines: QueueSync<Line>,
-    /// What it runs by itself, if anything.
+    /// The running recipe, if any.
     pub(super) program: Option<Box<Program>>,
 }
 
 impl Client {
-    /// A client that has used this number last. It begins when there may be a leader.
+    /// Starts a client whose last used sequence number is `number`. It leaves time for an election before connecting.
     pub(super) fn boot(id: NodeId, servers: u8, number: u32, out: &mut Out) -> Self {
         out.set_timer(Timer::Begin, 1);
         Self {
@@ -98,7 +97,7 @@ impl Client {
             hosts: Vec::new(),
             typed: 0,
             number,
-            // Different clients begin with different servers.
+            // Spread the clients across the servers.
             server: NodeId::all(servers).cycle().nth(id.index()).unwrap_or(id),
             connection: Connection::Resting,
             handle: Handle::new(0),
@@ -109,37 +108,35 @@ impl Client {
         }
     }
 
-    /// Its session, if it has one.
     pub fn session(&self) -> Option<Session> {
         (self.handle.session != 0).then_some(Session(self.handle.session))
     }
 
-    /// The server that it is connected to, asks, or will ask next.
+    /// Returns the current server, or the next one to try.
     pub fn server(&self) -> NodeId {
         self.server
     }
 
-    /// What begins the names of nodes that a program makes for it: nobody else's are called so.
+    /// Returns a unique prefix for the names of the znodes that a recipe creates.
     pub(super) fn mark(&self) -> Text {
         format!("{}.{}", self.id, self.number.saturating_add(1)).into()
     }
 
-    /// How it stands to the servers.
     pub fn connection(&self) -> Connection {
         self.connection
     }
 
-    /// What has no answer yet, in order.
+    /// Returns the pending requests, oldest first.
     pub fn waiting(&self) -> &[Waiting] {
         &self.waiting
     }
 
-    /// What the library keeps.
+    /// Returns the client library's state.
     pub fn handle(&self) -> &Handle {
         &self.handle
     }
 
-    /// The last lines of its console.
+    /// Returns the most recent console lines.
     pub fn lines(&self) -> &QueueSync<Line> {
         &self.lines
     }
@@ -149,7 +146,7 @@ impl Client {
         self.typed
     }
 
-    /// The number of typed commands that have ended. Requests of the library and of programs are no commands.
+    /// The number of typed commands that have finished. Requests from the library or a recipe do not count.
     pub(crate) fn commands_answered(&self) -> u32 {
         let is_command = |waiting: &&Waiting| matches!(waiting.purpose, Purpose::Command(_) | Purpose::Close { .. });
         self.typed.saturating_sub(self.waiting.iter().filter(is_command).count() as u32)
@@ -161,7 +158,7 @@ impl Client {
         (self.connection == Connection::Connecting).then_some(Dialing { servers, opens_session })
     }
 
-    /// Forgets what nothing depends on.
+    /// Discards the console history, which cannot affect later steps.
     pub(super) fn settle(&mut self) {
         self.lines = QueueSync::new_sync();
         self.typed = 0;
@@ -174,24 +171,24 @@ impl Client {
         }
     }
 
-    /// The program is told something of its session, or of what it watches.
-    fn tell(&mut self, what: &str, out: &mut Out) {
-        self.tell_of(what, None, out);
+    /// Reports a session event or watch event on the console.
+    fn tell(&mut self, event: &str, out: &mut Out) {
+        self.tell_of(event, None, out);
     }
 
-    fn tell_of(&mut self, what: &str, shown: Option<Shown>, out: &mut Out) {
-        self.note(Line::Event(what.into()));
-        out.explain(because(Reason::IsTold { event: what.into(), shown }));
+    fn tell_of(&mut self, event: &str, shown: Option<Shown>, out: &mut Out) {
+        self.note(Line::Event(event.into()));
+        out.explain(because(Reason::IsTold { event: event.into(), shown }));
     }
 
-    /// What is shown by what a server sends.
+    /// Returns the ledger's record that this session has seen zxid `last` in a reply or event.
     fn shown(&self, last: Zxid, is_event: bool) -> Shown {
         Shown { session: self.handle.session, last: (last.epoch, last.counter), is_event }
     }
 
     // ----- commands
 
-    /// Somebody types a line.
+    /// Executes a line that the user typed.
     pub(super) fn type_line(&mut self, config: &Config, line: &Value, out: &mut Out) {
         if self.waiting.len() >= MAX_UNDER_WAY {
             return out.explain(because(Reason::TooMany { line: line.clone() }));
@@ -233,7 +230,7 @@ impl Client {
         }
     }
 
-    /// Closes the handle, and opens a new one if `again`. A program ends here, since its nodes go with the session.
+    /// Closes the handle, and opens a new one if `again`. A recipe ends here, since its znodes depend on the session.
     fn close(&mut self, again: bool, out: &mut Out) {
         self.program = None;
         match self.connection {
@@ -242,7 +239,7 @@ impl Client {
         }
     }
 
-    /// If the client is closing: whether its last `close` or `connect` asked for a new session.
+    /// Returns whether the last pending `close` or `connect` wants a new session, or `None` if neither is pending.
     fn closing(&self) -> Option<bool> {
         self.waiting.iter().rev().find_map(|waiting| match waiting.purpose {
             Purpose::Close { again } => Some(again),
@@ -250,7 +247,7 @@ impl Client {
         })
     }
 
-    /// Requests that still wait fail with `code`.
+    /// Ends the session and fails the pending requests with `code`.
     fn finish_closing(&mut self, again: bool, code: Code, out: &mut Out) {
         self.program = None;
         if self.connection != Connection::Over {
@@ -270,7 +267,7 @@ impl Client {
 
     pub(super) fn shows(&mut self, printed: &Printed, out: &mut Out) {
         let lines = printed.lines();
-        // (What somebody expects of `get -s` is the data; the console shows the Stat as well.)
+        // An expectation on `get -s` compares only the data, although the console also shows the Stat.
         let text = if printed.text.is_empty() { lines.join("; ") } else { printed.text.replace('\n', "; ") };
         lines.into_iter().for_each(|line| self.note(Line::Printed(line.into())));
         out.explain(because(Reason::Prints { text: (!text.is_empty()).then(|| Value::of_parts(&text)) }));
@@ -278,7 +275,7 @@ impl Client {
 
     // ----- requests
 
-    /// Asks for something, now or once it is connected.
+    /// Sends a request, or queues it until the client is connected.
     pub(super) fn ask(&mut self, request: Request, purpose: Purpose, out: &mut Out) {
         self.number = self.number.saturating_add(1);
         out.persist(Write::Asked(self.number));
@@ -292,7 +289,7 @@ impl Client {
         }
     }
 
-    /// Sends what is not sent yet, in order.
+    /// Sends all unsent requests in order.
     fn send_all(&mut self, out: &mut Out) {
         for waiting in self.waiting.iter_mut().filter(|waiting| !waiting.sent) {
             waiting.sent = true;
@@ -303,7 +300,6 @@ impl Client {
         out.set_timer(Timer::Alive, 1);
     }
 
-    /// Something is said to it.
     pub(super) fn hear(&mut self, _config: &Config, from: NodeId, talk: Talk, out: &mut Out) {
         if from != self.server || !matches!(self.connection, Connection::Connecting | Connection::Up) {
             return out.explain(zab::Reason::Stale { from });
@@ -323,9 +319,9 @@ impl Client {
             return out.explain(zab::Reason::Stale { from: self.server });
         }
         let Waiting { request, purpose, .. } = self.waiting.remove(0);
-        let mut told = Vec::new();
-        let answer = self.handle.answered(&request, answer, last.into(), &mut |what| told.push(what));
-        let said = answer.to_string().into();
+        let mut events = Vec::new();
+        let answer = self.handle.answered(&request, answer, last.into(), &mut |event| events.push(event));
+        let summary = answer.to_string().into();
         let shown = (purpose != Purpose::Library).then(|| self.shown(last, false));
         let (about, request) = (request.about(), request.to_string().into());
         out.explain(because(Reason::IsAnswered {
@@ -333,15 +329,15 @@ impl Client {
             about,
             request,
             server: self.server,
-            answer: said,
+            answer: summary,
             last,
             shown,
         }));
-        told.iter().for_each(|what| self.tell(what, out));
+        events.iter().for_each(|event| self.tell(event, out));
         self.serve(purpose, answer, out);
     }
 
-    /// What a request was for has its answer.
+    /// Passes an answer to the origin of the request.
     fn serve(&mut self, purpose: Purpose, answer: Answer, out: &mut Out) {
         match purpose {
             Purpose::Command(mut task) => {
@@ -354,7 +350,7 @@ impl Client {
         }
     }
 
-    /// An event comes, and the library looks who waits for it.
+    /// Delivers an event if a matching watch is registered.
     fn notified(&mut self, event: &Event, zxid: Zxid, out: &mut Out) {
         match self.handle.watched.take(event) {
             true => {
@@ -367,7 +363,6 @@ impl Client {
 
     // ----- connections and sessions
 
-    /// A timer runs out.
     pub(super) fn fire(&mut self, config: &Config, timer: Timer, out: &mut Out) {
         match timer {
             Timer::Alive => {
@@ -384,7 +379,7 @@ impl Client {
         }
     }
 
-    /// It asks the next server to let it in.
+    /// Sends a connect request to the current server.
     fn connect(&mut self, out: &mut Out) {
         debug_assert!(self.closing().is_none(), "a closing client never reconnects");
         self.connection = Connection::Connecting;
@@ -399,7 +394,8 @@ impl Client {
         out.set_timer(Timer::Hush, 1);
     }
 
-    /// It is let in, or learns that its session is over. What the library itself has to ask for again comes first.
+    /// Handles the reply to a connect request; `None` means that the session has expired. The library restores its
+    /// credentials and watches before it sends queued requests.
     fn connected(&mut self, session: Option<Session>, out: &mut Out) {
         let Some(session) = session else {
             out.explain(because(Reason::IsOver { session: self.session() }));
@@ -409,13 +405,13 @@ impl Client {
         self.connection = Connection::Up;
         self.handle.session = session.0;
         self.tell("SyncConnected", out);
-        let asked = std::mem::take(&mut self.waiting);
+        let queued = std::mem::take(&mut self.waiting);
         self.handle.again().into_iter().for_each(|request| self.ask(request, Purpose::Library, out));
-        self.waiting.extend(asked);
+        self.waiting.extend(queued);
         self.send_all(out);
     }
 
-    /// The connection with a server is gone.
+    /// Handles a closed connection.
     pub(super) fn closed(&mut self, config: &Config, peer: NodeId, out: &mut Out) {
         match self.connection {
             Connection::Connecting | Connection::Up if peer == self.server => {
@@ -425,7 +421,7 @@ impl Client {
         }
     }
 
-    /// It has no connection any more: all that waits fails, and only then the program hears of it. The next server is asked in a little while.
+    /// Fails all pending requests, then reports the disconnect. The client tries the next server after a back-off.
     fn lose(&mut self, config: &Config, left: Left, out: &mut Out) {
         let was_up = self.connection == Connection::Up;
         let server = self.server;
@@ -442,7 +438,7 @@ impl Client {
         out.cancel_timer(Timer::Hush);
         out.set_timer(Timer::Connect, 1);
         self.fail_all(Code::ConnectionLoss, out);
-        // (What a program asks for again by itself comes behind.)
+        // Requests that the recipe has just issued go after the retried ones.
         again.append(&mut self.waiting);
         self.waiting = again;
         if was_up {
@@ -456,7 +452,7 @@ impl Client {
         named.copied().or(NodeId::new(self.server.number() % self.servers + 1)).unwrap_or(self.server)
     }
 
-    /// By mistake: what it will ask for once more, because it has no answer yet.
+    /// Removes and returns the pending requests that the mistake [`Variant::RetryLost`] resends.
     fn retried(&mut self, config: &Config, out: &mut Out) -> Vec<Waiting> {
         if !config.variants.has(Variant::RetryLost) {
             return Vec::new();
@@ -473,18 +469,18 @@ impl Client {
 
     fn fail_all(&mut self, code: Code, out: &mut Out) {
         for Waiting { request, purpose, .. } in std::mem::take(&mut self.waiting) {
-            let mut told = Vec::new();
+            let mut events = Vec::new();
             let answer = Answer::Failed(code);
-            let answer = self.handle.answered(&request, answer, 0, &mut |what| told.push(what));
-            told.iter().for_each(|what| self.tell(what, out));
+            let answer = self.handle.answered(&request, answer, 0, &mut |event| events.push(event));
+            events.iter().for_each(|event| self.tell(event, out));
             if !matches!(purpose, Purpose::Close { .. }) {
                 self.serve(purpose, answer, out);
             }
         }
     }
 
-    /// The session is over for the program.
-    fn end(&mut self, why: &str, code: Code, out: &mut Out) {
+    /// Ends the session locally, fails the pending requests with `code`, and reports `event`.
+    fn end(&mut self, event: &str, code: Code, out: &mut Out) {
         let is_connected = matches!(self.connection, Connection::Connecting | Connection::Up);
         self.connection = Connection::Over;
         for timer in [Timer::Begin, Timer::Connect, Timer::Alive, Timer::Hush] {
@@ -494,10 +490,10 @@ impl Client {
             out.close(self.server);
         }
         self.fail_all(code, out);
-        self.tell(why, out);
+        self.tell(event, out);
     }
 
-    /// A new handle, which will have a session of its own.
+    /// Creates a new handle and connects with a new session.
     pub(super) fn begin_anew(&mut self, out: &mut Out) {
         debug_assert_eq!(self.connection, Connection::Over);
         self.server = self.hosts.first().copied().unwrap_or(self.server);
@@ -514,7 +510,7 @@ impl Renamed for Client {
 }
 
 impl Canonical for Client {
-    /// (What was typed and printed decides nothing.)
+    /// Omits the console history, which cannot affect later steps.
     fn project(&self, out: &mut Projection) {
         self.id.project(out);
         out.u32(self.number);

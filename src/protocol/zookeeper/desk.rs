@@ -1,7 +1,7 @@
-//! What a server does for the clients that are connected to it (`CommitProcessor`, `FinalRequestProcessor`).
+//! A server's handling of its connected clients (`CommitProcessor`, `FinalRequestProcessor`).
 //!
-//! A session is answered in the order in which it asked. What is read is answered at once if nothing of the session waits; a write waits for its commit, and `sync` for its leader, and all that
-//! comes later waits behind them. What is applied is told to whoever watches it before anybody is answered from it.
+//! Each session is answered in request order. A write waits for its commit, a `sync` waits for the leader, and a read
+//! waits only for the session's earlier requests. Watch events are sent before any reply that reflects the change.
 
 use super::super::clients::Prepared;
 use super::super::zab::{Config, Message, Progress, Reached, Role, Server, Stage, Timer, Txn, Zxid};
@@ -11,42 +11,39 @@ use super::{Out, Reason, Refusal, Session, Talk, Tracked, Tree, because};
 use crate::tree::{Change, Code, Done, Header, Outstanding, Perms, Text, Watches, Wish};
 use crate::zookeeper::{Answer, Request, Visitor, known};
 
-/// What a server keeps in memory of its clients, and, if it leads, of those of others.
+/// A server's in-memory state about its clients and, on the leader, about all sessions.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Desk {
-    /// The clients that are connected.
+    /// The connected clients.
     pub(super) visits: Map<NodeId, Visit>,
-    /// What they watch, by the numbers of the clients.
+    /// The watches, keyed by client number.
     pub(super) watches: Watches,
-    /// The sessions of which it has heard since it told its leader.
+    /// The sessions heard from since the last report to the leader.
     pub(super) heard: Set<Session>,
-    /// Of a leader: what it has prepared, and nobody applied yet.
+    /// Leader only: the changes that are prepared but not applied yet.
     pub(super) outstanding: Outstanding,
-    /// Of a leader: the sessions that there are.
+    /// Leader only: all live sessions.
     pub(super) tracked: Map<Session, Tracked>,
-    /// Of a leader: who is told that it knows all once this transaction is committed: a learner, for its client and the number of the client's request.
+    /// Leader only: the pending syncs, as `(zxid to wait for, learner, (client, sequence number))`.
     pub(super) syncs: Vec<(Zxid, NodeId, (NodeId, u32))>,
 }
 
-/// A client that is connected to a server.
+/// A server's state for one connected client.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Visit {
-    /// Its session.
     pub session: Session,
-    /// It is let in.
+    /// Whether the session has been opened or revalidated on this connection.
     pub is_in: bool,
-    /// What it has shown.
+    /// The credentials that the client has sent with `addauth`.
     pub shown: Vec<Text>,
-    /// What it has asked for and has no answer to, in order.
+    /// The unanswered requests, oldest first.
     pub queue: Vec<Queued>,
 }
 
-/// Something that a client has asked for.
+/// An unanswered request with the client's sequence number.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Queued {
-    /// Its number of it.
     pub number: u32,
-    /// What.
     pub request: Request,
 }
 
@@ -64,46 +61,45 @@ impl Default for Desk {
 }
 
 impl Desk {
-    /// The clients that are connected.
+    /// Returns the connected clients.
     pub fn visits(&self) -> &Map<NodeId, Visit> {
         &self.visits
     }
 
-    /// What they watch, by the numbers of the clients.
+    /// Returns the watches, keyed by client number.
     pub fn watches(&self) -> &Watches {
         &self.watches
     }
 
-    /// Of a leader: the sessions that there are, as far as it tracks them.
+    /// Returns the sessions that the leader tracks. Empty on other servers.
     pub fn tracked(&self) -> &Map<Session, Tracked> {
         &self.tracked
     }
 }
 
 impl Queued {
-    /// Has it to wait for others? What is read only waits for what was asked before.
+    /// Returns whether the request involves the leader.
     fn waits(&self) -> bool {
         matches!(self.request, Request::Write(_) | Request::Sync(_))
     }
 }
 
-/// What clients are told apart by where they are watched for.
+/// Returns the connection id under which a client's watches are registered.
 fn connection(client: NodeId) -> u64 {
     client.number().into()
 }
 
-/// The address from which a client comes.
+/// Returns a client's simulated IP address.
 pub fn address(client: NodeId) -> String {
     format!("10.0.0.{}", client.number())
 }
 
 impl Server<Tree> {
-    /// The last transaction that it has applied.
     pub(super) fn last_applied(&self) -> Zxid {
         self.applied().tree().last().into()
     }
 
-    /// The leader that it serves under, or itself, if it serves.
+    /// Returns the leader, which may be this server, or `None` if this server is not serving.
     pub(super) fn serves_under(&self) -> Option<NodeId> {
         match self.role() {
             Role::Leading(leading) if leading.stage == Stage::Broadcast => Some(self.id),
@@ -116,7 +112,6 @@ impl Server<Tree> {
         self.serves_under() == Some(self.id)
     }
 
-    /// Something is said to it.
     pub(super) fn talk(&mut self, config: &Config, from: NodeId, talk: Talk, out: &mut Out) {
         match talk {
             Talk::Connect { session, number, last } => self.connect(config, from, session, (number, last), out),
@@ -127,8 +122,8 @@ impl Server<Tree> {
                 out.send(from, Message::Talk(Talk::Ping));
             }
             Talk::Synced { client, number } => {
-                let is_it = |queued: &Queued| queued.number == number;
-                match self.desk.visits.get(&client).and_then(|visit| visit.queue.first()).is_some_and(is_it) {
+                let is_same = |queued: &Queued| queued.number == number;
+                match self.desk.visits.get(&client).and_then(|visit| visit.queue.first()).is_some_and(is_same) {
                     true => {
                         out.explain(because(Reason::CompletesSync { client }));
                         self.answer_first(config, client, Answer::Ok, out);
@@ -137,8 +132,8 @@ impl Server<Tree> {
                 }
             }
             Talk::Revalidated { session, number, lives } => self.revalidated(config, session, number, lives, out),
-            of_learner @ (Talk::Pass(_) | Talk::AskSync { .. } | Talk::Revalidate { .. } | Talk::Alive(_)) => {
-                self.of_learner(config, from, of_learner, out);
+            message @ (Talk::Pass(_) | Talk::AskSync { .. } | Talk::Revalidate { .. } | Talk::Alive(_)) => {
+                self.of_learner(config, from, message, out);
             }
             _ => out.explain(super::zab::Reason::Stale { from }),
         }
@@ -146,7 +141,8 @@ impl Server<Tree> {
 
     // ----- connections
 
-    /// A client comes. It is let in only where it sees nothing older than it has seen: so its view never goes back.
+    /// Handles a connect request. The server refuses a client that has seen a newer zxid, so that a client's view never
+    /// goes back in time.
     fn connect(
         &mut self,
         config: &Config,
@@ -186,7 +182,7 @@ impl Server<Tree> {
         }
     }
 
-    /// It is known whether the session lives with which a client has come.
+    /// Admits or rejects a reconnecting client, depending on whether its session is alive.
     fn revalidated(&mut self, _config: &Config, session: Session, number: u32, lives: bool, out: &mut Out) {
         let Some(client) = session.client().filter(|client| {
             self.desk.visits.get(client).is_some_and(|visit| visit.session == session && !visit.is_in)
@@ -211,14 +207,14 @@ impl Server<Tree> {
         out.send(client, Message::Talk(Talk::Connected { session: Some(session), number }));
     }
 
-    /// It closes the connection with a client. What that waits for it will never hear of here.
+    /// Closes a client's connection. Its pending requests stay unanswered.
     pub(super) fn hang_up_on(&mut self, client: NodeId, out: &mut Out) {
         self.desk.visits.remove(&client);
         self.desk.watches.forget(connection(client));
         out.close(client);
     }
 
-    /// The connection with a client is gone. Its session is not.
+    /// Handles a closed client connection. The session stays alive.
     pub(super) fn forget(&mut self, client: NodeId, out: &mut Out) {
         self.desk.watches.forget(connection(client));
         match self.desk.visits.remove(&client) {
@@ -227,7 +223,7 @@ impl Server<Tree> {
         }
     }
 
-    /// It serves nobody any more: whoever is connected is to look for another server.
+    /// Stops serving and disconnects all clients, which then try other servers.
     pub(super) fn close_all(&mut self, out: &mut Out) {
         let clients: Vec<NodeId> = self.desk.visits.keys().copied().collect();
         if !clients.is_empty() {
@@ -238,7 +234,7 @@ impl Server<Tree> {
         self.desk = Desk::default();
     }
 
-    /// It has heard of a client: of its session, that is. The leader is to know.
+    /// Renews the client's session. A learner records it for the next report to the leader.
     fn touch(&mut self, config: &Config, client: NodeId, out: &mut Out) {
         let Some(session) = self.desk.visits.get(&client).map(|visit| visit.session) else { return };
         match self.leads() {
@@ -252,7 +248,7 @@ impl Server<Tree> {
         }
     }
 
-    /// By what it answers its leader's ping: with the sessions of which it has heard.
+    /// Returns the reply to the leader's ping, listing the sessions heard from since the last reply.
     pub(super) fn touched(&mut self) -> Message<Tree> {
         match std::mem::take(&mut self.desk.heard) {
             heard if heard.is_empty() => Message::Ping,
@@ -274,7 +270,7 @@ impl Server<Tree> {
         let leader = self.serves_under().unwrap_or(self.id);
         match request {
             Request::Write(wish) => self.pass_on(config, client, number, wish, out),
-            // (On the leader itself it is as what is read.)
+            // The leader treats its own clients' syncs like reads.
             Request::Sync(_) if leader != self.id && !config.variants.has(Variant::SkipSync) => {
                 out.explain(because(Reason::AsksSync { client, leader }));
                 out.send(leader, Message::Talk(Talk::AskSync { client, number }));
@@ -287,7 +283,7 @@ impl Server<Tree> {
         }
     }
 
-    /// A wish goes to the leader.
+    /// Forwards a write to the leader, or prepares it if this server is the leader.
     fn pass_on(&mut self, config: &Config, client: NodeId, number: u32, wish: Wish, out: &mut Out) {
         let Some(visit) = self.desk.visits.get(&client) else { return };
         let known = known(&address(client), &visit.shown);
@@ -301,7 +297,7 @@ impl Server<Tree> {
         }
     }
 
-    /// What comes first in a client's queue has its answer; what is read behind it has one too, up to what waits for others.
+    /// Answers the first request in a client's queue, then the requests that were waiting only for it.
     fn answer_first(&mut self, config: &Config, client: NodeId, answer: Answer, out: &mut Out) {
         let last = self.last_applied();
         let Some(visit) = self.desk.visits.get_mut(&client).filter(|visit| !visit.queue.is_empty()) else { return };
@@ -311,10 +307,10 @@ impl Server<Tree> {
     }
 
     fn go_on(&mut self, config: &Config, client: NodeId, out: &mut Out) {
-        let is_alone = self.leads() || config.variants.has(Variant::SkipSync);
+        let syncs_locally = self.leads() || config.variants.has(Variant::SkipSync);
         while let Some(visit) = self.desk.visits.get(&client)
             && let Some(next) = visit.queue.first()
-            && (!next.waits() || (matches!(next.request, Request::Sync(_)) && is_alone))
+            && (!next.waits() || (matches!(next.request, Request::Sync(_)) && syncs_locally))
         {
             let (Queued { number, request }, session) = (next.clone(), visit.session);
             let answer = self.serve(client, session, &request, out);
@@ -330,12 +326,12 @@ impl Server<Tree> {
         }
     }
 
-    /// What needs nobody else.
+    /// Executes a request that needs no other server.
     fn serve(&mut self, client: NodeId, session: Session, request: &Request, out: &mut Out) -> Answer {
         let Some(visit) = self.desk.visits.get_mut(&client) else { return Answer::Failed(Code::ConnectionLoss) };
         if let Request::Show(auth) = request {
             visit.shown.push(auth.clone());
-            // (Behind the colon stands the password.)
+            // Leave out the password, which follows the colon.
             let name = auth.split(':').next().unwrap_or_default().into();
             out.explain(because(Reason::HearsName { client, name }));
         }
@@ -366,7 +362,7 @@ impl Server<Tree> {
 
     // ----- what is committed
 
-    /// Does what a committed transaction says; tells whoever watches what it changed, and then its client what came of it.
+    /// Applies a committed transaction, fires its watches, and then answers its client.
     pub(super) fn apply(&mut self, config: &Config, place: u64, txn: &Txn, out: &mut Out) {
         let Some(Prepared { session, txn: prepared }) = txn.command.prepared().cloned() else { return };
         let header = Header { session, zxid: txn.zxid.into(), time: 0, lax: !config.variants.is_empty() };
@@ -387,7 +383,7 @@ impl Server<Tree> {
             self.answer_writer(config, place, txn, done, out);
         }
         match prepared {
-            // Each learner tells its leader that it has heard of the session: its time begins with that, not with the wish for it.
+            // Learners report the new session, so its timeout runs from the commit rather than from the request.
             crate::tree::Txn::OpenSession if !self.leads() => {
                 self.desk.heard.insert(Session(session));
             }
@@ -401,18 +397,18 @@ impl Server<Tree> {
 
     fn tell_watchers(&mut self, change: &Change, zxid: Zxid, out: &mut Out) {
         let visits = &self.desk.visits;
-        let told = self.desk.watches.fire(change, |number, acl| {
+        let fired = self.desk.watches.fire(change, |number, acl| {
             let visit = visits.iter().find(|(client, _)| connection(**client) == number);
             visit.is_some_and(|(client, visit)| acl.allows(Perms::READ, &known(&address(*client), &visit.shown)))
         });
-        for (number, event) in told {
+        for (number, event) in fired {
             let Some(client) = NodeId::client(number as u8) else { continue };
             out.explain(because(Reason::TellsWatcher { client, event: event.clone() }));
             out.send(client, Message::Talk(Talk::Event { event, zxid }));
         }
     }
 
-    /// The client of a transaction is answered by the server to which it is connected.
+    /// Answers the transaction's client if it is connected to this server.
     fn answer_writer(&mut self, config: &Config, place: u64, txn: &Txn, done: Done, out: &mut Out) {
         let (client, number) = (txn.command.client, txn.command.sequence);
         let session = txn.command.prepared().map(|prepared| Session(prepared.session));
@@ -433,7 +429,7 @@ impl Server<Tree> {
         self.let_client_in(client, number, out);
     }
 
-    /// A session is over: who is connected with it is told so by the end of the connection.
+    /// Stops tracking a closed session and disconnects its client.
     fn end_session(&mut self, session: Session, out: &mut Out) {
         self.no_longer_tracked(session, out);
         let Some(client) = session.client() else { return };
@@ -444,14 +440,14 @@ impl Server<Tree> {
 }
 
 impl Renamed for Desk {
-    /// (Clients keep their names. A leader's learners are named only where several servers are alike, which those of Zab are not.)
+    /// Clients are never relabeled. Neither are Zab servers, because they are not symmetric.
     fn renamed(&self, _: &Renaming) -> Self {
         self.clone()
     }
 }
 
 impl Canonical for Desk {
-    /// (What is prepared and not applied follows from the transactions that are under way.)
+    /// Omits `outstanding`, which follows from the uncommitted proposals.
     fn project(&self, out: &mut Projection) {
         let count = |count: usize, out: &mut Projection| out.u32(u32::try_from(count).unwrap_or(u32::MAX));
         count(self.visits.len(), out);

@@ -1,5 +1,5 @@
-//! What a leader does for the clients of all servers: it makes transactions of their wishes (`PrepRequestProcessor`), knows which sessions live (`SessionTrackerImpl`), and tells when a server
-//! knows all (`Leader.processSync`).
+//! The leader's work for the clients of all servers: turning writes into transactions (`PrepRequestProcessor`),
+//! tracking sessions (`SessionTrackerImpl`), and answering syncs (`Leader.processSync`).
 
 use super::super::clients::{Command, Prepared};
 use super::super::zab::{self, Config, Message, Server, Timer, Zxid};
@@ -8,17 +8,17 @@ use super::talk::Passed;
 use super::{Out, Reason, Session, Talk, Tree, because};
 use crate::tree::{Code, Header, Id, Op, Outstanding, Txn, Wish};
 
-/// A session, as a leader knows it.
+/// The leader's record of a session.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Tracked {
-    /// The server to which its client is connected, as far as the leader has heard.
+    /// The last known server of the session's client.
     pub server: Option<NodeId>,
-    /// It is to end: the transaction is under way.
+    /// Whether a transaction that closes the session is outstanding.
     pub is_closing: bool,
 }
 
 impl Server<Tree> {
-    /// What learners say in the name of their clients.
+    /// Handles a message that a learner sends on behalf of its clients.
     pub(super) fn of_learner(&mut self, config: &Config, from: NodeId, talk: Talk, out: &mut Out) {
         if !self.leads() {
             return out.explain(super::zab::Reason::Stale { from });
@@ -39,7 +39,7 @@ impl Server<Tree> {
         }
     }
 
-    /// A wish becomes a transaction: with the next zxid, whatever comes of it.
+    /// Turns a write into a transaction and proposes it. A failed write also consumes a zxid.
     pub(super) fn prepare(&mut self, config: &Config, from: NodeId, passed: Passed, out: &mut Out) {
         let Some(zxid) = self.next_zxid() else { return };
         let Passed { client, number, session, known, wish } = passed;
@@ -82,7 +82,7 @@ impl Server<Tree> {
         }
     }
 
-    /// Why a session may wish nothing, if it may not. Who opens one is noted.
+    /// Returns an error code if the session has expired or moved. Also records sessions that open or start closing.
     fn refuses(&mut self, session: Session, from: NodeId, wish: &Wish) -> Option<Code> {
         if *wish == Wish::OpenSession {
             self.desk.tracked.insert(session, Tracked { server: Some(from), is_closing: false });
@@ -100,7 +100,7 @@ impl Server<Tree> {
 
     // ----- sessions
 
-    /// It is established: each session that it knows has its whole time again.
+    /// Starts tracking sessions on a newly established leader. Each session gets a full timeout.
     pub(super) fn begin_to_lead(&mut self, out: &mut Out) {
         if !self.leads() {
             return;
@@ -112,14 +112,14 @@ impl Server<Tree> {
         }
     }
 
-    /// It is heard of a session: its time begins anew.
+    /// Restarts a session's timeout.
     pub(super) fn renew(&mut self, session: Session, out: &mut Out) {
         if self.desk.tracked.get(&session).is_some_and(|tracked| !tracked.is_closing) {
             out.set_timer(Timer::Session(session), 1);
         }
     }
 
-    /// The client of a session has come to another server, or again to the same. Does the session live?
+    /// Records that the session's client has reconnected to `server`. Returns whether the session is alive.
     pub(super) fn move_session(&mut self, session: Session, server: NodeId, out: &mut Out) -> bool {
         let tracked = self.desk.tracked.get_mut(&session).filter(|tracked| !tracked.is_closing);
         let lives = tracked.is_some();
@@ -129,7 +129,7 @@ impl Server<Tree> {
         lives
     }
 
-    /// Nothing was heard of a session for too long. It ends by a transaction, as if its client had closed it.
+    /// Closes a timed-out session with a transaction, as if its client had closed it.
     pub(super) fn expire(&mut self, config: &Config, session: Session, out: &mut Out) {
         if !self.leads() && config.variants.has(Variant::ExpireAnywhere) {
             out.explain(zab::Reason::Mistake(Variant::ExpireAnywhere));
@@ -146,31 +146,31 @@ impl Server<Tree> {
         }
     }
 
-    /// The session is over.
     pub(super) fn no_longer_tracked(&mut self, session: Session, out: &mut Out) {
         if self.desk.tracked.remove(&session).is_some() {
             out.cancel_timer(Timer::Session(session));
         }
     }
 
-    /// It leads no more: whoever does next tracks sessions.
+    /// Cancels all session timers. The next leader takes over the tracking.
     pub(super) fn track_no_more(&self, out: &mut Out) {
         self.desk.tracked.keys().for_each(|session| out.cancel_timer(Timer::Session(*session)));
     }
 
     // ----- sync
 
-    /// A learner wants to know all that is proposed by now. It is told behind the commit of the last of it, on the same connection: so it has applied that by then.
-    fn ask_sync(&mut self, learner: NodeId, of: (NodeId, u32), out: &mut Out) {
+    /// Handles a learner's sync. The reply follows the commit of the last outstanding proposal on the same connection,
+    /// so the learner has applied that proposal when the reply arrives.
+    fn ask_sync(&mut self, learner: NodeId, (client, number): (NodeId, u32), out: &mut Out) {
         let last = self.last_outstanding();
-        out.explain(because(Reason::SyncAsked { learner, client: of.0, last }));
+        out.explain(because(Reason::SyncAsked { learner, client, last }));
         match last {
-            Some(last) => self.desk.syncs.push((last, learner, of)),
-            None => out.send(learner, Message::Talk(Talk::Synced { client: of.0, number: of.1 })),
+            Some(last) => self.desk.syncs.push((last, learner, (client, number))),
+            None => out.send(learner, Message::Talk(Talk::Synced { client, number })),
         }
     }
 
-    /// A transaction is committed for which somebody has waited.
+    /// Answers the syncs that were waiting for `zxid` to commit.
     pub(super) fn tell_synced(&mut self, zxid: Zxid, out: &mut Out) {
         let (done, left) = std::mem::take(&mut self.desk.syncs).into_iter().partition(|(last, ..)| *last <= zxid);
         self.desk.syncs = left;

@@ -1,28 +1,30 @@
-//! ZooKeeper: a tree of small nodes that every server has, sessions, and watches, over the broadcast of [Zab](super::zab).
+//! ZooKeeper: a tree of znodes with sessions and watches, replicated by Zab.
 //!
-//! What the data are, and how a wish becomes a transaction, [`crate::tree`] says; what people type and the client library keeps, [`crate::zookeeper`]. Here is what lies between: who sends what to
-//! whom, and in which order things happen (`PrepRequestProcessor`, `CommitProcessor`, `FinalRequestProcessor`, `SessionTrackerImpl`, `ClientCnxn`, of release 3.8).
+//! This module defines the messages and the order of processing. It follows `PrepRequestProcessor`, `CommitProcessor`,
+//! `FinalRequestProcessor`, `SessionTrackerImpl` and `ClientCnxn` of ZooKeeper 3.8.
 //!
 //! | message | from | to | purpose |
 //! | --- | --- | --- | --- |
-//! | connect | client | server | it wants a session, or has one |
-//! | connected | server | client | it is let in, or its session is over |
-//! | request | client | server | something is to be read or written |
-//! | | server | leader | a write, or `sync`, of its client |
-//! | reply | server | client | what came of it |
-//! | event | server | client | what it watches has changed |
-//! | sync | leader | learner | what was proposed before is committed, and stands before this on its way |
-//! | revalidate | learner, leader | each other | whether a session lives, which comes to another server |
-//! | ping | client, server | each other | it is there; a learner tells its leader of whom it has heard |
+//! | connect | client | server | opens or resumes a session |
+//! | connected | server | client | confirms the session or reports that it has expired |
+//! | request | client | server | reads or writes |
+//! | | learner | leader | forwards a client's write |
+//! | reply | server | client | returns the result |
+//! | event | server | client | reports a watched change |
+//! | sync | learner, leader | each other | waits until all earlier proposals are committed |
+//! | revalidate | learner, leader | each other | checks the session of a reconnecting client |
+//! | ping | client, server | each other | shows that the sender is alive |
+//! | | learner | leader | lists the sessions heard from |
 //!
-//! All of it travels on connections, in order.
+//! All messages travel in order on connections.
 //!
-//! A write goes to the leader, which makes a transaction of it: it takes the next zxid, and checks the wish against the tree *and* what it has prepared and nobody has applied yet. A wish that cannot be is a
-//! transaction too. Everybody applies it, and the client's own server answers. A read is answered from the tree of that server, which may be behind; but not before what the same session has asked for
-//! earlier.
+//! The leader turns each write into a transaction with the next zxid. It validates the write against the tree *and* the
+//! changes that are prepared but not applied yet. A failed write becomes an error transaction. Every server applies the
+//! transaction, and the client's own server replies. That server answers reads from its local tree, which may be stale,
+//! after it has answered the session's earlier requests.
 //!
-//! Left out: the time of day (Stat has none), containers and TTL nodes that go by themselves, quotas, local sessions, read-only servers. A session runs out when its time is over, and not at the next whole
-//! tick.
+//! Not modelled: timestamps in Stat, automatic removal of container and TTL znodes, quotas, local sessions and
+//! read-only servers. A session expires exactly at its timeout rather than at the next tick.
 
 mod client;
 mod desk;
@@ -47,14 +49,13 @@ use super::zab::{self, Config, Message, Server, Service, Timer, Txn, Zab};
 use super::{Channel, Dialing, Effects, Input, Label, NodeId, Value};
 use crate::zookeeper::{Command, Refused, check_line};
 
-/// The broadcast, used for ZooKeeper.
+/// The Zab [`Service`] that implements ZooKeeper.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Tree;
 
-/// A node of the protocol.
+/// A ZooKeeper server or client.
 pub type ZooKeeper = Zab<Tree>;
 
-/// What a node wants done.
 type Out = Effects<ZooKeeper>;
 
 impl Service for Tree {
@@ -108,7 +109,7 @@ impl Service for Tree {
         client.waiting().is_empty() && client.connection() == Connection::Up
     }
 
-    /// Each client has nodes of its own.
+    /// Each client writes its own znodes.
     fn demand(client: NodeId, about: u32, fresh: bool, asked: u32) -> String {
         let command = if fresh { "create" } else { "set" };
         format!("{command} /{client}-{about} {asked}")
@@ -149,7 +150,7 @@ impl Service for Tree {
     }
 }
 
-/// Why, as the broadcast has it.
+/// Wraps a ZooKeeper reason in Zab's reason type.
 fn because(reason: Reason) -> zab::Reason {
     zab::Reason::ZooKeeper(Box::new(reason))
 }

@@ -1,4 +1,4 @@
-//! A client that runs a recipe by itself, beside whatever somebody types.
+//! Runs a recipe in a client, alongside the user's console commands.
 
 use super::super::zab::{Config, Timer};
 use super::super::{Value, Variant};
@@ -8,12 +8,12 @@ use crate::tree::Event;
 use crate::zookeeper::{Answer, Deed, Habits, Printed, Program, Recipe, Says};
 
 impl Client {
-    /// What it runs by itself, if anything.
+    /// Returns the running recipe, if any.
     pub fn program(&self) -> Option<&Program> {
         self.program.as_deref()
     }
 
-    /// It begins what somebody typed.
+    /// Starts a recipe, or prints why it cannot start.
     pub(super) fn run(&mut self, config: &Config, recipe: Result<Recipe, String>, out: &mut Out) {
         let recipe = match recipe {
             Err(usage) => return self.shows(&Printed::text(usage), out),
@@ -31,17 +31,17 @@ impl Client {
         self.perform(first, out);
     }
 
-    /// Goes on with its program, if it has one.
-    fn go_on_with(&mut self, out: &mut Out, turn: impl FnOnce(&mut Program, &mut Vec<Says>) -> Deed) {
+    /// Advances the running recipe, if any, then prints its messages and performs its next action.
+    fn go_on_with(&mut self, out: &mut Out, step: impl FnOnce(&mut Program, &mut Vec<Says>) -> Deed) {
         let Some(program) = &mut self.program else { return };
-        let mut said = Vec::new();
-        let deed = turn(program, &mut said);
-        said.into_iter().for_each(|says| self.say(says, out));
-        self.perform(deed, out);
+        let mut messages = Vec::new();
+        let action = step(program, &mut messages);
+        messages.into_iter().for_each(|says| self.say(says, out));
+        self.perform(action, out);
     }
 
     pub(super) fn program_answered(&mut self, answer: Answer, out: &mut Out) {
-        self.go_on_with(out, |program, said| program.answered(answer, &mut |says| said.push(says)));
+        self.go_on_with(out, |program, messages| program.answered(answer, &mut |says| messages.push(says)));
     }
 
     pub(super) fn program_notified(&mut self, event: &Event, out: &mut Out) {
@@ -53,19 +53,19 @@ impl Client {
     }
 
     pub(super) fn program_suspended(&mut self, out: &mut Out) {
-        self.go_on_with(out, |program, said| program.suspended(&mut |says| said.push(says)));
+        self.go_on_with(out, |program, messages| program.suspended(&mut |says| messages.push(says)));
     }
 
-    /// Its session is over: a program takes another.
+    /// Opens a new session for the recipe after the old one has expired.
     pub(super) fn program_ended(&mut self, out: &mut Out) {
         if self.program.is_some() {
             self.begin_anew(out);
-            self.go_on_with(out, |program, said| program.ended(&mut |says| said.push(says)));
+            self.go_on_with(out, |program, messages| program.ended(&mut |says| messages.push(says)));
         }
     }
 
-    fn perform(&mut self, deed: Deed, out: &mut Out) {
-        match deed {
+    fn perform(&mut self, action: Deed, out: &mut Out) {
+        match action {
             Deed::Ask(request) => self.ask(request, Purpose::Program, out),
             Deed::Work(ticks) => out.set_timer(Timer::Work, ticks),
             Deed::Rest => {}

@@ -1,11 +1,11 @@
-//! What the transactions lead to.
+//! ZooKeeper's replicated state.
 
 use super::super::zab::Reached;
 use super::super::{Canonical, Flaw, Projection, Renamed, Renaming, Set};
 use super::Session;
 use crate::tree::{Change, DataTree, Done, Header, Txn};
 
-/// The tree, and the sessions that there are: all that a snapshot has.
+/// The data tree and the open sessions, which together form a snapshot.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
 pub struct Realm {
     tree: DataTree,
@@ -13,18 +13,16 @@ pub struct Realm {
 }
 
 impl Realm {
-    /// The tree.
     pub fn tree(&self) -> &DataTree {
         &self.tree
     }
 
-    /// The sessions.
     pub fn sessions(&self) -> &Set<Session> {
         &self.sessions
     }
 
-    /// Does what a transaction says. What it changed is said to `tell`.
-    pub(super) fn apply(&mut self, header: &Header, txn: &Txn, tell: &mut impl FnMut(Change)) -> Done {
+    /// Applies a transaction and calls `on_change` for each change.
+    pub(super) fn apply(&mut self, header: &Header, txn: &Txn, on_change: &mut impl FnMut(Change)) -> Done {
         let session = Session(header.session);
         match txn {
             Txn::OpenSession => {
@@ -35,12 +33,13 @@ impl Realm {
             }
             _ => {}
         }
-        self.tree.apply(header, txn, tell)
+        self.tree.apply(header, txn, on_change)
     }
 }
 
 impl Realm {
-    /// What is wrong with it by itself, after something that came to this.
+    /// Returns the invariant that applying `txn` violated, if any: a multi was applied in part, or an ephemeral znode
+    /// outlived its session.
     pub(super) fn flaw(&self, header: &Header, txn: &Txn, done: &Done) -> Option<Flaw> {
         let failed = |part: &Done| matches!(part, Done::Failed(_));
         match (txn, done) {
@@ -52,7 +51,7 @@ impl Realm {
         }
     }
 
-    /// By mistake, and by itself: it ends a session, and clears up.
+    /// Deletes a session's ephemeral znodes without a transaction. Used only by a mistake.
     pub(super) fn end_alone(&mut self, session: Session) {
         self.tree.clear_up(session.0);
     }
@@ -70,7 +69,6 @@ impl Renamed for Realm {
     }
 }
 
-/// (Where trees are ordered, so are their digests.)
 impl PartialOrd for Realm {
     fn partial_cmp(&self, other: &Self) -> Option<std::cmp::Ordering> {
         Some(self.cmp(other))
@@ -84,7 +82,7 @@ impl Ord for Realm {
 }
 
 impl Canonical for Realm {
-    /// The tree by its digest: how large it is makes no difference.
+    /// Encodes the tree by its digest, so that the cost does not depend on its size.
     fn project(&self, out: &mut Projection) {
         out.u64(self.tree.last());
         out.u64(self.tree.digest());

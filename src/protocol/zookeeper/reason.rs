@@ -1,4 +1,4 @@
-//! Why servers and clients did what they did, as data. What belongs to the broadcast [Zab](super::super::zab::Reason) says.
+//! Structured explanations of the steps that ZooKeeper adds to Zab.
 
 use super::super::zab::Zxid;
 use super::super::{NodeId, Shown, Value};
@@ -6,315 +6,249 @@ use super::Session;
 use crate::tree::{Code, Event, Text};
 use crate::zookeeper::Says;
 
-/// Why a server lets a client not in.
+/// Why a server refuses a client's connection.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Refusal {
-    /// It has no leader, or is none, as far as it knows.
+    /// The server is neither an established leader nor an up-to-date learner.
     ServesNobody,
-    /// The client has seen more than this server has done.
+    /// The client has seen zxid `last`, but the server has applied only up to `own`.
     Behind {
-        /// The last transaction of which the client was told.
         last: Zxid,
-        /// The last that the server has applied.
         own: Zxid,
     },
 }
 
-/// How a connection came to its end, as the client sees it.
+/// Why a client lost its connection.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Left {
-    /// It was closed, or it broke.
+    /// The connection was closed or broke.
     Closed,
-    /// Nothing was heard of the server for too long.
+    /// The server was silent for too long.
     Silent,
 }
 
-/// Why.
+/// An action of a client or server and the facts that led to it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Reason {
     // ----- clients
-    /// Somebody types a line.
+    /// The user types a line.
     Types {
-        /// The line.
         line: Value,
     },
-    /// It has asked for so much already that it asks for nothing more.
+    /// The client rejects a line because too many requests are pending.
     TooMany {
-        /// What was typed.
         line: Value,
     },
-    /// A command is over.
+    /// A command finishes with this output.
     Prints {
-        /// What it printed, if anything.
         text: Option<Value>,
     },
-    /// The program that it runs by itself says this.
+    /// The running recipe reports `says`, which is printed as `text`.
     Runs {
-        /// What.
         says: Says,
-        /// The same, as it is printed.
         text: Option<Value>,
     },
-    /// It has no connection yet: it will ask for it then.
+    /// The client queues a request until it is connected.
     Keeps {
-        /// What.
         request: Text,
     },
-    /// It asks its server.
+    /// The client sends the request with this sequence number.
     Asks {
-        /// Its number of it.
         number: u32,
-        /// For what.
         request: Text,
-        /// Whom.
         server: NodeId,
     },
-    /// It has an answer.
+    /// The client receives the reply to the request with this sequence number.
     IsAnswered {
-        /// Its number of what it asked for.
         number: u32,
-        /// The node of which something is told, or of whose children.
+        /// For a read, the path and whether its children were listed.
         about: Option<(Text, bool)>,
-        /// To what.
         request: Text,
-        /// Whose.
         server: NodeId,
-        /// The answer, in few words.
+        /// A short summary of the answer.
         answer: Text,
-        /// The last transaction that the server had applied.
+        /// The last zxid that the server had applied.
         last: Zxid,
-        /// What it shows, if the library did not ask for itself.
+        /// The ledger's record of the reply. `None` for the library's own requests.
         shown: Option<Shown>,
     },
-    /// The program is told something of its session, or of what it watches.
+    /// The client reports a session event or watch event.
     IsTold {
-        /// What.
         event: Text,
-        /// Of what it watches: the change.
+        /// The ledger's record of a watch event.
         shown: Option<Shown>,
     },
-    /// An event came for which nobody waits any more.
+    /// The client ignores an event that matches no registered watch.
     NobodyWatches {
-        /// The event.
         event: Event,
     },
-    /// It asks a server to let it in.
+    /// The client connects, resuming `session` if it has one.
     Connects {
-        /// Whom.
         server: NodeId,
-        /// Its session, if it has one.
         session: Option<Session>,
     },
-    /// Its session is over, and it learns that only now.
+    /// The client learns that its session has expired.
     IsOver {
-        /// The session.
         session: Option<Session>,
     },
-    /// It has no connection any more.
+    /// The client loses its connection.
     LosesConnection {
-        /// With whom.
         server: NodeId,
-        /// How that came.
+        /// The cause of the loss.
         left: Left,
-        /// It had been let in.
+        /// Whether the server had admitted the client.
         was_up: bool,
-        /// So many requests fail.
+        /// The number of requests that fail.
         failed: usize,
     },
     /// The connection was lost while the client was closing its session.
     ClosesUnanswered {
-        /// The server that did not answer.
         server: NodeId,
     },
-    /// It has not asked for anything for a while: it tells that it is there.
+    /// The idle client pings its server.
     TellsServer {
-        /// Whom.
         server: NodeId,
     },
-    /// Its server is there.
+    /// The client receives the reply to its ping.
     HearsServer {
-        /// Who.
         server: NodeId,
     },
 
     // ----- servers and their clients
-    /// A client wants to be let in.
+    /// The server starts to open a session for a client, or to resume `session`.
     Receives {
-        /// Who.
         client: NodeId,
-        /// Its session, if it has one.
         session: Option<Session>,
     },
-    /// It lets a client not in, and closes the connection. The session is as it was.
+    /// The server refuses a client and closes the connection. The session is unaffected.
     Refuses {
-        /// Whom.
         client: NodeId,
-        /// Why.
         refusal: Refusal,
     },
-    /// It lets a client in.
+    /// The server admits a client.
     LetsIn {
-        /// Whom.
         client: NodeId,
-        /// Its session.
         session: Session,
     },
-    /// It tells a client that its session is over.
+    /// The server tells a client that its session has expired.
     TellsOver {
-        /// Whom.
         client: NodeId,
-        /// The session.
         session: Session,
     },
-    /// Nobody waits here any more with this session.
+    /// A revalidation result arrives for a client that is no longer waiting.
     NobodyWaits {
-        /// The session.
         session: Session,
     },
-    /// The connection with a client is gone.
+    /// A client's connection closed. Its session stays alive.
     ClientGone {
-        /// Who.
         client: NodeId,
-        /// Its session, which lives on.
         session: Session,
     },
-    /// It serves nobody without a leader: it closes the connections with all clients.
+    /// The server stops serving and disconnects all clients.
     ClosesAll {
-        /// With whom.
         clients: Vec<NodeId>,
     },
-    /// A client is there; the server is too.
+    /// The server answers a client's ping.
     AnswersPing {
-        /// Who.
         client: NodeId,
     },
-    /// It passes a wish on to its leader.
+    /// The server forwards the write request `wish` to the leader.
     Passes {
-        /// Whose.
         client: NodeId,
-        /// The wish.
         wish: Text,
-        /// To whom.
         leader: NodeId,
     },
-    /// It answers from its own tree.
+    /// The server answers from its local tree.
     Reads {
-        /// Whom.
         client: NodeId,
-        /// What was asked.
         request: Text,
-        /// The last transaction that it has applied.
+        /// The last zxid applied.
         last: Zxid,
-        /// How many it has applied.
+        /// The number of transactions applied.
         place: u64,
     },
-    /// A session is answered in its order: this has to wait.
+    /// A request waits for the session's earlier request with sequence number `behind`.
     Waits {
-        /// Whose.
         client: NodeId,
-        /// What was asked.
         request: Text,
-        /// The client's number of what comes before it.
         behind: u32,
     },
-    /// It asks its leader to be told when it knows all.
+    /// The server forwards a sync to the leader.
     AsksSync {
-        /// For whom.
         client: NodeId,
-        /// The leader.
         leader: NodeId,
     },
     /// The leader has answered a sync, and the server answers its client.
     CompletesSync {
-        /// The client.
         client: NodeId,
     },
-    /// It tells a client of a change, before anybody is answered from the tree that has it.
+    /// The server sends a watch event, before any reply that reflects the change.
     TellsWatcher {
-        /// Whom.
         client: NodeId,
-        /// What.
         event: Event,
     },
-    /// A client says as whom it is to be let to things.
+    /// A client authenticates as `name`.
     HearsName {
-        /// Who.
         client: NodeId,
-        /// As whom.
         name: Text,
     },
-    /// A client watches again what it watched elsewhere.
+    /// A reconnected client restores its watches. `missed` counts the changes that the server can still detect.
     WatchesAgain {
-        /// Who.
         client: NodeId,
-        /// So many things have changed since, as far as that can be seen.
         missed: usize,
     },
     /// A client that has reconnected sets its persistent watches again.
     RestoresPersistentWatches {
-        /// The client.
         client: NodeId,
-        /// A watched node that has changed since the client's last answer, if the tree shows one.
+        /// A watched znode that has changed since the client's last reply, if the tree shows one.
         changed: Option<Text>,
     },
 
     // ----- leaders
-    /// It makes a transaction of a wish.
+    /// The leader turns the write request `wish` into a transaction.
     Prepares {
-        /// Whose.
         client: NodeId,
-        /// The wish.
         wish: Text,
-        /// The transaction.
         zxid: Zxid,
-        /// Why nothing can be done, if that is so.
+        /// The error code if the write fails.
         error: Option<Code>,
-        /// What comes of it depends on this one, which is not committed yet.
+        /// An uncommitted transaction that the result depends on, if any.
         depends_on: Option<Zxid>,
     },
-    /// It looks whether a session lives that has come to a server.
+    /// The leader checks the session of a client that has reconnected to `server`.
     Revalidates {
-        /// The session.
         session: Session,
-        /// To whom it has come.
         server: NodeId,
-        /// It does.
+        /// Whether the session is alive.
         lives: bool,
-        /// Where its client was before, as far as it knows.
+        /// The client's previous server, if known.
         before: Option<NodeId>,
     },
-    /// A learner has heard of these sessions: their time begins anew.
+    /// The leader renews the sessions that a learner has heard from.
     HearsOf {
-        /// Which.
         sessions: Vec<Session>,
     },
-    /// Nothing was heard of a session for too long.
+    /// The leader expires a session that has timed out.
     Expires {
-        /// Which.
         session: Session,
     },
-    /// A learner asks to be told when it knows all that is proposed by now.
+    /// The leader receives a sync from a learner.
     SyncAsked {
-        /// Who.
         learner: NodeId,
-        /// For whom.
         client: NodeId,
-        /// It has to wait for this; nothing, if all is committed.
+        /// The proposal that the sync must wait for, or `None` if all are committed.
         last: Option<Zxid>,
     },
-    /// What a learner waits for is committed.
+    /// The leader answers a sync after committing `zxid`.
     TellsSynced {
-        /// Who.
         learner: NodeId,
-        /// For whom.
         client: NodeId,
-        /// What was committed last.
         zxid: Zxid,
     },
 }
 
 impl Reason {
-    /// What a client is shown with that, if anything.
+    /// Returns the ledger's record of the reply or event that the client saw, if any.
     pub fn shown(&self) -> Option<Shown> {
         match self {
             Reason::IsAnswered { shown, .. } | Reason::IsTold { shown, .. } => *shown,

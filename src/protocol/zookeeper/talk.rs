@@ -1,4 +1,4 @@
-//! What clients and servers say to each other. The table in [`zookeeper`](super) says who sends what to whom.
+//! ZooKeeper's messages. The table in [`zookeeper`](super) lists their senders and receivers.
 
 use super::super::zab::Zxid;
 use super::super::{Ballot, Canonical, Kind, Label, NodeId, Projection, Renamed, Renaming};
@@ -6,103 +6,80 @@ use super::Session;
 use crate::tree::{Event, Id, Wish};
 use crate::zookeeper::{Answer, Request};
 
-/// A message.
+/// A message sent to, by or on behalf of a client. `number` is the client's sequence number for the request.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Talk {
-    /// "This is my session", or "I want one".
+    /// Resumes `session`, or opens a new one if it is `None`. `last` is the last zxid that the client has seen.
     Connect {
-        /// The session, if it has one.
         session: Option<Session>,
-        /// The client's number of this.
         number: u32,
-        /// The last transaction of which it was told.
         last: Zxid,
     },
-    /// "You are let in."
+    /// Answers `Connect`. `session` is `None` if it has expired.
     Connected {
-        /// The session; nothing if it is over.
         session: Option<Session>,
-        /// The client's number of what it asked for.
         number: u32,
     },
-    /// "Do this, or tell me that."
+    /// A client's request to its server.
     Request {
-        /// The client's number of it.
         number: u32,
-        /// What.
         request: Request,
     },
-    /// "That came of it."
+    /// Answers a request. `last` is the last zxid that the server has applied.
     Reply {
-        /// The client's number of it.
         number: u32,
-        /// What.
         answer: Answer,
-        /// The last transaction that the server has applied.
         last: Zxid,
     },
-    /// "What you watch has changed."
+    /// Reports a watched change made by transaction `zxid`.
     Event {
-        /// What.
         event: Event,
-        /// With this transaction.
         zxid: Zxid,
     },
-    /// "I am here", both ways.
+    /// A client's heartbeat, or the server's reply to it.
     Ping,
-    /// A server passes on what its client wishes to be written.
+    /// A learner forwards a write to the leader.
     Pass(Passed),
-    /// A server asks, in the name of its client, that it comes to know all that its leader has proposed (`sync`).
+    /// A learner forwards a `sync` to the leader.
     AskSync {
-        /// The client.
         client: NodeId,
-        /// Its number of the request.
         number: u32,
     },
-    /// What was proposed by then is committed.
+    /// Answers `AskSync` once all earlier proposals are committed.
     Synced {
-        /// The client.
         client: NodeId,
-        /// Its number of the request.
         number: u32,
     },
-    /// "Does this session live? Its client has come to me."
+    /// A learner asks the leader whether a reconnecting client's session is alive.
     Revalidate {
-        /// The session.
         session: Session,
-        /// The client's number of its connecting.
         number: u32,
     },
-    /// It does, or it does not.
+    /// Answers `Revalidate`. `lives` says whether the session is alive.
     Revalidated {
-        /// The session.
         session: Session,
-        /// The client's number of its connecting.
         number: u32,
-        /// It does.
         lives: bool,
     },
-    /// "I am here, and have heard of these sessions since."
+    /// A learner's reply to a ping, listing the sessions heard from since its last reply.
     Alive(Vec<Session>),
 }
 
-/// A wish, as a leader gets it.
+/// A write request with the context that the leader needs to prepare it.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Passed {
-    /// Whose it is.
     pub client: NodeId,
-    /// Its number of it.
+    /// The client's sequence number.
     pub number: u32,
-    /// Its session.
     pub session: Session,
-    /// The ids that it has shown.
+    /// The client's authenticated identities, for ACL checks.
     pub known: Vec<Id>,
-    /// What it wishes.
+    /// The requested write.
     pub wish: Wish,
 }
 
 impl Talk {
-    /// What a person calls it: its kind, and the client's number of what it is about.
+    /// Returns the label that identifies the message by its kind, client and sequence number.
     pub(super) fn label(&self, from: NodeId, to: NodeId) -> Label {
         let client = if from.is_client() { from } else { to };
         let of = |kind: Kind, number: u32, client: NodeId| Label::of_ballot(kind, Ballot::new(number, client));
@@ -122,7 +99,7 @@ impl Talk {
         }
     }
 
-    /// What it carries, in few words.
+    /// Returns a short summary of the payload, if there is one.
     pub fn says(&self) -> Option<String> {
         match self {
             Talk::Request { request, .. } => Some(request.to_string()),
@@ -135,14 +112,14 @@ impl Talk {
 }
 
 impl Renamed for Talk {
-    /// (Clients keep their names.)
+    /// The messages name only clients, which are never relabeled.
     fn renamed(&self, _: &Renaming) -> Self {
         self.clone()
     }
 }
 
 impl Canonical for Talk {
-    /// What is asked and answered is told by its text: of requests of one client with one number there are no two that differ in anything else.
+    /// Encodes payloads as text, which is enough to distinguish messages with the same client and sequence number.
     fn project(&self, out: &mut Projection) {
         let session = |session: &Option<Session>| session.map_or(0, |session| session.0);
         let (tag, numbers): (u8, [u64; 3]) = match self {
