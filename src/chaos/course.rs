@@ -1,4 +1,4 @@
-//! A run under way: time passes, and after every event the ledger is judged.
+//! Drives one chaos run and checks the ledger after every event.
 
 use super::demand::Demanding;
 use super::{Failure, MAX_EVENTS, Script};
@@ -8,7 +8,6 @@ use crate::sim::{Act, Advance, Command, Entry, Event, Moment, Share, Simulation}
 use crate::world::{Property, World, slots_touched};
 use std::sync::Arc;
 
-/// A run under way.
 pub struct Course<P: Demanding> {
     state: Simulation<P>,
     entries: Vec<Entry>,
@@ -17,7 +16,7 @@ pub struct Course<P: Demanding> {
 }
 
 impl<P: Demanding> Course<P> {
-    /// Nothing has happened. These properties are watched, the first of them first.
+    /// Starts a run that checks the `watched` properties in the given order.
     pub fn new(script: &Script, watched: &[Property]) -> Self {
         let Script { settings, entries } = script;
         Self {
@@ -28,17 +27,16 @@ impl<P: Demanding> Course<P> {
         }
     }
 
-    /// The state that it has come to.
     pub fn state(&self) -> &Simulation<P> {
         &self.state
     }
 
-    /// How many events have happened.
+    /// Returns the number of events so far.
     pub fn events(&self) -> usize {
         self.events
     }
 
-    /// When it failed in this way: right now, or when the patience that it had with the last command is at its end.
+    /// Returns the time of `failure`: now for a violated property, or the deadline for missing progress.
     pub fn moment_of(&self, failure: Failure, patience_ticks: u64) -> Moment {
         match failure {
             Failure::Broken(_) => self.state.now(),
@@ -46,31 +44,32 @@ impl<P: Demanding> Course<P> {
         }
     }
 
-    /// What was to be done until now.
+    /// Returns the script entries executed so far.
     pub fn into_entries(mut self) -> Vec<Entry> {
         self.entries.truncate(self.state.next_entry());
         self.entries
     }
 
-    /// Lets time pass up to the beginning of a tick, or until it is enough.
+    /// Advances to the start of `tick`, or until `should_stop` returns true.
     ///
     /// # Errors
-    /// Something that is watched has failed; time stands right after the event with which it did.
-    pub fn pass(&mut self, tick: u64, enough: impl Fn(&Simulation<P>) -> bool) -> Result<(), Failure> {
-        while !enough(&self.state) && self.take(Moment::at_tick(tick))? {}
+    /// A watched property is violated. The run stops right after the violating event.
+    pub fn pass(&mut self, tick: u64, should_stop: impl Fn(&Simulation<P>) -> bool) -> Result<(), Failure> {
+        while !should_stop(&self.state) && self.take(Moment::at_tick(tick))? {}
         Ok(())
     }
 
-    /// Carries out a command at the beginning of a tick, to which time has passed. (Several of one tick come one behind the other.)
+    /// Executes a command at the start of `tick`, which the run must have reached. Commands of one tick run in call
+    /// order.
     ///
     /// # Errors
-    /// Something that is watched has failed.
+    /// A watched property is violated.
     pub fn order(&mut self, tick: u64, command: Command) -> Result<(), Failure> {
         self.entries.push(Entry { at: Some(Moment::at_tick(tick)), act: Act::Command(command) });
         self.take(Moment::after_tick(tick)).map(|_| ())
     }
 
-    /// Takes the next event up to this moment: true if there was one.
+    /// Executes the next event up to `until`. Returns whether there was one.
     fn take(&mut self, until: Moment) -> Result<bool, Failure> {
         if self.events >= MAX_EVENTS {
             return Ok(false);
@@ -87,7 +86,8 @@ impl<P: Demanding> Course<P> {
     }
 }
 
-/// A property of these that fails now, because of this event: where nothing was broken before it, only what it tells something about can be.
+/// Returns the first watched property that `event` violates. All of them held before the event, so only the slots that
+/// it touched need checking.
 fn broken<P: Judging>(watched: &[Property], event: &Event<P>, world: &World<P>) -> Option<Property> {
     let (ledger, quorums, acceptors) = (world.ledger(), P::quorums(world.config()), world.acceptor_count());
     let slots = slots_touched(&event.performed, ledger);
@@ -97,13 +97,13 @@ fn broken<P: Judging>(watched: &[Property], event: &Event<P>, world: &World<P>) 
     watched.iter().find(fails).copied()
 }
 
-/// When the patience with the last command is at its end.
+/// Returns the tick by which the cluster must make progress.
 pub fn deadline(entries: &[Entry], patience_ticks: u64) -> u64 {
     entries.last().and_then(|entry| entry.at).map_or(0, |at| at.tick).saturating_add(patience_ticks)
 }
 
-/// What is to be done so that everything is healed: links, held messages, nodes (with their disks), and the network that the settings have, but
-/// without loss and duplication. Nothing, if everything is.
+/// Returns the commands that heal all network links, release held messages, restart crashed nodes, restore the
+/// configured latencies, and turn off loss and duplication. Empty if nothing needs healing.
 pub fn healing<P: Judging>(state: &Simulation<P>, settings: &Settings) -> Vec<Command> {
     let (world, profile) = (state.world(), state.profile());
     let mut commands = Vec::new();
@@ -129,7 +129,6 @@ pub fn healing<P: Judging>(state: &Simulation<P>, settings: &Settings) -> Vec<Co
     commands
 }
 
-/// Is the node up?
 pub fn is_up<P: Protocol>(world: &World<P>, node: NodeId) -> bool {
     world.place(node).is_some_and(|place| place.running.is_some())
 }

@@ -1,4 +1,4 @@
-//! What is demanded of each protocol once everything has healed.
+//! The progress that each protocol must make once all faults have healed.
 
 use super::Failure;
 use crate::protocol::clients::{Client, KeyValue};
@@ -10,25 +10,25 @@ use crate::protocol::{NodeId, Protocol};
 use crate::scenario::{Expectation, Judging, Used};
 use crate::world::World;
 
-/// A protocol that can be put to chaos.
+/// The protocol-specific part of a chaos run.
 pub trait Demanding: Judging {
-    /// How it fails that makes no progress.
+    /// The failure to report when the cluster makes no progress.
     const LATE: Failure;
 
-    /// Those with whom most happens: about half of what happens to nodes happens to them.
+    /// Returns the most active nodes. About half of all node faults target them.
     fn busy(world: &World<Self>, asked: &[NodeId]) -> Vec<NodeId>;
 
-    /// Has this one come to what it was asked for?
+    /// Whether the request of node `asked` has completed.
     fn is_content(world: &World<Self>, asked: NodeId) -> bool;
 
-    /// Is there nothing left to wait for, this one having been asked last?
+    /// Whether the required progress was made. `asked` received the last request.
     fn is_done(world: &World<Self>, asked: NodeId) -> bool;
 
-    /// What can be seen where there is something to wait for.
+    /// Returns an expectation that shows the missing progress.
     fn late(world: &World<Self>, asked: NodeId) -> Expectation;
 }
 
-/// A node that is asked has to know the decision.
+/// The node that received the last request must learn the decision.
 impl Demanding for Synod {
     const LATE: Failure = Failure::NoDecision;
 
@@ -49,7 +49,7 @@ impl Demanding for Synod {
     }
 }
 
-/// Every client has to have its answer.
+/// Every client must get its answer.
 impl Demanding for MultiPaxos<KeyValue> {
     const LATE: Failure = Failure::NoAnswer;
 
@@ -73,9 +73,9 @@ impl Demanding for MultiPaxos<KeyValue> {
     }
 }
 
-/// A use of Zab's broadcast, as far as its clients wait for something.
+/// Defines client progress for a service that runs on Zab.
 pub trait Waited: Used {
-    /// Has the client come to what it was asked for?
+    /// Whether the client's requests have completed.
     fn is_content(client: &Self::Client) -> bool {
         Self::is_idle(client)
     }
@@ -83,14 +83,14 @@ pub trait Waited: Used {
 
 impl Waited for KeyValue {}
 
-/// A client whose session is over waits for nobody; every other has to have a connection too.
+/// The client must also be connected, unless its session has ended.
 impl Waited for Tree {
     fn is_content(client: &zookeeper::Client) -> bool {
         client.waiting().is_empty() && matches!(client.connection(), Connection::Up | Connection::Over)
     }
 }
 
-/// Every client has to have its answer.
+/// Every client must get its answer.
 impl<S: Waited> Demanding for Zab<S> {
     const LATE: Failure = Failure::NoAnswer;
 
@@ -119,17 +119,17 @@ fn running<P: Protocol>(world: &World<P>, node: NodeId) -> Option<&P> {
     world.place(node)?.running.as_ref().map(|running| &running.node)
 }
 
-/// A client that is up waits for nothing.
+/// Whether the client is up and has no pending request.
 fn is_answered(client: Option<&Client>) -> bool {
     client.is_some_and(|client| client.waits_for().is_none())
 }
 
-/// The first client that has no answer.
+/// Returns the first client that is still waiting.
 fn waiting<P: Demanding>(world: &World<P>) -> Option<NodeId> {
     NodeId::clients(P::client_count(world.config())).find(|client| !P::is_content(world, *client))
 }
 
-/// The number of answers of the first client that waits, or else of this client.
+/// Expects the current answer count of the first waiting client, or of `asked` if none is waiting.
 fn unanswered<P: Demanding>(world: &World<P>, asked: NodeId) -> Expectation {
     let client = waiting(world).unwrap_or(asked);
     Expectation::Answered(client, P::progress(client, world).unwrap_or(0) as u32)

@@ -1,4 +1,4 @@
-//! What happens to a cluster: commands, drawn from the seed and from the state that the run has come to.
+//! Draws faults and requests from the seed and the current state of the run.
 
 use super::Terms;
 use super::course::is_up;
@@ -8,7 +8,6 @@ use crate::protocol::{NodeId, ProtocolName};
 use crate::scenario::Settings;
 use crate::sim::{Command, Link, MessageName, Share, Simulation, Span};
 
-/// A kind of command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Kind {
     Propose,
@@ -39,7 +38,7 @@ enum Kind {
     SetDisk,
 }
 
-/// How often each kind is drawn beside the others, in a run that has it.
+/// The relative frequency of each kind of command, in runs that enable it.
 const WEIGHTS: [(Kind, u64); 26] = [
     (Kind::Propose, 10),
     (Kind::ProposeCrashing, 2),
@@ -69,43 +68,43 @@ const WEIGHTS: [(Kind, u64); 26] = [
     (Kind::SetDisk, 2),
 ];
 
-/// How much of everything there is in a run.
+/// The number, spacing and severity of the commands in a run.
 struct Measure {
-    /// A run has this many commands at least, and one less than so many more at most (without those of its beginning and those that heal).
+    /// `(min, spread)`: a run draws `min..min + spread` commands, apart from the initial and healing ones.
     count: (u64, u64),
-    /// Commands are this far apart at most: so many quarters of what takes longest, of which a run has one.
+    /// The longest gap between commands, in quarters of the slowest operation. Each run picks one of these.
     gaps_quarters: [u64; 4],
-    /// So many times as often as in a single decision somebody asks.
+    /// The factor applied to the weight of requests.
     asking: u64,
     losses_basis_points: [u16; 4],
 }
 
-/// Of a single decision. What takes longest is a message.
+/// For a single decision. The slowest operation is a message delivery.
 const DECISION: Measure =
     Measure { count: (8, 48), gaps_quarters: [1, 2, 3, 6], asking: 1, losses_basis_points: [500, 1_500, 3_000, 6_000] };
 
-/// Of a log. What takes longest is to wait for a leader, and several lead, one after the other.
+/// For a log. The slowest operation is waiting for a leader, and a run should see several leaders.
 const LOG: Measure = Measure { count: (16, 80), gaps_quarters: [1, 2, 4, 8], asking: 3, ..DECISION };
 
-/// Of a log in which a message that is lost takes its connection with it.
+/// For a log over connections. Loss is lower because each lost message breaks its connection.
 const CONNECTED: Measure = Measure { losses_basis_points: [50, 200, 500, 1_500], ..LOG };
 
-/// A run has each fault but once in so many runs.
+/// One run in this many omits a given fault.
 const WITHOUT: u64 = 3;
-/// So many commands are drawn before it is given up to find one that is possible now.
+/// The maximum number of draws to find a command that is currently possible.
 const TRIES: usize = 4;
-/// In the middle of a step a node crashes after fewer writes and sends than this.
+/// The exclusive limit on the writes and sends that precede a crash in the middle of a step.
 const CRASHES_BEFORE: u64 = 5;
 
 const DUPLICATIONS_BASIS_POINTS: [u16; 3] = [500, 2_000, 5_000];
 const LINK_LOSSES_BASIS_POINTS: [u16; 3] = [200, 1_000, 5_000];
 
-/// What may happen in one run, and how often.
+/// Generates the commands of one run.
 pub struct Faults<'a> {
     terms: &'a Terms,
     measure: Measure,
     weights: Vec<(Kind, u64)>,
-    /// The nodes that clients ask.
+    /// The nodes that receive requests.
     asked: Vec<NodeId>,
     count: u64,
     longest_gap_ticks: u64,
@@ -113,11 +112,11 @@ pub struct Faults<'a> {
 }
 
 impl<'a> Faults<'a> {
-    /// Draws what a run has.
+    /// Draws the enabled faults, the length and the pace of a run.
     pub fn new<P: Demanding>(terms: &'a Terms, dice: &mut Dice) -> Self {
         let is_known = |kind: Kind| match kind {
             Kind::Break => P::STREAMS,
-            // (Runs of the others are what they always were.)
+            // Enabling these for other protocols would change the runs of existing seeds.
             Kind::Pause | Kind::SetLinkLoss => P::NAME == ProtocolName::ZooKeeper,
             Kind::SetDisk => P::NAME == ProtocolName::ZooKeeper && terms.settings().disk.is_some(),
             _ => true,
@@ -134,24 +133,24 @@ impl<'a> Faults<'a> {
             weights,
             asked: some(terms.asked(), dice),
             count: measure.count.0 + dice.below(measure.count.1),
-            // (Where messages take no time, some has to pass between commands all the same.)
+            // Time must be able to pass between commands even with zero latency.
             longest_gap_ticks: (u64::from(longest_ticks) * quarters / 4).max(1),
             wipes_left: terms.wipes(),
             measure,
         }
     }
 
-    /// How many commands are drawn.
+    /// Returns the number of commands to draw.
     pub fn count(&self) -> u64 {
         self.count
     }
 
-    /// How far they are apart at most.
+    /// Returns the longest gap between two commands.
     pub fn longest_gap_ticks(&self) -> u64 {
         self.longest_gap_ticks
     }
 
-    /// What is done at the very beginning: the network gets as bad as it is in this run, and a client asks.
+    /// Returns the commands for tick 0, which degrade the network and send the first request.
     pub fn first(&self, dice: &mut Dice) -> Vec<Command> {
         let has = |kind| self.weights.iter().any(|(other, _)| *other == kind);
         let settings = [Kind::SetLoss, Kind::SetDuplication, Kind::SetLatency].into_iter().filter(|kind| has(*kind));
@@ -165,7 +164,7 @@ impl<'a> Faults<'a> {
         commands
     }
 
-    /// Draws a command that is possible now, if it does not take too long to find one.
+    /// Draws a command that is currently possible. Gives up after [`TRIES`] draws.
     pub fn next<P: Demanding>(&mut self, dice: &mut Dice, state: &Simulation<P>) -> Option<Command> {
         for _ in 0..TRIES {
             let kind = self.kind(dice)?;
@@ -236,7 +235,7 @@ impl<'a> Faults<'a> {
             Kind::Wipe => self.wipes_left > 0,
             _ => true,
         };
-        // (Clients do not crash on their own, nor are they cut off; but one that crashed in a step comes back.)
+        // Clients are never crashed directly or isolated, but a client that crashed during a step can restart.
         let with_clients = matches!(kind, Kind::Fire | Kind::FireCrashing | Kind::Restart | Kind::Pause);
         let nodes: Vec<_> = world.ids().filter(|node| with_clients || !node.is_client()).filter(fits).collect();
         let busy: Vec<_> = P::busy(world, &self.asked).into_iter().filter(fits).collect();
@@ -263,7 +262,7 @@ impl<'a> Faults<'a> {
         self.link(dice).map(|link| Command::Cut(Link { both_ways, ..link }))
     }
 
-    /// One way, from a node to another.
+    /// Draws a one-way network link.
     fn link(&self, dice: &mut Dice) -> Option<Link> {
         let nodes: Vec<_> = self.nodes().collect();
         let from = *dice.pick(&nodes)?;
@@ -272,7 +271,7 @@ impl<'a> Faults<'a> {
         Some(Link { from, to, both_ways: false })
     }
 
-    /// Every node on one side or the other; both may be all of them.
+    /// Splits the nodes into two random groups and omits an empty one.
     fn partition(&self, dice: &mut Dice) -> Command {
         let (one, other): (Vec<_>, Vec<_>) = self.nodes().partition(|_| dice.once_in(2));
         Command::Partition([one, other].into_iter().filter(|group| !group.is_empty()).collect())
@@ -298,7 +297,8 @@ impl<'a> Faults<'a> {
         }
     }
 
-    /// From a quarter of the scenario's shortest latency, or from its own, to its own or to the widest.
+    /// Draws a latency range. The lower end is the scenario's or a quarter of that. The upper end is the scenario's or
+    /// [`Terms::widest_latency_ticks`].
     fn latency(&self, dice: &mut Dice) -> Option<Span> {
         let own = self.terms.settings().latency;
         let low_ticks = if dice.once_in(2) { own.low_ticks() / 4 } else { own.low_ticks() };
@@ -306,7 +306,7 @@ impl<'a> Faults<'a> {
         Span::new(low_ticks, high_ticks)
     }
 
-    /// Up to twice as long as others wait for it.
+    /// Draws a pause of up to twice the timeout.
     fn pause_ticks(&self, dice: &mut Dice) -> u32 {
         let longest_ticks = self.terms.settings().timeout_ticks.saturating_mul(2).max(1);
         u32::try_from(dice.below(longest_ticks.into())).unwrap_or(longest_ticks) + 1
@@ -326,7 +326,7 @@ fn measure_of(protocol: ProtocolName) -> Measure {
 }
 
 impl Kind {
-    /// Does it mend something, or make work? That is in every run.
+    /// Whether this kind is a repair or a request. Every run enables those.
     fn mends(self) -> bool {
         matches!(self, Kind::Propose | Kind::Release | Kind::Restart | Kind::Heal | Kind::HealAll)
     }
@@ -354,7 +354,7 @@ fn of_connection<P: Demanding>(dice: &mut Dice, state: &Simulation<P>) -> Option
     dice.pick(&connected).map(|(one, other)| Command::Break(*one, *other))
 }
 
-/// Some of them, at least one.
+/// Draws a non-empty subset.
 fn some(of: &[NodeId], dice: &mut Dice) -> Vec<NodeId> {
     if dice.once_in(2) {
         return of.to_vec();

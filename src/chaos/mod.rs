@@ -1,21 +1,23 @@
-//! Runs with every fault, drawn from a seed: safety first, and then everything heals and progress is demanded. A run that fails is
-//! shrunk until nothing can be left out of it.
+//! Randomized fault injection. Each run injects faults drawn from a seed, then heals them and requires progress. A
+//! failing run is shrunk to a minimal counterexample.
 //!
-//! A run **is** a scenario: the settings of the one that it is about, with a seed of its own, and commands, each at the beginning of a tick. So one that
-//! fails is a text, a link and a test, and is played again by whoever plays scenarios. This is why chaos stands above [`scenario`](crate::scenario),
-//! and not beside it; it drives a [`Simulation`](crate::sim::Simulation) itself, without history and views, since it plays thousands of runs a second.
+//! A run is a [`scenario`](crate::scenario): the original settings, its own seed, and a list of timed commands. A
+//! counterexample can therefore be saved as text, shared as a link and replayed as a test. To reach thousands of runs
+//! per second, chaos drives a [`Simulation`](crate::sim::Simulation) directly, without history or views.
 //!
-//! 1. **Faults.** A client asks at tick 0, and then 8 to 55 commands (of a log, 16 to 95, further apart) are drawn, one after the other: what, for whom and when is a function
-//!    of the seed and of the state that the run has come to, so that a message that is held, copied or lost is one that is under way. The
-//!    kinds and their weights stand in `faults`; of what travels on connections nothing is copied, what is lost takes its connection with it, and connections break. A run has each fault, whatever breaks rather than mends, in two cases of three: runs that have all
-//!    of them are all alike. Wiping a disk is allowed as often as the scenario has it, in its `allow` or its body (never, if it says nothing: Paxos is not safe
-//!    from that); all the rest always, since no loss, delay, copy, cut or crash may do any harm. So what the scenario allows of crashes and ballots is not asked.
-//! 2. **Safety.** After every event every [`Property`] of the protocol is judged on the ledger, of the slots about which the event has told it something.
-//! 3. **Healing.** Links are whole, held messages go on, the network is the scenario's without loss and duplication, and every node is up, with its disk.
-//!    Then a node is asked, and has to know a decision within [`Terms::patience_ticks`]; of a log, a client is, and every client has to have its answer. (Not
-//!    where an oracle elects, who may name anybody.) Safety is judged until then.
+//! 1. **Faults.** After a request at tick 0, the run draws 8 to 55 commands (for a log, 16 to 95 with longer gaps).
+//!    Each draw depends on the current state, so message faults hit messages that are in flight. Connections never
+//!    duplicate messages, and break when they lose one. A run enables each fault with probability 2/3, because runs
+//!    with every fault all look alike. Paxos does not tolerate wiped disks, so the scenario's `allow` line and body
+//!    limit their number (zero by default). All other faults must be harmless, so the limits on crashes and ballots are
+//!    ignored.
+//! 2. **Safety.** After every event, each [`Property`] of the protocol is checked on the slots that the event touched.
+//! 3. **Progress.** All faults are healed and one more request is sent. Within [`Terms::patience_ticks`], its proposer
+//!    must learn a decision, or, for a log, every client must get its answer. Runs with an election oracle are exempt.
+//!    Safety checks continue to the end.
 //!
-//! [`Chaos`] plays seed after seed by budgets, so that a worker can report and be called off. What it finds nothing in proves nothing.
+//! [`Chaos`] runs seeds in batches, so that a worker can report progress and be cancelled. Finding nothing proves
+//! nothing.
 
 mod course;
 mod demand;
@@ -36,22 +38,22 @@ pub use terms::Terms;
 use crate::sim::Moment;
 use crate::world::Property;
 
-/// The most events that a run of chaos may have.
+/// The maximum number of events in a chaos run.
 pub const MAX_EVENTS: usize = 50_000;
 
-/// A way to fail.
+/// The reason why a run failed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Failure {
-    /// A property of the ledger fails: what must never happen.
+    /// A safety property was violated.
     Broken(Property),
-    /// Everything has healed, a node was asked, and within the ticks that are demanded it has learned no decision.
+    /// After healing, the last proposer did not learn a decision in time.
     NoDecision,
-    /// Everything has healed, and within the ticks that are demanded a client of a log has no answer.
+    /// After healing, a client did not get its answer in time.
     NoAnswer,
 }
 
 impl Failure {
-    /// One word for programs: that of the property, or `decision`, or `answer`.
+    /// Returns a machine-readable name: the property's keyword, `decision` or `answer`.
     pub fn word(self) -> &'static str {
         match self {
             Failure::Broken(property) => property.word(),
@@ -61,12 +63,11 @@ impl Failure {
     }
 }
 
-/// How a run failed.
+/// A failure and its time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Failed {
-    /// In which way.
     pub failure: Failure,
-    /// When: right after the event with which it failed, or at the end of the patience.
+    /// Right after the violating event, or at the progress deadline.
     pub moment: Moment,
 }
 

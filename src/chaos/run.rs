@@ -1,4 +1,4 @@
-//! One run: faults, then everything heals and progress is demanded.
+//! One chaos run: inject faults, heal them, require progress.
 
 use super::course::{Course, healing};
 use super::demand::Demanding;
@@ -9,22 +9,20 @@ use crate::scenario::{Settings, with_protocol};
 use crate::sim::Command;
 use crate::world::Property;
 
-/// What came of a run.
+/// The result of a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Run {
-    /// The run.
     pub script: Script,
-    /// How many events it had.
+    /// The number of events.
     pub events: usize,
-    /// The node that was asked last came to know a decision in time; of a log, every client came to its answer.
+    /// Whether the last proposer learned a decision in time or, for a log, every client got its answer.
     pub decided: bool,
-    /// How it failed, if it did.
     pub failed: Option<Failed>,
-    /// It came to [`MAX_EVENTS`] before it ended, and was judged only so far.
+    /// Whether the run was stopped at [`MAX_EVENTS`] and so was only partly checked.
     pub cut_short: bool,
 }
 
-/// The run of a seed: a function of the terms and the seed alone.
+/// Executes the run for `seed`. The result depends only on the arguments.
 pub fn run(terms: &Terms, seed: u64) -> Run {
     with_protocol!(terms.settings().protocol, P => run_of::<P>(terms, seed))
 }
@@ -43,7 +41,7 @@ fn run_of<P: Demanding>(terms: &Terms, seed: u64) -> Run {
     Run { script, events, decided, failed, cut_short: events >= MAX_EVENTS }
 }
 
-/// A time of faults; when it ended.
+/// Runs the fault phase and returns the tick at which it ended.
 fn disturb<P: Demanding>(course: &mut Course<P>, terms: &Terms, dice: &mut Dice) -> Result<u64, Failure> {
     let mut faults = Faults::new::<P>(terms, dice);
     let mut tick = 0;
@@ -57,17 +55,18 @@ fn disturb<P: Demanding>(course: &mut Course<P>, terms: &Terms, dice: &mut Dice)
             course.order(tick, command)?;
         }
     }
-    // What the last of them led to may still show while it is not healed.
+    // Give the last faults time to take effect before healing.
     tick += dice.below(2 * u64::from(terms.settings().timeout_ticks));
     course.pass(tick, |_| false)?;
-    // Whoever stands still can be asked for nothing.
+    // A paused node cannot take a request, so wait until all have resumed.
     let state = course.state();
     let awake = state.world().ids().filter_map(|node| state.paused_until(node)).fold(tick, u64::max);
     course.pass(awake, |state| state.world().ids().all(|node| state.paused_until(node).is_none()))?;
     Ok(awake)
 }
 
-/// Everything heals; then one is asked, one that has not come to what it was asked for if there is one, and it has to come of it in time: true if it does.
+/// Heals all faults and sends one request, preferably to a node that is still waiting. Returns whether the cluster made
+/// progress in time.
 fn demand<P: Demanding>(course: &mut Course<P>, terms: &Terms, dice: &mut Dice, tick: u64) -> Result<bool, Failure> {
     for command in healing(course.state(), terms.settings()) {
         course.order(tick, command)?;
@@ -80,7 +79,7 @@ fn demand<P: Demanding>(course: &mut Course<P>, terms: &Terms, dice: &mut Dice, 
     };
     course.order(tick, Command::Propose { node, value, crash_after: None })?;
     course.pass(tick + terms.patience_ticks(), |state| P::is_done(state.world(), node))?;
-    // Of a run that was cut short it is not known whether it would have come to it.
+    // A run that hit the event limit might still have made progress, so it does not fail.
     let decided = P::is_done(course.state().world(), node);
     if !decided && terms.demands_progress() && course.events() < MAX_EVENTS { Err(P::LATE) } else { Ok(decided) }
 }

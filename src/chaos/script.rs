@@ -1,4 +1,4 @@
-//! A run as what it is: a scenario.
+//! Replays a chaos run and converts it to a scenario.
 
 use super::course::{Course, deadline, healing};
 use super::demand::Demanding;
@@ -7,20 +7,19 @@ use crate::protocol::NodeId;
 use crate::scenario::{Expectation, Item, Scenario, Settings, What, with_protocol};
 use crate::sim::{Act, Command, Entry, Moment};
 
-/// A run: settings with its seed, and commands, each at the beginning of a tick.
+/// The input of a run: settings, including the seed, and commands that each execute at the start of a tick.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Script {
-    /// The settings.
     pub settings: Settings,
-    /// The commands, in the order of their times.
+    /// The commands, in time order.
     pub entries: Vec<Entry>,
 }
 
 impl Script {
-    /// Plays it: when it first fails in this way, if it does, and how many of its commands came before that.
+    /// Replays the script. If `failure` occurs, returns its first moment and the number of commands executed by then.
     ///
-    /// It is played on for `patience_ticks` after its last command. Without progress it fails only if that command asks for something, all is healed when
-    /// the patience ends, and there is still somebody who waits.
+    /// The replay continues for `patience_ticks` after the last command. Missing progress counts only if that command
+    /// is a request, and at the deadline all faults are healed and a request is still pending.
     pub fn replay(&self, failure: Failure, patience_ticks: u64) -> Option<(Moment, usize)> {
         with_protocol!(self.settings.protocol, P => self.replay_of::<P>(failure, patience_ticks))
     }
@@ -43,7 +42,7 @@ impl Script {
         fails.then(|| (course.moment_of(failure, patience_ticks), state.next_entry()))
     }
 
-    /// The one that the last command asks, if it asks one.
+    /// Returns the target of the last command, if that command is a request.
     fn asked_last(&self) -> Option<NodeId> {
         match &self.entries.last()?.act {
             Act::Command(Command::Propose { node, .. }) => Some(*node),
@@ -51,20 +50,19 @@ impl Script {
         }
     }
 
-    /// What can be seen at this moment of whoever waits in vain.
+    /// Returns an expectation that shows the missing progress at `moment`.
     fn seen(&self, moment: Moment) -> Option<Expectation> {
         with_protocol!(self.settings.protocol, P => self.seen_of::<P>(moment))
     }
 
     fn seen_of<P: Demanding>(&self, moment: Moment) -> Option<Expectation> {
         let mut course = Course::<P>::new(self, &[]);
-        // Nothing is watched, so nothing fails.
         let asked = self.asked_last()?;
         course.pass(moment.tick, |_| false).ok()?;
         Some(P::late(course.state().world(), asked))
     }
 
-    /// The scenario. If the run failed, it expects what went wrong, at the moment at which it did.
+    /// Converts the script to a scenario. A failure becomes an expectation at the moment when it occurred.
     pub fn to_scenario(&self, failed: Option<Failed>) -> Scenario {
         let expected = failed.and_then(|Failed { failure, moment }| {
             let expectation = match failure {

@@ -1,56 +1,54 @@
-//! Runs, seed by seed, until one fails; and that one, shrunk. It can be paused, or called off, at any run.
+//! Tries one seed after another and shrinks the first failing run. The search can pause or stop between runs.
 
 use super::shrink::Shrink;
 use super::{Failed, Terms, run};
 use crate::scenario::{Bilingual, Scenario};
 
-/// The most runs that are tried to shrink a failing one.
+/// The maximum number of replays spent on shrinking.
 pub const MAX_TRIALS: u32 = 5_000;
 
-/// What chaos has done so far.
+/// Counters of a chaos search.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
 pub struct Progress {
-    /// Runs that were played, the failing one included.
+    /// Completed runs, including the failing one.
     pub runs: u64,
-    /// The events of all of them.
+    /// Events in all runs.
     pub events: u64,
-    /// Runs in which the node that was asked when everything had healed came to know a decision in time, or of a log, every client to its answer.
+    /// Runs that made the required progress after healing.
     pub decided: u64,
-    /// Runs that came to the bound on events before they ended, and were judged only so far.
+    /// Runs that hit the event limit and so were only partly checked.
     pub cut_short: u64,
-    /// Runs that were tried to shrink the one that failed.
+    /// Replays spent on shrinking.
     pub trials: u32,
 }
 
-/// What chaos has come to.
+/// The result of a chaos search.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Verdict {
-    /// Nothing was found in the runs of all seeds, and nothing is known of others.
+    /// None of the tried seeds failed. Other seeds still might.
     FoundNothing,
-    /// A run failed.
     Found(Box<Finding>),
-    /// It was called off; nothing was found until then.
+    /// The search was cancelled before any run failed.
     Stopped,
 }
 
-/// A run that failed, shrunk.
+/// A failing run after shrinking.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Finding {
-    /// Its seed.
     pub seed: u64,
-    /// How it fails now that it is shrunk: in the way in which it did, but perhaps at another moment.
+    /// The failure of the shrunk run. It has the original kind, but its moment may differ.
     pub failed: Failed,
-    /// How many commands it had when it failed.
+    /// The number of commands before shrinking.
     pub commands_before: usize,
-    /// How many are left.
+    /// The number of commands after shrinking.
     pub commands: usize,
-    /// No single one of them can be left out. If not, [`MAX_TRIALS`] was reached first, or it was called off.
+    /// Whether no single command can be removed. False if shrinking hit [`MAX_TRIALS`] or was cancelled.
     pub minimal: bool,
-    /// The run, under the title of the scenario that it is one of, with what it fails in as something that it expects.
+    /// The shrunk run, with the original title and the failure as an expectation.
     pub scenario: Scenario,
 }
 
-/// A search for a seed whose run fails. Advance it by budgets until it has a verdict.
+/// A search for a seed whose run fails. Call [`Chaos::advance`] until there is a verdict.
 pub struct Chaos {
     title: Bilingual,
     terms: Terms,
@@ -68,7 +66,7 @@ struct Shrinking {
 }
 
 impl Chaos {
-    /// Runs of a scenario with so many seeds, from the first on (after the highest there is comes 0).
+    /// Creates a search over `seeds` consecutive seeds, starting at `first_seed` and wrapping around to 0.
     pub fn new(scenario: &Scenario, first_seed: u64, seeds: u64) -> Self {
         Self {
             title: scenario.title.clone(),
@@ -81,22 +79,20 @@ impl Chaos {
         }
     }
 
-    /// What holds for every run.
     pub fn terms(&self) -> &Terms {
         &self.terms
     }
 
-    /// What was done so far.
     pub fn progress(&self) -> Progress {
         self.progress
     }
 
-    /// What it has come to, when it has.
+    /// Returns `None` until the search has ended.
     pub fn verdict(&self) -> Option<&Verdict> {
         self.verdict.as_ref()
     }
 
-    /// Plays so many runs, of seeds or to shrink one; true if there is a verdict.
+    /// Executes up to `budget_runs` runs or shrinking replays. Returns whether there is a verdict.
     pub fn advance(&mut self, budget_runs: u32) -> bool {
         for _ in 0..budget_runs {
             match &mut self.shrinking {
@@ -114,14 +110,13 @@ impl Chaos {
         self.verdict.is_some()
     }
 
-    /// Calls it off, if it has no verdict yet. A run that is being shrunk is what was found, as far as it has shrunk.
+    /// Cancels an unfinished search. During shrinking, the smallest failing run so far becomes the result.
     pub fn stop(&mut self) {
         let found =
             || self.shrinking.as_ref().map(|shrinking| Verdict::Found(Box::new(shrinking.finding(&self.title))));
         self.verdict = self.verdict.take().or_else(found).or(Some(Verdict::Stopped));
     }
 
-    /// Plays the run of the next seed.
     fn play(&mut self) {
         let seed = self.next_seed;
         (self.next_seed, self.runs_left) = (seed.wrapping_add(1), self.runs_left - 1);

@@ -1,25 +1,25 @@
-//! A failing run, made as small as it gets: delta debugging over its commands (A. Zeller, R. Hildebrandt, *Simplifying and Isolating
+//! Shrinks a failing run by delta debugging over its commands (A. Zeller, R. Hildebrandt, *Simplifying and Isolating
 //! Failure-Inducing Input*, 2002).
 //!
-//! First whole stretches of commands are left out, of half of them, of a quarter and so on, then single ones, over and over until none can
-//! be left out any more. Then what may be simpler is tried: a network without loss and duplication, a step that no crash cuts. The
-//! seed stays, and with it the luck of every message that is still sent.
+//! The shrinker removes chunks of half the commands, then a quarter, and so on. It repeats the pass over single
+//! commands until none can be removed. Then it tries simplifications: no loss, no duplication, no crash in the middle
+//! of a step. The seed never changes, so the remaining messages keep their random draws.
 
 use super::{Failed, Script};
 use crate::sim::{Act, Command, Share};
 
-/// A run that is being shrunk. What it has come to always fails.
+/// The state of shrinking. `script` always fails.
 pub struct Shrink {
     script: Script,
     failed: Failed,
     patience_ticks: u64,
-    /// How many commands are left out at once,
+    /// The number of commands to remove at once.
     length: usize,
-    /// and from which on.
+    /// The index of the first command to remove.
     place: usize,
-    /// Something was left out since the first place.
+    /// Whether the current pass has removed anything.
     progressed: bool,
-    /// Which simplification comes next, when single commands cannot be left out any more.
+    /// The next simplification to try, once no single command can be removed.
     simplification: Option<usize>,
     trials: u32,
     max_trials: u32,
@@ -27,7 +27,6 @@ pub struct Shrink {
 }
 
 impl Shrink {
-    /// A run that failed so; it takes `max_trials` trials at most.
     pub fn new(script: Script, failed: Failed, patience_ticks: u64, max_trials: u32) -> Self {
         Self {
             length: (script.entries.len() / 2).max(1),
@@ -43,27 +42,26 @@ impl Shrink {
         }
     }
 
-    /// What it has come to.
+    /// Returns the smallest failing script so far.
     pub fn script(&self) -> &Script {
         &self.script
     }
 
-    /// How that fails.
     pub fn failed(&self) -> Failed {
         self.failed
     }
 
-    /// How many runs were tried.
+    /// Returns the number of trials so far.
     pub fn trials(&self) -> u32 {
         self.trials
     }
 
-    /// Was it found that no command can be left out? If not, the bound on trials came first.
+    /// Whether shrinking has finished and shown that no command can be removed.
     pub fn is_minimal(&self) -> bool {
         self.ended
     }
 
-    /// Tries one more run: false if there is nothing left to be tried, or the bound has been reached.
+    /// Runs one trial. Returns false if shrinking is complete or the trial limit was reached.
     pub fn step(&mut self) -> bool {
         if self.ended || self.trials >= self.max_trials {
             return false;
@@ -76,7 +74,6 @@ impl Shrink {
         !self.ended
     }
 
-    /// Tries without one stretch of commands.
     fn leave_out(&mut self) {
         let mut candidate = self.script.clone();
         let end = (self.place + self.length).min(candidate.entries.len());
@@ -92,7 +89,7 @@ impl Shrink {
         }
     }
 
-    /// Every stretch of this length has been tried.
+    /// Starts the next pass after all chunks of the current length were tried.
     fn pass_over(&mut self) {
         match self.length {
             1 if !self.progressed => self.simplification = Some(0),
@@ -102,7 +99,7 @@ impl Shrink {
         (self.place, self.progressed) = (0, false);
     }
 
-    /// Tries the simplification of this number; after one that succeeds, single commands once more.
+    /// Tries simplification `number`. On success, goes back to removing single commands.
     fn simplify(&mut self, number: usize) {
         let Some(candidate) = simplified(&self.script, number) else {
             self.ended = true;
@@ -117,7 +114,7 @@ impl Shrink {
     fn take_if_it_fails(&mut self, mut candidate: Script) -> bool {
         match candidate.replay(self.failed.failure, self.patience_ticks) {
             Some((moment, entries)) => {
-                // What would come after the failure makes no difference.
+                // Commands after the failure are irrelevant.
                 candidate.entries.truncate(entries);
                 self.failed.moment = moment;
                 self.script = candidate;
@@ -128,7 +125,7 @@ impl Shrink {
     }
 }
 
-/// The simplification of this number, if there are so many. It may change nothing.
+/// Applies simplification `number`, which may change nothing. Returns `None` past the last one.
 fn simplified(script: &Script, number: usize) -> Option<Script> {
     let mut script = script.clone();
     match number {
@@ -139,7 +136,6 @@ fn simplified(script: &Script, number: usize) -> Option<Script> {
     Some(script)
 }
 
-/// The same without a crash in the middle.
 fn uncut(act: &mut Act) {
     if let Act::Command(
         Command::Propose { crash_after, .. } | Command::Deliver { crash_after, .. } | Command::Fire { crash_after, .. },

@@ -1,31 +1,32 @@
-//! What a scenario allows chaos to do, and what it demands of it.
+//! Derives the permitted faults and the progress deadline from a scenario.
 
 use crate::protocol::zab::Election;
 use crate::protocol::{NodeId, ProtocolName, Value};
 use crate::scenario::{Scenario, Settings, What};
 use crate::sim::{Command, MAX_SPAN_TICKS};
 
-/// So many ballots a proposer may begin in vain after everything has healed.
+/// The number of ballots that a proposer may lose after healing.
 ///
-/// Where a ballot can be finished within the timeout at all, one goes wrong only because another proposer overtakes it, and the next waits for up to
-/// eight times as long as the first. That this goes on for so many ballots is not impossible, but nobody will see it happen.
+/// If the timeout is long enough, a ballot fails only when another proposer overtakes it. The back-off then grows up to
+/// eightfold, so this many failures in a row are extremely unlikely.
 const ATTEMPTS: u64 = 16;
-/// So many elections may come to nothing after everything has healed: how long each waits is drawn, so that not all stand in each other's way.
+/// The number of elections that may fail after healing. Randomized timeouts make repeated collisions unlikely.
 const ELECTIONS: u64 = 16;
-/// Who waits for a leader waits for up to so many timeouts.
+/// The longest election wait, in timeouts.
 const LONGEST_ELECTION: u64 = 2;
-/// The range of a back-off doubles so often that it grows by this.
+/// The largest factor by which the back-off range grows.
 const LONGEST_BACKOFF: u64 = 8;
-/// So many times the scenario's longest latency is the longest that chaos sets.
+/// The highest latency that chaos sets, as a multiple of the scenario's.
 const WIDEST: u32 = 4;
-/// So many different things clients of ZooKeeper ask for.
+/// The number of distinct generated ZooKeeper requests.
 const OF_ZOOKEEPER: u32 = 10;
-/// Fewer values than this could never disagree; and of what ZooKeeper does, all is to be seen.
+/// Returns the minimum number of distinct values. Disagreement needs two, and ZooKeeper should see every kind of
+/// request.
 fn least_values(protocol: ProtocolName) -> usize {
     if protocol == ProtocolName::ZooKeeper { OF_ZOOKEEPER as usize } else { 2 }
 }
 
-/// What holds for every run of a scenario.
+/// The configuration shared by all chaos runs of a scenario.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Terms {
     settings: Settings,
@@ -36,9 +37,14 @@ pub struct Terms {
 }
 
 impl Terms {
-    /// The terms of a scenario: its cluster and network, but never moved by hand only; the nodes that it names as proposers and those
-    /// that its body asks (of a log: every client), and the values that it asks for, with values of our own where it has fewer than those; and as many
-    /// wiped disks as its `allow` and its body have. All else that its body does is left out.
+    /// Derives the configuration from a scenario. It takes:
+    ///
+    /// - the cluster and network settings, with manual mode turned off;
+    /// - the declared proposers and the targets of the body's requests (for a log, every client);
+    /// - the requested values, padded with generated ones to at least one per target;
+    /// - the number of wipes in the `allow` line and the body.
+    ///
+    /// The rest of the body is ignored.
     pub fn of(scenario: &Scenario) -> Self {
         let requests = scenario.requests();
         let mut asked = scenario.settings.asked();
@@ -56,45 +62,47 @@ impl Terms {
         }
     }
 
-    /// The settings of every run, but for the seed.
+    /// Returns the common settings. Each run replaces the seed.
     pub fn settings(&self) -> &Settings {
         &self.settings
     }
 
-    /// The nodes that clients ask; of a log, the clients, who are told what to ask for.
+    /// Returns the targets of requests: the proposers or, for a log, the clients.
     pub fn asked(&self) -> &[NodeId] {
         &self.asked
     }
 
-    /// What they ask for.
+    /// Returns the values that requests may carry.
     pub fn values(&self) -> &[Value] {
         &self.values
     }
 
-    /// How many disks a run may wipe.
+    /// Returns the number of disks that a run may wipe.
     pub fn wipes(&self) -> u8 {
         self.wipes
     }
 
-    /// What the scenario uses and no run of chaos does, in the scenario's keywords.
+    /// Returns the keywords of features that the scenario uses but chaos does not exercise.
     pub fn not_tried(&self) -> &[String] {
         &self.not_tried
     }
 
-    /// Is progress demanded? Not where an oracle elects: it names whom it will, and may never name one to all.
+    /// Whether runs must make progress. False with an election oracle, which may never give all servers the same
+    /// leader.
     pub fn demands_progress(&self) -> bool {
         self.settings.election != Election::Oracle
     }
 
-    /// The longest that a message may be made to travel.
+    /// Returns the highest message latency that a run may set.
     pub fn widest_latency_ticks(&self) -> u32 {
         let longest = self.settings.latency.high_ticks().max(1);
         longest.saturating_mul(WIDEST).min(MAX_SPAN_TICKS)
     }
 
-    /// The ticks within which progress is demanded once everything has healed, from when the last message that was slow has arrived. A decision: 16 times as
-    /// long as a proposer gives a ballot and waits at most after a refusal. An answer: 16 times as long as a server waits for a leader at most, and as often as
-    /// there are servers as long as a client waits before it asks the next.
+    /// Returns the time allowed for progress after healing: the highest message latency, plus
+    ///
+    /// - for a single decision, 16 ballot timeouts, each with the longest back-off;
+    /// - for a log, 16 of the longest election waits and one client timeout per server.
     pub fn patience_ticks(&self) -> u64 {
         let Settings { timeout_ticks, backoff, node_count, .. } = &self.settings;
         let timeout_ticks = u64::from(*timeout_ticks);
@@ -103,7 +111,7 @@ impl Terms {
             ProtocolName::MultiPaxos | ProtocolName::Zab => {
                 (ELECTIONS * LONGEST_ELECTION + u64::from(*node_count)) * timeout_ticks
             }
-            // A client gives each server as long as a session may be silent.
+            // A client waits up to one session timeout for each server.
             ProtocolName::ZooKeeper => {
                 let session_ticks = u64::from(self.settings.negotiated_session_ticks());
                 ELECTIONS * LONGEST_ELECTION * timeout_ticks + u64::from(*node_count) * session_ticks
@@ -132,12 +140,12 @@ fn not_tried(scenario: &Scenario) -> Vec<String> {
     words
 }
 
-/// Values of our own, by number: what can be decided, and what can be done.
+/// Returns a function that generates the nth value or operation for `protocol`.
 fn own_of(protocol: ProtocolName) -> fn(u32) -> String {
     match protocol {
         ProtocolName::Synod => |number| format!("value{number}"),
         ProtocolName::MultiPaxos | ProtocolName::Zab => |number| format!("x={number}"),
-        // Something of everything: nodes that stay and that go, what depends on others, who watches, and new sessions.
+        // Covers persistent and ephemeral znodes, dependent operations, watches and new sessions.
         ProtocolName::ZooKeeper => |number| match number % OF_ZOOKEEPER {
             1 => "create /a".to_owned(),
             2 => format!("set /a {number}"),
@@ -153,7 +161,7 @@ fn own_of(protocol: ProtocolName) -> fn(u32) -> String {
     }
 }
 
-/// These values, each once, and then our own (`value1`, `value2` and so on) until there are so many.
+/// Deduplicates `values` and adds generated ones until there are at least `count`.
 fn filled_up(mut values: Vec<Value>, count: usize, own: fn(u32) -> String) -> Vec<Value> {
     values.sort_unstable();
     values.dedup();

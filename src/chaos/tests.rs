@@ -24,7 +24,7 @@ fn commands(script: &Script) -> impl Iterator<Item = &Command> {
     })
 }
 
-/// Plays a script to this moment, and looks at every event.
+/// Replays a script up to `until` and calls `look` after every event.
 fn play<P: Judging>(
     script: &Script,
     until: Moment,
@@ -43,32 +43,32 @@ fn texts(run: &Run) -> Vec<String> {
     commands(&run.script).map(format_command).collect()
 }
 
-/// What nodes take for granted is asserted after every step of every run without mistakes. With one they come to what they hold to be impossible.
+/// Runs without mistakes assert the node invariants after every step. This test shows that those assertions can fail.
 #[test]
-fn what_nodes_take_for_granted_can_be_wrong() {
-    fn is_doubted<P: Judging>(head: &str) -> bool {
+fn mistakes_violate_node_invariants() {
+    fn violates_invariant<P: Judging>(head: &str) -> bool {
         let terms = terms(head);
         (0..1_000).any(|seed| {
             let script = run(&terms, seed).script;
             let sound = P::config(&Settings { variants: Variants::default(), ..script.settings.clone() });
-            let mut doubted = false;
+            let mut violated = false;
             play::<P>(&script, Moment::after_tick(2_000), |state, _| {
                 let places = state.world().ids().filter_map(|id| state.world().place(id));
                 let mut nodes = places.filter_map(|place| place.running.as_ref());
-                doubted |= nodes.any(|running| running.node.doubt(&sound).is_some());
+                violated |= nodes.any(|running| running.node.doubt(&sound).is_some());
             });
-            doubted
+            violated
         })
     }
-    assert!(is_doubted::<Synod>("nodes 3\nvariant no-raise"));
-    assert!(is_doubted::<MultiPaxos<KeyValue>>("protocol multipaxos\nnodes 3\nclients 3\nvariant skip-gap"));
-    assert!(is_doubted::<Zab<KeyValue>>("protocol zab\nnodes 3\nvariant active-unsynchronized"));
+    assert!(violates_invariant::<Synod>("nodes 3\nvariant no-raise"));
+    assert!(violates_invariant::<MultiPaxos<KeyValue>>("protocol multipaxos\nnodes 3\nclients 3\nvariant skip-gap"));
+    assert!(violates_invariant::<Zab<KeyValue>>("protocol zab\nnodes 3\nvariant active-unsynchronized"));
 }
 
-// ----- terms
+// ----- configuration
 
 #[test]
-fn proposers_and_values_are_those_that_the_scenario_has() {
+fn proposers_and_values_come_from_the_scenario() {
     let terms = terms("nodes 5\nproposers n4\n\nat 0 propose n2 \"red\"\npropose n4 \"blue\"\npropose n2 \"blue\"");
     let names = |things: Vec<String>| things.join(" ");
     assert_eq!(names(terms.asked().iter().map(ToString::to_string).collect()), "n2 n4");
@@ -76,7 +76,7 @@ fn proposers_and_values_are_those_that_the_scenario_has() {
 }
 
 #[test]
-fn where_it_has_fewer_values_than_proposers_there_are_more() {
+fn values_are_padded_to_one_per_proposer() {
     let values = |head: &str| terms(head).values().iter().map(ToString::to_string).collect::<Vec<_>>();
     assert_eq!(values("nodes 3"), ["value1", "value2", "value3"]);
     assert_eq!(values("nodes 1"), ["value1", "value2"], "one value cannot disagree");
@@ -84,35 +84,35 @@ fn where_it_has_fewer_values_than_proposers_there_are_more() {
 }
 
 #[test]
-fn disks_are_wiped_as_often_as_it_allows_and_does_itself() {
+fn wipe_limit_counts_the_allow_line_and_the_body() {
     assert_eq!(terms("nodes 3").wipes(), 0);
     assert_eq!(terms("nodes 3\nallow wipes 2\n\nat 5 wipe n1").wipes(), 3);
 }
 
-/// 4 times 12 for the slowest message, and 16 times 60 and 8 times 40.
+/// 4 * 12 for the slowest message, plus 16 * (60 + 8 * 40) for ballots.
 #[test]
-fn the_patience_is_as_long_as_it_is_said_to_be() {
+fn decision_deadline_matches_its_formula() {
     assert_eq!(terms("nodes 3").patience_ticks(), 6_128);
     assert_eq!(terms("nodes 3\nlatency 0\ntimeout 1\nbackoff 0").patience_ticks(), 20);
     assert_eq!(terms("nodes 3\nlatency 100000").widest_latency_ticks(), 100_000, "no setting may be longer");
 }
 
-/// 4 times 12 for the slowest message, 16 times 120 for elections, and 3 or 5 times 60 for those who are asked in vain.
+/// 4 * 12 for the slowest message, 16 * 120 for elections, and 60 per server for client timeouts.
 #[test]
-fn of_a_log_it_is_that_of_elections_and_of_clients() {
+fn log_deadline_covers_elections_and_client_timeouts() {
     assert_eq!(terms("protocol multipaxos\nnodes 3").patience_ticks(), 2_148);
     assert_eq!(terms("protocol zab\nnodes 5").patience_ticks(), 2_268);
 }
 
 #[test]
-fn of_a_log_every_client_is_asked_for_operations() {
+fn every_log_client_gets_requests() {
     let terms = terms("protocol zab\nnodes 3\nclients 3\n\nat 0 propose c2 \"y=7\"");
     assert_eq!(terms.asked(), NodeId::clients(3).collect::<Vec<_>>());
     assert_eq!(terms.values().iter().map(ToString::to_string).collect::<Vec<_>>(), ["y=7", "x=1", "x=2"]);
 }
 
 #[test]
-fn a_scenario_that_is_moved_by_hand_moves_by_itself_here() {
+fn manual_mode_is_turned_off() {
     assert!(!terms("nodes 3\nmanual").settings().manual);
 }
 
@@ -132,7 +132,7 @@ fn every_kind_of_command_is_drawn() {
     check_kinds("protocol zab\nallow wipes 1", "break ");
 }
 
-/// Each is drawn in a scenario with this head, and these besides those that are drawn everywhere.
+/// Asserts that runs draw exactly the common kinds of command plus `more`.
 #[track_caller]
 fn check_kinds(head: &str, more: &str) {
     let terms = terms(head);
@@ -164,7 +164,7 @@ fn no_run_wipes_more_disks_than_are_allowed() {
     }
 }
 
-/// A cluster of one has no links, and all of 99 are many.
+/// Covers the extremes: one node, which has no network links, and the maximum of 99.
 #[test]
 fn clusters_of_any_size_are_played() {
     for head in ["nodes 1", "nodes 2", "nodes 99\nproposers n1 n99", "nodes 3\nlatency 0", "nodes 7\nquorums 6 2"] {
@@ -201,9 +201,9 @@ fn every_command_of_a_run_is_possible_and_in_the_end_everything_is_healed() {
     }
 }
 
-/// Only slots are judged about which an event tells something: judged wholly after every event, the first failure is the same.
+/// Chaos checks only the slots that an event touches. A full check after every event must find the same first failure.
 #[test]
-fn no_failure_is_overlooked_for_being_judged_seldom() {
+fn incremental_and_full_checks_agree() {
     let synod = Variant::SYNOD.map(|variant| check_judged::<Synod>("nodes 4\nlearning votes", variant, 120));
     assert!(synod.into_iter().sum::<usize>() > 100, "{synod:?}");
     let zab = Variant::ZAB.map(|variant| check_judged::<Zab<KeyValue>>("protocol zab\nnodes 3", variant, 12));
@@ -214,7 +214,7 @@ fn no_failure_is_overlooked_for_being_judged_seldom() {
     assert!(multipaxos.into_iter().sum::<usize>() > 10, "{multipaxos:?}");
 }
 
-/// How many runs of these seeds fail.
+/// Returns the number of failing runs.
 fn check_judged<P: Judging>(head: &str, variant: Variant, seeds: u64) -> usize {
     let mut failures = 0;
     let terms = terms(&format!("{head}\nvariant {}", variant.word()));
@@ -240,9 +240,9 @@ fn check_judged<P: Judging>(head: &str, variant: Variant, seeds: u64) -> usize {
     failures
 }
 
-/// Impatient proposers, each with a ballot in every tick.
+/// With a timeout of 1, each proposer starts a ballot in every tick.
 #[test]
-fn a_run_that_has_too_many_events_is_judged_only_so_far() {
+fn a_run_stops_at_the_event_limit() {
     let terms = terms("nodes 20\ntimeout 1");
     let run = (0..100).map(|seed| run(&terms, seed)).find(|run| run.cut_short).expect("a run that is cut short");
     assert_eq!((run.events, run.failed), (MAX_EVENTS, None));
@@ -250,10 +250,10 @@ fn a_run_that_has_too_many_events_is_judged_only_so_far() {
 
 // ----- no decision
 
-/// A ballot takes four messages one after the other, and these proposers do not wait so long.
+/// A ballot needs four message delays, which exceeds this timeout.
 const HASTY: &str = "nodes 3\nlatency 30..40\ntimeout 60";
 
-fn in_vain() -> Script {
+fn undecided_script() -> Script {
     let terms = terms(HASTY);
     let failing =
         (0..100).map(|seed| run(&terms, seed)).find(|run| run.failed.is_some()).expect("no ballot can be finished");
@@ -264,25 +264,25 @@ fn in_vain() -> Script {
 #[test]
 fn a_cluster_that_cannot_decide_is_found() {
     let terms = terms(HASTY);
-    assert!(in_vain().replay(Failure::NoDecision, terms.patience_ticks()).is_some());
+    assert!(undecided_script().replay(Failure::NoDecision, terms.patience_ticks()).is_some());
 }
 
 #[test]
-fn without_a_decision_a_run_fails_only_if_all_is_healed_and_the_last_command_asks() {
+fn missing_progress_counts_only_after_healing_and_a_final_request() {
     let patience_ticks = terms(HASTY).patience_ticks();
-    let mut script = in_vain();
+    let mut script = undecided_script();
     let ask = script.entries.pop().expect("the last command");
-    assert_eq!(script.replay(Failure::NoDecision, patience_ticks), None, "nobody asks");
+    assert_eq!(script.replay(Failure::NoDecision, patience_ticks), None, "the final request is missing");
     let command = Command::Crash(NodeId::new(2).expect("a node"));
     script.entries.extend([Entry { at: ask.at, act: Act::Command(command) }, ask]);
     assert_eq!(script.replay(Failure::NoDecision, patience_ticks), None, "a node is down");
 }
 
-// ----- two states
+// ----- diverging states
 
-/// Servers that forget their votes let two commands come into one slot. Watched for nothing but that servers come to the same, a run is found by what they come to.
+/// Servers that forget their votes can choose two commands for one slot. `EqualStates` alone must detect that.
 #[test]
-fn servers_that_come_to_two_states_are_found() {
+fn diverging_server_states_are_found() {
     let terms = terms("protocol multipaxos\nnodes 3\nvariant lose-vote");
     let failure = Failure::Broken(Property::EqualStates);
     let fails = |seed| {
@@ -298,7 +298,7 @@ fn servers_that_come_to_two_states_are_found() {
     let breach = Property::EqualStates.judge(world.ledger(), quorums, 3);
     let Some(Breach::TwoStates { place, servers: [one, other] }) = breach else { panic!("{breach:?}") };
     assert_ne!(one, other);
-    // What was done there is not the same.
+    // The servers applied different commands in that slot.
     let done = world.ledger().broadcasts().delivered().of(place);
     let values: BTreeSet<_> = done.map(|done| &done.transaction.value).collect();
     assert!(values.len() > 1, "{values:?}");
@@ -306,7 +306,7 @@ fn servers_that_come_to_two_states_are_found() {
 
 // ----- shrinking
 
-/// A run that fails because of a mistake; its terms.
+/// Returns the configuration and its first failing run.
 fn failing(head: &str) -> (Terms, Run) {
     let terms = terms(head);
     let run = (0..10_000).map(|seed| run(&terms, seed)).find(|run| run.failed.is_some()).expect("a run that fails");
@@ -321,7 +321,7 @@ fn shrunk((terms, run): &(Terms, Run), max_trials: u32) -> Shrink {
 }
 
 #[test]
-fn of_a_shrunk_run_no_command_can_be_left_out() {
+fn a_shrunk_run_is_minimal() {
     let heads = [
         "nodes 3\nvariant lose-vote",
         "nodes 4\nvariant half-quorum",
@@ -348,9 +348,8 @@ fn of_a_shrunk_run_no_command_can_be_left_out() {
     }
 }
 
-/// With the scenario's own loss the failure may be for that; if it is not, the network is whole in the end.
 #[test]
-fn a_network_that_loses_messages_is_made_whole_where_that_is_not_needed() {
+fn shrinking_removes_unneeded_loss_and_duplication() {
     let found = failing("nodes 3\nloss 10%\nduplication 10%\nvariant prepare-stores-value");
     let settings = &shrunk(&found, MAX_TRIALS).script().settings.clone();
     assert_eq!((settings.loss.basis_points(), settings.duplication.basis_points()), (0, 0));
@@ -358,7 +357,7 @@ fn a_network_that_loses_messages_is_made_whole_where_that_is_not_needed() {
 }
 
 #[test]
-fn shrinking_ends_at_its_bound_with_what_it_has_come_to() {
+fn shrinking_keeps_a_failing_run_at_the_trial_limit() {
     let found = failing("nodes 3\nvariant lose-vote");
     let shrink = shrunk(&found, 3);
     assert_eq!((shrink.trials(), shrink.is_minimal()), (3, false));
@@ -373,7 +372,7 @@ fn search(head: &str, seeds: u64) -> Chaos {
 }
 
 #[test]
-fn whatever_the_budgets_it_comes_to_the_same() {
+fn the_result_is_independent_of_the_budget() {
     let mut at_once = search("nodes 3\nvariant lose-promise", 1_000);
     assert!(at_once.advance(u32::MAX));
     let mut bit_by_bit = search("nodes 3\nvariant lose-promise", 1_000);
@@ -382,8 +381,8 @@ fn whatever_the_budgets_it_comes_to_the_same() {
     assert_eq!(bit_by_bit.progress(), at_once.progress());
     assert!(matches!(at_once.verdict(), Some(Verdict::Found(found)) if found.minimal));
     let done = at_once.progress();
-    assert!(at_once.advance(100), "it has its verdict");
-    assert_eq!(at_once.progress(), done, "and does nothing more");
+    assert!(at_once.advance(100), "the search has ended");
+    assert_eq!(at_once.progress(), done, "an ended search runs nothing");
 }
 
 #[test]
@@ -397,7 +396,7 @@ fn a_budget_is_not_exceeded() {
 }
 
 #[test]
-fn the_seed_that_is_told_fails_on_its_own() {
+fn the_reported_seed_reproduces_the_failure() {
     let mut chaos = search("nodes 3\nvariant any-value", 5_000);
     while !chaos.advance(100) {}
     let Some(Verdict::Found(found)) = chaos.verdict() else { panic!("nothing was found") };
@@ -407,7 +406,7 @@ fn the_seed_that_is_told_fails_on_its_own() {
     assert_eq!(again.script.entries.len(), found.commands_before);
 }
 
-/// What came of every run is told: it decided, or it came to the bound on events, or it failed.
+/// Every run decides, hits the event limit, or fails.
 #[test]
 fn runs_that_decide_are_counted() {
     let mut chaos = search("nodes 3", 200);
@@ -423,26 +422,26 @@ fn runs_that_decide_are_counted() {
     assert!(cut_short > 0 && decided < 12 && decided + cut_short >= 12, "{decided} and {cut_short}");
 }
 
-/// An oracle may name another leader to everybody for as long as it likes: nothing is too late then.
+/// An oracle may give each server a different leader indefinitely.
 #[test]
-fn where_an_oracle_elects_no_progress_is_demanded() {
+fn oracle_elections_require_no_progress() {
     let head = "protocol zab\nclients 1\nelection oracle";
     assert!(!terms(head).demands_progress() && terms("protocol zab").demands_progress());
     let mut chaos = search(head, 50);
     while !chaos.advance(100) {}
     let Progress { decided, .. } = chaos.progress();
     assert_eq!(chaos.verdict(), Some(&Verdict::FoundNothing));
-    assert!(decided < 50, "that some have no answer is why");
+    assert!(decided < 50, "some runs must end without an answer");
 }
 
 #[test]
-fn called_off_it_has_found_nothing_or_what_it_was_shrinking() {
+fn cancelling_keeps_a_partly_shrunk_counterexample() {
     let mut chaos = search("nodes 3", 100);
     chaos.advance(30);
     chaos.stop();
     assert_eq!((chaos.verdict(), chaos.progress().runs), (Some(&Verdict::Stopped), 30));
-    assert!(chaos.advance(100), "it has its verdict");
-    assert_eq!(chaos.progress().runs, 30, "and does nothing more");
+    assert!(chaos.advance(100), "the search has ended");
+    assert_eq!(chaos.progress().runs, 30, "an ended search runs nothing");
 
     let mut chaos = search("nodes 3\nvariant lose-vote", 100);
     while chaos.progress().trials < 3 {
@@ -453,5 +452,5 @@ fn called_off_it_has_found_nothing_or_what_it_was_shrinking() {
     assert!(!found.minimal && found.commands <= found.commands_before);
     let told = found.clone();
     chaos.stop();
-    assert_eq!(chaos.verdict(), Some(&Verdict::Found(told)), "it is called off once");
+    assert_eq!(chaos.verdict(), Some(&Verdict::Found(told)), "a second stop changes nothing");
 }
