@@ -1,5 +1,5 @@
-//! Each step as a sentence in a polite live region, for people who hear the page; on narrow screens, where the panel "Why" is further
-//! down, for everybody under the stage. What is said in passing has a region of its own, only to be heard: it is seen as a notice.
+//! Announces events and notices to screen readers through two polite live regions. On narrow screens, where the "Why"
+//! panel is out of view, the event sentence is also visible below the stage.
 
 use super::i18n::Lang;
 use super::inspector::sentence;
@@ -9,23 +9,18 @@ use super::store::{Notice, Shown};
 use std::rc::Rc;
 use yew::{Html, Properties, component, html, use_effect_with, use_mut_ref, use_state_eq};
 
-/// While time passes, sentences come at most this often: a voice needs its time.
+/// The minimum interval between announcements during playback, so that speech can keep up.
 const PLAYING_MILLISECONDS: i32 = 1_500;
 
-/// Properties of [`Announcer`].
 #[derive(Properties, PartialEq)]
 pub struct AnnouncerProps {
-    /// The run.
     pub shown: Rc<Shown>,
-    /// Time is passing.
     pub playing: bool,
-    /// What is being said in passing.
+    /// The current notice and its serial number.
     pub notice: Option<(u32, Notice)>,
-    /// The language.
     pub lang: Lang,
 }
 
-/// The live regions.
 #[component]
 pub fn Announcer(props: &AnnouncerProps) -> Html {
     let said = use_state_eq(String::new);
@@ -64,7 +59,7 @@ fn text_now(props: &AnnouncerProps) -> String {
     told.unwrap_or_default()
 }
 
-/// Keyed by its number: the same words said again are heard again.
+/// Keyed by serial number, so that a repeated notice is announced again.
 fn passing(props: &AnnouncerProps) -> Html {
     let Some((number, notice)) = &props.notice else { return html! {} };
     html! { <span key={*number}>{notice_text(props.lang, notice, &props.shown)}</span> }

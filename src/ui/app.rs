@@ -1,4 +1,4 @@
-//! The layout: which part of the page stands where, and what of the store each gets.
+//! The root component. It lays out the page and passes the store's state to each part.
 
 use super::announcer::Announcer;
 use super::beside::{StagesProps, looked_at, name_looked_at, stages};
@@ -36,14 +36,12 @@ use std::rc::Rc;
 use yew::{Callback, Html, MouseEvent, Properties, UseReducerHandle};
 use yew::{classes, component, hook, html, use_callback, use_effect_with, use_memo, use_mut_ref, use_reducer_eq};
 
-/// Properties of [`App`].
 #[derive(Properties, PartialEq)]
 pub struct AppProps {
-    /// What the host page asks for, where the page is in a frame.
+    /// The frame parameters, if the page is embedded.
     pub embed: Option<Embed>,
 }
 
-/// The page.
 #[component]
 pub fn App(props: &AppProps) -> Html {
     let embed = props.embed;
@@ -127,7 +125,7 @@ fn playground_of(opening: Opening, embed: Option<Embed>) -> Playground {
     playground
 }
 
-/// Whether playing stops at captions to begin with: where a reader can go on, unless he has said otherwise.
+/// Whether playback initially pauses at captions: true if there are controls to resume and the user has not opted out.
 fn reads_captions(embed: Option<Embed>) -> bool {
     can_go_on(embed) && platform::kept(CAPTIONS_KEY).is_none()
 }
@@ -140,7 +138,7 @@ fn layout_class(controls: Controls) -> &'static str {
     }
 }
 
-/// What the parts of the run hand back: the same callbacks for as long as the page lives, so that nothing renders for them.
+/// Callbacks shared by the components. They never change, so they never cause a render.
 struct Picks {
     on_select: Callback<Option<Selection>>,
     on_command: Callback<Command>,
@@ -219,7 +217,7 @@ fn notices(playground: &Playground, page: &Page, embed: Option<Embed>) -> Html {
     html! { <Notices playground={playground.clone()} notice={page.notice.clone()} lang={page.lang} {end} /> }
 }
 
-/// A frame takes no files: its host chooses what it shows.
+/// Opens files dropped on the page. Disabled in a frame, where the host chooses the run.
 #[hook]
 fn use_dropped_files(playground: &Playground, embedded: bool) {
     let playground = playground.clone();
@@ -243,8 +241,7 @@ fn use_look_ahead(playground: &Playground, edition: u32) {
     });
 }
 
-/// What the bug lab has switched on, above the stage, in frames too; nothing, mostly, and then nothing of it is needed. With the playground it
-/// leads to the lab.
+/// Renders the active bug lab settings, if any. With a `playground`, a click on them opens the lab.
 fn in_lab(shown: &Shown, lang: Lang, playground: Option<&Playground>) -> Html {
     let view = &shown.view;
     let node_count = view.voter_count;
@@ -254,7 +251,8 @@ fn in_lab(shown: &Shown, lang: Lang, playground: Option<&Playground>) -> Html {
     lab_chips(lang, view, node_count, playground)
 }
 
-/// What is told, and what is drawn out of sight: the run as it is shown, or, where a long one has gone far, for a moment as it was shown before.
+/// Returns `shown`, but briefly keeps the previous value after a large jump in a long run. Announcements and off-screen
+/// content use this to keep seeking fast.
 #[hook]
 fn use_rested(shown: &Rc<Shown>) -> Rc<Shown> {
     let rested = use_mut_ref(|| shown.clone());
@@ -265,7 +263,7 @@ fn use_rested(shown: &Rc<Shown>) -> Rc<Shown> {
     rested.borrow().clone()
 }
 
-/// The panel, of what it is about; nothing where there is no room for it.
+/// Memoizes the inspector panel. `shown` is `None` in layouts without one.
 #[hook]
 fn use_panel(
     playground: &Playground,
@@ -274,7 +272,7 @@ fn use_panel(
     read_only: bool,
     shown: Option<&Rc<Shown>>,
 ) -> Rc<Html> {
-    // (What the parts hand back is the same for as long as the page lives.)
+    // The callbacks never change, so they are not dependencies.
     let of = (shown.cloned(), page.looks_beside, page.lang, page.selection.clone(), page.tally());
     use_memo(of, |(shown, ..)| {
         shown.as_ref().map(|shown| panel(playground, page, picks, read_only, shown)).unwrap_or_default()
@@ -303,10 +301,10 @@ fn panel(playground: &Playground, page: &Page, picks: &Picks, read_only: bool, s
     }
 }
 
-/// The diagram, of what it is about; nothing where there is no room for it.
+/// Memoizes the space-time diagram. `shown` is `None` in layouts without one.
 #[hook]
 fn use_diagram(playground: &Playground, page: &Page, picks: &Picks, shown: Option<&Rc<Shown>>) -> Rc<Html> {
-    // (The playground, too, is the same for as long as the page lives.)
+    // The playground and callbacks never change, so they are not dependencies.
     let of = (shown.cloned(), page.looks_beside, page.lang, page.selection.clone());
     use_memo(of, |(shown, ..)| shown.as_ref().map(|shown| diagram(playground, page, picks, shown)).unwrap_or_default())
 }
@@ -323,13 +321,13 @@ fn diagram(playground: &Playground, page: &Page, picks: &Picks, shown: &Rc<Shown
     }
 }
 
-/// Where two runs stand side by side, it is said which of them is meant.
+/// Names the inspected run when there is a comparison run.
 fn run_name(page: &Page) -> Option<Html> {
     let run = page.shown.beside.as_ref().map(|beside| name_looked_at(page, beside))?;
     Some(html! { <p class="run-name">{run}</p> })
 }
 
-/// For the keyboard: over the header, right to the stage. (The address is left alone: what follows its `#` is a link.)
+/// Lets keyboard users skip to the stage. The click must not navigate, because the URL fragment encodes the run.
 fn skip_link(lang: Lang) -> Html {
     let onclick = Callback::from(|event: MouseEvent| {
         event.prevent_default();
@@ -338,12 +336,14 @@ fn skip_link(lang: Lang) -> Html {
     html! { <a class="skip-link" href="#stage" {onclick}>{ShellWords::of(lang).skip}</a> }
 }
 
-/// Of a run with more events the page does not tell the digest of each state.
+/// The page publishes no state digest for runs with more events than this.
 const MOST_DIGESTED_EVENTS: usize = 10_000;
 
-/// The digest of the state shown, by which programs see that two pages show the same. None before anything has happened, so that the first
-/// screen does not need what works it out; and none while time passes, or of a long run: it is made of the whole state, and costs more than all that is
-/// drawn. (Links and *Share* have it always.)
+/// Returns the digest of the current state, which lets programs compare two pages.
+///
+/// There is none before the first event, which keeps the hashing code out of the first screen. There is also none
+/// during playback or for a long run, because hashing the state costs more than rendering it. Links and the Share
+/// dialog always include a digest.
 #[hook]
 fn use_digest(playground: &Playground, page: &Page) -> Option<String> {
     let digest = use_memo((page.shown.revision, page.playing), |(_, playing)| {
@@ -353,7 +353,7 @@ fn use_digest(playground: &Playground, page: &Page) -> Option<String> {
     (*digest).clone()
 }
 
-/// What moves outside the virtual DOM moves once all the rest is rendered: whatever asks for the page's layout then does so once.
+/// Runs the clock's painters after everything has rendered, so that the browser computes the layout only once.
 #[hook]
 fn use_settled_clock(playground: &Playground, page: &Page) {
     let clock = playground.clock();

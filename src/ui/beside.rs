@@ -1,4 +1,4 @@
-//! Two stages on one clock: the run and the one beside it, each with its log, and where they come to differ.
+//! Shows the main run and its comparison run side by side on one clock, with their first difference.
 
 use super::i18n::Lang;
 use super::i18n::beside::BesideWords;
@@ -20,19 +20,18 @@ use crate::sim::Command;
 use std::rc::Rc;
 use yew::{Callback, Html, MouseEvent, classes, html};
 
-/// The run beside, as it is shown now.
+/// The displayed state of the comparison run.
 #[derive(Clone)]
 pub struct ShownBeside {
-    /// The same, as of a run that is alone.
     pub shown: Rc<Shown>,
-    /// In which way it differs from the run itself.
+    /// The setting in which it differs from the main run.
     pub beside: Beside,
-    /// Where the two have come to differ.
+    /// The point at which the runs diverge.
     pub difference: Option<Difference>,
 }
 
-/// The run beside as it is shown, with what both have in common. `stamp`: that of the run's own history. `old`: what was shown before, if that belongs to the
-/// same run as far as it goes.
+/// Builds the displayed state of the comparison run, copying shared fields from `run`. `stamp` is the main history's
+/// stamp. `old` is the previous state, if it belongs to the same run.
 #[inline(never)]
 pub fn look_beside(
     session: &Session,
@@ -43,14 +42,14 @@ pub fn look_beside(
 ) -> Option<Rc<ShownBeside>> {
     let (other, beside) = (session.beside()?, session.scenario().settings.beside?);
     let (view, before, event) = super::playground::look(other, old.map(|old| &old.shown.view));
-    // It may grow where the run itself does not.
+    // The comparison run can gain events while the main run does not.
     let history = HistoryHandle::new(source, (stamp << 24).wrapping_add(view.event_count as u64));
     let shown = Rc::new(Shown { view, before, event, history, beside: None, ..run.clone() });
     let difference = session.difference().or_else(|| session.unanswered(&run.view, &shown.view));
     Some(Rc::new(ShownBeside { shown, beside, difference }))
 }
 
-/// Of what is shown, the run that the panel and the diagram are about.
+/// Returns the run that the inspector and the diagram show.
 pub fn looked_at<'a>(page: &Page, shown: &'a Rc<Shown>) -> &'a Rc<Shown> {
     match &shown.beside {
         Some(beside) if page.looks_beside => &beside.shown,
@@ -58,23 +57,18 @@ pub fn looked_at<'a>(page: &Page, shown: &'a Rc<Shown>) -> &'a Rc<Shown> {
     }
 }
 
-/// What both stages need of the page.
 pub struct StagesProps<'a> {
-    /// The run.
     pub playground: &'a Playground,
-    /// The page.
     pub page: &'a Page,
-    /// The runs, or, where they have gone far, for a moment as they were before.
+    /// The displayed state, briefly delayed after a large jump.
     pub rested: &'a Shown,
-    /// Carries out a command, in both runs.
+    /// Executes a command in both runs.
     pub on_command: Callback<Command>,
-    /// Why a command is not possible.
     pub refusal: Refusal,
-    /// Nothing may be done here.
     pub read_only: bool,
 }
 
-/// Both stages with their logs, and the first difference.
+/// Renders both stages, their logs and the first difference.
 #[inline(never)]
 pub fn stages(props: &StagesProps<'_>, beside: &ShownBeside) -> Html {
     let lang = props.page.lang;
@@ -121,7 +115,7 @@ fn side(
     html! {
         <section class={classes!("stage-side", looks.then_some("is-looked-at"))} aria-label={name.to_owned()}>
             <header class="stage-head">
-                // On one line, so that both stages have one height.
+                // Kept on one line, so that both stages have the same height.
                 <button type="button" class="chip" aria-pressed={looks.to_string()} title={format!("{name} · {}", words.look)} onclick={look}>
                     <span class="ellipsis">{ name.to_owned() }</span>
                 </button>
@@ -149,7 +143,7 @@ fn side(
     }
 }
 
-/// Which of the two runs the panel and the diagram are about.
+/// Returns the label of the run that the inspector and the diagram show.
 #[inline(never)]
 pub fn name_looked_at(page: &Page, beside: &ShownBeside) -> String {
     let [name, other] = names(page.lang, page.shown.view.protocol, beside);
@@ -157,7 +151,7 @@ pub fn name_looked_at(page: &Page, beside: &ShownBeside) -> String {
     fill(BesideWords::of(page.lang).about, &[("name", &name)])
 }
 
-/// What the two runs are called.
+/// Returns the names of the main run and the comparison run.
 pub fn names(lang: Lang, protocol: ProtocolName, beside: &ShownBeside) -> [String; 2] {
     let words = BesideWords::of(lang);
     let log = LogWords::of(lang);
@@ -173,13 +167,14 @@ pub fn names(lang: Lang, protocol: ProtocolName, beside: &ShownBeside) -> [Strin
             let name = variant_name(lang, variant);
             let with = fill(words.with, &[("mistake", &name)]);
             let without = fill(words.without, &[("mistake", &name)]);
-            // The run beside has it the other way.
+            // The mistake is on in exactly one of the runs.
             if beside.shown.view.variants.contains(&variant) { [without, with] } else { [with, without] }
         }
     }
 }
 
-/// The slots in which the two differ. If they differ by a mistake: the first in sight in which each has chosen something else.
+/// Returns the slot to highlight in each run. For runs that differ by a mistake, this is the first visible slot in
+/// which they chose different values.
 fn places(here: &View, beside: &ShownBeside) -> (Option<Slot>, Option<Slot>) {
     match beside.difference.as_ref().map(|difference| &difference.what) {
         Some(Differing::Command { here, beside, .. }) => (Some(here.0), Some(beside.0)),
@@ -208,7 +203,7 @@ fn chosen_otherwise(here: &View, beside: &View) -> Option<Slot> {
 fn difference_text(page: &Page, beside: &ShownBeside, [name, other]: [&String; 2]) -> String {
     let words = BesideWords::of(page.lang);
     let Some(Difference { tick, what }) = &beside.difference else {
-        // Under two protocols it is only commands that are compared.
+        // Runs of different protocols are compared only by their commands.
         let is_of_commands = matches!(beside.beside, Beside::Protocol(_));
         return if is_of_commands { words.same_commands } else { words.same }.to_owned();
     };
@@ -240,15 +235,15 @@ fn difference_text(page: &Page, beside: &ShownBeside, [name, other]: [&String; 2
     }
 }
 
-/// What happened in an event, in a few sentences, the most important first.
+/// Returns the lead sentences that describe an event, most important first.
 fn event_leads(lang: Lang, event: Option<&Rc<EventView>>, shown: &Shown) -> Vec<String> {
     let Some(event) = event else { return Vec::new() };
     let told = shown.history.read(|history| sentences(lang, event, history, &shown.view));
     told.into_iter().map(|sentence| sentence.lead).filter(|lead| !lead.is_empty()).collect()
 }
 
-/// Of two runs in which something else happens, what happens in the one: what does not in the other as well. (Two sentences, since that a mistake
-/// is made says nothing of what was done by it.)
+/// Describes an event with up to two sentences that the other run lacks. One is not enough, because the first may only
+/// name the mistake and not its effect.
 fn event_text(lang: Lang, leads: &[String], others: &[String]) -> String {
     const MOST: usize = 2;
     let own: Vec<&str> = leads.iter().filter(|lead| !others.contains(lead)).take(MOST).map(String::as_str).collect();

@@ -1,6 +1,5 @@
-//! What the scenario's author has to say at this point. It has a place of its own above the stage, which is kept for as long as a
-//! run has captions at all: no caption ever covers a node, or moves one by coming and going. Where time waits for its reader, the button that goes
-//! on stands beside it. Of a run that is not the one that a caption was written for, that is said.
+//! The scenario's caption above the stage, with a continue button and a warning if the run has changed. A run with
+//! captions always reserves the space, so a caption never covers or shifts a node.
 
 use super::embed::{Controls, Embed};
 use super::guide;
@@ -12,12 +11,12 @@ use super::playground::Playground;
 use super::store::{Departure, Page, Rest, Shown};
 use yew::{Html, classes, html};
 
-/// Whether a reader can go on where playing stops: a frame without controls has nothing to press.
+/// Whether the user can resume paused playback. A frame without controls has no button for that.
 pub fn can_go_on(embed: Option<Embed>) -> bool {
     embed.is_none_or(|embed| embed.controls != Controls::None)
 }
 
-/// The caption in force; before the first, what the scenario is about.
+/// Renders the current caption, or the scenario's description before the first one.
 pub fn caption(playground: &Playground, page: &Page, embed: Option<Embed>) -> Html {
     let Shown { view, facts, beside, .. } = &*page.shown;
     let about = || bilingual(page.lang, &facts.about);
@@ -29,13 +28,13 @@ pub fn caption(playground: &Playground, page: &Page, embed: Option<Embed>) -> Ht
             Html::default()
         };
     };
-    // What the page opens with needs no explaining, and what explains comes a little later.
+    // The opening caption needs no glossary, whose code loads after the first screen.
     let told = if view.position > 0 || facts.run > 0 { guide::explained(page.lang, text) } else { text.into() };
     let warning = caption.and_then(|caption| warning(page, caption.run_changed));
     let waits = page.rest == Some(Rest::Caption) && can_go_on(embed);
     html! {
         <div class={classes!("caption", warning.map(|_| "is-outdated"))}>
-            // Keyed by its words: another caption comes in anew, so that the eye notices.
+            // Keyed by its text, so that a new caption replays the entry animation.
             <p key={text.to_owned()}>
                 if let Some(warning) = warning {
                     <strong>{icon(Sign::Warning)}{warning}</strong>{" "}
@@ -49,7 +48,8 @@ pub fn caption(playground: &Playground, page: &Page, embed: Option<Embed>) -> Ht
     }
 }
 
-/// Why the caption may not fit the run. `commanded`: the reader gave a command before the cursor.
+/// Returns the reason why the caption may not match the run. `commanded` is true if the user gave a command before the
+/// cursor.
 #[inline(never)]
 fn warning(page: &Page, commanded: bool) -> Option<&'static str> {
     let (words, view) = (GuideWords::of(page.lang), &page.shown.view);

@@ -1,5 +1,5 @@
-//! Movement that the browser carries out by itself: an element is told once where it is to be, and when. Chromium then moves it without script, style, layout or
-//! painting in between, which takes a tenth of what it takes to move it in every frame.
+//! Moves elements with the Web Animations API. Chromium runs such an animation without script, style, layout or paint
+//! work, at a tenth of the cost of moving the element in every frame.
 
 use super::clock::Flow;
 use super::draw::push_px;
@@ -9,7 +9,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Element;
 
-// (web-sys has animations only behind a flag of the compiler.)
+// web-sys offers these bindings only behind an unstable compiler flag.
 #[wasm_bindgen]
 extern "C" {
     type Animated;
@@ -26,7 +26,7 @@ extern "C" {
     fn set_start_time(this: &Animation, milliseconds: f64);
 }
 
-/// An element under way; it is where its `transform` says once this is dropped.
+/// A running animation. Dropping it returns the element to its own `transform`.
 pub struct Carried(Animation);
 
 impl Drop for Carried {
@@ -35,31 +35,32 @@ impl Drop for Carried {
     }
 }
 
-/// A way in time: where something is at moments that are evenly spaced between two ticks.
+/// Positions at evenly spaced times between two ticks.
 pub struct Track<'a> {
-    /// The first of them,
+    /// The tick of the first point.
     pub from: f64,
-    /// and the last.
+    /// The tick of the last point.
     pub to: f64,
-    /// At least two.
+    /// At least two points.
     pub points: &'a [Point],
-    /// Who is farther away than this a moment later has jumped there.
+    /// The element jumps between consecutive points that are farther apart than this.
     pub jump: f64,
 }
 
-/// For so long an animation goes on where nothing moves any more. When it ends the page is woken, for nothing: by then the next step has mostly come.
+/// Idle time appended to each animation. The end of an animation needlessly wakes the page, and the next event usually
+/// retransforms it within this time.
 const REST_MILLISECONDS: f64 = 300.0;
 
-/// Moves the element along the track, as time passes. It stays where that ends. Nothing if the browser refuses.
+/// Animates the element along `track` and holds it at the end. Returns `None` if the browser refuses.
 pub fn carry(element: &Element, track: &Track<'_>, flow: &Flow) -> Option<Carried> {
     let moving = (track.to - track.from) / flow.per_millisecond;
     let whole = moving + REST_MILLISECONDS;
     let last = track.points.len().saturating_sub(1);
-    let (places, moments, ways) = (Array::new(), Array::new(), Array::new());
-    let put = |point: Point, moment: f64, way: &str| {
-        places.push(&JsValue::from_str(&translation(point)));
+    let (transforms, moments, easings) = (Array::new(), Array::new(), Array::new());
+    let put = |point: Point, moment: f64, easing: &str| {
+        transforms.push(&JsValue::from_str(&translation(point)));
         moments.push(&JsValue::from_f64(moment));
-        ways.push(&JsValue::from_str(way));
+        easings.push(&JsValue::from_str(easing));
     };
     for (number, point) in track.points.iter().enumerate() {
         let jumps = track.points.get(number + 1).is_some_and(|next| point.distance(*next) > track.jump);
@@ -67,7 +68,7 @@ pub fn carry(element: &Element, track: &Track<'_>, flow: &Flow) -> Option<Carrie
         put(*point, moment, if jumps { "step-end" } else { "linear" });
     }
     put(*track.points.last()?, 1.0, "linear");
-    let frames = object(&[("transform", places.into()), ("offset", moments.into()), ("easing", ways.into())]);
+    let frames = object(&[("transform", transforms.into()), ("offset", moments.into()), ("easing", easings.into())]);
     let options = object(&[("duration", whole.into()), ("fill", "both".into())]);
     let animation = element.unchecked_ref::<Animated>().animate(&frames, &options).ok()?;
     animation.set_start_time(flow.moment_of(track.from));
@@ -82,7 +83,7 @@ fn object(entries: &[(&str, JsValue)]) -> Object {
     object
 }
 
-/// As style sheets have it, with units.
+/// Formats a CSS `translate()`, which needs units, unlike the SVG attribute.
 fn translation(at: Point) -> String {
     let mut text = String::with_capacity(28);
     text.push_str("translate(");

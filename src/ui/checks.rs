@@ -1,5 +1,5 @@
-//! Searches that were asked for, and chaos: what each was asked, how far it is, what it came to; and the way to the checker, which `boot.js` loads at the
-//! first.
+//! Sends exhaustive searches and chaos searches to the checker's worker and tracks their state. `boot.js` loads the
+//! worker on first use.
 
 pub mod chaos;
 
@@ -22,174 +22,150 @@ use wasm_bindgen::closure::Closure;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 
-/// What a search in a tab may take, in megabytes: of two gigabytes, what the page leaves, and a table that is there twice while it grows.
+/// The memory limit of a search. Out of 2 GB, it leaves room for the page and for a table that is copied when it grows.
 const MAX_MEGABYTES: u32 = 1_300;
 
 #[wasm_bindgen]
 extern "C" {
-    /// To the checker (`boot.js`).
+    /// Sends a message to the checker. Defined in `boot.js`.
     #[wasm_bindgen(js_name = paxosCheck)]
     fn to_checker(message: &JsValue, report: &Function);
 }
 
-/// A question to the search.
+/// The parameters of an exhaustive search.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Question {
-    /// What is asked.
+    /// The property to check or the goal to reach.
     pub asked: Asked,
-    /// Where it begins.
     pub from: CheckFrom,
-    /// What may happen beyond the commands.
+    /// The ballots and faults allowed in addition to the scenario's commands.
     pub allow: Allowance,
-    /// At most so many states.
     pub max_states: u32,
-    /// What whoever asks believes: that it holds, or can be chosen.
+    /// The user's prediction: true if the property holds or the value can be chosen.
     pub guess: Option<bool>,
-    /// The example that is searched in place of the run.
+    /// An example to search instead of the current run.
     pub example: Option<&'static Example>,
 }
 
-/// What is to be done.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Task {
-    /// Every schedule is searched.
+    /// An exhaustive search of all schedules.
     Schedules(Question),
-    /// Random runs are played, with every fault.
+    /// Random runs with injected faults.
     Chaos(chaos::Question),
 }
 
-/// A check that was asked for.
+/// A check that the user started.
 #[derive(Clone, PartialEq, Debug)]
 pub struct CheckEntry {
-    /// Tells it from others.
     pub id: u32,
-    /// Which run it is about: see [`Facts::run`](super::store::Facts::run).
+    /// The checked run; see [`Facts::run`](super::store::Facts::run).
     pub run: u32,
-    /// What that is called.
+    /// The title of that run.
     pub title: Bilingual,
-    /// The protocol of what is checked.
     pub protocol: ProtocolName,
-    /// The moment shown when it was asked for.
+    /// The cursor's moment when the check started.
     pub moment: Moment,
-    /// What was asked.
     pub task: Task,
-    /// How it stands.
     pub state: CheckState,
 }
 
-/// How a check stands.
 #[derive(Clone, PartialEq, Debug)]
 pub enum CheckState {
-    /// Nothing was heard of it yet.
+    /// The checker has not reported yet.
     Waiting,
-    /// A search is under way.
+    /// An exhaustive search is running.
     Running(Rc<Far>),
-    /// At its end; of chaos too, if it had not begun.
+    /// An exhaustive search has ended, or a chaos search was cancelled before it began.
     Done(Rc<Told>),
-    /// Chaos is under way.
+    /// A chaos search is running.
     Playing(Rc<chaos::Far>),
-    /// Chaos is at its end.
+    /// A chaos search has ended.
     Played(Rc<chaos::Told>),
-    /// It could not be carried out: why.
+    /// The checker reported this error.
     Failed(String),
-    /// The checker could not be fetched.
+    /// The checker failed to load.
     Unloaded,
 }
 
-/// How far a search has come.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Far {
-    /// What it has covered.
     pub covered: Covered,
-    /// States to go on from.
+    /// The number of states waiting to be expanded.
     pub frontier: f64,
-    /// How much of the nearest bound is used up, in thousandths.
+    /// The used share of the nearest limit, in thousandths.
     pub bound_permille: f64,
-    /// It waits until somebody lets it go on.
     pub paused: bool,
 }
 
-/// What a search has covered.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Covered {
-    /// Different states.
+    /// The number of distinct states.
     pub distinct: f64,
-    /// Steps from the start to the furthest.
+    /// The number of steps to the deepest state.
     pub depth: f64,
-    /// Memory taken.
+    /// Memory in use.
     pub bytes: f64,
-    /// States in which nothing more can happen, and nothing is chosen.
+    /// The number of states with no enabled step and nothing chosen.
     pub dead_ends: f64,
-    /// How long it searched.
     pub seconds: f64,
 }
 
-/// What a search came to.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Told {
-    /// What it covered.
     pub covered: Covered,
-    /// The chance that two states were taken for one, at most.
+    /// An upper bound on the probability that two states had the same hash.
     pub collision_chance: f64,
-    /// The verdict.
     pub verdict: Verdict,
-    /// Some of the runs that were covered, where nothing was found.
+    /// A sample of the explored runs, if the search found nothing.
     pub sample: Vec<Schedule>,
-    /// What is kept of it with the scenario.
+    /// The summary to save with the scenario.
     pub kept: Option<Checked>,
-    /// What the scenario uses and the search left out.
+    /// Features that the scenario uses but the search omitted.
     pub not_searched: Vec<Bilingual>,
 }
 
-/// A verdict, as the checker tells it.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Verdict {
-    /// Everything allowed was seen, and holds. [`Told::not_searched`] says what was not allowed.
+    /// The property holds in every reachable state, apart from the omissions in [`Told::not_searched`].
     Holds,
-    /// Found nothing within a bound: `states`, `depth` or `bytes`, and how many.
+    /// The search found nothing before it hit the limit with this name and value.
     HoldsWithin(String, f64),
-    /// A property can be broken.
     Violated(Schedule),
-    /// The goal can be reached.
     Reached(Schedule),
-    /// Everything allowed was seen, and the goal is not reached.
+    /// No reachable state meets the goal.
     Unreachable,
-    /// There was no more memory.
     OutOfMemory,
-    /// It was called off.
+    /// The user cancelled the search.
     Stopped,
 }
 
-/// A schedule that was found, or covered.
+/// A counterexample, a path to the goal, or a sampled run.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Schedule {
-    /// The property that it breaks, if it breaks one.
+    /// The violated property, if any.
     pub property: Option<Property>,
-    /// It breaks and reaches nothing: it is one of those that were covered.
+    /// Whether this is only a sample of the explored runs.
     pub covered: bool,
-    /// How many steps it has.
+    /// The number of steps.
     pub length: f64,
-    /// The steps.
     pub script: Vec<String>,
-    /// A link that plays it, if it can be told.
+    /// A link that replays the schedule, if it can be written as a scenario.
     pub link: Option<String>,
-    /// The value that is chosen in the end, if it tells of one.
+    /// The value chosen at the end, if reported.
     pub chosen: Option<String>,
 }
 
-/// What can be done with a check that is under way.
+/// A control command for a running check.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Op {
-    /// It waits.
     Pause,
-    /// It goes on.
     Resume,
-    /// It is called off.
     Cancel,
 }
 
 impl Question {
-    /// Writes it into the message to the checker.
+    /// Adds the parameters to a message for the checker.
     fn write(&self, message: &JsValue) {
         let (asked, value) = match &self.asked {
             Asked::Holds(property) => (property.word(), ""),
@@ -209,12 +185,12 @@ impl Question {
 }
 
 thread_local! {
-    /// Of each check that has come to no end yet, its number and which run it is about.
+    /// The `(check id, run id)` of each unfinished check.
     static ASKED: RefCell<Vec<(u32, u32)>> = const { RefCell::new(Vec::new()) };
 }
 
 impl Playground {
-    /// Asks the checker; false if the run is too large for a link, in which the checker is handed the run.
+    /// Starts a check. The checker receives the run as a link, so this returns false if the run is too large for one.
     pub fn ask(&self, task: Task) -> bool {
         let example = match &task {
             Task::Schedules(question) => question.example.map(Example::session),
@@ -222,7 +198,7 @@ impl Playground {
         };
         let link = match &example {
             Some(session) => session.link(LinkOptions { all_branches: false, here: true }),
-            // The verdict names what the other branches do beyond the search.
+            // Include all branches, so that the verdict can list their faults that the search omits.
             None => self.link(true, true),
         };
         let Ok(link) = link else { return false };
@@ -251,7 +227,7 @@ impl Playground {
         true
     }
 
-    /// Has a check that is under way pause, go on or end.
+    /// Pauses, resumes or cancels a check.
     pub fn steer(&self, id: u32, op: Op) {
         let op = match op {
             Op::Pause => "pause",
@@ -263,15 +239,15 @@ impl Playground {
 
     fn send(&self, message: &JsValue) {
         thread_local! {
-            /// The one that hears what the checker reports, as long as the page lives.
-            static EAR: OnceCell<Closure<dyn FnMut(JsValue)>> = const { OnceCell::new() };
+            /// Receives the checker's reports for the lifetime of the page.
+            static LISTENER: OnceCell<Closure<dyn FnMut(JsValue)>> = const { OnceCell::new() };
         }
-        EAR.with(|ear| {
-            let ear = ear.get_or_init(|| {
+        LISTENER.with(|listener| {
+            let listener = listener.get_or_init(|| {
                 let playground = self.clone();
-                Closure::new(move |news: JsValue| hear(&playground, &news))
+                Closure::new(move |report: JsValue| hear(&playground, &report))
             });
-            to_checker(message, ear.as_ref().unchecked_ref());
+            to_checker(message, listener.as_ref().unchecked_ref());
         });
     }
 }
@@ -300,7 +276,7 @@ fn text(object: &JsValue, name: &str) -> Option<String> {
     get(object, name).as_string()
 }
 
-/// Empty if there is none.
+/// Returns an empty array if the property is missing.
 fn list(object: &JsValue, name: &str) -> Array {
     get(object, name).dyn_into().unwrap_or_default()
 }
@@ -309,21 +285,21 @@ fn lines(object: &JsValue, name: &str) -> Vec<String> {
     list(object, name).iter().filter_map(|line| line.as_string()).collect()
 }
 
-fn hear(playground: &Playground, news: &JsValue) {
-    let state = match text(news, "kind").as_deref() {
-        Some("progress") if chaos::is_of_chaos(news) => CheckState::Playing(Rc::new(chaos::far(news))),
-        Some("result") if chaos::is_of_chaos(news) => CheckState::Played(Rc::new(chaos::told(news))),
+fn hear(playground: &Playground, report: &JsValue) {
+    let state = match text(report, "kind").as_deref() {
+        Some("progress") if chaos::is_of_chaos(report) => CheckState::Playing(Rc::new(chaos::far(report))),
+        Some("result") if chaos::is_of_chaos(report) => CheckState::Played(Rc::new(chaos::told(report))),
         Some("progress") => CheckState::Running(Rc::new(Far {
-            covered: covered(news),
-            frontier: number(news, "frontier"),
-            bound_permille: number(news, "boundPermille"),
-            paused: get(news, "paused").is_truthy(),
+            covered: covered(report),
+            frontier: number(report, "frontier"),
+            bound_permille: number(report, "boundPermille"),
+            paused: get(report, "paused").is_truthy(),
         })),
-        Some("result") => CheckState::Done(Rc::new(told(news))),
+        Some("result") => CheckState::Done(Rc::new(told(report))),
         Some("unloaded") => CheckState::Unloaded,
-        _ => CheckState::Failed(text(news, "message").unwrap_or_default()),
+        _ => CheckState::Failed(text(report, "message").unwrap_or_default()),
     };
-    let id = number(news, "id") as u32;
+    let id = number(report, "id") as u32;
     let kept = match &state {
         CheckState::Done(told) => told.kept.clone(),
         _ => None,
@@ -343,40 +319,40 @@ fn hear(playground: &Playground, news: &JsValue) {
     }
 }
 
-fn covered(news: &JsValue) -> Covered {
+fn covered(report: &JsValue) -> Covered {
     Covered {
-        distinct: number(news, "distinct"),
-        depth: number(news, "depth"),
-        bytes: number(news, "bytes"),
-        dead_ends: number(news, "deadEnds"),
-        seconds: number(news, "seconds"),
+        distinct: number(report, "distinct"),
+        depth: number(report, "depth"),
+        bytes: number(report, "bytes"),
+        dead_ends: number(report, "deadEnds"),
+        seconds: number(report, "seconds"),
     }
 }
 
-fn told(news: &JsValue) -> Told {
-    let verdict = match text(news, "verdict").as_deref() {
+fn told(report: &JsValue) -> Told {
+    let verdict = match text(report, "verdict").as_deref() {
         Some("holds") => Verdict::Holds,
-        Some("holds-within") if list(news, "bound").length() == 0 => Verdict::Holds,
+        Some("holds-within") if list(report, "bound").length() == 0 => Verdict::Holds,
         Some("holds-within") => {
-            let bound = list(news, "bound");
+            let bound = list(report, "bound");
             Verdict::HoldsWithin(
                 bound.get(0).as_string().unwrap_or_default(),
                 bound.get(1).as_f64().unwrap_or_default(),
             )
         }
-        Some("violated") => Verdict::Violated(titled(schedule(&get(news, "schedule")))),
-        Some("reached") => Verdict::Reached(titled(schedule(&get(news, "schedule")))),
+        Some("violated") => Verdict::Violated(titled(schedule(&get(report, "schedule")))),
+        Some("reached") => Verdict::Reached(titled(schedule(&get(report, "schedule")))),
         Some("unreachable") => Verdict::Unreachable,
         Some("out-of-memory") => Verdict::OutOfMemory,
         _ => Verdict::Stopped,
     };
-    let sample = list(news, "sample").iter().map(|run| titled(schedule(&run))).collect();
-    let kept = text(news, "kept").and_then(|kept| parse_checked(&kept).ok());
+    let sample = list(report, "sample").iter().map(|run| titled(schedule(&run))).collect();
+    let kept = text(report, "kept").and_then(|kept| parse_checked(&kept).ok());
     let omission = |omission: JsValue| Bilingual { en: text(&omission, "text"), zh: text(&omission, "zh") };
-    let not_searched = list(news, "notSearched").iter().map(omission).collect();
+    let not_searched = list(report, "notSearched").iter().map(omission).collect();
     Told {
-        covered: covered(news),
-        collision_chance: number(news, "collisionChance"),
+        covered: covered(report),
+        collision_chance: number(report, "collisionChance"),
         verdict,
         sample,
         kept,
@@ -395,7 +371,7 @@ fn schedule(told: &JsValue) -> Schedule {
     }
 }
 
-/// The schedule with a link whose run is called what it is.
+/// Gives the run in the schedule's link a descriptive title.
 fn titled(schedule: Schedule) -> Schedule {
     let named = schedule.link.as_deref().and_then(|link| named(link, |lang| name(lang, &schedule)));
     let link = named.and_then(|session| session.link(LinkOptions::default()).ok());
@@ -414,7 +390,7 @@ fn name(lang: Lang, schedule: &Schedule) -> String {
     }
 }
 
-/// The run of a link under a name in each language, behind the title of the run that was checked.
+/// Opens `link` and appends `name` to the run's title in each language.
 fn named(link: &str, name: impl Fn(Lang) -> String) -> Option<Session> {
     let opened = Session::open(link).ok()?;
     let old = &opened.session.scenario().title;

@@ -1,5 +1,5 @@
-//! The virtual time that the page shows. It stands, or is set anew in every frame; or it passes by itself: then whoever moves things says once where to, and
-//! the browser moves them, without anything of the page running in between.
+//! The virtual time on display. It is either set explicitly or runs at a constant rate. At a constant rate, painters
+//! can start browser animations that need no script between events.
 
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
@@ -7,57 +7,56 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen]
 extern "C" {
-    /// Milliseconds since the page was opened: what frames and animations are timed by.
+    /// Returns the page time: milliseconds since the page opened. Frames and animations use this time base.
     #[wasm_bindgen(js_namespace = performance, js_name = now)]
     pub fn page_now() -> f64;
 }
 
-/// Time that passes by itself, for as long as nobody says otherwise.
+/// A linear mapping from page time to virtual time.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Flow {
-    /// The moment of tick 0, in milliseconds of the page: where time would have come from, had it always passed like this.
+    /// The page time of tick 0 at this rate, in milliseconds.
     pub zero: f64,
-    /// So many ticks pass in a millisecond,
+    /// Ticks per millisecond.
     pub per_millisecond: f64,
-    /// up to this tick, at which something is due.
+    /// The tick of the next event, at which time stops.
     pub until: f64,
 }
 
 impl Flow {
-    /// From a moment and its tick on.
+    /// Creates a mapping that passes `tick` at page time `now`.
     pub fn new(now: f64, tick: f64, per_millisecond: f64, until: f64) -> Self {
         Self { zero: now - tick / per_millisecond, per_millisecond, until }
     }
 
-    /// The tick at this moment.
     fn tick_at(&self, now: f64) -> f64 {
         ((now - self.zero) * self.per_millisecond).min(self.until)
     }
 
-    /// The moment of this tick.
+    /// Returns the page time of `tick`.
     pub fn moment_of(&self, tick: f64) -> f64 {
         self.zero + tick / self.per_millisecond
     }
 
-    /// Is it the same time that passes, as far as anybody can see? It may be until another tick.
+    /// Whether both mappings have the same rate and agree within a millisecond. Ignores `until`.
     pub fn continues(&self, other: &Flow) -> bool {
         self.per_millisecond.to_bits() == other.per_millisecond.to_bits() && (self.zero - other.zero).abs() < 1.0
     }
 }
 
-/// What a painter is told.
+/// The time passed to a painter.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Time {
-    /// The time now, in fractions of ticks.
+    /// The current time, in fractional ticks.
     pub tick: f64,
-    /// How it goes on by itself, if it does.
+    /// Set while time runs at a constant rate.
     pub flow: Option<Flow>,
 }
 
-/// The virtual time that the page shows. The transport's driver sets it; whoever moves things registers a painter. A cheap handle: clones are the same clock.
-/// Painters run outside the virtual DOM and touch only attributes.
+/// A shared handle to the displayed time. The playback driver sets the time, and animated components register painters.
+/// A painter runs outside the virtual DOM and changes only attributes.
 ///
-/// With reduced motion the transport sets it only when the view changes, so that things jump from step to step.
+/// With reduced motion, the time changes only with the view, so elements jump from event to event.
 #[derive(Clone)]
 pub struct Clock(Rc<ClockState>);
 
@@ -66,13 +65,13 @@ type Painter = Rc<RefCell<dyn FnMut(Time)>>;
 struct ClockState {
     tick: Cell<f64>,
     flow: Cell<Option<Flow>>,
-    /// The painters have not been called for this time yet.
+    /// Whether the painters still have to run for the current time.
     turning: Cell<bool>,
     next_key: Cell<u64>,
     painters: RefCell<Vec<(u64, Painter)>>,
 }
 
-/// A registered painter; dropping it ends the registration.
+/// Unregisters its painter when dropped.
 pub struct Subscription {
     clock: Weak<ClockState>,
     key: u64,
@@ -98,24 +97,22 @@ impl PartialEq for Clock {
 }
 
 impl Clock {
-    /// The time shown.
     pub fn tick(&self) -> f64 {
         self.time().tick
     }
 
-    /// The time shown, and how it goes on.
     pub fn time(&self) -> Time {
         let flow = self.0.flow.get();
         Time { tick: flow.map_or_else(|| self.0.tick.get(), |flow| flow.tick_at(page_now())), flow }
     }
 
-    /// Shows this time: calls every painter, if the time is another.
+    /// Sets the time and, if it changed, calls every painter.
     pub fn show(&self, tick: f64) {
         self.turn(tick);
         self.settle();
     }
 
-    /// Shows this time with a state that is about to be rendered: painters are called once that is done ([`Clock::settle`]), and not for the state before it.
+    /// Sets the time but leaves painting to [`Clock::settle`], so that the new state can render first.
     pub fn turn(&self, tick: f64) {
         let flowed = self.0.flow.take().is_some();
         if self.0.tick.replace(tick).to_bits() != tick.to_bits() || flowed {
@@ -123,27 +120,27 @@ impl Clock {
         }
     }
 
-    /// Lets time pass by itself. Painters are called once the state is rendered ([`Clock::settle`]); and now and then, as the driver wakes, for what cannot move by
-    /// itself.
+    /// Lets time run at a constant rate. Painters run at the next [`Clock::settle`], and whenever the driver wakes, to
+    /// update whatever the browser cannot animate.
     pub fn flow(&self, flow: Flow) {
-        // The same one stays the same, to the bit: nobody has to begin anew.
+        // Keep an equivalent mapping bit for bit, so that running animations need no restart.
         let same = self.0.flow.get().filter(|old| old.continues(&flow));
         self.0.flow.set(Some(same.map_or(flow, |old| Flow { until: flow.until, ..old })));
         self.0.turning.set(true);
     }
 
-    /// Whether painters are going to be called for this time.
+    /// Whether a repaint is pending.
     pub fn is_turning(&self) -> bool {
         self.0.turning.get()
     }
 
-    /// Calls every painter, if the time is another than when they were called last.
+    /// Calls every painter if a repaint is pending.
     pub fn settle(&self) {
         if !self.0.turning.take() {
             return;
         }
         let time = self.time();
-        // A painter may register or drop others: walk over a copy.
+        // Iterate over a copy, because a painter may register or drop other painters.
         let painters: Vec<_> = self.0.painters.borrow().iter().map(|(_, painter)| Rc::clone(painter)).collect();
         for painter in painters {
             if let Ok(mut paint) = painter.try_borrow_mut() {
@@ -152,7 +149,7 @@ impl Clock {
         }
     }
 
-    /// Calls `paint` for every time shown from now on, until the subscription is dropped.
+    /// Calls `paint` whenever the time changes, until the subscription is dropped.
     #[must_use]
     pub fn on_frame(&self, paint: impl FnMut(Time) + 'static) -> Subscription {
         let key = self.0.next_key.get();
@@ -196,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn time_that_passes_by_itself_stops_where_something_is_due() {
+    fn running_time_stops_at_the_next_event() {
         let flow = Flow::new(1_000.0, 4.0, 0.01, 7.0);
         assert_eq!([1_000.0, 1_100.0, 9_000.0].map(|now| flow.tick_at(now)), [4.0, 5.0, 7.0]);
         assert_eq!(flow.moment_of(6.0), 1_200.0);

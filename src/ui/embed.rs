@@ -1,43 +1,42 @@
-//! What a host page may ask of a frame, in the address's query string.
+//! The query parameters with which a host page configures a frame.
 
 use super::i18n::Lang;
 use super::platform;
 use super::store::Theme;
 
-/// How much of the transport a frame shows.
+/// The controls that a frame shows next to the stage.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum Controls {
-    /// All of it, with the space-time diagram and the panel "Why".
+    /// The playback controls, the space-time diagram and the "Why" panel.
     #[default]
     Full,
-    /// The transport alone.
+    /// Only the playback controls.
     Min,
-    /// None: the stage alone. The keys still work.
+    /// Only the stage. Keyboard shortcuts still work.
     None,
 }
 
-/// What the host asks for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Embed {
     /// `theme=light|dark|auto`.
     pub theme: Theme,
-    /// `lang=en|zh`; else the browser's.
+    /// `lang=en|zh`. `None` uses the user's language.
     pub lang: Option<Lang>,
     /// `controls=full|min|none`.
     pub controls: Controls,
     /// `autoplay=1`: plays when it comes into view.
     pub autoplay: bool,
-    /// `readonly=1`: it can be played and looked at, and not changed.
+    /// `readonly=1`: the user can play the run but not change it.
     pub read_only: bool,
 }
 
 impl Embed {
-    /// Whether the bug lab can be opened: where the search can be asked as well.
+    /// Whether the bug lab is available. It requires the Check dialog.
     pub fn has_lab(self) -> bool {
         self.controls == Controls::Full && !self.read_only
     }
 
-    /// What the address asks for. Words that are not known ask for nothing.
+    /// Reads the query string and ignores unknown values.
     pub fn from_address() -> Self {
         Self::from_parameters(platform::query_parameter)
     }
@@ -62,22 +61,22 @@ impl Embed {
 mod tests {
     use super::*;
 
-    fn asked(pairs: &[(&str, &str)]) -> Embed {
+    fn parsed(pairs: &[(&str, &str)]) -> Embed {
         Embed::from_parameters(|name| {
             pairs.iter().find(|(given, _)| *given == name).map(|(_, value)| (*value).to_owned())
         })
     }
 
     #[test]
-    fn hosts_ask_by_the_query_string() {
-        let plain = asked(&[]);
+    fn parses_the_query_parameters() {
+        let plain = parsed(&[]);
         assert_eq!((plain.theme, plain.lang, plain.controls), (Theme::Auto, None, Controls::Full));
         assert!(!plain.autoplay && !plain.read_only);
         let all =
-            asked(&[("theme", "dark"), ("lang", "zh-CN"), ("controls", "min"), ("autoplay", "1"), ("readonly", "1")]);
+            parsed(&[("theme", "dark"), ("lang", "zh-CN"), ("controls", "min"), ("autoplay", "1"), ("readonly", "1")]);
         assert_eq!((all.theme, all.lang, all.controls), (Theme::Dark, Some(Lang::Zh), Controls::Min));
         assert!(all.autoplay && all.read_only);
-        let odd = asked(&[("theme", "sepia"), ("lang", "tlh"), ("controls", "some"), ("autoplay", "0")]);
+        let odd = parsed(&[("theme", "sepia"), ("lang", "tlh"), ("controls", "some"), ("autoplay", "0")]);
         assert_eq!(odd, plain);
     }
 }

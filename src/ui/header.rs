@@ -1,4 +1,4 @@
-//! The head of the page: what is running, whether the properties hold, and what can be done with the run as a whole.
+//! The page header: the run's title, its verdict, and the buttons that act on the whole run.
 
 use super::guide::explained;
 use super::i18n::Lang;
@@ -13,22 +13,15 @@ use super::verdict;
 use std::rc::Rc;
 use yew::{Callback, Html, classes, html};
 
-/// What [`header`] takes.
 #[derive(Clone)]
 pub struct HeaderProps {
-    /// The run.
     pub playground: Playground,
-    /// As it is shown now.
     pub shown: Rc<Shown>,
-    /// The language.
     pub lang: Lang,
-    /// The theme.
     pub theme: Theme,
-    /// Playing stops at captions.
     pub pause_at_captions: bool,
 }
 
-/// The head of the page.
 pub fn header(props: &HeaderProps) -> Html {
     let words = ShellWords::of(props.lang);
     let title = bilingual(props.lang, &props.shown.facts.title).unwrap_or(words.untitled).to_owned();
@@ -61,7 +54,7 @@ pub fn header(props: &HeaderProps) -> Html {
     }
 }
 
-/// The cluster in a few words; what they mean is said once something has happened.
+/// Summarizes the cluster. Glossary terms are marked only after the first event.
 fn cluster_text(words: &ShellWords, props: &HeaderProps) -> Html {
     let text = words.cluster_text(&props.shown.view, props.lang);
     if props.shown.view.position > 0 { explained(props.lang, &text) } else { text.into() }
@@ -82,7 +75,7 @@ fn verdict_chip(words: &ShellWords, props: &HeaderProps, onclick: Callback<yew::
     }
 }
 
-/// Undo and redo; each says which command it is about.
+/// Renders undo and redo, each labelled with the command that it affects.
 fn undo_buttons(props: &HeaderProps) -> Html {
     let words = ShellWords::of(props.lang);
     let view = &props.shown.view;

@@ -1,5 +1,5 @@
-//! What a frame and the page around it tell each other. The messages themselves, and who may send them, are `www/frame.js`; between that and this, each is a
-//! line: a word, and what belongs to it, with tabs between.
+//! Connects a frame to its host page. `frame.js` handles the messages and checks their sender. It exchanges lines with
+//! this module, each a keyword followed by tab-separated arguments.
 
 use super::keep::open_link;
 use super::platform::{self, Listener};
@@ -17,42 +17,38 @@ use std::rc::Rc;
 use web_sys::Event;
 use yew::{Html, Properties, component, use_effect_with, use_mut_ref};
 
-/// The event in which `frame.js` hands over what the host asks for.
+/// The DOM event that carries a host request from `frame.js`.
 const ASKED: &str = "paxos-asked";
 
-/// Of a leap over more events than these, the host is told where it went, and not what happened on the way.
+/// After a jump over more events than this, the host gets only the new position.
 const MOST_TOLD: usize = 1_000;
 
-/// Properties of [`Host`].
 #[derive(Properties, PartialEq)]
 pub struct HostProps {
-    /// The run.
     pub playground: Playground,
-    /// What is seen of it.
     pub shown: Rc<Shown>,
-    /// Does time pass?
     pub playing: bool,
-    /// It is to play as soon as it can be seen.
+    /// Whether to start playing as soon as the frame is visible.
     pub autoplay: bool,
 }
 
-/// Does what the host asks for, and tells it what happens. Shows nothing.
+/// Executes the host's requests and reports changes to it. Renders nothing.
 #[component]
 pub fn Host(props: &HostProps) -> Html {
     use_sight(&props.playground, props.autoplay);
     use_effect_with(props.playground.clone(), |playground| {
         let playground = playground.clone();
-        let on_asked = move |event: Event| {
+        let on_request = move |event: Event| {
             let detail = Reflect::get(&event, &"detail".into()).ok().and_then(|detail| detail.as_string());
             do_asked(&playground, &detail.unwrap_or_default());
         };
-        let listener = platform::root().map(|root| Listener::new(&root, ASKED, on_asked));
+        let listener = platform::root().map(|root| Listener::new(&root, ASKED, on_request));
         tell("here", &[]);
         move || drop(listener)
     });
-    let told = use_mut_ref(|| (props.shown.facts.run, props.shown.view.position));
+    let reported = use_mut_ref(|| (props.shown.facts.run, props.shown.view.position));
     use_effect_with((props.shown.clone(), props.playing), move |(shown, playing)| {
-        let before = told.replace((shown.facts.run, shown.view.position));
+        let before = reported.replace((shown.facts.run, shown.view.position));
         tell_moved(shown, *playing);
         if before.0 == shown.facts.run {
             tell_happened(shown, before.1);
@@ -61,7 +57,6 @@ pub fn Host(props: &HostProps) -> Html {
     Html::default()
 }
 
-/// A line for `frame.js`.
 fn tell(word: &str, rest: &[&dyn Display]) {
     let line = rest.iter().fold(word.to_owned(), |line, part| format!("{line}\t{part}"));
     platform::call_boot("paxosTell", &line);
@@ -73,7 +68,7 @@ fn tell_moved(shown: &Shown, playing: bool) {
     tell("moved", &[&view.moment, &tick, &view.position, &view.event_count, &playing]);
 }
 
-/// What was decided, and what broke, in the events since this position.
+/// Reports the decisions and violations between position `since` and the cursor.
 fn tell_happened(shown: &Shown, since: usize) {
     let now = shown.view.position;
     if now <= since || now - since > MOST_TOLD {
@@ -92,7 +87,7 @@ fn tell_happened(shown: &Shown, since: usize) {
     });
 }
 
-/// Of a single decision there is no slot to speak of.
+/// Empty for a single decision, which has no slots.
 fn slot_text(slot: Slot, keeps_log: bool) -> String {
     if keeps_log { slot.to_string() } else { String::new() }
 }

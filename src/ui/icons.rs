@@ -1,45 +1,26 @@
-//! Small signs, drawn rather than typed: fonts disagree about arrows.
+//! Inline SVG icons. Text symbols such as arrows vary too much between fonts.
 
 use yew::{Html, html};
 
-/// Which sign.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Sign {
-    /// To the start.
     Start,
-    /// One step back.
     Back,
-    /// Play.
     Play,
-    /// Pause.
     Pause,
-    /// One step.
     Step,
-    /// To the end.
     End,
-    /// Play again.
     Replay,
-    /// Undo.
     Undo,
-    /// Redo.
     Redo,
-    /// More to choose below.
     Down,
-    /// Settings.
     Settings,
-    /// Branches.
     Branch,
-    /// Faults.
     Bolt,
-    /// Close.
     Close,
-    /// Holds.
     Check,
-    /// Fails.
     Cross,
-    /// Needs attention.
     Warning,
-    /// Draw anew.
     Dice,
 }
 
@@ -67,13 +48,13 @@ impl Sign {
         }
     }
 
-    /// Areas rather than lines.
+    /// Whether the shape is filled instead of outlined.
     fn filled(self) -> bool {
         matches!(self, Sign::Start | Sign::Back | Sign::Play | Sign::Step | Sign::End)
     }
 }
 
-/// A sign, hidden from screen readers: what it stands on has a name.
+/// Renders an icon that screen readers skip, because its parent has the accessible name.
 pub fn icon(sign: Sign) -> Html {
     let class = if sign.filled() { "icon icon-filled" } else { "icon" };
     html! {

@@ -13,23 +13,23 @@ use std::rc::Rc;
 /// A run that is ready to open.
 pub struct Import {
     session: Session,
-    /// Set for a link that played differently where it was made.
+    /// Set if the link's replay differs from the run that it recorded.
     trouble: Option<LinkTrouble>,
 }
 
-/// Why a text does not open right away.
+/// The reason why a text cannot be opened directly.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Obstacle {
-    /// Errors, with the lines and columns of the whole text.
+    /// Parse errors. Lines and columns refer to the whole pasted text.
     Errors(Vec<ScenarioError>),
-    /// It is a link, but an unreadable one.
+    /// The text is a link that cannot be decoded.
     Link(LinkError),
-    /// The reader has to choose among these scenarios. Each comes with the line of its opening fence.
+    /// The user must choose one of these scenarios. Each comes with the line of its opening fence.
     Several(Vec<(u32, Scenario)>),
 }
 
 impl Import {
-    /// Works out what kind of text this is, and reads it.
+    /// Detects the kind of text and parses it.
     pub fn read(text: &str) -> Result<Self, Obstacle> {
         let errors = match parse_all(text) {
             Ok(scenario) => return Ok(scenario.into()),
@@ -56,10 +56,9 @@ impl Import {
         }
     }
 
-    /// Shows the run.
     pub fn open(self, playground: &Playground) {
         playground.open(self.session);
-        // The address does not hold this run, so the browser has to keep it.
+        // The URL does not contain this run, so it must be saved.
         playground.mark_changed();
         if let Some(trouble) = self.trouble {
             playground.open_dialog(Dialog::LinkTrouble(Rc::new(trouble)));
@@ -122,7 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn several_blocks_leave_the_choice_to_the_reader() {
+    fn several_blocks_leave_the_choice_to_the_user() {
         let Err(Obstacle::Several(found)) = node_count(&"```paxos\npaxos 1\n```\n".repeat(2)) else {
             panic!("no choice")
         };

@@ -1,4 +1,4 @@
-//! Where the page is one column: from the line that sums the last step up to what tells more of it, and back. It stays in sight while the page scrolls.
+//! The sticky navigation bar of the single-column layout. It scrolls to the stage, the "Why" panel or the diagram.
 
 use super::i18n::shell::ShellWords;
 use super::platform;
@@ -6,9 +6,9 @@ use super::playground::Playground;
 use super::store::Dialog;
 use yew::{Callback, Html, MouseEvent, html};
 
-/// The row. Dialogs that a header leads to stand in it where there is one: a narrow header has no room for them.
+/// `with_dialogs` adds the Check and bug lab buttons, which do not fit in a narrow header.
 pub fn jumps(playground: &Playground, words: &ShellWords, with_dialogs: bool) -> Html {
-    let goes = |id: &'static str| Callback::from(move |_: MouseEvent| platform::bring_into_view(id));
+    let scroll_to = |id: &'static str| Callback::from(move |_: MouseEvent| platform::bring_into_view(id));
     let opens = |dialog: Dialog| {
         let playground = playground.clone();
         Callback::from(move |_: MouseEvent| playground.open_dialog(dialog.clone()))
@@ -16,9 +16,9 @@ pub fn jumps(playground: &Playground, words: &ShellWords, with_dialogs: bool) ->
     let button = |name: &'static str, onclick| html! { <button type="button" class="jump" {onclick}>{name}</button> };
     html! {
         <nav class="jumps" aria-label={words.jumps}>
-            {button(words.stage, goes("stage"))}
-            {button(words.why_short, goes("why"))}
-            {button(words.diagram_short, goes("diagram"))}
+            {button(words.stage, scroll_to("stage"))}
+            {button(words.why_short, scroll_to("why"))}
+            {button(words.diagram_short, scroll_to("diagram"))}
             if with_dialogs {
                 {button(words.check, opens(Dialog::Check))}
                 {button(words.lab, opens(Dialog::Lab))}

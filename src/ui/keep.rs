@@ -1,11 +1,17 @@
-//! What the page opens with, and how the run, the language and the theme outlive a reload.
+//! Chooses the initial run, and saves the run, language and theme across reloads.
 //!
-//! A tab that is loaded again shows what it showed there before ([`tab`]). Else the address's link opens, else the run that this browser
-//! kept last ([`browser`]), else the first scenario. As soon as a run that came with the address is changed, its link leaves the address
-//! (it would reopen the unchanged run), and the run is kept like any other; one that is only looked at takes no other's place. A link that
-//! cannot be opened touches nothing that is kept, and leaves the address once its trouble has been read.
+//! The page opens the first of these that works:
 //!
-//! (Functions that are never inlined are those that come later: `split/later.txt` knows them by name.)
+//! 1. the run that this tab showed before ([`tab`]);
+//! 2. the link in the URL;
+//! 3. the run that this browser saved last ([`browser`]);
+//! 4. the built-in first scenario.
+//!
+//! When the user changes a linked run, the run is saved and the link is removed from the URL, because it would reopen
+//! the unchanged run. A run that is only viewed never displaces a saved one. An invalid link leaves storage alone, and
+//! is removed from the URL when its error dialog closes.
+//!
+//! `#[inline(never)]` lets the build move a function to the second WebAssembly file.
 
 pub mod browser;
 mod tab;
@@ -24,29 +30,26 @@ use yew::{hook, use_effect_with, use_memo, use_mut_ref};
 
 const LANG_KEY: &str = "paxos-lang";
 const THEME_KEY: &str = "paxos-theme";
-/// After a command: soon enough for a reload, seldom enough for a row of clicks.
+/// The delay before saving: short enough to precede a reload, long enough to combine a series of clicks.
 const KEEP_AFTER_MILLISECONDS: i32 = 400;
 
-/// What the page opens with.
 pub struct Opening {
-    /// The run.
     pub session: Session,
-    /// It was kept from before, or is otherwise worth keeping as it is.
+    /// Whether the run counts as changed and must be saved.
     pub kept: bool,
-    /// It is the built-in first scenario.
+    /// Whether it is the built-in first scenario.
     pub is_first: bool,
-    /// What was wrong with the link in the address, or with the kept run.
+    /// A problem with the link in the URL or with a saved run.
     pub trouble: Option<LinkTrouble>,
 }
 
-/// What the page opens with: what this tab showed here, the address's link, the run kept last, or the first scenario.
 pub fn opening(embedded: bool) -> Opening {
-    let place = Place::now();
-    place.clone().settle();
+    let entry = Place::now();
+    entry.clone().settle();
     let mut trouble = None;
-    if place != Place::default() || (!embedded && platform::kept(browser::RUN_KEY).is_some()) {
+    if entry != Place::default() || (!embedded && platform::kept(browser::RUN_KEY).is_some()) {
         platform::load_second();
-        match reopened(place, embedded) {
+        match reopened(entry, embedded) {
             (Some((session, kept)), trouble) => return Opening { session, kept, is_first: false, trouble },
             (None, found) => trouble = found,
         }
@@ -54,11 +57,12 @@ pub fn opening(embedded: bool) -> Opening {
     Opening { session: Session::new(first_scenario()), kept: false, is_first: true, trouble }
 }
 
-/// The run that was here, or that the address names, or that was kept last; and whether somebody had changed it.
+/// Opens the tab's run, the linked run or the last saved run, in that order. The flag is true if the user had changed
+/// it.
 #[inline(never)]
-fn reopened(mut place: Place, embedded: bool) -> (Option<(Session, bool)>, Option<LinkTrouble>) {
-    let left = place.left().filter(|_| !embedded);
-    let linked = place.link.clone().map(|link| Left { at: 0, changed: false, link });
+fn reopened(mut entry: Place, embedded: bool) -> (Option<(Session, bool)>, Option<LinkTrouble>) {
+    let left = entry.left().filter(|_| !embedded);
+    let linked = entry.link.clone().map(|link| Left { at: 0, changed: false, link });
     let last = browser::last().filter(|_| !embedded).map(|last| Left { at: last.at, changed: true, link: last.link });
     let mut trouble = None;
     for (left, kept_run) in [(left, true), (linked, false), (last, true)] {
@@ -68,9 +72,9 @@ fn reopened(mut place: Place, embedded: bool) -> (Option<(Session, bool)>, Optio
         if let Some(session) = session {
             browser::continue_from(0, left.at);
             if left.changed {
-                // From now on it is this tab's, whatever others keep.
-                let _ = place.leave(&left);
-                place.settle();
+                // Save a copy for this tab, so that other tabs cannot displace it.
+                let _ = entry.leave(&left);
+                entry.settle();
             }
             return (Some((session, left.changed)), trouble);
         }
@@ -78,7 +82,7 @@ fn reopened(mut place: Place, embedded: bool) -> (Option<(Session, bool)>, Optio
     (None, trouble)
 }
 
-/// Opens a link; what is wrong with it, if anything is.
+/// Opens a link. Returns both a session and a problem if the replay differs from the recorded run.
 pub fn open_link(link: &str, kept_run: bool) -> (Option<Session>, Option<LinkTrouble>) {
     let trouble = |error| Some(LinkTrouble { link: link.to_owned(), error, kept_run });
     match Session::open(link) {
@@ -88,7 +92,7 @@ pub fn open_link(link: &str, kept_run: bool) -> (Option<Session>, Option<LinkTro
     }
 }
 
-/// The language to begin with: the host's, the one chosen before, or the browser's.
+/// Returns the host's language, the saved one or the browser's, in that order of preference.
 pub fn first_lang(embed: Option<Embed>) -> Lang {
     let asked = embed.and_then(|embed| embed.lang);
     let chosen = || platform::kept(LANG_KEY).and_then(|tag| Lang::from_tag(&tag));
@@ -96,7 +100,7 @@ pub fn first_lang(embed: Option<Embed>) -> Lang {
     asked.or_else(chosen).or_else(preferred).unwrap_or_default()
 }
 
-/// The theme to begin with: the host's, or the one chosen before.
+/// Returns the host's theme in a frame, and the saved theme otherwise.
 pub fn first_theme(embed: Option<Embed>) -> Theme {
     match embed {
         Some(embed) => embed.theme,
@@ -104,7 +108,7 @@ pub fn first_theme(embed: Option<Embed>) -> Theme {
     }
 }
 
-/// Puts the language on the page, and keeps it once it is not the one that the page began with.
+/// Applies the language to the document, and saves it when the user changes it.
 #[hook]
 pub fn use_kept_lang(lang: Lang, embedded: bool) {
     let began_with = use_mut_ref(|| lang);
@@ -117,7 +121,7 @@ pub fn use_kept_lang(lang: Lang, embedded: bool) {
     });
 }
 
-/// Puts the theme on the page, and keeps it.
+/// Applies the theme to the document and saves it.
 #[hook]
 pub fn use_kept_theme(theme: Theme, embedded: bool) {
     use_effect_with(theme, move |theme| {
@@ -131,117 +135,116 @@ pub fn use_kept_theme(theme: Theme, embedded: bool) {
     });
 }
 
-/// Sees to it that the run is there again.
 struct Keeper {
     playground: Playground,
     embedded: bool,
-    /// What was kept last, by the number of the change.
+    /// The revision that was saved last.
     revision: Cell<u64>,
-    /// It was said that the run cannot be kept.
+    /// Whether the user was already warned that saving fails.
     warned: Cell<bool>,
 }
 
-/// Keeps the run over a reload, and outside the wasm for boot.js, a moment after each change and when the page is left; and follows the
-/// address to where it leads.
+/// Saves the run shortly after each change and when the user leaves the page. Also gives boot.js a copy for crash
+/// recovery, and follows history navigation.
 #[hook]
 pub fn use_kept_run(playground: &Playground, shown: &Rc<Shown>, playing: bool, embedded: bool) {
     let waiting = use_mut_ref(|| None::<Timeout>);
-    let keeper = use_memo(playground.clone(), |playground| Keeper {
+    let saver = use_memo(playground.clone(), |playground| Keeper {
         playground: playground.clone(),
         embedded,
         revision: Cell::default(),
         warned: Cell::default(),
     });
     use_effect_with((shown.revision, playing), {
-        let keeper = keeper.clone();
+        let saver = saver.clone();
         move |(revision, playing): &(u64, bool)| {
-            // While time passes it is not kept how far it has come; that is done when it stops, or the page is left.
+            // During playback, saving waits until playback stops or the user leaves.
             if *revision > 0 && !*playing {
-                waiting.replace(Timeout::new(KEEP_AFTER_MILLISECONDS, move || keep_run(&keeper)));
+                waiting.replace(Timeout::new(KEEP_AFTER_MILLISECONDS, move || keep_run(&saver)));
             }
         }
     });
     use_effect_with((), move |()| {
         let listeners = platform::window().zip(platform::document()).map(|(window, document)| {
-            let keep = |keeper: &Rc<Keeper>| {
-                let keeper = keeper.clone();
-                // (What nobody has touched has nothing to keep, and what would write it down may not be there yet.)
+            let keep = |saver: &Rc<Keeper>| {
+                let saver = saver.clone();
+                // An untouched run needs no saving, and the code for that may not be loaded yet.
                 move |_| {
-                    if keeper.playground.shown().revision > keeper.revision.get() {
-                        keep_run(&keeper);
+                    if saver.playground.shown().revision > saver.revision.get() {
+                        keep_run(&saver);
                     }
                 }
             };
-            let go = |keeper: &Rc<Keeper>| {
-                let keeper = keeper.clone();
-                move |_| arrive(&keeper)
+            let go = |saver: &Rc<Keeper>| {
+                let saver = saver.clone();
+                move |_| arrive(&saver)
             };
             [
-                Listener::new(&window, "pagehide", keep(&keeper)),
-                // A tab out of sight may be thrown out of memory without a word.
-                Listener::new(&document, "visibilitychange", keep(&keeper)),
-                Listener::new(&window, "popstate", go(&keeper)),
-                Listener::new(&window, "hashchange", go(&keeper)),
+                Listener::new(&window, "pagehide", keep(&saver)),
+                // The browser may discard a hidden tab without another event.
+                Listener::new(&document, "visibilitychange", keep(&saver)),
+                Listener::new(&window, "popstate", go(&saver)),
+                Listener::new(&window, "hashchange", go(&saver)),
             ]
         });
         move || drop(listeners)
     });
 }
 
-fn keep_run(keeper: &Keeper) {
-    let playground = &keeper.playground;
-    keeper.revision.set(playground.shown().revision);
+fn keep_run(saver: &Keeper) {
+    let playground = &saver.playground;
+    saver.revision.set(playground.shown().revision);
     let link = playground.link(true, true).ok();
     if let Some(link) = &link {
         platform::call_boot("paxosKeepLink", link);
     }
-    if keeper.embedded {
+    if saver.embedded {
         return;
     }
     let kept = match link.filter(|link| link.len() <= browser::MAX_KEPT_CHARS) {
         Some(link) => keep_link(playground, link),
         None => {
-            // Rather nothing than an old run that looks like this one.
+            // Remove the saved state, so that a reload does not pass off an older version as this run.
             Place::shown().clear();
             let mine = browser::mine(playground);
             browser::retire(|last| mine != 0 && last.at == mine);
             if playground.is_changed() { Err(KeepTrouble::TooLarge) } else { Ok(()) }
         }
     };
-    let warned = keeper.warned.replace(kept.is_err());
+    let warned = saver.warned.replace(kept.is_err());
     if let (Err(trouble), false) = (kept, warned) {
         playground.notify(Notice::NotKept(trouble));
     }
 }
 
-/// Keeps the run for this tab, and if somebody has changed it, for those to come.
+/// Saves the run for this tab and, if the user changed it, for new tabs too.
 #[inline(never)]
 fn keep_link(playground: &Playground, link: String) -> Result<(), KeepTrouble> {
     let changed = playground.is_changed();
     let in_browser = if changed { browser::keep(playground, &link) } else { Ok(()) };
-    let (mut place, here) = (Place::shown(), Place::now());
-    let in_tab = place.leave(&Left { at: browser::mine(playground), changed, link });
-    if changed && place.link.is_some() && here.is(&Place::shown()) && (in_tab.is_ok() || in_browser.is_ok()) {
-        place.link = None;
-        place.stand();
+    let (mut entry, here) = (Place::shown(), Place::now());
+    let in_tab = entry.leave(&Left { at: browser::mine(playground), changed, link });
+    if changed && entry.link.is_some() && here.is(&Place::shown()) && (in_tab.is_ok() || in_browser.is_ok()) {
+        entry.link = None;
+        entry.stand();
     }
-    place.settle();
+    entry.settle();
     match in_browser {
         Err(_) if in_tab.is_ok() => Err(KeepTrouble::OnlyHere),
         kept => kept.map_err(KeepTrouble::Browser),
     }
 }
 
-/// The browser has gone to another place: somebody put a link into the address, or went back. What was open before stays where it was.
+/// Handles a new link in the URL, or Back and Forward. The previous run stays saved with its history entry.
 #[inline(never)]
-fn arrive(keeper: &Keeper) {
-    let (place, playground) = (Place::now(), &keeper.playground);
-    if place.is(&Place::shown()) {
-        return place.settle();
+fn arrive(saver: &Keeper) {
+    let (entry, playground) = (Place::now(), &saver.playground);
+    if entry.is(&Place::shown()) {
+        return entry.settle();
     }
-    let left = place.left().filter(|_| !keeper.embedded);
+    let left = entry.left().filter(|_| !saver.embedded);
     let kept_run = left.is_some();
-    let linked = || place.link.clone().map(|link| Left { at: 0, changed: false, link });
+    let linked = || entry.link.clone().map(|link| Left { at: 0, changed: false, link });
     let (session, trouble, left) = match left.or_else(linked) {
         Some(left) => {
             let (session, trouble) = open_link(&left.link, kept_run);
@@ -250,10 +253,10 @@ fn arrive(keeper: &Keeper) {
         None => (Some(Session::new(first_scenario())), None, None),
     };
     if let Some(session) = session {
-        if playground.shown().revision > keeper.revision.get() {
-            keep_run(keeper);
+        if playground.shown().revision > saver.revision.get() {
+            keep_run(saver);
         }
-        place.settle();
+        entry.settle();
         playground.open(session);
         if let Some(left) = left.filter(|left| left.changed) {
             playground.mark_changed();
@@ -265,7 +268,7 @@ fn arrive(keeper: &Keeper) {
     }
 }
 
-/// What cannot be opened is let go of when the dialog that shows it closes: a reload does not bring it up again.
+/// Discards a link that failed to open, so that a reload does not repeat the error.
 pub fn let_go(playground: &Playground, trouble: &LinkTrouble) {
     if trouble.error.is_none() || platform::is_embedded() {
         return;
@@ -274,14 +277,14 @@ pub fn let_go(playground: &Playground, trouble: &LinkTrouble) {
         // Another version of this page may be able to open it.
         browser::retire(|last| last.link == trouble.link);
     }
-    // The address is again that of the run that is shown.
-    let mut place = Place::shown();
-    if place.left().is_some_and(|left| left.link == trouble.link) {
-        place.clear();
+    // Restore the URL of the current run.
+    let mut entry = Place::shown();
+    if entry.left().is_some_and(|left| left.link == trouble.link) {
+        entry.clear();
     }
-    place.link = place.link.filter(|link| *link != trouble.link);
-    place.stand();
-    place.settle();
+    entry.link = entry.link.filter(|link| *link != trouble.link);
+    entry.stand();
+    entry.settle();
     if let Ok(link) = playground.link(true, true) {
         platform::call_boot("paxosKeepLink", &link);
     }

@@ -1,5 +1,5 @@
-//! Every key of the page. Keys are left alone while somebody types, inside dialogs, where a modifier makes them the browser's, and where
-//! something under the focus has used them already.
+//! Keyboard shortcuts. They are ignored in text fields and dialogs, for the browser's own key combinations, and when
+//! the focused element has already handled the key.
 
 use super::model::Selection;
 use super::platform::{self, Listener};
@@ -16,7 +16,6 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, KeyboardEvent};
 use yew::{UseReducerHandle, hook, use_effect_with, use_mut_ref};
 
-/// Listens to the keys for as long as the page lives.
 #[hook]
 pub fn use_keyboard(playground: &Playground, page: &UseReducerHandle<Page>, read_only: bool, lab: bool) {
     let latest = use_mut_ref(|| page.clone());
@@ -41,18 +40,16 @@ pub fn use_keyboard(playground: &Playground, page: &UseReducerHandle<Page>, read
     });
 }
 
-/// How the page is being used.
 struct Manner {
-    /// Nothing can be changed.
     read_only: bool,
-    /// The bug lab can be opened.
+    /// Whether the bug lab is available.
     lab: bool,
-    /// What has the focus was pressed with a mouse or a finger, and not reached by Tab.
+    /// Whether focus last moved by mouse or touch instead of Tab.
     pointed: bool,
 }
 
-fn on_key(playground: &Playground, page: &RefCell<UseReducerHandle<Page>>, manner: &Manner, event: &KeyboardEvent) {
-    let read_only = manner.read_only;
+fn on_key(playground: &Playground, page: &RefCell<UseReducerHandle<Page>>, context: &Manner, event: &KeyboardEvent) {
+    let read_only = context.read_only;
     let page = page.borrow().clone();
     if page.dialog.is_some() || event.default_prevented() || event.is_composing() {
         return;
@@ -67,15 +64,15 @@ fn on_key(playground: &Playground, page: &RefCell<UseReducerHandle<Page>>, manne
     } else if event.alt_key() {
         false
     } else {
-        let button = under.as_ref().filter(|element| key == " " && manner.pointed && is_within(element, "button"));
+        let button = under.as_ref().filter(|element| key == " " && context.pointed && is_within(element, "button"));
         if let Some(button) = button.and_then(|button| button.dyn_ref::<HtmlElement>()) {
-            // Whoever pressed a button with the mouse and then Space means Space, and not the button once more.
+            // After a mouse click on a button, Space should toggle playback instead of pressing the button again.
             let _ = button.blur();
             playground.toggle();
             event.prevent_default();
             return;
         }
-        !under.as_ref().is_some_and(|element| uses(element, &key)) && plain(playground, &page, manner, &key)
+        !under.as_ref().is_some_and(|element| uses(element, &key)) && plain(playground, &page, context, &key)
     };
     if used {
         event.prevent_default();
@@ -91,7 +88,7 @@ fn takes_text(element: &Element) -> bool {
     is_within(element, "input, textarea, select, [contenteditable]") && !is_within(element, NO_TEXT)
 }
 
-/// Whether the key means something to what has the focus: buttons are pressed, sliders and choices are steered.
+/// Whether the focused element, such as a button or slider, handles this key itself.
 fn uses(element: &Element, key: &str) -> bool {
     match key {
         " " => is_within(element, "button, summary, a, [role=button], input[type=checkbox], input[type=radio]"),
@@ -109,7 +106,7 @@ fn with_control(playground: &Playground, key: &str, shift: bool) -> bool {
     true
 }
 
-fn plain(playground: &Playground, page: &Page, manner: &Manner, key: &str) -> bool {
+fn plain(playground: &Playground, page: &Page, context: &Manner, key: &str) -> bool {
     match key {
         " " => playground.toggle(),
         "ArrowRight" => playground.step(),
@@ -119,18 +116,18 @@ fn plain(playground: &Playground, page: &Page, manner: &Manner, key: &str) -> bo
         "+" | "=" => playground.set_speed(page.speed + 1),
         "-" => playground.set_speed(page.speed.saturating_sub(1)),
         "?" => playground.open_dialog(Dialog::Keys),
-        "b" if manner.lab => playground.open_dialog(Dialog::Lab),
+        "b" if context.lab => playground.open_dialog(Dialog::Lab),
         "Escape" if page.selection.is_some() => playground.dispatch(Action::Select(None)),
         "Escape" => match &page.notice {
             Some((number, _)) => playground.dispatch(Action::Dismiss(*number)),
             None => return false,
         },
-        _ => return select(playground, page, key) || (!manner.read_only && act(playground, page, key)),
+        _ => return select(playground, page, key) || (!context.read_only && act(playground, page, key)),
     }
     true
 }
 
-/// Digits pick nodes; with one picked already, 0 picks nothing.
+/// A digit selects the node with that number, and 0 clears the selection.
 fn select(playground: &Playground, page: &Page, key: &str) -> bool {
     let Some(number) = key.parse::<u8>().ok().filter(|_| key.len() == 1) else { return false };
     let node = NodeId::new(number).filter(|node| page.shown.view.node(*node).is_some());
@@ -140,7 +137,7 @@ fn select(playground: &Playground, page: &Page, key: &str) -> bool {
     true
 }
 
-/// Letters act on what is picked.
+/// Handles the letters that act on the selection.
 fn act(playground: &Playground, page: &Page, key: &str) -> bool {
     let view = &page.shown.view;
     if key == "p" && matches!(page.selection, Some(Selection::Node(_))) {
@@ -207,7 +204,7 @@ fn link_command(view: &View, a: NodeId, b: NodeId, key: &str) -> Option<Command>
     }
 }
 
-/// The nodes picked on one side, all others on the other.
+/// `x` partitions the selected nodes from all others.
 fn group_command(view: &View, nodes: &[NodeId], key: &str) -> Option<Command> {
     let others: Vec<_> = view.nodes.iter().map(|node| node.id).filter(|node| !nodes.contains(node)).collect();
     (key == "x" && !others.is_empty()).then(|| Command::Partition(vec![nodes.to_vec(), others]))

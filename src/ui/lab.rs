@@ -1,5 +1,4 @@
-//! The row above the stage that says what the bug lab has switched on: which mistakes, each with a sentence on who made it, and quorums of other sizes
-//! than majorities, with whether they meet.
+//! The chips above the stage that show enabled mistakes and non-majority quorum sizes.
 
 use super::i18n::Lang;
 use super::i18n::fill::fill;
@@ -11,7 +10,7 @@ use crate::protocol::{Quorums, Variant};
 use crate::session::View;
 use yew::{Callback, Html, MouseEvent, classes, html};
 
-/// The row. With the playground it leads to the lab.
+/// With a `playground`, the chips are buttons that open the bug lab.
 pub fn lab_chips(lang: Lang, view: &View, node_count: u8, playground: Option<&Playground>) -> Html {
     let (variants, quorums) = (&view.variants, view.quorum_sizes);
     let opens = playground.cloned().map(|playground| Callback::from(move |_| playground.open_dialog(Dialog::Lab)));
@@ -27,7 +26,7 @@ pub fn lab_chips(lang: Lang, view: &View, node_count: u8, playground: Option<&Pl
     }
 }
 
-/// What is switched on, in short sentences; nothing if nothing is.
+/// Describes the active bug lab settings in short sentences.
 pub fn lab_sentences(lang: Lang, view: &View) -> Vec<String> {
     let (words, quorums) = (LabWords::of(lang), view.quorum_sizes);
     let node_count = view.voter_count;
@@ -39,12 +38,13 @@ pub fn lab_sentences(lang: Lang, view: &View) -> Vec<String> {
     mistakes.into_iter().chain(sizes).collect()
 }
 
-/// Whether the sizes of quorums are to be said: not where they are majorities, nor where a mistake says them.
+/// Whether to show the quorum sizes: only if they are not majorities and no mistake sets them.
 fn says_sizes(variants: &[Variant], quorums: Quorums, node_count: u8) -> bool {
     quorums != Quorums::majorities(node_count) && !variants.contains(&Variant::HalfQuorum)
 }
 
-/// A chip that says more about itself: to pointers as a tooltip; to ears as a button's description, or, where it is none, in its name.
+/// Renders a chip with `about` as its tooltip. Screen readers get `about` as the button's description, or as part of
+/// the label if the chip is not a button.
 fn chip(text: &str, about: &str, bad: bool, opens: Option<Callback<MouseEvent>>) -> Html {
     let class = classes!("chip", "lab-chip", bad.then_some("bad"));
     let (text, title) = (text.to_owned(), about.to_owned());
@@ -78,7 +78,7 @@ fn quorums_text(lang: Lang, quorums: Quorums) -> String {
     fill(LabWords::of(lang).quorums, &[("phase1", &quorums.phase1), ("phase2", &quorums.phase2)])
 }
 
-/// Whether quorums of these sizes meet, and what follows.
+/// Explains whether quorums of these sizes intersect, and the consequence.
 pub fn quorums_about(lang: Lang, quorums: Quorums, node_count: u8) -> String {
     let words = LabWords::of(lang);
     let text = if quorums.meet(node_count) { words.quorums_meet } else { words.quorums_apart };

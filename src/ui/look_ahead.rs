@@ -1,4 +1,4 @@
-//! Plays a copy of a newly opened run in the background, so that the page can report failing expectations before the reader gets to them.
+//! Plays a copy of a newly opened run in the background, to report failing expectations before the user reaches them.
 
 use super::model::Shared;
 use super::platform;
@@ -6,12 +6,12 @@ use super::playground::Playground;
 use super::store::{Action, Forecast, Tally};
 use crate::session::Session;
 
-/// The copy costs time and memory. Later expectations are judged when the run reaches them.
+/// Limits the time and memory that the copy takes. Later expectations are checked when the run reaches them.
 const MAX_EVENTS: usize = 50_000;
 /// Short enough not to delay a frame.
 const SLICE_MILLISECONDS: f64 = 10.0;
 
-/// Starts looking ahead in the run shown, unless the reader has changed it or nothing is left to judge.
+/// Starts looking ahead, unless the user has changed the run or no expectations are left.
 #[inline(never)]
 pub fn start(playground: &Playground) {
     let shown = playground.shown();

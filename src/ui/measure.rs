@@ -1,4 +1,4 @@
-//! The size of an element, followed as it changes.
+//! Tracks the size of an element.
 
 use super::platform;
 use std::cell::Cell;
@@ -7,7 +7,7 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Element, ResizeObserver};
 use yew::prelude::*;
 
-/// Width and height of the element, in whole pixels; nothing until it has been laid out.
+/// Returns the element's width and height in whole pixels, or `None` before its first layout.
 #[hook]
 pub fn use_size(element: &NodeRef) -> Option<(f64, f64)> {
     let size = use_state_eq(|| None);
@@ -19,11 +19,12 @@ pub fn use_size(element: &NodeRef) -> Option<(f64, f64)> {
         let changed = {
             let watched = watched.clone();
             Closure::<dyn FnMut()>::new(move || {
-                // (What is hidden keeps its size.)
+                // A hidden element keeps its last size.
                 let now = watched.as_ref().and_then(size_of).or(known.get());
                 if now != known.replace(now) {
                     let setter = setter.clone();
-                    // Not at once: what is drawn anew may change the size again, and an observer must not do that within its callback.
+                    // Defer the update. Rendering may resize the element again, which is an error inside an observer's
+                    // callback.
                     platform::when_whole(move || setter.set(now));
                 }
             })

@@ -1,4 +1,4 @@
-//! A button that opens a small panel beside it. Escape, a press elsewhere and the focus going elsewhere close it.
+//! A button with a pop-up panel. Escape, a click outside, or moving the focus away closes the panel.
 
 use super::platform::{self, Listener};
 use std::rc::Rc;
@@ -7,62 +7,58 @@ use web_sys::{HtmlElement, Node};
 use yew::{AttrValue, Callback, Classes, FocusEvent, Html, KeyboardEvent, Properties};
 use yew::{classes, component, html, use_callback, use_effect_with, use_node_ref, use_state};
 
-/// Properties of [`Menu`].
 #[derive(Properties, PartialEq)]
 pub struct MenuProps {
-    /// The panel's id; there is one of each on the page.
+    /// The panel's unique element id.
     pub id: AttrValue,
-    /// The button's name, and the panel's.
+    /// The accessible name of the button and the panel.
     pub name: AttrValue,
-    /// What stands on the button.
+    /// The button's content.
     pub face: Html,
-    /// The button's classes, besides `button`.
+    /// The button's classes in addition to `button`.
     #[prop_or_default]
     pub class: Classes,
-    /// The panel opens upwards.
     #[prop_or_default]
     pub upwards: bool,
-    /// What stands in the panel. A press on something in it that has `data-closes` closes it.
+    /// The panel's content. A click on an element with `data-closes` closes the panel.
     pub panel: Panel,
 }
 
-/// What stands in a panel. It is made only while that is open: hardly any is, and the first screen does without what makes it.
+/// Renders a panel's content only while it is open, which keeps that code out of the first screen.
 #[derive(Clone)]
 pub struct Panel(Rc<dyn Fn() -> Html>);
 
 impl Panel {
-    /// A panel with what this makes.
     pub fn new(make: impl Fn() -> Html + 'static) -> Self {
         Self(Rc::new(make))
     }
 }
 
-/// Each may come to something else.
+/// Closures cannot be compared, so a panel always renders again.
 impl PartialEq for Panel {
     fn eq(&self, _: &Self) -> bool {
         false
     }
 }
 
-/// A button with a panel.
 #[component]
 pub fn Menu(props: &MenuProps) -> Html {
     let open = use_state(|| false);
-    let (whole, button) = (use_node_ref(), use_node_ref());
+    let (container, button) = (use_node_ref(), use_node_ref());
     let close = use_callback((open.clone(), button.clone()), |refocus: bool, (open, button)| {
         open.set(false);
         if refocus && let Some(button) = button.cast::<HtmlElement>() {
             let _ = button.focus();
         }
     });
-    use_effect_with((*open, whole.clone()), {
+    use_effect_with((*open, container.clone()), {
         let close = close.clone();
-        move |(open, whole)| {
+        move |(open, container)| {
             let outside = open.then(|| {
-                let whole = whole.clone();
+                let container = container.clone();
                 let target = platform::window()?;
                 Some(Listener::new(&target, "pointerdown", move |event| {
-                    if !contains(whole.get(), event.target()) {
+                    if !contains(container.get(), event.target()) {
                         close.emit(false);
                     }
                 }))
@@ -85,10 +81,10 @@ pub fn Menu(props: &MenuProps) -> Html {
         })
     };
     let on_focus_out = {
-        let (close, whole) = (close.clone(), whole.clone());
+        let (close, container) = (close.clone(), container.clone());
         Callback::from(move |event: FocusEvent| {
-            // Nothing has the focus while a window is switched or a dead area is pressed: that closes nothing.
-            if event.related_target().is_some() && !contains(whole.get(), event.related_target()) {
+            // Switching windows or clicking a blank area focuses nothing. That must not close the panel.
+            if event.related_target().is_some() && !contains(container.get(), event.related_target()) {
                 close.emit(false);
             }
         })
@@ -103,7 +99,7 @@ pub fn Menu(props: &MenuProps) -> Html {
         })
     };
     html! {
-        <div class="menu" ref={whole} onkeydown={on_key} onfocusout={on_focus_out}>
+        <div class="menu" ref={container} onkeydown={on_key} onfocusout={on_focus_out}>
             <button ref={button} type="button" class={classes!("button", props.class.clone())} title={props.name.clone()}
                 aria-label={props.name.clone()} aria-expanded={open.to_string()}
                 aria-controls={open.then(|| props.id.clone())} onclick={on_button}>
@@ -119,7 +115,7 @@ pub fn Menu(props: &MenuProps) -> Html {
     }
 }
 
-fn contains(whole: Option<Node>, target: Option<web_sys::EventTarget>) -> bool {
+fn contains(container: Option<Node>, target: Option<web_sys::EventTarget>) -> bool {
     let target = target.and_then(|target| target.dyn_into::<Node>().ok());
-    whole.is_some_and(|whole| whole.contains(target.as_ref()))
+    container.is_some_and(|container| container.contains(target.as_ref()))
 }

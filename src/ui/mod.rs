@@ -1,24 +1,19 @@
-//! The page. It reads [`View`](crate::session::View)s and sends [`Command`](crate::sim::Command)s; what a run is and why a node
-//! does what it does is not known here.
+//! The web page. It renders [`View`](crate::session::View)s and sends [`Command`](crate::sim::Command)s.
 //!
-//! # The rooms, in reading order
+//! Read these modules first:
 //!
-//! - `store`: what the page shows, as one plain value, and the reducer that turns it into the next; pure.
-//! - `playground`: the one place that holds the [`Session`](crate::session::Session). Its methods are named for what a person
-//!   wants (step, play, seek, give a command, open a link); each ends by handing a fresh view to the store.
-//! - `app`: the layout, and who gets which part of the store. `header`, `caption`, `transport`, `dialogs`: the shell around the
-//!   stage. `keyboard`: every key. `announcer`: each step, told to screen readers.
-//! - `guide`: what leads on from a caption and from the end of a run, the path, and what the field's terms mean. `jumps`: the ways about a narrow page.
-//! - `verdict`: broken properties and failed expectations. `look_ahead`: finds those failures before the reader gets there.
-//! - `import`: pasted and dropped text. `proposal`: typed values.
-//! - `lab`: the chips that say which mistakes are switched on. `checks`: searches and chaos that were asked for, and the way to the checker's
-//!   worker.
-//! - `stage`, `spacetime`, `inspector`: the run itself, seen from three sides. `model`: what they share; `clock`: the time that they show; `carry`: what
-//!   moves by itself while time passes; `pace`: what of them may come a little later.
-//! - `keep`: the run over a reload. `embed`: what a host page may ask for in the address, `host`: what it and the frame tell each other; `whole_page`: the way out of a frame. `platform`: the browser, with its refusals as values.
+//! - `store` holds the page state as one plain value, with a pure reducer.
+//! - `playground` owns the [`Session`](crate::session::Session). Each user action (step, play, seek, command, open) is
+//!   a method that ends by sending a fresh view to the store.
+//! - `app` lays out the page and passes the state to the components.
+//! - `stage`, `spacetime` and `inspector` show the run as a cluster, a diagram and an explanation. They share the types
+//!   in `model` and the time in `clock`.
+//! - `header`, `caption`, `transport` and `dialogs` surround the stage.
+//! - `checks` talks to the checker's worker, and `host` to a page that embeds this one.
+//! - `platform` wraps the browser APIs and returns their failures as values.
 //!
-//! Drawn once for each logical step. What moves in between is moved by the browser, outside the virtual DOM: `transport::driver` wakes at whole ticks, and when
-//! the next step is due.
+//! The page renders once per event. Between events the browser animates elements outside the virtual DOM, and
+//! `transport::driver` wakes only at whole ticks and when the next event is due.
 
 mod announcer;
 mod app;
@@ -65,16 +60,16 @@ pub use crate::i18n;
 use app::{App, AppProps};
 use embed::Embed;
 
-/// Mounts the page where there is a place for it. In a worker, or in a page that only wants the JavaScript API, there is none.
+/// Mounts the page. Does nothing without a root element, as in a worker or a page that uses only the JavaScript API.
 pub fn mount() {
     let Some(root) = platform::root() else { return };
     let embed = root.has_attribute("data-embed").then(Embed::from_address);
-    // What stood there while the page was loading.
+    // Remove the loading placeholder.
     root.set_text_content(None);
     yew::Renderer::<App>::with_root_and_props(root, AppProps { embed }).render();
 }
 
-/// Hands a panic's words to boot.js, which shows what can still be shown.
+/// Forwards panic messages to boot.js, which shows the error screen.
 pub fn report_panics() {
     std::panic::set_hook(Box::new(|panic| platform::call_boot("paxosPanicked", &panic.to_string())));
 }

@@ -1,4 +1,4 @@
-//! Small types that the parts of the page share: what is selected, the time that is shown, and handles that compare by identity.
+//! Types that the components share: the selection, and handles that are cheap to compare.
 
 pub use super::clock::Clock;
 
@@ -11,21 +11,20 @@ use std::rc::Rc;
 
 impl yew::html::ImplicitClone for Lang {}
 
-/// What a person has picked, on the stage or in the diagram.
+/// The user's selection on the stage or in the diagram.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Selection {
-    /// One node.
     Node(NodeId),
-    /// Several nodes, sorted, at least two.
+    /// Two or more nodes, sorted.
     Nodes(Vec<NodeId>),
-    /// A message, by its number in the branch; it may have ended.
+    /// A message, by its id in the branch. It may no longer be in flight.
     Message(u32),
-    /// A link, the lower node first.
+    /// A network link, lower node first.
     Link(NodeId, NodeId),
 }
 
 impl Selection {
-    /// True if the node is picked, alone or among others.
+    /// Whether the node is selected, alone or with others.
     pub fn has_node(&self, node: NodeId) -> bool {
         match self {
             Selection::Node(one) => *one == node,
@@ -35,12 +34,11 @@ impl Selection {
     }
 }
 
-/// A shared value that compares by identity: a component that gets the same one does not render again.
+/// An `Rc` that compares by identity, so that components can cheaply skip rendering.
 #[derive(Debug)]
 pub struct Shared<T>(Rc<T>);
 
 impl<T> Shared<T> {
-    /// Shares the value.
     pub fn new(value: T) -> Self {
         Self(Rc::new(value))
     }
@@ -72,14 +70,13 @@ impl<T> Deref for Shared<T> {
     }
 }
 
-/// Where a [`History`] can be read without copying it.
+/// Lends a [`History`] without copying it.
 pub trait HistorySource {
-    /// Calls `with` once, with the history as it is now.
+    /// Calls `with` once with the current history.
     fn read(&self, with: &mut dyn FnMut(History<'_>));
 }
 
-/// A handle on the history of the branch shown. Two handles are equal if their stamps are: whoever makes them counts the stamp up
-/// whenever the history is not what it was (longer, or of another branch).
+/// A handle to the history of the current branch. Handles compare by their stamps.
 #[derive(Clone)]
 pub struct HistoryHandle {
     source: Rc<dyn HistorySource>,
@@ -87,12 +84,12 @@ pub struct HistoryHandle {
 }
 
 impl HistoryHandle {
-    /// A handle on this source; see [`HistoryHandle`] for the stamp.
+    /// The caller must change `stamp` whenever the history grows or is replaced.
     pub fn new(source: Rc<dyn HistorySource>, stamp: u64) -> Self {
         Self { source, stamp }
     }
 
-    /// What `look` makes of the history as it is now.
+    /// Calls `look` with the current history. Returns the default value if the history is unavailable.
     pub fn read<R: Default>(&self, look: impl FnOnce(History<'_>) -> R) -> R {
         let mut look = Some(look);
         let mut found = R::default();
@@ -113,17 +110,16 @@ impl PartialEq for HistoryHandle {
 
 type Judge = dyn Fn(&Command) -> Option<CommandError>;
 
-/// Why a command is not possible now, asked for the buttons that offer it. Compares by identity.
+/// Checks whether a command is currently possible, so that buttons can be disabled. Compares by identity.
 #[derive(Clone)]
 pub struct Refusal(Rc<Judge>);
 
 impl Refusal {
-    /// Refusals as this function judges them.
     pub fn new(judge: impl Fn(&Command) -> Option<CommandError> + 'static) -> Self {
         Self(Rc::new(judge))
     }
 
-    /// Why the command is not possible, or nothing if it is.
+    /// Returns the reason why the command is impossible, if it is.
     pub fn of(&self, command: &Command) -> Option<CommandError> {
         (self.0)(command)
     }

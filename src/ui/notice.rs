@@ -1,5 +1,4 @@
-//! What is said in passing: why a command is not possible, what was undone, that playing has ended. It goes away by itself; what can be
-//! answered stays longer.
+//! Temporary notices, such as the reason for a refused command. Those that ask for a response stay longer.
 
 use super::i18n::Lang;
 use super::i18n::fill::fill;
@@ -20,23 +19,20 @@ use yew::{Callback, Html, Properties, component, html, use_effect_with, use_node
 
 /// Long enough to read two lines.
 const SHOWN_MILLISECONDS: i32 = 7_000;
-/// Long enough to decide.
+/// Long enough to decide on a response.
 const ANSWERABLE_MILLISECONDS: i32 = 20_000;
 
-/// Properties of [`Notices`].
 #[derive(Properties, PartialEq)]
 pub struct NoticeProps {
-    /// The run.
     pub playground: Playground,
-    /// What is said, with its number.
+    /// The current notice and its serial number.
     pub notice: Option<(u32, Notice)>,
-    /// The language.
     pub lang: Lang,
-    /// What is offered at the end of the run.
+    /// The notice for the end of the run.
     pub end: Html,
 }
 
-/// The run's end and the passing notice. (Screen readers hear that from the announcer.)
+/// Renders the end-of-run notice and the temporary one. The announcer reads the latter to screen readers.
 #[component]
 pub fn Notices(props: &NoticeProps) -> Html {
     let root = use_node_ref();
@@ -51,18 +47,17 @@ pub fn Notices(props: &NoticeProps) -> Html {
         });
         move || drop(timeout)
     });
-    let passing = props.notice.as_ref().map(|(number, notice)| told(props, *number, notice));
-    html! { <div class="notices" ref={root}>{props.end.clone()}{passing}</div> }
+    let temporary = props.notice.as_ref().map(|(number, notice)| told(props, *number, notice));
+    html! { <div class="notices" ref={root}>{props.end.clone()}{temporary}</div> }
 }
 
-/// Tells the style sheet how much room to make, so that the notices cover no explanation.
+/// Tells the style sheet how much space to reserve, so that the notices do not cover the explanation.
 fn reserve_height(pixels: f64) {
     if let Some(root) = platform::root().and_then(|root| root.dyn_into::<HtmlElement>().ok()) {
         let _ = root.style().set_property("--notices-height", &format!("{pixels}px"));
     }
 }
 
-/// The notice with what can be done about it.
 fn told(props: &NoticeProps, number: u32, notice: &Notice) -> Html {
     let words = ShellWords::of(props.lang);
     let panels = PanelWords::of(props.lang);
@@ -93,7 +88,6 @@ fn told(props: &NoticeProps, number: u32, notice: &Notice) -> Html {
     }
 }
 
-/// The notice's words.
 pub fn notice_text(lang: Lang, notice: &Notice, shown: &Shown) -> String {
     let words = ShellWords::of(lang);
     let panels = PanelWords::of(lang);

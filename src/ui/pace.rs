@@ -1,49 +1,50 @@
-//! What may be drawn a little later than the rest. Who drags the slider through a long run sees the stage follow in every frame; what would take longer than a
-//! frame follows where he stays.
+//! Defers expensive rendering. While the user drags the scrubber through a long run, the stage updates in every frame,
+//! and slower parts follow after a delay.
 
 use super::platform::Timeout;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// With more events than this not all of them are kept as they look: a far moment has to be worked out first.
+/// Longer runs do not cache the view of every event, so a distant position needs a replay.
 const LONG_EVENTS: usize = 4_000;
-/// So far everything is drawn at once all the same.
+/// Jumps of up to this many events always render immediately.
 const FAR_EVENTS: usize = 400;
-/// Else so much later.
+/// The rendering delay after a longer jump.
 pub const FAR_PAUSE_MILLISECONDS: i32 = 90;
 
-/// In a run of so many events, is one of these positions far away from the other?
+/// Whether a jump between two positions, in a run of `events` events, should defer rendering.
 pub fn is_far(one: usize, other: usize, events: usize) -> bool {
     events > LONG_EVENTS && one.abs_diff(other) > FAR_EVENTS
 }
 
-/// What is not to be drawn at once keeps this from one drawing to the next.
+/// The timer state that persists between renders.
 #[derive(Default)]
 struct Pace {
     over: Cell<bool>,
     timeout: RefCell<Option<Timeout>>,
 }
 
-/// Whether to leave everything as it is drawn: for so long, if there is a pause. Renders once it is over.
+/// Returns whether the caller should keep its previous output. `Some` starts a delay and triggers a render when it
+/// ends. `None` cancels the delay.
 #[hook]
 pub fn use_wait(pause_milliseconds: Option<i32>) -> bool {
-    let pace = use_memo((), |()| Pace::default());
+    let delay = use_memo((), |()| Pace::default());
     let render = use_force_update();
-    let over = pace.over.take();
+    let over = delay.over.take();
     let Some(pause) = pause_milliseconds.filter(|_| !over) else {
-        pace.timeout.take();
+        delay.timeout.take();
         return false;
     };
-    if pace.timeout.borrow().is_none() {
+    if delay.timeout.borrow().is_none() {
         let then = {
-            let pace = Rc::clone(&pace);
+            let delay = Rc::clone(&delay);
             move || {
-                pace.over.set(true);
+                delay.over.set(true);
                 render.force_update();
             }
         };
-        pace.timeout.replace(Timeout::new(pause, then));
+        delay.timeout.replace(Timeout::new(pause, then));
     }
     true
 }

@@ -1,5 +1,5 @@
-//! What the shell asks of the browser, with every refusal of the browser turned into a value: storage that is blocked, a clipboard
-//! that is not there, an old engine without some interface. Nothing in here knows of Paxos.
+//! Wrappers around browser APIs. Blocked storage, a missing clipboard or an unsupported interface becomes a return
+//! value instead of an exception.
 
 use js_sys::{Array, Function, Reflect};
 use std::cell::Cell;
@@ -15,8 +15,8 @@ use web_sys::{
 
 #[wasm_bindgen]
 extern "C" {
-    /// In www/boot.js: sees to it that the second file of the WebAssembly is there. Whatever was moved into that file asks for it by
-    /// itself, through the stub that `split/` leaves in its place and that calls this import; so nobody has to.
+    /// Loads the second WebAssembly file. Defined in boot.js. Calling it is optional, because every function that was
+    /// moved to that file leaves a stub that calls it.
     #[wasm_bindgen(js_name = paxosLoadSecond)]
     pub fn load_second();
 
@@ -27,42 +27,40 @@ extern "C" {
     fn js_when_whole(then: &JsValue);
 }
 
-/// The window, if the code runs in a page.
+/// Returns `None` outside a page, for example in a worker.
 pub fn window() -> Option<Window> {
     web_sys::window()
 }
 
-/// The time, in milliseconds since some moment.
+/// Returns the Unix time in milliseconds.
 pub fn now() -> f64 {
     js_sys::Date::now()
 }
 
-/// The time in whole milliseconds since 1970.
+/// Returns the Unix time in whole milliseconds.
 pub fn now_whole() -> u64 {
     now() as u64
 }
 
-/// A moment in words of a language, given in milliseconds since 1970.
+/// Formats a Unix time in milliseconds for a language tag.
 pub fn date_text(milliseconds: u64, language: &str) -> String {
     js_sys::Date::new(&JsValue::from(milliseconds as f64)).to_locale_string(language, &JsValue::UNDEFINED).into()
 }
 
-/// The document, if the code runs in a page.
 pub fn document() -> Option<Document> {
     window()?.document()
 }
 
-/// Where the page mounts: only a page of our own has it.
+/// Returns the element into which the app mounts, if the page has one.
 pub fn root() -> Option<Element> {
-    // In a worker there is no window, and asking for one answers nothing.
     document()?.get_element_by_id("paxos-app")
 }
 
-/// Brings the element of this id to the top of what it scrolls in, and gives it the focus: who uses the keyboard goes on from there.
+/// Scrolls the element to the top and focuses it, so that keyboard navigation continues from there.
 pub fn bring_into_view(id: &str) {
     if let Some(element) = document().and_then(|document| document.get_element_by_id(id)) {
         if is_embedded() {
-            // (Else the page around the frame would scroll as well.)
+            // `scroll_into_view` would also scroll the host page.
             scroll_within(&element);
         } else {
             element.scroll_into_view();
@@ -75,16 +73,16 @@ pub fn bring_into_view(id: &str) {
     }
 }
 
-/// Scrolls this page alone until the element stands at its top, below the ways from part to part.
+/// Scrolls only this document, until the element is just below the navigation bar.
 fn scroll_within(element: &Element) {
-    const WAYS: f64 = 45.0;
+    const NAV_BAR_HEIGHT: f64 = 45.0;
     if let Some(window) = window() {
         let top = element.get_bounding_client_rect().top() + window.scroll_y().unwrap_or_default();
-        window.scroll_to_with_x_and_y(0.0, top - WAYS);
+        window.scroll_to_with_x_and_y(0.0, top - NAV_BAR_HEIGHT);
     }
 }
 
-/// Whether the page stands in another's frame, and leaves its own address alone.
+/// Whether the page runs as an embedded frame.
 pub fn is_embedded() -> bool {
     root().is_some_and(|root| root.has_attribute("data-embed"))
 }
@@ -97,7 +95,6 @@ pub struct Listener {
 }
 
 impl Listener {
-    /// Listens for events of this kind.
     pub fn new(target: &EventTarget, kind: &'static str, on_event: impl FnMut(Event) + 'static) -> Self {
         let closure = Closure::<dyn FnMut(Event)>::new(on_event);
         let _ = target.add_event_listener_with_callback(kind, closure.as_ref().unchecked_ref());
@@ -111,14 +108,13 @@ impl Drop for Listener {
     }
 }
 
-/// Something that will be done after a while, unless this is dropped before.
+/// A timer that is cancelled when dropped.
 pub struct Timeout {
     id: i32,
     _closure: Closure<dyn FnMut()>,
 }
 
 impl Timeout {
-    /// Calls back after this many milliseconds.
     pub fn new(milliseconds: i32, then: impl FnOnce() + 'static) -> Option<Self> {
         let closure = Closure::once(then);
         let callback = closure.as_ref().unchecked_ref();
@@ -135,12 +131,10 @@ impl Drop for Timeout {
     }
 }
 
-/// Why something was not kept.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum KeepError {
-    /// There is no storage here (a sandboxed frame, a private window, a setting).
+    /// Storage is unavailable because of a sandbox, a private window or a browser setting.
     NoStorage,
-    /// The storage is full.
     Full,
 }
 
@@ -156,58 +150,55 @@ fn keep_in(storage: Option<Storage>, key: &str, text: &str) -> Result<(), KeepEr
     storage.ok_or(KeepError::NoStorage)?.set_item(key, text).map_err(|_| KeepError::Full)
 }
 
-/// What was kept under this key, by any tab.
+/// Reads from local storage, which all tabs share.
 pub fn kept(key: &str) -> Option<String> {
     of_browser()?.get_item(key).ok().flatten()
 }
 
-/// Keeps a text for every tab, also when this one is closed.
+/// Writes to local storage, which outlives the tab.
 ///
 /// # Errors
-/// There is no storage, or it is full.
+/// Storage is unavailable or full.
 pub fn keep(key: &str, text: &str) -> Result<(), KeepError> {
     keep_in(of_browser(), key, text)
 }
 
-/// Forgets what was kept under this key.
 pub fn forget(key: &str) {
     if let Some(storage) = of_browser() {
         let _ = storage.remove_item(key);
     }
 }
 
-/// What this tab has kept under this key.
+/// Reads from this tab's session storage.
 pub fn kept_in_tab(key: &str) -> Option<String> {
     of_tab()?.get_item(key).ok().flatten()
 }
 
-/// Keeps a text for this tab.
+/// Writes to this tab's session storage.
 ///
 /// # Errors
-/// There is no storage, or it is full.
+/// Storage is unavailable or full.
 pub fn keep_in_tab(key: &str, text: &str) -> Result<(), KeepError> {
     keep_in(of_tab(), key, text)
 }
 
-/// Forgets what this tab has kept under this key.
 pub fn forget_in_tab(key: &str) {
     if let Some(storage) = of_tab() {
         let _ = storage.remove_item(key);
     }
 }
 
-/// The keys of all that this tab has kept.
 pub fn keys_in_tab() -> Vec<String> {
     let Some(storage) = of_tab() else { return Vec::new() };
     (0..storage.length().unwrap_or_default()).filter_map(|place| storage.key(place).ok().flatten()).collect()
 }
 
-/// The text that belongs to the place in the tab's history at which the page stands, if it has one.
+/// Returns `history.state` if it is a string.
 pub fn place() -> Option<String> {
     window()?.history().ok()?.state().ok()?.as_string()
 }
 
-/// Gives this place in the tab's history a text, and its address a `#…`, or takes either away; no place is added.
+/// Sets or clears the state and URL fragment of the current history entry, without adding an entry.
 pub fn stand_at(place: Option<&str>, hash: Option<&str>) {
     let Some(window) = window() else { return };
     let location = window.location();
@@ -218,47 +209,44 @@ pub fn stand_at(place: Option<&str>, hash: Option<&str>) {
     }
 }
 
-/// What follows the `#` in the address, if anything does.
+/// Returns the URL fragment without `#`, unless it is empty.
 pub fn address_hash() -> Option<String> {
     let hash = window()?.location().hash().ok()?;
     let hash = hash.strip_prefix('#').unwrap_or(&hash);
     (!hash.is_empty()).then(|| hash.to_owned())
 }
 
-/// The address of a page beside this one, without query and hash.
+/// Resolves `page` against the current URL, dropping the query and fragment.
 pub fn address_of(page: &str) -> String {
     let here = window().and_then(|window| window.location().href().ok()).unwrap_or_default();
     Url::new_with_base(page, &here).map(|url| url.href()).unwrap_or_else(|_| page.to_owned())
 }
 
-/// The address of the page with everything on it: the folder's own, which every host answers with the first page.
+/// Returns the URL of the full playground. This is the directory URL, for which web servers serve the index page.
 pub fn whole_page() -> String {
     address_of("./")
 }
 
-/// The value of a parameter in the query string.
 pub fn query_parameter(name: &str) -> Option<String> {
     let search = window()?.location().search().ok()?;
     UrlSearchParams::new_with_str(&search).ok()?.get(name)
 }
 
-/// The languages that the person prefers, the best first.
+/// Returns the user's language tags, most preferred first.
 pub fn preferred_languages() -> Vec<String> {
     let Some(window) = window() else { return Vec::new() };
     window.navigator().languages().iter().filter_map(|tag| tag.as_string()).collect()
 }
 
 thread_local! {
-    /// Asked in every frame: the query is made once, and its list follows the setting.
+    /// Cached because it is read in every frame. The list tracks changes to the setting.
     static REDUCED_MOTION: Option<MediaQueryList> = media_query("(prefers-reduced-motion: reduce)");
 }
 
-/// Whether the person asked for little motion.
 pub fn prefers_reduced_motion() -> bool {
     REDUCED_MOTION.with(|list| list.as_ref().is_some_and(MediaQueryList::matches))
 }
 
-/// Whether a media query holds now.
 pub fn media_matches(query: &str) -> bool {
     media_query(query).is_some_and(|list| list.matches())
 }
@@ -267,20 +255,20 @@ fn media_query(query: &str) -> Option<MediaQueryList> {
     window()?.match_media(query).ok().flatten()
 }
 
-/// The first entry of an SVG element's `transform`, to be set by numbers: what moves in every frame goes without texts that one side
-/// writes and the other reads. It serves for as long as nobody sets the attribute anew.
+/// Returns the first entry of an SVG element's `transform`. Setting it numerically avoids formatting and parsing a
+/// string in every frame. The entry is valid until the attribute is overwritten.
 pub fn first_transform(element: Element) -> Option<SvgTransform> {
     element.dyn_into::<SvgGraphicsElement>().ok()?.transform().base_val().get_item(0).ok()
 }
 
-/// Does something just before the next frame, when all of it is in place.
+/// Calls `act` just before the next frame is painted.
 pub fn in_next_frame(act: impl FnOnce() + 'static) {
     if let Some(window) = window() {
         let _ = window.request_animation_frame(Closure::once_into_js(act).unchecked_ref());
     }
 }
 
-/// Whether nobody can see the page: there are no animation frames then.
+/// Whether the page is hidden. Hidden pages get no animation frames.
 pub fn is_hidden() -> bool {
     document().is_none_or(|document| document.hidden())
 }
@@ -292,7 +280,7 @@ pub fn set_page_language(tag: &str) {
     }
 }
 
-/// Sets `data-theme` on the page, or takes it away so that the system decides.
+/// Sets `data-theme`. `None` removes it, so that the system's theme applies.
 pub fn set_page_theme(theme: Option<&str>) {
     let Some(html) = document().and_then(|document| document.document_element()) else { return };
     let _ = match theme {
@@ -301,14 +289,13 @@ pub fn set_page_theme(theme: Option<&str>) {
     };
 }
 
-/// Sets the title of the page.
 pub fn set_page_title(title: &str) {
     if let Some(document) = document() {
         document.set_title(title);
     }
 }
 
-/// Calls one of the functions that `boot.js` offers, if it does.
+/// Calls a global function from `boot.js`, if it exists.
 pub fn call_boot(function: &str, argument: &str) {
     if let Ok(function) = Reflect::get(&js_sys::global(), &JsValue::from_str(function))
         && let Some(function) = function.dyn_ref::<Function>()
@@ -317,7 +304,7 @@ pub fn call_boot(function: &str, argument: &str) {
     }
 }
 
-/// Moves the focus. A frame takes none from the page around it.
+/// Focuses the element with this id. A frame never takes the focus from its host page.
 pub fn focus(id: &str) {
     let document = document().filter(|document| !is_embedded() || document.has_focus().unwrap_or_default());
     let element = document.and_then(|document| document.get_element_by_id(id));
@@ -326,13 +313,13 @@ pub fn focus(id: &str) {
     }
 }
 
-/// Does any element have the focus, other than the page as a whole?
+/// Whether an element other than the body has the focus.
 pub fn has_focus() -> bool {
     let active = document().and_then(|document| document.active_element());
     active.is_some_and(|element| element.tag_name() != "BODY")
 }
 
-/// Does something once what is under way is drawn. (Nothing if the browser refuses.)
+/// Schedules `then` with a zero timeout, so that it runs after the pending render.
 pub fn soon(then: impl FnOnce() + 'static) {
     if let Some(window) = window() {
         let callback = Closure::once_into_js(then);
@@ -340,7 +327,7 @@ pub fn soon(then: impl FnOnce() + 'static) {
     }
 }
 
-/// Moves the focus to the first field of this kind, if there is one, with its text selected: what is typed replaces it.
+/// Focuses the first matching input and selects its text. Returns whether that worked.
 pub fn focus_field(selectors: &str) -> bool {
     let field = document().and_then(|document| document.query_selector(selectors).ok().flatten());
     let Some(field) = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) else { return false };
@@ -348,24 +335,24 @@ pub fn focus_field(selectors: &str) -> bool {
     field.focus().is_ok()
 }
 
-/// The text that the field with this id holds right now. The last render may lag behind it.
+/// Returns the current text of an input, which may be newer than the last render.
 pub fn field_value(id: &str) -> Option<String> {
     Some(document()?.get_element_by_id(id)?.dyn_into::<HtmlInputElement>().ok()?.value())
 }
 
-/// Does, soon, what needs the second file of the WebAssembly, without standing still until that is there. (In www/boot.js.)
+/// Calls `then` asynchronously, once the second WebAssembly file is loaded.
 pub fn when_whole(then: impl FnOnce() + 'static) {
     js_when_whole(&Closure::once_into_js(then));
 }
 
-/// Puts a text into the clipboard, and says whether that worked.
+/// Copies `text` to the clipboard and passes the success to `then`.
 pub fn copy(text: &str, then: impl FnOnce(bool) + 'static) {
     let clipboard = window().and_then(|window| Reflect::get(&window.navigator(), &"clipboard".into()).ok());
     let Some(clipboard) = clipboard.and_then(|clipboard| clipboard.dyn_into::<web_sys::Clipboard>().ok()) else {
         then(copy_by_selection(text));
         return;
     };
-    // Exactly one of the two is called; the other is freed with the promise.
+    // Both handlers share `then`, and exactly one of them runs.
     let then = Rc::new(Cell::new(Some(then)));
     let (done, refused, text_again) = (then.clone(), then, text.to_owned());
     let on_done = Closure::<dyn FnMut(JsValue)>::new(move |_| {
@@ -379,16 +366,16 @@ pub fn copy(text: &str, then: impl FnOnce(bool) + 'static) {
         }
     });
     let _ = clipboard.write_text(text).then2(&on_done, &on_refused);
-    // A few dozen bytes for each copy that a person makes: the promise has no owner that could free them.
+    // This leaks a few dozen bytes per copy, because the promise has no owner that could free the closures.
     on_done.forget();
     on_refused.forget();
 }
 
-/// The old way, for pages that are not served securely and frames without the permission.
+/// Copies with `execCommand`, for insecure origins and frames without clipboard permission.
 fn copy_by_selection(text: &str) -> bool {
     let copied = || -> Option<bool> {
         let document = document()?;
-        // Inside an open dialog everything outside of it is inert.
+        // The field must be inside any open dialog, because everything outside is inert.
         let place =
             document.query_selector("dialog[open]").ok().flatten().or_else(|| document.body().map(Element::from))?;
         let field = document.create_element("textarea").ok()?.dyn_into::<HtmlTextAreaElement>().ok()?;
@@ -408,7 +395,7 @@ fn copy_by_selection(text: &str) -> bool {
     copied().unwrap_or(false)
 }
 
-/// Offers a text to the person as a file.
+/// Downloads `text` as a file with the media type `kind`.
 pub fn save_file(name: &str, kind: &str, text: &str) -> bool {
     let saved = || -> Option<()> {
         let options = BlobPropertyBag::new();
@@ -426,23 +413,23 @@ pub fn save_file(name: &str, kind: &str, text: &str) -> bool {
     saved().is_some()
 }
 
-/// Offers an SVG to the person as a PNG, which the browser draws. `failed` is told why, if it cannot.
+/// Rasterizes an SVG and downloads it as a PNG. On failure, passes the reason to `failed`.
 pub fn save_png(name: &str, svg: &str, failed: impl FnOnce(String) + 'static) {
     let failed = move |why: JsValue| failed(why.as_string().unwrap_or_default());
     js_save_png(svg, name, &Closure::once_into_js(failed));
 }
 
-/// A seed for a new run, from the browser's own source of randomness. It fits into the digits that a person can type.
+/// Returns a random seed. It has only 32 bits, so that it is easy to type.
 pub fn random_seed() -> u64 {
     let mut bytes = [0; 4];
     match getrandom::fill(&mut bytes) {
         Ok(()) => u64::from(u32::from_le_bytes(bytes)),
-        // No source of randomness at all: any seed plays, and the person can type another.
+        // Any seed works, and the user can enter another.
         Err(_) => 1,
     }
 }
 
-/// Whether the page is dark now, by its own theme or the system's.
+/// Whether the page's theme, or else the system's, is dark.
 pub fn is_dark() -> bool {
     let html = document().and_then(|document| document.document_element());
     match html.and_then(|html| html.get_attribute("data-theme")).as_deref() {

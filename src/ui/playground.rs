@@ -1,5 +1,5 @@
-//! The one place that holds the run. Its methods are named for what a person wants; each changes the [`Session`], shows the new
-//! time on the [`Clock`], and hands a fresh [`Shown`] to the store.
+//! Owns the run. Each user action is a method that changes the [`Session`], updates the [`Clock`] and sends a fresh
+//! [`Shown`] to the store.
 
 mod looking;
 mod out;
@@ -27,15 +27,15 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use yew::UseReducerDispatcher;
 
-/// A rush looks at the clock after so many ticks.
+/// Fast-forward checks its time budget after this many ticks.
 const RUSH_TICKS: u64 = 100;
-/// A tick of a large cluster can have tens of thousands of events. The page plays this many events and sends at a time.
+/// The number of events and sends simulated at a time. One tick of a large cluster can have tens of thousands.
 const SLICE_WORK: usize = 8_000;
 
-/// A dialog is gone by then.
+/// Long enough for a dialog to close.
 const FOCUS_AFTER_MILLISECONDS: i32 = 60;
 
-/// A handle on the run; clones are the same run.
+/// A shared handle to the run.
 #[derive(Clone)]
 pub struct Playground(pub(super) Rc<Inner>);
 
@@ -47,23 +47,23 @@ impl PartialEq for Playground {
 
 pub(super) struct Inner {
     session: Rc<RunningSession>,
-    /// The run that was open before this one, to go back to.
+    /// The previously open run, to which the user can return.
     previous: RefCell<Option<Session>>,
     shown: RefCell<Rc<Shown>>,
     runs_opened: Cell<u32>,
-    /// Counts how often the history became another one.
+    /// Incremented whenever the history changes.
     stamp: Cell<u64>,
     revision: Cell<u64>,
-    /// A command was given since the run was opened.
+    /// Whether the run has changes that must be saved.
     changed: Cell<bool>,
-    /// How many times as fast as normal time passes.
+    /// The playback speed factor.
     rate: Cell<f64>,
     pause_at_captions: Cell<bool>,
-    /// Time is about to stop at a caption.
+    /// The timer that will pause playback at a caption.
     settling: RefCell<Option<Timeout>>,
-    /// Where the captions of the run of this number stand, once it is played.
+    /// The cached caption times, with the id of their run.
     stops: RefCell<Option<(u32, Rc<Stops>)>>,
-    /// Text that was typed and not played yet.
+    /// Scenario text that the user has typed but not yet played.
     draft: RefCell<Option<String>>,
     focusing: RefCell<Option<Timeout>>,
     dispatcher: RefCell<Option<UseReducerDispatcher<Page>>>,
@@ -72,19 +72,19 @@ pub(super) struct Inner {
     pub(super) driver: Driver,
 }
 
-/// What kind of change a fresh view comes from.
+/// The reason for a refresh.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Change {
-    /// The cursor moved, or time passed: what was simulated stays, and more may have joined it.
+    /// The cursor moved. The history is unchanged or longer.
     Moved,
-    /// A command was carried out at the cursor.
+    /// A command was executed at the cursor.
     Commanded,
-    /// Commands were taken back or given again, or another branch or run is shown.
+    /// Undo, redo, or a switch to another branch or run.
     Replaced,
 }
 
 impl Playground {
-    /// A playground with this run in it. Playing stops where a caption comes into force, or it does not. `is_first`: it is the built-in first scenario.
+    /// `is_first` must be true only for the built-in first scenario.
     pub fn new(session: Session, is_first: bool, pause_at_captions: bool) -> Self {
         let session = Rc::new(RunningSession(RefCell::new(session)));
         let facts = Rc::new(facts_of(&session.0.borrow(), 0));
@@ -120,12 +120,11 @@ impl Playground {
         }))
     }
 
-    /// Connects the store that is to be told of every change.
+    /// Connects the store that receives every change.
     pub fn connect(&self, dispatcher: UseReducerDispatcher<Page>) {
         self.0.dispatcher.replace(Some(dispatcher));
     }
 
-    /// Tells the store.
     pub fn dispatch(&self, action: Action) {
         if let Ok(dispatcher) = self.0.dispatcher.try_borrow()
             && let Some(dispatcher) = dispatcher.as_ref()
@@ -134,7 +133,7 @@ impl Playground {
         }
     }
 
-    /// Picks something, or nothing. Time stops for a message: it would arrive before one can choose what becomes of it.
+    /// Sets the selection. Selecting a message pauses playback, so that it cannot arrive before the user acts on it.
     pub fn select(&self, selection: Option<Selection>) {
         if matches!(selection, Some(Selection::Message(_))) {
             self.pause();
@@ -142,46 +141,42 @@ impl Playground {
         self.dispatch(Action::Select(selection));
     }
 
-    /// Opens a dialog. Time stops: nobody can watch behind it.
+    /// Opens a dialog and pauses playback, which the dialog would hide.
     pub fn open_dialog(&self, dialog: Dialog) {
         self.pause();
         self.dispatch(Action::Dialog(Some(dialog)));
     }
 
-    /// Says something in passing.
     pub fn notify(&self, notice: Notice) {
         self.dispatch(Action::Notify(notice));
     }
 
-    /// The run as it is shown now.
     pub fn shown(&self) -> Rc<Shown> {
         self.0.shown.borrow().clone()
     }
 
-    /// The time that the page shows.
     pub fn clock(&self) -> Clock {
         self.0.clock.clone()
     }
 
-    /// Why commands are not possible now.
     pub fn refusals(&self) -> Refusal {
         let session = self.0.session.clone();
         Refusal::new(move |command| session.0.try_borrow().ok()?.refusal(command))
     }
 
-    /// Whether a command was given since the run was opened.
+    /// Whether the run has changes that must be saved.
     pub fn is_changed(&self) -> bool {
         self.0.changed.get()
     }
 
-    /// The run is worth keeping as it is.
+    /// Makes the run count as changed, so that it is saved.
     pub fn mark_changed(&self) {
         self.0.changed.set(true);
     }
 
     // ----- moving the cursor
 
-    /// One event forward; time glides there. A glide that is still under way ends first.
+    /// Animates to the next event. Completes any running step animation first.
     pub fn step(&self) {
         self.0.driver.complete_glide(self);
         self.pause();
@@ -195,7 +190,7 @@ impl Playground {
         }
     }
 
-    /// One event forward, at once.
+    /// Executes the next event without animation.
     pub(super) fn step_now(&self) {
         if self.session(Session::step) {
             self.refresh(Change::Moved);
@@ -207,7 +202,8 @@ impl Playground {
         }
     }
 
-    /// One event back. A glide that is still under way ends first: a step forward and one back lead to where one was, however fast they are asked for.
+    /// Goes back one event. Completes any running step animation first, so that a quick step forward and back cancel
+    /// out.
     pub fn step_back(&self) {
         self.0.driver.complete_glide(self);
         self.pause();
@@ -216,27 +212,25 @@ impl Playground {
         }
     }
 
-    /// To the start.
     pub fn to_start(&self) {
         self.pause();
         self.session(|session| session.seek(Moment::default()));
         self.refresh(Change::Moved);
     }
 
-    /// To the end of what was simulated.
+    /// Seeks to the furthest simulated moment.
     pub fn to_end(&self) {
         let frontier = self.shown().view.frontier;
         self.seek(frontier);
     }
 
-    /// To a moment.
     pub fn seek(&self, moment: Moment) {
         self.pause();
         self.session(|session| session.seek(moment));
         self.refresh(Change::Moved);
     }
 
-    /// To the state after this many events.
+    /// Seeks to the state after `position` events.
     pub fn seek_position(&self, position: usize) {
         self.pause();
         if self.shown().view.position != position {
@@ -245,7 +239,7 @@ impl Playground {
         }
     }
 
-    /// To a tick, after all that happens at it: for the scrubber, never beyond what was simulated.
+    /// Seeks to the end of `tick`, but not past the last simulated tick.
     pub fn scrub_to(&self, tick: u64) {
         self.pause();
         let tick = tick.min(self.shown().view.frontier.tick);
@@ -253,7 +247,6 @@ impl Playground {
         self.refresh(Change::Moved);
     }
 
-    /// Lets time pass.
     pub fn play(&self) {
         if self.shown().view.next_tick.is_none() {
             self.say_nothing_due();
@@ -263,16 +256,16 @@ impl Playground {
         self.0.driver.play(self);
     }
 
-    /// Stops time, on a whole tick.
+    /// Stops playback on a whole tick.
     pub fn pause(&self) {
         self.0.settling.take();
         if let Some(time) = self.0.driver.stop() {
             let due = self.shown().view.next_tick;
             let next_whole = time.ceil();
             let whole = match due {
-                // Where nothing is due any more, the run ends with its last event.
+                // With nothing due, the run ends at its last event.
                 None => self.shown().view.moment.tick,
-                // On to the next whole tick if nothing happens there, so that nothing jumps back.
+                // Round up if no event is due by then, so that messages do not jump backwards.
                 Some(due) if (due as f64) > next_whole => next_whole as u64,
                 Some(_) => time.floor() as u64,
             };
@@ -281,17 +274,16 @@ impl Playground {
         }
     }
 
-    /// Does time pass?
     pub fn is_playing(&self) -> bool {
         self.0.driver.is_playing()
     }
 
-    /// Plays, or pauses.
+    /// Toggles between playing and paused.
     pub fn toggle(&self) {
         if self.is_playing() { self.pause() } else { self.play() }
     }
 
-    /// All that is due up to this tick; then it is this tick.
+    /// Executes all events up to and including `tick`, and moves the cursor there.
     pub(super) fn play_to(&self, tick: u64) {
         if tick >= self.shown().view.moment.tick {
             self.session(|session| session.play_to(tick));
@@ -299,14 +291,15 @@ impl Playground {
         }
     }
 
-    /// Plays one slice of what is due up to this tick. Returns whether that was all.
+    /// Executes one slice of the events up to `tick`. Returns whether it reached `tick`.
     pub(super) fn play_towards(&self, tick: u64) -> bool {
         let arrived = self.session(|session| session.play_towards(tick.max(session.moment().tick), SLICE_WORK));
         self.refresh(Change::Moved);
         arrived
     }
 
-    /// All that is due up to this tick, as far as so much time is enough for, shown at once. False if nothing is due any more.
+    /// Simulates towards `tick` for about `milliseconds` and shows only the result. Returns whether any events remain
+    /// in the run.
     pub(super) fn rush_to(&self, tick: u64, milliseconds: f64) -> bool {
         let until = platform::now() + milliseconds;
         let more = self.session(|session| {
@@ -323,7 +316,7 @@ impl Playground {
         more
     }
 
-    /// Playing has come to its end.
+    /// Stops playback at the end of the run.
     pub(super) fn finish(&self) {
         self.0.driver.stop();
         self.dispatch(Action::Play(false));
@@ -336,14 +329,14 @@ impl Playground {
             return self.rest(Rest::Over);
         }
         self.notify(match view.manual {
-            // More would be due, but the run has no room for it.
+            // The run has hit the event limit.
             _ if view.event_count >= MAX_EVENTS => Notice::Refused(CommandError::TooManyEvents(MAX_EVENTS)),
             true => Notice::NothingCommanded,
             false => Notice::NothingDue,
         });
     }
 
-    /// How fast time passes, as a place among [`SPEEDS`].
+    /// Sets the playback speed to an index into [`SPEEDS`].
     pub fn set_speed(&self, speed: usize) {
         let speed = speed.min(SPEEDS.len() - 1);
         let (times, over) = SPEEDS[speed];
@@ -355,11 +348,11 @@ impl Playground {
 
     // ----- changing the run
 
-    /// Carries out a command at the cursor. In the past it opens a branch, and says so.
+    /// Executes a command at the cursor. A command in the past creates a branch and shows a notice.
     pub fn command(&self, command: Command) {
         let playing = self.0.driver.is_playing();
         if playing {
-            // What the page shows now is where the command belongs.
+            // Catch up with the clock, so that the command applies at the time that the user sees.
             self.play_to(self.0.clock.tick().floor() as u64);
         }
         let branches = self.shown().view.branches.len();
@@ -379,7 +372,6 @@ impl Playground {
         self.notify(Notice::Refused(error));
     }
 
-    /// Takes the last command back.
     pub fn undo(&self) {
         match self.session(|session| session.undo_refusal()) {
             Some(error) => self.refuse(error),
@@ -387,7 +379,6 @@ impl Playground {
         }
     }
 
-    /// Gives again the command that was taken back last.
     pub fn redo(&self) {
         self.take_back(Session::redo, Notice::Redone);
     }
@@ -401,7 +392,6 @@ impl Playground {
         }
     }
 
-    /// Shows another branch.
     pub fn show_branch(&self, branch: usize) {
         self.pause();
         if self.session(|session| session.show_branch(branch)) {
@@ -409,25 +399,22 @@ impl Playground {
         }
     }
 
-    /// Opens another run. The one before can be taken back.
+    /// Opens another run and keeps the current one for [`Self::back_to_previous`].
     pub fn open(&self, session: Session) {
         self.0.changed.set(false);
         self.replace(session);
     }
 
-    /// Opens a scenario, at its start.
     pub fn open_scenario(&self, scenario: Scenario) {
         self.open(Session::new(scenario));
-        // It came from no link: it is worth keeping as it is.
+        // The URL does not contain this run, so it must be saved.
         self.mark_changed();
     }
 
-    /// Whether there is a run to go back to.
     pub fn has_previous(&self) -> bool {
         self.0.previous.try_borrow().is_ok_and(|previous| previous.is_some())
     }
 
-    /// Goes back to the run that was open before this one.
     pub fn back_to_previous(&self) {
         if let Some(session) = self.0.previous.take() {
             self.replace(session);
@@ -435,7 +422,7 @@ impl Playground {
         }
     }
 
-    /// Shows another run, and says nothing of it: the page around the frame has asked for it.
+    /// Opens a run for the host page, without a notice or a way back.
     pub fn show_run(&self, session: Session) {
         self.swap_run(session, false);
     }
@@ -451,48 +438,46 @@ impl Playground {
     fn replace(&self, session: Session) {
         self.swap_run(session, true);
         self.notify(Notice::Opened);
-        // After the dialog that it was picked in has given the focus back: Space shall play, and not press the button behind it.
+        // Focus the stage after the closing dialog has restored the focus. Otherwise Space would reopen the dialog
+        // instead of playing.
         self.0.focusing.replace(Timeout::new(FOCUS_AFTER_MILLISECONDS, || platform::focus("stage")));
     }
 
-    // ----- what it is
+    // ----- scenario, checks and draft
 
-    /// Does the run keep a log?
     pub fn keeps_log(&self) -> bool {
         self.protocol().keeps_log()
     }
 
-    /// Of which protocol it is.
     pub fn protocol(&self) -> ProtocolName {
         self.session(|session| session.scenario().settings.protocol)
     }
 
-    /// What the scenario allows a search beyond its commands.
+    /// Returns the ballots and faults that a search may add to the scenario's commands.
     pub fn allowance(&self) -> Allowance {
         self.session(|session| session.scenario().settings.allow)
     }
 
-    /// The commands that are still to come, from the start or from the cursor.
+    /// Returns the commands after the start or after the cursor.
     pub fn to_come(&self, from: CheckFrom) -> Vec<Command> {
         self.session(|session| session.to_come(from))
     }
 
-    /// What holds for every run of chaos, but for the disks that it may wipe.
+    /// Returns the chaos configuration of the run. The form may override its number of wipes.
     pub fn chaos_terms(&self) -> Terms {
         self.session(|session| Terms::of(&session.to_scenario(false)))
     }
 
-    /// The digest of what a search from there would search.
+    /// Returns the digest of the model that a search from `from` would explore.
     pub fn subject(&self, from: CheckFrom) -> u64 {
         self.session(|session| session.subject(from))
     }
 
-    /// What searches came to, kept with the scenario.
+    /// Returns the check results saved with the scenario.
     pub fn kept_checks(&self) -> Vec<Checked> {
         self.session(|session| session.scenario().checked.clone())
     }
 
-    /// Keeps with the scenario what a search came to.
     pub fn keep_check(&self, checked: Checked) {
         match self.session(|session| session.keep_check(checked)) {
             Ok(()) => self.annotated(),
@@ -500,41 +485,38 @@ impl Playground {
         }
     }
 
-    /// Takes what a search came to off the scenario.
     pub fn forget_check(&self, checked: &Checked) {
         self.session(|session| session.forget_check(checked));
         self.annotated();
     }
 
-    /// The run is as it was, but what goes with it has changed.
+    /// Refreshes after a change to the scenario that does not affect the simulation.
     fn annotated(&self) {
         self.mark_changed();
         self.refresh(Change::Moved);
     }
 
-    /// A number for one more check.
     pub(super) fn next_check(&self) -> u32 {
         self.0.checks_asked.set(self.0.checks_asked.get() + 1);
         self.0.checks_asked.get()
     }
 
-    /// The text that was typed and not played yet.
+    /// Returns the scenario text that the user has typed but not yet played.
     pub fn draft(&self) -> Option<String> {
         self.0.draft.borrow().clone()
     }
 
-    /// Remembers what is being typed.
     pub fn set_draft(&self, text: Option<String>) {
         self.0.draft.replace(text);
     }
 
-    // ----- in here
+    // ----- helpers
 
     fn session<R>(&self, act: impl FnOnce(&mut Session) -> R) -> R {
         act(&mut self.0.session.0.borrow_mut())
     }
 
-    /// Reads the session anew, sets the clock, and tells the store.
+    /// Rebuilds the displayed state from the session, sets the clock and updates the store.
     fn refresh(&self, change: Change) {
         let old = self.shown();
         let comparable = (change != Change::Replaced).then_some(&old.view);
@@ -562,11 +544,11 @@ impl Playground {
             guide::finish_lesson(&facts.title);
         }
         let shown = Shown { view, before, event, history, beside: None, facts, standing, tempo: Tempo::EVEN, revision };
-        // Of a run that was made anew nothing is comparable.
+        // Any edit rebuilds the comparison run, so its old view cannot be reused.
         let comparable = (change == Change::Moved).then_some(&*old);
         let mut shown = with_beside(&self.0.session, shown, self.0.stamp.get(), comparable);
         let playing = self.0.driver.is_playing();
-        // (So fast that steps are not seen, nobody reads.)
+        // Fast-forward is too quick to read, so it neither holds events nor stops at captions.
         let reads = playing && self.0.rate.get() <= FASTEST_SEEN;
         if reads {
             shown.tempo = self.tempo(&old, &shown);
@@ -591,7 +573,7 @@ fn tick_of(view: &View) -> f64 {
     view.moment.tick as f64
 }
 
-/// Whether things glide from step to step.
+/// Whether movement between events is animated.
 pub(super) fn glides() -> bool {
     !platform::is_hidden() && !platform::prefers_reduced_motion()
 }

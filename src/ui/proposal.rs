@@ -1,4 +1,4 @@
-//! Turns the text of a field into a proposal, for the console and for a node's panel.
+//! Turns the text of a field into a request, for the console and a node's popover.
 
 use super::i18n::Lang;
 use super::i18n::deeds::DeedWords;
@@ -8,21 +8,19 @@ use super::model::Refusal;
 use crate::protocol::{NodeId, ProtocolName, Value, ValueError};
 use crate::sim::Command;
 
-/// What it takes to judge a typed value. A submit handler judges the field's own text with it, because the last render may lag behind the keys.
+/// Validates a typed value. Submit handlers pass it the field's current text, because the last render may lag behind
+/// the keystrokes.
 #[derive(Clone)]
 pub struct ProposalReader {
-    /// The node that proposes.
     pub node: NodeId,
-    /// It limits the value's length.
+    /// Determines the maximum length of a value.
     pub protocol: ProtocolName,
-    /// Why a command is not possible.
     pub refusal: Refusal,
-    /// The language of refusals.
     pub lang: Lang,
 }
 
 impl ProposalReader {
-    /// The command, or the sentence that refuses it.
+    /// Returns the command or a localized error message.
     pub fn read(&self, text: &str) -> Result<Command, String> {
         let words = DeedWords::of(self.lang);
         let value = Value::up_to(self.protocol.longest_value(), text).map_err(|error| match error {

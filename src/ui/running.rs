@@ -1,11 +1,11 @@
-//! The session that runs, where its history, and that of the run beside, can be read in place.
+//! Lends the histories of the main and comparison runs to components without copying them.
 
 use super::model::HistorySource;
 use crate::session::{History, Session};
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The session, where its history can be read in place.
+/// The open session. Lends the history of the main run.
 pub(super) struct RunningSession(pub RefCell<Session>);
 
 impl HistorySource for RunningSession {
@@ -16,7 +16,7 @@ impl HistorySource for RunningSession {
     }
 }
 
-/// The same, of the run beside.
+/// Lends the history of the comparison run.
 pub(super) struct BesideHistory(pub Rc<RunningSession>);
 
 impl HistorySource for BesideHistory {

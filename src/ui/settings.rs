@@ -1,4 +1,4 @@
-//! The settings: language, theme, pausing at captions; and the way to the list of keys.
+//! The settings menu: language, theme, pausing at captions, and the list of shortcuts.
 
 use super::header::HeaderProps;
 use super::i18n::Lang;
@@ -9,7 +9,6 @@ use super::menu::{Menu, Panel};
 use super::store::{Action, Dialog, Theme};
 use yew::{Callback, Event, Html, TargetCast, html};
 
-/// The settings' button and panel.
 pub fn settings(props: &HeaderProps) -> Html {
     let inside = {
         let props = props.clone();

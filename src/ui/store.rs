@@ -1,5 +1,5 @@
-//! What the page shows, as one plain value, and how it turns into the next one. Pure: the run itself is kept by the
-//! [`Playground`](super::playground::Playground), which hands a fresh [`Shown`] in here after each change.
+//! The page state and its pure reducer. [`Playground`](super::playground::Playground) owns the run itself and sends a
+//! fresh [`Shown`] after each change.
 
 use super::beside::ShownBeside;
 use super::checks::{CheckEntry, CheckState};
@@ -14,7 +14,7 @@ use crate::sim::{Command, CommandError};
 use std::rc::Rc;
 use yew::Reducible;
 
-/// The run as it is shown now.
+/// A snapshot of the run for rendering.
 #[derive(Clone)]
 pub struct Shown {
     /// The state at the cursor.
@@ -23,17 +23,15 @@ pub struct Shown {
     pub before: Option<Shared<View>>,
     /// The last event before the cursor.
     pub event: Option<Shared<EventView>>,
-    /// Everything that happened in the branch shown.
+    /// All events of the current branch.
     pub history: HistoryHandle,
-    /// The run beside, if there is one.
+    /// The comparison run, if any.
     pub beside: Option<Rc<ShownBeside>>,
-    /// What the run is called.
     pub facts: Rc<Facts>,
-    /// How it relates to its scenario.
     pub standing: Standing,
-    /// How time goes on from here, if it passes.
+    /// The playback tempo until the next event.
     pub tempo: Tempo,
-    /// Counts up with every change, so that two equal views at different times can be told apart.
+    /// Incremented with every change. Snapshots compare by this number alone.
     pub revision: u64,
 }
 
@@ -43,50 +41,49 @@ impl PartialEq for Shown {
     }
 }
 
-/// What does not change while a run is played.
+/// The properties of a run that do not change during playback.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Facts {
-    /// Which run of this page's life it is: another number, another run.
+    /// The run's id, incremented each time the page opens a run.
     pub run: u32,
-    /// Its title.
     pub title: Bilingual,
-    /// What it is about.
+    /// The scenario's description.
     pub about: Bilingual,
-    /// Captions will come (or have come): room is kept for them.
+    /// Whether the scenario has captions, for which the page reserves space.
     pub captioned: bool,
 }
 
-/// How a run relates to its scenario.
+/// The state of a run relative to its scenario.
 #[derive(Clone, Copy, Default, Debug)]
 pub struct Standing {
-    /// Counts up when another run or branch is shown, or its commands change. The untouched first scenario has 0: it needs no examining, so the first
-    /// screen does without that code.
+    /// Incremented when the run, the branch or its commands change. It is 0 for the untouched first scenario, which
+    /// needs no analysis, so the first screen does not load that code.
     pub edition: u32,
-    /// The scenario has captions, and the cursor is at or past its end.
+    /// Whether the scenario has captions and the cursor is at or past its end.
     pub ended: bool,
-    /// The reader has given a command in this branch.
+    /// Whether the user has given a command in this branch.
     pub commanded: bool,
-    /// How else the run differs from the one that the captions describe.
+    /// Any other difference from the run that the captions describe.
     pub departure: Option<Departure>,
-    /// Its expectations, as far as it was played.
+    /// The results of the expectations reached so far.
     pub tally: Tally,
 }
 
 impl Standing {
-    /// Whether the reader has changed the run, so that a failed expectation says nothing about the scenario.
+    /// Whether the user has changed the run, so that a failed expectation says nothing about the scenario.
     pub fn is_changed(&self) -> bool {
         self.commanded || matches!(self.departure, Some(Departure::Undone | Departure::Lab))
     }
 }
 
-/// How a run differs from the one that its captions describe.
+/// A difference between a run and the one that its captions describe.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Departure {
     /// One of the scenario's commands was undone.
     Undone,
-    /// The scenario runs with other mistakes or quorums.
+    /// The mistakes or quorum sizes were changed.
     Lab,
-    /// A scenario of the gallery runs with other settings or commands.
+    /// The settings or commands of a gallery scenario were edited.
     Edited,
 }
 
@@ -96,97 +93,85 @@ pub struct Tally {
     pub met: usize,
     pub failed: usize,
     pub total: usize,
-    /// How many lines were judged, including each `run until` that met its goal.
+    /// The number of evaluated lines, including each `run until` that met its goal.
     pub judged: usize,
 }
 
 impl Tally {
-    /// Those of the branch shown.
+    /// Counts the expectations of the current branch.
     pub fn of(session: &Session) -> Self {
         let all = session.expectations();
         let count = |held| all.iter().filter(|expected| expected.held == Some(held)).count();
         Self { met: count(true), failed: count(false), total: all.len(), judged: session.verdict_count() }
     }
 
-    /// How many the run has not reached.
+    /// Returns the number of expectations that the run has not reached.
     pub fn open(self) -> usize {
         self.total - self.met - self.failed
     }
 }
 
-/// A copy of the run that was played ahead, and in which an expectation failed.
+/// A copy of the run that was played ahead and failed an expectation.
 #[derive(Clone, PartialEq)]
 pub struct Forecast {
     pub session: Shared<Session>,
     pub tally: Tally,
 }
 
-/// The dialogs. At most one is open.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Dialog {
-    /// The gallery of scenarios.
     Gallery,
-    /// A new run: nodes, proposers, seed.
     NewRun,
-    /// The run as text.
+    /// The scenario text editor.
     Text,
     /// The text of a dropped file that needs a correction or a choice.
     DroppedText(Rc<str>),
-    /// Links, text, embedding code.
     Share,
-    /// The keys.
+    /// The list of keyboard shortcuts.
     Keys,
-    /// The properties, and what proves that one fails.
+    /// The safety properties and their violations.
     Properties,
-    /// The scenario's expectations.
     Expectations,
-    /// The search: every schedule.
     Check,
-    /// The search, with bounds in which a mistake that is switched on shows.
+    /// The Check dialog, preset to expose an enabled mistake.
     CheckMistake,
-    /// The bug lab: mistakes, and the sizes of quorums.
+    /// The bug lab.
     Lab,
-    /// A link could not be opened, or not faithfully.
     LinkTrouble(Rc<LinkTrouble>),
 }
 
-/// A link that could not be opened faithfully, with its text.
+/// A link that failed to open or replayed differently.
 #[derive(Clone, PartialEq, Debug)]
 pub struct LinkTrouble {
-    /// The link's text, as it was given.
     pub link: String,
-    /// What is wrong with it; nothing if it was opened, but its replay ended elsewhere than it did for whoever made it.
+    /// `None` if the link opened but its replay ended in a different state than recorded.
     pub error: Option<LinkError>,
-    /// It was the run kept by this browser, not a link that somebody gave.
+    /// Whether the link came from browser storage instead of from the user.
     pub kept_run: bool,
 }
 
-/// Something said in passing; it goes away by itself.
+/// A temporary message to the user.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Notice {
-    /// A command is not possible now.
     Refused(CommandError),
-    /// A command was taken back.
     Undone(Command),
-    /// A command was given again.
     Redone(Command),
-    /// A command was given in the past: a new branch, and the old future is kept.
+    /// A command in the past created a branch.
     Branched,
-    /// Nothing is due any more: playing has stopped.
+    /// No events are left.
     NothingDue,
-    /// Nothing moves in this run unless commanded, and its own commands are all done.
+    /// A manual run has executed all of its commands.
     NothingCommanded,
-    /// A search has come to its end.
+    /// A check has finished.
     Checked,
-    /// Another run was opened; the one before can be taken back.
+    /// Another run was opened. The user can return to the previous one.
     Opened,
-    /// The run is not kept over a reload, for this reason.
+    /// The run could not be saved.
     NotKept(KeepTrouble),
     /// A dropped file was not opened.
     FileRefused(FileTrouble),
 }
 
-/// Why a dropped file was not opened.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FileTrouble {
     Several,
@@ -195,43 +180,38 @@ pub enum FileTrouble {
     NoText,
 }
 
-/// Why the run is not kept over a reload.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum KeepTrouble {
-    /// Only this tab does.
+    /// The run was saved only for this tab.
     OnlyHere,
-    /// The browser does not.
+    /// The browser's storage failed.
     Browser(KeepError),
-    /// It has grown too large.
+    /// The run exceeds the size limit.
     TooLarge,
 }
 
-/// Why time stands still, where the person did not stop it.
+/// The reason why playback paused automatically.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Rest {
-    /// A caption has come into force: it waits for its reader.
+    /// A new caption appeared.
     Caption,
-    /// The run is over, or its scenario has no more to tell.
+    /// The run or its scenario has ended.
     Over,
 }
 
-/// Light, dark, or as the system has it.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum Theme {
-    /// As the system has it.
+    /// Follows the system's setting.
     #[default]
     Auto,
-    /// Light.
     Light,
-    /// Dark.
     Dark,
 }
 
 impl Theme {
-    /// All of them.
     pub const ALL: [Theme; 3] = [Theme::Auto, Theme::Light, Theme::Dark];
 
-    /// Its word in storage, in `data-theme` and in an embed's address.
+    /// Returns the keyword used in storage, in `data-theme` and in a frame's URL.
     pub fn word(self) -> &'static str {
         match self {
             Theme::Auto => "auto",
@@ -240,14 +220,13 @@ impl Theme {
         }
     }
 
-    /// The theme of this word.
     pub fn from_word(word: &str) -> Option<Theme> {
         Self::ALL.into_iter().find(|theme| theme.word() == word)
     }
 }
 
-/// Speeds that the slider offers, as a number and a divisor: about equal steps for the eye, and beyond [`FASTEST_SEEN`] what a long log takes. 1 is about nine
-/// ticks a second.
+/// The playback speeds as `(numerator, denominator)`, in perceptually even steps. Speed 1 is about nine ticks per
+/// second. Speeds above [`FASTEST_SEEN`] are for long logs.
 pub const SPEEDS: [(u16, u16); 22] = [
     (1, 20),
     (1, 15),
@@ -273,47 +252,37 @@ pub const SPEEDS: [(u16, u16); 22] = [
     (10_000, 1),
 ];
 
-/// As fast as this each step is shown.
+/// The highest speed that shows individual events. Higher speeds fast-forward.
 pub const FASTEST_SEEN: f64 = 20.0;
 
-/// The place of speed 1 among [`SPEEDS`].
+/// The index of speed 1 in [`SPEEDS`].
 pub const NORMAL_SPEED: usize = 9;
 
-/// Everything that the page shows.
 #[derive(Clone, PartialEq)]
 pub struct Page {
-    /// The run.
     pub shown: Rc<Shown>,
-    /// What looking ahead in it has found.
     forecast: Option<Forecast>,
-    /// Time is passing.
     pub playing: bool,
-    /// Why it stands still by itself, if it does.
+    /// Set if playback paused automatically.
     pub rest: Option<Rest>,
-    /// How fast, as a place among [`SPEEDS`].
+    /// An index into [`SPEEDS`].
     pub speed: usize,
-    /// Playing stops where a caption comes into force.
     pub pause_at_captions: bool,
-    /// The panel and the diagram are about the run beside, where there is one.
+    /// Whether the inspector and the diagram show the comparison run.
     pub looks_beside: bool,
-    /// What is picked.
     pub selection: Option<Selection>,
-    /// How often a key has asked for the panel of what is picked.
+    /// Incremented each time a keyboard shortcut requests the selection's popover.
     pub panel_asked: u32,
-    /// The dialog that is open.
     pub dialog: Option<Dialog>,
-    /// Searches that were asked for, in their order.
+    /// The checks that the user started, oldest first.
     pub checks: Rc<Vec<Rc<CheckEntry>>>,
-    /// What is being said in passing, with a number that tells two equal ones apart.
+    /// The current notice, with a serial number that distinguishes repeats.
     pub notice: Option<(u32, Notice)>,
-    /// The language.
     pub lang: Lang,
-    /// Light or dark.
     pub theme: Theme,
 }
 
 impl Page {
-    /// The page as it opens.
     pub fn new(shown: Rc<Shown>, lang: Lang, theme: Theme) -> Self {
         Self {
             shown,
@@ -333,57 +302,50 @@ impl Page {
         }
     }
 
-    /// The forecast, while it knows more than the run itself.
+    /// Returns the forecast if it has evaluated more expectations than the run itself.
     pub fn forecast_ahead(&self) -> Option<&Forecast> {
         self.forecast.as_ref().filter(|forecast| forecast.tally.judged > self.shown.standing.tally.judged)
     }
 
-    /// The expectations, as far as they are known.
+    /// Returns the expectation counts of the run or the forecast, whichever is further ahead.
     pub fn tally(&self) -> Tally {
         self.forecast_ahead().map_or(self.shown.standing.tally, |forecast| forecast.tally)
     }
 
-    /// Whether an expectation fails although the reader has changed nothing.
+    /// Whether an expectation fails although the user has changed nothing.
     pub fn fails_as_written(&self) -> bool {
         self.tally().failed > 0 && !self.shown.standing.is_changed()
     }
 }
 
-/// What can happen to the page.
 pub enum Action {
-    /// The run has changed, or the cursor.
+    /// The run or the cursor changed.
     Show(Rc<Shown>),
-    /// Looking ahead has found a failing expectation.
+    /// Looking ahead found a failing expectation.
     Forecast(Forecast),
-    /// Time begins to pass, or stops.
+    /// Playback started or stopped.
     Play(bool),
-    /// It has come to rest by itself; or what is said of that has been read.
+    /// Playback paused automatically. `None` dismisses the explanation.
     Rest(Option<Rest>),
-    /// Another speed.
     Speed(usize),
-    /// Whether playing stops at captions.
     PauseAtCaptions(bool),
-    /// Whether the panel and the diagram are about the run beside.
+    /// Sets whether the inspector and the diagram show the comparison run.
     LookBeside(bool),
-    /// Something is picked, or nothing.
     Select(Option<Selection>),
-    /// The panel of what is picked is asked for.
+    /// Opens the selection's popover.
     AskPanel,
-    /// A dialog opens, or the one that is open closes.
+    /// Opens a dialog, or closes it with `None`.
     Dialog(Option<Dialog>),
-    /// A search was asked for.
+    /// A check was started.
     Asked(Rc<CheckEntry>),
-    /// The search of this number has come so far.
+    /// The check with this id has a new state.
     Heard(u32, CheckState),
-    /// The search of this number is taken off the list.
+    /// Removes the check with this id from the list.
     Forget(u32),
-    /// Something is said in passing.
     Notify(Notice),
-    /// It has been said long enough (if it is still this one).
+    /// Dismisses the notice if it still has this serial number.
     Dismiss(u32),
-    /// Another language.
     Lang(Lang),
-    /// Another theme.
     Theme(Theme),
 }
 
@@ -404,7 +366,7 @@ impl Reducible for Page {
             }
             Action::Rest(rest) => {
                 next.rest = rest;
-                // At its end a run offers where to go.
+                // The end-of-run notice has its own navigation, so it replaces `Opened`.
                 next.notice = next.notice.filter(|(_, notice)| rest != Some(Rest::Over) || *notice != Notice::Opened);
             }
             Action::Speed(speed) => next.speed = speed.min(SPEEDS.len() - 1),
@@ -420,7 +382,7 @@ impl Reducible for Page {
             Action::Dialog(dialog) => next.dialog = dialog,
             Action::Asked(entry) => Rc::make_mut(&mut next.checks).push(entry),
             Action::Heard(id, state) => {
-                // Whoever does not look on is told.
+                // Report a finished check unless its dialog is open.
                 if !matches!(next.dialog, Some(Dialog::Check | Dialog::CheckMistake))
                     && matches!(
                         state,
@@ -449,7 +411,7 @@ impl Page {
         let (old, new) = (&self.shown, &shown);
         let another_run = old.facts.run != new.facts.run;
         self.looks_beside &= !another_run;
-        // Messages are numbered within a branch, nodes within a run.
+        // Message ids are valid within a branch, and node ids within a run.
         let gone = match self.selection {
             Some(Selection::Message(_)) => another_run || old.view.branch != new.view.branch,
             Some(_) => another_run,
@@ -466,7 +428,7 @@ impl Page {
             self.forecast = None;
         }
         if !another_run && old.view.position != new.view.position {
-            // The reader has begun with the new run, and the explanation needs the room.
+            // The user has started the new run, and the explanation needs the space.
             self.notice.take_if(|(_, notice)| *notice == Notice::Opened);
         }
         self.drop_passing_notice();
@@ -478,7 +440,7 @@ impl Page {
         self.notice = Some((number, notice));
     }
 
-    /// What was said belongs to what was shown; only the notices that ask for a decision stay.
+    /// Drops the notice, which describes the old state, unless it asks for a response.
     fn drop_passing_notice(&mut self) {
         self.notice = self
             .notice

@@ -1,4 +1,4 @@
-//! What the page says about broken properties and failed expectations outside the dialogs.
+//! Reports violated properties and failed expectations outside the dialogs.
 
 use super::i18n::Lang;
 use super::i18n::fill::fill;
@@ -12,14 +12,14 @@ use crate::sim::Moment;
 use crate::world::Property;
 use yew::{Callback, Html, MouseEvent, classes, html};
 
-/// When the property first broke, if that was before the cursor. A later state may satisfy it again (a value that was learned too early gets chosen
-/// after all), but the run has still broken it.
+/// Returns the moment of the property's first violation, if that is before the cursor. The violation counts even if a
+/// later state satisfies the property again, as when a value that was learned too early is chosen after all.
 pub fn broken_at(property: Property, view: &View, history: History<'_>) -> Option<Moment> {
     let (event, ..) = history.broken().iter().find(|(_, broken, _)| *broken == property)?;
     history.moments().get(*event).copied().filter(|_| *event < view.position)
 }
 
-/// The most important property that the run has broken up to the cursor.
+/// Returns the most important property violated up to the cursor.
 pub fn first_broken(shown: &Shown) -> Option<Property> {
     let view = &shown.view;
     let was_broken = |property| shown.history.read(|history| broken_at(property, view, history)).is_some();
@@ -27,19 +27,20 @@ pub fn first_broken(shown: &Shown) -> Option<Property> {
     broken.map(|judged| judged.property)
 }
 
-/// Whether every property has held up to the cursor, and the words for it.
+/// Returns whether every property has held up to the cursor, and the verdict's text.
 pub fn of_run(shown: &Shown, lang: Lang) -> (bool, String) {
     ShellWords::of(lang).verdict_on(first_broken(shown), &shown.view, lang)
 }
 
-/// The verdict of the run, or of the run beside if only that one has broken something.
+/// Returns the verdict of the main run if it violated a property, and otherwise that of the comparison run, if any.
 #[inline(never)]
 pub fn of_both_runs(shown: &Shown, lang: Lang) -> (bool, String) {
     let beside = shown.beside.as_ref().filter(|_| first_broken(shown).is_none());
     of_run(beside.map_or(shown, |beside| &beside.shown), lang)
 }
 
-/// The rows above the caption. The style sheet shows the one for a broken property only where no header spells it out.
+/// Renders the alerts above the caption. The style sheet shows the one for a violation only if no header shows the
+/// verdict.
 #[inline(never)]
 pub fn alerts(playground: &Playground, page: &Page) -> Html {
     let (words, shown, tally) = (VerdictWords::of(page.lang), &page.shown, page.tally());
@@ -59,7 +60,7 @@ pub fn alerts(playground: &Playground, page: &Page) -> Html {
     };
     html! {
         <div class="alerts">
-            // Two stages each carry their own verdict.
+            // With a comparison run, each stage shows its own verdict.
             if !holds && shown.beside.is_none() {
                 {row("alert-broken", verdict, Dialog::Properties)}
             }
@@ -70,7 +71,7 @@ pub fn alerts(playground: &Playground, page: &Page) -> Html {
     }
 }
 
-/// The side panel's last line, which leads to the list of expectations.
+/// Renders the button that opens the list of expectations.
 #[inline(never)]
 pub fn tally_button(playground: &Playground, page: &Page) -> Html {
     let tally = page.tally();

@@ -1,4 +1,4 @@
-//! A frame that cannot be seen stands still: one that was scrolled away, or stands on a slide that was left. It goes on when it is seen again.
+//! Pauses a frame while it is scrolled out of view or on a hidden slide, and resumes it when it reappears.
 
 use super::platform;
 use super::playground::Playground;
@@ -10,33 +10,32 @@ use yew::{hook, use_effect_with};
 
 type OnSight = Closure<dyn FnMut(Array)>;
 
-/// Sees to that in a frame; and plays as soon as it is seen, if its host asks for that. Whoever wants little motion starts it by hand.
+/// With `autoplay`, playback also starts when the frame first appears, unless the user prefers reduced motion.
 #[hook]
 pub fn use_sight(playground: &Playground, autoplay: bool) {
     use_effect_with(playground.clone(), move |playground| {
         let observing = observe(playground.clone(), autoplay && !platform::prefers_reduced_motion());
         move || {
-            if let Some((observer, on_sight)) = observing {
+            if let Some((observer, on_change)) = observing {
                 observer.disconnect();
-                drop(on_sight);
+                drop(on_change);
             }
         }
     });
 }
 
-/// `goes_on`: it is to play when it is seen next.
-fn observe(playground: Playground, mut goes_on: bool) -> Option<(IntersectionObserver, OnSight)> {
-    let on_sight = OnSight::new(move |entries: Array| {
-        // (They come in the order in which they were seen.)
+fn observe(playground: Playground, mut play_when_visible: bool) -> Option<(IntersectionObserver, OnSight)> {
+    let on_change = OnSight::new(move |entries: Array| {
+        // The entries are in time order, so the last one is current.
         let Ok(entry) = entries.pop().dyn_into::<IntersectionObserverEntry>() else { return };
         if !entry.is_intersecting() {
-            goes_on |= playground.is_playing();
+            play_when_visible |= playground.is_playing();
             playground.pause();
-        } else if std::mem::take(&mut goes_on) {
+        } else if std::mem::take(&mut play_when_visible) {
             playground.play();
         }
     });
-    let observer = IntersectionObserver::new(on_sight.as_ref().unchecked_ref()).ok()?;
+    let observer = IntersectionObserver::new(on_change.as_ref().unchecked_ref()).ok()?;
     observer.observe(&platform::root()?);
-    Some((observer, on_sight))
+    Some((observer, on_change))
 }

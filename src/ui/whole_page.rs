@@ -1,4 +1,4 @@
-//! The way from a frame to the page with everything on it.
+//! The link from a frame to the full playground.
 
 use super::i18n::Lang;
 use super::i18n::shell::ShellWords;
@@ -7,16 +7,13 @@ use super::playground::Playground;
 use web_sys::HtmlAnchorElement;
 use yew::{Callback, Html, NodeRef, Properties, component, html, use_node_ref};
 
-/// Properties of [`WholePageLink`].
 #[derive(Properties, PartialEq)]
 pub struct WholePageProps {
-    /// The run.
     pub playground: Playground,
-    /// The language.
     pub lang: Lang,
 }
 
-/// Leads to the frame's run, at the moment that it shows.
+/// Opens the frame's run at the current moment in a new tab.
 #[component]
 pub fn WholePageLink(props: &WholePageProps) -> Html {
     let words = ShellWords::of(props.lang);
@@ -31,8 +28,8 @@ pub fn WholePageLink(props: &WholePageProps) -> Html {
     }
 }
 
-/// Packing the run for each step would be too much: the address is worked out when it is wanted. A press comes before a click of any button and before a drag,
-/// the menu offers to copy it, and a click may come from the keyboard.
+/// Returns a handler that updates the `href` on demand, because encoding the run after every event is too slow.
+/// `pointerdown` covers mouse buttons and dragging, `contextmenu` covers copying, and `click` covers the keyboard.
 fn pointing<Event>(playground: &Playground, link: &NodeRef) -> Callback<Event> {
     let (playground, link) = (playground.clone(), link.clone());
     Callback::from(move |_| {

@@ -1,4 +1,4 @@
-//! Chaos that was asked for: the question, how far it has come, what it came to.
+//! The parameters, progress and result of a chaos search, as exchanged with the checker.
 
 use super::{get, lines, named, number, set, text};
 use crate::chaos::Failure;
@@ -10,96 +10,80 @@ use crate::ui::i18n::naming::property_name;
 use crate::world::Property;
 use wasm_bindgen::JsValue;
 
-/// A question to chaos.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Question {
-    /// At most so many runs,
+    /// The maximum number of runs.
     pub runs: u32,
-    /// with this seed and the next ones.
     pub first_seed: u64,
-    /// How many disks a run may wipe beyond its commands.
+    /// The number of wipes allowed in addition to the scenario's commands.
     pub wipes: u8,
-    /// What whoever asks believes: that no run fails.
+    /// The user's prediction: true if no run fails.
     pub guess: Option<bool>,
-    /// The run keeps a log: answers are demanded, and no decision.
+    /// Whether the protocol has a log, so that progress means client answers instead of a decision.
     pub of_log: bool,
 }
 
-/// What was played so far.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Played {
-    /// Runs, one that failed included.
+    /// Completed runs, including a failing one.
     pub runs: f64,
-    /// Events of all of them.
+    /// Events in all runs.
     pub events: f64,
-    /// Runs that decided in time, or answered every client, when everything had healed.
+    /// Runs that made the required progress after healing.
     pub decided: f64,
-    /// Runs that were judged only up to the bound on events.
+    /// Runs that hit `max_events` and so were only partly checked.
     pub cut_short: f64,
-    /// That bound.
     pub max_events: f64,
-    /// Runs that were tried to shrink one that failed.
+    /// Replays spent on shrinking.
     pub trials: f64,
-    /// Within so many ticks a decision was demanded, or every answer.
+    /// The time allowed for progress after healing.
     pub within_ticks: f64,
-    /// How long it took.
     pub seconds: f64,
 }
 
-/// How far chaos has come.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Far {
-    /// What was played.
     pub played: Played,
-    /// It waits until somebody lets it go on.
     pub paused: bool,
 }
 
-/// What chaos came to.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Told {
-    /// What was played.
     pub played: Played,
-    /// The verdict.
     pub verdict: Verdict,
-    /// What the scenario uses and no run of chaos does.
+    /// Features that the scenario uses but chaos does not exercise.
     pub not_tried: Vec<String>,
 }
 
-/// A verdict, as the checker tells it.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Verdict {
-    /// No run failed.
     FoundNothing,
-    /// A run failed.
     Found(Finding),
-    /// It was called off before one did.
+    /// The search was cancelled before any run failed.
     Stopped,
 }
 
-/// A run that failed, shrunk.
+/// A failing run after shrinking.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Finding {
-    /// In which way it failed.
     pub failure: Failure,
-    /// Its seed.
     pub seed: String,
-    /// How many commands it had.
+    /// The number of commands before shrinking.
     pub commands_before: f64,
-    /// How many are left.
+    /// The number of commands after shrinking.
     pub commands: f64,
-    /// None of them can be left out.
+    /// Whether no single command can be removed.
     pub minimal: bool,
-    /// The commands that are left, a line each.
+    /// The remaining commands, one per line.
     pub script: Vec<String>,
-    /// What is left, as the text of a run.
+    /// The shrunk run as scenario text.
     pub text: String,
-    /// A link that plays it, if it is not too large for one.
+    /// A link to the run, unless it is too large.
     pub link: Option<String>,
 }
 
 impl Question {
-    /// Writes it into the message to the checker.
+    /// Adds the parameters to a message for the checker.
     pub(super) fn write(&self, message: &JsValue) {
         set(message, "search", &"chaos".into());
         set(message, "runs", &self.runs.into());
@@ -108,34 +92,33 @@ impl Question {
     }
 }
 
-/// Is this news of chaos, and not of a search?
-pub(super) fn is_of_chaos(news: &JsValue) -> bool {
-    !get(news, "runs").is_undefined()
+pub(super) fn is_of_chaos(report: &JsValue) -> bool {
+    !get(report, "runs").is_undefined()
 }
 
-pub(super) fn far(news: &JsValue) -> Far {
-    Far { played: played(news), paused: get(news, "paused").is_truthy() }
+pub(super) fn far(report: &JsValue) -> Far {
+    Far { played: played(report), paused: get(report, "paused").is_truthy() }
 }
 
-pub(super) fn told(news: &JsValue) -> Told {
-    let verdict = match text(news, "verdict").as_deref() {
+pub(super) fn told(report: &JsValue) -> Told {
+    let verdict = match text(report, "verdict").as_deref() {
         Some("found-nothing") => Verdict::FoundNothing,
-        Some("found") => Verdict::Found(titled(finding(&get(news, "found")))),
+        Some("found") => Verdict::Found(titled(finding(&get(report, "found")))),
         _ => Verdict::Stopped,
     };
-    Told { played: played(news), verdict, not_tried: lines(news, "notTried") }
+    Told { played: played(report), verdict, not_tried: lines(report, "notTried") }
 }
 
-fn played(news: &JsValue) -> Played {
+fn played(report: &JsValue) -> Played {
     Played {
-        runs: number(news, "runs"),
-        events: number(news, "events"),
-        decided: number(news, "decided"),
-        cut_short: number(news, "cutShort"),
-        max_events: number(news, "maxEvents"),
-        trials: number(news, "trials"),
-        within_ticks: number(news, "decisionWithinTicks"),
-        seconds: number(news, "seconds"),
+        runs: number(report, "runs"),
+        events: number(report, "events"),
+        decided: number(report, "decided"),
+        cut_short: number(report, "cutShort"),
+        max_events: number(report, "maxEvents"),
+        trials: number(report, "trials"),
+        within_ticks: number(report, "decisionWithinTicks"),
+        seconds: number(report, "seconds"),
     }
 }
 
@@ -152,14 +135,14 @@ fn finding(told: &JsValue) -> Finding {
     }
 }
 
-/// What this word says.
+/// The inverse of [`Failure::word`].
 fn failure(word: &str) -> Failure {
     let others = [Failure::NoAnswer, Failure::NoDecision];
     let broken = Property::from_word(word).map(Failure::Broken);
     broken.or_else(|| others.into_iter().find(|other| other.word() == word)).unwrap_or(Failure::NoDecision)
 }
 
-/// The finding with a text and a link whose run is called what it is.
+/// Gives the run in the finding's text and link a descriptive title.
 fn titled(found: Finding) -> Finding {
     let Some(session) = found.link.as_deref().and_then(|link| named(link, |lang| name(lang, &found))) else {
         return found;

@@ -1,4 +1,4 @@
-//! Chaos that was asked for: what was asked, how far it is, what it came to, and what can be done with that.
+//! Renders the parameters, progress and result of a chaos search in the list of checks.
 
 use super::DialogProps;
 use super::check_entry::{forget, guessed, lead_of, play, steps, under_way};
@@ -15,7 +15,7 @@ use crate::ui::icons::Sign;
 use crate::ui::platform;
 use yew::{Html, html};
 
-/// What was asked, in parts.
+/// Describes the parameters, one phrase each.
 pub fn chaos_asked(lang: Lang, question: &Question) -> Vec<String> {
     let words = ChaosWords::of(lang);
     let Question { runs, first_seed, wipes, .. } = question;
@@ -24,7 +24,7 @@ pub fn chaos_asked(lang: Lang, question: &Question) -> Vec<String> {
     [runs, fill(words.asked_seed, &[("seed", first_seed)])].into_iter().chain(wiped).collect()
 }
 
-/// Runs are being played, or one is being shrunk.
+/// Renders the progress of running or shrinking.
 pub fn playing(props: &DialogProps, common: &CheckWords, entry: &CheckEntry, far: &Far) -> Html {
     let words = ChaosWords::of(props.lang);
     let Played { runs, events, decided, trials, seconds, .. } = far.played;
@@ -40,7 +40,7 @@ pub fn playing(props: &DialogProps, common: &CheckWords, entry: &CheckEntry, far
     let progress = if is_of_log(entry) { words.progress_log } else { words.progress };
     let numbers = fill(if shrinks { words.shrinking } else { progress }, &values);
     let most = asked(entry).map(|question| question.runs.to_string());
-    // How long shrinking takes nobody knows.
+    // The duration of shrinking is unknown, so the bar is indeterminate.
     let value = (!shrinks).then(|| runs.to_string());
     html! {
         <>
@@ -61,13 +61,12 @@ fn is_of_log(entry: &CheckEntry) -> bool {
     asked(entry).is_some_and(|question| question.of_log)
 }
 
-/// It has come to its end.
 pub fn played(props: &DialogProps, common: &CheckWords, entry: &CheckEntry, told: &Told) -> Html {
     let words = ChaosWords::of(props.lang);
     let Played { events, cut_short, max_events, seconds, .. } = told.played;
     let (sign, lead, about) = verdict(props.lang, common, told, is_of_log(entry));
     let guess = asked(entry).and_then(|question| question.guess);
-    // That nothing was found is no answer.
+    // Finding nothing does not settle the user's guess.
     let safe = matches!(told.verdict, Verdict::Found(_)).then_some(false);
     let effort = fill(words.effort, &[("events", &grouped(events)), ("seconds", &format!("{seconds:.1}"))]);
     let cut = fill(words.cut_short, &[("most", &grouped(max_events)), ("cut", &grouped(cut_short))]);
@@ -98,7 +97,7 @@ pub fn played(props: &DialogProps, common: &CheckWords, entry: &CheckEntry, told
     }
 }
 
-/// What came of it, in a sentence and in some more; with a sign where that is an answer.
+/// Returns the icon, headline and details of the verdict. Only a conclusive verdict has an icon.
 fn verdict(lang: Lang, common: &CheckWords, told: &Told, of_log: bool) -> (Option<Sign>, String, String) {
     let words = ChaosWords::of(lang);
     let Played { runs, decided, within_ticks, .. } = told.played;
@@ -126,7 +125,7 @@ fn verdict(lang: Lang, common: &CheckWords, told: &Told, of_log: bool) -> (Optio
     }
 }
 
-/// A run that failed: what is left of it, a link to it, and its text.
+/// Renders the commands, link and text of a counterexample.
 fn finding(lang: Lang, words: &ChaosWords, found: &Finding) -> Html {
     html! {
         <>
@@ -175,7 +174,7 @@ mod tests {
     }
 
     #[test]
-    fn what_it_came_to_is_said_exactly() {
+    fn describes_each_verdict() {
         let said = |verdict_: Verdict| {
             let (sign, lead, about) = verdict(Lang::En, CheckWords::of(Lang::En), &told(verdict_), false);
             (sign.is_some(), format!("{lead} {about}"))

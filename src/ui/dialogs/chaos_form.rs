@@ -1,4 +1,4 @@
-//! What is asked of chaos: how many runs, from which seed on, and what may be wiped in them.
+//! The form for a chaos search: number of runs, first seed and number of wipes.
 
 use super::check::{choices, most, number};
 use crate::check::Allowance;
@@ -15,10 +15,8 @@ use crate::ui::playground::Playground;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, TargetCast, UseStateHandle, html};
 
-/// The numbers of runs that can be chosen.
 const MOST_RUNS: [u32; 4] = [1_000, 10_000, 100_000, 1_000_000];
 
-/// What stands in the form.
 #[derive(Clone, PartialEq, Debug)]
 pub struct ChaosForm {
     runs: u32,
@@ -29,21 +27,20 @@ pub struct ChaosForm {
 }
 
 impl ChaosForm {
-    /// As it opens: as many wiped disks as the scenario allows, and a seed that was drawn.
+    /// Starts with the scenario's wipe limit and a random seed.
     pub fn new(playground: &Playground) -> Self {
         let wipes = playground.allowance().wipes.to_string();
         let of_log = playground.keeps_log();
         Self { runs: MOST_RUNS[1], seed: platform::random_seed().to_string(), wipes, guess: None, of_log }
     }
 
-    /// The question, if all of it can be read.
+    /// Returns the parameters if every field is valid.
     pub fn question(&self) -> Option<Question> {
         let (first_seed, wipes) = (self.seed.trim().parse().ok()?, number(&self.wipes)?);
         Some(Question { runs: self.runs, first_seed, wipes, guess: self.guess, of_log: self.of_log })
     }
 }
 
-/// The form.
 pub fn chaos_form(playground: &Playground, lang: Lang, form: &UseStateHandle<ChaosForm>) -> Html {
     let (words, common) = (ChaosWords::of(lang), CheckWords::of(lang));
     let terms = playground.chaos_terms();
@@ -97,7 +94,7 @@ fn first_seed(lang: Lang, form: &UseStateHandle<ChaosForm>) -> Html {
     }
 }
 
-/// `own`: so many the run's own commands wipe, which are allowed as well.
+/// `own` is the number of wipes in the run's commands, which are allowed in addition.
 fn wipes(lang: Lang, form: &UseStateHandle<ChaosForm>, own: u8) -> Html {
     let (words, common) = (ChaosWords::of(lang), CheckWords::of(lang));
     let wrong = number(&form.wipes).is_none();
@@ -118,7 +115,7 @@ fn wipes(lang: Lang, form: &UseStateHandle<ChaosForm>, own: u8) -> Html {
     }
 }
 
-/// What becomes of the form when something is typed.
+/// Returns an input handler that updates the form through `with`.
 fn typed(form: &UseStateHandle<ChaosForm>, with: fn(ChaosForm, String) -> ChaosForm) -> Callback<InputEvent> {
     let form = form.clone();
     Callback::from(move |event: InputEvent| {
@@ -131,7 +128,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_question_is_asked_only_when_all_of_it_can_be_read() {
+    fn every_field_must_be_valid() {
         let form = |seed: &str, wipes: &str| ChaosForm {
             runs: 1_000,
             seed: seed.to_owned(),

@@ -1,4 +1,4 @@
-//! Checks: what is asked of the search, or of chaos, and those that were asked for.
+//! The Check dialog: the forms for exhaustive and chaos searches, and the list of checks.
 
 use super::chaos_form::{ChaosForm, chaos_form};
 use super::check_entry::{asked_text, check_entry};
@@ -26,24 +26,19 @@ use yew::{
     Callback, Event, Html, InputEvent, Properties, TargetCast, UseStateHandle, component, html, use_memo, use_state,
 };
 
-/// The bounds on states that can be chosen.
 const MOST_STATES: [u32; 5] = [100_000, 1_000_000, 5_000_000, 20_000_000, 50_000_000];
 
-/// The most checks on the list.
 const MOST_CHECKS: usize = 20;
 
-/// Properties of [`CheckDialog`].
 #[derive(Properties, PartialEq)]
 pub struct CheckDialogProps {
-    /// Searches that were asked for, in their order.
+    /// The checks that the user started, oldest first.
     pub checks: Rc<Vec<Rc<CheckEntry>>>,
-    /// Opens with a search in which a mistake that is switched on shows.
+    /// Whether to open with a search that exposes an enabled mistake.
     pub for_mistake: bool,
-    /// What every dialog has.
     pub dialog: DialogProps,
 }
 
-/// The dialog.
 #[component]
 pub fn CheckDialog(props: &CheckDialogProps) -> Html {
     let DialogProps { playground, lang, on_close, .. } = &props.dialog;
@@ -67,7 +62,7 @@ pub fn CheckDialog(props: &CheckDialogProps) -> Html {
     };
     let full = props.checks.len() >= MOST_CHECKS;
     let disabled = full || task().is_none();
-    // A button and no form: a frame without allow-forms submits none.
+    // A plain button, because a sandboxed frame without `allow-forms` cannot submit a form.
     let ask = {
         let (playground, too_large) = (playground.clone(), too_large.clone());
         Callback::from(move |task: Task| too_large.set(!playground.ask(task)))
@@ -124,7 +119,6 @@ fn replace(question: &UseStateHandle<Question>, fields: &UseStateHandle<Typed>) 
     })
 }
 
-/// What is done, in a few sentences.
 fn about(lang: Lang, with_chaos: bool, of_log: bool) -> &'static str {
     match (with_chaos, of_log) {
         (true, true) => ChaosWords::of(lang).about_log,
@@ -134,7 +128,7 @@ fn about(lang: Lang, with_chaos: bool, of_log: bool) -> &'static str {
     }
 }
 
-/// What is asked of the search.
+/// Renders the form for an exhaustive search.
 fn schedules_form(
     props: &DialogProps,
     run: &Scenario,
@@ -194,7 +188,6 @@ fn schedules_form(
     }
 }
 
-/// To the bug lab, where a mistake can be switched on to be found.
 fn to_lab(playground: &Playground, lang: Lang) -> Html {
     let playground = playground.clone();
     let onclick = Callback::from(move |_| playground.open_dialog(Dialog::Lab));
@@ -206,7 +199,8 @@ fn to_lab(playground: &Playground, lang: Lang) -> Html {
     }
 }
 
-/// What can be asked: the two questions of safety, the property that each mistake breaks, and whether each value that the scenario proposes can be chosen.
+/// Returns the questions on offer: the main safety property, all properties, the property that each enabled mistake
+/// violates, and whether each proposed value can be chosen.
 fn askable(searched: &Scenario, commands: &[Command]) -> Vec<Asked> {
     let mut values: Vec<Value> = Vec::new();
     for (_, value) in requests_of(commands) {
@@ -236,7 +230,7 @@ fn what_is_asked(lang: Lang, question: &UseStateHandle<Question>, askable: Vec<A
             let chosen = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
             let asked = usize::try_from(chosen).ok().and_then(|place| askable.get(place)).cloned();
             if let Some(asked) = asked {
-                // Another question, another guess.
+                // The old guess does not apply to the new question.
                 question.set(Question { asked, guess: None, ..(*question).clone() });
             }
         })
@@ -253,10 +247,10 @@ fn what_is_asked(lang: Lang, question: &UseStateHandle<Question>, askable: Vec<A
     }
 }
 
-/// What becomes of the state when a choice is made.
+/// The state update of one radio button.
 type Choose<T> = fn(T) -> T;
 
-/// One choice of several: their names, which is made, and what making it does.
+/// Renders radio buttons from `(label, checked, update)` triples.
 pub(super) fn choices<T: Clone + 'static>(
     state: &UseStateHandle<T>,
     name: &'static str,
@@ -292,20 +286,20 @@ fn proposed(words: &CheckWords, to_come: &[Command], of_log: bool) -> String {
     fill(some, &[("list", &list.join(", "))])
 }
 
-/// The crashes among the commands to come are allowed as well.
+/// Returns a note that the crashes in the upcoming commands are allowed in addition.
 fn more_crashes(words: &CheckWords, to_come: &[Command]) -> Option<String> {
     let crashes = allowance_of(Allowance::NOTHING, to_come).crashes;
     (crashes > 0).then(|| fill(words.more_crashes, &[("crashes", &crashes)]))
 }
 
-/// What stands in the fields of the allowance, in the order of [`Allowance::WORDS`].
+/// The text of the allowance fields, in the order of [`Allowance::WORDS`].
 type Typed = [String; 4];
 
 fn typed(mut allow: Allowance) -> Typed {
     Allowance::WORDS.map(|word| allow.of_mut(word).copied().unwrap_or_default().to_string())
 }
 
-/// The allowance that was typed; nothing where a field holds no number that it may be.
+/// Returns `None` if any field is invalid.
 fn read(typed: &Typed) -> Option<Allowance> {
     let mut allow = Allowance::DEFAULT;
     for (word, text) in Allowance::WORDS.into_iter().zip(typed) {
@@ -314,31 +308,29 @@ fn read(typed: &Typed) -> Option<Allowance> {
     Some(allow)
 }
 
-/// A number of the allowance, if this is one.
 pub(super) fn number(text: &str) -> Option<u8> {
     text.trim().parse().ok().filter(|number| *number <= Allowance::MAX)
 }
 
-/// A number of the allowance.
 fn count(
     words: &CheckWords,
     typed: &UseStateHandle<Typed>,
-    place: usize,
+    index: usize,
     name: &'static str,
     note: Option<String>,
 ) -> Html {
-    let value = typed[place].clone();
+    let value = typed[index].clone();
     let oninput = {
         let typed = typed.clone();
         Callback::from(move |event: InputEvent| {
             let mut now = (*typed).clone();
-            now[place] = event.target_unchecked_into::<HtmlInputElement>().value();
+            now[index] = event.target_unchecked_into::<HtmlInputElement>().value();
             typed.set(now);
         })
     };
     let wrong = number(&value).is_none();
     let note = if wrong { Some(fill(words.wrong_count, &[("most", &Allowance::MAX)])) } else { note };
-    let id = format!("check-{}", Allowance::WORDS[place]);
+    let id = format!("check-{}", Allowance::WORDS[index]);
     let note_id = note.is_some().then(|| format!("{id}-note"));
     html! {
         <div class="field">
@@ -359,7 +351,7 @@ fn most_states(words: &CheckWords, question: &UseStateHandle<Question>) -> Html 
     most("check-states", words.most_states, &MOST_STATES, chosen, choose)
 }
 
-/// A choice of numbers.
+/// Renders a drop-down list of numbers.
 pub(super) fn most(
     id: &'static str,
     name: &'static str,

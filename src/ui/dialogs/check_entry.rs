@@ -1,4 +1,4 @@
-//! One check that was asked for: what was asked, how far it is, what it came to, and what can be done with that.
+//! Renders one entry in the list of checks: its parameters, progress, result and buttons.
 
 use super::DialogProps;
 use super::chaos_entry::{chaos_asked, played, playing};
@@ -24,7 +24,6 @@ use crate::world::Property;
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 
-/// The entry.
 pub fn check_entry(props: &DialogProps, entry: &Rc<CheckEntry>) -> Html {
     let words = CheckWords::of(props.lang);
     html! {
@@ -43,7 +42,6 @@ pub fn check_entry(props: &DialogProps, entry: &Rc<CheckEntry>) -> Html {
     }
 }
 
-/// What was asked.
 fn asked(props: &DialogProps, words: &CheckWords, entry: &CheckEntry) -> String {
     let mut parts = match &entry.task {
         Task::Schedules(question) => schedules_asked(props.lang, entry, question),
@@ -64,21 +62,20 @@ fn schedules_asked(lang: Lang, entry: &CheckEntry, question: &Question) -> Vec<S
     example.into_iter().chain([asked, from_text(words, from), allowed_text(words, question.allow, protocol)]).collect()
 }
 
-/// Where a search began: at a moment, or at the start.
+/// Describes the starting point of a search. `None` is the start of the run.
 pub(super) fn from_text(words: &CheckWords, from: Option<Moment>) -> String {
     from.map_or_else(|| words.asked_start.to_owned(), |moment| fill(words.asked_here, &[("moment", &moment)]))
 }
 
-/// What was allowed beyond the commands.
+/// Describes the ballots and faults allowed in addition to the commands.
 pub(super) fn allowed_text(words: &CheckWords, allow: Allowance, protocol: ProtocolName) -> String {
     let Allowance { ballots, crashes, wipes, breaks } = allow;
     let text = if protocol.broadcasts() { words.allowed_zab } else { words.allowed };
     let allowed = fill(text, &[("ballots", &ballots), ("crashes", &crashes), ("wipes", &wipes)]);
-    // (Few protocols have connections.)
+    // Most protocols have no connections, so omit a count of zero.
     if breaks > 0 { allowed + &fill(words.allowed_breaks, &[("breaks", &breaks)]) } else { allowed }
 }
 
-/// A question in words.
 pub fn asked_text(lang: Lang, asked: &Asked, of_log: bool) -> String {
     let words = CheckWords::of(lang);
     match asked {
@@ -117,7 +114,7 @@ fn running(props: &DialogProps, words: &CheckWords, id: u32, far: &Far) -> Html 
     }
 }
 
-/// How far something has come, in numbers, and what can be done with it.
+/// Renders the counters and buttons of a running check.
 pub(super) fn under_way(props: &DialogProps, words: &CheckWords, id: u32, paused: bool, numbers: String) -> Html {
     html! {
         <>
@@ -155,7 +152,7 @@ fn failed(props: &DialogProps, words: &CheckWords, id: u32, problem: &str) -> Ht
     }
 }
 
-/// The checker could not be fetched. The same can be asked once more, as long as the same run is open.
+/// Reports that the checker failed to load. Offers a retry if the same run and moment are still shown.
 fn unloaded(props: &DialogProps, words: &CheckWords, entry: &CheckEntry) -> Html {
     let keeping = KeepingWords::of(props.lang);
     let again = {
@@ -192,7 +189,7 @@ fn done(props: &DialogProps, words: &CheckWords, entry: &CheckEntry, told: &Told
     html! {
         <>
             {lead_of(sign, lead, guessed(words, guess, holds(&told.verdict).filter(|_| is_complete)))}
-            // One that was called off before it began has seen nothing.
+            // A search that was cancelled before it began has no statistics.
             if told.covered.distinct > 0.0 {
                 <p>{about}</p>
                 if told.covered.dead_ends > 0.0 {
@@ -218,7 +215,7 @@ fn done(props: &DialogProps, words: &CheckWords, entry: &CheckEntry, told: &Told
     }
 }
 
-/// The sentence that a result begins with, and what it says of a guess.
+/// Renders the headline of a result and the feedback on the user's guess.
 pub(super) fn lead_of(sign: Option<Sign>, lead: String, answer: Option<&'static str>) -> Html {
     let class = match sign {
         Some(Sign::Check) => Some("ok"),
@@ -235,7 +232,7 @@ pub(super) fn lead_of(sign: Option<Sign>, lead: String, answer: Option<&'static 
     }
 }
 
-/// What was found, in a sentence and in some more; with a sign where that is an answer.
+/// Returns the icon, headline and details of the verdict. Only a conclusive verdict has an icon.
 fn verdict(lang: Lang, words: &CheckWords, told: &Told) -> (Option<Sign>, String, String) {
     let values: [(&str, &dyn std::fmt::Display); 2] =
         [("distinct", &grouped(told.covered.distinct)), ("depth", &told.covered.depth)];
@@ -262,7 +259,7 @@ fn verdict(lang: Lang, words: &CheckWords, told: &Told) -> (Option<Sign>, String
     }
 }
 
-/// The first sentence of a verdict that found nothing and left something out.
+/// Returns the headline for a search that found nothing but omitted features of the scenario.
 fn qualified(lang: Lang, words: &CheckWords, told: &Told) -> String {
     let (text, bound) = match &told.verdict {
         Verdict::HoldsWithin(kind, most) => (words.within_but, bound_text(words, kind, *most)),
@@ -281,7 +278,7 @@ pub(super) fn bound_text(words: &CheckWords, kind: &str, most: f64) -> String {
     }
 }
 
-/// The answer to a question, where there is one.
+/// Returns the yes-or-no answer, or `None` if the verdict is inconclusive.
 fn holds(verdict: &Verdict) -> Option<bool> {
     match verdict {
         Verdict::Holds | Verdict::Reached(_) => Some(true),
@@ -290,7 +287,6 @@ fn holds(verdict: &Verdict) -> Option<bool> {
     }
 }
 
-/// What a guess was worth.
 pub(super) fn guessed(words: &CheckWords, guess: Option<bool>, safe: Option<bool>) -> Option<&'static str> {
     let guess = guess?;
     Some(match safe {
@@ -300,7 +296,7 @@ pub(super) fn guessed(words: &CheckWords, guess: Option<bool>, safe: Option<bool
     })
 }
 
-/// The schedule: its steps, why it is the shortest, and a link to it.
+/// Renders a schedule's steps, the reason why it is the shortest, and its link.
 fn schedule(props: &DialogProps, words: &CheckWords, found: &Schedule) -> Html {
     let fewer = (found.length - 1.0).max(0.0);
     html! {
@@ -324,7 +320,6 @@ fn schedule(props: &DialogProps, words: &CheckWords, found: &Schedule) -> Html {
     }
 }
 
-/// Commands, a line each.
 pub(super) fn steps(lines: &[String]) -> Html {
     html! {
         <ol class="check-steps">
@@ -335,7 +330,7 @@ pub(super) fn steps(lines: &[String]) -> Html {
     }
 }
 
-/// Some of the runs that were covered, each to be played.
+/// Renders the sampled runs, each with a play button.
 fn sample(props: &DialogProps, words: &CheckWords, runs: &[Schedule]) -> Html {
     let run = |(number, run): (usize, &Schedule)| {
         let end = match &run.chosen {
@@ -358,7 +353,7 @@ fn sample(props: &DialogProps, words: &CheckWords, runs: &[Schedule]) -> Html {
     }
 }
 
-/// Plays what was found on the stage; the run before can be taken back.
+/// Renders a button that opens and plays `link`. The user can return to the previous run.
 pub(super) fn play(
     props: &DialogProps,
     words: &CheckWords,
@@ -389,7 +384,7 @@ mod tests {
     use crate::ui::i18n::Lang;
 
     #[test]
-    fn a_guess_is_judged_only_where_there_is_an_answer() {
+    fn only_a_conclusive_verdict_settles_a_guess() {
         let words = CheckWords::of(Lang::En);
         let guessed = |guess, verdict| guessed(words, guess, holds(verdict));
         assert_eq!(guessed(Some(true), &Verdict::Holds), Some(words.guessed_right));
@@ -399,7 +394,7 @@ mod tests {
     }
 
     #[test]
-    fn a_bound_is_said_in_its_own_unit() {
+    fn a_bound_is_shown_with_its_unit() {
         let words = CheckWords::of(Lang::En);
         assert_eq!(bound_text(words, "states", 1_000_000.0), "1,000,000 states");
         assert_eq!(bound_text(words, "bytes", 1_073_741_824.0), "1,024 MB of memory");

@@ -1,4 +1,4 @@
-//! What the check dialog offers while a mistake is switched on: the bounds, or the example, in which it shows.
+//! Suggests the bounds or the example with which a search exposes an enabled mistake.
 
 use super::check_entry::steps;
 use crate::check::Allowance;
@@ -13,17 +13,17 @@ use crate::world::Property;
 use web_sys::HtmlSelectElement;
 use yew::{Callback, Event, Html, TargetCast, html};
 
-/// The examples of the mistakes that are switched on.
+/// Returns the examples of the enabled mistakes.
 pub fn examples(settings: &Settings) -> Vec<&'static Example> {
     settings.variants.iter().filter_map(|variant| Example::of(settings.protocol, variant)).collect()
 }
 
-/// The question that people care about most.
+/// Returns the default question, which checks the protocol's main property.
 pub fn first_asked(settings: &Settings) -> Asked {
     Property::of(settings.protocol).first().map_or(Asked::States, |property| Asked::Holds(*property))
 }
 
-/// The search of the run, within its own bounds.
+/// Returns a search of the run within its own bounds.
 pub fn of_run(run: &Scenario, max_states: u32) -> Question {
     let (asked, allow) = (first_asked(&run.settings), run.settings.allow);
     Question { asked, from: CheckFrom::Start, allow, max_states, guess: None, example: None }
@@ -34,7 +34,8 @@ fn of_example(example: &'static Example, max_states: u32) -> Question {
     Question { asked, from: example.from(), allow, max_states, guess: None, example: Some(example) }
 }
 
-/// A search in which the first mistake shows: of the run if larger bounds are enough, else of the mistake's example.
+/// Returns a search that exposes the first mistake. It uses the run if larger bounds are enough, and the mistake's
+/// example otherwise.
 pub fn of_mistake(run: &Scenario, max_states: u32) -> Option<Question> {
     let example = *examples(&run.settings).first()?;
     let question = of_example(example, max_states);
@@ -48,7 +49,7 @@ pub fn example_name(lang: Lang, example: &Example) -> String {
     fill(CheckWords::of(lang).example, &[("name", &variant_name(lang, example.variant()))])
 }
 
-/// The choice between the run and the examples of its mistakes.
+/// Renders the choice between the run and the examples of its mistakes.
 pub fn cluster_field(lang: Lang, run: &Scenario, current: &Question, choose: Callback<Question>) -> Html {
     let (words, examples) = (CheckWords::of(lang), examples(&run.settings));
     if examples.is_empty() {
@@ -75,7 +76,7 @@ pub fn cluster_field(lang: Lang, run: &Scenario, current: &Question, choose: Cal
     }
 }
 
-/// The example's size and starting point, and its text.
+/// Renders the example's size, starting point and text.
 pub fn about_example(lang: Lang, example: &Example) -> Html {
     let session = example.session();
     let (nodes, played) = (session.scenario().settings.node_count, session.history().event_count());

@@ -1,9 +1,9 @@
-//! A choice among a few words.
+//! A labelled drop-down list.
 
 use web_sys::HtmlSelectElement;
 use yew::{Callback, Event, Html, TargetCast, html};
 
-/// A choice: each option is what it stands for, and what it is called.
+/// `options` holds `(value, label)` pairs.
 pub(super) fn choice(
     id: &'static str,
     name: &str,
@@ -22,8 +22,8 @@ pub(super) fn choice(
         <div class="field">
             <label for={id}>{name.to_owned()}</label>
             <select {id} {onchange}>
-                for (value, called) in options {
-                    <option key={*value} value={*value} selected={*value == chosen}>{(*called).to_owned()}</option>
+                for (value, label) in options {
+                    <option key={*value} value={*value} selected={*value == chosen}>{(*label).to_owned()}</option>
                 }
             </select>
         </div>

@@ -1,4 +1,4 @@
-//! A text to be taken away: shown, copied with one press, and the press answered.
+//! A read-only text field with a copy button.
 
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::dialogs::DialogWords;
@@ -6,30 +6,25 @@ use crate::ui::platform::{self, Timeout};
 use web_sys::HtmlTextAreaElement;
 use yew::{AttrValue, Callback, FocusEvent, Html, Properties, TargetCast, component, html, use_effect_with, use_state};
 
-/// How long a press on "Copy" is answered.
+/// The time for which the button shows the result of copying.
 const ANSWER_MILLISECONDS: i32 = 2_500;
 
-/// Properties of [`CopyField`].
 #[derive(Properties, PartialEq)]
 pub struct CopyFieldProps {
-    /// What the text is.
+    /// The field's label.
     pub name: AttrValue,
-    /// The text.
     pub text: AttrValue,
-    /// How many lines of it are seen.
     #[prop_or(2)]
     pub rows: u32,
-    /// Said beside the name.
+    /// Shown next to the label.
     #[prop_or_default]
     pub note: Option<AttrValue>,
-    /// The language.
     pub lang: Lang,
-    /// Further buttons.
+    /// Additional buttons.
     #[prop_or_default]
     pub children: Html,
 }
 
-/// A text with a button that copies it.
 #[component]
 pub fn CopyField(props: &CopyFieldProps) -> Html {
     let words = DialogWords::of(props.lang);
@@ -48,7 +43,6 @@ pub fn CopyField(props: &CopyFieldProps) -> Html {
             platform::copy(&text, move |copied| answer.set(Some(copied)));
         })
     };
-    // Whoever puts the cursor into it wants all of it.
     let on_focus = Callback::from(|event: FocusEvent| event.target_unchecked_into::<HtmlTextAreaElement>().select());
     let face = match *answer {
         None => words.copy,

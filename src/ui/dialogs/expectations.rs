@@ -1,4 +1,4 @@
-//! The scenario's expectations, and what became of each.
+//! Lists the scenario's expectations and their results.
 
 use super::{DialogProps, Modal};
 use crate::scenario::{format_expectation, reveal_blanks};
@@ -11,7 +11,6 @@ use crate::ui::icons::{Sign, icon};
 use crate::ui::store::Page;
 use yew::{Callback, Html, classes, html};
 
-/// The dialog.
 pub fn expectations_dialog(props: &DialogProps, page: &Page) -> Html {
     let (title, words) = (DialogWords::of(props.lang).expectations, VerdictWords::of(props.lang));
     html! {
@@ -25,7 +24,7 @@ pub fn expectations_dialog(props: &DialogProps, page: &Page) -> Html {
     }
 }
 
-/// Every expectation, the failed ones first.
+/// Renders all expectations, failed ones first.
 pub fn expectation_list(props: &DialogProps, page: &Page) -> Html {
     let list = |session: &Session| {
         let mut all = session.expectations();
@@ -63,7 +62,7 @@ fn row(props: &DialogProps, session: &Session, expected: &ExpectationView) -> Ht
     }
 }
 
-/// A button that closes the dialog and shows a moment of the run.
+/// Renders a button that closes the dialog and seeks to `moment`.
 pub fn go_to(props: &DialogProps, moment: Moment) -> Html {
     let (playground, on_close) = (props.playground.clone(), props.on_close.clone());
     let onclick = Callback::from(move |_| {

@@ -1,4 +1,4 @@
-//! The run in the formats that others read.
+//! The export section of the Share dialog.
 
 use super::DialogProps;
 use super::choice::choice;
@@ -11,7 +11,6 @@ use crate::i18n::taking::TakingWords;
 use crate::ui::platform;
 use yew::{Callback, Html, UseStateHandle, component, html, use_state};
 
-/// What a format is called.
 fn called(format: &Format, words: &TakingWords) -> &'static str {
     match format.word {
         "stage" => words.format_stage,
@@ -27,7 +26,7 @@ fn called(format: &Format, words: &TakingWords) -> &'static str {
     }
 }
 
-/// What is chosen is written when it is asked for: a long run takes a while.
+/// Exports only on a click, because exporting a long run is slow.
 #[component]
 pub fn Formats(props: &DialogProps) -> Html {
     let (words, taking) = (DialogWords::of(props.lang), TakingWords::of(props.lang));
@@ -79,7 +78,7 @@ fn save_button(words: &DialogWords, format: &'static Format, text: &str) -> Html
     html! { <button type="button" class="button" {onclick}>{words.save_file}</button> }
 }
 
-/// A still picture for where an SVG is not taken.
+/// Offers a PNG for programs that do not accept SVG.
 fn png_button(words: &TakingWords, svg: &str, written: &UseStateHandle<Option<Result<String, String>>>) -> Html {
     let (svg, written) = (svg.to_owned(), written.setter());
     let onclick = Callback::from(move |_| {

@@ -1,4 +1,4 @@
-//! The code of a frame for other people's pages: how the frame is to be, and how it looks then.
+//! Generates the `<iframe>` code that embeds a run, with options and a preview.
 
 use super::choice::choice;
 use super::copy_field::CopyField;
@@ -15,33 +15,31 @@ use yew::{
     use_node_ref, use_state,
 };
 
-/// The name under which frames and hosts speak (`www/frame.js`), and the version in which.
+/// The key that marks messages between frame and host. Key and version must match `frame.js`.
 const MESSAGES: &str = "paxos-playground";
 const VERSION: f64 = 1.0;
 
-/// Until the frame has said how high it wants to be.
+/// The height in pixels until the frame reports its own.
 const FIRST_HEIGHT: u32 = 480;
 const MOST_HEIGHT: u32 = 4_000;
 
-/// (The border that browsers draw is wider than the column.)
+/// The browser's default border would make the frame wider than its column.
 const BORDER: &str = "box-sizing: border-box; border: 1px solid #8886; border-radius: 8px";
 
-/// Properties of [`FrameCode`].
 #[derive(Properties, PartialEq)]
 pub struct FrameCodeProps {
-    /// The run, as what stands behind `#`.
+    /// The URL fragment that encodes the run, without the `#`.
     pub link: AttrValue,
-    /// The language.
     pub lang: Lang,
 }
 
-/// How the frame is to be: the values of its parameters, empty where it is as the reader has it.
+/// The frame's options. An empty string omits the parameter, so the default applies.
 #[derive(Clone, Copy, PartialEq, Default)]
 struct Wanted {
     theme: &'static str,
     lang: &'static str,
     controls: &'static str,
-    /// As typed; else as the frame asks for.
+    /// The height that the user entered. `None` uses the height that the frame reports.
     height: Option<u32>,
     sandbox: bool,
 }
@@ -55,7 +53,7 @@ impl Wanted {
         format!("{page}{query}#{link}")
     }
 
-    /// A frame has no sandbox unless somebody wants one: in it, the files of the page are those of a stranger.
+    /// Returns the HTML. The sandbox is opt-in, because it makes the page's own files cross-origin.
     fn code(&self, page: &str, link: &str, title: &str, height: u32) -> String {
         let sandbox =
             if self.sandbox { " sandbox=\"allow-scripts allow-popups allow-popups-to-escape-sandbox\"" } else { "" };
@@ -66,7 +64,6 @@ impl Wanted {
     }
 }
 
-/// The code, what can be chosen for it, and the frame itself.
 #[component]
 pub fn FrameCode(props: &FrameCodeProps) -> Html {
     let (words, taking) = (DialogWords::of(props.lang), TakingWords::of(props.lang));
@@ -137,7 +134,7 @@ fn sandbox_box(taking: &TakingWords, wanted: &UseStateHandle<Wanted>) -> Html {
     html! { <label class="frame-sandbox"><input type="checkbox" checked={now.sandbox} {onchange} />{" "}{taking.sandbox}</label> }
 }
 
-/// The frame tells nothing to whom it does not know.
+/// Sends `hello` on load, because the frame reports only to a host that has contacted it.
 fn greet(frame: NodeRef) -> Callback<Event> {
     Callback::from(move |_| {
         let hello = Object::new();
@@ -152,11 +149,11 @@ fn greet(frame: NodeRef) -> Callback<Event> {
 
 fn window_of(frame: &NodeRef) -> Option<Window> {
     let window = Reflect::get(&frame.cast::<Element>()?.into(), &"contentWindow".into()).ok()?;
-    // (What belongs to another window is no instance of anything here.)
+    // A checked cast would fail, because `instanceof` does not work across windows.
     (!window.is_null() && !window.is_undefined()).then(|| window.unchecked_into())
 }
 
-/// How high the frame wants to be, as it says.
+/// Returns the height that the frame reports.
 #[hook]
 fn use_asked_height(frame: &NodeRef) -> u32 {
     let height = use_state(|| FIRST_HEIGHT);
@@ -166,9 +163,9 @@ fn use_asked_height(frame: &NodeRef) -> u32 {
             let frame = frame.clone();
             let on_message = move |event: Event| {
                 let get = |of: &JsValue, name: &str| Reflect::get(of, &name.into()).unwrap_or_default();
-                let is_its = window_of(&frame).is_some_and(|window| get(&event, "source") == JsValue::from(window));
+                let is_from_frame = window_of(&frame).is_some_and(|window| get(&event, "source") == JsValue::from(window));
                 let asked = get(&get(&event, "data"), "height").as_f64();
-                if let Some(asked) = asked.filter(|asked| is_its && *asked >= 1.0) {
+                if let Some(asked) = asked.filter(|asked| is_from_frame && *asked >= 1.0) {
                     height.set((asked as u32).min(MOST_HEIGHT));
                 }
             };
@@ -184,7 +181,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_code_says_what_is_wanted_and_no_more() {
+    fn the_code_contains_only_the_chosen_options() {
         let plain = Wanted::default().code("https://example.org/embed.html", "p1.x", "Run", 480);
         assert_eq!(
             plain,

@@ -1,4 +1,4 @@
-//! The gallery: the path, with how far one is on it, and then every other scenario that comes with the page.
+//! The gallery: the learning path with the user's progress, followed by all other built-in scenarios.
 
 use super::kept_runs::{kept_runs, kept_runs_jump};
 use super::{DialogProps, Modal};
@@ -14,11 +14,10 @@ use crate::ui::platform;
 use crate::ui::store::{Action, Dialog};
 use yew::{Callback, Html, html};
 
-/// The gallery.
 pub fn gallery_dialog(props: &DialogProps) -> Html {
     let words = DialogWords::of(props.lang);
     let is_on_path = |name: &str| PATH.iter().any(|step| step.name == name);
-    // A scenario of the gallery that did not parse would be left out; the tests hold that none is.
+    // Tests ensure that every gallery scenario parses.
     let entries = |protocol| {
         let others = gallery_of(protocol).filter(|entry| !is_on_path(entry.name));
         others.filter_map(|entry| Some((entry.name, parse(entry.text).ok()?)))
@@ -76,7 +75,7 @@ fn heading_id(protocol: ProtocolName) -> &'static str {
     }
 }
 
-/// The path's scenarios in their order, those ticked off that were played to their end.
+/// Renders the learning path and marks the completed scenarios.
 fn path(props: &DialogProps) -> Html {
     let words = GuideWords::of(props.lang);
     let done = finished();
@@ -96,7 +95,7 @@ fn path(props: &DialogProps) -> Html {
     }
 }
 
-/// A scenario to open. On the path with the question that it answers, and whether it was played to its end.
+/// Renders a button that opens a scenario. On the learning path, `step` holds its question and whether it is completed.
 fn entry(props: &DialogProps, name: &'static str, scenario: &Scenario, step: Option<(&'static str, bool)>) -> Html {
     let words = DialogWords::of(props.lang);
     let onclick = {

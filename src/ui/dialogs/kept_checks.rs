@@ -1,4 +1,4 @@
-//! What checks came to before, kept with the scenario: it was in its text or its link, or the page was loaded anew since.
+//! Lists check results that were saved with the scenario in its text, its link or browser storage.
 
 use super::DialogProps;
 use super::check_entry::{allowed_text, asked_text, bound_text, from_text};
@@ -12,7 +12,7 @@ use crate::ui::icons::{Sign, icon};
 use std::rc::Rc;
 use yew::{Callback, Html, classes, html};
 
-/// Those that are not on the list of `checks` anyway.
+/// Renders the saved results that `checks` does not already contain.
 pub fn kept_checks(
     props: &DialogProps,
     checks: &[Rc<CheckEntry>],
@@ -54,7 +54,7 @@ fn kept_check(
         from_text(words, checked.from),
         allowed_text(words, checked.allow, protocol),
     ];
-    // Where it began, if the page can begin there now.
+    // A check that began mid-run can be repeated only from the cursor.
     let from = match checked.from {
         None => CheckFrom::Start,
         Some(_) => CheckFrom::Here,
@@ -80,7 +80,7 @@ fn kept_check(
     }
 }
 
-/// What was found, in a sentence; with a sign where that is an answer.
+/// Returns the icon and headline. Only a conclusive result has an icon.
 fn verdict(props: &DialogProps, words: &CheckWords, checked: &Checked) -> (Option<Sign>, String) {
     match checked.outcome {
         // The line may come from a version that needed an allowed crash for each wipe.

@@ -1,4 +1,4 @@
-//! The runs that this browser keeps, to be opened again: whatever a tab, a link or a full storage took the place of.
+//! Lists the runs saved in this browser, so that the user can reopen one that was replaced.
 
 use super::DialogProps;
 use crate::scenario::link;
@@ -15,7 +15,7 @@ use yew::{Callback, Html, html};
 
 const HEADING: &str = "gallery-yours";
 
-/// The list, where there is any but the run that is open.
+/// Returns `None` in a frame, or if no run other than the current one is saved.
 pub fn kept_runs(props: &DialogProps) -> Option<Html> {
     if platform::is_embedded() {
         return None;
@@ -37,7 +37,7 @@ pub fn kept_runs(props: &DialogProps) -> Option<Html> {
     })
 }
 
-/// Leads to the list.
+/// Renders a button that scrolls to the list.
 pub fn kept_runs_jump(lang: Lang) -> Html {
     let onclick = |_| platform::bring_into_view(HEADING);
     html! { <button type="button" key={HEADING} class="chip" {onclick}>{KeepingWords::of(lang).heading}</button> }

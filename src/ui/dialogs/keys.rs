@@ -1,10 +1,9 @@
-//! The list of keys.
+//! The dialog that lists the keyboard shortcuts.
 
 use super::{DialogProps, Modal};
 use crate::ui::i18n::dialogs::DialogWords;
 use yew::{Html, html};
 
-/// The list of keys, as the keyboard has them.
 pub fn keys_dialog(props: &DialogProps) -> Html {
     let words = DialogWords::of(props.lang);
     html! {
@@ -29,7 +28,7 @@ pub fn keys_dialog(props: &DialogProps) -> Html {
     }
 }
 
-/// The keys, with a bar between two that stand side by side, and what they do.
+/// The keys, separated by `|`, and their description.
 type Row = (&'static str, &'static str);
 
 fn groups(words: &DialogWords) -> Vec<(&'static str, Vec<Row>)> {

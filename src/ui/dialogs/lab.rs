@@ -1,4 +1,5 @@
-//! The bug lab: mistakes to be switched on, and how many promises and votes are enough. It does not say which mistakes do harm: guess, then check.
+//! The bug lab, where the user enables mistakes and sets quorum sizes. It does not reveal which mistakes are harmful,
+//! so that the user can guess and then check.
 
 use super::switches::{Switches, Wrong, rivals};
 use super::{DialogProps, Modal};
@@ -16,7 +17,6 @@ use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, InputEvent, MouseEvent, TargetCast, UseStateHandle};
 use yew::{component, html, use_memo, use_state};
 
-/// The dialog.
 #[component]
 pub fn LabDialog(props: &DialogProps) -> Html {
     let DialogProps { playground, shown, lang, on_close } = props;
@@ -24,7 +24,7 @@ pub fn LabDialog(props: &DialogProps) -> Html {
     let run = use_memo(shown.revision, |_| playground.scenario());
     let switches = use_state(|| Switches::of(&run.settings));
     let changed = switches.scenario(&run);
-    // Captions of a run that had none of this when it was opened.
+    // The captions were written for a run without mistakes and with majority quorums.
     let unaware = shown.facts.captioned && Switches::of(&run.settings) == Switches::none(run.settings.node_count);
     let makes = |variant: &Variant| is_offered(&run.settings, *variant);
     html! {
@@ -49,7 +49,7 @@ pub fn LabDialog(props: &DialogProps) -> Html {
     }
 }
 
-/// Whether the mistake means anything in a run with these settings. Where who votes may change, nothing else says how large quorums are.
+/// Whether the mistake applies to these settings. With changing membership, quorum sizes cannot be overridden.
 fn is_offered(settings: &Settings, variant: Variant) -> bool {
     settings.protocol.makes(variant) && !(variant == Variant::HalfQuorum && settings.membership.is_some())
 }
@@ -82,7 +82,7 @@ fn buttons(
     }
 }
 
-/// The mistakes, by what they are about: each in one group.
+/// Groups the mistakes by topic. Each appears exactly once.
 fn groups(words: &LabDialogWords) -> [(&'static str, &'static [Variant]); 13] {
     use Variant::*;
     [
@@ -102,7 +102,7 @@ fn groups(words: &LabDialogWords) -> [(&'static str, &'static [Variant]); 13] {
     ]
 }
 
-/// Something that can be switched on: a name, and what it is, in a sentence.
+/// Renders a checkbox with a name and a description.
 fn switch(id: &str, on: bool, onchange: Callback<Event>, name: Html, about: &str) -> Html {
     let [name_id, about_id] = ["name", "about"].map(|part| format!("lab-{id}-{part}"));
     html! {
@@ -120,7 +120,7 @@ fn mistake(lang: Lang, switches: &UseStateHandle<Switches>, variant: Variant) ->
     switch(variant.word(), on, onchange, name, variant_about(lang, variant))
 }
 
-/// Where a run proposes fewer than two values, there is nothing to disagree about.
+/// Offers competing proposals, because a run with fewer than two values cannot disagree.
 fn more_proposals(lang: Lang, switches: &UseStateHandle<Switches>, run: &Scenario) -> Html {
     let words = LabDialogWords::of(lang);
     let said = |(node, value): &(NodeId, Value)| fill(words.rival, &[("node", node), ("value", value)]);
@@ -134,24 +134,24 @@ fn more_proposals(lang: Lang, switches: &UseStateHandle<Switches>, run: &Scenari
     html! { <div class="warning">{switch("rivals", switches.rivals, onchange, name, words.rivals_about)}</div> }
 }
 
-/// How many promises and how many votes are enough, and whether such quorums meet.
+/// Renders the quorum size fields and says whether the quorums intersect.
 fn sizes(lang: Lang, switches: &UseStateHandle<Switches>, changed: &Result<Scenario, Wrong>, node_count: u8) -> Html {
     let words = LabDialogWords::of(lang);
-    let (class, told) = sizes_text(lang, switches, changed, node_count);
-    let field = |place: usize, id: &'static str, name: &'static str| {
-        let wrong = switches.read(node_count)[place].is_none() || *changed == Err(Wrong::SizesTwice);
+    let (class, message) = sizes_text(lang, switches, changed, node_count);
+    let field = |index: usize, id: &'static str, name: &'static str| {
+        let wrong = switches.read(node_count)[index].is_none() || *changed == Err(Wrong::SizesTwice);
         let oninput = {
             let switches = switches.clone();
             Callback::from(move |event: InputEvent| {
                 let mut now = (*switches).clone();
-                now.sizes[place] = event.target_unchecked_into::<HtmlInputElement>().value();
+                now.sizes[index] = event.target_unchecked_into::<HtmlInputElement>().value();
                 switches.set(now);
             })
         };
         html! {
             <div class="field">
                 <label for={id}>{name}</label>
-                <input {id} type="text" inputmode="numeric" autocomplete="off" value={switches.sizes[place].clone()} {oninput}
+                <input {id} type="text" inputmode="numeric" autocomplete="off" value={switches.sizes[index].clone()} {oninput}
                     aria-invalid={wrong.then_some("true")} aria-describedby="lab-sizes" />
             </div>
         }
@@ -160,7 +160,7 @@ fn sizes(lang: Lang, switches: &UseStateHandle<Switches>, changed: &Result<Scena
         <div class="lab-sizes">
             {field(0, "lab-promises", words.promises_needed)}
             {field(1, "lab-votes", words.votes_needed)}
-            <p id="lab-sizes" {class} role="status">{told}</p>
+            <p id="lab-sizes" {class} role="status">{message}</p>
         </div>
     }
 }
@@ -207,7 +207,8 @@ fn on_checked(
     })
 }
 
-/// Opens the run with what is switched on, from the start; or the search, for which a run that is not changed stays as it is.
+/// Returns a handler that restarts the run with the chosen settings. With `to_check`, it also opens the Check dialog
+/// and does not restart an unchanged run.
 fn goes(
     props: &DialogProps,
     run: &Scenario,
@@ -246,7 +247,7 @@ mod tests {
     }
 
     #[test]
-    fn sizes_are_offered_where_they_mean_something() {
+    fn quorum_sizes_are_offered_only_with_fixed_membership() {
         let offered = |text: &str| {
             let run = crate::scenario::parse(&format!("paxos 1\nprotocol multipaxos\n{text}")).expect("a scenario");
             [Variant::HalfQuorum, Variant::WideWindow].map(|variant| is_offered(&run.settings, variant))
@@ -255,19 +256,19 @@ mod tests {
     }
 
     #[test]
-    fn sizes_say_what_they_mean() {
+    fn quorum_sizes_are_explained() {
         let run = crate::scenario::parse("paxos 1\nnodes 5").expect("a scenario");
-        let told = |sizes: [&str; 2], variants: &[Variant]| {
+        let message = |sizes: [&str; 2], variants: &[Variant]| {
             let variants = variants.iter().copied().collect();
             let switches = Switches { variants, sizes: sizes.map(str::to_owned), rivals: false };
             sizes_text(Lang::En, &switches, &switches.scenario(&run), 5)
         };
         let half = &[Variant::HalfQuorum];
-        assert!(told(["4", "2"], &[]).1.starts_with("4 + 2 is more than 5"));
-        assert_eq!(told(["3", "2"], &[]).0, "warning");
-        assert_eq!(told(["6", "2"], &[]), ("wrong", "A whole number from 1 to 5.".to_owned()));
-        assert_eq!(told(["3", "3"], half), ("dim", "“half is a quorum” says how many.".to_owned()));
-        assert!(told(["4", "2"], half).1.starts_with("“half is a quorum” says already how many: leave 3"));
+        assert!(message(["4", "2"], &[]).1.starts_with("4 + 2 is more than 5"));
+        assert_eq!(message(["3", "2"], &[]).0, "warning");
+        assert_eq!(message(["6", "2"], &[]), ("wrong", "A whole number from 1 to 5.".to_owned()));
+        assert_eq!(message(["3", "3"], half), ("dim", "“half is a quorum” says how many.".to_owned()));
+        assert!(message(["4", "2"], half).1.starts_with("“half is a quorum” says already how many: leave 3"));
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! The dialogs. Each stands in a file of its own; at most one is open.
+//! The dialogs. At most one is open at a time.
 
 mod chaos_entry;
 mod chaos_form;
@@ -32,20 +32,16 @@ use super::store::{Action, Dialog, Page, Shown};
 use std::rc::Rc;
 use yew::{Callback, Html, Properties, html};
 
-/// Properties of every dialog.
+/// The properties common to all dialogs.
 #[derive(Properties, PartialEq)]
 pub struct DialogProps {
-    /// The run.
     pub playground: Playground,
-    /// As it is shown now.
     pub shown: Rc<Shown>,
-    /// The language.
     pub lang: Lang,
-    /// It is to close.
     pub on_close: Callback<()>,
 }
 
-/// The dialog that is open, if one is.
+/// Renders the open dialog, if any.
 pub fn open_dialog(playground: &Playground, page: &Page) -> Html {
     let Some(dialog) = &page.dialog else { return html! {} };
     let on_close = {

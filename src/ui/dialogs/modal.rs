@@ -1,6 +1,6 @@
-//! The frame of every dialog: the browser's own modal `<dialog>`, which keeps the focus within, closes on Escape and makes the rest of
-//! the page inert. A press beside it closes it too, and the focus goes back to where it was. It begins on what has
-//! `data-first`, or else on the title.
+//! Wraps the native modal `<dialog>`, which traps focus, closes on Escape and makes the rest of the page inert. A click
+//! on the backdrop also closes it. Focus starts on the element with `data-first`, or on the title, and is restored on
+//! close.
 
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::dialogs::DialogWords;
@@ -11,27 +11,21 @@ use web_sys::{HtmlDialogElement, HtmlElement};
 use yew::{AttrValue, Callback, Children, Classes, Event, Html, MouseEvent, Properties};
 use yew::{classes, component, html, use_effect_with, use_node_ref};
 
-/// Properties of [`Modal`].
 #[derive(Properties, PartialEq)]
 pub struct ModalProps {
-    /// What it is called.
     pub title: AttrValue,
-    /// The language.
     pub lang: Lang,
-    /// It is to close.
     pub on_close: Callback<()>,
-    /// Further classes.
     #[prop_or_default]
     pub class: Classes,
-    /// What stands in it.
     #[prop_or_default]
     pub children: Children,
-    /// Buttons that stay in sight below it while it is scrolled.
+    /// Buttons that stay visible below the scrolling body.
     #[prop_or_default]
     pub foot: Option<Html>,
 }
 
-/// A modal dialog, open for as long as it is there.
+/// A dialog that is open for as long as it is mounted.
 #[component]
 pub fn Modal(props: &ModalProps) -> Html {
     let dialog = use_node_ref();
@@ -45,7 +39,7 @@ pub fn Modal(props: &ModalProps) -> Html {
             if let Some(first) = first.and_then(|element| element.dyn_into::<HtmlElement>().ok()) {
                 let _ = first.focus();
             }
-            // What has the focus may stand at the end: a dialog is read from the start.
+            // Focusing may have scrolled the body down.
             if let Some(content) = found(".modal-body") {
                 content.set_scroll_top(0);
             }
@@ -67,7 +61,7 @@ pub fn Modal(props: &ModalProps) -> Html {
     let on_cancel = {
         let on_close = props.on_close.clone();
         Callback::from(move |event: Event| {
-            // The store decides what is open, and takes the dialog away.
+            // Close through the store, which unmounts the dialog.
             event.prevent_default();
             on_close.emit(());
         })

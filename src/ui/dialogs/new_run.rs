@@ -1,4 +1,4 @@
-//! A new run: what the nodes agree on, how many there are, how many of them propose at the start or how many clients there are, and the seed.
+//! The dialog that creates a run from a protocol, a node count, a proposer or client count, and a seed.
 
 use super::check::choices;
 use super::{DialogProps, Modal};
@@ -13,7 +13,6 @@ use crate::ui::platform;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, SubmitEvent, TargetCast, UseStateHandle, component, html, use_state};
 
-/// The dialog.
 #[component]
 pub fn NewRun(props: &DialogProps) -> Html {
     let words = DialogWords::of(props.lang);
@@ -22,7 +21,7 @@ pub fn NewRun(props: &DialogProps) -> Html {
     let proposers = use_state(|| "1".to_owned());
     let clients = use_state(|| "2".to_owned());
     let seed = use_state(|| platform::random_seed().to_string());
-    let wish = Wish::read(*protocol, &nodes, if protocol.keeps_log() { &clients } else { &proposers }, &seed);
+    let form = Wish::read(*protocol, &nodes, if protocol.keeps_log() { &clients } else { &proposers }, &seed);
     let on_submit = {
         let protocol = protocol.clone();
         let (playground, on_close) = (props.playground.clone(), props.on_close.clone());
@@ -38,7 +37,7 @@ pub fn NewRun(props: &DialogProps) -> Html {
         let seed = seed.clone();
         Callback::from(move |_| seed.set(platform::random_seed().to_string()))
     };
-    let quorum = wish.nodes.map(|nodes| fill(words.new_quorum, &[("quorum", &majority(nodes)), ("nodes", &nodes)]));
+    let quorum = form.nodes.map(|nodes| fill(words.new_quorum, &[("quorum", &majority(nodes)), ("nodes", &nodes)]));
     let nodes_hint =
         [Some(words.new_nodes_hint), quorum.as_deref()].into_iter().flatten().collect::<Vec<_>>().join(" ");
     html! {
@@ -53,21 +52,21 @@ pub fn NewRun(props: &DialogProps) -> Html {
                 if *protocol == ProtocolName::Zab {
                     <p class="dim">{words.new_zab_about}</p>
                 }
-                {field("new-nodes", words.new_nodes, &nodes, &nodes_hint, wish.nodes.is_none().then_some(words.new_wrong_nodes), html! {})}
+                {field("new-nodes", words.new_nodes, &nodes, &nodes_hint, form.nodes.is_none().then_some(words.new_wrong_nodes), html! {})}
                 if protocol.keeps_log() {
                     {field("new-clients", words.new_clients, &clients, words.new_clients_hint,
-                        wish.asked.is_none().then_some(words.new_wrong_clients), html! {})}
+                        form.asked.is_none().then_some(words.new_wrong_clients), html! {})}
                 } else {
                     {field("new-proposers", words.new_proposers, &proposers, words.new_proposers_hint,
-                        wish.asked.is_none().then_some(words.new_wrong_proposers), html! {})}
+                        form.asked.is_none().then_some(words.new_wrong_proposers), html! {})}
                 }
-                {field("new-seed", words.new_seed, &seed, words.new_seed_hint, wish.seed.is_none().then_some(words.new_wrong_seed), html! {
+                {field("new-seed", words.new_seed, &seed, words.new_seed_hint, form.seed.is_none().then_some(words.new_wrong_seed), html! {
                     <button type="button" class="button icon-button" aria-label={words.new_draw} title={words.new_draw} onclick={draw}>
                         {icon(Sign::Dice)}
                     </button>
                 })}
                 <div class="modal-buttons">
-                    <button type="submit" class="button primary" disabled={wish.scenario().is_none()}>{words.new_start}</button>
+                    <button type="submit" class="button primary" disabled={form.scenario().is_none()}>{words.new_start}</button>
                 </div>
             </form>
         </Modal>
@@ -99,21 +98,21 @@ fn field(
     }
 }
 
-/// How long a server of a new log waits for a leader at least, in ticks.
+/// The minimum time that a server in a new log run waits for a leader.
 const LOG_TIMEOUT_TICKS: u32 = 120;
 
-/// What was typed, as far as it can be read.
+/// The parsed form. Invalid fields are `None`.
 #[derive(Clone, PartialEq, Debug)]
 struct Wish {
     protocol: ProtocolName,
     nodes: Option<u8>,
-    /// How many propose at the start, or of a log how many clients there are.
+    /// The number of initial proposers or, for a log, of clients.
     asked: Option<u8>,
     seed: Option<u64>,
 }
 
 impl Wish {
-    /// Reads the fields themselves: Enter may come before the last digit is rendered.
+    /// Reads the DOM directly, because Enter may come before the last digit is rendered.
     fn in_fields(protocol: ProtocolName) -> Self {
         let asked = if protocol.keeps_log() { "new-clients" } else { "new-proposers" };
         let [nodes, asked, seed] =
@@ -134,7 +133,7 @@ impl Wish {
         settings.seed = seed;
         if self.protocol.keeps_log() {
             settings.client_count = asked;
-            // A leader is missed only after several messages could have been there and back.
+            // Allow several round trips before a server suspects the leader.
             settings.timeout_ticks = LOG_TIMEOUT_TICKS;
         }
         let mut scenario = Scenario::new(settings);
@@ -155,9 +154,9 @@ mod tests {
     use crate::scenario::{format, parse};
 
     #[test]
-    fn a_wish_becomes_a_scenario_only_when_all_of_it_can_be_read() {
-        let wish = Wish::read(ProtocolName::Synod, " 5", "2", "42");
-        let scenario = wish.scenario().expect("a scenario");
+    fn every_field_must_be_valid() {
+        let form = Wish::read(ProtocolName::Synod, " 5", "2", "42");
+        let scenario = form.scenario().expect("a scenario");
         assert_eq!((scenario.settings.node_count, scenario.settings.seed, scenario.body.len()), (5, 42, 2));
         assert_eq!(Wish::read(ProtocolName::Synod, "0", "0", "1").scenario(), None);
         assert_eq!(Wish::read(ProtocolName::Synod, "100", "0", "1").nodes, None);
@@ -167,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn a_log_has_clients_and_nobody_proposes_at_the_start() {
+    fn a_log_starts_with_clients_and_no_requests() {
         let scenario = Wish::read(ProtocolName::MultiPaxos, "3", "2", "7").scenario().expect("a scenario");
         assert_eq!((scenario.settings.client_count, scenario.body.len()), (2, 0));
         assert_eq!(scenario, parse(&format(&scenario)).expect("its text").without_lines());

@@ -1,4 +1,4 @@
-//! Whether the run is still correct: the properties with the votes that break one, what is chosen, what the scenario expects.
+//! The dialog that shows the safety properties and their violations, the chosen values, and the expectations.
 
 use super::expectations::{expectation_list, go_to};
 use super::{DialogProps, Modal};
@@ -17,7 +17,6 @@ use crate::ui::verdict::{broken_at, first_broken};
 use crate::world::Property;
 use yew::{Html, classes, html};
 
-/// The dialog.
 pub fn properties_dialog(props: &DialogProps, page: &Page) -> Html {
     let words = DialogWords::of(props.lang);
     let expectations = props.playground.read(|session| session.expectations());
@@ -35,7 +34,8 @@ pub fn properties_dialog(props: &DialogProps, page: &Page) -> Html {
     }
 }
 
-/// The run that is shown; where another stands beside it, both with their names, and first the one of which the header tells.
+/// Returns the main run and any comparison run, named if there are two. The run whose verdict is in the header comes
+/// first.
 fn runs(props: &DialogProps) -> Vec<(Option<String>, &Shown)> {
     let own = &*props.shown;
     let Some(beside) = &props.shown.beside else { return vec![(None, own)] };

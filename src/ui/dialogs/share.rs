@@ -1,4 +1,4 @@
-//! Taking the run away: as a link, as text, as a frame for a web page.
+//! The dialog that shares a run as a link, text, export or embedded frame.
 
 use super::copy_field::CopyField;
 use super::formats::Formats;
@@ -10,12 +10,11 @@ use crate::ui::i18n::fill::fill;
 use crate::ui::platform;
 use yew::{AttrValue, Callback, Event, Html, TargetCast, component, html, use_memo, use_state};
 
-/// Discord cuts at this length.
+/// Discord truncates messages at this length.
 const SAFE_LINK_CHARS: usize = 2_000;
 const FILE_NAME: &str = "run.paxos";
 const FILE_KIND: &str = "text/plain;charset=utf-8";
 
-/// The dialog.
 #[component]
 pub fn Share(props: &DialogProps) -> Html {
     let words = DialogWords::of(props.lang);
@@ -64,7 +63,7 @@ fn end_state(words: &DialogWords, digest: &str) -> Html {
     html! { <p class="dim">{before}<code>{digest.to_owned()}</code>{after}</p> }
 }
 
-/// Two choices; the second is the one that the state stands for.
+/// Renders two radio buttons for a boolean. The second one means true.
 fn pair(
     name: &'static str,
     legend: &'static str,

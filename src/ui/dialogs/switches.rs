@@ -1,69 +1,65 @@
-//! What is switched on in the bug lab's dialog, and what it makes of a run. No mistake is judged here: whether one does harm is to be found out.
+//! The state of the bug lab's form, and its effect on a scenario.
 
 use crate::protocol::{NodeId, Quorums, Value, Variant, Variants};
 use crate::scenario::{Item, Problem, Scenario, ScenarioError, Settings, What, format, parse};
 use crate::sim::{Command, Moment};
 
-/// How many values it takes to disagree.
+/// Nodes can disagree only if at least this many values are proposed.
 const ENOUGH_VALUES: usize = 2;
 
-/// What is switched on.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Switches {
-    /// The mistakes.
+    /// The enabled mistakes.
     pub variants: Variants,
-    /// How many promises and how many votes are enough, as typed.
+    /// The quorum sizes for phases 1 and 2, as typed.
     pub sizes: [String; 2],
-    /// The [`rivals`] propose as well.
+    /// Whether to add the requests from [`rivals`].
     pub rivals: bool,
 }
 
-/// Why nothing can be made of a run with these switches.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Wrong {
-    /// A size is none.
+    /// A quorum size is not a valid number.
     Size,
-    /// One of the mistakes says how large a quorum is, and so do the sizes.
+    /// Both a mistake and the size fields set the quorum size.
     SizesTwice,
-    /// Something else that no text may say.
+    /// The parser rejected the resulting scenario for another reason.
     Text(ScenarioError),
 }
 
 impl Switches {
-    /// What is on in a run with these settings.
     pub fn of(settings: &Settings) -> Self {
         let Quorums { phase1, phase2 } = settings.quorums;
         Self { variants: settings.variants, sizes: [phase1, phase2].map(|size| size.to_string()), rivals: false }
     }
 
-    /// Nothing.
+    /// Returns a form with no mistakes and with majority quorums.
     pub fn none(node_count: u8) -> Self {
         Self::of(&Settings::defaults(node_count))
     }
 
-    /// The same with this mistake on, or off.
     #[must_use]
     pub fn with(mut self, variant: Variant, on: bool) -> Self {
         self.variants = if on { self.variants.with(variant) } else { self.variants.without(variant) };
         self
     }
 
-    /// What was typed, where it is a size among so many nodes.
+    /// Parses both quorum sizes. A size outside `1..=node_count` is `None`.
     pub fn read(&self, node_count: u8) -> [Option<u8>; 2] {
         let size = |text: &String| text.trim().parse().ok().filter(|size| (1..=node_count).contains(size));
         [size(&self.sizes[0]), size(&self.sizes[1])]
     }
 
-    /// The sizes, where both are some.
+    /// Returns `None` if either size is invalid.
     pub fn quorums(&self, node_count: u8) -> Option<Quorums> {
         let [phase1, phase2] = self.read(node_count);
         Some(Quorums { phase1: phase1?, phase2: phase2? })
     }
 
-    /// The run with this switched on: its text, with another head, read again.
+    /// Applies the form to `run`, and validates the result by formatting and parsing it.
     ///
     /// # Errors
-    /// The text could not be read.
+    /// A size is invalid, or the parser rejects the result.
     pub fn scenario(&self, run: &Scenario) -> Result<Scenario, Wrong> {
         let mut scenario = run.clone();
         scenario.settings.variants = self.variants;
@@ -78,7 +74,8 @@ impl Switches {
     }
 }
 
-/// Who else would have to propose what, so that there are two values; nobody, if there are, or if too few nodes are left.
+/// Returns the additional requests that give the run two distinct values. Empty if it already has two, or if too few
+/// nodes are free to propose.
 pub fn rivals(run: &Scenario) -> Vec<(NodeId, Value)> {
     let requests = run.requests();
     let mut values: Vec<&Value> = requests.iter().map(|(_, value)| value).collect();
@@ -95,7 +92,7 @@ pub fn rivals(run: &Scenario) -> Vec<(NodeId, Value)> {
     if rivals.len() < missing { Vec::new() } else { rivals }
 }
 
-/// Has them propose at the start, after what else is done there.
+/// Inserts the requests at the start, after any other commands at that moment.
 fn add(scenario: &mut Scenario, rivals: Vec<(NodeId, Value)>) {
     let at = Some(Moment::default());
     for (node, value) in rivals {
@@ -103,9 +100,9 @@ fn add(scenario: &mut Scenario, rivals: Vec<(NodeId, Value)>) {
         proposers.push(node);
         proposers.sort_unstable();
         proposers.dedup();
-        let place = scenario.body.iter().take_while(|item| item.at == at).count();
+        let index = scenario.body.iter().take_while(|item| item.at == at).count();
         let what = What::Command(Command::Propose { node, value, crash_after: None });
-        scenario.body.insert(place, Item { at, what, line: 0 });
+        scenario.body.insert(index, Item { at, what, line: 0 });
     }
 }
 
@@ -152,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn what_no_text_may_say_is_refused() {
+    fn invalid_settings_are_rejected() {
         let run = run(RUN);
         let refused = |words: &[&str], sizes| switches(&run, words, sizes).scenario(&run).err();
         for wrong in ["", "0", "5", "two", "1 2", "-1"] {
@@ -164,11 +161,11 @@ mod tests {
     }
 
     #[test]
-    fn rivals_make_two_values_of_fewer() {
+    fn rivals_bring_the_run_to_two_values() {
         let check = |text: &str, expected: &[&str]| {
             let run = run(text);
-            let told: Vec<String> = rivals(&run).iter().map(|(node, value)| format!("{node} {value}")).collect();
-            assert_eq!(told, expected, "{text}");
+            let actual: Vec<String> = rivals(&run).iter().map(|(node, value)| format!("{node} {value}")).collect();
+            assert_eq!(actual, expected, "{text}");
             let on = Switches { rivals: true, ..Switches::of(&run.settings) };
             on.scenario(&run).expect("a scenario")
         };

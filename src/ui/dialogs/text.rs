@@ -1,4 +1,4 @@
-//! The run as text, to read, change and play anew. What was typed is kept until it is played or thrown away.
+//! The editor for the run's scenario text. A draft is kept until the user plays or discards it.
 
 use super::{DialogProps, Modal};
 use crate::scenario::{ScenarioError, lines};
@@ -15,17 +15,14 @@ use yew::{
     use_state,
 };
 
-/// Properties of [`TextDialog`].
 #[derive(Properties, PartialEq)]
 pub struct TextProps {
-    /// What every dialog gets.
     pub dialog: DialogProps,
     /// A dropped file to show in place of the run's text.
     #[prop_or_default]
     pub dropped: Option<Rc<str>>,
 }
 
-/// The dialog.
 #[component]
 pub fn TextDialog(TextProps { dialog: props, dropped }: &TextProps) -> Html {
     let words = DialogWords::of(props.lang);
@@ -127,7 +124,7 @@ pub fn TextDialog(TextProps { dialog: props, dropped }: &TextProps) -> Html {
     }
 }
 
-/// Says what is wrong with the text, or offers its scenarios.
+/// Renders the errors in the text, or a choice among its scenarios.
 fn explain(lang: Lang, obstacle: &Obstacle, open: &Callback<Import>) -> Html {
     let words = DialogWords::of(lang);
     let scenarios = match obstacle {
@@ -153,7 +150,8 @@ fn show_place(field: &HtmlTextAreaElement, error: &ScenarioError) {
     let _ = field.set_selection_range(start, end);
 }
 
-/// Where the word at this place begins and ends. Errors count in lines and characters from 1, the browser in UTF-16 from 0.
+/// Returns the range of the word at `line` and `column`. Those count characters from 1, while the result counts UTF-16
+/// code units from 0, as the browser does.
 fn word_at(text: &str, line: u32, column: u32) -> (u32, u32) {
     let units = |chars: &mut dyn Iterator<Item = char>| chars.map(char::len_utf16).sum::<usize>();
     let Some(content) = lines(text).nth(line.saturating_sub(1) as usize) else {
@@ -172,7 +170,7 @@ mod tests {
     use super::word_at;
 
     #[test]
-    fn places_are_counted_as_the_browser_counts_them() {
+    fn word_ranges_count_utf16_code_units() {
         assert_eq!(word_at("paxos 1\nnodes three x", 2, 7), (14, 19));
         assert_eq!(word_at("标题\n😀x y", 2, 2), (5, 6));
         assert_eq!(word_at("a", 1, 2), (1, 2));

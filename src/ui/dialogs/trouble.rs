@@ -1,4 +1,4 @@
-//! What is wrong with a link. Its text is kept in sight: it may be all that somebody has of a run.
+//! Explains why a link did not open correctly. The dialog shows the link, which may be the user's only copy of the run.
 
 use super::copy_field::CopyField;
 use super::{DialogProps, Modal};
@@ -8,7 +8,6 @@ use crate::ui::i18n::problems::link_problem_text;
 use crate::ui::store::LinkTrouble;
 use yew::{Html, html};
 
-/// The dialog.
 pub fn trouble_dialog(props: &DialogProps, trouble: &LinkTrouble) -> Html {
     let words = DialogWords::of(props.lang);
     let LinkTrouble { link, error, kept_run, .. } = trouble;

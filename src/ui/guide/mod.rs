@@ -1,4 +1,4 @@
-//! What leads a person by the hand: on from a caption, on from the end of a run, along the path, and to what a word means.
+//! Guides the user through lessons: the continue button, the end-of-run notice, the learning path and the glossary.
 
 mod progress;
 mod terms;
@@ -20,7 +20,6 @@ use crate::session::View;
 use std::sync::LazyLock;
 use yew::{Callback, Html, html};
 
-/// The button that goes on from a caption.
 pub fn go_on(playground: &Playground, lang: Lang) -> Html {
     let words = GuideWords::of(lang);
     let onclick = {
@@ -32,7 +31,8 @@ pub fn go_on(playground: &Playground, lang: Lang) -> Html {
     }
 }
 
-/// What is said, and offered, where a run is over. A finished lesson keeps offering the next one, whatever the reader does after its end.
+/// Renders the notice at the end of a run. A finished lesson keeps offering the next one, even if the user changes the
+/// run afterwards.
 pub fn over(playground: &Playground, page: &Page, embed: Option<Embed>) -> Html {
     let (words, shown) = (GuideWords::of(page.lang), &page.shown);
     let lesson = (shown.standing.ended && embed.is_none()).then(|| lesson_of(&shown.facts.title)).flatten();
@@ -103,7 +103,7 @@ fn next_button(playground: &Playground, lang: Lang, next: &'static PathStep, cla
     }
 }
 
-/// The question that a step of the path answers.
+/// Returns the question that a lesson answers.
 pub fn question(lang: Lang, step: &PathStep) -> &'static str {
     lang.pick(step.question[0], step.question[1])
 }
@@ -112,7 +112,7 @@ fn scenario_of(step: &PathStep) -> Option<Scenario> {
     parse(step.entry()?.text).ok()
 }
 
-/// The index in [`PATH`] of the lesson with this title.
+/// Returns the index in [`PATH`] of the lesson with this title.
 fn lesson_of(title: &Bilingual) -> Option<usize> {
     static TITLES: LazyLock<[Option<Bilingual>; PATH.len()]> =
         LazyLock::new(|| PATH.map(|step| scenario_of(&step).map(|scenario| scenario.title)));
@@ -128,10 +128,10 @@ pub fn finish_lesson(title: &Bilingual) {
     }
 }
 
-/// Whether a mistake is switched on, here or in the run beside, and nothing was ever broken by it.
+/// Whether the main or comparison run has a mistake enabled, but neither has violated a property.
 fn did_no_harm(shown: &Shown) -> bool {
     let beside = shown.beside.as_ref().map(|beside| &*beside.shown);
-    // The captions of a comparison tell what the harm is: a lost write or a herd breaks no property.
+    // A comparison's captions explain the harm themselves. A lost write or a herd effect violates no property.
     if beside.is_some() && shown.facts.captioned && shown.standing.departure != Some(Departure::Lab) {
         return false;
     }

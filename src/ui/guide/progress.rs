@@ -1,21 +1,21 @@
-//! How far somebody is on the path: the names of the steps that were played to their end, kept by the browser where it keeps anything.
+//! Stores the names of the completed lessons in local storage.
 
 use crate::scenario::PATH;
 use crate::ui::platform;
 
 const KEY: &str = "paxos-path";
 
-/// The steps that were played to their end. Whatever else is kept there counts for nothing.
+/// Returns the completed lessons, ignoring unknown names.
 pub fn finished() -> Vec<&'static str> {
     known(&platform::kept(KEY).unwrap_or_default())
 }
 
-/// One more.
+/// Marks a lesson as completed.
 pub fn finish(name: &'static str) {
     let mut names = finished();
     if !names.contains(&name) {
         names.push(name);
-        // A browser that keeps nothing forgets how far one is, and that is all.
+        // Without storage the progress is lost, which is not worth an error message.
         let _ = platform::keep(KEY, &names.join(" "));
     }
 }
@@ -29,7 +29,7 @@ mod tests {
     use super::known;
 
     #[test]
-    fn odd_contents_count_for_nothing() {
+    fn unknown_names_are_ignored() {
         assert_eq!(known("duel first-run duel \u{0} {\"a\":1} Minority"), ["first-run", "duel"]);
         assert!(known("").is_empty());
     }

@@ -1,4 +1,4 @@
-//! The field's terms where they stand: each is marked lightly, once in a text, and says what it means to whoever points at it, reaches it with Tab or taps it.
+//! Marks the first use of each glossary term in a text, and shows its definition on hover, focus or tap.
 
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::glossary::{GLOSSARY, Term};
@@ -8,30 +8,29 @@ use wasm_bindgen::JsCast;
 use web_sys::{DomRect, Element, Event, HtmlElement, KeyboardEvent};
 use yew::{Html, Properties, component, html, use_effect_with, use_mut_ref, use_node_ref, use_state_eq};
 
-/// A text with its terms marked.
+/// Renders `text` with its glossary terms marked.
 pub fn explained(lang: Lang, text: &str) -> Html {
     Marks::new(lang).explain(text)
 }
 
-/// What the first term in a text means: for what is drawn, and cannot mark it.
+/// Returns the definition of the first term in `text`. Used in SVG, which cannot contain the term buttons.
 pub fn first_meaning(lang: Lang, text: &str) -> Option<&'static str> {
     terms_in(lang, text).first().and_then(|(_, number)| Some(GLOSSARY.get(*number)?.meaning(lang)))
 }
 
-/// Marks terms in texts that are read one after the other: each only where it stands first.
+/// Marks each term only once across a sequence of texts.
 pub struct Marks {
     lang: Lang,
-    /// By their numbers in the glossary.
+    /// The glossary indices of the terms marked so far.
     marked: Vec<usize>,
 }
 
 impl Marks {
-    /// Nothing is marked yet.
     pub fn new(lang: Lang) -> Self {
         Self { lang, marked: Vec::new() }
     }
 
-    /// The next text.
+    /// Renders the next text in the sequence.
     pub fn explain(&mut self, text: &str) -> Html {
         let mut terms = terms_in(self.lang, text);
         terms.retain(|(_, term)| !self.marked.contains(term));
@@ -54,7 +53,7 @@ fn with_terms(text: &str, terms: Vec<(Range<usize>, usize)>) -> Html {
     parts.into_iter().collect()
 }
 
-/// Where terms stand in a text, in order, each only where it stands first; with its number in the glossary.
+/// Returns the byte range and glossary index of each term's first occurrence, in text order.
 fn terms_in(lang: Lang, text: &str) -> Vec<(Range<usize>, usize)> {
     let mut found: Vec<(Range<usize>, usize)> = Vec::new();
     for (number, term) in GLOSSARY.iter().enumerate() {
@@ -76,10 +75,10 @@ fn places<'a>(lang: Lang, text: &'a str, term: &'static Term) -> impl Iterator<I
     })
 }
 
-/// Whether this form of a word stands here, as a word of its own if it is of Latin letters.
+/// Whether `form` occurs at `start`. An ASCII form must be a whole word.
 fn stands_at(text: &str, start: usize, form: &str) -> bool {
     let Some(found) = text.get(start..start + form.len()) else { return false };
-    // “Ballot” is a ballot, but “commit” is no COMMIT.
+    // Only lowercase forms ignore case: "Ballot" matches "ballot", but "commit" does not match "COMMIT".
     let is_same =
         found == form || (!form.starts_with(|first: char| first.is_uppercase()) && found.eq_ignore_ascii_case(form));
     let is_letter = |beside: Option<char>| beside.is_some_and(|beside| beside.is_ascii_alphanumeric() || beside == '-');
@@ -88,19 +87,17 @@ fn stands_at(text: &str, start: usize, form: &str) -> bool {
     is_same && !(form.is_ascii() && is_part())
 }
 
-/// Properties of [`TermTip`].
 #[derive(Properties, PartialEq)]
 pub struct TermTipProps {
-    /// The language.
     pub lang: Lang,
-    /// With another state of the run its texts are others: nothing is said of a word that is gone.
+    /// A new revision hides the tooltip, because its term may be gone.
     pub revision: u64,
 }
 
-/// Long enough to cross the gap between a word and what is said of it.
+/// Long enough for the pointer to move from a term to its tooltip.
 const LEAVE_MILLISECONDS: i32 = 220;
 
-/// What is said of the term that is pointed at: one for the whole page, beside the text that it stands in.
+/// The single tooltip that all terms on the page share.
 #[component]
 pub fn TermTip(props: &TermTipProps) -> Html {
     let shown = use_state_eq(|| None::<usize>);
@@ -132,7 +129,7 @@ pub fn TermTip(props: &TermTipProps) -> Html {
                 }
             };
             let on_event = std::rc::Rc::new(std::cell::RefCell::new(on_event));
-            // (At the document, before the page's own keys at the window: Escape closes this first.)
+            // Listen on the document, so that Escape arrives here before it reaches the shortcuts on the window.
             let listeners = platform::document().map(|document| {
                 ["pointerover", "focusin", "click", "keydown"].map(|kind| {
                     let on_event = on_event.clone();
@@ -149,13 +146,14 @@ pub fn TermTip(props: &TermTipProps) -> Html {
     html! { <div ref={tip} id="term-tip" class="term-tip" role="tooltip" hidden={shown.is_none()}></div> }
 }
 
-/// (Written at once, and not with the next rendering: whoever hears the page is told with the focus.)
+/// Writes to the DOM directly, so that a screen reader finds the text as soon as the term gets focus.
 fn say(tip: &HtmlElement, number: usize, lang: Lang) {
     tip.set_text_content(GLOSSARY.get(number).map(|term| term.meaning(lang)));
     let _ = tip.remove_attribute("hidden");
 }
 
-/// Puts it beside the panel, or below or above the text in which the term stands, so that it covers nothing of that.
+/// Positions the tooltip next to the side panel, or below or above the term's paragraph, so that it does not cover the
+/// text being read.
 fn place(tip: &HtmlElement, term: &Element) {
     const GAP: f64 = 8.0;
     let Some(window) = platform::window() else { return };

@@ -25,7 +25,7 @@ pub fn on_drag(playground: &Playground, event: &Event) {
     }
 }
 
-/// One of the lists of the event's `dataTransfer`.
+/// Returns the named list from the event's `dataTransfer`.
 fn transferred(event: &Event, list: &str) -> Vec<JsValue> {
     let list = Reflect::get(event, &"dataTransfer".into()).and_then(|transfer| Reflect::get(&transfer, &list.into()));
     list.map(|list| Array::from(&list).to_vec()).unwrap_or_default()

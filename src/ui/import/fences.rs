@@ -1,5 +1,5 @@
-//! Finds the scenarios in pasted Markdown. Unlike the command line's CommonMark parser, it takes blocks at any indentation and blocks without a
-//! language: a paste is often a fragment of a document or a chat message.
+//! Finds the scenarios in pasted Markdown. Unlike the command line's CommonMark parser, it takes blocks at any
+//! indentation and blocks without a language: a paste is often a fragment of a document or a chat message.
 
 use crate::scenario::{Problem, Scenario, ScenarioError, parse_all};
 
@@ -21,7 +21,7 @@ impl<'a> Fence<'a> {
         (is_list_or_quote && marker.len() >= 3 && !info.contains('`')).then_some(fence)
     }
 
-    /// A line of the block, with spaces for its quotation marks so that columns stay. `None` where the block ends.
+    /// Returns a line of the block, or `None` at its end. Blockquote markers become spaces to preserve column numbers.
     fn content(&self, line: &str) -> Option<String> {
         let closes = Fence::of(line).is_some_and(|end| end.marker.starts_with(self.marker) && end.info.is_empty());
         let quote_depth = line.chars().filter(|c| !c.is_whitespace()).take_while(|c| *c == '>').count();
@@ -35,7 +35,7 @@ impl<'a> Fence<'a> {
     }
 }
 
-/// Each scenario with the line of its opening fence, or the errors of the first faulty one.
+/// Returns each scenario with the line of its opening fence, or the errors of the first invalid one.
 pub fn scenarios(markdown: &str) -> Result<Vec<(u32, Scenario)>, Vec<ScenarioError>> {
     let mut lines = markdown.trim_start_matches('\u{feff}').lines().zip(1..);
     let mut found = Vec::new();

@@ -1,63 +1,61 @@
-//! The runs that this browser keeps, whichever tab they come from: the last one that somebody changed, with which a new tab opens, and some that it took
-//! the place of.
+//! Saves runs in local storage, which all tabs share. It holds the most recently changed run, which a new tab opens,
+//! and a few earlier ones.
 //!
-//! Each run has one copy, known by when it was kept. A tab that goes on with its run replaces that run's copy and no other.
+//! Each run has one copy, identified by the time when it was saved. A tab replaces only the copy of its own run.
 
 use crate::scenario::{Scenario, gallery, link, parse};
 use crate::ui::platform::{self, KeepError};
 use crate::ui::playground::Playground;
 use std::cell::Cell;
 
-/// The last run, as its link alone: so it was always kept.
+/// The link of the last run. It has no timestamp, for compatibility with existing storage.
 pub const RUN_KEY: &str = "paxos-run";
-/// When that was, in milliseconds.
+/// The time when the last run was saved, in Unix milliseconds.
 const AT_KEY: &str = "paxos-run-at";
-/// The runs before it, a line each, the latest first: when it was kept, if that is known, and its link. (`rescue.js` adds to them.)
+/// Earlier runs, newest first. Each line has an optional timestamp and a link. `rescue.js` also adds lines.
 const EARLIER_KEY: &str = "paxos-old";
 const MAX_EARLIER: usize = 8;
-/// Storage holds a few million characters for everything on this origin; a run takes its part of it at most, and so do the earlier ones.
+/// The whole origin shares a few million characters of storage, so one run and the list of earlier runs each have a
+/// limit.
 pub const MAX_KEPT_CHARS: usize = 400_000;
 const MAX_EARLIER_CHARS: usize = 1_000_000;
 
-/// A run that is kept.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Kept {
-    /// When, in milliseconds; 0 if nobody knows.
+    /// The time of saving in Unix milliseconds, or 0 if unknown.
     pub at: u64,
-    /// Its link.
     pub link: String,
 }
 
 thread_local! {
-    /// When the run shown was kept last, and which of this page's life it was.
+    /// The id of the current run and the timestamp of its saved copy.
     static MINE: Cell<(u32, u64)> = const { Cell::new((0, 0)) };
 }
 
-/// When the run that is shown was kept last; 0 if it was not.
+/// Returns the timestamp of the current run's saved copy, or 0 if there is none.
 pub fn mine(playground: &Playground) -> u64 {
     let (run, at) = MINE.get();
     if run == playground.shown().facts.run { at } else { 0 }
 }
 
-/// The run that is shown is the one that was kept then.
+/// Records that `run` continues the copy saved at time `at`.
 pub fn continue_from(run: u32, at: u64) {
     MINE.set((run, at));
 }
 
-/// The last run.
 pub fn last() -> Option<Kept> {
     let link = platform::kept(RUN_KEY)?;
     let at = platform::kept(AT_KEY).and_then(|at| at.parse().ok()).unwrap_or_default();
     Some(Kept { at, link })
 }
 
-/// All runs that are kept but the one that is shown, the latest first.
+/// Returns all saved runs except the current one, newest first.
 pub fn others(playground: &Playground) -> Vec<Kept> {
     let mine = mine(playground);
     last().into_iter().chain(earlier()).filter(|kept| kept.at == 0 || kept.at != mine).collect()
 }
 
-/// Keeps the run that is shown as the last one.
+/// Saves the current run as the last run.
 pub fn keep(playground: &Playground, link: &str) -> Result<(), KeepError> {
     let (last, mine, now) = (last(), mine(playground), platform::now_whole());
     let is_mine = |last: &Kept| last.at != 0 && last.at == mine;
@@ -77,7 +75,8 @@ pub fn keep(playground: &Playground, link: &str) -> Result<(), KeepError> {
     kept
 }
 
-/// There is no room for the run that is shown. An older state of it must not pass for it, and stands among the earlier ones; another run stays the last.
+/// Restores the last run after a failed save, and returns the earlier runs to write. An outdated copy of the current
+/// run moves to that list instead, so that it is not mistaken for the current state.
 fn as_it_was(last: Option<Kept>, earlier: Vec<Kept>, is_mine: impl Fn(&Kept) -> bool) -> Vec<Kept> {
     forget_last();
     match last {
@@ -86,9 +85,9 @@ fn as_it_was(last: Option<Kept>, earlier: Vec<Kept>, is_mine: impl Fn(&Kept) -> 
     }
 }
 
-/// If this is the last run, nobody is to meet it unasked any more.
-pub fn retire(is_it: impl Fn(&Kept) -> bool) {
-    if let Some(last) = last().filter(is_it) {
+/// Moves the last run to the earlier runs if it matches, so that new tabs no longer open it.
+pub fn retire(predicate: impl Fn(&Kept) -> bool) {
+    if let Some(last) = last().filter(predicate) {
         forget_last();
         write_what_fits(with(earlier(), Some(last), 0));
     }
@@ -116,7 +115,7 @@ fn write_what_fits(mut runs: Vec<Kept>) {
     while write_earlier(&runs) == Err(KeepError::Full) && runs.pop().is_some() {}
 }
 
-/// The runs with another one before them, and without what was kept at a time that is outdated; no more than there is room for.
+/// Prepends `added`, removes the copy with timestamp `outdated`, and enforces the size limits.
 fn with(mut runs: Vec<Kept>, added: Option<Kept>, outdated: u64) -> Vec<Kept> {
     runs.retain(|run| outdated == 0 || run.at != outdated);
     if let Some(added) = added.filter(|added| !is_of_the_gallery(&added.link)) {
@@ -130,7 +129,7 @@ fn with(mut runs: Vec<Kept>, added: Option<Kept>, outdated: u64) -> Vec<Kept> {
     runs
 }
 
-/// Nobody has done anything in it: it can be had again at any time.
+/// Whether the link is an unchanged gallery scenario, which needs no saving.
 fn is_of_the_gallery(link: &str) -> bool {
     let bare = |scenario: Scenario| Scenario { checked: Vec::new(), ..scenario };
     let Ok(link) = link::decode(link) else { return false };
@@ -174,19 +173,19 @@ mod tests {
     }
 
     #[test]
-    fn there_is_room_for_some() {
+    fn earlier_runs_are_limited_in_size_and_number() {
         let long = "x".repeat(MAX_KEPT_CHARS);
         assert_eq!(with(vec![run(1, &long); 12], None, 0).len(), 2);
         assert_eq!(with(vec![run(1, "x"); 12], None, 0).len(), MAX_EARLIER);
     }
 
     #[test]
-    fn a_scenario_that_nobody_touched_is_known() {
-        let mut session = Session::new(parse(gallery()[0].text).expect("it is in the gallery"));
+    fn recognizes_unchanged_gallery_scenarios() {
+        let mut session = Session::new(parse(gallery()[0].text).expect("gallery scenarios parse"));
         session.play_to(30);
-        let link = session.link(LinkOptions::default()).expect("it is small");
+        let link = session.link(LinkOptions::default()).expect("the run fits in a link");
         assert!(is_of_the_gallery(&link));
-        session.execute(crate::sim::Command::Crash(crate::protocol::NodeId::FIRST)).expect("it is up");
-        assert!(!is_of_the_gallery(&session.link(LinkOptions::default()).expect("it is small")));
+        session.execute(crate::sim::Command::Crash(crate::protocol::NodeId::FIRST)).expect("n1 is up");
+        assert!(!is_of_the_gallery(&session.link(LinkOptions::default()).expect("the run fits in a link")));
     }
 }

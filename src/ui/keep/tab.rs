@@ -1,71 +1,68 @@
-//! What this tab shows, for when it is loaded again: reloaded, thrown out of memory and called back, closed and opened again. Other tabs know
-//! nothing of it.
+//! Saves this tab's runs, so that they survive a reload and a discarded or reopened tab.
 //!
-//! Each place in the tab's history at which something was done has a number, which the browser keeps with it. Under that number the tab's
-//! own storage has the run as it was left there; so *Back* finds it, too. Where there is no such storage, the place itself has the run.
+//! Each history entry with a saved run has a number in `history.state`. Session storage holds the run under that
+//! number, so Back also restores it. If session storage is unavailable, `history.state` holds the run itself.
 
 use crate::ui::platform::{self, KeepError};
 use std::cell::RefCell;
 
-/// Followed by the number of a place. `boot.js` looks for such a key, too.
+/// The key prefix, followed by the number of a history entry. `boot.js` also looks for these keys.
 const KEY: &str = "paxos-run-";
-/// Between when it was kept and its link, in a run that somebody has changed, and in one that was only looked at.
+/// The separator between timestamp and link records whether the run was changed or only viewed.
 const CHANGED: char = '+';
 const SEEN: char = '-';
 
-/// A place in the tab's history.
+/// An entry in the tab's history.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Place {
-    /// Its number, if it has one.
+    /// The value of `history.state`: the entry's number or, as a fallback, the run itself.
     number: Option<String>,
-    /// The link in its address.
+    /// The link in the entry's URL.
     pub link: Option<String>,
 }
 
-/// A run as it was left.
+/// A run saved with a history entry.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Left {
-    /// When this browser kept it last, in milliseconds; 0 if it did not.
+    /// The timestamp of its copy in local storage, or 0 if there is none.
     pub at: u64,
-    /// Somebody has changed it.
+    /// Whether the user changed the run.
     pub changed: bool,
-    /// Its link.
     pub link: String,
 }
 
 thread_local! {
-    /// Where the run belongs that is shown.
+    /// The history entry of the displayed run.
     static SHOWN: RefCell<Place> = RefCell::default();
 }
 
 impl Place {
-    /// Where the browser is now.
+    /// Returns the browser's current entry.
     pub fn now() -> Self {
         Self { number: platform::place(), link: platform::address_hash() }
     }
 
-    /// Where the run belongs that is shown.
+    /// Returns the entry of the displayed run.
     pub fn shown() -> Self {
         SHOWN.with_borrow(Self::clone)
     }
 
-    /// The run that is shown belongs here.
+    /// Makes this the entry of the displayed run.
     pub fn settle(self) {
         SHOWN.set(self);
     }
 
-    /// Whether two moments in the history stand for the same run.
+    /// Whether both entries refer to the same run.
     pub fn is(&self, other: &Self) -> bool {
         if self.number.is_some() { self.number == other.number } else { self == other }
     }
 
-    /// The run that was left here.
     pub fn left(&self) -> Option<Left> {
         let number = self.number.as_ref()?;
         Left::read(number).or_else(|| Left::read(&platform::kept_in_tab(&key(number))?))
     }
 
-    /// Leaves a run here. Where the browser has gone on already, a place without a number gets none any more.
+    /// Saves a run with this entry. Fails if the entry has no number and the browser has already navigated away.
     pub fn leave(&mut self, left: &Left) -> Result<(), KeepError> {
         let here = Self::now() == *self;
         let number = self.number.clone().filter(|number| Left::read(number).is_none());
@@ -75,7 +72,7 @@ impl Place {
             platform::forget_in_tab(&key(&number));
         }
         if here {
-            // The history has room of its own.
+            // `history.state` has its own quota, so it can take the run if session storage fails.
             self.stand_as(if kept.is_ok() { number } else { left.text() })
         } else {
             kept
@@ -90,14 +87,14 @@ impl Place {
         if platform::place() == self.number { Ok(()) } else { Err(KeepError::Full) }
     }
 
-    /// What was left here is not what is shown any more.
+    /// Removes this entry's run from session storage.
     pub fn clear(&self) {
         if let Some(number) = &self.number {
             platform::forget_in_tab(&key(number));
         }
     }
 
-    /// Puts it where the browser is now.
+    /// Overwrites the browser's current history entry with this one.
     pub fn stand(&self) {
         platform::stand_at(self.number.as_deref(), self.link.as_deref());
     }
@@ -107,7 +104,7 @@ fn key(number: &str) -> String {
     format!("{KEY}{number}")
 }
 
-/// Keeps a text for this tab; if need be, in place of what was left longest ago.
+/// Writes to session storage, evicting the oldest runs if it is full.
 fn keep_under(key: &str, text: &str) -> Result<(), KeepError> {
     loop {
         let kept = platform::keep_in_tab(key, text);
@@ -136,7 +133,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_left_is_read_again() {
+    fn saved_runs_round_trip() {
         for changed in [true, false] {
             let left = Left { at: 1_765_000_000_123, changed, link: "p1.a-b_c+".into() };
             assert_eq!(Left::read(&left.text()), Some(left));
@@ -144,13 +141,13 @@ mod tests {
     }
 
     #[test]
-    fn a_number_is_no_run() {
+    fn an_entry_number_does_not_parse_as_a_run() {
         assert_eq!(Left::read("1765000000123"), None);
         assert_eq!(Left::read("yesterday-p1.a"), None);
     }
 
     #[test]
-    fn a_place_is_known_by_its_number_and_else_by_its_link() {
+    fn entries_are_identified_by_number_or_else_by_link() {
         let place = |number: Option<&str>, link: Option<&str>| Place {
             number: number.map(str::to_owned),
             link: link.map(str::to_owned),

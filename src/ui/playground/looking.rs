@@ -1,4 +1,4 @@
-//! What is shown of a run: the state, the one before it and the event between them; the run beside; what the run is called.
+//! Builds the views and metadata that the page displays from the session.
 
 use crate::scenario::What;
 use crate::session::{EventView, Session, View};
@@ -9,7 +9,8 @@ use crate::ui::stage::MOST_DRAWN;
 use crate::ui::store::{Facts, Shown};
 use std::rc::Rc;
 
-/// The run as it is shown, with the one beside it if there is one. `stamp`: that of the run's own history; `old`: what was shown before, if it is comparable.
+/// Adds the comparison run, if any. `stamp` is the main history's stamp. `old` is the previous state, if its views can
+/// be reused.
 pub(super) fn with_beside(session: &Rc<RunningSession>, shown: Shown, stamp: u64, old: Option<&Shown>) -> Shown {
     let running = session.0.borrow();
     if running.beside().is_none() {
@@ -20,8 +21,8 @@ pub(super) fn with_beside(session: &Rc<RunningSession>, shown: Shown, stamp: u64
     Shown { beside, ..shown }
 }
 
-/// The state at the cursor, the state before the last event, and that event. `old`: the state shown before, if it belongs to the
-/// same branch as far as that goes.
+/// Returns the view at the cursor, the view before the last event, and that event. `old` is the previous view, which
+/// saves a replay after a single step. It must belong to the same history.
 pub fn look(
     session: &Session,
     old: Option<&Shared<View>>,

@@ -1,4 +1,4 @@
-//! Time and its reader: how long a step is held, where time comes to rest by itself, and what is said there.
+//! Paces playback for reading: holds important events, and pauses at captions and at the end of the scenario.
 
 use super::{Playground, glides};
 use crate::ui::platform::{self, Timeout};
@@ -6,37 +6,36 @@ use crate::ui::store::{Action, Rest, Shown};
 use crate::ui::transport::{Stops, TICKS_PER_SECOND, Tempo, tempo_after};
 use std::rc::Rc;
 
-/// Kept where somebody does not want playing to stop at captions.
+/// This storage key is present if the user has turned off pausing at captions.
 pub const CAPTIONS_KEY: &str = "paxos-captions";
 
-/// Where time stops at a caption it passes for so long before.
+/// Playback continues for up to this many ticks after a caption appears.
 const SETTLE_TICKS: f64 = 5.0;
-/// And no longer than this.
+/// The same limit in real time.
 const SETTLE_MILLISECONDS: f64 = 900.0;
 
 impl Playground {
-    /// Stops time at a new caption, or at the end of the scenario.
+    /// Pauses at a new caption or at the end of the scenario.
     fn wait_for_reader(&self) {
         if self.0.driver.is_playing() {
             self.pause();
-            // Behind the last caption nothing may be left to go on to.
+            // There may be nothing left to play after the last caption.
             let over = self.shown().standing.ended || self.shown().view.next_tick.is_none();
             self.rest(if over { Rest::Over } else { Rest::Caption });
         }
     }
 
-    /// Time has come to rest by itself, and the page says why.
+    /// Shows the reason why playback paused automatically.
     pub(super) fn rest(&self, rest: Rest) {
         self.dispatch(Action::Rest(Some(rest)));
     }
 
-    /// From the start again.
     pub fn play_again(&self) {
         self.to_start();
         self.play();
     }
 
-    /// Where the captions of the run shown stand.
+    /// Returns the caption times of the current run.
     fn stops(&self) -> Rc<Stops> {
         let run = self.0.runs_opened.get();
         let known = self.0.stops.borrow().clone().filter(|(of, _)| *of == run);
@@ -47,7 +46,7 @@ impl Playground {
         })
     }
 
-    /// How time goes on after a step, while it passes: by what matters more, where two runs stand side by side.
+    /// Returns the tempo after the events between `old` and `new`. With a comparison run, the slower tempo applies.
     pub(super) fn tempo(&self, old: &Shown, new: &Shown) -> Tempo {
         let stops = self.stops();
         let of = |old: &Shown, new: &Shown| {
@@ -61,13 +60,13 @@ impl Playground {
         }
     }
 
-    /// After a step while time passes: it comes to rest where a caption came into force, and where the scenario has no more to tell.
+    /// Called after each step of playback. Pauses if a caption appeared or the scenario has ended.
     pub(super) fn come_to_rest(&self, captioned: bool, just_ended: bool) {
         if self.0.settling.take().is_some() || just_ended {
             return self.wait_for_reader();
         }
         if captioned && self.pauses_at_captions() {
-            // What the step has sent is seen to leave first.
+            // Let the messages that were just sent visibly leave their node first.
             let shown = self.shown();
             let gap = shown.view.next_tick.map_or(0, |due| due - shown.view.moment.tick) as f64;
             let ticks = if glides() { (gap / 2.0).min(SETTLE_TICKS) } else { 0.0 };
@@ -91,18 +90,17 @@ impl Playground {
         }
     }
 
-    /// Whether playing stops where a caption comes into force.
     pub fn set_pause_at_captions(&self, pause: bool) {
         self.0.pause_at_captions.set(pause);
         self.dispatch(Action::PauseAtCaptions(pause));
-        // (Not kept: the next page pauses again, and that is all.)
+        // If saving fails, the setting lasts only until the next reload.
         match pause {
             true => platform::forget(CAPTIONS_KEY),
             false => drop(platform::keep(CAPTIONS_KEY, "pass")),
         }
     }
 
-    /// Whether it does, as far as the person is asked.
+    /// Returns the user's setting for pausing at captions, which a scenario can override.
     pub fn pauses_for_reader(&self) -> bool {
         self.0.pause_at_captions.get()
     }
@@ -112,8 +110,8 @@ impl Playground {
     }
 }
 
-/// Whether another caption has come into force.
+/// Whether a new caption has appeared.
 pub(super) fn is_captioned(old: &Shown, new: &Shown) -> bool {
-    let said = |shown: &Shown| shown.view.caption.as_ref().map(|caption| caption.words.clone());
-    said(new).is_some() && said(new) != said(old)
+    let caption_of = |shown: &Shown| shown.view.caption.as_ref().map(|caption| caption.words.clone());
+    caption_of(new).is_some() && caption_of(new) != caption_of(old)
 }

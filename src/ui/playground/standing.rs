@@ -1,11 +1,11 @@
-//! Works out the [`Standing`] of a run: whether it has ended, who changed it, and how its expectations fare.
+//! Computes the [`Standing`] of a run: whether it has ended, how it was changed, and which expectations hold.
 
 use crate::protocol::Quorums;
 use crate::scenario::{Bilingual, Scenario, Settings, What, gallery, parse};
 use crate::session::{Session, View};
 use crate::ui::store::{Departure, Standing, Tally};
 
-/// The standing after a run was opened or its commands changed. `previous`: the run that was open before.
+/// Returns the status after a run was opened or its commands changed. `previous` is the previously open run.
 #[inline(never)]
 pub(super) fn after_edit(session: &Session, previous: Option<&Session>, view: &View, old: Standing) -> Standing {
     let from_lab = previous.is_some_and(|previous| adds_mistake(previous.scenario(), session.scenario()));
@@ -18,7 +18,7 @@ pub(super) fn after_edit(session: &Session, previous: Option<&Session>, view: &V
     }
 }
 
-/// The standing after the cursor moved.
+/// Returns the status after the cursor moved.
 #[inline(never)]
 pub(super) fn after_move(session: &Session, view: &View, old: Standing) -> Standing {
     let is_current = session.verdict_count() == old.tally.judged;
@@ -41,7 +41,7 @@ fn departure(session: &Session) -> Option<Departure> {
     {
         return Some(Departure::Lab);
     }
-    // Other captions were written for this run, and these three settings do not change a run.
+    // Rewritten captions are assumed to fit the edited run. The three settings below do not affect the simulation.
     let same_captions = captions(scenario).eq(captions(&original));
     let Settings { allow, captions_pass, beside, .. } = original.settings;
     let same_run = Settings { allow, captions_pass, beside, ..settings.clone() } == original.settings
@@ -49,7 +49,7 @@ fn departure(session: &Session) -> Option<Departure> {
     (same_captions && !same_run).then_some(Departure::Edited)
 }
 
-/// Whether the bug lab made one scenario from the other. This covers those that have no original in the gallery.
+/// Whether the bug lab derived `after` from `before`. This covers scenarios with no original in the gallery.
 fn adds_mistake(before: &Scenario, after: &Scenario) -> bool {
     let Settings { variants, quorums, node_count, .. } = after.settings;
     (!variants.is_empty() || quorums != Quorums::majorities(node_count))
@@ -60,7 +60,7 @@ fn adds_mistake(before: &Scenario, after: &Scenario) -> bool {
         && original_of(after).is_none()
 }
 
-/// The gallery's scenario of the same title.
+/// Returns the gallery scenario with the same title.
 fn original_of(scenario: &Scenario) -> Option<Scenario> {
     let title = scenario.title.en.as_deref()?;
     let candidates = gallery().iter().filter(|entry| entry.text.contains(title));

@@ -1,21 +1,19 @@
-//! What a line that is being typed could go on with: a command, or a path that there is.
+//! Tab completion of ZooKeeper commands and existing paths.
 
 use crate::tree::{DataTree, parent_of};
 use crate::zookeeper::COMMANDS;
 
-/// The most candidates that are named.
 const MOST: usize = 12;
 
-/// A line as far as it can be completed, and if there are several ways to go on, some of them.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Completion {
-    /// The line.
+    /// The line, completed as far as it is unambiguous.
     pub line: String,
-    /// What could stand where it ends.
+    /// Some of the possible last words, if there are several.
     pub candidates: Vec<String>,
 }
 
-/// Every command, where a line begins with something that none does.
+/// Returns the list of all commands if none starts with the line's first word.
 pub fn commands_instead(line: &str) -> Option<String> {
     let first = line.split_whitespace().next()?;
     (!COMMANDS.iter().any(|name| name.starts_with(first))).then(|| COMMANDS.join("  "))
@@ -42,7 +40,7 @@ pub fn complete(line: &str, tree: Option<&DataTree>) -> Completion {
     Completion { line, candidates: all }
 }
 
-/// The nodes whose paths begin so, and go no deeper.
+/// Returns the paths that start with `word` and have the same depth.
 fn paths(tree: &DataTree, word: &str) -> Vec<String> {
     if !word.starts_with('/') {
         return Vec::new();
@@ -57,7 +55,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn who_knows_no_command_is_told_all() {
+    fn an_unknown_command_lists_all_commands() {
         assert!(commands_instead("help").is_some_and(|all| all.starts_with("addWatch") && all.ends_with("sync")));
         for line in ["", "get", "cre", "delete /a"] {
             assert_eq!(commands_instead(line), None, "{line}");
@@ -74,7 +72,7 @@ mod tests {
     }
 
     #[test]
-    fn commands_and_paths_are_completed_as_far_as_they_are_sure() {
+    fn completes_up_to_the_common_prefix() {
         check("cr", "create ", &[]);
         check("add", "add", &["addWatch", "addauth"]);
         check("get /zoo", "get /zookeeper", &[]);

@@ -1,4 +1,4 @@
-//! A console for a client: what was typed and printed, and a line for the next command.
+//! A ZooKeeper client's console: its transcript and a command input.
 
 use super::complete::{commands_instead, complete};
 use crate::protocol::zookeeper::Line;
@@ -18,30 +18,22 @@ use crate::ui::proposal::ProposalReader;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
-/// Properties of [`Console`].
 #[derive(Properties, PartialEq)]
 pub struct ConsoleProps {
-    /// The state shown.
     pub view: Shared<View>,
-    /// The language.
     pub lang: Lang,
-    /// What is picked on the stage.
     pub selection: Option<Selection>,
-    /// Gives a command.
     pub on_command: Callback<Command>,
-    /// Why a command is not possible.
     pub refusal: Refusal,
-    /// Nothing may be typed.
     pub read_only: bool,
 }
 
-/// See the module.
 #[component]
 pub fn Console(props: &ConsoleProps) -> Html {
     let ConsoleProps { view, lang, selection, .. } = props;
     let words = RealmWords::of(*lang);
     let client = use_state_eq(|| NodeId::clients(1).next());
-    // Whoever is picked on the stage is meant here too, until another is picked here.
+    // Follow the client selected on the stage until the user picks another one here.
     let on_stage = match selection {
         Some(Selection::Node(node)) if node.is_client() => Some(*node),
         _ => None,
@@ -78,7 +70,7 @@ pub fn Console(props: &ConsoleProps) -> Html {
     }
 }
 
-/// How the client stands: to whom it is connected, for how long its session lives if nothing is heard of it, and what it waits for.
+/// Describes the client's connection, the time until its session expires, and its pending request.
 fn state(id: NodeId, client: &ClientView, program: &ProgramView, view: &View, lang: Lang) -> String {
     let words = RealmWords::of(lang);
     let mut parts = vec![connection_text(program.connection, client.server, lang)];
@@ -93,19 +85,18 @@ fn state(id: NodeId, client: &ClientView, program: &ProgramView, view: &View, la
     parts.join(" · ")
 }
 
-/// Properties of [`Lines`].
 #[derive(Properties, PartialEq)]
 struct LinesProps {
     lines: Vec<Line>,
     lang: Lang,
 }
 
-/// So many lines are drawn until somebody scrolls back to those before: all of them would be new with each moment gone to.
+/// The number of lines rendered until the user scrolls back. Rendering all of them would slow down every seek.
 const DRAWN: usize = 32;
-/// Who is so near the first line drawn, in pixels, wants to see more.
+/// Scrolling within this many pixels of the top renders the earlier lines.
 const NEAR: i32 = 60;
 
-/// Scrolls to the last line. (At once, the browser would have to lay out the page, and once more when all of it is drawn.)
+/// Scrolls to the last line in the next frame. Scrolling immediately would force an extra layout.
 fn to_the_end(root: NodeRef) {
     platform::in_next_frame(move || {
         if let Some(element) = root.cast::<Element>() {
@@ -114,47 +105,48 @@ fn to_the_end(root: NodeRef) {
     });
 }
 
-/// What was typed and printed. The last lines are in sight.
+/// The transcript, scrolled to its end.
 #[component]
 fn Lines(props: &LinesProps) -> Html {
     let root = use_node_ref();
-    let whole = use_state_eq(|| false);
-    // From the top of what is in sight to the end of the lines.
+    let show_all = use_state_eq(|| false);
+    // The distance from the top of the viewport to the end, which preserves the scroll position when earlier lines
+    // appear.
     let below = use_mut_ref(|| 0);
     use_effect_with(props.lines.clone(), {
-        let (root, whole) = (root.clone(), whole.setter());
+        let (root, show_all) = (root.clone(), show_all.setter());
         move |_| {
-            whole.set(false);
+            show_all.set(false);
             to_the_end(root);
         }
     });
-    // What is said below of a line that is being typed takes some of the room: the last lines stay in sight.
+    // Input hints shrink the transcript, so scroll again to keep the last lines visible.
     let size = use_size(&root);
     use_effect_with(size, {
-        let (root, whole) = (root.clone(), *whole);
+        let (root, show_all) = (root.clone(), *show_all);
         move |_| {
-            if !whole {
+            if !show_all {
                 to_the_end(root);
             }
         }
     });
-    use_effect_with(*whole, {
+    use_effect_with(*show_all, {
         let (root, below) = (root.clone(), below.clone());
-        move |whole| {
-            if let Some(element) = root.cast::<Element>().filter(|_| *whole) {
+        move |show_all| {
+            if let Some(element) = root.cast::<Element>().filter(|_| *show_all) {
                 element.set_scroll_top(element.scroll_height() - *below.borrow());
             }
         }
     });
-    let before = if *whole { 0 } else { props.lines.len().saturating_sub(DRAWN) };
+    let before = if *show_all { 0 } else { props.lines.len().saturating_sub(DRAWN) };
     let onscroll = {
-        let whole = whole.setter();
+        let show_all = show_all.setter();
         Callback::from(move |event: Event| {
             if let Some(element) =
                 event.target_dyn_into::<Element>().filter(|one| before > 0 && one.scroll_top() < NEAR)
             {
                 *below.borrow_mut() = element.scroll_height() - element.scroll_top();
-                whole.set(true);
+                show_all.set(true);
             }
         })
     };
@@ -175,7 +167,6 @@ fn Lines(props: &LinesProps) -> Html {
     }
 }
 
-/// Properties of [`Typing`].
 #[derive(Properties, PartialEq)]
 struct TypingProps {
     id: NodeId,
@@ -191,13 +182,13 @@ impl TypingProps {
         Some((client, client.program.as_ref()?))
     }
 
-    /// The tree that the client would see.
+    /// Returns the tree of the client's server.
     fn tree(&self) -> Option<&DataTree> {
         let (client, _) = self.program()?;
         Some(&self.view.node(client.server?)?.server.as_ref()?.tree.as_ref()?.tree)
     }
 
-    /// What was typed before, the last first.
+    /// Returns the previous commands, newest first.
     fn typed(&self) -> Vec<String> {
         let lines = self.program().map(|(_, program)| program.lines.iter()).into_iter().flatten();
         let typed = lines.filter_map(|line| match line {
@@ -210,7 +201,7 @@ impl TypingProps {
     }
 }
 
-/// The line for the next command. Tab completes it, and the arrow keys bring back what was typed before.
+/// The command input. Tab completes, and the arrow keys recall previous commands.
 #[component]
 fn Typing(props: &TypingProps) -> Html {
     let words = RealmWords::of(props.lang);
@@ -218,7 +209,7 @@ fn Typing(props: &TypingProps) -> Html {
     // Only for the hints. Renders lag behind the keys, so handlers read and write the field itself.
     let line = use_state_eq(String::new);
     let back = use_mut_ref(|| 0_usize);
-    // What stood there before somebody went back.
+    // The text that the field held before the user began recalling commands.
     let draft = use_mut_ref(String::new);
     let candidates = use_state_eq(Vec::<String>::new);
     let reader = ProposalReader {

@@ -1,4 +1,4 @@
-//! What ZooKeeper is about, below the stage: the trees of all servers side by side, a console for each client, and the history.
+//! The ZooKeeper panel below the stage: the servers' trees, the clients' consoles and requests, and the log.
 
 mod complete;
 mod console;
@@ -22,33 +22,26 @@ use crate::session::View;
 use crate::sim::Command;
 use yew::prelude::*;
 
-/// Where it is at least so wide, a console stands beside the trees.
+/// The minimum width in pixels at which the console appears next to the tabs.
 const BOTH_WIDTH: f64 = 720.0;
 
-/// Properties of [`Realm`].
 #[derive(Properties, PartialEq)]
 pub struct RealmProps {
-    /// The state shown.
     pub view: Shared<View>,
-    /// The same, or, where the run has gone far, for a moment the state that was shown before.
+    /// `view`, briefly delayed after a large jump.
     pub rested: Shared<View>,
-    /// What led to it.
     pub history: HistoryHandle,
-    /// The language.
     pub lang: Lang,
-    /// What is picked on the stage: the console is that client's.
+    /// Selecting a client on the stage opens its console.
     pub selection: Option<Selection>,
-    /// Gives a command.
     pub on_command: Callback<Command>,
-    /// Why a command is not possible.
     pub refusal: Refusal,
-    /// Nothing may be done here.
     pub read_only: bool,
-    /// In this slot the run beside has come to something else.
+    /// The slot in which the main and comparison runs differ.
     pub different: Option<Slot>,
 }
 
-/// What stands below the stage of a log: of ZooKeeper this, of any other the log itself. (Apart: the first screen has no log.)
+/// Renders the ZooKeeper panel, or only the log for other protocols. Not inlined, because the first screen has no log.
 #[inline(never)]
 pub fn below_stage(props: RealmProps) -> Html {
     if props.view.protocol == ProtocolName::ZooKeeper {
@@ -58,7 +51,6 @@ pub fn below_stage(props: RealmProps) -> Html {
     html! { <LogStrip {view} {rested} {lang} {different} /> }
 }
 
-/// What is looked at.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Part {
     Trees,
@@ -68,7 +60,6 @@ enum Part {
     Release,
 }
 
-/// See the module.
 #[component]
 pub fn Realm(props: &RealmProps) -> Html {
     let RealmProps { view, lang, .. } = props;

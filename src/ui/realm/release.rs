@@ -1,10 +1,9 @@
-//! Which release of ZooKeeper the model follows, and how later ones differ.
+//! Names the ZooKeeper release that the model follows, and lists the differences in later releases.
 
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::release::ReleaseWords;
 use yew::{Html, html};
 
-/// The tab's content.
 pub fn release(lang: Lang) -> Html {
     let words = ReleaseWords::of(lang);
     html! {
@@ -20,7 +19,7 @@ pub fn release(lang: Lang) -> Html {
     }
 }
 
-/// Sets what stands between backticks as code.
+/// Renders text between backticks as code.
 fn with_code(text: &'static str) -> Html {
     let parts = text.split('`').enumerate();
     parts

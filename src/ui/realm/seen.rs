@@ -1,4 +1,5 @@
-//! What clients saw: their requests as intervals, from question to answer, on one axis of time; and whether one order explains all answers.
+//! Charts each client request as a bar from its start to its answer, and reports whether one order explains all
+//! answers.
 
 use crate::protocol::{NodeId, ProtocolName};
 use crate::session::View;
@@ -13,33 +14,28 @@ use crate::ui::model::{HistoryHandle, Shared};
 use crate::ui::palette::client_class;
 use yew::prelude::*;
 
-/// So many requests are drawn at most: the last.
+/// The number of most recent requests that are drawn.
 const MOST: usize = 80;
-/// The room for the names of clients, and behind the last answer.
+/// The space for client names on the left, in pixels.
 const NAMES: f64 = 34.0;
 const BEHIND: f64 = 12.0;
-/// A bar is so high, and the next so much lower.
+/// The height of a bar, in pixels.
 const BAR: f64 = 18.0;
 const LANE: f64 = 21.0;
-/// So much of a time in which nothing happens is drawn.
+/// Longer idle periods are drawn with this length.
 const LONGEST_GAP_TICKS: u64 = 24;
-/// A letter is so wide, with what stands at both ends.
+/// The estimated width of a character in pixels, including a share of the padding.
 const LETTER: f64 = 7.4;
-/// No bar is narrower.
 const NARROWEST: f64 = 9.0;
 
-/// Properties of [`Seen`].
 #[derive(Properties, PartialEq)]
 pub struct SeenProps {
-    /// The state shown.
     pub view: Shared<View>,
-    /// What led to it.
     pub history: HistoryHandle,
-    /// The language.
     pub lang: Lang,
 }
 
-/// A request where it is drawn.
+/// A request with its position in the chart.
 struct Bar<'a> {
     place: usize,
     asked: &'a Asked,
@@ -48,7 +44,6 @@ struct Bar<'a> {
     y: f64,
 }
 
-/// See the module.
 #[component]
 pub fn Seen(props: &SeenProps) -> Html {
     let SeenProps { view, history, lang } = props;
@@ -62,7 +57,7 @@ pub fn Seen(props: &SeenProps) -> Html {
     let picked = use_state_eq(|| None::<(NodeId, u32)>);
     let first = all.len().saturating_sub(MOST);
     let (bars, names, height) = bars(&all[first..], view, width);
-    // Nothing picked: what fits into no order speaks for itself.
+    // Without a selection, explain the first stale read.
     let is_picked = |asked: &&Asked| Some((asked.client, asked.number)) == *picked;
     let told = all.iter().find(is_picked).or_else(|| all.iter().find(|asked| matches!(asked.end, End::Old(_))));
     html! {
@@ -88,7 +83,8 @@ pub fn Seen(props: &SeenProps) -> Html {
     }
 }
 
-/// Each client has as many lanes as it had requests under way at a time.
+/// Returns the bars, the positions of the client names, and the total height. Concurrent requests of a client get
+/// separate lanes.
 fn bars<'a>(all: &'a [Asked], view: &View, width: f64) -> (Vec<Bar<'a>>, Vec<(NodeId, f64)>, f64) {
     let now = view.moment.tick;
     let places = places(all, now);
@@ -116,7 +112,8 @@ fn bars<'a>(all: &'a [Asked], view: &View, width: f64) -> (Vec<Bar<'a>>, Vec<(No
     (bars, names, y)
 }
 
-/// Where each question and each answer stands, from 0. Time in which nobody asks and nobody is answered counts only up to a bound: what matters is which came first.
+/// Maps the tick of each request and answer to an offset on the axis. Long gaps are compressed, because only the order
+/// matters.
 fn places(all: &[Asked], now: u64) -> Vec<(u64, f64)> {
     let mut ticks: Vec<u64> =
         all.iter().flat_map(|asked| [asked.from.tick, asked.to.map_or(now, |to| to.tick)]).collect();
@@ -155,11 +152,11 @@ fn drawn(bar: &Bar<'_>, is_told: bool, picked: &UseStateHandle<Option<(NodeId, u
             }
         })
     };
-    // (Who speaks to the page says what stands there.)
+    // The accessible name starts with the visible label, for users of voice control.
     let shown = label(asked, (width / LETTER) as usize);
     let spoken = format!("{shown} {}", sentence(asked, lang));
     html! {
-        // (A picture in the picture cuts off what does not fit.)
+        // A nested SVG clips the label to the bar.
         <svg key={*place} class={classes!("seen-bar", class, client_class(asked.client), is_told.then_some("is-told"))} x={px(*x)} y={px(*y)} width={px(*width)} height={px(BAR)}
             role="button" tabindex="0" aria-label={spoken.trim_start().to_owned()} onclick={move |_| pick.emit(())} {onkeydown}>
             <rect x="0.75" y="0.75" width={px(width - 1.5)} height={px(BAR - 1.5)} rx="4" />
@@ -168,7 +165,7 @@ fn drawn(bar: &Bar<'_>, is_told: bool, picked: &UseStateHandle<Option<(NodeId, u
     }
 }
 
-/// What was asked for, and the answer, as far as there is room.
+/// Returns the request and its answer, shortened to `cells` columns.
 fn label(asked: &Asked, cells: usize) -> String {
     let whole = match &asked.answer {
         Some(answer) if !answer.is_empty() => format!("{} → {answer}", asked.request),
@@ -177,7 +174,7 @@ fn label(asked: &Asked, cells: usize) -> String {
     shortened(&whole, cells)
 }
 
-/// What a client asked for, and what came of it.
+/// Describes a request and its outcome.
 fn sentence(asked: &Asked, lang: Lang) -> String {
     let words = SeenWords::of(lang);
     let to = asked.to.map_or_else(String::new, |to| to.to_string());

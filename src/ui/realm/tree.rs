@@ -1,4 +1,5 @@
-//! The trees of all servers in one table: a row for each path that anybody has, a column for each server. What one has otherwise than the others is marked.
+//! Shows the trees of all servers in one table, with a row per path and a column per server. Differences are
+//! highlighted.
 
 use super::znode::details;
 use crate::protocol::NodeId;
@@ -14,32 +15,26 @@ use std::ops::Range;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// A row is so high, in pixels; the style sheet says the same.
+/// The row height in pixels. Must match the style sheet.
 const ROW: f64 = 24.0;
-/// So many rows are drawn beyond what is in sight, at either end.
+/// The number of extra rows rendered above and below the viewport.
 const MARGIN: usize = 12;
-/// More servers than these have no column.
 const MOST_COLUMNS: usize = 7;
-/// ZooKeeper's own nodes are left out.
+/// ZooKeeper's internal znodes are hidden.
 const OWN: &str = "/zookeeper";
 
-/// Properties of [`Trees`].
 #[derive(Properties, PartialEq)]
 pub struct TreesProps {
-    /// The state shown.
     pub view: Shared<View>,
-    /// The language.
     pub lang: Lang,
 }
 
-/// A server with its tree.
 struct Column<'a> {
     id: NodeId,
     up: bool,
     held: &'a TreeView,
 }
 
-/// See the module.
 #[component]
 pub fn Trees(props: &TreesProps) -> Html {
     let TreesProps { view, lang } = props;
@@ -54,7 +49,7 @@ pub fn Trees(props: &TreesProps) -> Html {
         let scrolled = scrolled.setter();
         Callback::from(move |event: Event| {
             if let Some(element) = event.target_dyn_into::<Element>() {
-                // (By whole rows: between them nothing has to be drawn.)
+                // Round to whole rows to avoid needless renders.
                 let top = f64::from(element.scroll_top()) / ROW;
                 scrolled.set((top.floor() * ROW, f64::from(element.client_height())));
             }
@@ -67,7 +62,7 @@ pub fn Trees(props: &TreesProps) -> Html {
             picked.set(Some(which).filter(|which| picked.as_ref() != Some(which)));
         })
     };
-    // One listener for the names of all rows: whoever has no mouse has the buttons beside them.
+    // One listener serves all row names. Keyboard users have the buttons in the cells.
     let onname = {
         let (view, onpick) = (view.clone(), onpick.clone());
         Callback::from(move |event: MouseEvent| {
@@ -109,7 +104,7 @@ pub fn Trees(props: &TreesProps) -> Html {
     }
 }
 
-/// The node at this path on the server that has come furthest of those that have it.
+/// Returns `path` with the most up-to-date server that has it.
 fn told_by(view: &View, path: &str) -> Option<(Text, NodeId)> {
     let mut having = columns(view);
     having.retain(|column| column.held.tree.node(path).is_some());
@@ -127,31 +122,31 @@ fn columns(view: &View) -> Vec<Column<'_>> {
     columns
 }
 
-/// Every path that any tree has, in order, the root first.
+/// Returns the sorted union of all paths, starting with the root.
 fn paths(trees: &[&TreeView]) -> Vec<Text> {
     let mut all: Vec<Text> = Vec::new();
     let mut seen = Vec::new();
     for held in trees {
-        // Mostly all have the same.
+        // Most servers have identical trees.
         if !seen.contains(&held.tree.digest()) {
             seen.push(held.tree.digest());
             all.extend(held.tree.iter().map(|(path, _)| path.clone()).filter(|path| !path.starts_with(OWN)));
         }
     }
-    // By their names, and not by their signs: what is below a node stands right behind it.
+    // Compare by path segment, so that children directly follow their parent.
     all.sort_by(|one, other| one.split('/').cmp(other.split('/')));
     all.dedup();
     all
 }
 
-/// The rows to draw where somebody has scrolled so far and sees so much.
+/// Returns the rows to render for a scroll offset and viewport height.
 fn in_sight((top, height): (f64, f64), count: usize) -> Range<usize> {
     let first = ((top / ROW) as usize).saturating_sub(MARGIN).min(count);
     let last = ((top + height) / ROW) as usize + MARGIN;
     first..last.clamp(first, count)
 }
 
-/// The room of rows that are out of sight.
+/// Fills the space of rows that are not rendered.
 fn spacer(key: &'static str, rows: usize) -> Html {
     let height = (rows as f64 * ROW).to_string();
     html! {
@@ -169,9 +164,9 @@ fn row(
     lang: Lang,
 ) -> Html {
     let nodes: Vec<Option<&Node>> = columns.iter().map(|column| column.held.tree.node(path)).collect();
-    // What the server has that has come furthest is what the others will have.
-    let furthest = columns.iter().enumerate().max_by_key(|(_, column)| column.held.tree.last()).map(|(place, _)| place);
-    let newest = furthest.and_then(|place| nodes[place]);
+    // The most up-to-date server is the reference for highlighting.
+    let furthest = columns.iter().enumerate().max_by_key(|(_, column)| column.held.tree.last()).map(|(index, _)| index);
+    let newest = furthest.and_then(|index| nodes[index]);
     let owner = nodes.iter().flatten().next().and_then(|node| owner_of(node));
     let depth = path.matches('/').count();
     let name = if path.is_empty() { "/" } else { name_of(path) };
@@ -190,7 +185,7 @@ fn row(
     }
 }
 
-/// The client to whose session a node belongs.
+/// Returns the client whose session owns an ephemeral znode.
 fn owner_of(node: &Node) -> Option<NodeId> {
     match node.owner {
         Owner::Session(session) => Session(session).client(),
@@ -208,7 +203,7 @@ fn cell(
     lang: Lang,
 ) -> Html {
     let words = RealmWords::of(lang);
-    // (What differs below it is marked there.)
+    // Ignore differences in children, which are highlighted in their own rows.
     let own = |node: &Node| {
         let stat = node.stat();
         (stat.czxid, stat.mzxid, stat.version, stat.aversion)
@@ -245,12 +240,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_what_is_in_sight_is_drawn() {
+    fn only_rows_near_the_viewport_are_rendered() {
         assert_eq!(in_sight((0.0, 240.0), 5), 0..5);
         assert_eq!(in_sight((0.0, 240.0), 10_000), 0..22);
         assert_eq!(in_sight((24_000.0, 240.0), 10_000), 988..1_022);
         assert_eq!(in_sight((240_000.0, 240.0), 10_000), 9_988..10_000);
-        // It has become shorter since.
+        // The table has shrunk since the last scroll.
         assert_eq!(in_sight((24_000.0, 240.0), 100), 100..100);
     }
 }

@@ -1,4 +1,4 @@
-//! A node of the tree, as one server has it: all that is told of it, and who watches it there.
+//! Shows the data, metadata and watchers of one znode on one server.
 
 use crate::protocol::NodeId;
 use crate::protocol::zab::Zxid;
@@ -11,7 +11,7 @@ use crate::ui::i18n::naming::node_list;
 use crate::ui::i18n::zookeeper::RealmWords;
 use yew::{Html, html};
 
-/// The node at this path in the tree of this server; that it is not there, if it is gone.
+/// Renders the znode at `path` on `server`, or a note that it does not exist.
 pub fn details(path: &Text, server: NodeId, view: &View, lang: Lang) -> Html {
     let words = RealmWords::of(lang);
     let held = view.node(server).and_then(|node| node.server.as_ref()?.tree.as_ref());

@@ -1,7 +1,7 @@
-//! The space-time diagram: a line for each node, an arrow for each message, time to the right.
+//! The space-time diagram. Each node is a line, each message is an arrow, and time runs to the right.
 //!
-//! What is drawn, and where, is a list of strokes and texts, which [`drawing`](crate::drawing::diagram) makes. The component draws that list in `tiles`, as
-//! much of it as `sight` says; [`export`](crate::export::picture) writes it as an SVG that stands alone.
+//! [`drawing`](crate::drawing::diagram) lays the diagram out as a list of strokes and texts. This component renders the
+//! visible part of that list in tiles.
 
 mod sight;
 mod tiles;
@@ -24,36 +24,30 @@ use crate::ui::stage::geometry::Point;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Properties of [`SpaceTime`].
 #[derive(Properties, PartialEq)]
 pub struct SpaceTimeProps {
-    /// The state shown.
     pub view: Shared<View>,
-    /// What happened, and what will.
+    /// All simulated events, including those after the cursor.
     pub history: HistoryHandle,
-    /// The language.
     pub lang: Lang,
-    /// What is picked.
     pub selection: Option<Selection>,
-    /// Picks something.
     pub on_select: Callback<Option<Selection>>,
-    /// Goes to after this many events.
+    /// Seeks to the state after the given number of events.
     pub on_seek: Callback<usize>,
-    /// The time shown.
     pub clock: Clock,
 }
 
-/// Pixels for a tick, from narrow to wide.
+/// The zoom levels, in pixels per tick.
 const SCALES: [f64; 7] = [1.5, 2.5, 4.0, 6.0, 9.0, 14.0, 22.0];
 const FIRST_SCALE: usize = 3;
-/// With more messages than this under way their lines are not dashed.
+/// With more messages in flight than this, their lines are not dashed.
 const CROWD: usize = 60;
-/// The drawing grows by so many pixels.
+/// The drawing grows in steps of this many pixels.
 const GROWTH: f64 = 480.0;
-/// The room for the nodes' names.
+/// The width of the column of node names, in pixels.
 const NAMES: f64 = 40.0;
 
-/// The diagram. It fills its container.
+/// The diagram fills its container.
 #[component]
 pub fn SpaceTime(props: &SpaceTimeProps) -> Html {
     let SpaceTimeProps { view, lang, .. } = props;
@@ -71,12 +65,12 @@ pub fn SpaceTime(props: &SpaceTimeProps) -> Html {
             TimeScale::new(history.moments(), *first.min(&end)..end, SCALES[*zoom], *apart)
         })
     });
-    // Time may have passed beyond the last event; but not where the stretch is not the last.
+    // If the scale reaches the end of the history, the cursor may be past the last event.
     let end = match scale.shows(view.event_count) {
         true => scale.tick(scale.last_tick().max(view.moment.tick) as f64),
         false => scale.frontier(),
     };
-    // In large steps: whenever it grows the browser makes all of the drawing anew.
+    // Grow in large steps, because each resize repaints the whole drawing.
     let width = (((end + 240.0) / GROWTH).ceil() * GROWTH).max(size.0 - NAMES - 2.0);
     let here = scale.cursor(*position, view.moment.tick as f64) + NAMES;
     let sight = look.sight(&root, size.0, width + NAMES);
@@ -129,7 +123,8 @@ fn options(props: &SpaceTimeProps, size: (f64, f64), part: &Part, scale: &TimeSc
         node_count: view.node_count,
         row,
         until: usize::MAX,
-        // Messages under way at the frontier are drawn all the way to where they are due; the veil says that it is not yet.
+        // Messages in flight at the frontier are drawn up to their due time. The overlay after the cursor marks that
+        // part as the future.
         now: if view.manual { frontier } else { f64::INFINITY },
         window: part.window,
         most: part.most,
@@ -137,7 +132,7 @@ fn options(props: &SpaceTimeProps, size: (f64, f64), part: &Part, scale: &TimeSc
     }
 }
 
-/// A click near a message picks it, elsewhere it goes to that moment.
+/// A click near a message selects it. Any other click seeks to that moment.
 #[hook]
 fn use_seek(props: &SpaceTimeProps, scale: &Rc<TimeScale>, options: &Options) -> Callback<MouseEvent> {
     let (scale, options, history) = (Rc::clone(scale), options.clone(), props.history.clone());

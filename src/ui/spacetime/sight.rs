@@ -1,5 +1,8 @@
-//! What of the diagram is drawn, and when. What is in sight and something beside it; in a crowd only so often; for a far moment at once what is in sight of what
-//! has happened, and the rest where one stays. The cursor moves outside the virtual DOM, and is kept in sight.
+//! Decides which part of the diagram to render, and when.
+//!
+//! Normally that is the viewport plus a margin. With many messages in flight, rendering is throttled. After a large
+//! jump, the visible past renders first and the rest follows after a delay. The cursor moves outside the virtual DOM,
+//! and the viewport follows it.
 
 use super::time::{TimeScale, stretch};
 use super::{NAMES, SpaceTimeProps};
@@ -14,53 +17,52 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Beyond this many pixels outside the visible part nothing is drawn.
+/// The width rendered on each side of the viewport, in pixels.
 const MARGIN: f64 = 500.0;
-/// And beyond this many right after a run has gone far: what is out of sight, or still to come, follows where it stays.
+/// The smaller margin used right after a large jump.
 const NEAR_MARGIN: f64 = 30.0;
-/// Where that takes longer than this, half a frame, all of it follows: the rest of the page is to be drawn in time.
+/// The time budget for rendering after a jump, half a frame. If it is exceeded, later jumps defer the whole diagram.
 const MOST_MILLISECONDS: f64 = 8.0;
-/// For so long; then it is tried again.
+/// The time until immediate rendering is tried again after the budget was exceeded.
 const LATE_MILLISECONDS: f64 = 5_000.0;
-/// In a crowd the diagram is drawn anew only so often, in a frame of its own: the messages on the stage go on meanwhile.
+/// The interval between renders with many messages in flight. Each gets its own frame, so the stage keeps moving.
 const PAUSE_MILLISECONDS: i32 = 240;
 
-/// What the diagram is drawn of.
+/// The inputs of one render.
 #[derive(Clone)]
 pub struct Sighted {
-    /// What happened, and what will.
     pub history: HistoryHandle,
-    /// Where its stretch of the run begins.
+    /// The index of the first event on the time scale.
     pub first: usize,
-    /// Where the cursor stands.
+    /// The cursor position.
     pub position: usize,
-    /// How far it is scrolled, in large steps.
+    /// The scroll offset, rounded by [`in_steps`].
     scrolled: f64,
 }
 
-/// What of the diagram is drawn.
+/// The part of the diagram to render.
 #[derive(Clone, Copy, Default)]
 pub struct Part {
-    /// From this place to that, in pixels.
+    /// The horizontal range, in pixels.
     pub window: (f64, f64),
-    /// No more than this many of all events.
+    /// Events from this index on are omitted.
     pub most: usize,
 }
 
-/// What is kept from one drawing to the next.
+/// The state that persists between renders.
 struct Kept {
     drawn: RefCell<Sighted>,
-    /// The cursor was here.
+    /// The cursor position at the last render.
     followed: Cell<usize>,
-    /// And here when everything was drawn, also what is a little out of sight.
+    /// The cursor position at the last render with the full margin.
     rested: Cell<usize>,
-    /// How far it is scrolled. Kept here, since to ask the browser in every frame would make it lay out the page each time.
+    /// The scroll offset. Reading it from the DOM would force a layout in every frame.
     left: Cell<f64>,
-    /// Since when it is drawn for a far moment at once.
+    /// The start time of the immediate render after a jump.
     since: Cell<Option<f64>>,
-    /// Until then far moments are drawn only where one stays: the last took too long.
+    /// Until this time, jumps defer the whole diagram, because the last one rendered too slowly.
     late_until: Cell<f64>,
-    /// What of it was drawn.
+    /// The part that was rendered last.
     part: Cell<Part>,
 }
 
@@ -81,7 +83,7 @@ impl Kept {
         platform::now() < self.late_until.get()
     }
 
-    /// It is drawn, and laid out.
+    /// Checks the time budget after rendering and layout have finished.
     fn done(&self) {
         let now = platform::now();
         if self.since.take().is_some_and(|since| now - since > MOST_MILLISECONDS) {
@@ -90,30 +92,28 @@ impl Kept {
     }
 }
 
-/// What the diagram is drawn of in this frame.
+/// The inputs and scroll handler for the current render.
 pub struct Look {
-    /// What is drawn.
     pub sighted: Sighted,
-    /// To be called when it is scrolled.
     pub onscroll: Callback<Event>,
-    /// The run has just gone far: what is out of sight is to wait.
+    /// Whether the cursor has just made a large jump, so that off-screen content is deferred.
     far: bool,
     kept: Rc<Kept>,
 }
 
 impl Look {
-    /// What can be seen of the diagram, which stands in this element: how wide the part in sight is, and all there is.
+    /// Returns the viewport of the scroll container `root`. `seen` is its visible width and `whole` its content width.
     pub fn sight(&self, root: &NodeRef, seen: f64, whole: f64) -> Sight {
         Sight { root: root.clone(), kept: Rc::clone(&self.kept), seen, whole }
     }
 
-    /// What of it is drawn, with the cursor at this place.
+    /// Returns the part to render when the cursor's x coordinate is `here`.
     pub fn part(&self, sight: &Sight, here: f64) -> Part {
         sight.part(&self.sighted, here, self.far)
     }
 }
 
-/// What the diagram is drawn of now: the state shown, or for a little while still the one that was.
+/// Chooses the inputs to render: the current ones, or the previous ones while rendering is deferred.
 #[hook]
 pub fn use_look(props: &SpaceTimeProps, crowded: bool) -> Look {
     let view = &props.view;
@@ -142,12 +142,11 @@ pub fn use_look(props: &SpaceTimeProps, crowded: bool) -> Look {
     Look { sighted, onscroll, far, kept }
 }
 
-/// In large steps: drawing anew for each pixel would be too much.
+/// Rounds a scroll offset down to a large step, so that scrolling rarely causes a render.
 fn in_steps(scrolled: f64) -> f64 {
     (scrolled / (MARGIN / 2.0)).floor() * (MARGIN / 2.0)
 }
 
-/// What can be seen of the diagram.
 #[derive(Clone)]
 pub struct Sight {
     root: NodeRef,
@@ -157,14 +156,14 @@ pub struct Sight {
 }
 
 impl Sight {
-    /// How far it has to be scrolled so that this place is in sight, if it is not.
+    /// Returns the scroll offset that reveals `x`, or `None` if `x` is already visible.
     fn left_of(&self, x: f64) -> Option<f64> {
         let left = self.kept.left.get();
         let out = x < left + NAMES + 24.0 || x > left + self.seen - 90.0;
         out.then(|| (x - self.seen * 0.45).min(self.whole - self.seen).max(0.0).floor())
     }
 
-    /// What of it is drawn: what is in sight, or is going to be once it has followed the cursor to this place, and something beside it.
+    /// Returns the viewport plus a margin, as it will be after following the cursor to `here`.
     fn part(&self, sighted: &Sighted, here: f64, far: bool) -> Part {
         let kept = &self.kept;
         let follows = kept.followed.replace(sighted.position) != sighted.position;
@@ -185,7 +184,6 @@ impl Sight {
         part
     }
 
-    /// Scrolls so that this place is seen.
     fn keep(&self, x: f64) {
         if let Some(left) = self.left_of(x)
             && let Some(root) = self.root.cast::<Element>()
@@ -196,7 +194,7 @@ impl Sight {
     }
 }
 
-/// The cursor and the veil over what is still to come: moved outside the virtual DOM, and kept in sight.
+/// Moves the cursor and the overlay that dims the future, and keeps the cursor visible.
 #[hook]
 pub fn use_cursor(props: &SpaceTimeProps, position: usize, scale: &Rc<TimeScale>, sight: &Sight) -> NodeRef {
     let element = use_node_ref();
@@ -209,7 +207,7 @@ pub fn use_cursor(props: &SpaceTimeProps, position: usize, scale: &Rc<TimeScale>
                 return;
             };
             let at = |tick: f64| scale.cursor(*position, tick);
-            // (It may be about to be drawn for another moment.)
+            // A deferred render may leave the scale without this position.
             if cursor.borrow_mut().paint(&element, time, &at) && scale.shows(*position) {
                 sight.keep(at(time.tick) + NAMES);
             }
@@ -232,18 +230,17 @@ pub fn use_cursor(props: &SpaceTimeProps, position: usize, scale: &Rc<TimeScale>
     element
 }
 
-/// Where the cursor is, and how it moves.
 #[derive(Default)]
 struct Cursor {
     shown: Option<f64>,
     carried: Option<(Flow, [f64; 2], Carried)>,
 }
 
-/// Idle times are drawn shorter from some point on: between two steps it is looked up so many times where the cursor is.
+/// The number of animation segments between two events. Idle time is compressed, so the cursor's speed varies.
 const MOMENTS: usize = 8;
 
 impl Cursor {
-    /// Puts the cursor where it is at this time, or sees to it that it moves as time passes. False if it has hardly moved.
+    /// Positions the cursor, or animates it if time is running. Returns whether it moved noticeably.
     fn paint(&mut self, element: &Element, time: Time, at: &dyn Fn(f64) -> f64) -> bool {
         let x = at(time.tick);
         let has_moved = self.shown.is_none_or(|shown| (x - shown).abs() >= 0.2);

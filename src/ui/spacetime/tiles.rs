@@ -1,5 +1,5 @@
-//! What is drawn, in tiles: what scrolls in or out, and what happens elsewhere, leaves a tile alone. In a tile the strokes that look alike are one element:
-//! the browser has a tenth of them to make and to style.
+//! Splits the diagram into tiles, so that scrolling and new events render only the affected ones. Within a tile,
+//! strokes of the same style merge into one path, which cuts the number of elements to a tenth.
 
 use super::layout::{Ink, Item, Shape};
 use crate::protocol::NodeId;
@@ -8,26 +8,25 @@ use crate::ui::palette::owner_class;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// What is drawn is grouped by this many pixels, so that a new event renders only where it is.
+/// The tile width, in pixels.
 const TILE: f64 = 240.0;
 
-/// What lies below the cursor's veil, and what is written above it: labels of what has happened stay readable.
+/// Labels lie above the overlay that dims the future, so that labels of past events stay readable.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Layer {
-    /// Strokes and the axis.
+    /// Strokes and the axis, below the overlay.
     Ground,
-    /// Labels, dimmed right of this place.
+    /// Labels, dimmed to the right of this x coordinate.
     Labels(f64),
 }
 
-/// What is drawn in a stretch of the diagram.
 pub struct Tile {
     place: i64,
     labels: bool,
     items: Rc<Vec<Item>>,
 }
 
-/// All that is drawn, by tiles: of each its strokes, and its labels.
+/// Groups the items by layer and tile.
 pub fn tiled(items: Vec<Item>) -> Vec<Tile> {
     let mut tiles: Vec<((bool, i64), Vec<Item>)> = Vec::new();
     for item in items {
@@ -40,7 +39,7 @@ pub fn tiled(items: Vec<Item>) -> Vec<Tile> {
     tiles.into_iter().map(|((labels, place), items)| Tile { place, labels, items: Rc::new(items) }).collect()
 }
 
-/// A layer of these tiles, with the message that is picked.
+/// Renders one layer and highlights the message `picked`.
 pub fn drawn(tiles: &[Tile], layer: Layer, picked: Option<u32>) -> Html {
     let here = match layer {
         Layer::Ground => f64::INFINITY,
@@ -50,7 +49,7 @@ pub fn drawn(tiles: &[Tile], layer: Layer, picked: Option<u32>) -> Html {
     let has = |tile: &Tile, id: u32| tile.items.iter().any(|item| item.message == Some(id));
     html! {
         for tile in tiles.iter().filter(|tile| tile.labels == labels) {
-            // Where the cursor stands, and what is picked, matters only to the tile that has it.
+            // Restrict the cursor and the selection to each tile, so that unaffected tiles keep their properties.
             <TileMark
                 key={format!("{labels}{}", tile.place)} items={Rc::clone(&tile.items)} picked={picked.filter(|id| has(tile, *id))}
                 here={here.clamp(tile.place as f64 * TILE - 1.0, (tile.place + 1) as f64 * TILE)}
@@ -59,7 +58,6 @@ pub fn drawn(tiles: &[Tile], layer: Layer, picked: Option<u32>) -> Html {
     }
 }
 
-/// Properties of [`TileMark`].
 #[derive(Properties)]
 struct TileMarkProps {
     items: Rc<Vec<Item>>,
@@ -69,13 +67,12 @@ struct TileMarkProps {
 
 impl PartialEq for TileMarkProps {
     fn eq(&self, other: &Self) -> bool {
-        // Mostly they are the same ones: then nobody has to look at each.
+        // The pointers are usually equal, which avoids comparing every item.
         (self.picked, self.here) == (other.picked, other.here)
             && (Rc::ptr_eq(&self.items, &other.items) || self.items == other.items)
     }
 }
 
-/// A tile.
 #[component]
 fn TileMark(props: &TileMarkProps) -> Html {
     let is_picked = |item: &&Item| item.message.is_some() && item.message == props.picked;
@@ -103,7 +100,7 @@ fn class(ink: Ink, owner: Option<NodeId>, more: Option<&'static str>) -> Classes
     classes!(ink_class(ink), owner.map(owner_class), more)
 }
 
-/// What is stroked alike, as one path each, in the order in which the first of each comes.
+/// Merges strokes of the same style into one path each, in order of first appearance.
 fn strokes<'a>(items: impl Iterator<Item = &'a Item>) -> Vec<(Ink, Option<NodeId>, String)> {
     let mut found: Vec<(Ink, Option<NodeId>, String)> = Vec::new();
     for item in items {
@@ -150,7 +147,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_stroked_alike_is_one_path_in_the_order_of_the_first() {
+    fn strokes_of_one_style_merge_in_order_of_first_appearance() {
         let item = |ink, owner, data: &str| Item { shape: Shape::Path(data.into()), ink, owner, x: 1.0, message: None };
         let (one, other) = (NodeId::new(1), NodeId::new(2));
         let items = [

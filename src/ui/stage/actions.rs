@@ -1,4 +1,4 @@
-//! What can be done to what is picked: pure, from the view to commands.
+//! Lists the actions that are available for the selection.
 
 use crate::protocol::{NodeId, ProtocolName, Value};
 use crate::session::{NodeView, View};
@@ -10,14 +10,13 @@ use crate::ui::i18n::fill::fill;
 use crate::ui::i18n::zab::break_word;
 use crate::ui::model::Selection;
 
-/// Something that can be done.
+/// A button in the popover.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Offer {
-    /// What it is called.
     pub label: String,
-    /// What it does; several commands where no single one does it.
+    /// The commands to execute, in order.
     pub commands: Vec<Command>,
-    /// It destroys something.
+    /// Whether the action is destructive.
     pub harsh: bool,
 }
 
@@ -29,7 +28,7 @@ fn harsh(label: &str, command: Command) -> Offer {
     Offer { harsh: true, ..offer(label, command) }
 }
 
-/// Everything that can be done to what is picked, proposing aside (which takes a value).
+/// Returns all actions for the selection except proposing, which needs a value.
 pub fn offers(selection: &Selection, view: &View, lang: Lang) -> Vec<Offer> {
     match selection {
         Selection::Message(id) => match view.messages.iter().find(|message| message.id == *id) {
@@ -52,7 +51,7 @@ fn message_offers(name: MessageName, held: bool, protocol: ProtocolName, lang: L
     if name.label.kind.carries_value() {
         offers.push(harsh(alter_word(lang), Command::Alter(name)));
     }
-    // On a connection nothing is doubled.
+    // Connections never duplicate messages.
     if !name.label.kind.is_on_connection(protocol) {
         offers.insert(2, offer(words.duplicate, Command::Duplicate(name)));
     }
@@ -78,7 +77,7 @@ fn node_offers(node: &NodeView, view: &View, lang: Lang) -> Vec<Offer> {
     offers
 }
 
-/// Cuts the node off from all others, or heals its links where it is. Nothing where there are no others.
+/// Returns the commands that isolate the node, or that reconnect it if it is isolated. Empty for a single node.
 pub fn isolate_or_rejoin(id: NodeId, view: &View) -> Vec<Command> {
     match view.node(id) {
         Some(node) if node.isolated => rejoin(id, view),
@@ -147,7 +146,7 @@ fn nodes_offers(nodes: &[NodeId], view: &View, lang: Lang) -> Vec<Offer> {
     offers
 }
 
-/// A value to suggest: the first colour that nobody has brought up yet.
+/// Suggests a value: the next numbered operation for a log, and otherwise the first unused colour.
 pub fn suggestion(view: &View, lang: Lang) -> String {
     if view.log.is_some() {
         let next =

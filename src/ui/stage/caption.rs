@@ -1,4 +1,4 @@
-//! What is written at a node of what it does.
+//! The label that shows a node's current role.
 
 use super::face::Role;
 use super::geometry::Site;
@@ -8,7 +8,7 @@ use crate::ui::draw::px;
 use crate::ui::palette::owner_class;
 use yew::{Html, classes, html};
 
-/// What is written at a node, drawn from the node's centre.
+/// Coordinates are relative to the node's centre.
 #[inline(never)]
 pub fn caption(role: &Role, site: &Site) -> Html {
     let (text, Area { middle, half_width, half_height }) = caption_area(role, site);

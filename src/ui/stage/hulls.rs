@@ -1,4 +1,4 @@
-//! Shapes round several nodes, drawn: quorums that stand, and the sides of a partition.
+//! Renders the outlines around quorums and around the sides of a partition.
 
 use super::geometry::Ring;
 use super::room::Area;
@@ -9,7 +9,6 @@ use crate::ui::i18n::Lang;
 use crate::ui::palette::owner_class;
 use yew::prelude::*;
 
-/// The shapes, without their labels.
 #[inline(never)]
 pub fn shapes(ring: &Ring, hulls: &[Hull]) -> Html {
     html! {
@@ -32,7 +31,7 @@ fn shape(ring: &Ring, of: &Hull) -> Html {
     }
 }
 
-/// The labels, above everything that lies on the ground, where there is room for them.
+/// Renders the labels that fit, as a separate layer above the outlines and network links.
 #[inline(never)]
 pub fn labels(ring: &Ring, hulls: &[Hull], view: &View, lang: Lang) -> Html {
     let mut taken = captions(ring, view, lang);

@@ -1,4 +1,4 @@
-//! Links: thin lines where they are whole, broken ones where they are cut, and what can be picked of them.
+//! Renders network links, solid if intact and broken if cut, and their click targets.
 
 use super::geometry::{Ring, Segment};
 use crate::drawing::stage::links::{self, Lines, MOST_NODES_DRAWN, pairs};
@@ -10,22 +10,18 @@ use crate::ui::i18n::stage::StageWords;
 use crate::ui::model::Selection;
 use yew::prelude::*;
 
-/// With more nodes than this, links cannot be picked one by one: they would lie under each other.
+/// With more nodes than this, the links overlap too much to be selectable.
 const MOST_NODES_PICKED: usize = 12;
 
-/// What [`lines`] and [`handles`] take.
 pub struct Links<'a> {
-    /// Where nodes stand.
     pub ring: &'a Ring,
-    /// Directed links that are cut.
+    /// The cut links, as `(from, to)`.
     pub cuts: &'a [(NodeId, NodeId)],
-    /// What is picked.
     pub selection: Option<&'a Selection>,
-    /// The language.
     pub lang: Lang,
 }
 
-/// The lines, as they are seen.
+/// Renders the visible lines.
 pub fn lines(links: &Links<'_>) -> Html {
     let Links { ring, cuts, selection, .. } = *links;
     let count = usize::from(ring.nodes);
@@ -51,7 +47,7 @@ pub fn lines(links: &Links<'_>) -> Html {
     }
 }
 
-/// What can be picked of the links.
+/// Renders the click and focus targets.
 pub fn handles(links: &Links<'_>) -> Html {
     let Links { ring, cuts, selection, lang } = *links;
     let count = ring.places.len();
@@ -62,9 +58,9 @@ pub fn handles(links: &Links<'_>) -> Html {
     let ways = pairs(ring.nodes).into_iter().map(|(from, to)| (from, to, handle(ring, from, to))).enumerate();
     html! {
         <g role="group" aria-label={words.links} class="link-handles">
-            for (place, (from, to, way)) in ways {
+            for (index, (from, to, way)) in ways {
                 <line
-                    key={place} class="link-handle" role="button" tabindex={if place == 0 { "0" } else { "-1" }}
+                    key={index} class="link-handle" role="button" tabindex={if index == 0 { "0" } else { "-1" }}
                     data-pick={format!("{from}-{to}")} aria-label={spoken(words, cuts, from, to)}
                     aria-pressed={(selection == Some(&Selection::Link(from, to))).to_string()}
                     x1={px(way.start.x)} y1={px(way.start.y)} x2={px(way.end.x)} y2={px(way.end.y)}
@@ -87,7 +83,7 @@ fn spoken(words: &StageWords, cuts: &[(NodeId, NodeId)], from: NodeId, to: NodeI
     text
 }
 
-/// Whether a link is whole or cut, in words.
+/// Describes whether a link is intact or cut.
 pub fn state(words: &StageWords, cuts: &[(NodeId, NodeId)], from: NodeId, to: NodeId) -> String {
     match (cuts.contains(&(from, to)), cuts.contains(&(to, from))) {
         (false, false) => words.link_whole.to_owned(),

@@ -1,4 +1,4 @@
-//! What of a replicated log is on the stage: servers and clients in few words, and below the ring the log itself, slot by slot.
+//! The table of log slots below the stage, and screen reader descriptions of servers and clients.
 
 use super::face::Role;
 use super::zab;
@@ -20,12 +20,12 @@ use std::ops::Range;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// A role without the sign of those that lead.
+/// Returns the role's text without the leader's crown, for screen readers.
 pub fn aloud(role: &Role) -> String {
     role.text.trim_start_matches("♛ ").to_owned()
 }
 
-/// What those hear who cannot see it.
+/// Describes a server or client for screen readers. `need` is the quorum size.
 #[inline(never)]
 pub fn spoken(node: &NodeView, lang: Lang, need: u8) -> Vec<String> {
     let words = LogWords::of(lang);
@@ -55,27 +55,24 @@ pub fn spoken(node: &NodeView, lang: Lang, need: u8) -> Vec<String> {
     parts
 }
 
-/// Properties of [`LogStrip`].
 #[derive(Properties, PartialEq)]
 pub struct LogStripProps {
-    /// The state shown.
     pub view: Shared<View>,
-    /// The same, or, where the run has gone far, for a moment the state that was shown before.
+    /// `view`, briefly delayed after a large jump.
     pub rested: Shared<View>,
-    /// The language.
     pub lang: Lang,
-    /// In this slot the run beside has come to something else.
+    /// The slot in which the main and comparison runs differ.
     #[prop_or_default]
     pub different: Option<Slot>,
 }
 
-/// More servers than these share the rows of the log with nobody: only what is chosen is shown.
+/// With more servers than this, the table shows only the row of chosen values.
 const MOST_ROWS: usize = 9;
 
-/// A column is at least so many pixels wide.
+/// The minimum column width, in pixels.
 const LEAST_COLUMN: f64 = 56.0;
 
-/// The log: slots by servers, the last slots in sight.
+/// The log as a table with a column per slot and a row per server, scrolled to the last slots.
 #[component]
 pub fn LogStrip(props: &LogStripProps) -> Html {
     let LogStripProps { view, rested, lang, .. } = props;
@@ -85,9 +82,9 @@ pub fn LogStrip(props: &LogStripProps) -> Html {
     let Some(log) = &view.log else { return Html::default() };
     let width = size.map_or(f64::INFINITY, |(width, _)| width);
     let in_sight = (width / LEAST_COLUMN) as usize;
-    // In a hurry, only what is in sight; the columns before are as they were.
-    let hurried = rested != view && !*scrolled;
-    let earlier = if hurried && log.slots.len() > in_sight { rested } else { view };
+    // After a large jump, update only the visible columns.
+    let deferred = rested != view && !*scrolled;
+    let earlier = if deferred && log.slots.len() > in_sight { rested } else { view };
     let (words, zab) = (LogWords::of(*lang), ZabWords::of(*lang));
     let (strip, signs) = match view.protocol.broadcasts() {
         true => (zab.strip, zab.strip_signs),
@@ -103,11 +100,11 @@ pub fn LogStrip(props: &LogStripProps) -> Html {
     let part = |view: &Shared<View>, row| PartProps { view: view.clone(), row, in_sight, lang: *lang, different };
     html! {
         <div class="log">
-            <div class="log-scroll" ref={root} tabindex="0" role="region" aria-label={strip} aria-busy={hurried.then_some("true")} {onscroll}>
+            <div class="log-scroll" ref={root} tabindex="0" role="region" aria-label={strip} aria-busy={deferred.then_some("true")} {onscroll}>
                 { table(view, *lang, |row| html! {
                     <>
                         <Earlier ..part(earlier, row) />
-                        { part(view, row).cells(log.slots.len().saturating_sub(in_sight)..log.slots.len(), !hurried) }
+                        { part(view, row).cells(log.slots.len().saturating_sub(in_sight)..log.slots.len(), !deferred) }
                     </>
                 }) }
             </div>
@@ -116,7 +113,7 @@ pub fn LogStrip(props: &LogStripProps) -> Html {
     }
 }
 
-/// Slots by servers. `cells` are those of a row.
+/// `cells` renders the cells of one row.
 fn table(view: &View, lang: Lang, cells: impl Fn(Row) -> Html) -> Html {
     let (words, zab) = (LogWords::of(lang), ZabWords::of(lang));
     let (slot_word, chosen_word) = match view.protocol.broadcasts() {
@@ -150,29 +147,28 @@ fn row_class(node: &NodeView) -> Classes {
     classes!((!node.up).then_some("is-down"), leads.map(|_| "is-leader"), leads.map(|b| owner_class(b.node)))
 }
 
-/// A row of the log.
 #[derive(Clone, Copy, PartialEq)]
 enum Row {
-    /// The numbers of the slots.
+    /// The slot numbers.
     Slots,
-    /// What is chosen.
+    /// The chosen values.
     Chosen,
-    /// What the server at this place has.
+    /// The log of the server with this index.
     Server(usize),
 }
 
-/// Properties of [`Earlier`]; and all that a row's cells are drawn of.
+/// The inputs for rendering the cells of one row.
 #[derive(Properties, PartialEq)]
 struct PartProps {
     view: Shared<View>,
     row: Row,
-    /// So many columns at the end are in sight.
+    /// The number of trailing columns that are visible.
     in_sight: usize,
     lang: Lang,
     different: Option<Slot>,
 }
 
-/// The cells of a row that are out of sight unless somebody scrolls to them. (Apart: who goes from one far moment to the next has them left alone.)
+/// The cells that are scrolled out of view. They form a component, so that a large jump can skip rendering them.
 #[component]
 fn Earlier(props: &PartProps) -> Html {
     let count = props.view.log.as_ref().map_or(0, |log| log.slots.len().saturating_sub(props.in_sight));
@@ -180,8 +176,8 @@ fn Earlier(props: &PartProps) -> Html {
 }
 
 impl PartProps {
-    /// The cells of these columns. They are known by their place, so that where one goes far none has to be made anew. `titled`: with what a pointer that
-    /// stays is told. (Nobody points while everything changes.)
+    /// Renders the cells of `columns`. They are keyed by column, so that a jump reuses the elements. `titled` adds
+    /// tooltips, which are skipped during fast seeking.
     fn cells(&self, columns: Range<usize>, titled: bool) -> Html {
         let Some(log) = &self.view.log else { return Html::default() };
         html! {
@@ -206,23 +202,23 @@ impl PartProps {
         match cell {
             Some(CellView::Vote { ballot, counter, entry, applied }) => {
                 let class = classes!("log-cell", owner_class(ballot.node), applied.then_some("is-done"));
-                let said = if *applied {
+                let template = if *applied {
                     [words.cell_applied, zab.cell_delivered]
                 } else {
                     [words.cell_voted, zab.cell_logged]
                 };
-                let title = titled.then(|| in_full(said, *ballot, *counter, entry, self.lang));
+                let title = titled.then(|| in_full(template, *ballot, *counter, entry, self.lang));
                 html! { <td key={column} {class} {title}>{ zxid_sign(*ballot, *counter) }{ self.short(entry) }</td> }
             }
             Some(CellView::Late { ballot, counter, entry, applied }) => {
                 let class = classes!("log-cell", "is-late", owner_class(ballot.node), applied.then_some("is-done"));
-                let said = if *applied { zab.cell_late_delivered } else { zab.cell_late };
-                let title = titled.then(|| in_full([said; 2], *ballot, *counter, entry, self.lang));
+                let template = if *applied { zab.cell_late_delivered } else { zab.cell_late };
+                let title = titled.then(|| in_full([template; 2], *ballot, *counter, entry, self.lang));
                 html! { <td key={column} {class} {title}>{ zxid_sign(*ballot, *counter) }{ self.short(entry) }</td> }
             }
             Some(CellView::Gone { ballot, counter, entry }) => {
-                let said = [words.cell_gone, zab.cell_gone];
-                let title = titled.then(|| in_full(said, *ballot, *counter, entry, self.lang));
+                let template = [words.cell_gone, zab.cell_gone];
+                let title = titled.then(|| in_full(template, *ballot, *counter, entry, self.lang));
                 html! { <td key={column} class="log-cell is-gone" {title}>{ zxid_sign(*ballot, *counter) }<del>{ self.short(entry) }</del></td> }
             }
             Some(CellView::Snapshot) => {
@@ -237,18 +233,18 @@ impl PartProps {
     }
 }
 
-/// What a transaction is called where it stands.
+/// Renders the zxid of a Zab transaction. Votes have no `counter` and get no badge.
 fn zxid_sign(ballot: Ballot, counter: Option<u32>) -> Option<Html> {
     counter.map(|counter| html! { <small>{ Zxid::new(ballot.round, counter).to_string() }</small> })
 }
 
-/// A vote, or under Zab a transaction, in full: in the words of the one or of the other.
+/// Describes a vote with the first template, or a Zab transaction with the second.
 fn in_full([log, zab]: [&str; 2], ballot: Ballot, counter: Option<u32>, entry: &EntryView, lang: Lang) -> String {
-    let (said, at) = match counter {
+    let (template, at) = match counter {
         None => (log, ballot.to_string()),
         Some(counter) => (zab, Zxid::new(ballot.round, counter).to_string()),
     };
-    fill(said, &[("entry", &entry_text(entry, lang)), ("ballot", &at), ("zxid", &at)])
+    fill(template, &[("entry", &entry_text(entry, lang)), ("ballot", &at), ("zxid", &at)])
 }
 
 fn entry_short(entry: &EntryView, lang: Lang) -> String {

@@ -1,11 +1,11 @@
-//! The marks that lost messages and broken connections leave, drawn.
+//! Renders the marks left by lost messages and broken connections.
 
 use crate::drawing::stage::marks::{MarksProps, Spot, spots};
 use crate::ui::draw::{px, translate};
 use crate::ui::palette::owner_class;
 use yew::prelude::*;
 
-/// The marks. Where words would lie over each other, or over another mark, the latest are written.
+/// If labels would overlap each other or another mark, the newest take priority.
 #[inline(never)]
 pub fn drawn(props: &MarksProps<'_>) -> Html {
     html! { <g class="marks" aria-hidden="true">{ for spots(props).iter().rev().map(one) }</g> }

@@ -1,4 +1,5 @@
-//! A message under way: shape by kind, colour by the ballot's owner, ballot and value beside it.
+//! Renders a message in flight. Its shape shows its kind, its colour the ballot's owner, and its label the ballot and
+//! value.
 
 use super::shapes::{kind_class, outline, overlay};
 use crate::drawing::stage::message::label;
@@ -13,33 +14,29 @@ use crate::ui::i18n::zab::ZabWords;
 use crate::ui::palette::message_class;
 use yew::prelude::*;
 
-/// Properties of [`MessageMark`]. What is written and spoken is put into words only when one of them has changed.
+/// The message's texts are rebuilt only when these properties change.
 #[derive(Properties, PartialEq)]
 pub struct MessageMarkProps {
-    /// The message.
     pub message: MessageView,
-    /// How crowded the stage is.
     pub crowd: Crowd,
-    /// The tick, where it is said when the message is due.
+    /// The current tick, if the description should include the time until delivery.
     pub now: Option<u64>,
-    /// It is picked.
+    /// Whether the message is selected.
     pub picked: bool,
-    /// It is where the tab key arrives.
+    /// Whether this message is the tab stop of its group.
     pub tabbable: bool,
-    /// The language.
     pub lang: Lang,
 }
 
-/// How crowded the stage is.
+/// The level of detail, which depends on the number of messages.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Crowd {
-    /// There is room for labels.
+    /// Whether there is space for labels.
     pub labels: bool,
-    /// Messages are drawn small.
     pub small: bool,
 }
 
-/// `Accept 1.n1 “blue” from n1 to n2, due in 6`.
+/// Describes a message for screen readers, such as `Accept 1.n1 “blue” from n1 to n2, due in 6`.
 pub fn spoken(message: &MessageView, lang: Lang, now: Option<u64>) -> String {
     let words = StageWords::of(lang);
     let mut text = with_way(lang, &message_view_title(lang, message), &message.name);
@@ -50,7 +47,7 @@ pub fn spoken(message: &MessageView, lang: Lang, now: Option<u64>) -> String {
     text
 }
 
-/// What else there is to say of a message: held, when it is due, a copy, that it will be lost.
+/// Returns phrases for the message's status: held or due, duplicated, undeliverable.
 pub fn states(message: &MessageView, lang: Lang, now: Option<u64>) -> Vec<String> {
     let words = StageWords::of(lang);
     let mut parts = Vec::new();
@@ -74,7 +71,7 @@ pub fn states(message: &MessageView, lang: Lang, now: Option<u64>) -> Vec<String
     parts
 }
 
-/// A message on the stage. It is moved from outside: see [`motion`](super::motion).
+/// A message on the stage. [`motion`](super::motion) positions it.
 #[component]
 pub fn MessageMark(props: &MessageMarkProps) -> Html {
     let MessageMarkProps { message, crowd, picked, .. } = props;
@@ -88,7 +85,7 @@ pub fn MessageMark(props: &MessageMarkProps) -> Html {
         matches!(message.undeliverable, Some(Obstacle::LinkCut | Obstacle::ReceiverDown)).then_some("is-doomed"),
         picked.then_some("is-picked"),
     );
-    // The outermost is moved, by this one entry; it has no class, so that to move it is all there is to do. Until then it is nowhere to be seen.
+    // The outer group has no class, which keeps moving it cheap. It stays off-screen until it is first positioned.
     html! {
         <g transform="translate(-999 -999)">
             <g {class}>

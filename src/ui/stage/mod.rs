@@ -1,8 +1,8 @@
-//! The stage: nodes on a ring, the links between them, and messages on their way.
+//! The stage shows the nodes on a ring, the network links between them, and the messages in flight.
 //!
-//! Where things stand, and what is written at them, is known in [`drawing`](crate::drawing). `node`, `message`, `links`, `hulls` and `marks` draw one kind of
-//! thing each, and are rendered once for each logical step. `motion` moves what moves in between.
-//! `pick` turns clicks and keys into a selection; `actions` says what can be done to it, and `popover` offers that.
+//! [`drawing`](crate::drawing) computes positions and labels. `node`, `message`, `links`, `hulls` and `marks` each
+//! render one kind of element, once per event. `motion` animates them between events. `pick` turns clicks and keys into
+//! a selection, and `popover` offers the `actions` for it.
 
 pub mod actions;
 mod caption;
@@ -44,43 +44,34 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Properties of [`Stage`].
 #[derive(Properties, PartialEq)]
 pub struct StageProps {
-    /// The state shown.
     pub view: Shared<View>,
-    /// What happened, for the marks of lost messages.
+    /// Used to mark lost messages.
     pub history: HistoryHandle,
-    /// The time shown.
     pub clock: Clock,
-    /// The language.
     pub lang: Lang,
-    /// What is picked.
     pub selection: Option<Selection>,
-    /// Picks something, or nothing.
     pub on_select: Callback<Option<Selection>>,
-    /// Gives a command.
     pub on_command: Callback<Command>,
-    /// Why a command is not possible.
     pub refusal: Refusal,
-    /// Nothing may be done here.
     #[prop_or_default]
     pub read_only: bool,
-    /// Another run is beside it, under the same script.
+    /// Whether a second run with the same script is shown next to this one.
     #[prop_or_default]
     pub paired: bool,
-    /// Counts how often a key has asked for the panel of what is picked.
+    /// Incremented each time a keyboard shortcut requests the selection's popover.
     pub panel_asked: u32,
 }
 
-/// The panel that is open: what it speaks about, and what in it gets the focus.
+/// The subject and initial focus of the open popover.
 #[derive(Clone, PartialEq)]
 struct Open {
     selection: Selection,
     entry: Entry,
 }
 
-/// The stage. It fills its container.
+/// The stage fills its container.
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
     let root = use_node_ref();
@@ -105,15 +96,14 @@ pub fn Stage(props: &StageProps) -> Html {
     }
 }
 
-/// How much larger than on a laptop everything is drawn where the stage (in pixels) has the room.
+/// Returns the magnification for a stage of this size in pixels. It is 1 up to the size of a laptop screen.
 fn zoom((width, height): (f64, f64)) -> f64 {
     (width / 1200.0).min(height / 600.0).clamp(1.0, 1.6)
 }
 
-/// What picking does.
 #[derive(Clone)]
 struct Pick {
-    /// Picks: what, added to what is picked already, by a key.
+    /// Takes the new selection, whether it extends the old one, and whether it came from the keyboard.
     choose: Callback<(Option<Selection>, bool, bool)>,
     close: Callback<()>,
 }
@@ -139,7 +129,8 @@ fn use_pick(props: &StageProps, open: &UseStateHandle<Option<Open>>) -> Pick {
     Pick { choose, close }
 }
 
-/// Opens the panel of what was picked without one (by its number, or beside the stage) and leads into its field.
+/// On request, opens the popover of a selection that was made by a digit key or outside the stage, and focuses its
+/// input.
 #[hook]
 fn use_asked_panel(props: &StageProps, open: &UseStateHandle<Option<Open>>) {
     let (selection, open) = (props.selection.clone(), open.setter());
@@ -160,7 +151,8 @@ fn use_click(pick: &Pick) -> Callback<MouseEvent> {
         };
         match pick::picked_element(event.target()) {
             Some(element) => choose.emit((pick::meaning(&element), event.shift_key(), false)),
-            // A click into the panel, or on a button that has just gone with it, picks nothing.
+            // Only a click on the background clears the selection. A click in the popover must not, even if it just
+            // closed the popover.
             None if within(".stage-drawing") => choose.emit((None, false, false)),
             None => {}
         }
@@ -205,7 +197,7 @@ fn use_keys(
     })
 }
 
-/// Gives the focus back to what the panel spoke about.
+/// Returns the focus to the selected element.
 fn refocus(root: &NodeRef, selection: Option<&Selection>) {
     let name = selection.and_then(pick::name);
     let (Some(root), Some(name)) = (root.cast::<Element>(), name) else { return };
@@ -214,11 +206,10 @@ fn refocus(root: &NodeRef, selection: Option<&Selection>) {
     }
 }
 
-/// Properties of [`Scene`].
 #[derive(Properties, PartialEq)]
 struct SceneProps {
     root: NodeRef,
-    /// Of the drawing, in units of its own: `zoom` pixels of the page each.
+    /// In drawing units of `zoom` pixels each.
     width: f64,
     height: f64,
     zoom: f64,
@@ -235,7 +226,7 @@ struct SceneProps {
     paired: bool,
 }
 
-/// Everything on a stage of known size.
+/// The content of the stage, once its size is known.
 #[component]
 fn Scene(props: &SceneProps) -> Html {
     let SceneProps { view, lang, selection, width, height, .. } = props;
@@ -249,7 +240,7 @@ fn Scene(props: &SceneProps) -> Html {
     let ring = Shared::from(ring);
     let lanes = use_lanes(props, &ring);
     use_motion(props, &ring, &lanes);
-    // Before the first step there is none of either.
+    // There are no outlines or marks before the first event.
     let hulls = if view.groups.is_empty() && view.quorums.is_empty() { Vec::new() } else { hulls(view, lang) };
     let marks = match view.position {
         0 => Vec::new(),
@@ -283,7 +274,7 @@ fn Scene(props: &SceneProps) -> Html {
                 }
                 <g role="group" aria-label={words.messages} class="messages">{ for messages(props, &ring) }</g>
             </svg>
-            // A sample has about half of the limit, or more.
+            // A sample has at least about half of `MOST_DRAWN` messages, so a much shorter list is complete.
             if view.messages.len() > MOST_DRAWN / 4 {
                 { sample_note(props) }
             }
@@ -302,14 +293,14 @@ fn detail_class(detail: Detail) -> &'static str {
     }
 }
 
-/// Lanes are kept from one rendering to the next, so that no message jumps aside when another has gone.
+/// Keeps the lanes between renders, so that a message does not jump sideways when another one disappears.
 #[hook]
 fn use_lanes(props: &SceneProps, ring: &Shared<Ring>) -> Shared<Lanes> {
     let kept = use_mut_ref(Lanes::new);
     let view = &props.view;
     let lanes = use_memo((view.clone(), ring.clone()), |(view, ring)| {
         let mut kept = kept.borrow_mut();
-        // On the first screen nothing is under way yet.
+        // The first screen has no messages, so it does not need this code.
         if !view.messages.is_empty() {
             *kept = lanes::renewed(&kept, view, ring);
         }
@@ -321,7 +312,7 @@ fn use_lanes(props: &SceneProps, ring: &Shared<Ring>) -> Shared<Lanes> {
 #[hook]
 fn use_motion(props: &SceneProps, ring: &Shared<Ring>, lanes: &Shared<Lanes>) {
     let movers = use_mut_ref(|| None::<Movers>);
-    // New elements are put in place before the browser paints them.
+    // Position new elements before the browser paints them.
     use_effect_with((props.view.clone(), ring.clone(), lanes.clone()), {
         let (movers, clock, root) = (Rc::clone(&movers), props.clock.clone(), props.root.clone());
         let (history, lang) = (props.history.clone(), props.lang);
@@ -349,12 +340,12 @@ fn nodes(props: &SceneProps, ring: &Ring) -> Html {
     let SceneProps { view, lang, selection, .. } = props;
     let need = view.quorum_sizes.phase1;
     html! {
-        for (place, node) in view.nodes.iter().enumerate() {
+        for (index, node) in view.nodes.iter().enumerate() {
             { drawn_node(NodeProps {
                 face: face_of(node, *lang, need, ring),
-                site: ring.site(place),
+                site: ring.site(index),
                 picked: selection.as_ref().is_some_and(|picked| picked.has_node(node.id)),
-                tabbable: place == 0,
+                tabbable: index == 0,
                 spoken: spoken(node, *lang, need, time_passing(view)),
                 lang: *lang,
             }) }
@@ -362,7 +353,7 @@ fn nodes(props: &SceneProps, ring: &Ring) -> Html {
     }
 }
 
-/// Of more messages than this, the stage draws a sample.
+/// With more messages than this, the stage draws a sample.
 pub(super) const MOST_DRAWN: usize = 500;
 
 fn sample_note(props: &SceneProps) -> Html {
@@ -377,7 +368,7 @@ fn sample_note(props: &SceneProps) -> Html {
     }
 }
 
-/// More messages than this have no labels.
+/// With more messages than this, labels are omitted.
 const MOST_LABELS: usize = 24;
 
 fn messages<'a>(props: &'a SceneProps, ring: &Ring) -> impl Iterator<Item = Html> + 'a {
@@ -389,17 +380,17 @@ fn messages<'a>(props: &'a SceneProps, ring: &Ring) -> impl Iterator<Item = Html
         Detail::Brief | Detail::Dot => 0,
     };
     let crowd = Crowd { labels: count <= most, small: ring.detail != Detail::Full || count > 60 };
-    view.messages.iter().enumerate().map(move |(place, message)| {
+    view.messages.iter().enumerate().map(move |(index, message)| {
         let picked = *selection == Some(Selection::Message(message.id));
-        // In a crowd it is not said when each is due: all of them would have to be spoken of anew at every tick.
+        // With many messages, omit the due time. It would make every message render again at every tick.
         let now = time_passing(view).filter(|_| crowd.labels);
         html! {
-            <MessageMark key={message.id} message={message.clone()} {crowd} {now} {picked} tabbable={place == 0} lang={*lang} />
+            <MessageMark key={message.id} message={message.clone()} {crowd} {now} {picked} tabbable={index == 0} lang={*lang} />
         }
     })
 }
 
-/// What is due is due after so many ticks, unless nothing moves without a command.
+/// Returns the tick from which due times count, or `None` in manual mode.
 fn time_passing(view: &View) -> Option<u64> {
     (!view.manual).then_some(view.moment.tick)
 }
@@ -420,7 +411,7 @@ fn popover(props: &SceneProps, ring: &Shared<Ring>, lanes: &Lanes) -> Html {
     }
 }
 
-/// Where what is picked stands, and how large it is; nothing if it is not there any more.
+/// Returns the centre and radius of the selection, or `None` if it no longer exists.
 fn anchor(selection: &Selection, props: &SceneProps, ring: &Ring, lanes: &Lanes) -> Option<(Point, f64)> {
     match selection {
         Selection::Node(node) => Some((ring.at(*node), ring.radius_of(*node) + 12.0)),
@@ -428,9 +419,9 @@ fn anchor(selection: &Selection, props: &SceneProps, ring: &Ring, lanes: &Lanes)
         Selection::Link(from, to) => Some((ring.at(*from).towards(ring.at(*to), 0.5), 16.0)),
         Selection::Message(id) => {
             let messages = &props.view.messages;
-            let place = messages.iter().position(|message| message.id == *id)?;
+            let index = messages.iter().position(|message| message.id == *id)?;
             let progress = Files::of(messages, ring).progress(messages, props.clock.tick(), props.view.manual);
-            let (message, progress) = (&messages[place], progress[place]);
+            let (message, progress) = (&messages[index], progress[index]);
             let lane = lanes.get(id).copied().unwrap_or(0);
             let way = ring.lane(message.name.from, message.name.to, lane);
             Some((way.at(progress.max(0.0)), 22.0))

@@ -1,8 +1,8 @@
-//! What moves between two logical steps: messages along their lanes, their labels where there is room, and the arcs of timers. Outside the virtual DOM: the
-//! elements are those that the last rendering left, in the order in which it rendered them.
+//! Animates messages, their labels and timer arcs between events. This works outside the virtual DOM and matches
+//! elements to the view by their render order.
 //!
-//! While time passes by itself, messages and labels are told once where to go (`carry`). Where it stands, or is shown frame by frame, `transform` is set.
-//! Arcs are drawn anew as the clock ticks.
+//! While time runs at a constant rate, messages and labels use browser animations. Otherwise their `transform` is set
+//! directly. Arcs are updated whenever the clock paints.
 
 use super::face::TIMERS_SHOWN;
 use super::geometry::{Point, Ring, Way};
@@ -20,42 +20,42 @@ use crate::ui::platform;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, SvgTransform};
 
-/// Everything that moves in one rendering.
+/// The moving elements of one render.
 pub struct Movers {
     view: Shared<View>,
     ring: Shared<Ring>,
-    /// One for each message of the view, in its order.
+    /// One per message, in the view's order.
     messages: Vec<Mover>,
-    /// What else is written on the stage, and marks.
+    /// The areas of other text and marks, which labels must avoid.
     written: Vec<room::Area>,
     files: Files,
     arcs: Vec<Arc>,
-    /// All that can is moving by itself, as this time passes.
+    /// The time mapping of the running animations.
     flow: Option<Flow>,
 }
 
-/// Where an element is that is not to be seen.
+/// The position of hidden elements.
 const NOWHERE: Point = Point { x: -999.0, y: -999.0 };
-/// Where messages are is looked at so often that none goes farther than this in between.
+/// The maximum distance that a message travels between two keyframes.
 const STRIDE: f64 = 12.0;
-/// But no more often than so many times from one step to the next.
+/// The maximum number of keyframe intervals between two events.
 const MOST_MOMENTS: usize = 48;
-/// A bent way is made of so many straight ones.
+/// The number of straight segments that approximate a curve.
 const BENDS: usize = 14;
 
 struct Mover {
     id: u32,
     element: Option<Element>,
-    /// Where the element stands, to be set by numbers; nothing if there is no such element.
+    /// The element's transform, or `None` if the element is missing.
     place: Option<SvgTransform>,
     way: Way,
     shown: Option<Point>,
-    /// It moves by itself; if it is on its own, by this course.
+    /// The running animation, with its parameters if the message is not queued behind another.
     carried: Option<(Carried, Option<Course>)>,
     label: Option<Label>,
 }
 
-/// Where a message is at any time, if it is on its own. For as long as this stays the same nobody has to tell it anew where to go.
+/// The parameters that determine the motion of an unqueued message. Its animation is reused until they change.
 #[derive(Clone, Copy, PartialEq)]
 struct Course {
     way: Way,
@@ -80,8 +80,8 @@ struct Arc {
 }
 
 impl Movers {
-    /// Finds the elements of this view's messages and timers under the stage's root. Messages that were there in the rendering
-    /// before have kept their elements, and go on if they were moving.
+    /// Finds the elements of the view's messages and timers under `root`. Messages that were also in `before` keep
+    /// their elements and animations.
     pub fn find(
         root: &Element,
         view: &Shared<View>,
@@ -106,7 +106,7 @@ impl Movers {
             arcs: arcs.collect(),
             flow: None,
         };
-        // On the first screen nothing is under way yet.
+        // The first screen has no messages, so it does not need this code.
         if !view.messages.is_empty() {
             found.find_messages(root, lanes, (history, lang), before);
         }
@@ -124,12 +124,12 @@ impl Movers {
         let drawn = root.query_selector(".messages").ok().flatten().map(|group| group.children());
         let element = |place: usize| drawn.as_ref()?.item(place as u32);
         let mut before = before.map(|before| before.messages).unwrap_or_default().into_iter().peekable();
-        // In a crowd there are no labels, but for what is picked.
+        // With many messages, only the selected one has a label.
         let labelled = self.view.messages.len() <= super::MOST_LABELS;
         for (place, message) in self.view.messages.iter().enumerate() {
             let lane = lanes.get(&message.id).copied().unwrap_or(0);
             let way = self.ring.lane(message.name.from, message.name.to, lane);
-            // Both are in the order of their numbers.
+            // Both lists are sorted by id.
             while before.next_if(|gone| gone.id < message.id).is_some() {}
             let kept = before.next_if(|kept| kept.id == message.id);
             let mut mover = kept.unwrap_or_else(|| Mover::new(message.id, element(place), way));
@@ -150,7 +150,7 @@ impl Movers {
         }
     }
 
-    /// Puts everything where it is at this time, or sees to it that it moves as time passes; what has hardly moved is left alone.
+    /// Positions all elements for `time`, or animates them if time is running. Skips negligible movements.
     pub fn paint(&mut self, time: Time) {
         if !self.messages.is_empty() && (time.flow.is_none() || time.flow != self.flow) {
             self.flow = time.flow;
@@ -170,7 +170,8 @@ impl Movers {
         }
     }
 
-    /// Where each message is at this time. Who has no room yet in its file waits in the node; else all that set out together would lie on each other.
+    /// Returns the position of each message. A queued message stays hidden until there is space for it, so that
+    /// messages sent together do not overlap.
     fn places(&self, tick: f64) -> Vec<Point> {
         let progress = self.files.progress(&self.view.messages, tick, self.view.manual);
         let place = |(mover, progress): (&Mover, f64)| if progress < 0.0 { NOWHERE } else { mover.way.at(progress) };
@@ -192,7 +193,7 @@ impl Movers {
         }
     }
 
-    /// Everything moves by itself from now on.
+    /// Starts browser animations for all messages and labels.
     #[inline(never)]
     fn carry_messages(&mut self, tick: f64, flow: &Flow) {
         let until = flow.until.max(tick);
@@ -221,8 +222,8 @@ impl Movers {
         }
     }
 
-    /// How far from its place below its message each label stands where it covers neither another nor a node nor another message. Who set out first is served
-    /// first; for whom there is no room then has none.
+    /// Returns each label's offset from its default position, avoiding nodes, messages and other labels. Older messages
+    /// have priority, and a label that does not fit is hidden.
     fn shifts(&self, at: &[Point]) -> Vec<Point> {
         let mut taken: Vec<room::Area> = at.iter().map(|at| room::token(*at)).collect();
         taken.extend(&self.written);
@@ -235,13 +236,13 @@ impl Movers {
         self.labels().map(shift).collect()
     }
 
-    /// The labels, each with the place of its message.
+    /// Returns each label with the index of its message.
     fn labels(&self) -> impl Iterator<Item = (usize, &Label)> {
         self.messages.iter().enumerate().filter_map(|(place, mover)| Some((place, mover.label.as_ref()?)))
     }
 }
 
-/// Only to where it is not to be seen does a message jump, and from there: that is farther than any two places of a stage.
+/// The distance from which a move is a jump. It is meant to apply only to moves to and from [`NOWHERE`].
 const JUMP: f64 = 1_400.0;
 
 impl Mover {
@@ -250,13 +251,13 @@ impl Mover {
         Mover { id, element, place, way, shown: None, carried: None, label: None }
     }
 
-    /// Puts the message there, if it is not there already.
+    /// Moves the message to `at` and cancels its animation. Returns whether anything changed.
     fn put(&mut self, at: Point) -> bool {
         let moves = self.carried.is_some() || self.shown.is_none_or(|shown| shown.distance(at) >= 0.2);
         if moves {
             self.shown = Some(at);
             if let Some(place) = &self.place {
-                // An element that has gone can be moved like any other.
+                // This also works for a detached element.
                 drop(place.set_translate(at.x as f32, at.y as f32));
             }
             self.carried = None;
@@ -264,7 +265,7 @@ impl Mover {
         moves
     }
 
-    /// Has a message that is on its own go all its way, whatever else happens meanwhile.
+    /// Animates an unqueued message all the way to its receiver, across any events in between.
     fn set_out(&mut self, message: &MessageView, tick: f64, flow: &Flow) {
         let (sent_tick, due_tick) = (message.sent_tick, message.due_tick);
         let part = |tick: f64| super::lanes::progress(message, tick, false);
@@ -297,7 +298,7 @@ impl Mover {
 }
 
 impl Label {
-    /// Finds the label in its message's element; nothing if nothing is written there.
+    /// Finds the label in a message's element. Returns `None` if it is missing or empty.
     fn find(message: &Element, half_width: f64, before: Option<Label>) -> Option<Label> {
         let element = message.query_selector(".message-label").ok().flatten().filter(|_| half_width > 0.0)?;
         let kept = before.filter(|before| before.element == element);

@@ -1,4 +1,4 @@
-//! A node: its name, what its disk holds, what it does now, its timer.
+//! Renders a node with its name, disk contents, role and timers.
 
 use super::caption::caption;
 use super::face::{DISK, Face, TIMERS_SHOWN, plate, vote_line_text};
@@ -16,7 +16,7 @@ use crate::ui::i18n::stage::StageWords;
 use crate::ui::palette::{client_class, owner_class};
 use yew::prelude::*;
 
-/// A node's whole state in words, for those who hear it; with its timer, where time passes.
+/// Describes a node's state for screen readers. `need` is the quorum size. Timers are included if `now` is given.
 pub fn spoken(node: &NodeView, lang: Lang, need: u8, now: Option<u64>) -> String {
     let words = StageWords::of(lang);
     let mut parts = Vec::with_capacity(6);
@@ -42,7 +42,7 @@ pub fn spoken(node: &NodeView, lang: Lang, need: u8, now: Option<u64>) -> String
     fill(words.node_name, &[("node", &node.id), ("state", &parts.join(words.separator))])
 }
 
-/// What a timer waits for, and for how long still.
+/// Describes a timer's purpose and remaining time.
 fn timer_text(node: &NodeView, timer: &TimerView, lang: Lang, now: u64) -> String {
     let words = StageWords::of(lang);
     let text = match timer.waits {
@@ -53,7 +53,7 @@ fn timer_text(node: &NodeView, timer: &TimerView, lang: Lang, now: u64) -> Strin
     fill(text, &[("ticks", &timer.due_tick.saturating_sub(now)), ("client", &timer.about(node))])
 }
 
-/// What a proposer does, and what its learner knows.
+/// Appends the proposer's phase and the learned value.
 #[inline(never)]
 fn speak_of_proposer(memory: &MemoryView, words: &StageWords, need: u8, parts: &mut Vec<String>) {
     match &memory.phase {
@@ -88,23 +88,19 @@ fn voted_text(node: &NodeView, words: &StageWords, lang: Lang) -> String {
     }
 }
 
-/// What [`drawn_node`] takes.
 pub struct NodeProps {
-    /// What is drawn.
     pub face: Face,
-    /// Where it stands.
     pub site: Site,
-    /// It is picked.
+    /// Whether the node is selected.
     pub picked: bool,
-    /// It is where the tab key arrives.
+    /// Whether this node is the tab stop of its group.
     pub tabbable: bool,
-    /// Its state in words.
+    /// The accessible name.
     pub spoken: String,
-    /// The language.
     pub lang: Lang,
 }
 
-/// A node on the stage. Its state in words changes with every tick, its face does not.
+/// The accessible name changes with every tick, so the visible part is a separate component that renders less often.
 pub fn drawn_node(props: NodeProps) -> Html {
     let NodeProps { face, site, picked, lang, .. } = props;
     let Site { at, radius, detail, .. } = site;
@@ -125,7 +121,7 @@ pub fn drawn_node(props: NodeProps) -> Html {
     html! {
         <g key={id.to_string()} {class} transform={translate(at)}>
             <NodeFace {face} {site} {lang} />
-            // What is picked has no text in it: its name says all that is seen, and more.
+            // The click target contains no text. Its accessible name covers everything visible.
             <circle
                 class="node-hit" r={px(radius.max(12.0))} role="button" tabindex={if props.tabbable { "0" } else { "-1" }}
                 data-pick={id.to_string()} aria-label={props.spoken} aria-pressed={picked.to_string()}
@@ -134,7 +130,6 @@ pub fn drawn_node(props: NodeProps) -> Html {
     }
 }
 
-/// Properties of [`NodeFace`].
 #[derive(Properties, PartialEq)]
 struct NodeFaceProps {
     face: Face,
@@ -142,7 +137,7 @@ struct NodeFaceProps {
     lang: Lang,
 }
 
-/// All of a node that is seen.
+/// The visible part of a node.
 #[component]
 fn NodeFace(props: &NodeFaceProps) -> Html {
     let NodeFaceProps { face, site, lang } = props;
@@ -159,7 +154,7 @@ fn NodeFace(props: &NodeFaceProps) -> Html {
                 { circle(classes!("timer-track"), radius + timer_ring) }
                 { arc(*wait, radius + timer_ring) }
             }
-            // Between the first and the crown.
+            // The second timer lies between the first timer and the leader's ring.
             if let Some(wait) = face.timers.get(1) {
                 { arc(*wait, radius + (timer_ring + crown) / 2.0 - 0.4) }
             }
@@ -171,7 +166,7 @@ fn NodeFace(props: &NodeFaceProps) -> Html {
     }
 }
 
-/// A timer, round a node's centre: how much of it is left is shown where things move.
+/// Renders a timer as a ring around the node. [`motion`](super::motion) sets the remaining share.
 #[inline(never)]
 fn arc(wait: Wait, radius: f64) -> Html {
     let kind = match wait {
@@ -182,13 +177,11 @@ fn arc(wait: Wait, radius: f64) -> Html {
     html! { <circle class={classes!("timer-arc", kind)} r={px(radius)} pathLength="100" transform="rotate(-90)" /> }
 }
 
-/// A circle round a node's centre.
 #[inline(never)]
 fn circle(class: Classes, radius: f64) -> Html {
     html! { <circle {class} r={px(radius)} /> }
 }
 
-/// A line of text in a node.
 #[inline(never)]
 fn text(class: Classes, y: String, size: String, text: String) -> Html {
     html! { <text {class} {y} font-size={size}>{ text }</text> }
@@ -210,7 +203,7 @@ fn inside(face: &Face, radius: f64, detail: Detail, lang: Lang) -> Html {
                 <path class="plate" d={plate(radius - 1.5, -0.2)} />
                 { text(classes!("node-name"), line(-0.5), font(0.42, 10.0, 13.0), face.id.to_string()) }
                 if let Some(held) = face.epochs.clone().or_else(|| face.promised.map(|ballot| ballot.to_string())) {
-                    // (That it goes from one epoch to the next is the longest that stands here.)
+                    // An epoch change is the longest text here, so epochs use a smaller font.
                     { text(classes!("node-promised"), line(0.08), font(if face.epochs.is_some() { 0.29 } else { 0.36 }, 9.0, 11.0), held) }
                 }
                 if let Some(vote) = &face.vote {

@@ -1,16 +1,16 @@
-//! From an element of the stage to what it stands for, and from one to the next by the arrow keys.
+//! Maps stage elements to selections, and moves the focus between them.
 
 use crate::protocol::NodeId;
 use crate::ui::model::Selection;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, EventTarget, SvgElement};
 
-/// The element that stands for something, at or above the target of an event.
+/// Returns the closest selectable element at or above an event's target.
 pub fn picked_element(target: Option<EventTarget>) -> Option<Element> {
     target?.dyn_into::<Element>().ok()?.closest("[data-pick]").ok().flatten()
 }
 
-/// What an element stands for: `n3` a node, `m17` a message, `n1-n2` a link.
+/// Parses an element's `data-pick`: `n3` is a node, `m17` a message, and `n1-n2` a network link.
 pub fn meaning(element: &Element) -> Option<Selection> {
     parse(&element.get_attribute("data-pick")?)
 }
@@ -32,7 +32,7 @@ fn node(name: &str) -> Option<NodeId> {
     }
 }
 
-/// The name by which [`meaning`] finds what is picked.
+/// Returns the `data-pick` value of a selection.
 pub fn name(selection: &Selection) -> Option<String> {
     match selection {
         Selection::Node(node) => Some(node.to_string()),
@@ -42,7 +42,7 @@ pub fn name(selection: &Selection) -> Option<String> {
     }
 }
 
-/// What is picked when `new` is added to what was: several nodes, or else just the new.
+/// Toggles a node in the selection `before`. A message or network link replaces the selection instead.
 pub fn joined(before: Option<&Selection>, new: Selection) -> Option<Selection> {
     let Selection::Node(node) = new else { return Some(new) };
     let mut nodes = match before {
@@ -61,7 +61,7 @@ pub fn joined(before: Option<&Selection>, new: Selection) -> Option<Selection> {
     }
 }
 
-/// Moves the focus to the next or previous element of the same kind, round and round.
+/// Focuses the next or previous element of the same group, wrapping around.
 pub fn focus_neighbour(element: &Element, forward: bool) {
     let group = element.closest("[role=group]").ok().flatten();
     let Some(all) = group.and_then(|group| group.query_selector_all("[data-pick]").ok()) else {
@@ -78,10 +78,8 @@ pub fn focus_neighbour(element: &Element, forward: bool) {
     }
 }
 
-/// Moves the focus to an element of the drawing.
 pub fn focus(element: &Element) {
     if let Some(element) = element.dyn_ref::<SvgElement>() {
-        // What cannot be focused is left alone.
         drop(element.focus());
     }
 }
@@ -95,7 +93,7 @@ mod tests {
     }
 
     #[test]
-    fn names_go_both_ways() {
+    fn names_round_trip() {
         let all = [Selection::Node(n(3)), Selection::Message(17), Selection::Link(n(1), n(12))];
         for selection in all {
             assert_eq!(name(&selection).and_then(|name| parse(&name)), Some(selection));

@@ -1,4 +1,4 @@
-//! The panel beside what is picked: what it is, and what can be done to it.
+//! The popover that describes the selection and offers its actions.
 
 use super::actions::{Offer, offers, suggestion};
 use super::geometry::{Point, Ring, place_panel};
@@ -22,75 +22,64 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-/// Where the focus goes when the panel opens.
+/// The element that gets the focus when the popover opens.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Entry {
-    /// It stays where it is: a pointer opened the panel.
+    /// The focus does not move. Used after a click.
     Stay,
-    /// To the first button, and not the field: letters go on acting on what is picked.
+    /// The first button. Skipping the input keeps the letter shortcuts working.
     Button,
-    /// Into the field, where there is one.
+    /// The input, if there is one.
     Field,
 }
 
-/// Properties of [`Popover`].
 #[derive(Properties, PartialEq)]
 pub struct PopoverProps {
-    /// The state.
     pub view: Shared<View>,
-    /// What it speaks about.
     pub selection: Selection,
-    /// Where that is.
+    /// The centre of the selection.
     pub anchor: Point,
-    /// How large that is.
+    /// The radius of the selection.
     pub reach: f64,
-    /// Where nodes stand.
     pub ring: Shared<Ring>,
-    /// How many pixels a unit of the drawing is.
+    /// Pixels per drawing unit.
     pub zoom: f64,
-    /// Where the focus goes.
     pub entry: Entry,
-    /// Nothing may be done.
     pub read_only: bool,
-    /// Another run is beside it: no message is named.
+    /// Whether there is a comparison run. Commands then apply to both runs and cannot name a message.
     pub paired: bool,
-    /// Why a command is not possible.
     pub refusal: Refusal,
-    /// Gives commands.
     pub on_command: Callback<Command>,
-    /// Closes the panel.
     pub on_close: Callback<()>,
-    /// The language.
     pub lang: Lang,
 }
 
-/// Stages narrower than this show the panel as a sheet at the bottom.
+/// On a narrower stage, the popover is a full-width sheet.
 const SHEET_WIDTH: f64 = 520.0;
 
-/// When the panel goes, the focus goes to what it spoke about, or, if that is gone too, to the first thing on the stage. (Only if it
-/// would be lost: whoever has moved it elsewhere keeps it there.)
+/// Restores the focus after the popover closes, unless the user has moved it elsewhere. It goes to the selected element
+/// or, if that is gone, to the first one on the stage.
 fn give_focus_back(name: Option<String>) {
     platform::soon(move || {
         if platform::has_focus() {
             return;
         }
         let find = |selectors: &str| platform::document()?.query_selector(selectors).ok().flatten();
-        let spoken_of = name.and_then(|name| find(&format!(".stage [data-pick=\"{name}\"]")));
-        if let Some(element) = spoken_of.or_else(|| find(".stage [data-pick]")) {
+        let selected = name.and_then(|name| find(&format!(".stage [data-pick=\"{name}\"]")));
+        if let Some(element) = selected.or_else(|| find(".stage [data-pick]")) {
             pick::focus(&element);
         }
     });
 }
 
-/// The panel.
 #[component]
 pub fn Popover(props: &PopoverProps) -> Html {
     let deeds = DeedWords::of(props.lang);
     let panel = use_node_ref();
     let sheet = props.ring.width < SHEET_WIDTH;
-    // Many nodes leave a low and wide room in their midst.
+    // A ring of many nodes leaves a wide, low space in its centre.
     let low = props.ring.places.len() > 6;
-    // At the top instead, where it would cover what it speaks about.
+    // Put the sheet at the top if it would cover the selection at the bottom.
     let high = sheet && props.anchor.y > props.ring.height * 0.5;
     use_effect_with((props.selection.clone(), props.anchor, props.ring.clone(), panel.clone()), {
         let (reach, zoom) = (props.reach, props.zoom);
@@ -138,7 +127,7 @@ pub fn Popover(props: &PopoverProps) -> Html {
     }
 }
 
-/// Whom a client may ask: in a log, a person asks the clients.
+/// Returns the selected node if it takes requests. With a log, only clients do.
 fn asked(props: &PopoverProps) -> Option<NodeId> {
     match props.selection {
         Selection::Node(node) if props.view.log.is_none() || node.is_client() => Some(node),
@@ -146,7 +135,7 @@ fn asked(props: &PopoverProps) -> Option<NodeId> {
     }
 }
 
-/// Leads into the field for the value to propose, if a panel with one is open.
+/// Focuses the popover's value input. Returns false if there is none.
 pub fn focus_value() -> bool {
     platform::focus_field(".popover input")
 }
@@ -154,7 +143,6 @@ pub fn focus_value() -> bool {
 fn focus_first(panel: &HtmlElement) {
     let find = |selectors: &str| panel.query_selector(selectors).ok().flatten();
     let first = find(".popover-row .popover-button").or_else(|| find(".popover-close"));
-    // What cannot be focused is left alone.
     if let Some(first) = first.and_then(|element| element.dyn_into::<HtmlElement>().ok()) {
         drop(first.focus());
     }
@@ -176,7 +164,7 @@ fn place(panel: &HtmlElement, anchor: Option<(Point, f64)>, ring: &Ring, zoom: f
     set("top", at.map(|at| at.y));
 }
 
-/// The panel's title, and what more there is to say.
+/// Returns the popover's title and description lines.
 fn about(selection: &Selection, view: &View, lang: Lang) -> (String, Vec<String>) {
     let words = StageWords::of(lang);
     let deeds = DeedWords::of(lang);
@@ -197,7 +185,7 @@ fn about(selection: &Selection, view: &View, lang: Lang) -> (String, Vec<String>
             let found = view.node(*id);
             let text = found.map(|found| node::spoken(found, lang, view.quorum_sizes.phase1, time_passing(view)));
             let text = text.unwrap_or_default();
-            // The name stands in the title already.
+            // The title already shows the name.
             let state = text.strip_prefix(&id.to_string()).unwrap_or(&text).trim_start_matches(words.separator);
             (id.to_string(), vec![state.to_owned()])
         }
@@ -220,8 +208,8 @@ fn buttons(props: &PopoverProps) -> Html {
         .map(|offer| offer.commands.first().and_then(|command| props.refusal.of(command)))
         .map(|error| error.map(|error| refusal_text(props.lang, &error)))
         .collect();
-    let mut said: Vec<&String> = refusals.iter().flatten().collect();
-    said.dedup();
+    let mut reasons: Vec<&String> = refusals.iter().flatten().collect();
+    reasons.dedup();
     html! {
         <>
             <div class="popover-row">
@@ -229,7 +217,7 @@ fn buttons(props: &PopoverProps) -> Html {
                     { button(props, offer, refused.clone()) }
                 }
             </div>
-            for text in said {
+            for text in reasons {
                 <p class="popover-why">{ text }</p>
             }
         </>
@@ -241,7 +229,7 @@ fn button(props: &PopoverProps, offer: &Offer, refused: Option<String>) -> Html 
     let onclick = {
         let (on_command, on_close) = (props.on_command.clone(), props.on_close.clone());
         let commands = offer.commands.clone();
-        // What is picked may be gone afterwards.
+        // These commands may remove the selected element.
         let ends = matches!(commands.first(), Some(Command::Deliver { .. } | Command::Drop(_) | Command::Break(..)));
         Callback::from(move |_: MouseEvent| {
             if !disabled {
@@ -260,12 +248,11 @@ fn button(props: &PopoverProps, offer: &Offer, refused: Option<String>) -> Html 
     }
 }
 
-/// Whether the store would take what is typed for something else than it looks like.
+/// Detects text that looks like a command but that the key-value store would interpret differently.
 fn misread(text: &str, view: &View) -> Option<Misread> {
     Misread::of(&Value::new(text).ok().filter(|_| view.protocol.keeps_store())?, view.voters_fixed)
 }
 
-/// Properties of [`ProposeForm`].
 #[derive(Properties, PartialEq)]
 struct ProposeFormProps {
     node: NodeId,
@@ -276,7 +263,6 @@ struct ProposeFormProps {
     lang: Lang,
 }
 
-/// A small field for the value to propose.
 #[component]
 fn ProposeForm(props: &ProposeFormProps) -> Html {
     let deeds = DeedWords::of(props.lang);

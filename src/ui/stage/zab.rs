@@ -1,4 +1,4 @@
-//! What of Zab is on the stage: servers in few words, and the votes while they look for a leader.
+//! Renders Zab's election votes and connections, and describes its servers for screen readers.
 
 use super::geometry::{Ring, Segment};
 use super::log::aloud;
@@ -12,7 +12,7 @@ use crate::ui::model::Shared;
 use crate::ui::palette::owner_class;
 use yew::prelude::*;
 
-/// What those hear who cannot see it.
+/// Describes a server for screen readers. `need` is the quorum size.
 pub fn spoken(server: &ServerView, epochs: &EpochsView, lang: Lang, need: u8) -> Vec<String> {
     let words = ZabWords::of(lang);
     let mut parts = Vec::new();
@@ -38,7 +38,7 @@ pub fn spoken(server: &ServerView, epochs: &EpochsView, lang: Lang, need: u8) ->
     parts
 }
 
-/// The votes of servers that look for a leader, each as a line to the one voted for.
+/// Renders an arrow from each electing server to its candidate.
 #[inline(never)]
 pub fn votes(ring: &Ring, view: &View) -> Html {
     let vote = |node: &crate::session::NodeView| match node.server.as_ref()?.role.as_ref()? {
@@ -56,20 +56,19 @@ pub fn votes(ring: &Ring, view: &View) -> Html {
     }
 }
 
-/// Properties of [`Connections`].
 #[derive(Properties, PartialEq)]
 struct ConnectionsProps {
     ring: Shared<Ring>,
     open: Vec<(NodeId, NodeId)>,
 }
 
-/// A line for each connection that is open. (A component: ways round others take a while to find, and seldom change.)
+/// Draws the open connections. Routing them around nodes is slow and they rarely change, so this is a separate
+/// component.
 #[component]
 fn Connections(props: &ConnectionsProps) -> Html {
     html! { <path class="connection" aria-hidden="true" d={zab::connections(&props.ring, &props.open)} /> }
 }
 
-/// The lines of connections.
 #[inline(never)]
 pub fn connections(ring: &Shared<Ring>, view: &View) -> Html {
     html! { <Connections ring={ring.clone()} open={view.connections.clone()} /> }

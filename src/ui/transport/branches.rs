@@ -1,4 +1,4 @@
-//! The branches of the run: where each leaves which, and what it does differently.
+//! The branch menu. It lists each branch with its parent, its fork point and its first command.
 
 use super::TransportProps;
 use crate::session::BranchView;
@@ -10,7 +10,6 @@ use crate::ui::icons::{Sign, icon};
 use crate::ui::menu::{Menu, Panel};
 use yew::{Callback, Html, classes, html};
 
-/// The button and the list.
 pub fn branches(props: &TransportProps) -> Html {
     let words = ShellWords::of(props.lang);
     let view = &props.shown.view;
@@ -32,18 +31,18 @@ fn panel(props: &TransportProps) -> Html {
     let panels = PanelWords::of(props.lang);
     html! {
             <ul class="branch-list">
-                for (place, branch) in props.shown.view.branches.iter().enumerate() {
-                    <li key={place}>{entry(props, panels, place, branch)}</li>
+                for (index, branch) in props.shown.view.branches.iter().enumerate() {
+                    <li key={index}>{entry(props, panels, index, branch)}</li>
                 }
             </ul>
     }
 }
 
-fn entry(props: &TransportProps, panels: &PanelWords, place: usize, branch: &BranchView) -> Html {
-    let current = place == props.shown.view.branch;
+fn entry(props: &TransportProps, panels: &PanelWords, index: usize, branch: &BranchView) -> Html {
+    let current = index == props.shown.view.branch;
     let onclick = {
         let playground = props.playground.clone();
-        Callback::from(move |_| playground.show_branch(place))
+        Callback::from(move |_| playground.show_branch(index))
     };
     let first = branch.first_command.as_ref().filter(|_| branch.parent.is_some());
     let from = match branch.parent {
@@ -56,7 +55,7 @@ fn entry(props: &TransportProps, panels: &PanelWords, place: usize, branch: &Bra
     html! {
         <button type="button" class="menu-item branch" aria-current={current.then_some("true")} data-closes="" {onclick}>
             <span class="branch-name">
-                {fill(panels.branch, &[("number", &(place + 1))])}
+                {fill(panels.branch, &[("number", &(index + 1))])}
                 if let Some(command) = first {
                     <span>{command_name(props.lang, command)}</span>
                 }

@@ -1,5 +1,6 @@
-//! What lets time pass: it calls the run forward when an event falls due. In between time passes by itself on the clock (see `clock`), and the driver sleeps; it
-//! wakes at whole ticks, for what is written. Only where so much is under way that the browser could not carry it all is every frame painted.
+//! The playback loop. It advances the run when an event is due. In between, the browser animates the page and the
+//! driver sleeps, waking at whole ticks to update the readouts. It paints every frame only if there are too many
+//! messages for browser animations.
 
 use super::tempo::tempo;
 use crate::ui::clock::{Flow, page_now};
@@ -11,61 +12,58 @@ use std::rc::{Rc, Weak};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 
-/// At speed 1, a message with a latency of 10 ticks is under way for a second and a bit: long enough to see who overtakes whom.
+/// At speed 1, a latency of 10 ticks takes just over a second, long enough to see messages overtake each other.
 const TICKS_PER_MILLISECOND: f64 = 0.009;
-/// A single step glides to its event within this time, however far it is.
+/// The duration of a single step's animation, regardless of the ticks that it covers.
 const GLIDE_MILLISECONDS: f64 = 220.0;
-/// Where nothing moves unless commanded, playing gives one command after another, at speed 1 after this many ticks' worth of time.
+/// The interval between commands when a manual run is played, in ticks of playback time.
 const TICKS_PER_MANUAL_EVENT: f64 = 9.0;
-/// After a frame that came so much later than it was wanted (a tab in the background, a debugger), time goes on from where it was.
+/// A frame's delay beyond this is ignored, so that a background tab or a debugger does not make time jump.
 const LATEST_MILLISECONDS: f64 = 250.0;
-/// With more messages than this under way every frame is painted: each would be a layer of its own.
+/// With more messages than this, the driver paints every frame, because each browser animation needs its own layer.
 const MOST_CARRIED: usize = 64;
-/// The driver wakes no more often than this, unless an event is due.
+/// The minimum sleep, unless an event is due earlier.
 const SHORTEST_SLEEP_MILLISECONDS: f64 = 60.0;
-/// For less than this it does not sleep, but takes the next frame.
+/// For a shorter wait, the driver requests the next frame instead of sleeping.
 const FRAME_MILLISECONDS: f64 = 17.0;
-/// Ticks with events that one frame plays at most, to stay a frame; the rest follows in the next.
+/// The maximum number of ticks with events that one frame executes. The rest waits for the next frame.
 const TICKS_PER_FRAME: usize = 40;
-/// A frame at a speed at which steps are not seen simulates for so many times as long as the one before took to be drawn,
+/// The time that a fast-forward frame spends simulating, as a multiple of the previous frame's rendering time.
 const RUSH_PER_DRAWING: f64 = 3.0;
-/// at least and at most for so long, and shows what it has come to.
+/// The lower and upper limits of that time.
 const RUSH_MILLISECONDS: (f64, f64) = (30.0, 70.0);
 
-/// What the driver is doing.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 enum Motion {
-    /// Nothing: no frames are asked for.
+    /// The driver requests no frames.
     #[default]
     Still,
-    /// Time passes.
     Playing,
-    /// A single step: to this tick, with so many ticks a millisecond.
+    /// A single step is animating to tick `to`, at `rate` ticks per millisecond.
     Gliding { to: f64, rate: f64 },
 }
 
 type FrameClosure = Closure<dyn FnMut(f64)>;
 
-/// The driver's state.
 pub struct Driver {
     motion: Cell<Motion>,
-    /// The time that was reached when it last woke. With reduced motion the clock lags behind it, from event to event.
+    /// The virtual time at the last wake-up. With reduced motion, the clock lags behind it until the next event.
     time: Cell<f64>,
-    /// Virtual time since the last event of a run in which nothing moves unless commanded.
+    /// The ticks of playback time since the last event of a manual run.
     waited: Cell<f64>,
     speed: Cell<f64>,
-    /// So many times as fast as usual.
+    /// The tempo's speed factor, applied on top of `speed`.
     hurry: Cell<f64>,
-    /// For so many milliseconds of speed 1 the step shown is still held.
+    /// The remaining hold on the current event, in milliseconds at speed 1.
     held: Cell<f64>,
-    /// Ticks that have passed since it last woke, at a speed that is not the one now.
+    /// The ticks that passed at an earlier speed and are not yet included in `time`.
     owed: Cell<f64>,
     last_frame: Cell<Option<f64>>,
-    /// From the last frame on it wants to sleep for so long; meanwhile time passes on the clock, or stands.
+    /// The planned sleep after the last frame, in milliseconds.
     sleep: Cell<f64>,
     flows: Cell<bool>,
     sleeping: RefCell<Option<Timeout>>,
-    /// When the last frame at a speed at which steps are not seen had simulated, and was still to be drawn.
+    /// The time at which the last fast-forward frame finished simulating and began rendering.
     rushed_at: Cell<f64>,
     asked: Cell<bool>,
     on_frame: RefCell<Option<FrameClosure>>,
@@ -93,15 +91,15 @@ impl Default for Driver {
 }
 
 impl Driver {
-    /// Time passes.
     pub fn is_playing(&self) -> bool {
         self.motion.get() == Motion::Playing
     }
 
-    /// How fast; 1 is about nine ticks a second.
+    /// Sets the speed factor. Speed 1 is about nine ticks per second.
     pub fn set_speed(&self, speed: f64) {
         if self.is_playing() && self.last_frame.get().is_some() {
-            // What has passed until now has passed at the old speed. (A rush never comes as far as time has.)
+            // Account for the elapsed time at the old speed. Fast-forward always lags behind, so its backlog is
+            // dropped.
             let passed = self.ticks_passed(page_now());
             self.owed.set(if self.speed.get() > FASTEST_SEEN { 0.0 } else { passed });
             self.ask_for_frame();
@@ -109,17 +107,17 @@ impl Driver {
         self.speed.set(speed);
     }
 
-    /// Lets time pass from now on.
     pub fn play(&self, playground: &Playground) {
         if !self.is_playing() {
             self.complete_glide(playground);
-            // The first command of a manual run comes at once.
+            // The first command of a manual run executes immediately.
             self.waited.set(TICKS_PER_MANUAL_EVENT);
             self.begin(playground, Motion::Playing);
         }
     }
 
-    /// Begins to glide to a tick, and then steps. False if nothing glides (the event is due now, or the person wants no motion).
+    /// Starts an animation to `tick` that ends with one step. Returns false if the event is already due or animations
+    /// are off.
     pub fn glide(&self, playground: &Playground, tick: u64) -> bool {
         let (from, to) = (playground.0.clock.tick(), tick as f64);
         if to <= from || !glides() {
@@ -129,7 +127,7 @@ impl Driver {
         true
     }
 
-    /// Stops; a glide is given up where it is. The time reached, if time was passing.
+    /// Stops playback or abandons a step animation. Returns the time reached if playback was running.
     pub fn stop(&self) -> Option<f64> {
         self.sleeping.take();
         let was_playing = self.motion.replace(Motion::Still) == Motion::Playing;
@@ -137,7 +135,7 @@ impl Driver {
         was_playing.then(|| self.time.get() + since())
     }
 
-    /// A glide that is under way ends at once, with its step.
+    /// Ends a running step animation immediately and executes its step.
     pub fn complete_glide(&self, playground: &Playground) {
         if matches!(self.motion.get(), Motion::Gliding { .. }) {
             self.motion.set(Motion::Still);
@@ -166,7 +164,7 @@ impl Driver {
         }
     }
 
-    /// The next frame is wanted after so long.
+    /// Requests the next frame after `milliseconds`.
     fn sleep(&self, playground: &Playground, milliseconds: f64) {
         if milliseconds < FRAME_MILLISECONDS {
             return self.ask_for_frame();
@@ -181,14 +179,14 @@ impl Driver {
         self.sleeping.replace(Timeout::new(milliseconds.ceil() as i32, wake));
     }
 
-    /// Milliseconds since the last frame.
+    /// Returns the milliseconds since the last frame, and records `now` as the last frame.
     fn elapsed(&self, now: f64) -> f64 {
         let latest = self.sleep.take() + LATEST_MILLISECONDS;
         let last = self.last_frame.replace(Some(now));
         last.map_or(0.0, |last| (now - last).clamp(0.0, latest))
     }
 
-    /// Ticks that have passed since the last frame: none while a step is held.
+    /// Returns the ticks since the last frame, excluding the time for which an event was held.
     fn ticks_passed(&self, now: f64) -> f64 {
         let milliseconds = self.elapsed(now) * self.speed.get();
         let held = self.held.get();
@@ -207,7 +205,7 @@ impl Driver {
     }
 
     fn play_on(&self, playground: &Playground, passed: f64) {
-        // Where all commands stand at one tick, time alone would give them all at once.
+        // Commands at the same tick would otherwise all execute at once.
         if self.waits_for_command(playground) {
             let waited = self.waited.get() + passed;
             self.waited.set(waited % TICKS_PER_MANUAL_EVENT);
@@ -225,7 +223,7 @@ impl Driver {
             match playground.shown().view.next_tick {
                 None => return playground.finish(),
                 Some(due) if (due as f64) <= target => {
-                    // Who stops at this step, or holds it, stands there, and not where the frame would have led.
+                    // If playback pauses or holds at this event, time must stay here instead of at the frame's target.
                     self.time.set(due as f64);
                     if !playground.play_towards(due) {
                         return;
@@ -242,7 +240,7 @@ impl Driver {
                 return;
             }
         }
-        // Too much is due: time waits for the run.
+        // The simulation cannot keep up, so hold time back.
         self.time.set(playground.shown().view.moment.tick as f64);
     }
 
@@ -251,7 +249,7 @@ impl Driver {
         view.manual && view.next_tick.is_some_and(|due| (due as f64) <= self.time.get())
     }
 
-    /// So fast that the steps are not seen: as far as a frame has time for.
+    /// Simulates as far towards `target` as the frame's time budget allows.
     #[inline(never)]
     fn rush_on(&self, playground: &Playground, target: f64) {
         let drawing = platform::now() - self.rushed_at.get();
@@ -259,7 +257,7 @@ impl Driver {
         let more = playground.rush_to(target as u64, (drawing * RUSH_PER_DRAWING).clamp(least, most));
         self.rushed_at.set(platform::now());
         let reached = playground.shown().view.moment.tick as f64;
-        // What of a tick is left over counts, or slow speeds would stand still.
+        // Keep the fraction of a tick, or time would never advance at less than one tick per frame.
         self.time.set(if reached < target.floor() { reached } else { target });
         playground.0.clock.turn(reached);
         if !more {
@@ -267,7 +265,7 @@ impl Driver {
         }
     }
 
-    /// Until the next frame, which it sees to: the clock stands, or is set in every frame, or time passes by itself.
+    /// Schedules the next frame, and either fixes the clock or lets it run until then.
     fn go_on(&self, playground: &Playground, now: f64) {
         let shown = playground.shown();
         let (clock, time, speed) = (&playground.0.clock, self.time.get(), self.speed.get());
@@ -311,7 +309,7 @@ fn frame(inner: &Weak<Inner>, now: f64) {
         Motion::Playing => driver.play_on(&playground, driver.ticks_passed(now)),
     }
     match driver.motion.get() {
-        // The run came to its end: no time passes any more.
+        // The run has ended, so stop the clock.
         Motion::Still if playground.0.clock.time().flow.is_some() => {
             playground.0.clock.turn(playground.shown().view.moment.tick as f64);
         }
@@ -319,7 +317,7 @@ fn frame(inner: &Weak<Inner>, now: f64) {
         Motion::Gliding { .. } => driver.ask_for_frame(),
         Motion::Playing => driver.go_on(&playground, now),
     }
-    // After a step that is done once its state is rendered: what moves has changed.
+    // If the state changed, the app calls the painters after rendering it.
     if playground.shown().revision == revision {
         playground.0.clock.settle();
     }

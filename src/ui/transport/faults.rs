@@ -1,4 +1,4 @@
-//! The faults of the network: how many messages get lost or arrive twice, and how long they take.
+//! The menu for network faults: loss, duplication and latency.
 
 use super::TransportProps;
 use super::slider::Slider;
@@ -10,10 +10,10 @@ use crate::ui::icons::{Sign, icon};
 use crate::ui::menu::{Menu, Panel};
 use yew::{Callback, Html, classes, html};
 
-/// The latency that the sliders reach; the fields take more.
+/// The highest latency on the sliders. The number fields accept more.
 const SLIDER_TICKS: u32 = 100;
 
-/// The button and the panel. The button shows when the network is not what it should be.
+/// Renders the menu. Its button is highlighted while the network has faults.
 pub fn faults(props: &TransportProps) -> Html {
     let words = ShellWords::of(props.lang);
     let view = &props.shown.view;
@@ -70,7 +70,7 @@ fn share_slider(props: &TransportProps, name: &'static str, share: Share, comman
     html! { <Slider {name} {unit} {value} slider_max={100} max={100} step="0.01" {on_settled} /> }
 }
 
-/// The two ends of the latency push each other along.
+/// Moving one end of the latency range past the other moves both.
 fn latency_slider(props: &TransportProps, name: &'static str, ticks: u32, with: fn(u32, Span) -> Option<Span>) -> Html {
     let (playground, now) = (props.playground.clone(), props.shown.view.network.latency);
     let on_settled = Callback::from(move |ticks: f64| {

@@ -1,4 +1,4 @@
-//! Time: playing, stepping, the scrubber, the speed; and beside them the branches and the faults of the network.
+//! The playback bar: play and step buttons, scrubber, speed, and the menus for branches and network faults.
 
 mod branches;
 mod driver;
@@ -26,28 +26,20 @@ use scrubber::Scrubber;
 use std::rc::Rc;
 use yew::{Callback, Html, InputEvent, TargetCast, html};
 
-/// What [`transport`] takes.
 #[derive(Clone)]
 pub struct TransportProps {
-    /// The run.
     pub playground: Playground,
-    /// As it is shown now.
     pub shown: Rc<Shown>,
-    /// Time is passing.
     pub playing: bool,
-    /// How fast.
+    /// An index into [`SPEEDS`].
     pub speed: usize,
-    /// The language.
     pub lang: Lang,
-    /// How much is shown.
     pub controls: Controls,
-    /// Nothing can be changed.
     pub read_only: bool,
-    /// There is no header, in which the search would be asked.
+    /// Whether the page has no header, so that this bar shows the Check button.
     pub without_header: bool,
 }
 
-/// The transport.
 pub fn transport(props: &TransportProps) -> Html {
     let words = ShellWords::of(props.lang);
     let TransportProps { playground, shown, lang, .. } = props;
@@ -114,7 +106,6 @@ fn check_button(props: &TransportProps, words: &ShellWords) -> Html {
     }
 }
 
-/// The speed, on a scale where each step is about as large as the next.
 fn speed(props: &TransportProps) -> Html {
     let words = ShellWords::of(props.lang);
     let text = speed_text(SPEEDS.get(props.speed).copied().unwrap_or(SPEEDS[NORMAL_SPEED]));
@@ -132,7 +123,7 @@ fn speed(props: &TransportProps) -> Html {
     html! {
         <>
             <label class="speed" title={words.speed}>{slider.clone()}<span class="speed-text">{text.clone()}</span></label>
-            // Where there is no room for a slider, a button that opens it.
+            // Narrow layouts show the slider in a menu instead.
             <div class="speed-narrow">
                 <Menu id="speed" name={format!("{} {text}", words.speed)} face={html! { <span class="count">{text}</span> }} upwards={true}
                     panel={Panel::new(move || html! { <label class="speed-sheet"><span>{words.speed}</span>{slider.clone()}</label> })} />

@@ -1,4 +1,4 @@
-//! The time, as a number that runs while time passes, without going through the virtual DOM for each tick.
+//! Displays the current time. It updates outside the virtual DOM to avoid a render per tick.
 
 use crate::sim::Moment;
 use crate::ui::i18n::Lang;
@@ -10,32 +10,27 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::{Html, Properties, component, html, use_effect_with, use_node_ref};
 
-/// Properties of [`Readout`].
 #[derive(Properties, PartialEq)]
 pub struct ReadoutProps {
-    /// The time that the page shows.
     pub clock: Clock,
-    /// The run.
     pub shown: Rc<Shown>,
-    /// Time is passing.
     pub playing: bool,
-    /// The language.
     pub lang: Lang,
 }
 
-/// `t = 58+2`; while time passes, the tick alone.
+/// Shows a moment such as `t = 58+2`, or only the tick during playback.
 #[component]
 pub fn Readout(props: &ReadoutProps) -> Html {
-    let place = use_node_ref();
+    let element = use_node_ref();
     let still = props.shown.view.moment;
     use_effect_with(
-        (place.clone(), props.clock.clone(), props.playing, still, props.lang),
-        |(place, clock, playing, still, lang)| {
+        (element.clone(), props.clock.clone(), props.playing, still, props.lang),
+        |(element, clock, playing, still, lang)| {
             let words = ShellWords::of(*lang);
-            let place = place.cast::<Element>();
+            let element = element.cast::<Element>();
             let write = move |moment: Moment| {
-                if let Some(place) = &place {
-                    place.set_text_content(Some(&words.moment_text(moment)));
+                if let Some(element) = &element {
+                    element.set_text_content(Some(&words.moment_text(moment)));
                 }
             };
             let subscription = if *playing {
@@ -55,5 +50,5 @@ pub fn Readout(props: &ReadoutProps) -> Html {
             move || drop(subscription)
         },
     );
-    html! { <output class="readout" ref={place} aria-live="off"></output> }
+    html! { <output class="readout" ref={element} aria-live="off"></output> }
 }

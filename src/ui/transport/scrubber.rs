@@ -1,5 +1,5 @@
-//! The slider over everything that has been simulated, with marks where commands were given and faults struck. Its scale is time; in a run in
-//! which nothing moves unless commanded, hardly any time passes, and the scale is events; as it is for as long as all stands at tick 0.
+//! The timeline slider, with marks for commands and faults. Its unit is the tick. In manual runs and in runs that are
+//! still at tick 0, hardly any time passes, so its unit is the event.
 
 use crate::session::History;
 use crate::ui::clock::Time;
@@ -14,18 +14,13 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, Properties, TargetCast, component, html, use_effect_with, use_node_ref};
 
-/// Properties of [`Scrubber`].
 #[derive(Properties, PartialEq)]
 pub struct ScrubberProps {
-    /// The run.
     pub playground: Playground,
-    /// As it is shown now.
     pub shown: Rc<Shown>,
-    /// The language.
     pub lang: Lang,
 }
 
-/// The slider.
 #[component]
 pub fn Scrubber(props: &ScrubberProps) -> Html {
     let words = ShellWords::of(props.lang);
@@ -36,12 +31,12 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
         false => (view.moment.tick, view.frontier.tick),
     };
     let slider = use_node_ref();
-    // While time passes the thumb runs with the clock, between the steps that are rendered.
+    // During playback the thumb follows the clock between renders.
     use_effect_with(
         (slider.clone(), props.playground.clone(), by_events, end),
         |(slider, playground, by_events, end)| {
             let (slider, end) = (slider.clone(), *end);
-            // It stands on whole ticks: to set it more often would only lay it out anew.
+            // The thumb snaps to whole ticks, so more frequent updates would only cause layout work.
             let shown = Cell::new(f64::NAN);
             let run = move |time: Time| {
                 let tick = time.tick.round().min(end as f64);
@@ -73,7 +68,7 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
     }
 }
 
-/// The marks: a command in the accent's colour, a fault in red and taller.
+/// Commands use the accent colour. Faults are red and taller.
 fn drawn(history: &HistoryHandle, by_events: bool, end: u64) -> Html {
     let marks = history.read(|history| marks(history, by_events, end));
     html! {
@@ -86,7 +81,7 @@ fn drawn(history: &HistoryHandle, by_events: bool, end: u64) -> Html {
     }
 }
 
-/// Where the marks stand, in thousandths of the way, and whether each is a fault. No two of a kind stand at the same place.
+/// Returns the distinct marks as `(position in thousandths, is a fault)`.
 fn marks(history: History<'_>, by_events: bool, end: u64) -> Vec<(u32, bool)> {
     let mut marks: Vec<(u32, bool)> = Vec::new();
     for noted in history.noted().iter().filter(|noted| noted.fault || noted.commanded) {

@@ -1,34 +1,31 @@
-//! A slider with a field for the number beside it. It tells the new number when it is settled: on release of the slider, on Enter or
-//! leaving the field; not on the way.
+//! A slider with a number field. It reports a value only when the user commits it by releasing the slider, pressing
+//! Enter or leaving the field.
 
 use web_sys::HtmlInputElement;
 use yew::{
     AttrValue, Callback, Event, Html, InputEvent, Properties, TargetCast, component, html, use_effect_with, use_state,
 };
 
-/// Properties of [`Slider`].
 #[derive(Properties, PartialEq)]
 pub struct SliderProps {
-    /// What it sets.
+    /// The label.
     pub name: AttrValue,
-    /// What the number counts.
     pub unit: AttrValue,
-    /// The number now, as it is written. (Numbers go in as text: writing fractions would cost the page some kilobytes.)
+    /// The current value as text. Formatting floats here would add several kilobytes to the page.
     pub value: AttrValue,
-    /// The largest number that the slider reaches.
+    /// The maximum of the slider.
     pub slider_max: u32,
-    /// The largest number that the field takes.
+    /// The maximum of the number field.
     pub max: u32,
-    /// From one number to the next in the field.
+    /// The step of the number field.
     pub step: &'static str,
-    /// The new number, once it is settled.
+    /// Called with the committed value.
     pub on_settled: Callback<f64>,
 }
 
-/// A slider and a field for one number.
 #[component]
 pub fn Slider(props: &SliderProps) -> Html {
-    // What is being dragged or typed, before it is settled.
+    // The uncommitted value.
     let draft = use_state(|| None::<AttrValue>);
     use_effect_with(props.value.clone(), {
         let draft = draft.clone();
@@ -50,7 +47,7 @@ pub fn Slider(props: &SliderProps) -> Html {
             if typed.is_finite() && field.value() != *value {
                 settled.emit(typed.clamp(0.0, max));
             }
-            // What stands there until the answer comes: if the number is not taken, the one from before.
+            // Restore the old value. If the new one is accepted, it comes back through the properties.
             field.set_value(&value);
             draft.set(None);
         })

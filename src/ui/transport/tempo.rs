@@ -1,8 +1,8 @@
-//! How time passes between two steps while a run plays: a step that matters is held until it can be read, and a stretch in which nothing
-//! is to be seen is passed quickly. The slider's speed multiplies both.
+//! Varies the playback speed. Important events are held long enough to read, and idle periods pass quickly. The user's
+//! speed setting scales both.
 //!
-//! How much a step matters is what the panel *Why* goes by when it tells the most important thing first. How long a stretch takes goes by the scenario's
-//! captions: whatever lies between two of them is told in some seconds, be it 12 ticks or 400.
+//! An event's importance is the weight of its first sentence in the "Why" panel. The captions divide a scenario into
+//! sections, and each section plays in a few seconds, whether it spans 12 ticks or 400.
 
 use crate::scenario::{Scenario, What};
 use crate::session::{History, View};
@@ -12,20 +12,20 @@ use crate::ui::inspector::sentences;
 use crate::ui::stage::MOST_DRAWN;
 use crate::ui::store::Shown;
 
-/// What time does once a step is shown.
+/// The pace of playback after an event.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Tempo {
-    /// At speed 1 it stands still for so long,
+    /// The length of the pause, at speed 1.
     pub hold_milliseconds: f64,
-    /// and then passes so many times as fast as usual until the next step.
+    /// The speed factor from the end of the pause to the next event.
     pub hurry: f64,
 }
 
 impl Tempo {
-    /// Time passes as the clock has it.
+    /// Normal speed without a pause.
     pub const EVEN: Tempo = Tempo { hold_milliseconds: 0.0, hurry: 1.0 };
 
-    /// Of two runs on one clock, what leaves time for both.
+    /// Combines the tempos of two runs on one clock: the longer pause and the lower speed.
     pub fn slower(self, other: Tempo) -> Tempo {
         Tempo {
             hold_milliseconds: self.hold_milliseconds.max(other.hold_milliseconds),
@@ -40,36 +40,36 @@ impl Default for Tempo {
     }
 }
 
-/// The tempo after the step shown. (It was worked out when the step was taken: this is asked for in every frame.)
+/// Returns the tempo after the current event. It is precomputed because every frame reads it.
 pub fn tempo(shown: &Shown) -> Tempo {
     shown.tempo
 }
 
-/// At speed 1 so many ticks pass in a second.
+/// The playback rate at speed 1.
 pub const TICKS_PER_SECOND: f64 = 9.0;
-/// A stretch takes no longer than this, steps that are held not counted,
+/// The maximum duration of a section, excluding holds.
 const LONGEST_SECONDS: f64 = 6.0;
-/// and the way to the first caption, which only sets the stage, no longer than this.
+/// The maximum duration of the setup before the first caption.
 const LONGEST_SETTING_SECONDS: f64 = 2.8;
-/// A short stretch is not over before one has looked up.
+/// The minimum duration of a section, so that the user has time to look at the stage.
 const SHORTEST_SECONDS: f64 = 2.8;
-/// Steps are held for less in a stretch that is longer than this, in ticks: there are more of them.
+/// A section with more ticks than this has more events, so its holds are shortened.
 const CALM_TICKS: f64 = 40.0;
-/// While nothing but signs of life is under way, time passes so much faster.
+/// The speed factor while only keep-alive messages are in flight.
 const IDLE_HURRY: f64 = 3.0;
-/// Steps that matter at least so much are held for so long, in milliseconds.
+/// Pairs of a minimum event weight and its hold in milliseconds.
 const HOLDS: [(u8, f64); 4] = [(100, 2_200.0), (76, 1_600.0), (55, 450.0), (40, 200.0)];
 
-/// The moments at which a scenario's captions come into force, as ticks, and where its text ends.
+/// The ticks at which a scenario's captions appear and at which it ends.
 #[derive(Clone, PartialEq, Default, Debug)]
 pub struct Stops {
     captions: Vec<u64>,
-    /// Unless it ends with whatever is still due.
+    /// `None` if the scenario has no captions or no fixed end.
     pub end: Option<u64>,
 }
 
 impl Stops {
-    /// Those of a scenario. What comes after a `run` without a number has no moment that the text tells.
+    /// Collects the ticks up to the first open-ended `run`, after which the text no longer determines the time.
     pub fn of(scenario: &Scenario) -> Self {
         let mut stops = Stops::default();
         let mut reached = Moment::default();
@@ -85,24 +85,25 @@ impl Stops {
         stops
     }
 
-    /// From which stop to which time passes at this tick; none behind the last.
+    /// Returns the start and end of the section that contains `tick`, or `None` after the last one.
     fn around(&self, tick: u64) -> Option<(u64, u64)> {
         let all = || self.captions.iter().copied().chain(self.end);
         let next = all().find(|stop| *stop > tick)?;
         Some((all().take_while(|stop| *stop <= tick).last().unwrap_or_default(), next))
     }
 
-    /// The tempo after a step at this tick that would be held for so long; time is idle where nothing is to be seen before the next.
+    /// Returns the tempo after an event at `tick` with the given base hold. `idle` means that nothing of interest moves
+    /// before the next event.
     fn tempo(&self, tick: u64, hold_milliseconds: f64, idle: bool) -> Tempo {
         let Some((from, to)) = self.around(tick) else {
             let idle_hurry = if idle { IDLE_HURRY } else { 1.0 };
             return match self.captions.is_empty() {
                 true => Tempo { hold_milliseconds, hurry: idle_hurry },
-                // All is told: what is still due goes by more quickly.
+                // After the last section, play the remaining events faster.
                 false => Tempo { hold_milliseconds: hold_milliseconds / 2.0, hurry: 1.5 * idle_hurry },
             };
         };
-        // What a caption speaks of is there to be read, however much follows.
+        // An event with a caption keeps its full hold, even in a long section.
         let share = if self.captions.contains(&tick) { 1.0 } else { (CALM_TICKS / (to - from) as f64).min(1.0) };
         let hurry = self.hurry(tick, from, to);
         let seconds = (to - from) as f64 / TICKS_PER_SECOND / hurry;
@@ -110,7 +111,7 @@ impl Stops {
         Tempo { hold_milliseconds: hold_milliseconds * share, hurry: hurry * idle_hurry }
     }
 
-    /// How many times as fast as usual time passes in a stretch, so that each takes about as long.
+    /// Returns the speed factor that fits a section between its minimum and maximum duration.
     fn hurry(&self, tick: u64, from: u64, to: u64) -> f64 {
         let sets_the_stage = self.captions.first().is_some_and(|first| tick < *first);
         let longest = if sets_the_stage { LONGEST_SETTING_SECONDS } else { LONGEST_SECONDS };
@@ -119,25 +120,25 @@ impl Stops {
     }
 }
 
-/// The tempo after the events of these places, which were shown at once.
+/// Returns the tempo after `events`, a range of event indices that were shown together.
 pub fn tempo_after(events: std::ops::Range<usize>, history: History<'_>, view: &View, stops: &Stops) -> Tempo {
-    // Of many events at once nobody reads any.
-    const MOST: usize = 8;
-    // In a crowd, explaining any event but the last replays much of the run.
-    let most = if view.messages.len() > MOST_DRAWN / 4 { 1 } else { MOST };
-    let last = events.rev().take(most).filter_map(|place| history.event(place));
+    // The user cannot read a large batch, so weigh only its last events.
+    const MAX_WEIGHED_EVENTS: usize = 8;
+    // With many messages in flight, explaining any event but the last replays much of the run.
+    let most = if view.messages.len() > MOST_DRAWN / 4 { 1 } else { MAX_WEIGHED_EVENTS };
+    let last = events.rev().take(most).filter_map(|index| history.event(index));
     let weights = last.map(|event| {
-        let told = sentences(Lang::En, &event, history, view);
-        told.first().map_or(0, |sentence| sentence.weight)
+        let lines = sentences(Lang::En, &event, history, view);
+        lines.first().map_or(0, |sentence| sentence.weight)
     });
     let weight = weights.max().unwrap_or_default();
     let hold = HOLDS.iter().find(|(least, _)| weight >= *least).map_or(0.0, |(_, milliseconds)| *milliseconds);
-    // In a log much happens that has happened before.
+    // Logs are repetitive, so their holds are shorter.
     let hold = if stops.captions.is_empty() && view.log.is_some() { hold * 0.4 } else { hold };
     stops.tempo(view.moment.tick, hold, is_idle(view))
 }
 
-/// Whether nothing is under way but what tells that somebody is still there.
+/// Whether every message in flight is held or is a keep-alive.
 fn is_idle(view: &View) -> bool {
     view.messages.iter().all(|message| message.held_since_tick.is_some() || message.label().kind.is_keep_alive())
 }
@@ -148,8 +149,8 @@ mod tests {
     use crate::scenario::{GalleryEntry, gallery, parse};
     use crate::session::Session;
 
-    /// How long each stretch of a scenario takes at speed 1, in seconds, from caption to caption, and up to its end.
-    fn stretches(entry: &GalleryEntry) -> Vec<f64> {
+    /// Returns the duration of each section at speed 1, in seconds.
+    fn section_seconds(entry: &GalleryEntry) -> Vec<f64> {
         let scenario = parse(entry.text).expect("a scenario");
         let stops = Stops::of(&scenario);
         let mut session = Session::new(scenario);
@@ -164,7 +165,7 @@ mod tests {
             let events = view.position..session.view().position;
             tempo = tempo_after(events, session.history(), &session.view(), &stops);
             if session.history().captions().len() > captions {
-                // Here it waits for its reader.
+                // Playback pauses here, so the hold does not count.
                 taken.push(std::mem::take(&mut seconds));
             } else {
                 seconds += tempo.hold_milliseconds / 1_000.0;
@@ -174,9 +175,8 @@ mod tests {
         taken
     }
 
-    /// The step with which the first value is chosen, and one with which nothing much happens.
     #[test]
-    fn what_matters_is_held() {
+    fn important_events_are_held_longer() {
         let mut session = Session::new(crate::scenario::first_scenario());
         let mut tempo_at = |tick: u64| {
             let before = session.view().position;
@@ -189,24 +189,24 @@ mod tests {
         assert!(promised.hold_milliseconds < 500.0 && late.hold_milliseconds == 0.0, "{promised:?} {late:?}");
     }
 
-    /// "Side by side": the first 400 ticks only set the stage.
+    /// The first 400 ticks of this scenario are only setup.
     #[test]
-    fn the_way_to_the_first_caption_is_short() {
+    fn the_first_caption_appears_quickly() {
         let entry = gallery().iter().find(|entry| entry.name == "log-dependent").expect("the scenario");
-        let taken = stretches(entry);
+        let taken = section_seconds(entry);
         assert!(taken[0] < 4.5, "{taken:?}");
     }
 
     #[test]
-    fn no_stretch_of_the_gallery_is_tedious() {
+    fn gallery_sections_are_neither_too_long_nor_too_short() {
         for entry in gallery() {
-            let taken = stretches(entry);
-            let told: Vec<String> = taken.iter().map(|seconds| format!("{seconds:.1}")).collect();
-            println!("{:24} {}", entry.name, told.join(" "));
-            assert!(taken.iter().all(|seconds| *seconds < 12.5), "{}: a stretch takes too long", entry.name);
-            // (What comes before the first caption and after the last may be over at once.)
+            let taken = section_seconds(entry);
+            let lines: Vec<String> = taken.iter().map(|seconds| format!("{seconds:.1}")).collect();
+            println!("{:24} {}", entry.name, lines.join(" "));
+            assert!(taken.iter().all(|seconds| *seconds < 12.5), "{}: a section takes too long", entry.name);
+            // The sections before the first caption and after the last have no minimum.
             let between = taken.get(1..taken.len() - 1).unwrap_or_default();
-            assert!(between.iter().all(|seconds| *seconds > 2.5), "{}: a stretch is over too soon", entry.name);
+            assert!(between.iter().all(|seconds| *seconds > 2.5), "{}: a section is over too soon", entry.name);
         }
     }
 }
