@@ -1,11 +1,11 @@
-//! The JavaScript API: the session's commands and views as plain objects.
+//! The JavaScript API, which exposes a session's commands and views as plain objects.
 //!
-//! Types of its own stand at the boundary, so that the core can change without breaking a page that uses it, and so that the core needs to know nothing of
-//! serialization. `www/paxos.d.ts` declares the same for TypeScript; a test holds the two together. Scripts meet the run by way of `www/playground.js`, which
-//! refuses what is of another type. Every failure is an `Error` object; those of a text carry `line` and `column`.
+//! The API has its own boundary types, so the core can change without breaking scripts and needs no serialization code.
+//! `paxos.d.ts` declares these types for TypeScript. Scripts call the API through `playground.js`, which rejects
+//! arguments of the wrong type. Every failure is an `Error` object, and parse errors have a `line` and a `column`.
 //!
-//! There are two WebAssembly files with it: `api` has the run, for other people's scripts; `checker` has the search and chaos, for the page's worker, and
-//! is built for speed.
+//! Two WebAssembly files are built from this module. `api` lets external scripts drive a run. `checker` runs searches
+//! and chaos tests in the page's worker and is optimized for speed.
 
 #[cfg(feature = "checker")]
 mod chaos;

@@ -1,4 +1,4 @@
-//! Chaos for the page's worker: it is driven as the search is ([`Check`](super::Check)), by budgets, which are runs here.
+//! Chaos testing for the page's worker. Like [`Check`](super::Check), it advances in batches of limited size.
 
 use super::{error, link_error, to_js};
 use crate::chaos::MAX_EVENTS;
@@ -9,7 +9,7 @@ use serde::Serialize;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// Runs of a cluster with every fault, until one fails; and that one, shrunk.
+/// Plays runs with random faults until one fails, then shrinks the failing run.
 #[wasm_bindgen]
 pub struct Chaos {
     chaos: chaos::Chaos,
@@ -17,11 +17,13 @@ pub struct Chaos {
 
 #[wasm_bindgen]
 impl Chaos {
-    /// So many runs of the cluster of the run that the link holds, from this seed on (in digits: it may be larger than a number of JavaScript is exact);
-    /// each may wipe so many disks, and as many as the run's own commands do.
+    /// Prepares `runs` runs of the cluster in `link`, starting at `first_seed`.
+    ///
+    /// The seed is a decimal string because it may exceed JavaScript's safe integer range. Each run may wipe `wipes`
+    /// disks in addition to the number that the linked scenario wipes.
     ///
     /// # Errors
-    /// The text is no link, or the seed is none: an `Error`.
+    /// Throws if the link or the seed is invalid.
     #[wasm_bindgen(constructor)]
     pub fn new(link: &str, wipes: u8, first_seed: &str, runs: u32) -> Result<Chaos, JsValue> {
         let opened = Session::open(link).map_err(|error| link_error(&error))?;
@@ -30,34 +32,34 @@ impl Chaos {
         Ok(Self { chaos })
     }
 
-    /// Plays at most so many runs, of seeds or to shrink one that failed; true once there is a result.
+    /// Plays at most `budget` runs, including runs for shrinking. Returns true once the result is ready.
     pub fn advance(&mut self, budget: u32) -> bool {
         self.chaos.advance(budget)
     }
 
-    /// Calls it off: then there is a result.
+    /// Cancels the test, which makes the result available.
     pub fn stop(&mut self) {
         self.chaos.stop();
     }
 
-    /// How far it has come.
+    /// Returns the current progress.
     ///
     /// # Errors
-    /// None that a person can cause.
+    /// Throws only if serialization fails.
     pub fn progress(&self) -> Result<JsValue, JsValue> {
         to_js(&Played::of(&self.chaos))
     }
 
-    /// What it came to; undefined if it has not come to its end.
+    /// Returns the result, or `undefined` while the test is running.
     ///
     /// # Errors
-    /// None that a person can cause.
+    /// Throws only if serialization fails.
     pub fn result(&self) -> Result<JsValue, JsValue> {
         self.chaos.verdict().map_or(Ok(JsValue::UNDEFINED), |verdict| to_js(&Told::of(&self.chaos, verdict)))
     }
 }
 
-/// What was played so far, and what was demanded of it.
+/// The totals so far, and the limits that apply to each run.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Played {
@@ -93,21 +95,21 @@ struct Told {
     #[serde(flatten)]
     played: Played,
     found: Option<Found>,
-    /// What the scenario uses and no run of chaos does.
+    /// The features of the scenario that chaos runs do not exercise.
     not_tried: Vec<String>,
 }
 
-/// A run that failed, shrunk.
+/// A failing run after shrinking.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Found {
-    /// The property that it breaks, or `decision` or `answer`.
+    /// The name of the violated property, or `decision` or `answer` if the run made no progress.
     word: &'static str,
     seed: String,
     commands_before: usize,
     commands: usize,
     minimal: bool,
-    /// Its commands, a line each; all of it as a text; a link that plays it, if it is not too large for one.
+    /// One line per command. `text` is the whole scenario, and `link` is `None` if the run is too large for a link.
     script: Vec<String>,
     text: String,
     link: Option<String>,

@@ -1,4 +1,4 @@
-//! The search for the page's worker.
+//! The model checker's interface to the page's worker.
 
 use super::{error, link_error, to_js};
 use crate::check::{Allowance, Bound, Bounds, Coverage, Question};
@@ -13,7 +13,7 @@ use serde::Serialize;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// A search of the schedules of a run.
+/// An exhaustive search of a run's schedules.
 #[wasm_bindgen]
 pub struct Check {
     check: session::Check,
@@ -22,12 +22,14 @@ pub struct Check {
 
 #[wasm_bindgen]
 impl Check {
-    /// A search of the run that the link holds, from its start or from the state at which it opens: for a breach of a property (`states`: of any that
-    /// states have; or its word), or for a way to have `value` chosen (`can-choose`); with so many ballots for each node, crashes, wipes
-    /// and breaks of connections beyond its commands; which sees at most so many states and takes at most so many megabytes.
+    /// Prepares a search of the run in `link`, from its start or, if `here` is set, from the link's cursor.
+    ///
+    /// `asked` is a property name, `states` for all state invariants, or `can-choose` to find a schedule that chooses
+    /// `value`. `allow` holds the numbers of ballots per node, crashes, wipes and connection breaks that the search may
+    /// add to the run's commands.
     ///
     /// # Errors
-    /// The text is no link, or the run is too large to be searched: an `Error`.
+    /// Throws if an argument is invalid or the run is too large to search.
     #[wasm_bindgen(constructor)]
     pub fn new(
         link: &str,
@@ -51,26 +53,26 @@ impl Check {
         Ok(Self { check, protocol })
     }
 
-    /// The same from its beginning, taking no state for another: for benchmarks.
+    /// Restarts the search without state-space reductions, for benchmarks.
     #[must_use]
     pub fn plain(self) -> Check {
         Self { check: self.check.plain(), ..self }
     }
 
-    /// Expands at most so many states; true once there is a result.
+    /// Expands at most `budget` states. Returns true once the result is ready.
     pub fn advance(&mut self, budget: u32) -> bool {
         self.check.advance(budget as usize)
     }
 
-    /// Calls it off: then there is a result.
+    /// Cancels the search, which makes the result available.
     pub fn stop(&mut self) {
         self.check.stop();
     }
 
-    /// How far it has come.
+    /// Returns the current progress.
     ///
     /// # Errors
-    /// None that a person can cause.
+    /// Throws only if serialization fails.
     pub fn progress(&self) -> Result<JsValue, JsValue> {
         let progress = self.check.progress();
         to_js(&Progress {
@@ -80,10 +82,10 @@ impl Check {
         })
     }
 
-    /// What it came to; undefined if it has not come to its end.
+    /// Returns the result, or `undefined` while the search is running.
     ///
     /// # Errors
-    /// None that a person can cause.
+    /// Throws only if serialization fails.
     pub fn result(&mut self) -> Result<JsValue, JsValue> {
         let Some(result) = self.check.result() else { return Ok(JsValue::UNDEFINED) };
         let omissions = match result.verdict {
@@ -152,14 +154,14 @@ struct Told {
     #[serde(flatten)]
     covered: Covered,
     collision_chance: f64,
-    /// The bound that cut it short: `states`, `depth` or `bytes`, and how many.
+    /// The limit that ended the search early (`states`, `steps` or `bytes`) and its value.
     bound: Option<(&'static str, f64)>,
     schedule: Option<Schedule>,
-    /// Some of the runs that were covered, where nothing was found.
+    /// A sample of the explored schedules, if the search found nothing.
     sample: Vec<Schedule>,
-    /// What can be kept of it with the scenario, as a line of its head without the word `checked`.
+    /// The result as a `checked` line for the scenario's header, without the keyword.
     kept: Option<String>,
-    /// What the scenario uses and the search left out, if it found nothing.
+    /// The features of the scenario that the search omitted. Listed only if the search found nothing.
     not_searched: Vec<NotSearched>,
 }
 
@@ -181,13 +183,13 @@ impl NotSearched {
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Schedule {
-    /// What it breaks or reaches.
+    /// The name of the violated property or of the goal that was reached.
     word: &'static str,
     length: usize,
-    /// The steps, a line each; a link that plays them. Nothing if they cannot be told.
+    /// One line per step. Empty, and without a `link`, if the schedule cannot be written as a scenario.
     script: Vec<String>,
     link: Option<String>,
-    /// The value that is chosen in the end, if the schedule says that one is.
+    /// The value that the schedule expects to be chosen at its end, if any.
     chosen: Option<String>,
 }
 
@@ -230,24 +232,23 @@ fn bound_of(bound: Bound) -> (&'static str, f64) {
 impl Schedule {
     fn of(schedule: &CheckSchedule) -> Self {
         let CheckSchedule { word, length, scheduled } = schedule;
-        let told = scheduled.as_ref().ok();
-        let chosen = told.and_then(|told| match &told.scenario.body.last()?.what {
+        let replay = scheduled.as_ref().ok();
+        let chosen = replay.and_then(|replay| match &replay.scenario.body.last()?.what {
             What::Expect(Expectation::Chosen(value)) => Some(value.as_str().to_owned()),
             What::Expect(Expectation::Slot(_, SlotContent::NoOp)) => Some("no-op".to_owned()),
             _ => None,
         });
-        let session = told.map(|told| Session::new(told.scenario.clone()));
+        let session = replay.map(|replay| Session::new(replay.scenario.clone()));
         Self {
             word,
             length: *length,
-            script: told.map(Scheduled::lines).unwrap_or_default(),
+            script: replay.map(Scheduled::lines).unwrap_or_default(),
             link: session.and_then(|session| session.link(LinkOptions::default()).ok()),
             chosen,
         }
     }
 }
 
-/// Why a run cannot be searched.
 fn refused(refusal: CheckRefusal) -> JsValue {
     match refusal {
         CheckRefusal::TooManyProposals(count) => {

@@ -1,4 +1,4 @@
-//! Commands from JavaScript: lines of a scenario, or an object that says the same. Of several lines all are carried out, or none.
+//! Executes commands from JavaScript, given as scenario lines or as an object.
 
 use super::error;
 use super::run::{scenario_error, with, with_place};
@@ -9,7 +9,7 @@ use serde::Deserialize;
 use std::fmt;
 use wasm_bindgen::JsValue;
 
-/// A command as an object. It is written as a line, and read like one: there is one way to read a command.
+/// A command in object form. It is converted to a scenario line, so that both forms share one parser.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 struct Order {
@@ -26,25 +26,25 @@ struct Order {
     crashing_after: Option<u16>,
 }
 
-/// Why a text of commands is not carried out.
+/// The reason why commands were rejected.
 #[derive(PartialEq, Eq, Debug)]
 enum Refusal {
-    /// It cannot be read.
+    /// The text does not parse.
     Unreadable(ScenarioError),
-    /// What stands at this line and column is no command for now.
+    /// The line parses but cannot be executed at the cursor.
     NotNow { line: u32, column: u32, why: Why },
 }
 
 #[derive(PartialEq, Eq, Debug)]
 enum Why {
     Impossible(CommandError),
-    /// It says itself when.
+    /// The line has an `at` prefix.
     Timed,
-    /// It is something else.
+    /// The line is not a command.
     NoCommand(String),
 }
 
-/// Carries out a line, lines, or an object.
+/// Executes a string of one or more lines, or a command object.
 pub(super) fn execute(session: &mut Session, command: JsValue) -> Result<(), JsValue> {
     let text = match command.as_string() {
         Some(text) => text,
@@ -53,13 +53,13 @@ pub(super) fn execute(session: &mut Session, command: JsValue) -> Result<(), JsV
     carry_out(session, &text).map_err(|refusal| refusal.told(text.trim_end().contains('\n')))
 }
 
-/// Carries out every line of a text, one after the other; or changes nothing.
+/// Executes the lines in order. If any line fails, the session is left unchanged.
 fn carry_out(session: &mut Session, text: &str) -> Result<(), Refusal> {
     let items = parse_lines(text, &session.scenario().settings).map_err(Refusal::Unreadable)?;
     if items.is_empty() {
         return Err(Refusal::NotNow { line: 1, column: 1, why: Why::NoCommand(text.trim().to_owned()) });
     }
-    // (One that is refused changes nothing. So only where there are more is there something to go back to.)
+    // A rejected command changes nothing, so a single line needs no rollback.
     let before = (items.len() > 1).then(|| session.clone());
     for (column, item) in items {
         let line = item.line;
@@ -79,19 +79,19 @@ fn carry_out(session: &mut Session, text: &str) -> Result<(), Refusal> {
 }
 
 impl Refusal {
-    /// The error for JavaScript. Of several lines it says which.
-    fn told(&self, of_several: bool) -> JsValue {
+    /// Builds the JavaScript error. For multi-line input, the message includes the position.
+    fn told(&self, is_multiline: bool) -> JsValue {
         let (line, column, why) = match self {
             Refusal::Unreadable(problem) => return scenario_error(problem),
             Refusal::NotNow { line, column, why } => (*line, *column, why),
         };
-        let said = match of_several {
+        let js_error = match is_multiline {
             true => with_place(error(format_args!("line {line}, column {column}: {why}")), line, column),
             false => error(why),
         };
         match why {
-            Why::Impossible(problem) => with(said, "reason", problem.word()),
-            Why::Timed | Why::NoCommand(_) => said,
+            Why::Impossible(problem) => with(js_error, "reason", problem.word()),
+            Why::Timed | Why::NoCommand(_) => js_error,
         }
     }
 }
@@ -115,10 +115,10 @@ impl Order {
         let value = self.value.as_deref().map(quoted);
         let crashing = self.crashing_after.map(|after| format!("crashing after {after}"));
         let lost = self.lost.map(|peer| format!("lost {peer}"));
-        let whom = [Some(self.command), self.setting, self.node, self.timer, lost];
+        let subject = [Some(self.command), self.setting, self.node, self.timer, lost];
         let what = [self.message, self.link, groups, value, self.to, crashing];
-        // What an object says is one line.
-        whom.into_iter().chain(what).flatten().collect::<Vec<_>>().join(" ").replace(char::is_control, " ")
+        // Control characters become spaces, so that a field cannot inject a second command.
+        subject.into_iter().chain(what).flatten().collect::<Vec<_>>().join(" ").replace(char::is_control, " ")
     }
 }
 
@@ -127,7 +127,7 @@ mod tests {
     use super::*;
     use crate::scenario::parse;
 
-    /// What becomes of a text of commands, at the start of a run of three nodes.
+    /// Executes `text` at the start of a three-node run.
     fn given(text: &str) -> (Session, Result<(), Refusal>) {
         let mut session = Session::new(parse("paxos 1\nprotocol synod\nnodes 3\nseed 1\n").expect("a scenario"));
         let result = carry_out(&mut session, text);
@@ -135,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn every_line_is_carried_out() {
+    fn executes_every_line() {
         let (session, result) = given("propose n1 \"a\"\n\n  # two are left\r\ncrash n3\n");
         assert_eq!(result, Ok(()));
         let text = session.text(false);
@@ -143,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn of_several_lines_one_that_is_wrong_changes_nothing_and_is_named() {
+    fn a_bad_line_is_reported_and_earlier_lines_are_rolled_back() {
         let start = given("").0;
         for (text, place, what) in [
             ("crash n1\n  crash n1\ncrash n2", (2, 3), "n1 is down: restart it first"),
@@ -164,7 +164,7 @@ mod tests {
 
     #[test]
     #[cfg(feature = "cli")]
-    fn an_object_is_a_line() {
+    fn converts_a_command_object_to_one_line() {
         for (object, line) in [
             (
                 r#"{"command": "propose", "node": "n1", "value": "a\nb", "crashingAfter": 1}"#,

@@ -1,5 +1,7 @@
-//! Views as plain objects. Nodes, ballots, moments and messages are texts as in scenarios; ticks and slots are numbers; seeds and digests, which may be
-//! larger than JavaScript counts, are texts.
+//! Views as plain JavaScript objects.
+//!
+//! Nodes, ballots, moments and messages are strings in scenario syntax. Ticks and slots are numbers. Seeds and digests
+//! are strings because they may exceed JavaScript's safe integer range.
 
 mod beside;
 #[cfg(all(test, feature = "cli"))]
@@ -139,7 +141,7 @@ pub(super) struct Expectation {
 }
 
 impl View {
-    /// What is seen of a session at its cursor, and of the run beside it.
+    /// Returns the view at the session's cursor, including the comparison run.
     pub(super) fn of(session: &session::Session) -> Self {
         let view = session.view();
         let Some(other) = session.beside() else { return Self::alone(session, &view) };
@@ -187,7 +189,7 @@ impl View {
     }
 }
 
-/// Ticks fit, and slots: no run gets as far as JavaScript's numbers have gaps.
+/// Converts a tick or a slot. No run exceeds JavaScript's safe integer range.
 fn ticks(ticks: u64) -> f64 {
     ticks as f64
 }
@@ -200,7 +202,7 @@ fn names(nodes: &[NodeId]) -> Vec<String> {
     nodes.iter().map(|node| name(*node)).collect()
 }
 
-/// A slot, where there are several.
+/// Returns the slot, or `None` if the protocol has no log.
 fn slot(slot: Slot, keeps_log: bool) -> Option<f64> {
     keeps_log.then(|| ticks(slot))
 }

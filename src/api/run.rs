@@ -1,4 +1,4 @@
-//! A run for other people's scripts.
+//! The `Playground` class, which lets external scripts drive a run.
 
 use super::{command, error, link_error, plain, to_js};
 use crate::export::{FORMATS, Format, RunEvent, Wish};
@@ -8,7 +8,7 @@ use crate::sim::{CommandError, Moment};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// A run. `free()` gives its memory back.
+/// A run. Call `free()` to release its memory.
 #[wasm_bindgen]
 #[derive(Debug)]
 pub struct Playground {
@@ -17,21 +17,21 @@ pub struct Playground {
 
 #[wasm_bindgen]
 impl Playground {
-    /// A run of the scenario that the text describes, at its start.
+    /// Parses a scenario and creates a run at its start.
     ///
     /// # Errors
-    /// The text is no scenario: an `Error` with `line` and `column`.
+    /// Throws an `Error` with `line` and `column` if the text does not parse.
     #[wasm_bindgen(constructor)]
     pub fn new(text: &str) -> Result<Playground, JsValue> {
         let scenario = parse(text).map_err(|error| scenario_error(&error))?;
         Ok(Self { session: Session::new(scenario) })
     }
 
-    /// The run that a link holds, played as far as it was, at the moment that the link names. A replay that comes to another state than
-    /// when the link was made is an error.
+    /// Replays the run in a link and moves the cursor to the link's moment.
     ///
     /// # Errors
-    /// The text is no link, damaged, too large, of a newer version, or its replay does not match: an `Error`.
+    /// Throws if the link is malformed, damaged, too large or from a newer version, or if the replay does not reach the
+    /// recorded state.
     pub fn open(link: &str) -> Result<Playground, JsValue> {
         let opened = Session::open(link).map_err(|error| link_error(&error))?;
         if opened.faithful {
@@ -43,47 +43,49 @@ impl Playground {
         }
     }
 
-    /// Carries out a command at the cursor: a line as in a scenario, several, or an object (see `Command` in `paxos.d.ts`). In the past it opens a branch.
+    /// Executes scenario lines or a command object (see `Command` in `paxos.d.ts`) at the cursor. If the cursor is in
+    /// the past, the command starts a new branch.
     ///
     /// # Errors
-    /// A command cannot be read (an `Error` with `line` and `column`), or is not possible now (an `Error` with `reason`). Nothing has changed.
+    /// Throws an `Error` with `line` and `column` if a command does not parse, or with `reason` if the command is
+    /// impossible in this state. The run is then unchanged.
     pub fn execute(&mut self, command: JsValue) -> Result<(), JsValue> {
         command::execute(&mut self.session, command)
     }
 
-    /// Lets this many ticks pass, with all that happens in them. False if nothing is due after that.
+    /// Plays the run for `ticks` ticks. Returns false if no further event is scheduled.
     ///
     /// # Errors
-    /// The number is negative or no number.
+    /// Throws if `ticks` is negative, too large or NaN.
     pub fn advance(&mut self, ticks: f64) -> Result<bool, JsValue> {
         let tick = self.session.moment().tick.saturating_add(whole(ticks)?);
         Ok(self.session.play_to(tick))
     }
 
-    /// One event forward. False if nothing is due.
+    /// Moves forward by one event. Returns false if no event is scheduled.
     pub fn step(&mut self) -> bool {
         self.session.step()
     }
 
-    /// One event back. False at the start.
+    /// Moves back by one event. Returns false at the start of the run.
     #[wasm_bindgen(js_name = stepBack)]
     pub fn step_back(&mut self) -> bool {
         self.session.step_back()
     }
 
-    /// Goes to a moment: a tick as a number, or `"58+2"`.
+    /// Moves the cursor to a moment, given as a tick or as a string such as `"58+2"`.
     ///
     /// # Errors
-    /// It is no moment.
+    /// Throws if the moment is invalid.
     pub fn seek(&mut self, moment: &JsValue) -> Result<(), JsValue> {
         self.session.seek(moment_of(moment)?);
         Ok(())
     }
 
-    /// Takes the last command back. False if there is none.
+    /// Undoes the last command. Returns false if there is nothing to undo.
     ///
     /// # Errors
-    /// There is no room for what the run would come to (an `Error` with `reason`).
+    /// Throws an `Error` with `reason` if the resulting run would exceed a size limit.
     pub fn undo(&mut self) -> Result<bool, JsValue> {
         match self.session.undo_refusal() {
             Some(error) => Err(command_error(&error)),
@@ -91,23 +93,24 @@ impl Playground {
         }
     }
 
-    /// Gives a command again that was taken back. False if there is none.
+    /// Redoes the last undone command. Returns false if there is nothing to redo.
     pub fn redo(&mut self) -> bool {
         self.session.redo().is_some()
     }
 
-    /// The state at the cursor, as plain data (see `View` in `paxos.d.ts`).
+    /// Returns the state at the cursor (see `View` in `paxos.d.ts`).
     ///
     /// # Errors
-    /// None that a person can cause.
+    /// Throws only if serialization fails.
     pub fn view(&self) -> Result<JsValue, JsValue> {
         to_js(&plain::View::of(&self.session))
     }
 
-    /// Everything that happened in the branch shown, or in the run beside, as plain data (see `RunEvent` in `paxos.d.ts`).
+    /// Returns all events of the current branch, or of the comparison run if `beside` is set (see `RunEvent` in
+    /// `paxos.d.ts`).
     ///
     /// # Errors
-    /// None that a person can cause.
+    /// Throws only if serialization fails.
     pub fn events(&self, beside: Option<bool>) -> Result<JsValue, JsValue> {
         match beside {
             Some(true) => to_js(&self.session.beside().map(RunEvent::all).unwrap_or_default()),
@@ -115,34 +118,34 @@ impl Playground {
         }
     }
 
-    /// What the scenario expects, and whether it held where the run has got there.
+    /// Returns the scenario's expectations, with the outcomes of those that the run has reached.
     ///
     /// # Errors
-    /// None that a person can cause.
+    /// Throws only if serialization fails.
     pub fn expectations(&self) -> Result<JsValue, JsValue> {
         let all: Vec<_> = self.session.expectations().iter().map(plain::Expectation::from).collect();
         to_js(&all)
     }
 
-    /// The run as text, with every branch if asked for.
+    /// Returns the run as scenario text.
     pub fn text(&self, all_branches: Option<bool>) -> String {
         self.session.text(all_branches.unwrap_or(false))
     }
 
-    /// The run as the part of a link behind `#`, played as far as it is, opening at the start, or at the cursor if `here`; with every
-    /// branch if asked for.
+    /// Returns the run so far as a link fragment (the part after `#`). The link opens at the start, or at the cursor if
+    /// `here` is set.
     ///
     /// # Errors
-    /// The run is too large for a link.
+    /// Throws if the run is too large for a link.
     pub fn link(&self, here: Option<bool>, all_branches: Option<bool>) -> Result<String, JsValue> {
         let options = LinkOptions { all_branches: all_branches.unwrap_or(false), here: here.unwrap_or(false) };
         self.session.link(options).map_err(|error| link_error(&error))
     }
 
-    /// The run in a format that others read: from the moment `from`, or its start, up to the moment `to`, or the cursor.
+    /// Exports the run between the moments `from` (default: the start) and `to` (default: the cursor).
     ///
     /// # Errors
-    /// There is no such format or moment, or the run does not fit the format.
+    /// Throws if the format is unknown, a moment is invalid, or the run does not fit the format.
     pub fn export(
         &self,
         format: &str,
@@ -161,7 +164,7 @@ impl Playground {
         }
         if !from.is_undefined() {
             let Moment { tick, events } = moment_of(from)?;
-            // A stretch that begins at a tick has all that happens at it.
+            // A range that starts at a tick includes all events of that tick.
             wish.from = Moment { tick, events: if events == u32::MAX { 0 } else { events } };
         }
         format.write(&self.session, &wish).map_err(error)
@@ -177,7 +180,7 @@ fn moment_of(given: &JsValue) -> Result<Moment, JsValue> {
 }
 
 fn whole(ticks: f64) -> Result<u64, JsValue> {
-    // The largest whole number that JavaScript counts without gaps.
+    // JavaScript's `Number.MAX_SAFE_INTEGER`.
     const MAX_SAFE: f64 = 9_007_199_254_740_991.0;
     match ticks {
         ticks if (0.0..=MAX_SAFE).contains(&ticks) => Ok(ticks as u64),

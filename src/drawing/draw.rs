@@ -1,15 +1,15 @@
-//! Small helps for drawing: numbers as attributes, path data, how wide a text will be.
+//! Helpers for SVG attributes, path data and text width.
 
 use super::stage::geometry::Point;
 
-/// A length in pixels as an attribute's text, to a tenth. (Integers only: the general formatting of floats weighs more than all of this.)
+/// Formats a length to a tenth of a pixel. Uses integer arithmetic to keep float formatting out of the binary.
 pub fn px(value: f64) -> String {
     let mut text = String::with_capacity(8);
     push_px(&mut text, value);
     text
 }
 
-/// Appends a length as [`px`] writes it.
+/// Appends a length in the format of [`px`].
 pub fn push_px(text: &mut String, value: f64) {
     let tenths = (value * 10.0).round() as i64;
     if tenths < 0 {
@@ -30,7 +30,7 @@ fn push_digits(text: &mut String, number: u64) {
     text.push(char::from(b'0' + (number % 10) as u8));
 }
 
-/// `translate(x y)`.
+/// Returns the SVG transform `translate(x y)`.
 pub fn translate(at: Point) -> String {
     let mut text = String::with_capacity(24);
     text.push_str("translate(");
@@ -45,11 +45,11 @@ fn push_point(text: &mut String, at: Point) {
     push_px(text, at.y);
 }
 
-/// Path data through the points; closed, it ends where it began.
+/// Returns the SVG path data for a polyline, or for a polygon if `closed` is set.
 pub fn path(points: &[Point], closed: bool) -> String {
     let mut text = String::with_capacity(points.len() * 12);
-    for (place, point) in points.iter().enumerate() {
-        text.push(if place == 0 { 'M' } else { 'L' });
+    for (index, point) in points.iter().enumerate() {
+        text.push(if index == 0 { 'M' } else { 'L' });
         push_point(&mut text, *point);
     }
     if closed {
@@ -58,7 +58,7 @@ pub fn path(points: &[Point], closed: bool) -> String {
     text
 }
 
-/// About how wide a text will be in the page's font, in pixels: an estimate that errs on the wide side.
+/// Estimates the width of a text in the page's font, in pixels. The estimate errs on the wide side.
 pub fn text_width(text: &str, font_size: f64) -> f64 {
     let ems: f64 = text.chars().map(char_ems).sum();
     ems * font_size

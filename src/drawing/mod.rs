@@ -1,8 +1,9 @@
-//! What is drawn of a run, and where: pure arithmetic and words, which the page and the pictures of `export` share. It knows no browser and no file format.
+//! The layout and label texts that the page and the exported pictures share.
 //!
-//! - `stage`: nodes on a ring, what is written in them and beside them, messages in their lanes, quorums.
-//! - `diagram`: the space-time diagram as a list of strokes and texts.
-//! - `palette`: the colours. `draw`: lengths and paths as attributes, and how wide a text will be.
+//! - `stage` lays out the cluster at one moment: nodes, captions, messages and quorums.
+//! - `diagram` lays out the space-time diagram.
+//! - `palette` defines the colours.
+//! - `draw` formats SVG attributes and estimates text widths.
 
 pub mod diagram;
 pub mod draw;

@@ -1,37 +1,36 @@
-//! The page's colours as constants, for drawings that stand alone. `www/style.css` has the same as custom properties.
+//! The page's colours as constants, for standalone pictures. The style sheet has the same values as custom properties.
 //!
-//! Owner colours start from the palette of Okabe and Ito, which colour-blind eyes can tell apart, darkened or lightened until each reads as
-//! text on the theme's backgrounds (4.5 to 1).
+//! Owner colours are based on Okabe and Ito's colour-blind-safe palette. They are darkened or lightened to reach a text
+//! contrast of 4.5:1 on the theme's backgrounds.
 
 use crate::protocol::{Kind, Label, NodeId};
 
-/// How many owner colours there are; further nodes begin again.
+/// The number of owner colours. Larger clusters reuse them.
 pub const OWNER_COLORS: usize = 8;
 
 /// The colours of one theme.
 #[derive(Debug)]
 pub struct Palette {
-    /// Behind the stage.
+    /// The background of the stage.
     pub bg: &'static str,
-    /// Behind panels and in nodes.
+    /// The background of panels and nodes.
     pub panel: &'static str,
-    /// Text.
+    /// Primary text.
     pub ink: &'static str,
     /// Secondary text.
     pub dim: &'static str,
     /// Rules and lifelines.
     pub line: &'static str,
-    /// The cursor, what is selected.
+    /// The cursor and the selection.
     pub accent: &'static str,
-    /// Loss, crash, breach.
+    /// Losses, crashes and violations.
     pub bad: &'static str,
-    /// Decided.
+    /// Decisions.
     pub ok: &'static str,
-    /// By the owner of a ballot.
+    /// One colour per ballot owner.
     pub owners: [&'static str; OWNER_COLORS],
 }
 
-/// Light.
 pub const LIGHT: Palette = Palette {
     bg: "#fbfaf7",
     panel: "#ffffff",
@@ -44,7 +43,6 @@ pub const LIGHT: Palette = Palette {
     owners: ["#0068a8", "#b84a00", "#00775a", "#a23b78", "#7d5f00", "#3f4fb0", "#5d6068", "#86401f"],
 };
 
-/// Dark.
 pub const DARK: Palette = Palette {
     bg: "#14161a",
     panel: "#1b1e24",
@@ -57,7 +55,7 @@ pub const DARK: Palette = Palette {
     owners: ["#56b4e9", "#f0903c", "#2fc59a", "#e58fc0", "#e3c341", "#a3adff", "#b8bcc4", "#d9a07c"],
 };
 
-/// The place of a node's colour among the owner colours, from 0. Clients own no ballots, and have none.
+/// Returns the index of a node's colour in [`Palette::owners`]. Returns `None` for clients, which own no ballots.
 pub fn owner_place(node: NodeId) -> Option<usize> {
     (!node.is_client()).then(|| node.index() % OWNER_COLORS)
 }
@@ -65,23 +63,23 @@ pub fn owner_place(node: NodeId) -> Option<usize> {
 const CLASSES: [&str; OWNER_COLORS] =
     ["owner-1", "owner-2", "owner-3", "owner-4", "owner-5", "owner-6", "owner-7", "owner-8"];
 
-/// The class that gives an element the owner's colour as `--owner`.
+/// Returns the CSS class that sets `--owner` to the node's colour.
 pub fn owner_class(node: NodeId) -> &'static str {
-    owner_place(node).map_or("owner-none", |place| CLASSES[place])
+    owner_place(node).map_or("owner-none", |index| CLASSES[index])
 }
 
-/// The place of the colour of what belongs to a client: other ones come first than the first servers have.
+/// Returns the index of a client's colour. The first clients get different colours from the first servers.
 pub fn client_place(client: NodeId) -> usize {
-    const PLACES: [usize; OWNER_COLORS] = [4, 5, 3, 7, 6, 2, 1, 0];
-    PLACES[client.index() % OWNER_COLORS]
+    const INDICES: [usize; OWNER_COLORS] = [4, 5, 3, 7, 6, 2, 1, 0];
+    INDICES[client.index() % OWNER_COLORS]
 }
 
-/// The class that gives what belongs to a client its colour.
+/// Returns the CSS class for a client's colour.
 pub fn client_class(client: NodeId) -> &'static str {
     CLASSES[client_place(client)]
 }
 
-/// The same for a message: the colour of its ballot's owner. (A ping is of no ballot.)
+/// Returns the CSS class for the owner of a message's ballot. Pings have no ballot.
 pub fn message_class(label: &Label) -> &'static str {
     if label.kind == Kind::Ping { "owner-none" } else { owner_class(label.ballot.node) }
 }
@@ -105,7 +103,7 @@ mod tests {
     }
 
     #[test]
-    fn every_colour_reads_as_text() {
+    fn every_colour_has_enough_contrast_for_text() {
         for palette in [LIGHT, DARK] {
             let others = [palette.ink, palette.dim, palette.accent, palette.bad, palette.ok];
             for color in palette.owners.into_iter().chain(others) {

@@ -1,4 +1,4 @@
-//! What happened, as plain objects: `RunEvent` in `www/paxos.d.ts`, which describes every field. The JavaScript API gives them, and files have them.
+//! Events as plain objects, for the JavaScript API and the JSON export. `paxos.d.ts` documents every field.
 
 use super::stretch::Stretch;
 use crate::protocol::{Slot, Vote, Wait};
@@ -7,7 +7,7 @@ use crate::session::{EventView, Happening, History, Session};
 use crate::sim::LossCause;
 use serde::Serialize;
 
-/// Something that happened. Nodes, moments, messages and commands are texts as in scenarios.
+/// One event of a run. Nodes, moments, messages and commands are strings in scenario syntax.
 #[derive(Serialize, Debug)]
 #[serde(rename_all = "camelCase")]
 pub struct RunEvent {
@@ -31,17 +31,16 @@ struct NewlyChosen {
 }
 
 impl RunEvent {
-    /// Every event of the branch shown, also beyond the cursor.
+    /// Returns all events of the current branch, including those after the cursor.
     pub fn all(session: &Session) -> Vec<Self> {
         Self::of_stretch(&Stretch::whole(session)).collect()
     }
 
-    /// An event of this session's history.
+    /// Converts an event from the history of `session`.
     pub fn of_session(event: &EventView, session: &Session) -> Self {
         Self::of(event, session.history(), session.scenario().settings.protocol.keeps_log())
     }
 
-    /// The events of a stretch.
     pub(super) fn of_stretch(stretch: &Stretch<'_>) -> impl Iterator<Item = Self> {
         let (history, keeps_log) = (stretch.history, stretch.keeps_log);
         stretch.events().map(move |event| Self::of(&event, history, keeps_log))
@@ -76,7 +75,7 @@ fn message_name(history: History<'_>, id: u32) -> Option<String> {
     history.message(id).map(|trace| trace.name.to_string())
 }
 
-/// The kind of an event, the message that it is about, and what else there is to say of it.
+/// Returns an event's kind, message ID and detail text.
 fn told(event: &EventView, history: History<'_>) -> (&'static str, Option<u32>, Option<String>) {
     match &event.what {
         Happening::Proposed(value) => ("proposed", None, Some(value.to_string())),

@@ -1,4 +1,5 @@
-//! The events of a run as JSON, one a line: the same objects as the JavaScript API gives. `docs/run.schema.json` describes the whole.
+//! Exports a run as JSON, with one event per line. The events match those of the JavaScript API, and
+//! `docs/run.schema.json` describes the file.
 
 use super::stretch::Stretch;
 use super::{ExportError, Format, Part, RunEvent, Wish, is_line_break};
@@ -8,7 +9,6 @@ use crate::session::Session;
 use serde::Serialize;
 use std::fmt::Write;
 
-/// The format.
 pub(super) const FORMAT: Format = Format {
     word: "json",
     ending: "json",
@@ -18,13 +18,13 @@ pub(super) const FORMAT: Format = Format {
     write,
 };
 
-/// What is said by `format`: it counts up whenever a field changes its meaning or goes away.
+/// The value of the `format` field. Increment it when a field is removed or changes its meaning.
 const VERSION: u32 = 1;
 
-/// A text has 20 MB then, and whoever asks for it in a tab has it in memory more than once.
+/// This limit gives about 20 MB of text, of which a browser tab holds several copies.
 const MOST_EVENTS: usize = 100_000;
 
-/// All but the events.
+/// All top-level fields except `events`.
 #[derive(Serialize)]
 struct Head<'a> {
     format: u32,
@@ -56,15 +56,16 @@ fn write(session: &Session, wish: &Wish) -> Result<String, ExportError> {
     let mut text = json(&head)?;
     text.pop();
     text.push_str(",\"events\":[");
-    for (place, event) in RunEvent::of_stretch(&stretch).enumerate() {
-        text.push_str(if place == 0 { "\n" } else { ",\n" });
+    for (index, event) in RunEvent::of_stretch(&stretch).enumerate() {
+        text.push_str(if index == 0 { "\n" } else { ",\n" });
         text.push_str(&json(&event)?);
     }
     text.push_str("\n]}\n");
     Ok(text)
 }
 
-/// JSON on one line. A string may hold U+2028 unescaped, but a program that reads line by line would split the event there.
+/// JSON on one line. A string may hold U+2028 unescaped, but a program that reads line by line would split the event
+/// there.
 fn json(object: &impl Serialize) -> Result<String, ExportError> {
     let text = serde_json::to_string(object).map_err(|error| ExportError::Unwritable(error.to_string()))?;
     let mut line = String::with_capacity(text.len());

@@ -1,4 +1,4 @@
-//! A sequence diagram in Mermaid's words, which Markdown shows on many sites.
+//! Exports a Mermaid sequence diagram, which many sites render inside Markdown.
 
 use super::sequence::{End, Line, Sequence};
 use super::{ExportError, Format, Part, Wish, is_line_break};
@@ -6,7 +6,6 @@ use crate::protocol::NodeId;
 use crate::session::Session;
 use std::fmt::Write;
 
-/// The format.
 pub(super) const FORMAT: Format = Format {
     word: "mermaid",
     ending: "mmd",
@@ -47,7 +46,7 @@ fn over(from: NodeId, to: NodeId) -> String {
     if from == to { from.to_string() } else { format!("{from},{to}") }
 }
 
-/// Text in which Mermaid finds nothing of its own. It knows characters by their numbers, `#35;` for `#`.
+/// Escapes Mermaid's special characters as numeric entities, such as `#35;` for `#`.
 fn quoted(text: &str) -> String {
     let mut quoted = String::with_capacity(text.len());
     for character in text.chars() {

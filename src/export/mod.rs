@@ -1,7 +1,7 @@
-//! Runs that come out: a run, or a stretch of it, in the formats that others read. The page, the JavaScript API and the command line offer what
-//! stands in [`FORMATS`]; to add one, write a file for it and name it there.
+//! Exports a run, or part of it, to other file formats.
 //!
-//! What users wrote stays text in each of them: whoever writes a format quotes it by that format's own rules.
+//! The page, the JavaScript API and the command line offer every format in [`FORMATS`]. To add a format, write a module
+//! for it and add it to that list. Each format must escape user-supplied text by its own rules.
 
 mod events;
 mod json;
@@ -21,7 +21,7 @@ use crate::sim::Moment;
 use std::error::Error;
 use std::fmt;
 
-/// Every format, in the order in which they are offered.
+/// All formats, in the order in which users see them.
 pub const FORMATS: [&Format; 9] = [
     &picture::moment::FORMAT,
     &picture::diagram::FORMAT,
@@ -34,80 +34,78 @@ pub const FORMATS: [&Format; 9] = [
     &tla::CONFIGURATION,
 ];
 
-/// A format.
+/// An export format.
 pub struct Format {
-    /// What it is called by those who type.
+    /// The name that selects the format on the command line and in the API.
     pub word: &'static str,
-    /// How a file of it ends, without the dot.
+    /// The file extension, without the dot.
     pub ending: &'static str,
-    /// Its media type.
+    /// The media type.
     pub media: &'static str,
-    /// What it has in it, in a few words.
+    /// A short description for users.
     pub summary: &'static str,
-    /// What of a run.
     pub shows: Part,
-    /// Writes it.
     write: fn(&Session, &Wish) -> Result<String, ExportError>,
 }
 
-/// What of a run a format shows.
+/// The part of a run that a format exports.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Part {
-    /// What happens from one moment to another.
+    /// The events between two moments.
     Stretch,
-    /// One moment.
+    /// The state at one moment.
     Moment,
-    /// What could happen at all, whatever has.
+    /// The cluster's possible behaviour, regardless of the events so far.
     Cluster,
 }
 
-/// What is wanted of a run.
+/// The options of an export.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Wish {
-    /// Where the stretch begins: after everything up to this moment.
+    /// The start of the range. Events up to and including this moment are excluded.
     pub from: Moment,
-    /// Where it ends: with everything up to this moment. A format that shows one moment shows this one.
+    /// The inclusive end of the range. Formats that show a single moment use this one.
     pub to: Moment,
-    /// In dark colours, if it has any.
+    /// Whether to use the dark theme, if the format has colours.
     pub dark: bool,
-    /// In Chinese, where the scenario has both languages and the format has words.
+    /// Whether to use Chinese, where a translation exists.
     pub chinese: bool,
 }
 
 impl Wish {
-    /// All that has been played of the branch shown, up to the cursor.
+    /// Returns options that export the current branch from its start to the cursor.
     pub fn up_to_here(session: &Session) -> Self {
         Self { from: Moment::default(), to: session.moment(), dark: false, chinese: false }
     }
 }
 
-/// Why a run cannot be had in a format.
+/// The reason why an export failed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ExportError {
-    /// The stretch is longer than anybody could look at, or than the format's readers take.
+    /// The range is too long to be legible, or too long for the tools that read the format.
     TooLong {
-        /// How many there are.
+        /// The actual size.
         count: usize,
-        /// How many there may be.
+        /// The limit.
         most: usize,
-        /// Of what: "events".
+        /// The unit of `count` and `most`, such as "events".
         things: &'static str,
     },
-    /// A text of the stretch is longer than the format's readers take.
+    /// The output has more characters than the tools that read the format accept.
     TooMuchText {
-        /// How many characters there may be.
+        /// The limit, in characters.
         most: usize,
-        /// How many events there are.
+        /// The number of events in the range.
         events: usize,
-        /// Where a stretch that begins here has to end at the latest.
+        /// The latest end that would fit, given the same start.
         last: Moment,
     },
-    /// Nothing happens in the stretch.
+    /// The range has no events.
     Empty {
-        /// How far the run has been played.
+        /// The moment of the run's last event.
         played: Moment,
     },
-    /// It could not be put into words of the format, for this reason.
+    /// The output could not be generated, for the given reason.
     Unwritable(String),
 }
 
@@ -137,22 +135,22 @@ impl fmt::Display for ExportError {
 impl Error for ExportError {}
 
 impl Format {
-    /// The format of this name.
+    /// Looks up a format by name.
     pub fn of(word: &str) -> Option<&'static Self> {
         FORMATS.into_iter().find(|format| format.word == word)
     }
 
-    /// The run in this format, as far as it has been played.
+    /// Exports the run, without playing any further events.
     ///
     /// # Errors
-    /// It does not fit the format.
+    /// Fails if the selected range does not fit the format.
     pub fn write(&self, session: &Session, wish: &Wish) -> Result<String, ExportError> {
         (self.write)(session, wish)
     }
 }
 
-/// Whether Unicode ends a line at this character. Java, JavaScript and Python all know more line breaks than `\n`, so no format copies
-/// one from a user's text.
+/// Whether Unicode ends a line at this character. Java, JavaScript and Python all know more line breaks than `\n`, so
+/// no format copies one from a user's text.
 fn is_line_break(character: char) -> bool {
     matches!(character, '\n'..='\r' | '\u{85}' | '\u{2028}' | '\u{2029}')
 }

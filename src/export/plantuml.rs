@@ -1,11 +1,10 @@
-//! A sequence diagram in PlantUML's words.
+//! Exports a PlantUML sequence diagram.
 
 use super::sequence::{End, Line, Sequence};
 use super::{ExportError, Format, Part, Wish, is_line_break};
 use crate::session::Session;
 use std::fmt::Write;
 
-/// The format.
 pub(super) const FORMAT: Format = Format {
     word: "plantuml",
     ending: "puml",
@@ -46,34 +45,37 @@ fn line(line: &Line) -> String {
     }
 }
 
-/// A note has lines of so many columns; a Chinese character takes two. (Older versions of PlantUML break lines inside of words.)
+/// The line width of a note. A Chinese character takes two columns. Notes are wrapped here because older versions of
+/// PlantUML break lines inside words.
 const COLUMNS: usize = 60;
 
-/// PlantUML refuses a title without a letter or a digit, and swallows a leading colon. An escaped zero-width space prevents both.
+/// PlantUML refuses a title without a letter or a digit, and swallows a leading colon. An escaped zero-width space
+/// prevents both.
 fn quoted_title(title: &str) -> String {
     let has_letter = title.chars().any(|sign| sign.is_ascii_alphanumeric() || ('一'..='龥').contains(&sign));
     let guard = if has_letter && !title.trim_start().starts_with(':') { "" } else { "<U+200B>" };
     format!("{guard}{}", quoted(title))
 }
 
-/// These make PlantUML write an SVG that is not XML: the private characters that it uses itself, and the last two of each Unicode plane.
+/// Whether the character makes PlantUML emit invalid XML. This applies to the private-use characters that PlantUML
+/// reserves, and to the last two code points of each Unicode plane.
 fn is_unwritable(character: char) -> bool {
     ('\u{e000}'..='\u{e0ff}').contains(&character) || u32::from(character) & 0xfffe == 0xfffe
 }
 
-/// Text in which PlantUML finds nothing of its own. It knows characters by their numbers, `<U+003C>` for `<`.
+/// Escapes PlantUML's special characters as code points, such as `<U+003C>` for `<`.
 fn quoted(text: &str) -> String {
     let mut quoted = String::with_capacity(text.len());
     let mut before = ' ';
     for character in text.chars() {
-        // In what it has read like this it reads `<U+`, `&#` and `\t` once more, unless there is something between the two, which nobody sees.
+        // PlantUML interprets `<U+`, `&#` and `\t` again after unescaping. A zero-width space prevents that.
         if matches!((before, character), ('<', 'U' | 'u') | ('&', '#') | ('\\', 'a'..='z')) {
             quoted.push('\u{200b}');
         }
         match character {
             _ if is_line_break(character) => quoted.push_str("\\n"),
             _ if is_unwritable(character) => quoted.push(char::REPLACEMENT_CHARACTER),
-            // (What stands between two dashes and two others is struck out.)
+            // PlantUML strikes out text between double dashes.
             _ if MEANT.contains(character) || (before, character) == ('-', '-') => {
                 let _ = write!(quoted, "<U+{:04X}>", u32::from(character));
             }
@@ -84,10 +86,10 @@ fn quoted(text: &str) -> String {
     quoted
 }
 
-/// Signs that may mean something to PlantUML.
+/// The characters that can be markup in PlantUML.
 const MEANT: &str = "<>&~\\%$!#@=*/_\"'|[]{}";
 
-/// The same text in lines that are not too long, if it has places where a line may end.
+/// Wraps a text to [`COLUMNS`], breaking only after spaces and Chinese punctuation.
 fn in_lines(text: &str) -> String {
     let (mut lines, mut width) = (String::with_capacity(text.len()), 0);
     for piece in text.split_inclusive(|sign| is_line_break(sign) || " ，。；：、！？".contains(sign)) {

@@ -1,7 +1,8 @@
-//! A stretch of a run as a sequence diagram, whoever draws it: who takes part, and line by line what there is to draw.
+//! Converts a range of events to the participants and rows of a sequence diagram, for Mermaid and PlantUML.
 //!
-//! Such diagrams have no slanted arrows that cross each other. So a message stands where it arrives, or is lost, and its text says since when it was under way;
-//! what is under way at the end of the stretch stands there. What only leads to messages, which are drawn, is left out: a timer that sends a heartbeat.
+//! These diagrams cannot show slanted arrows that cross. A message therefore appears where it is delivered or lost, and
+//! its text includes the tick at which it was sent. Messages still in flight appear at the end. Events that only send
+//! messages, such as heartbeat timers, are omitted.
 
 use super::stretch::Stretch;
 use super::{ExportError, Wish, is_line_break, words};
@@ -10,10 +11,9 @@ use crate::scenario::{Bilingual, format_command};
 use crate::session::{EventView, Happening, Session, Words};
 use crate::sim::Moment;
 
-/// Mermaid reads so many characters of a diagram (`maxTextSize`) unless whoever shows it says otherwise, and no person reads more.
+/// Mermaid's default `maxTextSize`. A longer diagram would be unreadable anyway.
 const MOST_CHARACTERS: usize = 50_000;
 
-/// A sequence diagram.
 pub(super) struct Sequence<'a> {
     stretch: Stretch<'a>,
     title: &'a Bilingual,
@@ -21,35 +21,33 @@ pub(super) struct Sequence<'a> {
     chinese: bool,
 }
 
-/// Something to draw.
+/// One row of the diagram.
 pub(super) enum Line {
-    /// An arrow.
     Message { from: NodeId, to: NodeId, end: End, text: String },
-    /// A note, from one participant to another, or over one.
+    /// A note over one participant or a range of participants.
     Note { from: NodeId, to: NodeId, text: String },
-    /// A caption, over all of them.
+    /// A scenario caption, which spans all participants.
     Caption { from: NodeId, to: NodeId, text: String },
 }
 
-/// What became of a message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum End {
     Arrived,
     Lost,
-    /// It is under way at the end of the stretch.
+    /// The message is still in flight at the end of the range.
     Open,
 }
 
 impl<'a> Sequence<'a> {
     /// # Errors
-    /// Nothing happens in the stretch.
+    /// Fails if the range has no events.
     pub fn of(session: &'a Session, wish: &Wish) -> Result<Self, ExportError> {
         let stretch = Stretch::of(session, wish);
         stretch.has_any()?;
         Ok(Self { stretch, title: &session.scenario().title, to: wish.to, chinese: wish.chinese })
     }
 
-    /// Its title, in a line, if it has one.
+    /// Returns the scenario's title on one line, if it has a title.
     pub fn title(&self) -> Option<String> {
         let (first, second) = (&self.title.en, &self.title.zh);
         let (first, second) = if self.chinese { (second, first) } else { (first, second) };
@@ -57,23 +55,23 @@ impl<'a> Sequence<'a> {
         (!title.trim().is_empty()).then_some(title)
     }
 
-    /// Who takes part, from the left to the right.
+    /// Returns the participants from left to right.
     pub fn participants(&self) -> &[NodeId] {
         &self.stretch.nodes
     }
 
-    /// Adds every line to a text, as `put` writes it.
+    /// Formats every row with `put` and appends it to `text`.
     ///
     /// # Errors
-    /// The text becomes longer than readers take.
+    /// Fails if the result exceeds [`MOST_CHARACTERS`].
     pub fn write(&self, mut text: String, put: fn(&Line) -> String) -> Result<String, ExportError> {
         let written = |lines: Vec<Line>| lines.iter().map(put).collect::<String>();
         let length = |text: &str| text.encode_utf16().count();
-        // How long the text is before each event.
+        // The length of the text before each event.
         let mut lengths = vec![length(&text)];
         let places = self.stretch.places.clone();
-        for place in places.clone() {
-            let lines = written(self.at(place));
+        for index in places.clone() {
+            let lines = written(self.at(index));
             lengths.push(lengths.last().unwrap_or(&0) + length(&lines));
             text.push_str(&lines);
             if lengths.last().is_some_and(|length| *length > MOST_CHARACTERS) {
@@ -91,18 +89,18 @@ impl<'a> Sequence<'a> {
         Ok(text + &written(self.at_end(places.end)))
     }
 
-    /// What there is to draw of the event of this place, and the captions before it.
-    fn at(&self, place: usize) -> Vec<Line> {
+    /// Returns the rows for the event with this index, preceded by its captions.
+    fn at(&self, index: usize) -> Vec<Line> {
         let captions = self.stretch.history.captions();
-        let known = captions.partition_point(|(position, ..)| *position <= place);
-        // The first is the one in force where the stretch begins.
-        let first = match place == self.stretch.places.start {
+        let known = captions.partition_point(|(position, ..)| *position <= index);
+        // The diagram starts with the caption that is active at the start of the range.
+        let first = match index == self.stretch.places.start {
             true => known.saturating_sub(1),
-            false => captions.partition_point(|(position, ..)| *position < place),
+            false => captions.partition_point(|(position, ..)| *position < index),
         };
         let mut lines: Vec<Line> =
             captions[first..known].iter().filter_map(|(.., words)| self.caption(words)).collect();
-        if let Some(event) = self.stretch.history.event(place) {
+        if let Some(event) = self.stretch.history.event(index) {
             lines.extend(self.message(&event));
             lines.extend(self.notes(&event));
             lines.extend(vanished(&event));
@@ -110,12 +108,12 @@ impl<'a> Sequence<'a> {
         lines
     }
 
-    /// Where a stretch ends before the event of this place: the captions behind the last event, and what is still under way.
+    /// Returns the final rows of a range that ends before the event `end`: trailing captions and messages in flight.
     fn at_end(&self, end: usize) -> Vec<Line> {
         let history = self.stretch.history;
         let captions = history.captions().iter().filter(|(position, moment, _)| *position == end && *moment <= self.to);
         let sent = history.sent_before(end) as u32;
-        let open = (0..sent).filter(|id| history.ended_by(*id).is_none_or(|place| place >= end));
+        let open = (0..sent).filter(|id| history.ended_by(*id).is_none_or(|index| index >= end));
         let open = open.filter_map(|id| self.arrow(id, End::Open, None));
         captions.filter_map(|(.., words)| self.caption(words)).chain(open).collect()
     }
@@ -134,13 +132,13 @@ impl<'a> Sequence<'a> {
         if self.is_altered(id, trace.sent_by, ended) {
             trace.content.value = Value::new(Value::FORGED).ok();
         }
-        let said = words::message(&trace, self.stretch.keeps_log, self.chinese);
+        let description = words::message(&trace, self.stretch.keeps_log, self.chinese);
         let ended = ended.map_or_else(String::new, |ended| ended.tick.to_string());
-        let text = format!("{}–{ended} {said}", trace.sent.tick);
+        let text = format!("{}–{ended} {description}", trace.sent.tick);
         Some(Line::Message { from: trace.name.from, to: trace.name.to, end, text })
     }
 
-    /// Does a message that set out in the event of this place say something else by now?
+    /// Whether the message was altered between the event `sent_by` and `now`, which defaults to the end of the range.
     fn is_altered(&self, id: u32, sent_by: usize, now: Option<Moment>) -> bool {
         let history = self.stretch.history;
         let (noted, moments) = (history.noted(), history.moments());
@@ -179,7 +177,7 @@ impl<'a> Sequence<'a> {
         notes
     }
 
-    /// (An empty one only ends the one before.)
+    /// Returns `None` for an empty caption, which only clears the previous caption.
     fn caption(&self, words: &Words) -> Option<Line> {
         let text = if self.chinese { &words.zh } else { &words.en };
         let (from, to) = self.all();
@@ -191,14 +189,14 @@ impl<'a> Sequence<'a> {
         Line::Note { from, to, text }
     }
 
-    /// The first and the last participant.
+    /// Returns the first and the last participant.
     fn all(&self) -> (NodeId, NodeId) {
         let ends = self.stretch.nodes.first().zip(self.stretch.nodes.last());
         ends.map_or((NodeId::FIRST, NodeId::FIRST), |(first, last)| (*first, *last))
     }
 }
 
-/// What was sent on a connection that was gone is lost at once.
+/// Returns the rows for messages that were sent on a closed connection and lost immediately.
 fn vanished(event: &EventView) -> impl Iterator<Item = Line> {
     let tick = event.moment.tick;
     event.vanished.iter().filter_map(move |(to, label)| {

@@ -1,5 +1,7 @@
-//! A log for ShiViz: two lines an event, what happened, and the node with its vector clock. ShiViz reads it by its default expression,
-//! `(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`. In a file that somebody selects there, the first two lines are for expressions of its own: they are empty.
+//! Exports a ShiViz log. Each event takes two lines: its description, then its node and vector clock.
+//!
+//! This matches ShiViz's default expression, `(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`. ShiViz reserves the first two
+//! lines of an uploaded file for custom expressions, so they are left empty.
 
 use super::stretch::Stretch;
 use super::{ExportError, Format, Part, Wish, is_line_break};
@@ -9,7 +11,6 @@ use crate::session::{EventView, Happening, History, Session};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-/// The format.
 pub(super) const FORMAT: Format = Format {
     word: "shiviz",
     ending: "log",
@@ -19,10 +20,9 @@ pub(super) const FORMAT: Format = Format {
     write,
 };
 
-/// ShiViz draws everything at once: so many take a browser eight seconds.
+/// ShiViz draws all events at once, and this number takes a browser about eight seconds.
 const MOST_EVENTS: usize = 5_000;
 
-/// How many events a node knows to have happened at each.
 type Clock = BTreeMap<NodeId, usize>;
 
 fn write(session: &Session, wish: &Wish) -> Result<String, ExportError> {
@@ -34,13 +34,13 @@ fn write(session: &Session, wish: &Wish) -> Result<String, ExportError> {
     for event in stretch.events() {
         let Some((node, clock)) = clocks.tick(&event) else { continue };
         let entries: Vec<String> = clock.iter().map(|(node, count)| format!("\"{node}\":{count}")).collect();
-        let said = said(&event, stretch.history, stretch.keeps_log);
-        let _ = writeln!(text, "{said}\n{node} {{{}}}", entries.join(","));
+        let description = describe(&event, stretch.history, stretch.keeps_log);
+        let _ = writeln!(text, "{description}\n{node} {{{}}}", entries.join(","));
     }
     Ok(text)
 }
 
-/// The clock of every node, and of every message under way.
+/// The vector clocks of all nodes and of all messages in flight.
 #[derive(Default)]
 struct Clocks {
     nodes: BTreeMap<NodeId, Clock>,
@@ -48,7 +48,8 @@ struct Clocks {
 }
 
 impl Clocks {
-    /// An event happens: its node, and what that one's clock shows then. Nothing for what happens to no node, as when a link is cut.
+    /// Advances the clock of the event's node and returns the node and its clock. Returns `None` for an event without a
+    /// node, such as a cut network link.
     fn tick(&mut self, event: &EventView) -> Option<(NodeId, &Clock)> {
         if let Happening::Duplicated(original, copy) = event.what
             && let Some(carried) = self.messages.get(&original)
@@ -58,7 +59,7 @@ impl Clocks {
         let node = event.node?;
         let clock = self.nodes.entry(node).or_default();
         if let Happening::Delivered(id) = event.what {
-            // (What set out before the stretch carries nothing.)
+            // A message sent before the exported range carries no clock.
             for (other, count) in self.messages.remove(&id).into_iter().flatten() {
                 let known = clock.entry(other).or_default();
                 *known = count.max(*known);
@@ -70,21 +71,21 @@ impl Clocks {
     }
 }
 
-/// What happened, in a line.
-fn said(event: &EventView, history: History<'_>, keeps_log: bool) -> String {
-    let mut said = format!("{} {}", event.moment, history.headline(event));
+/// Describes an event on one line.
+fn describe(event: &EventView, history: History<'_>, keeps_log: bool) -> String {
+    let mut description = format!("{} {}", event.moment, history.headline(event));
     let sent: Vec<String> = event.sent.iter().filter_map(|id| Some(history.message(*id)?.name.to_string())).collect();
     if !sent.is_empty() {
-        let _ = write!(said, "; sends {}", sent.join(", "));
+        let _ = write!(description, "; sends {}", sent.join(", "));
     }
     for (slot, vote) in &event.newly_chosen {
-        let _ = write!(said, "; {} is chosen in {}", quoted(vote.value.as_str()), vote.ballot);
+        let _ = write!(description, "; {} is chosen in {}", quoted(vote.value.as_str()), vote.ballot);
         if keeps_log {
-            let _ = write!(said, ", slot {slot}");
+            let _ = write!(description, ", slot {slot}");
         }
     }
     for property in &event.newly_broken {
-        let _ = write!(said, "; {} is broken", property.word());
+        let _ = write!(description, "; {} is broken", property.word());
     }
-    said.replace(is_line_break, " ")
+    description.replace(is_line_break, " ")
 }

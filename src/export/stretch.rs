@@ -1,4 +1,4 @@
-//! The part of a run that is wanted.
+//! The range of events selected for an export.
 
 use super::{ExportError, Wish};
 use crate::protocol::NodeId;
@@ -11,16 +11,16 @@ use std::rc::Rc;
 #[derive(Clone, Debug)]
 pub(super) struct Stretch<'a> {
     pub history: History<'a>,
-    /// What is chosen is chosen in a slot.
+    /// Whether the protocol has a log, so that chosen values have slots.
     pub keeps_log: bool,
-    /// Every node of the run, then every client.
+    /// All nodes, followed by all clients.
     pub nodes: Vec<NodeId>,
-    /// The places of its events.
+    /// The indices of the events.
     pub places: Range<usize>,
 }
 
 impl<'a> Stretch<'a> {
-    /// All that has been played of the branch shown.
+    /// Returns the range of all events played on the current branch.
     pub fn whole(session: &'a Session) -> Self {
         Self::between(session, Moment::default(), Moment::END)
     }
@@ -32,19 +32,19 @@ impl<'a> Stretch<'a> {
     fn between(session: &'a Session, from: Moment, to: Moment) -> Self {
         let history = session.history();
         let up_to = |end: Moment| history.moments().partition_point(|moment| *moment <= end);
-        let (first, behind) = (up_to(from), up_to(to));
+        let (first, end) = (up_to(from), up_to(to));
         let settings = &session.scenario().settings;
         let (keeps_log, nodes) = (settings.protocol.keeps_log(), settings.roster().ids().collect());
-        Self { history, keeps_log, nodes, places: first..behind.max(first) }
+        Self { history, keeps_log, nodes, places: first..end.max(first) }
     }
 
-    /// The moment right after its last event, or after the one before it.
+    /// Returns the moment of the last event, or of the preceding event if the range is empty.
     pub fn end(&self) -> Moment {
         let last = self.places.end.checked_sub(1).and_then(|last| self.history.moments().get(last));
         last.copied().unwrap_or_default()
     }
 
-    /// For formats whose readers take nothing for an error.
+    /// Fails if the range is empty. Some tools reject a file without events.
     pub fn has_any(&self) -> Result<(), ExportError> {
         let played = self.history.moments().last().copied().unwrap_or_default();
         if self.places.is_empty() { Err(ExportError::Empty { played }) } else { Ok(()) }
@@ -57,9 +57,8 @@ impl<'a> Stretch<'a> {
         }
     }
 
-    /// Its events, in order.
     pub fn events(&self) -> impl Iterator<Item = Rc<EventView>> + use<'a> {
         let history = self.history;
-        self.places.clone().filter_map(move |place| history.event(place))
+        self.places.clone().filter_map(move |index| history.event(index))
     }
 }

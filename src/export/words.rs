@@ -1,4 +1,4 @@
-//! What diagrams say of messages and events.
+//! The texts of messages and notes in sequence diagrams.
 
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
@@ -13,19 +13,19 @@ fn words(chinese: bool) -> &'static SequenceWords {
     SequenceWords::of(if chinese { Lang::Zh } else { Lang::En })
 }
 
-/// What a message says: `accept 1.n1 “blue”`.
+/// Describes a message, such as `accept 1.n1 “blue”`.
 pub(super) fn message(trace: &TraceView, keeps_log: bool, chinese: bool) -> String {
     let (words, label, content) = (words(chinese), trace.name.label, &trace.content);
-    let said = match (&content.reported, &content.higher, &content.value) {
+    let text = match (&content.reported, &content.higher, &content.value) {
         (Some(vote), ..) => fill(words.reports, &[("label", &label), ("ballot", &vote.ballot), ("value", &vote.value)]),
         (None, Some(higher), _) => fill(words.has_promised, &[("label", &label), ("ballot", higher)]),
         (None, None, Some(value)) => format!("{label} “{}”", entry(value, keeps_log, chinese)),
         (None, None, None) => label.to_string(),
     };
-    if trace.copy { said + words.copy } else { said }
+    if trace.copy { text + words.copy } else { text }
 }
 
-/// A value; of a log, what it asks for.
+/// Formats a value. For a log entry, returns only the operation.
 fn entry(value: &Value, keeps_log: bool, chinese: bool) -> String {
     match Entry::of_value(value).filter(|_| keeps_log) {
         Some(Entry::NoOp) => words(chinese).no_op.to_owned(),
@@ -34,7 +34,7 @@ fn entry(value: &Value, keeps_log: bool, chinese: bool) -> String {
     }
 }
 
-/// A value is chosen; of a log, in a slot.
+/// Returns the note for a chosen value.
 pub(super) fn chosen(slot: Option<Slot>, value: &Value, chinese: bool) -> String {
     let value = entry(value, slot.is_some(), chinese);
     match slot {
@@ -43,22 +43,22 @@ pub(super) fn chosen(slot: Option<Slot>, value: &Value, chinese: bool) -> String
     }
 }
 
-/// A property holds no longer.
+/// Returns the note for a violated property.
 pub(super) fn breach(property: Property, chinese: bool) -> String {
     fill(words(chinese).broken, &[("property", &property.word())])
 }
 
-/// Somebody alters a message on its way.
+/// Returns the note for a message that was altered in flight.
 pub(super) fn altered(trace: &TraceView, chinese: bool) -> String {
     fill(words(chinese).altered, &[("label", &trace.name.label)])
 }
 
-/// Two nodes lose their connection.
+/// Returns the note for a broken connection.
 pub(super) fn broken(chinese: bool) -> &'static str {
     words(chinese).connection_breaks
 }
 
-/// What befalls a node, if it is more than a message that arrives or is sent.
+/// Returns the note for an event at a node, or `None` if the message arrows already show the event.
 pub(super) fn of_node(event: &EventView, chinese: bool) -> Option<String> {
     let words = words(chinese);
     if event.crashed_after.is_some() {
@@ -69,7 +69,7 @@ pub(super) fn of_node(event: &EventView, chinese: bool) -> Option<String> {
             let is_client = event.node.is_some_and(|node| node.is_client());
             fill(if is_client { words.asks } else { words.proposes }, &[("value", value)])
         }
-        // (It is no more than time to count anew.)
+        // A successful quorum check only restarts the leader's count.
         Happening::Fired(_) if event.reasons.iter().any(is_as_before) => return None,
         Happening::Fired(wait) => return fired(*wait, event.timer, words),
         Happening::Noticed(peer) => fill(words.notices, &[("peer", peer)]),
@@ -82,14 +82,14 @@ pub(super) fn of_node(event: &EventView, chinese: bool) -> Option<String> {
     })
 }
 
-/// A leader has heard enough of the others, and goes on.
+/// Whether the reason is that a Zab leader still has a quorum.
 fn is_as_before(reason: &ReasonView) -> bool {
     matches!(reason, ReasonView::Zab(Reason::HasQuorum { .. }))
 }
 
-/// What a timer means that runs out, if it is more than the next thing to send.
+/// Returns the note for an expired timer, or `None` for a routine timer.
 fn fired(wait: Wait, timer: Option<TimerName>, words: &SequenceWords) -> Option<String> {
-    let said = match wait {
+    let text = match wait {
         Wait::Timeout => words.no_answers,
         Wait::BackOff => words.backed_off,
         Wait::Election => words.no_leader,
@@ -101,5 +101,5 @@ fn fired(wait: Wait, timer: Option<TimerName>, words: &SequenceWords) -> Option<
         },
         Wait::Work | Wait::Disk | Wait::Begin | Wait::SessionPing | Wait::Heartbeat => return None,
     };
-    Some(said.to_owned())
+    Some(text.to_owned())
 }

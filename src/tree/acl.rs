@@ -1,43 +1,43 @@
-//! Who may do what with a node (`ZooKeeperServer.checkACL`, `PrepRequestProcessor.fixupACL`, and the providers of the schemes).
+//! Access control lists. Follows `ZooKeeperServer.checkACL`, `PrepRequestProcessor.fixupACL` and ZooKeeper's
+//! authentication providers.
 
 use super::{Code, Text, java};
 use data_encoding::BASE64;
 use std::fmt;
 use std::sync::Arc;
 
-/// Rights, as bits.
+/// A bit set of permissions.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Perms(u8);
 
 impl Perms {
-    /// To read the data and the names of the children.
+    /// Allows reading the data and listing the children.
     pub const READ: Perms = Perms(1);
-    /// To set the data.
+    /// Allows setting the data.
     pub const WRITE: Perms = Perms(2);
-    /// To create children.
+    /// Allows creating children.
     pub const CREATE: Perms = Perms(4);
-    /// To delete children.
+    /// Allows deleting children.
     pub const DELETE: Perms = Perms(8);
-    /// To set the rights.
+    /// Allows setting the ACL.
     pub const ADMIN: Perms = Perms(16);
-    /// All of them.
     pub const ALL: Perms = Perms(31);
 
-    /// Each right by its letter, in the order in which they are written.
+    /// The letter of each permission, in display order.
     const LETTERS: [(char, Perms); 5] =
         [('c', Perms::CREATE), ('d', Perms::DELETE), ('r', Perms::READ), ('w', Perms::WRITE), ('a', Perms::ADMIN)];
 
-    /// The right of this letter.
+    /// Parses one of the letters `cdrwa`.
     pub fn of_letter(letter: char) -> Option<Self> {
-        Self::LETTERS.into_iter().find(|(other, _)| *other == letter).map(|(_, right)| right)
+        Self::LETTERS.into_iter().find(|(other, _)| *other == letter).map(|(_, permission)| permission)
     }
 
-    /// These and those.
+    /// Returns the union of the two sets.
     pub fn and(self, other: Self) -> Self {
         Self(self.0 | other.0)
     }
 
-    /// Have the two a right in common?
+    /// Whether the two sets share a permission.
     pub fn meets(self, other: Self) -> bool {
         self.0 & other.0 != 0
     }
@@ -47,43 +47,41 @@ impl fmt::Display for Perms {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         Self::LETTERS
             .into_iter()
-            .filter(|(_, right)| self.meets(*right))
+            .filter(|(_, permission)| self.meets(*permission))
             .try_for_each(|(letter, _)| write!(f, "{letter}"))
     }
 }
 
-/// Whom a right is for, or who somebody is.
+/// An identity, as named in an ACL entry or held by a client.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Id {
     /// `world`, `auth`, `digest` or `ip`.
     pub scheme: Text,
-    /// Who, within the scheme.
     pub id: Text,
 }
 
 impl Id {
-    /// An id.
     pub fn new(scheme: &str, id: &str) -> Self {
         Self { scheme: scheme.into(), id: id.into() }
     }
 
-    /// Everybody.
+    /// Returns `world:anyone`, which matches every client.
     pub fn anyone() -> Self {
         Self::new("world", "anyone")
     }
 
-    /// Is there somebody whom it could fit? The library sends whatever is written; the server asks this.
+    /// Whether the ID is well-formed for its scheme. Only the server checks this; the client library sends any ID.
     pub fn is_valid(&self) -> bool {
         match &*self.scheme {
             "world" => &*self.id == "anyone",
-            // Java's `split` leaves empty parts at the end away.
+            // Java's `split` drops trailing empty strings.
             "digest" => self.id.trim_end_matches(':').split(':').count() == 2,
             "ip" => range(&self.id).is_some(),
             _ => false,
         }
     }
 
-    /// Does it fit somebody who has shown to be these?
+    /// Whether this ID matches a client that is authenticated as `known`.
     pub fn fits(&self, known: &[Id]) -> bool {
         let same = |one: &&Id| one.scheme == self.scheme;
         match &*self.scheme {
@@ -93,7 +91,8 @@ impl Id {
         }
     }
 
-    /// Where a connection keeps the id: it has a hash set of them, and an entry of the scheme `auth` becomes one for each, in that order.
+    /// Returns the ID's bucket in a connection's Java `HashSet`. An `auth` entry expands to the connection's IDs in
+    /// bucket order.
     fn bucket(&self) -> u32 {
         let all = [&*self.scheme, &*self.id]
             .into_iter()
@@ -102,14 +101,14 @@ impl Id {
     }
 }
 
-/// What `addauth digest user:password` shows to be: the password itself is kept nowhere.
+/// Returns the ID that `addauth digest user:password` grants. The ID contains only a hash of the password.
 pub fn digest(user_and_password: &str) -> Id {
     let user = user_and_password.split(':').next().unwrap_or_default();
     let hash = BASE64.encode(&sha1_smol::Sha1::from(user_and_password).digest().bytes());
     Id::new("digest", &format!("{user}:{hash}"))
 }
 
-/// An address, and how many of its first bits count.
+/// Parses an IPv4 address and its optional prefix length.
 fn range(text: &str) -> Option<(u32, u32)> {
     let (address, bits) = text.split_once('/').map_or((text, None), |(address, bits)| (address, Some(bits)));
     let parts: Vec<u8> = address.split('.').map(|part| part.parse().ok()).collect::<Option<_>>()?;
@@ -123,38 +122,37 @@ fn is_within(address: &str, expected: &str) -> bool {
     address & mask == expected & mask
 }
 
-/// Rights for somebody.
+/// Grants permissions to one identity.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Entry {
-    /// Which.
     pub perms: Perms,
-    /// For whom.
     pub id: Id,
 }
 
-/// All rights that there are on a node: any one entry that fits is enough.
+/// A znode's access control list. One matching entry is enough to grant access.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Acl(Arc<[Entry]>);
 
 impl Acl {
-    /// Everybody may do everything.
+    /// Returns the ACL that grants all permissions to every client.
     pub fn open() -> Self {
         Self([Entry { perms: Perms::ALL, id: Id::anyone() }].into())
     }
 
-    /// Everybody may read, and nobody do anything else.
+    /// Returns the ACL that grants only read access, to every client.
     pub(super) fn read_only() -> Self {
         Self([Entry { perms: Perms::READ, id: Id::anyone() }].into())
     }
 
-    /// The list that is kept for one that a client asks for, who has shown to be these.
+    /// Builds the stored ACL from the entries in a request. Drops duplicates and expands `auth` entries to the client's
+    /// digest IDs in `known`.
     ///
     /// # Errors
-    /// It is empty, or an entry is for nobody that there could be.
+    /// Returns [`Code::InvalidAcl`] if the list is empty, an ID is invalid, or an `auth` entry expands to nothing.
     pub fn asked_for(entries: &[Entry], known: &[Id]) -> Result<Self, Code> {
         let mut kept: Vec<Entry> = Vec::new();
-        for (place, entry) in entries.iter().enumerate() {
-            if entries[..place].contains(entry) {
+        for (index, entry) in entries.iter().enumerate() {
+            if entries[..index].contains(entry) {
                 continue;
             }
             if &*entry.id.scheme != "auth" {
@@ -164,27 +162,26 @@ impl Acl {
                 kept.push(entry.clone());
                 continue;
             }
-            let mut shown: Vec<&Id> = known.iter().filter(|id| &*id.scheme == "digest").collect();
-            if shown.is_empty() {
+            let mut digest_ids: Vec<&Id> = known.iter().filter(|id| &*id.scheme == "digest").collect();
+            if digest_ids.is_empty() {
                 return Err(Code::InvalidAcl);
             }
-            shown.sort_by_key(|id| id.bucket());
-            kept.extend(shown.into_iter().map(|id| Entry { perms: entry.perms, id: id.clone() }));
+            digest_ids.sort_by_key(|id| id.bucket());
+            kept.extend(digest_ids.into_iter().map(|id| Entry { perms: entry.perms, id: id.clone() }));
         }
         if kept.is_empty() { Err(Code::InvalidAcl) } else { Ok(Self(kept.into())) }
     }
 
-    /// Its entries.
     pub fn entries(&self) -> &[Entry] {
         &self.0
     }
 
-    /// May somebody who has shown to be these do one of these things?
+    /// Whether a client that is authenticated as `known` has at least one of `perms`.
     pub fn allows(&self, perms: Perms, known: &[Id]) -> bool {
         self.0.iter().any(|entry| entry.perms.meets(perms) && entry.id.fits(known))
     }
 
-    /// The same, for one who may not change it: who the digests are for, and not the digests.
+    /// Returns a copy with the password hashes hidden, for a client without the admin permission.
     pub fn masked(&self) -> Self {
         let masked = |entry: &Entry| {
             let user = entry.id.id.split(':').next().unwrap_or_default();

@@ -1,40 +1,38 @@
-//! Errors, as clients know them (`KeeperException.Code`).
+//! ZooKeeper's error codes (`KeeperException.Code`).
 
-/// Why something was not done.
+/// The reason why a request failed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Code {
-    /// Of a part of a multi: another part before it failed.
+    /// An earlier operation of the same multi failed.
     RuntimeInconsistency,
-    /// The connection is gone: whether the request was carried out, nobody can tell.
+    /// The connection was lost. The request may or may not have been executed.
     ConnectionLoss,
-    /// The path, or what else was asked for, makes no sense.
+    /// The path or another argument is invalid.
     BadArguments,
-    /// There is no such node, or no parent for it.
+    /// The znode or its parent does not exist.
     NoNode,
-    /// The client has not the right.
+    /// The client lacks the required permission.
     NoAuth,
-    /// The node has another version than the client expects.
+    /// The znode's version differs from the expected version.
     BadVersion,
-    /// An ephemeral node has no children.
+    /// An ephemeral znode cannot have children.
     NoChildrenForEphemerals,
-    /// There is such a node.
     NodeExists,
-    /// The node has children.
+    /// The znode has children.
     NotEmpty,
-    /// The session is over.
     SessionExpired,
-    /// The list of rights is empty, or names a scheme or an id that there is not.
+    /// The ACL is empty or has an unknown scheme or an invalid ID.
     InvalidAcl,
-    /// What the client has shown who it is by, no server knows.
+    /// The server does not know the authentication scheme.
     AuthFailed,
-    /// The session has gone over to another server since. No caller hears of it: the connection is closed.
+    /// The session has moved to another server. Callers never see this code, because the connection is closed.
     SessionMoved,
-    /// The client watches nothing of this kind there.
+    /// The client has no matching watch on the path.
     NoWatcher,
 }
 
 impl Code {
-    /// Its number.
+    /// Returns ZooKeeper's number for the error.
     pub fn number(self) -> i32 {
         match self {
             Code::RuntimeInconsistency => -2,
@@ -54,7 +52,7 @@ impl Code {
         }
     }
 
-    /// Its name, as the library says it behind `KeeperErrorCode = `.
+    /// Returns the name that the client library prints after `KeeperErrorCode = `.
     pub fn name(self) -> &'static str {
         match self {
             Code::RuntimeInconsistency => "RuntimeInconsistency",

@@ -1,61 +1,55 @@
-//! The tree itself, and what a transaction makes of it (`DataTree.processTxn`).
+//! The znode tree and the application of transactions to it (`DataTree.processTxn`).
 
 use super::{Acl, Code, Header, Node, Owner, Stat, Text, Txn, name_of, parent_of};
 use rpds::RedBlackTreeMapSync;
 use std::hash::{Hash, Hasher};
 
-/// The tree. A copy costs the same however large it is.
+/// The znode tree. Cloning takes constant time.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct DataTree {
-    /// Every node by its path; the root's is empty.
+    /// All znodes by path. The root's key is the empty string.
     nodes: RedBlackTreeMapSync<Text, Node>,
-    /// What belongs to each session, as a session and a path.
+    /// The (session, path) of every ephemeral znode.
     ephemerals: RedBlackTreeMapSync<(u64, Text), ()>,
-    /// The last transaction that was applied, whatever came of it.
+    /// The zxid of the last applied transaction, including error transactions.
     last: u64,
-    /// The digests of all nodes, added up: so it is known at any time, as in ZooKeeper (`DigestCalculator`, `AdHash`).
+    /// The sum of all znode digests, updated incrementally as in ZooKeeper (`DigestCalculator`, `AdHash`).
     digest: u64,
 }
 
-/// What changed about a node.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum ChangeKind {
-    /// It was made.
     Created,
-    /// It was deleted.
     Deleted,
-    /// Its data were set.
     DataSet,
 }
 
-/// A change that somebody may wait for.
+/// A change to a znode, which may trigger watches.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Change {
-    /// What changed.
     pub kind: ChangeKind,
-    /// The node.
     pub path: Text,
-    /// Its rights, and, where it was made or deleted, those of its parent.
+    /// The ACLs of the znode and of its parent. For a data change, both are the znode's ACL.
     pub acls: [Acl; 2],
 }
 
-/// What a transaction came to, for the client that wished it.
+/// The result of a transaction, which is returned to the client.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Done {
-    /// A node was made: its path.
+    /// A znode was created at this path.
     Created(Text),
-    /// Data or rights were set: what is told of the node now.
+    /// The data or the ACL was set. Holds the new stat.
     Set(Stat),
-    /// It is done.
+    /// The transaction succeeded and has no return value.
     Ok,
-    /// It is not; or no part of a multi is, though this one could have been.
+    /// The operation failed. `None` means that it was rolled back because a later operation of its multi failed.
     Failed(Option<Code>),
-    /// What each part came to.
+    /// The result of each operation of a multi.
     Multi(Vec<Done>),
 }
 
 impl Default for DataTree {
-    /// A new tree has ZooKeeper's own nodes, and nobody counts them.
+    /// Creates a tree with ZooKeeper's built-in znodes, which do not advance any sequence counter.
     fn default() -> Self {
         let mut new = Self {
             nodes: RedBlackTreeMapSync::new_sync(),
@@ -69,58 +63,57 @@ impl Default for DataTree {
                 new.change(parent_of(path), |parent| parent.children.insert_mut(name_of(path).into()));
             }
         }
-        // How the servers are configured everybody may read, and nobody write.
+        // Clients can read the server configuration but cannot change it.
         new.change("/zookeeper/config", |config| (config.acl, config.aversion) = (Acl::read_only(), -1));
         new
     }
 }
 
 impl DataTree {
-    /// The node at a path.
     pub fn node(&self, path: &str) -> Option<&Node> {
         self.nodes.get(if path == "/" { "" } else { path })
     }
 
-    /// How many nodes there are.
+    /// Returns the number of znodes.
     pub fn len(&self) -> usize {
         self.nodes.size()
     }
 
-    /// Is there none? (There is always the root.)
+    /// Always false, because the root cannot be deleted.
     pub fn is_empty(&self) -> bool {
         self.nodes.is_empty()
     }
 
-    /// How many nodes are below one.
+    /// Returns the number of descendants of `path`.
     pub fn count_below(&self, path: &str) -> usize {
         let below = format!("{}/", if path == "/" { "" } else { path });
         self.nodes.range(Text::from(&*below)..).take_while(|(path, _)| path.starts_with(&below)).count()
     }
 
-    /// The last transaction that was applied.
+    /// Returns the zxid of the last applied transaction.
     pub fn last(&self) -> u64 {
         self.last
     }
 
-    /// The nodes that belong to a session, in order.
+    /// Returns the sorted paths of a session's ephemeral znodes.
     pub fn ephemerals(&self, session: u64) -> impl Iterator<Item = &Text> {
         let from = (session, Text::from(""));
         self.ephemerals.range(from..).take_while(move |((owner, _), ())| *owner == session).map(|((_, path), ())| path)
     }
 
-    /// Whatever belongs to a session goes, without a transaction. (So no server should do it.)
+    /// Deletes a session's ephemeral znodes without a transaction. A correct server never does this.
     pub fn clear_up(&mut self, session: u64) {
         let paths: Vec<Text> = self.ephemerals(session).cloned().collect();
         let header = Header { session, zxid: self.last, time: 0, lax: true };
         paths.iter().for_each(|path| self.delete(&header, path, &mut |_| {}));
     }
 
-    /// All nodes with their paths, in order; the root's is empty.
+    /// Iterates over all znodes in path order. The root's path is the empty string.
     pub fn iter(&self) -> impl Iterator<Item = (&Text, &Node)> {
         self.nodes.iter()
     }
 
-    /// A digest of all nodes.
+    /// Returns a digest of all znodes.
     pub fn digest(&self) -> u64 {
         self.digest
     }
@@ -139,22 +132,22 @@ impl DataTree {
         self.nodes.insert_mut(path.clone(), node);
     }
 
-    /// Applies a transaction. What it changed is said to `tell`, one thing after the other.
-    pub fn apply(&mut self, header: &Header, txn: &Txn, tell: &mut impl FnMut(Change)) -> Done {
-        debug_assert!(header.zxid > self.last, "transactions come in order");
+    /// Applies a transaction and passes each change to `on_change`, in order.
+    pub fn apply(&mut self, header: &Header, txn: &Txn, on_change: &mut impl FnMut(Change)) -> Done {
+        debug_assert!(header.zxid > self.last, "transactions must be applied in zxid order");
         self.last = header.zxid;
-        self.do_one(header, txn, tell)
+        self.do_one(header, txn, on_change)
     }
 
-    fn do_one(&mut self, header: &Header, txn: &Txn, tell: &mut impl FnMut(Change)) -> Done {
+    fn do_one(&mut self, header: &Header, txn: &Txn, on_change: &mut impl FnMut(Change)) -> Done {
         match txn {
             Txn::Create { path, data, acl, owner, parent_creates } => {
                 let node = Node::new(data.clone(), acl.clone(), *owner, (header.zxid, header.time));
-                self.create(header, path, node, *parent_creates, tell);
+                self.create(header, path, node, *parent_creates, on_change);
                 Done::Created(path.clone())
             }
             Txn::Delete { path } => {
-                self.delete(header, path, tell);
+                self.delete(header, path, on_change);
                 Done::Ok
             }
             Txn::SetData { path, data, version } => {
@@ -164,11 +157,11 @@ impl DataTree {
                     (node.stat(), node.acl.clone())
                 };
                 let Some((stat, acl)) = self.change(path, set) else {
-                    debug_assert!(header.lax, "what was prepared can be done");
+                    debug_assert!(header.lax, "a prepared transaction must be applicable");
                     return Done::Ok;
                 };
-                // (Nobody who watches the parent is told of that, so its rights do not matter.)
-                tell(Change { kind: ChangeKind::DataSet, path: path.clone(), acls: [acl.clone(), acl] });
+                // A data change triggers no child watch, so the parent's ACL is not needed.
+                on_change(Change { kind: ChangeKind::DataSet, path: path.clone(), acls: [acl.clone(), acl] });
                 Done::Set(stat)
             }
             Txn::SetAcl { path, acl, version } => {
@@ -178,9 +171,9 @@ impl DataTree {
                 };
                 self.change(path, set).map_or(Done::Ok, Done::Set)
             }
-            Txn::Multi(parts) => Done::Multi(parts.iter().map(|part| self.do_one(header, part, tell)).collect()),
+            Txn::Multi(parts) => Done::Multi(parts.iter().map(|part| self.do_one(header, part, on_change)).collect()),
             Txn::CloseSession { paths } => {
-                paths.iter().for_each(|path| self.delete(header, path, tell));
+                paths.iter().for_each(|path| self.delete(header, path, on_change));
                 Done::Ok
             }
             Txn::Check | Txn::OpenSession => Done::Ok,
@@ -188,17 +181,17 @@ impl DataTree {
         }
     }
 
-    fn create(&mut self, header: &Header, path: &Text, node: Node, parent_creates: i32, tell: &mut impl FnMut(Change)) {
+    fn create(&mut self, header: &Header, path: &Text, node: Node, parent_creates: i32, on_change: &mut impl FnMut(Change)) {
         let (zxid, owner) = (node.created.0, node.owner);
         let known = self.change(parent_of(path), |parent| {
-            // (A counter that has come to the highest number stays there.)
+            // The counter stays at its maximum after an overflow.
             if parent_creates > parent.creates {
                 (parent.creates, parent.pzxid) = (parent_creates, zxid);
             }
             parent.children.insert_mut(name_of(path).into());
         });
         let is_free = known.is_some() && !self.nodes.contains_key(path);
-        debug_assert!(header.lax || is_free, "what was prepared can be done");
+        debug_assert!(header.lax || is_free, "a prepared transaction must be applicable");
         if !is_free {
             return;
         }
@@ -206,17 +199,17 @@ impl DataTree {
         if let Owner::Session(session) = owner {
             self.ephemerals.insert_mut((session, path.clone()), ());
         }
-        self.tell(ChangeKind::Created, path, tell);
+        self.report_change(ChangeKind::Created, path, on_change);
     }
 
-    fn delete(&mut self, header: &Header, path: &Text, tell: &mut impl FnMut(Change)) {
+    fn delete(&mut self, header: &Header, path: &Text, on_change: &mut impl FnMut(Change)) {
         let change = self.changed(ChangeKind::Deleted, path);
         self.change(parent_of(path), |parent| {
             parent.children.remove_mut(name_of(path));
             parent.pzxid = parent.pzxid.max(header.zxid);
         });
         let gone = self.nodes.get(path).map(|node| (node.owner, node.digest(path)));
-        debug_assert!(header.lax || gone.is_some(), "what was prepared can be done");
+        debug_assert!(header.lax || gone.is_some(), "a prepared transaction must be applicable");
         if let Some((owner, digest)) = gone {
             self.digest = self.digest.wrapping_sub(digest);
             self.nodes.remove_mut(path);
@@ -224,11 +217,11 @@ impl DataTree {
                 self.ephemerals.remove_mut(&(session, path.clone()));
             }
         }
-        change.into_iter().for_each(tell);
+        change.into_iter().for_each(on_change);
     }
 
-    fn tell(&self, kind: ChangeKind, path: &Text, tell: &mut impl FnMut(Change)) {
-        self.changed(kind, path).into_iter().for_each(tell);
+    fn report_change(&self, kind: ChangeKind, path: &Text, on_change: &mut impl FnMut(Change)) {
+        self.changed(kind, path).into_iter().for_each(on_change);
     }
 
     fn changed(&self, kind: ChangeKind, path: &Text) -> Option<Change> {
@@ -237,7 +230,7 @@ impl DataTree {
     }
 }
 
-/// (By its digest: equal trees have equal ones.)
+/// Hashes the digest instead of the znodes, since equal trees have equal digests.
 impl Hash for DataTree {
     fn hash<H: Hasher>(&self, state: &mut H) {
         (self.last, self.digest).hash(state);

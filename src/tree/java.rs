@@ -1,29 +1,30 @@
-//! The order in which ZooKeeper's servers go through what they keep in hash sets: people see it in answers.
+//! Reproduces the iteration order of Java's `HashSet`, which is visible in some of ZooKeeper's replies.
 
 use super::Text;
 
-/// A text's hash.
+/// Computes Java's `String.hashCode`.
 pub fn hash(text: &str) -> u32 {
     text.encode_utf16().fold(0, |hash: u32, unit| hash.wrapping_mul(31).wrapping_add(unit.into()))
 }
 
-/// Where something of this hash stands in a set of so many.
+/// Returns the bucket of `hash` in a set of `count` elements.
 pub fn place(hash: u32, count: usize) -> u32 {
-    // (It has sixteen places, and twice as many whenever three quarters are taken.)
-    let mut places: u32 = 16;
-    while count > places as usize * 3 / 4 {
-        places *= 2;
+    // A set starts with 16 buckets and doubles when it is more than three quarters full.
+    let mut buckets: u32 = 16;
+    while count > buckets as usize * 3 / 4 {
+        buckets *= 2;
     }
-    (hash ^ hash >> 16) & (places - 1)
+    (hash ^ hash >> 16) & (buckets - 1)
 }
 
-/// The order of a copy of such a set. A copy has just the places that it needs, and is filled in the order of the first.
+/// Sorts texts into the iteration order of a copied `HashSet`. The copy has the fewest buckets that it needs, and is
+/// filled in the original's order.
 pub fn order_of_copy(texts: &mut [Text]) {
     let count = texts.len();
-    let places = (count * 4 / 3 + 1).next_power_of_two() as u32;
+    let buckets = (count * 4 / 3 + 1).next_power_of_two() as u32;
     texts.sort_by_key(|text| {
         let hash = hash(text);
-        ((hash ^ hash >> 16) & (places - 1), place(hash, count))
+        ((hash ^ hash >> 16) & (buckets - 1), place(hash, count))
     });
 }
 
@@ -31,9 +32,9 @@ pub fn order_of_copy(texts: &mut [Text]) {
 mod tests {
     use super::*;
 
-    /// As a server of release 3.8.0 told a client of its ephemerals.
+    /// The expected orders are `getEphemerals` replies from ZooKeeper 3.8.0.
     #[test]
-    fn copies_are_in_the_order_that_was_seen() {
+    fn order_matches_a_real_server() {
         for seen in
             [["/a/b0000000000", "/b"], ["/a/b/c", "/a/b/n-"], ["/b/n", "/a"], ["/a/b0000000000", "/a/c0000000001"]]
         {

@@ -1,21 +1,13 @@
-//! ZooKeeper's data: a tree of nodes that hold a little text each, what may be done to it, and who is told of it. Pure, and it knows neither a network nor a cluster.
+//! ZooKeeper's data model on a single server: the znode tree, ACLs, transactions and watches.
 //!
-//! Sources: ZooKeeper's own (`PrepRequestProcessor`, `DataTree`, `WatchManager`, of release 3.8), and a running one. A write has two halves, as there:
+//! The behaviour follows the source of ZooKeeper 3.8 (`PrepRequestProcessor`, `DataTree`, `WatchManager`) and the
+//! replies of a running server. As in ZooKeeper, a write has two phases:
 //!
-//! 1. [`Outstanding::prepare`], at the leader: the wish of a client becomes a [`Txn`] that holds results, not wishes (the final name, the new version), or an error, which is one too.
-//!    It is checked against the tree *and* what was prepared before and is not applied yet.
-//! 2. [`DataTree::apply`], at every server, in the order of the transactions: that can fail no more. It says what has changed, and [`Watches::fire`] whom that concerns.
-//!
-//! | file | what |
-//! | --- | --- |
-//! | `path` | which paths there may be, and why others not |
-//! | `acl` | who may do what |
-//! | `code` | errors, by the numbers and names that clients know |
-//! | `node` | a node, and its Stat |
-//! | `txn` | wishes and transactions |
-//! | `prepare`, `data` | the two halves |
-//! | `watches` | who waits for which change |
-//! | `java` | in which order a server goes through its sets |
+//! 1. The leader calls [`Outstanding::prepare`] to turn a request into a [`Txn`]. The transaction records results, such
+//!    as the final name and the new version, or an error. The request is validated against the tree and against all
+//!    transactions that are prepared but not yet applied.
+//! 2. Every server calls [`DataTree::apply`] in zxid order. This phase cannot fail. It reports the changes, which
+//!    [`Watches::fire`] turns into watch events.
 
 mod acl;
 mod code;
@@ -38,7 +30,7 @@ pub use watches::{Event, EventKind, Mode, Table, Watches};
 
 use std::sync::Arc;
 
-/// A path, a name or data. Cheap to clone.
+/// A path, a name or a znode's data. Cheap to clone.
 pub type Text = Arc<str>;
 
 #[cfg(test)]

@@ -1,58 +1,55 @@
-//! A node of the tree, and what is told of it.
+//! A znode and its stat.
 
 use super::{Acl, Text};
 use rpds::RedBlackTreeSetSync;
 use siphasher::sip::SipHasher24;
 use std::hash::Hasher;
 
-/// To whom a node belongs.
+/// The owner of a znode, which determines its lifetime.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Owner {
-    /// To nobody: it stays until it is deleted.
+    /// A persistent znode, which exists until it is deleted.
     #[default]
     Nobody,
-    /// To a session: it goes when that ends.
+    /// An ephemeral znode, which is deleted when this session ends.
     Session(u64),
-    /// It is a container: it goes some time after its last child.
+    /// A container, which is deleted some time after its last child.
     Container,
-    /// It goes when it has no child and its data were not set for so many milliseconds.
+    /// A znode that is deleted once it has no children and its data is older than this number of milliseconds.
     Ttl(u64),
 }
 
-/// A node.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Node {
-    /// Its data; none are something else than empty ones.
+    /// `None` is ZooKeeper's `null`, which differs from empty data.
     pub data: Option<Text>,
-    /// Who may do what with it.
     pub acl: Acl,
-    /// To whom it belongs.
     pub owner: Owner,
-    /// The transaction that made it, and when that was.
+    /// The (zxid, time) of the znode's creation.
     pub created: (u64, u64),
-    /// The transaction that set its data last, and when that was.
+    /// The (zxid, time) of the last data change.
     pub modified: (u64, u64),
-    /// The last transaction that made or deleted a child.
+    /// The zxid of the last creation or deletion of a child.
     pub pzxid: u64,
-    /// How often its data were set.
+    /// The number of data changes.
     pub version: i32,
-    /// How many children were ever made: the next sequential name has this number. (What is told as `cversion` is another one.)
+    /// The number of children ever created, which is also the next sequence number. Unlike [`Stat::cversion`], it does
+    /// not count deletions.
     pub creates: i32,
-    /// How often its rights were set.
+    /// The number of ACL changes.
     pub aversion: i32,
-    /// The names of its children.
+    /// The names of the children.
     pub children: RedBlackTreeSetSync<Text>,
 }
 
 impl Node {
-    /// A new node.
     pub(super) fn new(data: Option<Text>, acl: Acl, owner: Owner, (zxid, time): (u64, u64)) -> Self {
         let (created, modified) = ((zxid, time), (zxid, time));
         let children = RedBlackTreeSetSync::new_sync();
         Self { data, acl, owner, created, modified, pzxid: zxid, version: 0, creates: 0, aversion: 0, children }
     }
 
-    /// A digest of it, at its path; its children have their own.
+    /// Returns a digest of the znode and its path, excluding its children.
     pub(super) fn digest(&self, path: &str) -> u64 {
         let mut hasher = SipHasher24::new_with_keys(0, 0);
         let mut text = |text: &str| {
@@ -76,7 +73,6 @@ impl Node {
         hasher.finish()
     }
 
-    /// What is told of it.
     pub fn stat(&self) -> Stat {
         let children = self.children.size() as i32;
         Stat {
@@ -86,7 +82,7 @@ impl Node {
             mtime: self.modified.1,
             pzxid: self.pzxid,
             version: self.version,
-            // So it counts each child that was made and each that was deleted.
+            // Creations plus deletions, where deletions = creations - children.
             cversion: self.creates.wrapping_mul(2).wrapping_sub(children),
             aversion: self.aversion,
             ephemeral_owner: match self.owner {
@@ -99,29 +95,28 @@ impl Node {
     }
 }
 
-/// What is told of a node.
+/// The metadata of a znode, as clients see it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Stat {
-    /// The transaction that made it.
+    /// The zxid of the znode's creation.
     pub czxid: u64,
-    /// When that was.
+    /// The time of the znode's creation.
     pub ctime: u64,
-    /// The transaction that set its data last.
+    /// The zxid of the last data change.
     pub mzxid: u64,
-    /// When that was.
+    /// The time of the last data change.
     pub mtime: u64,
-    /// The last transaction that made or deleted a child.
+    /// The zxid of the last creation or deletion of a child.
     pub pzxid: u64,
-    /// How often its data were set.
+    /// The number of data changes.
     pub version: i32,
-    /// How many children were made and deleted.
+    /// The number of child creations and deletions.
     pub cversion: i32,
-    /// How often its rights were set.
+    /// The number of ACL changes.
     pub aversion: i32,
-    /// The session to which it belongs, or 0.
+    /// The owning session, or 0 if the znode is not ephemeral.
     pub ephemeral_owner: u64,
-    /// How long its data are, in bytes.
+    /// The length of the data, in bytes.
     pub data_length: usize,
-    /// How many children it has.
     pub num_children: i32,
 }

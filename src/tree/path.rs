@@ -1,9 +1,9 @@
-//! Which paths there may be (`PathUtils`). Characters are counted in UTF-16 units, as Java does: in its messages, and in what it refuses.
+//! Path validation (`PathUtils`). As in Java, the checks and the offsets in error messages use UTF-16 code units.
 
-/// Why a text is no path, in the library's words.
+/// Validates a znode path.
 ///
 /// # Errors
-/// It is none.
+/// Returns the client library's message if the path is invalid.
 pub fn check_path(path: &str) -> Result<(), String> {
     if path.is_empty() {
         return Err("Path length must be > 0".to_owned());
@@ -15,14 +15,14 @@ pub fn check_path(path: &str) -> Result<(), String> {
         return Err("Path must not end with / character".to_owned());
     }
     let units: Vec<u16> = path.encode_utf16().collect();
-    match (1..units.len()).find_map(|at| Some((at, trouble(&units, at)?))) {
-        Some((at, trouble)) => Err(format!("Invalid path string \"{path}\" caused by {trouble} @{at}")),
+    match (1..units.len()).find_map(|at| Some((at, invalid_unit_reason(&units, at)?))) {
+        Some((at, reason)) => Err(format!("Invalid path string \"{path}\" caused by {reason} @{at}")),
         None => Ok(()),
     }
 }
 
-/// What is wrong with one character of a path, knowing those around it.
-fn trouble(units: &[u16], at: usize) -> Option<&'static str> {
+/// Returns the reason why the code unit at index `at` is invalid in its context, if it is.
+fn invalid_unit_reason(units: &[u16], at: usize) -> Option<&'static str> {
     const SLASH: u16 = b'/' as u16;
     const DOT: u16 = b'.' as u16;
     let ends = || units.get(at + 1).is_none_or(|next| *next == SLASH);
@@ -37,12 +37,12 @@ fn trouble(units: &[u16], at: usize) -> Option<&'static str> {
     }
 }
 
-/// The path of the parent. That of a node below the root is empty: so the root is called there.
+/// Returns the parent's path. The root is returned as the empty string.
 pub fn parent_of(path: &str) -> &str {
     path.rsplit_once('/').map_or("", |(parent, _)| parent)
 }
 
-/// The name of a node within its parent.
+/// Returns the last component of a path.
 pub fn name_of(path: &str) -> &str {
     path.rsplit_once('/').map_or(path, |(_, name)| name)
 }

@@ -1,22 +1,23 @@
-//! A wish becomes a transaction (`PrepRequestProcessor`).
+//! Turns write requests into transactions (`PrepRequestProcessor`).
 //!
-//! Whoever prepares knows what the tree will be once all that it prepared before is applied: of each node that such a transaction is about it keeps the newest state. That is why ZooKeeper
-//! needs primary order: what is prepared so depends on what is not committed yet.
+//! The leader tracks the future state of each znode that a prepared but unapplied transaction changes, and validates
+//! new requests against that state. A transaction can therefore depend on uncommitted transactions, which is why
+//! ZooKeeper needs primary order.
 
 use super::node::Owner;
 use super::{Acl, Code, DataTree, Entry, Header, Id, Kind, Op, Perms, Text, Txn, Wish, check_path, parent_of};
 use rpds::RedBlackTreeMapSync;
 
-/// What a node will be, as far as a later wish may depend on it.
+/// The latest pending change to a znode.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 struct Record {
-    /// The transaction after which it will.
+    /// The zxid of the transaction that makes the change.
     zxid: u64,
-    /// Nothing if it will be gone.
+    /// `None` if the transaction deletes the znode.
     node: Option<Expected>,
 }
 
-/// The part of a node's state that matters.
+/// The part of a znode's future state that validation needs.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 struct Expected {
     version: i32,
@@ -24,15 +25,15 @@ struct Expected {
     creates: i32,
     children: i32,
     owner: Owner,
-    /// In release 3.8 this is the list that stands in the tree: one that is set and not applied yet binds nobody.
+    /// As in ZooKeeper 3.8, a pending `setAcl` does not update this field. The new ACL takes effect when it is applied.
     acl: Acl,
 }
 
-/// Transactions that are prepared and not applied yet, by what they change. A copy costs the same however many they are.
+/// The changes of transactions that are prepared but not yet applied, by path. Cloning takes constant time.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Outstanding(RedBlackTreeMapSync<Text, Record>);
 
-/// Who wishes something: a session, and the ids that it has shown.
+/// The IDs as which a client is authenticated.
 type Client<'a> = &'a [Id];
 
 impl Default for Outstanding {
@@ -42,10 +43,10 @@ impl Default for Outstanding {
 }
 
 impl Outstanding {
-    /// Makes a transaction of a wish. Whatever is wrong with it is found here, and is a transaction too.
-    pub fn prepare(&mut self, tree: &DataTree, header: &Header, known: Client<'_>, wish: &Wish) -> Txn {
-        debug_assert!(header.zxid > tree.last(), "what is prepared comes after what is applied");
-        match wish {
+    /// Validates a request and returns its transaction. An invalid request becomes an error transaction.
+    pub fn prepare(&mut self, tree: &DataTree, header: &Header, known: Client<'_>, request: &Wish) -> Txn {
+        debug_assert!(header.zxid > tree.last(), "a new zxid must exceed the last applied zxid");
+        match request {
             Wish::One(op) => self.prepare_one(tree, header, known, op).unwrap_or_else(|code| Txn::Error(Some(code))),
             Wish::Multi(ops) => self.prepare_all(tree, header, known, ops),
             Wish::OpenSession => Txn::OpenSession,
@@ -53,21 +54,22 @@ impl Outstanding {
         }
     }
 
-    /// The last transaction of those not applied yet on which it depends what comes of a wish: the newest that is about the same nodes, or their parents.
-    pub fn depends_on(&self, wish: &Wish) -> Option<u64> {
+    /// Returns the zxid of the newest pending transaction that can affect the result of `request`, because it changes
+    /// the same znodes or their parents.
+    pub fn depends_on(&self, request: &Wish) -> Option<u64> {
         let of_op = |op: &Op| {
             let path = op.path();
             let of_parent = matches!(op, Op::Create { .. } | Op::Delete { .. }).then(|| self.0.get(parent_of(path)));
             self.0.get(path).into_iter().chain(of_parent.flatten()).map(|record| record.zxid).max()
         };
-        match wish {
+        match request {
             Wish::One(op) => of_op(op),
             Wish::Multi(ops) => ops.iter().filter_map(of_op).max(),
             Wish::OpenSession | Wish::CloseSession => None,
         }
     }
 
-    /// A transaction was applied: what it was to change it has changed.
+    /// Discards the pending changes up to and including `zxid`, which the tree now contains.
     pub fn applied(&mut self, zxid: u64) {
         let done: Vec<Text> =
             self.0.iter().filter(|(_, record)| record.zxid <= zxid).map(|(path, _)| path.clone()).collect();
@@ -76,7 +78,8 @@ impl Outstanding {
         }
     }
 
-    /// All or nothing: each part is prepared for what those before it make of the tree, and if one fails, nothing was.
+    /// Prepares a multi atomically. Each operation sees the effects of the earlier ones, and a failure rolls back all
+    /// of them.
     fn prepare_all(&mut self, tree: &DataTree, header: &Header, known: Client<'_>, ops: &[Op]) -> Txn {
         let before = self.clone();
         let mut parts = Vec::with_capacity(ops.len());
@@ -85,12 +88,12 @@ impl Outstanding {
                 Ok(part) => parts.push(part),
                 Err(code) => {
                     *self = before;
-                    let of_place = |place: usize| match place.cmp(&parts.len()) {
+                    let code_at = |index: usize| match index.cmp(&parts.len()) {
                         std::cmp::Ordering::Less => None,
                         std::cmp::Ordering::Equal => Some(code),
                         std::cmp::Ordering::Greater => Some(Code::RuntimeInconsistency),
                     };
-                    return Txn::Multi((0..ops.len()).map(|place| Txn::Error(of_place(place))).collect());
+                    return Txn::Multi((0..ops.len()).map(|index| Txn::Error(code_at(index))).collect());
                 }
             }
         }
@@ -147,8 +150,8 @@ impl Outstanding {
             return Err(Code::BadArguments);
         }
         let acl = Acl::asked_for(acl, known)?;
-        let above = parent_of(path);
-        let mut parent = self.allowed(tree, above, Perms::CREATE, known)?;
+        let parent_path = parent_of(path);
+        let mut parent = self.allowed(tree, parent_path, Perms::CREATE, known)?;
         let path = if sequential { format!("{path}{:010}", parent.creates).into() } else { path.clone() };
         check_path(&path).map_err(|_| Code::BadArguments)?;
         if self.expected(tree, &path).is_some() {
@@ -160,7 +163,7 @@ impl Outstanding {
         parent.creates = parent.creates.wrapping_add(1);
         parent.children += 1;
         let parent_creates = parent.creates;
-        self.note(above, header, Some(parent));
+        self.note(parent_path, header, Some(parent));
         let new = Expected { version: 0, aversion: 0, creates: 0, children: 0, owner, acl: acl.clone() };
         self.note(&path, header, Some(new));
         Ok(Txn::Create { path, data: data.clone(), acl, owner, parent_creates })
@@ -174,24 +177,25 @@ impl Outstanding {
         path: &Text,
         version: i32,
     ) -> Result<Txn, Code> {
-        const OWN: [&str; 4] = ["/", "/zookeeper", "/zookeeper/quota", "/zookeeper/config"];
-        if !path.contains('/') || path.contains('\0') || OWN.contains(&&**path) {
+        const BUILT_IN: [&str; 4] = ["/", "/zookeeper", "/zookeeper/quota", "/zookeeper/config"];
+        if !path.contains('/') || path.contains('\0') || BUILT_IN.contains(&&**path) {
             return Err(Code::BadArguments);
         }
-        let above = parent_of(path);
-        let mut parent = self.allowed(tree, above, Perms::DELETE, known)?;
+        let parent_path = parent_of(path);
+        let mut parent = self.allowed(tree, parent_path, Perms::DELETE, known)?;
         let node = self.expected(tree, path).ok_or(Code::NoNode)?;
         next_version(node.version, version)?;
         if node.children > 0 {
             return Err(Code::NotEmpty);
         }
         parent.children -= 1;
-        self.note(above, header, Some(parent));
+        self.note(parent_path, header, Some(parent));
         self.note(path, header, None);
         Ok(Txn::Delete { path: path.clone() })
     }
 
-    /// All that belongs to the session goes, also what is not there yet. (ZooKeeper has them in a hash set; here they are in order.)
+    /// Prepares the deletion of a session's ephemeral znodes, including pending ones. The paths are sorted, whereas
+    /// ZooKeeper uses hash order.
     fn close(&mut self, tree: &DataTree, header: &Header) -> Txn {
         let own = Owner::Session(header.session);
         let is_own = |record: &Record| record.node.as_ref().is_some_and(|node| node.owner == own);
@@ -209,7 +213,10 @@ impl Outstanding {
         Txn::CloseSession { paths }
     }
 
-    /// What a node will be. (The root has two names, as in ZooKeeper: what is changed under the one is not seen under the other before it is applied.)
+    /// Returns a znode's state after all pending transactions.
+    ///
+    /// As in ZooKeeper, the root has two keys, `""` and `"/"`. A pending change under one key is invisible under the
+    /// other.
     fn expected(&self, tree: &DataTree, path: &str) -> Option<Expected> {
         if let Some(record) = self.0.get(path) {
             return record.node.clone();
@@ -224,7 +231,7 @@ impl Outstanding {
         })
     }
 
-    /// The same, for one who may do this to it.
+    /// Returns a znode's future state, provided that the znode exists and the client has `perms`.
     fn allowed(&self, tree: &DataTree, path: &str, perms: Perms, known: Client<'_>) -> Result<Expected, Code> {
         let node = self.expected(tree, path).ok_or(Code::NoNode)?;
         if node.acl.allows(perms, known) { Ok(node) } else { Err(Code::NoAuth) }
@@ -235,7 +242,7 @@ impl Outstanding {
     }
 }
 
-/// The version after the one that there is, if it is as expected.
+/// Returns the next version, if the current version matches `expected`. An `expected` of -1 matches any version.
 fn next_version(now: i32, expected: i32) -> Result<i32, Code> {
     if expected == -1 || expected == now { Ok(now.wrapping_add(1)) } else { Err(Code::BadVersion) }
 }

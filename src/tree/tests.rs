@@ -1,4 +1,4 @@
-//! What is prepared depends on what was prepared before, and what is applied was prepared.
+//! Tests of transactions, paths and ACLs.
 
 use super::*;
 
@@ -15,19 +15,19 @@ fn delete(path: &str, version: i32) -> Op {
     Op::Delete { path: path.into(), version }
 }
 
-/// A leader that prepares, and a server that applies later.
+/// Prepares transactions immediately and applies them on demand.
 #[derive(Clone, Default)]
-struct Leader {
+struct TestLeader {
     tree: DataTree,
     outstanding: Outstanding,
     prepared: Vec<(Header, Txn)>,
     applied: usize,
 }
 
-impl Leader {
-    fn prepare(&mut self, wish: Wish) -> &Txn {
+impl TestLeader {
+    fn prepare(&mut self, request: Wish) -> &Txn {
         let header = header(self.prepared.len() as u64 + 1);
-        let txn = self.outstanding.prepare(&self.tree, &header, &[], &wish);
+        let txn = self.outstanding.prepare(&self.tree, &header, &[], &request);
         self.prepared.push((header, txn));
         &self.prepared[self.prepared.len() - 1].1
     }
@@ -42,8 +42,8 @@ impl Leader {
 }
 
 #[test]
-fn a_wish_sees_what_was_prepared_and_is_not_applied() {
-    let mut leader = Leader::default();
+fn a_request_sees_pending_transactions() {
+    let mut leader = TestLeader::default();
     let child = create("/a/n-", Kind::Ephemeral, true);
     assert_eq!(leader.prepare(Wish::One(child.clone())), &Txn::Error(Some(Code::NoNode)));
     leader.prepare(Wish::One(create("/a", Kind::Persistent, false)));
@@ -52,8 +52,8 @@ fn a_wish_sees_what_was_prepared_and_is_not_applied() {
         assert!(matches!(txn, Txn::Create { path, .. } if &**path == number), "{txn:?}");
     }
     assert_eq!(leader.prepare(Wish::One(delete("/a", -1))), &Txn::Error(Some(Code::NotEmpty)));
-    assert_eq!(leader.tree.node("/a"), None, "nothing of it is applied");
-    // What belongs to the session goes with it, also what is not there yet.
+    assert_eq!(leader.tree.node("/a"), None, "no transaction is applied yet");
+    // Closing the session also deletes ephemeral znodes whose creation is still pending.
     let txn = leader.prepare(Wish::CloseSession).clone();
     assert_eq!(txn, Txn::CloseSession { paths: vec!["/a/n-0000000000".into(), "/a/n-0000000001".into()] });
     leader.prepare(Wish::One(delete("/a", 0)));
@@ -62,8 +62,8 @@ fn a_wish_sees_what_was_prepared_and_is_not_applied() {
 }
 
 #[test]
-fn a_multi_that_fails_changes_nothing_and_says_where() {
-    let mut leader = Leader::default();
+fn a_failed_multi_rolls_back_and_reports_the_failing_operation() {
+    let mut leader = TestLeader::default();
     leader.prepare(Wish::One(create("/p", Kind::Persistent, false)));
     let ops =
         vec![create("/p/n-", Kind::Persistent, true), delete("/none", -1), create("/p/n-", Kind::Persistent, true)];
@@ -73,15 +73,16 @@ fn a_multi_that_fails_changes_nothing_and_says_where() {
     assert!(matches!(txn, Txn::Create { path, .. } if &**path == "/p/n-0000000000"), "no number is used up: {txn:?}");
 }
 
-/// Whenever each of many random wishes is applied, early or late: the transactions are the same, and so is the tree. (That each can be done is asserted where it is.)
+/// Random requests produce the same transactions and the same tree, whether they are applied early or late. Debug
+/// assertions in the tree check that each transaction is applicable.
 #[test]
-fn when_it_is_applied_makes_no_difference() {
+fn results_do_not_depend_on_when_transactions_are_applied() {
     let mut seed = 7_u64;
     let mut draw = |below: u64| {
         seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         (seed >> 33) % below
     };
-    let (mut early, mut late) = (Leader::default(), Leader::default());
+    let (mut early, mut late) = (TestLeader::default(), TestLeader::default());
     let mut failed = 0;
     for _ in 0..20_000 {
         let names = ["/a", "/b", "/a/c", "/a/d", "/a/c/e"];
@@ -93,15 +94,15 @@ fn when_it_is_applied_makes_no_difference() {
             _ => Op::Check { path: path.into(), version: draw(3) as i32 },
         };
         let ops = vec![op(), op()];
-        let wish = match draw(40) {
+        let request = match draw(40) {
             0 => Wish::CloseSession,
             1..=9 => Wish::Multi(ops),
             _ => Wish::One(ops[0].clone()),
         };
-        let txn = early.prepare(wish.clone()).clone();
+        let txn = early.prepare(request.clone()).clone();
         early.apply_next();
         failed += u32::from(matches!(txn, Txn::Error(_)));
-        assert_eq!(late.prepare(wish.clone()), &txn, "{wish:?}");
+        assert_eq!(late.prepare(request.clone()), &txn, "{request:?}");
         if draw(3) > 0 {
             late.apply_next();
         }
@@ -112,7 +113,7 @@ fn when_it_is_applied_makes_no_difference() {
 }
 
 #[test]
-fn paths_are_those_of_zookeeper() {
+fn validates_paths_like_zookeeper() {
     for path in ["/", "/a", "/a b", "/.a", "/a.", "/...", "/a/..b", "/蓝色"] {
         assert_eq!(check_path(path), Ok(()), "{path}");
     }
@@ -131,7 +132,7 @@ fn paths_are_those_of_zookeeper() {
 }
 
 #[test]
-fn rights_fit_whom_they_name() {
+fn acl_entries_match_only_their_identities() {
     let entry = |scheme: &str, id: &str| Entry { perms: Perms::READ, id: Id::new(scheme, id) };
     let ann = digest("ann:pw");
     let known = [Id::new("ip", "10.1.2.3"), ann.clone()];
@@ -145,13 +146,13 @@ fn rights_fit_whom_they_name() {
         ("digest", "ann:pw", false),
         ("auth", "", true),
     ] {
-        let acl = Acl::asked_for(&[entry(scheme, id)], &known).expect("a list");
+        let acl = Acl::asked_for(&[entry(scheme, id)], &known).expect("a valid ACL");
         assert_eq!(acl.allows(Perms::READ, &known), fits, "{scheme}:{id}");
         assert!(!acl.allows(Perms::WRITE, &known));
     }
     for (scheme, id) in [("world", "ann"), ("ip", "10.1.2"), ("ip", "10.1.2.3/33"), ("digest", "ann"), ("foo", "x")] {
         assert_eq!(Acl::asked_for(&[entry(scheme, id)], &known), Err(Code::InvalidAcl), "{scheme}:{id}");
     }
-    assert_eq!(Acl::asked_for(&[entry("auth", "")], &known[..1]), Err(Code::InvalidAcl), "an address shows nobody");
+    assert_eq!(Acl::asked_for(&[entry("auth", "")], &known[..1]), Err(Code::InvalidAcl), "`auth` needs a digest ID");
     assert_eq!(Acl::asked_for(&[], &known), Err(Code::InvalidAcl));
 }

@@ -1,76 +1,58 @@
-//! What clients wish, and the transactions that come of it.
+//! Write requests and the transactions that they become.
 
 use super::{Acl, Code, Entry, Owner, Text, parent_of};
 use std::fmt;
 
-/// The data that who alters a message puts in.
+/// The data that an altered message carries.
 const FORGED: &str = "forged";
 
-/// Which kind of node is to be made.
+/// The kind of znode to create.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Kind {
-    /// One that stays.
     Persistent,
-    /// One that goes with its session.
+    /// Deleted when its session ends.
     Ephemeral,
-    /// A container for others.
+    /// Deleted some time after its last child.
     Container,
-    /// One that goes when its data were not set for so many milliseconds.
+    /// Deleted once it has no children and its data is older than this number of milliseconds.
     Ttl(u64),
 }
 
-/// One thing to be done. A version of -1 is any.
+/// One operation of a write request. `version` is the expected version, and -1 matches any version.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Op {
-    /// Make a node.
     Create {
-        /// Where; of a sequential one, without its number.
+        /// For a sequential znode, the path without the sequence number.
         path: Text,
-        /// Its data.
         data: Option<Text>,
-        /// The rights asked for.
         acl: Vec<Entry>,
-        /// Which kind.
         kind: Kind,
-        /// The parent's number is put behind its name.
+        /// Whether to append the parent's next sequence number to the name.
         sequential: bool,
     },
-    /// Delete a node.
     Delete {
-        /// Which.
         path: Text,
-        /// The version expected.
         version: i32,
     },
-    /// Set the data of a node.
     SetData {
-        /// Which.
         path: Text,
-        /// The data.
         data: Option<Text>,
-        /// The version expected.
         version: i32,
     },
-    /// Set the rights of a node.
     SetAcl {
-        /// Which.
         path: Text,
-        /// The rights asked for.
         acl: Vec<Entry>,
-        /// The version of the rights that is expected.
+        /// The expected version of the ACL.
         version: i32,
     },
-    /// Do nothing, if the node has this version.
+    /// Changes nothing, but fails unless the znode has this version.
     Check {
-        /// Which.
         path: Text,
-        /// The version expected.
         version: i32,
     },
 }
 
 impl Op {
-    /// The node that it is about.
     pub fn path(&self) -> &Text {
         match self {
             Op::Create { path, .. }
@@ -82,88 +64,73 @@ impl Op {
     }
 }
 
-/// What a client wishes to be written.
+/// A client's write request.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Wish {
-    /// One thing.
     One(Op),
-    /// Several, all or none.
+    /// Several operations that succeed or fail together.
     Multi(Vec<Op>),
-    /// That its session begins.
     OpenSession,
-    /// That its session ends, with all that belongs to it.
+    /// Ends the session and deletes its ephemeral znodes.
     CloseSession,
 }
 
-/// Whose transaction it is, which, and when it was prepared.
+/// The metadata of a transaction.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Header {
-    /// The session of the client.
+    /// The session that sent the request.
     pub session: u64,
-    /// Its number: of all transactions, those that failed among them.
+    /// The transaction's ID. Failed requests get a zxid too.
     pub zxid: u64,
-    /// The leader's time.
+    /// The leader's time when it prepared the transaction.
     pub time: u64,
-    /// Somebody makes a mistake, so that it may not be possible any more what was prepared. Then as much is done as can be.
+    /// Whether the transaction may be inapplicable because a mistake is enabled. The tree then applies as much of it as
+    /// possible instead of asserting.
     pub lax: bool,
 }
 
-/// What every server does, in the same order: results, not wishes.
+/// A transaction, which every server applies in the same order. It records the result of a request.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Txn {
-    /// A node is made.
     Create {
-        /// Its final path.
+        /// The final path, including any sequence number.
         path: Text,
-        /// Its data.
         data: Option<Text>,
-        /// Its rights.
         acl: Acl,
-        /// To whom it belongs.
         owner: Owner,
-        /// How many children its parent has ever had by then.
+        /// The number of children ever created under the parent, including this one.
         parent_creates: i32,
     },
-    /// A node is deleted.
     Delete {
-        /// Which.
         path: Text,
     },
-    /// Data are set.
     SetData {
-        /// Of which node.
         path: Text,
-        /// The data.
         data: Option<Text>,
-        /// The new version.
+        /// The new version of the data.
         version: i32,
     },
-    /// Rights are set.
     SetAcl {
-        /// Of which node.
         path: Text,
-        /// The rights.
         acl: Acl,
-        /// Their new version.
+        /// The new version of the ACL.
         version: i32,
     },
-    /// A version was as expected.
+    /// A version check that passed.
     Check,
-    /// Several things at once. If one failed, all of them are errors.
+    /// The parts of a multi. If one part failed, all parts are errors.
     Multi(Vec<Txn>),
-    /// A session begins.
     OpenSession,
-    /// A session ends, and these nodes with it.
     CloseSession {
-        /// The nodes, in order.
+        /// The sorted paths of the ephemeral znodes to delete.
         paths: Vec<Text>,
     },
-    /// Nothing is done, for this reason; or for none, where another part of a multi failed after this one.
+    /// A failed operation. `None` means that it was rolled back because a later operation of its multi failed.
     Error(Option<Code>),
 }
 
 impl Txn {
-    /// The nodes that it makes, changes or deletes.
+    /// Returns the paths of the znodes that the transaction creates, changes or deletes.
     pub fn paths(&self) -> Box<dyn Iterator<Item = &Text> + '_> {
         match self {
             Txn::Create { path, .. } | Txn::Delete { path } | Txn::SetData { path, .. } | Txn::SetAcl { path, .. } => {
@@ -175,7 +142,7 @@ impl Txn {
         }
     }
 
-    /// The same with other data, as who alters it on its way would have it. Nothing, where there are none.
+    /// Returns a copy with forged data, or `None` if the transaction writes no data.
     pub fn altered(&self) -> Option<Txn> {
         let mut altered = self.clone();
         match &mut altered {
@@ -189,19 +156,19 @@ impl Txn {
         Some(altered)
     }
 
-    /// Does it change what is told of this node; or, of its `children`, which there are?
+    /// Whether the transaction changes the znode at `path` or, if `children` is set, its list of children.
     pub fn touches(&self, path: &str, children: bool) -> bool {
         let path = if path == "/" { "" } else { path };
-        let is_it = |other: &Text| **other == *path || (children && parent_of(other) == path);
+        let is_affected = |other: &Text| **other == *path || (children && parent_of(other) == path);
         match self {
             Txn::SetData { path: other, .. } | Txn::SetAcl { path: other, .. } => !children && **other == *path,
             Txn::Multi(parts) => parts.iter().any(|part| part.touches(path, children)),
-            other => other.paths().any(is_it),
+            other => other.paths().any(is_affected),
         }
     }
 }
 
-/// What it does, in few words: as one would type it, but with what came of it.
+/// Formats the transaction like a `zkCli` command, with the final paths.
 impl fmt::Display for Txn {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let data = |data: &Option<Text>| data.as_ref().map_or_else(String::new, |data| format!(" {data}"));
@@ -214,7 +181,7 @@ impl fmt::Display for Txn {
             Txn::Multi(parts) => {
                 f.write_str("multi")?;
                 let mut parts = parts.iter().enumerate();
-                parts.try_for_each(|(place, part)| write!(f, "{}{part}", if place == 0 { " " } else { " ; " }))
+                parts.try_for_each(|(index, part)| write!(f, "{}{part}", if index == 0 { " " } else { " ; " }))
             }
             Txn::OpenSession => f.write_str("createSession"),
             Txn::CloseSession { paths } => {
@@ -227,7 +194,7 @@ impl fmt::Display for Txn {
     }
 }
 
-/// As one would type it.
+/// Formats the operation as a `zkCli` command.
 impl fmt::Display for Op {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let data = |data: &Option<Text>| data.as_ref().map_or_else(String::new, |data| format!(" {data}"));
@@ -257,7 +224,7 @@ impl fmt::Display for Wish {
             Wish::Multi(ops) => {
                 f.write_str("multi")?;
                 let mut ops = ops.iter().enumerate();
-                ops.try_for_each(|(place, op)| write!(f, "{}{op}", if place == 0 { " " } else { " ; " }))
+                ops.try_for_each(|(index, op)| write!(f, "{}{op}", if index == 0 { " " } else { " ; " }))
             }
             Wish::OpenSession => f.write_str("createSession"),
             Wish::CloseSession => f.write_str("closeSession"),

@@ -1,9 +1,9 @@
-//! A line that somebody types in `zkCli`, understood or refused as it does that.
+//! Parses command lines with the same syntax and error messages as `zkCli`.
 
 use super::options::{Known, Parsed, words};
 use crate::tree::{Acl, Entry, Id, Kind, Mode, Op, Perms, Text};
 
-/// The names of the commands that there are here, in order.
+/// The sorted names of the supported commands.
 pub const COMMANDS: [&str; 21] = [
     "addWatch",
     "addauth",
@@ -28,124 +28,103 @@ pub const COMMANDS: [&str; 21] = [
     "sync",
 ];
 
-/// A command.
+/// A parsed `zkCli` command.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Command {
-    /// `create`, `set`, `setAcl`, `delete`: with `-s`, what is told of the node is printed too.
+    /// `create`, `set`, `setAcl` or `delete`.
     Write {
-        /// What.
         op: Op,
-        /// `-s`.
+        /// Whether to print the znode's stat too (`-s`).
         stat: bool,
     },
-    /// `get`.
     Get {
-        /// Which node.
         path: Text,
         /// `-w`.
         watch: bool,
         /// `-s`.
         stat: bool,
     },
-    /// `stat`.
     Stat {
-        /// Which node.
         path: Text,
         /// `-w`.
         watch: bool,
     },
-    /// `ls`.
     Ls {
-        /// Which node.
         path: Text,
         /// `-w`.
         watch: bool,
         /// `-s`.
         stat: bool,
-        /// `-R`.
+        /// Whether to list all descendants (`-R`).
         below: bool,
     },
     /// `setAcl -R`.
     SetAclBelow {
-        /// Where to begin.
+        /// The root of the subtree.
         path: Text,
-        /// The rights.
         acl: Vec<Entry>,
-        /// The version expected.
+        /// The expected version of each ACL.
         version: i32,
     },
-    /// `getAcl`.
     GetAcl {
-        /// Which node.
         path: Text,
         /// `-s`.
         stat: bool,
     },
-    /// `deleteall`.
     DeleteAll {
-        /// Which node, with all below.
+        /// The root of the subtree.
         path: Text,
-        /// How many go at once.
+        /// The number of znodes to delete per request.
         batch: usize,
     },
-    /// `sync`.
     Sync(Text),
-    /// `addWatch`; without `-m` the mode is the last that was given.
     AddWatch {
-        /// Which node.
         path: Text,
-        /// `-m`.
+        /// `-m`. If it is absent, the previous mode applies.
         mode: Option<Mode>,
     },
-    /// `removewatches`.
     RemoveWatches {
-        /// Which node.
         path: Text,
-        /// `-d` or `-c`: of one kind only.
+        /// `d` removes only data watches, and `c` only child watches.
         only: Option<char>,
-        /// `-l`: also where no server says so.
+        /// Whether to remove the watches locally even if no server confirms (`-l`).
         local: bool,
     },
-    /// `getEphemerals`.
+    /// `getEphemerals`, with an optional path prefix.
     GetEphemerals(Option<Text>),
     /// `getAllChildrenNumber`.
     CountBelow(Text),
-    /// `addauth`.
     AddAuth {
-        /// The scheme.
         scheme: String,
-        /// What shows who one is.
+        /// The credentials.
         auth: String,
     },
-    /// `close`.
     Close,
-    /// `connect`.
     Connect,
-    /// `history`.
     History,
-    /// `redo`.
+    /// `redo`, with an index into the history.
     Redo(usize),
-    /// `multi`, which is none of `zkCli`'s: several operations, between semicolons, all or none.
+    /// `multi`, an extension to `zkCli` that executes semicolon-separated operations atomically.
     Multi(Vec<Op>),
     /// `connect HOSTS`, with the connection string.
     ConnectTo(Text),
 }
 
-/// Why a line is no command.
+/// The reason why a line was rejected.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Refused {
-    /// What `zkCli` prints.
+    /// The line is invalid. Holds the error lines that `zkCli` prints.
     Said(Vec<String>),
-    /// It is one of `zkCli`'s that is not here.
+    /// The named command or option exists in `zkCli` but is not supported here.
     LeftOut(String),
 }
 
-/// What is printed before a command is carried out, because it is written as it was long ago.
+/// Warnings to print before a command runs, such as deprecation notices.
 pub(super) type Remarks = Vec<String>;
 
 type Read<T> = Result<T, Refused>;
 
-/// `zkCli` has them, and they are about what is not here: quotas, other servers, and itself.
+/// The unsupported `zkCli` commands. They deal with quotas, reconfiguration and the shell itself.
 const ELSEWHERE: [&str; 10] =
     ["config", "delquota", "listquota", "printwatches", "quit", "reconfig", "setquota", "version", "whoami", "exit"];
 
@@ -165,28 +144,28 @@ fn said(text: impl Into<String>) -> Refused {
 }
 
 impl Command {
-    /// Reads a line.
+    /// Parses a line into a command and its warnings.
     ///
     /// # Errors
-    /// It is no command, or one that is not here.
+    /// Fails if the command is invalid or unsupported.
     pub fn read(line: &str) -> Read<(Self, Remarks)> {
         let mut words = words(line);
         let name = words.first().cloned().unwrap_or_default();
         if let Some(letter) = newer_option(&name, &words) {
             return Err(Refused::LeftOut(format!("{name} -{letter}")));
         }
-        let mut remarks = deprecated(&name, &mut words);
-        let command = Self::of_words(&name, &words, &mut remarks)?;
-        Ok((command, remarks))
+        let mut warnings = deprecated(&name, &mut words);
+        let command = Self::of_words(&name, &words, &mut warnings)?;
+        Ok((command, warnings))
     }
 
-    fn of_words(name: &str, words: &[String], remarks: &mut Remarks) -> Read<Self> {
+    fn of_words(name: &str, words: &[String], warnings: &mut Remarks) -> Read<Self> {
         match name {
-            "create" | "set" | "delete" | "setAcl" => write(name, words, remarks),
+            "create" | "set" | "delete" | "setAcl" => write(name, words, warnings),
             "multi" => {
                 let words = apart(&words[1..]);
                 let ops = words.split(|word| word == ";");
-                Ok(Command::Multi(ops.map(|words| op_of(words, remarks)).collect::<Read<_>>()?))
+                Ok(Command::Multi(ops.map(|words| op_of(words, warnings)).collect::<Read<_>>()?))
             }
             "get" | "stat" | "ls" | "getAcl" => read(name, words),
             "addWatch" | "removewatches" => watch(name, words),
@@ -220,13 +199,12 @@ impl Command {
     }
 }
 
-/// The arguments of a command.
 struct Line {
     parsed: Parsed,
 }
 
 impl Line {
-    /// With fewer words than these it is told how the command is used.
+    /// Parses the words. Fails with `usage` if there are fewer than `least` arguments, counting the command's name.
     fn of(words: &[String], usage: &str, known: &[Known], least: usize) -> Read<Self> {
         let parsed = Parsed::new(known, words).map_err(said)?;
         if parsed.arguments.len() < least { Err(said(usage)) } else { Ok(Self { parsed }) }
@@ -244,14 +222,14 @@ impl Line {
         self.parsed.has(letter)
     }
 
-    /// The version expected: any, if none is said.
+    /// Returns the expected version from `-v`, or -1 to match any version.
     fn version(&self) -> Read<i32> {
         let version = |text: &str| text.parse().map_err(|_| said(format!("For input string: \"{text}\"")));
         self.parsed.value('v').map_or(Ok(-1), version)
     }
 }
 
-/// The options of what reads, and of `delete`.
+/// Returns the options of a read command or of `delete`.
 fn options_of(name: &str) -> &'static [Known] {
     match name {
         "get" => &[('s', false), ('w', false)],
@@ -262,7 +240,7 @@ fn options_of(name: &str) -> &'static [Known] {
     }
 }
 
-/// `get /a true` is `get -w /a`: the third word becomes the option, whatever it is.
+/// Rewrites deprecated syntax and returns its warning. `get /a true` becomes `get /a -w`, whatever the third word is.
 fn deprecated(name: &str, words: &mut [String]) -> Remarks {
     let usage = match name {
         "get" => "'get path [watch]' has been deprecated. Please use 'get [-s] [-w] path' instead.",
@@ -280,10 +258,10 @@ fn deprecated(name: &str, words: &mut [String]) -> Remarks {
     vec![usage.to_owned()]
 }
 
-fn write(name: &str, words: &[String], remarks: &mut Remarks) -> Read<Command> {
+fn write(name: &str, words: &[String], warnings: &mut Remarks) -> Read<Command> {
     let versioned = &[('s', false), ('v', true), ('R', false)];
     match name {
-        "create" => create(words, remarks),
+        "create" => create(words, warnings),
         "set" => {
             let line = Line::of(words, "set [-s] [-v version] path data", &versioned[..2], 3)?;
             let (path, data, version) = (line.path(), line.argument(2).map(Into::into), line.version()?);
@@ -295,7 +273,7 @@ fn write(name: &str, words: &[String], remarks: &mut Remarks) -> Read<Command> {
         }
         _ => {
             let line = Line::of(words, "setAcl [-s] [-v version] [-R] path acl", versioned, 3)?;
-            let (path, acl) = (line.path(), entries(line.argument(2).unwrap_or_default(), remarks));
+            let (path, acl) = (line.path(), entries(line.argument(2).unwrap_or_default(), warnings));
             let version = line.version()?;
             Ok(match line.has('R') {
                 true => Command::SetAclBelow { path, acl, version },
@@ -305,9 +283,9 @@ fn write(name: &str, words: &[String], remarks: &mut Remarks) -> Read<Command> {
     }
 }
 
-fn create(words: &[String], remarks: &mut Remarks) -> Read<Command> {
+fn create(words: &[String], warnings: &mut Remarks) -> Read<Command> {
     const USAGE: &str = "create [-s] [-e] [-c] [-t ttl] path [data] [acl]";
-    /// The most milliseconds that fit where a node says to whom it belongs.
+    /// ZooKeeper stores the TTL, in milliseconds, in 40 bits of the ephemeral owner field.
     const MAX_TTL: u64 = (1 << 40) - 1;
     let line = Line::of(words, USAGE, &[('e', false), ('s', false), ('c', false), ('t', true)], 2)?;
     let [ephemeral, sequential, container] = ['e', 's', 'c'].map(|letter| line.has(letter));
@@ -327,7 +305,7 @@ fn create(words: &[String], remarks: &mut Remarks) -> Read<Command> {
         None if container => Kind::Container,
         None => Kind::Persistent,
     };
-    let acl = line.argument(3).map_or_else(open, |text| entries(text, remarks));
+    let acl = line.argument(3).map_or_else(open, |text| entries(text, warnings));
     let (path, data) = (line.path(), line.argument(2).map(Into::into));
     Ok(Command::Write { op: Op::Create { path, data, acl, kind, sequential }, stat: false })
 }
@@ -367,12 +345,12 @@ fn watch(name: &str, words: &[String]) -> Read<Command> {
     if line.argument(2).is_some() { Err(said(USAGE)) } else { Ok(Command::AddWatch { path: line.path(), mode }) }
 }
 
-/// The words of a multi, with a semicolon that ends a word on its own, if another operation follows.
+/// Splits a trailing semicolon off a word if the next word starts another operation.
 fn apart(words: &[String]) -> Vec<String> {
     const OPS: [&str; 4] = ["create", "set", "delete", "check"];
     let mut all = Vec::with_capacity(words.len());
-    for (place, word) in words.iter().enumerate() {
-        let is_last = words.get(place + 1).is_some_and(|next| OPS.contains(&next.as_str()));
+    for (index, word) in words.iter().enumerate() {
+        let is_last = words.get(index + 1).is_some_and(|next| OPS.contains(&next.as_str()));
         match word.strip_suffix(';').filter(|rest| is_last && !rest.is_empty()) {
             Some(rest) => all.extend([rest.to_owned(), ";".to_owned()]),
             None => all.push(word.clone()),
@@ -381,14 +359,14 @@ fn apart(words: &[String]) -> Vec<String> {
     all
 }
 
-/// A part of a multi: written like the command, and `check`.
-fn op_of(words: &[String], remarks: &mut Remarks) -> Read<Op> {
+/// Parses one operation of a multi: `create`, `set`, `delete` or `check`.
+fn op_of(words: &[String], warnings: &mut Remarks) -> Read<Op> {
     match words.first().map(String::as_str) {
         Some("check") => {
             let line = Line::of(words, "check -v version path", &[('v', true)], 2)?;
             Ok(Op::Check { path: line.path(), version: line.version()? })
         }
-        Some(name @ ("create" | "set" | "delete")) => match write(name, words, remarks)? {
+        Some(name @ ("create" | "set" | "delete")) => match write(name, words, warnings)? {
             Command::Write { op, .. } => Ok(op),
             _ => Err(said(name)),
         },
@@ -400,19 +378,19 @@ fn open() -> Vec<Entry> {
     Acl::open().entries().to_vec()
 }
 
-/// Rights as they are typed: `scheme:id:perms`, between commas. What has not this form is remarked upon, and left out.
-fn entries(text: &str, remarks: &mut Remarks) -> Vec<Entry> {
+/// Parses a comma-separated list of `scheme:id:perms`. Malformed entries are skipped with a warning.
+fn entries(text: &str, warnings: &mut Remarks) -> Vec<Entry> {
     let mut entry = |text: &str| {
         let parts = text.rsplit_once(':').and_then(|(rest, perms)| Some((rest.split_once(':')?, perms)));
         let Some(((scheme, id), letters)) = parts else {
-            remarks.push(format!("{text} does not have the form scheme:id:perm"));
+            warnings.push(format!("{text} does not have the form scheme:id:perm"));
             return None;
         };
         let mut perms = Perms::default();
         for letter in letters.chars() {
             match Perms::of_letter(letter) {
                 Some(right) => perms = perms.and(right),
-                None => remarks.push(format!("Unknown perm type: {letter}")),
+                None => warnings.push(format!("Unknown perm type: {letter}")),
             }
         }
         Some(Entry { perms, id: Id::new(scheme, id) })

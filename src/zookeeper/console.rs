@@ -1,4 +1,4 @@
-//! What somebody types, line by line: what is understood without asking anybody, and what a server is asked for.
+//! The `zkCli` shell. It answers local commands itself and starts a task for commands that need a server.
 
 use super::command::{Command, Refused};
 use super::options::words;
@@ -6,22 +6,21 @@ use super::task::{Next, Task};
 use crate::tree::{Mode, Stat, Text};
 use rpds::VectorSync;
 
-/// What a command printed.
+/// The output of a command.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
 pub struct Printed {
-    /// The lines, but for a Stat.
+    /// The output without the stat.
     pub text: String,
-    /// The Stat, if one was printed.
     pub stat: Option<Stat>,
 }
 
 impl Printed {
-    /// This text, and no Stat.
+    /// Creates output without a stat.
     pub fn text(text: impl Into<String>) -> Self {
         Self { text: text.into(), stat: None }
     }
 
-    /// All lines, those of a Stat too, but for the times.
+    /// Returns all output lines, including the stat without its timestamps.
     pub fn lines(&self) -> Vec<String> {
         let mut lines: Vec<String> = self.text.lines().map(str::to_owned).collect();
         if let Some(stat) = self.stat {
@@ -41,31 +40,31 @@ impl Printed {
     }
 }
 
-/// A `zkCli`, as long as it runs. A copy costs the same however much was typed.
+/// The state of one `zkCli` shell. Cloning takes constant time.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Console {
-    /// The lines that were typed, as `history` tells them.
+    /// The command history.
     lines: VectorSync<Text>,
-    /// What `addWatch` watches if nothing is said: the last that was said (3.8).
+    /// The default mode of `addWatch`. As in ZooKeeper 3.8, it is the mode that was last given.
     mode: Mode,
 }
 
-/// What comes of a line.
+/// The action that results from an entered line.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Typed {
-    /// It is over, and has printed this.
+    /// The command finished locally with this output.
     Printed(Printed),
-    /// A command is under way, and asks for something; or it is over already.
+    /// A task has started. Holds its first request, or its output if it has already failed.
     Begun(Box<Task>, Next),
-    /// The client shows who it is: `user:password`.
+    /// Authenticate with these `user:password` credentials.
     Show(Text),
-    /// It shows that in a way that no server knows.
+    /// Authenticate with an unknown scheme, which the server will reject.
     ShowUnknown,
-    /// The session is to end.
+    /// Close the session and print this output.
     Close(Printed),
-    /// A new session is to begin, and the one before to end.
+    /// Close the current session and open a new one.
     Connect,
-    /// It is a command of `zkCli` that is not here: its name.
+    /// The named `zkCli` command is not supported.
     LeftOut(String),
     /// Like [`Typed::Connect`], with a new connection string.
     ConnectTo(Text),
@@ -78,25 +77,25 @@ impl Default for Console {
 }
 
 impl Console {
-    /// A line is typed. `is_over`: the session is, so that nothing can be asked for.
-    pub fn type_line(&mut self, line: &str, is_over: bool) -> Typed {
-        // (A multi is none of `zkCli`'s, so it does not know of it.)
+    /// Handles an entered line. If `is_closed` is set, the session has ended and no request can be sent.
+    pub fn type_line(&mut self, line: &str, is_closed: bool) -> Typed {
+        // `zkCli` has no `multi` command, so its history never contains one.
         if !line.trim_start().starts_with("multi ") {
             self.lines.push_back_mut(line.into());
         }
-        self.run(line, is_over)
+        self.run(line, is_closed)
     }
 
-    fn run(&mut self, line: &str, is_over: bool) -> Typed {
-        let (command, remarks) = match Command::read(line) {
+    fn run(&mut self, line: &str, is_closed: bool) -> Typed {
+        let (command, warnings) = match Command::read(line) {
             Ok((Command::Connect, _)) => return Typed::Connect,
             Ok((Command::ConnectTo(hosts), _)) => return Typed::ConnectTo(hosts),
-            Ok((Command::Redo(number), _)) => return self.redo(number, is_over),
-            // (Which it looks at only behind that.)
-            Ok((Command::History, _)) if is_over => {
+            Ok((Command::Redo(number), _)) => return self.redo(number, is_closed),
+            // `zkCli` checks the connection only after it has printed the history.
+            Ok((Command::History, _)) if is_closed => {
                 return Typed::Printed(Printed::text(self.history() + "\nNot connected"));
             }
-            _ if is_over => return Typed::Printed(Printed::text("Not connected")),
+            _ if is_closed => return Typed::Printed(Printed::text("Not connected")),
             Err(Refused::Said(lines)) => return Typed::Printed(Printed::text(lines.join("\n"))),
             Err(Refused::LeftOut(name)) => return Typed::LeftOut(name),
             Ok(read) => read,
@@ -110,7 +109,7 @@ impl Console {
                 _ => Typed::ShowUnknown,
             },
             command => {
-                let (task, next) = Task::begin(self.with_mode(command), remarks);
+                let (task, next) = Task::begin(self.with_mode(command), warnings);
                 Typed::Begun(Box::new(task), next)
             }
         }
@@ -128,7 +127,7 @@ impl Console {
         lines.map(|(number, line)| format!("{number} - {line}")).collect::<Vec<_>>().join("\n")
     }
 
-    fn redo(&mut self, number: usize, is_over: bool) -> Typed {
+    fn redo(&mut self, number: usize, is_closed: bool) -> Typed {
         let now = self.lines.len() - 1;
         let Some(line) = self.lines.get(number).filter(|_| number < now).cloned() else {
             return Typed::Printed(Printed::text("Command index out of range"));
@@ -137,8 +136,8 @@ impl Console {
             return Typed::Printed(Printed::text("No redoing redos"));
         }
         self.lines.set_mut(now, line.clone());
-        match self.run(&line, is_over) {
-            // `zkCli` looks whether it is connected once more after what it did again.
+        match self.run(&line, is_closed) {
+            // `zkCli` checks the connection again after the repeated command.
             Typed::Close(_) => Typed::Close(Printed::text("Not connected")),
             typed => typed,
         }
@@ -149,12 +148,11 @@ impl Console {
 mod tests {
     use super::*;
 
-    /// `zkCli` looks whether it is connected behind that.
     #[test]
-    fn history_is_told_without_a_session_too() {
+    fn prints_the_history_without_a_session() {
         let mut console = Console::default();
         console.type_line("ls /", true);
-        let told = console.type_line("history", true);
-        assert_eq!(told, Typed::Printed(Printed::text("0 - ls /\n1 - history\nNot connected")));
+        let output = console.type_line("history", true);
+        assert_eq!(output, Typed::Printed(Printed::text("0 - ls /\n1 - history\nNot connected")));
     }
 }

@@ -1,4 +1,5 @@
-//! A tree behind several clients. Each request is settled on every server before the next comes: so there is one tree, and no server that lags.
+//! An idealized ensemble. Each request completes everywhere before the next one starts, so one tree represents all
+//! servers.
 
 use super::console::{Console, Printed, Typed};
 use super::library::{Handle, known};
@@ -6,33 +7,31 @@ use super::task::Next;
 use super::{Answer, Request, Visitor};
 use crate::tree::{Code, DataTree, Done, Event, Header, Id, Outstanding, Perms, Txn, Watches, Wish};
 
-/// The address from which every client comes.
+/// The IP address of every client.
 const ADDRESS: &str = "127.0.0.1";
 
-/// Some clients, and what they are connected to.
+/// A tree with several connected clients, which are identified by index.
 #[derive(Clone, Debug)]
 pub struct Ensemble {
     tree: DataTree,
     outstanding: Outstanding,
     watches: Watches,
     clients: Vec<Client>,
-    /// Sessions and connections that there ever were.
+    /// The counter for session and connection IDs.
     opened: u64,
     told: Vec<(usize, String)>,
 }
 
-/// How a client stands to the servers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Link {
-    /// It has this connection.
+    /// Connected, with this connection ID.
     Up(u64),
-    /// The connection is lost, and the session may go on.
+    /// Disconnected, but the session can resume.
     Lost,
-    /// The session is over, or was refused: nothing is asked any more.
+    /// The session has ended or authentication failed. The client sends no more requests.
     Dead,
 }
 
-/// A program with its `zkCli`.
 #[derive(Clone, Debug)]
 struct Client {
     handle: Handle,
@@ -41,7 +40,7 @@ struct Client {
 }
 
 impl Ensemble {
-    /// A new tree, and so many clients, each with a session. That these were opened counts as nothing.
+    /// Creates a new tree and `clients` clients. Their initial sessions use no transactions.
     pub fn new(clients: usize) -> Self {
         let client =
             |number| Client { handle: Handle::new(number), link: Link::Up(number), console: Console::default() };
@@ -51,82 +50,82 @@ impl Ensemble {
         Self { tree, outstanding, watches, clients, opened, told: Vec::new() }
     }
 
-    /// The number of the last transaction.
+    /// Returns the zxid of the last transaction.
     pub fn last(&self) -> u64 {
         self.tree.last()
     }
 
-    /// Whose session this is: the client's place, from 0. Also one that is over.
+    /// Returns the index of the client that owns a current or past session.
     pub fn client_of(&self, session: u64) -> Option<usize> {
-        // Each client's sessions leave the same rest.
+        // All session IDs of one client are congruent modulo the number of clients.
         Some((session.checked_sub(1)? % self.clients.len() as u64) as usize)
     }
 
-    /// What clients were told since this was asked last: the client's place, and the event or the state of its session. In the order in which each was told.
+    /// Returns the watch events and session state changes since the last call, in order, each with its client's index.
     pub fn take_told(&mut self) -> Vec<(usize, String)> {
         std::mem::take(&mut self.told)
     }
 
-    /// A client types a line.
+    /// Runs a command line on a client and returns the output.
     ///
     /// # Errors
-    /// It is a command of `zkCli` that is not here: its name.
-    pub fn type_line(&mut self, place: usize, line: &str) -> Result<Printed, String> {
-        let client = &mut self.clients[place];
+    /// Returns the command's name if it is an unsupported `zkCli` command.
+    pub fn type_line(&mut self, index: usize, line: &str) -> Result<Printed, String> {
+        let client = &mut self.clients[index];
         match client.console.type_line(line, client.link == Link::Dead) {
             Typed::Printed(printed) => return Ok(printed),
             Typed::LeftOut(name) => return Err(name),
             Typed::Begun(mut task, mut next) => loop {
                 match next {
-                    Next::Ask(request) => next = task.answered(self.ask(place, &request)),
+                    Next::Ask(request) => next = task.answered(self.ask(index, &request)),
                     Next::Print(printed) => return Ok(printed),
                 }
             },
             Typed::Show(auth) => client.handle.shown.push(auth),
-            Typed::ShowUnknown => self.refuse_auth(place),
+            Typed::ShowUnknown => self.refuse_auth(index),
             Typed::Close(printed) => {
-                self.close(place);
+                self.close(index);
                 return Ok(printed);
             }
-            Typed::Connect | Typed::ConnectTo(_) => self.connect(place),
+            Typed::Connect | Typed::ConnectTo(_) => self.connect(index),
         }
         Ok(Printed::default())
     }
 
-    fn tell(&mut self, place: usize, what: &str) {
-        self.told.push((place, what.to_owned()));
+    fn tell(&mut self, index: usize, what: &str) {
+        self.told.push((index, what.to_owned()));
     }
 
-    fn connection(&self, place: usize) -> Option<u64> {
-        match self.clients[place].link {
+    fn connection(&self, index: usize) -> Option<u64> {
+        match self.clients[index].link {
             Link::Up(connection) => Some(connection),
             Link::Lost | Link::Dead => None,
         }
     }
 
-    /// The ids that a client has shown on its connection. It always has its address.
-    fn known(&self, place: usize) -> Vec<Id> {
-        known(ADDRESS, &self.clients[place].handle.shown)
+    /// Returns a client's authenticated IDs, which always include its IP address.
+    fn known(&self, index: usize) -> Vec<Id> {
+        known(ADDRESS, &self.clients[index].handle.shown)
     }
 
-    /// A client asks for something, and the library makes of the answer what the caller is told.
-    fn ask(&mut self, place: usize, request: &Request) -> Answer {
-        let answer = match self.connection(place) {
-            Some(connection) => self.serve(place, connection, request),
+    /// Sends a request and passes the reply through the client library.
+    fn ask(&mut self, index: usize, request: &Request) -> Answer {
+        let answer = match self.connection(index) {
+            Some(connection) => self.serve(index, connection, request),
             None => Answer::Failed(Code::ConnectionLoss),
         };
         let (last, mut told) = (self.tree.last(), Vec::new());
-        let handle = &mut self.clients[place].handle;
+        let handle = &mut self.clients[index].handle;
         let answer = handle.answered(request, answer, last, &mut |what| told.push(what));
-        told.iter().for_each(|what| self.tell(place, what));
+        told.iter().for_each(|what| self.tell(index, what));
         answer
     }
 
-    fn serve(&mut self, place: usize, connection: u64, request: &Request) -> Answer {
-        let (known, session) = (self.known(place), self.clients[place].handle.session);
+    fn serve(&mut self, index: usize, connection: u64, request: &Request) -> Answer {
+        let (known, session) = (self.known(index), self.clients[index].handle.session);
         let visitor = Visitor { connection, session, known: &known };
         match request {
-            Request::Write(wish) => Answer::Done(self.write(place, wish)),
+            Request::Write(request) => Answer::Done(self.write(index, request)),
             Request::Read(read) => visitor.read(&self.tree, &mut self.watches, read),
             Request::WatchAgain(watched, last) => {
                 let missed = visitor.watch_again(&self.tree, &mut self.watches, watched, *last);
@@ -137,11 +136,11 @@ impl Ensemble {
         }
     }
 
-    /// A client's wish becomes a transaction, and that is applied; whoever waited for what it changed is told before the client has its answer.
-    fn write(&mut self, place: usize, wish: &Wish) -> Done {
-        let (session, zxid) = (self.clients[place].handle.session, self.tree.last() + 1);
+    /// Prepares and applies a write. Watch events are delivered before the reply.
+    fn write(&mut self, index: usize, request: &Wish) -> Done {
+        let (session, zxid) = (self.clients[index].handle.session, self.tree.last() + 1);
         let header = Header { session, zxid, time: zxid, lax: false };
-        let txn = self.outstanding.prepare(&self.tree, &header, &self.known(place), wish);
+        let txn = self.outstanding.prepare(&self.tree, &header, &self.known(index), request);
         self.apply(&header, &txn)
     }
 
@@ -150,7 +149,7 @@ impl Ensemble {
         let done = self.tree.apply(header, txn, &mut |change| changes.push(change));
         self.outstanding.applied(header.zxid);
         let known: Vec<(Option<u64>, Vec<Id>)> =
-            (0..self.clients.len()).map(|place| (self.connection(place), self.known(place))).collect();
+            (0..self.clients.len()).map(|index| (self.connection(index), self.known(index))).collect();
         for change in changes {
             let told = self.watches.fire(&change, |connection, acl| {
                 let ids = known.iter().find(|(other, _)| *other == Some(connection)).map(|(_, ids)| ids);
@@ -161,87 +160,91 @@ impl Ensemble {
         done
     }
 
-    /// An event comes to a connection, and the library looks who waits for it.
+    /// Delivers a watch event, provided that the client library has a matching watch.
     fn notify(&mut self, connection: u64, event: &Event) {
-        let Some(place) = (0..self.clients.len()).find(|place| self.connection(*place) == Some(connection)) else {
+        let Some(index) = (0..self.clients.len()).find(|index| self.connection(*index) == Some(connection)) else {
             return;
         };
-        if self.clients[place].handle.watched.take(event) {
-            self.tell(place, &event.to_string());
+        if self.clients[index].handle.watched.take(event) {
+            self.tell(index, &event.to_string());
         }
     }
 
     // ----- connections and sessions
 
-    /// The connection is lost; the session is not. True if there was one.
-    pub fn cut(&mut self, place: usize) -> bool {
-        let Some(connection) = self.connection(place) else { return false };
+    /// Breaks a client's connection but keeps its session. Returns false if the client was not connected.
+    pub fn cut(&mut self, index: usize) -> bool {
+        let Some(connection) = self.connection(index) else { return false };
         self.watches.forget(connection);
-        self.clients[place].link = Link::Lost;
-        self.tell(place, "Disconnected");
+        self.clients[index].link = Link::Lost;
+        self.tell(index, "Disconnected");
         true
     }
 
-    /// The same session comes back, on another server. It shows again who it is, and sets its watches again: of what happened meanwhile it is told what can be seen of it now.
-    pub fn come_back(&mut self, place: usize) -> bool {
-        if self.clients[place].link != Link::Lost {
+    /// Resumes a session on a new connection. Returns false unless the session was disconnected.
+    ///
+    /// The client authenticates and sets its watches again. It gets events for missed changes that are still visible in
+    /// the tree.
+    pub fn come_back(&mut self, index: usize) -> bool {
+        if self.clients[index].link != Link::Lost {
             return false;
         }
-        self.clients[place].link = Link::Up(self.next_number(place));
-        self.tell(place, "SyncConnected");
-        for request in self.clients[place].handle.again() {
-            self.ask(place, &request);
+        self.clients[index].link = Link::Up(self.next_number(index));
+        self.tell(index, "SyncConnected");
+        for request in self.clients[index].handle.again() {
+            self.ask(index, &request);
         }
         true
     }
 
-    /// Nothing is heard of the client until its session has expired, and it learns that when it comes back.
-    pub fn expire(&mut self, place: usize) -> bool {
-        self.cut(place);
-        if self.clients[place].link != Link::Lost {
+    /// Disconnects a client, expires its session and notifies the client. Returns false if the session had already
+    /// ended.
+    pub fn expire(&mut self, index: usize) -> bool {
+        self.cut(index);
+        if self.clients[index].link != Link::Lost {
             return false;
         }
-        self.write(place, &Wish::CloseSession);
-        self.end(place, "Expired");
+        self.write(index, &Wish::CloseSession);
+        self.end(index, "Expired");
         true
     }
 
-    /// The client ends its session itself. One that has no connection can only leave it to expire.
-    fn close(&mut self, place: usize) {
-        if self.connection(place).is_some() {
-            self.write(place, &Wish::CloseSession);
+    /// Closes a client's session. A disconnected client can only leave its session to expire.
+    fn close(&mut self, index: usize) {
+        if self.connection(index).is_some() {
+            self.write(index, &Wish::CloseSession);
         }
-        self.end(place, "Closed");
+        self.end(index, "Closed");
     }
 
-    /// The server knows no such scheme: it hangs up, and the library gives up.
-    fn refuse_auth(&mut self, place: usize) {
-        self.end(place, "AuthFailed");
+    /// Handles an unknown authentication scheme. The server closes the connection, and the client library gives up.
+    fn refuse_auth(&mut self, index: usize) {
+        self.end(index, "AuthFailed");
     }
 
-    fn end(&mut self, place: usize, why: &str) {
-        if let Some(connection) = self.connection(place) {
+    fn end(&mut self, index: usize, why: &str) {
+        if let Some(connection) = self.connection(index) {
             self.watches.forget(connection);
         }
-        self.clients[place].link = Link::Dead;
-        self.tell(place, why);
+        self.clients[index].link = Link::Dead;
+        self.tell(index, why);
     }
 
-    /// A new handle, with a session of its own. The one before is closed first.
-    fn connect(&mut self, place: usize) {
-        if self.clients[place].link != Link::Dead {
-            self.close(place);
+    /// Closes the client's current session and opens a new one.
+    fn connect(&mut self, index: usize) {
+        if self.clients[index].link != Link::Dead {
+            self.close(index);
         }
-        let number = self.next_number(place);
-        (self.clients[place].handle, self.clients[place].link) = (Handle::new(number), Link::Up(number));
-        self.write(place, &Wish::OpenSession);
-        self.tell(place, "SyncConnected");
+        let number = self.next_number(index);
+        (self.clients[index].handle, self.clients[index].link) = (Handle::new(number), Link::Up(number));
+        self.write(index, &Wish::OpenSession);
+        self.tell(index, "SyncConnected");
     }
 
-    /// A number for a session or a connection of this client.
-    fn next_number(&mut self, place: usize) -> u64 {
+    /// Allocates a session or connection ID for a client.
+    fn next_number(&mut self, index: usize) -> u64 {
         let clients = self.clients.len() as u64;
         self.opened += clients;
-        self.opened + place as u64 + 1
+        self.opened + index as u64 + 1
     }
 }

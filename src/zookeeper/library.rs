@@ -1,53 +1,55 @@
-//! What the client library keeps (`ClientCnxn`, `ZKWatchManager`). It outlives a connection, and ends with the session.
+//! The state of the client library (`ClientCnxn`, `ZKWatchManager`). It survives reconnection and ends with the
+//! session.
 
 use super::{Answer, Read, Request};
 use crate::tree::{Code, Event, EventKind, Id, Mode, Text, digest, parent_of};
 use std::collections::BTreeSet;
 
-/// What is watched, by what was asked for.
+/// The paths that a client watches, by kind of watch.
+///
+/// Run digests include this type's `Debug` output, so renaming the type or a field breaks existing links.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Watched {
-    /// By `get -w`, and `stat -w` of a node that was there.
+    /// Set by `get -w`, or by `stat -w` on an existing znode.
     pub data: BTreeSet<Text>,
-    /// By `stat -w` of one that was not.
+    /// Set by `stat -w` on a missing znode.
     pub exist: BTreeSet<Text>,
-    /// By `ls -w`.
+    /// Set by `ls -w`.
     pub child: BTreeSet<Text>,
-    /// By `addWatch`.
+    /// Set by `addWatch -m PERSISTENT`.
     pub persistent: BTreeSet<Text>,
-    /// The same, with all that is below.
+    /// Set by `addWatch -m PERSISTENT_RECURSIVE`.
     pub recursive: BTreeSet<Text>,
 }
 
-/// One handle of the library.
+/// The client library's state for one session.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Handle {
-    /// Its session.
     pub session: u64,
-    /// What it has shown with `addauth`, and shows again on each connection.
+    /// The credentials from `addauth`, which are sent again on each new connection.
     pub shown: Vec<Text>,
-    /// What it watches, and has set again on each connection.
+    /// The watches, which are set again on each new connection.
     pub watched: Watched,
-    /// The last transaction of which an answer has told. (Events tell of none.)
+    /// The highest zxid seen in a reply. Watch events carry no zxid.
     pub last: u64,
 }
 
 impl Handle {
-    /// A new handle, of a session that was just opened.
     pub fn new(session: u64) -> Self {
         Self { session, shown: Vec::new(), watched: Watched::default(), last: 0 }
     }
 
-    /// What it asks for on a new connection before anything else.
+    /// Returns the requests that restore the credentials and watches. They must be sent first on a new connection.
     pub fn again(&self) -> Vec<Request> {
         let mut requests: Vec<Request> = self.shown.iter().cloned().map(Request::Show).collect();
         requests.extend((!self.watched.is_empty()).then(|| Request::WatchAgain(self.watched.clone(), self.last)));
         requests
     }
 
-    /// A request is answered, by a server that has come to this transaction: what the caller is told. What is watched from now on, or no more, is noted, and `tell` hears of the latter.
-    pub fn answered(&mut self, request: &Request, answer: Answer, last: u64, tell: &mut impl FnMut(String)) -> Answer {
-        // (Where there was no server, it has come to nothing.)
+    /// Handles a reply from a server whose latest zxid is `last`, and returns the result for the caller. Updates the
+    /// watches and reports each removal to `notify`.
+    pub fn answered(&mut self, request: &Request, answer: Answer, last: u64, notify: &mut impl FnMut(String)) -> Answer {
+        // A failure without a server has no zxid and must not lower `self.last`.
         self.last = self.last.max(last);
         let Request::Read(read) = request else { return answer };
         match (read, &answer) {
@@ -63,9 +65,9 @@ impl Handle {
             }
             (Read::AddWatch { path, mode }, Answer::Ok) => self.watched.add(path, *mode),
             (Read::RemoveWatches { path, only, local }, answer) if *local || *answer == Answer::Ok => {
-                let told = self.watched.remove(path, *only);
-                told.iter().for_each(|what| tell(format!("{what} {path}")));
-                return if told.is_empty() { Answer::Failed(Code::NoWatcher) } else { Answer::Ok };
+                let removed = self.watched.remove(path, *only);
+                removed.iter().for_each(|what| notify(format!("{what} {path}")));
+                return if removed.is_empty() { Answer::Failed(Code::NoWatcher) } else { Answer::Ok };
             }
             _ => {}
         }
@@ -73,7 +75,7 @@ impl Handle {
     }
 }
 
-/// The ids of a connection from this address on which so much was shown.
+/// Returns the IDs of a connection from `address` that has sent the digest credentials in `shown`.
 pub fn known(address: &str, shown: &[Text]) -> Vec<Id> {
     let mut known = vec![Id::new("ip", address)];
     for id in shown.iter().map(|auth| digest(auth)) {
@@ -85,7 +87,7 @@ pub fn known(address: &str, shown: &[Text]) -> Vec<Id> {
 }
 
 impl Watched {
-    /// Does anybody wait for what an event says? Whoever waited for it once waits no more.
+    /// Consumes the one-time watches that match an event. Returns whether any watch matched.
     pub fn take(&mut self, event: &Event) -> bool {
         let path = &event.path;
         let once = match event.kind {
@@ -106,33 +108,32 @@ impl Watched {
         once | is_below | self.persistent.contains(path)
     }
 
-    /// Takes away what is watched on a path, of one kind or of any: what it tells of that. Nothing, if there was nothing.
+    /// Removes a path's data watches (`d`), child watches (`c`) or all of its watches. Returns the names of the removal
+    /// events.
     fn remove(&mut self, path: &Text, only: Option<char>) -> Vec<&'static str> {
-        let mut told = Vec::new();
+        let mut removed = Vec::new();
         if only != Some('d') && self.child.remove(path) {
-            told.push("ChildWatchRemoved");
+            removed.push("ChildWatchRemoved");
         }
         if only != Some('c') && (self.data.remove(path) | self.exist.remove(path)) {
-            told.push("DataWatchRemoved");
+            removed.push("DataWatchRemoved");
         }
         if only.is_none() && (self.persistent.remove(path) | self.recursive.remove(path)) {
-            told.push("PersistentWatchRemoved");
+            removed.push("PersistentWatchRemoved");
         }
-        told
+        removed
     }
 
-    /// Something stays watched.
+    /// Adds a persistent or recursive watch.
     fn add(&mut self, path: &Text, mode: Mode) {
         let list = if mode == Mode::Recursive { &mut self.recursive } else { &mut self.persistent };
         list.insert(path.clone());
     }
 
-    /// How many things are watched.
     pub fn len(&self) -> usize {
         [&self.data, &self.exist, &self.child, &self.persistent, &self.recursive].into_iter().map(BTreeSet::len).sum()
     }
 
-    /// Is nothing watched?
     pub fn is_empty(&self) -> bool {
         [&self.data, &self.exist, &self.child, &self.persistent, &self.recursive].into_iter().all(BTreeSet::is_empty)
     }

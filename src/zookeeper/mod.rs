@@ -1,13 +1,13 @@
-//! ZooKeeper as its users meet it: a command as they type it in `zkCli`, what that prints, and what their watches tell them.
+//! ZooKeeper from the user's side: `zkCli` commands, their output, the client library and recipes.
 //!
-//! Sources: ZooKeeper's own command line and client library (release 3.8), and recorded answers of a running server, which `paxos-playground zookeeper` plays.
+//! The behaviour follows the command line and client library of ZooKeeper 3.8, and recorded replies of a real server,
+//! which `paxos-playground zookeeper` replays.
 //!
-//! - `options`, `command`: a line becomes a [`Command`], or is refused in `zkCli`'s words.
-//! - `console`, `task`: what comes of a line. Most of them ask for something, some for one thing after the other, and print what that came to.
-//! - `request`: what is asked for, and how a server answers from its tree.
-//! - `library`: what the client library keeps: the session, what it has shown, what it watches, and the last transaction that it has heard of.
-//! - `recipe`, `says`: programs that a client runs by itself, a lock, an election, a barrier, a queue, and what they say.
-//! - `ensemble`: a [`crate::tree`] behind several clients, where each request is settled everywhere before the next: what ZooKeeper promises when nothing goes wrong.
+//! - A [`Console`] parses a line into a [`Command`] and starts a [`Task`].
+//! - The task sends one [`Request`] at a time and prints the result.
+//! - A [`Handle`] holds the client library's session, credentials, watches and last seen zxid.
+//! - A [`Program`] runs a [`Recipe`]: a lock, an election, a barrier or a queue.
+//! - An [`Ensemble`] connects several clients to one tree, which models ZooKeeper without replication lag.
 
 mod command;
 mod console;

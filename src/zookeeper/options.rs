@@ -1,13 +1,13 @@
-//! Words and options of a line, as `zkCli` takes them apart (`MyCommandOptions`, and Apache's `DefaultParser`).
+//! Splits a line into words and options like `zkCli` (`MyCommandOptions` and Apache's `DefaultParser`).
 
-/// The words of a line. Quotes hold a word together; a quote that is not closed is left out.
+/// Splits a line into words. Quoted text forms one word, and an unmatched quote is dropped.
 pub(super) fn words(line: &str) -> Vec<String> {
     let (mut words, mut rest) = (Vec::new(), line.trim_start());
     while let Some(first) = rest.chars().next() {
         let word = match first {
             '"' | '\'' => match rest[1..].split_once(first) {
-                Some((word, behind)) => {
-                    rest = behind;
+                Some((word, tail)) => {
+                    rest = tail;
                     word
                 }
                 None => {
@@ -16,8 +16,8 @@ pub(super) fn words(line: &str) -> Vec<String> {
                 }
             },
             _ => {
-                let (word, behind) = rest.split_at(rest.find(char::is_whitespace).unwrap_or(rest.len()));
-                rest = behind;
+                let (word, tail) = rest.split_at(rest.find(char::is_whitespace).unwrap_or(rest.len()));
+                rest = tail;
                 word
             }
         };
@@ -27,22 +27,22 @@ pub(super) fn words(line: &str) -> Vec<String> {
     words
 }
 
-/// An option: its letter, and whether a value stands behind it.
+/// An option's letter, and whether the option takes a value.
 pub(super) type Known = (char, bool);
 
-/// A line that was taken apart.
 #[derive(Debug)]
 pub(super) struct Parsed {
-    /// What is no option, the command itself included.
+    /// The positional arguments, starting with the command's name.
     pub arguments: Vec<String>,
     options: Vec<(char, String)>,
 }
 
 impl Parsed {
-    /// Takes words apart. Options may stand anywhere, several behind one dash, and a value with its option.
+    /// Separates options from arguments. Options may appear anywhere, share a dash (`-se`) or have an attached value
+    /// (`-t5`).
     ///
     /// # Errors
-    /// What `zkCli` says of it.
+    /// Returns `zkCli`'s message for an unknown option or a missing value.
     pub fn new(known: &[Known], words: &[String]) -> Result<Self, String> {
         let mut parsed = Self { arguments: Vec::new(), options: Vec::new() };
         let mut words = words.iter();
@@ -64,17 +64,17 @@ impl Parsed {
         word: &str,
         rest: &mut impl Iterator<Item = &'a String>,
     ) -> Result<(), String> {
-        let strange = || format!("org.apache.commons.cli.UnrecognizedOptionException: Unrecognized option: {word}");
+        let unrecognized = || format!("org.apache.commons.cli.UnrecognizedOptionException: Unrecognized option: {word}");
         for (at, letter) in word[1..].char_indices() {
-            let (_, wants_value) = known.iter().find(|(other, _)| *other == letter).ok_or_else(strange)?;
+            let (_, wants_value) = known.iter().find(|(other, _)| *other == letter).ok_or_else(unrecognized)?;
             if !wants_value {
                 self.options.push((letter, String::new()));
                 continue;
             }
-            let behind = &word[1 + at + letter.len_utf8()..];
-            let value = match behind.strip_prefix('=').filter(|_| at == 0).unwrap_or(behind) {
+            let tail = &word[1 + at + letter.len_utf8()..];
+            let value = match tail.strip_prefix('=').filter(|_| at == 0).unwrap_or(tail) {
                 "" => rest.next().filter(|next| !is_option(known, next)).cloned(),
-                behind => Some(behind.to_owned()),
+                tail => Some(tail.to_owned()),
             };
             let missing =
                 || format!("org.apache.commons.cli.MissingArgumentException: Missing argument for option: {letter}");
@@ -84,18 +84,17 @@ impl Parsed {
         Ok(())
     }
 
-    /// Was the option given?
     pub fn has(&self, letter: char) -> bool {
         self.value(letter).is_some()
     }
 
-    /// What stands behind an option, if it was given.
+    /// Returns an option's value, if the option was given. A flag has an empty value.
     pub fn value(&self, letter: char) -> Option<&str> {
         self.options.iter().find(|(other, _)| *other == letter).map(|(_, value)| value.as_str())
     }
 }
 
-/// Is the word an option, and no value? (A negative number is a value.)
+/// Whether the word is an option rather than a value. Negative numbers are values.
 fn is_option(known: &[Known], word: &str) -> bool {
     let first = word.strip_prefix('-').and_then(|rest| rest.chars().next());
     word.parse::<f64>().is_err() && first.is_some_and(|first| known.iter().any(|(letter, _)| *letter == first))

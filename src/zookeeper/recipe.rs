@@ -1,142 +1,144 @@
-//! Programs that a client runs by itself: a lock, an election, a barrier, and a queue. They follow the recipes of
+//! Programs that a client runs by itself: a lock, an election, a barrier and a queue. They follow the recipes in
 //! ZooKeeper's documentation. The lock adds fencing, which neither that recipe nor Curator has.
 //!
-//! `run lock /lock 60 /data` queues for a lock, works for 60 ticks, writes what came of that, and lets go. Whoever typed the line goes on as before: a program asks beside.
+//! `run lock /lock 60 /data` acquires a lock, works for 60 ticks, writes to `/data` and releases the lock. A program
+//! runs in the background, so the user can keep entering commands.
 //!
-//! A program that loses its connection looks whether what it asked for was done, where that matters: the name of a node that it makes says whose it is. What was under way may still be done
-//! later: a second node of its own it deletes, wherever it finds one. When its session is over it begins anew with another. Only a write that was under way is asked for again, as libraries do
-//! that retry: what stops it is that each write names the node by which it holds the lock.
+//! After a connection loss, a program cannot know whether its znode was created, so it searches for its unique name
+//! prefix. The lost request may still take effect later. The program therefore deletes any second znode of its own.
+//!
+//! When its session expires, a program restarts with a new session. It still retries a write that was in flight, as
+//! retrying client libraries do. Fencing makes that retry fail, because each write checks that the lock's znode exists.
 
 use super::{Answer, Read, Request, Says};
 use crate::tree::{Acl, Code, Done, Event, Kind, Op, Text, Wish, check_path};
 
-/// How to run one, for each.
+/// The usage line of each recipe.
 pub const RECIPES: [&str; 4] =
     ["run lock PATH [TICKS [RESOURCE]]", "run election PATH", "run barrier PATH CLIENTS", "run queue PATH"];
 
-/// The node of a barrier that is open.
+/// The name of the znode that marks a barrier as open.
 const READY: &str = "ready";
 
-/// For so long a lock is held, if nothing is said.
+/// The default time for which a client holds a lock or works inside a barrier.
 const WORK_TICKS: u32 = 60;
 
-/// What a program is to do.
+/// A recipe and its arguments.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Recipe {
-    /// Hold a lock for a while, and write to a node meanwhile.
+    /// Hold a lock for a while, and optionally write to a znode before releasing it.
     Lock {
-        /// Where the queue is.
+        /// The parent of the contenders' znodes.
         path: Text,
-        /// How long the work takes.
+        /// The duration of the work.
         ticks: u32,
-        /// The node to write to, if there is one.
+        /// The znode that the lock protects.
         resource: Option<Text>,
     },
     /// Lead while first in the queue and connected, as Curator's `LeaderLatch` does.
     Election {
-        /// Where the queue is.
+        /// The parent of the candidates' znodes.
         path: Text,
     },
-    /// Wait until so many have come; and leave when all do.
+    /// Enter a double barrier once `count` clients have arrived, and leave it together with them.
     Barrier {
-        /// Where they meet.
         path: Text,
-        /// How many.
         count: usize,
     },
-    /// Take what others put there, one thing after the other.
+    /// Consume the children of `path` in sequence order.
     Queue {
-        /// Where.
         path: Text,
     },
 }
 
-/// The switches of the bug lab that change a program.
+/// The mistakes that affect recipes.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Hash, Debug)]
 pub struct Habits {
-    /// Who waits watches the whole queue.
+    /// Waiting clients watch the whole queue instead of their predecessor.
     pub herd: bool,
-    /// Who writes does not name the lock by which it may.
+    /// The lock holder writes without checking that its lock znode still exists.
     pub unfenced: bool,
 }
 
-/// What a program does next.
+/// The next action of a program.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Deed {
-    /// It asks for this.
+    /// Send this request.
     Ask(Request),
-    /// It works for so long.
+    /// Work for this number of ticks.
     Work(u32),
-    /// It waits for what it watches.
+    /// Do nothing until the next input, such as a watch event.
     Rest,
-    /// It is over.
+    /// The program has finished.
     End,
 }
 
-/// Where it stands.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 enum Stage {
-    /// It makes the nodes that have to be there: these are left.
+    /// Creating the required persistent znodes. Holds the remaining paths.
     Prepares(Vec<Text>),
-    /// It makes its own.
+    /// Creating the program's own znode.
     Joins,
-    /// It does not know whether that was made, and looks.
+    /// Checking whether the program's znode was created before the connection was lost.
     Searches,
-    /// It looks who is there.
+    /// Listing the children of the recipe's znode.
     Looks,
-    /// It asks whether the node before its own is there still; at a barrier, whether that is open.
+    /// Checking whether the predecessor still exists, or whether the barrier is open.
     Asks,
-    /// It checks that the barrier is open, and leaves no watch that would fire when the barrier closes.
+    /// Confirming that the barrier is open, without leaving a watch that would fire when it closes.
     Confirms,
-    /// It opens the barrier, being the last to come.
+    /// Opening the barrier as the last client to arrive.
     Opens,
-    /// It waits for what it watches.
+    /// Waiting for a watch event.
     Rests,
-    /// It holds the lock, or is behind the barrier.
+    /// Holding the lock, leading, or working inside the barrier.
     Works,
-    /// It writes.
+    /// Writing to the protected znode.
     Writes,
-    /// It deletes another node of its own, which it knew nothing of.
+    /// Deleting a duplicate znode that a lost request created.
     Tidies,
-    /// It deletes its own node.
+    /// Deleting the program's own znode.
     Goes,
-    /// It looks whether that was the only one.
+    /// Checking that no duplicate znode remains.
     Checks,
-    /// It lists the clients that are still at the barrier.
+    /// Listing the clients that are still inside the barrier.
     SeesOff,
-    /// It sets a watch on one of those clients.
+    /// Setting a watch on one of those clients.
     Watches,
-    /// It waits for that client to leave.
+    /// Waiting for the watched client to leave.
     Lingers,
-    /// It closes the barrier behind them.
+    /// Closing the barrier after all clients have left.
     Closes,
-    /// It reads the first thing of a queue.
+    /// Reading the queue's first item, which is at this path.
     Reads(Text),
-    /// It takes it.
+    /// Deleting the item with this path and data.
     Takes(Text, Text),
-    /// It does not know whether it has, and tries once more.
+    /// Retrying a deletion whose outcome is unknown.
     TakesAgain(Text, Text),
 }
 
-/// A program under way.
+/// The state machine of a running recipe.
+///
+/// Run digests include this type's `Debug` output. Renaming a struct, field or variant that appears in that output
+/// breaks existing links.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Program {
     recipe: Recipe,
     habits: Habits,
-    /// With what the names of its own nodes begin: nobody else's do.
+    /// The unique name prefix of this program's znodes.
     mark: Text,
-    /// Its own node, by its whole path.
+    /// The full path of the program's own znode.
     own: Option<Text>,
-    /// It never heard what came of one that it asked for.
+    /// Whether a create request got no reply, so that a duplicate znode may exist.
     may_have_two: bool,
     stage: Stage,
 }
 
 impl Recipe {
-    /// Reads `run lock /lock`; nothing, if the line is none of these.
+    /// Parses a line such as `run lock /lock`. Returns `None` if the first word is not `run`.
     ///
     /// # Errors
-    /// How it is used.
+    /// Returns a usage message if the arguments are invalid.
     pub fn read(line: &str) -> Option<Result<Recipe, String>> {
         let words: Vec<&str> = line.split_whitespace().collect();
         let (first, rest) = words.split_first()?;
@@ -170,7 +172,7 @@ impl Recipe {
         })
     }
 
-    /// Where its clients meet.
+    /// Returns the znode under which the clients coordinate.
     pub fn path(&self) -> &Text {
         match self {
             Recipe::Lock { path, .. }
@@ -190,18 +192,18 @@ fn delete(path: Text) -> Request {
     Request::Write(Wish::One(Op::Delete { path, version: -1 }))
 }
 
-/// How many have come to a barrier.
+/// Returns the number of clients that have arrived at a barrier.
 fn come(names: &[Text]) -> usize {
     names.iter().filter(|name| &***name != READY).count()
 }
 
-/// What a queue goes by: the number that the server has put behind the name.
+/// Returns the sequence number at the end of a name, which orders a queue.
 fn number(name: &str) -> &str {
     name.get(name.len().saturating_sub(10)..).unwrap_or(name)
 }
 
 impl Program {
-    /// Begins a program. `mark`: whose it is, as no other program's is called.
+    /// Starts a program and returns its first action. `mark` is a znode name prefix that no other program may use.
     pub fn begin(recipe: Recipe, habits: Habits, mark: Text) -> (Self, Deed) {
         let mut needed: Vec<Text> = vec![recipe.path().clone()];
         if let Recipe::Lock { resource, .. } = &recipe {
@@ -212,12 +214,11 @@ impl Program {
         (program, first)
     }
 
-    /// What it is to do.
     pub fn recipe(&self) -> &Recipe {
         &self.recipe
     }
 
-    /// Is a node of the queue its own?
+    /// Whether this program created the sequential znode `name`.
     fn is_marked(&self, name: &str) -> bool {
         name.strip_prefix(&*self.mark).is_some_and(|rest| rest.starts_with('-'))
     }
@@ -226,7 +227,7 @@ impl Program {
         matches!(self.recipe, Recipe::Barrier { .. })
     }
 
-    /// Does it hold a lock, or lead?
+    /// Whether the client believes that it holds the lock, leads, or is inside the barrier.
     pub fn holds(&self) -> bool {
         matches!(self.stage, Stage::Works | Stage::Writes)
     }
@@ -260,7 +261,8 @@ impl Program {
         }
     }
 
-    /// Whoever waits for a queue as a whole is told of each change in it; at a barrier, that it is open.
+    /// Checks whether the program can proceed. A barrier watches its `ready` znode. A queue consumer, or a contender
+    /// with the herd mistake, watches all children.
     fn look(&mut self) -> Deed {
         match self.recipe {
             Recipe::Barrier { .. } => {
@@ -272,13 +274,14 @@ impl Program {
         }
     }
 
-    /// The node that says that a barrier is open. (Were that said by how many there are, who is slow could miss it.)
+    /// Returns the path of the znode that marks the barrier as open. If clients only counted the children, a slow
+    /// client could miss the moment when all were present.
     fn ready(&self) -> Text {
         format!("{}/{READY}", self.recipe.path()).into()
     }
 
-    fn enter(&mut self, says: &mut impl FnMut(Says)) -> Deed {
-        says(Says::Enters);
+    fn enter(&mut self, report: &mut impl FnMut(Says)) -> Deed {
+        report(Says::Enters);
         self.stage = Stage::Works;
         Deed::Work(WORK_TICKS)
     }
@@ -288,21 +291,22 @@ impl Program {
         self.turn(stage, Request::Read(Read::Children { path, watch }))
     }
 
-    /// What it asked for has an answer.
-    pub fn answered(&mut self, answer: Answer, says: &mut impl FnMut(Says)) -> Deed {
+    /// Handles the reply to the program's last request.
+    pub fn answered(&mut self, answer: Answer, report: &mut impl FnMut(Says)) -> Deed {
         let error = match &answer {
             Answer::Failed(code) | Answer::Done(Done::Failed(Some(code))) => Some(*code),
             _ => None,
         };
         match error {
             Some(Code::ConnectionLoss) => self.ask_again(),
-            // What becomes of it then `ended` says.
+            // The client restarts the program with a new session.
             Some(Code::SessionExpired) => Deed::Rest,
-            _ => self.go_on(answer, error, says),
+            _ => self.go_on(answer, error, report),
         }
     }
 
-    /// What it asked for was lost, or its answer. All but one thing can be asked for again: a node with a number would be made twice.
+    /// Retries after a connection loss. Every request is safe to repeat except a sequential create, which would make a
+    /// second znode.
     fn ask_again(&mut self) -> Deed {
         match self.stage.clone() {
             Stage::Prepares(_) => self.prepare(),
@@ -324,35 +328,35 @@ impl Program {
         }
     }
 
-    fn go_on(&mut self, answer: Answer, error: Option<Code>, says: &mut impl FnMut(Says)) -> Deed {
+    fn go_on(&mut self, answer: Answer, error: Option<Code>, report: &mut impl FnMut(Says)) -> Deed {
         let stage = self.stage.clone();
         match (stage, answer) {
             (Stage::Prepares(needed), _) if matches!(error, None | Some(Code::NodeExists)) => {
                 self.stage = Stage::Prepares(needed[1..].to_vec());
                 self.prepare()
             }
-            (Stage::Joins, Answer::Done(Done::Created(path))) => self.joined(path, says),
-            // (By its own name, which nobody else uses.)
+            (Stage::Joins, Answer::Done(Done::Created(path))) => self.joined(path, report),
+            // The name is unique, so an earlier attempt of this program created the znode.
             (Stage::Joins, _) if error == Some(Code::NodeExists) => self.look(),
             (Stage::Searches, Answer::Children(names, _)) => match names.iter().find(|name| self.is_marked(name)) {
-                Some(name) => self.joined(format!("{}/{name}", self.recipe.path()).into(), says),
+                Some(name) => self.joined(format!("{}/{name}", self.recipe.path()).into(), report),
                 None => self.join(),
             },
-            (Stage::Looks, Answer::Children(names, _)) => self.looked(names, says),
-            (Stage::Asks | Stage::Confirms, Answer::Exists(_)) if self.is_barrier() => self.enter(says),
+            (Stage::Looks, Answer::Children(names, _)) => self.looked(names, report),
+            (Stage::Asks | Stage::Confirms, Answer::Exists(_)) if self.is_barrier() => self.enter(report),
             (Stage::Asks, _) if error == Some(Code::NoNode) && self.is_barrier() => self.list(Stage::Looks, false),
-            (Stage::Opens, _) if matches!(error, None | Some(Code::NodeExists)) => self.enter(says),
+            (Stage::Opens, _) if matches!(error, None | Some(Code::NodeExists)) => self.enter(report),
             (Stage::Asks, Answer::Exists(_)) => {
                 self.stage = Stage::Rests;
                 Deed::Rest
             }
-            // It has gone in between.
+            // The znode was deleted in the meantime.
             (Stage::Asks | Stage::Confirms, _) if error == Some(Code::NoNode) => self.look(),
-            (Stage::Writes, answer) => self.wrote(&answer, says),
+            (Stage::Writes, answer) => self.wrote(&answer, report),
             (Stage::Tidies, _) => self.look(),
-            (Stage::Goes, _) if !self.is_barrier() || matches!(error, None | Some(Code::NoNode)) => self.left(says),
-            (Stage::Checks, Answer::Children(names, _)) => self.checked(&names, says),
-            (Stage::SeesOff, Answer::Children(names, _)) => self.see_off(names, says),
+            (Stage::Goes, _) if !self.is_barrier() || matches!(error, None | Some(Code::NoNode)) => self.left(report),
+            (Stage::Checks, Answer::Children(names, _)) => self.checked(&names, report),
+            (Stage::SeesOff, Answer::Children(names, _)) => self.see_off(names, report),
             (Stage::Watches, Answer::Data(..)) => {
                 self.stage = Stage::Lingers;
                 Deed::Rest
@@ -361,18 +365,18 @@ impl Program {
             (Stage::Closes, _) => Deed::End,
             (Stage::Reads(path), Answer::Data(data, _)) => self.take(Stage::Takes(path, data.unwrap_or_default())),
             (Stage::Takes(_, data) | Stage::TakesAgain(_, data), Answer::Done(Done::Ok)) => {
-                says(Says::Took(data));
+                report(Says::Took(data));
                 self.look()
             }
-            // By itself, when it heard nothing of that; or by another.
+            // Either the unanswered first attempt or another client deleted the item.
             (Stage::TakesAgain(_, data), _) if error == Some(Code::NoNode) => {
-                says(Says::MayHaveTaken(data));
+                report(Says::MayHaveTaken(data));
                 self.look()
             }
-            // Another was quicker.
+            // Another client took the item first.
             (Stage::Reads(_) | Stage::Takes(..), _) if error == Some(Code::NoNode) => self.look(),
             _ => {
-                says(Says::GivesUp(error.unwrap_or(Code::RuntimeInconsistency)));
+                report(Says::GivesUp(error.unwrap_or(Code::RuntimeInconsistency)));
                 Deed::End
             }
         }
@@ -380,19 +384,19 @@ impl Program {
 
     /// Leaves a double barrier. The lowest node stays to the end: its owner watches the highest node, and all other
     /// clients watch the lowest. So only the last deletion wakes more than one client.
-    fn see_off(&mut self, mut names: Vec<Text>, says: &mut impl FnMut(Says)) -> Deed {
+    fn see_off(&mut self, mut names: Vec<Text>, report: &mut impl FnMut(Says)) -> Deed {
         debug_assert!(names.is_sorted(), "all clients must agree on the lowest node");
         names.retain(|name| &**name != READY);
         let (watched, others) = match names.as_slice() {
             [] => {
-                says(Says::Leaves);
+                report(Says::Leaves);
                 return self.turn(Stage::Closes, delete(self.ready()));
             }
             [lowest, .., highest] if *lowest == self.mark => (highest, names.len() - 1),
             _ if names.contains(&self.mark) => return self.leave(),
             [lowest, ..] => (lowest, names.len()),
         };
-        says(Says::SeesOff(others));
+        report(Says::SeesOff(others));
         let path = format!("{}/{watched}", self.recipe.path()).into();
         self.turn(Stage::Watches, Request::Read(Read::Data { path, watch: true }))
     }
@@ -403,13 +407,13 @@ impl Program {
         self.turn(stage, delete)
     }
 
-    fn joined(&mut self, own: Text, says: &mut impl FnMut(Says)) -> Deed {
-        says(if self.is_barrier() { Says::Comes(own.clone()) } else { Says::Queues(own.clone()) });
+    fn joined(&mut self, own: Text, report: &mut impl FnMut(Says)) -> Deed {
+        report(if self.is_barrier() { Says::Comes(own.clone()) } else { Says::Queues(own.clone()) });
         self.own = Some(own);
         self.look()
     }
 
-    fn looked(&mut self, mut names: Vec<Text>, says: &mut impl FnMut(Says)) -> Deed {
+    fn looked(&mut self, mut names: Vec<Text>, report: &mut impl FnMut(Says)) -> Deed {
         let path = self.recipe.path().clone();
         names.sort_unstable_by(|one, other| number(one).cmp(number(other)));
         match &self.recipe {
@@ -418,7 +422,7 @@ impl Program {
                 self.turn(Stage::Opens, ready)
             }
             Recipe::Barrier { .. } => {
-                says(Says::Counts(come(&names)));
+                report(Says::Counts(come(&names)));
                 self.stage = Stage::Rests;
                 Deed::Rest
             }
@@ -428,26 +432,27 @@ impl Program {
                     self.turn(Stage::Reads(first.clone()), Request::Read(Read::Data { path: first, watch: false }))
                 }
                 None => {
-                    says(Says::Empty);
+                    report(Says::Empty);
                     self.stage = Stage::Rests;
                     Deed::Rest
                 }
             },
-            Recipe::Lock { .. } | Recipe::Election { .. } => self.found(&path, &names, says),
+            Recipe::Lock { .. } | Recipe::Election { .. } => self.found(&path, &names, report),
         }
     }
 
-    /// Who is first in the queue has it. Everybody else watches the one before, so that one is woken at a time.
-    fn found(&mut self, path: &Text, names: &[Text], says: &mut impl FnMut(Says)) -> Deed {
+    /// Acquires the lock or the leadership if the program is first in the queue. Otherwise watches the predecessor, so
+    /// that a deletion wakes only one client.
+    fn found(&mut self, path: &Text, names: &[Text], report: &mut impl FnMut(Says)) -> Deed {
         let is_own = |name: &Text| self.own.as_deref() == Some(&*format!("{path}/{name}"));
         let Some(place) = names.iter().position(is_own) else { return self.join() };
         if let Some(other) = names.iter().find(|name| self.is_marked(name) && !is_own(name)) {
             let other: Text = format!("{path}/{other}").into();
-            says(Says::HasTwo(other.clone()));
+            report(Says::HasTwo(other.clone()));
             return self.turn(Stage::Tidies, delete(other));
         }
         let Some(before) = place.checked_sub(1).and_then(|before| names.get(before)) else {
-            says(Says::Has(path.clone()));
+            report(Says::Has(path.clone()));
             self.stage = Stage::Works;
             return match &self.recipe {
                 Recipe::Lock { ticks, .. } => Deed::Work(*ticks),
@@ -456,18 +461,18 @@ impl Program {
         };
         let before: Text = format!("{path}/{before}").into();
         if self.habits.herd {
-            says(Says::WaitsForAny(path.clone()));
+            report(Says::WaitsForAny(path.clone()));
             self.stage = Stage::Rests;
             return Deed::Rest;
         }
-        says(Says::Waits(before.clone()));
+        report(Says::Waits(before.clone()));
         self.turn(Stage::Asks, Request::Read(Read::Exists { path: before, watch: true }))
     }
 
-    /// Its work is done.
+    /// Continues the program after its work has finished.
     pub fn worked(&mut self) -> Deed {
         match &self.recipe {
-            // Its session ended meanwhile.
+            // The session expired during the work.
             _ if self.stage != Stage::Works => Deed::Rest,
             Recipe::Lock { resource: Some(_), .. } => self.write(),
             Recipe::Barrier { .. } => self.list(Stage::SeesOff, false),
@@ -475,23 +480,23 @@ impl Program {
         }
     }
 
-    /// What came of its work is written. The node by which it has the lock has to be there still: that is one transaction.
+    /// Writes to the protected znode. The same transaction checks that the lock's znode still exists.
     fn write(&mut self) -> Deed {
         let (Recipe::Lock { resource: Some(path), .. }, Some(own)) = (&self.recipe, &self.own) else {
             return self.leave();
         };
         let set = Op::SetData { path: path.clone(), data: self.mark.split('.').next().map(Into::into), version: -1 };
-        let wish = match self.habits.unfenced {
+        let request = match self.habits.unfenced {
             true => Wish::One(set),
             false => Wish::Multi(vec![Op::Check { path: own.clone(), version: -1 }, set]),
         };
-        self.turn(Stage::Writes, Request::Write(wish))
+        self.turn(Stage::Writes, Request::Write(request))
     }
 
-    fn wrote(&mut self, answer: &Answer, says: &mut impl FnMut(Says)) -> Deed {
+    fn wrote(&mut self, answer: &Answer, report: &mut impl FnMut(Says)) -> Deed {
         let Recipe::Lock { resource: Some(path), .. } = &self.recipe else { return Deed::End };
         let failure = match answer {
-            // The first part is the fence.
+            // The first operation is the fencing check.
             Answer::Done(Done::Multi(parts)) => match parts.as_slice() {
                 [Done::Failed(Some(Code::NoNode)), _] => Some(Says::Fenced(path.clone())),
                 [Done::Failed(Some(code)), _] | [_, Done::Failed(Some(code))] => Some(Says::GivesUp(*code)),
@@ -501,10 +506,10 @@ impl Program {
             _ => None,
         };
         if let Some(failure) = failure {
-            says(failure);
+            report(failure);
             return Deed::End;
         }
-        says(if self.habits.unfenced { Says::WroteUnfenced(path.clone()) } else { Says::Wrote(path.clone()) });
+        report(if self.habits.unfenced { Says::WroteUnfenced(path.clone()) } else { Says::Wrote(path.clone()) });
         self.leave()
     }
 
@@ -513,29 +518,30 @@ impl Program {
         self.turn(Stage::Goes, delete(path))
     }
 
-    fn left(&mut self, says: &mut impl FnMut(Says)) -> Deed {
+    fn left(&mut self, report: &mut impl FnMut(Says)) -> Deed {
         if self.is_barrier() {
             return self.list(Stage::SeesOff, false);
         }
         if self.may_have_two {
             return self.list(Stage::Checks, false);
         }
-        says(Says::LetsGo(self.recipe.path().clone()));
+        report(Says::LetsGo(self.recipe.path().clone()));
         Deed::End
     }
 
-    /// All that was asked for before its node was deleted is done by now: what is not in the queue never will be.
-    fn checked(&mut self, names: &[Text], says: &mut impl FnMut(Says)) -> Deed {
+    /// Deletes a remaining duplicate znode, if there is one. All earlier requests have completed by now, so no further
+    /// duplicate can appear.
+    fn checked(&mut self, names: &[Text], report: &mut impl FnMut(Says)) -> Deed {
         self.may_have_two = false;
         let other = names.iter().find(|name| self.is_marked(name));
         let Some(other) = other.map(|name| Text::from(format!("{}/{name}", self.recipe.path()))) else {
-            return self.left(says);
+            return self.left(report);
         };
-        says(Says::HasTwo(other.clone()));
+        report(Says::HasTwo(other.clone()));
         self.turn(Stage::Goes, delete(other))
     }
 
-    /// It is told of something that is watched: it looks again, if it waited.
+    /// Handles a watch event. A waiting program checks again whether it can proceed.
     pub fn notified(&mut self, event: &Event) -> Deed {
         let path = self.recipe.path();
         let concerns = event.path == *path || event.path.starts_with(&format!("{path}/"));
@@ -551,19 +557,19 @@ impl Program {
 
     /// The connection is lost. An elected client stops leading at once, because its session may expire unnoticed. It
     /// checks the queue again once it has reconnected.
-    pub(crate) fn suspended(&mut self, says: &mut impl FnMut(Says)) -> Deed {
+    pub(crate) fn suspended(&mut self, report: &mut impl FnMut(Says)) -> Deed {
         match &self.recipe {
             Recipe::Election { path } if self.holds() => {
-                says(Says::StepsDown(path.clone()));
+                report(Says::StepsDown(path.clone()));
                 self.look()
             }
             _ => Deed::Rest,
         }
     }
 
-    /// Its session is over, and a new one begins. It queues again, but what it was about to write or to take it still tries.
-    pub fn ended(&mut self, says: &mut impl FnMut(Says)) -> Deed {
-        says(Says::BeginsAnew);
+    /// Restarts the program in a new session. A write or a dequeue that was in flight is retried instead.
+    pub fn ended(&mut self, report: &mut impl FnMut(Says)) -> Deed {
+        report(Says::BeginsAnew);
         match self.stage.clone() {
             Stage::Prepares(_) => self.prepare(),
             Stage::Writes => self.write(),

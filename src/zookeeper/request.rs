@@ -1,4 +1,4 @@
-//! What the client library asks a server for, and what it is answered (`ZooDefs.OpCode`, `FinalRequestProcessor`).
+//! Client requests, their replies, and the server's handling of reads (`ZooDefs.OpCode`, `FinalRequestProcessor`).
 
 use super::library::Watched;
 use crate::tree::{
@@ -6,129 +6,109 @@ use crate::tree::{
 };
 use std::fmt;
 
-/// What is asked for.
+/// A request from the client library to a server.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Request {
-    /// That something is written.
     Write(Wish),
-    /// What the server has.
     Read(Read),
-    /// That the server comes to know what its leader does.
+    /// Waits until the server has caught up with its leader.
     Sync(Text),
-    /// That it is known who one is: `user:password`.
+    /// Authenticates with `user:password` credentials.
     Show(Text),
-    /// On a new connection: to watch again what was watched, and to be told what has changed since this transaction.
+    /// Restores watches on a new connection, and triggers those whose znodes changed after this zxid.
     WatchAgain(Watched, u64),
 }
 
-/// What a server answers from its own tree.
+/// A request that a server answers from its local tree. A `watch` flag also sets a one-time watch.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Read {
-    /// The data of a node.
     Data {
-        /// Which.
         path: Text,
-        /// To be told when they change.
         watch: bool,
     },
-    /// Whether there is a node.
     Exists {
-        /// Which.
         path: Text,
-        /// To be told when that changes.
         watch: bool,
     },
-    /// The names of a node's children.
     Children {
-        /// Whose.
         path: Text,
-        /// To be told when they change.
         watch: bool,
     },
-    /// Who may do what with a node.
     Acl(Text),
-    /// What belongs to the session, as far as it begins so.
+    /// Lists the session's ephemeral znodes whose paths start with this prefix.
     Ephemerals(Text),
-    /// How many nodes are below one.
+    /// Counts a znode's descendants.
     CountBelow(Text),
-    /// To be told of every change.
+    /// Adds a persistent or recursive watch.
     AddWatch {
-        /// Of this node.
         path: Text,
-        /// Or of all below it too.
         mode: Mode,
     },
-    /// To be told no more.
     RemoveWatches {
-        /// Of which node.
         path: Text,
-        /// `d` or `c`: of one kind only.
+        /// `d` removes only data watches, and `c` only child watches.
         only: Option<char>,
-        /// The library forgets it in any case.
+        /// Whether the client library removes the watches even if the request fails.
         local: bool,
     },
 }
 
-/// What it came to.
+/// The reply to a [`Request`].
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Answer {
-    /// Of what was to be written.
+    /// The result of a write.
     Done(Done),
-    /// The data of a node.
     Data(Option<Text>, Stat),
-    /// There is the node.
     Exists(Stat),
-    /// The names of a node's children, in order.
+    /// The sorted names of a znode's children.
     Children(Vec<Text>, Stat),
-    /// Who may do what with a node; without the digests, for one who may not change it.
+    /// A znode's ACL. Password hashes are hidden from clients without the admin permission.
     Acl(Acl, Stat),
-    /// Paths, in order.
+    /// The paths of the session's ephemeral znodes.
     Paths(Vec<Text>),
-    /// So many.
+    /// The number of descendants.
     Count(usize),
-    /// It is so.
+    /// The request succeeded and has no return value.
     Ok,
-    /// It is not, or nobody knows.
+    /// The request failed or, after a connection loss, has an unknown outcome.
     Failed(Code),
 }
 
-/// Who asks a server: a connection, with its session and the ids that were shown on it.
+/// The sender of a request, as the server sees it.
 #[derive(Clone, Copy, Debug)]
 pub struct Visitor<'a> {
-    /// The connection.
     pub connection: u64,
-    /// The session.
     pub session: u64,
-    /// The ids.
+    /// The IDs as which the connection is authenticated.
     pub known: &'a [Id],
 }
 
 impl Visitor<'_> {
-    /// Answers from a tree. What is to be watched is noted.
+    /// Answers a read from `tree` and updates `watches` as requested.
     pub fn read(&self, tree: &DataTree, watches: &mut Watches, read: &Read) -> Answer {
         self.answer(tree, watches, read).unwrap_or_else(Answer::Failed)
     }
 
     fn answer(&self, tree: &DataTree, watches: &mut Watches, read: &Read) -> Result<Answer, Code> {
-        let mut watch = |wished: bool, table: Table, path: &Text| {
-            if wished {
+        let mut watch = |requested: bool, table: Table, path: &Text| {
+            if requested {
                 watches.add(self.connection, table, path, Mode::Once);
             }
         };
         match read {
-            Read::Data { path, watch: wished } => {
+            Read::Data { path, watch: requested } => {
                 let node = self.node(tree, path, Perms::READ)?;
-                watch(*wished, Table::Data, path);
+                watch(*requested, Table::Data, path);
                 Ok(Answer::Data(node.data.clone(), node.stat()))
             }
-            // Before 3.8.4 this needs no right. A missing node can be watched too.
-            Read::Exists { path, watch: wished } => {
-                watch(*wished, Table::Data, path);
+            // Before ZooKeeper 3.8.4, `exists` needs no permission. A missing znode can be watched too.
+            Read::Exists { path, watch: requested } => {
+                watch(*requested, Table::Data, path);
                 tree.node(path).map(|node| Answer::Exists(node.stat())).ok_or(Code::NoNode)
             }
-            Read::Children { path, watch: wished } => {
+            Read::Children { path, watch: requested } => {
                 let node = self.node(tree, path, Perms::READ)?;
-                watch(*wished, Table::Child, path);
+                watch(*requested, Table::Child, path);
                 Ok(Answer::Children(node.children.iter().cloned().collect(), node.stat()))
             }
             Read::Acl(path) => {
@@ -164,8 +144,11 @@ impl Visitor<'_> {
         if node.acl.allows(perms, self.known) { Ok(node) } else { Err(Code::NoAuth) }
     }
 
-    /// Watches again what was watched on another connection (`DataTree.setWatches`). What has changed since is told by what there is now, and not by what happened: who waited for a node that
-    /// came and went hears nothing.
+    /// Restores the watches of an earlier connection and returns the events missed since the zxid `last`
+    /// (`DataTree.setWatches`).
+    ///
+    /// The events are inferred from the current tree, so a znode that was created and deleted in between triggers
+    /// nothing.
     pub fn watch_again(&self, tree: &DataTree, watches: &mut Watches, watched: &Watched, last: u64) -> Vec<Event> {
         let mut missed = Vec::new();
         let mut again = |table: Table, path: &Text, changed: Option<EventKind>| match changed {
@@ -196,14 +179,13 @@ impl Visitor<'_> {
     }
 }
 
-/// What stays stands in both tables.
+/// Adds a persistent or recursive watch to both tables.
 fn watch_on(watches: &mut Watches, connection: u64, path: &Text, mode: Mode) {
     [Table::Data, Table::Child].into_iter().for_each(|table| watches.add(connection, table, path, mode));
 }
 
-/// As one would type it.
 impl Request {
-    /// The node about which something is to be told; or, with `true`, about its children.
+    /// For a read of one znode, returns its path and whether the request lists its children.
     pub fn about(&self) -> Option<(Text, bool)> {
         match self {
             Request::Read(Read::Data { path, .. } | Read::Exists { path, .. } | Read::Acl(path)) => {
@@ -218,7 +200,7 @@ impl Request {
 impl fmt::Display for Request {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Request::Write(wish) => wish.fmt(f),
+            Request::Write(request) => request.fmt(f),
             Request::Read(read) => read.fmt(f),
             Request::Sync(path) => write!(f, "sync {path}"),
             Request::Show(_) => f.write_str("addauth"),
@@ -243,7 +225,7 @@ impl fmt::Display for Read {
     }
 }
 
-/// In few words.
+/// Formats a short summary of the reply.
 impl fmt::Display for Answer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

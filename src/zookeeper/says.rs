@@ -1,56 +1,56 @@
-//! What programs that a client runs by itself say.
+//! The progress reports of recipes.
 
 use crate::tree::{Code, Text};
 use std::fmt;
 
-/// Something that a program says of itself.
+/// A progress report from a client that runs a recipe.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Says {
-    /// It begins.
+    /// The recipe started on this path.
     Begins(Text),
-    /// It has its place in the queue: this node.
+    /// The client joined the queue with this znode.
     Queues(Text),
-    /// It has come to the barrier: this node says so.
+    /// The client arrived at the barrier with this znode.
     Comes(Text),
-    /// It finds this node of its own that it knew nothing of, and deletes it.
+    /// The client found this duplicate of its own znode and is deleting it.
     HasTwo(Text),
-    /// It waits for this node to go.
+    /// The client is waiting for this znode to be deleted.
     Waits(Text),
-    /// By mistake it waits for any change below this one.
+    /// The client is watching all children of this znode, because the herd mistake is enabled.
     WaitsForAny(Text),
-    /// It has the lock, or leads.
+    /// The client acquired the lock or became the leader.
     Has(Text),
-    /// It has written to this node.
+    /// The client wrote to this znode.
     Wrote(Text),
-    /// It has written without fencing, whether or not it still holds the lock.
+    /// The client wrote without fencing, whether or not it still held the lock.
     WroteUnfenced(Text),
-    /// It could not, since its lock is gone.
+    /// The write to this znode was rejected because the client had lost the lock.
     Fenced(Text),
-    /// It lets go.
+    /// The client released the lock.
     LetsGo(Text),
-    /// So many have come to a barrier, and it waits for more.
+    /// The client is waiting to enter the barrier. Holds the number of clients that have arrived.
     Counts(usize),
-    /// So many are there still, and it waits until they have gone.
+    /// The client is waiting to leave the barrier. Holds the number of other clients still inside.
     SeesOff(usize),
-    /// All have come.
+    /// All clients have arrived, so the client enters the barrier.
     Enters,
-    /// All have gone.
+    /// All clients have finished, so the client leaves the barrier.
     Leaves,
-    /// It has taken this.
+    /// The client dequeued an item with this data.
     Took(Text),
-    /// This is gone from the queue, and it never heard whether it was itself who took it.
+    /// The item with this data is gone, but a lost reply leaves it unknown which client dequeued it.
     MayHaveTaken(Text),
-    /// There is nothing to take.
+    /// The queue is empty.
     Empty,
-    /// Its session is over: it begins anew with another.
+    /// The session expired, so the recipe restarts with a new session.
     BeginsAnew,
-    /// Something cannot be.
+    /// The recipe stopped because of this error.
     GivesUp(Code),
     /// The elected client has lost its connection, and stops leading.
     StepsDown(Text),
 }
 
-/// What it prints.
+/// Formats the report for the client's console.
 impl fmt::Display for Says {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

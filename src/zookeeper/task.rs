@@ -1,24 +1,23 @@
-//! A command of `zkCli` under way: what it asks for, one request after the other, and what it prints in the end.
+//! Executes a `zkCli` command as a sequence of requests and collects its output.
 
 use super::command::{Command, Refused};
 use super::{Answer, Printed, Read, Recipe, Request};
 use crate::tree::{Code, Done, Entry, Kind, Op, Text, Wish, check_path};
 
-/// Why a command failed.
 #[derive(Clone, Debug)]
 enum Failed {
-    /// A server, or the connection, says so, of this path.
+    /// An error code from the server or the connection, with the affected path.
     Code(Code, String),
-    /// The library refused it.
+    /// The client library rejected the command with this message.
     Said(String),
 }
 
 impl Failed {
-    /// In `zkCli`'s words.
+    /// Returns the error as `zkCli` prints it.
     fn line(&self) -> String {
         match self {
             Failed::Said(text) => text.clone(),
-            // (Java writes so what is not there.)
+            // Java prints a missing path as `null`.
             Failed::Code(Code::InvalidAcl, path) if path.is_empty() => "Acl is not valid : null".to_owned(),
             Failed::Code(code, path) => match code {
                 Code::NoNode => format!("Node does not exist: {path}"),
@@ -34,7 +33,7 @@ impl Failed {
         }
     }
 
-    /// In the library's words.
+    /// Returns the message of the client library's exception.
     fn message(&self) -> String {
         match self {
             Failed::Said(text) => text.clone(),
@@ -46,24 +45,24 @@ impl Failed {
 
 type Result<T> = std::result::Result<T, Failed>;
 
-/// What comes next.
+/// The next action of a task.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Next {
-    /// This is asked for.
+    /// Send this request.
     Ask(Request),
-    /// It is over, and has printed this.
+    /// The command has finished with this output.
     Print(Printed),
 }
 
-/// Why a line comes to nothing before any server is asked, if it does: as `zkCli` says it, or the name of a command that is not here.
+/// Validates a line as far as possible without a server.
 ///
 /// # Errors
-/// It comes to nothing.
+/// Returns `zkCli`'s error message, or the name of an unsupported command.
 pub fn check_line(line: &str) -> std::result::Result<(), Refused> {
     if let Some(recipe) = Recipe::read(line) {
         return recipe.map(|_| ()).map_err(|usage| Refused::Said(usage.lines().map(str::to_owned).collect()));
     }
-    let (command, remarks) = Command::read(line)?;
+    let (command, warnings) = Command::read(line)?;
     match command {
         Command::AddAuth { .. }
         | Command::Close
@@ -71,41 +70,41 @@ pub fn check_line(line: &str) -> std::result::Result<(), Refused> {
         | Command::ConnectTo(_)
         | Command::History
         | Command::Redo(_) => Ok(()),
-        command => match Task::begin(command, remarks).1 {
+        command => match Task::begin(command, warnings).1 {
             Next::Print(printed) => Err(Refused::Said(printed.text.lines().map(str::to_owned).collect())),
             Next::Ask(_) => Ok(()),
         },
     }
 }
 
-/// A command under way.
+/// A running command.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Task {
     command: Command,
     printed: Vec<String>,
-    /// What a command that goes through nodes has before it, the next last.
+    /// The stack of remaining steps of a recursive command.
     to_do: Vec<Step>,
-    /// What `setAcl -R` was told that went wrong.
-    said: String,
+    /// The error messages that `setAcl -R` has collected.
+    acl_errors: String,
     stat: Option<crate::tree::Stat>,
 }
 
-/// What a command that goes through nodes does next.
+/// One step of a recursive command.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 enum Step {
-    /// It looks whether the node is there where it begins.
+    /// Checks that the root of the subtree exists.
     Begin(Text),
-    /// It comes to a node: `ls` prints it, `setAcl` sets its rights.
+    /// Prints the znode's path (`ls`) or sets its ACL (`setAcl`).
     Visit(Text),
-    /// It looks for the children of a node.
+    /// Lists the znode's children.
     Below(Text),
-    /// So many nodes at once are deleted.
+    /// Deletes a batch of znodes in one multi.
     Delete(Vec<Op>),
 }
 
 impl Task {
-    /// Begins a command. What is printed before it stands here already.
-    pub fn begin(command: Command, remarks: Vec<String>) -> (Self, Next) {
+    /// Starts a command and returns its first action. The output begins with `warnings`.
+    pub fn begin(command: Command, warnings: Vec<String>) -> (Self, Next) {
         let to_do = match &command {
             Command::Ls { path, below: true, .. } | Command::SetAclBelow { path, .. } => {
                 vec![Step::Begin(path.clone())]
@@ -113,7 +112,7 @@ impl Task {
             Command::DeleteAll { path, .. } => vec![Step::Below(path.clone())],
             _ => Vec::new(),
         };
-        let mut task = Self { command, printed: remarks, to_do, said: String::new(), stat: None };
+        let mut task = Self { command, printed: warnings, to_do, acl_errors: String::new(), stat: None };
         let next = match task.to_do.is_empty() {
             true => task.first_request().map(Next::Ask),
             false => task.go_on(),
@@ -122,12 +121,11 @@ impl Task {
         (task, next)
     }
 
-    /// The command, as it was understood.
     pub fn command(&self) -> &Command {
         &self.command
     }
 
-    /// What it asked for last is answered.
+    /// Handles the reply to the task's last request.
     pub fn answered(&mut self, answer: Answer) -> Next {
         let next = match self.to_do.pop() {
             None => self.take(answer).map(|()| self.end()),
@@ -137,8 +135,8 @@ impl Task {
     }
 
     fn end(&mut self) -> Next {
-        let said = std::mem::take(&mut self.said);
-        self.printed.extend(Some(said).filter(|said| !said.is_empty()));
+        let acl_errors = std::mem::take(&mut self.acl_errors);
+        self.printed.extend(Some(acl_errors).filter(|acl_errors| !acl_errors.is_empty()));
         Next::Print(Printed { text: self.printed.join("\n"), stat: self.stat })
     }
 
@@ -147,12 +145,12 @@ impl Task {
         if is_create && matches!(failed, Failed::Code(Code::InvalidAcl, _)) {
             self.printed.push(failed.message());
         }
-        // (What `setAcl -R` was told ends no line.)
-        self.printed.push(std::mem::take(&mut self.said) + &failed.line());
+        // `setAcl -R` prints its errors without a line break.
+        self.printed.push(std::mem::take(&mut self.acl_errors) + &failed.line());
         self.end()
     }
 
-    // ----- commands of one request
+    // ----- single-request commands
 
     fn first_request(&self) -> Result<Request> {
         Ok(match &self.command {
@@ -179,12 +177,12 @@ impl Task {
             Command::RemoveWatches { path, only, local } => {
                 Request::Read(Read::RemoveWatches { path: valid(path)?, only: *only, local: *local })
             }
-            // Whoever reads the line sees to these.
+            // The console handles the local commands, and recursive commands use the step stack.
             _ => return Err(Failed::Said(String::new())),
         })
     }
 
-    /// The path of which it is said that a request failed.
+    /// Returns the path to include in an error message.
     fn path(&self) -> &str {
         match &self.command {
             Command::Write { op, .. } => op.path(),
@@ -208,21 +206,21 @@ impl Task {
                 return Err(Failed::Code(code, self.path().to_owned()));
             }
             (_, Answer::Done(Done::Created(path))) => out.push(format!("Created {path}")),
-            (Command::Write { stat, .. }, Answer::Done(Done::Set(told))) => self.stat = stat.then_some(told),
+            (Command::Write { stat, .. }, Answer::Done(Done::Set(node_stat))) => self.stat = stat.then_some(node_stat),
             (_, Answer::Done(done @ Done::Multi(_))) => out.push(parts_text(&done)),
-            (Command::Get { stat, .. }, Answer::Data(data, told)) => {
+            (Command::Get { stat, .. }, Answer::Data(data, node_stat)) => {
                 out.push(data.as_deref().unwrap_or("null").to_owned());
-                self.stat = stat.then_some(told);
+                self.stat = stat.then_some(node_stat);
             }
-            (_, Answer::Exists(told)) => self.stat = Some(told),
-            (Command::Ls { stat, .. }, Answer::Children(names, told)) => {
+            (_, Answer::Exists(node_stat)) => self.stat = Some(node_stat),
+            (Command::Ls { stat, .. }, Answer::Children(names, node_stat)) => {
                 out.push(list(&names));
-                self.stat = stat.then_some(told);
+                self.stat = stat.then_some(node_stat);
             }
-            (Command::GetAcl { stat, .. }, Answer::Acl(acl, told)) => {
+            (Command::GetAcl { stat, .. }, Answer::Acl(acl, node_stat)) => {
                 let entry = |entry: &Entry| format!("'{},'{}\n: {}", entry.id.scheme, entry.id.id, entry.perms);
                 out.extend(acl.entries().iter().map(entry));
-                self.stat = stat.then_some(told);
+                self.stat = stat.then_some(node_stat);
             }
             (_, Answer::Paths(paths)) => out.push(list(&paths)),
             (_, Answer::Count(count)) => out.push(count.to_string()),
@@ -231,9 +229,9 @@ impl Task {
         Ok(())
     }
 
-    // ----- commands that go through nodes
+    // ----- recursive commands
 
-    /// Does what can be done without asking, up to the next request or the end.
+    /// Runs local steps until the command needs a request or finishes.
     fn go_on(&mut self) -> Result<Next> {
         while let Some(step) = self.to_do.last().cloned() {
             let watch = matches!(self.command, Command::Ls { watch: true, .. });
@@ -245,7 +243,7 @@ impl Task {
                     let op = Op::SetAcl { path, acl: acl.clone(), version: *version };
                     match check_op(&op) {
                         Ok(()) => return Ok(Next::Ask(Request::Write(Wish::One(op)))),
-                        Err(failed) => self.said += &failed.message(),
+                        Err(failed) => self.acl_errors += &failed.message(),
                     }
                 }
                 (Step::Visit(path), _) => self.printed.push(path.to_string()),
@@ -259,11 +257,11 @@ impl Task {
         Ok(self.end())
     }
 
-    /// A step was answered, and is taken off.
+    /// Handles the reply for a step that the caller has popped.
     fn taken(&mut self, step: Step, answer: Answer) -> Result<()> {
         match (step, answer) {
             (Step::Visit(path), Answer::Failed(code) | Answer::Done(Done::Failed(Some(code)))) => {
-                self.said += &Failed::Code(code, path.to_string()).message();
+                self.acl_errors += &Failed::Code(code, path.to_string()).message();
             }
             (Step::Begin(path) | Step::Below(path), Answer::Failed(code)) => {
                 return Err(Failed::Code(code, path.to_string()));
@@ -279,7 +277,7 @@ impl Task {
         Ok(())
     }
 
-    /// The children of a node are known. Each is visited before what is below the first of them.
+    /// Schedules a znode's children. All of them are visited before any of their descendants.
     fn come_below(&mut self, path: &Text, names: &[Text]) {
         let above = if &**path == "/" { "" } else { path };
         let children: Vec<Text> = names.iter().map(|name| format!("{above}/{name}").into()).collect();
@@ -291,14 +289,15 @@ impl Task {
         self.to_do.extend(children.into_iter().rev().map(Step::Visit));
     }
 
-    /// Breadth first, so that the deepest is deleted first: not all or nothing as a whole. What is found stands in front, in the order in which it goes.
+    /// Collects a subtree breadth first and deletes it in reverse order, so that children go before their parents. The
+    /// deletions accumulate at the bottom of the stack. Only each batch is atomic.
     fn list_for_deletion(&mut self, path: &Text, children: &[Text], batch: usize) {
         let found = Op::Delete { path: path.clone(), version: -1 };
         match self.to_do.first_mut() {
             Some(Step::Delete(ops)) => ops.insert(0, found),
             _ => self.to_do.insert(0, Step::Delete(vec![found])),
         }
-        // The next to look at is the last.
+        // Insert below the other listings, because the stack is popped from its end.
         let below = children.iter().rev().cloned().map(Step::Below);
         self.to_do.splice(1..1, below);
         if let [Step::Delete(all)] = &self.to_do[..] {
@@ -311,10 +310,10 @@ fn valid(path: &Text) -> Result<Text> {
     check_path(path).map(|()| path.clone()).map_err(Failed::Said)
 }
 
-/// What the library refuses itself: no server hears of it.
+/// Performs the client library's validation, which runs before a request is sent.
 fn check_op(op: &Op) -> Result<()> {
     let is_sequential = matches!(op, Op::Create { sequential: true, .. });
-    // (Such a name gets a number, so it may end with a slash.)
+    // A sequential path may end with a slash, because the server appends a number.
     valid(&if is_sequential { format!("{}1", op.path()).into() } else { op.path().clone() })?;
     match op {
         Op::Create { acl, .. } | Op::SetAcl { acl, .. } if acl.is_empty() => {
@@ -336,7 +335,7 @@ fn has_failed(answer: &Answer) -> bool {
     }
 }
 
-/// What each part came to; if one failed, all by their numbers.
+/// Formats the results of a multi. If one operation failed, all results are numeric error codes.
 fn parts_text(done: &Done) -> String {
     let Done::Multi(parts) = done else { return String::new() };
     let text = |part: &Done| match part {

@@ -1,33 +1,36 @@
-//! What people type, what they read, and what they are told.
+//! Tests of commands, their output and the resulting notifications.
 
 use super::Ensemble;
 
-/// Plays lines such as `c1 create /a x -> Created /a`, and behind `|` what clients are told: `c2 NodeCreated /a, c2 NodeDeleted /a`. `@cut`, `@back` and `@expire` happen to the connection.
+/// Runs a script of lines such as `c1 create /a x -> Created /a | c2 NodeCreated /a`.
+///
+/// The expected output follows `->`, and the expected notifications follow `|`. The commands `@cut`, `@back` and
+/// `@expire` disconnect, reconnect and expire the client's session.
 #[track_caller]
-fn played(script: &str) -> Ensemble {
+fn run_script(script: &str) -> Ensemble {
     let mut ensemble = Ensemble::new(3);
     for line in script.lines().map(str::trim).filter(|line| !line.is_empty()) {
-        let (line, told) = line.split_once(" | ").unwrap_or((line, ""));
+        let (line, notifications) = line.split_once(" | ").unwrap_or((line, ""));
         let (typed, prints) = line.split_once(" -> ").unwrap_or((line, ""));
         let (client, typed) = typed.split_once(' ').expect("a client");
-        let place = client[1..].parse::<usize>().expect("its number") - 1;
+        let index = client[1..].parse::<usize>().expect("a client number") - 1;
         let printed = match typed {
-            "@cut" => ensemble.cut(place).then(String::new),
-            "@back" => ensemble.come_back(place).then(String::new),
-            "@expire" => ensemble.expire(place).then(String::new),
-            _ => ensemble.type_line(place, typed).ok().map(|printed| printed.text.replace('\n', "; ")),
+            "@cut" => ensemble.cut(index).then(String::new),
+            "@back" => ensemble.come_back(index).then(String::new),
+            "@expire" => ensemble.expire(index).then(String::new),
+            _ => ensemble.type_line(index, typed).ok().map(|printed| printed.text.replace('\n', "; ")),
         };
         assert_eq!(printed.as_deref(), Some(prints), "{line}");
         let all: Vec<String> =
-            ensemble.take_told().into_iter().map(|(place, event)| format!("c{} {event}", place + 1)).collect();
-        assert_eq!(all.join(", "), told, "{line}");
+            ensemble.take_told().into_iter().map(|(index, event)| format!("c{} {event}", index + 1)).collect();
+        assert_eq!(all.join(", "), notifications, "{line}");
     }
     ensemble
 }
 
 #[test]
-fn a_failed_write_is_a_transaction_and_a_read_is_none() {
-    let ensemble = played(
+fn a_failed_write_is_a_transaction_and_a_read_is_not() {
+    let ensemble = run_script(
         "c1 create /a x -> Created /a
          c1 create /a x -> Node already exists: /a
          c2 set -v 7 /a y -> version No is not valid : /a
@@ -42,8 +45,8 @@ fn a_failed_write_is_a_transaction_and_a_read_is_none() {
 }
 
 #[test]
-fn words_and_options_are_taken_as_zkcli_takes_them() {
-    played(
+fn parses_words_and_options_like_zkcli() {
+    run_script(
         "c1 create \"/a b\" 'x  y' -> Created /a b
          c1 get '/a b' -> x  y
          c1 create -se /n- -> Created /n-0000000001
@@ -61,8 +64,8 @@ fn words_and_options_are_taken_as_zkcli_takes_them() {
 }
 
 #[test]
-fn a_line_can_be_typed_again_by_its_number() {
-    played(
+fn redo_repeats_a_line_from_the_history() {
+    run_script(
         "c1 create -s /n- -> Created /n-0000000000
          c1 redo 0 -> Created /n-0000000001
          c1 redo 2 -> Command index out of range
@@ -74,8 +77,8 @@ fn a_line_can_be_typed_again_by_its_number() {
 }
 
 #[test]
-fn whoever_waits_is_told_once_or_always() {
-    played(
+fn one_time_watches_fire_once_and_persistent_watches_repeat() {
+    run_script(
         "c1 stat -w /p -> Node does not exist: /p
          c2 addWatch -m PERSISTENT /p
          c3 addWatch /p
@@ -88,8 +91,8 @@ fn whoever_waits_is_told_once_or_always() {
 }
 
 #[test]
-fn a_session_outlives_its_connection_and_takes_its_nodes_along() {
-    played(
+fn ephemerals_survive_a_disconnection_but_not_session_expiry() {
+    run_script(
         "c1 create -e /e -> Created /e
          c2 get -w /e -> null
          c1 get -w /e -> null
@@ -106,10 +109,10 @@ fn a_session_outlives_its_connection_and_takes_its_nodes_along() {
     );
 }
 
-/// The rights of whom the client has shown to be, on each connection again.
+/// The credentials also apply after a reconnection.
 #[test]
-fn who_has_shown_to_be_somebody_has_that_ones_rights() {
-    played(
+fn addauth_grants_the_permissions_of_the_identity() {
+    run_script(
         "c1 create /a x auth::cdrwa -> KeeperErrorCode = InvalidACL for /a; Acl is not valid : /a
          c1 addauth digest ann:pw
          c1 create /a x auth::cdrwa -> Created /a

@@ -1,4 +1,4 @@
-//! Where a run and the one beside it come to differ, as plain objects.
+//! The difference between a run and its comparison run, as plain objects.
 
 use super::log::Entry;
 use super::{name, ticks};
@@ -22,7 +22,7 @@ enum What {
     Event { here: Option<Box<RunEvent>>, beside: Option<Box<RunEvent>> },
 }
 
-/// What was done, and in which slot.
+/// An applied log entry and its slot.
 #[derive(Serialize)]
 struct Done {
     slot: f64,
@@ -30,10 +30,9 @@ struct Done {
 }
 
 impl Difference {
-    /// A difference between a run and the one beside it.
     pub(super) fn of(difference: &session::Difference, here: &Session, beside: &Session) -> Self {
         let done = |(slot, entry): &(u64, session::EntryView)| Done { slot: ticks(*slot), entry: entry.into() };
-        let told = |event: &session::EventView, of: &Session| Box::new(RunEvent::of_session(event, of));
+        let plain_event = |event: &session::EventView, of: &Session| Box::new(RunEvent::of_session(event, of));
         let what = match &difference.what {
             Differing::Command { number, here, beside } => {
                 What::Command { number: *number, here: done(here), beside: done(beside) }
@@ -51,8 +50,8 @@ impl Difference {
                 done_slot: ticks(*done),
             },
             Differing::Event(one, other) => What::Event {
-                here: one.as_ref().map(|event| told(event, here)),
-                beside: other.as_ref().map(|event| told(event, beside)),
+                here: one.as_ref().map(|event| plain_event(event, here)),
+                beside: other.as_ref().map(|event| plain_event(event, beside)),
             },
         };
         Self { tick: ticks(difference.tick), what }

@@ -1,11 +1,10 @@
-//! The declarations of `www/paxos.d.ts`, as far as they are about plain objects: is a value of the type that they name?
+//! Checks JSON values against the types in `paxos.d.ts`. Parses only the TypeScript that plain objects need.
 
 use serde_json::Value;
 use std::sync::LazyLock;
 
 static DECLARATIONS: LazyLock<Vec<String>> = LazyLock::new(|| tokens(include_str!("../../../www/paxos.d.ts")));
 
-/// A type, as it is written there.
 enum Type {
     Name(String),
     Text(String),
@@ -13,16 +12,16 @@ enum Type {
     Tuple(Vec<Type>),
     Object(Vec<(String, Type)>),
     Union(Vec<Type>),
-    /// The type of a field of another.
+    /// An indexed access type, `Name["field"]`.
     Field(String, String),
 }
 
-/// What is wrong with a value that is to be of the declared type of this name: where, and what stands there. Nothing, if it is of that type.
+/// Describes where `value` deviates from the declared type `name`. Returns `None` if it conforms.
 pub(super) fn mismatch(value: &Value, name: &str) -> Option<String> {
     Type::Name(name.to_owned()).mismatch(value, name)
 }
 
-/// The texts that may stand for the type of this name, in order.
+/// Returns the sorted string literals of the type `name`.
 pub(super) fn texts(name: &str) -> Vec<String> {
     let texts =
         |types: Vec<Type>| types.into_iter().flat_map(|one| if let Type::Text(text) = one { Some(text) } else { None });
@@ -48,7 +47,7 @@ impl Type {
             (Type::Text(text), _) => wrong(value.as_str() == Some(text)),
             (Type::List(each), Value::Array(values)) => {
                 let mut values = values.iter().enumerate();
-                values.find_map(|(place, value)| each.mismatch(value, &format!("{at}[{place}]")))
+                values.find_map(|(index, value)| each.mismatch(value, &format!("{at}[{index}]")))
             }
             (Type::Tuple(types), Value::Array(values)) => wrong(types.len() == values.len()).or_else(|| {
                 let mut pairs = types.iter().zip(values);
@@ -69,7 +68,7 @@ impl Type {
                 if all.iter().any(Option::is_none) {
                     return None;
                 }
-                // The longest tells of what came closest.
+                // The error with the longest path belongs to the closest match.
                 all.into_iter().flatten().max_by_key(|wrong| wrong.split(' ').next().map(str::len))
             }
             (Type::Field(name, field), _) => match declared(name) {
@@ -77,24 +76,24 @@ impl Type {
                     let of = fields.iter().find(|(known, _)| known == field);
                     of.map_or(Some(format!("{name} has no {field}")), |(_, of)| of.mismatch(value, at))
                 }
-                _ => Some(format!("{name} is no object")),
+                _ => Some(format!("{name} is not an object")),
             },
             _ => wrong(false),
         }
     }
 }
 
-/// The type of this name.
+/// Parses the declaration of the type `name`.
 fn declared(name: &str) -> Type {
     let tokens = &*DECLARATIONS;
-    let is_it = |pair: &[String]| matches!(pair[0].as_str(), "interface" | "type") && pair[1] == name;
-    let begin = tokens.windows(2).position(is_it).unwrap_or_else(|| panic!("{name} is not declared"));
-    // Behind `type` an equals sign stands.
+    let is_match = |pair: &[String]| matches!(pair[0].as_str(), "interface" | "type") && pair[1] == name;
+    let begin = tokens.windows(2).position(is_match).unwrap_or_else(|| panic!("{name} is not declared"));
+    // A `type` declaration has an equals sign after its name.
     let at = begin + if tokens[begin] == "type" { 3 } else { 2 };
     Reading { tokens, at }.any()
 }
 
-/// Words, texts with their quotes, and signs; comments are left out.
+/// Splits the source into words, quoted strings and punctuation, and skips comments.
 fn tokens(source: &str) -> Vec<String> {
     let mut tokens = Vec::new();
     let mut rest = source.trim_start();
@@ -130,12 +129,12 @@ impl Reading<'_> {
     }
 
     fn takes(&mut self, sign: &str) -> bool {
-        let is_it = self.peek() == sign;
-        self.at += usize::from(is_it);
-        is_it
+        let is_match = self.peek() == sign;
+        self.at += usize::from(is_match);
+        is_match
     }
 
-    /// A union, or the only member of one.
+    /// Parses a union or a single type.
     fn any(&mut self) -> Type {
         self.takes("|");
         let mut all = vec![self.member()];
@@ -164,7 +163,7 @@ impl Reading<'_> {
                     self.takes("]");
                     Type::Field(name, field.trim_matches('"').to_owned())
                 }
-                _ => panic!("only a type that has a name has fields"),
+                _ => panic!("indexed access requires a named type"),
             };
         }
         one
@@ -175,7 +174,7 @@ impl Reading<'_> {
         self.takes("{");
         while !self.takes("}") {
             let name = self.next();
-            assert!(self.takes(":"), "{name} is to have a type");
+            assert!(self.takes(":"), "expected a type after {name}");
             fields.push((name, self.any()));
             self.takes(";");
         }

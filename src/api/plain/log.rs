@@ -1,4 +1,4 @@
-//! Servers, clients and the log, as plain objects. What is one of several kinds says so in `kind`.
+//! Servers, clients and the log as plain objects. The `kind` field identifies an enum's variant.
 
 use super::{name, names, ticks};
 use crate::protocol::zab::{Learner as CoreLearner, Progress, Stage, Ticket, Zxid};
@@ -8,7 +8,7 @@ use crate::session::{CellView, ClientView, EntryView, LeaseView, LogView, RoleVi
 use crate::tree::{Node, Text};
 use serde::Serialize;
 
-/// So many nodes of a tree are told of.
+/// The maximum number of znodes in a server's `store`.
 const MOST_NODES: usize = 1_000;
 
 /// See `ServerView` in `paxos.d.ts`.
@@ -25,7 +25,6 @@ pub(super) struct Server {
     lease: Option<Lease>,
 }
 
-/// A key of the store, with what it holds.
 #[derive(Serialize)]
 struct Held {
     key: String,
@@ -39,7 +38,7 @@ struct Epochs {
     last: String,
 }
 
-/// Who votes from a slot on.
+/// The set of voters that applies from the slot `from`.
 #[derive(Serialize)]
 struct Voters {
     from: f64,
@@ -88,7 +87,6 @@ enum Role {
     },
 }
 
-/// A vote in an election.
 #[derive(Serialize)]
 struct ElectionVote {
     leader: String,
@@ -96,7 +94,7 @@ struct ElectionVote {
     zxid: String,
 }
 
-/// What a leader knows of one that follows or observes it.
+/// A leader's record of one follower or observer.
 #[derive(Serialize)]
 struct Learner {
     node: String,
@@ -115,14 +113,14 @@ pub(super) struct Client {
     zookeeper: Option<Program>,
 }
 
-/// What else there is of a client of ZooKeeper: see `ZooKeeperClientView` in `paxos.d.ts`.
+/// The extra fields of a ZooKeeper client. See `ZooKeeperClientView` in `paxos.d.ts`.
 #[derive(Serialize)]
 struct Program {
     session: Option<String>,
     console: Vec<String>,
 }
 
-/// A command that is not answered yet.
+/// A request that has no reply yet.
 #[derive(Serialize)]
 struct Awaited {
     sequence: u32,
@@ -263,7 +261,7 @@ fn stage_word(stage: Stage) -> &'static str {
     }
 }
 
-/// A node of ZooKeeper's tree, as a store would have it.
+/// Converts a znode to a key-value pair.
 fn of_tree((path, node): (&Text, &Node)) -> Held {
     Held { key: path.to_string(), value: node.data.as_deref().unwrap_or_default().to_owned() }
 }

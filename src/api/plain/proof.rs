@@ -1,11 +1,10 @@
-//! What proves that a property fails, as plain objects: votes, deliveries, or what is said of one in `kind`.
+//! The evidence for a property violation, as plain objects.
 
 use super::{name, names, slot, ticks};
 use crate::protocol::{NodeId, Transaction as CoreTransaction, Vote as CoreVote};
 use crate::world::{Breach, Broken, CastVote as CoreCast, Chosen, Delivered, Disorder, Sight};
 use serde::Serialize;
 
-/// A vote, and who cast it.
 #[derive(Serialize)]
 pub(super) struct CastVote {
     acceptor: String,
@@ -54,7 +53,6 @@ pub(super) struct Delivery {
     value: String,
 }
 
-/// What a primary broadcast.
 #[derive(Serialize)]
 pub(super) struct Transaction {
     zxid: Option<String>,
@@ -62,7 +60,7 @@ pub(super) struct Transaction {
 }
 
 impl Proof {
-    /// What is said of a breach besides its votes. The slot of a vote says something in a log alone.
+    /// Converts all the evidence except the votes. Slots are included only if the protocol has a log.
     pub(super) fn of(breach: &Breach, keeps_log: bool) -> Self {
         match breach {
             Breach::TwoChosen(..) => Proof::TwoChosen,
@@ -155,12 +153,12 @@ impl From<&Delivered> for Delivery {
 impl From<&CoreTransaction> for Transaction {
     fn from(transaction: &CoreTransaction) -> Self {
         let CoreTransaction { epoch, counter, value } = transaction;
-        // What stands in a slot under Multi-Paxos is of no epoch.
+        // Multi-Paxos entries have no epoch, and therefore no zxid.
         Self { zxid: (*epoch > 0).then(|| format!("{epoch}:{counter}")), value: value.to_string() }
     }
 }
 
-/// The votes that prove a breach; none where it is no votes that do.
+/// Returns the votes that prove a violation. The list is empty if the evidence is of another kind.
 pub(super) fn votes(breach: &Breach, keeps_log: bool) -> Vec<CastVote> {
     let vote = |acceptor: NodeId, at: u64, vote: &CoreVote| CastVote {
         acceptor: name(acceptor),

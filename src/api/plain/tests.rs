@@ -1,4 +1,4 @@
-//! What JavaScript is given is what `www/paxos.d.ts` declares, of every scenario of the gallery; and what is given of logs is what is there.
+//! Checks that the API's objects match `paxos.d.ts` and describe the run correctly.
 
 use super::declared::{mismatch, texts};
 use super::{Expectation, View};
@@ -20,20 +20,20 @@ fn plain(plain: impl serde::Serialize) -> Value {
     serde_json::to_value(plain).expect("a plain object")
 }
 
-/// A scenario, played to a tick.
+/// Plays a scenario up to `tick` and returns its view.
 fn played(text: &str, tick: u64) -> Value {
     let mut session = session(text);
     session.play_to(tick);
     plain(View::of(&session))
 }
 
-/// A node of a run, or a client.
+/// Finds a node or a client in a view.
 fn node<'a>(view: &'a Value, id: &str) -> &'a Value {
     let mut nodes = view["nodes"].as_array().into_iter().flatten();
     nodes.find(|node| node["id"] == id).unwrap_or_else(|| panic!("no node {id}"))
 }
 
-/// A log goes on for ever: its leader is heard again and again.
+/// A run with a log never ends, because the leader keeps sending heartbeats.
 const MOST_EVENTS: usize = 600;
 
 #[test]
@@ -57,10 +57,10 @@ fn every_view_is_of_the_declared_type() {
     }
 }
 
-/// The words that a source gives to what it counts up: `=> "word"`.
+/// Extracts the sorted strings from the `=> "word"` arms of `fn word` in Rust source code.
 fn words_of(source: &str) -> Vec<String> {
-    let from = &source[source.find("fn word(").expect("words")..];
-    let body = &from[..from.find("\n    }\n").expect("its end")];
+    let from = &source[source.find("fn word(").expect("the source defines `word`")..];
+    let body = &from[..from.find("\n    }\n").expect("`word` has a closing brace")];
     let mut words: Vec<String> =
         body.split("=> \"").skip(1).filter_map(|rest| Some(rest.split_once('"')?.0.to_owned())).collect();
     words.sort();
@@ -75,14 +75,14 @@ fn every_reason_and_format_is_declared() {
     assert_eq!(texts("ExportFormat"), formats, "www/paxos.d.ts names the formats of src/export");
 }
 
-/// Two logs in which other commands come first.
-const ANOTHER: &str = "paxos 1\nprotocol multipaxos\nnodes 3\nclients 2\nseed 42\nlatency 20..28\ntimeout 400\nbeside zab\n\n\
+/// A run whose comparison run applies the commands in a different order.
+const REORDERED: &str = "paxos 1\nprotocol multipaxos\nnodes 3\nclients 2\nseed 42\nlatency 20..28\ntimeout 400\nbeside zab\n\n\
                        at 10 fire n3\nat 40 propose c1 \"x=1\"\nat 110 propose c2 \"y=1\"\nrun to 900\n";
 
 #[test]
-fn the_run_beside_is_told_and_where_it_differs() {
+fn view_includes_the_comparison_run_and_its_difference() {
     let mut kinds = BTreeSet::new();
-    for text in gallery().iter().map(|one| one.text).chain([ANOTHER]) {
+    for text in gallery().iter().map(|one| one.text).chain([REORDERED]) {
         let mut session = session(text);
         if session.beside().is_none() {
             continue;
@@ -109,7 +109,7 @@ fn the_run_beside_is_told_and_where_it_differs() {
 }
 
 #[test]
-fn what_is_not_declared_is_found() {
+fn detects_values_that_do_not_match_their_declaration() {
     let event = json!({"line": 1, "text": "", "held": "no", "beside": false});
     assert_eq!(mismatch(&event, "Expectation").as_deref(), Some("Expectation.held is \"no\""));
     let vote =
@@ -123,7 +123,7 @@ fn what_is_not_declared_is_found() {
 }
 
 #[test]
-fn a_log_is_told_slot_by_slot() {
+fn view_lists_the_log_by_slot() {
     let text = "paxos 1\nprotocol multipaxos\nnodes 3\nclients 1\nat 150 propose c1 \"x=1\"";
     let waiting = played(text, 151);
     assert_eq!(waiting["protocol"], "multipaxos");
@@ -145,7 +145,7 @@ fn a_log_is_told_slot_by_slot() {
 }
 
 #[test]
-fn leases_and_who_votes_are_told() {
+fn view_includes_leases_and_voters() {
     let leased = played("paxos 1\nprotocol multipaxos\nnodes 3\nclients 1\nlease", 151);
     assert_eq!(node(&leased, "n2")["server"]["lease"], json!({"kind": "held"}));
     assert_eq!(node(&leased, "n1")["server"]["lease"], json!({"kind": "granted", "ballot": "1.n2"}));
@@ -154,7 +154,7 @@ fn leases_and_who_votes_are_told() {
 }
 
 #[test]
-fn epochs_and_connections_are_told() {
+fn view_includes_epochs_and_connections() {
     let text = "paxos 1\nprotocol zab\nnodes 3\nclients 1\nat 150 propose c1 \"x=1\"";
     let electing = played(text, 40);
     let looking = &node(&electing, "n1")["server"]["role"];
@@ -169,7 +169,7 @@ fn epochs_and_connections_are_told() {
     assert_eq!(done["log"]["slots"][0]["servers"][0]["counter"], 1);
 }
 
-/// One of each kind.
+/// Returns one violation of each kind.
 fn breaches() -> Vec<Breach> {
     let [n1, n2] = [1, 2].map(|number| NodeId::new(number).expect("a node"));
     let value = CoreValue::new("x=1").expect("a value");
@@ -219,7 +219,7 @@ fn breaches() -> Vec<Breach> {
 }
 
 #[test]
-fn whatever_proves_a_breach_is_declared() {
+fn every_kind_of_proof_is_declared() {
     let mut kinds = BTreeSet::new();
     for breach in breaches() {
         let property = PropertyView { property: Property::Agreement, breach: Some(breach) };
@@ -231,7 +231,7 @@ fn whatever_proves_a_breach_is_declared() {
 }
 
 #[test]
-fn what_proves_a_breach_of_primaries_is_told() {
+fn proofs_include_their_votes_and_deliveries() {
     let mut told = breaches().into_iter().map(|breach| {
         let property = PropertyView { property: Property::Agreement, breach: Some(breach) };
         plain(super::Property::of(&property, true))

@@ -1,4 +1,4 @@
-//! What is written beside an event, and where there is room for it.
+//! The text and placement of event labels.
 
 use super::{log, zab};
 use crate::drawing::draw::text_width;
@@ -13,30 +13,27 @@ use crate::protocol::synod::Reason;
 use crate::session::{EventView, Happening, ReasonView};
 use crate::sim::Command;
 
-/// The size of labels.
+/// The font size of labels, in pixels.
 pub const LABEL_SIZE: f64 = 11.0;
 
-/// How a label is meant.
+/// The colour category of a label.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Tone {
-    /// In the colour of a ballot's owner.
+    /// The colour of a ballot's owner.
     Owner(NodeId),
-    /// Something decided.
+    /// A decision or another success.
     Good,
-    /// Something lost, or broken.
+    /// A loss, a fault or a violation.
     Bad,
-    /// In passing.
+    /// Secondary information.
     Dim,
 }
 
-/// What is written beside an event.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Label {
-    /// The words.
     pub text: String,
-    /// How it is meant.
     pub tone: Tone,
-    /// The less, the more it matters.
+    /// The priority. Labels with a lower rank are placed first.
     pub rank: u8,
 }
 
@@ -46,7 +43,7 @@ fn label(text: String, tone: Tone, rank: u8) -> Option<Label> {
 
 const CELLS: usize = 14;
 
-/// What is written beside the event, if anything.
+/// Returns the most important label for an event, if it has any.
 pub fn label_of(event: &EventView, lang: Lang) -> Option<Label> {
     let words = SpaceTimeWords::of(lang);
     if let Some(property) = event.newly_broken.first() {
@@ -133,7 +130,6 @@ fn reason_label(reason: &Reason, lang: Lang) -> Option<Label> {
     }
 }
 
-/// A box that is taken.
 #[derive(Clone, Copy, PartialEq, Debug)]
 struct Taken {
     left: f64,
@@ -142,12 +138,12 @@ struct Taken {
     bottom: f64,
 }
 
-/// The room that is taken already.
+/// Tracks occupied rectangles so that labels do not overlap.
 #[derive(Default, Debug)]
 pub struct Room(Vec<Taken>);
 
 impl Room {
-    /// Takes a place.
+    /// Marks a rectangle as occupied.
     pub fn take(&mut self, left: f64, right: f64, top: f64, bottom: f64) {
         self.0.push(Taken { left, right, top, bottom });
     }
@@ -161,7 +157,8 @@ impl Room {
         })
     }
 
-    /// The first of the points (a text's left end on its base line) at which the text has room; it is then taken.
+    /// Reserves space for `text` at the first of `points` where it fits, and returns that point. Each point is the left
+    /// end of the text's baseline.
     pub fn place(&mut self, text: &str, points: &[Point]) -> Option<Point> {
         let width = text_width(text, LABEL_SIZE);
         let found = points.iter().copied().find(|at| self.free(text_box(*at, width)))?;

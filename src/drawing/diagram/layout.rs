@@ -1,4 +1,4 @@
-//! The space-time diagram as a list of strokes and texts. Pure: the page and the stand-alone SVG draw the same list.
+//! Lays out the space-time diagram as a list of paths and texts, which both the page and the SVG exports draw.
 
 use super::labels::{LABEL_SIZE, Room, Tone, label_of};
 use super::time::{LEFT, TimeScale};
@@ -15,120 +15,115 @@ use crate::protocol::{Kind, NodeId};
 use crate::session::{EventView, Happening, History, ReasonView, Sample, TraceView};
 use std::rc::Rc;
 
-/// What something is, for its looks.
+/// The style of a diagram item.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Ink {
-    /// A node's line while it is up.
+    /// The lifeline of a running node.
     Life,
-    /// A node's line while it is down.
+    /// The lifeline of a crashed node.
     Down,
-    /// A line across at a tick of the axis.
+    /// A vertical grid line.
     Grid,
-    /// A number on the axis.
+    /// A tick number on the axis.
     Axis,
-    /// A message of phase 1, or one that tells only that somebody is there, that arrived.
+    /// A delivered message of a minor kind, such as a phase-1 message or a heartbeat.
     Thin,
-    /// A message of phase 2, or another, that arrived.
+    /// Any other delivered message.
     Thick,
-    /// A message under way, as far as it is expected to go.
+    /// A message in flight.
     UnderWay,
-    /// A message as far as it came before it was lost.
+    /// The path of a lost message, up to the point of loss.
     Lost,
-    /// Where it was lost.
+    /// The cross for a loss or a refusal.
     Cross,
-    /// A ballot begins, a promise: hollow.
+    /// The hollow marker for a promise or a new epoch.
     Hollow,
-    /// A vote: filled.
+    /// The filled marker for a vote.
     Filled,
-    /// A decision is known.
+    /// The marker for a learned decision or a new leader.
     Star,
-    /// A timer ran out, a client asked.
+    /// The marker for a timer or a client request.
     Small,
-    /// A crash, a lost disk.
+    /// The marker for a crash or a wiped disk.
     Crash,
-    /// A start.
+    /// The marker for a restart.
     Start,
-    /// Something was done to the network.
+    /// The vertical line for a change to the network or to a setting.
     Fault,
-    /// A label in its owner's colour.
+    /// A label in the colour of a ballot's owner.
     Label,
-    /// A label of something decided.
+    /// A label for a decision or another success.
     Good,
-    /// A label of something lost or broken.
+    /// A label for a loss, a fault or a violation.
     Bad,
-    /// A label in passing.
+    /// A label with secondary information.
     Dim,
 }
 
-/// A stroke or a text.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Shape {
-    /// Path data.
+    /// SVG path data.
     Path(String),
-    /// A text, from its left end on its base line.
+    /// A text, positioned by the left end of its baseline.
     Text(Point, String),
 }
 
-/// One thing of the drawing.
+/// One path or text of the diagram, with its style.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Item {
-    /// What is drawn.
     pub shape: Shape,
-    /// What it is.
     pub ink: Ink,
-    /// The owner of the ballot it belongs to.
+    /// The owner of the related ballot, which determines the colour.
     pub owner: Option<NodeId>,
-    /// Where it begins, from the left.
+    /// The x coordinate at which the item starts.
     pub x: f64,
-    /// The message that it is, if it is one.
+    /// The ID of the message that the item depicts, if any.
     pub message: Option<u32>,
 }
 
-/// How the diagram is laid out.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Options {
-    /// The language of labels.
     pub lang: Lang,
-    /// How many lines: of nodes, then of clients.
+    /// The number of lifelines. Nodes come first, then clients.
     pub nodes: usize,
-    /// How many of them are of nodes.
+    /// The number of nodes, excluding clients.
     pub node_count: u8,
-    /// From one node's line to the next.
+    /// The distance between lifelines, in pixels.
     pub row: f64,
-    /// Only this many events are drawn.
+    /// The number of events that count as having happened. The layout ignores later events.
     pub until: usize,
-    /// Messages under way end here, if they end nowhere sooner.
+    /// The x coordinate of the current time, where the lines of messages in flight end.
     pub now: f64,
-    /// Only what meets this stretch is drawn.
+    /// The visible range of x coordinates. Items outside it are omitted.
     pub window: (f64, f64),
-    /// And of the events that have happened not yet more than this many: what is to come is known, but left out.
+    /// The number of events to draw. Unlike with `until`, later events still determine where messages end.
     pub most: usize,
-    /// Nothing moves unless commanded.
+    /// Whether the run is in manual mode.
     pub manual: bool,
 }
 
-/// The room above the first line, for the axis and labels.
+/// The space above the first lifeline, for the axis and labels.
 pub const TOP: f64 = 34.0;
-/// A message that is held is seen to stay for as long as this at least.
+/// The minimum length of a held message's horizontal line, in pixels.
 const HELD_ROOM: f64 = 14.0;
-/// So many messages that set out before a stretch that is cut out are looked at: some may arrive in it.
+/// The number of messages from before a cropped range that are checked for arrival inside it.
 const MOST_EARLIER: usize = 500;
-/// Of more messages in sight than this, the page draws a sample. Exported pictures draw all.
+/// If more messages are visible, the page draws a sample. Exports draw every message.
 const MOST_LINES: usize = 1_500;
-/// The room below the last line.
+/// The space below the last lifeline.
 pub const BOTTOM: f64 = 22.0;
 
-/// Where a node's line is.
+/// Returns the y coordinate of a node's lifeline.
 pub fn line_y(options: &Options, node: NodeId) -> f64 {
     TOP + options.row * node.place(options.node_count) as f64
 }
 
-/// How high a diagram of this many nodes is.
+/// Returns the height of the diagram in pixels.
 pub fn height(options: &Options) -> f64 {
     TOP + options.row * options.nodes.saturating_sub(1) as f64 + BOTTOM
 }
 
-/// The whole drawing, what lies below first.
+/// Returns all items of the diagram, from back to front.
 pub fn layout(history: History<'_>, scale: &TimeScale, options: &Options) -> Vec<Item> {
     let mut sketch = Sketch { history, scale, options, items: Vec::new(), room: Room::default() };
     if !history.is_empty() {
@@ -137,14 +132,13 @@ pub fn layout(history: History<'_>, scale: &TimeScale, options: &Options) -> Vec
     sketch.axis();
     sketch.ends();
     sketch.lives();
-    // Before the first step there is nothing else.
     if !history.is_empty() {
         sketch.happenings();
     }
     sketch.items
 }
 
-/// A shape on an event: how it is drawn, whose it is, and where the event stands.
+/// An event marker's shape, style, owner and x coordinate.
 type Mark = (Shape, Ink, Option<NodeId>, f64);
 
 struct Sketch<'a> {
@@ -168,15 +162,15 @@ impl Sketch<'_> {
         self.items.push(Item { shape, ink, owner, x, message: None });
     }
 
-    /// The events in the window, each with its place.
+    /// Returns the visible events with their indices.
     fn events(&self) -> Vec<(usize, Rc<EventView>)> {
         let (low, high) = self.options.window;
         let first = self.scale.position(low - 1.0).saturating_sub(1).max(self.scale.stretch().start);
         let last = self.scale.position(high).min(self.options.until).min(self.options.most);
         let mut events = Vec::new();
-        for place in first..last {
-            if let Some(event) = self.history.event(place) {
-                events.push((place, event));
+        for index in first..last {
+            if let Some(event) = self.history.event(index) {
+                events.push((index, event));
             }
         }
         events
@@ -200,7 +194,7 @@ impl Sketch<'_> {
         }
     }
 
-    /// Of a long run, what is not shown.
+    /// Labels each end of a long run with the number of events omitted there.
     fn ends(&mut self) {
         let words = SpaceTimeWords::of(self.options.lang);
         let (stretch, all) = (self.scale.stretch(), self.history.event_count());
@@ -214,7 +208,7 @@ impl Sketch<'_> {
         }
     }
 
-    /// Each node's line, broken while it is down.
+    /// Draws the lifelines, which change style while a node is down.
     fn lives(&mut self) {
         let (low, high) = (self.options.window.0.max(LEFT - 8.0), self.options.window.1);
         let mut down_since: Vec<Option<f64>> = vec![None; self.options.nodes];
@@ -222,12 +216,12 @@ impl Sketch<'_> {
         let mut stretches: Vec<(usize, f64, f64, Ink)> = Vec::new();
         let end = self.scale.stretch().end.min(self.options.until);
         let noted = self.history.noted().iter().take_while(|noted| noted.place < end);
-        for (place, (node, up)) in noted.filter_map(|noted| Some((noted.place, noted.turned?))) {
+        for (index, (node, up)) in noted.filter_map(|noted| Some((noted.place, noted.turned?))) {
             let node = node.place(self.options.node_count);
             if node >= self.options.nodes {
                 continue;
             }
-            let x = self.scale.event(place);
+            let x = self.scale.event(index);
             if !up && down_since[node].is_none() {
                 stretches.push((node, up_since[node], x, Ink::Life));
                 down_since[node] = Some(x);
@@ -256,17 +250,17 @@ impl Sketch<'_> {
         for id in self.meeting(self.options.window) {
             let Some(trace) = self.history.message(id) else { continue };
             let way = self.way(&trace);
-            let stays = self.held(&trace).map(|held| held.end);
-            if self.seen(way.start.x, stays.unwrap_or(way.end).x + 60.0) {
-                self.message(id, &trace, way, stays);
+            let held_until = self.held(&trace).map(|held| held.end);
+            if self.seen(way.start.x, held_until.unwrap_or(way.end).x + 60.0) {
+                self.message(id, &trace, way, held_until);
             }
         }
     }
 
-    /// The messages of the stretch that may meet this part of the diagram: they are not yet looked at.
+    /// Returns the IDs of the messages that may intersect this x range, without loading their traces.
     fn meeting(&self, (low, high): (f64, f64)) -> Vec<u32> {
         let stretch = self.scale.stretch();
-        // In the order of sending: those sent after it can be left out.
+        // IDs follow the order of sending, so messages sent after the range can be skipped.
         let last = self.scale.position(high).min(self.options.until).min(self.options.most);
         let first = self.history.sent_before(stretch.start);
         let earlier = if self.scale.is_cut_out() { first.saturating_sub(MOST_EARLIER) } else { first };
@@ -285,7 +279,7 @@ impl Sketch<'_> {
         meeting
     }
 
-    /// Where a message's line begins and ends: one that set out before the stretch begins at its edge.
+    /// Returns a message's line. A message sent before the first displayed event starts at the left edge.
     fn way(&self, trace: &TraceView) -> Segment {
         let y = self.y(trace.name.from);
         if trace.sent_by >= self.scale.stretch().start {
@@ -324,7 +318,8 @@ impl Sketch<'_> {
         }
     }
 
-    /// The stretch of time in which a message that is held stays where it is: as far as anything has happened. It has no due time, and no end.
+    /// Returns the horizontal line of a held message. It extends to the latest event, because the message has no due
+    /// time.
     fn held(&self, trace: &TraceView) -> Option<Segment> {
         let hold = trace.held.as_ref().filter(|hold| hold.event < self.options.until)?;
         let (from, goal) = (self.y(trace.name.from), self.y(trace.name.to));
@@ -339,8 +334,8 @@ impl Sketch<'_> {
         if self.options.manual { 0.5 } else { (f64::from(permille) / 1000.0).clamp(0.12, 0.92) }
     }
 
-    /// A message's line; if it is held, it stays at its end until there.
-    fn message(&mut self, id: u32, trace: &TraceView, way: Segment, stays: Option<Point>) {
+    /// Draws a message. The line of a held message continues to `held_until`.
+    fn message(&mut self, id: u32, trace: &TraceView, way: Segment, held_until: Option<Point>) {
         let label = trace.name.label;
         let mut item = |shape: Shape, ink: Ink| {
             self.items.push(Item {
@@ -369,7 +364,7 @@ impl Sketch<'_> {
                 }
             }
             None => {
-                let points: Vec<Point> = [way.start, way.end].into_iter().chain(stays).collect();
+                let points: Vec<Point> = [way.start, way.end].into_iter().chain(held_until).collect();
                 item(Shape::Path(path(&points, false)), Ink::UnderWay);
             }
         }
@@ -377,16 +372,16 @@ impl Sketch<'_> {
 
     fn marks(&mut self) {
         let mut marks = Vec::new();
-        for (place, event) in self.events() {
-            self.marks_of(place, &event, &mut marks);
+        for (index, event) in self.events() {
+            self.marks_of(index, &event, &mut marks);
         }
         for (shape, ink, owner, x) in marks {
             self.put(shape, ink, owner, x);
         }
     }
 
-    fn marks_of(&self, place: usize, event: &EventView, found: &mut Vec<Mark>) {
-        let x = self.scale.event(place);
+    fn marks_of(&self, index: usize, event: &EventView, found: &mut Vec<Mark>) {
+        let x = self.scale.event(index);
         if let Happening::Rewired { .. } | Happening::Set(_) = event.what {
             let bottom = height(self.options) - BOTTOM + 8.0;
             let line = path(&[Point::new(x, 16.0), Point::new(x, bottom)], false);
@@ -430,7 +425,7 @@ impl Sketch<'_> {
         }
     }
 
-    /// Whose epoch it is about, under Zab, if a message between a leader and its learners was delivered: that one's label says whose.
+    /// Returns the leader of the Zab epoch, if the event delivers a message between a leader and a learner.
     fn epoch_owner(&self, event: &EventView) -> Option<NodeId> {
         let Happening::Delivered(id) = event.what else { return None };
         let label = self.history.message(id)?.name.label;
@@ -438,13 +433,13 @@ impl Sketch<'_> {
         is_of_epoch.then_some(label.ballot.node)
     }
 
-    /// What stands on the lines of nodes is not written over.
+    /// Reserves the space around event markers so that labels do not cover them.
     #[inline(never)]
     fn reserve(&mut self) {
         let mut taken = Vec::new();
-        for (place, event) in self.events() {
+        for (index, event) in self.events() {
             if let Some(node) = event.node {
-                taken.push((self.scale.event(place), self.y(node)));
+                taken.push((self.scale.event(index), self.y(node)));
             }
         }
         for (x, y) in taken {
@@ -454,15 +449,15 @@ impl Sketch<'_> {
 
     fn labels(&mut self) {
         let mut wanted = Vec::new();
-        for (place, event) in self.events() {
+        for (index, event) in self.events() {
             if let Some(label) = label_of(&event, self.options.lang) {
-                wanted.push((place, event.node, label));
+                wanted.push((index, event.node, label));
             }
         }
-        wanted.sort_unstable_by_key(|(place, _, label)| (label.rank, *place));
+        wanted.sort_unstable_by_key(|(index, _, label)| (label.rank, *index));
         let upper = self.options.nodes as f64 / 2.0;
-        for (place, node, label) in wanted {
-            let x = self.scale.event(place);
+        for (index, node, label) in wanted {
+            let x = self.scale.event(index);
             let points = match node {
                 Some(node) => {
                     beside(Point::new(x, self.y(node)), (node.place(self.options.node_count) as f64) < upper - 0.5)
@@ -482,14 +477,14 @@ impl Sketch<'_> {
     }
 }
 
-/// Places for a label beside an event: on the side away from the middle first, where fewer messages run.
+/// Returns the candidate positions for an event's label. Callers prefer the outer side, which has fewer messages.
 fn beside(at: Point, above_first: bool) -> Vec<Point> {
     let above = Point::new(at.x + 3.0, at.y - 8.5);
     let below = Point::new(at.x + 3.0, at.y + LABEL_SIZE + 5.0);
     if above_first { vec![above, below] } else { vec![below, above] }
 }
 
-/// How a step with this reason is marked; of an epoch it is said whose.
+/// Returns the rank, style and owner of the marker for a reason.
 fn mark_of(reason: &ReasonView, epoch_owner: impl FnOnce() -> NodeId) -> Option<(u8, Ink, NodeId)> {
     match reason {
         ReasonView::Synod(reason) => reason_mark(reason),
@@ -510,7 +505,7 @@ fn reason_mark(reason: &Reason) -> Option<(u8, Ink, NodeId)> {
     }
 }
 
-/// A line with an arrow head, which stops short of the node's line; a refusal is crossed half-way.
+/// Returns an arrow that stops just short of the lifeline. A refusal has a cross at its midpoint.
 fn arrow(way: Segment, kind: Kind) -> String {
     let length = way.length().max(1.0);
     let (dx, dy) = ((way.end.x - way.start.x) / length, (way.end.y - way.start.y) / length);
@@ -542,7 +537,7 @@ fn disc(at: Point, radius: f64) -> String {
 }
 
 fn star(at: Point) -> String {
-    /// Cosine and sine of a full turn's tenth part.
+    /// The cosine and sine of 36 degrees.
     const STEP: (f64, f64) = (0.809_016_994_374_947_5, 0.587_785_252_292_473_2);
     let mut points = Vec::with_capacity(10);
     let mut way = Point::new(0.0, -1.0);
@@ -554,10 +549,10 @@ fn star(at: Point) -> String {
     path(&points, true)
 }
 
-/// A click so near to a message's line is on it.
+/// The maximum distance at which a click hits a message's line, in pixels.
 const NEAR: f64 = 7.0;
 
-/// How far a point beside a line is from it.
+/// Returns the distance from a point to a line, or `None` if the point is near or beyond the line's ends.
 fn distance(way: Segment, at: Point) -> Option<f64> {
     if way.start.x > at.x + NEAR || way.end.x < at.x - NEAR {
         return None;
@@ -565,11 +560,11 @@ fn distance(way: Segment, at: Point) -> Option<f64> {
     let length = way.length().max(1.0);
     let along = ((at.x - way.start.x) * (way.end.x - way.start.x) + (at.y - way.start.y) * (way.end.y - way.start.y))
         / (length * length);
-    // Close to the lines of nodes many messages meet: there a click goes to the moment.
+    // Many messages converge near a lifeline, so a click there seeks to the moment instead.
     (0.06..=0.94).contains(&along).then(|| way.at(along).distance(at))
 }
 
-/// The message whose line passes closest to the point, if one is near.
+/// Returns the ID of the closest message within clicking distance of `at`.
 pub fn message_at(history: History<'_>, scale: &TimeScale, options: &Options, at: Point) -> Option<u32> {
     let sketch = Sketch { history, scale, options, items: Vec::new(), room: Room::default() };
     let mut best: Option<(f64, u32)> = None;

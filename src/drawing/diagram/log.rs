@@ -1,4 +1,4 @@
-//! What is written and drawn beside the events of a replicated log.
+//! Diagram labels and markers for the events of a replicated log.
 
 use super::labels::{Label, Tone};
 use super::layout::Ink;
@@ -15,7 +15,7 @@ use crate::session::EventView;
 
 const CELLS: usize = 14;
 
-/// What became chosen in the event, if anything.
+/// Returns the label for the first entry that the event chose, if any.
 pub fn chosen_label(event: &EventView, lang: Lang) -> Option<Label> {
     let (slot, vote) = event.newly_chosen.first()?;
     let value = shortened(&entry_name(lang, &vote.value), CELLS);
@@ -26,7 +26,6 @@ pub fn chosen_label(event: &EventView, lang: Lang) -> Option<Label> {
     Some(Label { text, tone: Tone::Good, rank: 0 })
 }
 
-/// What is written beside a step with this reason.
 pub fn reason_label(reason: &Reason, lang: Lang) -> Option<Label> {
     let (words, log) = (SpaceTimeWords::of(lang), LogWords::of(lang));
     let label = |text: String, tone: Tone, rank: u8| Some(Label { text, tone, rank });
@@ -64,7 +63,7 @@ pub fn reason_label(reason: &Reason, lang: Lang) -> Option<Label> {
     }
 }
 
-/// How a step with this reason is marked.
+/// Returns the rank, style and owner of the marker for a reason.
 pub fn reason_mark(reason: &Reason) -> Option<(u8, Ink, NodeId)> {
     match reason {
         Reason::Leads { ballot, .. } => Some((0, Ink::Star, ballot.node)),

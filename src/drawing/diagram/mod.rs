@@ -1,4 +1,5 @@
-//! The space-time diagram: `time` maps virtual time to places, `layout` makes a list of strokes and texts, and `labels` finds room for words.
+//! The space-time diagram. `time` maps virtual time to x coordinates, `layout` builds the paths and texts, and `labels`
+//! positions the event labels.
 
 pub mod labels;
 pub mod layout;
@@ -11,7 +12,7 @@ mod zookeeper;
 
 use crate::session::View;
 
-/// Pixels between events of one tick.
+/// Returns the gap between events of the same tick, in pixels.
 pub fn between(view: &View) -> f64 {
     match view.nodes.len() {
         _ if view.manual => 46.0,

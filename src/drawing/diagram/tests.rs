@@ -1,4 +1,4 @@
-//! The diagram of every scenario of the gallery.
+//! Tests of the diagram layout, mostly on the gallery's scenarios.
 
 use super::between;
 use super::layout::{Item, Options, Shape, layout, message_at};
@@ -56,8 +56,8 @@ fn every_message_is_drawn_and_no_labels_overlap() {
                 _ => None,
             })
             .collect();
-        for (place, (one, width)) in labels.iter().enumerate() {
-            for (other, _) in &labels[..place] {
+        for (index, (one, width)) in labels.iter().enumerate() {
+            for (other, _) in &labels[..index] {
                 let apart = (one.y - other.y).abs() >= 11.0 || other.x >= one.x + width || other.x <= one.x;
                 assert!(apart || other.x + 4.0 < one.x, "{one:?} {other:?}");
             }
@@ -65,7 +65,7 @@ fn every_message_is_drawn_and_no_labels_overlap() {
     }
 }
 
-/// A message that is held stays where it is until the last thing that happened, and is not drawn to where it was due.
+/// The line of a held message runs horizontally up to the latest event and never reaches the receiver.
 #[test]
 fn a_held_message_stays_where_it_is() {
     let text =
@@ -73,10 +73,10 @@ fn a_held_message_stays_where_it_is() {
     let mut session = Session::new(parse(text).expect("a scenario"));
     session.play_to(70);
     let history = session.history();
-    let id = history.messages().position(|trace| trace.held.is_some()).expect("one is held") as u32;
+    let id = history.messages().position(|trace| trace.held.is_some()).expect("one message is held") as u32;
     let path = |session: &Session| {
         let found = drawing(session, Lang::En).into_iter().find(|item| item.message == Some(id));
-        match found.expect("it is drawn").shape {
+        match found.expect("the message is drawn").shape {
             Shape::Path(data) => data,
             text => panic!("{text:?}"),
         }
@@ -84,13 +84,13 @@ fn a_held_message_stays_where_it_is() {
     let held = path(&session);
     let scale = scale(&session);
     let (from, to) = (scale.event(1), scale.event(history.event_count() - 1));
-    // A quarter of the way from the first line to the second has been covered.
+    // The message was held a quarter of the way between the two lifelines.
     let expected = [Point::new(scale.event(0), 34.0), Point::new(from, 44.0), Point::new(to, 44.0)];
     assert_eq!(held, crate::drawing::draw::path(&expected, false));
     let found = message_at(history, &scale, &options(&session, Lang::En), Point::new((from + to) / 2.0, 46.0));
-    assert_eq!(found, Some(id), "a click on the stretch in which it is held");
+    assert_eq!(found, Some(id), "a click on the horizontal line selects the message");
     session.seek_position(session.view().event_count);
-    let command = Command::Release(session.history().message(id).expect("it is held").name);
-    session.execute(command).expect("it is held");
+    let command = Command::Release(session.history().message(id).expect("the message is held").name);
+    session.execute(command).expect("the message is held");
     assert_ne!(path(&session), held);
 }

@@ -1,42 +1,44 @@
-//! Virtual time on the diagram: ticks run to the right, and events of one tick stand side by side in their order.
+//! The diagram's time axis. Time runs to the right, and events of the same tick appear side by side in order.
 
 use crate::sim::Moment;
 use std::ops::Range;
 
-/// From ticks and events to places on the diagram: of a long run, for a stretch of it.
+/// Maps ticks and events to x coordinates. In a long run, the scale covers only a range of the events.
 #[derive(Clone, Default, PartialEq, Debug)]
 pub struct TimeScale {
     per_tick: f64,
-    /// How many events come before the stretch.
+    /// The index of the range's first event.
     first: usize,
-    /// Where the stretch begins on the diagram.
+    /// The x coordinate at which the range starts.
     left: f64,
-    /// And when, in ticks.
+    /// The tick at which the range starts.
     start_tick: u64,
     xs: Vec<f64>,
     ticks: Vec<u64>,
 }
 
-/// Where time 0 stands.
+/// The x coordinate of tick 0.
 pub const LEFT: f64 = 16.0;
-/// Longer idle times are drawn shorter than they are, from here on.
+/// Idle time beyond this number of ticks is compressed by the factor [`IDLE_PART`].
 const IDLE_TICKS: f64 = 60.0;
 const IDLE_PART: f64 = 0.12;
-/// A stretch begins at a multiple of so many events.
+/// A range starts at an event index that is a multiple of this number.
 const STRIDE: usize = 4096;
-/// The most events of a stretch.
+/// The maximum number of events in a range.
 pub const MOST_EVENTS: usize = 3 * STRIDE;
-/// The room before a stretch that is not the first: there stands how many events come before it.
+/// The width reserved for the label that counts the events before the range.
 const BEFORE: f64 = 180.0;
 
-/// The events of which the diagram shows something when the cursor stands after so many of all: the whole run, if it is not long.
+/// Returns the indices of the events to display when the cursor is at `position` in a run of `events` events. A short
+/// run is displayed in full.
 pub fn stretch(position: usize, events: usize) -> Range<usize> {
     let first = (position / STRIDE).saturating_sub(1) * STRIDE;
     first.min(events)..events.min(first + MOST_EVENTS)
 }
 
 impl TimeScale {
-    /// The scale of a stretch of these events: so much for a tick, and so much between events of one tick.
+    /// Creates the scale for the events in `stretch`, with `per_tick` pixels per tick and `between` pixels between
+    /// events of the same tick.
     pub fn new(moments: &[Moment], stretch: Range<usize>, per_tick: f64, between: f64) -> Self {
         let first = stretch.start;
         let start_tick = first.checked_sub(1).map_or(0, |before| moments[before].tick);
@@ -58,7 +60,7 @@ impl TimeScale {
         Self { per_tick, first, left, start_tick, xs, ticks }
     }
 
-    /// The same with no room before the stretch: it is not said what comes before it, and messages that set out before come in at its edge.
+    /// Crops the scale to its range. The count of earlier events is omitted, and earlier messages enter at the edge.
     #[must_use]
     pub fn cut_out(mut self) -> Self {
         let room = self.left - LEFT;
@@ -67,33 +69,33 @@ impl TimeScale {
         self
     }
 
-    /// Is it cut out of a longer run?
+    /// Whether earlier events were cropped off.
     pub fn is_cut_out(&self) -> bool {
         self.first > 0 && self.left <= LEFT
     }
 
-    /// Where an event before the stretch would stand, by its tick.
+    /// Returns the x coordinate of a tick before the range.
     pub fn before(&self, tick: u64) -> f64 {
         self.left - advance(self.start_tick.saturating_sub(tick) as f64, self.per_tick)
     }
 
-    /// The events of the stretch, by their places.
+    /// Returns the indices of the events that the scale covers.
     pub fn stretch(&self) -> Range<usize> {
         self.first..self.first + self.xs.len()
     }
 
-    /// Where the event of this place stands; before the first and after the last, at the ends.
-    pub fn event(&self, place: usize) -> f64 {
-        let Some(place) = place.checked_sub(self.first) else { return self.left - 8.0 };
-        self.xs.get(place).copied().unwrap_or_else(|| self.xs.last().copied().unwrap_or(self.left))
+    /// Returns the x coordinate of an event. An event outside the range maps to the nearest end.
+    pub fn event(&self, index: usize) -> f64 {
+        let Some(index) = index.checked_sub(self.first) else { return self.left - 8.0 };
+        self.xs.get(index).copied().unwrap_or_else(|| self.xs.last().copied().unwrap_or(self.left))
     }
 
-    /// Does the stretch show the moment after so many events?
+    /// Whether the range includes this cursor position.
     pub fn shows(&self, position: usize) -> bool {
         (self.first..=self.first + self.xs.len()).contains(&position)
     }
 
-    /// Where this time stands: right of all events of its tick.
+    /// Returns the x coordinate of a time, after all events of that tick.
     pub fn tick(&self, tick: f64) -> f64 {
         let done = self.ticks.partition_point(|at| *at as f64 <= tick);
         let (from, x) = match done.checked_sub(1) {
@@ -103,43 +105,43 @@ impl TimeScale {
         x + advance((tick - from).max(0.0), self.per_tick)
     }
 
-    /// Where the cursor stands, after this many events and at this time.
+    /// Returns the x coordinate of the cursor after `position` events, at the time `tick`.
     pub fn cursor(&self, position: usize, tick: f64) -> f64 {
         let here = position.checked_sub(1).map_or(self.left, |last| self.event(last));
         if !self.shows(position) {
             return here;
         }
-        match position.checked_sub(self.first).and_then(|place| self.xs.get(place)) {
+        match position.checked_sub(self.first).and_then(|index| self.xs.get(index)) {
             Some(next) => self.tick(tick).max(here).min(*next),
             None => self.tick(tick).max(here),
         }
     }
 
-    /// How many events stand at or left of this place.
+    /// Returns the number of events at or to the left of `x`.
     pub fn position(&self, x: f64) -> usize {
         self.first + self.xs.partition_point(|at| *at <= x)
     }
 
-    /// The last tick with an event.
+    /// Returns the tick of the range's last event.
     pub fn last_tick(&self) -> u64 {
         self.ticks.last().copied().unwrap_or(self.start_tick)
     }
 
-    /// As far as the axis goes: a while beyond the last event.
+    /// Returns the x coordinate at which the axis ends, shortly after the last event.
     pub fn frontier(&self) -> f64 {
         self.tick(self.last_tick() as f64 + IDLE_TICKS)
     }
 
-    /// Ticks for the axis between two places, with where they stand: round numbers, far enough apart.
+    /// Returns round tick numbers for the axis between two x coordinates, each with its own x coordinate.
     pub fn axis(&self, from: f64, to: f64) -> Vec<(u64, f64)> {
         const APART: f64 = 56.0;
         let step = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 5000, 10_000];
         let step = step.into_iter().find(|step| *step as f64 * self.per_tick >= APART).unwrap_or(50_000);
         let before = self.xs.partition_point(|at| *at <= from).checked_sub(1);
-        let first = before.map_or(self.start_tick, |place| self.ticks[place]);
+        let first = before.map_or(self.start_tick, |index| self.ticks[index]);
         let mut found: Vec<(u64, f64)> = Vec::new();
         let mut tick = first / step * step;
-        // In idle times many ticks share little room: they are passed over.
+        // Idle time is compressed, so skip ticks that would be too close together.
         for _ in 0..2000 {
             let x = self.tick(tick as f64);
             if x > to {
@@ -169,13 +171,13 @@ mod tests {
     }
 
     #[test]
-    fn a_long_run_is_shown_a_stretch_at_a_time() {
+    fn a_long_run_is_shown_one_range_at_a_time() {
         assert_eq!((stretch(0, 10), stretch(8000, 8000), stretch(8000, 900_000)), (0..10, 0..8000, 0..12_288));
         assert_eq!((stretch(8192, 900_000), stretch(899_999, 900_000)), (4096..16_384, 892_928..900_000));
         let moments: Vec<_> = (0..100).map(|tick| Moment { tick: tick * 10, events: 1 }).collect();
         let scale = TimeScale::new(&moments, 40..60, 5.0, 4.0);
         let left = LEFT + BEFORE;
-        assert_eq!([40, 41, 59].map(|place| scale.event(place) - left), [50.0, 100.0, 1000.0]);
+        assert_eq!([40, 41, 59].map(|index| scale.event(index) - left), [50.0, 100.0, 1000.0]);
         assert_eq!((scale.stretch(), scale.last_tick(), scale.tick(405.0) - left), (40..60, 590, 75.0));
         assert_eq!([0.0, left + 50.0, 5000.0].map(|x| scale.position(x)), [40, 41, 60]);
         assert_eq!(scale.cursor(50, 492.0), scale.event(49) + 10.0);
@@ -185,15 +187,15 @@ mod tests {
     }
 
     #[test]
-    fn time_runs_to_the_right_and_events_of_a_tick_stand_apart() {
+    fn time_runs_to_the_right_and_events_of_a_tick_are_separated() {
         let scale = scale_of(&[0, 10, 10, 20]);
-        assert_eq!([0, 1, 2, 3].map(|place| scale.event(place) - LEFT), [0.0, 50.0, 54.0, 104.0]);
+        assert_eq!([0, 1, 2, 3].map(|index| scale.event(index) - LEFT), [0.0, 50.0, 54.0, 104.0]);
         assert_eq!(scale.tick(15.0) - LEFT, 79.0);
         assert_eq!(scale.position(LEFT + 52.0), 2);
     }
 
     #[test]
-    fn the_cursor_stands_between_the_last_event_and_the_next() {
+    fn the_cursor_is_between_the_last_event_and_the_next() {
         let scale = scale_of(&[0, 10, 10, 20]);
         assert_eq!(scale.cursor(2, 10.0) - LEFT, 54.0_f64.min(scale.event(2) - LEFT));
         assert_eq!(scale.cursor(3, 12.0) - LEFT, 64.0);

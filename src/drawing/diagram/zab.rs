@@ -1,4 +1,4 @@
-//! What is written and drawn beside the events of a log under Zab.
+//! Diagram labels and markers for Zab events.
 
 use super::labels::{Label, Tone};
 use super::layout::Ink;
@@ -14,7 +14,6 @@ use crate::protocol::zab::Reason;
 
 const CELLS: usize = 14;
 
-/// What is written beside a step of this node with this reason.
 pub fn reason_label(reason: &Reason, node: Option<NodeId>, lang: Lang) -> Option<Label> {
     let (words, log) = (ZabWords::of(lang), LogWords::of(lang));
     let own = node.map_or(Tone::Dim, Tone::Owner);
@@ -47,7 +46,7 @@ pub fn reason_label(reason: &Reason, node: Option<NodeId>, lang: Lang) -> Option
     }
 }
 
-/// How a step with this reason is marked, in the colour of the epoch's owner.
+/// Returns the rank and style of the marker for a reason. The marker takes the colour of the epoch's leader.
 pub fn reason_mark(reason: &Reason) -> Option<(u8, Ink)> {
     match reason {
         Reason::Established { .. } => Some((0, Ink::Star)),
@@ -61,7 +60,7 @@ pub fn reason_mark(reason: &Reason) -> Option<(u8, Ink)> {
     }
 }
 
-/// What is written where a connection breaks.
+/// Returns the label for a broken connection.
 pub fn broken_label(one: NodeId, other: NodeId, lang: Lang) -> Option<Label> {
     let text = fill(ZabWords::of(lang).label_broken, &[("one", &one), ("other", &other)]);
     Some(Label { text, tone: Tone::Bad, rank: 1 })

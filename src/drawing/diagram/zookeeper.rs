@@ -1,4 +1,4 @@
-//! What is written and drawn beside the events of ZooKeeper that are not its broadcast's: requests, events, sessions, and what programs come to.
+//! Diagram labels and markers for ZooKeeper's requests, watch events, sessions and recipes.
 
 use super::labels::{Label, Tone};
 use super::layout::Ink;
@@ -12,7 +12,6 @@ use crate::zookeeper::Says;
 
 const CELLS: usize = 22;
 
-/// What is written beside a step with this reason.
 pub fn reason_label(reason: &Reason, lang: Lang) -> Option<Label> {
     let words = SeenWords::of(lang);
     let label = |text: String, tone: Tone, rank: u8| Some(Label { text, tone, rank });
@@ -38,7 +37,7 @@ pub fn reason_label(reason: &Reason, lang: Lang) -> Option<Label> {
     }
 }
 
-/// How a step with this reason is marked.
+/// Returns the rank and style of the marker for a reason.
 pub fn reason_mark(reason: &Reason) -> Option<(u8, Ink)> {
     match reason {
         Reason::Runs { says: Says::Has(_), .. } => Some((0, Ink::Star)),

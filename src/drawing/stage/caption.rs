@@ -1,16 +1,16 @@
-//! What is written at a node of what it does: as much as there is room for, clear of the edge of the stage.
+//! Sizes and positions the caption that shows a node's current role.
 
 use super::face::Role;
 use super::geometry::{Detail, Point, Ring, Site};
 use super::room::Area;
 use crate::drawing::draw::text_width;
 
-/// A caption keeps so far from the edge of the stage.
+/// The minimum distance between a caption and the edge of the stage.
 const EDGE: f64 = 5.0;
-/// The rings round a node take so much.
+/// The width of the rings around a node.
 const RINGS: f64 = 10.0;
 
-/// How wide captions may be that stand above or below their nodes: so that they meet neither each other nor another node.
+/// Returns the maximum width at which captions above or below their nodes overlap neither each other nor a node.
 pub fn room(ring: &Ring) -> f64 {
     let half_height = height(ring.detail) / 2.0;
     let lines: Vec<(Point, f64)> = (ring.places.iter().enumerate())
@@ -20,7 +20,8 @@ pub fn room(ring: &Ring) -> f64 {
     for (place, (one, line)) in lines.iter().enumerate() {
         for (_, (other, other_line)) in lines.iter().enumerate().filter(|(index, _)| *index != place) {
             let aside = (one.x - other.x).abs();
-            // It may reach so far towards the other one; and away from it no further than to the edge, where it gives way inwards.
+            // A caption may extend by `reach` towards the other node. On the far side, the stage's edge pushes it
+            // inwards.
             let away = if other.x > one.x { one.x } else { ring.width - one.x } - EDGE;
             let mut reaches = |reach: f64| room = room.min(reach + reach.min(away));
             if (line - other_line).abs() < 2.0 * half_height {
@@ -34,24 +35,24 @@ pub fn room(ring: &Ring) -> f64 {
     room
 }
 
-/// What is written at a node of what it does, as much as there is room for, and its box on the stage.
+/// Returns the longest form of the caption that fits, and its bounding box.
 pub fn caption_area<'a>(role: &'a Role, site: &Site) -> (&'a str, Area) {
     let Site { at, radius, detail, caption_way: way, .. } = *site;
     let (font_size, gap) = (caption_size(detail), gap(detail));
-    // A sign alone is drawn as tightly as can be.
+    // A lone symbol gets less padding.
     let half = |text: &str| text_width(text, font_size) / 2.0 + if text == role.sign { 4.0 } else { 8.0 };
     let fits = |text: &&&String| 2.0 * half(text) <= site.caption_room;
     let texts = [&role.text, &role.short, &role.sign];
     let text = texts.iter().skip(usize::from(!site.wordy)).find(fits).unwrap_or(&texts[2]);
     let (half, height) = (half(text), height(detail));
-    // Outside the rings round the node; on the slant a corner may come nearer.
+    // Stay outside the node's rings. On a diagonal, a corner of the caption may come closer.
     let away = |way: f64, half: f64| way * (radius + gap) + (way * 1.4).clamp(-1.0, 1.0) * (half - 4.0);
     let x = (at.x + away(way.x, half)).min(site.stage_width - half - EDGE).max(half + EDGE);
     let y = at.y + way.y * (radius + gap + height / 2.0);
     (text, Area::new(Point::new(x, y), half, height / 2.0))
 }
 
-/// The size of its letters.
+/// Returns the font size of captions.
 pub fn caption_size(detail: Detail) -> f64 {
     if detail == Detail::Full { 12.0 } else { 10.0 }
 }
@@ -60,7 +61,7 @@ fn height(detail: Detail) -> f64 {
     caption_size(detail) + 8.0
 }
 
-/// From a node to its caption.
+/// Returns the distance between a node and its caption.
 fn gap(detail: Detail) -> f64 {
     if detail == Detail::Full { 18.0 } else { 11.0 }
 }
@@ -79,7 +80,7 @@ mod tests {
         }
     }
 
-    /// Stages of every width, high and low, with few nodes and maybe clients.
+    /// Returns small clusters, with and without clients, on stages of many sizes.
     fn stages() -> impl Iterator<Item = Ring> {
         let sizes = (300..1_000).step_by(10).flat_map(|width| [220.0, 290.0, 440.0].map(|height| (width, height)));
         let counts = || (1..=6).flat_map(|nodes| [(nodes, 0), (nodes, 4)]);
@@ -103,9 +104,9 @@ mod tests {
         }
     }
 
-    /// How near nodes in other rows are does not matter.
+    /// Nodes in other rows do not limit a caption's width.
     #[test]
-    fn where_there_is_room_all_is_said() {
+    fn uses_the_full_caption_if_it_fits() {
         let role = role(" · granted a lease");
         let ring = Ring::with_clients(947.0, 290.0, 3, 1);
         assert!((0..3).all(|place| caption_area(&role, &ring.site(place)).0 == role.text), "{ring:?}");

@@ -1,4 +1,4 @@
-//! What of a node is drawn: what its disk holds, what it does now, its timers.
+//! The displayed state of a node: its disk contents, role and timers.
 
 use super::geometry::Ring;
 use super::{log, zab};
@@ -11,53 +11,49 @@ use crate::protocol::synod::Phase;
 use crate::protocol::{Ballot, Kind, NodeId, Vote, Wait};
 use crate::session::{MemoryView, NodeView, ServerView};
 
-/// What a node does now, as it is written beside it.
+/// The caption that describes a node's current role, in three lengths.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Role {
-    /// The words.
     pub text: String,
-    /// The words where there is little room.
+    /// A shorter form of `text`.
     pub short: String,
-    /// A sign where there is hardly any.
+    /// A symbol, used if even `short` does not fit.
     pub sign: String,
-    /// The ballot's owner, whose colour it has.
+    /// The owner of the ballot, which determines the colour.
     pub owner: Option<NodeId>,
-    /// How it is drawn.
+    /// The CSS class.
     pub class: &'static str,
 }
 
-/// So many of a node's timers are drawn, one round the other.
+/// The maximum number of timers drawn as concentric rings around a node.
 pub const TIMERS_SHOWN: usize = 2;
 
-/// What of a node's state is drawn.
+/// The part of a node's state that the stage displays.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Face {
-    /// Its name.
     pub id: NodeId,
-    /// Running.
     pub up: bool,
-    /// The promise shown: what the disk holds.
+    /// The promise on disk.
     pub promised: Option<Ballot>,
-    /// The vote shown: what the disk holds.
+    /// The vote on disk.
     pub vote: Option<Vote>,
-    /// What it does now.
     pub role: Option<Role>,
-    /// It leads a ballot.
+    /// The ballot that the node leads.
     pub leads: Option<Ballot>,
-    /// The timers that run out first: up to [`TIMERS_SHOWN`].
+    /// The timers that expire first, at most [`TIMERS_SHOWN`].
     pub timers: Vec<Wait>,
-    /// Of a server with a log: how far it has come.
+    /// A summary of the server's progress through its log.
     pub progress: Option<String>,
-    /// It has no vote: it observes, or is no member.
+    /// Whether the node cannot vote, because it is an observer or not a member.
     pub outside: bool,
-    /// What stands in the place of the promise, where it is epochs that a disk holds.
+    /// The epochs on disk, which are displayed instead of the promise.
     pub epochs: Option<String>,
-    /// Things may belong to it, which have its colour.
+    /// Whether this is a ZooKeeper client, which shares its colour with the znodes that it owns.
     pub owns: bool,
 }
 
 impl Face {
-    /// What is drawn of this node; `need` is the size of a phase-1 quorum.
+    /// Returns the displayed state of a node. `need` is the size of a phase-1 quorum.
     pub fn of(node: &NodeView, lang: Lang, need: u8) -> Face {
         let memory = node.memory.as_ref();
         let epochs = node.server.as_ref().and_then(|server| server.epochs);
@@ -77,7 +73,7 @@ impl Face {
     }
 }
 
-/// What is drawn of a node: of clients that stand close, no caption.
+/// Like [`Face::of`], but omits a client's caption if the clients are crowded.
 pub fn face_of(node: &NodeView, lang: Lang, need: u8, ring: &Ring) -> Face {
     let mut face = Face::of(node, lang, need);
     if node.id.is_client() && ring.crowded_clients {
@@ -129,18 +125,19 @@ fn role(node: &NodeView, lang: Lang, need: u8) -> Option<Role> {
     };
     Some(Role { text, short, sign, owner: Some(ballot.node), class: "role-leads" })
 }
-/// A little cylinder.
+/// Path data for the disk icon, a small cylinder.
 pub const DISK: &str =
     "M-5-3.2C-5-5.6 5-5.6 5-3.2V3.2C5 5.6-5 5.6-5 3.2ZM-5-3.2C-5-.8 5-.8 5-3.2M-5 0C-5 2.4 5 2.4 5 0";
 
-/// The lower part of a disc, below the chord at `chord` radii from its centre: what is on the disk stands on it.
+/// Returns path data for the background of a node's disk contents. The shape is the part of a circle below a chord at
+/// `chord` radii from the centre.
 pub fn plate(radius: f64, chord: f64) -> String {
     let half = radius * (1.0 - chord * chord).sqrt();
     let (half, y, r) = (px(half), px(radius * chord), px(radius));
     format!("M-{half} {y}A{r} {r} 0 1 0 {half} {y}Z")
 }
 
-/// A vote, with as much of its value as there is room for.
+/// Formats a vote, shortening its value to fit `room` pixels.
 pub fn vote_line_text(vote: &Vote, room: f64, font_size: f64, lang: Lang) -> String {
     let written = |cells: usize| {
         let value = shortened(vote.value.as_str(), cells);

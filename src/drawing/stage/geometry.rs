@@ -1,93 +1,87 @@
-//! Where things stand on the stage: pure arithmetic in pixels, y downwards.
+//! Positions nodes, clients and message routes on the stage. Units are pixels, and y increases downwards.
 
 pub use super::points::{Point, Segment, Way};
 
 use super::caption;
 use crate::protocol::NodeId;
 
-/// How much of a node there is room to draw.
+/// The level of detail at which nodes are drawn.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Detail {
-    /// A dot with its number.
+    /// A dot with the node's number.
     Dot,
-    /// Its name and two ballots.
+    /// The node's name, with its promise and vote in short form.
     Brief,
-    /// Everything.
     Full,
 }
 
-/// The places of all nodes.
+/// The layout of all nodes and clients.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Ring {
-    /// The stage's width.
+    /// The width of the stage.
     pub width: f64,
-    /// The stage's height.
+    /// The height of the stage.
     pub height: f64,
-    /// How many nodes stand on the ring; clients stand beside it.
+    /// The number of nodes on the ring, excluding clients.
     pub nodes: u8,
     /// The radius of a node.
     pub radius: f64,
-    /// The radius of a client.
     pub client_radius: f64,
-    /// What of a node is drawn.
     pub detail: Detail,
-    /// The centre of each node, in the order of their numbers, then of each client.
+    /// The centres of the nodes in order, followed by the centres of the clients.
     pub places: Vec<Point>,
-    /// How wide a node's caption may be.
+    /// The maximum width of a node's caption.
     pub caption_room: f64,
-    /// Clients stand so close that a caption of one would lie over the next.
+    /// Whether the clients are too close together for captions.
     pub crowded_clients: bool,
 }
 
-/// Where one node or client stands, and the room it has.
+/// The position and size of one node or client.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Site {
-    /// Its centre.
+    /// The centre.
     pub at: Point,
-    /// Its radius.
     pub radius: f64,
-    /// How much of it there is room for.
     pub detail: Detail,
-    /// Which way its caption stands.
+    /// The unit vector from the centre towards the caption.
     pub caption_way: Point,
-    /// How wide its caption may be.
+    /// The maximum width of the caption.
     pub caption_room: f64,
-    /// There is room for whole words in it.
+    /// Whether the caption may use its longest form.
     pub wordy: bool,
-    /// How wide the stage is.
     pub stage_width: f64,
 }
 
-/// The room for clients, on the left of the ring or above it.
+/// The size of the strip for clients, which is either to the left of the ring or above it.
 const CLIENTS_WIDTH: f64 = 92.0;
 const CLIENTS_HEIGHT: f64 = 94.0;
-/// From one client to the next there is as much at least, in a row of them and between rows.
+/// The minimum distance between clients, within a row and between rows.
 const CLIENT_ROOM: f64 = 26.0;
-/// The room for a caption below a client, with what is between.
+/// The height of a client's caption, including the gap above it.
 const CAPTION_HEIGHT: f64 = 44.0;
-/// How much is drawn of a client's link that is cut.
+/// The drawn length of a client's cut network link.
 const STUB_LENGTH: f64 = 30.0;
-/// So many bends of a way are tried, and so many points of each.
+/// The number of curvatures to try for a route, and the number of points to sample on each.
 const BEND_STEPS: u8 = 20;
 const LARGEST_RADIUS: f64 = 54.0;
-/// Four nodes that would be smaller than this as a ring stand in two rows instead.
+/// Four nodes are arranged in two rows if a ring would make their radius smaller than this.
 const LOW_RADIUS: f64 = 40.0;
 const SMALLEST_RADIUS: f64 = 9.0;
-/// Beyond this many, nodes stand on two rings in turn.
+/// In larger clusters, the nodes alternate between two rings.
 const ONE_RING: usize = 25;
-/// How much closer to the middle the inner ring is.
+/// The radius of the inner ring as a fraction of the outer radius.
 const INNER_RING: f64 = 0.8;
-/// Up to this many, there is room above and below each node for its caption; more have it on their outer side.
+/// Up to this number of nodes, captions go above or below the nodes. In larger clusters they point outwards.
 const ROOMY: usize = 6;
-/// Half the width of the two-way road that a link is: messages keep to the right of it.
+/// The distance from a network link's centre line to its first lane. Messages keep to the right.
 pub const LANE_OFFSET: f64 = 10.0;
-/// Stages narrower than this have less room: for labels, and between lanes.
+/// Narrower stages get fewer labels and narrower lanes.
 pub const SMALL_STAGE: f64 = 520.0;
-/// From one lane of messages to the next.
+/// The distance between adjacent message lanes.
 pub const LANE_WIDTH: f64 = 26.0;
 
 impl Ring {
-    /// Room for this many nodes on a stage of this size: as large as leaves space between them for messages to be seen.
+    /// Lays out `count` nodes with the largest radius that leaves space for messages between them.
     pub fn new(width: f64, height: f64, count: usize) -> Ring {
         let mut radius = LARGEST_RADIUS;
         loop {
@@ -113,12 +107,12 @@ impl Ring {
         }
     }
 
-    /// With room for captions as wide as can be, where nodes are few.
+    /// Widens the captions as far as possible in a small cluster.
     fn with_room(self) -> Ring {
         if self.places.len() <= ROOMY { Ring { caption_room: caption::room(&self), ..self } } else { self }
     }
 
-    /// The same, with so many clients beside the ring: on its left, or above it on a stage that is higher than wide.
+    /// Like [`Ring::new`], with clients to the left of the ring on a wide stage and above it otherwise.
     pub fn with_clients(width: f64, height: f64, nodes: u8, clients: usize) -> Ring {
         let beside = width > height * 1.15;
         let (strip_x, strip_y) = if beside { (CLIENTS_WIDTH, 0.0) } else { (0.0, CLIENTS_HEIGHT) };
@@ -127,7 +121,7 @@ impl Ring {
         ring.places.iter_mut().for_each(|place| *place = Point::new(place.x + strip_x, place.y + strip_y));
         ring = ring.with_room();
         let room = if beside { height - 24.0 } else { width } / clients.max(1) as f64;
-        // Where one row would be too close, they stand in turn on two or three.
+        // If one row would be too crowded, the clients alternate between two or three rows.
         let rows = (1_u8..3).find(|rows| room * f64::from(*rows) >= CLIENT_ROOM).unwrap_or(3);
         let largest = if rows > 1 { (room / 2.0).max(8.0) } else { 22.0 };
         ring.client_radius = (room * f64::from(rows) * 0.3).clamp(8.0, largest).min(ring.radius);
@@ -143,12 +137,12 @@ impl Ring {
         ring
     }
 
-    /// The centre of a node or a client.
+    /// Returns the centre of a node or a client.
     pub fn at(&self, id: NodeId) -> Point {
         self.place(id.place(self.nodes))
     }
 
-    /// Where the node or client at this place (from 0) stands.
+    /// Returns the position and size of the node or client with this index.
     pub fn site(&self, place: usize) -> Site {
         let is_client = place >= usize::from(self.nodes);
         Site {
@@ -162,13 +156,12 @@ impl Ring {
         }
     }
 
-    /// The radius of a node or a client.
     pub fn radius_of(&self, id: NodeId) -> f64 {
         if id.is_client() { self.client_radius } else { self.radius }
     }
 
-    /// Where links between a client and nodes are among these: a short way from the client towards each node. The whole of each would be a thicket, since a
-    /// client is mostly cut off from several.
+    /// Returns a short line from the client for each cut network link between a client and a node. Full lines would
+    /// clutter the stage, because a client is usually cut off from several nodes.
     pub fn client_stubs(&self, cuts: &[(NodeId, NodeId)]) -> Vec<Segment> {
         let mut links: Vec<(NodeId, NodeId)> = cuts
             .iter()
@@ -186,38 +179,41 @@ impl Ring {
         links.into_iter().map(stub).collect()
     }
 
-    /// The centre of the node at this place (from 0).
+    /// Returns the centre of the node or client with this index.
     pub fn place(&self, index: usize) -> Point {
         self.places.get(index).copied().unwrap_or(Point::new(self.width / 2.0, self.height / 2.0))
     }
 
-    /// The centre of the stage.
+    /// Returns the centre of the stage.
     pub fn middle(&self) -> Point {
         Point::new(self.width / 2.0, self.height / 2.0)
     }
 
-    /// The way of messages from one node to another: from edge to edge, on the right-hand side, the `lane`-th from the middle.
+    /// Returns the route of a message from the edge of `from` to the edge of `to`. Lanes are numbered from the centre
+    /// line to the right.
     pub fn lane(&self, from: NodeId, to: NodeId, lane: u8) -> Way {
         let (start, end) = (self.at(from), self.at(to));
         let length = start.distance(end).max(1.0);
-        // A token does not cover what is written in a node.
+        // Keep the message's token off the text inside the node.
         let edge = if self.detail == Detail::Full { 16.0 } else { 12.0 };
         let margin = |id: NodeId| (self.radius_of(id) + edge).min(length * 0.42) / length;
         let (offset, width) = match self.detail {
             Detail::Dot => (3.0, 9.0),
-            // Where there is little room, whole lanes would lead off the stage.
+            // On a small stage, full-width lanes would run off the edge.
             _ if self.width < SMALL_STAGE => (LANE_OFFSET, LANE_WIDTH * 0.6),
             _ => (LANE_OFFSET, LANE_WIDTH),
         };
         let way = Segment { start: start.towards(end, margin(from)), end: start.towards(end, 1.0 - margin(to)) };
         let line = way.shifted(offset + f64::from(lane) * width);
-        // Servers stand in a ring, so no other is between two of them.
+        // Servers form a ring, so no server lies between two others.
         let straight = Way { line, bend: 0.0, peak: 0.5 };
         if from.is_client() == to.is_client() { straight } else { self.bent(straight, [from, to]) }
     }
 
-    /// The way between a client and a server, bent so that messages do not run over another server: rather towards the ring's middle, and as little as will
-    /// do. Where none is clear it is the one that keeps farthest away.
+    /// Bends the route between a client and a server around the other servers.
+    ///
+    /// Prefers the smallest sufficient bend towards the ring's centre. If no bend is sufficient, returns the route with
+    /// the most clearance.
     pub(super) fn bent(&self, straight: Way, ends: [NodeId; 2]) -> Way {
         let others = NodeId::all(self.nodes).filter(|node| !ends.contains(node)).map(|node| self.at(node));
         let others: Vec<Point> = others.collect();
@@ -225,14 +221,14 @@ impl Ring {
         let inside = |at: Point| at.x > 13.0 && at.x < self.width - 13.0 && at.y > 13.0 && at.y < self.height - 13.0;
         let parts = (1..BEND_STEPS).map(|step| f64::from(step) / f64::from(BEND_STEPS));
         let clear = self.radius + if self.detail == Detail::Full { 22.0 } else { 12.0 };
-        // By how much it comes too near to one, and where.
+        // The largest shortfall in clearance, and the fraction of the route at which it occurs.
         let worst = |way: &Way| {
             let points = parts.clone().map(|part| (part, way.at(part)));
             let missing = points.map(|(part, at)| (if inside(at) { clear - nearest(at) } else { clear }, part));
             missing.fold((0.0, 0.5), |worst, other| if other.0 > worst.0 { other } else { worst })
         };
-        let (barred, peak) = worst(&straight);
-        if barred <= 0.0 || self.detail == Detail::Dot {
+        let (shortfall, peak) = worst(&straight);
+        if shortfall <= 0.0 || self.detail == Detail::Dot {
             return straight;
         }
         let Segment { start, end } = straight.line;
@@ -244,7 +240,8 @@ impl Ring {
         ways.min_by(|one, other| worst(one).0.total_cmp(&worst(other).0)).unwrap_or(straight)
     }
 
-    /// Which way a node's caption stands from it: away from the middle, where messages travel. Up or down, unless nodes are many.
+    /// Returns the direction from a node to its caption, away from the messages in the centre. In a small cluster, the
+    /// direction is straight up or down.
     pub fn caption_way(&self, index: usize) -> Point {
         let (at, middle) = (self.place(index), self.middle());
         if index >= usize::from(self.nodes) {
@@ -254,7 +251,7 @@ impl Ring {
             let above = at.y < middle.y - self.radius * 0.6;
             return Point::new(0.0, if above { -1.0 } else { 1.0 });
         }
-        // Square to the ellipse rather than away from its middle.
+        // Point perpendicular to the ellipse, rather than away from its centre.
         let way = Point::new((at.x - middle.x) * self.height, (at.y - middle.y) * self.width);
         let length = way.distance(Point::new(0.0, 0.0)).max(1.0);
         Point::new(way.x / length, way.y / length)
@@ -290,7 +287,7 @@ fn spacing(places: &[Point]) -> f64 {
     least
 }
 
-/// Centres on an ellipse at equal distances along it, from the top clockwise, stretched to fill the stage.
+/// Returns centres that are evenly spaced on an ellipse, clockwise from the top, and stretched to fill the stage.
 fn places(width: f64, height: f64, count: usize, radius: f64) -> Vec<Point> {
     let middle = Point::new(width / 2.0, height / 2.0);
     if count < 2 {
@@ -316,7 +313,7 @@ fn places(width: f64, height: f64, count: usize, radius: f64) -> Vec<Point> {
     let mut ring = even_ellipse(half_x, half_y, count);
     if count > ONE_RING {
         for (index, point) in ring.iter_mut().enumerate() {
-            // Of an odd number, the last stands between the rings: it would touch the first.
+            // With an odd count, the last node goes between the rings so that it does not touch the first.
             let between = index > 0 && index + 1 == count && index % 2 == 0;
             let part = if between { (1.0 + INNER_RING) / 2.0 } else { [1.0, INNER_RING][index % 2] };
             *point = Point::new(point.x * part, point.y * part);
@@ -336,7 +333,8 @@ fn places(width: f64, height: f64, count: usize, radius: f64) -> Vec<Point> {
     ring.iter().map(place).collect()
 }
 
-/// Four nodes in turn above and below, from the upper left one clockwise: on a low stage the topmost and the lowest would be too close one above the other.
+/// Arranges four nodes in two staggered rows, clockwise from the top left. On a low stage, a ring would put the top and
+/// bottom nodes too close together.
 #[inline(never)]
 fn two_rows(middle: Point, half_x: f64, half_y: f64) -> [Point; 4] {
     let place = |part: f64, side: f64| Point::new(middle.x + half_x * part, middle.y + half_y * side);
@@ -345,7 +343,7 @@ fn two_rows(middle: Point, half_x: f64, half_y: f64) -> [Point; 4] {
 
 fn even_ellipse(half_x: f64, half_y: f64, count: usize) -> Vec<Point> {
     const STEPS: usize = 1440;
-    /// Cosine and sine of a full turn's 1440th part.
+    /// The cosine and sine of a quarter of a degree.
     const STEP: (f64, f64) = (0.999_990_480_720_734_5, 0.004_363_309_284_746_571);
     let mut on_circle = Point::new(0.0, -1.0);
     let mut way = Vec::with_capacity(STEPS + 1);
@@ -363,7 +361,7 @@ fn even_ellipse(half_x: f64, half_y: f64, count: usize) -> Vec<Point> {
     (0..count).map(|index| reached(whole * index as f64 / count as f64)).collect()
 }
 
-/// The corners of the smallest convex shape round the points, in order.
+/// Returns the corners of the points' convex hull, in order.
 pub fn hull(points: &[Point]) -> Vec<Point> {
     let mut sorted = points.to_vec();
     sorted.sort_unstable_by(|a, b| a.x.total_cmp(&b.x).then(a.y.total_cmp(&b.y)));
@@ -387,8 +385,8 @@ pub fn hull(points: &[Point]) -> Vec<Point> {
     corners
 }
 
-/// The top left corner of a panel of this size that speaks about something at `anchor` with this radius: inside the stage, not over
-/// the anchor where there is room beside it, and over as little as possible of the nodes.
+/// Returns the top left corner for a panel of size `panel` that describes the circle at `anchor`. The panel stays
+/// inside the stage, avoids the anchor if possible, and covers as little of the nodes as it can.
 pub fn place_panel(anchor: Point, radius: f64, panel: (f64, f64), ring: &Ring) -> Point {
     const MARGIN: f64 = 8.0;
     let (width, height) = panel;
@@ -434,7 +432,7 @@ mod tests {
     const NARROW: (f64, f64) = (360.0, 420.0);
 
     #[test]
-    fn every_node_stands_inside_and_apart() {
+    fn nodes_are_inside_the_stage_and_do_not_overlap() {
         for (width, height) in [WIDE, NARROW, (1900.0, 1000.0)] {
             for count in [1, 2, 3, 4, 5, 7, 9, 25, 50, 99] {
                 let ring = Ring::new(width, height, count);
@@ -451,7 +449,7 @@ mod tests {
     }
 
     #[test]
-    fn clients_stand_beside_the_ring_and_apart() {
+    fn clients_are_outside_the_ring_and_do_not_overlap() {
         for (width, height) in [WIDE, NARROW, (947.0, 238.0), (320.0, 300.0)] {
             for clients in [1, 2, 5, 20] {
                 let ring = Ring::with_clients(width, height, 5, clients);
@@ -481,7 +479,7 @@ mod tests {
     }
 
     #[test]
-    fn clients_that_stand_close_have_no_captions() {
+    fn crowded_clients_have_no_captions() {
         let crowded = |(width, height), clients| Ring::with_clients(width, height, 3, clients).crowded_clients;
         assert!(!crowded(WIDE, 3) && crowded(WIDE, 9));
         assert!(!crowded(NARROW, 2) && crowded(NARROW, 6));
@@ -515,7 +513,7 @@ mod tests {
     }
 
     #[test]
-    fn captions_stand_outwards() {
+    fn captions_point_outwards() {
         let few = Ring::new(WIDE.0, WIDE.1, 5);
         assert!((0..5).all(|index| few.caption_way(index).x == 0.0 && few.caption_room > 3.0 * few.radius));
         for (width, height) in [WIDE, NARROW] {
@@ -530,7 +528,7 @@ mod tests {
     }
 
     #[test]
-    fn the_last_of_an_odd_number_does_not_touch_the_first() {
+    fn the_last_node_of_an_odd_cluster_does_not_touch_the_first() {
         for count in [27, 51, 99] {
             let ring = Ring::new(WIDE.0, WIDE.1, count);
             assert!(ring.place(0).distance(ring.place(count - 1)) > 2.0 * ring.radius, "{count}");
@@ -548,7 +546,7 @@ mod tests {
 
     #[test]
     fn between_clients_and_servers_messages_keep_clear_of_other_servers() {
-        // (The last is as low as the stage above a log.)
+        // The last size is that of a stage above a log table.
         for (width, height) in [WIDE, NARROW, (947.0, 290.0)] {
             for (nodes, clients) in [(3, 2), (3, 5), (4, 1), (5, 3)] {
                 let ring = Ring::with_clients(width, height, nodes, clients);
@@ -571,7 +569,7 @@ mod tests {
     }
 
     #[test]
-    fn a_hull_leaves_out_what_is_inside() {
+    fn a_hull_omits_interior_points() {
         let points = [(0.0, 0.0), (10.0, 0.0), (10.0, 10.0), (0.0, 10.0), (5.0, 5.0)].map(|(x, y)| Point::new(x, y));
         let corners = hull(&points);
         assert_eq!(corners.len(), 4);
@@ -579,7 +577,7 @@ mod tests {
     }
 
     #[test]
-    fn panels_stay_inside_and_hide_as_little_as_can_be() {
+    fn panels_stay_inside_the_stage_and_avoid_their_anchor() {
         for stage in [WIDE, NARROW] {
             let ring = Ring::new(stage.0, stage.1, 5);
             for x in [20.0, 180.0, stage.0 - 20.0] {

@@ -1,4 +1,4 @@
-//! Shapes round several nodes: quorums that stand, and the sides of a partition.
+//! Outlines around groups of nodes, which show quorums and the sides of a partition.
 
 use super::caption::caption_area;
 use super::face::face_of;
@@ -13,22 +13,21 @@ use crate::i18n::stage::StageWords;
 use crate::protocol::NodeId;
 use crate::session::{QuorumView, View};
 
-/// A shape with its label.
+/// A labelled outline around a group of nodes.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Hull {
-    /// Round whom it is drawn.
     pub members: Vec<NodeId>,
-    /// What is written at it; maybe nothing.
+    /// Empty if the hull has no label.
     pub label: String,
-    /// How it is drawn.
+    /// The CSS class.
     pub class: &'static str,
-    /// The owner of the ballot it belongs to.
+    /// The owner of the quorum's ballot.
     pub owner: Option<NodeId>,
-    /// How much wider than the nodes.
+    /// The distance from the nodes' edges to the outline.
     reach: f64,
 }
 
-/// The quorums and sides of a view, those drawn first in front.
+/// Returns the hulls of a view's partition sides and quorums, in drawing order.
 #[inline(never)]
 pub fn hulls(view: &View, lang: Lang) -> Vec<Hull> {
     let mut all = sides(view, lang);
@@ -41,7 +40,7 @@ fn sides(view: &View, lang: Lang) -> Vec<Hull> {
     if view.groups.len() < 2 {
         return Vec::new();
     }
-    // Clients stand apart, in a column: what is cut of theirs the links say.
+    // Clients are outside the ring, so only their network links show that they are cut off.
     let of_servers = |group: &Vec<NodeId>| group.iter().copied().filter(|id| !id.is_client()).collect::<Vec<_>>();
     let groups: Vec<Vec<NodeId>> = view.groups.iter().map(of_servers).filter(|group| !group.is_empty()).collect();
     if groups.len() < 2 {
@@ -67,7 +66,8 @@ fn quorums(view: &View, lang: Lang) -> Vec<Hull> {
     let words = StageWords::of(lang);
     let voted = |quorum: &QuorumView| view.quorums.iter().any(|other| other.votes && other.ballot == quorum.ballot);
     let shown = view.quorums.iter().filter(|quorum| quorum.votes || !voted(quorum));
-    // Whoever voted stands in the order of what was chosen. (By its ballot alone it is not known: with wiped disks one ballot may choose twice.)
+    // Vote quorums are in the same order as `view.chosen`. Matching by ballot would fail, because one ballot can choose
+    // twice after a disk is wiped.
     let mut chosen = view.chosen.iter();
     let mut found: Vec<Hull> = shown
         .map(|quorum| {
@@ -86,10 +86,10 @@ fn quorums(view: &View, lang: Lang) -> Vec<Hull> {
             Hull { members: quorum.members.clone(), label, class, owner: Some(quorum.ballot.node), reach: 0.0 }
         })
         .collect();
-    // More than a few at once only hide each other: the latest are drawn.
+    // More than three hulls would hide each other, so keep only the latest.
     let surplus = found.len().saturating_sub(3);
     found.drain(..surplus);
-    // The larger below and further out, so that each one's edge can be seen.
+    // Larger hulls go underneath and get more padding, so that every outline is visible.
     found.sort_by_key(|hull| std::cmp::Reverse(hull.members.len()));
     let mut reach = 12.0;
     for hull in found.iter_mut().rev() {
@@ -99,12 +99,12 @@ fn quorums(view: &View, lang: Lang) -> Vec<Hull> {
     found
 }
 
-/// The line through the members of a shape, and how wide it is to be drawn so that it goes round them.
+/// Returns path data through a hull's members, and the stroke width that makes the path enclose them.
 pub fn outline(ring: &Ring, of: &Hull) -> (String, f64) {
     let places: Vec<Point> = of.members.iter().map(|node| ring.at(*node)).collect();
     let corners = hull(&places);
     let data = if corners.len() == 1 {
-        // A dot: a way of no length with round ends.
+        // A tiny line with round caps is drawn as a circle.
         format!("{}h.01", path(&corners, false))
     } else {
         path(&corners, true)
@@ -112,19 +112,19 @@ pub fn outline(ring: &Ring, of: &Hull) -> (String, f64) {
     (data, 2.0 * reach(ring, of))
 }
 
-/// From the middles of its members to the edge of a shape.
+/// Returns the distance from the members' centres to the hull's outline.
 fn reach(ring: &Ring, of: &Hull) -> f64 {
     ring.radius + if ring.detail == Detail::Full { of.reach } else { of.reach * 0.4 }
 }
 
-/// All that is written on the ground and at nodes of what they do: labels of messages keep clear of it.
+/// Returns the boxes of all captions and hull labels, which message labels must avoid.
 pub fn written(ring: &Ring, view: &View, lang: Lang) -> Vec<Area> {
     let mut taken = captions(ring, view, lang);
     spots(ring, &hulls(view, lang), &mut taken);
     taken
 }
 
-/// The shapes whose labels have room, and where; that is taken then.
+/// Positions the hull labels that fit, and adds their boxes to `taken`.
 pub fn spots<'a>(ring: &Ring, hulls: &'a [Hull], taken: &mut Vec<Area>) -> Vec<(&'a Hull, Area)> {
     let spot = |of: &'a Hull| {
         let area = label_spot(ring, of, taken)?;
@@ -134,7 +134,7 @@ pub fn spots<'a>(ring: &Ring, hulls: &'a [Hull], taken: &mut Vec<Area>) -> Vec<(
     hulls.iter().filter(|hull| !hull.label.is_empty()).filter_map(spot).collect()
 }
 
-/// What is written at nodes and clients of what they do.
+/// Returns the boxes of all node and client captions.
 pub fn captions(ring: &Ring, view: &View, lang: Lang) -> Vec<Area> {
     if ring.detail == Detail::Dot {
         return Vec::new();
@@ -149,10 +149,11 @@ pub fn captions(ring: &Ring, view: &View, lang: Lang) -> Vec<Area> {
 /// Half the height of a label.
 const HALF_HEIGHT: f64 = 6.0;
 
-/// What stands beside a label is so far from it.
+/// The horizontal padding of a label.
 const LABEL_MARGIN: f64 = 4.0;
 
-/// The box of a label: where one looks for it, or at the free spot along the edge of its shape that is nearest to that; nothing if none is free.
+/// Returns a label's box at its preferred position, or at the nearest free position along the hull's outline. Returns
+/// `None` if no position is free.
 fn label_spot(ring: &Ring, of: &Hull, taken: &[Area]) -> Option<Area> {
     let places: Vec<Point> = of.members.iter().map(|node| ring.at(*node)).collect();
     let half_width = text_width(&of.label, 12.0) / 2.0 + LABEL_MARGIN;
@@ -165,7 +166,7 @@ fn label_spot(ring: &Ring, of: &Hull, taken: &[Area]) -> Option<Area> {
         .min_by(|one, other| one.middle.distance(wanted).total_cmp(&other.middle.distance(wanted)))
 }
 
-/// Sides are labelled beyond their outermost node, beside its caption.
+/// Returns the preferred position of a partition side's label, next to the caption of its outermost node.
 fn beyond(ring: &Ring, places: &[Point], half_width: f64) -> Point {
     let middle = places.iter().map(|place| place.y).sum::<f64>() / places.len().max(1) as f64;
     let away = if middle < ring.height / 2.0 { -1.0 } else { 1.0 };
@@ -175,7 +176,8 @@ fn beyond(ring: &Ring, places: &[Point], half_width: f64) -> Point {
     Point::new(x + ring.radius + 22.0 + half_width, y)
 }
 
-/// Quorums are labelled at the lowest edge of their shape, since messages run through it: below the messages along that edge and above the captions of nodes.
+/// Returns the preferred position of a quorum's label, at the bottom edge of the hull. That position is below the
+/// messages and above the node captions.
 fn below(ring: &Ring, places: &[Point]) -> Point {
     let lowest = places.iter().map(|place| place.y).fold(f64::MIN, f64::max);
     let edge: Vec<&Point> = places.iter().filter(|place| lowest - place.y < ring.radius).collect();
@@ -183,14 +185,14 @@ fn below(ring: &Ring, places: &[Point]) -> Point {
     Point::new(x, lowest + ring.radius + 3.0)
 }
 
-/// Middles of labels along the edge of the shape round these places, on both sides of it.
+/// Returns candidate label centres just inside and outside the outline around `places`.
 fn along(places: &[Point], reach: f64, half_width: f64) -> Vec<Point> {
     let corners = hull(places);
     let mut spots = Vec::new();
     for (place, start) in corners.iter().enumerate() {
         let way = Segment { start: *start, end: corners[(place + 1) % corners.len()] };
         let length = way.length();
-        // Of one node alone there is no way to the next: beside it is above and below.
+        // A single node has no edge to follow, so use the positions above and below it.
         let (dx, dy) = if length > 0.0 {
             ((way.end.x - way.start.x) / length, (way.end.y - way.start.y) / length)
         } else {
@@ -225,10 +227,10 @@ mod tests {
         }
     }
 
-    /// Where the label of this quorum of so many nodes stands: below all of its members?
-    fn stands_below(nodes: u8, members: &[u8]) -> bool {
+    /// Whether the quorum's label is placed below all of its members.
+    fn is_labelled_below(nodes: u8, members: &[u8]) -> bool {
         let (ring, hull) = (Ring::new(932.0, 420.0, nodes.into()), quorum(members));
-        let area = label_spot(&ring, &hull, &[]).expect("room");
+        let area = label_spot(&ring, &hull, &[]).expect("the label fits");
         assert!(area.is_free(&ring, &[]), "{nodes}: {members:?}");
         let lowest = members.iter().map(|member| ring.place(usize::from(*member) - 1).y).fold(f64::MIN, f64::max);
         (area.middle.y - lowest - ring.radius - 3.0).abs() < 0.01
@@ -236,16 +238,16 @@ mod tests {
 
     #[test]
     fn a_quorum_is_labelled_at_the_lowest_edge_of_its_shape_unless_a_node_is_in_the_way() {
-        assert!(stands_below(3, &[1, 2, 3]));
-        assert!(stands_below(3, &[2, 3]));
-        assert!(stands_below(5, &[1, 3, 4]));
-        // One node alone at the edge stands there itself.
-        assert!(!stands_below(4, &[2, 3, 4]));
+        assert!(is_labelled_below(3, &[1, 2, 3]));
+        assert!(is_labelled_below(3, &[2, 3]));
+        assert!(is_labelled_below(5, &[1, 3, 4]));
+        // A single node forms the bottom edge and blocks the position.
+        assert!(!is_labelled_below(4, &[2, 3, 4]));
     }
 
-    /// Whoever lost its disk may vote again in the same ballot.
+    /// A node with a wiped disk can vote again in the same ballot.
     #[test]
-    fn two_values_of_one_ballot_are_told_apart() {
+    fn two_values_of_one_ballot_get_different_labels() {
         let text = "paxos 1\nnodes 3\nproposers n1\nlatency 10\nat 0 propose n1 \"value1\"\n\
             at 100 wipe n1\nat 100 wipe n2\nat 101 propose n1 \"blue\"\n";
         let mut session = Session::new(parse(text).expect("a scenario"));

@@ -1,18 +1,19 @@
-//! Where on its link each message is, so that no message hides another: side by side in lanes; on a connection, where none overtakes another, in single file.
+//! Positions messages on their network links so that they do not overlap. Messages travel side by side in lanes, except
+//! on an ordered connection, where they queue behind each other.
 
 use super::geometry::{LANE_WIDTH, Ring};
 use crate::session::{MessageView, View};
 use std::collections::BTreeMap;
 
-/// The lane of each message, by its number; 0 is the one next to the link's middle.
+/// Maps message IDs to lanes. Lane 0 is next to the network link's centre line.
 pub type Lanes = BTreeMap<u32, u8>;
 
 const MOST_LANES: u8 = 4;
-/// From one message of a file to the next.
+/// The distance between consecutive messages of a queue, in pixels.
 const FILE_GAP: f64 = 33.0;
 
-/// How far a message has come at this time, from 0 to 1. Where nothing moves unless commanded, it waits half-way, several of one link
-/// one behind the other.
+/// Returns the fraction of its route that a message has covered at `tick`. In manual mode, messages wait near the
+/// middle, and repeated messages are staggered.
 pub fn progress(message: &MessageView, tick: f64, manual: bool) -> f64 {
     if manual {
         return 0.42 + 0.16 * f64::from((message.name.occurrence.saturating_sub(1)) % 3);
@@ -22,86 +23,88 @@ pub fn progress(message: &MessageView, tick: f64, manual: bool) -> f64 {
     if due <= sent { 1.0 } else { ((now - sent) / (due - sent)).clamp(0.0, 1.0) }
 }
 
-/// How far every message of a view has come.
+/// The queues that messages form on ordered connections.
 #[derive(Default)]
 pub struct Files {
-    /// Of each message that follows another on its connection: the place of that one, and how far behind it stays, as a part of the way. Empty where
-    /// none does.
+    /// For each message, the index of its predecessor and the gap between them as a fraction of the route. Empty if no
+    /// message has a predecessor.
     behind: Vec<Option<(usize, f64)>>,
 }
 
-/// See [`Files`]. A long file stands closer.
+/// Returns each message's predecessor and gap. A long queue gets smaller gaps.
 #[inline(never)]
 fn lined_up(messages: &[MessageView], ring: &Ring) -> Vec<Option<(usize, f64)>> {
     let mut ahead: Vec<Option<usize>> = Vec::with_capacity(messages.len());
     let mut longest: Vec<usize> = Vec::with_capacity(messages.len());
-    for (place, message) in messages.iter().enumerate() {
-        // Both are in the order of their numbers, and who follows set out later.
-        let found = message.ahead.and_then(|id| messages[..place].binary_search_by_key(&id, |other| other.id).ok());
+    for (index, message) in messages.iter().enumerate() {
+        // Messages are sorted by ID, and a predecessor has a lower ID.
+        let found = message.ahead.and_then(|id| messages[..index].binary_search_by_key(&id, |other| other.id).ok());
         ahead.push(found);
         longest.push(found.map_or(0, |at| longest[at] + 1));
     }
-    // Who is ahead hears from those behind how long the file is, and then tells them.
-    for (place, found) in ahead.iter().enumerate().rev() {
+    // Propagate each queue's length to its head, then back to all of its members.
+    for (index, found) in ahead.iter().enumerate().rev() {
         if let Some(at) = found {
-            longest[*at] = longest[*at].max(longest[place]);
+            longest[*at] = longest[*at].max(longest[index]);
         }
     }
-    for (place, found) in ahead.iter().enumerate() {
-        longest[place] = found.map_or(longest[place], |at| longest[at]);
+    for (index, found) in ahead.iter().enumerate() {
+        longest[index] = found.map_or(longest[index], |at| longest[at]);
     }
-    let gap = |place: usize| {
-        let length = ring.lane(messages[place].name.from, messages[place].name.to, 0).length().max(1.0);
-        (FILE_GAP / length).min(0.95 / longest[place].max(1) as f64)
+    let gap = |index: usize| {
+        let length = ring.lane(messages[index].name.from, messages[index].name.to, 0).length().max(1.0);
+        (FILE_GAP / length).min(0.95 / longest[index].max(1) as f64)
     };
-    ahead.iter().enumerate().map(|(place, found)| found.map(|at| (at, gap(place)))).collect()
+    ahead.iter().enumerate().map(|(index, found)| found.map(|at| (at, gap(index)))).collect()
 }
 
 impl Files {
-    /// The files in which these messages stand.
     pub fn of(messages: &[MessageView], ring: &Ring) -> Files {
         let any = messages.iter().any(|message| message.ahead.is_some());
         Files { behind: if any { lined_up(messages, ring) } else { Vec::new() } }
     }
 
-    /// Whom the message at this place follows, and how far behind.
-    fn behind(&self, place: usize) -> Option<(usize, f64)> {
-        self.behind.get(place).copied().flatten()
+    /// Returns the index of a message's predecessor and the gap between them.
+    fn behind(&self, index: usize) -> Option<(usize, f64)> {
+        self.behind.get(index).copied().flatten()
     }
 
-    /// Does the message at this place follow another, so that where it is depends on that one?
-    pub fn follows(&self, place: usize) -> bool {
-        self.behind(place).is_some()
+    /// Whether the message with this index has a predecessor that limits its position.
+    pub fn follows(&self, index: usize) -> bool {
+        self.behind(index).is_some()
     }
 
-    /// How far each has come at this time, from 0 to 1; less than 0 is one for which there is no room yet behind the one ahead of it.
+    /// Returns the fraction of its route that each message has covered at `tick`. A negative value means that the
+    /// message does not fit behind its predecessor yet.
     pub fn progress(&self, messages: &[MessageView], tick: f64, manual: bool) -> Vec<f64> {
         let mut all: Vec<f64> = Vec::with_capacity(messages.len());
         let room = if manual { self.room_behind() } else { Vec::new() };
-        for (place, message) in messages.iter().enumerate() {
+        for (index, message) in messages.iter().enumerate() {
             let own = progress(message, tick, manual);
-            all.push(match self.behind(place) {
+            all.push(match self.behind(index) {
                 Some((ahead, gap)) if manual => all[ahead] - gap,
                 Some((ahead, gap)) => own.min(all[ahead] - gap),
-                None => own.max(room.get(place).copied().unwrap_or(0.0)),
+                None => own.max(room.get(index).copied().unwrap_or(0.0)),
             });
         }
         all
     }
 
-    /// How much of the way each has to leave to those behind it. Where nothing moves unless commanded, all of a file is to be seen.
+    /// Returns the fraction of the route that each message must leave for its successors, so that the whole queue is
+    /// visible in manual mode.
     fn room_behind(&self) -> Vec<f64> {
         let mut room = vec![0.0_f64; self.behind.len()];
-        for place in (0..room.len()).rev() {
-            if let Some((ahead, gap)) = self.behind(place) {
-                room[ahead] = room[ahead].max(room[place] + gap);
+        for index in (0..room.len()).rev() {
+            if let Some((ahead, gap)) = self.behind(index) {
+                room[ahead] = room[ahead].max(room[index] + gap);
             }
         }
         room
     }
 }
 
-/// The lanes of a view's messages, and of some that have just gone: those leave a mark in their lane.
+/// Assigns lanes to a view's messages. Also keeps the lanes of recent messages, because a lost message leaves a mark in
+/// its lane.
 #[inline(never)]
 pub fn renewed(before: &Lanes, view: &View, ring: &Ring) -> Lanes {
     let mut lanes = assign(before, &view.messages, view.moment.tick as f64, view.manual, ring);
@@ -111,13 +114,13 @@ pub fn renewed(before: &Lanes, view: &View, ring: &Ring) -> Lanes {
     lanes
 }
 
-/// Gives every message a lane; a file has one. One that had a lane keeps it; a new one takes the first in which it never comes near another on its
-/// link for as long as both are under way.
+/// Assigns a lane to every message. Existing messages keep their lanes, and a queue shares one lane. Any other message
+/// takes the first lane in which it will stay clear of the other messages.
 fn assign(before: &Lanes, messages: &[MessageView], tick: f64, manual: bool, ring: &Ring) -> Lanes {
     let mut lanes = Lanes::new();
-    for (place, message) in messages.iter().enumerate() {
+    for (index, message) in messages.iter().enumerate() {
         let kept = before.get(&message.id).or_else(|| lanes.get(&message.ahead?)).copied();
-        let lane = kept.unwrap_or_else(|| first_free(&messages[..place], message, &lanes, tick, manual, ring));
+        let lane = kept.unwrap_or_else(|| first_free(&messages[..index], message, &lanes, tick, manual, ring));
         lanes.insert(message.id, lane);
     }
     lanes
@@ -140,7 +143,7 @@ fn first_free(
     (0..MOST_LANES).find(|lane| !taken.contains(lane)).unwrap_or((message.id % u32::from(MOST_LANES)) as u8)
 }
 
-/// True if the two are ever closer than `gap` (a part of the way) from now until the first of them arrives.
+/// Whether two messages come closer than `gap`, a fraction of the route, before the first of them arrives.
 fn meet(one: &MessageView, other: &MessageView, tick: f64, manual: bool, gap: f64) -> bool {
     let apart = |at: f64| progress(one, at, manual) - progress(other, at, manual);
     let until = (one.due_tick.min(other.due_tick) as f64).max(tick);
@@ -182,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn messages_at_one_place_and_those_that_overtake_get_their_own() {
+    fn overlapping_and_overtaking_messages_get_separate_lanes() {
         check(&[message(0, 2, 0, 10), message(1, 2, 0, 10)], &[0, 1]);
         check(&[message(0, 2, 0, 20), message(1, 2, 2, 8)], &[0, 1]);
     }
@@ -196,39 +199,39 @@ mod tests {
     }
 
     #[test]
-    fn a_file_has_one_lane_and_nobody_in_it_touches_another() {
+    fn queued_messages_share_a_lane_without_touching() {
         let ring = Ring::new(900.0, 500.0, 3);
         let behind = |id: u32, due_tick| MessageView { ahead: Some(id - 1), ..message(id, 2, 0, due_tick) };
-        let file = [message(0, 2, 0, 10), message(1, 3, 0, 10), message(2, 2, 0, 10)];
-        let mut file = file.to_vec();
-        file[2].ahead = Some(0);
-        file.extend([behind(3, 10), behind(4, 30)]);
-        let lanes = assign(&Lanes::new(), &file, 0.0, false, &ring);
-        assert!(file.iter().all(|message| lanes[&message.id] == 0));
-        let files = Files::of(&file, &ring);
-        let length = ring.lane(file[0].name.from, file[0].name.to, 0).length();
+        let queue = [message(0, 2, 0, 10), message(1, 3, 0, 10), message(2, 2, 0, 10)];
+        let mut queue = queue.to_vec();
+        queue[2].ahead = Some(0);
+        queue.extend([behind(3, 10), behind(4, 30)]);
+        let lanes = assign(&Lanes::new(), &queue, 0.0, false, &ring);
+        assert!(queue.iter().all(|message| lanes[&message.id] == 0));
+        let queues = Files::of(&queue, &ring);
+        let length = ring.lane(queue[0].name.from, queue[0].name.to, 0).length();
         for tick in [4.0, 7.0, 10.0] {
-            let all = files.progress(&file, tick, false);
+            let all = queues.progress(&queue, tick, false);
             for (one, next) in [(0, 2), (2, 3), (3, 4)] {
                 let apart = (all[one] - all[next]) * length;
                 assert!(apart > FILE_GAP - 0.01, "{tick}: {apart}");
             }
-            // Who is late anyway keeps its own time.
+            // A slow message keeps its own pace.
             assert!(all[4] <= tick / 30.0 + 1e-9);
         }
-        // Of those that set out together, one is to be seen at first.
-        let all = files.progress(&file, 0.0, false);
+        // When a queue's messages are sent together, only the first is visible at the start.
+        let all = queues.progress(&queue, 0.0, false);
         assert!(all[0] == 0.0 && all[1] == 0.0 && all[2..].iter().all(|part| *part < 0.0));
     }
 
     #[test]
-    fn a_long_file_fits_on_its_way() {
+    fn a_long_queue_fits_on_its_route() {
         let ring = Ring::new(360.0, 420.0, 5);
-        let mut file = vec![message(0, 2, 0, 10)];
-        file.extend((1..40).map(|id| MessageView { ahead: Some(id - 1), ..message(id, 2, 0, 10) }));
-        let all = Files::of(&file, &ring).progress(&file, 10.0, false);
+        let mut queue = vec![message(0, 2, 0, 10)];
+        queue.extend((1..40).map(|id| MessageView { ahead: Some(id - 1), ..message(id, 2, 0, 10) }));
+        let all = Files::of(&queue, &ring).progress(&queue, 10.0, false);
         assert!(all.windows(2).all(|pair| pair[0] > pair[1] && pair[1] > 0.0));
-        let all = Files::of(&file, &ring).progress(&file, 0.0, true);
+        let all = Files::of(&queue, &ring).progress(&queue, 0.0, true);
         assert!(all.windows(2).all(|pair| pair[0] > pair[1] && pair[1] > -1e-9) && all[0] < 1.0);
     }
 

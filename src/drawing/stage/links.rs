@@ -1,36 +1,36 @@
-//! Links: where their lines run, whole or cut.
+//! The lines of intact and cut network links.
 
 use super::geometry::{Detail, Point, Ring, Segment};
 use crate::drawing::draw::path;
 use crate::protocol::NodeId;
 
-/// Every two of so many nodes, the lower one first.
+/// Returns all pairs of `count` nodes, with the lower ID first.
 pub fn pairs(count: u8) -> Vec<(NodeId, NodeId)> {
     let nodes: Vec<NodeId> = NodeId::all(count).collect();
     let mut pairs = Vec::with_capacity(nodes.len() * nodes.len() / 2);
-    for (place, from) in nodes.iter().enumerate() {
-        for to in &nodes[place + 1..] {
+    for (index, from) in nodes.iter().enumerate() {
+        for to in &nodes[index + 1..] {
             pairs.push((*from, *to));
         }
     }
     pairs
 }
 
-/// With more nodes than this, links that are whole are not drawn.
+/// In larger clusters, intact network links are not drawn.
 pub const MOST_NODES_DRAWN: usize = 30;
 
-/// The lines of links, as path data.
+/// SVG path data for the network links.
 #[derive(Default, Debug)]
 pub struct Lines {
-    /// Those that are whole.
+    /// The intact links.
     pub whole: String,
-    /// Those that are cut.
+    /// The cut links.
     pub cut: String,
-    /// The bars across them.
+    /// The bars across the cut links.
     pub bars: String,
 }
 
-/// The lines of all links; of those that are whole, the ones that are wanted. `cuts` are sorted.
+/// Returns the lines of all cut links, and of the intact links that `wanted` accepts. `cuts` must be sorted.
 pub fn lines(ring: &Ring, cuts: &[(NodeId, NodeId)], wanted: impl Fn(NodeId, NodeId) -> bool) -> Lines {
     let is_cut = |from: NodeId, to: NodeId| cuts.binary_search(&(from, to)).is_ok();
     let mut lines = Lines::default();
@@ -63,13 +63,13 @@ impl Lines {
     }
 }
 
-/// The side of a link on which messages go in this direction.
+/// Returns the line for one direction of a network link.
 fn side(ring: &Ring, from: NodeId, to: NodeId) -> Segment {
     let offset = if ring.detail == Detail::Dot { 2.0 } else { 5.0 };
     Segment { start: ring.at(from), end: ring.at(to) }.shifted(offset)
 }
 
-/// A bar across the way, towards its end: here nothing gets through. Across a short way it is short, so that those of one client stay apart.
+/// Returns the bar that marks a line as cut. A short line gets a short bar, so that a client's bars do not overlap.
 fn bar(way: Segment) -> String {
     let at = way.at(0.56);
     let length = way.length().max(1.0);

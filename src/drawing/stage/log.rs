@@ -1,4 +1,6 @@
-//! What servers and clients of a replicated log do, in few words.
+//! Captions for the servers, clients and messages of a replicated log.
+//!
+//! Some functions are never inlined, so that their code can load after the first screen, which does not need them.
 
 use super::face::Role;
 use super::zab;
@@ -15,7 +17,7 @@ use crate::protocol::multipaxos::Entry;
 use crate::protocol::zookeeper::Connection;
 use crate::session::{CandidateView, ClientView, LeaseView, MessageContent, ProgramView, RoleView, ServerView};
 
-/// What a server is, in few words, and what becomes of a lease there; `need` is the size of a phase-1 quorum.
+/// Returns a server's caption, including the state of its lease. `need` is the size of a phase-1 quorum.
 pub fn server_role(server: &ServerView, lang: Lang, need: u8) -> Role {
     if let Some(role) = server.role.as_ref().and_then(|role| zab::server_role(role, lang, need)) {
         return role;
@@ -72,14 +74,14 @@ fn log_role(server: &ServerView, lang: Lang) -> Role {
     }
 }
 
-/// That a node stands still. (Apart: on the first screen none does.)
+/// Returns the caption of a paused node.
 #[inline(never)]
 pub fn paused_role(lang: Lang) -> Role {
     let text = FaultWords::of(lang).role.to_owned();
     Role { short: text.clone(), text, sign: "‖".to_owned(), owner: None, class: "role-down" }
 }
 
-/// What a client waits for, in few words; nothing if it waits for nothing and never has.
+/// Returns a client's caption, or `None` for an idle client that has never sent a request.
 #[inline(never)]
 pub fn client_role(client: &ClientView, up: bool, lang: Lang) -> Option<Role> {
     let words = LogWords::of(lang);
@@ -103,7 +105,7 @@ pub fn client_role(client: &ClientView, up: bool, lang: Lang) -> Option<Role> {
     Some(Role { short: shortened(&text, 12), text, sign, owner: None, class })
 }
 
-/// What a client of ZooKeeper has by the program that it runs, or, if it waits for nothing, how it stands to the servers. (Apart: the first screen has no clients.)
+/// Returns a caption with a ZooKeeper client's recipe state or, if the client is idle, its connection state.
 #[inline(never)]
 fn program_role(program: &ProgramView, server: Option<NodeId>, lang: Lang) -> Option<Role> {
     let (connection, is_idle) = (program.connection, program.waiting.is_empty());
@@ -127,7 +129,7 @@ fn program_role(program: &ProgramView, server: Option<NodeId>, lang: Lang) -> Op
     Some(Role { text, short, sign: sign.to_owned(), owner: served, class })
 }
 
-/// How far a server has come, for the line below its promise. (Apart: the first screen has no log.)
+/// Returns the summary of a server's log that appears below its promise.
 #[inline(never)]
 pub fn progress(server: &ServerView, lang: Lang) -> String {
     let (words, zab) = (LogWords::of(lang), ZabWords::of(lang));
@@ -137,14 +139,14 @@ pub fn progress(server: &ServerView, lang: Lang) -> String {
     };
     let text = match &server.role {
         _ if server.end == 0 => empty,
-        // What it has done it does not know, while it is down.
+        // A crashed server does not know which entries it has applied.
         None => words.log_down,
         Some(_) => done,
     };
     fill(text, &[("commit", &server.commit), ("end", &server.end)])
 }
 
-/// What is written below a message about a slot: the ballot is told by its colour, and in full by its name.
+/// Returns the label of a message about a slot. The ballot is omitted because the message's colour and name show it.
 pub fn message_label(slot: u64, content: &MessageContent) -> String {
     if let Some(zxid) = content.zxid {
         return match content.value.as_ref().map(Entry::of_value) {
@@ -166,7 +168,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_client_says_which_server_it_asks() {
+    fn the_caption_of_a_connecting_client_names_its_server() {
         let program = ProgramView {
             session: None,
             connection: Connection::Connecting,

@@ -1,4 +1,5 @@
-//! The marks that lost messages and broken connections leave: derived from the history, so that they are there after scrubbing as well.
+//! Marks for lost messages and broken connections. They are derived from the history, so they also appear after
+//! seeking.
 
 use super::geometry::{Point, Ring, SMALL_STAGE};
 use super::lanes::Lanes;
@@ -10,30 +11,28 @@ use crate::protocol::NodeId;
 use crate::session::{Happening, History, View};
 use crate::sim::LossCause;
 
-/// How long a mark stays, in ticks of virtual time.
+/// The lifetime of a mark, in ticks.
 const SHOWN_TICKS: u64 = 36;
-/// How many marks stay at most.
 const MOST_MARKS: usize = 12;
 
-/// A mark.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Mark {
-    /// The event, by its place.
+    /// The index of the event.
     pub event: usize,
-    /// The message that was lost; nothing where a connection broke.
+    /// The ID of the lost message, or `None` for a broken connection.
     message: Option<u32>,
     from: NodeId,
     to: NodeId,
-    /// The owner of the ballot it belongs to.
+    /// The owner of the message's ballot.
     pub owner: NodeId,
     sign: &'static str,
     cause: LossCause,
     permille: u16,
-    /// 0 fresh, 1 fading, 2 faint.
+    /// 0 is fresh, 1 is fading and 2 is faint.
     pub age: u8,
 }
 
-/// The marks to be seen at the cursor.
+/// Returns the marks that are visible at the cursor.
 #[inline(never)]
 pub fn marks(history: History<'_>, view: &View) -> Vec<Mark> {
     let now = view.moment.tick;
@@ -81,21 +80,17 @@ pub fn marks(history: History<'_>, view: &View) -> Vec<Mark> {
     found
 }
 
-/// What [`spots`] takes.
+/// The input of [`spots`].
 pub struct MarksProps<'a> {
-    /// Where nodes stand.
     pub ring: &'a Ring,
-    /// What is drawn.
     pub marks: &'a [Mark],
-    /// The lanes that messages took.
     pub lanes: &'a Lanes,
-    /// Nothing moves unless commanded.
+    /// Whether the run is in manual mode.
     pub manual: bool,
-    /// The language.
     pub lang: Lang,
 }
 
-/// What marks take of the stage: labels of messages keep clear of it.
+/// Returns the boxes of the marks and their labels, which message labels must avoid.
 pub fn taken(props: &MarksProps<'_>) -> Vec<Area> {
     spots(props)
         .iter()
@@ -104,21 +99,21 @@ pub fn taken(props: &MarksProps<'_>) -> Vec<Area> {
         .collect()
 }
 
-/// Where a mark stands.
+/// A mark with its position.
 pub struct Spot<'a> {
-    /// The mark.
     pub mark: &'a Mark,
-    /// Its middle.
+    /// The centre of the cross.
     pub at: Point,
-    /// Its words, if there is room for them.
+    /// The label and its box, if the label fits.
     pub word: Option<(String, Area)>,
 }
 
-/// From the middle of a cross to words beside it.
+/// The distance from the centre of a cross to a label beside it.
 const FROM_CROSS: f64 = 13.0;
 
 impl Spot<'_> {
-    /// Where its words are anchored, from its middle, and how: those beside it at their end near it, whatever width they are drawn with.
+    /// Returns the label's offset from the cross and its SVG `text-anchor`. A label beside the cross is anchored at its
+    /// near end, so the gap does not depend on the rendered width.
     pub fn anchor(&self, area: &Area) -> (Point, &'static str) {
         let (right, y) = (area.middle.x - self.at.x, area.middle.y - self.at.y + 4.0);
         match () {
@@ -129,7 +124,7 @@ impl Spot<'_> {
     }
 }
 
-/// Where the marks stand, the latest first.
+/// Positions the marks, newest first.
 pub fn spots<'a>(props: &MarksProps<'a>) -> Vec<Spot<'a>> {
     let marks = || props.marks.iter().rev().map(|mark| (mark, place(props, mark)));
     let mut taken: Vec<Area> = marks().map(|(_, at)| cross(at)).collect();
@@ -141,9 +136,10 @@ pub fn spots<'a>(props: &MarksProps<'a>) -> Vec<Spot<'a>> {
     marks().map(spot).collect()
 }
 
-/// The words of a mark, or at least what was lost, where that leaves nodes and all that is taken clear: beside its cross, or else below or above it.
+/// Finds a free position for a mark's label beside, below or above its cross. If the full label does not fit, tries the
+/// message's symbol alone.
 fn room_for_word(props: &MarksProps<'_>, mark: &Mark, at: Point, taken: &[Area]) -> Option<(String, Area)> {
-    // First on the side that the message came from: on the other it was near a node.
+    // Try the sender's side first, because the receiver is often close on the other side.
     let side = if props.ring.at(mark.to).x > props.ring.at(mark.from).x { -1.0 } else { 1.0 };
     [word(props, mark), mark.sign.to_owned()].into_iter().filter(|word| !word.is_empty()).find_map(|word| {
         let half = text_width(&word, 12.0) / 2.0;
@@ -166,7 +162,8 @@ fn cross(at: Point) -> Area {
     Area::new(at, 8.0, 8.0)
 }
 
-/// What is written at a mark: what was lost, and why. On a small stage it is not said of what is seen there anyway, a link that is cut.
+/// Returns a label with the message's symbol and the cause of the loss. A small stage omits the cause for a cut network
+/// link, which is already visible.
 fn word(props: &MarksProps<'_>, mark: &Mark) -> String {
     if props.ring.width < SMALL_STAGE && mark.cause == LossCause::LinkCut {
         return mark.sign.to_owned();
@@ -178,9 +175,9 @@ fn word(props: &MarksProps<'_>, mark: &Mark) -> String {
 mod tests {
     use super::*;
 
-    /// On stages of all sizes, wherever it was lost: what is written lies over no node, and on most of them something is.
+    /// Also checks that most losses still get a label.
     #[test]
-    fn words_lie_over_no_node() {
+    fn labels_never_cover_a_node() {
         for (width, height, nodes, share) in
             [(320.0, 260.0, 3, 50), (360.0, 300.0, 5, 50), (700.0, 380.0, 3, 90), (1100.0, 500.0, 7, 80)]
         {

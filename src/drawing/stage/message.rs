@@ -1,4 +1,4 @@
-//! What is written at a message.
+//! The labels of messages on the stage.
 
 use super::log;
 use crate::i18n::Lang;
@@ -7,7 +7,7 @@ use crate::i18n::zab;
 use crate::protocol::Kind;
 use crate::session::MessageView;
 
-/// What is written beside a message. Where it has room, `motion` finds out.
+/// Returns the text of a message's label.
 pub fn label(message: &MessageView, lang: Lang) -> String {
     if message.name.label.kind == Kind::Ping {
         return String::new();
@@ -15,7 +15,7 @@ pub fn label(message: &MessageView, lang: Lang) -> String {
     if let Some(slot) = message.name.label.slot {
         return log::message_label(slot, &message.content);
     }
-    // (Of a vote there is room for whom it is for; the rest its name says.)
+    // An election vote only has space for its candidate. The message's name has the details.
     if message.name.label.kind == Kind::Notification {
         return message.name.label.ballot.node.to_string();
     }

@@ -1,8 +1,8 @@
-//! What stands on the stage, and where.
+//! The layout of the stage, which shows the cluster at one moment.
 //!
-//! `geometry` says where nodes stand, `lanes` which lane a message takes, `links` where lines run; `face` what is written in a node and `caption` beside
-//! it (of servers and clients in the words of `log` and `zab`), `message` what is written at a message; `hulls` draws quorums together, `marks` remembers
-//! what was lost, and `room` finds out where there is room for words.
+//! Nodes form a ring, with the clients beside it. Each node shows its disk contents and has a caption with its role.
+//! Messages travel in lanes along the network links and leave a mark when they are lost. Hulls enclose quorums and the
+//! sides of a partition. A label is drawn only where it covers nothing else.
 
 pub mod caption;
 pub mod face;

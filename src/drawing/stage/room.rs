@@ -1,46 +1,43 @@
-//! Where words have room on the stage: pure arithmetic with boxes. None of it is needed before something has happened.
+//! Finds free space for labels on the stage, using bounding boxes.
 
 use super::geometry::{Detail, Point, Ring};
 
-/// A box of words, or of whatever else is in their way.
+/// The bounding box of a label or an obstacle.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Area {
-    /// Its middle.
     pub middle: Point,
-    /// Half its width.
     pub half_width: f64,
-    /// Half its height.
     pub half_height: f64,
 }
 
-/// From a token's middle to that of its label, below it or above.
+/// The vertical distance between the centres of a message's token and its label.
 const TO_LABEL: f64 = 22.5;
-/// Half the height of a message's label, and half of what a token takes: by a little more than it is wide, so that a label is not read as that of the next one.
+/// Half the height of a label, and half the size of a token's box. The box is slightly larger than the token, so that a
+/// label does not appear to belong to a neighbouring token.
 const HALF_LABEL: f64 = 5.0;
 const HALF_TOKEN: f64 = 16.0;
-/// Words keep so far from the edge of the stage.
+/// The minimum distance between a label and the edge of the stage.
 const STAGE_MARGIN: f64 = 3.0;
 
 impl Area {
-    /// A box.
     pub fn new(middle: Point, half_width: f64, half_height: f64) -> Self {
         Self { middle, half_width, half_height }
     }
 
-    /// Have the two a point in common?
+    /// Whether the two boxes overlap.
     pub fn meets(&self, other: &Area) -> bool {
         (self.middle.x - other.middle.x).abs() < self.half_width + other.half_width
             && (self.middle.y - other.middle.y).abs() < self.half_height + other.half_height
     }
 
-    /// How far the point is from the box; none if it is in it.
+    /// Returns the distance to a point, which is 0 inside the box.
     pub fn distance(&self, to: Point) -> f64 {
         let beyond = |one: f64, other: f64, half: f64| ((one - other).abs() - half).max(0.0);
         let (x, y) = (beyond(self.middle.x, to.x, self.half_width), beyond(self.middle.y, to.y, self.half_height));
         Point::new(x, y).distance(Point::new(0.0, 0.0))
     }
 
-    /// Is it on the stage, clear of all nodes and clients, and of what is taken?
+    /// Whether the box is inside the stage and clear of all nodes, clients and `taken` boxes.
     pub fn is_free(&self, ring: &Ring, taken: &[Area]) -> bool {
         let inside = |at: f64, half: f64, room: f64| at - half >= STAGE_MARGIN && at + half <= room - STAGE_MARGIN;
         inside(self.middle.x, self.half_width, ring.width)
@@ -50,15 +47,17 @@ impl Area {
     }
 }
 
-/// Nodes and clients, each with how near words may come to its middle: a leader has a crown, and timers run round all.
+/// Returns the centre and clearance radius of each node and client. The radius includes the leader and timer rings.
 fn discs(ring: &Ring) -> impl Iterator<Item = (Point, f64)> + '_ {
     let margin = if ring.detail == Detail::Full { 12.0 } else { 7.5 };
-    let reach = |place: usize| if place < usize::from(ring.nodes) { ring.radius } else { ring.client_radius };
-    ring.places.iter().enumerate().map(move |(place, at)| (*at, reach(place) + margin))
+    let reach = |index: usize| if index < usize::from(ring.nodes) { ring.radius } else { ring.client_radius };
+    ring.places.iter().enumerate().map(move |(index, at)| (*at, reach(index) + margin))
 }
 
-/// How far aside of its place below a token a message's label has room, or else above it: beside a node it gives way to that, but not so far that it
-/// would seem to be another's. Nothing where there is no room.
+/// Returns the offset of a message's label from its default position below the token, or `None` if the label does not
+/// fit.
+///
+/// The label may move above the token, or sideways to avoid a node. It always stays close to its own token.
 pub fn label_shift(ring: &Ring, token: Point, half_width: f64, taken: &[Area]) -> Option<Point> {
     [1.0, -1.0].into_iter().find_map(|side| {
         let mut area = Area::new(Point::new(token.x, token.y + TO_LABEL * side), half_width, HALF_LABEL);
@@ -71,17 +70,17 @@ pub fn label_shift(ring: &Ring, token: Point, half_width: f64, taken: &[Area]) -
     })
 }
 
-/// The box of a message's token.
+/// Returns the box of a message's token.
 pub fn token(at: Point) -> Area {
     Area::new(at, HALF_TOKEN, HALF_TOKEN)
 }
 
-/// The box of a label that stands so far aside of its place below the token.
+/// Returns the box of a label that is offset by `shift` from its default position below the token.
 pub fn label(token: Point, half_width: f64, shift: Point) -> Area {
     Area::new(Point::new(token.x + shift.x, token.y + shift.y + TO_LABEL), half_width, HALF_LABEL)
 }
 
-/// How far to the left or right a box has to go to be clear of a disc.
+/// Returns the horizontal offset that moves a box clear of a circle.
 fn aside(area: &Area, (at, reach): (Point, f64)) -> f64 {
     let height = ((area.middle.y - at.y).abs() - area.half_height).max(0.0);
     let away = area.middle.x - at.x;
@@ -103,13 +102,13 @@ mod tests {
     }
 
     #[test]
-    fn a_label_stands_below_its_token_where_nothing_is_in_the_way() {
+    fn a_label_goes_below_its_token_by_default() {
         let ring = ring();
         assert_eq!(label_shift(&ring, ring.middle(), 20.0, &[]), Some(Point::new(0.0, 0.0)));
     }
 
     #[test]
-    fn beside_a_node_a_label_gives_way_and_stays_at_its_token() {
+    fn a_label_avoids_nodes_and_stays_near_its_token() {
         let ring = ring();
         let node = |number| NodeId::new(number).expect("a node");
         for (from, to) in [(1, 2), (2, 1), (2, 3), (3, 2), (3, 1), (1, 3)] {
@@ -117,7 +116,7 @@ mod tests {
             for part in [0.0, 0.1, 0.5, 0.9, 1.0] {
                 let at = way.at(part);
                 for half_width in [9.0, 30.0] {
-                    let shift = label_shift(&ring, at, half_width, &[]).expect("room");
+                    let shift = label_shift(&ring, at, half_width, &[]).expect("the label fits");
                     let area = label(at, half_width, shift);
                     assert!(area.is_free(&ring, &[]), "{from} to {to} at {part}");
                     assert!(!area.meets(&token(at)), "{from} to {to} at {part}");
@@ -128,11 +127,11 @@ mod tests {
     }
 
     #[test]
-    fn a_label_that_has_no_room_is_not_written() {
+    fn a_label_that_does_not_fit_is_omitted() {
         let ring = Ring::new(900.0, 500.0, 3);
         let at = ring.middle();
         let below = label(at, 20.0, Point::new(0.0, 0.0));
-        let above = label_shift(&ring, at, 20.0, &[below]).expect("room above");
+        let above = label_shift(&ring, at, 20.0, &[below]).expect("the label fits above the token");
         assert!(above.y < 0.0);
         assert_eq!(label_shift(&ring, at, 20.0, &[below, label(at, 20.0, above)]), None);
     }

@@ -1,6 +1,10 @@
-//! The shape of each kind of message, centred on the origin. Requests are square, answers are round; phase 1 is hollow, phase 2 is
-//! filled (which the style sheet does); a refusal is a crossed octagon, a decision a star. Of Zab, what a leader sends is square, what is sent to one is round,
-//! and a vote for a leader is a diamond; what belongs to election and discovery is hollow.
+//! The shape of each kind of message, centred on the origin.
+//!
+//! Requests are square and replies are round. The style sheet makes phase 1 hollow and phase 2 filled. A refusal is a
+//! crossed octagon, and a decision is a star.
+//!
+//! In Zab, messages from the leader are square, messages to the leader are round, and election votes are diamonds.
+//! Election and discovery messages are hollow.
 
 use crate::protocol::Kind;
 
@@ -9,7 +13,7 @@ const ROUND: &str = "M-13 0A13 13 0 1 1 13 0A13 13 0 1 1-13 0Z";
 const DIAMOND: &str = "M0-16L16 0 0 16-16 0Z";
 const STAR: &str = "M0-16L4.5-6.2 15.2-4.9 7.3 2.4 9.4 13 0 7.7-9.4 13-7.3 2.4-15.2-4.9-4.5-6.2Z";
 
-/// The outline, half of which is about 13 wide.
+/// Returns path data for the outline, which has a radius of about 13 pixels.
 pub fn outline(kind: Kind) -> &'static str {
     match kind {
         Kind::Refuse => "M-5.4-13H5.4L13-5.4V5.4L5.4 13H-5.4L-13 5.4V-5.4Z",
@@ -23,12 +27,12 @@ pub fn outline(kind: Kind) -> &'static str {
     }
 }
 
-/// What is drawn over the outline: the cross of a refusal.
+/// Returns path data to draw over the outline. Only a refusal has an overlay.
 pub fn overlay(kind: Kind) -> Option<&'static str> {
     (kind == Kind::Refuse).then_some("M-5-5L5 5M5-5L-5 5")
 }
 
-/// Is it one of those that prepare votes, or tell only that somebody is there? In the diagram their lines are thin.
+/// Whether the diagram uses a thin line for this kind, as it does for preparatory messages and heartbeats.
 pub fn is_light(kind: Kind) -> bool {
     matches!(
         kind,
@@ -49,7 +53,7 @@ pub fn is_light(kind: Kind) -> bool {
     )
 }
 
-/// The class of a kind.
+/// Returns the CSS class for a kind of message.
 pub fn kind_class(kind: Kind) -> &'static str {
     match kind {
         Kind::Prepare => "kind-prepare",

@@ -1,4 +1,4 @@
-//! What servers do under Zab, in few words.
+//! Captions, connection lines and election arrows for Zab.
 
 use super::face::Role;
 use super::geometry::{Point, Ring, Segment, Way};
@@ -10,8 +10,10 @@ use crate::protocol::NodeId;
 use crate::protocol::zab::{Progress, Stage};
 use crate::session::{EpochsView, LeadingView, LearningView, LookingView, QuorumView, RoleView};
 
-/// The lines of connections. One between a client and a server leads round the others, as its messages do: else it would end at who is in between. (Of
-/// many clients the lines are a thicket in any case, and straight ones are drawn sooner.)
+/// Returns path data for the open connections.
+///
+/// A line between a client and a server bends around other servers, so that it does not seem to end at them. With many
+/// clients the stage is cluttered anyway, so the lines stay straight, which is faster.
 pub fn connections(ring: &Ring, open: &[(NodeId, NodeId)]) -> String {
     const PARTS: u8 = 24;
     const FEW: usize = 6;
@@ -34,7 +36,7 @@ pub fn connections(ring: &Ring, open: &[(NodeId, NodeId)]) -> String {
     data
 }
 
-/// What a server is, in few words; `need` is the size of a quorum. Nothing if it is none of Zab's.
+/// Returns a server's caption, or `None` if the role is not a Zab role. `need` is the size of a quorum.
 pub fn server_role(role: &RoleView, lang: Lang, need: u8) -> Option<Role> {
     match role {
         RoleView::Looking(looking) => Some(looking_role(looking, lang, need)),
@@ -94,7 +96,7 @@ fn leading_role(leading: &LeadingView, lang: Lang, need: u8) -> Role {
     Role { text, short: sign.clone(), sign, owner, class }
 }
 
-/// What stands on a server's disk of epochs, in few words. (Apart: the first screen has no log.)
+/// Formats the epochs on a server's disk. Never inlined, so that the code can load after the first screen.
 #[inline(never)]
 pub fn epochs(epochs: &EpochsView, lang: Lang) -> String {
     let words = ZabWords::of(lang);
@@ -102,14 +104,14 @@ pub fn epochs(epochs: &EpochsView, lang: Lang) -> String {
     fill(text, &[("current", &epochs.current), ("accepted", &epochs.accepted)])
 }
 
-/// What is written at a quorum that takes part in an epoch.
+/// Returns the label for an epoch's quorum.
 pub fn quorum_label(quorum: &QuorumView, lang: Lang) -> String {
     let gaps: [(&str, &dyn std::fmt::Display); 3] =
         [("have", &quorum.members.len()), ("total", &quorum.voter_count), ("epoch", &quorum.ballot.round)];
     fill(ZabWords::of(lang).quorum, &gaps)
 }
 
-/// From the edge of one node to the edge of another, with a head.
+/// Returns path data for an arrow from the edge of one node to the edge of another.
 pub fn arrow(ring: &Ring, way: Segment) -> String {
     let margin = ((ring.radius + 15.0) / way.length().max(1.0)).min(0.45);
     let (start, tip) = (way.at(margin), way.at(1.0 - margin));

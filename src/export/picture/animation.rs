@@ -1,4 +1,4 @@
-//! The format `animation`: a stretch of a run that plays by itself, as one SVG.
+//! The `animation` format, which exports a range of events as one looping SVG.
 
 use super::diagram::stretch;
 use super::film::{Film, NOWHERE, Stock};
@@ -19,7 +19,6 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// The format.
 pub const FORMAT: Format = Format {
     word: "animation",
     ending: "svg",
@@ -29,34 +28,35 @@ pub const FORMAT: Format = Format {
     write,
 };
 
-/// The most events of a stretch.
+/// The maximum number of events in an animation.
 pub const MOST_EVENTS: usize = 400;
 
-/// The largest file.
+/// The maximum file size.
 pub const MOST_KILOBYTES: usize = 1000;
 
-/// How long a tick takes, in seconds.
+/// The duration of a tick, in seconds.
 const TICK: f64 = 0.045;
-/// How long an event takes where nothing moves unless commanded.
+/// The duration of an event in manual mode, in seconds.
 const STEP: f64 = 1.0;
-/// How long the end stays.
+/// The pause on the last frame, in seconds.
 const END: f64 = 3.0;
-/// How long a caption is read before the run goes on: for each em of it, in seconds; and at least and at most.
+/// The pause for reading a new caption, as (seconds per em, minimum seconds, maximum seconds).
 const READING: (f64, f64, f64) = (0.09, 1.5, 7.0);
 
-/// The run after one of its events.
+/// The state of the run after one event.
 struct Shot {
     view: View,
     heading: Heading,
-    /// When it is first seen, when time goes on after its caption was read, and when the next comes: in seconds.
+    /// The frame appears at `from`, pauses for its caption until `moves`, and ends at `until`. All are in seconds.
     from: f64,
     moves: f64,
     until: f64,
-    /// The tick of the next.
+    /// The tick of the next frame.
     next_tick: u64,
 }
 
-/// What is seen, by what it is: in the order in which things lie above each other.
+/// Maps an element's (layer, index) to its successive SVG fragments, each with a start and end in seconds. The key
+/// order is the drawing order.
 type Parts = BTreeMap<(u8, usize), Vec<(Rc<str>, f64, f64)>>;
 
 fn write(session: &Session, wish: &Wish) -> Result<String, ExportError> {
@@ -91,7 +91,7 @@ fn write(session: &Session, wish: &Wish) -> Result<String, ExportError> {
     }
 }
 
-/// A line at the bottom that grows until the film begins again.
+/// Draws a progress bar along the bottom edge.
 fn progress(pen: &mut Pen) {
     let (y, width) = (px(HEIGHT - 4.0), px(WIDTH));
     let attributes =
@@ -99,10 +99,10 @@ fn progress(pen: &mut Pen) {
     pen.svg.element("rect", &attributes, None);
 }
 
-/// The run before the stretch and after each of its events, with when each is to be seen.
+/// Returns one timed frame for the initial state and one for each event in the range.
 fn shots(pen: &Pen, session: &Session, stretch: Range<usize>) -> Vec<Shot> {
     let moments = session.history().moments();
-    // Idle times pass quickly, as they are drawn short in the diagram.
+    // Compress idle time in the same way as the diagram.
     let scale = TimeScale::new(moments, stretch.clone(), 1.0, 0.0).cut_out();
     let mut shots: Vec<Shot> = Vec::with_capacity(stretch.len() + 1);
     let (mut now, mut passed) = (0.0, LEFT);
@@ -128,10 +128,10 @@ fn shots(pen: &Pen, session: &Session, stretch: Range<usize>) -> Vec<Shot> {
     shots
 }
 
-/// Layers are drawn from the lowest; from here on they belong to the stage.
+/// The lowest layer that belongs to the stage. Lower layers are drawn first.
 const STAGE: u8 = 10;
 
-/// All that is seen, and where each message is when.
+/// Renders every frame. Returns the stationary elements and the moving messages.
 fn filmed(
     pen: &mut Pen,
     session: &Session,
@@ -143,10 +143,10 @@ fn filmed(
     for shot in shots.iter().filter(|shot| shot.until > shot.from) {
         let view = &shot.view;
         lanes = renewed(&lanes, view, &stage.ring);
-        let mut part = |pen: &mut Pen, layer: u8, place: usize, draw: &dyn Fn(&mut Pen)| {
+        let mut part = |pen: &mut Pen, layer: u8, index: usize, draw: &dyn Fn(&mut Pen)| {
             draw(pen);
             let drawn = pen.svg.take();
-            let seen = parts.entry((layer, place)).or_default();
+            let seen = parts.entry((layer, index)).or_default();
             match seen.last_mut() {
                 Some((before, _, until)) if **before == *drawn && (*until - shot.from).abs() < 1e-9 => {
                     *until = shot.until
@@ -157,13 +157,13 @@ fn filmed(
         part(pen, 0, 0, &|pen| shot.heading.draw_moment(pen));
         part(pen, 1, 0, &|pen| shot.heading.draw_caption(pen));
         if let Some(table) = table {
-            for (place, cell) in table.cells().enumerate() {
-                part(pen, 2, place, &|pen| table.cell(pen, view, cell));
+            for (index, cell) in table.cells().enumerate() {
+                part(pen, 2, index, &|pen| table.cell(pen, view, cell));
             }
         }
         part(pen, STAGE, 0, &|pen| stage.ground(pen, view));
-        for place in 0..view.nodes.len() {
-            part(pen, STAGE + 1, place, &|pen| stage.node(pen, view, place));
+        for index in 0..view.nodes.len() {
+            part(pen, STAGE + 1, index, &|pen| stage.node(pen, view, index));
         }
         let marks = marks(session.history(), view);
         part(pen, STAGE + 2, 0, &|pen| stage.above(pen, view, (&marks, &lanes), &[]));
@@ -172,13 +172,13 @@ fn filmed(
     (parts, movers)
 }
 
-/// A message on its way through the film.
+/// A message's SVG fragment and its positions over time.
 struct Mover {
     drawn: Rc<str>,
     places: Vec<(f64, Point)>,
 }
 
-/// What the film is shown on.
+/// Writes animated elements and collects their styles and shared definitions.
 struct Screen {
     film: Film,
     stock: Stock,
@@ -186,13 +186,13 @@ struct Screen {
 }
 
 impl Screen {
-    /// Something that is seen for a while, then maybe as something else.
+    /// Writes an element's successive fragments, each visible during its own interval.
     fn put(&mut self, pen: &mut Pen, part: &[(Rc<str>, f64, f64)]) {
         for (drawn, from, until) in part.iter().filter(|(drawn, ..)| !drawn.is_empty()) {
             match self.film.shown(*from, *until) {
                 Some(class) if class.is_empty() => self.stock.put(&mut pen.svg, drawn),
                 Some(class) => {
-                    // Where nothing plays, the end is seen.
+                    // Viewers without animation show the last frame.
                     let hidden = if *until < self.end { "hidden" } else { "" };
                     pen.svg.open("g", &[("class", &class), ("visibility", hidden)]);
                     self.stock.put(&mut pen.svg, drawn);
@@ -212,15 +212,15 @@ impl Screen {
     }
 }
 
-/// Where every message is while a shot is seen: at rest while its caption is read, then on its way.
+/// Records each message's positions during a frame. Messages wait during the caption's pause and then move.
 fn follow(pen: &mut Pen, movers: &mut BTreeMap<u32, Mover>, shot: &Shot, stage: &Stage, lanes: &Lanes) {
     let messages = &shot.view.messages;
     let files = Files::of(messages, &stage.ring);
     let progress = |tick: u64| files.progress(messages, tick as f64, shot.view.manual);
     let (now, then) = (progress(shot.view.moment.tick), progress(shot.next_tick));
-    for (place, message) in messages.iter().enumerate().filter(|(place, _)| then[*place] >= 0.0) {
+    for (index, message) in messages.iter().enumerate().filter(|(index, _)| then[*index] >= 0.0) {
         let way = stage.way(message, lanes);
-        let (now, then) = (way.at(now[place].max(0.0)), way.at(then[place]));
+        let (now, then) = (way.at(now[index].max(0.0)), way.at(then[index]));
         let small = stage.is_small(messages.len());
         let mover = movers.entry(message.id).or_insert_with(|| {
             message::token(pen, &Token::of(message, small), stage.heading(message));

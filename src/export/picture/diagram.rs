@@ -1,4 +1,4 @@
-//! The format `diagram`: a stretch of the space-time diagram on a slide.
+//! The `diagram` format, which exports part of the space-time diagram as a slide.
 
 use super::pen::{Letters, Pen, enlarged};
 use super::slide::{HEIGHT, Heading, MARGIN, WIDTH, framed};
@@ -14,7 +14,6 @@ use crate::session::{Session, View};
 use crate::sim::Moment;
 use std::ops::Range;
 
-/// The format.
 pub const FORMAT: Format = Format {
     word: "diagram",
     ending: "svg",
@@ -24,30 +23,30 @@ pub const FORMAT: Format = Format {
     write,
 };
 
-/// The most events of a stretch.
+/// The maximum number of events in a diagram.
 pub const MOST_EVENTS: usize = 1000;
 
-/// The room for the names of nodes.
+/// The width of the column of node names.
 const NAMES: f64 = 40.0;
-/// The room behind the last event, for its label.
+/// The space after the last event, for its label.
 const BEHIND: f64 = 110.0;
-/// From one line to the next, at least.
+/// The minimum distance between lifelines.
 const ROW: f64 = 24.0;
-/// So much larger than on the page things are drawn, where there is room.
+/// The zoom factors to try, relative to the page.
 const ZOOMS: [f64; 7] = [1.6, 1.5, 1.4, 1.3, 1.2, 1.1, 1.0];
-/// Pixels for a tick with which labels have room; with less, letters are made smaller first.
+/// The pixels per tick that leave enough space for labels. The zoom is reduced first to reach this value.
 const GOOD_TICK: f64 = 3.2;
-/// With less than this the picture becomes wider than a slide,
+/// Below this number of pixels per tick, the picture grows wider than a slide.
 const LEAST_TICK: f64 = 2.2;
-/// but not wider than this.
+/// The maximum width of the picture.
 const MOST_WIDTH: f64 = 8.0 * WIDTH;
-/// What is only so much wider than a slide is made smaller.
+/// A picture that is too wide by less than this factor is scaled down to fit a slide.
 const MOST_BEYOND: f64 = 1.12;
 
-/// The events of the stretch that is wished for, by their places.
+/// Returns the indices of the events to export.
 ///
 /// # Errors
-/// There are more than so many.
+/// Fails if the range has more than `most` events.
 pub fn stretch(session: &Session, wish: &Wish, most: usize) -> Result<Range<usize>, ExportError> {
     let moments = session.history().moments();
     let until = |moment: Moment| moments.partition_point(|other| *other <= moment);
@@ -83,7 +82,7 @@ fn write(session: &Session, wish: &Wish) -> Result<String, ExportError> {
     Ok(framed(&mut pen, whole, &heading))
 }
 
-/// What is drawn, how large, and how far it reaches to the right.
+/// Fits the diagram to the given size. Returns its scale, its items and its right edge.
 fn fitting(
     pen: &Pen,
     session: &Session,
@@ -93,7 +92,7 @@ fn fitting(
     let planned = |behind: f64| {
         let plan = Plan::new(session, view, (stretch.clone(), now), (width, height, behind));
         let items = layout(session.history(), &plan.scale, &plan.options(pen, view, now));
-        // What is written last may reach beyond all lines.
+        // The last label may extend beyond all lines.
         let reach = items.iter().map(right_edge).fold(plan.scale.tick(now as f64) + BEHIND, f64::max) + NAMES;
         (plan, items, reach)
     };
@@ -101,14 +100,14 @@ fn fitting(
         (plan, _, reach) if reach * plan.zoom > width => planned(BEHIND + reach - width / plan.zoom),
         planned => planned,
     };
-    // Closer together, other labels may have found room, and reach a little beyond again.
+    // The tighter layout may include different labels, which can overflow slightly again.
     if reach * plan.zoom < width * MOST_BEYOND {
         plan.zoom = plan.zoom.min(width / reach);
     }
     (plan, items, reach)
 }
 
-/// The ground of the diagram.
+/// Draws the diagram's background.
 fn card(pen: &mut Pen, at: Point, width: f64, height: f64) {
     let (x, y, width, height) = (px(at.x), px(at.y), px(width), px(height));
     let attributes = [
@@ -136,7 +135,7 @@ fn draw(pen: &mut Pen, view: &View, items: &[Item], plan: &Plan, now: u64) {
     }
 }
 
-/// How large a diagram is drawn.
+/// The time scale, zoom and row height of a diagram.
 struct Plan {
     scale: TimeScale,
     zoom: f64,
@@ -144,7 +143,8 @@ struct Plan {
 }
 
 impl Plan {
-    /// As large as there is room for, and with so much behind the last event; where a tick would have too little, wider than that.
+    /// Picks the largest zoom that fits and leaves `behind` pixels after the last event. If ticks would be too narrow,
+    /// the diagram exceeds `width`.
     fn new(
         session: &Session,
         view: &View,
@@ -155,7 +155,7 @@ impl Plan {
         let rows = view.nodes.len().saturating_sub(1).max(1) as f64;
         let row = |zoom: f64| (height / zoom - TOP - BOTTOM) / rows;
         let scale = |per_tick: f64| TimeScale::new(moments, stretch.clone(), per_tick, between(view)).cut_out();
-        // Places grow evenly with what a tick has.
+        // The x coordinates are linear in `per_tick`, so two samples are enough to solve for it.
         let last = |per_tick: f64| scale(per_tick).tick(now as f64);
         let (none, one) = (last(0.0), last(1.0));
         let tick = |width: f64| (width - NAMES - behind - none) / (one - none).max(1.0);
@@ -185,7 +185,7 @@ impl Plan {
     }
 }
 
-/// Where a text ends, with its halo and a margin.
+/// Returns the right edge of a text, including its halo and a margin. Returns 0 for a path.
 pub fn right_edge(item: &Item) -> f64 {
     match &item.shape {
         Shape::Text(at, text) => at.x + text_width(text, LABEL_SIZE) + 8.0,

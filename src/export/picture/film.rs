@@ -1,6 +1,7 @@
-//! Time and motion of a picture that plays: style sheets for an SVG that goes on by itself, over and over.
+//! Generates the CSS animations of a looping SVG.
 //!
-//! What is to be seen for a while has a class that shows it then; what moves has one of its own. Who wants no motion sees how it ends.
+//! Elements that are visible during the same interval share a class, and each moving element has its own. Users who
+//! prefer reduced motion see the last frame.
 
 use super::svg::Svg;
 use crate::drawing::draw::px;
@@ -9,20 +10,19 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::rc::Rc;
 
-/// Out of sight.
+/// A position outside the picture.
 pub const NOWHERE: Point = Point { x: -999.0, y: 0.0 };
 
-/// A film of so many seconds.
+/// Collects the keyframes of an animation with a fixed duration.
 pub struct Film {
     seconds: f64,
-    /// The classes of what is to be seen for a while, by when: in hundredths of a percent.
+    /// Maps visibility intervals, in hundredths of a percent, to class numbers.
     shown: BTreeMap<(u32, u32), usize>,
     styles: String,
     movers: usize,
 }
 
 impl Film {
-    /// With nothing in it.
     pub fn new(seconds: f64) -> Self {
         Self { seconds, shown: BTreeMap::new(), styles: String::new(), movers: 0 }
     }
@@ -31,7 +31,8 @@ impl Film {
         (second / self.seconds * 10_000.0).round().clamp(0.0, 10_000.0) as u32
     }
 
-    /// The class of what is to be seen from one second to another: none, if that is the whole film; nothing if it is too short to be seen.
+    /// Returns the class that shows an element from `from` to `until`, in seconds. Returns an empty string if the
+    /// element is always visible, and `None` if the interval is too short to show.
     pub fn shown(&mut self, from: f64, until: f64) -> Option<String> {
         let (from, until) = (self.part(from), self.part(until));
         if (from, until) == (0, 10_000) {
@@ -41,7 +42,8 @@ impl Film {
         (from < until).then(|| format!("s{}", self.shown.entry((from, until)).or_insert(next)))
     }
 
-    /// The class of what is at these places at these seconds, and goes straight from each to the next. Before and after it is out of sight.
+    /// Returns a class that moves an element linearly through (second, position) keyframes. Before the first and after
+    /// the last keyframe, the element is outside the picture.
     pub fn moving(&mut self, places: &[(f64, Point)]) -> Option<String> {
         let places = straightened(places);
         let (first, last) = (places.first()?, places.last()?);
@@ -53,7 +55,7 @@ impl Film {
         self.movers += 1;
         let mut frames = format!("@keyframes {class}{{");
         let mut at = |percent: &str, place: Point| {
-            // Writing to a string does not fail.
+            // Writing to a string cannot fail.
             let _ = match place {
                 NOWHERE => write!(frames, "{percent}{{transform:translate(-999px)}}"),
                 _ => write!(frames, "{percent}{{transform:translate({}px,{}px)}}", px(place.x), px(place.y)),
@@ -73,7 +75,7 @@ impl Film {
         Some(class)
     }
 
-    /// The style sheet.
+    /// Returns the style sheet.
     pub fn styles(&self) -> String {
         let seconds = px(self.seconds);
         let mut styles = format!(
@@ -82,7 +84,7 @@ impl Film {
         );
         for ((from, until), class) in &self.shown {
             let _ = write!(styles, "@keyframes s{class}{{");
-            // What is not said of the beginning and the end is as where nothing plays.
+            // Missing 0% and 100% keyframes default to the element's static visibility.
             if *until == 10_000 {
                 styles.push_str("0%{visibility:hidden}");
             }
@@ -98,15 +100,15 @@ impl Film {
     }
 }
 
-/// Things that are drawn, each written once however often it is seen.
+/// Deduplicates SVG fragments with `<defs>` and `<use>`.
 #[derive(Default)]
 pub struct Stock(BTreeMap<Rc<str>, usize>);
 
-/// What is shorter than this is written wherever it is seen.
+/// Fragments with fewer bytes are written inline.
 const SHORT: usize = 100;
 
 impl Stock {
-    /// Writes a thing where it is to be seen.
+    /// Writes a reference to a fragment, or the fragment itself if it is short.
     pub fn put(&mut self, svg: &mut Svg, drawn: &Rc<str>) {
         if drawn.len() < SHORT {
             return svg.put(drawn);
@@ -116,7 +118,7 @@ impl Stock {
         svg.element("use", &[("href", &format!("#u{number}"))], None);
     }
 
-    /// Writes all things, each with its name.
+    /// Writes the `<defs>` element with all referenced fragments.
     pub fn write(&self, svg: &mut Svg) {
         let mut all: Vec<(&usize, &Rc<str>)> = self.0.iter().map(|(drawn, number)| (number, drawn)).collect();
         all.sort_unstable();
@@ -130,7 +132,6 @@ impl Stock {
     }
 }
 
-/// From hundredths.
 fn percent(hundredths: u32) -> String {
     match (hundredths / 100, hundredths % 100) {
         (whole, 0) => format!("{whole}%"),
@@ -138,19 +139,19 @@ fn percent(hundredths: u32) -> String {
     }
 }
 
-/// The same places without those that lie on the way from the one before to the next, and are passed in time.
+/// Removes the keyframes that linear interpolation between their neighbours already reproduces.
 fn straightened(places: &[(f64, Point)]) -> Vec<(f64, Point)> {
     let mut kept: Vec<(f64, Point)> = Vec::with_capacity(places.len());
     let mut since = 0;
     for (place, next) in places.iter().enumerate() {
-        let on_the_way = |last: &(f64, Point)| {
+        let is_interpolated = |last: &(f64, Point)| {
             places[since + 1..place].iter().all(|(second, at)| {
                 let part = (second - last.0) / (next.0 - last.0).max(1e-9);
                 last.1.towards(next.1, part).distance(*at) < 0.6
             })
         };
         match kept.len().checked_sub(2).map(|before| kept[before]) {
-            Some(last) if on_the_way(&last) => {
+            Some(last) if is_interpolated(&last) => {
                 kept.pop();
             }
             Some(_) => since = place - 1,
@@ -166,7 +167,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_where_it_turns_or_rests_a_place_is_kept() {
+    fn keeps_only_keyframes_where_the_velocity_changes() {
         let at = |second: f64, x: f64| (second, Point::new(x, 0.0));
         let places = [at(0.0, 0.0), at(1.0, 10.0), at(2.0, 20.0), at(3.0, 20.0), at(4.0, 20.0), at(5.0, 30.0)];
         let expected = [at(0.0, 0.0), at(2.0, 20.0), at(4.0, 20.0), at(5.0, 30.0)];
@@ -175,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_always_there_has_no_class_and_what_is_never_seen_is_nothing() {
+    fn only_temporarily_visible_elements_get_a_class() {
         let mut film = Film::new(10.0);
         assert_eq!(film.shown(0.0, 10.0), Some(String::new()));
         assert_eq!(film.shown(3.0, 3.0), None);

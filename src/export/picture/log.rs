@@ -1,4 +1,4 @@
-//! The last slots of a log, as a table: what is chosen, and what each server has.
+//! Draws the last slots of a log as a table, with a row for the chosen entries and a row per server.
 
 use super::pen::{Letters, Pen, fitted};
 use crate::drawing::draw::px;
@@ -10,28 +10,25 @@ use crate::protocol::zab::Zxid;
 use crate::protocol::{Ballot, Slot};
 use crate::session::{CellView, EntryView, LogView, ServerView, View};
 
-/// From one row to the next.
 const ROW: f64 = 29.0;
-/// The room for the names of rows.
+/// The width of the column of row headers.
 const NAMES: f64 = 128.0;
-/// A column is so wide at least.
 const COLUMN: f64 = 118.0;
-/// With more servers than these only what is chosen is shown: how far each has come stands in the nodes.
+/// Larger clusters get no server rows. The nodes on the stage still show each server's progress.
 const MOST_SERVERS: usize = 5;
 
-/// Where the table stands, and what of the log is in it.
+/// The position of the table and the slots that it covers.
 pub struct Table {
     top: f64,
     width: f64,
     left: f64,
-    /// The first slot in it.
     first: Slot,
     columns: usize,
     servers: usize,
 }
 
 impl Table {
-    /// Room for the last slots of this log, `width` wide, at the bottom of a picture.
+    /// Lays out a table that ends at `bottom`, with as many of the last slots as fit in `width`.
     pub fn at_the_bottom(view: &View, log: &LogView, left: f64, width: f64, bottom: f64) -> Self {
         let most = ((width - NAMES) / COLUMN) as usize;
         let columns = log.slots.len().min(most);
@@ -40,18 +37,16 @@ impl Table {
         Self { top: bottom - ROW * (servers + 2) as f64, width, left, first, columns, servers }
     }
 
-    /// Where it begins.
     pub fn top(&self) -> f64 {
         self.top
     }
 
-    /// Every cell, by row and column; in column 0 stand the names of rows.
+    /// Returns the (row, column) of every cell. Column 0 holds the row headers.
     pub fn cells(&self) -> impl Iterator<Item = (usize, usize)> + use<> {
         let columns = self.columns;
         (0..self.servers + 2).flat_map(move |row| (0..=columns).map(move |column| (row, column)))
     }
 
-    /// Draws a cell.
     pub fn cell(&self, pen: &mut Pen, view: &View, (row, column): (usize, usize)) {
         match column.checked_sub(1) {
             None => self.name(pen, view, row),
@@ -59,7 +54,6 @@ impl Table {
         }
     }
 
-    /// What a row is about.
     fn name(&self, pen: &mut Pen, view: &View, row: usize) {
         let (log, zab) = (LogWords::of(pen.lang), ZabWords::of(pen.lang));
         let broadcasts = view.protocol.broadcasts();
@@ -85,7 +79,7 @@ impl Table {
     fn slot(&self, pen: &mut Pen, view: &View, row: usize, column: usize) {
         let Some(log) = &view.log else { return };
         let slot = self.first + column as Slot;
-        let seen = slot.checked_sub(log.from).and_then(|place| log.slots.get(usize::try_from(place).ok()?));
+        let seen = slot.checked_sub(log.from).and_then(|index| log.slots.get(usize::try_from(index).ok()?));
         let width = ((self.width - NAMES) / self.columns.max(1) as f64).min(COLUMN * 1.5);
         let at = Point::new(self.left + NAMES + width * column as f64, self.y(row));
         let middle = Point::new(at.x + width / 2.0, at.y + 19.0);
@@ -112,7 +106,8 @@ fn leads_now(server: &ServerView) -> bool {
         || matches!(&server.role, Some(Leading(leading)) if leading.stage == Stage::Broadcast)
 }
 
-/// What a server has in a slot: filled where it has done it, dashed where it has not, struck out where it is there no more.
+/// Draws a server's entry in a slot. The cell is filled if the entry is applied, dashed if it is not, and struck out if
+/// the entry was removed.
 fn server_cell(pen: &mut Pen, cell: &CellView, at: Point, width: f64) {
     let (ballot, counter, entry, applied) = match cell {
         CellView::Vote { ballot, counter, entry, applied } | CellView::Late { ballot, counter, entry, applied } => {
@@ -150,7 +145,7 @@ fn middle(at: Point, width: f64) -> Point {
     Point::new(at.x + width / 2.0, at.y + 18.5)
 }
 
-/// The frame of a cell: its ground and how much of that, its edge and how that is dashed.
+/// Draws the background and border of a cell.
 fn frame(pen: &mut Pen, at: Point, width: f64, [fill, opacity, stroke, dash]: [&str; 4]) {
     let (x, y, width, height) = (px(at.x), px(at.y + 2.0), px(width), px(ROW - 5.0));
     let attributes = [
@@ -168,7 +163,7 @@ fn frame(pen: &mut Pen, at: Point, width: f64, [fill, opacity, stroke, dash]: [&
     pen.svg.element("rect", &attributes, None);
 }
 
-/// What stands in a cell; of a transaction, with its zxid.
+/// Returns the text of a cell. A transaction is prefixed with its zxid.
 fn called(pen: &Pen, ballot: Ballot, counter: Option<u32>, entry: &EntryView) -> String {
     let text = short(pen, entry);
     counter.map_or(text.clone(), |counter| format!("{} {text}", Zxid::new(ballot.round, counter)))

@@ -1,4 +1,4 @@
-//! A message of a picture: shape by kind, colour by the ballot's owner, as on the page.
+//! Draws a message. As on the page, its kind determines the shape and its ballot's owner the colour.
 
 use super::pen::{Letters, Pen};
 use crate::drawing::draw::px;
@@ -8,27 +8,24 @@ use crate::i18n::naming::kind_sign;
 use crate::protocol::{Kind, NodeId};
 use crate::sim::MessageName;
 
-/// What is drawn of a message.
+/// The attributes that determine how a message is drawn.
 pub struct Token {
-    /// Its name.
     pub name: MessageName,
-    /// It is held.
     pub held: bool,
-    /// It is a copy.
+    /// Whether the message is a duplicate.
     pub copy: bool,
-    /// It will be lost.
+    /// Whether the network link is cut or the receiver is down.
     pub doomed: bool,
-    /// It is drawn small.
     pub small: bool,
 }
 
-/// Whose colour a message has. (A ping is of no ballot.)
+/// Returns the node whose colour the message takes. Pings have no ballot, and therefore no owner.
 pub fn owner(name: &MessageName) -> Option<NodeId> {
     (name.label.kind != Kind::Ping).then_some(name.label.ballot.node)
 }
 
-/// A message round the origin, with an arrow head that says which way it goes.
-pub fn token(pen: &mut Pen, token: &Token, way: Point) {
+/// Draws a message at the origin, with an arrowhead that points in `direction`.
+pub fn token(pen: &mut Pen, token: &Token, direction: Point) {
     let kind = token.name.label.kind;
     let (color, panel) = (pen.owner(owner(&token.name)), pen.palette.panel);
     let filled = is_filled(kind);
@@ -39,7 +36,7 @@ pub fn token(pen: &mut Pen, token: &Token, way: Point) {
         pen.circle(19.0, &ring);
         pen.path("M11-18V-9M16-18V-9", &[("stroke", pen.palette.ink), ("stroke-width", "3")]);
     } else {
-        pen.path(&head(way), &[("fill", color)]);
+        pen.path(&head(direction), &[("fill", color)]);
     }
     let shape = [
         ("fill", if filled { color } else { panel }),
@@ -58,15 +55,15 @@ pub fn token(pen: &mut Pen, token: &Token, way: Point) {
     pen.svg.close("g");
 }
 
-/// Of phase 2, or what is decided.
+/// Whether the token is filled, as it is for phase-2 messages and decisions.
 fn is_filled(kind: Kind) -> bool {
     matches!(kind_class(kind), "kind-accept" | "kind-accepted" | "kind-chosen")
 }
 
-/// A small arrow head beyond the token, on the side to which it goes.
-fn head(way: Point) -> String {
-    let length = way.distance(Point::new(0.0, 0.0)).max(1e-9);
-    let (dx, dy) = (way.x / length, way.y / length);
+/// Returns path data for a small arrowhead in front of the token.
+fn head(direction: Point) -> String {
+    let length = direction.distance(Point::new(0.0, 0.0)).max(1e-9);
+    let (dx, dy) = (direction.x / length, direction.y / length);
     let corner = |along: f64, aside: f64| {
         let (x, y) = (dx * along - dy * aside, dy * along + dx * aside);
         format!("{} {}", px(x), px(y))

@@ -1,5 +1,7 @@
-//! Pictures of a run that fit a slide: of a moment, of a stretch of the space-time diagram, and one that plays. They show what the page shows, by the same
-//! arithmetic (`drawing`), and stand alone: colours and letters are attributes, nothing refers to anything outside.
+//! Slide-sized SVG pictures of a run: a single moment, a space-time diagram and an animation.
+//!
+//! The pictures use the same layout code as the page. They are self-contained, with colours and fonts as attributes and
+//! no external references.
 
 pub mod animation;
 pub mod diagram;

@@ -1,4 +1,4 @@
-//! The format `stage`: a moment of a run on a slide.
+//! The `stage` format, which exports one moment of a run as a slide.
 
 use super::log::Table;
 use super::pen::Pen;
@@ -10,7 +10,6 @@ use crate::drawing::stage::marks::marks;
 use crate::export::{ExportError, Format, Part, Wish};
 use crate::session::{Session, View};
 
-/// The format.
 pub const FORMAT: Format = Format {
     word: "stage",
     ending: "svg",
@@ -22,7 +21,7 @@ pub const FORMAT: Format = Format {
 
 fn write(session: &Session, wish: &Wish) -> Result<String, ExportError> {
     let mut session = session.clone();
-    // Nothing is played on: a picture is of what was seen.
+    // An export must not play any new events.
     session.seek(wish.to.min(session.view().frontier));
     let view = session.view();
     let mut pen = Pen::new(wish);
@@ -41,7 +40,7 @@ fn write(session: &Session, wish: &Wish) -> Result<String, ExportError> {
     Ok(framed(&mut pen, (WIDTH, HEIGHT), &heading))
 }
 
-/// The stage below a heading, and the log below it, if there is one.
+/// Lays out the stage below `top`, and the log table below the stage if the log has entries.
 pub fn arranged(view: &View, top: f64) -> (Stage, Option<Table>) {
     let width = WIDTH - 2.0 * MARGIN;
     let log = view.log.as_ref().filter(|log| !log.slots.is_empty());

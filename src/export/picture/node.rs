@@ -1,4 +1,4 @@
-//! A node or a client of a picture: as the stage of the page shows it.
+//! Draws a node or a client as it appears on the page's stage.
 
 use super::pen::{Letters, Pen};
 use crate::drawing::draw::{px, text_width, translate};
@@ -11,7 +11,7 @@ use crate::i18n::stage::StageWords;
 use crate::protocol::Wait;
 use crate::session::TimerView;
 
-/// The whole node: its disc with what is in it, its rings, and what it does.
+/// Draws a node's circle, contents, leader ring and caption.
 pub fn node(pen: &mut Pen, face: &Face, site: &Site) {
     let Site { at, radius, detail, .. } = *site;
     pen.svg.open("g", &[("transform", &translate(at))]);
@@ -57,7 +57,7 @@ fn ring(pen: &mut Pen, radius: f64, color: &str, more: &[(&str, &str)]) {
     pen.circle(radius, &attributes);
 }
 
-/// The timers of a node at this tick: of each, round the node, as much as is left of it.
+/// Draws each timer as an arc around the node that shows the time remaining at `tick`.
 pub fn timers(pen: &mut Pen, timers: &[TimerView], site: &Site, tick: u64) {
     if timers.is_empty() {
         return;
@@ -115,7 +115,7 @@ fn inside(pen: &mut Pen, face: &Face, radius: f64, detail: Detail) {
     }
 }
 
-/// What stands on it is on the node's disk.
+/// Draws the shaded background of the node's disk contents.
 fn ground(pen: &mut Pen, radius: f64, chord: f64) {
     pen.path(&plate(radius, chord), &[("fill", pen.palette.ink), ("fill-opacity", ".06")]);
 }
@@ -134,7 +134,7 @@ fn brief(pen: &mut Pen, face: &Face, radius: f64) {
     }
 }
 
-/// A line that is made smaller, by a quarter at most, where it is too long.
+/// Draws a line of text, shrinking the font by up to a quarter to fit `room` pixels.
 fn line_of(pen: &mut Pen, at: Point, text: &str, room: f64, letters: Letters) {
     let fits = room / text_width(text, letters.size).max(1.0);
     pen.text(at, text, Letters { size: letters.size * fits.clamp(0.75, 1.0), ..letters });
@@ -166,7 +166,7 @@ fn full(pen: &mut Pen, face: &Face, radius: f64) {
     pen.text(Point::new(5.0, at.y), &text, ink.bold());
 }
 
-/// What it does, drawn from the node's centre.
+/// Draws the role caption, relative to the node's centre.
 fn caption(pen: &mut Pen, role: &Role, site: &Site) {
     let (text, area) = caption_area(role, site);
     let size = caption_size(site.detail);

@@ -1,4 +1,4 @@
-//! What pictures are drawn with: colours, a language, letters that keep within their room.
+//! Drawing primitives for pictures, with text truncation and wrapping.
 
 use super::svg::Svg;
 use crate::drawing::draw::{px, text_width, translate};
@@ -8,50 +8,40 @@ use crate::export::Wish;
 use crate::i18n::Lang;
 use crate::protocol::NodeId;
 
-/// A pen.
+/// An SVG writer with a palette and a language.
 pub struct Pen {
-    /// What is written so far.
     pub svg: Svg,
-    /// The colours.
     pub palette: &'static Palette,
-    /// The language.
     pub lang: Lang,
 }
 
-/// How letters look.
 #[derive(Clone, Copy, Debug)]
 pub struct Letters {
-    /// Their size.
     pub size: f64,
-    /// Their colour.
     pub color: &'static str,
-    /// Where they stand from their point: `start`, `middle`, `end`.
+    /// The SVG `text-anchor`: `start`, `middle` or `end`.
     pub anchor: &'static str,
-    /// They are bold.
     pub bold: bool,
-    /// A halo of this colour keeps them readable over lines.
+    /// The colour of the halo that keeps the text readable over lines.
     pub halo: Option<&'static str>,
 }
 
 impl Letters {
-    /// Plain letters, from their middle.
+    /// Returns a centred style of regular weight.
     pub fn plain(size: f64, color: &'static str) -> Self {
         Self { size, color, anchor: "middle", bold: false, halo: None }
     }
 
-    /// Bold ones.
     #[must_use]
     pub fn bold(self) -> Self {
         Self { bold: true, ..self }
     }
 
-    /// Standing otherwise.
     #[must_use]
     pub fn anchored(self, anchor: &'static str) -> Self {
         Self { anchor, ..self }
     }
 
-    /// With a halo.
     #[must_use]
     pub fn over(self, ground: &'static str) -> Self {
         Self { halo: Some(ground), ..self }
@@ -59,7 +49,6 @@ impl Letters {
 }
 
 impl Pen {
-    /// A pen as it is wished for.
     pub fn new(wish: &Wish) -> Self {
         Self {
             svg: Svg::default(),
@@ -68,17 +57,16 @@ impl Pen {
         }
     }
 
-    /// The colour of a ballot's owner.
+    /// Returns the colour of a ballot's owner, or a neutral colour if there is no owner.
     pub fn owner(&self, node: Option<NodeId>) -> &'static str {
-        node.and_then(owner_place).map_or(self.palette.dim, |place| self.palette.owners[place])
+        node.and_then(owner_place).map_or(self.palette.dim, |index| self.palette.owners[index])
     }
 
-    /// The colour of a client.
     pub fn client(&self, client: NodeId) -> &'static str {
         self.palette.owners[client_place(client)]
     }
 
-    /// A text, from a point of its base line.
+    /// Draws a text whose baseline passes through `at`.
     pub fn text(&mut self, at: Point, text: &str, letters: Letters) {
         let (x, y, size) = (px(at.x), px(at.y), px(letters.size));
         let attributes = [
@@ -94,7 +82,7 @@ impl Pen {
         self.svg.text(&attributes, letters.color, text);
     }
 
-    /// A path, by its data; with these attributes.
+    /// Draws a path, unless `data` is empty.
     pub fn path(&mut self, data: &str, attributes: &[(&str, &str)]) {
         if !data.is_empty() {
             let mut all = vec![("d", data)];
@@ -103,7 +91,7 @@ impl Pen {
         }
     }
 
-    /// A circle round the origin.
+    /// Draws a circle around the origin.
     pub fn circle(&mut self, radius: f64, attributes: &[(&str, &str)]) {
         let radius = px(radius);
         let mut all = vec![("r", radius.as_str())];
@@ -112,14 +100,14 @@ impl Pen {
     }
 }
 
-/// The transform of what stands at this place, and is so much larger than it is drawn.
+/// Returns the SVG transform that scales by `zoom` and moves the origin to `at`.
 pub fn enlarged(at: Point, zoom: f64) -> String {
     format!("{} scale({zoom:.3})", translate(at))
 }
 
-/// As much of a text as there is room for; what is left out is an ellipsis.
-pub fn fitted(text: &str, size: f64, room: f64) -> String {
-    if text_width(text, size) <= room {
+/// Truncates a text with an ellipsis to fit `max_width` pixels.
+pub fn fitted(text: &str, size: f64, max_width: f64) -> String {
+    if text_width(text, size) <= max_width {
         return text.to_owned();
     }
     let mut short = String::new();
@@ -127,7 +115,7 @@ pub fn fitted(text: &str, size: f64, room: f64) -> String {
     let mut letter = [0; 4];
     for c in text.chars() {
         width += text_width(c.encode_utf8(&mut letter), size);
-        if width > room {
+        if width > max_width {
             break;
         }
         short.push(c);
@@ -137,24 +125,24 @@ pub fn fitted(text: &str, size: f64, room: f64) -> String {
     short
 }
 
-/// A text in lines, broken between words, or between Chinese signs; what does not fit into the last line is an ellipsis.
-pub fn wrapped(text: &str, size: f64, room: f64, most: usize) -> Vec<String> {
+/// Wraps a text between words or Chinese characters. The last allowed line is truncated with an ellipsis.
+pub fn wrapped(text: &str, size: f64, max_width: f64, max_lines: usize) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     let mut rest = text.trim();
     while !rest.is_empty() {
-        if lines.len() + 1 == most || text_width(rest, size) <= room {
-            lines.push(fitted(rest, size, room));
+        if lines.len() + 1 == max_lines || text_width(rest, size) <= max_width {
+            lines.push(fitted(rest, size, max_width));
             break;
         }
-        let end = line_end(rest, size, room);
+        let end = line_end(rest, size, max_width);
         lines.push(rest[..end].trim_end().to_owned());
         rest = rest[end..].trim_start();
     }
     lines
 }
 
-/// Where a line that is too long is broken.
-fn line_end(text: &str, size: f64, room: f64) -> usize {
+/// Returns the byte offset at which to break the first line.
+fn line_end(text: &str, size: f64, max_width: f64) -> usize {
     let (mut width, mut best, mut before) = (0.0, None, ' ');
     let mut letter = [0; 4];
     for (at, c) in text.char_indices() {
@@ -163,8 +151,8 @@ fn line_end(text: &str, size: f64, room: f64) -> usize {
             best = Some(at);
         }
         width += text_width(c.encode_utf8(&mut letter), size);
-        if width > room && c != ' ' {
-            // A word that is longer than a line is broken where the line ends.
+        if width > max_width && c != ' ' {
+            // A word that is longer than a line is split at the end of the line.
             return best.unwrap_or(at.max(c.len_utf8()));
         }
         before = c;
@@ -177,7 +165,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn long_texts_are_cut_or_broken() {
+    fn long_texts_are_truncated_or_wrapped() {
         assert_eq!(fitted("blue", 10.0, 100.0), "blue");
         let short = fitted(&"W".repeat(500), 10.0, 100.0);
         assert!(short.ends_with('…') && text_width(&short, 10.0) <= 100.0);

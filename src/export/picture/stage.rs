@@ -1,4 +1,4 @@
-//! The stage as a picture: nodes on their ring, what is between them, and the messages under way.
+//! Draws the stage as a picture, with its nodes, network links and messages in flight.
 
 use super::message::{self, Token};
 use super::node;
@@ -13,25 +13,25 @@ use crate::drawing::stage::marks::{self, Mark, MarksProps};
 use crate::drawing::stage::{room, zab};
 use crate::session::{MessageView, Obstacle, RoleView, View};
 
-/// So much larger than on the page things are drawn, where there is room.
+/// The zoom factors to try, relative to the page.
 const ZOOMS: [f64; 9] = [1.9, 1.75, 1.6, 1.5, 1.4, 1.3, 1.2, 1.1, 1.0];
-/// Nodes are not made smaller than this for the sake of larger letters.
+/// The smallest node radius that is acceptable in exchange for larger text.
 const GOOD_RADIUS: f64 = 44.0;
-/// With more links cut than this, each is drawn faintly.
+/// If more network links are cut, the links are drawn faintly.
 const MOST_CUTS: usize = 12;
-/// More messages than this have no labels.
+/// If more messages are in flight, they get no labels.
 const MOST_LABELS: usize = 24;
 
-/// A stage in a part of a picture.
+/// A stage that occupies a rectangle of a picture.
 pub struct Stage {
-    /// Where everybody stands, in the stage's own measure.
+    /// The layout in stage coordinates, before zooming.
     pub ring: Ring,
     zoom: f64,
     corner: Point,
 }
 
 impl Stage {
-    /// For as many as this view has, in a part of a picture: its upper left corner, its width and height.
+    /// Lays out the view's nodes and clients in a rectangle whose top left is `corner`.
     pub fn new(view: &View, corner: Point, width: f64, height: f64) -> Self {
         let clients = view.nodes.len() - usize::from(view.node_count);
         let ring = |zoom: f64| match clients {
@@ -44,12 +44,12 @@ impl Stage {
         Self { ring: ring(zoom), zoom, corner }
     }
 
-    /// Begins what is drawn in the stage's own measure.
+    /// Opens an SVG group that uses stage coordinates. The caller must close it.
     pub fn open(&self, pen: &mut Pen) {
         pen.svg.open("g", &[("transform", &enlarged(self.corner, self.zoom))]);
     }
 
-    /// Links, connections, and the shapes of quorums and sides below them.
+    /// Draws the hulls, network links and connections.
     pub fn ground(&self, pen: &mut Pen, view: &View) {
         for hull in hulls(view, pen.lang) {
             self.hull(pen, &hull);
@@ -105,7 +105,7 @@ impl Stage {
         }
     }
 
-    /// The node or client at this place.
+    /// Draws the node or client with this index.
     pub fn node(&self, pen: &mut Pen, view: &View, place: usize) {
         if let Some(node) = view.nodes.get(place) {
             let face = face_of(node, pen.lang, view.quorum_sizes.phase1, &self.ring);
@@ -113,15 +113,13 @@ impl Stage {
         }
     }
 
-    /// Every node's timers at this moment.
     fn timers(&self, pen: &mut Pen, view: &View) {
         for (place, node) in view.nodes.iter().enumerate() {
             node::timers(pen, &node.timers, &self.ring.site(place), view.moment.tick);
         }
     }
 
-    /// What lies above nodes, but for messages: votes for a leader, what was lost, what quorums are.
-    /// Of what lies under a message nothing is drawn.
+    /// Draws election arrows, loss marks and hull labels. Omits loss marks that a box in `messages` would cover.
     pub fn above(&self, pen: &mut Pen, view: &View, (marks, lanes): (&[Mark], &Lanes), messages: &[room::Area]) {
         for node in &view.nodes {
             if let Some(RoleView::Looking(looking)) = node.server.as_ref().and_then(|server| server.role.as_ref())
@@ -166,18 +164,17 @@ impl Stage {
         pen.svg.close("g");
     }
 
-    /// The way of a message.
     pub fn way(&self, message: &MessageView, lanes: &Lanes) -> Way {
         let lane = lanes.get(&message.id).copied().unwrap_or(0);
         self.ring.lane(message.name.from, message.name.to, lane)
     }
 
-    /// Are messages drawn small, where so many are under way?
+    /// Whether tokens are drawn small when `messages` messages are in flight.
     pub fn is_small(&self, messages: usize) -> bool {
         self.ring.detail != Detail::Full || messages > 60
     }
 
-    /// The messages under way, each with its place and which way it goes from there.
+    /// Returns the visible messages in flight, each with its position and direction.
     fn under_way<'a>(&self, view: &'a View, lanes: &Lanes) -> Vec<(&'a MessageView, Point, Point)> {
         let (messages, tick) = (&view.messages, view.moment.tick as f64);
         let progress = Files::of(messages, &self.ring).progress(messages, tick, view.manual);
@@ -189,13 +186,13 @@ impl Stage {
         messages.iter().zip(progress).filter(is_seen).map(place).collect()
     }
 
-    /// Which way a message goes.
+    /// Returns the vector from a message's sender to its receiver.
     pub fn heading(&self, message: &MessageView) -> Point {
         let (from, to) = (self.ring.at(message.name.from), self.ring.at(message.name.to));
         Point::new(to.x - from.x, to.y - from.y)
     }
 
-    /// Draws the messages, with what they say where there is room.
+    /// Draws the messages, with labels where they fit.
     fn messages(&self, pen: &mut Pen, view: &View, (marks, lanes): (&[Mark], &Lanes)) {
         let under_way = self.under_way(view, lanes);
         let small = self.is_small(view.messages.len());
@@ -227,7 +224,7 @@ impl Stage {
         }
     }
 
-    /// All of it, at one moment.
+    /// Draws the whole stage.
     pub fn draw(&self, pen: &mut Pen, view: &View, marks: &[Mark], lanes: &Lanes) {
         self.open(pen);
         self.ground(pen, view);
@@ -242,14 +239,13 @@ impl Stage {
     }
 }
 
-/// The box of a message's arrow head.
+/// Returns the box of a message's arrowhead.
 fn tip((_, at, way): &(&MessageView, Point, Point)) -> room::Area {
     let part = 22.0 / way.distance(Point::new(0.0, 0.0)).max(1.0);
     room::Area::new(Point::new(at.x + way.x * part, at.y + way.y * part), 4.0, 4.0)
 }
 
 impl Token {
-    /// Of a message under way.
     pub fn of(message: &MessageView, small: bool) -> Self {
         Self {
             name: message.name,

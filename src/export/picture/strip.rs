@@ -1,4 +1,4 @@
-//! The diagram as an SVG that stands alone: every colour is an attribute, nothing refers to anything outside.
+//! Draws the space-time diagram as a standalone SVG, with colours as attributes and no external references.
 
 use super::diagram::right_edge;
 use super::svg::Svg;
@@ -15,23 +15,21 @@ use crate::i18n::spacetime::SpaceTimeWords;
 use crate::protocol::NodeId;
 use crate::session::{History, View};
 
-/// What a stand-alone SVG is to be like.
+/// The options of [`spacetime_svg`].
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct SvgOptions {
-    /// The language of its texts.
     pub lang: Lang,
-    /// In the colours of the dark theme.
+    /// Whether to use the dark theme.
     pub dark: bool,
-    /// Pixels for a tick.
+    /// The width of a tick, in pixels.
     pub per_tick: f64,
 }
 
-/// The row height of a stand-alone diagram.
 const ROW: f64 = 52.0;
-/// The room for the nodes' names.
+/// The width of the column of node names.
 const NAMES: f64 = 44.0;
 
-/// The diagram of everything up to the cursor, as an SVG that stands alone.
+/// Returns the diagram up to the cursor as a standalone SVG.
 pub fn spacetime_svg(history: History<'_>, view: &View, options: &SvgOptions) -> String {
     let palette = if options.dark { &DARK } else { &LIGHT };
     let stretch = stretch(view.position, history.event_count());
@@ -51,7 +49,7 @@ pub fn spacetime_svg(history: History<'_>, view: &View, options: &SvgOptions) ->
     };
     let items = layout(history, &scale, &layout_options);
     let words = SpaceTimeWords::of(options.lang);
-    // What is written last may reach beyond all lines.
+    // The last label may extend beyond all lines.
     let width = items.iter().map(right_edge).fold(width, f64::max);
     let (whole, high) = (px(width + NAMES), px(height(&layout_options) + 8.0));
     let title = fill(words.title, &[("title", &words.diagram), ("tick", &view.moment.tick)]);
@@ -77,9 +75,9 @@ fn name(svg: &mut Svg, node: NodeId, y: f64, palette: &Palette) {
     svg.element("text", &attributes, Some(&node.to_string()));
 }
 
-/// Writes a stroke or a text of the diagram.
+/// Writes one path or text of the diagram.
 pub fn write_item(svg: &mut Svg, item: &Item, palette: &Palette) {
-    let owner = item.owner.and_then(owner_place).map_or(palette.dim, |place| palette.owners[place]);
+    let owner = item.owner.and_then(owner_place).map_or(palette.dim, |index| palette.owners[index]);
     match &item.shape {
         Shape::Text(at, text) => {
             let (x, y) = (px(at.x), px(at.y));
@@ -123,7 +121,7 @@ struct Look {
     dash: &'static str,
 }
 
-/// The same looks as `www/spacetime.css` gives.
+/// Returns the style of a path. Keep the values in sync with `spacetime.css`.
 fn look(ink: Ink, owner: &'static str, palette: &Palette) -> Look {
     let line = |stroke, width, dash| Look { stroke, fill: "none", width, dash };
     let body = |stroke, fill, width| Look { stroke, fill, width, dash: "" };
@@ -163,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn the_stand_alone_svg_is_whole_and_refers_to_nothing() {
+    fn the_svg_is_complete_and_self_contained() {
         for session in played() {
             for lang in Lang::ALL {
                 let options = SvgOptions { lang, dark: lang == Lang::Zh, per_tick: 6.0 };

@@ -1,18 +1,19 @@
-//! Writes SVG. Whatever users wrote goes through [`escape`], and so stays text.
+//! A minimal SVG writer. All text and attribute values pass through [`escape`], so user input cannot become markup.
 
 use crate::drawing::draw::px;
 use crate::export::is_line_break;
 
-/// Letters, by families that systems have, the first of which office programs take. Chinese ones stand behind: in those, quotes are as wide as Chinese signs.
+/// Common system fonts. Office programs use only the first. Chinese fonts come last because their quotation marks are
+/// full-width.
 const FONTS: &str =
     "Arial, Helvetica, 'Noto Sans', 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', 'Noto Sans SC', sans-serif";
 
-/// An SVG, or a part of one, as far as it is written.
+/// An SVG document or fragment under construction.
 #[derive(Default, Debug)]
 pub struct Svg(String);
 
 impl Svg {
-    /// A drawing of this size, which stands alone; the title is for those who cannot see it.
+    /// Starts a standalone document. The title is for screen readers.
     pub fn begin(width: f64, height: f64, title: &str) -> Self {
         let (width, height) = (px(width), px(height));
         let view_box = format!("0 0 {width} {height}");
@@ -32,37 +33,37 @@ impl Svg {
         svg
     }
 
-    /// The whole drawing.
+    /// Closes the document and returns its text.
     pub fn end(mut self) -> String {
         self.close("svg");
         self.0.push('\n');
         self.0
     }
 
-    /// What is written so far; it begins anew.
+    /// Returns the output so far and clears the buffer.
     pub fn take(&mut self) -> String {
         std::mem::take(&mut self.0)
     }
 
-    /// Appends what is SVG already.
+    /// Appends markup without escaping it.
     pub fn put(&mut self, written: &str) {
         self.0.push_str(written);
     }
 
-    /// Opens an element that has others in it.
+    /// Writes a start tag.
     pub fn open(&mut self, name: &str, attributes: &[(&str, &str)]) {
         self.tag(name, attributes);
         self.0.push('>');
     }
 
-    /// Closes it.
+    /// Writes an end tag.
     pub fn close(&mut self, name: &str) {
         self.0.push_str("</");
         self.0.push_str(name);
         self.0.push('>');
     }
 
-    /// A whole element, with a text in it or empty. Attributes with no value are left out.
+    /// Writes a complete element with optional text content. Attributes with empty values are omitted.
     pub fn element(&mut self, name: &str, attributes: &[(&str, &str)], text: Option<&str>) {
         self.tag(name, attributes);
         match text {
@@ -103,7 +104,7 @@ impl Svg {
     }
 }
 
-/// Appends a text as it stands in XML. Signs that XML forbids are left out, and those that would turn the direction of what follows.
+/// Appends XML-escaped text. Drops characters that XML forbids and bidirectional control characters.
 pub fn escape(svg: &mut String, text: &str) {
     for c in text.chars() {
         match c {
@@ -124,7 +125,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_users_wrote_stays_text() {
+    fn escapes_user_input() {
         let mut svg = Svg::default();
         svg.element("text", &[("x", "1"), ("y", ""), ("fill", "a\"b")], Some("<b> & \u{1}\u{202E}שלום\n”"));
         assert_eq!(svg.take(), "<text x=\"1\" fill=\"a&quot;b\">&lt;b&gt; &amp; שלום ”</text>");

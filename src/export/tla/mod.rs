@@ -1,8 +1,8 @@
-//! A cluster as a TLA+ module, for TLC to search: for those that are too large for one machine.
+//! Exports a cluster as a TLA+ module, so that TLC can search clusters that are too large for one machine.
 //!
-//! Each protocol has a module (`synod.tla`). It is the model that [`check`](crate::check) searches: the steps of a [`World`](crate::world::World) and the
-//! properties of its ledger, written once more. What differs from scenario to scenario is filled in by the Rust file of the same name.
-//! `tests/tla.rs` and its neighbours have TLC search it, and hold against each other what both come to.
+//! Each protocol has a template that restates the model that [`check`](crate::check) searches: the steps of a
+//! [`World`](crate::world::World) and the properties of its ledger. Rust code fills in the parts that depend on the
+//! scenario. The TLA+ integration tests run TLC on the result and compare it with the built-in search.
 
 mod multipaxos;
 mod requests;
@@ -20,7 +20,7 @@ use crate::scenario::{Settings, allowance_of};
 use crate::session::{CheckFrom, Omission, Session};
 use std::fmt::Write;
 
-/// The module.
+/// The format of the TLA+ module.
 pub(super) const MODULE: Format = Format {
     word: "tla",
     ending: "tla",
@@ -30,7 +30,7 @@ pub(super) const MODULE: Format = Format {
     write: write_module,
 };
 
-/// What TLC is told of it.
+/// The format of the module's TLC configuration.
 pub(super) const CONFIGURATION: Format = Format {
     word: "tla-cfg",
     ending: "cfg",
@@ -40,21 +40,19 @@ pub(super) const CONFIGURATION: Format = Format {
     write: write_configuration,
 };
 
-/// How a protocol is written.
+/// The TLA+ export of one protocol.
 struct Module {
-    /// The module's name.
     name: &'static str,
-    /// The module, with every mistake: see [`template`].
+    /// The module's text, with conditional sections for every mistake. See [`template`].
     template: &'static str,
-    /// Is this so, of what the template asks for beside mistakes?
+    /// Evaluates a template condition that is not the name of a mistake.
     holds: fn(&Session, &str) -> bool,
-    /// The lines for a place of the template.
+    /// Returns the text for an `insert` directive.
     insert: fn(&Session, &str) -> String,
-    /// The constants of the configuration, of which some say what is allowed.
+    /// Returns the constants of the configuration, including the bounds of the search.
     constants: fn(&Settings, Allowance) -> Vec<(&'static str, usize)>,
 }
 
-/// The module of a session's protocol.
 fn module_of(session: &Session) -> &'static Module {
     match session.scenario().settings.protocol {
         ProtocolName::Synod => &synod::MODULE,
@@ -75,7 +73,7 @@ fn write_module(session: &Session, wish: &Wish) -> Result<String, ExportError> {
     };
     let insert = |word: &str| match word {
         "title" => title.map(|title| text::comment(title) + "\n").unwrap_or_default(),
-        // (What modules share is a template too.)
+        // Inserted text can contain conditions too.
         word => template::fill(&(module.insert)(session, word), holds, |_| String::new()),
     };
     Ok(template::fill(module.template, holds, insert))
@@ -88,7 +86,7 @@ fn write_configuration(session: &Session, wish: &Wish) -> Result<String, ExportE
     let allowance = allowance_of(settings.allow, &session.to_come(CheckFrom::Start));
     let mut text = format!("\\* For {}.tla, which says what each of these is.\n", module.name);
     let mut omissions = session.omissions(CheckFrom::Start, &Question::all_of(settings.protocol), settings.allow);
-    // These two are left out only if the search finds nothing, which is for TLC to say.
+    // These two omissions apply only if the search finds nothing, which is unknown until TLC has run.
     omissions.retain(|omission| !matches!(omission, Omission::Run(_) | Omission::Mistake(..)));
     for omission in &omissions {
         let _ = writeln!(text, "\\* Not searched: {}.", Wording::with_keywords(settings.protocol).text(omission));
@@ -101,7 +99,7 @@ fn write_configuration(session: &Session, wish: &Wish) -> Result<String, ExportE
     for question in Question::all_of(settings.protocol) {
         let kind = if question == Question::VotingStep { "PROPERTY" } else { "INVARIANT" };
         let name = in_tla(question.word());
-        // (A property of what a module does not have is not in it either.)
+        // A module does not define the properties of features that the scenario does not use.
         if definitions.contains(&format!("\n{name} ==")) {
             let _ = writeln!(text, "{kind} {name}");
         }
@@ -109,7 +107,7 @@ fn write_configuration(session: &Session, wish: &Wish) -> Result<String, ExportE
     Ok(text)
 }
 
-/// What a property is called there: `VotesSafe` for `votes-safe`.
+/// Converts a property name to its TLA+ form, such as `votes-safe` to `VotesSafe`.
 fn in_tla(word: &str) -> String {
     let capitalized = |part: &str| part[..1].to_uppercase() + &part[1..];
     word.split('-').map(capitalized).collect()

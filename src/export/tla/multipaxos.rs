@@ -1,4 +1,4 @@
-//! What a scenario of Multi-Paxos fills in. The module stands in `multipaxos.tla`, and in pieces beside it.
+//! Fills in the TLA+ template for Multi-Paxos.
 
 use super::requests::{self, operation};
 use super::{Module, text};
@@ -46,7 +46,7 @@ pub(super) const MODULE: Module = Module {
     },
 };
 
-/// What clients ask for, and, where that may change, what it makes of those who vote.
+/// Defines `Requests`. If membership can change, each request also states its effect on the voters.
 fn asked_for(session: &Session) -> String {
     let may_change = session.scenario().settings.membership.is_some();
     requests::lines(session, |client, command| {
@@ -54,7 +54,7 @@ fn asked_for(session: &Session) -> String {
     })
 }
 
-/// What a command makes of those who vote.
+/// Returns the record fields for a command's membership change.
 fn change(command: &Value) -> String {
     let (adds, removes) = match Change::of(command) {
         Some(Change::Add(node)) => (node.number(), 0),
@@ -64,7 +64,7 @@ fn change(command: &Value) -> String {
     format!(", adds |-> {adds}, removes |-> {removes}")
 }
 
-/// What a command asks of the store.
+/// Returns the record fields for a command's operation on the key-value store.
 fn fields(client: NodeId, command: &Value) -> String {
     let (key, set) = operation(command.as_str());
     let (key, reads, value) = (text::string(key), set.is_none(), text::string(set.unwrap_or_default()));

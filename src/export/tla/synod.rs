@@ -1,4 +1,4 @@
-//! What a scenario of the Synod protocol fills in.
+//! Fills in the TLA+ template for the Synod protocol.
 
 use super::{Module, requests, text};
 use crate::protocol::synod::Learning;
@@ -27,7 +27,7 @@ pub(super) const MODULE: Module = Module {
     },
 };
 
-/// The values in their order, which TLA+ does not know of strings.
+/// Defines the sorted sequence of values, because TLA+ has no order on strings.
 fn values_line(requests: &[(NodeId, Value)]) -> String {
     let mut values: Vec<&Value> = requests.iter().map(|(_, value)| value).collect();
     values.sort_unstable();

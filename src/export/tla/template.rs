@@ -1,32 +1,32 @@
-//! A text of which some lines are written only under a condition. A line that begins with [`MARK`] says so, and is never written itself:
+//! A line-based template language. A line that starts with [`MARK`] is a directive and is not copied to the output.
 //!
-//! | line | the lines behind it are written |
+//! | directive | effect |
 //! | --- | --- |
-//! | `if no-raise !lose-vote` | if all of these hold; with `!`, if it does not |
-//! | `else if …`, `else` | if nothing before was, and this holds |
-//! | `end` | again |
-//! | `insert title` | (some lines that are made stand here) |
+//! | `if no-raise !lose-vote` | Includes the next lines if all conditions hold. `!` negates a condition. |
+//! | `else if …`, `else` | Includes the next lines if no earlier branch was taken and the conditions hold. |
+//! | `end` | Ends the innermost `if`. |
+//! | `insert title` | Inserts generated text. |
 
-/// What such a line begins with. To TLA+ it is a comment.
+/// The prefix of a directive. TLA+ treats it as a comment.
 const MARK: &str = "\\*: ";
 
-/// The lines between `if` and `end`.
+/// The state of an open `if` block.
 struct Choice {
-    /// One of its parts has been written.
+    /// Whether any branch has been taken.
     is_made: bool,
-    /// The part that is being read is written.
+    /// Whether the current branch is included in the output.
     writes: bool,
 }
 
 impl Choice {
-    /// Another part begins.
+    /// Starts an `else` or `else if` branch.
     fn turn(&mut self, holds: bool) {
         self.writes = holds && !self.is_made;
         self.is_made |= holds;
     }
 }
 
-/// The text: `holds` says of a word whether it holds, and `insert` makes the lines of one.
+/// Expands a template. `holds` evaluates a condition, and `insert` returns the text for an `insert` directive.
 pub(super) fn fill(template: &str, holds: impl Fn(&str) -> bool, insert: impl Fn(&str) -> String) -> String {
     let all_hold = |condition: &str| {
         condition.split(' ').all(|word| match word.strip_prefix('!') {
@@ -36,18 +36,18 @@ pub(super) fn fill(template: &str, holds: impl Fn(&str) -> bool, insert: impl Fn
     };
     let (mut choices, mut text): (Vec<Choice>, String) = (Vec::new(), String::new());
     for line in template.lines() {
-        let order = line.strip_prefix(MARK);
-        if let Some(condition) = order.and_then(|order| order.strip_prefix("if ")) {
+        let directive = line.strip_prefix(MARK);
+        if let Some(condition) = directive.and_then(|directive| directive.strip_prefix("if ")) {
             let holds = all_hold(condition);
             choices.push(Choice { is_made: holds, writes: holds });
-        } else if let (Some(order), Some(choice)) =
-            (order.filter(|order| order.starts_with("else")), choices.last_mut())
+        } else if let (Some(directive), Some(choice)) =
+            (directive.filter(|directive| directive.starts_with("else")), choices.last_mut())
         {
-            choice.turn(order.strip_prefix("else if ").is_none_or(all_hold));
-        } else if order == Some("end") {
+            choice.turn(directive.strip_prefix("else if ").is_none_or(all_hold));
+        } else if directive == Some("end") {
             choices.pop();
         } else if choices.iter().all(|choice| choice.writes) {
-            match order.and_then(|order| order.strip_prefix("insert ")) {
+            match directive.and_then(|directive| directive.strip_prefix("insert ")) {
                 Some(word) => text += &insert(word),
                 None => text = text + line + "\n",
             }

@@ -1,10 +1,12 @@
-//! What users wrote, in TLA+.
+//! Escapes user-supplied text for TLA+.
 
 use std::fmt::Write;
 
-/// A string of TLA+. Its tools read no characters there but those of ASCII, so each other one stands as its number: `{84dd}`. So do the grave accent, which they
-/// do not read either; the quotation mark and the backslash, which would need another escape wherever TLC prints them; and the brace, so that no two texts
-/// become one.
+/// Returns a TLA+ string literal. These characters are written as hexadecimal code points, such as `{84dd}`:
+///
+/// - the grave accent and everything except printable ASCII, which the TLA+ tools cannot read;
+/// - the quotation mark and the backslash, which would need another escape in TLC's output;
+/// - the opening brace, so that different texts always give different literals.
 pub(super) fn string(text: &str) -> String {
     let mut string = String::from('"');
     for character in text.chars() {
@@ -19,7 +21,7 @@ pub(super) fn string(text: &str) -> String {
     string
 }
 
-/// The text in a comment to the end of a line. (There any character may stand, but no new line.)
+/// Returns a TLA+ line comment. Line breaks and control characters become spaces.
 pub(super) fn comment(text: &str) -> String {
     let plain = |character: char| {
         if character.is_control() || matches!(character, '\u{2028}' | '\u{2029}') { ' ' } else { character }
@@ -32,7 +34,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_string_is_plain_and_no_two_texts_have_the_same() {
+    fn strings_are_escaped_unambiguously() {
         let cases = [
             ("blue", r#""blue""#),
             (r#"a "b""#, r#""a {22}b{22}""#),
@@ -46,7 +48,7 @@ mod tests {
     }
 
     #[test]
-    fn a_comment_ends_with_its_line() {
+    fn comments_stay_on_one_line() {
         assert_eq!(comment("a\u{2028}b\u{2029}c"), "\\* a b c");
         assert_eq!(comment("one *)\ntwo"), "\\* one *) two");
     }

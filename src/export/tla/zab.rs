@@ -1,4 +1,4 @@
-//! What a scenario of Zab fills in, and what another use of the broadcast shares with it: its module stands in `broadcast/`, in pieces.
+//! Fills in the TLA+ template for Zab. ZooKeeper's template shares the `broadcast` fragments.
 
 use super::{Module, requests, text};
 use crate::check::Allowance;
@@ -17,7 +17,7 @@ pub(super) const MODULE: Module = Module {
     constants,
 };
 
-/// The piece of this name.
+/// Returns the template fragment with this name.
 pub(super) fn broadcast(piece: &str) -> String {
     let text = match piece {
         "broadcast/ground" => include_str!("broadcast/ground.tla"),
@@ -30,7 +30,7 @@ pub(super) fn broadcast(piece: &str) -> String {
     text.to_owned()
 }
 
-/// What the pieces ask of the settings.
+/// Evaluates a condition of the `broadcast` fragments.
 pub(super) fn holds(session: &Session, word: &str) -> bool {
     let settings = &session.scenario().settings;
     match word {
@@ -57,7 +57,7 @@ pub(super) fn constants(settings: &Settings, allowance: Allowance) -> Vec<(&'sta
     constants
 }
 
-/// What an operation asks of the store.
+/// Returns the record fields for an operation on the key-value store.
 fn fields(operation: &Value) -> String {
     let (key, set) = requests::operation(operation.as_str());
     let reads = if set.is_none() { "TRUE" } else { "FALSE" };
@@ -69,14 +69,13 @@ mod tests {
     use super::*;
     use crate::protocol::clients::{KeyValue, StateMachine};
 
-    /// The module's store does with an operation what ours does.
     #[test]
-    fn an_operation_is_read_as_the_store_reads_it() {
+    fn record_fields_match_the_behaviour_of_the_store() {
         let value = |text: &str| Value::new(text).expect("a value");
         for operation in ["x", "x?", "x ?", "?", "=", "=1", "x=1", "x = 1", "x=", "x?=1", "x=1=2", "x??"] {
             let fields = fields(&value(operation));
             assert_eq!(fields.ends_with("TRUE"), KeyValue::only_reads(&value(operation)), "{operation}: {fields}");
-            // Whatever it does it does to this key: so a store that holds it, and no other, tells.
+            // An operation touches only its key, so a store with just that key shows the whole effect.
             let key = fields.split('"').nth(1).expect("a key");
             let mut store = KeyValue::default();
             store.apply(&value(&format!("{key}=0")));

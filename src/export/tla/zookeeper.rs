@@ -1,4 +1,4 @@
-//! What a scenario of ZooKeeper fills in. The module stands in `zookeeper/`, in pieces.
+//! Fills in the TLA+ template for ZooKeeper.
 
 mod wish;
 
@@ -42,5 +42,5 @@ pub(super) const MODULE: Module = Module {
     },
 };
 
-/// So many steps are searched, if nobody changes that. With two servers a session begins after 14.
+/// The default search depth. With two servers, opening a session takes 14 steps.
 const STEPS: usize = 30;

@@ -1,4 +1,4 @@
-//! What is typed at a client, as the module has it.
+//! Translates ZooKeeper client commands to TLA+ records.
 
 use super::super::text::string;
 use crate::protocol::zookeeper::{address, resolve_hosts};
@@ -6,38 +6,36 @@ use crate::protocol::{NodeId, Value};
 use crate::tree::{Acl, Entry, Id, Kind, Mode, Op, Text, digest, parent_of};
 use crate::zookeeper::{Command, Recipe, known};
 
-/// What clients ask for.
 type Requests = [(NodeId, Value)];
 
-/// Does anybody type `redo`?
 pub(super) fn has_redo(requests: &Requests) -> bool {
     commands(requests).any(|command| matches!(command, Command::Redo(_)))
 }
 
-/// Does a command take several requests?
+/// Whether any command needs several requests.
 pub(super) fn has_errands(requests: &Requests) -> bool {
-    let is_errand = |command| {
+    let is_recursive = |command| {
         matches!(command, Command::DeleteAll { .. } | Command::Ls { below: true, .. } | Command::SetAclBelow { .. })
     };
-    commands(requests).any(is_errand)
+    commands(requests).any(is_recursive)
 }
 
-/// Does it matter how names are written? So it does where nodes are gone through in order, where some are asked for by how their paths begin,
-/// where clients leave a barrier, and where a node without a number stands in a queue.
+/// Whether the model needs the spelling of znode names. It does for an ordered traversal, a prefix query, a barrier, or
+/// a queue that contains a znode without a sequence number.
 pub(super) fn is_about_texts(requests: &Requests) -> bool {
     let queues: Vec<Text> = recipes(requests).filter(has_order).map(|it| it.path().clone()).collect();
-    let is_strange = |path: &Text| !is_numbered(path) && queues.iter().any(|queue| parent_of(path) == &**queue);
+    let is_unnumbered_in_queue = |path: &Text| !is_numbered(path) && queues.iter().any(|queue| parent_of(path) == &**queue);
     has_errands(requests)
         || recipes(requests).any(|recipe| matches!(recipe, Recipe::Barrier { .. }))
         || commands(requests).any(|command| matches!(command, Command::GetEphemerals(Some(_))))
-        || requests.iter().any(|(_, line)| made(line).iter().any(is_strange))
+        || requests.iter().any(|(_, line)| made(line).iter().any(is_unnumbered_in_queue))
 }
 
 fn commands(requests: &Requests) -> impl Iterator<Item = Command> {
     requests.iter().filter_map(|(_, line)| Some(Command::read(line.as_str()).ok()?.0))
 }
 
-/// Does a client run something by itself?
+/// Whether any client runs a recipe.
 pub(super) fn has_programs(requests: &Requests) -> bool {
     recipes(requests).next().is_some()
 }
@@ -46,12 +44,12 @@ fn recipes(requests: &Requests) -> impl Iterator<Item = Recipe> {
     requests.iter().filter_map(|(_, line)| Recipe::read(line.as_str())?.ok())
 }
 
-/// Does its program go through what is there in the order of the numbers?
+/// Whether the recipe sorts znodes by sequence number.
 fn has_order(recipe: &Recipe) -> bool {
     !matches!(recipe, Recipe::Barrier { .. })
 }
 
-/// The nodes that a line makes, but for those that get a number.
+/// Returns the paths of the non-sequential znodes that a command creates.
 fn made(line: &Value) -> Vec<Text> {
     if let Some(Ok(recipe)) = Recipe::read(line.as_str()) {
         let resource = if let Recipe::Lock { resource, .. } = &recipe { resource.clone() } else { None };
@@ -72,7 +70,7 @@ fn ops_of(line: &Value) -> Vec<Op> {
     }
 }
 
-/// Is anything said of who may do what? Else everybody may do everything. (How the servers are configured nobody may write.)
+/// Whether the model needs ACLs. Writes to `/zookeeper/config` need them too, because that znode is read-only.
 pub(super) fn is_about_rights(requests: &Requests) -> bool {
     let is_restricted = |op: &Op| match op {
         Op::Create { acl, path, .. } => acl != Acl::open().entries() || path.starts_with("/zookeeper/config"),
@@ -86,7 +84,7 @@ pub(super) fn is_about_rights(requests: &Requests) -> bool {
     })
 }
 
-/// Of each address that is given rights, the clients that come from there.
+/// Defines `Addresses`, which pairs each `ip` ID in an ACL with the clients that it matches.
 pub(super) fn addresses(requests: &Requests, clients: u8) -> String {
     let mut fitting = Vec::new();
     for op in requests.iter().flat_map(|(_, line)| ops_of(line)) {
@@ -103,7 +101,7 @@ pub(super) fn addresses(requests: &Requests, clients: u8) -> String {
     format!("Addresses == {{{}}}\n", fitting.join(",\n  "))
 }
 
-/// What a line wishes or reads.
+/// Returns the TLA+ record for a command line.
 pub(super) fn of(client: NodeId, line: &Value, about_rights: bool, servers: u8) -> String {
     if let Some(Ok(recipe)) = Recipe::read(line.as_str()) {
         return program(client, &recipe);
@@ -113,7 +111,7 @@ pub(super) fn of(client: NodeId, line: &Value, about_rights: bool, servers: u8) 
     };
     let alone = |does: &str| format!("[does |-> \"{does}\"]");
     let about = |does: &str, path: &Text| format!("[does |-> \"{does}\", path |-> {}]", path_of(path));
-    // (What is no command is answered by the console.)
+    // The console rejects an invalid command without contacting a server.
     let Ok((command, _)) = Command::read(line.as_str()) else { return alone("nothing") };
     match command {
         Command::Write { op, .. } => part(&op, about_rights),
@@ -171,11 +169,11 @@ fn connect(hosts: &[NodeId]) -> String {
     format!("[does |-> \"connect\", hosts |-> <<{}>>]", hosts.join(", "))
 }
 
-/// More than there ever is of anything, and no more than TLC can count.
+/// A cap that exceeds every count in a model and still fits TLC's integers.
 const MOST: usize = 1_000_000;
 
-fn truth(is_so: bool) -> &'static str {
-    if is_so { "TRUE" } else { "FALSE" }
+fn truth(value: bool) -> &'static str {
+    if value { "TRUE" } else { "FALSE" }
 }
 
 fn program(client: NodeId, recipe: &Recipe) -> String {
@@ -191,7 +189,7 @@ fn program(client: NodeId, recipe: &Recipe) -> String {
     )
 }
 
-/// One thing that is to be written.
+/// Returns the TLA+ record for one write operation.
 fn part(op: &Op, about_rights: bool) -> String {
     let rights = |acl: &[Entry]| if about_rights { format!(", acl |-> {}", entries(acl)) } else { String::new() };
     let data_of = |data: &Option<Text>| data.as_deref().map_or("NoData".to_owned(), string);
@@ -225,7 +223,7 @@ fn part(op: &Op, about_rights: bool) -> String {
     }
 }
 
-/// A list of rights, as a set.
+/// Returns an ACL as a TLA+ set.
 fn entries(acl: &[Entry]) -> String {
     let entry = |entry: &Entry| {
         let perms: Vec<String> = entry.perms.to_string().chars().map(|letter| format!("\"{letter}\"")).collect();
@@ -234,7 +232,7 @@ fn entries(acl: &[Entry]) -> String {
     format!("{{{}}}", acl.iter().map(entry).collect::<Vec<_>>().join(", "))
 }
 
-/// For whom something is: nobody, if there is no such id.
+/// Returns an ACL's ID as a TLA+ string. An invalid ID becomes `"nobody"`.
 fn id_of(id: &Id) -> String {
     match &*id.scheme {
         "auth" => "\"auth\"".to_owned(),
@@ -243,7 +241,7 @@ fn id_of(id: &Id) -> String {
     }
 }
 
-/// A path: its names, in order. What looks like the number of a sequential node is one.
+/// Returns a path as a TLA+ sequence of names. A ten-digit suffix is treated as a sequence number.
 fn path_of(path: &str) -> String {
     let names: Vec<String> = path.split('/').skip(1).filter(|_| path != "/").map(name_of).collect();
     format!("<<{}>>", names.join(", "))
@@ -258,7 +256,7 @@ fn name_of(name: &str) -> String {
     }
 }
 
-/// The path of a node that will get its number yet.
+/// Like [`path_of`], for a sequential znode whose number is not assigned yet.
 fn unnumbered(path: &str) -> String {
     let (above, name) = path.rsplit_once('/').unwrap_or_default();
     let mut names: Vec<String> = above.split('/').skip(1).map(name_of).collect();
@@ -266,7 +264,7 @@ fn unnumbered(path: &str) -> String {
     format!("<<{}>>", names.join(", "))
 }
 
-/// So many digits stand behind the name of a sequential node.
+/// The number of digits in a sequential znode's suffix.
 const NUMBER: usize = 10;
 
 fn is_number(text: &str) -> bool {
@@ -282,7 +280,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_path_is_its_names_and_numbers() {
+    fn splits_paths_into_names_and_sequence_numbers() {
         for (path, names) in [
             ("/", "<<>>"),
             ("/a/b", r#"<<Plain("a"), Plain("b")>>"#),
