@@ -1,4 +1,5 @@
-//! Reading a line from left to right: nodes, links, ballots, moments, numbers and texts, each refused at its place.
+//! Parses the tokens of one line into nodes, network links, ballots, moments, numbers and strings. Every error has a
+//! column.
 
 use super::ast::Bilingual;
 use super::error::{Expected, Found, Problem, Quantity, TextRole};
@@ -8,17 +9,16 @@ use super::suggest::{closest, command_for};
 use crate::protocol::{Ballot, MAX_NODES, MAX_VALUE_CHARS, NodeId, Roster, Slot, Value};
 use crate::sim::{Link, MAX_SPAN_TICKS, Moment, Share, Span};
 
-/// How many characters of a word or text an error repeats.
+/// The maximum number of characters that an error quotes from the input.
 const MAX_FOUND_CHARS: usize = 40;
 
-/// A problem and its column; the line is added by whoever knows it.
+/// An error within a line. The caller adds the line number.
 #[derive(Debug)]
 pub(super) struct Fault {
     pub column: u32,
     pub problem: Problem,
 }
 
-/// What reading a part of a line comes to.
 pub(super) type Read<T> = Result<T, Fault>;
 
 /// A word, or a part of one.
@@ -28,17 +28,17 @@ pub(super) struct Piece<'a> {
     pub column: u32,
 }
 
-/// A node as named, and where; whether the cluster has it is judged once its size is known.
+/// A node name whose validation waits until the cluster size is known.
 #[derive(Clone, Debug)]
 pub(super) struct NamedNode {
-    /// Nothing if no cluster can have it.
+    /// `None` if the number is out of range for every cluster.
     id: Option<NodeId>,
     found: String,
     column: u32,
 }
 
 impl NamedNode {
-    /// The node or client, if this cluster has it.
+    /// Returns the ID, or an error if the cluster has no such node or client.
     pub fn within(&self, roster: Roster) -> Read<NodeId> {
         let found = || self.found.clone();
         let problem = match self.id {
@@ -49,28 +49,27 @@ impl NamedNode {
         Err(Fault { column: self.column, problem })
     }
 
-    /// Where it is named.
     pub fn column(&self) -> u32 {
         self.column
     }
 }
 
-/// A number as written, and where; what it may be is judged once that is known.
+/// A number whose validation waits until its bounds are known.
 #[derive(Clone, Debug)]
 pub(super) struct LaterNumber {
-    /// Nothing if it is too large for any use.
+    /// `None` if the number does not fit in a `u8`.
     number: Option<u8>,
     found: String,
     column: u32,
 }
 
 impl LaterNumber {
-    /// The number, if it lies between 1 and `high`.
+    /// Checks that the number is in `1..=high`.
     pub fn up_to(&self, quantity: Quantity, high: u8) -> Read<u8> {
         self.between(quantity, 1, high)
     }
 
-    /// The number, if it lies between these.
+    /// Checks that the number is in `low..=high`.
     pub fn between(&self, quantity: Quantity, low: u8, high: u8) -> Read<u8> {
         self.number.filter(|number| (low..=high).contains(number)).ok_or_else(|| Fault {
             column: self.column,
@@ -84,7 +83,7 @@ impl<'a> Piece<'a> {
         Fault { column: self.column, problem }
     }
 
-    /// This is none of what is `expected`. Without a better suggestion, the closest of the expected words is suggested.
+    /// Reports this word as unexpected. `suggestion` defaults to the closest expected word.
     pub fn unexpected(self, expected: &'static [Expected], suggestion: Option<String>) -> Fault {
         let words = || expected.iter().flat_map(|one| one.words()).collect::<Vec<_>>();
         let begins_line = expected.contains(&Expected::BodyLine);
@@ -96,7 +95,7 @@ impl<'a> Piece<'a> {
         self.fault(Problem::Unexpected { found: Found::Word(shortened(self.text)), expected, suggestion })
     }
 
-    /// The parts before and after the first `sign`.
+    /// Splits at the first occurrence of `sign`.
     fn split(self, sign: &str) -> Option<(Piece<'a>, Piece<'a>)> {
         let (before, after) = self.text.split_once(sign)?;
         let offset = u32::try_from(before.chars().count() + sign.chars().count()).unwrap_or(u32::MAX);
@@ -112,12 +111,12 @@ impl<'a> Piece<'a> {
         self.fault(Problem::OutOfRange { quantity, found: shortened(self.text), low, high })
     }
 
-    /// A whole number from `low` to `high`.
+    /// Parses an integer in `low..=high`.
     pub fn number(self, quantity: Quantity, low: u64, high: u64) -> Read<u64> {
         self.number_among(&[Expected::Number], quantity, low, high)
     }
 
-    /// The same, where other things than a number are expected too.
+    /// Like [`Self::number`], but the error for a non-number lists `expected`.
     pub fn number_among(self, expected: &'static [Expected], quantity: Quantity, low: u64, high: u64) -> Read<u64> {
         if !self.is_digits() {
             return Err(self.unexpected(expected, None));
@@ -128,13 +127,13 @@ impl<'a> Piece<'a> {
         }
     }
 
-    /// The same, for numbers of at most 32 bits.
+    /// Like [`Self::number`], for `u32`.
     pub fn small_number(self, quantity: Quantity, low: u32, high: u32) -> Read<u32> {
         let number = self.number(quantity, low.into(), high.into())?;
         u32::try_from(number).map_err(|_| self.out_of_range(quantity, low.into(), high.into()))
     }
 
-    /// A whole number whose bounds are not known yet.
+    /// Parses an integer whose bounds are not known yet.
     pub fn later_number(self) -> Read<LaterNumber> {
         if !self.is_digits() {
             return Err(self.unexpected(&[Expected::Number], None));
@@ -142,7 +141,7 @@ impl<'a> Piece<'a> {
         Ok(LaterNumber { number: self.text.parse().ok(), found: shortened(self.text), column: self.column })
     }
 
-    /// The number of a branch, of which there are this many.
+    /// Parses a branch number in `1..=branch_count`.
     pub fn branch(self, branch_count: usize) -> Read<usize> {
         if !self.is_digits() {
             return Err(self.unexpected(&[Expected::Number], None));
@@ -151,13 +150,13 @@ impl<'a> Piece<'a> {
         number.ok_or_else(|| self.fault(Problem::NoSuchBranch { found: shortened(self.text), branch_count }))
     }
 
-    /// The problem with this as the format's version, if it is a newer one.
+    /// Returns a problem if this word is a format version above `newest`.
     pub fn newer_version(self, newest: u32) -> Option<Problem> {
         let is_newer = self.is_digits() && self.text.parse::<u32>().map_or(true, |version| version > newest);
         is_newer.then(|| Problem::NewerVersion { found: shortened(self.text), newest })
     }
 
-    /// `n1`, or else a complaint that it is none of what is `expected`.
+    /// Parses `n1` or `c1` without checking that it exists.
     pub fn named_node(self, expected: &'static [Expected]) -> Read<NamedNode> {
         let is_client = self.text.starts_with('c');
         let digits = Piece { text: self.text.strip_prefix(['n', 'c']).unwrap_or_default(), column: self.column };
@@ -171,34 +170,34 @@ impl<'a> Piece<'a> {
         Ok(NamedNode { id, found: shortened(self.text), column: self.column })
     }
 
-    /// `n1` or `c1`, of this cluster.
+    /// Parses `n1` or `c1` and checks that it exists.
     pub fn node(self, roster: Roster) -> Read<NodeId> {
         self.named_node(&[Expected::Node])?.within(roster)
     }
 
-    /// `2.n1`, or else a complaint that it is none of what is `expected`.
+    /// Parses `2.n1`.
     pub fn ballot(self, roster: Roster, expected: &'static [Expected]) -> Read<Ballot> {
         self.ballot_from(1, roster, expected)
     }
 
-    /// The same, of no lower round than this. (What is under way before there is an epoch under Zab is of epoch 0.)
-    pub fn ballot_from(self, least: u32, roster: Roster, expected: &'static [Expected]) -> Read<Ballot> {
+    /// Parses a ballot whose round is `min_round` or higher. Zab messages use round 0 before the first epoch.
+    pub fn ballot_from(self, min_round: u32, roster: Roster, expected: &'static [Expected]) -> Read<Ballot> {
         match self.split(".") {
             Some((round, owner)) if round.is_digits() && owner.named_node(&[]).is_ok() => {
-                let round = round.small_number(Quantity::Round, least, MAX_ROUND)?;
+                let round = round.small_number(Quantity::Round, min_round, MAX_ROUND)?;
                 Ok(Ballot::new(round, owner.node(roster)?))
             }
             parts => Err(self.unexpected(expected, parts.and_then(meant_ballot))),
         }
     }
 
-    /// `2.n1@5`, of no lower round than this.
-    pub fn ballot_and_slot(self, least: u32, roster: Roster, expected: &'static [Expected]) -> Read<(Ballot, Slot)> {
+    /// Parses `2.n1@5`, with a round of `min_round` or higher.
+    pub fn ballot_and_slot(self, min_round: u32, roster: Roster, expected: &'static [Expected]) -> Read<(Ballot, Slot)> {
         let Some((ballot, slot)) = self.split("@") else { return Err(self.unexpected(expected, None)) };
-        Ok((ballot.ballot_from(least, roster, expected)?, slot.number(Quantity::Slot, 0, MAX_SLOT)?))
+        Ok((ballot.ballot_from(min_round, roster, expected)?, slot.number(Quantity::Slot, 0, MAX_SLOT)?))
     }
 
-    /// `58` or `58+2`.
+    /// Parses `58` or `58+2`.
     pub fn moment(self) -> Read<Moment> {
         let (tick, events) = self.split("+").map_or((self, None), |(tick, events)| (tick, Some(events)));
         if !tick.is_digits() || events.is_some_and(|events| !events.is_digits()) {
@@ -209,7 +208,7 @@ impl<'a> Piece<'a> {
         Ok(Moment { tick, events })
     }
 
-    /// A moment that does not lie before what the run has reached.
+    /// Parses a moment no earlier than `reached`.
     pub fn moment_from(self, reached: Moment) -> Read<Moment> {
         match self.moment()? {
             at if at < reached => Err(self.fault(Problem::BackInTime { at, reached })),
@@ -217,7 +216,7 @@ impl<'a> Piece<'a> {
         }
     }
 
-    /// `12.5%`: at most two decimals.
+    /// Parses a percentage with at most two decimals, such as `12.5%`.
     pub fn share(self) -> Read<Share> {
         let no_share = |suggestion| Err(self.unexpected(&[Expected::Share], suggestion));
         let Some(number) = self.text.strip_suffix('%') else {
@@ -235,9 +234,9 @@ impl<'a> Piece<'a> {
         share.ok_or_else(|| self.out_of_range(Quantity::Share, 0, 100))
     }
 
-    /// `10` or `8..12`, in ticks.
+    /// Parses a tick range: `10` or `8..12`.
     pub fn span(self) -> Read<Span> {
-        // (Word processors make one character of dots.)
+        // Word processors turn dots into an ellipsis.
         let ends = ["..", "……", "…"].iter().find_map(|dots| self.split(dots));
         let (low, high) = ends.unwrap_or((self, self));
         if !low.is_digits() || !high.is_digits() {
@@ -256,7 +255,7 @@ fn is_digits(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// What `n1.2` and `2.1` were meant to be.
+/// Suggests `2.n1` for typos such as `n1.2` and `2.1`.
 fn meant_ballot((left, right): (Piece<'_>, Piece<'_>)) -> Option<String> {
     let number = |text: &str| text.trim_start_matches(['n', 'N']).parse::<u32>().ok().filter(|number| *number > 0);
     let (round, owner) = if left.is_digits() { (left, right) } else { (right, left) };
@@ -264,7 +263,7 @@ fn meant_ballot((left, right): (Piece<'_>, Piece<'_>)) -> Option<String> {
     (owner <= u32::from(MAX_NODES)).then(|| format!("{round}.n{owner}"))
 }
 
-/// The first characters, for an error.
+/// Truncates input for quoting in an error.
 pub(super) fn shortened(text: &str) -> String {
     match text.char_indices().nth(MAX_FOUND_CHARS) {
         Some((at, _)) => format!("{}…", &text[..at]),
@@ -272,7 +271,7 @@ pub(super) fn shortened(text: &str) -> String {
     }
 }
 
-/// What is left to read of a line.
+/// The unread tokens of a line.
 #[derive(Clone)]
 pub(super) struct Cursor<'a> {
     tokens: &'a [Token<'a>],
@@ -292,17 +291,16 @@ impl<'a> Cursor<'a> {
         self.tokens = self.tokens.get(1..).unwrap_or_default();
     }
 
-    /// Where the next token stands, or would stand.
+    /// Returns the column of the next token, or of the end of the line.
     pub fn column(&self) -> u32 {
         self.peek().map_or(self.end_column, |token| token.column)
     }
 
-    /// Whether the line is read.
     pub fn is_at_end(&self) -> bool {
         self.tokens.is_empty()
     }
 
-    /// The next token cannot stand here; if one of the expected words is close to it, that is suggested.
+    /// Reports the next token as unexpected, suggesting a similar expected word if there is one.
     pub fn unexpected(&self, expected: &'static [Expected]) -> Fault {
         let column = self.column();
         let (column, problem) = match self.peek() {
@@ -317,12 +315,11 @@ impl<'a> Cursor<'a> {
         Fault { column, problem }
     }
 
-    /// Whatever problem there is, at the next token.
+    /// Reports `problem` at the next token.
     pub fn fault(&self, problem: Problem) -> Fault {
         Fault { column: self.column(), problem }
     }
 
-    /// The next token, if it is a word; it is not read yet.
     pub fn peek_word(&self) -> Option<Piece<'a>> {
         match self.peek()? {
             Token { kind: TokenKind::Word, text, column } => Some(Piece { text, column: *column }),
@@ -330,14 +327,13 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    /// Reads a word.
     pub fn word(&mut self, expected: &'static [Expected]) -> Read<Piece<'a>> {
         let word = self.peek_word().ok_or_else(|| self.unexpected(expected))?;
         self.skip();
         Ok(word)
     }
 
-    /// Reads this word if it is the next.
+    /// Consumes `word` if it is next.
     pub fn accept(&mut self, word: &str) -> bool {
         let is_next = self.peek_word().is_some_and(|next| next.text == word);
         if is_next {
@@ -346,7 +342,7 @@ impl<'a> Cursor<'a> {
         is_next
     }
 
-    /// Reads a text if it is next, and nothing stands in it.
+    /// Consumes `""` if it is next.
     pub fn accept_empty_text(&mut self) -> bool {
         let is_next = self.peek().is_some_and(|token| matches!(&token.kind, TokenKind::Text(text) if text.is_empty()));
         if is_next {
@@ -355,7 +351,7 @@ impl<'a> Cursor<'a> {
         is_next
     }
 
-    /// Reads a `|` if it is next.
+    /// Consumes `|` if it is next.
     pub fn accept_bar(&mut self) -> bool {
         let is_next = self.peek().is_some_and(|token| token.kind == TokenKind::Bar);
         if is_next {
@@ -364,12 +360,12 @@ impl<'a> Cursor<'a> {
         is_next
     }
 
-    /// Reads the only word that may stand here.
+    /// Consumes `word` or fails.
     pub fn require(&mut self, word: &str, expected: &'static [Expected]) -> Read<()> {
         if self.accept(word) { Ok(()) } else { Err(self.unexpected(expected)) }
     }
 
-    /// Reads one of a choice of words.
+    /// Consumes a word that `from_word` recognizes.
     pub fn choice<T>(&mut self, expected: &'static [Expected], from_word: impl Fn(&str) -> Option<T>) -> Read<T> {
         let found = self.peek_word().and_then(|word| from_word(word.text));
         let found = found.ok_or_else(|| self.unexpected(expected))?;
@@ -377,17 +373,17 @@ impl<'a> Cursor<'a> {
         Ok(found)
     }
 
-    /// The line has to end here; `expected` says what else might have stood here.
+    /// Fails unless the line ends here. `expected` lists the valid alternatives for the error.
     pub fn end(&self, expected: &'static [Expected]) -> Read<()> {
         if self.is_at_end() { Ok(()) } else { Err(self.unexpected(expected)) }
     }
 
-    /// `n1` or `c1`.
+    /// Parses `n1` or `c1`.
     pub fn node(&mut self, roster: Roster) -> Read<NodeId> {
         self.word(&[Expected::Node])?.node(roster)
     }
 
-    /// `n1->n2`, or where a link is expected `n1--n2`; and the column of the second node.
+    /// Parses `n1->n2` or `n1--n2`, as `expected` allows. Also returns the column of the second node.
     pub fn link(&mut self, roster: Roster, expected: &'static [Expected]) -> Read<(Link, u32)> {
         let from = self.word(expected)?.named_node(expected)?.within(roster)?;
         let (one_way, both) = match expected {
@@ -407,12 +403,12 @@ impl<'a> Cursor<'a> {
         if link.from == link.to { Err(to.fault(Problem::ToItself(link.to))) } else { Ok((link, to.column)) }
     }
 
-    /// `2.n1`.
+    /// Parses `2.n1`.
     pub fn ballot(&mut self, roster: Roster, expected: &'static [Expected]) -> Read<Ballot> {
         self.word(expected)?.ballot(roster, expected)
     }
 
-    /// `#2`, if it is next.
+    /// Parses an optional `#2`.
     pub fn occurrence(&mut self) -> Read<Option<u32>> {
         match self.peek() {
             Some(Token { kind: TokenKind::Occurrence, text, column }) => {
@@ -428,7 +424,7 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    /// A quoted text and its column.
+    /// Parses a quoted string and returns it with its column.
     pub fn text(&mut self, expected: &'static [Expected]) -> Read<(&'a str, u32)> {
         match self.peek() {
             Some(Token { kind: TokenKind::Text(text), column, .. }) => {
@@ -439,18 +435,18 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    /// A quoted value.
+    /// Parses a quoted value.
     pub fn value(&mut self, expected: &'static [Expected]) -> Read<Value> {
         self.value_up_to(MAX_VALUE_CHARS, expected)
     }
 
-    /// A quoted value, where one may have so many characters.
-    pub fn value_up_to(&mut self, most: usize, expected: &'static [Expected]) -> Read<Value> {
+    /// Parses a quoted value of up to `max_chars` characters.
+    pub fn value_up_to(&mut self, max_chars: usize, expected: &'static [Expected]) -> Read<Value> {
         let (text, column) = self.text(expected)?;
-        Value::up_to(most, text).map_err(|error| Fault { column, problem: Problem::NoValue(error) })
+        Value::up_to(max_chars, text).map_err(|error| Fault { column, problem: Problem::NoValue(error) })
     }
 
-    /// `"…"`, `"…" zh "…"` or `zh "…"`, and then the line ends.
+    /// Parses `"…"`, `"…" zh "…"` or `zh "…"` at the end of a line.
     pub fn bilingual(&mut self, role: TextRole, limit_chars: usize) -> Read<Bilingual> {
         const EITHER: &[Expected] = &[Expected::Text, Expected::Word("zh")];
         let limited = |(text, column): (&str, u32)| match text.char_indices().nth(limit_chars) {

@@ -1,4 +1,4 @@
-//! What can be wrong with a scenario's text: one typed error, at its place, with all that a sentence in any language needs.
+//! Parse errors. Each has a location and enough data to build a message in any language.
 
 use super::expected::expectation;
 pub use super::expected::{BODY_WORDS, Expected, Quantity, SETTING_WORDS, TextRole};
@@ -7,230 +7,193 @@ use crate::protocol::{NodeId, ProtocolName, ValueError};
 use crate::sim::{MessageName, Moment};
 use std::fmt;
 
-/// The first thing that is wrong with a text.
+/// An error in a scenario's text.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ScenarioError {
-    /// The line, from 1.
+    /// The 1-based line number.
     pub line: u32,
-    /// The column, in characters, from 1.
+    /// The 1-based column, in characters.
     pub column: u32,
-    /// What is wrong there.
     pub problem: Problem,
 }
 
-/// What is wrong.
+/// The kind of a parse error. `found` holds the offending input, `suggestion` a likely replacement, and `first_line`
+/// the line of the earlier of two conflicting settings.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Problem {
-    /// The text, or what it would be in canonical form, has more bytes than this.
+    /// The text or its canonical form exceeds the size limit.
     TextTooLarge {
-        /// The most that is read, in bytes.
         limit_bytes: usize,
     },
-    /// The first line that says anything is not `paxos 1`.
+    /// The first line other than blanks and comments is not `paxos 1`.
     NoVersion {
-        /// What stands there.
         found: Found,
     },
     /// The format is newer than this program.
     NewerVersion {
-        /// Its version, as written.
         found: String,
-        /// The newest version read here.
+        /// The newest supported version.
         newest: u32,
     },
-    /// Something else belongs here.
+    /// An unexpected token.
     Unexpected {
-        /// What stands there.
         found: Found,
-        /// What may stand there: any of these.
+        /// The valid alternatives.
         expected: &'static [Expected],
-        /// What was probably meant, to be written instead of what stands there.
         suggestion: Option<String>,
     },
     /// A number is too small or too large.
     OutOfRange {
-        /// Which number.
         quantity: Quantity,
-        /// As written.
         found: String,
-        /// The smallest allowed.
+        /// The inclusive minimum.
         low: u64,
-        /// The largest allowed.
+        /// The inclusive maximum.
         high: u64,
     },
-    /// A range of ticks whose end lies before its start.
+    /// A tick range ends before it starts.
     RangeBackwards {
-        /// Its start, in ticks.
         start_ticks: u32,
-        /// Its end, in ticks.
         end_ticks: u32,
     },
-    /// The cluster has no such node.
     NoSuchNode {
-        /// As written.
         found: String,
-        /// How many nodes there are.
         node_count: u8,
     },
-    /// The cluster has no such client.
     NoSuchClient {
-        /// As written.
         found: String,
-        /// How many clients there are; none, where the protocol has none.
+        /// Zero if the protocol has no clients.
         client_count: u8,
     },
-    /// A client where a server belongs, or the other way round.
+    /// The line names a client where it needs a server, or vice versa.
     WrongRole {
-        /// As written.
         found: NodeId,
-        /// What was probably meant.
         suggestion: NodeId,
     },
-    /// A word that is none of this protocol's.
+    /// The protocol does not support this keyword.
     NotOfProtocol {
-        /// The word: of a setting, a mistake, or an expectation.
+        /// The keyword of a setting, mistake, command or expectation.
         word: &'static str,
-        /// The scenario's protocol.
         protocol: ProtocolName,
     },
-    /// There is no such branch above this line.
+    /// The parent branch is not defined above this line.
     NoSuchBranch {
-        /// As written.
         found: String,
-        /// How many there are above, the body included.
+        /// The number of branches so far, including the body.
         branch_count: usize,
     },
-    /// A branch is said to begin at a moment, and not of which branch.
+    /// A `branch` line gives a moment but no parent, as in `branch from 30`.
     BranchOfNone {
-        /// When.
         at: Moment,
     },
-    /// A link or a message from a node to itself.
+    /// A network link or message leads from a node to itself.
     ToItself(NodeId),
-    /// Messages of this kind are sent by the owner of their ballot only.
+    /// Only the ballot's owner sends this kind of message.
     WrongSender {
-        /// As written.
         message: MessageName,
-        /// What was probably meant.
         suggestion: MessageName,
     },
-    /// Messages of this kind are sent to the owner of their ballot only.
+    /// Only the ballot's owner receives this kind of message.
     WrongReceiver {
-        /// As written.
         message: MessageName,
-        /// What was probably meant.
         suggestion: MessageName,
     },
-    /// A line names a message, in a scenario that is played under two protocols.
+    /// A line names a message although the scenario compares two protocols.
     MessageOfTwo,
     /// A node is named twice in one list.
     NamedTwice(NodeId),
-    /// An allowance is given twice in a line.
+    /// An `allow` line repeats this keyword.
     AllowedTwice(&'static str),
-    /// A setting, or a mistake, is given a second time.
+    /// A setting or mistake appears twice.
     SettingTwice {
-        /// Its word.
         setting: &'static str,
-        /// Where it was given first.
         first_line: u32,
     },
-    /// Quorums of given sizes, and the mistake of half as a quorum: both say how large quorums are.
+    /// `quorums` conflicts with the mistake `half-quorum`.
     QuorumsTwice {
-        /// Where the first of the two was given.
         first_line: u32,
     },
-    /// A setting that means nothing where who votes may change, and `alpha`, by which it does.
+    /// A setting conflicts with membership changes (`alpha`).
     NotWithAlpha {
-        /// Its word.
         setting: &'static str,
-        /// Where the first of the two was given.
         first_line: u32,
     },
-    /// What clients ask for by themselves, and `manual`, by which nothing happens by itself.
+    /// `load` conflicts with `manual`, under which clients never act on their own.
     LoadByHand {
-        /// Where the first of the two was given.
         first_line: u32,
     },
-    /// A mistake is to be made beside that nobody can make without this setting: the two runs would be the same.
+    /// The mistake named by `beside` has no effect without another setting, so both runs would be identical.
     NeverBeside {
-        /// The word of the mistake.
+        /// The mistake's keyword.
         variant: &'static str,
-        /// The word of the setting.
+        /// The keyword of the missing setting.
         without: &'static str,
     },
-    /// A setting stands below the first line of the body.
+    /// A setting appears after the script has begun.
     SettingTooLate {
-        /// Its word.
         setting: &'static str,
     },
-    /// A line that is to happen before an earlier one.
+    /// A line is timed before the preceding lines.
     BackInTime {
-        /// When it is to happen.
         at: Moment,
-        /// What the lines before it have reached at least.
+        /// The earliest valid moment.
         reached: Moment,
     },
-    /// A text has too many characters.
+    /// A title, description or caption is too long.
     TextTooLong {
-        /// Which text.
         role: TextRole,
-        /// How many it may have.
         limit_chars: usize,
     },
-    /// A text that cannot be a value.
+    /// A string is not a valid value.
     NoValue(ValueError),
-    /// A client of ZooKeeper is to type what `zkCli` refuses: what that says.
+    /// `zkCli` would reject the client command, with this message.
     NoCommand(String),
-    /// A client is to type a command of `zkCli` that is not here: its name.
+    /// The playground does not implement this `zkCli` command.
     CommandLeftOut(String),
     /// An expectation names an invalid path. The text is ZooKeeper's reason.
     InvalidPath(String),
     /// `heal` names a node instead of a link.
     HealOfNode(NodeId),
-    /// A line begins with `expire`, for which no single command stands.
+    /// A line begins with `expire`, which is not a command.
     NoExpireCommand,
-    /// A text has no closing quote on its line.
+    /// A string has no closing quote on its line.
     TextNotClosed,
-    /// A backslash before something else than `"`, `\` and `n` (or before nothing).
+    /// A backslash is not followed by `"`, `\` or `n`.
     BadEscape(Option<char>),
-    /// A control character in a text.
+    /// A string contains a control character.
     ControlCharacter(char),
-    /// A typographic quotation mark where a plain one has to stand.
+    /// A closing quotation mark has no opening one.
     WrongQuote(char),
-    /// The body and the branches have too many lines.
+    /// The body and the branches together have too many lines.
     TooManyItems {
-        /// How many they may have together.
         limit: usize,
     },
-    /// There are too many checks in the head.
+    /// The header has too many `checked` lines.
     TooManyChecked {
-        /// How many there may be.
         limit: usize,
     },
-    /// There are too many branches.
     TooManyBranches {
-        /// How many there may be, the body not counted.
+        /// Excludes the body.
         limit: usize,
     },
 }
 
-/// What stands at the place of an error.
+/// The input at the location of an error.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Found {
-    /// A word or a sign, shortened if it is long.
+    /// A word or symbol, truncated if long.
     Word(String),
-    /// A quoted text, shortened if it is long.
+    /// A quoted string, truncated if long.
     Text(String),
-    /// Nothing: the line ends.
     EndOfLine,
-    /// Nothing: the text ends.
     EndOfText,
 }
 
 impl std::error::Error for ScenarioError {}
 
 impl ScenarioError {
-    /// Every line that it names, to be counted otherwise: where the text stands within another.
+    /// Returns every line number in the error, so that callers can offset them when the scenario is embedded in another
+    /// text.
     pub fn lines_mut(&mut self) -> impl Iterator<Item = &mut u32> {
         let first = match &mut self.problem {
             Problem::SettingTwice { first_line, .. }
@@ -250,7 +213,7 @@ impl fmt::Display for ScenarioError {
 }
 
 impl Found {
-    /// Is this another tool's word for a command? Then the suggestion is enough, without the list of all commands.
+    /// Whether the word is a known synonym of a command. If so, the message omits the list of all commands.
     pub(crate) fn is_synonym_among(&self, expected: &[Expected]) -> bool {
         expected.contains(&Expected::BodyLine) && matches!(self, Found::Word(word) if command_for(word).is_some())
     }
@@ -299,7 +262,7 @@ impl fmt::Display for Problem {
 }
 
 impl Problem {
-    /// Is it one only in the cluster that the head describes?
+    /// Whether the problem depends on the settings in the header.
     pub(super) fn is_of_cluster(&self) -> bool {
         matches!(
             self,
@@ -313,12 +276,12 @@ impl Problem {
         )
     }
 
-    /// Is the text too long? Then so is all that comes after it.
+    /// Whether a size limit was exceeded, so that every later line would fail too.
     pub(super) fn is_of_length(&self) -> bool {
         matches!(self, Problem::TextTooLarge { .. } | Problem::TooManyItems { .. } | Problem::TooManyBranches { .. })
     }
 
-    /// Sentences about nodes, messages and branches.
+    /// Formats problems with nodes, messages and branches.
     fn fmt_cluster(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Problem::NoSuchNode { found, node_count: 1 } => {
@@ -386,7 +349,7 @@ impl Problem {
         }
     }
 
-    /// Sentences about the text itself.
+    /// Formats problems with syntax, settings and limits.
     fn fmt_form(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Problem::TextTooLarge { limit_bytes } => {
@@ -455,7 +418,7 @@ impl Problem {
             Problem::TooManyItems { limit } => write!(f, "too many lines: the body and its branches may have {limit}."),
             Problem::TooManyChecked { limit } => write!(f, "too many checks: {limit} may be kept."),
             Problem::TooManyBranches { limit } => write!(f, "too many branches: there may be {limit}."),
-            // The others are told by the functions that called this one.
+            // The callers have handled all other variants.
             _ => Ok(()),
         }
     }

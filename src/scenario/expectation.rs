@@ -1,4 +1,4 @@
-//! When an expectation holds.
+//! Evaluates expectations against each protocol's state.
 
 use super::{Expectation, Settings, SlotContent};
 use crate::protocol::clients::{Applied, Client, KeyValue};
@@ -9,20 +9,19 @@ use crate::protocol::zookeeper::{self, Realm, Tree};
 use crate::protocol::{Ballot, NodeId, Protocol, ProtocolName, Quorums, Slot, Value};
 use crate::world::{self, Chosen, Ledger, World};
 
-/// A protocol that a scenario can be of, and of which it can expect something.
+/// A protocol that scenarios can configure and make assertions about.
 pub trait Judging: Protocol<Request = Value> + 'static {
-    /// Which it is.
     const NAME: ProtocolName;
 
-    /// What every node of the scenario's cluster knows.
+    /// Builds the node configuration from a scenario's settings.
     fn config(settings: &Settings) -> Self::Config;
 
-    /// What is chosen in a slot, by the ledger: by the votes of a quorum, or under Zab, since some server delivered it.
+    /// Returns the values chosen in `slot`. Paxos requires a quorum of votes; under Zab, delivery by any server counts.
     fn chosen_in(slot: Slot, ledger: &Ledger, quorums: Quorums) -> Vec<Chosen> {
         world::chosen_in(slot, ledger, quorums)
     }
 
-    /// What can be expected of a run that ends so: what is chosen, if anything is.
+    /// Returns an expectation that holds in `world` and names its first chosen value, if any.
     fn end_of(world: &World<Self>) -> Expectation {
         let (ledger, quorums) = (world.ledger(), Self::quorums(world.config()));
         let chosen = (0..ledger.end()).flat_map(|slot| Self::chosen_in(slot, ledger, quorums));
@@ -34,12 +33,13 @@ pub trait Judging: Protocol<Request = Value> + 'static {
         }
     }
 
-    /// Does it hold in this state? What is chosen is judged from the ledger; what a node promised and accepted is what its disk holds
-    /// (a running node remembers the same). What means nothing in the protocol does not hold; no text says such a thing.
-    /// What a client was told no state knows: whoever has the history judges that.
+    /// Whether the expectation holds in `world`.
+    ///
+    /// Chosen values come from the ledger; promises and votes come from the node's disk. Returns false for expectations
+    /// of other protocols, which the parser rejects, and for `told`, which needs the run's history.
     fn holds(expectation: &Expectation, world: &World<Self>) -> bool;
 
-    /// The number of entries that a server has applied, or of commands that a client has answers to.
+    /// Returns the number of entries that a server has applied, or of requests that a client has had answered.
     fn progress(_node: NodeId, _world: &World<Self>) -> Option<u64> {
         None
     }
@@ -129,20 +129,20 @@ impl Judging for MultiPaxos<KeyValue> {
     }
 }
 
-/// A use of Zab's broadcast, as far as something can be expected of it alone.
+/// A service on top of Zab that scenarios can make assertions about.
 pub trait Used: Service + 'static {
-    /// Which protocol it makes.
+    /// The name of Zab combined with this service.
     const NAME: ProtocolName;
 
-    /// Does a key, or a node, hold this? `x=1`, or `x=` for nothing; and nothing else is ever the case.
+    /// Whether a key or znode has the value in `pair`: `x=1`, or `x=` for no value. A pair without `=` never matches.
     fn stores(state: &Self::State, pair: &Value) -> bool;
 
-    /// Does the state have a tree with a node at this path?
+    /// Whether a znode exists at this path.
     fn has_node(_state: &Self::State, _path: &Value) -> bool {
         false
     }
 
-    /// To how many of so many requests a client has an answer.
+    /// Returns how many of the client's `asked` requests have been answered.
     fn answered(client: &Self::Client, asked: u32) -> u32;
 }
 
@@ -197,7 +197,7 @@ impl<S: Used> Judging for Zab<S> {
         world::delivered_in(slot, ledger)
     }
 
-    /// A primary leads the ballot of its epoch; what a server promised is the epoch that it accepted, in the name of whoever leads.
+    /// A ballot's round stands for an epoch. `promised` compares only the round with `acceptedEpoch`.
     fn holds(expectation: &Expectation, world: &World<Self>) -> bool {
         let server = |id: NodeId| running(world, id).and_then(Self::server);
         match expectation {
@@ -221,7 +221,7 @@ impl<S: Used> Judging for Zab<S> {
     }
 }
 
-/// What can be expected of any log: of what is chosen, who is up, and what must be true.
+/// Evaluates the expectations that all log protocols share.
 fn holds_of_log<P: Judging>(expectation: &Expectation, world: &World<P>) -> bool {
     let slots = || 0..world.ledger().end();
     match expectation {
@@ -243,7 +243,7 @@ fn holds_of_log<P: Judging>(expectation: &Expectation, world: &World<P>) -> bool
     }
 }
 
-/// Does the key hold this? `x=1`, or `x=` for nothing; and nothing else is ever the case.
+/// See [`Used::stores`].
 fn stores(applied: &Applied<KeyValue>, pair: &Value) -> bool {
     let Some((key, held)) = pair.as_str().split_once('=') else { return false };
     let (key, held) = (Value::new(key.trim()).ok(), held.trim());
@@ -251,18 +251,17 @@ fn stores(applied: &Applied<KeyValue>, pair: &Value) -> bool {
     found.as_ref().map_or("", Value::as_str) == held
 }
 
-/// To how many of its commands a client has an answer.
 fn answered(client: &Client, asked: u32) -> u32 {
     asked - u32::from(client.waits_for().is_some())
 }
 
-/// What is chosen in a slot; nothing for what is none of its entries.
+/// Returns the entries chosen in `slot`, with `None` for a value that is not a valid entry.
 fn chosen_entries<P: Judging>(world: &World<P>, slot: Slot) -> Vec<Option<Entry>> {
     let all = P::chosen_in(slot, world.ledger(), P::quorums(world.config())).into_iter();
     all.map(|chosen| Entry::of_value(&chosen.vote.value)).collect()
 }
 
-/// Is this operation chosen in the slot, or anything, if none is named?
+/// Whether `operation` is chosen in `slot`. `None` matches any entry.
 fn is_chosen<P: Judging>(world: &World<P>, slot: Slot, operation: Option<&Value>) -> bool {
     chosen_entries(world, slot).into_iter().any(|entry| match (entry, operation) {
         (Some(Entry::Command(command)), Some(operation)) => command.operation == *operation,

@@ -1,62 +1,51 @@
-//! What may stand at a place of a text, and the names of numbers and texts: the words that errors are made of.
+//! The vocabulary of parse errors: expected tokens, and the names of numbers and strings.
 
 use crate::check::Allowance;
 use crate::protocol::{Kind, ProtocolName, TimerName, Variant};
 use crate::world::Property;
 use std::fmt;
 
-/// What may stand at a place.
+/// A kind of input that the parser would have accepted.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Expected {
-    /// Exactly this word or sign.
+    /// Exactly this word or symbol.
     Word(&'static str),
-    /// The first word of a setting.
+    /// One of [`SETTING_WORDS`].
     Setting,
-    /// The first word of a line of the body, of a timed one too: [`BODY_WORDS`].
+    /// One of [`BODY_WORDS`].
     BodyLine,
-    /// The first word of a section: `at` or `branch`.
+    /// `at` or `branch`.
     Placed,
     /// A kind of message.
     Kind(ProtocolName),
-    /// A protocol.
     Protocol,
-    /// A way of learning.
+    /// `notification` or `votes`.
     Learning,
-    /// A property of what a protocol does.
     Property(ProtocolName),
-    /// A mistake of the bug lab that a protocol makes.
+    /// A mistake that this protocol supports.
     Variant(ProtocolName),
-    /// Something of which a search may be allowed so much.
+    /// A keyword of `allow`, such as `crashes`.
     Allowance,
-    /// A timer of a node, among several.
     Timer(ProtocolName),
-    /// A node.
     Node,
-    /// A link, one way or both.
+    /// A one-way or two-way network link.
     Link,
-    /// A connection.
     Connection,
-    /// A message under way.
     Message,
-    /// A ballot.
     Ballot,
-    /// A ballot and a slot.
     BallotAndSlot,
-    /// A moment.
     Moment,
-    /// A whole number.
     Number,
-    /// A digest.
     Digest,
-    /// A share in percent.
+    /// A percentage.
     Share,
     /// A range of ticks.
     Span,
-    /// A text in double quotes.
+    /// A quoted string.
     Text,
-    /// Which of several messages: `#2`.
+    /// The `#2` that distinguishes messages with the same name.
     Occurrence,
-    /// Nothing more (but a comment).
+    /// The end of the line, or a comment.
     EndOfLine,
 }
 
@@ -95,7 +84,7 @@ pub const SETTING_WORDS: [&str; 31] = [
     "checked",
 ];
 
-/// What the lines of the body begin with, after their time.
+/// The keywords that start a script line, after its optional time.
 pub const BODY_WORDS: [&str; 22] = [
     "propose",
     "deliver",
@@ -122,7 +111,7 @@ pub const BODY_WORDS: [&str; 22] = [
 ];
 
 impl Expected {
-    /// The words that it stands for, if it is a choice of words.
+    /// Returns the matching keywords. The list is empty for free-form input such as numbers.
     pub fn words(self) -> Vec<&'static str> {
         match self {
             Expected::Word(word) => vec![word],
@@ -143,7 +132,7 @@ impl Expected {
         }
     }
 
-    /// What it would be one of, in English, if there is a name for it.
+    /// Returns the English name of this kind of input, if it has one.
     pub fn noun(self) -> Option<&'static str> {
         Some(match self {
             Expected::Kind(_) => "kind of message",
@@ -172,7 +161,7 @@ impl Expected {
         })
     }
 
-    /// How it is written, by example, if it is not a choice of words.
+    /// Returns an example of free-form input.
     pub fn example(self) -> Option<&'static str> {
         Some(match self {
             Expected::Node => "n1",
@@ -193,67 +182,59 @@ impl Expected {
     }
 }
 
-/// A number in a scenario.
+/// The meaning of a number, for range errors.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Quantity {
-    /// How many nodes.
     Nodes,
-    /// How many clients.
     Clients,
-    /// How many nodes only observe.
     Observers,
-    /// How many slots further on a change of who votes holds.
+    /// The number of slots before a membership change takes effect.
     Alpha,
-    /// How many servers vote at the start.
+    /// The initial number of voters.
     Members,
-    /// How many of them are a quorum.
     Quorum,
-    /// How often something is allowed.
+    /// A count in an `allow` line.
     Allowed,
-    /// The seed.
     Seed,
-    /// The time that a proposer waits, in ticks.
     Timeout,
-    /// How long a session lives of which nothing is heard, in ticks.
+    /// The session timeout.
     Session,
-    /// An end of a range, in ticks.
+    /// Either end of a tick range.
     SpanEnd,
-    /// A share, in percent.
+    /// A percentage.
     Share,
-    /// Which of several messages.
+    /// The number in `#2` or `2 times`.
     Occurrence,
-    /// After how many writes and sends a node crashes.
+    /// The number of writes and sends before a crash.
     CrashAfter,
     /// A ballot's round.
     Round,
-    /// A slot of the log, or how many of them.
+    /// A slot or a number of slots.
     Slot,
-    /// In how many slots a leader may propose ahead.
+    /// The number of slots that a leader may propose ahead.
     Window,
-    /// How long a log grows before a snapshot.
+    /// The number of slots between snapshots.
     SnapshotEvery,
-    /// How many commands a client asks for by itself.
+    /// The number of requests that each client generates.
     Load,
-    /// About how many keys these are.
+    /// The number of keys that those requests use.
     Keys,
-    /// How long it pauses before the next.
+    /// The length of a node's pause, or of the pause between generated requests.
     Pause,
-    /// How many commands of a client.
+    /// The number of answered requests.
     Commands,
-    /// A point in time, in ticks.
     Tick,
-    /// How many events of a tick have happened.
+    /// The event count of a moment, as in `58+2`.
     Events,
-    /// How long to run, in ticks.
     RunTicks,
-    /// How many states a search has seen, or what its bound was.
+    /// A search's state count or bound.
     Seen,
-    /// How many steps a schedule has.
+    /// The length of a schedule.
     Steps,
 }
 
 impl Quantity {
-    /// Its name in an English sentence.
+    /// Returns the English name for error messages.
     pub fn name(self) -> &'static str {
         match self {
             Quantity::Nodes => "the number of nodes",
@@ -287,19 +268,16 @@ impl Quantity {
     }
 }
 
-/// What a longer text is for.
+/// The purpose of a bilingual string.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum TextRole {
-    /// The title.
     Title,
-    /// What the scenario is about.
     About,
-    /// A caption.
     Caption,
 }
 
 impl TextRole {
-    /// Its word in scenarios.
+    /// Returns the keyword used in scenarios.
     pub fn word(self) -> &'static str {
         match self {
             TextRole::Title => "title",
@@ -323,7 +301,7 @@ impl fmt::Display for Expected {
     }
 }
 
-/// `Expected a, b or c.`, with choices of words spread out.
+/// Formats `Expected a, b or c.`, listing each keyword separately.
 pub(super) fn expectation(expected: &[Expected]) -> String {
     let mut items: Vec<String> = Vec::new();
     for one in expected {
@@ -336,7 +314,7 @@ pub(super) fn expectation(expected: &[Expected]) -> String {
     format!("Expected {}.", listed(&items))
 }
 
-/// `a, b or c`.
+/// Formats `a, b or c`.
 fn listed<S: AsRef<str>>(items: &[S]) -> String {
     let mut text = String::new();
     for (index, item) in items.iter().enumerate() {

@@ -1,14 +1,14 @@
-//! The scenario that the page opens with, spelled out: so the first screen needs neither the parser nor the gallery. It is
-//! `gallery/first-run.paxos`, which a test holds it against.
+//! The page's opening scenario, built in code so that the first screen needs neither the parser nor the gallery. A test
+//! keeps it equal to the gallery's `first-run`.
 
 use super::{Bilingual, Expectation, Item, Scenario, Settings, What};
 use crate::protocol::{Ballot, Value};
 use crate::sim::{Command, Moment, Run, Span};
 
-/// Three nodes agree: the seed's example.
+/// Returns the scenario "Three nodes agree".
 pub fn first_scenario() -> Scenario {
     let defaults = Settings::defaults(3);
-    // (Neither this nor the value can fail; the test below has run it.)
+    // The fallback is unreachable, as the test below shows.
     let (&[n1, n2, n3], Ok(value)) = (defaults.proposers.as_slice(), Value::new("value1")) else {
         return Scenario::new(defaults);
     };
@@ -77,7 +77,7 @@ fn both(en: &str, zh: &str) -> Bilingual {
     Bilingual { en: Some(en.to_owned()), zh: Some(zh.to_owned()) }
 }
 
-/// In force from the first event of a tick on.
+/// Builds a caption that appears after the first event of `tick`.
 fn caption(tick: u64, en: &str, zh: &str) -> Item {
     Item { at: Some(Moment { tick, events: 1 }), what: What::Caption(both(en, zh)), line: 0 }
 }
@@ -91,7 +91,7 @@ mod tests {
     use super::super::{gallery, parse};
 
     #[test]
-    fn it_is_the_first_of_the_gallery() {
+    fn the_opening_scenario_equals_the_first_gallery_entry() {
         assert_eq!(super::first_scenario(), parse(gallery()[0].text).expect("the first scenario").without_lines());
     }
 }

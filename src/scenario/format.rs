@@ -1,5 +1,7 @@
-//! From scenario to text, in the one canonical form: settings in a fixed order and only where they differ from the defaults, one
-//! space between words, one empty line before the body and before each branch.
+//! Writes scenarios in canonical form.
+//!
+//! Settings have a fixed order, and defaults are omitted except for `protocol`, `nodes` and `seed`. One space separates
+//! words, and one empty line precedes the body and each branch.
 
 use super::ast::{Bilingual, Expectation, Item, Scenario, Settings, SlotContent, What};
 use super::parse::FORMAT_VERSION;
@@ -8,7 +10,7 @@ use crate::protocol::{Ballot, Membership, NodeId};
 use crate::sim::{Command, Load, Run};
 use std::fmt::{Display, Write};
 
-/// The canonical text of a scenario. Parsed again, it is the same scenario.
+/// Returns the canonical text, which parses back to the same scenario.
 pub fn format(scenario: &Scenario) -> String {
     let mut text = format!("paxos {FORMAT_VERSION}\n");
     for comment in &scenario.head_comments {
@@ -31,7 +33,7 @@ pub fn format(scenario: &Scenario) -> String {
     text
 }
 
-/// One line of the body, without a line break.
+/// Formats a script line, without a line break.
 pub fn format_item(item: &Item) -> String {
     match item.at {
         Some(at) => format!("at {at} {}", format_what(&item.what)),
@@ -39,7 +41,7 @@ pub fn format_item(item: &Item) -> String {
     }
 }
 
-/// One line of the body without its time.
+/// Formats a script line without its time.
 pub fn format_what(what: &What) -> String {
     match what {
         What::Command(command) => format_command(command),
@@ -57,7 +59,7 @@ pub fn format_what(what: &What) -> String {
     }
 }
 
-/// A command as it stands in a scenario: `drop n1->n3 accept 2.n1`.
+/// Formats a command, such as `drop n1->n3 accept 2.n1`.
 pub fn format_command(command: &Command) -> String {
     match command {
         Command::Propose { node, value, crash_after } => {
@@ -95,7 +97,7 @@ pub fn format_command(command: &Command) -> String {
     }
 }
 
-/// An expectation as it stands in a scenario: `expect n2 promised 3.n1`.
+/// Formats an expectation, such as `expect n2 promised 3.n1`.
 pub fn format_expectation(expectation: &Expectation) -> String {
     let ballot = |ballot: &Option<Ballot>| ballot.map_or_else(|| "nothing".to_owned(), |ballot| ballot.to_string());
     match expectation {
@@ -138,7 +140,7 @@ pub fn format_expectation(expectation: &Expectation) -> String {
     }
 }
 
-/// A text in quotes. Control characters that the format has no way to write become spaces.
+/// Quotes and escapes a string. Control characters other than line feeds become spaces.
 pub fn quoted(text: &str) -> String {
     let mut quoted = String::with_capacity(text.len() + 2);
     quoted.push('"');
@@ -244,7 +246,7 @@ fn push_settings(text: &mut String, settings: &Settings) {
     }
 }
 
-/// A setting, if it differs from its default.
+/// Writes a setting unless it has its default value.
 fn push_other<T: Display + PartialEq>(text: &mut String, word: &str, value: &T, default: &T) {
     if value != default {
         // Writing to a String cannot fail.

@@ -1,24 +1,21 @@
-//! The scenarios that come with the page.
+//! The built-in scenarios.
 
 use crate::protocol::ProtocolName;
 
-/// A scenario of the gallery.
 #[derive(Clone, Copy, Debug)]
 pub struct GalleryEntry {
-    /// Its file's name, without the ending: what it is called in addresses and tests.
+    /// The file stem, which identifies the scenario in URLs and tests.
     pub name: &'static str,
-    /// What its nodes do.
     pub protocol: ProtocolName,
-    /// Its text.
     pub text: &'static str,
 }
 
-/// Every scenario that comes with the page; the first is the one that it opens with ([`first_scenario`](super::first_scenario) is the same, without the parser).
+/// Returns all built-in scenarios. The first equals [`first_scenario`](super::first_scenario).
 pub fn gallery() -> &'static [GalleryEntry] {
     &GALLERY
 }
 
-/// Those of a protocol.
+/// Returns the built-in scenarios of one protocol.
 pub fn gallery_of(protocol: ProtocolName) -> impl Iterator<Item = &'static GalleryEntry> {
     gallery().iter().filter(move |entry| entry.protocol == protocol)
 }
@@ -33,16 +30,16 @@ macro_rules! gallery {
     };
 }
 
-/// A course for each protocol: the easiest first.
+/// Grouped by protocol, easiest first.
 const GALLERY: [GalleryEntry; 68] = gallery![
     Synod: [
-        // What happens when all goes well, and why it takes a majority.
+        // Normal operation and majorities.
         "first-run",
         "no-quorum",
         "duplicate",
         "minority",
         "even-cluster",
-        // Why ballots, and why the values of others.
+        // Ballots and value adoption.
         "late-message",
         "value-adoption",
         "chosen-unknown",
@@ -52,48 +49,48 @@ const GALLERY: [GalleryEntry; 68] = gallery![
         "duel",
         "lossy",
         "learn-by-votes",
-        // What the disk is for.
+        // Durability and forgery.
         "recovery",
         "mid-step-crash",
         "wiped-disk",
         "forged",
     ],
     MultiPaxos: [
-        // Who leads, and what a leader does.
+        // Elections and normal operation.
         "log-election",
         "log-split-vote",
         "log-tied-vote",
         "log-steady",
         "log-asked-twice",
-        // The leader is lost.
+        // Leader failure.
         "log-leader-before",
         "log-leader-during",
         "log-leader-after",
         "log-no-op",
         "log-old-leader",
-        // A follower comes back.
+        // Follower recovery.
         "log-behind",
         "log-snapshot",
-        // Reads without a slot.
+        // Leases.
         "log-lease",
         "log-long-lease",
-        // Who votes changes.
+        // Membership changes.
         "log-add-server",
         "log-wide-window",
-        // The same faults, under Zab as well.
+        // Comparisons with Zab.
         "log-dependent",
         "log-deaf-leader",
     ],
     Zab: [
-        // Who leads, and how a transaction gets around.
+        // Elections and broadcast.
         "zab-election",
         "zab-broadcast",
         "zab-slow-disk",
-        // A follower comes back.
+        // Follower recovery.
         "zab-connection",
         "zab-diff",
         "zab-snap",
-        // The primary is lost: what stays, and what does not.
+        // Primary failure.
         "zab-more-recent",
         "zab-leader-committed",
         "zab-leader-proposed",
@@ -101,13 +98,13 @@ const GALLERY: [GalleryEntry; 68] = gallery![
         "zab-old-primary",
     ],
     ZooKeeper: [
-        // How a request goes, and what a write may depend on.
+        // Requests and conditional writes.
         "zk-write",
         "zk-order",
         "zk-versions",
         "zk-multi",
         "zk-acl",
-        // What one is told, and how new that is.
+        // Watches and read consistency.
         "zk-watch",
         "zk-recursive-watch",
         "zk-stale-read",
@@ -120,7 +117,7 @@ const GALLERY: [GalleryEntry; 68] = gallery![
         "zk-session-expires",
         "zk-close-or-crash",
         "zk-trunc",
-        // What programs make of it.
+        // Recipes.
         "zk-election",
         "zk-lock",
         "zk-herd",
@@ -136,7 +133,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_is_of_its_protocol() {
+    fn every_entry_is_listed_under_its_protocol() {
         for entry in gallery() {
             let scenario = parse(entry.text).unwrap_or_else(|error| panic!("{}: {error}", entry.name));
             assert_eq!(scenario.settings.protocol, entry.protocol, "{}", entry.name);

@@ -1,58 +1,54 @@
-//! A line as words, texts and signs, each with its column.
+//! Splits a line into words, strings and symbols.
 //!
-//! What cannot be read becomes a [`TokenKind::Bad`] at its place and ends the line, so that whatever reads the tokens from left
-//! to right meets the first thing that is wrong, be it a wrong word or a wrong character.
+//! Invalid input becomes a final [`TokenKind::Bad`] token instead of an immediate error. The parser therefore reports
+//! the leftmost error, whether it is lexical or syntactic.
 
 use super::error::Problem;
 use super::spelling::{Quotes, next_plain, plain, plain_word};
 use std::borrow::Cow;
 
-/// A piece of a line.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Token<'a> {
-    /// Where it starts, in characters from 1.
+    /// The 1-based start column, in characters.
     pub column: u32,
-    /// What is written, in plain characters (see [`spelling`](super::spelling)).
+    /// The normalized source text (see [`plain_word`]). Empty for strings.
     pub text: Cow<'a, str>,
-    /// What it is.
     pub kind: TokenKind,
 }
 
-/// What a piece of a line is.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum TokenKind {
-    /// Letters, digits and whatever else is no sign of its own.
+    /// A sequence of characters other than white space, quotes and symbols.
     Word,
-    /// A text, without its quotes and escapes.
+    /// A string with its quotes removed and its escapes decoded.
     Text(String),
-    /// `->`, or the arrow that word processors make of it.
+    /// `->` or a typographic arrow.
     Arrow,
-    /// `--`, or the dash that word processors make of it.
+    /// `--` or a typographic dash.
     BothWays,
     /// `|`.
     Bar,
-    /// `#2`: which of several messages.
+    /// The `#2` that distinguishes messages with the same name.
     Occurrence,
-    /// What cannot be read, and why.
+    /// Invalid input.
     Bad(Problem),
 }
 
-/// A line, taken apart.
+/// A tokenized line.
 #[derive(Debug)]
 pub(super) struct Line<'a> {
-    /// Its pieces.
     pub tokens: Vec<Token<'a>>,
-    /// What stands behind `#`, without the space after it. (Behind a message `#2` says which of several it is.)
+    /// The comment, without `#` and one following space.
     pub comment: Option<&'a str>,
-    /// The column after the last piece: where something is missing, it is missing here.
+    /// The column after the last token, where missing input is reported.
     pub end_column: u32,
 }
 
-/// What is done with a message: it may be one of several.
+/// The commands that name a message and may therefore contain `#2`.
 const OF_MESSAGES: [&str; 6] = ["deliver", "drop", "duplicate", "alter", "hold", "release"];
 
 impl<'a> Line<'a> {
-    /// Takes a line apart. Never fails: see [`TokenKind::Bad`].
+    /// Tokenizes a line. Errors become [`TokenKind::Bad`] tokens.
     pub fn read(text: &'a str) -> Self {
         let mut scanner = Scanner { rest: text, column: 1, unclosed: false };
         let mut line = Line { tokens: Vec::new(), comment: None, end_column: 1 };
@@ -73,25 +69,26 @@ impl<'a> Line<'a> {
         line
     }
 
-    /// Does what stands behind a `#` say which of several messages is meant, and not begin a comment?
-    fn counts(&self, behind: &str) -> bool {
-        // (Before it there may be a time.)
+    /// Whether the text after a `#` is a message's occurrence number rather than a comment.
+    fn counts(&self, after_hash: &str) -> bool {
+        // `at TIME` may precede the command.
         let is_of_message = self.tokens.iter().take(3).any(|token| OF_MESSAGES.contains(&&*token.text));
-        is_of_message && behind.chars().next().and_then(plain).is_some_and(|first| first.is_ascii_digit())
+        is_of_message && after_hash.chars().next().and_then(plain).is_some_and(|first| first.is_ascii_digit())
     }
 }
 
-/// What is left of a line.
+/// The unread part of a line.
 #[derive(Clone)]
 struct Scanner<'a> {
     rest: &'a str,
     column: u32,
-    /// A text has been met that no plain quotation mark ends.
+    /// Whether an earlier string lacked a closing `"`, so that scanning for one again is pointless.
     unclosed: bool,
 }
 
 impl<'a> Scanner<'a> {
-    /// Goes past spaces, and what cannot be seen; the character after them, as a plain one, and its length in bytes.
+    /// Skips white space and invisible characters. Returns the next character, normalized, and its original length in
+    /// bytes.
     fn skip_space(&mut self) -> Option<(char, usize)> {
         loop {
             let first = self.rest.chars().next()?;
@@ -102,7 +99,7 @@ impl<'a> Scanner<'a> {
         }
     }
 
-    /// Takes this many bytes off the front.
+    /// Consumes `bytes` bytes.
     fn take(&mut self, bytes: usize) -> &'a str {
         let (taken, rest) = self.rest.split_at(bytes);
         let characters = taken.chars().count();
@@ -111,7 +108,7 @@ impl<'a> Scanner<'a> {
         taken
     }
 
-    /// Takes the next token, which starts with a character that is `first` as a plain one, and so many bytes long.
+    /// Consumes a token. `first` and `length` come from [`Self::skip_space`].
     fn token(&mut self, first: char, length: usize) -> Token<'a> {
         if let Some(quotes) = self.rest.chars().next().and_then(Quotes::opened_by) {
             return self.text(quotes);
@@ -122,7 +119,7 @@ impl<'a> Scanner<'a> {
             _ => sign(self.rest).unwrap_or_else(|| (word_bytes(self.rest), TokenKind::Word)),
         };
         let column = self.column;
-        // (A mark that closes quotes where none are open.)
+        // An empty word means a closing quotation mark without an opening one.
         let (bytes, kind) = match self.rest.chars().next() {
             Some(stray) if bytes == 0 => (stray.len_utf8(), TokenKind::Bad(Problem::WrongQuote(stray))),
             _ => (bytes, kind),
@@ -130,7 +127,7 @@ impl<'a> Scanner<'a> {
         Token { column, text: plain_word(self.take(bytes)), kind }
     }
 
-    /// Takes a quoted text. If nothing ends it as it began, what a program may have put there instead does.
+    /// Consumes a string. If it opens with `"` and has no closing `"`, a typographic quote may close it.
     fn text(&mut self, quotes: Quotes) -> Token<'a> {
         if quotes != Quotes::Plain {
             return self.text_in(quotes);
@@ -147,7 +144,7 @@ impl<'a> Scanner<'a> {
         self.text_in(changed.unwrap_or(quotes))
     }
 
-    /// An error has the column of the character at fault; for a missing quote, that of the opening one.
+    /// Errors point at the offending character, or at the opening quote if the string is not closed.
     fn text_in(&mut self, quotes: Quotes) -> Token<'a> {
         let column = self.column;
         let token = |column, kind| Token { column, text: Cow::Borrowed(""), kind };
@@ -162,7 +159,7 @@ impl<'a> Scanner<'a> {
             self.take(character.len_utf8());
             match character {
                 closing if quotes.closed_by(closing, self.rest) => {
-                    // (French puts spaces inside of its quotation marks.)
+                    // French typography puts spaces inside quotation marks.
                     let text = if opening == '«' { text.trim().to_owned() } else { text };
                     return token(column, TokenKind::Text(text));
                 }
@@ -182,7 +179,7 @@ impl<'a> Scanner<'a> {
     }
 }
 
-/// A sign at the start of `rest`, and its length in bytes.
+/// Recognizes an arrow or dash at the start of `rest`. Returns its length in bytes and its kind.
 fn sign(rest: &str) -> Option<(usize, TokenKind)> {
     let (first, length) = next_plain(rest)?;
     let is_next = |from: usize, wanted: char| match next_plain(&rest[from..]) {
@@ -196,12 +193,12 @@ fn sign(rest: &str) -> Option<(usize, TokenKind)> {
         '-' => is_next(length, '-'),
         _ => return None,
     };
-    // (-->, and what is made of it, is an arrow too.)
+    // `-->` and its typographic forms are arrows too.
     let arrow = is_next(both_ways.unwrap_or(length), '>').map(|end| (end, TokenKind::Arrow));
     arrow.or(both_ways.map(|end| (end, TokenKind::BothWays)))
 }
 
-/// How many bytes belong to the word at the start of `rest`.
+/// Returns the length in bytes of the word at the start of `rest`.
 fn word_bytes(rest: &str) -> usize {
     let ends = |(at, character): (usize, char)| {
         character.is_whitespace()

@@ -1,34 +1,29 @@
-//! How large a scenario may be: what a link from a stranger can cost is bounded here.
+//! Size limits of scenarios. They bound the cost of opening an untrusted link.
 
-/// The longest text, in bytes; that of the canonical text as well.
+/// Applies to both the input and its canonical form.
 pub const MAX_TEXT_BYTES: usize = 64 * 1024;
-/// The most lines of the body and all branches together, comments included.
+/// The maximum number of lines in the body and all branches together, including comments.
 pub const MAX_ITEMS: usize = 2_000;
-/// The most branches besides the body.
+/// Excludes the body.
 pub const MAX_BRANCHES: usize = 64;
-/// The most checks that are kept with a scenario.
+/// The maximum number of saved search results.
 pub const MAX_CHECKED: usize = 20;
-/// The most errors that are told of one text.
+/// The maximum number of errors reported for one text.
 pub const MAX_ERRORS: usize = 20;
-/// The longest title, in characters.
 pub const MAX_TITLE_CHARS: usize = 120;
-/// The longest "about", in characters.
 pub const MAX_ABOUT_CHARS: usize = 1_000;
-/// The longest caption, in characters.
 pub const MAX_CAPTION_CHARS: usize = 500;
-/// The latest point in time, in ticks.
 pub const MAX_TICK: u64 = 1_000_000_000;
-/// The highest number of events of a tick, and the highest count of a message.
+/// The maximum event count in a moment (`58+2`), and the maximum occurrence number of a message (`#2`).
 pub const MAX_EVENTS: u32 = 1_000_000_000;
-/// The longest `run`, in ticks.
+/// The maximum `N` in `run N`.
 pub const MAX_RUN_TICKS: u64 = 1_000_000;
-/// The most writes and sends before a crash in the middle of a step.
+/// The maximum `N` in `crashing after N`.
 pub const MAX_CRASH_AFTER: u16 = 999;
-/// The highest slot of a log.
 pub const MAX_SLOT: u64 = 1_000_000_000;
-/// The longest that a log may grow before a snapshot, in slots.
+/// The maximum number of slots between snapshots.
 pub const MAX_SNAPSHOT_EVERY: u32 = 1_000_000;
-/// The most commands that a client asks for by itself.
+/// The maximum number of requests that a client generates.
 pub const MAX_LOAD: u32 = 100_000;
 /// The highest round of a ballot.
 pub const MAX_ROUND: u32 = 1_000_000_000;

@@ -1,32 +1,31 @@
-//! Links: a run as a short text that survives chat clients, and back.
+//! Encodes a run as a short URL fragment that survives chat clients.
 //!
-//! A link is `p1.` and then base64url without padding, so that it has no characters but `A-Z a-z 0-9 . _ -`. What is encoded:
+//! A link is `p1.` followed by unpadded base64url, so it contains only `A-Z a-z 0-9 . _ -`. The encoded bytes are:
 //!
-//! | bytes | what |
-//! | --- | --- |
-//! | 1 | flags: 1 a moment, 2 a branch, 4 frontiers, 8 lines by hand are there; all others 0 |
-//! | varint | how many bytes follow, so that a link that was cut off is known as such |
-//! | varint, varint | with flag 1: the tick of the moment, and how many events of that tick have happened |
-//! | varint | with flag 2: the branch shown (without it, 0: the body) |
-//! | varint, pairs of varints | with flag 4: how many branches there are, the body included, and for each, in the order of the text, the moment up to which it was played (without it, nothing was) |
-//! | varint, varints | with flag 8: how many numbers follow, and then by turns how many lines are the scenario's own and how many were given by hand, over all branches in the order of the text; what is left is the scenario's own |
-//! | 8 | the digest of the states at the frontiers of all branches, little-endian |
-//! | any | the scenario's canonical text, deflated against a dictionary |
-//! | 4 | CRC-32 of all bytes before, little-endian |
+//! | size | flag | content |
+//! | --- | --- | --- |
+//! | 1 | | flags; unused bits are 0 |
+//! | varint | | the number of bytes that follow, to detect truncation |
+//! | 2 varints | 1 | the cursor's moment: its tick and its event count within the tick |
+//! | varint | 2 | the current branch (default: 0, the body) |
+//! | varint, varint pairs | 4 | the branch count including the body, then each frontier (default: unplayed) |
+//! | varint, varints | 8 | a count, then alternating run lengths of scripted and manual lines |
+//! | 8 | | the digest of all frontier states, little-endian |
+//! | any | | the canonical scenario text, deflated with a preset dictionary |
+//! | 4 | | the CRC-32 of all preceding bytes, little-endian |
 //!
-//! So a link carries what a text does not: how far each branch was played, and which lines the person added. A run that was opened
-//! from its link goes on as it would have without: nothing is shown that was not played, a command opens a branch where it would
-//! have, and that branch keeps what it would have kept.
+//! A field with a flag is present only if that flag is set. Frontiers and run lengths cover all branches in text order,
+//! and lines after the last run are scripted. These two fields make a reopened run behave like the original: they
+//! determine whether a command opens a branch and which lines that branch keeps.
 //!
-//! A frontier may lie beyond the last thing that happens: time passes with nothing in it. It is only held to the bounds of every moment, and playing up to it
-//! is bounded by the events that a branch may have. But nobody can look at what was not played: a moment beyond the frontier of
-//! the branch shown is an error.
+//! A frontier may be later than the last event. The event limit of a branch bounds the work of playing up to it. A
+//! cursor beyond the current branch's frontier is an error.
 //!
-//! Version 1 is frozen: a link once given away must open for ever. To change anything here, write a version 2 beside it and keep
-//! the decoder of version 1 and its golden links.
+//! Version 1 is frozen, because shared links must keep working. To change the format, add a version 2 and keep the
+//! decoder and golden links of version 1.
 //!
-//! Decoding is bounded at every stage: the characters, the bytes, the numbers of branches and lines, the inflated text, and then by
-//! the bounds of [`parse`].
+//! Decoding limits the input length, the byte count, the numbers of branches and lines, and the inflated size. The
+//! limits of [`parse`] apply after that.
 
 mod error;
 mod packing;
@@ -42,7 +41,7 @@ use data_encoding::BASE64URL_NOPAD;
 /// The version of links that this program writes, and the newest that it reads.
 pub const LINK_VERSION: u32 = 1;
 
-/// The longest link that is written or read, in characters.
+/// The maximum length of a link, for both encoding and decoding.
 pub const MAX_LINK_CHARS: usize = 64 * 1024;
 
 const HAS_MOMENT: u8 = 1;
@@ -53,32 +52,31 @@ const FLAGS: u8 = HAS_MOMENT | HAS_BRANCH | HAS_FRONTIERS | HAS_BY_HAND;
 const DIGEST_BYTES: usize = 8;
 const CHECKSUM_BYTES: usize = 4;
 
-/// What a link holds.
+/// The contents of a link.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Link {
-    /// The run.
     pub scenario: Scenario,
-    /// The digest of the states at all frontiers, by which it is seen whether a replay still plays as it did.
+    /// The digest of all frontier states, which reveals whether a replay matches the original.
     pub digest: u64,
-    /// The moment to open at, rather than the start: not beyond the frontier of the branch shown.
+    /// The cursor's moment, or `None` for the start. It must not be beyond the current branch's frontier.
     pub moment: Option<Moment>,
     /// The branch to show: 0 is the body, 1 the first branch section, and so on.
     pub branch: usize,
-    /// How far each branch was played: that of the body, then that of each branch section.
+    /// How far each branch was played, starting with the body.
     pub frontiers: Vec<Moment>,
-    /// Which lines were given by hand during the run, for each line of the body, then of each branch section.
+    /// For each line of the body and then of each branch, whether the user entered it manually.
     pub by_hand: Vec<bool>,
 }
 
 impl Link {
-    /// A link to the start of a scenario of which nothing has been played.
+    /// Creates a link to the start of an unplayed scenario.
     pub fn unplayed(scenario: Scenario, digest: u64) -> Self {
         let frontiers = vec![Moment::default(); scenario.branches.len() + 1];
         let by_hand = vec![false; line_count(&scenario)];
         Self { scenario, digest, moment: None, branch: 0, frontiers, by_hand }
     }
 
-    /// Whether its parts fit each other. What is wrong with one of them alone is known before.
+    /// Whether the fields are consistent with each other. Each field is validated separately beforehand.
     fn is_sound(&self) -> bool {
         let frontier = self.frontiers.get(self.branch);
         self.frontiers.len() == self.scenario.branches.len() + 1
@@ -87,21 +85,21 @@ impl Link {
     }
 }
 
-/// The lines of the body and of all branches.
+/// Counts the lines of the body and all branches.
 fn line_count(scenario: &Scenario) -> usize {
     scenario.body.len() + scenario.branches.iter().map(|branch| branch.body.len()).sum::<usize>()
 }
 
-/// The link's text, without any address before it.
+/// Encodes a link as a URL fragment, without the `#`.
 ///
 /// # Errors
-/// The run is too large for a link, is no valid scenario, or its parts do not fit each other.
+/// Fails if the run is too large, the scenario is invalid or the fields are inconsistent.
 pub fn encode(link: &Link) -> Result<String, LinkError> {
     let text = format(&link.scenario);
     if text.len() > MAX_TEXT_BYTES {
         return Err(LinkError::TextTooLarge { limit_bytes: MAX_TEXT_BYTES });
     }
-    // Nothing leaves here that would not open there.
+    // Never produce a link that cannot be opened.
     parse(&text).map_err(LinkError::Scenario)?;
     if !link.is_sound() {
         return Err(LinkError::Damaged(Damage::Content));
@@ -114,13 +112,16 @@ pub fn encode(link: &Link) -> Result<String, LinkError> {
     Ok(encoded)
 }
 
-/// What a link holds. Takes what a person pastes: a whole address (all up to its last `#` is left out), spaces and line breaks
-/// anywhere, punctuation around it, percent escapes. A lost `_` or `-` at the end is restored by the checksum.
+/// Decodes a pasted link.
+///
+/// Ignores everything up to the last `#`, white space and surrounding punctuation, and decodes percent escapes.
+/// Restores a lost trailing `_` or `-` if the checksum confirms it.
 ///
 /// # Errors
-/// The text is no link of ours, is damaged, too large, of a newer version, or holds a scenario that cannot be read.
+/// Fails if the text is not a playground link, or if the link is damaged, too large, from a newer version or contains
+/// an invalid scenario.
 pub fn decode(pasted: &str) -> Result<Link, LinkError> {
-    // An address may stand before the link, so this first bound leaves it room.
+    // This first limit leaves room for a URL before the fragment.
     if pasted.len() > 2 * MAX_LINK_CHARS {
         return Err(LinkError::TooLong { limit_chars: MAX_LINK_CHARS });
     }
@@ -137,9 +138,9 @@ pub fn decode(pasted: &str) -> Result<Link, LinkError> {
     let text = packing::inflate(packed)?;
     let scenario = parse(&text).map_err(LinkError::Scenario)?;
     let Head { moment, branch, frontiers, by_hand, digest } = head;
-    let nothing = Link::unplayed(scenario, digest);
-    let mut link = Link { moment, branch, frontiers: frontiers.unwrap_or(nothing.frontiers), ..nothing };
-    // What is left behind the last line by hand is the scenario's own.
+    let unplayed = Link::unplayed(scenario, digest);
+    let mut link = Link { moment, branch, frontiers: frontiers.unwrap_or(unplayed.frontiers), ..unplayed };
+    // The lines after the last manual line are scripted.
     let own = link.by_hand.len().saturating_sub(by_hand.len());
     link.by_hand = [by_hand, vec![false; own]].concat();
     if link.is_sound() { Ok(link) } else { Err(LinkError::Damaged(Damage::Content)) }
@@ -149,11 +150,11 @@ fn is_link_character(character: char) -> bool {
     character.is_ascii_alphanumeric() || matches!(character, '-' | '_' | '.')
 }
 
-/// What follows `p1.`.
+/// Checks the version prefix and returns the text after `p1.`.
 fn payload(text: &str) -> Result<&str, LinkError> {
     let not_ours = || LinkError::NotOurs { found: text.chars().take(20).collect() };
-    let behind_p = text.strip_prefix('p').ok_or_else(not_ours)?;
-    let (version, payload) = behind_p.split_once('.').unwrap_or((behind_p, ""));
+    let after_p = text.strip_prefix('p').ok_or_else(not_ours)?;
+    let (version, payload) = after_p.split_once('.').unwrap_or((after_p, ""));
     if version.is_empty() || !version.bytes().all(|byte| byte.is_ascii_digit()) {
         return Err(not_ours());
     }
@@ -164,7 +165,7 @@ fn payload(text: &str) -> Result<&str, LinkError> {
     }
 }
 
-/// The bytes of a link around its deflated text.
+/// Wraps the deflated text in the header and checksum.
 fn seal(link: &Link, packed: &[u8]) -> Vec<u8> {
     let mut rest = Vec::with_capacity(packed.len() + 32);
     let mut flags = 0;
@@ -196,7 +197,7 @@ fn seal(link: &Link, packed: &[u8]) -> Vec<u8> {
     bytes
 }
 
-/// By turns how many lines are the scenario's own and how many are by hand, up to the last one by hand.
+/// Returns the alternating run lengths of scripted and manual lines, up to the last manual line.
 fn runs(by_hand: &[bool]) -> Vec<usize> {
     let mut runs: Vec<usize> = by_hand.chunk_by(|one, next| one == next).map(<[bool]>::len).collect();
     if by_hand.first() == Some(&true) {
@@ -206,9 +207,10 @@ fn runs(by_hand: &[bool]) -> Vec<usize> {
     runs
 }
 
-/// The bytes of a link's payload, found whole: without the checksum.
+/// Decodes the payload and verifies its length and checksum. Returns the bytes without the checksum.
 fn unseal(payload: &str) -> Result<Vec<u8>, LinkError> {
-    // The characters in whole groups of four decode on their own: they tell how long the link was, whatever became of its end.
+    // Complete groups of four characters decode independently, so the length field is readable even in a truncated
+    // link.
     let groups = &payload.as_bytes()[..payload.len() / 4 * 4];
     let start = BASE64URL_NOPAD.decode(groups).map_err(|error| bad_character(payload, error.position))?;
     let found_chars = payload.len();
@@ -236,7 +238,7 @@ fn unseal(payload: &str) -> Result<Vec<u8>, LinkError> {
     Ok(bytes)
 }
 
-/// The character at this byte of the payload is none of base64url.
+/// Builds the error for a non-base64url character at byte `position`.
 fn bad_character(payload: &str, position: usize) -> LinkError {
     let before = payload.char_indices().take_while(|(at, _)| *at <= position).count();
     let character = payload.chars().nth(before.saturating_sub(1)).unwrap_or_default();
@@ -244,18 +246,18 @@ fn bad_character(payload: &str, position: usize) -> LinkError {
     LinkError::Damaged(Damage::Character { character, position: prefix_chars + before })
 }
 
-/// What stands before the deflated text.
+/// The fields before the deflated text.
 struct Head {
     moment: Option<Moment>,
     branch: usize,
     frontiers: Option<Vec<Moment>>,
-    /// Up to the last line by hand.
+    /// Ends at the last manual line.
     by_hand: Vec<bool>,
     digest: u64,
 }
 
 impl Head {
-    /// Reads the head; also what follows it.
+    /// Returns the header and the remaining bytes.
     fn read(bytes: &[u8]) -> Result<(Self, &[u8]), LinkError> {
         let mut reader = Reader { rest: bytes };
         let read = Self::read_from(&mut reader).ok_or(LinkError::Damaged(Damage::Content))?;
@@ -284,7 +286,7 @@ fn push_moment(bytes: &mut Vec<u8>, moment: Moment) {
     push_varint(bytes, moment.events.min(MAX_EVENTS).into());
 }
 
-/// Appends a number, seven bits a byte, the lowest first; the highest bit says that more follow.
+/// Appends an unsigned LEB128 number.
 fn push_varint(bytes: &mut Vec<u8>, mut number: u64) {
     while number >= 0x80 {
         bytes.push(number as u8 | 0x80);
@@ -293,7 +295,6 @@ fn push_varint(bytes: &mut Vec<u8>, mut number: u64) {
     bytes.push(number as u8);
 }
 
-/// Bytes from the front.
 struct Reader<'a> {
     rest: &'a [u8],
 }
@@ -311,12 +312,12 @@ impl Reader<'_> {
         Some(Moment { tick, events })
     }
 
-    /// A number of things, of which there may be so many.
+    /// Reads a count that must not exceed `most`.
     fn count(&mut self, most: usize) -> Option<usize> {
         usize::try_from(self.varint()?).ok().filter(|count| *count <= most)
     }
 
-    /// What [`runs`] tells, for each line.
+    /// Expands the output of [`runs`] to one flag per line.
     fn by_hand(&mut self) -> Option<Vec<bool>> {
         let mut by_hand = Vec::new();
         for turn in 0..self.count(MAX_ITEMS)? {
@@ -326,7 +327,7 @@ impl Reader<'_> {
         Some(by_hand)
     }
 
-    /// A number of at most 63 bits.
+    /// Reads an unsigned LEB128 number of at most 63 bits.
     fn varint(&mut self) -> Option<u64> {
         let mut number = 0;
         for shift in (0..63).step_by(7) {

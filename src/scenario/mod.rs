@@ -1,6 +1,7 @@
-//! Scenarios: the text format, the link codec, the gallery.
+//! The scenario text format, the link codec and the gallery.
 //!
-//! A scenario is what a person writes, what a link carries, and what a test replays: the cluster, the network, and what is done when.
+//! A scenario has a *header* with the settings of the cluster and the network, a *body* with a script of timed
+//! commands, and optional further branches. Users write scenarios, links carry them and tests replay them.
 
 mod ast;
 mod body;

@@ -1,4 +1,4 @@
-//! A scenario as a model: its cluster and its requests, with every schedule of them.
+//! Converts a scenario to node configurations, a simulation setup and a model for the search.
 
 use super::Judging;
 use super::ast::{Scenario, Settings, What};
@@ -11,7 +11,7 @@ use crate::world::{NetworkKind, World};
 use std::borrow::Cow;
 
 impl Settings {
-    /// What every node of a cluster knows that makes a single decision.
+    /// Returns the node configuration for Synod.
     pub fn config(&self) -> Config {
         Config {
             node_count: self.node_count,
@@ -21,7 +21,7 @@ impl Settings {
         }
     }
 
-    /// What every node of a cluster knows that keeps a log under Multi-Paxos.
+    /// Returns the node configuration for Multi-Paxos.
     pub fn multipaxos(&self) -> multipaxos::Config {
         multipaxos::Config {
             servers: self.node_count,
@@ -37,7 +37,7 @@ impl Settings {
         }
     }
 
-    /// What every node of a cluster knows that keeps a log under Zab.
+    /// Returns the node configuration for Zab and ZooKeeper.
     pub fn zab(&self) -> zab::Config {
         zab::Config {
             observers: self.observer_count,
@@ -49,7 +49,7 @@ impl Settings {
         }
     }
 
-    /// What holds from the start of a run.
+    /// Returns the initial simulation parameters.
     pub fn setup(&self) -> Setup {
         Setup {
             seed: self.seed,
@@ -70,7 +70,7 @@ impl Settings {
     }
 }
 
-/// Every request among these commands: a client may make it at any time, once.
+/// Extracts the requests from `commands`. A search may make each of them once, at any time.
 pub fn requests_of<'a>(commands: impl IntoIterator<Item = &'a Command>) -> Vec<(NodeId, Value)> {
     let request = |command: &Command| match command {
         Command::Propose { node, value, .. } => Some((*node, value.clone())),
@@ -79,8 +79,8 @@ pub fn requests_of<'a>(commands: impl IntoIterator<Item = &'a Command>) -> Vec<(
     commands.into_iter().filter_map(request).collect()
 }
 
-/// The totals of a search: `allow`, plus the crashes, wipes and breaks of these commands. Only a node that is down can
-/// restart with a blank disk, so each wipe adds a crash.
+/// Returns `allow` plus the crashes, wipes and breaks in `commands`. Only a crashed node can restart with an empty
+/// disk, so each wipe also adds a crash.
 pub fn allowance_of<'a>(allow: Allowance, commands: impl IntoIterator<Item = &'a Command>) -> Allowance {
     let mut allowance = Allowance { crashes: allow.crashes.saturating_add(allow.wipes), ..allow };
     for command in commands {
@@ -103,18 +103,20 @@ pub fn allowance_of<'a>(allow: Allowance, commands: impl IntoIterator<Item = &'a
 }
 
 impl Scenario {
-    /// Every request of the body: a client may make it at any time, once.
+    /// Returns the requests of the body. See [`requests_of`].
     pub fn requests(&self) -> Vec<(NodeId, Value)> {
         requests_of(self.commands())
     }
 
-    /// What the model allows: what the scenario's `allow` says, and as many crashes, wipes and breaks more as its body has.
+    /// Returns the scenario's `allow` plus the faults in its body.
     pub fn allowance(&self) -> Allowance {
         allowance_of(self.settings.allow, self.commands())
     }
 
-    /// The scenario as searches from its start take it. Under Zab an oracle elects: it may name any leader to any server, and have it give up, at any time, as the
-    /// paper has it. So every election that there may be is among those that are searched, and every failure of one, in far fewer steps than by messages.
+    /// Returns the scenario as adapted for a search from the start.
+    ///
+    /// Zab's election is replaced by the leader oracle of the Zab paper, which may name any leader to any server, or
+    /// make the server give up, at any time. This covers every successful or failed election in far fewer steps.
     pub fn searched(&self) -> Cow<'_, Scenario> {
         if !self.settings.protocol.broadcasts() || self.settings.election == Election::Oracle {
             return Cow::Borrowed(self);
@@ -124,21 +126,21 @@ impl Scenario {
         Cow::Owned(searched)
     }
 
-    /// The model of a single decision from its start; nothing if it has more than [`MAX_REQUESTS`] requests, or is none.
+    /// [`Self::model_of`] for Synod.
     pub fn model(&self) -> Option<Cluster<Synod>> {
         self.model_of()
     }
 
-    /// The model of the scenario's cluster from its start, as it is [searched](Self::searched); nothing if it has more than [`MAX_REQUESTS`] requests, or is of
-    /// another protocol.
+    /// Builds the model for a [search from the start](Self::searched). Returns `None` if the protocol is not `P` or
+    /// there are more than [`MAX_REQUESTS`] requests.
     pub fn model_of<P: Judging>(&self) -> Option<Cluster<P>> {
         let searched = self.searched();
         let (config, requests) = (P::config(&searched.settings), self.requests());
         let quorums = P::quorums(&config);
-        let is_known = self.settings.protocol == P::NAME && requests.len() <= MAX_REQUESTS;
+        let is_supported = self.settings.protocol == P::NAME && requests.len() <= MAX_REQUESTS;
         let start = || World::new(config, NetworkKind::Set);
         let questions = || Question::all_of(P::NAME);
-        is_known.then(|| Cluster::new(start(), requests, quorums, self.allowance()).asked(questions()))
+        is_supported.then(|| Cluster::new(start(), requests, quorums, self.allowance()).asked(questions()))
     }
 
     /// The commands of the body.

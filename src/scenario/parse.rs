@@ -1,8 +1,7 @@
-//! From text to scenario.
+//! Parses scenario text.
 //!
-//! A text is read line by line, each line from left to right, and the first thing that is wrong ends it. Whatever the text is,
-//! that takes time in proportion to its length, and never panics. Some errors are noticed only where the head ends: a proposer that
-//! does not exist, one that is named twice, and a quorum larger than the cluster, because the number of nodes may stand below.
+//! The parser takes linear time and never panics. Settings may appear in any order, so checks that involve several of
+//! them, such as a quorum larger than the cluster, wait until the end of the header.
 
 use super::ast::{BranchSection, Item, Scenario, Settings, What};
 use super::body::{BodyReader, body_word};
@@ -19,10 +18,10 @@ use crate::sim::Moment;
 /// The version of the format that this program writes, and the newest that it reads.
 pub const FORMAT_VERSION: u32 = 1;
 
-/// Reads a scenario.
+/// Parses a scenario.
 ///
 /// # Errors
-/// The first thing that is wrong, with its place.
+/// Returns the first error.
 pub fn parse(text: &str) -> Result<Scenario, ScenarioError> {
     check_size(text)?;
     let mut parser = Parser::default();
@@ -33,17 +32,18 @@ pub fn parse(text: &str) -> Result<Scenario, ScenarioError> {
         parser.line(last_line, &read)?;
     }
     let scenario = parser.finish(last_line)?;
-    // The canonical text is what links hold. It can be longer than the text given, but never twice as long and a head.
+    // Links store the canonical text, so it must fit too. It is at most twice as long as the input plus a header, so
+    // short inputs need no check.
     if text.len() >= MAX_TEXT_BYTES / 4 {
         check_size(&format(&scenario))?;
     }
     Ok(scenario)
 }
 
-/// Reads a scenario, and if it cannot, finds whatever else is wrong.
+/// Like [`parse`], but continues after an error.
 ///
 /// # Errors
-/// Everything that is wrong, in the order of the lines; at least one thing, and at most [`MAX_ERRORS`].
+/// Returns between one and [`MAX_ERRORS`] errors, in line order.
 pub fn parse_all(text: &str) -> Result<Scenario, Vec<ScenarioError>> {
     parse(text).map_err(|first| match first.problem {
         Problem::TextTooLarge { .. } | Problem::NoVersion { .. } | Problem::NewerVersion { .. } => vec![first],
@@ -51,20 +51,20 @@ pub fn parse_all(text: &str) -> Result<Scenario, Vec<ScenarioError>> {
     })
 }
 
-/// The first error, and what is wrong whatever that was meant to be.
+/// Returns `first` and the other errors that are not mere consequences of it.
 fn all_errors(text: &str, first: ScenarioError) -> Vec<ScenarioError> {
     let mut errors = vec![first];
     let mut parser = Parser::default();
     for (number, line) in (1..).zip(lines(text)) {
         let read = Line::read(line);
         let found = parser.errors_in(number, &read);
-        let is_lost = found.iter().any(|error| error.problem.is_of_length());
+        let is_too_large = found.iter().any(|error| error.problem.is_of_length());
         for error in found {
             if !errors.contains(&error) {
                 errors.push(error);
             }
         }
-        if is_lost || !parser.is_understood || errors.len() >= MAX_ERRORS {
+        if is_too_large || !parser.is_understood || errors.len() >= MAX_ERRORS {
             break;
         }
     }
@@ -73,20 +73,20 @@ fn all_errors(text: &str, first: ScenarioError) -> Vec<ScenarioError> {
     errors
 }
 
-/// Reads one line of a body, as a person might type it at a prompt: `at 58+2 drop n1->n3 accept 2.n1`. Nothing, if it says nothing.
+/// Parses one script line, such as `at 58+2 drop n1->n3 accept 2.n1`. Returns `None` for a blank line or a comment.
 ///
 /// # Errors
-/// What is wrong with it.
+/// Fails if the line is invalid under `settings`.
 pub fn parse_line(text: &str, settings: &Settings) -> Result<Option<Item>, ScenarioError> {
     check_size(text)?;
     let first_line = lines(text).next().unwrap_or_default();
     Ok(line_of_body(1, first_line, settings)?.map(|(_, item)| item))
 }
 
-/// Reads lines of a body, each for itself, and gives each with the column at which it begins; those that say nothing are left out.
+/// Parses script lines independently of each other, skipping blanks and comments. Returns each with its start column.
 ///
 /// # Errors
-/// The first thing that is wrong with them.
+/// Returns the first error.
 pub fn parse_lines(text: &str, settings: &Settings) -> Result<Vec<(u32, Item)>, ScenarioError> {
     check_size(text)?;
     (1..).zip(lines(text)).filter_map(|(number, line)| line_of_body(number, line, settings).transpose()).collect()
@@ -103,10 +103,10 @@ fn line_of_body(number: u32, text: &str, settings: &Settings) -> Result<Option<(
     item.map(|(at, what)| Some((column, Item { at, what, line: number }))).map_err(|fault| on_line(number, fault))
 }
 
-/// Reads a line of the head that says what a search came to, without the word `checked`.
+/// Parses a saved search result, without the leading `checked`.
 ///
 /// # Errors
-/// What is wrong with it.
+/// Returns the first error.
 pub fn parse_checked(text: &str) -> Result<Checked, ScenarioError> {
     check_size(text)?;
     let read = Line::read(text);
@@ -115,10 +115,10 @@ pub fn parse_checked(text: &str) -> Result<Checked, ScenarioError> {
     checked.and_then(|checked| cursor.end(&[Expected::EndOfLine]).map(|()| checked)).map_err(|fault| on_line(1, fault))
 }
 
-/// Reads a moment: `58` or `58+2`.
+/// Parses a moment: `58` or `58+2`.
 ///
 /// # Errors
-/// It is none, or too large.
+/// Fails if the moment is malformed or out of range.
 pub fn parse_moment(text: &str) -> Result<Moment, ScenarioError> {
     check_size(text)?;
     let read = Line::read(text);
@@ -132,7 +132,7 @@ fn on_line(line: u32, fault: Fault) -> ScenarioError {
     ScenarioError { line, column: fault.column, problem: fault.problem }
 }
 
-/// Bounds a text; the error stands at the first character that is too much.
+/// Enforces the size limit. The error points at the first character beyond it.
 fn check_size(text: &str) -> Result<(), ScenarioError> {
     if text.len() <= MAX_TEXT_BYTES {
         return Ok(());
@@ -148,7 +148,6 @@ fn check_size(text: &str) -> Result<(), ScenarioError> {
     })
 }
 
-/// What has been read so far.
 #[derive(Default)]
 struct Parser {
     /// Whether `paxos 1` has been read.
@@ -159,19 +158,19 @@ struct Parser {
     pending: Vec<Item>,
     /// The body and the branches, once the first line of the body has been read.
     started: Option<Started>,
-    /// Something in the head is wrong, and the cluster is taken for a large one.
+    /// Whether the header had an error, so that the body is checked against the largest possible cluster.
     is_guessed: bool,
-    /// What comes next can be read in spite of what was wrong.
+    /// Whether parsing can continue after the last line's error.
     is_understood: bool,
 }
 
-/// What has been read of the body.
+/// The script parsed so far.
 struct Started {
     settings: Settings,
     body: Vec<Item>,
     branches: Vec<BranchSection>,
     item_count: usize,
-    /// A moment that the lines so far have reached at least.
+    /// The earliest moment that the next line may name.
     reached: Moment,
 }
 
@@ -180,7 +179,7 @@ impl Parser {
         let comment = line.comment.map(|text| Item { at: None, what: What::Comment(text.to_owned()), line: number });
         if line.tokens.is_empty() {
             self.pending.extend(comment);
-            // Comments of the head are not counted as lines of the body, but they may become some.
+            // Pending comments count towards the limit because they may become part of the body.
             return self.check_pending(number);
         }
         let mut cursor = Cursor::new(line);
@@ -242,25 +241,25 @@ impl Parser {
         started.add(comment.into_iter().chain([item]), number)
     }
 
-    /// What is wrong with a line whatever is wrong above it.
+    /// Returns a line's errors, except those that an earlier error may have caused.
     fn errors_in(&mut self, number: u32, line: &Line<'_>) -> Vec<ScenarioError> {
         let first = Cursor::new(line).peek_word().map_or("", |word| word.text);
-        let of_head = if self.started.is_none() && is_of_body(first) { self.start_anyway() } else { None };
-        let of_line = self.line(number, line).err();
-        let has_error = of_line.is_some();
-        // (Without a version there is no scenario, and another protocol has other words.)
+        let header_error = if self.started.is_none() && is_of_body(first) { self.start_anyway() } else { None };
+        let line_error = self.line(number, line).err();
+        let has_error = line_error.is_some();
+        // Without the version or the protocol, the syntax of later lines is unknown.
         self.is_understood = !has_error || (self.versioned && first != "protocol");
         match &mut self.started {
             None => self.is_guessed |= has_error,
-            // Whatever time was meant, those that come after it may be right.
+            // The intended time is unknown, so accept any time on the next line.
             Some(started) if has_error => started.reached = Moment::default(),
             Some(_) => {}
         }
-        let of_line = of_line.filter(|error| !self.is_guessed || !error.problem.is_of_cluster());
-        of_head.into_iter().chain(of_line).collect()
+        let line_error = line_error.filter(|error| !self.is_guessed || !error.problem.is_of_cluster());
+        header_error.into_iter().chain(line_error).collect()
     }
 
-    /// Begins the body whatever the head says; what is wrong with that as a whole.
+    /// Starts the body even if the header is invalid. Returns the error from validating the header, if any.
     fn start_anyway(&mut self) -> Option<ScenarioError> {
         let settings = self.head.settings();
         self.is_guessed |= settings.is_err();
@@ -341,7 +340,7 @@ impl Started {
     }
 }
 
-/// Does the body have lines that begin so?
+/// Whether a line that starts with this word belongs to the body.
 fn is_of_body(first: &str) -> bool {
     first == "at" || first == "branch" || body_word(first).is_some()
 }

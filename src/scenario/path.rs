@@ -1,17 +1,16 @@
-//! The path: scenarios of the gallery in an order, from one decision to a log, and on to Zab and ZooKeeper. Each answers the question that the one before leaves.
+//! The learning path: gallery scenarios that lead from single-decree Paxos to logs, Zab and ZooKeeper. Each answers a
+//! question that the previous one raises.
 
 use super::gallery::{GalleryEntry, gallery};
 
-/// A step of the path.
 #[derive(Clone, Copy, Debug)]
 pub struct PathStep {
-    /// The scenario, as the gallery calls it.
+    /// The name of a gallery entry.
     pub name: &'static str,
-    /// The question that it answers, in English and in Chinese.
+    /// The question that the scenario answers, in English and Chinese.
     pub question: [&'static str; 2],
 }
 
-/// The steps, in their order.
 pub const PATH: [PathStep; 14] = [
     PathStep { name: "first-run", question: ["How do three nodes agree?", "三个节点怎样达成一致？"] },
     PathStep {
@@ -41,17 +40,16 @@ pub const PATH: [PathStep; 14] = [
 ];
 
 impl PathStep {
-    /// Its scenario.
     pub fn entry(&self) -> Option<&'static GalleryEntry> {
         gallery().iter().find(|entry| entry.name == self.name)
     }
 }
 
-/// The step after this one. After the last step, the first one that is not finished.
+/// Returns the step after `from`. After the last step, returns the first unfinished one.
 pub fn next_step(from: &str, finished: &[&str]) -> Option<&'static PathStep> {
-    let place = PATH.iter().position(|step| step.name == from)?;
+    let index = PATH.iter().position(|step| step.name == from)?;
     let is_open = |step: &&PathStep| step.name != from && !finished.contains(&step.name);
-    PATH.get(place + 1).or_else(|| PATH.iter().find(is_open))
+    PATH.get(index + 1).or_else(|| PATH.iter().find(is_open))
 }
 
 #[cfg(test)]
@@ -63,11 +61,11 @@ mod tests {
         for step in &PATH {
             assert!(step.entry().is_some(), "{}", step.name);
         }
-        assert_eq!(PATH[0].name, gallery()[0].name, "what the page opens with");
+        assert_eq!(PATH[0].name, gallery()[0].name, "the path starts with the opening scenario");
     }
 
     #[test]
-    fn it_leads_on_and_leaves_nothing_out() {
+    fn next_step_advances_and_then_returns_to_unfinished_steps() {
         let next = |from: &str, finished: &[&str]| next_step(from, finished).map(|step| step.name);
         let all = PATH.map(|step| step.name);
         for pair in all.windows(2) {

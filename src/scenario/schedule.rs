@@ -1,7 +1,7 @@
-//! A schedule that a search found, as a scenario that plays it.
+//! Converts a schedule found by a search to a playable scenario.
 //!
-//! A search takes the network for a set: what was sent once may be delivered again and again. Played, a message is gone once it was delivered. So
-//! where the schedule delivers one again, it is duplicated just before it is delivered for the time before.
+//! A search treats the network as a set, so a message can be delivered repeatedly. A simulation consumes a message on
+//! delivery, so the scenario duplicates it before every delivery except the last.
 
 use super::Judging;
 use super::ast::{Expectation, Item, Scenario, Settings, What};
@@ -15,15 +15,15 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::Arc;
 
-/// Why a schedule is no scenario.
+/// The reason why a schedule cannot become a scenario.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Unplayable {
-    /// What was done before it cannot be done by hand.
+    /// An event before the start of the search cannot be replayed as a command.
     Before(CommandError),
-    /// This step (from 1) is not possible; no error where the message that it delivers was never sent. None that a search of the same cluster
-    /// found is like that.
+    /// This 1-based step is impossible. The error is `None` if no command can express the step, for example because its
+    /// message was never sent. A search of the same cluster never produces such a step.
     Step(usize, Option<CommandError>),
-    /// It has so many lines, more than [`MAX_ITEMS`].
+    /// The scenario would have this number of lines, which exceeds [`MAX_ITEMS`].
     TooLong(usize),
 }
 
@@ -40,11 +40,10 @@ impl fmt::Display for Unplayable {
 }
 
 impl Scenario {
-    /// The scenario that does by hand what was done, and then plays the schedule, a line for each step and one more for each copy that it needs, and
-    /// the places of the steps among its lines. In the end it expects this.
+    /// Builds a manual scenario that executes `done`, plays `steps` and then expects `end`.
     ///
     /// # Errors
-    /// It is too long, or not one of this cluster.
+    /// Fails if the schedule is too long or impossible in this cluster.
     pub fn of_schedule<P: Judging>(
         &self,
         done: &[Command],
@@ -54,18 +53,18 @@ impl Scenario {
         let mut settings = self.settings.clone();
         settings.manual = true;
         settings.load = None;
-        // What is found is of this cluster alone.
+        // The schedule does not apply to the comparison run.
         settings.beside = None;
         if done.is_empty() {
             settings.election = self.searched().settings.election;
-            // What the network did to messages the schedule says; more copies would only be in the way.
+            // The schedule determines every delivery, so random faults would only interfere.
             (settings.loss, settings.duplication) = Default::default();
         }
         let mut copies = BTreeSet::new();
         let (commands, places) = loop {
             match play(&settings, done, steps, &copies) {
                 Ok(played) => break played,
-                // It was delivered before, and is needed again.
+                // The message was already consumed. Retry with a duplicate before the earlier delivery.
                 Err(Unplayable::Step(step, None))
                     if delivered_before(steps, step - 1).is_some_and(|earlier| copies.insert(earlier)) => {}
                 Err(stuck) => return Err(stuck),
@@ -82,17 +81,16 @@ impl Scenario {
     }
 }
 
-/// A schedule as a scenario.
+/// A scenario that plays a schedule.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Scheduled {
-    /// It plays the schedule.
     pub scenario: Scenario,
-    /// The place of each step among its lines.
+    /// For each step, the index of its line in the body.
     pub places: Vec<usize>,
 }
 
 impl Scheduled {
-    /// The steps, a line each.
+    /// Formats each step as a command.
     pub fn lines(&self) -> Vec<String> {
         let line = |place: &usize| match &self.scenario.body[*place].what {
             What::Command(command) => Some(format_command(command)),
@@ -103,7 +101,8 @@ impl Scheduled {
 }
 
 impl Expectation {
-    /// What a schedule that answers this question ends in, if a state can tell.
+    /// Returns the expectation that holds at the end of a schedule found for `question`, if one can express the
+    /// finding.
     pub fn answering(question: &Question) -> Option<Expectation> {
         match question {
             Question::Holds(property) => Some(Expectation::Property(*property, false)),
@@ -113,13 +112,14 @@ impl Expectation {
     }
 }
 
-/// The last step before this one that delivers the same message.
+/// Finds the last earlier step that delivers the same message.
 fn delivered_before<P: Judging>(steps: &[Step<P>], step: usize) -> Option<usize> {
     let Action::Deliver(wanted) = &steps[step].action else { return None };
     steps[..step].iter().rposition(|earlier| matches!(&earlier.action, Action::Deliver(same) if same == wanted))
 }
 
-/// The commands of a schedule, with a copy made before each of these steps, and the place of each step among them.
+/// Converts a schedule to commands, adding a `duplicate` before each step in `copies`. Also returns each step's command
+/// index.
 fn play<P: Judging>(
     settings: &Settings,
     done: &[Command],
@@ -169,13 +169,13 @@ impl<P: Judging> Player<P> {
         Ok(())
     }
 
-    /// What a step is called now; nothing if it delivers what is not under way.
+    /// Returns the command for `step` in the current state, or `None` if there is none.
     fn command(&self, step: &Step<P>) -> Option<Command> {
         let crash_after = step.crash_after;
         let link = |from, to| Link { from, to, both_ways: false };
         Some(match &step.action {
             Action::Deliver(envelope) => Command::Deliver { message: self.name(envelope)?, crash_after },
-            // (Nobody searches for what an honest network never does.)
+            // Searches never forge messages.
             Action::DeliverAltered(..) => return None,
             Action::Drop(envelope) => Command::Drop(self.name(envelope)?),
             Action::Duplicate(envelope) => Command::Duplicate(self.name(envelope)?),
@@ -191,8 +191,8 @@ impl<P: Judging> Player<P> {
         })
     }
 
-    /// How the timer is fired: it is named, unless it is the one that is due first (but whom an oracle names is always said). Nothing, if it is another that
-    /// has no name.
+    /// Returns the command that fires `timer`. The timer's name is omitted if it is due first, except for the oracle's
+    /// `naming`. Returns `None` for an unnamed timer that is not due first.
     fn fire(&self, node: NodeId, timer: P::Timer, crash_after: Option<u16>) -> Option<Command> {
         match P::timer_name(timer) {
             Some(timer @ TimerName::Naming(_)) => Some(Command::FireOf { node, timer, crash_after }),
@@ -202,7 +202,7 @@ impl<P: Judging> Player<P> {
         }
     }
 
-    /// What the message is called; of several, the one that set out first.
+    /// Returns the name of the oldest matching message in flight.
     fn name(&self, envelope: &Envelope<P::Message>) -> Option<MessageName> {
         let flights = self.simulation.flights.values().filter(|flight| flight.envelope == *envelope);
         flights.map(|flight| flight.name).min_by_key(|name| name.occurrence)

@@ -1,4 +1,5 @@
-//! The head of a scenario: its settings, in any order, each at most once; of `variant` each mistake at most once; and any `checked`.
+//! Parses and validates a scenario's header. Settings may appear in any order. Each may appear once, except for
+//! `variant` (once per mistake) and `checked`.
 
 use super::ast::{Beside, Bilingual, Settings};
 use super::checked::Checked;
@@ -11,41 +12,39 @@ use crate::protocol::zab::Election;
 use crate::protocol::{MAX_CLIENTS, MAX_NODES, Membership, NodeId, ProtocolName, Quorums, Roster, Variant, Variants};
 use crate::sim::{Load, MAX_SPAN_TICKS, Share, Span};
 
-/// How many nodes a scenario has that does not say so.
 const DEFAULT_NODE_COUNT: u8 = 3;
 
-/// What means nothing where who votes may change: a leader asks for no lease then, and quorums are majorities of those who vote.
+/// Settings that conflict with membership changes, which use no leases and always use majority quorums.
 const NOT_WITH_ALPHA: [&str; 3] = ["lease", "quorums", "half-quorum"];
 
-/// What says who votes, each in a protocol that the other log does not know it of: beside that one it would be another cluster.
+/// Settings that change the voters in only one protocol. With them, a comparison of two protocols would compare
+/// different clusters.
 const WHO_VOTES: [&str; 2] = ["alpha", "observers"];
 
-/// The setting of this word.
+/// Returns the keyword if `word` names a setting.
 pub(super) fn setting_word(word: &str) -> Option<&'static str> {
     SETTING_WORDS.into_iter().find(|setting| *setting == word)
 }
 
-/// What the head has said so far.
+/// The header parsed so far. Values that depend on the node count or the protocol are validated by [`Self::settings`].
 #[derive(Debug, Default)]
 pub(super) struct Head {
     pub title: Bilingual,
     pub about: Bilingual,
-    /// Which settings were given, and where: line and column.
+    /// The keyword, line and column of each setting seen.
     given: Vec<(&'static str, u32, u32)>,
     protocol: ProtocolName,
     node_count: Option<u8>,
     client_count: Option<u8>,
-    /// Judged at the end, when it is known how many nodes there are.
     observers: Option<LaterNumber>,
     observers_line: u32,
     election: Option<Election>,
     window: Option<u8>,
     snapshot_every: Option<u32>,
     load: Option<Load>,
-    /// Their nodes are judged at the end, when it is known how many there are.
     proposers: Vec<NamedNode>,
     proposers_line: u32,
-    /// Those of phase 1 and phase 2, judged at the end as well.
+    /// The sizes for phase 1 and phase 2.
     quorums: Option<(LaterNumber, LaterNumber)>,
     quorums_line: u32,
     seed: Option<u64>,
@@ -60,12 +59,10 @@ pub(super) struct Head {
     learning: Option<Learning>,
     variants: Variants,
     allow: Option<Allowance>,
-    /// Judged at the end, when it is known what the protocol is.
     beside: Option<NamedBeside>,
     manual: bool,
     captions_pass: bool,
     alpha: Option<u8>,
-    /// Judged at the end, when it is known how many nodes there are.
     members: Option<LaterNumber>,
     alpha_line: u32,
     lease: bool,
@@ -132,7 +129,7 @@ impl Head {
         rest.end(&[Expected::EndOfLine])
     }
 
-    /// Notes that this was given, unless it was before.
+    /// Records a setting's location, or fails if the setting is a duplicate.
     fn give(&mut self, setting: &'static str, column: u32, line: u32) -> Read<()> {
         if let Some(first_line) = self.line_of(setting) {
             return Err(Fault { column, problem: Problem::SettingTwice { setting, first_line } });
@@ -145,7 +142,7 @@ impl Head {
         self.place_of(setting).map(|(_, line, _)| line)
     }
 
-    /// The other thing that says how large quorums are must not be given too.
+    /// Fails if `other`, which also sets the quorum sizes, has already appeared.
     fn only_quorums(&self, other: &str, column: u32) -> Read<()> {
         let first_line = self.line_of(other);
         first_line.map_or(Ok(()), |first_line| Err(Fault { column, problem: Problem::QuorumsTwice { first_line } }))
@@ -199,7 +196,7 @@ impl Head {
         Ok(())
     }
 
-    /// `3`, or `3 members 2`.
+    /// Parses `3` or `3 members 2`.
     fn read_alpha(&mut self, rest: &mut Cursor<'_>) -> Read<()> {
         const MORE: &[Expected] = &[Expected::Word("members"), Expected::EndOfLine];
         let slots = rest.word(&[Expected::Number])?.number(Quantity::Alpha, 1, u8::MAX.into())?;
@@ -221,10 +218,11 @@ impl Head {
         Ok(())
     }
 
-    /// The settings, with defaults for those not given.
+    /// Validates the header as a whole and fills in defaults.
     ///
     /// # Errors
-    /// A proposer does not exist or is named twice, a quorum is larger than the cluster, or a setting means nothing in the protocol, or beside another.
+    /// Fails if a proposer is repeated, or if a setting conflicts with the cluster size, the protocol or another
+    /// setting.
     pub fn settings(&self) -> Result<Settings, ScenarioError> {
         self.only_of_protocol()?;
         let beside = self.beside()?;
@@ -266,7 +264,7 @@ impl Head {
         })
     }
 
-    /// A cluster as large as there may be, in place of one whose settings cannot be understood: to find what else is wrong with a text.
+    /// Returns the largest possible cluster, so that the body can be checked despite an invalid header.
     pub fn guessed(&self) -> Settings {
         let defaults = Settings::defaults_of(self.protocol, MAX_NODES);
         Settings {
@@ -277,37 +275,37 @@ impl Head {
         }
     }
 
-    /// What is given has a meaning in the protocol.
+    /// Rejects settings that the protocol does not support.
     fn only_of_protocol(&self) -> Result<(), ScenarioError> {
         let protocol = self.protocol;
-        let strange = self.given.iter().find(|(word, ..)| !means_something(word, protocol));
-        strange.map_or(Ok(()), |&(word, line, column)| {
+        let invalid = self.given.iter().find(|(word, ..)| !means_something(word, protocol));
+        invalid.map_or(Ok(()), |&(word, line, column)| {
             Err(ScenarioError { line, column, problem: Problem::NotOfProtocol { word, protocol } })
         })
     }
 
-    /// Where who votes may change, nothing is given that means nothing there, nor made beside.
+    /// Rejects settings and `beside` mistakes that conflict with `alpha`.
     fn only_with_alpha(&self, beside: Option<Beside>) -> Result<(), ScenarioError> {
-        let made_beside =
+        let compared =
             self.beside.as_ref().zip(beside).map(|(named, beside)| (beside.word(), named.line, named.column));
-        let mut given = self.given.iter().copied().chain(made_beside);
-        let strange = given.find(|(word, ..)| NOT_WITH_ALPHA.contains(word));
+        let mut given = self.given.iter().copied().chain(compared);
+        let invalid = given.find(|(word, ..)| NOT_WITH_ALPHA.contains(word));
         let problem = |setting| move |first_line| Problem::NotWithAlpha { setting, first_line };
-        strange.map_or(Ok(()), |strange| either(self.place_of("alpha"), Some(strange), problem(strange.0)))
+        invalid.map_or(Ok(()), |invalid| either(self.place_of("alpha"), Some(invalid), problem(invalid.0)))
     }
 
-    /// Clients that ask by themselves, or nothing by itself.
+    /// Rejects `load` together with `manual`.
     fn only_by_itself(&self) -> Result<(), ScenarioError> {
         either(self.place_of("load"), self.place_of("manual"), |first_line| Problem::LoadByHand { first_line })
     }
 
-    /// What is played beside can differ, and is of the same cluster.
+    /// Rejects a comparison run that would have different voters or could never differ from the main run.
     fn only_of_beside(&self, beside: Option<Beside>) -> Result<(), ScenarioError> {
         let Some((named, beside)) = self.beside.as_ref().zip(beside) else { return Ok(()) };
         match beside {
             Beside::Protocol(protocol) => {
-                let strange = self.given.iter().find(|(word, ..)| WHO_VOTES.contains(word));
-                strange.map_or(Ok(()), |&(word, line, column)| {
+                let invalid = self.given.iter().find(|(word, ..)| WHO_VOTES.contains(word));
+                invalid.map_or(Ok(()), |&(word, line, column)| {
                     Err(ScenarioError { line, column, problem: Problem::NotOfProtocol { word, protocol } })
                 })
             }
@@ -321,7 +319,7 @@ impl Head {
         }
     }
 
-    /// A setting that is given, and where.
+    /// Returns a setting's keyword, line and column.
     fn place_of(&self, setting: &str) -> Option<(&'static str, u32, u32)> {
         self.given.iter().copied().find(|(given, ..)| *given == setting)
     }
@@ -336,7 +334,7 @@ impl Head {
         Ok(Some(Quorums { phase1: size(phase1)?, phase2: size(phase2)? }))
     }
 
-    /// What is played beside: another log, or a mistake that the protocol makes.
+    /// Resolves the argument of `beside` to another log protocol or a supported mistake.
     fn beside(&self) -> Result<Option<Beside>, ScenarioError> {
         let Some(NamedBeside { found, line, column }) = &self.beside else { return Ok(None) };
         let protocol = ProtocolName::from_word(found);
@@ -359,7 +357,7 @@ impl Head {
         Ok(Some(Membership { alpha, first: first.map_err(at)?, servers: node_count }))
     }
 
-    /// (One node has to vote.)
+    /// At least one node must remain a voter.
     fn observers(&self, node_count: u8) -> Result<u8, ScenarioError> {
         let Some(number) = &self.observers else { return Ok(0) };
         let at =
@@ -381,7 +379,7 @@ impl Head {
     }
 }
 
-/// Of two things that do not go together, each with its line and column, the second is the error.
+/// If both conflicting settings are present, reports an error at the later one.
 fn either(
     one: Option<(&str, u32, u32)>,
     other: Option<(&str, u32, u32)>,
@@ -395,7 +393,7 @@ fn either(
     Err(ScenarioError { line, column, problem: problem(first_line) })
 }
 
-/// The setting without which nobody can make the mistake.
+/// Returns the setting without which the mistake has no effect.
 fn needed_by(variant: Variant) -> Option<&'static str> {
     match variant {
         Variant::LongLease | Variant::NoLeaseMargin => Some("lease"),
@@ -404,7 +402,7 @@ fn needed_by(variant: Variant) -> Option<&'static str> {
     }
 }
 
-/// A word behind `beside`, and where it stands.
+/// The unresolved argument of `beside`, with its location.
 #[derive(Debug)]
 struct NamedBeside {
     found: String,
@@ -412,7 +410,7 @@ struct NamedBeside {
     column: u32,
 }
 
-/// What may be played beside a protocol.
+/// Returns the valid arguments of `beside`.
 fn beside_of(protocol: ProtocolName) -> &'static [Expected] {
     match protocol {
         ProtocolName::Synod => &[Expected::Variant(ProtocolName::Synod)],
@@ -422,7 +420,7 @@ fn beside_of(protocol: ProtocolName) -> &'static [Expected] {
     }
 }
 
-/// A mistake that the protocol makes.
+/// Returns the valid arguments of `variant`.
 fn variants_of(protocol: ProtocolName) -> &'static [Expected] {
     match protocol {
         ProtocolName::Synod => &[Expected::Variant(ProtocolName::Synod)],
@@ -432,7 +430,7 @@ fn variants_of(protocol: ProtocolName) -> &'static [Expected] {
     }
 }
 
-/// Does the setting, or the mistake, mean anything in this protocol?
+/// Whether the protocol supports this setting or mistake.
 fn means_something(word: &str, protocol: ProtocolName) -> bool {
     match word {
         "proposers" | "learning" => !protocol.keeps_log(),
@@ -445,7 +443,7 @@ fn means_something(word: &str, protocol: ProtocolName) -> bool {
     }
 }
 
-/// `1000`, and behind it `keys 50`, `pause 5`, or both.
+/// Parses `1000`, optionally followed by `keys 50` and `pause 5`.
 fn load(rest: &mut Cursor<'_>) -> Read<Load> {
     const MORE: &[Expected] = &[Expected::Word("keys"), Expected::Word("pause"), Expected::EndOfLine];
     let commands = rest.word(&[Expected::Number])?.small_number(Quantity::Load, 1, MAX_LOAD)?;
@@ -460,7 +458,8 @@ fn load(rest: &mut Cursor<'_>) -> Read<Load> {
     Ok(load)
 }
 
-/// `ballots 2 crashes 1`: each at most once, in any order. And where it speaks of breaks, if it does: few protocols have connections.
+/// Parses pairs such as `ballots 2 crashes 1`, in any order. Also returns the column of `breaks`, which only protocols
+/// with connections support.
 fn allowance(rest: &mut Cursor<'_>) -> Read<(Allowance, Option<u32>)> {
     let mut allow = Allowance::DEFAULT;
     let mut given = Vec::new();
@@ -484,7 +483,7 @@ fn allowance(rest: &mut Cursor<'_>) -> Read<(Allowance, Option<u32>)> {
     Ok((allow, breaks_column))
 }
 
-/// The words of an allowance, each with its number; no breaks where there are none.
+/// Formats an allowance, omitting `breaks 0`.
 pub(super) fn allowance_words(allow: Allowance) -> String {
     let Allowance { ballots, crashes, wipes, breaks } = allow;
     let breaks = if breaks > 0 { format!(" breaks {breaks}") } else { String::new() };
@@ -511,7 +510,6 @@ fn election(word: &str) -> Option<Election> {
     }
 }
 
-/// The word of a way to come to a leader.
 pub(super) fn election_word(election: Election) -> &'static str {
     match election {
         Election::Fast => "fast",
@@ -527,7 +525,6 @@ fn learning(word: &str) -> Option<Learning> {
     }
 }
 
-/// The word of a way of learning.
 pub(super) fn learning_word(learning: Learning) -> &'static str {
     match learning {
         Learning::Notification => "notification",

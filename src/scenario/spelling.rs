@@ -1,9 +1,9 @@
-//! What other keyboards, word processors and chat programs make of plain signs, taken back: full-width letters, digits and signs, capitals, hyphens and dashes, quotation
-//! marks of every language, and characters that nobody sees. Only outside of texts: what stands in quotes is its writer's.
+//! Normalizes characters that input methods, word processors and chat programs substitute for ASCII: full-width forms,
+//! capitals, dashes, quotation marks and invisible characters. The contents of quoted strings are preserved.
 
 use std::borrow::Cow;
 
-/// The plain character that this one stands for; nothing, if it cannot be seen.
+/// Returns the normalized character, or `None` if it is invisible.
 pub(super) fn plain(character: char) -> Option<char> {
     let plain = match character {
         character if is_invisible(character) => return None,
@@ -16,7 +16,7 @@ pub(super) fn plain(character: char) -> Option<char> {
     Some(plain.to_ascii_lowercase())
 }
 
-/// A word in plain characters.
+/// Normalizes every character of a word.
 pub(super) fn plain_word(word: &str) -> Cow<'_, str> {
     if word.bytes().all(|byte| byte.is_ascii() && !byte.is_ascii_uppercase()) {
         return Cow::Borrowed(word);
@@ -24,12 +24,12 @@ pub(super) fn plain_word(word: &str) -> Cow<'_, str> {
     word.chars().filter_map(plain).collect::<String>().into()
 }
 
-/// The next character that can be seen, as a plain one, and how many bytes it takes to be past it.
+/// Returns the next visible character, normalized, and the byte offset just past it.
 pub(super) fn next_plain(text: &str) -> Option<(char, usize)> {
     text.char_indices().find_map(|(at, character)| Some((plain(character)?, at + character.len_utf8())))
 }
 
-/// Characters without width, and marks of direction: they come along with what is copied.
+/// Whether this is a zero-width character or direction mark, as often found in copied text.
 fn is_invisible(character: char) -> bool {
     matches!(
         character,
@@ -50,26 +50,26 @@ pub fn reveal_blanks(text: &str) -> String {
     text.chars().map(reveal).collect()
 }
 
-/// Does it end a line? (A slide's line break is a vertical tab.)
+/// Includes the vertical tab, which presentation software uses as a line break.
 fn ends_line(character: char) -> bool {
     matches!(character, '\n' | '\r' | '\u{b}' | '\u{c}' | '\u{85}' | '\u{2028}' | '\u{2029}')
 }
 
-/// The lines of a text. Where line feeds end them, other line ends are left to the comments in which they stand; and a text in quotes may hold those that are no control
-/// characters.
+/// Splits a text at every kind of line break, with two exceptions. If the text contains line feeds, only a line feed
+/// ends a comment. Inside a quoted string, U+2028 and U+2029 are ordinary characters.
 pub fn lines(text: &str) -> impl Iterator<Item = &str> {
     let has_feeds = text.contains('\n');
     text.split('\n').flat_map(move |line| {
-        let mut place = Place::Plain;
+        let mut context = Place::Plain;
         line.strip_suffix('\r').unwrap_or(line).split(move |character| {
-            let ends = ends_line(character) && place.may_end(character);
-            place = if ends { Place::Plain } else { place.after(character, has_feeds) };
+            let ends = ends_line(character) && context.may_end(character);
+            context = if ends { Place::Plain } else { context.after(character, has_feeds) };
             ends
         })
     })
 }
 
-/// Where in a line a character stands.
+/// The lexical context of a character.
 #[derive(Clone, Copy)]
 enum Place {
     Plain,
@@ -97,19 +97,19 @@ impl Place {
     }
 }
 
-/// A pair of quotation marks.
+/// A style of quotation marks.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Quotes {
-    /// `"`, and nothing else ends it, unless nothing else does.
+    /// ASCII `"`. See [`Self::changed`] for strings without a closing `"`.
     Plain,
-    /// Double ones of some language: any of these may end the text.
+    /// Typographic double quotes, with the characters that can close them.
     Double(&'static str),
-    /// Single ones: they end a text only where a word ends, since they are apostrophes too.
+    /// Single quotes. They double as apostrophes, so they close a string only at the end of a word.
     Single,
 }
 
 impl Quotes {
-    /// Those that begin with this character, if it is a quotation mark.
+    /// Returns the style that `character` opens, if it is a quotation mark.
     pub fn opened_by(character: char) -> Option<Quotes> {
         Some(match character {
             '"' => Quotes::Plain,
@@ -123,7 +123,7 @@ impl Quotes {
         })
     }
 
-    /// Does this character end the text, with this behind it?
+    /// Whether `character`, followed by `rest`, closes the string.
     pub fn closed_by(self, character: char, rest: &str) -> bool {
         match self {
             Quotes::Plain => character == '"',
@@ -132,8 +132,9 @@ impl Quotes {
         }
     }
 
-    /// What ends a text that begins with a plain mark, if no plain one does: a program may have changed one of the two only. Nothing, if the next mark stands within a
-    /// word: it opens quotes inside of the text.
+    /// Finds the closing style of a string that opens with `"` but has no closing `"`, as when autocorrect replaced
+    /// only one mark. Returns `None` if the first typographic mark does not end a word, because it then opens a nested
+    /// quotation.
     pub fn changed(text: &str) -> Option<Quotes> {
         const CHANGED: &str = "”“‟〞″＂»«";
         let mut marks = text.char_indices().filter(|(_, character)| CHANGED.contains(*character));
@@ -142,7 +143,7 @@ impl Quotes {
     }
 }
 
-/// Does a word end before this?
+/// Whether `rest` starts with white space or a comment, or is empty.
 fn word_ends(rest: &str) -> bool {
     next_plain(rest).is_none_or(|(next, _)| next.is_whitespace() || next == '#')
 }
@@ -152,7 +153,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn words_are_read_as_they_are_meant() {
+    fn words_are_normalized() {
         let table = [
             ("nodes", "nodes"),
             ("NODES", "nodes"),
@@ -171,7 +172,7 @@ mod tests {
     }
 
     #[test]
-    fn a_line_ends_as_its_program_ends_it() {
+    fn all_kinds_of_line_break_are_recognized() {
         let text = "a\r\nb\rc\u{b}d\u{2028}e\n\nf";
         assert_eq!(lines(text).collect::<Vec<_>>(), ["a", "b", "c", "d", "e", "", "f"]);
         assert_eq!(lines("a # b\rc\rd").collect::<Vec<_>>(), ["a # b", "c", "d"]);

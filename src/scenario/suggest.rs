@@ -1,23 +1,23 @@
-//! What was probably meant: the closest of a few words.
+//! "Did you mean" suggestions.
 
-/// Longer words are not compared: nothing in the format is that long, and the comparison takes time with its square.
+/// Longer words get no suggestion: no keyword is that long, and edit distance takes quadratic time.
 const MAX_WORD_CHARS: usize = 24;
 
-/// The candidate closest to `word`, if one is close enough to be a slip of the fingers, or the only one that goes on from it.
+/// Returns the closest candidate if `word` could be a typo of it, or else the only candidate that starts with `word`.
 pub fn closest(word: &str, candidates: &[&'static str]) -> Option<&'static str> {
     let word: Vec<char> = word.chars().take(MAX_WORD_CHARS + 1).flat_map(char::to_lowercase).collect();
     if word.len() < 2 || word.len() > MAX_WORD_CHARS {
         return None;
     }
-    let slips_allowed = (word.len() / 3).max(1);
+    let edits_allowed = (word.len() / 3).max(1);
     let near = candidates.iter().map(|candidate| (distance(&word, candidate), *candidate));
-    match near.filter(|(slips, _)| *slips <= slips_allowed).min_by_key(|(slips, _)| *slips) {
+    match near.filter(|(edits, _)| *edits <= edits_allowed).min_by_key(|(edits, _)| *edits) {
         Some((_, candidate)) => Some(candidate),
         None => only_continuation(&word.iter().collect::<String>(), candidates),
     }
 }
 
-/// The command that other tools call by this word.
+/// Maps a common synonym to its command.
 pub(super) fn command_for(word: &str) -> Option<&'static str> {
     Some(match word {
         "kill" | "stop" | "fail" | "down" | "shutdown" | "halt" => "crash",
@@ -49,7 +49,8 @@ fn only_continuation(word: &str, candidates: &[&'static str]) -> Option<&'static
     }
 }
 
-/// How many letters have to be inserted, left out, replaced or swapped with their neighbour (optimal string alignment).
+/// Returns the optimal string alignment distance: the number of insertions, deletions, substitutions and adjacent
+/// swaps.
 fn distance(left: &[char], right: &str) -> usize {
     let right: Vec<char> = right.chars().collect();
     let mut before: Vec<usize> = vec![0; right.len() + 1];
@@ -73,15 +74,15 @@ fn distance(left: &[char], right: &str) -> usize {
 mod tests {
     use super::*;
 
-    /// Each row: what was written, what is suggested, what it shows.
+    /// The input, the expected suggestion and a description.
     const TABLE: [(&str, Option<&str>, &str); 8] = [
         ("prepair", Some("prepare"), "two letters wrong in seven"),
-        ("Prepare", Some("prepare"), "capital letters are slips too"),
-        ("perpare", Some("prepare"), "a swap is one slip"),
+        ("Prepare", Some("prepare"), "case is ignored"),
+        ("perpare", Some("prepare"), "a swap is one edit"),
         ("acept", Some("accept"), "a letter left out"),
         ("acceptted", Some("accepted"), "the closer of two"),
-        ("ref", Some("refuse"), "the only one that goes on from there"),
-        ("pr", None, "two go on from there"),
+        ("ref", Some("refuse"), "a unique prefix"),
+        ("pr", None, "an ambiguous prefix"),
         ("elephant", None, "nothing is close"),
     ];
 
@@ -94,7 +95,7 @@ mod tests {
     }
 
     #[test]
-    fn a_word_without_end_is_not_compared() {
+    fn a_very_long_word_gets_no_suggestion() {
         assert_eq!(closest(&"prepare".repeat(10_000), &["prepare"]), None);
     }
 }

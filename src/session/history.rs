@@ -202,8 +202,8 @@ impl<'a> History<'a> {
     fn known(self, place: usize) -> Option<Rc<Block>> {
         let number = place / KEYFRAME_EVENTS;
         let kept = self.chronicle.blocks.borrow().get(number);
-        kept.or_else(|| match &*self.chronicle.glimpse.borrow() {
-            Some((glimpsed, block)) if *glimpsed == number && place % KEYFRAME_EVENTS < block.events.len() => {
+        kept.or_else(|| match &*self.chronicle.partial_block.borrow() {
+            Some((cached, block)) if *cached == number && place % KEYFRAME_EVENTS < block.events.len() => {
                 Some(Rc::clone(block))
             }
             _ => None,
@@ -253,7 +253,7 @@ pub(super) struct Chronicle {
     pub told: ToldIndex,
     blocks: RefCell<Blocks>,
     /// A partial block that ends at the cursor, left over from the last seek. The next event clears it.
-    glimpse: RefCell<Option<(usize, Rc<Block>)>>,
+    partial_block: RefCell<Option<(usize, Rc<Block>)>>,
 }
 
 /// The indices of the events that sent and ended a message, and how the message ended.
@@ -324,7 +324,7 @@ impl Chronicle {
     }
 
     pub fn append(&mut self, place: usize, seen: Seen) {
-        self.glimpse.take();
+        self.partial_block.take();
         let Seen { event, sent, broken } = seen;
         self.note(place, &event);
         if matches!(event.what, Happening::Impossible(..)) {
@@ -388,7 +388,7 @@ impl Chronicle {
         self.change_trace(id, |trace| (trace.end, trace.held) = (end, None));
     }
 
-    pub fn holds(&mut self, id: u32, place: usize) {
+    pub fn record_hold(&mut self, id: u32, place: usize) {
         self.holds.push((place, id));
     }
 
@@ -412,7 +412,7 @@ impl Chronicle {
     }
 
     fn change_trace(&mut self, id: u32, change: impl FnOnce(&mut TraceView)) {
-        self.glimpse.take();
+        self.partial_block.take();
         let number = self.fates[id as usize].sent_by as usize / KEYFRAME_EVENTS;
         if let Some(block) = self.blocks.get_mut().get_mut(number)
             && let Some(trace) = block.messages.get_mut((id - block.first_message) as usize)
@@ -426,9 +426,9 @@ impl Chronicle {
     }
 
     /// Caches the first events of a block.
-    pub fn glimpse(&self, block: usize, seen: Vec<Seen>, moments: &[Moment]) {
+    pub fn cache_partial_block(&self, block: usize, seen: Vec<Seen>, moments: &[Moment]) {
         if !seen.is_empty() {
-            self.glimpse.replace(Some((block, Rc::new(self.block_of(block, seen, moments)))));
+            self.partial_block.replace(Some((block, Rc::new(self.block_of(block, seen, moments)))));
         }
     }
 
@@ -458,7 +458,7 @@ impl Chronicle {
     /// Keeps only the first `position` events. The caller must truncate `captions` and refresh the holds of messages in
     /// flight.
     pub fn cut_back(&mut self, position: usize) {
-        self.glimpse.take();
+        self.partial_block.take();
         self.noted.retain(|noted| noted.place < position);
         self.altered.retain(|(place, _)| *place < position);
         self.holds.retain(|(place, _)| *place < position);
@@ -495,7 +495,7 @@ impl Chronicle {
     #[cfg(test)]
     pub fn forget_blocks(&self) {
         self.blocks.borrow_mut().0.clear();
-        self.glimpse.take();
+        self.partial_block.take();
     }
 }
 

@@ -49,7 +49,7 @@ pub(super) trait Reel {
     /// Rebuilds a block's views by replay. The traces do not yet show how the messages ended.
     fn seen_again(&self, block: usize, event_index: &Chronicle) -> Vec<Seen>;
     /// Returns the event with this index if it is the most recently replayed one. This avoids replaying a block.
-    fn event_again(&self, place: usize, event_index: &Chronicle) -> Option<EventView>;
+    fn event_again(&self, index: usize, event_index: &Chronicle) -> Option<EventView>;
     /// Returns a message's initial trace if it is in flight in the most recently replayed step. `sent_by` is the index
     /// of the sending event. The message must never have been held.
     fn message_again(&self, id: u32, sent_by: usize) -> Option<TraceView>;
@@ -156,15 +156,15 @@ impl<P: Shown> Played<P> {
     fn record(&mut self, event_index: &mut Chronicle) {
         let frontier = self.timeline.frontier();
         let Some(event) = self.timeline.last_event() else { return };
-        let place = self.timeline.moments().len() - 1;
-        event_index.append(place, seen(event, frontier, place, &mut self.judged));
-        self.lost.note(place, event, frontier);
-        let here = (place, event.moment);
+        let index = self.timeline.moments().len() - 1;
+        event_index.append(index, seen(event, frontier, index, &mut self.judged));
+        self.lost.note(index, event, frontier);
+        let here = (index, event.moment);
         match event.what {
             Occurrence::Delivered(id) => event_index.end(id, here, None),
             Occurrence::Lost(id, cause, progress) => event_index.end(id, here, Some((cause, progress))),
             Occurrence::Held(id) => {
-                event_index.holds(id, place);
+                event_index.record_hold(id, index);
                 follow_flight(event_index, id, frontier);
             }
             Occurrence::Released(id) => follow_flight(event_index, id, frontier),
@@ -185,9 +185,9 @@ impl<P: Shown> Played<P> {
 
     fn go_back(&mut self, event_index: &mut Chronicle) {
         let frontier = self.timeline.frontier();
-        let place = self.timeline.moments().len();
-        event_index.cut_back(place);
-        self.lost.cut_back(place, frontier);
+        let index = self.timeline.moments().len();
+        event_index.cut_back(index);
+        self.lost.cut_back(index, frontier);
         // Rewinding may have undone a `hold` or a `release`.
         frontier.flights.keys().for_each(|id| follow_flight(event_index, *id, frontier));
         self.judged = Judged::of(frontier, event_index.broken_before(usize::MAX));
@@ -209,9 +209,9 @@ impl Seeing {
 }
 
 /// Builds an event's record, given the state after it and its index.
-fn seen<P: Shown>(event: &Event<P>, state: &Simulation<P>, place: usize, judged: &mut Judged) -> Seen {
+fn seen<P: Shown>(event: &Event<P>, state: &Simulation<P>, index: usize, judged: &mut Judged) -> Seen {
     let flights = event.sent.iter().filter_map(|id| state.flights.get(id));
-    let sent = flights.map(|flight| looks::trace::<P>(flight, event.moment, place)).collect();
+    let sent = flights.map(|flight| looks::trace::<P>(flight, event.moment, index)).collect();
     let mut view = looks::event(event);
     let broken = judged.judge(event, state.world(), &mut view);
     Seen { event: view, sent, broken }
@@ -248,11 +248,11 @@ impl<P: Shown> Reel for Played<P> {
         seeing.all
     }
 
-    fn event_again(&self, place: usize, event_index: &Chronicle) -> Option<EventView> {
+    fn event_again(&self, index: usize, event_index: &Chronicle) -> Option<EventView> {
         let step = self.timeline.step_again();
-        let Step { event, before, after, .. } = step.as_ref().filter(|step| step.place == place)?;
-        let mut judged = Judged::again(before, event_index.broken_before(place), event_index.broken_before(place + 1));
-        Some(seen(event, after, place, &mut judged).event)
+        let Step { event, before, after, .. } = step.as_ref().filter(|step| step.place == index)?;
+        let mut judged = Judged::again(before, event_index.broken_before(index), event_index.broken_before(index + 1));
+        Some(seen(event, after, index, &mut judged).event)
     }
 
     fn message_again(&self, id: u32, sent_by: usize) -> Option<TraceView> {
@@ -276,7 +276,7 @@ impl<P: Shown> Reel for Played<P> {
             return self.state_at(position, moment);
         };
         let state = self.timeline.state_seen(position, moment, |event, state| seeing.see(event, state));
-        event_index.glimpse(block, seeing.all, self.moments());
+        event_index.cache_partial_block(block, seeing.all, self.moments());
         Rc::new(state)
     }
 

@@ -1,4 +1,4 @@
-//! Why a link cannot be written or opened.
+//! Errors of link encoding and decoding.
 
 use crate::scenario::ScenarioError;
 use std::fmt;
@@ -6,56 +6,49 @@ use std::fmt;
 /// Why a link cannot be written or opened.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum LinkError {
-    /// There is nothing.
     Empty,
-    /// It does not begin as our links do (`p1.`).
+    /// The text does not start with a version prefix such as `p1.`.
     NotOurs {
-        /// How it begins.
+        /// The first characters of the text.
         found: String,
     },
-    /// It was written by a newer program.
     NewerVersion {
-        /// Its version, as written.
         found: String,
-        /// The newest version read here.
+        /// The newest supported version.
         newest: u32,
     },
-    /// It has, or would have, more characters than this.
+    /// The encoded link exceeds the length limit.
     TooLong {
-        /// The most that is written or read, in characters.
         limit_chars: usize,
     },
-    /// The scenario in it has, or would have, more bytes of text than this.
+    /// The scenario's text exceeds the size limit.
     TextTooLarge {
-        /// The most that is written or read, in bytes.
         limit_bytes: usize,
     },
-    /// It is not as it was written.
     Damaged(Damage),
-    /// It is whole, but the scenario in it cannot be read.
+    /// The link is intact, but its scenario does not parse.
     Scenario(ScenarioError),
 }
 
-/// What became of a link.
+/// How a link is damaged.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Damage {
-    /// A character that no link has.
+    /// A character is outside the link alphabet.
     Character {
-        /// The character.
         character: char,
-        /// Its place in the link, from 1, address and spaces not counted.
+        /// The 1-based position within the fragment, ignoring white space.
         position: usize,
     },
-    /// Its end is missing.
+    /// The link is truncated.
     CutOff {
-        /// How many characters behind `p1.` are there.
+        /// The number of characters after `p1.`.
         found_chars: usize,
-        /// How many there were, if so much can be told.
+        /// The original number, if the length field survived.
         expected_chars: Option<usize>,
     },
-    /// The checksum is another: some character was changed, added or left out.
+    /// The checksum does not match: a character was changed, added or removed.
     Checksum,
-    /// The checksum is right, but what is in it makes no sense: it was made by something else.
+    /// The checksum matches but the content is invalid, so another program made the link.
     Content,
 }
 

@@ -1,12 +1,11 @@
-//! A scenario's text as few bytes, and back: deflate (RFC 1951) against a preset dictionary, and the checksum (CRC-32).
+//! Compression (deflate, RFC 1951, with a preset dictionary) and the checksum of links.
 //!
-//! The dictionary is the gallery as it was when version 1 of the links was frozen, then words and lines that scenarios are made
-//! of, the most useful last, because what lies nearer is cheaper to point at. So a run that began in the gallery, captions and
-//! all, is a link of some 60 characters rather than 1,000, and one that has been edited since is only somewhat longer. Deflate
-//! looks back 32 KiB at most: the dictionary stays below that.
+//! The dictionary contains a frozen copy of the gallery, followed by common words and lines. The most useful come last,
+//! because nearer matches take fewer bits. A scenario from that gallery needs about 60 characters instead of 1,000, and
+//! an edited one only a few more. The dictionary fits in deflate's 32 KiB window.
 //!
-//! It is **frozen**: one character changed, and no link ever given away can be read (a test holds its checksum). That the gallery
-//! changes is no reason to touch it.
+//! **Never edit the dictionary**, even when the gallery changes: any edit breaks existing links. A test pins its
+//! checksum.
 
 use super::{Damage, LinkError};
 use crate::scenario::limits::MAX_TEXT_BYTES;
@@ -16,10 +15,9 @@ use miniz_oxide::deflate::core::{
 use miniz_oxide::inflate::TINFLStatus;
 use miniz_oxide::inflate::core::{DecompressorOxide, decompress, inflate_flags};
 
-/// What every text is deflated against.
 pub(super) const DICTIONARY: &[u8] = include_bytes!("dictionary-1.txt");
 
-/// Deflates a text: with code tables made for it or with the standard ones, whichever is shorter (a short text does not pay for its own).
+/// Deflates with dynamic or fixed Huffman tables, whichever gives the shorter result. Fixed tables win for short texts.
 pub(super) fn deflate(text: &str) -> Vec<u8> {
     const BEST_LEVEL: i32 = 10;
     const RAW: i32 = -15;
@@ -30,8 +28,8 @@ pub(super) fn deflate(text: &str) -> Vec<u8> {
     if own.len() < standard.len() { own } else { standard }
 }
 
-/// The compressor reads the dictionary first, so that the text can point back into it; what that comes to is thrown away.
-/// It ends on a byte boundary, so the rest is a stream of its own for whoever has the dictionary.
+/// Primes the compressor with the dictionary and discards that output. The sync flush ends on a byte boundary, so the
+/// remaining output can be inflated by itself, given the dictionary.
 fn deflate_with(flags: u32, text: &str) -> Vec<u8> {
     let mut compressor = CompressorOxide::new(flags);
     compress_to_output(&mut compressor, DICTIONARY, TDEFLFlush::Sync, |_| true);
@@ -45,7 +43,8 @@ fn deflate_with(flags: u32, text: &str) -> Vec<u8> {
 
 /// Inflates a text of at most [`MAX_TEXT_BYTES`].
 pub(super) fn inflate(packed: &[u8]) -> Result<String, LinkError> {
-    // The dictionary stands before the text in one buffer that never wraps: what points back finds it, and nothing is written beyond the end.
+    // The dictionary precedes the output in one non-wrapping buffer. Back-references can reach it, and the buffer's
+    // size limits the output.
     let mut buffer = vec![0; DICTIONARY.len() + MAX_TEXT_BYTES];
     buffer[..DICTIONARY.len()].copy_from_slice(DICTIONARY);
     let flags = inflate_flags::TINFL_FLAG_USING_NON_WRAPPING_OUTPUT_BUF;
@@ -60,7 +59,7 @@ pub(super) fn inflate(packed: &[u8]) -> Result<String, LinkError> {
     String::from_utf8(text.to_vec()).map_err(|_| LinkError::Damaged(Damage::Content))
 }
 
-/// CRC-32 as in zip and PNG. It notices every change within any 32 bits in a row, so every single wrong character of a link.
+/// CRC-32 as in zip and PNG. It detects every error burst of up to 32 bits, and therefore every single wrong character.
 pub(super) fn crc32(bytes: &[u8]) -> u32 {
     const POLYNOMIAL: u32 = 0xedb8_8320;
     !bytes.iter().fold(!0, |sum, byte| {

@@ -1,14 +1,14 @@
-//! Undoes what browsers, mail programs and Markdown do to a link on its way.
+//! Repairs links that browsers, mail programs or Markdown have altered.
 
 use super::{Damage, LinkError, is_link_character, unseal};
 use data_encoding::HEXLOWER_PERMISSIVE;
 
-/// Automatic linking takes these for punctuation at the end of an address, and leaves them out.
+/// Autolinkers drop these characters from the end of a URL as punctuation.
 const TRAILING_PUNCTUATION: [char; 2] = ['_', '-'];
-/// Each restored character uses up one bit of the checksum's 32.
+/// Each restored character weakens the 32-bit checksum by one bit.
 const MAX_RESTORED_CHARS: usize = 4;
 
-/// The link alone: without the address, percent escapes, line wrapping and the punctuation around it.
+/// Extracts the fragment, removing the URL, percent escapes, line wrapping and surrounding punctuation.
 pub(super) fn bare(pasted: &str) -> String {
     // Twice, because a redirect escapes an escaped address again.
     let pasted = unescape(&unescape(pasted));
@@ -22,7 +22,7 @@ fn is_filler(character: char) -> bool {
     character.is_whitespace() || matches!(character, '\u{ad}' | '\u{200b}' | '>' | '\\')
 }
 
-/// Decodes percent escapes. A `%` that begins no character stays, so that the error can point at it.
+/// Decodes percent escapes. An invalid escape is kept, so that the error can point at it.
 fn unescape(mut text: &str) -> String {
     let mut plain = String::with_capacity(text.len());
     while let Some(at) = text.find('%') {

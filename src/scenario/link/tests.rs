@@ -1,19 +1,19 @@
-//! Links: golden ones, wrong ones, and any bytes at all.
+//! Tests of golden, damaged and random links.
 
 use super::*;
 use crate::scenario::{Found, Problem};
 use miniz_oxide::deflate::compress_to_vec;
 
-/// Links that were given away once: each has to open, for ever. (That they are written like this shows that writing is
-/// deterministic; another version of the compressor may write them otherwise, and then only those that are written change.)
+/// A published link that must always open. The tests also check that encoding is deterministic. A compressor upgrade
+/// may change newly encoded links, but these must still decode.
 struct Golden {
     text: &'static str,
     digest: u64,
     moment: Option<Moment>,
     branch: usize,
-    /// All at the start where there is none.
+    /// Missing frontiers are at the start.
     frontiers: &'static [Moment],
-    /// The places of lines by hand.
+    /// The indices of manual lines.
     by_hand: &'static [usize],
     encoded: &'static str,
 }
@@ -93,21 +93,21 @@ const fn at(tick: u64, events: u32) -> Moment {
     Moment { tick, events }
 }
 
-/// What is pasted is refused with this sentence.
+/// Asserts that decoding fails with this message.
 #[track_caller]
 fn check(pasted: &str, expected: &str) {
     let error = decode(pasted).expect_err(pasted);
     assert_eq!(error.to_string(), expected, "for {pasted:?}");
 }
 
-/// A link of our making around these bytes in place of the deflated text.
+/// Builds a link with a valid header and checksum around arbitrary compressed bytes.
 fn around(packed: &[u8]) -> String {
     let bytes = seal(&link("paxos 1"), packed);
     format!("p1.{}", BASE64URL_NOPAD.encode(&bytes))
 }
 
 #[test]
-fn golden_links_are_written_as_ever() {
+fn golden_links_encode_unchanged() {
     for golden in &GOLDEN {
         assert_eq!(format(&scenario(golden.text)), golden.text, "the golden texts are canonical");
         assert_eq!(encode(&golden.link()).as_deref(), Ok(golden.encoded));
@@ -115,7 +115,7 @@ fn golden_links_are_written_as_ever() {
 }
 
 #[test]
-fn golden_links_open_for_ever() {
+fn golden_links_still_decode() {
     for golden in &GOLDEN {
         assert_eq!(decode(golden.encoded), Ok(golden.link()));
     }
@@ -145,12 +145,12 @@ fn the_gallery_makes_short_links() {
 }
 
 #[test]
-fn the_checksum_is_that_of_zip() {
+fn the_checksum_is_standard_crc32() {
     assert_eq!(packing::crc32(b"123456789"), 0xcbf4_3926);
 }
 
 #[test]
-fn links_are_pasted_in_many_ways() {
+fn pasted_links_survive_wrapping_and_escaping() {
     let link = GOLDEN[1].encoded;
     let bare = decode(link);
     let (front, back) = link.split_at(20);
@@ -197,7 +197,7 @@ fn punctuation_lost_at_the_end_is_restored() {
 }
 
 #[test]
-fn what_is_no_link() {
+fn non_links_are_rejected() {
     let none = "There is no link. Paste one that begins with “p1.”, or the address that ends with it.";
     for nothing in ["", "#", " \n", "https://example.org/#", "..."] {
         check(nothing, none);
@@ -256,12 +256,12 @@ fn every_damaged_character_is_noticed() {
 
 #[test]
 fn forged_links() {
-    let senseless = "This link is whole, but what is in it makes no sense: it was not made by this page.";
-    check(&around(&[]), senseless);
-    check(&around(&[0xff; 40]), senseless);
-    check(&around(&compress_to_vec(b"paxos 1\n\xff", 6)), senseless);
+    let invalid_content = "This link is whole, but what is in it makes no sense: it was not made by this page.";
+    check(&around(&[]), invalid_content);
+    check(&around(&[0xff; 40]), invalid_content);
+    check(&around(&compress_to_vec(b"paxos 1\n\xff", 6)), invalid_content);
     let trailing = [compress_to_vec(b"paxos 1", 6), vec![0]].concat();
-    check(&around(&trailing), senseless);
+    check(&around(&trailing), invalid_content);
     assert!(decode(&around(&compress_to_vec(b"paxos 1", 6))).is_ok());
     check(
         &around(&compress_to_vec(b"paxos 1\nnoods 3", 6)).replace(' ', ""),
@@ -272,9 +272,9 @@ fn forged_links() {
     );
 }
 
-/// What fits its form but not the scenario is not written, and forged it does not open.
+/// Inconsistent fields fail in both encoding and decoding.
 #[test]
-fn links_whose_parts_do_not_fit_each_other() {
+fn inconsistent_links_are_rejected() {
     let good = || link("paxos 1\nat 0 crash n1\n\nbranch from 1 at 0\ncrash n2");
     assert!(encode(&good()).and_then(|link| decode(&link)).is_ok());
     let moment = Some(at(0, 1));
@@ -287,15 +287,15 @@ fn links_whose_parts_do_not_fit_each_other() {
         ("a line too many", Link { by_hand: vec![true; 3], ..good() }),
     ];
     for (what, link) in wrong {
-        let senseless = LinkError::Damaged(Damage::Content);
-        assert_eq!(encode(&link), Err(senseless.clone()), "{what}");
+        let invalid_content = LinkError::Damaged(Damage::Content);
+        assert_eq!(encode(&link), Err(invalid_content.clone()), "{what}");
         let bytes = seal(&link, &packing::deflate(&format(&link.scenario)));
-        assert_eq!(decode(&format!("p1.{}", BASE64URL_NOPAD.encode(&bytes))), Err(senseless), "{what}");
+        assert_eq!(decode(&format!("p1.{}", BASE64URL_NOPAD.encode(&bytes))), Err(invalid_content), "{what}");
     }
 }
 
 #[test]
-fn heads_out_of_bounds() {
+fn headers_out_of_bounds_are_rejected() {
     let tick = |tick: u64| Link { frontiers: vec![at(tick, 0)], ..link("paxos 1") };
     let head = |bytes: &[u8]| Head::read_from(&mut Reader { rest: bytes }).is_some();
     let digest = [0; DIGEST_BYTES];
@@ -308,24 +308,24 @@ fn heads_out_of_bounds() {
     let mut late = vec![HAS_FRONTIERS, 0, 1];
     push_varint(&mut late, MAX_TICK + 1);
     assert!(!head(&[&late, &[0][..], &digest].concat()), "a tick beyond the last");
-    // Whoever plays it finds that nothing is due so late, and time has passed.
+    // The last valid tick is accepted even though nothing happens that late.
     assert!(encode(&tick(MAX_TICK)).and_then(|link| decode(&link)).is_ok());
 }
 
 #[test]
-fn lines_by_hand_are_told_by_turns() {
-    let told = |lines: &str| runs(&lines.chars().map(|line| line == 'h').collect::<Vec<_>>());
-    assert_eq!(told(""), [0; 0]);
-    assert_eq!(told("..."), [0; 0]);
-    assert_eq!(told("h"), [0, 1]);
-    assert_eq!(told("..hh."), [2, 2]);
-    assert_eq!(told("h.hhh...."), [0, 1, 1, 3]);
+fn manual_lines_are_run_length_encoded() {
+    let lengths = |lines: &str| runs(&lines.chars().map(|line| line == 'h').collect::<Vec<_>>());
+    assert_eq!(lengths(""), [0; 0]);
+    assert_eq!(lengths("..."), [0; 0]);
+    assert_eq!(lengths("h"), [0, 1]);
+    assert_eq!(lengths("..hh."), [2, 2]);
+    assert_eq!(lengths("h.hhh...."), [0, 1, 1, 3]);
 }
 
 #[test]
-fn what_is_too_large() {
+fn oversized_links_are_rejected() {
     let bomb = around(&compress_to_vec(&vec![b'#'; 64 * 1024 * 1024], 6));
-    // A bomb of this size does not even fit into a link; a smaller one meets the bound of the text.
+    // This decompression bomb exceeds the link length limit. The smaller one below hits the text size limit.
     assert_eq!(decode(&bomb), Err(LinkError::TooLong { limit_chars: MAX_LINK_CHARS }));
     let bomb = around(&compress_to_vec(&vec![b'#'; MAX_TEXT_BYTES + 1], 6));
     check(&bomb, "The scenario of this link is too large: its text may have 65536 bytes.");
@@ -337,13 +337,13 @@ fn what_is_too_large() {
 }
 
 #[test]
-fn what_cannot_be_opened_is_not_written() {
+fn invalid_scenarios_are_neither_encoded_nor_decoded() {
     let mut wrong = link("paxos 1");
     wrong.scenario.settings.node_count = 0;
     let error = encode(&wrong).expect_err("no nodes");
     assert!(matches!(error, LinkError::Scenario(_)), "{error}");
     let Err(LinkError::Scenario(error)) = decode(&around(&compress_to_vec(b"", 6))) else {
-        panic!("an empty text is no scenario");
+        panic!("an empty text is not a scenario");
     };
     assert_eq!(error.problem, Problem::NoVersion { found: Found::EndOfText });
 }
@@ -377,7 +377,7 @@ mod properties {
 
     proptest! {
         #[test]
-        fn a_link_holds_everything(link in any_link()) {
+        fn links_round_trip(link in any_link()) {
             let encoded = encode(&link).map_err(|error| TestCaseError::fail(error.to_string()))?;
             prop_assert!(encoded.chars().all(is_link_character));
             let mut decoded = decode(&encoded).map_err(|error| TestCaseError::fail(error.to_string()))?;
@@ -393,7 +393,7 @@ mod properties {
 
         #[test]
         fn any_base64_is_a_link_or_an_error(text in "p1\\.[A-Za-z0-9_-]{0,200}") {
-            prop_assert!(decode(&text).is_err(), "nobody hits the checksum by chance");
+            prop_assert!(decode(&text).is_err(), "random text matched the checksum");
         }
 
         #[test]

@@ -10,7 +10,7 @@ use proptest::collection::{btree_set, vec};
 use proptest::option;
 use proptest::prelude::*;
 
-/// Any valid scenario.
+/// Generates a valid Synod scenario.
 pub fn scenario() -> impl Strategy<Value = Scenario> {
     let head = (settings(), bilingual(), bilingual(), vec(checked(), 0..3), vec(comment(), 0..3));
     head.prop_flat_map(|(settings, title, about, checked, head_comments)| {
@@ -56,16 +56,16 @@ fn checked() -> impl Strategy<Value = Checked> {
         .prop_map(|(asked, from, allow, of, seen, outcome)| Checked { asked, from, allow, of, seen, outcome })
 }
 
-/// A line, and how long after the one before it happens, if it says when.
+/// A line with an optional delay, in ticks and events, after the previous line.
 pub type ArbitraryStep = (Option<(u64, u32)>, What);
 
-/// Gives lines times that never go back.
+/// Converts delays to non-decreasing times.
 pub fn timed(from: Moment, steps: Vec<ArbitraryStep>) -> Vec<Item> {
     let mut reached = from;
     let item = |(later, what): ArbitraryStep| {
         let is_comment = matches!(what, What::Comment(_));
         let what = match what {
-            // Their moments are later by so much.
+            // The generated moment is an offset from the current time.
             What::Run(Run::To(later)) => What::Run(Run::To(Moment { tick: reached.tick + 3 + later.tick, ..later })),
             what => what,
         };
@@ -88,7 +88,7 @@ fn step(nodes: u8, learning: Learning) -> impl Strategy<Value = ArbitraryStep> {
     let what = prop_oneof![
             8 => command(nodes, learning).prop_map(What::Command),
             2 => run().prop_map(What::Run),
-            2 => bilingual().prop_map(|words| What::Caption(words.unwrap_or_else(silence))),
+            2 => bilingual().prop_map(|words| What::Caption(words.unwrap_or_else(empty_caption))),
     1 => expectation(nodes).prop_map(What::RunUntil),
             4 => expectation(nodes).prop_map(What::Expect),
             1 => comment().prop_map(What::Comment),
@@ -104,7 +104,7 @@ fn run() -> impl Strategy<Value = Run> {
     ]
 }
 
-/// Any text without control characters but line breaks; quotes, backslashes and signs more often than by chance.
+/// Generates text whose only control characters are line feeds, with extra weight on quotes, backslashes and symbols.
 fn text(max_chars: usize) -> impl Strategy<Value = String> {
     let character = prop_oneof![
         4 => prop::char::range('a', 'z'),
@@ -119,8 +119,8 @@ pub fn bilingual() -> impl Strategy<Value = Option<Bilingual>> {
     words.prop_map(|words| if words == Bilingual::default() { None } else { Some(words) })
 }
 
-/// The caption that ends one.
-fn silence() -> Bilingual {
+/// An empty caption, which clears the previous one.
+fn empty_caption() -> Bilingual {
     Bilingual { en: Some(String::new()), zh: None }
 }
 
@@ -200,7 +200,7 @@ fn link(nodes: u8) -> impl Strategy<Value = Link> {
     })
 }
 
-/// A message that can exist: its ballot's owner is at the right end.
+/// Generates a valid message name, with the ballot's owner at the correct end.
 fn message(nodes: u8, learning: Learning) -> impl Strategy<Value = MessageName> {
     let kind = prop::sample::select(Kind::SYNOD.to_vec());
     (link(nodes), node(nodes), kind, 1..=1_000_000_000u32, prop_oneof![Just(1), 1..=1_000_000_000u32]).prop_map(
@@ -218,10 +218,10 @@ fn message(nodes: u8, learning: Learning) -> impl Strategy<Value = MessageName> 
 
 fn partition(nodes: u8) -> impl Strategy<Value = Command> {
     let places = vec(0..4usize, usize::from(nodes));
-    places.prop_filter_map("somebody is named", |places| {
+    places.prop_filter_map("at least one group", |places| {
         let mut groups = vec![Vec::new(); 3];
         for (node, place) in NodeId::all(99).zip(places) {
-            // The fourth group is not named.
+            // Nodes of the fourth group are omitted from the command.
             groups.get_mut(place).into_iter().for_each(|group| group.push(node));
         }
         groups.retain(|group| !group.is_empty());
@@ -272,7 +272,7 @@ fn expectation(nodes: u8) -> impl Strategy<Value = Expectation> {
     ]
 }
 
-/// Texts that look like scenarios: words of the format in any order, with slips and signs between them.
+/// Generates near-valid text from shuffled keywords, symbols and random strings.
 pub fn nearly_a_scenario() -> impl Strategy<Value = String> {
     let mut words: Vec<&'static str> = SETTING_WORDS.into_iter().chain(BODY_WORDS).collect();
     words.extend(

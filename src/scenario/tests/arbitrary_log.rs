@@ -12,7 +12,7 @@ use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
 
-/// Any valid scenario of a log.
+/// Generates a valid scenario for a log protocol.
 pub fn scenario() -> impl Strategy<Value = Scenario> {
     let logs = ProtocolName::ALL.into_iter().filter(|protocol| protocol.keeps_log()).collect::<Vec<_>>();
     prop::sample::select(logs).prop_flat_map(settings).prop_flat_map(|settings| {
@@ -54,7 +54,7 @@ fn settings(protocol: ProtocolName) -> impl Strategy<Value = Settings> {
             let variants: Variants = variants.into_iter().collect();
             Settings {
                 client_count: clients,
-                // What means nothing in the other protocol stays as it is.
+                // Settings that the protocol does not support keep their defaults.
                 window: if protocol.broadcasts() { 8 } else { drawn },
                 session_ticks: if protocol == ProtocolName::ZooKeeper { drawn.into() } else { 240 },
                 lease: lease && protocol == ProtocolName::MultiPaxos && alpha.is_none(),
@@ -84,7 +84,7 @@ fn client(roster: Roster) -> impl Strategy<Value = NodeId> {
     prop::sample::select(NodeId::clients(roster.clients).collect::<Vec<_>>())
 }
 
-fn anybody(roster: Roster) -> impl Strategy<Value = NodeId> {
+fn any_node(roster: Roster) -> impl Strategy<Value = NodeId> {
     prop::sample::select(roster.ids().collect::<Vec<_>>())
 }
 
@@ -97,7 +97,7 @@ fn slot() -> impl Strategy<Value = Slot> {
     0..=MAX_SLOT
 }
 
-/// A message that can exist: between servers, or of a client and a server.
+/// Generates a valid name for a message between two servers, or between a client and a server.
 fn message(protocol: ProtocolName, roster: Roster) -> impl Strategy<Value = MessageName> {
     let servers = prop::sample::subsequence(NodeId::all(roster.nodes).collect::<Vec<_>>(), 2);
     let kind = prop::sample::select(Kind::of(protocol).to_vec());
@@ -111,7 +111,7 @@ fn message(protocol: ProtocolName, roster: Roster) -> impl Strategy<Value = Mess
                 Kind::Reply | Kind::Connected | Kind::Event => (one, client, client),
                 Kind::Sync | Kind::Revalidate => (one, other, client),
                 Kind::Notification => (one, other, one),
-                kind if kind.is_on_connection(protocol) && !is_of_learner(kind) => (one, other, one),
+                kind if kind.is_on_connection(protocol) && !is_sent_to_leader(kind) => (one, other, one),
                 _ => (one, other, other),
             };
             let slot = kind.has_slot().then_some(slot);
@@ -120,13 +120,12 @@ fn message(protocol: ProtocolName, roster: Roster) -> impl Strategy<Value = Mess
     )
 }
 
-/// Is it sent to a leader?
-fn is_of_learner(kind: Kind) -> bool {
+fn is_sent_to_leader(kind: Kind) -> bool {
     matches!(kind, Kind::FollowerInfo | Kind::AckEpoch | Kind::Ack)
 }
 
-/// What a client may be asked for.
-fn asked(protocol: ProtocolName) -> BoxedStrategy<Value> {
+/// Generates a valid client request.
+fn request(protocol: ProtocolName) -> BoxedStrategy<Value> {
     let line = move |name: Value| Value::up_to(protocol.longest_value(), &format!("set /a '{name}'"));
     match protocol {
         ProtocolName::ZooKeeper => value()
@@ -140,7 +139,7 @@ fn asked(protocol: ProtocolName) -> BoxedStrategy<Value> {
 
 fn command(protocol: ProtocolName, roster: Roster) -> impl Strategy<Value = Command> {
     let crash = option::of(0..=999u16);
-    let groups = vec(0..3usize, roster.ids().count()).prop_filter_map("somebody is named", move |places| {
+    let groups = vec(0..3usize, roster.ids().count()).prop_filter_map("at least one group", move |places| {
         let mut groups = vec![Vec::new(); 2];
         for (id, place) in roster.ids().zip(places) {
             groups.get_mut(place).into_iter().for_each(|group| group.push(id));
@@ -149,14 +148,14 @@ fn command(protocol: ProtocolName, roster: Roster) -> impl Strategy<Value = Comm
         (!groups.is_empty()).then_some(Command::Partition(groups))
     });
     prop_oneof![
-        (client(roster), asked(protocol), crash.clone()).prop_map(|(node, value, crash_after)| Command::Propose {
+        (client(roster), request(protocol), crash.clone()).prop_map(|(node, value, crash_after)| Command::Propose {
             node,
             value,
             crash_after
         }),
         (message(protocol, roster), crash.clone())
             .prop_map(|(message, crash_after)| Command::Deliver { message, crash_after }),
-        (anybody(roster), crash.clone()).prop_map(|(node, crash_after)| Command::Fire { node, crash_after }),
+        (any_node(roster), crash.clone()).prop_map(|(node, crash_after)| Command::Fire { node, crash_after }),
         (server(roster), server(roster), crash).prop_map(move |(node, peer, crash_after)| match protocol {
             ProtocolName::Zab | ProtocolName::ZooKeeper if node == peer => {
                 Command::FireOf { node, timer: TimerName::Naming(peer), crash_after }
@@ -166,9 +165,9 @@ fn command(protocol: ProtocolName, roster: Roster) -> impl Strategy<Value = Comm
             ProtocolName::Synod => Command::Fire { node, crash_after },
         }),
         message(protocol, roster).prop_map(Command::Drop),
-        anybody(roster).prop_map(Command::Crash),
-        anybody(roster).prop_map(Command::Restart),
-        anybody(roster).prop_map(Command::Isolate),
+        any_node(roster).prop_map(Command::Crash),
+        any_node(roster).prop_map(Command::Restart),
+        any_node(roster).prop_map(Command::Isolate),
         link(roster).prop_map(move |link| match protocol {
             protocol if protocol.broadcasts() && link.both_ways => Command::Break(link.from, link.to),
             _ => Command::Cut(link),
@@ -189,7 +188,7 @@ fn expectation(protocol: ProtocolName, roster: Roster) -> impl Strategy<Value = 
         (client(roster), any::<u32>()).prop_map(|(client, commands)| Expectation::Answered(client, commands)),
         (client(roster), option::of(value())).prop_map(|(client, answer)| Expectation::Told(client, answer)),
         (server(roster), option::of(ballot)).prop_map(|(node, ballot)| Expectation::Leads(node, ballot)),
-        (anybody(roster), any::<bool>()).prop_map(|(node, up)| Expectation::Up(node, up)),
+        (any_node(roster), any::<bool>()).prop_map(|(node, up)| Expectation::Up(node, up)),
         Just(Expectation::NothingChosen),
         (property, any::<bool>()).prop_map(|(property, holds)| Expectation::Property(property, holds)),
     ]

@@ -1,10 +1,10 @@
-//! What a text means, and its canonical form.
+//! Tests of parsing and of the canonical form.
 
 use crate::protocol::{Quorums, Variant};
 use crate::scenario::{Expectation, Scenario, What, format, format_item, parse, parse_line};
 use crate::sim::Run;
 
-/// A scenario with everything that the format knows, in canonical form.
+/// A Synod scenario in canonical form that uses most of the syntax.
 const EVERYTHING: &str = r#"paxos 1
 # A comment of the head.
 #   Indented, it stays so.
@@ -97,15 +97,15 @@ fn parsed(text: &str) -> Scenario {
     }
 }
 
-/// The canonical form of a text.
+/// Asserts the canonical form of a text.
 #[track_caller]
 fn check(text: &str, canonical: &str) {
     let formatted = format(&parsed(text));
     assert_eq!(formatted, canonical);
-    assert_eq!(format(&parsed(&formatted)), formatted, "the canonical form is canonical");
+    assert_eq!(format(&parsed(&formatted)), formatted, "formatting is idempotent");
 }
 
-/// The canonical form of a line of the body.
+/// Asserts the canonical form of a script line.
 #[track_caller]
 fn check_line(line: &str, canonical: &str) {
     let settings = crate::scenario::Settings::defaults(5);
@@ -114,12 +114,12 @@ fn check_line(line: &str, canonical: &str) {
 }
 
 #[test]
-fn everything_stays_as_it_is() {
+fn canonical_text_is_unchanged() {
     check(EVERYTHING, EVERYTHING);
 }
 
 #[test]
-fn little_is_needed() {
+fn only_the_version_line_is_required() {
     let least = "paxos 1\nprotocol synod\nnodes 3\nseed 1\n";
     check("paxos 1", least);
     check("\u{feff}paxos 1\r\n\r\n", least);
@@ -146,7 +146,7 @@ fn quorums_are_left_out_where_they_are_majorities() {
 }
 
 #[test]
-fn mistakes_stand_in_one_order_whatever_was_written_first() {
+fn mistakes_are_sorted() {
     let canonical = Variant::SYNOD.map(|variant| format!("variant {}\n", variant.word())).concat();
     let written: String = Variant::SYNOD.iter().rev().map(|variant| format!("variant {}\n", variant.word())).collect();
     check(
@@ -157,13 +157,13 @@ fn mistakes_stand_in_one_order_whatever_was_written_first() {
 
 #[test]
 fn checks_are_kept_in_order_below_the_settings() {
-    let behind = "allow ballots 1 crashes 0 wipes 99 of 00c8fd91a7d2be23 seen 1773";
+    let details = "allow ballots 1 crashes 0 wipes 99 of 00c8fd91a7d2be23 seen 1773";
     let lines = [
-        format!("checked votes-safe from 58+2 {behind} broken votes-safe in 7\n"),
-        format!("checked agreement from start {behind} holds\n"),
-        format!("checked states from start {behind} within bytes 1073741824\n"),
-        format!("checked can-choose \"a \\\"b\\\"\" from 0 {behind} chosen in 0\n"),
-        format!("checked can-choose \"b\" from start {behind} never chosen\n"),
+        format!("checked votes-safe from 58+2 {details} broken votes-safe in 7\n"),
+        format!("checked agreement from start {details} holds\n"),
+        format!("checked states from start {details} within bytes 1073741824\n"),
+        format!("checked can-choose \"a \\\"b\\\"\" from 0 {details} chosen in 0\n"),
+        format!("checked can-choose \"b\" from start {details} never chosen\n"),
     ];
     let [first, .., last] = &lines;
     let middle = lines[1..4].concat();
@@ -174,7 +174,7 @@ fn checks_are_kept_in_order_below_the_settings() {
 }
 
 #[test]
-fn words_of_zab_alone_stand_where_they_belong() {
+fn zab_keywords_are_formatted_in_canonical_order() {
     check(
         "paxos 1\nprotocol zab\nallow breaks 2 ballots 0\nelection oracle\nmanual\nfire n2 naming n1 crashing after 2\nfire n1 quorum\nnotice n2 lost n1",
         "paxos 1\nprotocol zab\nnodes 3\nelection oracle\nseed 1\nallow ballots 0 crashes 0 wipes 0 breaks 2\nmanual\n\n\
@@ -198,7 +198,7 @@ fn comments_are_kept_in_order() {
 }
 
 #[test]
-fn a_sign_and_a_number_count_messages() {
+fn a_hash_before_a_digit_is_an_occurrence_number() {
     check_line("hold n1->n3 accept 2.n1 #2", "hold n1->n3 accept 2.n1 #2");
     check_line("hold n1->n3 accept 2.n1#2 # the second", "hold n1->n3 accept 2.n1 #2");
     check_line("hold n1->n3 accept 2.n1 # 2 is a comment", "hold n1->n3 accept 2.n1");
@@ -206,7 +206,7 @@ fn a_sign_and_a_number_count_messages() {
 }
 
 #[test]
-fn what_word_processors_make_of_signs_is_understood() {
+fn typographic_symbols_and_loose_spacing_are_accepted() {
     check_line("cut n1→n2", "cut n1->n2");
     check_line("cut n1 – n2", "cut n1--n2");
     check_line("partition n1 n2|n3", "partition n1 n2 | n3");
@@ -223,7 +223,7 @@ fn lines_are_numbered() {
 }
 
 #[test]
-fn nothing_is_a_word_and_nothing_else() {
+fn the_keyword_nothing_differs_from_the_string_nothing() {
     let scenario = parsed("paxos 1\nexpect n1 learned \"nothing\"\nexpect n1 learned nothing");
     let learned = |item: usize| match &scenario.body[item].what {
         What::Expect(Expectation::Learned(_, value)) => value.as_ref().map(|value| value.to_string()),
@@ -247,7 +247,7 @@ fn leases_and_clocks_are_written_only_where_they_are_set() {
 }
 
 #[test]
-fn who_votes_is_written_only_where_it_may_change() {
+fn membership_is_written_only_if_it_can_change() {
     let text = |settings: &str| format!("paxos 1\nprotocol multipaxos\nnodes 4\nseed 1\n{settings}");
     for (written, canonical, alpha, members) in [
         ("", "", None, 4),

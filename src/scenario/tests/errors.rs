@@ -1,9 +1,9 @@
-//! One table of wrong texts, each with the place and the sentence that it gets.
+//! Invalid texts with their expected error locations and messages.
 
 use crate::scenario::limits::{MAX_BRANCHES, MAX_CHECKED, MAX_ITEMS, MAX_TEXT_BYTES};
 use crate::scenario::{parse, parse_line, parse_moment};
 
-/// The whole text is wrong in this way.
+/// Asserts that parsing fails with this message.
 #[track_caller]
 pub(super) fn check(text: &str, expected: &str) {
     match parse(text) {
@@ -12,20 +12,20 @@ pub(super) fn check(text: &str, expected: &str) {
     }
 }
 
-/// A line of the head, the second of the text, is wrong in this way.
+/// Asserts the error of a header line, which becomes line 2.
 #[track_caller]
 pub(super) fn check_head(line: &str, expected: &str) {
     check(&format!("paxos 1\n{line}"), &format!("line 2, {expected}"));
 }
 
-/// A line of the body, the third of the text and in a cluster of 5 nodes, is wrong in this way.
+/// Asserts the error of a script line, which becomes line 3 of a five-node scenario.
 #[track_caller]
 fn check_body(line: &str, expected: &str) {
     check(&format!("paxos 1\nnodes 5\n{line}"), &format!("line 3, {expected}"));
 }
 
-/// The same sentences, with what was probably meant before what may stand there.
-fn meant(sentences: &str, word: &str) -> String {
+/// Inserts a "Did you mean" suggestion into an error message.
+fn suggesting(sentences: &str, word: &str) -> String {
     sentences.replacen(" Expected", &format!(" Did you mean “{word}”? Expected"), 1)
 }
 
@@ -96,8 +96,8 @@ fn mistakes() {
     check_head("variant no-rase", &format!("column 9: “no-rase” is no mistake. Did you mean “no-raise”? {all}"));
     check_head("variant \"no-raise\"", &format!("column 9: the text \"no-raise\" is out of place. {all}"));
     check_head("variant no-raise lose-vote", "column 18: “lose-vote” is out of place. Expected the end of the line.");
-    let slip = parse("paxos 1\nvarient no-raise").expect_err("a slip").to_string();
-    assert!(slip.contains("is out of place. Did you mean “variant”? Expected a setting"), "{slip}");
+    let typo = parse("paxos 1\nvarient no-raise").expect_err("a typo").to_string();
+    assert!(typo.contains("is out of place. Did you mean “variant”? Expected a setting"), "{typo}");
     let twice = "“no-raise” is given a second time; the first is in line 2.";
     check("paxos 1\nvariant no-raise\nvariant lose-vote\nvariant no-raise", &format!("line 4, column 9: {twice}"));
     check(
@@ -111,8 +111,8 @@ fn mistakes() {
 }
 
 #[test]
-fn checks_that_are_kept() {
-    let behind = "from start allow ballots 1 crashes 0 wipes 0 of 20c8fd91a7d2be23 seen 5";
+fn saved_search_results() {
+    let details = "from start allow ballots 1 crashes 0 wipes 0 of 20c8fd91a7d2be23 seen 5";
     let properties = "agreement, validity, one-value-per-ballot, votes-safe, learned-chosen";
     check_head("checked", &format!("column 8: the line ends too early. Expected {properties}, states or can-choose."));
     check_head("checked states", "column 15: the line ends too early. Expected from.");
@@ -123,31 +123,31 @@ fn checks_that_are_kept() {
         "column 60: “20c8fd91a7d2be2g” is no digest. Expected a digest (20c8fd91a7d2be23).",
     );
     check_head(
-        &format!("checked states {behind}"),
+        &format!("checked states {details}"),
         "column 87: the line ends too early. Expected holds, within, broken, chosen or never.",
     );
     check_head(
-        &format!("checked states {behind} within miles 5"),
+        &format!("checked states {details} within miles 5"),
         "column 95: “miles” is out of place. Expected states, steps or bytes.",
     );
     check_head(
-        &format!("checked states {behind} broken agreement in 4294967296"),
+        &format!("checked states {details} broken agreement in 4294967296"),
         "column 108: the number of steps has to lie between 0 and 4294967295, not 4294967296.",
     );
     check_head(
-        &format!("checked states {behind} never chosen twice"),
+        &format!("checked states {details} never chosen twice"),
         "column 101: “twice” is out of place. Expected the end of the line.",
     );
-    let many = format!("checked states {behind} holds\n").repeat(MAX_CHECKED + 1);
+    let many = format!("checked states {details} holds\n").repeat(MAX_CHECKED + 1);
     check(&format!("paxos 1\n{many}"), "line 22, column 1: too many checks: 20 may be kept.");
     check(
-        &format!("paxos 1\nrun\nchecked states {behind} holds"),
+        &format!("paxos 1\nrun\nchecked states {details} holds"),
         "line 3, column 1: “checked” is a setting and has to stand above the body.",
     );
 }
 
 #[test]
-fn words_of_the_head() {
+fn header_keywords() {
     let all = "Expected a setting (title, about, protocol, nodes, clients, load, observers, election, quorums, proposers, seed, latency, loss, duplication, signed, disk, \
                timeout, session, backoff, learning, window, snapshots, alpha, lease, drift, variant, allow, beside, manual, captions, checked), at, branch, propose, deliver, drop, duplicate, alter, hold, release, fire, crash, \
                restart, wipe, pause, cut, heal, partition, isolate, break, notice, set, run, caption or expect.";
@@ -170,12 +170,12 @@ fn proposers() {
 fn spans_and_shares() {
     let span = "is no range of ticks. Expected a range of ticks (10 or 8..12).";
     check_head("latency fast", &format!("column 9: “fast” {span}"));
-    check_head("latency 8-12", &format!("column 9: “8-12” {}", meant(span, "8..12")));
+    check_head("latency 8-12", &format!("column 9: “8-12” {}", suggesting(span, "8..12")));
     check_head("latency 8..", &format!("column 9: “8..” {span}"));
     check_head("latency 12..8", "column 9: the range 12..8 ends before it starts. Did you mean “8..12”?");
     check_head("backoff 10..100001", "column 13: a number of ticks has to lie between 0 and 100000, not 100001.");
     let share = "is no share. Expected a share (12.5%).";
-    check_head("loss 10", &format!("column 6: “10” {}", meant(share, "10%")));
+    check_head("loss 10", &format!("column 6: “10” {}", suggesting(share, "10%")));
     check_head("loss ten%", &format!("column 6: “ten%” {share}"));
     check_head("loss 1.234%", &format!("column 6: “1.234%” {share}"));
     check_head("loss .%", &format!("column 6: “.%” {share}"));
@@ -228,11 +228,11 @@ fn values() {
 }
 
 #[test]
-fn words_of_the_body() {
+fn script_keywords() {
     let all = "propose, deliver, drop, duplicate, alter, hold, release, fire, crash, restart, wipe, pause, cut, heal, partition, isolate, break, notice, \
                set, run, caption or expect.";
-    let slip = format!("“porpose” is out of place. Did you mean “propose”? Expected at, branch, {all}");
-    check("paxos 1\nrun\nporpose n1 \"a\"", &format!("line 3, column 1: {slip}"));
+    let typo = format!("“porpose” is out of place. Did you mean “propose”? Expected at, branch, {all}");
+    check("paxos 1\nrun\nporpose n1 \"a\"", &format!("line 3, column 1: {typo}"));
     check_body(
         "at 3 porpose n1 \"a\"",
         &format!("column 6: “porpose” is out of place. Did you mean “propose”? Expected {all}"),
@@ -269,7 +269,7 @@ fn nodes_and_links() {
 #[test]
 fn messages() {
     let kinds = "is no kind of message. Expected prepare, promise, refuse, accept, accepted or chosen.";
-    check_body("drop n1->n3 prepair 1.n1", &format!("column 13: “prepair” {}", meant(kinds, "prepare")));
+    check_body("drop n1->n3 prepair 1.n1", &format!("column 13: “prepair” {}", suggesting(kinds, "prepare")));
     check_body("drop n1->n3 2.n1", &format!("column 13: “2.n1” {kinds}"));
     check_body("drop prepare n1->n3", "column 6: “prepare” is no message. Expected a message (n1->n3 accept 2.n1).");
     check_body("drop n1--n3 prepare 1.n1", "column 8: “--” is out of place. Did you mean “->”? Expected ->.");
@@ -277,8 +277,8 @@ fn messages() {
     check_body("drop n1->n3 prepare", "column 20: the line ends too early. Expected a ballot (2.n1).");
     let ballot = "is no ballot. Expected a ballot (2.n1).";
     check_body("drop n1->n3 prepare 7", &format!("column 21: “7” {ballot}"));
-    check_body("drop n1->n3 prepare 1.1", &format!("column 21: “1.1” {}", meant(ballot, "1.n1")));
-    check_body("drop n1->n3 prepare n1.2", &format!("column 21: “n1.2” {}", meant(ballot, "2.n1")));
+    check_body("drop n1->n3 prepare 1.1", &format!("column 21: “1.1” {}", suggesting(ballot, "1.n1")));
+    check_body("drop n1->n3 prepare n1.2", &format!("column 21: “n1.2” {}", suggesting(ballot, "2.n1")));
     check_body("drop n1->n3 prepare 1.n7", "column 23: there is no node n7: this scenario has 5 nodes, n1 to n5.");
     check_body(
         "drop n1->n3 prepare 0.n1",
@@ -296,7 +296,7 @@ fn messages() {
 }
 
 #[test]
-fn ends_of_messages() {
+fn senders_and_receivers() {
     check_body(
         "drop n1->n3 accept 2.n2",
         "column 6: accept 2.n2 is sent by n2, the owner of its ballot, and not by n1. Did you mean “n2->n3 accept 2.n2”?",
@@ -320,7 +320,7 @@ fn ends_of_messages() {
 }
 
 #[test]
-fn crashes_in_the_middle() {
+fn mid_step_crashes() {
     check_body("fire n1 crashing", "column 17: the line ends too early. Expected after.");
     check_body("fire n1 crashing 1", "column 18: “1” is out of place. Expected after.");
     check_body("fire n1 crashing after", "column 23: the line ends too early. Expected a number (30).");
@@ -343,7 +343,7 @@ fn crashes_in_the_middle() {
 }
 
 #[test]
-fn changes_of_the_network() {
+fn network_changes() {
     check_body(
         "set lose 10%",
         "column 5: “lose” is out of place. Did you mean “loss”? Expected loss, duplication or latency.",
@@ -453,7 +453,7 @@ fn bounds() {
 }
 
 #[test]
-fn a_text_that_only_fits_before_it_is_in_order_is_too_large() {
+fn the_size_limit_applies_to_the_canonical_form() {
     let text = format!("paxos 1\n#{}", "a".repeat(MAX_TEXT_BYTES - 9));
     assert_eq!(text.len(), MAX_TEXT_BYTES);
     let error = parse(&text).map(|_| ()).map_err(|error| error.problem);
@@ -474,7 +474,7 @@ fn single_lines_and_moments() {
 }
 
 #[test]
-fn words_of_a_log() {
+fn log_protocol_keywords() {
     let log = "paxos 1\nprotocol multipaxos\nclients 2";
     let in_log = |line: &str, error: &str| check(&format!("{log}\n{line}"), &format!("line 4, {error}"));
     in_log("propose n1 \"x=1\"", "column 9: n1 is a server, and here a client has to stand. Did you mean “c1”?");

@@ -1,4 +1,4 @@
-//! Wrong texts of logs: settings that mean nothing, alone or with another, each with the place and the sentence that it gets.
+//! Errors for unsupported and conflicting settings of log protocols.
 
 use super::errors::{check, check_head};
 use crate::scenario::parse;
@@ -15,9 +15,9 @@ fn leases_and_clocks() {
 }
 
 #[test]
-fn who_votes() {
+fn membership() {
     check_head("alpha 3", "column 1: “alpha” means nothing in a scenario of the protocol “synod”.");
-    let check_log = |setting: &str, told: &str| check(&format!("paxos 1\nprotocol multipaxos\n{setting}"), told);
+    let check_log = |setting: &str, message: &str| check(&format!("paxos 1\nprotocol multipaxos\n{setting}"), message);
     check_log("alpha 0", "line 3, column 7: alpha has to lie between 1 and 255, not 0.");
     check_log("alpha 3 of 2", "line 3, column 9: “of” is out of place. Expected members or the end of the line.");
     check_log(
@@ -41,32 +41,32 @@ fn who_votes() {
 }
 
 #[test]
-fn clients_that_ask_by_themselves_in_a_run_by_hand() {
-    let told = "“load” and “manual” do not go together: clients that ask by themselves would never ask, since nothing happens by itself. Expected only one of them; \
+fn load_conflicts_with_manual() {
+    let message = "“load” and “manual” do not go together: clients that ask by themselves would never ask, since nothing happens by itself. Expected only one of them; \
                 leave out either this line or line 3.";
-    check("paxos 1\nprotocol zab\nload 5\nmanual", &format!("line 4, column 1: {told}"));
-    check("paxos 1\nprotocol multipaxos\nmanual\n  load 5 pause 2", &format!("line 4, column 3: {told}"));
+    check("paxos 1\nprotocol zab\nload 5\nmanual", &format!("line 4, column 1: {message}"));
+    check("paxos 1\nprotocol multipaxos\nmanual\n  load 5 pause 2", &format!("line 4, column 3: {message}"));
     check_head("load 5\nmanual", "column 1: “load” means nothing in a scenario of the protocol “synod”.");
 }
 
-/// Without what a mistake needs the run beside would be the same.
+/// Without the setting, the comparison run would be identical.
 #[test]
-fn mistakes_beside_that_nobody_can_make() {
-    let check_log = |settings: &str, told: &str| check(&format!("paxos 1\nprotocol multipaxos\n{settings}"), told);
+fn a_compared_mistake_requires_its_setting() {
+    let check_log = |settings: &str, message: &str| check(&format!("paxos 1\nprotocol multipaxos\n{settings}"), message);
     for (variant, setting) in [("long-lease", "lease"), ("wide-window", "alpha 2")] {
         let word = setting.trim_end_matches(" 2");
-        let told = format!(
+        let message = format!(
             "“{variant}” is a mistake that nobody can make without the setting “{word}”: the run beside would be the same. Did you mean to set “{word}” too?"
         );
-        check_log(&format!("seed 1\nbeside {variant}"), &format!("line 4, column 8: {told}"));
+        check_log(&format!("seed 1\nbeside {variant}"), &format!("line 4, column 8: {message}"));
         let both = format!("paxos 1\nprotocol multipaxos\nbeside {variant}\n{setting}");
         assert!(parse(&both).is_ok(), "{both}");
     }
 }
 
-/// Under the other protocol all vote, always: it would be another cluster.
+/// The other protocol would make every node a voter, so the clusters would differ.
 #[test]
-fn who_votes_is_of_one_protocol() {
+fn voter_settings_are_rejected_when_comparing_protocols() {
     let nothing =
         |word: &str, protocol: &str| format!("“{word}” means nothing in a scenario of the protocol “{protocol}”.");
     let alpha = nothing("alpha", "zab");

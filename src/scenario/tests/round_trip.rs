@@ -5,7 +5,7 @@ use super::arbitrary_log;
 use crate::scenario::{format, lines, parse};
 use proptest::prelude::*;
 
-/// Whatever the text says, its error is inside it; if it has none, its canonical form means the same.
+/// Asserts that an error points into the text, or that a valid text round-trips through its canonical form.
 fn check_any_text(text: &str) -> Result<(), TestCaseError> {
     match parse(text) {
         Ok(scenario) => {
@@ -32,7 +32,7 @@ fn check_any_text(text: &str) -> Result<(), TestCaseError> {
 
 proptest! {
     #[test]
-    fn a_scenario_survives_its_text(scenario in prop_oneof![2 => scenario(), 1 => arbitrary_log::scenario()]) {
+    fn scenarios_round_trip_through_text(scenario in prop_oneof![2 => scenario(), 1 => arbitrary_log::scenario()]) {
         let text = format(&scenario);
         let parsed = parse(&text).map_err(|error| TestCaseError::fail(format!("{error}\n{text}")))?;
         prop_assert_eq!(parsed.clone().without_lines(), scenario);
@@ -45,12 +45,12 @@ proptest! {
     }
 
     #[test]
-    fn anything_like_a_scenario_is_one_or_an_error(text in nearly_a_scenario()) {
+    fn near_valid_text_parses_or_fails_cleanly(text in nearly_a_scenario()) {
         check_any_text(&text)?;
     }
 
     #[test]
-    fn a_damaged_scenario_is_one_or_an_error(scenario in scenario(), at in any::<prop::sample::Index>(), other in any::<char>()) {
+    fn a_damaged_scenario_parses_or_fails_cleanly(scenario in scenario(), at in any::<prop::sample::Index>(), other in any::<char>()) {
         let mut characters: Vec<char> = format(&scenario).chars().collect();
         let at = at.index(characters.len());
         characters[at] = other;
