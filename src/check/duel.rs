@@ -1,33 +1,33 @@
-//! A duel: two proposers that never let each other finish, as a schedule that can be repeated for ever (Paxos Made Simple, section 2.4: "It's
-//! easy to construct a scenario in which two proposers each keep issuing a sequence of proposals with increasing numbers, none of which
-//! are ever chosen").
+//! Constructs a livelock in which two proposers preempt each other forever (Paxos Made Simple, section 2.4: "It's easy
+//! to construct a scenario in which two proposers each keep issuing a sequence of proposals with increasing numbers,
+//! none of which are ever chosen").
 //!
-//! Ballots only rise, so no state comes back; but one comes back that differs from an earlier one in nothing but that every ballot is of so many
-//! rounds later. A node compares ballots, and begins the next round above the highest that it knows: it does the same whatever the rounds
-//! are, if all are shifted alike. So the steps from the one state to the other can be taken again, shifted, and again: for ever, and nobody
-//! ever votes. (What is left out of the comparison: the ledger, which no node sees, and how often a node has tried, which only tells
-//! its driver how long to wait.)
+//! Ballots only increase, so no state repeats exactly. A state does repeat with all rounds shifted by a constant. Nodes
+//! only compare ballots and pick the next higher round, so a shift does not change their behaviour. The steps between
+//! the two states can therefore repeat forever without a single vote.
+//!
+//! The comparison ignores the ledger, which nodes cannot read, and attempt counters, which only affect timer durations.
 
 use crate::protocol::{Ballot, Kind, NodeId, Protocol, Renamed, Renaming};
 use crate::world::{Action, Envelope, Step, World};
 
-/// How often the rivals take turns before it is given up: it takes two turns to come back, once both have begun.
+/// The number of turns to try before giving up. Once both proposers have started, a cycle takes two turns.
 const MAX_TURNS: usize = 12;
 
-/// A schedule that can be repeated for ever.
+/// A schedule that can be repeated forever.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Lasso<P: Protocol> {
-    /// The steps to where it begins to repeat itself.
+    /// The steps that lead to the cycle.
     pub prefix: Vec<Step<P>>,
-    /// The steps that are repeated; the next time in ballots of so many rounds later.
+    /// The repeated steps. Each repetition shifts their ballots by `rounds_later`.
     pub cycle: Vec<Step<P>>,
-    /// How many rounds.
+    /// The number of rounds that one cycle advances.
     pub rounds_later: u32,
 }
 
 impl<P: Protocol> Lasso<P> {
-    /// Takes the prefix from this world, and then the cycle so many times; true if each step is allowed, the world is each time the one before in later
-    /// rounds, and in the cycle somebody begins a ballot and nobody votes or learns anything.
+    /// Verifies the livelock by running the prefix and then `times` cycles. Every step must be enabled. Each cycle must
+    /// start a ballot, add no vote or learned value, and end in its initial state with shifted rounds.
     pub fn can_be_repeated(&self, start: &World<P>, times: u32) -> bool {
         let mut world = start.clone();
         let take = |world: &mut World<P>, step: &Step<P>| world.apply(step).ok();
@@ -48,7 +48,7 @@ impl<P: Protocol> Lasso<P> {
     }
 }
 
-/// Is the second world the first, in ballots of so many rounds later?
+/// Whether `after` equals `before` with all ballots shifted by `rounds`.
 fn is_later<P: Protocol>(before: &World<P>, after: &World<P>, rounds: u32) -> bool {
     let at = |world: &World<P>, rounds| {
         let renaming = Renaming::of_rounds(world.node_count(), rounds);
@@ -58,8 +58,8 @@ fn is_later<P: Protocol>(before: &World<P>, after: &World<P>, rounds: u32) -> bo
     at(before, rounds) == at(after, 0)
 }
 
-/// The duel of these two from this world, whose network must be a bag: each begins a ballot above the other's as soon as the other could propose,
-/// so that whoever is asked to vote has promised more. Nothing if they do not come to repeat themselves.
+/// Constructs a livelock of two proposers. Each starts a higher ballot just before the other can propose, so the
+/// acceptors refuse every proposal. The network must be a bag. Returns `None` if no cycle appears.
 pub fn duel<P: Protocol>(start: &World<P>, rivals: [(NodeId, P::Request); 2]) -> Option<Lasso<P>> {
     if rivals[0].0 == rivals[1].0 {
         return None;
@@ -69,7 +69,7 @@ pub fn duel<P: Protocol>(start: &World<P>, rivals: [(NodeId, P::Request); 2]) ->
     let mut led = run.begin(&rivals[0])?;
     for turn in 1..MAX_TURNS {
         let next = run.begin(&rivals[turn % 2])?;
-        // The one that led has its quorum now, and comes too late.
+        // The previous proposer now gets its promises, but its proposal is already too late.
         for kind in [Kind::Promise, Kind::Accept, Kind::Refuse] {
             run.deliver(kind, led)?;
         }
@@ -95,7 +95,8 @@ struct Run<P: Protocol> {
 }
 
 impl<P: Protocol> Run<P> {
-    /// The node begins a ballot, on its own if a timer is armed, else asked; and every prepare of it arrives.
+    /// Starts a ballot by firing the node's timer, or with the request if no timer is armed. Then delivers all
+    /// prepares.
     fn begin(&mut self, (node, request): &(NodeId, P::Request)) -> Option<Ballot> {
         let timer = self.world.place(*node)?.running.as_ref()?.timers.first().copied();
         let action = timer.map_or_else(|| Action::Request(*node, request.clone()), |timer| Action::Fire(*node, timer));
@@ -104,7 +105,7 @@ impl<P: Protocol> Run<P> {
         ballot
     }
 
-    /// Every message of this kind and ballot arrives, also those that are sent because of it.
+    /// Delivers messages of this kind and ballot until none are left.
     fn deliver(&mut self, kind: Kind, ballot: Ballot) -> Option<()> {
         let is_one = |envelope: &&Envelope<P::Message>| {
             let label = P::label(envelope.from, envelope.to, &envelope.message);
@@ -117,7 +118,7 @@ impl<P: Protocol> Run<P> {
         }
     }
 
-    /// Takes a step; the ballot that it begins, if it begins one. Nothing at all if the step is not allowed.
+    /// Takes a step and returns the ballot that it starts, if any. The outer `None` means that the step is not enabled.
     fn take(&mut self, action: Action<P>) -> Option<Option<Ballot>> {
         let step = Step { action, crash_after: None };
         let outcome = self.world.apply(&step).ok()?;
@@ -143,14 +144,14 @@ mod tests {
     }
 
     #[test]
-    fn two_that_never_let_each_other_finish_can_go_on_for_ever() {
+    fn two_proposers_can_preempt_each_other_forever() {
         for nodes in 2..=7 {
             for learning in [Learning::Notification, Learning::Votes] {
                 let world = start(Config { learning, ..Config::majorities(nodes) });
                 let lasso = duel(&world, rivals(1, 2)).expect("a duel");
                 assert!(lasso.can_be_repeated(&world, 50), "{nodes} nodes: {lasso:?}");
                 let begin = |step: &&Step<Synod>| matches!(step.action, Action::Fire(..));
-                assert_eq!(lasso.cycle.iter().filter(begin).count(), 2, "each begins one ballot in it");
+                assert_eq!(lasso.cycle.iter().filter(begin).count(), 2, "each proposer starts one ballot per cycle");
             }
         }
         let world = start(Config { quorums: Quorums { phase1: 4, phase2: 2 }, ..Config::majorities(5) });
@@ -158,12 +159,12 @@ mod tests {
     }
 
     #[test]
-    fn one_alone_has_nobody_to_fight() {
+    fn a_duel_needs_two_different_proposers() {
         assert_eq!(duel(&start(Config::majorities(3)), rivals(2, 2)), None);
     }
 
     #[test]
-    fn what_is_no_lasso_is_not_taken_for_one() {
+    fn invalid_lassos_are_rejected() {
         let world = start(Config::majorities(3));
         let lasso = duel(&world, rivals(1, 2)).expect("a duel");
         let fails = |change: &dyn Fn(&mut Lasso<Synod>)| {
@@ -175,7 +176,7 @@ mod tests {
         fails(&|lasso| drop(lasso.cycle.pop()));
         fails(&|lasso| drop(lasso.prefix.pop()));
         fails(&|lasso| lasso.cycle.clear());
-        // Where promises do not keep from voting, somebody votes.
+        // If acceptors ignore their promises, they vote and the livelock ends.
         let variants = [crate::protocol::Variant::AcceptUnchecked].into_iter().collect();
         let unchecked = start(Config { variants, ..Config::majorities(3) });
         assert!(!lasso.can_be_repeated(&unchecked, 2));

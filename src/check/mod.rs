@@ -1,16 +1,15 @@
-//! Every schedule: a resumable breadth-first search over a [`Model`], and the models that are searched.
+//! The model checker: a resumable breadth-first search over all schedules of a [`Model`].
 //!
-//! The engine ([`Search`]) knows nothing of protocols: it takes initial states, steps and properties, and comes to a [`Verdict`] that
-//! claims no more than was seen. It keeps a fingerprint, a parent and a choice for each state, and the states themselves only until
-//! they have been expanded; a script is found again by replaying choices. It does not know what a scenario is, or a page.
+//! [`Search`] takes initial states, steps and properties, and produces a [`Verdict`] that says whether a bound cut the
+//! search short. For each state it stores only a fingerprint, the parent and the index of the step. It drops full
+//! states once they are expanded, and reconstructs a counterexample by replay.
 //!
-//! What is asked of a cluster is a [`Question`]. What its search takes for one, and why that changes no answer, is told where it is done: names of nodes in
-//! `cluster/symmetry.rs`, what can make no difference any more in `cluster/mod.rs` and in the protocol's `settled.rs`. No violation has
-//! to be searched again to be called the shortest: each of them leaves the shortest schedules as long as they are. A [`duel()`] is no search: a
-//! schedule that can be repeated for ever.
+//! [`Cluster`] models a [`World`](crate::world::World) of any protocol, with the same steps as the simulator. A
+//! [`Question`] selects a property to check. The model merges states that differ only in the ids of symmetric nodes or
+//! in irrelevant data. Both reductions preserve the length of the shortest counterexample.
 //!
-//! [`Cluster`] is the model of a [`World`](crate::world::World), of whatever protocol: the same steps that are played, chosen by nobody, so all of them.
-//! [`spec`] holds Lamport's own specification as a tiny model, so that the engine can be held against TLC, which others trust.
+//! [`spec`] models Lamport's specification, so that the checker's results can be compared with TLC's. [`duel()`]
+//! constructs a livelock of two proposers directly, without a search.
 
 mod cluster;
 mod duel;

@@ -1,34 +1,33 @@
-//! What the engine searches.
+//! The interface between the search and a model.
 
 use super::Fingerprint;
 
-/// A transition system with properties. A model may note what it has worked out, hence `&mut`; but what it answers depends on the state
-/// alone, and the order in which the steps of a state come never changes: a script is kept as places in it.
+/// A transition system with properties.
+///
+/// Methods take `&mut self` so that a model can cache results, but the results must depend only on the state. The order
+/// of a state's steps must never change, because the search stores schedules as step indices.
 pub trait Model {
-    /// A state.
     type State: Clone;
-    /// A step.
     type Step: Clone;
 
-    /// Where every schedule begins.
+    /// Returns the states in which schedules start.
     fn initial_states(&mut self) -> Vec<Self::State>;
 
-    /// The steps that may be taken in this state, appended.
+    /// Appends the steps enabled in this state to `out`.
     fn steps(&mut self, state: &Self::State, out: &mut Vec<Self::Step>);
 
-    /// What a step makes of a state; nothing if it leads out of what the model allows, or back to the same state.
+    /// Returns the successor state, or `None` if the step exceeds the model's bounds or changes nothing.
     fn next(&mut self, state: &Self::State, step: &Self::Step) -> Option<Self::State>;
 
-    /// Stands for the state; the same for states that the model takes for one (by symmetry).
+    /// Returns a hash of the state. States that are equivalent by symmetry have the same fingerprint.
     fn fingerprint(&self, state: &Self::State) -> Fingerprint;
 
-    /// What is claimed of the model.
     fn properties(&self) -> &[Property];
 
-    /// Does the property of this place hold in the state?
+    /// Whether the property with this index holds in the state.
     fn holds(&mut self, property: usize, state: &Self::State) -> bool;
 
-    /// Does the property of this place hold for the step? Asked only for [`Claim::EachStep`].
+    /// Whether the property with this index holds for the step. Called only for [`Claim::EachStep`].
     fn step_holds(
         &mut self,
         _property: usize,
@@ -39,38 +38,36 @@ pub trait Model {
         true
     }
 
-    /// Is something left undone in this state? Asked of states from which no step leads anywhere: then it is a dead end.
+    /// Whether work remains in this state. An unfinished state without successors counts as a dead end.
     fn is_unfinished(&self, _state: &Self::State) -> bool {
         false
     }
 
-    /// How much memory the model takes for what it has noted, about, in bytes.
+    /// Returns the approximate size of the model's caches in bytes.
     fn own_bytes(&self) -> usize {
         0
     }
 
-    /// How much memory a state takes about, in bytes.
+    /// Returns the approximate size of a state in bytes.
     fn state_bytes(&self, _state: &Self::State) -> usize {
         size_of::<Self::State>()
     }
 }
 
-/// A property with its name.
+/// A named property of a model.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Property {
-    /// Its name, as people call it.
     pub name: &'static str,
-    /// What is claimed.
     pub claim: Claim,
 }
 
-/// What a property claims.
+/// The kind of a property.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Claim {
-    /// It holds in every state.
+    /// The property holds in every state.
     Always,
-    /// It holds in some state: something can still be reached.
+    /// The property holds in at least one reachable state.
     Sometimes,
-    /// It holds for every step.
+    /// The property holds for every step.
     EachStep,
 }

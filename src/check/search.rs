@@ -1,22 +1,22 @@
-//! A breadth-first search that can be paused, and that says what it covered.
+//! A resumable breadth-first search that reports its coverage.
 
 use super::seen::{Full, Seen};
 use super::{Claim, Model};
 use std::collections::VecDeque;
 
-/// Where a search stops although there is more.
+/// The limits at which a search stops early.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Bounds {
-    /// At most so many different states.
+    /// The maximum number of distinct states.
     pub max_states: u32,
-    /// No step from states that are so many steps from the start.
+    /// The maximum number of steps from an initial state.
     pub max_depth: u32,
-    /// At most so much memory, in bytes: for what was seen and for the states still to be expanded.
+    /// The memory limit in bytes, for visited states, queued states and the model's caches.
     pub max_bytes: usize,
 }
 
 impl Default for Bounds {
-    /// As many states as can be numbered, in a gigabyte.
+    /// Allows one gigabyte of memory, and as many states as a `u32` can number.
     fn default() -> Self {
         Self { max_states: u32::MAX - 1, max_depth: u32::MAX, max_bytes: 1 << 30 }
     }
@@ -33,67 +33,67 @@ pub enum Bound {
     Bytes(usize),
 }
 
-/// What a search has come to.
+/// The result of a search.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Verdict<Step> {
-    /// Every property is as it is claimed: every state that the model allows was seen. Or nothing is claimed but that things can be
-    /// reached ([`Claim::Sometimes`]), and they were: then that was enough ([`Search::schedule_to`]).
+    /// All properties hold, and the search visited every reachable state. If all properties are [`Claim::Sometimes`],
+    /// the search instead stops once each is reached (see [`Search::schedule_to`]).
     Holds,
-    /// Every state that the model allows was seen, and this property, of which it is claimed that it can be reached, holds in none of them.
+    /// The search visited every reachable state, and none satisfies this [`Claim::Sometimes`] property.
     Unreachable {
-        /// Its place in [`Model::properties`].
+        /// The index in [`Model::properties`].
         property: usize,
     },
-    /// Nothing was found in what was seen, and this bound left the rest unseen.
+    /// The search found no violation before this bound stopped it.
     HoldsWithin(Bound),
     /// A property fails.
     Violated {
-        /// Its place in [`Model::properties`].
+        /// The index in [`Model::properties`].
         property: usize,
-        /// Which initial state the schedule begins in.
+        /// The index of the counterexample's initial state.
         initial: usize,
-        /// The schedule: no shorter one breaks any property, unless the model takes steps together.
+        /// The counterexample. No shorter schedule violates any property, unless the model merges steps.
         script: Vec<Step>,
     },
-    /// The machine had no more memory, or there are more states than can be numbered: of the rest nothing is known.
+    /// The search ran out of memory or state numbers. The remaining states are unchecked.
     OutOfMemory,
-    /// It was called off: of the rest nothing is known.
+    /// The caller cancelled the search. The remaining states are unchecked.
     Stopped,
 }
 
-/// What a search has covered so far.
+/// The statistics of a search so far.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct Coverage {
-    /// Different states seen.
+    /// The number of distinct states.
     pub distinct: u64,
-    /// States come to, counting every time, initial ones included.
+    /// The number of states generated, including repeats and initial states.
     pub generated: u64,
-    /// States that have been expanded.
+    /// The number of states expanded.
     pub expanded: u64,
-    /// Steps from the start to the states that are being expanded; in the end, to the furthest of all.
+    /// The depth being expanded, in steps. After a complete search, this is the maximum depth.
     pub depth: u32,
-    /// States from which no step leads anywhere.
+    /// The number of states without successors.
     pub terminal: u64,
-    /// Those of them in which something is left undone ([`Model::is_unfinished`]).
+    /// The number of terminal states that are unfinished ([`Model::is_unfinished`]).
     pub dead_ends: u64,
-    /// Memory for what was seen and for states to be expanded, in bytes, about.
+    /// The approximate memory use in bytes.
     pub bytes: usize,
 }
 
-/// A search. Advance it by budgets until it has a verdict.
+/// A breadth-first search. Call [`Search::advance`] until it has a verdict.
 pub struct Search<M: Model> {
     model: M,
     bounds: Bounds,
     seen: Seen,
-    /// States that were seen and not expanded yet, in the order of their numbers.
+    /// The states waiting to be expanded, in order of discovery.
     queue: VecDeque<M::State>,
     queue_bytes: usize,
     covered: Coverage,
-    /// How many states had been found when the level being expanded was complete.
+    /// The number of states up to and including the current depth.
     level_end: u64,
-    /// Of each property, what it claims.
+    /// The kind of each property.
     claims: Vec<Claim>,
-    /// Of each property of the kind `Sometimes`, the first state in which it was seen to hold.
+    /// For each `Sometimes` property, the number of the first state that satisfies it.
     reached: Vec<Option<u32>>,
     depth_cut: bool,
     verdict: Option<Verdict<M::Step>>,
@@ -101,7 +101,7 @@ pub struct Search<M: Model> {
 }
 
 impl<M: Model> Search<M> {
-    /// A search of the model, with nothing seen but its initial states.
+    /// Starts a search and visits the initial states.
     pub fn new(mut model: M, bounds: Bounds) -> Self {
         let claims: Vec<Claim> = model.properties().iter().map(|property| property.claim).collect();
         let initial = model.initial_states();
@@ -126,22 +126,21 @@ impl<M: Model> Search<M> {
         search
     }
 
-    /// The model.
     pub fn model(&self) -> &M {
         &self.model
     }
 
-    /// The model, and nothing of what was seen.
+    /// Discards the search and returns its model.
     pub fn into_model(self) -> M {
         self.model
     }
 
-    /// What was covered.
+    /// Returns the statistics so far.
     pub fn covered(&self) -> Coverage {
         Coverage { distinct: self.seen.len() as u64, bytes: self.bytes(), ..self.covered }
     }
 
-    /// Memory for what was seen and how it was reached, in bytes: without the states to be expanded.
+    /// Returns the size of the visited set in bytes, excluding the queue.
     pub fn seen_bytes(&self) -> usize {
         self.seen.bytes()
     }
@@ -150,24 +149,24 @@ impl<M: Model> Search<M> {
         self.seen.bytes() + self.queue_bytes + self.model.own_bytes()
     }
 
-    /// States that were seen and not expanded yet.
+    /// Returns the number of states waiting to be expanded.
     pub fn frontier(&self) -> usize {
         self.queue.len()
     }
 
-    /// Has a state been seen in which this property, a [`Claim::Sometimes`], holds?
+    /// Whether a visited state satisfies this [`Claim::Sometimes`] property.
     pub fn reached(&self, property: usize) -> bool {
         self.reached.get(property).is_some_and(Option::is_some)
     }
 
-    /// How a state was reached in which this property, a [`Claim::Sometimes`], holds: the initial state, and the steps from there. No
-    /// schedule to any such state is shorter.
+    /// Returns a shortest schedule that satisfies this [`Claim::Sometimes`] property, as the index of an initial state
+    /// and the steps.
     pub fn schedule_to(&mut self, property: usize) -> Option<(usize, Vec<M::Step>)> {
-        let place = (*self.reached.get(property)?)?;
-        Some(self.script(place))
+        let index = (*self.reached.get(property)?)?;
+        Some(self.script(index))
     }
 
-    /// How many steps from the start every state was seen, if not all were.
+    /// Returns the depth up to which all states were visited, or `None` if the search is complete.
     fn complete_steps(&self) -> Option<u32> {
         match self.verdict {
             Some(Verdict::Holds | Verdict::Unreachable { .. }) => None,
@@ -176,34 +175,34 @@ impl<M: Model> Search<M> {
         }
     }
 
-    /// A schedule of at most so many steps through states that were seen, and the state that it ends in. `draw` says which of so many steps
-    /// is taken, each time.
-    pub fn wander(&mut self, most_steps: u32, mut draw: impl FnMut(usize) -> usize) -> (Vec<M::Step>, M::State) {
+    /// Takes a random walk of at most `max_steps` through visited states, and returns its steps and final state.
+    /// `draw(n)` must pick an index below `n`.
+    pub fn wander(&mut self, max_steps: u32, mut draw: impl FnMut(usize) -> usize) -> (Vec<M::Step>, M::State) {
         let mut initial = self.model.initial_states();
         let mut state = initial.swap_remove(draw(initial.len()));
         let mut script = Vec::new();
-        let most_steps = self.complete_steps().map_or(most_steps, |complete| complete.min(most_steps));
-        while script.len() < most_steps as usize {
+        let max_steps = self.complete_steps().map_or(max_steps, |complete| complete.min(max_steps));
+        while script.len() < max_steps as usize {
             let mut steps = Vec::new();
             self.model.steps(&state, &mut steps);
-            let leading = steps.into_iter().filter_map(|step| Some((self.model.next(&state, &step)?, step)));
-            let mut leading: Vec<_> = leading.collect();
-            if leading.is_empty() {
+            let successors = steps.into_iter().filter_map(|step| Some((self.model.next(&state, &step)?, step)));
+            let mut successors: Vec<_> = successors.collect();
+            if successors.is_empty() {
                 break;
             }
-            let (next, step) = leading.swap_remove(draw(leading.len()));
+            let (next, step) = successors.swap_remove(draw(successors.len()));
             script.push(step);
             state = next;
         }
         (script, state)
     }
 
-    /// What the search has come to, if it has.
+    /// Returns the verdict, or `None` while the search is running.
     pub fn verdict(&self) -> Option<&Verdict<M::Step>> {
         self.verdict.as_ref()
     }
 
-    /// Expands at most so many states. True once there is a verdict.
+    /// Expands at most `budget` states. Returns whether the search has a verdict.
     pub fn advance(&mut self, budget: usize) -> bool {
         for _ in 0..budget {
             if self.verdict.is_some() {
@@ -222,25 +221,26 @@ impl<M: Model> Search<M> {
         self.verdict.as_ref().unwrap_or(&Verdict::OutOfMemory)
     }
 
-    /// Whoever measures what the process takes says that it has come to [`Bounds::max_bytes`]: what is told of it here is an estimate.
+    /// Stops the search at [`Bounds::max_bytes`]. The search only estimates its memory, so a caller that measures the
+    /// process can enforce the bound with this method.
     pub fn takes_all_it_may(&mut self) {
         self.verdict.get_or_insert(Verdict::HoldsWithin(Bound::Bytes(self.bounds.max_bytes)));
     }
 
-    /// Whoever knows the machine says that it has no more memory.
+    /// Stops the search because the caller has found that the machine is out of memory.
     pub fn machine_is_full(&mut self) {
         self.verdict.get_or_insert(Verdict::OutOfMemory);
     }
 
-    /// Calls the search off, unless it has a verdict.
+    /// Cancels the search, unless it already has a verdict.
     pub fn stop(&mut self) {
         self.verdict.get_or_insert(Verdict::Stopped);
     }
 
-    /// Expands the next state, or comes to a verdict.
+    /// Expands the next state, or sets the verdict if the queue is empty.
     fn expand(&mut self) {
         let Some(state) = self.queue.pop_front() else {
-            let of = |place: &usize| self.claims[*place] == Claim::Sometimes && self.reached[*place].is_none();
+            let of = |index: &usize| self.claims[*index] == Claim::Sometimes && self.reached[*index].is_none();
             self.verdict = Some(match (self.depth_cut, (0..self.claims.len()).find(of)) {
                 (true, _) => Verdict::HoldsWithin(Bound::Depth(self.bounds.max_depth)),
                 (false, Some(property)) => Verdict::Unreachable { property },
@@ -253,7 +253,7 @@ impl<M: Model> Search<M> {
             self.covered.depth += 1;
             self.level_end = self.seen.len() as u64;
         }
-        let place = self.covered.expanded as u32;
+        let index = self.covered.expanded as u32;
         self.covered.expanded += 1;
         let mut steps = std::mem::take(&mut self.steps);
         steps.clear();
@@ -261,27 +261,27 @@ impl<M: Model> Search<M> {
         if self.covered.depth >= self.bounds.max_depth {
             self.depth_cut |= steps.iter().any(|step| self.leads_on(&state, step));
         } else {
-            self.take_all(place, &state, &steps);
+            self.take_all(index, &state, &steps);
         }
         self.steps = steps;
     }
 
-    /// Does the step lead to a state that was not seen?
+    /// Whether the step leads to an unvisited state.
     fn leads_on(&mut self, state: &M::State, step: &M::Step) -> bool {
         let next = self.model.next(state, step);
         next.is_some_and(|next| !self.seen.contains(self.model.fingerprint(&next)))
     }
 
-    fn take_all(&mut self, place: u32, state: &M::State, steps: &[M::Step]) {
+    fn take_all(&mut self, index: u32, state: &M::State, steps: &[M::Step]) {
         let mut taken = false;
         for (choice, step) in (0_u32..).zip(steps) {
             let Some(next) = self.model.next(state, step) else { continue };
             taken = true;
             if let Some(property) = self.broken_step(state, step, &next) {
-                self.violated(property, place, Some(step.clone()));
+                self.violated(property, index, Some(step.clone()));
                 return;
             }
-            self.meet(next, Some(place), choice);
+            self.meet(next, Some(index), choice);
             if self.verdict.is_some() {
                 return;
             }
@@ -292,16 +292,17 @@ impl<M: Model> Search<M> {
         }
     }
 
-    /// The first property that the step breaks, if one of steps is among those that it breaks.
+    /// If the step violates a step property, returns the first violated property. That can be a state property with a
+    /// lower index.
     fn broken_step(&mut self, before: &M::State, step: &M::Step, after: &M::State) -> Option<usize> {
         let claims = self.claims.iter().enumerate();
-        let mut of_steps = claims.filter(|(_, claim)| **claim == Claim::EachStep).map(|(place, _)| place);
-        let broken = of_steps.find(|place| !self.model.step_holds(*place, before, step, after))?;
-        let mut before_it = (0..broken).filter(|place| self.claims[*place] == Claim::Always);
-        Some(before_it.find(|place| !self.model.holds(*place, after)).unwrap_or(broken))
+        let mut of_steps = claims.filter(|(_, claim)| **claim == Claim::EachStep).map(|(index, _)| index);
+        let broken = of_steps.find(|index| !self.model.step_holds(*index, before, step, after))?;
+        let mut earlier = (0..broken).filter(|index| self.claims[*index] == Claim::Always);
+        Some(earlier.find(|index| !self.model.holds(*index, after)).unwrap_or(broken))
     }
 
-    /// Comes to a state: notes it if it is new, judges it, and keeps it to be expanded.
+    /// Visits a state. A new state is recorded, checked and queued.
     fn meet(&mut self, state: M::State, parent: Option<u32>, choice: u32) {
         self.covered.generated += 1;
         let fingerprint = self.model.fingerprint(&state);
@@ -316,16 +317,16 @@ impl<M: Model> Search<M> {
             self.verdict = Some(Verdict::HoldsWithin(Bound::Bytes(self.bounds.max_bytes)));
             return;
         }
-        let place = match self.seen.insert(fingerprint, parent, choice) {
-            Ok(Some(place)) => place,
+        let index = match self.seen.insert(fingerprint, parent, choice) {
+            Ok(Some(index)) => index,
             Ok(None) => return,
             Err(Full) => {
                 self.verdict = Some(Verdict::OutOfMemory);
                 return;
             }
         };
-        if let Some(property) = self.judge(place, &state) {
-            self.violated(property, place, None);
+        if let Some(property) = self.judge(index, &state) {
+            self.violated(property, index, None);
             return;
         }
         if self.verdict.is_some() {
@@ -342,13 +343,13 @@ impl<M: Model> Search<M> {
         }
     }
 
-    /// The first property that fails in a new state; and what is reached in it is noted.
+    /// Returns the first invariant that a new state violates, and records the `Sometimes` properties that it satisfies.
     fn judge(&mut self, number: u32, state: &M::State) -> Option<usize> {
-        for (place, claim) in self.claims.iter().enumerate() {
+        for (index, claim) in self.claims.iter().enumerate() {
             match claim {
-                Claim::Always if !self.model.holds(place, state) => return Some(place),
-                Claim::Sometimes if self.reached[place].is_none() => {
-                    self.reached[place] = self.model.holds(place, state).then_some(number);
+                Claim::Always if !self.model.holds(index, state) => return Some(index),
+                Claim::Sometimes if self.reached[index].is_none() => {
+                    self.reached[index] = self.model.holds(index, state).then_some(number);
                 }
                 _ => {}
             }
@@ -359,15 +360,15 @@ impl<M: Model> Search<M> {
         None
     }
 
-    fn violated(&mut self, property: usize, place: u32, last: Option<M::Step>) {
-        let (initial, mut script) = self.script(place);
+    fn violated(&mut self, property: usize, index: u32, last: Option<M::Step>) {
+        let (initial, mut script) = self.script(index);
         script.extend(last);
         self.verdict = Some(Verdict::Violated { property, initial, script });
     }
 
-    /// How a state was reached: found again by replaying the choices.
-    fn script(&mut self, place: u32) -> (usize, Vec<M::Step>) {
-        let choices = self.seen.choices(place);
+    /// Reconstructs the schedule to a state by replaying the recorded choices.
+    fn script(&mut self, index: u32) -> (usize, Vec<M::Step>) {
+        let choices = self.seen.choices(index);
         let initial = choices[0] as usize;
         let mut state = self.model.initial_states().swap_remove(initial);
         let mut script = Vec::with_capacity(choices.len());

@@ -1,12 +1,12 @@
-//! The states seen: for each its fingerprint, where it came from, and by which choice. The states themselves are not kept.
+//! The set of visited states. It stores each state's fingerprint, parent and step index, but not the state itself.
 
 use super::Fingerprint;
 use hashbrown::HashTable;
 use hashbrown::hash_table::Entry as Slot;
 
-/// No parent: an initial state.
+/// The parent of an initial state.
 const NOBODY: u32 = u32::MAX;
-/// Entries are kept in pieces of this many, so that growing copies nothing and leaves nothing unused.
+/// The number of entries in a chunk. Chunks let the set grow without copying entries or wasting much capacity.
 const PIECE: usize = 1 << 15;
 
 /// A state's entry: 16 bytes.
@@ -17,11 +17,11 @@ struct Entry {
     choice: u32,
 }
 
-/// There is no room for another state.
+/// The set has run out of memory or state numbers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Full;
 
-/// The set of states seen, numbered in the order in which they were found. At most `u32::MAX - 1` of them.
+/// The visited states, numbered in order of discovery. Holds at most `u32::MAX - 1` states.
 #[derive(Default)]
 pub(super) struct Seen {
     entries: Vec<Vec<Entry>>,
@@ -29,48 +29,46 @@ pub(super) struct Seen {
 }
 
 impl Seen {
-    /// How many there are.
     pub fn len(&self) -> usize {
         self.places.len()
     }
 
-    /// Was a state with this fingerprint seen?
     pub fn contains(&self, fingerprint: Fingerprint) -> bool {
-        self.places.find(fingerprint, |place| entry(&self.entries, *place).fingerprint == fingerprint).is_some()
+        self.places.find(fingerprint, |index| entry(&self.entries, *index).fingerprint == fingerprint).is_some()
     }
 
-    /// Notes a state by its fingerprint; its number, or nothing if it was seen before.
+    /// Records a state and returns its number, or `None` if it was already visited.
     ///
     /// # Errors
-    /// There is no memory for it, or no number. Nothing has changed.
+    /// Memory or state numbers are exhausted. The set is unchanged.
     pub fn insert(&mut self, fingerprint: Fingerprint, parent: Option<u32>, choice: u32) -> Result<Option<u32>, Full> {
-        // What is full grows, but not for a state that it has.
+        // Avoid growing a full table for a state that it already contains.
         if self.places.len() == self.places.capacity() && self.contains(fingerprint) {
             return Ok(None);
         }
         let entries = &self.entries;
-        let fingerprint_of = |place: &u32| entry(entries, *place).fingerprint;
+        let fingerprint_of = |index: &u32| entry(entries, *index).fingerprint;
         self.places.try_reserve(1, fingerprint_of).map_err(|_| Full)?;
-        let number = u32::try_from(self.places.len()).ok().filter(|place| *place != NOBODY);
-        let same = |place: &u32| fingerprint_of(place) == fingerprint;
+        let number = u32::try_from(self.places.len()).ok().filter(|index| *index != NOBODY);
+        let same = |index: &u32| fingerprint_of(index) == fingerprint;
         let Slot::Vacant(slot) = self.places.entry(fingerprint, same, fingerprint_of) else { return Ok(None) };
-        let place = number.ok_or(Full)?;
-        if self.entries.last().is_none_or(|piece| piece.len() == PIECE) {
-            let mut piece = Vec::new();
-            piece.try_reserve_exact(PIECE).map_err(|_| Full)?;
-            self.entries.push(piece);
+        let index = number.ok_or(Full)?;
+        if self.entries.last().is_none_or(|chunk| chunk.len() == PIECE) {
+            let mut chunk = Vec::new();
+            chunk.try_reserve_exact(PIECE).map_err(|_| Full)?;
+            self.entries.push(chunk);
         }
-        if let Some(piece) = self.entries.last_mut() {
-            piece.push(Entry { fingerprint, parent: parent.unwrap_or(NOBODY), choice });
+        if let Some(chunk) = self.entries.last_mut() {
+            chunk.push(Entry { fingerprint, parent: parent.unwrap_or(NOBODY), choice });
         }
-        slot.insert(place);
-        Ok(Some(place))
+        slot.insert(index);
+        Ok(Some(index))
     }
 
-    /// The choices that lead to a state: first which initial state, then which step in each.
-    pub fn choices(&self, place: u32) -> Vec<u32> {
+    /// Returns the path to a state: the index of the initial state, then the index of each step.
+    pub fn choices(&self, index: u32) -> Vec<u32> {
         let mut choices = Vec::new();
-        let mut at = place;
+        let mut at = index;
         loop {
             let Entry { parent, choice, .. } = *entry(&self.entries, at);
             choices.push(choice);
@@ -83,20 +81,21 @@ impl Seen {
         choices
     }
 
-    /// How much more the next state takes, if the table has to grow for it: a new one, twice as large, beside the old.
+    /// Returns the extra bytes needed to grow the table for the next state, or 0 if it has capacity. The old table and
+    /// the doubled one briefly coexist.
     pub fn growth(&self) -> usize {
         if self.places.len() == self.places.capacity() { 2 * self.places.allocation_size() } else { 0 }
     }
 
-    /// How much memory it takes, in bytes.
+    /// Returns the memory use in bytes.
     pub fn bytes(&self) -> usize {
         self.entries.len() * PIECE * size_of::<Entry>() + self.places.allocation_size()
     }
 }
 
-fn entry(entries: &[Vec<Entry>], place: u32) -> &Entry {
-    let place = place as usize;
-    &entries[place / PIECE][place % PIECE]
+fn entry(entries: &[Vec<Entry>], index: u32) -> &Entry {
+    let index = index as usize;
+    &entries[index / PIECE][index % PIECE]
 }
 
 #[cfg(test)]
@@ -105,7 +104,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_state_is_noted_once_and_leads_back_to_the_start() {
+    fn records_each_state_once_with_its_path() {
         let mut seen = Seen::default();
         assert_eq!(seen.insert(10, None, 3), Ok(Some(0)));
         assert_eq!(seen.insert(20, Some(0), 5), Ok(Some(1)));
@@ -122,7 +121,7 @@ mod tests {
         for number in 0..2_000_000_u32 {
             let table = seen.places.allocation_size();
             assert_eq!(seen.insert(mix(u64::from(number)), number.checked_sub(1), 0), Ok(Some(number)));
-            // While a table grows, there are two.
+            // The old and new tables coexist during a resize.
             let more = if seen.places.allocation_size() > table { table } else { 0 };
             let (bytes, states) = (seen.bytes() + more, seen.len());
             assert!(states < 100_000 || bytes <= 40 * states, "{bytes} bytes for {states} states");

@@ -25,7 +25,7 @@ impl Value {
     /// The value that the `alter` command puts into a message.
     pub const FORGED: &str = "forged";
 
-    /// The value of this text.
+    /// Validates the text and wraps it.
     ///
     /// # Errors
     /// The text is empty, longer than [`MAX_VALUE_CHARS`] characters, or holds a control character.

@@ -1,24 +1,23 @@
-//! What falls due, and when.
+//! The queue of scheduled events.
 
 use crate::protocol::{Canonical, ChunkedMap, Map, NodeId, Projection, Set};
 
-/// Something that falls due by time; at one tick messages come before timers, each in the order of their numbers; then what is noticed, what clients
-/// ask for by themselves, and who goes on after a pause.
+/// A scheduled event. Events within one tick run in the order of these variants, and then of their fields.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Due<T> {
-    /// A message arrives at this node, or is lost on its way.
+    /// A message arrives at the given node. With `None`, the network loses it.
     Flight(u32, Option<NodeId>),
     Timer(NodeId, T),
-    /// The second notices that its connection with the first is gone.
+    /// The second node notices that its connection to the first has closed.
     Closed(NodeId, NodeId),
-    /// A client asks for the next thing by itself.
+    /// A client sends its next generated request.
     Demand(NodeId),
-    /// A node that stood still goes on.
+    /// A paused node resumes.
     Wake(NodeId),
 }
 
 impl<T> Due<T> {
-    /// Who has to run for it.
+    /// Returns the node whose pause would delay this event.
     fn node(&self) -> Option<NodeId> {
         match self {
             Due::Flight(_, to) => *to,
@@ -28,12 +27,12 @@ impl<T> Due<T> {
     }
 }
 
-/// All that falls due. What is due at a node that stands still lies apart until that goes on.
+/// All scheduled events. The events of a paused node are set aside until it resumes.
 #[derive(Clone, Debug)]
 pub(super) struct Agenda<T> {
     queue: ChunkedMap<(u64, Due<T>), ()>,
     paused: Map<NodeId, Paused<T>>,
-    /// When those that have stood still went on last. What was due by then is late for that.
+    /// The tick at which each node last resumed.
     woke: Map<NodeId, u64>,
 }
 
@@ -66,7 +65,7 @@ impl<T: Copy + Ord> Agenda<T> {
         }
     }
 
-    /// Is it due then, or once its node goes on?
+    /// Whether the event is scheduled, even if it is waiting for a paused node.
     pub fn contains(&self, (tick, due): &(u64, Due<T>)) -> bool {
         let is_late = || {
             due.node().and_then(|node| self.paused.get(&node)).is_some_and(|paused| paused.due.contains(&(*tick, *due)))
@@ -74,22 +73,22 @@ impl<T: Copy + Ord> Agenda<T> {
         self.queue.contains_key(&(*tick, *due)) || is_late()
     }
 
-    /// What comes next, and when: also in the past, if it waited for a node.
+    /// Returns the next event and its due tick. The tick is in the past if the event waited for a paused node.
     pub fn first(&self) -> Option<(u64, Due<T>)> {
         self.queue.first_key().copied()
     }
 
-    /// Until when the node stands still, if it does.
+    /// Returns the tick at which a paused node resumes.
     pub fn paused_until(&self, node: NodeId) -> Option<u64> {
         self.paused.get(&node).map(|paused| paused.until_tick)
     }
 
-    /// Does the node stand still, or did it when this was due?
+    /// Whether the node is paused, or last resumed at or after `due_tick`.
     pub fn missed(&self, node: NodeId, due_tick: u64) -> bool {
         self.paused.contains_key(&node) || self.woke.get(&node).is_some_and(|woke| due_tick <= *woke)
     }
 
-    /// The node stands still until this tick.
+    /// Pauses the node and sets its events aside.
     pub fn pause(&mut self, node: NodeId, until_tick: u64) {
         let mut due = Set::default();
         for entry in self.queue.keys().filter(|(_, due)| due.node() == Some(node)) {
@@ -100,7 +99,7 @@ impl<T: Copy + Ord> Agenda<T> {
         self.insert((until_tick, Due::Wake(node)));
     }
 
-    /// The node stands still no more: what was due meanwhile is due now.
+    /// Resumes the node and puts its events back into the queue.
     pub fn wake(&mut self, node: NodeId, tick: u64) {
         let Some(paused) = self.paused.remove(&node) else { return };
         self.woke.insert(node, tick);
@@ -110,7 +109,7 @@ impl<T: Copy + Ord> Agenda<T> {
 }
 
 impl<T> Canonical for Agenda<T> {
-    /// Who stands still, and until when, or did: the rest is told where it belongs.
+    /// Encodes only current and past pauses. Messages, timers and the load encode their own due ticks.
     fn project(&self, out: &mut Projection) {
         for (node, paused) in &self.paused {
             node.project(out);

@@ -1,18 +1,17 @@
-//! What a person can do to a run, in the words of a scenario.
+//! The commands that a user or a scenario can apply to a run.
 
 use crate::protocol::{Label, NodeId, TimerName, Value};
 use std::fmt;
 
-/// A message as a person names it: `n1->n3 accept 2.n1`, or `n1->n3 accept 2.n1 #2` for the second such.
+/// The name of a message in scenarios: `n1->n3 accept 2.n1`, or `n1->n3 accept 2.n1 #2` for its second occurrence.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct MessageName {
-    /// The sender.
     pub from: NodeId,
-    /// The receiver.
     pub to: NodeId,
-    /// Its kind and ballot.
+    /// The kind, ballot and slot.
     pub label: Label,
-    /// Which of all the messages of this description, from 1, copies and lost ones included, in the order in which they set out.
+    /// The position among all messages with the same endpoints and label, in send order and starting at 1. Duplicates
+    /// and lost messages count.
     pub occurrence: u32,
 }
 
@@ -31,12 +30,12 @@ impl fmt::Display for MessageName {
 pub struct Share(u16);
 
 impl Share {
-    /// This many hundredths of a percent, if that is at most 10,000.
+    /// Creates a probability from hundredths of a percent. Returns `None` above 10,000.
     pub fn from_basis_points(basis_points: u16) -> Option<Self> {
         (basis_points <= 10_000).then_some(Self(basis_points))
     }
 
-    /// In hundredths of a percent.
+    /// Returns the probability in hundredths of a percent.
     pub fn basis_points(self) -> u16 {
         self.0
     }
@@ -53,7 +52,7 @@ impl fmt::Display for Share {
     }
 }
 
-/// The longest span of ticks that a setting may name.
+/// The longest duration allowed in a setting, in ticks.
 pub const MAX_SPAN_TICKS: u32 = 100_000;
 
 /// A range of ticks, both ends included; written `8..12`, or `10` where both ends are equal.
@@ -64,7 +63,7 @@ pub struct Span {
 }
 
 impl Span {
-    /// From `low_ticks` to `high_ticks`, if that is in order and at most [`MAX_SPAN_TICKS`].
+    /// Returns `None` if the bounds are reversed or exceed [`MAX_SPAN_TICKS`].
     pub fn new(low_ticks: u32, high_ticks: u32) -> Option<Self> {
         (low_ticks <= high_ticks && high_ticks <= MAX_SPAN_TICKS).then_some(Self { low_ticks, high_ticks })
     }
@@ -90,14 +89,12 @@ impl fmt::Display for Span {
     }
 }
 
-/// A link, or both directions of it.
+/// One or both directions of a network link.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Link {
-    /// From this node
     pub from: NodeId,
-    /// to this one;
     pub to: NodeId,
-    /// and back as well: written `n1--n2` rather than `n1->n2`.
+    /// Whether the reverse direction is included, written `n1--n2` instead of `n1->n2`.
     pub both_ways: bool,
 }
 
@@ -108,114 +105,102 @@ impl fmt::Display for Link {
     }
 }
 
-/// One command. `crash_after`: the node crashes after this many of the step's writes and sends ("crashing after 1").
+/// A command in a scenario.
+///
+/// With `crash_after`, written `crashing after 1`, the node crashes after that number of the step's writes and sends.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Command {
-    /// `propose n1 "blue"`: a client asks the node.
+    /// `propose n1 "blue"`: submits a request to the node.
     Propose {
-        /// The node.
         node: NodeId,
-        /// The value.
         value: Value,
-        /// A crash in the middle.
         crash_after: Option<u16>,
     },
-    /// `deliver n1->n3 accept 2.n1`: now, held or not.
+    /// `deliver n1->n3 accept 2.n1`: delivers the message now, even if it is held.
     Deliver {
-        /// Which message.
         message: MessageName,
-        /// A crash in the middle.
         crash_after: Option<u16>,
     },
     /// `drop n1->n3 accept 2.n1`.
     Drop(MessageName),
-    /// `alter n1->n2 accept 1.n1`: somebody on the way puts another value into it.
+    /// `alter n1->n2 accept 1.n1`: forges the value of a message in flight.
     Alter(MessageName),
-    /// `duplicate n1->n3 accept 2.n1`: a copy sets out now.
+    /// `duplicate n1->n3 accept 2.n1`: sends a copy now.
     Duplicate(MessageName),
-    /// `hold n1->n3 accept 2.n1`: it stays where it is until it is released.
+    /// `hold n1->n3 accept 2.n1`: stops the message until it is released.
     Hold(MessageName),
-    /// `release n1->n3 accept 2.n1`: it goes on from where it was held.
+    /// `release n1->n3 accept 2.n1`: lets a held message continue.
     Release(MessageName),
-    /// `fire n1`: the node's timer runs out now (of several, the one due first).
+    /// `fire n1`: fires the node's earliest timer now.
     Fire {
-        /// The node.
         node: NodeId,
-        /// A crash in the middle.
         crash_after: Option<u16>,
     },
-    /// `fire n1 ping`, `fire n1 naming n3`: this one of its timers.
+    /// `fire n1 ping`, `fire n1 naming n3`: fires the named timer now.
     FireOf {
-        /// The node.
         node: NodeId,
-        /// Which timer.
         timer: TimerName,
-        /// A crash in the middle.
         crash_after: Option<u16>,
     },
-    /// `notice n1 lost n2`: the first notices now that its connection with the second is gone.
+    /// `notice n1 lost n2`: notifies n1 now that its connection to n2 has closed.
     Notice {
-        /// Who notices.
         node: NodeId,
-        /// The other end.
         peer: NodeId,
-        /// A crash in the middle.
         crash_after: Option<u16>,
     },
-    /// `crash n1`: it keeps its disk and loses the rest.
+    /// `crash n1`: crashes the node, which keeps only its disk.
     Crash(NodeId),
-    /// `restart n1`: with what its disk kept.
+    /// `restart n1`: restarts the node from its disk.
     Restart(NodeId),
-    /// `wipe n1`: its disk is lost, and it starts blank; a node that is up crashes first.
+    /// `wipe n1`: restarts the node with a blank disk. A running node crashes first.
     Wipe(NodeId),
-    /// `pause n1 40`: the node stands still for so many ticks, and knows nothing of it.
+    /// `pause n1 40`: suspends the node for 40 ticks without notifying it.
     Pause {
-        /// The node.
         node: NodeId,
-        /// How long.
         ticks: u32,
     },
     /// `cut n1->n2`, `cut n1--n2`.
     Cut(Link),
     /// `heal n1->n2`, `heal n1--n2`.
     Heal(Link),
-    /// `heal`: every link.
+    /// `heal`: heals every network link.
     HealAll,
-    /// `partition n1 n2 | n3 n4 n5`: links within a group are healed, all others cut. A node that is not named is alone.
+    /// `partition n1 n2 | n3 n4 n5`: heals the network links within each group and cuts all others. Unlisted servers
+    /// are isolated, and unlisted clients are unaffected.
     Partition(Vec<Vec<NodeId>>),
-    /// `isolate n1`: every link of the node is cut, both ways.
+    /// `isolate n1`: cuts all network links to and from the node.
     Isolate(NodeId),
-    /// `break n1--n2`: the connection of the two, where they have one; what is under way on it is lost. The link is whole: a new one may be opened.
+    /// `break n1--n2`: breaks the connection and loses its messages. The network link stays intact, so the nodes can
+    /// reconnect.
     Break(NodeId, NodeId),
-    /// `set loss 10%`: of messages sent from now on.
+    /// `set loss 10%`: applies to future messages.
     SetLoss(Share),
-    /// `set duplication 5%`: of messages sent from now on.
+    /// `set duplication 5%`: applies to future messages.
     SetDuplication(Share),
-    /// `set latency 5..20`, `set latency n1->n2 30`: of messages sent from now on.
+    /// `set latency 5..20`, `set latency n1->n2 30`: applies to future messages.
     SetLatency {
-        /// This link only.
+        /// `None` means all network links.
         link: Option<Link>,
-        /// The new latency.
         latency: Span,
     },
-    /// `set loss n1->n2 10%`: of messages sent on this link from now on.
+    /// `set loss n1->n2 10%`: applies to future messages on this network link.
     SetLinkLoss(Link, Share),
-    /// `set disk 20..40`, `set disk n3 200`: of what is given to disks from now on.
+    /// `set disk 20..40`, `set disk n3 200`: applies to future writes.
     SetDisk {
-        /// This node's only.
+        /// `None` means all nodes.
         node: Option<NodeId>,
-        /// How long a write takes.
+        /// The write latency.
         ticks: Span,
     },
 }
 
 impl Command {
-    /// Does it name what other protocols do not have: a message, a connection, or one of the timers of a node?
+    /// Whether the command names a message, connection or timer, which makes it specific to one protocol.
     pub fn is_of_one_protocol(&self) -> bool {
         self.names_message() || matches!(self, Command::FireOf { .. } | Command::Break(..) | Command::Notice { .. })
     }
 
-    /// Does it name a message?
+    /// Whether the command names a message.
     pub fn names_message(&self) -> bool {
         let moved =
             matches!(self, Command::Deliver { .. } | Command::Drop(_) | Command::Duplicate(_) | Command::Alter(_));

@@ -1,16 +1,17 @@
-//! What clients ask for by themselves, where a scenario has a load: each one thing after another, a pause after the answer to the one before.
+//! The load generator. Each client sends a request, waits for the reply, pauses, and sends the next one.
 
 use super::agenda::Due;
 use super::{Load, Simulation};
 use crate::protocol::{Canonical, Map, NodeId, Projection, Protocol, Value};
 
-/// Commands of a client are about so many keys, unless a scenario says otherwise,
+/// The default number of keys that a client uses.
 const KEYS: u32 = 10;
 
-/// and so many in a row about the same one: what stands together in sorted collections then changes together.
+/// The maximum number of consecutive requests for one key. Repeating a key keeps updates to sorted collections local.
 const ROW: u32 = 20;
 
-/// How many keys, and how many commands in a row about each. Where the number of keys is given, each comes up.
+/// Returns the number of keys and of consecutive requests per key. If the scenario sets the number of keys, the streaks
+/// are shortened so that all keys get used.
 fn turns(load: Option<Load>) -> (u32, u32) {
     match load {
         Some(Load { commands, keys: Some(keys), .. }) => (keys, (commands / keys).clamp(2, ROW)),
@@ -18,7 +19,7 @@ fn turns(load: Option<Load>) -> (u32, u32) {
     }
 }
 
-/// How many commands each client has asked for by itself, and when it asks for the next, if it is to.
+/// For each client, the number of generated requests and the due tick of the next one.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Demands(Map<NodeId, Demand>);
 
@@ -35,15 +36,15 @@ impl Default for Demands {
 }
 
 impl Demands {
-    /// Has no client asked for anything by itself?
+    /// Whether no client is generating load.
     pub fn is_blank(&self) -> bool {
         self.0.is_empty()
     }
 }
 
 impl<P: Protocol<Request = Value>> Simulation<P> {
-    /// After a client has done something: one that waits for nothing asks again after the pause, if it has more to ask for; one that does wait, or is down,
-    /// does not.
+    /// Updates the schedule after a client's event. Schedules the next request if the client is idle and has requests
+    /// left, and cancels it if the client is busy or down.
     pub(super) fn see_to_demand(&mut self, client: NodeId, tick: u64) {
         let Some(load) = self.setup().load.filter(|_| client.is_client()) else { return };
         let running = self.world.place(client).and_then(|place| place.running.as_ref());
@@ -63,15 +64,15 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         }
     }
 
-    /// What the client asks for now, by itself.
+    /// Generates the client's next request.
     pub(super) fn take_demand(&mut self, client: NodeId) -> Value {
-        let (keys, row) = turns(self.setup().load);
+        let (keys, streak) = turns(self.setup().load);
         let demand = self.demands.0.entry(client).or_default();
         demand.asked += 1;
         let asked = demand.asked;
-        let fresh = asked == 1 || (asked < row * keys && asked.is_multiple_of(row));
-        let words = P::demand(client, asked / row % keys, fresh, asked);
-        let value = Value::new(&words).expect("a few short words");
+        let fresh = asked == 1 || (asked < streak * keys && asked.is_multiple_of(streak));
+        let words = P::demand(client, asked / streak % keys, fresh, asked);
+        let value = Value::new(&words).expect("a generated request is a valid value");
         if let Some(due_tick) = demand.due_tick.take() {
             self.agenda.remove(&(due_tick, Due::Demand(client)));
         }

@@ -1,39 +1,36 @@
-//! Keyed draws: chance as a function of the seed and of what the draw is for.
+//! Keyed random draws. Each draw is a pure function of the seed, a purpose and a key.
 //!
-//! A message's fate is a function of the seed, of what the message is, and of which send of its description it is; a back-off is one of the seed, the node,
-//! the timer and how often it was set. So nothing that a person does to one message changes the luck of another. The
-//! function is SipHash-2-4 under the seed: specified to the bit, hence the same on every machine, for ever.
+//! The key of a message consists of its endpoints, label and send number. The key of a back-off consists of the node,
+//! the timer and the number of times it was armed. Interfering with one message therefore never changes the draws of
+//! another. The function is SipHash-2-4, which gives identical results on every machine.
 
 use super::{Share, Span};
 use crate::protocol::Projection;
 use siphasher::sip::SipHasher24;
 use std::hash::Hasher;
 
-/// What a draw is for: draws of one key for different purposes are independent.
+/// The purpose of a draw. Draws with the same key and different purposes are independent.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Purpose {
-    /// How long a message travels.
     Latency,
-    /// Whether it is lost.
     Loss,
-    /// How far it comes if it is lost.
+    /// The point on its path at which a message is lost.
     LossPoint,
-    /// Whether it is duplicated.
     Duplication,
-    /// How long a node backs off.
+    /// The duration of a back-off or another random timer.
     BackOff,
-    /// What chaos does to a run.
+    /// The faults of a chaos run.
     Chaos,
-    /// How long it takes until the end of a connection is noticed.
+    /// The delay before a node notices a closed connection.
     Notice,
-    /// How fast a node's clock runs.
+    /// The rate of a node's clock.
     Drift,
 }
 
 /// The second half of the SipHash key: the version of all draws. Changing it changes every run that was ever shared.
 const DRAWS_VERSION: u64 = 1;
 
-/// 64 evenly distributed bits.
+/// Returns 64 uniformly distributed bits.
 pub fn draw(seed: u64, purpose: Purpose, key: &Projection) -> u64 {
     let mut hasher = SipHasher24::new_with_keys(seed, DRAWS_VERSION);
     hasher.write(&[match purpose {
@@ -50,23 +47,23 @@ pub fn draw(seed: u64, purpose: Purpose, key: &Projection) -> u64 {
     hasher.finish()
 }
 
-/// A number of ticks from the span, both ends included.
+/// Maps random bits to a number of ticks within the inclusive range.
 pub fn ticks_within(bits: u64, span: Span) -> u64 {
     let (low, high) = (u64::from(span.low_ticks()), u64::from(span.high_ticks()));
     low + scale(bits, high - low + 1)
 }
 
-/// True with the probability of the share.
+/// Maps random bits to `true` with the given probability.
 pub fn happens(bits: u64, share: Share) -> bool {
     scale(bits, 10_000) < u64::from(share.basis_points())
 }
 
-/// A number from 0 to `below - 1`, evenly: the high half of a product, without division.
+/// Maps random bits uniformly to `0..below`. Taking the high half of a product avoids a division.
 pub fn scale(bits: u64, below: u64) -> u64 {
     u64::try_from((u128::from(bits) * u128::from(below)) >> 64).unwrap_or(u64::MAX)
 }
 
-/// A digest as people and programs read it: 16 hexadecimal digits.
+/// Formats a digest as 16 hexadecimal digits.
 pub fn digest_text(digest: u64) -> String {
     format!("{digest:016x}")
 }

@@ -1,98 +1,88 @@
-//! Why a command cannot be carried out.
+//! The reasons why a command fails or a message is lost.
 
 use super::MessageName;
 use crate::protocol::{NodeId, TimerName};
 use std::fmt;
 
-/// Why a command cannot be carried out now. The sentence is made in the interface.
+/// The reason why a command cannot run now.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum CommandError {
-    /// The cluster has no such node; it has this many.
+    /// The node does not exist. The second field is the cluster size.
     NoSuchNode(NodeId, u8),
-    /// No such message is under way. How many of its description have set out so far, and which of them are under way.
+    /// The named message is not in flight.
     NoSuchMessage {
-        /// The name given.
         name: MessageName,
-        /// How many of this description have set out.
+        /// The number of messages sent with the same endpoints and label.
         sent: u32,
-        /// The occurrences that are still under way.
+        /// The occurrence numbers that are still in flight.
         under_way: Vec<u32>,
     },
-    /// The node is down.
     NodeDown(NodeId),
-    /// The node is up already.
     NodeUp(NodeId),
-    /// The node stands still, until this tick.
+    /// The node is paused until this tick.
     Paused(NodeId, u64),
-    /// Disks write at once in this run: the scenario does not say how long they take.
+    /// The scenario has no disk latency, so it cannot be changed.
     DisksAtOnce,
-    /// No person asks this node: the clients of its cluster do.
+    /// The node is a server, and this cluster accepts requests only through clients.
     NotAsked(NodeId),
-    /// The node has no timer armed.
     NoTimer(NodeId),
-    /// This timer of the node is not armed.
     NoSuchTimer(NodeId, TimerName),
-    /// The node is bound by a lease, and its timer runs out after that of the leader, which still counts on one.
+    /// The timer of a granted lease cannot fire while the leader still relies on the lease.
     BoundByLease(NodeId),
-    /// The first has nothing to notice of its connection with the second.
+    /// The first node has no close notification ready for its connection to the second.
     NothingToNotice(NodeId, NodeId),
-    /// The link from the first to the second is cut.
+    /// The network link from the first node to the second is cut.
     LinkCut(NodeId, NodeId),
-    /// The message is not the next on its connection.
+    /// The message is not first in its connection's queue.
     NotNext(MessageName),
-    /// The message travels on a connection, where nothing is doubled.
+    /// A message on a connection cannot be duplicated.
     OnConnection(MessageName),
-    /// Another run is under the same script, whose messages, timers and connections are others: none is named.
+    /// The command names a message, timer or connection, but a comparison run shares the script and has different ones.
     MessageOfTwo,
-    /// What was asked for means nothing: this is said of it.
+    /// The protocol rejected the request with this error message.
     Refused(String),
-    /// The message carries no value that somebody could alter.
+    /// The message carries no value to forge.
     NothingToAlter(MessageName),
-    /// The message is held already.
     AlreadyHeld(MessageName),
-    /// The message is not held.
     NotHeld(MessageName),
-    /// The two have no connection that could break.
+    /// The two nodes have no connection.
     NoConnection(NodeId, NodeId),
-    /// The link is cut already.
     AlreadyCut(NodeId, NodeId),
-    /// The link is not cut.
     NotCut(NodeId, NodeId),
-    /// No link is cut.
     NothingCut,
-    /// A node and itself: there is no such link.
+    /// A node has no network link to itself.
     SelfLink(NodeId),
     /// A node is named twice in a partition.
     NamedTwice(NodeId),
-    /// The run has reached its bound on events; nothing more can happen in it.
+    /// The run has reached this limit on events.
     TooManyEvents(usize),
-    /// The run has reached its bound on branches.
+    /// The run has reached this limit on branches.
     TooManyBranches(usize),
-    /// The run has reached its bound on lines.
+    /// The run has reached this limit on script lines.
     TooManyCommands(usize),
-    /// The text of the run has reached its bound, in bytes.
+    /// The scenario text has reached this limit in bytes.
     TextFull(usize),
 }
 
-/// Why a message was lost.
+/// The reason why a message was lost.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LossCause {
-    /// A command dropped it.
+    /// A command dropped the message.
     ByHand,
-    /// The network lost it: a draw from the seed.
+    /// The network lost the message at random.
     Network,
-    /// Its link was cut when it fell due.
+    /// The network link was cut when the message was due.
     LinkCut,
-    /// Its receiver was down when it fell due.
+    /// The receiver was down when the message was due.
     ReceiverDown,
-    /// The connection that it travelled on is gone.
+    /// The message's connection closed.
     Disconnected,
-    /// Somebody had altered it, and its signature did not fit any more: its receiver threw it away.
+    /// The receiver discarded a forged message because its signature was invalid.
     Forged,
 }
 
 impl CommandError {
-    /// One word for programs.
+    /// Returns a stable error code for programs.
     pub fn word(&self) -> &'static str {
         match self {
             CommandError::NoSuchNode(..) => "no-such-node",
@@ -128,7 +118,7 @@ impl CommandError {
     }
 }
 
-/// In English, for programs and tests; the interface has its own words.
+/// English text for programs and tests. The page uses its own translations.
 impl fmt::Display for CommandError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -163,7 +153,7 @@ impl fmt::Display for CommandError {
             CommandError::MessageOfTwo => f.write_str(
                 "another run is under the same script, whose messages, timers and connections are others: name nodes, links and times",
             ),
-            CommandError::Refused(said) => write!(f, "this command is refused: {said}"),
+            CommandError::Refused(reason) => write!(f, "this command is refused: {reason}"),
             CommandError::NothingToAlter(name) => write!(f, "{name} cannot be altered: it carries no value that the playground can forge"),
             CommandError::AlreadyHeld(name) => write!(f, "{name} is held already"),
             CommandError::NotHeld(name) => write!(f, "{name} is not held"),
@@ -175,10 +165,10 @@ impl fmt::Display for CommandError {
             CommandError::NothingCut => f.write_str("no link is cut"),
             CommandError::SelfLink(node) => write!(f, "{node} has no link to itself"),
             CommandError::NamedTwice(node) => write!(f, "{node} is named twice"),
-            CommandError::TooManyEvents(most) => write!(f, "a run has at most {most} events"),
-            CommandError::TooManyBranches(most) => write!(f, "a run has at most {most} branches"),
-            CommandError::TooManyCommands(most) => write!(f, "a run has at most {most} lines"),
-            CommandError::TextFull(most) => write!(f, "the text of a run has at most {most} bytes"),
+            CommandError::TooManyEvents(limit) => write!(f, "a run has at most {limit} events"),
+            CommandError::TooManyBranches(limit) => write!(f, "a run has at most {limit} branches"),
+            CommandError::TooManyCommands(limit) => write!(f, "a run has at most {limit} lines"),
+            CommandError::TextFull(limit) => write!(f, "the text of a run has at most {limit} bytes"),
         }
     }
 }

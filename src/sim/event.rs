@@ -1,4 +1,4 @@
-//! What happened in a run.
+//! The events of a run.
 
 use super::{Command, CommandError, LossCause, Moment};
 use crate::protocol::{NodeId, Protocol};
@@ -7,70 +7,68 @@ use crate::world::Performed;
 /// One event of a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Event<P: Protocol> {
-    /// The moment right after it.
+    /// The moment right after the event.
     pub moment: Moment,
-    /// What happened.
+    /// The kind of event.
     pub what: Occurrence<P>,
-    /// The node to which it happened, if to one.
+    /// The affected node, if any.
     pub node: Option<NodeId>,
-    /// A command made it happen, rather than time.
+    /// Whether a command caused the event, rather than the scheduler.
     pub commanded: bool,
-    /// When a line of the script wanted it, if that was over by then.
+    /// The moment that the script specified, if the command ran in a later tick.
     pub wanted: Option<Moment>,
-    /// What the node did, in order.
+    /// The node's effects, in order.
     pub performed: Vec<Performed<P>>,
-    /// The node crashed in the middle, after this many writes and sends.
+    /// If the node crashed during the event, the number of writes and sends that it completed.
     pub crashed_after: Option<u16>,
-    /// Numbers of the messages that set out.
+    /// The numbers of the messages sent.
     pub sent: Vec<u32>,
-    /// Numbers of the messages that were lost because their connection is gone, besides the one that the event is about, with how many thousandths of their way
-    /// they had come.
+    /// The other messages lost with a closed connection, each with its number and its progress in thousandths.
     pub lost: Vec<(u32, u16)>,
 }
 
-/// What an event is. Messages are named by their numbers in the branch.
+/// The kind of an event. Messages are identified by their numbers within the branch.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Occurrence<P: Protocol> {
-    /// A client asked the node.
+    /// The node received a request.
     Requested(P::Request),
     /// A message was delivered.
     Delivered(u32),
-    /// A message was lost, having come so many thousandths of its way.
+    /// A message was lost. The last field is its progress in thousandths.
     Lost(u32, LossCause, u16),
-    /// A message was copied; the copy.
+    /// A message was duplicated. The second number is the copy.
     Duplicated(u32, u32),
-    /// Somebody altered a message on its way.
+    /// The value of a message in flight was forged.
     Altered(u32),
     /// A message was held.
     Held(u32),
     /// A message was released.
     Released(u32),
-    /// A timer ran out.
+    /// A timer fired.
     Fired(P::Timer),
-    /// The node noticed that its connection with this one is gone.
+    /// The node noticed that its connection to this peer had closed.
     Noticed(NodeId),
     /// The node crashed.
     Crashed,
-    /// The node stands still until this tick, and knows nothing of it.
+    /// The node was paused until this tick.
     Paused(u64),
-    /// The node goes on.
+    /// The node resumed after a pause.
     Woke,
-    /// The node started again with its disk.
+    /// The node restarted from its disk.
     Restarted,
     /// The node started with a blank disk.
     Wiped,
-    /// Links were cut and healed.
+    /// Network links were cut or healed.
     Rewired {
-        /// The command.
         command: Command,
-        /// Directed links cut now.
+        /// The directed network links that the command cut.
         cut: Vec<(NodeId, NodeId)>,
-        /// Directed links healed now.
+        /// The directed network links that the command healed.
         healed: Vec<(NodeId, NodeId)>,
     },
-    /// The connection of these two was broken.
+    /// The connection between these nodes was broken.
     Broken(NodeId, NodeId),
-    /// A setting of the network changed.
+    /// A network or disk setting changed.
     Set(Command),
     /// A command could not be carried out.
     Impossible(Command, CommandError),

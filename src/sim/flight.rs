@@ -1,4 +1,4 @@
-//! A message on its way through virtual time.
+//! Messages in flight, and the random draws that decide their latency, loss and duplication.
 
 use super::agenda::Due;
 use super::draw::{self, Purpose};
@@ -6,49 +6,48 @@ use super::{FaultProfile, MessageName};
 use crate::protocol::{Canonical, Projection};
 use crate::world::Envelope;
 
-/// A message under way.
+/// A message in flight.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Flight<M> {
-    /// Sender, receiver, content.
     pub envelope: Envelope<M>,
-    /// What it is called.
     pub name: MessageName,
-    /// Which send of its description it is, from 1, copies not counted: what its fate is drawn for.
+    /// The send number among messages with the same endpoints and label, starting at 1 and excluding duplicates. It is
+    /// part of the key for random draws.
     pub send: u32,
-    /// 0 for the message itself, then its copies.
+    /// 0 for the original, and 1 or more for duplicates.
     pub copy: u32,
-    /// When it set out, later by as long as it was held.
+    /// The send tick, shifted by the time for which the message was held.
     pub sent_tick: u64,
-    /// When it arrives if nothing happens to it.
+    /// The scheduled arrival tick.
     pub due_tick: u64,
-    /// When the network loses it, if it does.
+    /// The tick at which the network loses the message, if it does.
     pub loss_tick: Option<u64>,
-    /// Held since.
+    /// The tick at which the current hold began.
     pub held_since_tick: Option<u64>,
-    /// What somebody on the way has made of it.
+    /// The forged content that replaces the original.
     pub altered: Option<M>,
 }
 
 impl<M> Flight<M> {
-    /// When its fate falls due.
+    /// Returns the tick at which the message arrives or is lost.
     pub fn end_tick(&self) -> u64 {
         self.loss_tick.unwrap_or(self.due_tick)
     }
 
-    /// When its fate falls due, and what that is, of the message of this number.
+    /// Returns the event queue's entry for this message.
     pub(super) fn due<T>(&self, number: u32) -> (u64, Due<T>) {
         let to = self.loss_tick.is_none().then_some(self.name.to);
         (self.end_tick(), Due::Flight(number, to))
     }
 
-    /// How far it has come at this tick, in thousandths of its way.
+    /// Returns the distance travelled at this tick, in thousandths.
     pub fn progress_permille(&self, tick: u64) -> u16 {
         let at = self.held_since_tick.unwrap_or(tick).clamp(self.sent_tick, self.due_tick);
         let whole = (self.due_tick - self.sent_tick).max(1);
         u16::try_from((at - self.sent_tick).saturating_mul(1000) / whole).unwrap_or(1000)
     }
 
-    /// It goes on from where it was held.
+    /// Lets a held message continue from its current position.
     pub fn release(&mut self, tick: u64) {
         if let Some(since) = self.held_since_tick.take() {
             let held_ticks = tick.saturating_sub(since);
@@ -60,18 +59,18 @@ impl<M> Flight<M> {
     }
 }
 
-/// What the seed has in store for a message.
+/// The random draws for one message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Fate {
-    /// How long it travels.
     pub latency_ticks: u64,
-    /// It is lost after so long.
+    /// The time until the message is lost, if it is.
     pub lost_after_ticks: Option<u64>,
-    /// A copy sets out with it.
+    /// Whether a duplicate is sent at the same time.
     pub duplicated: bool,
 }
 
-/// The fate of a message: a function of the seed, the network's settings, and of which message it is. `copy` is 0 for the message itself.
+/// Draws the latency, loss and duplication of a message. The result depends only on the arguments. `copy` is 0 for the
+/// original.
 pub fn fate(seed: u64, profile: &FaultProfile, name: &MessageName, send: u32, copy: u32) -> Fate {
     let mut key = Projection::default();
     name.from.project(&mut key);
@@ -82,7 +81,7 @@ pub fn fate(seed: u64, profile: &FaultProfile, name: &MessageName, send: u32, co
     let bits = |purpose| draw::draw(seed, purpose, &key);
     let latency_ticks = draw::ticks_within(bits(Purpose::Latency), profile.latency_of(name.from, name.to));
     let lost = draw::happens(bits(Purpose::Loss), profile.loss_of(name.from, name.to));
-    // Somewhere in the middle half of the way, where the loss can be seen.
+    // Lose the message in the middle half of its path, where the user can see it.
     let lost_after = |bits| latency_ticks * (250 + draw::scale(bits, 501)) / 1000;
     Fate {
         latency_ticks,

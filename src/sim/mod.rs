@@ -1,8 +1,8 @@
-//! Virtual time over a world: a clock, a scheduler that decides by keyed draws what falls due when, and a record of it all.
+//! Deterministic simulation of a world in virtual time.
 //!
-//! A [`Simulation`] is a state in time; it is a function of the scenario's settings, the seed and the script of commands. A
-//! [`Timeline`] is the record of one branch: its events, and keyframes from which any moment is reached again. Neither knows of
-//! branches, captions or people: that is the session's affair.
+//! A [`Simulation`] adds a clock and a scheduler to a world. Its state depends only on the scenario's settings, the
+//! seed and the script of commands. A [`Timeline`] records one branch of a run, with keyframes from which it can
+//! restore any past moment.
 
 mod agenda;
 mod command;

@@ -1,10 +1,10 @@
-//! Commands, carried out.
+//! Validation and execution of commands.
 
 use super::{Command, CommandError, Event, Link, LossCause, MessageName, Moment, Occurrence, Simulation, Span};
 use crate::protocol::{NodeId, Protocol, TimerName, Value};
 use crate::world::{Item, Outcome};
 
-/// Directed links to be cut and to be healed.
+/// The directed network links to cut and to heal.
 #[derive(Default)]
 struct Rewiring {
     cut: Vec<(NodeId, NodeId)>,
@@ -12,7 +12,8 @@ struct Rewiring {
 }
 
 impl<P: Protocol<Request = Value>> Simulation<P> {
-    /// Carries out a command at a moment (the one right after it). A command that is not possible is an event of its own, and changes nothing.
+    /// Executes a command as the event that ends at `moment`. An invalid command changes nothing and produces an
+    /// [`Occurrence::Impossible`] event.
     pub(super) fn order(&mut self, command: &Command, moment: Moment) -> Event<P> {
         let mut event = match self.refusal(command) {
             Some(error) => {
@@ -25,7 +26,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         event
     }
 
-    /// Why a command is not possible now, if it is not.
+    /// Returns the reason why the command cannot run now, if any.
     pub fn refusal(&self, command: &Command) -> Option<CommandError> {
         self.check(command).err()
     }
@@ -36,8 +37,8 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
                 self.known(*node)?;
                 Err(CommandError::NotAsked(*node))
             }
-            Command::Propose { value, .. } if let Some(said) = P::refuses_in(self.world.config(), value) => {
-                Err(CommandError::Refused(said))
+            Command::Propose { value, .. } if let Some(reason) = P::refuses_in(self.world.config(), value) => {
+                Err(CommandError::Refused(reason))
             }
             Command::Propose { node, .. } | Command::Pause { node, .. } => self.awake(*node),
             Command::Crash(node) => self.up(*node),
@@ -114,7 +115,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         }
     }
 
-    /// Carries out a command that is possible.
+    /// Applies a validated command.
     fn obey(&mut self, command: &Command, moment: Moment) -> Event<P> {
         let tick = moment.tick;
         match command {
@@ -263,7 +264,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         }
     }
 
-    /// What a command does to the links.
+    /// Returns the network links that the command would cut and heal.
     fn rewiring(&self, command: &Command) -> Result<Rewiring, CommandError> {
         let cuts = self.world().cuts();
         match command {
@@ -292,22 +293,23 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
             Command::Partition(groups) => {
                 let group = self.group_of(groups)?;
                 let group_of = |id: NodeId| group.get(self.world().place_of(id)).copied().flatten();
-                // Clients that are not named keep the links that they have.
-                let apart = |id: NodeId| id.is_client() && group_of(id).is_none();
-                let whole = |from, to| group_of(from).is_some() && group_of(from) == group_of(to);
-                Ok(self.wire(|from, to| (!apart(from) && !apart(to)).then(|| whole(from, to))))
+                // Unlisted clients keep their network links as they are.
+                let unlisted = |id: NodeId| id.is_client() && group_of(id).is_none();
+                let intact = |from, to| group_of(from).is_some() && group_of(from) == group_of(to);
+                Ok(self.wire(|from, to| (!unlisted(from) && !unlisted(to)).then(|| intact(from, to))))
             }
             _ => Ok(Rewiring::default()),
         }
     }
 
-    /// The rewiring after which each directed link is whole, cut, or as it was, as `whole` says.
-    fn wire(&self, whole: impl Fn(NodeId, NodeId) -> Option<bool>) -> Rewiring {
+    /// Plans the changes for all directed network links. `intact` returns the desired state of each, or `None` to leave
+    /// it unchanged.
+    fn wire(&self, intact: impl Fn(NodeId, NodeId) -> Option<bool>) -> Rewiring {
         let mut rewiring = Rewiring::default();
         for from in self.world().ids() {
             for to in self.world().ids().filter(|to| *to != from) {
                 let is_cut = self.world().cuts().contains(&(from, to));
-                match whole(from, to) {
+                match intact(from, to) {
                     Some(true) if is_cut => rewiring.healed.push((from, to)),
                     Some(false) if !is_cut => rewiring.cut.push((from, to)),
                     _ => {}
@@ -317,7 +319,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         rewiring
     }
 
-    /// For each node the group it is in, if it is in one.
+    /// Returns each node's group number, by node index.
     fn group_of(&self, groups: &[Vec<NodeId>]) -> Result<Vec<Option<usize>>, CommandError> {
         let mut group = vec![None; self.world().ids().count()];
         for (number, members) in groups.iter().enumerate() {
@@ -356,19 +358,19 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         }
     }
 
-    /// The node is up, and does not stand still.
+    /// Fails unless the node is up and not paused.
     fn awake(&self, node: NodeId) -> Result<(), CommandError> {
         self.up(node)?;
         self.paused_until(node).map_or(Ok(()), |until| Err(CommandError::Paused(node, until)))
     }
 
-    /// The node's timer that is due first.
+    /// Returns the node's earliest timer.
     pub fn first_timer(&self, node: NodeId) -> Option<P::Timer> {
         let armed = self.timers().iter().filter(|((id, _), _)| *id == node);
         armed.min_by_key(|(_, armed)| armed.due_tick).map(|((_, timer), _)| *timer)
     }
 
-    /// (A lease runs out before what was granted for it: no hand may do what would need others.)
+    /// Fails if firing the timer would exceed the bound on clock drift. A grant must outlast the leader's lease.
     fn runs_out(&self, node: NodeId, timer: P::Timer) -> Result<(), CommandError> {
         match self.world().may_run_out(node, timer) {
             true => Ok(()),
@@ -376,7 +378,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         }
     }
 
-    /// The node's timer of this name, if it is armed.
+    /// Returns the node's armed timer with this name.
     fn timer_of(&self, node: NodeId, name: TimerName) -> Option<P::Timer> {
         let armed = self.timers().keys().filter(|(id, timer)| *id == node && P::timer_name(*timer) == Some(name));
         armed.map(|(_, timer)| *timer).next()
@@ -387,7 +389,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         Ok(self.flights[&number].held_since_tick.is_some())
     }
 
-    /// The number of a message that is known to be under way.
+    /// Returns the number of a message that is known to be in flight.
     fn number(&self, name: &MessageName) -> u32 {
         self.find(name).unwrap_or(u32::MAX)
     }
@@ -408,7 +410,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
     }
 }
 
-/// The directed links of a link.
+/// Returns the one or two directions of a network link.
 fn ways(link: &Link) -> impl Iterator<Item = (NodeId, NodeId)> {
     let back = link.both_ways.then_some((link.to, link.from));
     std::iter::once((link.from, link.to)).chain(back)

@@ -3,74 +3,75 @@
 use super::{Share, Span};
 use crate::protocol::{Canonical, Map, NodeId, Projection};
 
-/// What of a scenario the simulation needs to know from the start.
+/// The initial settings of a simulation.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Setup {
     /// The seed of every draw.
     pub seed: u64,
-    /// The network at the start.
+    /// The initial network and disk settings.
     pub profile: FaultProfile,
-    /// How long a proposer gives a ballot, in ticks: one wait that covers both phases, from the prepares until something is learned. Who waits for
-    /// a leader waits so long at least, and twice so long at most.
+    /// A proposer's timeout for both phases of a ballot, in ticks. The election timeout is between one and two times
+    /// this value.
     pub timeout_ticks: u32,
-    /// How long a session of ZooKeeper lives of which nothing is heard, in ticks.
+    /// The ZooKeeper session timeout, in ticks.
     pub session_ticks: u32,
-    /// How long it waits after a refusal, in ticks: the upper end doubles with each attempt, up to eightfold.
+    /// A proposer's delay after a refusal, in ticks. The upper bound doubles with each attempt, up to eight times its
+    /// initial value.
     pub backoff: Span,
-    /// How far nodes' clocks go wrong: each runs faster or slower than time by a share of its own, up to this one.
+    /// The maximum clock drift. Each node's clock runs fast or slow at a fixed random rate within this bound.
     pub drift: Share,
-    /// Nothing moves unless commanded.
+    /// Whether only commands cause events.
     pub manual: bool,
-    /// Messages are signed: what was altered on its way is thrown away.
+    /// Whether messages are signed, so that receivers discard forged ones.
     pub signed: bool,
-    /// What clients ask for by themselves, if they do.
+    /// The requests that clients generate automatically.
     pub load: Option<Load>,
 }
 
 impl Setup {
-    /// For how long a node is to stand still so that everybody misses it: who waits for a leader, and who waits for a session.
+    /// Returns a pause long enough to trigger both the election timeout and the session timeout.
     pub fn missed_ticks(&self) -> u32 {
         self.timeout_ticks.max(self.session_ticks).saturating_mul(2)
     }
 }
 
-/// What every client asks for by itself: one thing after another.
+/// The requests that each client generates automatically, one at a time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Load {
-    /// How many commands.
+    /// The number of requests per client.
     pub commands: u32,
-    /// About how many keys, or nodes of ZooKeeper; ten, where nothing is said.
+    /// The number of keys or znodes. The default is ten.
     pub keys: Option<u32>,
-    /// How long it pauses between an answer and the next command, in ticks, from 1.
+    /// The pause between a reply and the next request, in ticks. At least 1.
     pub pause_ticks: u32,
 }
 
 impl Load {
-    /// The pause, where nothing is said.
+    /// The default pause.
     pub const PAUSE_TICKS: u32 = 10;
 }
 
-/// How the network treats messages that set out now.
+/// The network and disk settings that apply to new messages and writes.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FaultProfile {
-    /// Messages that get lost.
+    /// The probability that a message is lost.
     pub loss: Share,
-    /// Messages that arrive twice.
+    /// The probability that a message is duplicated.
     pub duplication: Share,
-    /// How long a message travels.
+    /// The message latency.
     pub latency: Span,
-    /// How long it travels on single directed links that differ.
+    /// Overrides `latency` for individual directed network links.
     pub link_latency: Map<(NodeId, NodeId), Span>,
-    /// Messages that get lost on single directed links that differ.
+    /// Overrides `loss` for individual directed network links.
     pub link_loss: Map<(NodeId, NodeId), Share>,
-    /// How long a disk takes to write what it is given, where it takes time.
+    /// The write latency, or `None` if writes are instantaneous.
     pub disk: Option<Span>,
-    /// How long single ones take that differ.
+    /// Overrides `disk` for individual nodes.
     pub node_disk: Map<NodeId, Span>,
 }
 
 impl FaultProfile {
-    /// A network that takes so long for a message, loses none and doubles none, and disks that write at once.
+    /// Creates a profile with the given latency, no loss, no duplication and instantaneous writes.
     pub fn steady(latency: Span) -> Self {
         Self {
             loss: Share::default(),
@@ -88,12 +89,12 @@ impl FaultProfile {
         self.link_latency.get(&(from, to)).copied().unwrap_or(self.latency)
     }
 
-    /// The share of messages that a directed link loses.
+    /// Returns the loss probability of a directed network link.
     pub fn loss_of(&self, from: NodeId, to: NodeId) -> Share {
         self.link_loss.get(&(from, to)).copied().unwrap_or(self.loss)
     }
 
-    /// How long a write takes on the disk of a node.
+    /// Returns the write latency of a node's disk.
     pub fn disk_of(&self, node: NodeId) -> Span {
         const AT_ONCE: Span = Span { low_ticks: 0, high_ticks: 0 };
         self.node_disk.get(&node).copied().or(self.disk).unwrap_or(AT_ONCE)
@@ -112,9 +113,9 @@ impl Canonical for FaultProfile {
         out.u32(u32::from(self.loss.basis_points()));
         out.u32(u32::from(self.duplication.basis_points()));
         self.latency.project(out);
-        // (Of disks, and of what single links lose, something is said only where there is something.)
-        let more = u32::from(self.disk.is_some()) << 31 | u32::from(!self.link_loss.is_empty()) << 30;
-        out.u32(self.link_latency.len() as u32 | more);
+        // The top two bits of the length flag the optional sections, so runs without them keep their digests.
+        let flags = u32::from(self.disk.is_some()) << 31 | u32::from(!self.link_loss.is_empty()) << 30;
+        out.u32(self.link_latency.len() as u32 | flags);
         for (link, latency) in &self.link_latency {
             link.project(out);
             latency.project(out);

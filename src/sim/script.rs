@@ -1,40 +1,40 @@
-//! What is to be done to a run, and when.
+//! Scripts, which list the commands of a run and their times.
 
 use super::{Command, Moment};
 
 /// A line of a script.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Entry {
-    /// When; without it, right after the entry before (in a manual run, a command comes [`MANUAL_PACE_TICKS`] later).
+    /// The moment at which the entry runs. `None` means right after the previous entry, or [`MANUAL_PACE_TICKS`] later
+    /// for a command in a manual run.
     pub at: Option<Moment>,
-    /// What.
     pub act: Act,
 }
 
-/// What a line of a script does.
+/// The action of a script entry. Only commands count as events.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Act {
-    /// Something is done to the run: an event.
+    /// Applies a command.
     Command(Command),
-    /// Time passes; no event.
+    /// Lets time pass.
     Run(Run),
-    /// Whoever drives the run wants to know that it got here (captions, expectations); no event.
+    /// Notifies the caller that the script has reached this point, for a caption or an expectation.
     Mark,
 }
 
-/// How long time passes.
+/// The duration of a `run` entry.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Run {
     /// `run 30`: this many ticks.
     Ticks(u64),
     /// `run to 58+2`: until this moment.
     To(Moment),
-    /// `run`: until nothing is due any more, or for [`QUIET_LIMIT_TICKS`].
+    /// `run`: until no event is scheduled, but for at most [`QUIET_LIMIT_TICKS`].
     Quiet,
 }
 
-/// In a manual run time does not pass by itself; each command takes this long, so that the diagram has room.
+/// The number of ticks between commands in a manual run, which spaces them out in the diagram.
 pub const MANUAL_PACE_TICKS: u64 = 10;
 
-/// The longest that `run` waits for quiet.
+/// The maximum duration of a `run` entry without an argument.
 pub const QUIET_LIMIT_TICKS: u64 = 20_000;

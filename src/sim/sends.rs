@@ -1,15 +1,15 @@
-//! How often each message was sent: what decides what the next of its kind is called, and what becomes of it.
+//! Send counters, which determine the occurrence number and the random draws of each message.
 
 use crate::protocol::{Ballot, Canonical, Kind, Label, NodeId, Paged, Projection, Slot};
 use rpds::RedBlackTreeMapSync;
 
-/// What is sent, from where to where.
+/// The sender, receiver and label of a message.
 pub(super) type Description = (NodeId, NodeId, Label);
 
-/// Descriptions whose numbers differ in no more than this stand together.
+/// The number of consecutive slots or rounds in a block of counters.
 const BLOCK: usize = 32;
 
-/// How often a description was sent.
+/// The counters of one description.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
 struct Count {
     sends: u32,
@@ -17,7 +17,7 @@ struct Count {
     all: u32,
 }
 
-/// What descriptions have in common that follow each other: all but the number of a slot, or where there is none that of a round.
+/// The common part of a series of descriptions: everything except the slot, or except the round if there is no slot.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 struct Way {
     from: NodeId,
@@ -27,12 +27,12 @@ struct Way {
     of_slots: bool,
 }
 
-/// Of every description ever sent, how often. A copy costs the same however many there are, a long log takes little room for each of its slots, and to send
-/// about a slot near the last costs the same however many there were.
+/// The counters of all descriptions. Cloning takes constant time, as does counting a send near the latest slot. Each
+/// slot needs only a few bytes.
 #[derive(Clone, Debug)]
 pub(super) struct Sends {
     counts: Paged<Way, [Count; BLOCK]>,
-    /// How many copies were made of a send, the how-manieth of its description, if any were.
+    /// The number of duplicates, by description and send number. Sends without duplicates are omitted.
     copies: RedBlackTreeMapSync<(Description, u32), u32>,
 }
 
@@ -43,7 +43,7 @@ impl Default for Sends {
 }
 
 impl Sends {
-    /// Once more: the how-manieth send of this description it is, from 1.
+    /// Counts an original send and returns its send number, starting at 1.
     pub fn send(&mut self, description: Description) -> u32 {
         self.change(description, |count| {
             count.sends += 1;
@@ -51,14 +51,14 @@ impl Sends {
         })
     }
 
-    /// A copy of this send: the how-manieth it is, from 1.
+    /// Counts a duplicate of a send and returns its copy number, starting at 1.
     pub fn copy(&mut self, description: Description, send: u32) -> u32 {
         let copy = self.copies.get(&(description, send)).map_or(1, |copies| copies + 1);
         self.copies.insert_mut((description, send), copy);
         copy
     }
 
-    /// It sets out, a copy or not: the how-manieth of this description, from 1.
+    /// Counts an original or a duplicate and returns its occurrence number, starting at 1.
     pub fn set_out(&mut self, description: Description) -> u32 {
         self.change(description, |count| {
             count.all += 1;
@@ -66,22 +66,22 @@ impl Sends {
         })
     }
 
-    /// How many messages of this description have set out, copies included.
+    /// Returns the number of messages sent with this description, including duplicates.
     pub fn all(&self, description: Description) -> u32 {
-        let (way, number, place) = place(description);
-        self.counts.get(way, number).map_or(0, |block| block[place].all)
+        let (series, number, index) = locate(description);
+        self.counts.get(series, number).map_or(0, |block| block[index].all)
     }
 
     fn change(&mut self, description: Description, change: impl FnOnce(&mut Count) -> u32) -> u32 {
-        let (way, number, place) = place(description);
-        self.counts.change(way, number, |block| change(&mut block[place]))
+        let (series, number, index) = locate(description);
+        self.counts.change(series, number, |block| change(&mut block[index]))
     }
 
     /// Every description that was sent, in order.
     fn sorted(&self) -> Vec<(Description, Count)> {
-        let of_block = |(way, number, block): (Way, u64, &[Count; BLOCK])| {
+        let of_block = |(series, number, block): (Way, u64, &[Count; BLOCK])| {
             let sent = (0..BLOCK).zip(*block).filter(|(_, count)| *count != Count::default());
-            sent.map(move |(place, count)| (description(way, number, place), count)).collect::<Vec<_>>()
+            sent.map(move |(index, count)| (description(series, number, index), count)).collect::<Vec<_>>()
         };
         let mut all: Vec<_> = self.counts.iter().flat_map(of_block).collect();
         all.sort_unstable_by_key(|(description, _)| *description);
@@ -89,21 +89,21 @@ impl Sends {
     }
 }
 
-/// Where a description is counted: its way, the number of its block, and its place there.
-fn place((from, to, label): Description) -> (Way, u64, usize) {
+/// Returns the series, block number and index of a description's counters.
+fn locate((from, to, label): Description) -> (Way, u64, usize) {
     let Label { kind, ballot, slot } = label;
     let (ballot, number) = match slot {
         Some(slot) => (ballot, slot),
         None => (Ballot::new(0, ballot.node), ballot.round.into()),
     };
-    let (block, place) = (number / BLOCK as Slot, number % BLOCK as Slot);
-    (Way { from, to, kind, ballot, of_slots: slot.is_some() }, block, place as usize)
+    let (block, index) = (number / BLOCK as Slot, number % BLOCK as Slot);
+    (Way { from, to, kind, ballot, of_slots: slot.is_some() }, block, index as usize)
 }
 
-/// What is counted there.
-fn description(way: Way, block: u64, place: usize) -> Description {
-    let Way { from, to, kind, ballot, of_slots } = way;
-    let number = block * BLOCK as Slot + place as Slot;
+/// The inverse of `locate`.
+fn description(series: Way, block: u64, index: usize) -> Description {
+    let Way { from, to, kind, ballot, of_slots } = series;
+    let number = block * BLOCK as Slot + index as Slot;
     let label = match of_slots {
         true => Label { kind, ballot, slot: Some(number) },
         false => Label::of_ballot(kind, Ballot::new(u32::try_from(number).unwrap_or(u32::MAX), ballot.node)),
@@ -111,7 +111,7 @@ fn description(way: Way, block: u64, place: usize) -> Description {
     (from, to, label)
 }
 
-/// (Where one counts just now says nothing.)
+/// Equality ignores which blocks are current.
 impl PartialEq for Sends {
     fn eq(&self, other: &Self) -> bool {
         self.copies == other.copies && self.sorted() == other.sorted()
@@ -121,7 +121,8 @@ impl PartialEq for Sends {
 impl Eq for Sends {}
 
 impl Canonical for Sends {
-    /// Of each description, in order: all that set out, and the copies of each send, for its fate is drawn for which of them it is.
+    /// Encodes the counters of each description in order. The copy counts are included because they affect future
+    /// draws.
     fn project(&self, out: &mut Projection) {
         let all = self.sorted();
         out.u32(u32::try_from(all.len()).unwrap_or(u32::MAX));
@@ -142,7 +143,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_description_is_counted_for_itself() {
+    fn descriptions_are_counted_separately() {
         let (one, other) = (NodeId::FIRST, NodeId::new(2).expect("a node"));
         let label = |kind, round, node, slot| Label { kind, ballot: Ballot::new(round, node), slot };
         let mut descriptions = Vec::new();
@@ -157,20 +158,20 @@ mod tests {
             }
         }
         let mut sends = Sends::default();
-        for (place, description) in descriptions.iter().enumerate() {
-            for send in 1..=place as u32 % 3 + 1 {
+        for (index, description) in descriptions.iter().enumerate() {
+            for send in 1..=index as u32 % 3 + 1 {
                 assert_eq!((sends.send(*description), sends.set_out(*description)), (send, send));
             }
         }
-        descriptions.iter().enumerate().for_each(|(place, description)| {
-            assert_eq!(sends.all(*description), place as u32 % 3 + 1);
+        descriptions.iter().enumerate().for_each(|(index, description)| {
+            assert_eq!(sends.all(*description), index as u32 % 3 + 1);
         });
         assert_eq!(
             (sends.copy(descriptions[1], 2), sends.copy(descriptions[1], 2), sends.copy(descriptions[1], 1)),
             (1, 2, 1)
         );
-        let told: Vec<_> = sends.sorted().into_iter().map(|(description, _)| description).collect();
+        let listed: Vec<_> = sends.sorted().into_iter().map(|(description, _)| description).collect();
         descriptions.sort_unstable();
-        assert_eq!(told, descriptions);
+        assert_eq!(listed, descriptions);
     }
 }

@@ -1,4 +1,4 @@
-//! A state in virtual time, and what happens next.
+//! The discrete-event simulator: a world, a clock and the scheduled events.
 
 mod canonical;
 
@@ -16,7 +16,7 @@ use crate::protocol::{Canonical, Channel, ChunkedMap, Effect, Label, Map, NodeId
 use crate::world::{Action, Envelope, NetworkKind, NotEnabled, Outcome, Performed, Step, World};
 use std::sync::{Arc, OnceLock};
 
-/// How often a leader is heard, if nothing is lost, in the time after which it may be missed.
+/// The number of heartbeats that a leader sends within the shortest election timeout.
 const HEARTBEATS_IN_A_TIMEOUT: u32 = 4;
 
 type SharedFlight<P> = Arc<Flight<<P as Protocol>::Message>>;
@@ -24,23 +24,22 @@ type SharedFlight<P> = Arc<Flight<<P as Protocol>::Message>>;
 /// An armed timer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ArmedTimer {
-    /// When it was armed.
+    /// The tick at which the timer was armed.
     pub set_tick: u64,
-    /// When it runs out.
+    /// The tick at which the timer fires.
     pub due_tick: u64,
 }
 
-/// What [`Simulation::advance`] came to.
-#[expect(clippy::large_enum_variant, reason = "it is taken apart at once, and nearly always an event")]
+/// The result of [`Simulation::advance`].
+#[expect(clippy::large_enum_variant, reason = "the value is short-lived and almost always an event")]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Advance<P: Protocol> {
-    /// An event.
     Event(Event<P>),
-    /// An entry of the script that is no event has been reached: a mark, or the end of a run; its place in the script.
+    /// The script reached the entry with this index, which is a mark or the end of a `run`.
     Reached(usize),
 }
 
-/// A state in virtual time.
+/// The state of a run at one moment of virtual time.
 #[derive(Clone, Debug)]
 pub struct Simulation<P: Protocol> {
     setup: Arc<Setup>,
@@ -49,7 +48,7 @@ pub struct Simulation<P: Protocol> {
     /// The moment right after the last event.
     now: Moment,
     pub(crate) flights: ChunkedMap<u32, SharedFlight<P>>,
-    /// What [`Simulation::flights`] returns. It is built on request and dropped at the next event.
+    /// The cached result of [`Simulation::flights`], cleared at the next event.
     flat_flights: OnceLock<Map<u32, SharedFlight<P>>>,
     pub(super) next_flight: u32,
     sends: Sends,
@@ -58,14 +57,14 @@ pub struct Simulation<P: Protocol> {
     pub(super) agenda: Agenda<P::Timer>,
     pub(super) passages: Passages,
     pub(super) demands: Demands,
-    /// The next entry of the script.
+    /// The index of the next script entry.
     next_entry: usize,
-    /// When the entry before it was done.
+    /// The moment at which the previous script entry completed.
     entry_base: Moment,
 }
 
 impl<P: Protocol<Request = Value>> Simulation<P> {
-    /// The state before anything has happened.
+    /// Creates the initial state.
     pub fn new(config: P::Config, setup: Arc<Setup>) -> Self {
         let mut start = Self {
             world: World::new(config, NetworkKind::Bag),
@@ -94,17 +93,16 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         start
     }
 
-    /// The cluster.
     pub fn world(&self) -> &World<P> {
         &self.world
     }
 
-    /// The network as it is now.
+    /// Returns the current network and disk settings.
     pub fn profile(&self) -> &FaultProfile {
         &self.profile
     }
 
-    /// The settings that hold from the start.
+    /// Returns the initial settings.
     pub fn setup(&self) -> &Setup {
         &self.setup
     }
@@ -114,37 +112,36 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         self.now
     }
 
-    /// Messages under way, by number. The first call after an event copies the list.
+    /// Returns the messages in flight, by number. The first call after an event copies the list.
     pub fn flights(&self) -> &Map<u32, Arc<Flight<P::Message>>> {
         self.flat_flights.get_or_init(|| self.flights.to_flat())
     }
 
-    /// Armed timers.
     pub fn timers(&self) -> &Map<(NodeId, P::Timer), ArmedTimer> {
         &self.timers
     }
 
-    /// The first entry of the script that is not done.
+    /// Returns the index of the next script entry.
     pub fn next_entry(&self) -> usize {
         self.next_entry
     }
 
-    /// When the entry before the next one was done.
+    /// Returns the moment at which the previous script entry completed.
     pub fn entry_base(&self) -> Moment {
         self.entry_base
     }
 
-    /// Until when the node stands still, if it does.
+    /// Returns the tick at which a paused node resumes.
     pub fn paused_until(&self, node: NodeId) -> Option<u64> {
         self.agenda.paused_until(node)
     }
 
-    /// How many messages of this description have set out, copies included.
+    /// Returns the number of messages sent with these endpoints and this label, including duplicates.
     pub fn sent_of(&self, from: NodeId, to: NodeId, label: Label) -> u32 {
         self.sends.all((from, to, label))
     }
 
-    /// When the next thing happens by time or by the script, if anything does.
+    /// Returns the tick of the next scheduled event or script entry.
     pub fn next_tick(&self, script: &[Entry]) -> Option<u64> {
         let entry = self.entry_due(script).map(|moment| moment.tick);
         let timed = self.next_due().map(|(tick, _)| tick);
@@ -155,7 +152,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         .map(|tick| tick.max(self.now.tick))
     }
 
-    /// Takes the next thing that happens up to and including the moment `until`; nothing if nothing does.
+    /// Processes the next event or script entry. Returns `None` if there is none up to and including `until`.
     pub fn advance(&mut self, script: &[Entry], until: Moment) -> Option<Advance<P>> {
         let entry = self.entry_due(script);
         let timed = self.next_due();
@@ -170,7 +167,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         }
     }
 
-    /// Is the next entry of the script, due then, done by the moment `until`?
+    /// Whether the next script entry, which is due at `due`, completes by `until`.
     fn entry_done_by(&self, script: &[Entry], due: Moment, until: Moment) -> bool {
         match script[self.next_entry].act {
             Act::Command(_) => self.moment_after(due.tick) <= until,
@@ -178,7 +175,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         }
     }
 
-    /// How many events of this tick have happened.
+    /// Returns the number of events that have happened in this tick.
     fn happened(&self, tick: u64) -> u32 {
         if self.now.tick == tick { self.now.events } else { 0 }
     }
@@ -189,19 +186,19 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         Moment { tick, events: self.happened(tick).saturating_add(1) }
     }
 
-    /// Takes the next entry of the script if it is no event and due by this moment; its place.
+    /// Processes the next script entry if it is a mark or `run` that is due by `until`, and returns its index.
     pub(super) fn advance_entry(&mut self, script: &[Entry], until: Moment) -> Option<usize> {
         let due = self.entry_due(script).filter(|due| *due <= until)?;
         if matches!(script[self.next_entry].act, Act::Command(_)) {
             return None;
         }
         match self.take_entry(script, due) {
-            Advance::Reached(place) => Some(place),
+            Advance::Reached(index) => Some(index),
             Advance::Event(_) => None,
         }
     }
 
-    /// Entries that are no events change nothing but this.
+    /// Sets the script position, which is the only state that marks and `run` entries change.
     pub(super) fn set_script_position(&mut self, next_entry: usize, entry_base: Moment) {
         self.next_entry = next_entry;
         self.entry_base = entry_base;
@@ -211,7 +208,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         entry.tick < timed_tick || (entry.tick == timed_tick && self.happened(entry.tick) >= entry.events)
     }
 
-    /// When the next entry of the script is due. An entry whose moment has passed is due at once.
+    /// Returns the moment at which the next script entry is due. An overdue entry is due now.
     fn entry_due(&self, script: &[Entry]) -> Option<Moment> {
         let entry = script.get(self.next_entry)?;
         let start = entry.at.unwrap_or(self.entry_base);
@@ -226,37 +223,37 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
             Act::Run(Run::Quiet) => Moment::at_tick(start.tick.saturating_add(QUIET_LIMIT_TICKS)),
         };
         let due = due.max(self.now);
-        // A tick may have fewer events than the moment says.
+        // The moment may name more events than its tick has.
         let over = self.next_due().is_none_or(|(tick, _)| tick > due.tick);
         Some(if over { Moment { events: due.events.min(self.happened(due.tick)), ..due } } else { due })
     }
 
     fn next_due(&self) -> Option<(u64, Due<P::Timer>)> {
-        // What waited for a node to go on is due now.
+        // An event that waited for a paused node is due now.
         let first = self.agenda.first().filter(|_| !self.setup.manual);
         first.map(|(tick, due)| (tick.max(self.now.tick), due))
     }
 
     fn take_entry(&mut self, script: &[Entry], due: Moment) -> Advance<P> {
-        let place = self.next_entry;
+        let index = self.next_entry;
         self.next_entry += 1;
-        match &script[place].act {
+        match &script[index].act {
             Act::Command(command) => {
                 let moment = self.tick_on(due.tick);
                 let mut event = self.order(command, moment);
-                event.wanted = script[place].at.filter(|at| at.tick < moment.tick);
+                event.wanted = script[index].at.filter(|at| at.tick < moment.tick);
                 self.entry_base = moment;
                 Advance::Event(event)
             }
             Act::Run(_) | Act::Mark => {
-                // The tick may have had fewer events than the moment says.
+                // The moment may name more events than its tick had.
                 self.entry_base = Moment { events: due.events.min(self.happened(due.tick)), ..due };
-                Advance::Reached(place)
+                Advance::Reached(index)
             }
         }
     }
 
-    /// The moment right after the next event, which happens at this tick.
+    /// Advances the clock past one event at this tick and returns the new moment.
     fn tick_on(&mut self, tick: u64) -> Moment {
         self.flat_flights.take();
         self.now = self.moment_after(tick);
@@ -309,7 +306,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         }
     }
 
-    /// A step that the simulation knows to be allowed.
+    /// Applies a step that the caller knows to be enabled.
     fn must(&mut self, action: Action<P>, crash_after: Option<u16>) -> Outcome<P> {
         let outcome: Result<_, NotEnabled> = self.world.apply(&Step { action, crash_after });
         debug_assert!(outcome.is_ok(), "the simulation took a step that the world does not allow: {outcome:?}");
@@ -406,7 +403,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         Some(flight)
     }
 
-    /// An event, with what the node did carried into virtual time: its messages set out, its timers are armed.
+    /// Builds the event for an outcome, and schedules the messages and timers that the node produced.
     pub(super) fn event(
         &mut self,
         moment: Moment,
@@ -503,12 +500,12 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
             Wait::Session => u64::from(self.setup.session_ticks),
             Wait::SessionPing => u64::from(self.setup.session_ticks / 3),
             Wait::SessionSilence => self.silence_ticks(id),
-            // By the same clock, and from the same tick on, it would still run out later.
+            // The extra tick makes a grant outlast a lease that starts in the same tick, even without drift.
             Wait::Grant => u64::from(timeout_ticks) + 1,
         };
-        // (A disk goes by no clock.)
+        // Disk latency ignores clock drift.
         let ticks = if P::wait(timer) == Wait::Disk { ticks } else { self.by_clock_of(id, ticks) };
-        // A timer that runs out in the tick in which it was set could stop time.
+        // Wait at least one tick. Otherwise a timer that rearms itself could keep time from advancing.
         let due_tick = tick.saturating_add(ticks.max(1));
         self.timers.insert((id, timer), ArmedTimer { set_tick: tick, due_tick });
         self.agenda.insert((due_tick, Due::Timer(id, timer)));
@@ -533,30 +530,30 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         share.max(connected.min(HOPS_TO_OPEN_A_SESSION * u64::from(latency.high_ticks) + writes))
     }
 
-    /// For how long a leader counts on its lease, by its own clock. If that is the slowest that there may be, and the clock of whoever granted it the fastest, the grant still
-    /// lasts as long.
+    /// Returns the time for which a leader relies on its lease, by its own clock. With the margin, the lease ends no
+    /// later than the grant even if the leader has the slowest clock and the grantor the fastest.
     fn lease_ticks(&self) -> u64 {
-        let (granted, most) = (u64::from(self.setup.timeout_ticks), u64::from(self.setup.drift.basis_points()));
+        let (granted, max_drift) = (u64::from(self.setup.timeout_ticks), u64::from(self.setup.drift.basis_points()));
         match P::has_lease_margin(self.world.config()) {
-            true => granted * (10_000 - most) / (10_000 + most),
+            true => granted * (10_000 - max_drift) / (10_000 + max_drift),
             false => granted,
         }
     }
 
-    /// How many ticks pass while the node's clock counts so many.
+    /// Converts a duration on the node's drifting clock to ticks of virtual time.
     fn by_clock_of(&self, id: NodeId, ticks: u64) -> u64 {
-        let most = u64::from(self.setup.drift.basis_points());
-        if most == 0 {
+        let max_drift = u64::from(self.setup.drift.basis_points());
+        if max_drift == 0 {
             return ticks;
         }
         let mut key = Projection::default();
         id.project(&mut key);
-        // From that share fewer in 10,000 to that share more.
-        let rate = 10_000 - most + draw::scale(draw::draw(self.setup.seed, Purpose::Drift, &key), 2 * most + 1);
+        // The rate is uniform in 10,000 ± `max_drift` basis points.
+        let rate = 10_000 - max_drift + draw::scale(draw::draw(self.setup.seed, Purpose::Drift, &key), 2 * max_drift + 1);
         ticks.saturating_mul(rate) / 10_000
     }
 
-    /// The range from which the back-off of an attempt (from 1) is drawn.
+    /// Returns the back-off range for an attempt. Attempts start at 1.
     fn backoff_span(&self, attempt: u32) -> Span {
         let doublings = attempt.saturating_sub(1).min(3);
         let Span { low_ticks, high_ticks } = self.setup.backoff;

@@ -1,8 +1,8 @@
-//! Connections in virtual time.
+//! Scheduling of messages on connections.
 //!
-//! Each message on a connection is a flight like any other, but it falls due only once it is the next of its direction, and never before what was ahead of
-//! it. Losing it, whatever the cause, breaks the connection; nothing on it is doubled. That a connection is gone is noticed after a latency of that direction
-//! of the link, drawn for the how-manieth time it is.
+//! A message on a connection is scheduled for delivery only once it is first in its queue, and never arrives before its
+//! predecessor. It cannot be duplicated, and losing it breaks the connection. A close notification takes one random
+//! latency of the network link, keyed by the number of earlier notifications.
 
 use super::agenda::Due;
 use super::draw::{self, Purpose};
@@ -12,29 +12,30 @@ use crate::protocol::{Canonical, Channel, Effect, Map, NodeId, Projection, Proto
 use crate::world::{Item, Outcome, Performed, Way};
 use std::sync::Arc;
 
-/// Something that stands in a queue of the world.
+/// The simulation's counterpart of an item in one of the world's connection queues.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Passage {
-    /// The message of this number.
+    /// The message with this number.
     Flight(u32),
-    /// The end: when it is noticed, if it is the next by then.
+    /// A close notification and its earliest delivery tick.
     Closed { due_tick: u64 },
 }
 
-fn is_closed(passage: &Passage) -> bool {
-    matches!(passage, Passage::Closed { .. })
+fn is_closed(queued: &Passage) -> bool {
+    matches!(queued, Passage::Closed { .. })
 }
 
-/// Which connections an event may have changed.
+/// The connections that an event may have changed.
 enum Changed {
-    /// Those of a node, or all.
+    /// All connections of one node, or of all nodes with `None`.
     Of(Option<NodeId>),
-    /// In these directions alone.
+    /// Only these directions.
     Between(Vec<(NodeId, NodeId)>),
 }
 
 impl Changed {
-    /// By an event of a node: while it is up, it changes only what it sends on, notices or closes. (That what was delivered has left its queue is known.)
+    /// A node that stays up changes only the connections that it sends on, closes or is notified about. A delivered
+    /// message has already been removed from its queue.
     fn by<P: Protocol>(node: Option<NodeId>, what: &Occurrence<P>, outcome: &Outcome<P>) -> Self {
         let noticed = match what {
             Occurrence::Noticed(peer) => Some(*peer),
@@ -52,11 +53,11 @@ impl Changed {
     }
 }
 
-/// Every direction of a connection on which something is under way, as the world has it, in flights.
+/// A mirror of the world's non-empty connection queues, with message numbers and due ticks.
 #[derive(Clone, Debug)]
 pub(super) struct Passages {
     queues: Map<(NodeId, NodeId), Vec<Passage>>,
-    /// How often an end was to be noticed.
+    /// The number of close notifications so far in each direction.
     closed: Map<(NodeId, NodeId), u32>,
 }
 
@@ -67,10 +68,10 @@ impl Default for Passages {
 }
 
 impl Passages {
-    /// A message is not under way any more.
+    /// Removes a message from its queue.
     pub fn remove(&mut self, ends: (NodeId, NodeId), number: u32) {
         if let Some(queue) = self.queues.get_mut(&ends) {
-            queue.retain(|passage| *passage != Passage::Flight(number));
+            queue.retain(|queued| *queued != Passage::Flight(number));
             if queue.is_empty() {
                 self.queues.remove(&ends);
             }
@@ -83,8 +84,8 @@ impl Passages {
 
     fn ahead(&self, ends: (NodeId, NodeId), number: u32) -> Option<u32> {
         let queue = self.queues.get(&ends)?;
-        let place = queue.iter().position(|passage| *passage == Passage::Flight(number))?;
-        match queue.get(place.checked_sub(1)?)? {
+        let index = queue.iter().position(|queued| *queued == Passage::Flight(number))?;
+        match queue.get(index.checked_sub(1)?)? {
             Passage::Flight(ahead) => Some(*ahead),
             Passage::Closed { .. } => None,
         }
@@ -92,25 +93,25 @@ impl Passages {
 }
 
 impl<P: Protocol<Request = Value>> Simulation<P> {
-    /// Does the message travel on a connection?
+    /// Whether the message uses a connection.
     pub(super) fn is_on_stream(&self, number: u32) -> bool {
         self.flights.get(&number).is_some_and(|flight| P::channel(&flight.envelope.message) == Channel::Stream)
     }
 
-    /// Is it the next of its direction, or does it travel on its own?
+    /// Whether the message is a datagram or is first in its connection's queue.
     pub fn is_next(&self, number: u32) -> bool {
         let Some(flight) = self.flights.get(&number) else { return false };
         let ends = (flight.name.from, flight.name.to);
         !self.is_on_stream(number) || self.passages.is_next(ends, number)
     }
 
-    /// The message right ahead of it on its connection, if it travels on one.
+    /// Returns the message directly ahead of this one on its connection.
     pub fn ahead_of(&self, number: u32) -> Option<u32> {
         let flight = self.flights.get(&number)?;
         self.passages.ahead((flight.name.from, flight.name.to), number)
     }
 
-    /// A flight falls due by time; on a connection only if it is the next, or lost on its way.
+    /// Schedules a message's arrival or loss. On a connection, only the first message has its arrival scheduled.
     pub(super) fn schedule(&mut self, number: u32) {
         let is_next = self.is_next(number);
         if let Some(flight) = self.flights.get(&number)
@@ -120,7 +121,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         }
     }
 
-    /// A message has set out on a connection: it arrives no earlier than what is ahead of it.
+    /// Appends a message to its connection's queue, and delays it if it would overtake its predecessor.
     pub(super) fn follow(&mut self, number: u32) {
         let Some(flight) = self.flights.get(&number) else { return };
         let ends = (flight.name.from, flight.name.to);
@@ -137,8 +138,8 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         }
     }
 
-    /// What the world has come to, carried into virtual time: the messages that were lost with their connections, by number, with how far each had come in thousandths of
-    /// its way. What is next falls due.
+    /// Synchronizes the queues with the world after an event and schedules their heads. Returns the messages lost with
+    /// their connections, each with its number and its progress in thousandths.
     pub(super) fn catch_up_on_streams(
         &mut self,
         (node, what, outcome): (Option<NodeId>, &Occurrence<P>, &Outcome<P>),
@@ -158,23 +159,23 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
             self.catch_up_on(ends, tick, &mut lost);
             self.wake(ends, tick);
         }
-        debug_assert!(self.has_caught_up(), "an event changed other connections than it was taken to change");
+        debug_assert!(self.has_caught_up(), "the event changed an unexpected connection");
         lost
     }
 
-    /// Those of these directions in which anything is or was under way, some of them twice.
+    /// Returns the matching directions that are in use here or in the world. May contain duplicates.
     fn ways_in_use(&self, concerned: impl Fn((NodeId, NodeId)) -> bool) -> Vec<(NodeId, NodeId)> {
         let known = self.passages.queues.keys().copied();
         let in_world = self.world.network().streams().iter().map(|(from, to, _)| (from, to));
         known.chain(in_world).filter(|ends| concerned(*ends)).collect()
     }
 
-    /// Does everything stand in its queue as the world has it, and fall due in its turn?
+    /// Whether all queues match the world and have their heads scheduled.
     fn has_caught_up(&self) -> bool {
         self.ways_in_use(|_| true).into_iter().all(|ends| self.is_as_in_world(ends) && self.is_next_due(ends))
     }
 
-    /// Does what is next in a direction fall due by itself, unless a person holds it?
+    /// Whether the queue is empty, or its head is scheduled or held.
     fn is_next_due(&self, ends: (NodeId, NodeId)) -> bool {
         match self.passages.queues.get(&ends).and_then(|queue| queue.first()) {
             Some(Passage::Closed { due_tick }) => self.agenda.contains(&(*due_tick, Due::Closed(ends.0, ends.1))),
@@ -184,7 +185,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         }
     }
 
-    /// What is under way in a direction, in order: whether it is an end.
+    /// Returns one flag per item in the world's queue, which is `true` for a close notification.
     fn in_world(&self, (from, to): (NodeId, NodeId)) -> impl Iterator<Item = bool> {
         let way = self.world.network().streams().way(from, to);
         way.into_iter().flat_map(|way| way.items().map(|item| matches!(item, Item::Closed)))
@@ -194,42 +195,43 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         let known = self.passages.queues.get(&ends).map_or(&[][..], Vec::as_slice);
         let way = self.world.network().streams().way(ends.0, ends.1);
         known.len() == way.map_or(0, Way::len)
-            // (Mostly there is no end.)
+            // Fast path: most queues contain no close notification.
             && match way.is_some_and(Way::is_closing) {
                 false => !known.iter().any(is_closed),
                 true => known.iter().map(is_closed).eq(self.in_world(ends)),
             }
     }
 
-    /// What is under way in a direction is always the last of what was sent in it: whatever is lost was ahead of what is left. So is what stands to be noticed.
+    /// Synchronizes one queue with the world. The world discards older items first, so the remaining messages are the
+    /// newest ones. The same holds for close notifications.
     fn catch_up_on(&mut self, ends: (NodeId, NodeId), tick: u64, lost: &mut Vec<(u32, u16)>) {
         if self.is_as_in_world(ends) {
             return;
         }
         let closed: Vec<bool> = self.in_world(ends).collect();
         let before = self.passages.queues.remove(&ends).unwrap_or_default();
-        let (mut ends_before, mut flights): (Vec<_>, Vec<_>) = before.into_iter().partition(is_closed);
+        let (mut old_closes, mut flights): (Vec<_>, Vec<_>) = before.into_iter().partition(is_closed);
         let left = closed.iter().filter(|closed| !**closed).count();
-        for passage in flights.drain(..flights.len().saturating_sub(left)) {
-            if let Passage::Flight(number) = passage {
+        for queued in flights.drain(..flights.len().saturating_sub(left)) {
+            if let Passage::Flight(number) = queued {
                 lost.push((number, self.forget(number, tick)));
             }
         }
-        for passage in &ends_before {
-            self.sleep(ends, *passage);
+        for queued in &old_closes {
+            self.sleep(ends, *queued);
         }
-        ends_before.drain(..ends_before.len().saturating_sub(closed.len() - left));
-        let (mut flights, mut ends_before) = (flights.into_iter(), ends_before.into_iter());
+        old_closes.drain(..old_closes.len().saturating_sub(closed.len() - left));
+        let (mut flights, mut old_closes) = (flights.into_iter(), old_closes.into_iter());
         let queue: Vec<Passage> = closed
             .into_iter()
             .filter_map(|closed| match closed {
-                true => Some(ends_before.next().unwrap_or_else(|| self.closed_at(ends, tick))),
+                true => Some(old_closes.next().unwrap_or_else(|| self.closed_at(ends, tick))),
                 false => flights.next(),
             })
             .collect();
-        // What set out in the same step behind the end of a connection was taken for the next.
-        for passage in queue.iter().skip(1) {
-            if let Passage::Flight(number) = passage
+        // A message sent in the same step as a close may have been scheduled as the head. Unschedule it.
+        for queued in queue.iter().skip(1) {
+            if let Passage::Flight(number) = queued
                 && let Some(flight) = self.flights.get(number).filter(|flight| flight.loss_tick.is_none())
             {
                 self.agenda.remove(&flight.due(*number));
@@ -240,7 +242,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         }
     }
 
-    /// An end that is to be noticed: a latency later.
+    /// Creates a close notification that is due after one random latency.
     fn closed_at(&mut self, ends: (NodeId, NodeId), tick: u64) -> Passage {
         let count = self.passages.closed.entry(ends).or_default();
         *count += 1;
@@ -252,20 +254,20 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         Passage::Closed { due_tick: tick.saturating_add(ticks) }
     }
 
-    /// A message is lost; how far it had come.
+    /// Discards a message and returns its progress in thousandths.
     fn forget(&mut self, number: u32, tick: u64) -> u16 {
         let Some(flight) = self.flights.remove(&number) else { return 0 };
         self.agenda.remove(&flight.due(number));
         flight.progress_permille(tick)
     }
 
-    fn sleep(&mut self, ends: (NodeId, NodeId), passage: Passage) {
-        if let Passage::Closed { due_tick } = passage {
+    fn sleep(&mut self, ends: (NodeId, NodeId), queued: Passage) {
+        if let Passage::Closed { due_tick } = queued {
             self.agenda.remove(&(due_tick, Due::Closed(ends.0, ends.1)));
         }
     }
 
-    /// What is next in a direction falls due; what was due already, now, unless it waits for its receiver, or did.
+    /// Schedules the head of a queue. An overdue head moves to `tick`, unless a pause of its receiver delayed it.
     pub(super) fn wake(&mut self, ends: (NodeId, NodeId), tick: u64) {
         if !P::STREAMS {
             return;
@@ -273,7 +275,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         match self.passages.queues.get_mut(&ends).and_then(|queue| queue.first_mut()) {
             Some(Passage::Closed { due_tick }) => {
                 if *due_tick < tick && !self.agenda.missed(ends.1, *due_tick) {
-                    // One that waits for a node to go on stands in the agenda as due by then.
+                    // The notification may already be scheduled under its old tick.
                     self.agenda.remove(&(*due_tick, Due::Closed(ends.0, ends.1)));
                     *due_tick = tick;
                 }
@@ -284,7 +286,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
                 let Some(flight) = self.flights.get_mut(&number) else { return };
                 if flight.held_since_tick.is_none() && flight.loss_tick.is_none() {
                     if flight.due_tick < tick && !self.agenda.missed(ends.1, flight.due_tick) {
-                        // One that was released too late stands in the agenda as due by then.
+                        // A message that was released late is already scheduled under its old tick.
                         self.agenda.remove(&flight.due(number));
                         Arc::make_mut(flight).due_tick = tick;
                     }
@@ -297,20 +299,21 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
 }
 
 impl Passages {
-    /// Has there ever been anything?
+    /// Whether all queues are empty and no connection has ever closed.
     pub fn is_blank(&self) -> bool {
         self.queues.is_empty() && self.closed.is_empty()
     }
 }
 
 impl Canonical for Passages {
-    /// When ends are noticed, and how often there was one to be, which decides when the next will be. (What else stands in the queues the world tells.)
+    /// Encodes the due ticks of close notifications, and their counts, which key future draws. The world encodes the
+    /// queued messages.
     fn project(&self, out: &mut Projection) {
         out.u32(u32::try_from(self.queues.len()).unwrap_or(u32::MAX));
         for (ends, queue) in &self.queues {
             ends.project(out);
-            for passage in queue {
-                if let Passage::Closed { due_tick } = passage {
+            for queued in queue {
+                if let Passage::Closed { due_tick } = queued {
                     out.u64(*due_tick);
                 }
             }

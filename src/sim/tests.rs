@@ -1,4 +1,4 @@
-//! Virtual time: draws, the scheduler, commands, and the timeline held against a replay from the start.
+//! Tests of random draws, the scheduler, commands and the timeline.
 
 use super::draw::{self, Purpose};
 use super::*;
@@ -80,7 +80,7 @@ fn bytes(state: &Sim) -> Vec<u8> {
     projection.bytes().to_vec()
 }
 
-/// Everything by which two states could go on differently.
+/// Formats the complete state, including the parts that its projection omits.
 fn whole(state: &Sim) -> String {
     format!("{state:?}")
 }
@@ -114,7 +114,7 @@ fn golden_draws() {
         0xca85_c61d_4269_eb21,
         0xeb25_af5e_b7a7_30df,
     ];
-    assert_eq!(drawn, golden, "a change of these changes every run that was ever shared: {drawn:#018x?}");
+    assert_eq!(drawn, golden, "changing these draws would change every shared run: {drawn:#018x?}");
 }
 
 #[test]
@@ -129,7 +129,7 @@ fn draws_stay_within_their_range_and_reach_both_ends() {
     assert_eq!((draw::scale(u64::MAX, u64::MAX), draw::scale(0, 5)), (u64::MAX - 1, 0));
 }
 
-/// 10,000 messages: each latency about as often as the others, losses and copies about as often as the share says.
+/// Over 10,000 messages, latencies are roughly uniform, and loss and duplication match the configured rates.
 #[test]
 fn fates_are_evenly_distributed() {
     let profile = FaultProfile { loss: share(10), duplication: share(30), ..setup(1).profile };
@@ -150,27 +150,27 @@ fn fates_are_evenly_distributed() {
     assert!((900..1_100).contains(&lost) && (2_850..3_150).contains(&copied), "{lost} lost, {copied} copied");
 }
 
-/// What a person does to one message changes the luck of no other: the messages that set out all the same have the same fates.
+/// Messages that both runs send must have the same latency and loss.
 #[test]
 fn dropping_or_copying_one_message_changes_no_other_messages_fate() {
     for seed in 0..60 {
         let untouched = fates(seed, None);
         for command in [Command::Drop(prepare(1, 2)), Command::Duplicate(prepare(1, 2)), Command::Hold(prepare(1, 3))] {
             let touched = fates(seed, Some(command.clone()));
-            let both = touched.iter().filter(|(which, _)| untouched.contains_key(which)).count();
+            let both = touched.iter().filter(|(message, _)| untouched.contains_key(message)).count();
             assert!(both >= 2, "the two runs have nothing in common");
-            for (which, fate) in touched {
-                let before = untouched.get(&which);
-                assert!(before.is_none_or(|before| *before == fate), "seed {seed}, {command:?}: {which:?}");
+            for (message, fate) in touched {
+                let before = untouched.get(&message);
+                assert!(before.is_none_or(|before| *before == fate), "seed {seed}, {command:?}: {message:?}");
             }
         }
     }
 }
 
-type Which = (NodeId, NodeId, Label, u32, u32);
+type MessageKey = (NodeId, NodeId, Label, u32, u32);
 
-/// Latency and loss of every message of a run, by what it is.
-fn fates(seed: u64, command: Option<Command>) -> BTreeMap<Which, (u64, Option<u64>)> {
+/// Returns the latency and loss time of every message in a run.
+fn fates(seed: u64, command: Option<Command>) -> BTreeMap<MessageKey, (u64, Option<u64>)> {
     let mut script = vec![entry(at(0, 0), propose(1, "a"))];
     script.extend(command.map(|command| entry(at(0, 1), command)));
     script.push(entry(at(30, 0), propose(2, "b")));
@@ -222,9 +222,8 @@ fn back_off_is_drawn_from_a_range_that_doubles_up_to_eightfold() {
 
 // ----- time
 
-/// The world's network and timers are always those that have a place in time.
 #[test]
-fn what_is_under_way_in_time_is_what_is_under_way_in_the_world() {
+fn scheduled_messages_and_timers_match_the_world() {
     for seed in 0..40 {
         let mut timeline = timeline(4, lossy(seed), busy_script());
         while timeline.advance(Moment::after_tick(600)) {
@@ -283,7 +282,7 @@ fn moments_never_go_back_and_events_of_a_tick_are_counted() {
 }
 
 #[test]
-fn commands_come_at_their_moments_and_late_ones_at_once() {
+fn commands_run_on_time_or_immediately_if_overdue() {
     let crash = |number, moment: Moment| entry(moment, Command::Crash(node(number)));
     let mut setup = setup(1);
     setup.profile.latency = span(10, 10);
@@ -291,7 +290,7 @@ fn commands_come_at_their_moments_and_late_ones_at_once() {
         entry(at(0, 0), propose(1, "a")),
         // Between the two arrivals of tick 10.
         crash(4, at(10, 1)),
-        // There is no fifth event of tick 10: at the end of the tick.
+        // Tick 10 has no fifth event, so this runs at the end of the tick.
         crash(5, at(10, 5)),
         crash(3, at(10, 2)),
     ];
@@ -319,7 +318,7 @@ fn messages_come_before_timers_within_a_tick() {
 }
 
 #[test]
-fn time_passes_even_if_nothing_takes_any() {
+fn time_advances_even_with_zero_delays() {
     let mut setup = setup(1);
     setup.profile.latency = span(0, 0);
     setup.backoff = span(0, 0);
@@ -331,7 +330,7 @@ fn time_passes_even_if_nothing_takes_any() {
             return;
         }
     }
-    assert!(timeline.frontier().now().tick > 100, "time stands still at {}", timeline.frontier().now());
+    assert!(timeline.frontier().now().tick > 100, "time is stuck at {}", timeline.frontier().now());
 }
 
 #[test]
@@ -352,7 +351,7 @@ fn a_held_message_arrives_later_by_as_long_as_it_was_held() {
 }
 
 #[test]
-fn a_held_message_can_be_delivered_dropped_and_copied_by_hand() {
+fn a_held_message_can_be_delivered_dropped_and_duplicated_manually() {
     let base = || vec![entry(at(0, 0), propose(1, "a")), entry(at(1, 0), Command::Hold(prepare(1, 2)))];
     let deliver = Command::Deliver { message: prepare(1, 2), crash_after: None };
     for (command, expected) in [
@@ -367,9 +366,9 @@ fn a_held_message_can_be_delivered_dropped_and_copied_by_hand() {
     }
 }
 
-/// Addressed by which of all sends it is, those lost and those copied included.
+/// The occurrence number counts lost messages and duplicates too.
 #[test]
-fn messages_are_named_by_what_they_are_and_which_occurrence() {
+fn messages_are_named_by_label_and_occurrence() {
     let second = MessageName { occurrence: 2, ..prepare(1, 2) };
     let script = vec![
         entry(at(0, 0), propose(1, "a")),
@@ -387,7 +386,7 @@ fn messages_are_named_by_what_they_are_and_which_occurrence() {
 }
 
 #[test]
-fn what_was_sent_before_a_crash_travels_on_and_what_arrives_at_a_node_that_is_down_is_lost() {
+fn messages_survive_a_sender_crash_but_not_a_receiver_crash() {
     let script = vec![
         entry(at(0, 0), Command::Propose { node: node(1), value: value("a"), crash_after: Some(2) }),
         entry(at(0, 1), Command::Restart(node(1))),
@@ -403,7 +402,7 @@ fn what_was_sent_before_a_crash_travels_on_and_what_arrives_at_a_node_that_is_do
 }
 
 #[test]
-fn in_a_manual_run_each_command_takes_its_pace_and_nothing_else_happens() {
+fn a_manual_run_advances_only_by_commands() {
     let script = vec![
         entry(None, propose(1, "a")),
         entry(None, Command::Deliver { message: prepare(1, 2), crash_after: None }),
@@ -433,10 +432,10 @@ fn a_run_until_quiet_ends_when_nothing_is_due_or_at_the_limit() {
     assert_eq!(never.reached()[0].moment.tick, QUIET_LIMIT_TICKS);
 }
 
-// ----- links
+// ----- network links
 
 #[test]
-fn partitions_isolation_and_healing_rewire_what_they_say() {
+fn partition_isolate_and_heal_change_the_expected_network_links() {
     let groups = vec![vec![node(1), node(2)], vec![node(3), node(4)]];
     let both = |from, to| Link { from: node(from), to: node(to), both_ways: true };
     let one_way = Link { both_ways: false, ..both(1, 2) };
@@ -452,7 +451,7 @@ fn partitions_isolation_and_healing_rewire_what_they_say() {
     };
     let side = |a: u8, b: u8| (a <= 2 && b <= 2) || ((3..=4).contains(&a) && (3..=4).contains(&b));
     assert_eq!(cuts_after(vec![Command::Partition(groups.clone())]), crossing(side));
-    // A partition heals what lies within its groups, and nothing of what was there before stays.
+    // A partition heals the network links within its groups and overrides all earlier cuts.
     assert_eq!(
         cuts_after(vec![Command::Cut(both(1, 2)), Command::Isolate(node(3)), Command::Partition(groups)]),
         crossing(side)
@@ -466,10 +465,10 @@ fn partitions_isolation_and_healing_rewire_what_they_say() {
 
 // ----- the timeline
 
-/// Every position, with time standing at the event and a little later: the same state as a replay from the start, and the same
-/// future. More events than fit between two keyframes.
+/// At every position, seeking gives the same state and next event as a replay from the start. The run spans several
+/// keyframes.
 #[test]
-fn every_state_of_a_timeline_is_that_of_a_replay_from_the_start() {
+fn seeking_matches_a_replay_from_the_start() {
     for seed in 0..6 {
         let marks = [0, 1, 30, 61, 95, 200].map(|tick| Entry { at: Some(at(tick, 0)), act: Act::Mark });
         let mut script: Vec<_> = busy_script().into_iter().chain(marks).collect();
@@ -506,7 +505,7 @@ fn next_event(state: &mut Sim, script: &[Entry]) -> Option<Event<Synod>> {
 }
 
 #[test]
-fn a_rewritten_timeline_goes_on_as_one_that_was_played_with_the_new_script_from_the_start() {
+fn a_rewritten_timeline_matches_a_fresh_run_of_the_new_script() {
     for seed in 0..6 {
         let mut old = timeline(4, lossy(seed), busy_script());
         while old.events().len() < 280 && old.advance(Moment::END) {}

@@ -1,15 +1,16 @@
-//! The record of one branch: everything that happened, and the way back to any moment of it.
+//! The history of one branch, with random access to every past state.
 
 use super::{Advance, Entry, Event, Moment, Setup, Simulation};
 use crate::protocol::{Protocol, Value};
 use std::cell::{Ref, RefCell};
 use std::sync::Arc;
 
-/// The most events that a branch may have: what bounds its memory. (A log of 100,000 commands on three servers has about a million.)
+/// The maximum number of events in a branch, which bounds its memory. A log of 100,000 commands on three servers takes
+/// about a million events.
 pub const MAX_EVENTS: usize = 1_500_000;
 
-/// So many events are a block. A keyframe is kept at the start of a block, unless the messages under way far
-/// outnumber the events and sends since the last one. So all keyframes together take room in proportion to what has happened.
+/// The number of events in a block. Each block starts with a keyframe, unless the messages in flight far outnumber the
+/// events and sends since the last keyframe. This keeps keyframe memory proportional to the length of the run.
 pub const KEYFRAME_EVENTS: usize = 128;
 
 /// Where keyframes are far apart, the timeline also keeps this many recent states, because the page looks just behind
@@ -18,59 +19,58 @@ const RECENT_STATES: usize = 6;
 /// The number of events and sends between two recent states.
 const RECENT_STATE_WORK: usize = 4_096;
 
-/// The block from whose start the state after so many events is simulated again: with its last step, so that this one is known too.
+/// Returns the block to replay for the state after `position` events. It is the block that contains the last of those
+/// events, so the replay also recovers that event.
 pub fn block_before(position: usize) -> usize {
     position.saturating_sub(1) / KEYFRAME_EVENTS
 }
 
-/// An entry of the script that is no event, and was reached.
+/// A mark or `run` entry that the script has reached.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Reached {
-    /// Its place in the script.
+    /// The entry's index in the script.
     pub place: usize,
-    /// When.
     pub moment: Moment,
-    /// How many events came before.
+    /// The number of preceding events.
     pub events_before: usize,
-    /// When the entry before it was done.
+    /// The moment at which the previous entry completed.
     base_before: Moment,
 }
 
-/// The record of one branch. The *frontier* is the furthest state that was simulated. Of an event only its moment is kept: what it was is simulated again, from
-/// the keyframe before it.
+/// The history of one branch. The *frontier* is the latest simulated state. The timeline stores only the moment of each
+/// event, and recovers the details by replaying from the preceding keyframe.
 #[derive(Clone, Debug)]
 pub struct Timeline<P: Protocol> {
     script: Arc<[Entry]>,
-    /// States at the starts of blocks, by the number of the block.
+    /// Saved states, each with the number of the block that it starts.
     keyframes: Vec<(usize, Arc<Simulation<P>>)>,
     /// See [`RECENT_STATES`].
     recent: Vec<(usize, Arc<Simulation<P>>)>,
-    /// The state at the end of the block that was simulated again last, by the number of the next: who reads on begins there.
+    /// The state after the most recently replayed block, with the next block's number. Sequential reads resume here.
     read_to: RefCell<Option<(usize, Simulation<P>)>>,
     moments: Vec<Moment>,
-    /// What the last [`Timeline::advance`] came to, if it was an event.
+    /// The event produced by the last [`Timeline::advance`].
     last: Option<Event<P>>,
     reached: Vec<Reached>,
     frontier: Simulation<P>,
-    /// The step that was simulated again last: whoever looks at a state asks for its step too.
+    /// The most recently replayed step. It is cached because callers that seek to a state usually need its step too.
     step: RefCell<Option<Step<P>>>,
 }
 
-/// A step that was simulated again.
+/// A replayed event with the states before and after it.
 #[derive(Clone, Debug)]
 pub struct Step<P: Protocol> {
-    /// Its event, by its place.
+    /// The index of the event.
     pub place: usize,
-    /// The event.
     pub event: Event<P>,
-    /// The state before it: before any entry of the script that is reached between the step before and this one.
+    /// The state right after the previous event, before any marks and `run` entries in between.
     pub before: Simulation<P>,
-    /// The state that it led to.
+    /// The state after the event.
     pub after: Simulation<P>,
 }
 
 impl<P: Protocol<Request = Value>> Timeline<P> {
-    /// Nothing has happened.
+    /// Creates a timeline without events.
     pub fn new(config: P::Config, setup: Setup, script: Vec<Entry>) -> Self {
         let start = Simulation::new(config, Arc::new(setup));
         Self {
@@ -86,7 +86,6 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         }
     }
 
-    /// What is to be done.
     pub fn script(&self) -> &[Entry] {
         &self.script
     }
@@ -96,12 +95,12 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         &self.moments
     }
 
-    /// The event that the last [`Timeline::advance`] took, if it was one.
+    /// Returns the event produced by the last [`Timeline::advance`], if any.
     pub fn last_event(&self) -> Option<&Event<P>> {
         self.last.as_ref()
     }
 
-    /// Everything that has happened, simulated again.
+    /// Replays the whole run and returns its events.
     pub fn events(&self) -> Vec<Event<P>> {
         let mut events = Vec::with_capacity(self.moments.len());
         if let Some(mut state) = self.start_of(0) {
@@ -110,7 +109,7 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         events
     }
 
-    /// The state from which the events of a block are simulated: there are [`KEYFRAME_EVENTS`] in each, but for the last.
+    /// Returns the state at the start of a block of [`KEYFRAME_EVENTS`] events.
     pub fn start_of(&self, block: usize) -> Option<Simulation<P>> {
         if block * KEYFRAME_EVENTS > self.moments.len() {
             return None;
@@ -125,9 +124,10 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         Some(state)
     }
 
-    /// Simulates the events of a block again: each, with the state that it leads to.
+    /// Replays a block, and calls `each` with every event and the state after it.
     pub fn replay_block(&self, block: usize, each: impl FnMut(&Event<P>, &Simulation<P>)) {
-        // Who reads on takes what was read to: a copy of many messages under way costs more than the events do.
+        // Move the cached state instead of cloning it. With many messages in flight, a clone costs more than the
+        // replay.
         let read_to = self.read_to.borrow_mut().take_if(|(read, _)| *read == block);
         let Some(mut state) = read_to.map(|(_, state)| state).or_else(|| self.start_of(block)) else { return };
         let left = self.moments.len() - block * KEYFRAME_EVENTS;
@@ -137,7 +137,7 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         }
     }
 
-    /// Simulates so many events that have happened.
+    /// Replays the given number of past events.
     fn play_on(&self, state: &mut Simulation<P>, events: usize, mut each: impl FnMut(&Event<P>, &Simulation<P>)) {
         let mut left = events;
         while left > 0 {
@@ -152,28 +152,28 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         }
     }
 
-    /// Entries of the script that are no events and have been reached, in order.
+    /// Returns the marks and `run` entries reached so far, in order.
     pub fn reached(&self) -> &[Reached] {
         &self.reached
     }
 
-    /// The furthest state.
+    /// Returns the latest simulated state.
     pub fn frontier(&self) -> &Simulation<P> {
         &self.frontier
     }
 
-    /// When the next thing happens beyond the frontier.
+    /// Returns the tick of the next event or script entry after the frontier.
     pub fn next_tick(&self) -> Option<u64> {
         if self.moments.len() >= MAX_EVENTS { None } else { self.frontier.next_tick(&self.script) }
     }
 
-    /// Takes the next thing up to and including the moment `until`: true if there was one.
+    /// Processes the next event or script entry up to and including `until`. Returns whether there was one.
     pub fn advance(&mut self, until: Moment) -> bool {
         self.last = None;
         if self.moments.len() >= MAX_EVENTS {
             return false;
         }
-        // (Not when it is made: nothing has happened yet when the page opens.)
+        // The first keyframe is created lazily, because the page's first screen does not need it.
         if self.keyframes.is_empty() {
             self.keyframes.push((0, Arc::new(self.frontier.clone())));
         }
@@ -190,7 +190,7 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         true
     }
 
-    /// Keeps the frontier, if it is time for a keyframe.
+    /// Saves the frontier as a keyframe or recent state, if one is due.
     fn keep(&mut self) {
         if !self.moments.len().is_multiple_of(KEYFRAME_EVENTS) {
             return;
@@ -211,7 +211,8 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         }
     }
 
-    /// Takes the next entry of the script if it is no event and due by this moment, which must not lie beyond the next event: true if there was one.
+    /// Processes the next script entry if it is a mark or `run` that is due by `until`, and returns whether it did.
+    /// `until` must not be later than the next event.
     pub fn advance_entry(&mut self, until: Moment) -> bool {
         let base_before = self.frontier.entry_base();
         let start = self.keyframes.is_empty().then(|| self.frontier.clone());
@@ -230,18 +231,19 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         self.reached.push(Reached { place, moment, events_before, base_before });
     }
 
-    /// How many events have happened by a moment.
+    /// Returns the number of events up to and including this moment.
     pub fn position_at(&self, moment: Moment) -> usize {
         self.moments.partition_point(|at| *at <= moment)
     }
 
-    /// The state after this many events, when time stands at a moment before the next: entries of the script that are no events
-    /// and come later are not done.
+    /// Returns the state after `position` events. `moment` must precede the next event, and determines which marks and
+    /// `run` entries have been reached.
     pub fn state_at(&self, position: usize, moment: Moment) -> Simulation<P> {
         self.state_seen(position, moment, |_, _| {})
     }
 
-    /// The same. What is simulated again on the way is handed over: from the first event of [`block_before`] on, or nothing.
+    /// Like [`Timeline::state_at`], but calls `each` for the replayed events, starting at the block [`block_before`].
+    /// `each` is not called if no replay is needed.
     pub fn state_seen(
         &self,
         position: usize,
@@ -288,19 +290,19 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         state
     }
 
-    /// The step that was simulated again last, if there is one.
+    /// Returns the most recently replayed step.
     pub fn step_again(&self) -> Ref<'_, Option<Step<P>>> {
         self.step.borrow()
     }
 
-    /// Has another script from now on, which means the same in other words.
+    /// Replaces the script with an equivalent one and keeps the history.
     pub fn reword(&mut self, script: Vec<Entry>) {
         self.read_to.take();
         self.script = script.into();
     }
 
-    /// Goes back to the state after this many events, with time standing at a moment before the next, and on with another script,
-    /// which agrees with this one on all that is done by then, but at most on the first `entries`.
+    /// Truncates the history to `position` events and to `moment`, then switches to a new script. At most the first
+    /// `entries` entries stay completed, and both scripts must agree on those that do.
     pub fn rewrite(&mut self, position: usize, moment: Moment, entries: usize, script: Vec<Entry>) {
         let position = position.min(self.moments.len());
         let mut frontier = self.state_at(position, moment);

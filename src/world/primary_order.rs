@@ -72,26 +72,26 @@ impl PrimaryOrder {
 
     /// Checks the property in all slots and returns the first violation.
     pub fn judge(self, facts: &Broadcasts, voters: u8) -> Option<Disorder> {
-        (0..facts.end().max(1)).find_map(|place| self.judge_at(place, facts, voters))
+        (0..facts.end().max(1)).find_map(|slot| self.judge_at(slot, facts, voters))
     }
 
     /// Checks the property in one slot. Properties of whole epochs are checked in slot 0.
-    pub fn judge_at(self, place: u64, facts: &Broadcasts, voters: u8) -> Option<Disorder> {
+    pub fn judge_at(self, slot: u64, facts: &Broadcasts, voters: u8) -> Option<Disorder> {
         match self {
-            PrimaryOrder::Integrity => integrity(place, facts),
+            PrimaryOrder::Integrity => integrity(slot, facts),
             PrimaryOrder::TotalOrder => {
-                two_at_a_place(place, facts).filter(|disorder| matches!(disorder, Disorder::Reordered(..)))
+                two_at_a_place(slot, facts).filter(|disorder| matches!(disorder, Disorder::Reordered(..)))
             }
             PrimaryOrder::Agreement => {
-                two_at_a_place(place, facts).filter(|disorder| matches!(disorder, Disorder::Diverged(..)))
+                two_at_a_place(slot, facts).filter(|disorder| matches!(disorder, Disorder::Diverged(..)))
             }
-            PrimaryOrder::LocalPrimaryOrder => local_primary_order(place, facts),
-            PrimaryOrder::GlobalPrimaryOrder => global_primary_order(place, facts),
-            PrimaryOrder::PrimaryIntegrity => primary_integrity(place, facts),
-            PrimaryOrder::OnePrimary => (place == 0).then(|| one_primary(facts)).flatten(),
-            PrimaryOrder::QuorumLogged => quorum_logged(place, facts, voters),
-            PrimaryOrder::DoneOnce => done_once(place, facts),
-            PrimaryOrder::AnsweredKept => answered_kept(place, facts),
+            PrimaryOrder::LocalPrimaryOrder => local_primary_order(slot, facts),
+            PrimaryOrder::GlobalPrimaryOrder => global_primary_order(slot, facts),
+            PrimaryOrder::PrimaryIntegrity => primary_integrity(slot, facts),
+            PrimaryOrder::OnePrimary => (slot == 0).then(|| one_primary(facts)).flatten(),
+            PrimaryOrder::QuorumLogged => quorum_logged(slot, facts, voters),
+            PrimaryOrder::DoneOnce => done_once(slot, facts),
+            PrimaryOrder::AnsweredKept => answered_kept(slot, facts),
         }
     }
 }
@@ -167,20 +167,20 @@ impl fmt::Display for Disorder {
 }
 
 /// Returns the server's recorded deliveries in a slot.
-fn at(facts: &Broadcasts, server: NodeId, place: Option<u64>) -> impl Iterator<Item = &Delivered> {
-    let here = place.into_iter().flat_map(|place| facts.delivered().of(place));
+fn at(facts: &Broadcasts, server: NodeId, slot: Option<u64>) -> impl Iterator<Item = &Delivered> {
+    let here = slot.into_iter().flat_map(|slot| facts.delivered().of(slot));
     here.filter(move |delivered| delivered.server == server)
 }
 
-fn integrity(place: u64, facts: &Broadcasts) -> Option<Disorder> {
-    let mut here = facts.delivered().of(place);
+fn integrity(slot: u64, facts: &Broadcasts) -> Option<Disorder> {
+    let mut here = facts.delivered().of(slot);
     here.find(|delivered| !facts.is_broadcast(&delivered.transaction)).cloned().map(Disorder::NeverBroadcast)
 }
 
 /// Finds two different transactions in one slot and classifies them as reordered or diverged.
-fn two_at_a_place(place: u64, facts: &Broadcasts) -> Option<Disorder> {
-    let one = facts.delivered().of(place).next()?;
-    let other = facts.delivered().of(place).find(|other| other.transaction != one.transaction)?;
+fn two_at_a_place(slot: u64, facts: &Broadcasts) -> Option<Disorder> {
+    let one = facts.delivered().of(slot).next()?;
+    let other = facts.delivered().of(slot).find(|other| other.transaction != one.transaction)?;
     let delivers = |server: NodeId, what: &Delivered| {
         let mut all = facts.delivered().iter();
         all.any(|delivered| delivered.server == server && delivered.transaction == what.transaction)
@@ -190,16 +190,16 @@ fn two_at_a_place(place: u64, facts: &Broadcasts) -> Option<Disorder> {
     Some(disorder(one.clone(), other.clone()))
 }
 
-fn local_primary_order(place: u64, facts: &Broadcasts) -> Option<Disorder> {
-    for delivered in facts.delivered().of(place).filter(|delivered| delivered.transaction.counter > 1) {
+fn local_primary_order(slot: u64, facts: &Broadcasts) -> Option<Disorder> {
+    for delivered in facts.delivered().of(slot).filter(|delivered| delivered.transaction.counter > 1) {
         // Search backwards for the predecessor, stopping at a gap in the server's deliveries.
-        let mut place = delivered.place.checked_sub(1);
+        let mut slot = delivered.place.checked_sub(1);
         let (epoch, before) = (delivered.transaction.epoch, delivered.transaction.counter - 1);
         let is_predecessor = |other: &Delivered| (other.transaction.epoch, other.transaction.counter) == (epoch, before);
-        while at(facts, delivered.server, place).next().is_some() && !at(facts, delivered.server, place).any(is_predecessor) {
-            place = place.and_then(|place| place.checked_sub(1));
+        while at(facts, delivered.server, slot).next().is_some() && !at(facts, delivered.server, slot).any(is_predecessor) {
+            slot = slot.and_then(|slot| slot.checked_sub(1));
         }
-        if place.is_none()
+        if slot.is_none()
             && let Some(missed) = facts.broadcast_as(epoch, before).next()
         {
             return Some(Disorder::WithoutPredecessor(delivered.clone(), missed.clone()));
@@ -208,19 +208,19 @@ fn local_primary_order(place: u64, facts: &Broadcasts) -> Option<Disorder> {
     None
 }
 
-fn global_primary_order(place: u64, facts: &Broadcasts) -> Option<Disorder> {
-    facts.delivered().of(place).find_map(|delivered| {
-        let mut before = at(facts, delivered.server, place.checked_sub(1));
+fn global_primary_order(slot: u64, facts: &Broadcasts) -> Option<Disorder> {
+    facts.delivered().of(slot).find_map(|delivered| {
+        let mut before = at(facts, delivered.server, slot.checked_sub(1));
         let above = before.find(|before| before.transaction.epoch > delivered.transaction.epoch)?;
         Some(Disorder::EpochsReversed(above.clone(), delivered.clone()))
     })
 }
 
 /// Only each primary's first broadcast needs checking, because its delivered count is lowest then.
-fn primary_integrity(place: u64, facts: &Broadcasts) -> Option<Disorder> {
-    facts.delivered().of(place).find_map(|missed| {
+fn primary_integrity(slot: u64, facts: &Broadcasts) -> Option<Disorder> {
+    facts.delivered().of(slot).find_map(|missed| {
         let mut above = facts.firsts_above(missed.transaction.epoch);
-        let Broadcast { transaction, primary, delivered } = above.find(|first| first.delivered <= place)?.clone();
+        let Broadcast { transaction, primary, delivered } = above.find(|first| first.delivered <= slot)?.clone();
         Some(Disorder::NotDelivered { broadcast: transaction, primary, delivered, missed: missed.clone() })
     })
 }
@@ -236,8 +236,8 @@ fn one_primary(facts: &Broadcasts) -> Option<Disorder> {
     Some(Disorder::TwoPrimaries(pair[0].0, pair[0].1, pair[1].1))
 }
 
-fn quorum_logged(place: u64, facts: &Broadcasts, voters: u8) -> Option<Disorder> {
-    facts.delivered().of(place).find_map(|delivered| {
+fn quorum_logged(slot: u64, facts: &Broadcasts, voters: u8) -> Option<Disorder> {
+    facts.delivered().of(slot).find_map(|delivered| {
         let mut logged = facts.logged_by(&delivered.transaction);
         logged.retain(|server| !server.is_client() && server.number() <= voters);
         let too_few = logged.len() < usize::from(majority(voters));
@@ -245,28 +245,28 @@ fn quorum_logged(place: u64, facts: &Broadcasts, voters: u8) -> Option<Disorder>
     })
 }
 
-fn done_once(place: u64, facts: &Broadcasts) -> Option<Disorder> {
-    facts.delivered().of(place).filter(|delivered| delivered.done).find_map(|delivered| {
+fn done_once(slot: u64, facts: &Broadcasts) -> Option<Disorder> {
+    facts.delivered().of(slot).filter(|delivered| delivered.done).find_map(|delivered| {
         let value = &delivered.transaction.value;
-        let first = facts.done_at(delivered.server, value).find(|other| *other != place)?;
+        let first = facts.done_at(delivered.server, value).find(|other| *other != slot)?;
         let is_same = |other: &&Delivered| other.done && other.transaction.value == *value;
         let other = at(facts, delivered.server, Some(first)).find(is_same)?;
-        let (one, two) = if first < place { (other, delivered) } else { (delivered, other) };
+        let (one, two) = if first < slot { (other, delivered) } else { (delivered, other) };
         Some(Disorder::DoneTwice(one.clone(), two.clone()))
     })
 }
 
-fn answered_kept(place: u64, facts: &Broadcasts) -> Option<Disorder> {
-    facts.answered().of(place).find_map(|answered| {
-        let other = facts.delivered().of(place).find(|other| other.transaction != answered.transaction);
+fn answered_kept(slot: u64, facts: &Broadcasts) -> Option<Disorder> {
+    facts.answered().of(slot).find_map(|answered| {
+        let other = facts.delivered().of(slot).find(|other| other.transaction != answered.transaction);
         if let Some(other) = other {
             return Some(Disorder::Overwritten(answered.clone(), other.clone()));
         }
-        let shorter = |later: &&Established| later.epoch > answered.transaction.epoch && later.history <= place;
+        let shorter = |later: &&Established| later.epoch > answered.transaction.epoch && later.history <= slot;
         if let Some(later) = facts.established().find(shorter) {
             return Some(Disorder::Forgotten(answered.clone(), *later));
         }
-        let lost = facts.lost().find(|lost| lost.place == place)?;
+        let lost = facts.lost().find(|lost| lost.place == slot)?;
         Some(Disorder::Lost(answered.clone(), lost.leader))
     })
 }

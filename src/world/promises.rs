@@ -58,15 +58,15 @@ impl Promise {
     }
 
     /// Checks the guarantee in one slot. Guarantees that have no slot are checked in slot 0.
-    pub fn judge_at(self, place: Slot, ledger: &Ledger) -> Option<Broken> {
+    pub fn judge_at(self, slot: Slot, ledger: &Ledger) -> Option<Broken> {
         let of_state = |flaw: Flaw| {
-            let mut here = ledger.broadcasts().delivered().of(place);
+            let mut here = ledger.broadcasts().delivered().of(slot);
             here.find(|delivered| delivered.flaw == Some(flaw)).cloned()
         };
         match self {
-            Promise::SessionOrder => session_order(place, ledger),
-            Promise::NeverOlder if place == 0 => ledger.sights().older().copied().map(Broken::Older),
-            Promise::EventFirst if place == 0 => ledger.sights().late().copied().map(Broken::Late),
+            Promise::SessionOrder => session_order(slot, ledger),
+            Promise::NeverOlder if slot == 0 => ledger.sights().older().copied().map(Broken::Older),
+            Promise::EventFirst if slot == 0 => ledger.sights().late().copied().map(Broken::Late),
             Promise::NeverOlder | Promise::EventFirst => None,
             Promise::MultiWhole => of_state(Flaw::Torn).map(Broken::Torn),
             Promise::NothingOutlives => of_state(Flaw::Outlives).map(Broken::Outlives),
@@ -82,13 +82,13 @@ fn is_of_session(value: &Value) -> bool {
 }
 
 /// Compares each write with the same client's next write. By transitivity, this checks the whole order.
-fn session_order(place: Slot, ledger: &Ledger) -> Option<Broken> {
+fn session_order(slot: Slot, ledger: &Ledger) -> Option<Broken> {
     let facts = ledger.broadcasts();
     let asked = |one: &&Delivered| !is_of_session(&one.transaction.value);
-    facts.delivered().of(place).filter(asked).find_map(|delivered| {
+    facts.delivered().of(slot).filter(asked).find_map(|delivered| {
         let number = number_of_command(&delivered.transaction.value);
         let done = facts.done_next(delivered.server, number);
-        let (_, before) = done.into_iter().find(|(value, other)| *other < place && !is_of_session(value))?;
+        let (_, before) = done.into_iter().find(|(value, other)| *other < slot && !is_of_session(value))?;
         let first = facts.delivered().of(before).find(|other| other.server == delivered.server)?;
         Some(Broken::OutOfOrder(first.clone(), delivered.clone()))
     })

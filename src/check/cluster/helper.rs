@@ -1,13 +1,12 @@
-//! "Can it still decide?", answered by doing it: from a state, one schedule that helps as well as it can.
+//! Checks whether a state can still reach a decision, by running a favourable schedule from it.
 //!
-//! Every node that is down restarts with its disk, links are whole, and one node leads: its timer fires, or it is asked, again and again, each
-//! time in a fresh ballot; whatever is sent from then on arrives in the order in which it was sent, refusals last, and what was sent before
-//! is lost. If some node learns a value, the state can decide, and this schedule is the proof. If none does, whichever of those that clients ask
-//! leads, the state is said to be stuck; that no other schedule leads to a decision is not shown.
+//! The schedule restarts all crashed nodes from their disks, heals the network and discards all earlier messages. One
+//! proposer then repeatedly starts a new ballot. Messages arrive in send order, with refusals last. If any node learns
+//! a value, the schedule proves that the state can decide. If this fails for every proposer, the state is reported as
+//! stuck, although other schedules are not ruled out.
 //!
-//! The schedule depends on the nodes' places alone, not on the messages under way nor on the ledger; so it is played once for
-//! each combination of places. What it meets is kept apart from what the search meets. It knows no connections: a protocol with streams is not to be asked
-//! this.
+//! The result depends only on the host states, so it is cached for each combination of them. The probe has its own
+//! tables, separate from the search. It does not support protocols with connections.
 
 use super::local::Tables;
 use super::mix;
@@ -16,26 +15,25 @@ use crate::world::{Action, Envelope};
 use hashbrown::HashTable;
 use std::collections::VecDeque;
 
-/// How many ballots a leader begins: the first may be refused, and the next is above whatever stood in its way.
+/// The number of ballots that a proposer tries. The first may be refused, but each retry exceeds the refusing promise.
 const MAX_BALLOTS: u32 = 4;
 
-/// What is known of places and of what comes of helping.
+/// The probe's tables and cached results.
 #[derive(Clone, Debug)]
 pub(super) struct Helper<P: Protocol> {
     tables: Tables<P>,
-    /// By place of the search, the place here.
+    /// Maps the search's host state ids to the probe's.
     known_as: Vec<u32>,
-    /// By the sum of the hashes of the places, whether they can decide.
+    /// The results, keyed by the combined hash of the host states.
     answers: HashTable<(u64, bool)>,
 }
 
 impl<P: Protocol> Helper<P> {
-    /// Nothing known yet, of a cluster of so many nodes.
     pub fn new(node_count: u8) -> Self {
         Self { tables: Tables::new(node_count), known_as: Vec::new(), answers: HashTable::new() }
     }
 
-    /// Can nodes at these places still decide, if one of those leads that clients ask?
+    /// Whether any node with a request can lead these hosts to a decision.
     pub fn can_decide(
         &mut self,
         config: &P::Config,
@@ -62,7 +60,7 @@ impl<P: Protocol> Helper<P> {
         answer
     }
 
-    /// Does some node learn a value if this one leads?
+    /// Whether some node learns a value when `leader` proposes.
     fn leads_to_decision(
         &mut self,
         config: &P::Config,
@@ -79,7 +77,7 @@ impl<P: Protocol> Helper<P> {
         })
     }
 
-    /// Takes the action and delivers all that is sent because of it; true if a node learns a value.
+    /// Applies the action and delivers all resulting messages. Returns whether a node learned a value.
     fn play_out(&mut self, config: &P::Config, places: &mut [u32], action: Action<P>) -> bool {
         let (mut waiting, mut refusals) = (VecDeque::new(), VecDeque::new());
         let mut next = Some(action);
@@ -101,7 +99,7 @@ impl<P: Protocol> Helper<P> {
         false
     }
 
-    /// Takes an action; what is sent is appended. True if the node learns a value.
+    /// Applies one action and appends its messages to `sent`. Returns whether the node learned a value.
     fn take(&mut self, config: &P::Config, places: &mut [u32], action: Action<P>, sent: &mut Vec<u32>) -> bool {
         let at = usize::from(self.tables.place_of(action.node()));
         let action = self.tables.actions.number(action);
@@ -112,7 +110,7 @@ impl<P: Protocol> Helper<P> {
         local.heard.iter().any(|effect| matches!(effect, Effect::Decide { .. }))
     }
 
-    /// How much memory it takes, about, in bytes.
+    /// Returns the approximate memory use in bytes.
     pub fn bytes(&self) -> usize {
         self.tables.bytes() + self.answers.allocation_size()
     }

@@ -1,49 +1,48 @@
-//! Things met so far, each kept once: from then on a number stands for it.
+//! An interner, which stores each distinct value once and identifies it by a number.
 
 use super::hash;
 use hashbrown::HashTable;
 use std::hash::Hash;
 
-/// Things of one kind, numbered in the order in which they were met.
+/// Distinct values, numbered in insertion order.
 #[derive(Clone, Debug)]
 pub(super) struct Interned<T> {
-    things: Vec<(u64, T)>,
+    values: Vec<(u64, T)>,
     numbers: HashTable<u32>,
 }
 
 impl<T> Default for Interned<T> {
     fn default() -> Self {
-        Self { things: Vec::new(), numbers: HashTable::new() }
+        Self { values: Vec::new(), numbers: HashTable::new() }
     }
 }
 
 impl<T: Eq + Hash> Interned<T> {
-    /// The thing's number.
-    pub fn number(&mut self, thing: T) -> u32 {
-        let sum = hash(&thing);
-        let things = &self.things;
-        let same = |number: &u32| things[*number as usize].1 == thing;
+    /// Returns the value's id, inserting the value if it is new.
+    pub fn number(&mut self, value: T) -> u32 {
+        let sum = hash(&value);
+        let values = &self.values;
+        let same = |number: &u32| values[*number as usize].1 == value;
         if let Some(number) = self.numbers.find(sum, same) {
             return *number;
         }
-        let number = u32::try_from(self.things.len()).expect("fewer things than states, and those are counted");
-        self.numbers.insert_unique(sum, number, |number| things[*number as usize].0);
-        self.things.push((sum, thing));
+        let number = u32::try_from(self.values.len()).expect("the limit on states keeps ids within u32");
+        self.numbers.insert_unique(sum, number, |number| values[*number as usize].0);
+        self.values.push((sum, value));
         number
     }
 
-    /// The thing of a number.
+    /// Returns the value with this id.
     pub fn thing(&self, number: u32) -> &T {
-        &self.things[number as usize].1
+        &self.values[number as usize].1
     }
 
-    /// The hash of the thing of a number: of what it is, whatever its number.
+    /// Returns the hash of the value with this id. The hash does not depend on the id.
     pub fn hash(&self, number: u32) -> u64 {
-        self.things[number as usize].0
+        self.values[number as usize].0
     }
 
-    /// How many there are.
     pub fn len(&self) -> usize {
-        self.things.len()
+        self.values.len()
     }
 }

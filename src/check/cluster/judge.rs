@@ -1,4 +1,4 @@
-//! What is asked, judged on ledgers: each ledger once, and each pair of them between which a step leads.
+//! Cached property checks. Each ledger and each transition between ledgers is checked only once.
 
 use super::interned::Interned;
 use super::{Question, mix};
@@ -6,10 +6,10 @@ use crate::protocol::Quorums;
 use crate::world::{Ledger, chosen, misvote};
 use hashbrown::HashTable;
 
-/// The most that may be asked at a time.
+/// The maximum number of questions in one search.
 pub const MAX_QUESTIONS: usize = 32;
 
-/// The questions, and what is known of their answers.
+/// The questions and their cached results.
 #[derive(Clone, Debug)]
 pub(super) struct Judge {
     questions: Vec<Question>,
@@ -18,16 +18,16 @@ pub(super) struct Judge {
     quorums: Quorums,
     node_count: u8,
     ledgers: Vec<Judged>,
-    /// Pairs of ledgers, and whether what leads from one to the other is as Voting allows it.
+    /// Whether each transition between two ledgers refines Voting.
     steps: HashTable<((u32, u32), bool)>,
 }
 
-/// What is known of a ledger.
+/// The results for one ledger.
 #[derive(Clone, Copy, Debug)]
 struct Judged {
-    /// Places of the questions whose answer is no, as a set.
+    /// The bit set of questions that the ledger does not satisfy.
     unmet: u32,
-    /// Something is chosen, or delivered.
+    /// Whether any value is chosen or delivered.
     decided: bool,
 }
 
@@ -40,7 +40,7 @@ impl Judge {
         Self { questions, of_nodes, of_learning, quorums, node_count, ledgers: Vec::new(), steps: HashTable::new() }
     }
 
-    /// The same, asked something else.
+    /// Replaces the questions and clears the cache.
     pub fn asking(self, questions: Vec<Question>) -> Self {
         Self::new(questions, self.quorums, self.node_count)
     }
@@ -49,17 +49,17 @@ impl Judge {
         &self.questions
     }
 
-    /// Does an answer depend on more than the ledger?
+    /// Whether any question depends on node state as well as the ledger.
     pub fn asks_of_nodes(&self) -> bool {
         self.of_nodes
     }
 
-    /// Does an answer depend on who learned what?
+    /// Whether any question depends on learned values.
     pub fn asks_of_learning(&self) -> bool {
         self.of_learning
     }
 
-    /// Judges ledgers that are new.
+    /// Checks the newly interned ledgers.
     pub fn catch_up(&mut self, ledgers: &Interned<Ledger>) {
         for number in self.ledgers.len()..ledgers.len() {
             let judged = self.judge(ledgers.thing(number as u32));
@@ -72,28 +72,28 @@ impl Judge {
         let is_met = |question: &Question| match question {
             Question::Holds(property) => property.judge(ledger, self.quorums, self.node_count).is_none(),
             Question::CanChoose(value) => chosen.iter().any(|chosen| chosen.vote.value == *value),
-            // Decided, it has; until then it is for the helper to say.
+            // If no node has learned a value yet, the caller runs the liveness probe.
             Question::CanDecide => !ledger.learned().is_empty(),
             Question::VotingStep => true,
         };
-        let places = self.questions.iter().enumerate().filter(|(_, question)| !is_met(question));
+        let unmet_questions = self.questions.iter().enumerate().filter(|(_, question)| !is_met(question));
         Judged {
-            unmet: places.fold(0, |all, (place, _)| all | 1 << place),
+            unmet: unmet_questions.fold(0, |all, (index, _)| all | 1 << index),
             decided: !chosen.is_empty() || !ledger.broadcasts().delivered().is_empty(),
         }
     }
 
-    /// The answer to the question of this place, of a state with this ledger.
+    /// Whether the ledger satisfies the question with this index.
     pub fn holds(&self, question: usize, ledger: u32) -> bool {
         self.ledgers[ledger as usize].unmet & 1 << question == 0
     }
 
-    /// Is something chosen?
+    /// Whether any value is chosen or delivered.
     pub fn is_decided(&self, ledger: u32) -> bool {
         self.ledgers[ledger as usize].decided
     }
 
-    /// Is what leads from one ledger to the other as Voting allows it?
+    /// Whether the transition between two ledgers refines Voting.
     pub fn step_holds(&mut self, before: u32, after: u32, ledgers: &Interned<Ledger>) -> bool {
         if before == after {
             return true;
@@ -108,7 +108,7 @@ impl Judge {
         holds
     }
 
-    /// How much memory it takes, in bytes.
+    /// Returns the memory use in bytes.
     pub fn bytes(&self) -> usize {
         self.ledgers.len() * size_of::<Judged>() + self.steps.allocation_size()
     }

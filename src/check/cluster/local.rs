@@ -1,4 +1,4 @@
-//! What a node does with an input, worked out once: it depends on the node's place and the input alone.
+//! A cache of local transitions. A node's response to an input depends only on its host state and that input.
 
 use super::interned::Interned;
 use super::mix;
@@ -7,55 +7,54 @@ use crate::protocol::{Channel, Effect, Input, NodeId, Protocol, Slot};
 use crate::world::{Action, Envelope, Ledger, Performed, Place, Way, lost};
 use hashbrown::HashTable;
 
-/// What comes of an input at a place.
+/// The result of one input at one host.
 #[derive(Clone, Debug)]
 pub(super) struct Local<P: Protocol> {
-    /// The place after it.
+    /// The id of the resulting host state.
     pub place: u32,
-    /// The messages that it sends, each once.
+    /// The ids of the datagrams sent, without duplicates.
     pub sent: Box<[u32]>,
-    /// What it does to its connections, in order.
+    /// The operations on connections, in order.
     pub doings: Box<[Doing]>,
-    /// What of it the ledger hears.
+    /// The effects that the ledger records.
     pub heard: Vec<Effect<P>>,
-    /// It comes to lead a log, of which it knows so many entries.
+    /// The length of the node's log, if it becomes leader.
     pub leads_with: Option<Slot>,
-    /// How many ballots it begins.
+    /// The number of ballots started.
     pub begun: u8,
-    /// How many writes and sends it makes: a crash may cut between any two.
+    /// The number of writes and sends. The node can crash between any two.
     pub lasting: u16,
-    /// It changes nothing anywhere.
+    /// Whether the transition changes nothing.
     pub nothing: bool,
 }
 
-/// An action at a place, cut by a crash after so many writes and sends, or not (0).
+/// A host state id, an action id, and the number of writes and sends before a crash (0 for no crash).
 pub(super) type Key = (u32, u32, u16);
 
-/// Everything of a cluster that was met so far.
+/// The interned values and cached transitions of a cluster.
 #[derive(Clone, Debug)]
 pub(super) struct Tables<P: Protocol> {
-    /// How many nodes come before the clients.
+    /// The number of nodes, excluding clients.
     pub node_count: u8,
     pub places: Interned<(u8, Place<P>)>,
     pub messages: Interned<Envelope<P::Message>>,
     pub actions: Interned<Action<P>>,
     pub ledgers: Interned<Ledger>,
-    /// Directions of connections.
+    /// The connection queues.
     pub ways: Interned<Way<u32>>,
-    /// By message, the action that delivers it and the receiver's index.
+    /// For each message, the id of its delivery action and the receiver's index.
     pub deliveries: Vec<(u32, u8)>,
-    /// By message, whether all that it does is to teach.
+    /// For each message, whether it is only used for learning.
     pub only_teach: Vec<bool>,
     locals: Vec<Local<P>>,
     by_key: HashTable<(Key, u32)>,
-    /// By place, what is left of it where the node is not spent, and where it is.
-    settled: [Vec<u32>; 2],
-    /// By ledger and local step, the ledger after it.
+    /// The normalized id of each host state. The second table is for nodes that have started their last ballot.
+    normalized: [Vec<u32>; 2],
+    /// Maps a ledger and a local transition to the resulting ledger.
     tellings: HashTable<((u32, u32), u32)>,
 }
 
 impl<P: Protocol> Tables<P> {
-    /// Nothing known yet, of a cluster of so many nodes.
     pub fn new(node_count: u8) -> Self {
         Self {
             node_count,
@@ -68,17 +67,17 @@ impl<P: Protocol> Tables<P> {
             only_teach: Vec::new(),
             locals: Vec::new(),
             by_key: HashTable::new(),
-            settled: Default::default(),
+            normalized: Default::default(),
             tellings: HashTable::new(),
         }
     }
 
-    /// The place of a node or client.
+    /// Returns the index of a node or client.
     pub fn place_of(&self, id: NodeId) -> u8 {
         u8::try_from(id.place(self.node_count)).unwrap_or(u8::MAX)
     }
 
-    /// A message's number.
+    /// Interns a message and returns its id.
     pub fn message(&mut self, envelope: Envelope<P::Message>) -> u32 {
         let number = self.messages.number(envelope.clone());
         if number as usize == self.deliveries.len() {
@@ -89,22 +88,22 @@ impl<P: Protocol> Tables<P> {
         number
     }
 
-    /// The number of what comes of an action at a place.
+    /// Returns the id of a local transition, computing the transition on first use.
     pub fn local(&mut self, config: &P::Config, key: Key) -> u32 {
         let sum = sum_of(key);
         if let Some((_, number)) = self.by_key.find(sum, |(known, _)| *known == key) {
             return *number;
         }
         let local = self.work_out(config, key);
-        let number = u32::try_from(self.locals.len()).expect("fewer local steps than states, and those are counted");
+        let number = u32::try_from(self.locals.len()).expect("the limit on states keeps transition ids within u32");
         self.locals.push(local);
         self.by_key.insert_unique(sum, (key, number), |(key, _)| sum_of(*key));
         number
     }
 
-    /// The place without what can make no difference any more.
-    pub fn settled(&mut self, config: &P::Config, place: u32, spent: bool) -> u32 {
-        let known = &mut self.settled[usize::from(spent)];
+    /// Returns the id of the host state after [`Protocol::settle`] has normalized it.
+    pub fn normalized(&mut self, config: &P::Config, place: u32, spent: bool) -> u32 {
+        let known = &mut self.normalized[usize::from(spent)];
         if known.len() <= place as usize {
             known.resize(place as usize + 1, u32::MAX);
         }
@@ -116,11 +115,11 @@ impl<P: Protocol> Tables<P> {
             running.node.settle(config, &mut running.timers, spent);
         }
         let after = self.places.number((index, after));
-        self.settled[usize::from(spent)][place as usize] = after;
+        self.normalized[usize::from(spent)][place as usize] = after;
         after
     }
 
-    /// What comes of an action at a place.
+    /// Returns the local transition with this id.
     pub fn get(&self, local: u32) -> &Local<P> {
         &self.locals[local as usize]
     }
@@ -166,7 +165,7 @@ impl<P: Protocol> Tables<P> {
         }
     }
 
-    /// What a node sends by what it has performed: what travels on its own, each once, and what it does to its connections.
+    /// Extracts the distinct datagrams and the connection operations from a node's effects.
     fn sent(&mut self, node: NodeId, performed: &[Performed<P>]) -> (Vec<u32>, Vec<Doing>) {
         let (mut sent, mut doings) = (Vec::new(), Vec::new());
         for performed in performed {
@@ -185,7 +184,7 @@ impl<P: Protocol> Tables<P> {
         (sent, doings)
     }
 
-    /// The ledger after a local step.
+    /// Returns the id of the ledger after a local transition.
     pub fn told(&mut self, ledger: u32, action: u32, local: u32) -> u32 {
         let action = self.actions.thing(action);
         let heard = &self.locals[local as usize].heard;
@@ -207,7 +206,8 @@ impl<P: Protocol> Tables<P> {
         after
     }
 
-    /// The ledger after a node was wiped, or has come to lead with so many entries: what clients were told of may be gone.
+    /// Checks for a lost acknowledged entry after a wipe or a leader change, and returns the id of the resulting
+    /// ledger.
     pub fn after_loss(&mut self, config: &P::Config, ledger: u32, places: &[u32], lead: Option<(NodeId, Slot)>) -> u32 {
         let known = self.ledgers.thing(ledger);
         let disk = |id: NodeId| &self.places.thing(places[usize::from(self.place_of(id))]).1.disk;
@@ -217,9 +217,9 @@ impl<P: Protocol> Tables<P> {
         self.ledgers.number(after)
     }
 
-    /// How much memory it takes, about, in bytes.
+    /// Returns the approximate memory use in bytes.
     pub fn bytes(&self) -> usize {
-        // What things hold beside themselves (promises, votes heard, effects) is taken for as much again.
+        // Double the inline sizes to account for heap data such as promises, votes and effects.
         let places = self.places.len() * size_of::<(u64, u8, Place<P>)>();
         let locals = self.locals.len() * (size_of::<Local<P>>() + size_of::<(Key, u32)>());
         let ledgers = self.ledgers.len() * size_of::<(u64, Ledger)>();

@@ -1,9 +1,9 @@
-//! A cluster as a model: every schedule of a world, within what is allowed.
+//! A model of all schedules of a [`World`] within a budget of ballots and faults.
 //!
-//! The steps are those of [`World`]; only they are taken differently. What a node does with an input depends on its place and the input
-//! alone, and in the millions of states of a search the same places meet the same inputs again and again: each pair is worked out once
-//! (`local`), and places, messages and ledgers are kept once and stand as numbers in a state (`row`). A step is then a look into a table, a
-//! state a few dozen bytes, and its fingerprint what it was but for the parts that changed.
+//! The model has the same steps as the world, but executes them faster. A node's response depends only on its host
+//! state and the input, and the same pairs recur across millions of states, so each transition is computed once and
+//! cached. Host states, messages and ledgers are interned. A step is then a table lookup, a state takes a few dozen
+//! bytes, and its fingerprint is updated incrementally.
 
 mod helper;
 mod interned;
@@ -33,34 +33,36 @@ use foldhash::quality::FixedState;
 use std::cell::Cell;
 use std::hash::{BuildHasher, Hash};
 
-/// How often what would go on for ever may happen. All loss, delay and duplication is allowed anyway: what was sent stays deliverable.
+/// The budget of ballots and faults that keeps the state space finite. Loss, delay and duplication of datagrams are
+/// unlimited, because a sent datagram stays deliverable.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Allowance {
-    /// How many ballots each node may begin.
+    /// The number of ballots that each node may start.
     pub ballots: u8,
-    /// How many crashes there may be in all, between steps or within one. Restarting with the disk is always allowed.
+    /// The total number of crashes, between or within steps. Restarting from the disk is always allowed.
     pub crashes: u8,
-    /// How many restarts with a blank disk there may be in all. Each follows a crash, so a [`Cluster`] allows at least as many crashes.
+    /// The total number of restarts with a blank disk. Each needs a crash, so a [`Cluster`] allows at least as many
+    /// crashes.
     pub wipes: u8,
-    /// How often connections may break in all, where the protocol has any. (What is lost on its own may as well be late, but what is lost with a connection
-    /// both ends notice.)
+    /// The total number of connection breaks. A break needs its own step because both ends notice it, whereas a lost
+    /// datagram looks like a late one.
     pub breaks: u8,
 }
 
 impl Allowance {
-    /// How often anything may be allowed.
+    /// The maximum value of each field.
     pub const MAX: u8 = 99;
 
-    /// What is allowed where nothing else is said: one ballot each, and no crash.
+    /// One ballot per node and no faults.
     pub const DEFAULT: Allowance = Allowance { ballots: 1, crashes: 0, wipes: 0, breaks: 0 };
 
-    /// Not even a ballot.
+    /// No ballots and no faults.
     pub const NOTHING: Allowance = Allowance { ballots: 0, crashes: 0, wipes: 0, breaks: 0 };
 
-    /// What can be allowed, by its word in scenarios.
+    /// The scenario keywords of the fields.
     pub const WORDS: [&'static str; 4] = ["ballots", "crashes", "wipes", "breaks"];
 
-    /// How often this is allowed.
+    /// Returns the field with this keyword.
     pub fn of_mut(&mut self, word: &str) -> Option<&mut u8> {
         match word {
             "ballots" => Some(&mut self.ballots),
@@ -72,7 +74,7 @@ impl Allowance {
     }
 }
 
-/// The most requests that a model may have.
+/// The maximum number of requests in a model.
 pub const MAX_REQUESTS: usize = 32;
 
 /// The model of a world.
@@ -89,60 +91,59 @@ pub struct Cluster<P: Protocol> {
     symmetry: Symmetry,
     helper: Helper<P>,
     relevance: Relevance,
-    /// Messages to be judged, in one step: kept, so that not every step has to make room for them.
+    /// A scratch buffer for the messages whose relevance must be rechecked. Reusing it saves an allocation per step.
     doubtful: Vec<u32>,
-    /// What the initial state's parts sum up to.
+    /// The hash sum of the initial state.
     start_sum: u64,
-    /// By place, what can happen to it.
+    /// The available actions, by host state id.
     prospects: Vec<Prospect>,
-    /// By request, the action that makes it.
+    /// The action id of each request.
     asking: Vec<u32>,
 }
 
-/// A step of a cluster, as a number of its model: see [`Cluster::step`].
+/// A compact step, valid only within its model. [`Cluster::step`] converts it to a world step.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Move {
     action: u32,
-    /// The node crashes after so many writes and sends; 0: it does not.
+    /// The number of writes and sends after which the node crashes, or 0 for no crash.
     crash_after: u16,
     node: u8,
     kind: Kind,
-    /// What comes of it where it is offered, if that is known already.
+    /// The id of the local transition, or `UNKNOWN`.
     local: u32,
 }
 
-/// Of a move of which it is not known yet what comes of it.
+/// Marks a move whose local transition has not been looked up yet.
 const UNKNOWN: u32 = u32::MAX;
 
-/// What a move costs.
+/// The kind of a move, which determines its cost against the budget. A crash within a move always costs one crash.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 enum Kind {
-    /// Nothing, unless it is cut by a crash.
+    /// Delivers a datagram, fires a timer or restarts a node, at no cost.
     Free,
-    /// The request of this place.
+    /// Consumes the request with this index.
     Request(u8),
     Crash,
     Wipe,
-    /// Nothing, unless it is cut by a crash: the head of the direction from the node of this index arrives.
+    /// Delivers the head of the queue from the node with this index, at no cost.
     Arrive(u8),
-    /// A break of the connection with the node of this index.
+    /// Breaks the connection to the node with this index.
     Break(u8),
 }
 
-/// What can happen to a node at a place.
+/// The timer, crash and restart actions available in one host state.
 #[derive(Clone, Debug)]
 struct Prospect {
     up: bool,
-    /// The actions that fire its timers.
+    /// The actions that fire the armed timers.
     fires: Box<[u32]>,
-    /// If it is up, the action that crashes it; if it is down, those that restart it with its disk and with a blank one.
+    /// The crash action (twice) if the node is up. Otherwise, the restart and wipe actions.
     others: [u32; 2],
 }
 
 impl<P: Protocol> Cluster<P> {
-    /// The model that begins with this world (its links whole again: what is cut may be healed), in which clients may at any time make
-    /// each of these requests once (the first [`MAX_REQUESTS`] of them), and the rest happens as often as is allowed. It is asked everything
-    /// that a word suffices for ([`Question::all`]).
+    /// Creates a model that starts from `start` with all network links healed. Each of the first [`MAX_REQUESTS`]
+    /// requests can be submitted once, at any time. The model checks [`Question::all`] by default.
     pub fn new(start: World<P>, requests: Vec<(NodeId, P::Request)>, quorums: Quorums, allowance: Allowance) -> Self {
         let requests: Vec<_> = requests.into_iter().take(MAX_REQUESTS).collect();
         let allowance = Allowance { crashes: allowance.crashes.max(allowance.wipes), ..allowance };
@@ -171,8 +172,8 @@ impl<P: Protocol> Cluster<P> {
         Self { symmetry, ..cluster }.asked(Question::all())
     }
 
-    /// The nodes that are taken for one another: those that are never asked. From the middle of a run none are: what has happened there
-    /// may go by names.
+    /// Returns the symmetric nodes, which are those without requests. A search from the middle of a run has none,
+    /// because earlier events may distinguish the nodes.
     fn alike(&self) -> Vec<NodeId> {
         let Allowance { ballots, crashes, wipes, .. } = self.allowance;
         let again = ballots > 1;
@@ -184,40 +185,40 @@ impl<P: Protocol> Cluster<P> {
         NodeId::all(self.start.node_count()).filter(|node| !is_asked(node)).collect()
     }
 
-    /// The same, asked this instead (the first [`MAX_QUESTIONS`] of it). What is asked is the model's properties, in this order; a search
-    /// for the shortest schedule that breaks one of them should ask for that alone, since it stops at the first that is broken.
+    /// Replaces the model's properties with the first [`MAX_QUESTIONS`] questions, in order. The search stops at the
+    /// first violation of any property, so pass a single question to get its shortest counterexample.
     #[must_use]
     pub fn asked(self, questions: Vec<Question>) -> Self {
         let judge = self.judge.asking(questions);
         Self { properties: judge.questions().iter().map(Question::property).collect(), judge, ..self }
     }
 
-    /// The same without the reduction: no state is taken for one that differs in what can make no difference any more. (Where nodes are asked about,
-    /// [`Question::CanDecide`], there is none anyway: what makes no difference within what is allowed may make one beyond it.)
+    /// Disables the pruning of irrelevant state and messages. [`Question::CanDecide`] never uses pruning, because data
+    /// that is irrelevant within the budget can matter beyond it.
     #[must_use]
     pub fn unreduced(self) -> Self {
         Self { reduced: false, ..self }
     }
 
-    /// The same, taking no node for another.
+    /// Disables symmetry reduction.
     #[must_use]
     pub fn without_symmetry(self) -> Self {
         Self { symmetry: Symmetry::default(), ..self }
     }
 
-    /// How many permutations of nodes there are under which states are taken for one (1: none but that which changes nothing). There are at most so
-    /// many times fewer states.
+    /// Returns the number of node permutations, including the identity. Symmetry shrinks the state space by at most
+    /// this factor.
     pub fn symmetry_order(&self) -> usize {
         self.symmetry.order()
     }
 
-    /// The step of a move.
+    /// Converts a move to a world step.
     pub fn step(&self, a_move: Move) -> Step<P> {
         let action = self.tables.actions.thing(a_move.action).clone();
         Step { action, crash_after: Some(a_move.crash_after).filter(|after| *after > 0) }
     }
 
-    /// The world of a state.
+    /// Unpacks a state into a world.
     pub fn world(&self, state: &Row) -> World<P> {
         let places = state.places(self.node_count()).iter().map(|place| self.tables.places.thing(*place).1.clone());
         let sent: Vec<_> =
@@ -231,11 +232,11 @@ impl<P: Protocol> Cluster<P> {
         usize::from(P::node_count(&self.config)) + usize::from(P::client_count(&self.config))
     }
 
-    /// Notes what can happen at places that are new, and judges ledgers that are.
+    /// Extends the derived caches to cover newly interned host states, messages and ledgers.
     fn catch_up(&mut self) {
         for number in self.prospects.len()..self.tables.places.len() {
             let (index, place) = self.tables.places.thing(number as u32).clone();
-            let node = self.start.ids().nth(index.into()).expect("places are those of nodes");
+            let node = self.start.ids().nth(index.into()).expect("every host belongs to a node");
             let prospect = self.prospect(node, &place);
             self.prospects.push(prospect);
         }
@@ -259,11 +260,11 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
-    /// Takes out of a state what can make no difference any more: two states that differ in nothing else have the same steps that matter,
-    /// to states that again do not, so that whatever can be reached from one can be reached from the other by schedules as short.
+    /// Removes irrelevant node state and messages. States that differ only in such data have equivalent successors, so
+    /// this preserves both reachability and the lengths of shortest schedules.
     fn settle(&mut self, change: &mut Change, before: &Row, node: u8, local: u32) {
         let spent = self.is_spent(change, node);
-        let place = self.tables.settled(&self.config, change.place_of(node), spent);
+        let place = self.tables.normalized(&self.config, change.place_of(node), spent);
         change.place(node, place, &self.tables);
         self.catch_up();
         let mut doubtful = std::mem::take(&mut self.doubtful);
@@ -287,12 +288,12 @@ impl<P: Protocol> Cluster<P> {
         self.doubtful = doubtful;
         debug_assert!(
             change.messages().all(|message| !self.is_futile(change, message).0),
-            "of the other messages it is what it was"
+            "a message became irrelevant without being rechecked"
         );
     }
 
-    /// May the step have changed of any message, whoever it concerns, whether it can make a difference? It was judged of all of them in the state
-    /// before, unless that is where everything begins; and what is left of the allowance concerns all.
+    /// Whether the relevance of all messages must be rechecked. This is needed after the initial state, which was never
+    /// pruned, and when the budget of crashes or wipes runs out.
     fn judges_anew(&self, change: &Change, before: &Row) -> bool {
         let count = self.node_count();
         let ran_out = |before: u8, after: u8| before > 0 && after == 0;
@@ -301,17 +302,19 @@ impl<P: Protocol> Cluster<P> {
             || ran_out(before.wipes(count), change.wipes())
     }
 
-    /// Can the message make a difference to what is asked? Where that is nothing about learning, what only teaches is left out, and nobody is ever told
-    /// what others voted. Of any schedule take out the steps in which somebody is told (a crash in one of them stays, as a crash), and those in
-    /// which somebody is asked who has learned: what is left is a schedule, no longer than the first, with the same promises and votes in the same
-    /// order, since who has not learned could do whatever it did ([`Protocol::only_teaches`]), and with no more that was asked
-    /// for. So a property of promises and votes is broken by it as well. The other way round, it is a schedule of the
-    /// world's own anyway. That is right with every mistake, however learners count.
+    /// Whether the message can affect the checked properties. If none of them concerns learning, the model drops
+    /// messages that are only used for learning ([`Protocol::only_teaches`]).
+    ///
+    /// To see that this is sound, take any schedule. Remove the deliveries of those messages, keeping any crash within
+    /// them, and remove the requests to nodes that had already learned. Learning enables no promise or vote, so the
+    /// result is a valid schedule with the same promises and votes in the same order. It is no longer and has no extra
+    /// requests, so it violates the same properties. Conversely, every reduced schedule is a schedule of the world. The
+    /// argument holds for every mistake, however learners count votes.
     fn may_matter(&self, message: u32) -> bool {
         !self.reduced || self.judge.asks_of_learning() || !self.tables.only_teach[message as usize]
     }
 
-    /// Will the node begin no ballot again?
+    /// Whether the node has started its last ballot.
     fn is_spent(&self, change: &Change, node: u8) -> bool {
         let asked = |place: usize| self.tables.place_of(self.requests[place].0) == node;
         let requests = change.requests();
@@ -319,7 +322,7 @@ impl<P: Protocol> Cluster<P> {
         change.begun(node) >= self.allowance.ballots && !to_come
     }
 
-    /// Can the message make no difference any more? And which nodes that depends on, as a set of indices.
+    /// Returns whether the message is irrelevant, and the bit set of nodes that this result depends on.
     fn is_futile(&self, change: &Change, message: u32) -> (bool, u128) {
         let envelope = self.tables.messages.thing(message);
         let looked_at = Cell::new(0_u128);
@@ -339,7 +342,7 @@ impl<P: Protocol> Cluster<P> {
         (is_futile, looked_at.get())
     }
 
-    /// May this timer run out in a state, as clocks go?
+    /// Whether the bound on clock drift lets this timer fire.
     fn may_run_out(&self, state: &Row, action: u32) -> bool {
         let Action::Fire(id, timer) = self.tables.actions.thing(action) else { return true };
         let places = state.places(self.node_count());
@@ -351,7 +354,8 @@ impl<P: Protocol> Cluster<P> {
         P::may_run_out(&self.config, (*id, *timer), &node)
     }
 
-    /// A move and those cut by a crash, if any is left; what changes nothing is left out.
+    /// Appends a move, unless it changes nothing. If crashes remain in the budget, also appends each variant that
+    /// crashes midway.
     fn offer(&mut self, state: &Row, a_move: Move, out: &mut Vec<Move>) {
         let place = state.places(self.node_count())[usize::from(a_move.node)];
         let local = self.tables.local(&self.config, (place, a_move.action, 0));
@@ -360,7 +364,7 @@ impl<P: Protocol> Cluster<P> {
             return;
         }
         out.push(Move { local, ..a_move });
-        // Before the first and after the last it is a crash before or after the step.
+        // A crash before the first or after the last effect is covered by a separate crash step.
         if state.crashes(self.node_count()) > 0
             && matches!(a_move.kind, Kind::Free | Kind::Request(_) | Kind::Arrive(_))
         {
@@ -370,7 +374,7 @@ impl<P: Protocol> Cluster<P> {
 }
 
 impl<P: Protocol> Cluster<P> {
-    /// What is next in each direction, by sender and receiver; and then each break.
+    /// Appends a move for the head of each queue, by sender and receiver, and then a move for each possible break.
     fn steps_on_streams(&mut self, state: &Row, out: &mut Vec<Move>) {
         let ids: Vec<NodeId> = self.start.ids().collect();
         let (count, nodes) = (ids.len(), ids.len() as u8);
@@ -397,7 +401,7 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
-    /// What a move makes of connections, but for a break.
+    /// Applies a move other than a break to the connections.
     fn connect(&mut self, change: &mut Change, a_move: &Move, local: u32) {
         if let Kind::Arrive(from) = a_move.kind {
             self.tables.arrive(change, from, a_move.node);
@@ -409,7 +413,7 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
-    /// The ledger after a move.
+    /// Returns the id of the ledger after a move.
     fn told(&mut self, state: &Row, a_move: &Move, local: u32) -> u32 {
         let count = self.node_count();
         let ledger = self.tables.told(state.ledger(count), a_move.action, local);
@@ -423,7 +427,7 @@ impl<P: Protocol> Cluster<P> {
         self.tables.after_loss(&self.config, ledger, &places, lead)
     }
 
-    /// The row after a break.
+    /// Returns the state after a connection breaks.
     fn broken(&mut self, state: &Row, a_move: &Move, other: u8) -> Option<Row> {
         let mut change = state.change(self.node_count());
         change.pay(a_move, 0);
@@ -458,8 +462,8 @@ impl<P: Protocol> Model for Cluster<P> {
         vec![row]
     }
 
-    /// The world's own order ([`World::enabled`]), with messages in the order in which they were first met, and without what loss
-    /// and delay cover (cutting and healing links); each step that a crash may cut is followed by the steps cut.
+    /// Follows the order of [`World::enabled`], except that messages are ordered by id. Omits cutting and healing
+    /// network links, which loss and delay already cover. Each step is followed by its variants that crash midway.
     fn steps(&mut self, state: &Row, out: &mut Vec<Move>) {
         let count = self.node_count();
         let free = |action, node| Move { action, node, crash_after: 0, kind: Kind::Free, local: UNKNOWN };
@@ -556,7 +560,7 @@ impl<P: Protocol> Model for Cluster<P> {
         self.judge.step_holds(before.ledger(count), after.ledger(count), &self.tables.ledgers)
     }
 
-    /// Nothing is chosen.
+    /// A state is unfinished until a value is chosen or delivered.
     fn is_unfinished(&self, state: &Row) -> bool {
         !self.judge.is_decided(state.ledger(self.node_count()))
     }

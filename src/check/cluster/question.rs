@@ -1,26 +1,27 @@
-//! What a search asks of a cluster.
+//! The properties that a search can check on a cluster.
 
 use super::super::{Claim, Property};
 use crate::protocol::{ProtocolName, Value};
 use crate::world::{self, VOTING_STEP};
 
-/// Something that is asked of a cluster.
+/// A property to check on a cluster.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Question {
-    /// Does this hold in every state?
+    /// The invariant holds in every state.
     Holds(world::Property),
-    /// Is every step one of Lamport's Voting specification, or one that changes nothing there (see [`world::misvote`])?
+    /// Every step refines Lamport's Voting specification (see [`world::misvote`]).
     VotingStep,
-    /// Can this value be chosen?
+    /// Some schedule chooses this value.
     CanChoose(Value),
-    /// Liveness, as far as it is honest to claim any (no schedule is promised to be a good one): from every state, once links are whole and
-    /// all nodes up, and with as many fresh ballots as it takes, whatever the model allows, is there a schedule on which a node learns a
-    /// value? Where it holds, one was found for each state; where it fails, those that were tried lead nowhere: see `helper`.
+    /// A weak form of liveness: from every state, some schedule lets a node learn a value. That schedule may heal the
+    /// network, restart all nodes and use ballots beyond the budget.
+    ///
+    /// Only a few favourable schedules are tried. Success is a proof, but failure rules out only those schedules.
     CanDecide,
 }
 
 impl Question {
-    /// Its word, on the command line and in verdicts.
+    /// Returns the keyword used on the command line and in verdicts.
     pub fn word(&self) -> &'static str {
         match self {
             Question::Holds(property) => property.word(),
@@ -30,12 +31,12 @@ impl Question {
         }
     }
 
-    /// The question of this word about this protocol, if it needs no more than that.
+    /// Parses the keyword of a question that takes no argument.
     pub fn from_word(protocol: ProtocolName, word: &str) -> Option<Question> {
         Self::worded(protocol).into_iter().find(|question| question.word() == word)
     }
 
-    /// Can it be asked of this protocol?
+    /// Whether the question applies to this protocol.
     pub fn is_of(&self, protocol: ProtocolName) -> bool {
         match self {
             Question::Holds(property) => world::Property::of(protocol).contains(property),
@@ -44,38 +45,38 @@ impl Question {
         }
     }
 
-    /// Does every state keep every property of this protocol? Those that people care about most come first.
+    /// Returns the protocol's state invariants, most important first.
     pub fn states_of(protocol: ProtocolName) -> Vec<Question> {
         world::Property::of(protocol).iter().copied().map(Question::Holds).collect()
     }
 
-    /// Does every state keep every property of votes? Those that people care about most come first.
+    /// Returns the state invariants of votes, most important first.
     pub fn states() -> Vec<Question> {
         world::Property::VOTES.into_iter().map(Question::Holds).collect()
     }
 
-    /// Does every state keep every property of primaries, their transactions and what these lead to? Those that people care about most come first.
+    /// Returns Zab's state invariants, most important first.
     pub fn primary_order() -> Vec<Question> {
         world::Property::ZAB.into_iter().map(Question::Holds).collect()
     }
 
-    /// Everything that may be asked of this protocol by its word alone.
+    /// Returns all questions for this protocol that take no argument.
     pub fn worded(protocol: ProtocolName) -> Vec<Question> {
         let mut worded = Self::all_of(protocol);
-        // (What a log's clients are told is asked of chaos.)
+        // Chaos runs check the liveness of log protocols instead.
         worded.extend((!protocol.keeps_log()).then_some(Question::CanDecide));
         worded
     }
 
-    /// All that is claimed to be safe of this protocol.
+    /// Returns all safety properties of this protocol.
     pub fn all_of(protocol: ProtocolName) -> Vec<Question> {
         let mut all = Self::states_of(protocol);
         all.extend(Some(Question::VotingStep).filter(|step| step.is_of(protocol)));
         all
     }
 
-    /// All that is claimed to be safe of votes, which is what is asked if nothing else is: the properties of states, and that of steps behind
-    /// them. It fails first where a vote is wrong, and is named only where the same step breaks no property of states.
+    /// Returns the default questions: the state invariants of votes, then [`Question::VotingStep`]. The latter fails at
+    /// the first illegal vote, but is reported only if the same step violates no state invariant.
     pub fn all() -> Vec<Question> {
         let mut all = Self::states();
         all.push(Question::VotingStep);
@@ -97,13 +98,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn words_lead_back_to_questions() {
+    fn question_keywords_round_trip() {
         for protocol in ProtocolName::ALL {
             for question in Question::worded(protocol) {
                 assert_eq!(Question::from_word(protocol, question.word()), Some(question));
             }
-            assert_eq!(Question::from_word(protocol, "can-choose"), None, "it is of a value");
+            assert_eq!(Question::from_word(protocol, "can-choose"), None, "needs a value");
         }
-        assert_eq!(Question::from_word(ProtocolName::Zab, "agreement"), None, "nobody votes there");
+        assert_eq!(Question::from_word(ProtocolName::Zab, "agreement"), None, "Zab has no Paxos votes");
     }
 }

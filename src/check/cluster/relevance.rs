@@ -1,16 +1,16 @@
-//! Which nodes have a say in whether a message can still make a difference.
+//! Tracks which nodes the relevance of each message depends on.
 //!
-//! The answer is asked of every message under way, in every state; but it changes only with what it looked at. So it is noted which nodes were
-//! looked at, ever, for each message: after a step of another node the answer is what it was.
+//! Rechecking every message in every state would be slow. The result can change only if a node that the check has read
+//! changes, so a step rechecks only the messages that depend on the acting node.
 
-/// By node, the messages for which it was looked at, as a set.
+/// For each node, the bit set of messages whose relevance check has ever read that node.
 #[derive(Clone, Default, Debug)]
 pub(super) struct Relevance {
     messages: Vec<Vec<u32>>,
 }
 
 impl Relevance {
-    /// Notes that these nodes, a set of indices, were looked at for a message.
+    /// Records that the check of `message` read the nodes in the bit set `nodes`.
     pub fn note(&mut self, message: u32, mut nodes: u128) {
         while nodes != 0 {
             let node = nodes.trailing_zeros() as usize;
@@ -27,7 +27,7 @@ impl Relevance {
         }
     }
 
-    /// The messages for which the node of this index was looked at, as a set.
+    /// Returns the bit set of messages that depend on this node.
     pub fn of(&self, node: u8) -> &[u32] {
         self.messages.get(usize::from(node)).map_or(&[], Vec::as_slice)
     }
@@ -38,7 +38,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_message_is_noted_with_each_node_that_was_looked_at() {
+    fn records_a_message_under_each_node_it_depends_on() {
         let mut relevance = Relevance::default();
         assert_eq!(relevance.of(3), &[] as &[u32]);
         relevance.note(33, 1 << 98 | 1 << 3);

@@ -1,23 +1,29 @@
-//! A state of a cluster, in numbers.
+//! The packed representation of a cluster state.
 
 use super::local::Tables;
 use super::{Allowance, Kind, Move, mix};
 use crate::protocol::Protocol;
 
-/// A state: where each node is, what the ledger holds, what is left of the allowance, and which messages were sent; all as numbers
-/// of one model. And its fingerprint, of what the numbers stand for, kept up as it changes.
+/// A cluster state, packed as ids that are valid within one model. It holds the host states, the ledger, the remaining
+/// budget and the sent messages, with an incrementally updated hash of their contents.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Row {
-    /// Sums of the hashes of the parts, each mixed with where it stands.
+    /// The wrapping sum of the hashes of all parts.
     pub(super) sum: u64,
-    /// The places, by node; the ledger; requests not made yet, as a set; crashes, wipes and breaks left; ballots begun, by node, four to a
-    /// number; messages sent, as a set.
+    /// In order:
+    ///
+    /// 1. One host state id per node.
+    /// 2. The ledger id.
+    /// 3. The bit set of pending requests.
+    /// 4. The remaining crashes, wipes and breaks, one byte each.
+    /// 5. The number of ballots started, one byte per node.
+    /// 6. The bit set of sent messages.
     words: Box<[u32]>,
-    /// Directions of connections, by sender and receiver; none where the protocol has no streams.
+    /// The queue ids, by sender and receiver. Empty if the protocol has no connections.
     ways: Box<[u32]>,
 }
 
-/// Where the parts stand in a row of so many nodes.
+/// This function and the following ones return offsets into `words`.
 const fn ledger_at(nodes: usize) -> usize {
     nodes
 }
@@ -61,7 +67,7 @@ impl Row {
         Self { sum: change.sum, words: change.words.into(), ways: Box::default() }
     }
 
-    /// The hash of what is left of the allowance.
+    /// Returns the hash of the remaining budget and requests.
     pub(super) fn left_hash(&self, nodes: usize) -> u64 {
         left_hash(&self.words, nodes)
     }
@@ -98,12 +104,12 @@ impl Row {
         (self.words[begun_at(nodes) + usize::from(node / 4)] >> (8 * (node % 4))) as u8
     }
 
-    /// The messages sent, in the order of their numbers.
+    /// Returns the ids of the sent messages in ascending order.
     pub(super) fn messages(&self, nodes: usize) -> impl Iterator<Item = u32> {
         members(&self.words[messages_at(nodes)..])
     }
 
-    /// Begins a change of a copy.
+    /// Returns a mutable copy from which to build a successor.
     pub(super) fn change(&self, nodes: usize) -> Change {
         Change { before: self.sum, sum: self.sum, nodes, words: self.words.to_vec(), ways: self.ways.to_vec() }
     }
@@ -118,7 +124,7 @@ fn left_hash(words: &[u32], nodes: usize) -> u64 {
     left.iter().fold(1, |sum, word| mix(sum ^ u64::from(*word)).wrapping_add(1))
 }
 
-/// The members of a set, in order.
+/// Returns the members of a bit set in ascending order.
 fn members(words: &[u32]) -> impl Iterator<Item = u32> {
     members_of(words.iter().copied())
 }
@@ -133,7 +139,7 @@ fn members_of(words: impl Iterator<Item = u32>) -> impl Iterator<Item = u32> {
     })
 }
 
-/// A row that is being changed.
+/// A successor state under construction.
 pub(super) struct Change {
     before: u64,
     sum: u64,
@@ -143,7 +149,7 @@ pub(super) struct Change {
 }
 
 impl Change {
-    /// Has these connections, and may break so many.
+    /// Sets the initial queues and the budget of breaks.
     pub fn connect(&mut self, ways: Vec<u32>, breaks: u8) {
         let old = self.left_hash();
         self.words[left_at(self.nodes)] |= u32::from(breaks) << 16;
@@ -151,7 +157,7 @@ impl Change {
         self.ways = ways;
     }
 
-    /// Where the direction stands.
+    /// Returns the index of a direction's queue.
     pub fn way_at(&self, from: u8, to: u8) -> usize {
         usize::from(from) * self.nodes + usize::from(to)
     }
@@ -160,7 +166,7 @@ impl Change {
         self.ways[place]
     }
 
-    /// Puts another number for a direction, and for what the first has added to the sum what it adds.
+    /// Replaces a queue. `old` and `new` are its contributions to the hash before and after.
     pub fn set_way(&mut self, place: usize, way: u32, old: u64, new: u64) {
         self.ways[place] = way;
         self.sum = self.sum.wrapping_sub(old).wrapping_add(new);
@@ -182,7 +188,7 @@ impl Change {
         }
     }
 
-    /// Takes off what a move costs.
+    /// Charges a move and its new ballots to the budget.
     pub fn pay(&mut self, a_move: &Move, begun: u8) {
         let old = self.left_hash();
         let left = &mut self.words[left_at(self.nodes)];
@@ -218,7 +224,7 @@ impl Change {
         members(&self.words[messages_at(self.nodes)..])
     }
 
-    /// The messages that are in this set too.
+    /// Returns the sent messages that are also in the given bit set.
     pub fn messages_among(&self, set: &[u32]) -> impl Iterator<Item = u32> {
         members_of(self.words[messages_at(self.nodes)..].iter().zip(set).map(|(mine, theirs)| mine & theirs))
     }
@@ -252,12 +258,11 @@ impl Change {
         left_hash(&self.words, self.nodes)
     }
 
-    /// The row.
     pub fn row(self) -> Row {
         Row { sum: self.sum, words: self.words.into(), ways: self.ways.into() }
     }
 
-    /// The row, unless it is what it was.
+    /// Returns the new state, or `None` if nothing changed.
     pub fn done(self) -> Option<Row> {
         (self.sum != self.before).then(|| self.row())
     }

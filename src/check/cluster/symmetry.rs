@@ -1,14 +1,15 @@
-//! States that differ only in which of several nodes did what are taken for one.
+//! Symmetry reduction, which merges states that differ only by a permutation of nodes.
 //!
-//! Nodes that no client asks begin no ballot; so they own none, and may be called whatever one likes: a permutation of them leaves ballots and
-//! their order, configuration, requests and properties as they are, and makes of a schedule another schedule
-//! ([`Protocol::are_alike`] says whether the protocol does the same by other names). It is the fingerprint that knows of
-//! it: that of a state is the least of those of all the states that permutations make of it. The states themselves stay
-//! what they are, so every schedule that is found is one of the world's own; and breadth first, the first state of a kind is found
-//! as soon as any of its kind could be, so none is shorter.
+//! Nodes that receive no requests own no ballots. Permuting them leaves the ballot order, configuration, requests and
+//! properties unchanged, and maps each schedule to another valid one. [`Protocol::are_alike`] says whether this holds
+//! for a protocol.
 //!
-//! One thing does go by names: a node sends to the others in the order of their names, and a crash cuts between any two. So states in which a crash is
-//! left are taken for what they are, and only those for one in which all that are allowed have happened: nothing leads back.
+//! Only the fingerprint changes: it uses the smallest hash over all permutations of the state. The states themselves
+//! are never permuted, so each counterexample is a real schedule. Breadth-first order reaches each equivalence class at
+//! its minimum depth, so counterexamples are still the shortest.
+//!
+//! Crashes break the symmetry, because a node broadcasts in id order and can crash between two sends. States are
+//! therefore merged only once the budget of crashes is used up.
 
 use super::interned::Interned;
 use super::local::Tables;
@@ -17,13 +18,13 @@ use super::{hash, mix};
 use crate::protocol::{NodeId, Protocol, Renamed, Renaming};
 use std::hash::Hash;
 
-/// The most nodes that are taken for one another, in all their 24 orders; of more, the rest keep their names.
+/// The maximum number of nodes to permute, which gives 24 permutations. Any further nodes keep their ids.
 const MAX_ALIKE: usize = 4;
 
-/// The orders of nodes that are alike, and the hashes by each of everything met so far.
+/// The permutations of the symmetric nodes, and the hash of every interned value under each permutation.
 #[derive(Clone, Default, Debug)]
 pub(super) struct Symmetry {
-    /// All but the one that changes nothing.
+    /// All permutations except the identity.
     orders: Vec<Renaming>,
     places: Vec<u64>,
     messages: Vec<u64>,
@@ -31,7 +32,7 @@ pub(super) struct Symmetry {
 }
 
 impl Symmetry {
-    /// Of a cluster in which these nodes are alike.
+    /// Creates the reduction for the symmetric nodes in `alike`.
     pub fn of(node_count: u8, alike: &[NodeId]) -> Self {
         let alike = &alike[..alike.len().min(MAX_ALIKE)];
         let renaming = |order: Vec<NodeId>| {
@@ -43,12 +44,12 @@ impl Symmetry {
         Self { orders: changing.map(renaming).collect(), ..Self::default() }
     }
 
-    /// In how many orders each state is looked at: so many times fewer there are, at most.
+    /// Returns the number of permutations, including the identity.
     pub fn order(&self) -> usize {
         self.orders.len() + 1
     }
 
-    /// Works out the hashes of what is new.
+    /// Computes the hashes of newly interned values.
     pub fn catch_up<P: Protocol>(&mut self, tables: &Tables<P>) {
         let Self { orders, places, messages, ledgers } = self;
         if orders.is_empty() {
@@ -56,14 +57,14 @@ impl Symmetry {
         }
         extend(places, &tables.places, orders, |(index, place), renaming| {
             let node =
-                NodeId::at_place(*index, tables.node_count).expect("places are those of nodes").renamed(renaming);
+                NodeId::at_place(*index, tables.node_count).expect("every host belongs to a node").renamed(renaming);
             hash(&(tables.place_of(node), place.renamed(renaming)))
         });
         extend(messages, &tables.messages, orders, |message, renaming| mix(hash(&message.renamed(renaming))));
         extend(ledgers, &tables.ledgers, orders, |ledger, renaming| mix(hash(&ledger.renamed(renaming))));
     }
 
-    /// The least sum of the state and of those that permutations make of it.
+    /// Returns the smallest hash sum over all permutations of the state.
     pub fn least_sum(&self, row: &Row, nodes: usize) -> u64 {
         let count = self.orders.len();
         if count == 0 || row.crashes(nodes) > 0 {
@@ -80,25 +81,25 @@ impl Symmetry {
         sums[..count].iter().fold(row.sum, |least, sum| least.min(*sum))
     }
 
-    /// How much memory it takes, in bytes.
+    /// Returns the memory use in bytes.
     pub fn bytes(&self) -> usize {
         size_of::<u64>() * (self.places.capacity() + self.messages.capacity() + self.ledgers.capacity())
     }
 }
 
-/// The hashes of the things that have none yet, by each order.
+/// Appends the hashes of each new value under every permutation.
 fn extend<T: Eq + Hash>(
     hashes: &mut Vec<u64>,
-    things: &Interned<T>,
+    values: &Interned<T>,
     orders: &[Renaming],
     of: impl Fn(&T, &Renaming) -> u64,
 ) {
-    for number in hashes.len() / orders.len()..things.len() {
-        hashes.extend(orders.iter().map(|renaming| of(things.thing(number as u32), renaming)));
+    for number in hashes.len() / orders.len()..values.len() {
+        hashes.extend(orders.iter().map(|renaming| of(values.thing(number as u32), renaming)));
     }
 }
 
-/// Every order of these.
+/// Returns all permutations.
 fn orders(of: &[NodeId]) -> Vec<Vec<NodeId>> {
     let Some((first, rest)) = of.split_first() else { return vec![Vec::new()] };
     let put_in = |order: Vec<NodeId>| {

@@ -13,7 +13,7 @@ fn node(number: u8) -> NodeId {
     NodeId::new(number).expect("a node")
 }
 
-/// A cluster with majorities in which each of these nodes is asked for a value of its own.
+/// Builds a cluster with majority quorums in which each proposer receives a different value.
 fn cluster(node_count: u8, proposers: &[u8], allowance: Allowance) -> Cluster<Synod> {
     let config = Config::majorities(node_count);
     let quorums = config.quorums;
@@ -22,7 +22,7 @@ fn cluster(node_count: u8, proposers: &[u8], allowance: Allowance) -> Cluster<Sy
     Cluster::new(World::new(config, NetworkKind::Set), requests, quorums, allowance)
 }
 
-/// The same with this mistake switched on.
+/// Enables a mistake in the model.
 fn with_mistake(model: Cluster<Synod>, variant: Variant) -> Cluster<Synod> {
     let Cluster { mut config, requests, allowance, .. } = model;
     let quorums = config.quorums;
@@ -38,7 +38,7 @@ fn search(model: Cluster<Synod>) -> (Verdict<Move>, Coverage) {
 
 const ONE_BALLOT: Allowance = Allowance { ballots: 1, crashes: 0, wipes: 0, breaks: 0 };
 
-/// A walk through the model: in each state the step at this place of those that lead somewhere.
+/// Walks through the model. Each choice selects one of the current state's successors.
 fn walk(model: &mut Cluster<Synod>, choices: impl IntoIterator<Item = usize>) -> Vec<Row> {
     let mut states = model.initial_states();
     for choice in choices {
@@ -53,7 +53,7 @@ fn walk(model: &mut Cluster<Synod>, choices: impl IntoIterator<Item = usize>) ->
 }
 
 #[test]
-fn what_is_allowed_is_searched_to_the_end() {
+fn the_search_exhausts_the_budget() {
     let (verdict, covered) = search(cluster(3, &[1], ONE_BALLOT).unreduced().without_symmetry());
     assert_eq!((verdict, covered.distinct), (Verdict::Holds, 81));
     let (verdict, covered) = search(cluster(3, &[1, 2], ONE_BALLOT).unreduced());
@@ -61,36 +61,36 @@ fn what_is_allowed_is_searched_to_the_end() {
 }
 
 #[test]
-fn a_wiped_disk_breaks_what_was_promised() {
+fn a_wipe_violates_votes_safe() {
     let model = cluster(3, &[1, 2], Allowance { crashes: 1, wipes: 1, ..ONE_BALLOT });
     let mut model = model.asked(Question::states());
     let mut search = Search::new(model.clone(), Bounds::default());
-    let Verdict::Violated { property, script, .. } = search.run().clone() else { panic!("nothing was found") };
+    let Verdict::Violated { property, script, .. } = search.run().clone() else { panic!("no counterexample") };
     assert_eq!(world::Property::VOTES[property], world::Property::VotesSafe);
-    // The schedule is one of the world's own: taken there, it ends in the violation and not before.
+    // Replayed on a real world, the counterexample must violate the property only at its last step.
     let start = model.initial_states().remove(0);
     let mut world = model.world(&start);
     let holds = |world: &World<Synod>| {
         world::Property::VotesSafe.judge(world.ledger(), world.config().quorums, world.node_count()).is_none()
     };
     for a_move in &script {
-        assert!(holds(&world), "already before {a_move:?}");
+        assert!(holds(&world), "violated before {a_move:?}");
         world.apply(&search.model().step(*a_move)).expect("the world allows the step");
     }
     assert!(!holds(&world));
 }
 
 #[test]
-fn a_crash_may_cut_a_step_between_any_two_writes_and_sends() {
+fn a_node_can_crash_between_any_two_writes_and_sends() {
     let mut model = cluster(3, &[1], Allowance { crashes: 1, ..ONE_BALLOT });
     let start = model.initial_states().remove(0);
     let mut steps = Vec::new();
     model.steps(&start, &mut steps);
-    // Asked, n1 promises itself (one write) and sends to two: two places between, besides before and after.
+    // n1 writes its own promise and sends two prepares, which gives two crash points inside the step.
     let cuts: Vec<_> = steps.iter().filter_map(|step| model.step(*step).crash_after).collect();
     assert_eq!(cuts, [1, 2]);
-    let cut = *steps.iter().find(|step| step.crash_after == 2).expect("it is offered");
-    let crashed = model.next(&start, &cut).expect("it can be taken");
+    let cut = *steps.iter().find(|step| step.crash_after == 2).expect("the crash point is listed");
+    let crashed = model.next(&start, &cut).expect("the step is enabled");
     assert_eq!(model.world(&crashed).network().distinct().count(), 1, "one of the two prepares went out");
     let mut after = Vec::new();
     model.steps(&crashed, &mut after);
@@ -114,10 +114,9 @@ fn each_request_is_made_once_and_ballots_are_counted() {
     assert_eq!(most, 2);
 }
 
-/// States are numbers, and steps are looked up: what comes of them is what the world itself makes of the same steps, and the
-/// fingerprint kept up on the way is that of the state worked out anew.
+/// Cached transitions must match the world's own, and the incremental hash must match a full recomputation.
 #[test]
-fn rows_are_worlds() {
+fn packed_states_match_the_world() {
     let allowance = Allowance { ballots: 2, crashes: 2, wipes: 1, breaks: 0 };
     let mut model = cluster(3, &[1, 3], allowance).unreduced();
     for seed in 0..40_u64 {
@@ -132,29 +131,29 @@ fn rows_are_worlds() {
             world.apply(&model.step(step)).expect("the world allows the step");
             state = next;
             assert_eq!(model.world(&state), world, "seed {seed}, turn {turn}");
-            assert_eq!(state.sum, anew(&model, &state), "seed {seed}, turn {turn}");
+            assert_eq!(state.sum, recomputed_sum(&model, &state), "seed {seed}, turn {turn}");
         }
     }
 }
 
-/// The sum of a row, worked out from its parts alone.
-fn anew(model: &Cluster<Synod>, state: &Row) -> u64 {
+/// Recomputes the hash of a state from its parts.
+fn recomputed_sum(model: &Cluster<Synod>, state: &Row) -> u64 {
     let count = model.node_count();
     let messages: Vec<u32> = state.messages(count).collect();
     let row = Row::new(state.places(count), state.ledger(count), 0, model.allowance, &messages, &model.tables);
-    // What is left of the allowance is the one part that a new row does not take over.
+    // A new state starts with the full budget, so substitute the remaining one.
     row.sum.wrapping_sub(row.left_hash(count)).wrapping_add(state.left_hash(count))
 }
 
-/// The hashes of two ledgers, the least of those by all other names of the nodes that are alike.
+/// Returns the smallest pair of hashes of two ledgers over all permutations of the symmetric nodes.
 fn pair(model: &Cluster<Synod>, before: u32, after: u32, alike: &[NodeId]) -> (u64, u64) {
     let renamings = renamings(model.start.node_count(), alike);
     let by = |number, renaming: &Renaming| hash(&model.tables.ledgers.thing(number).renamed(renaming));
-    renamings.iter().map(|renaming| (by(before, renaming), by(after, renaming))).min().expect("the names as they are")
+    renamings.iter().map(|renaming| (by(before, renaming), by(after, renaming))).min().expect("the identity permutation")
 }
 
-/// Every pair of different ledgers between which a step leads, with the fewest steps to it: all that the properties ever see. And how many states
-/// were seen.
+/// Returns every ledger transition with its minimum depth, and the number of visited states. Properties can observe
+/// only these transitions.
 fn ledgers(mut model: Cluster<Synod>, alike: &[NodeId]) -> (BTreeMap<(u64, u64), u32>, usize) {
     let mut found = BTreeMap::new();
     let mut known = BTreeSet::new();
@@ -200,7 +199,7 @@ fn the_reduction_changes_nothing_that_a_property_can_see() {
     }
 }
 
-/// The same of votes and promises alone: all that is seen by who does not ask about learning.
+/// Like `ledgers`, but collects only the reachable combinations of votes and promises.
 fn votes(mut model: Cluster<Synod>) -> (BTreeMap<u64, u32>, usize) {
     let (mut found, mut seen) = (BTreeMap::new(), BTreeSet::new());
     let mut level = model.initial_states();
@@ -224,7 +223,7 @@ fn votes(mut model: Cluster<Synod>) -> (BTreeMap<u64, u32>, usize) {
 }
 
 #[test]
-fn who_does_not_ask_about_learning_misses_no_vote_where_nobody_learns() {
+fn skipping_learning_messages_preserves_all_votes() {
     let without = [None].into_iter().chain(Variant::SYNOD.map(Some));
     for variant in without {
         for allowance in [
@@ -248,10 +247,10 @@ fn who_does_not_ask_about_learning_misses_no_vote_where_nobody_learns() {
 fn the_reduction_changes_nothing_with_mistakes_either() {
     let mut fewer = 0;
     for variant in Variant::SYNOD {
-        // With promises that sink a second ballot makes too many states.
-        let sinks = [Variant::AcceptUnchecked, Variant::PromiseUnchecked].contains(&variant);
+        // If promises can decrease, a second ballot produces too many states.
+        let lowers_promises = [Variant::AcceptUnchecked, Variant::PromiseUnchecked].contains(&variant);
         for allowance in [
-            Allowance { ballots: if sinks { 1 } else { 2 }, crashes: 0, wipes: 0, breaks: 0 },
+            Allowance { ballots: if lowers_promises { 1 } else { 2 }, crashes: 0, wipes: 0, breaks: 0 },
             Allowance { ballots: 1, crashes: 1, wipes: 1, breaks: 0 },
         ] {
             let model = || with_mistake(cluster(3, &[1], allowance), variant).without_symmetry();
@@ -261,5 +260,5 @@ fn the_reduction_changes_nothing_with_mistakes_either() {
             fewer += usize::from(states < plain_states);
         }
     }
-    assert_eq!(fewer, 2 * Variant::SYNOD.len(), "each has something that makes no difference");
+    assert_eq!(fewer, 2 * Variant::SYNOD.len(), "the reduction must remove states in every case");
 }

@@ -1,4 +1,4 @@
-//! Connections in a row: each direction as a number, by sender and receiver; what stands in it are numbers of messages.
+//! Connections in a packed state. Each direction is an interned queue of message ids.
 
 use super::local::Tables;
 use super::row::Change;
@@ -6,22 +6,23 @@ use super::{Cluster, Row, mix};
 use crate::protocol::{NodeId, Protocol};
 use crate::world::{Envelope, Item, Streams, Way, break_both, can_break, close, crash, send};
 
-/// What a node does to its connections, in order.
+/// An operation of a node on one of its connections.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Doing {
-    /// It sends the message of this number to the node of this index.
+    /// Sends a message. The fields are the receiver's index and the message id.
     Send(u8, u32),
-    /// It closes its end of the connection with the node of this index.
+    /// Closes the connection to the node with this index.
     Close(u8),
 }
 
-/// What the direction adds to the sum of a row; nothing, if there is nothing of it.
-fn hash_of<P: Protocol>(tables: &Tables<P>, place: usize, way: u32) -> u64 {
-    if tables.ways.thing(way).is_blank() { 0 } else { mix(tables.ways.hash(way) ^ mix(place as u64 + 1)) }
+/// Returns a queue's contribution to the state hash, which is 0 for an unused queue.
+fn hash_of<P: Protocol>(tables: &Tables<P>, index: usize, way: u32) -> u64 {
+    if tables.ways.thing(way).is_blank() { 0 } else { mix(tables.ways.hash(way) ^ mix(index as u64 + 1)) }
 }
 
 impl<P: Protocol> Tables<P> {
-    /// The next of a direction: the number of the message, or none where the end is to be noticed. Nothing if nothing is under way.
+    /// Returns the head of a queue: a message id, `Some(None)` for a close notification, or `None` if the queue is
+    /// empty.
     pub fn head(&self, way: u32) -> Option<Option<u32>> {
         self.ways.thing(way).head().map(|item| match item {
             Item::Message(message) => Some(*message),
@@ -29,27 +30,27 @@ impl<P: Protocol> Tables<P> {
         })
     }
 
-    /// Would a break of these two directions change anything?
+    /// Whether breaking the connection with these two queues would change anything.
     pub fn can_break(&self, one: u32, other: u32) -> bool {
         can_break(self.ways.thing(one), self.ways.thing(other))
     }
 
     fn put(&mut self, change: &mut Change, (from, to): (u8, u8), way: Way<u32>) {
-        let place = change.way_at(from, to);
-        let (before, after) = (change.way(place), self.ways.number(way));
+        let index = change.way_at(from, to);
+        let (before, after) = (change.way(index), self.ways.number(way));
         if before != after {
-            change.set_way(place, after, hash_of(self, place, before), hash_of(self, place, after));
+            change.set_way(index, after, hash_of(self, index, before), hash_of(self, index, after));
         }
     }
 
-    /// The head of a direction arrives.
+    /// Delivers the head of a queue.
     pub fn arrive(&mut self, change: &mut Change, from: u8, to: u8) {
         let mut way = self.ways.thing(change.way(change.way_at(from, to))).clone();
         way.arrive();
         self.put(change, (from, to), way);
     }
 
-    /// Does something to both directions between two nodes, that from the first to the second first.
+    /// Calls `act` with the outgoing and incoming queues of `one`'s connection to `other`.
     fn with_both(&mut self, change: &mut Change, one: u8, other: u8, act: impl FnOnce(&mut Way<u32>, &mut Way<u32>)) {
         let mut out = self.ways.thing(change.way(change.way_at(one, other))).clone();
         let mut back = self.ways.thing(change.way(change.way_at(other, one))).clone();
@@ -58,10 +59,10 @@ impl<P: Protocol> Tables<P> {
         self.put(change, (other, one), back);
     }
 
-    /// A node has done this to its connections.
-    pub fn do_all(&mut self, change: &mut Change, node: u8, doings: &[Doing]) {
-        for doing in doings {
-            match *doing {
+    /// Applies a node's connection operations in order.
+    pub fn do_all(&mut self, change: &mut Change, node: u8, operations: &[Doing]) {
+        for operation in operations {
+            match *operation {
                 Doing::Send(to, message) => {
                     self.with_both(change, node, to, |out, back| {
                         send(out, back, message);
@@ -72,25 +73,25 @@ impl<P: Protocol> Tables<P> {
         }
     }
 
-    /// A node has crashed.
+    /// Closes all connections of a crashed node.
     pub fn hang_up(&mut self, change: &mut Change, node: u8, nodes: u8) {
         for peer in (0..nodes).filter(|peer| *peer != node) {
             self.with_both(change, node, peer, crash);
         }
     }
 
-    /// The connection of two nodes breaks.
+    /// Breaks the connection between two nodes.
     pub fn break_between(&mut self, change: &mut Change, one: u8, other: u8) {
         self.with_both(change, one, other, break_both);
     }
 
-    /// The connections of a row.
+    /// Unpacks the connections of a state.
     pub fn streams(&self, row: &Row, nodes: usize) -> Streams<P::Message> {
         let mut streams = Streams::default();
-        let id = |place: usize| NodeId::at_place(u8::try_from(place).ok()?, self.node_count);
+        let id = |index: usize| NodeId::at_place(u8::try_from(index).ok()?, self.node_count);
         let ids: Vec<NodeId> = (0..nodes).filter_map(id).collect();
-        for (place, way) in row.ways().iter().enumerate() {
-            let (from, to) = (ids[place / nodes], ids[place % nodes]);
+        for (index, way) in row.ways().iter().enumerate() {
+            let (from, to) = (ids[index / nodes], ids[index % nodes]);
             let way = self.ways.thing(*way).map(|message| self.messages.thing(*message).message.clone());
             streams.put(from, to, way);
         }
@@ -99,7 +100,7 @@ impl<P: Protocol> Tables<P> {
 }
 
 impl<P: Protocol> Cluster<P> {
-    /// The row with the connections with which the model begins, and with breaks to come.
+    /// Adds the initial connections and the budget of breaks to the initial state.
     pub(super) fn connected(&mut self, row: Row) -> Row {
         if !P::STREAMS {
             return row;

@@ -1,7 +1,7 @@
 use super::super::{Fingerprint, Property, mix};
 use super::*;
 
-/// Two counters that may each be raised by one, up to a limit; what is claimed of them is given.
+/// A model of two counters that can each be incremented up to a limit, with configurable properties.
 struct Counters {
     limit: u8,
     properties: Vec<Property>,
@@ -66,11 +66,11 @@ impl Model for Counters {
 }
 
 #[test]
-fn the_whole_space_is_seen() {
+fn visits_every_state() {
     let mut search = Search::new(counters(3, Claim::Always, |_, _| true), Bounds::default());
     assert_eq!(search.run(), &Verdict::Holds);
     let covered = search.covered();
-    // 4 x 4 states; 12 steps to the left and 12 to the right; (3, 3) is six steps away and has none.
+    // The grid has 4 x 4 states and 12 increments per counter. The only terminal state, (3, 3), is at depth 6.
     assert_eq!((covered.distinct, covered.generated, covered.expanded), (16, 25, 16));
     assert_eq!((covered.depth, covered.terminal), (6, 1));
     assert_eq!(search.frontier(), 0);
@@ -80,7 +80,7 @@ fn the_whole_space_is_seen() {
 fn a_violation_comes_with_the_shortest_schedule() {
     let mut search = Search::new(counters(9, Claim::Always, |_, (l, r)| l + r < 4 || r != 1), Bounds::default());
     assert_eq!(search.run(), &Verdict::Violated { property: 0, initial: 0, script: vec!['l', 'l', 'l', 'r'] });
-    assert_eq!(search.covered().depth, 3, "what was being expanded when it was found");
+    assert_eq!(search.covered().depth, 3, "the depth of the violating state's parent");
 }
 
 #[test]
@@ -90,15 +90,15 @@ fn an_initial_state_may_be_the_violation() {
 }
 
 #[test]
-fn a_step_may_be_the_violation_also_if_it_leads_to_a_state_seen_before() {
+fn a_step_into_a_visited_state_is_still_checked() {
     let mut model = counters(9, Claim::EachStep, |_, _| true);
-    // (1, 1) is found first by raising the left one; raising it last is the other way to it.
+    // The search first reaches (1, 1) from (1, 0). The forbidden step is the other way in.
     model.step_holds = |before, after| (before, after) != ((0, 1), (1, 1));
     let mut search = Search::new(model, Bounds::default());
     assert_eq!(search.run(), &Verdict::Violated { property: 0, initial: 0, script: vec!['r', 'l'] });
 }
 
-/// What comes of the claim that some state can be reached: the verdict, the schedule, and how many states were seen.
+/// Searches for a goal and returns the verdict, the schedule and the number of visited states.
 fn can_reach(goal: fn((u8, u8)) -> bool, bounds: Bounds) -> (Verdict<char>, Option<String>, u64) {
     let mut model = counters(3, Claim::Sometimes, |_, _| true);
     model.goal = goal;
@@ -110,7 +110,7 @@ fn can_reach(goal: fn((u8, u8)) -> bool, bounds: Bounds) -> (Verdict<char>, Opti
 }
 
 #[test]
-fn a_goal_is_reached_by_the_shortest_schedule_and_nothing_more_is_seen() {
+fn stops_at_the_shortest_schedule_to_a_goal() {
     let (verdict, schedule, seen) = can_reach(|state| state == (1, 1), Bounds::default());
     assert_eq!((verdict, schedule.as_deref(), seen), (Verdict::Holds, Some("lr"), 5));
     let (verdict, schedule, seen) = can_reach(|state| state == (0, 0), Bounds::default());
@@ -118,14 +118,14 @@ fn a_goal_is_reached_by_the_shortest_schedule_and_nothing_more_is_seen() {
 }
 
 #[test]
-fn a_goal_that_cannot_be_reached_is_told_and_one_beyond_the_bound_is_not_called_so() {
+fn distinguishes_unreachable_goals_from_goals_beyond_the_bound() {
     assert_eq!(can_reach(|state| state.0 == 4, Bounds::default()), (Verdict::Unreachable { property: 0 }, None, 16));
     let bounds = Bounds { max_depth: 2, ..Bounds::default() };
     assert_eq!(can_reach(|state| state == (2, 1), bounds), (Verdict::HoldsWithin(Bound::Depth(2)), None, 6));
 }
 
 #[test]
-fn a_goal_beside_other_claims_leaves_nothing_unseen() {
+fn continues_after_a_goal_if_invariants_remain() {
     let mut model = counters(3, Claim::Always, |_, _| true);
     model.properties.push(Property { name: "reached", claim: Claim::Sometimes });
     let mut search = Search::new(model, Bounds::default());
@@ -134,7 +134,7 @@ fn a_goal_beside_other_claims_leaves_nothing_unseen() {
 }
 
 #[test]
-fn states_that_lead_nowhere_are_counted_and_those_with_something_left_undone() {
+fn counts_terminal_states_and_dead_ends() {
     let mut search = Search::new(counters(3, Claim::Always, |_, _| true), Bounds::default());
     search.run();
     assert_eq!((search.covered().terminal, search.covered().dead_ends), (1, 0));
@@ -143,9 +143,9 @@ fn states_that_lead_nowhere_are_counted_and_those_with_something_left_undone() {
     assert_eq!((search.covered().terminal, search.covered().dead_ends), (1, 1));
 }
 
-/// A step that breaks a property of steps and leads to a state that breaks one of states is told by the one that comes first.
+/// If one step violates both a step property and a state property, the lower index wins.
 #[test]
-fn of_the_properties_that_one_step_breaks_the_first_is_named() {
+fn reports_the_first_property_that_a_step_violates() {
     for (first, second) in [(Claim::Always, Claim::EachStep), (Claim::EachStep, Claim::Always)] {
         let mut model = counters(9, first, |_, state| state != (1, 1));
         model.properties.push(Property { name: "claimed too", claim: second });
@@ -156,7 +156,7 @@ fn of_the_properties_that_one_step_breaks_the_first_is_named() {
 }
 
 #[test]
-fn bounds_are_kept_and_told_and_a_bound_that_cuts_nothing_is_none() {
+fn reports_a_bound_only_if_it_excludes_states() {
     let search = |bounds| {
         let mut search = Search::new(counters(3, Claim::Always, |_, _| true), bounds);
         (search.run().clone(), search.covered().distinct)
@@ -174,7 +174,7 @@ fn bounds_are_kept_and_told_and_a_bound_that_cuts_nothing_is_none() {
 }
 
 #[test]
-fn it_can_be_paused_anywhere_and_comes_to_the_same() {
+fn pausing_does_not_change_the_result() {
     let model = || counters(9, Claim::Always, |_, (l, r)| l + r < 7 || r != 3);
     let mut whole = Search::new(model(), Bounds::default());
     whole.run();
@@ -186,7 +186,7 @@ fn it_can_be_paused_anywhere_and_comes_to_the_same() {
 }
 
 #[test]
-fn it_can_be_called_off() {
+fn can_be_cancelled() {
     let mut search = Search::new(counters(9, Claim::Always, |_, _| true), Bounds::default());
     assert!(!search.advance(5));
     search.stop();
@@ -195,7 +195,7 @@ fn it_can_be_called_off() {
 }
 
 #[test]
-fn a_schedule_drawn_by_chance_keeps_to_what_was_covered() {
+fn a_random_walk_stays_within_the_visited_states() {
     let bounds = Bounds { max_depth: 2, ..Bounds::default() };
     let mut cut = Search::new(counters(3, Claim::Always, |_, _| true), bounds);
     cut.run();

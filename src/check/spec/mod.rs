@@ -1,3 +1,3 @@
-//! Specifications written by others, as tiny models: what the engine finds here must be what TLC finds.
+//! Small models of published specifications. They validate the checker, whose results must match TLC's.
 
 pub mod paxos;

@@ -1,4 +1,4 @@
-//! All of a state in virtual time, for its digest.
+//! The projection of a simulation, from which its digest is computed.
 
 use super::Simulation;
 use crate::protocol::{Canonical, Projection, Protocol};
@@ -8,13 +8,11 @@ use crate::sim::Flight;
 const PROJECTION_VERSION: u32 = 1;
 
 impl<P: Protocol> Canonical for Simulation<P> {
-    /// All that a run has come to, and on which its future depends: the version; the world; the network as it is set, and the seed; the
-    /// moment of the last event; messages under way in the order of their numbers; how often each message was sent, which decides what the next of
-    /// its kind is called and what becomes of it; timers, and how often each was set, which decides the next back-off. Two equal states
-    /// of one scenario go on alike, moment by moment.
+    /// Encodes everything that determines the future of the run, so equal states of one scenario continue identically.
+    /// This includes the send and timer counters, because they are keys of future random draws.
     ///
-    /// Left out are what the scenario has settled once and for all, where its script stands, since two scripts may bring about the
-    /// same state, and the numbers of messages, which only tell those of one branch apart.
+    /// It omits the scenario's fixed settings other than the seed, the script position (different scripts can reach the
+    /// same state) and the message numbers (they are local to a branch).
     fn project(&self, out: &mut Projection) {
         out.u32(PROJECTION_VERSION);
         self.world.project(out);
@@ -65,7 +63,7 @@ impl<M: Canonical> Canonical for Flight<M> {
         out.u64(self.due_tick);
         out.u64(self.loss_tick.unwrap_or(u64::MAX));
         out.u64(self.held_since_tick.unwrap_or(u64::MAX));
-        // (Said only where somebody did that.)
+        // An unaltered message adds no bytes, which keeps existing digests stable.
         self.altered.iter().for_each(|altered| altered.project(out));
     }
 }

@@ -1,4 +1,4 @@
-//! Whether it can still decide.
+//! Tests of the `can-decide` property.
 
 use super::*;
 use crate::protocol::synod::Message;
@@ -22,7 +22,7 @@ fn from_every_state_there_is_a_way_to_decide() {
     }
 }
 
-/// Mistakes break what is chosen, not that something can be.
+/// The mistakes affect safety, but never prevent a decision.
 #[test]
 fn no_mistake_of_the_lab_blocks_deciding() {
     for variant in Variant::SYNOD {
@@ -40,9 +40,9 @@ fn a_quorum_of_more_nodes_than_there_are_is_stuck_from_the_start() {
     assert_eq!(can_decide(model).0, Verdict::Violated { property: 0, initial: 0, script: vec![] });
 }
 
-/// There is no ballot above the highest that can be written: whoever promises that can take part in nothing any more.
+/// No ballot can exceed the maximum round, so an acceptor that promises it refuses all later proposals.
 #[test]
-fn who_promises_the_last_ballot_of_all_is_stuck() {
+fn promising_the_maximum_ballot_can_block_progress() {
     let plain = cluster(3, &[1], ONE_BALLOT);
     let last = Message::Prepare { ballot: Ballot::new(u32::MAX, node(3)) };
     let to = |number| Envelope { from: node(3), to: node(number), message: last.clone() };
@@ -53,8 +53,8 @@ fn who_promises_the_last_ballot_of_all_is_stuck() {
     };
     // The others are a quorum without n2.
     assert_eq!(can_decide(start(&[to(2)])).0, Verdict::Holds);
-    // Of n2 and n3, which n1 cannot do without, one must be able to.
+    // n1 is the only proposer, so the cluster is stuck once n1 promises the maximum ballot.
     let (verdict, _) = can_decide(start(&[to(2), to(1)]));
     let Verdict::Violated { script, .. } = verdict else { panic!("{verdict:?}") };
-    assert_eq!(script.len(), 1, "n1 promises it, and can lead nothing itself");
+    assert_eq!(script.len(), 1, "n1 cannot start a ballot after one promise");
 }

@@ -1,8 +1,8 @@
-//! States taken for one are those that other names make of each other, counted the slow way.
+//! Compares symmetry reduction with a brute-force count of equivalence classes.
 
 use super::*;
 
-/// Every way to give these nodes each other's names, the one that changes nothing first.
+/// Returns all permutations of the given nodes, starting with the identity.
 pub fn renamings(node_count: u8, alike: &[NodeId]) -> Vec<Renaming> {
     let mut all: Vec<Vec<NodeId>> = vec![NodeId::all(node_count).collect()];
     for (at, node) in alike.iter().enumerate() {
@@ -17,8 +17,8 @@ pub fn renamings(node_count: u8, alike: &[NodeId]) -> Vec<Renaming> {
     all.into_iter().map(Renaming::of_nodes).collect()
 }
 
-/// The hash of a world by other names, worked out from its parts.
-fn by_other_names(world: &World<Synod>, renaming: &Renaming) -> u64 {
+/// Relabels a whole world and returns its hash.
+fn relabeled_hash(world: &World<Synod>, renaming: &Renaming) -> u64 {
     let ids = NodeId::all(world.node_count());
     let mut places: Vec<_> =
         ids.filter_map(|id| Some((id.renamed(renaming), world.place(id)?.renamed(renaming)))).collect();
@@ -28,10 +28,11 @@ fn by_other_names(world: &World<Synod>, renaming: &Renaming) -> u64 {
     hash(&World::of(world.config().clone(), places, &sent, world.ledger().renamed(renaming)))
 }
 
-/// How many states there are, and how many kinds of them: by other names of these nodes, where no crash is left.
+/// Returns the numbers of states and of equivalence classes. Nodes are permuted only in states without remaining
+/// crashes.
 fn count(mut model: Cluster<Synod>, alike: &[NodeId]) -> (usize, usize) {
     let renamings = renamings(model.start.node_count(), alike);
-    let (mut seen, mut kinds) = (BTreeSet::new(), BTreeSet::new());
+    let (mut seen, mut classes) = (BTreeSet::new(), BTreeSet::new());
     let mut waiting = model.initial_states();
     while let Some(state) = waiting.pop() {
         if !seen.insert(model.fingerprint(&state)) {
@@ -41,16 +42,16 @@ fn count(mut model: Cluster<Synod>, alike: &[NodeId]) -> (usize, usize) {
         let crashes = state.crashes(model.node_count());
         let names = if crashes > 0 { &renamings[..1] } else { &renamings[..] };
         let left = state.left_hash(model.node_count());
-        kinds.insert((left, names.iter().map(|renaming| by_other_names(&world, renaming)).min()));
+        classes.insert((left, names.iter().map(|renaming| relabeled_hash(&world, renaming)).min()));
         let mut steps = Vec::new();
         model.steps(&state, &mut steps);
         waiting.extend(steps.iter().filter_map(|step| model.next(&state, step)));
     }
-    (seen.len(), kinds.len())
+    (seen.len(), classes.len())
 }
 
 #[test]
-fn as_many_states_are_seen_as_there_are_kinds() {
+fn visits_one_state_per_equivalence_class() {
     let crash = Allowance { crashes: 1, ..ONE_BALLOT };
     for (nodes, proposers, allowance, alike) in [
         (3, &[1][..], ONE_BALLOT, &[2, 3][..]),
@@ -60,10 +61,10 @@ fn as_many_states_are_seen_as_there_are_kinds() {
     ] {
         let model = || cluster(nodes, proposers, allowance);
         let alike: Vec<NodeId> = alike.iter().map(|number| node(*number)).collect();
-        let (states, kinds) = count(model().without_symmetry(), &alike);
+        let (states, classes) = count(model().without_symmetry(), &alike);
         let (verdict, covered) = search(model());
-        assert_eq!((verdict, covered.distinct), (Verdict::Holds, kinds as u64), "{nodes} {proposers:?} {allowance:?}");
-        assert!(kinds < states && states <= kinds * model().symmetry_order(), "{states} states of {kinds} kinds");
+        assert_eq!((verdict, covered.distinct), (Verdict::Holds, classes as u64), "{nodes} {proposers:?} {allowance:?}");
+        assert!(classes < states && states <= classes * model().symmetry_order(), "{states} states of {classes} classes");
     }
 }
 
@@ -84,13 +85,13 @@ fn symmetry_changes_nothing_that_a_property_can_see() {
 }
 
 #[test]
-fn only_nodes_that_are_never_asked_are_alike_and_only_from_the_start() {
+fn symmetry_requires_passive_nodes_and_a_fresh_world() {
     let order = |model: &Cluster<Synod>| model.symmetry_order();
     assert_eq!(order(&cluster(3, &[1, 2, 3], ONE_BALLOT)), 1);
     assert_eq!(order(&cluster(3, &[1, 2], ONE_BALLOT)), 1);
     assert_eq!(order(&cluster(5, &[1, 2], ONE_BALLOT)), 6);
     assert_eq!(order(&cluster(5, &[1], ONE_BALLOT)), 24);
-    assert_eq!(order(&cluster(9, &[1], ONE_BALLOT)), 24, "of more than four, four");
+    assert_eq!(order(&cluster(9, &[1], ONE_BALLOT)), 24, "at most four nodes are permuted");
     assert_eq!(order(&cluster(5, &[1], ONE_BALLOT).without_symmetry()), 1);
     let again = Allowance { ballots: 2, crashes: 1, wipes: 1, breaks: 0 };
     assert_eq!(order(&cluster(5, &[1], again)), 1, "a ballot may be begun twice, for two values");

@@ -1,15 +1,18 @@
-//! Lamport's specification of Paxos, `Paxos.tla` of the TLA+ Examples, and mistakes in it.
+//! A model of Lamport's `Paxos.tla` from the TLA+ Examples, with optional mistakes.
 //!
-//! State: `maxBal`, `maxVBal` and `maxVal` of each acceptor, and the set of all messages ever sent, which only grows. A message is
-//! told apart by its content alone, so the set is kept as bits: those that an acceptor sends with the acceptor, the others beside. Then two
-//! states are the same under a permutation of the acceptors exactly if they have the same columns in any order, and symmetry costs nothing.
+//! The state consists of each acceptor's `maxBal`, `maxVBal` and `maxVal`, and the set of all messages sent. Each
+//! possible message is one bit, and an acceptor's messages are stored with that acceptor. Permuting acceptors then only
+//! reorders their states, so an order-independent hash gives symmetry reduction for free.
 //!
-//! | step | when | what it does |
-//! | --- | --- | --- |
-//! | `1a(b)` | any time | sends 1a(b) |
-//! | `1b(a,b)` | 1a(b) was sent, b > maxBal\[a\] | maxBal\[a\] becomes b; sends 1b(a, b, maxVBal\[a\], maxVal\[a\]) |
-//! | `2a(b,v)` | no 2a of b was sent; each member of some quorum sent a 1b of b; v is the value of the highest vote that they report, or any if they report none | sends 2a(b, v) |
-//! | `2b(a,b,v)` | 2a(b, v) was sent, b >= maxBal\[a\] | maxBal\[a\] and maxVBal\[a\] become b, maxVal\[a\] becomes v; sends 2b(a, b, v) |
+//! The steps are:
+//!
+//! - `1a(b)` sends a 1a message at any time.
+//! - `1b(a,b)` requires `1a(b)` and `b > maxBal[a]`. It sets `maxBal[a]` to `b` and reports `maxVBal[a]` and
+//!   `maxVal[a]`.
+//! - `2a(b,v)` requires 1b messages for `b` from a quorum, and no earlier 2a for `b`. `v` must be the value of the
+//!   highest reported vote, if there is one.
+//! - `2b(a,b,v)` requires `2a(b,v)` and `b >= maxBal[a]`. It sets `maxBal[a]` and `maxVBal[a]` to `b` and `maxVal[a]`
+//!   to `v`, and sends the vote.
 
 mod mutation;
 mod reports;
@@ -24,56 +27,53 @@ use std::fmt;
 /// The constants of the specification.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Constants {
-    /// How many acceptors, from 1 to [`MAX_ACCEPTORS`].
+    /// The number of acceptors, from 1 to [`MAX_ACCEPTORS`].
     pub acceptors: u8,
-    /// How many values.
+    /// The number of values.
     pub values: u8,
-    /// The highest ballot: ballots are 0 to this.
+    /// Ballots range from 0 to this value, inclusive.
     pub highest_ballot: u8,
-    /// How many acceptors each phase needs.
+    /// The quorum sizes.
     pub quorums: Quorums,
 }
 
-/// The most acceptors: more have more quorums than anybody waits for.
+/// The maximum number of acceptors. Enumerating the quorums of more would take too long.
 pub const MAX_ACCEPTORS: u8 = 15;
-/// The most values that may be taken for one another: states are then looked at in 5,040 orders.
+/// The maximum number of values with symmetry reduction. Seven values need 5,040 permutations per state.
 pub const MAX_ALIKE: u8 = 7;
-/// The most values and ballots that can be told apart in a state.
+/// The number of bits available for an acceptor's 1b messages.
 const MAX_REPORTS: u32 = 128;
 
-/// Why constants cannot be searched.
+/// The reason why the constants are invalid.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ConstantsError {
-    /// No acceptor, or more than [`MAX_ACCEPTORS`].
+    /// The number of acceptors is 0 or exceeds [`MAX_ACCEPTORS`].
     Acceptors(u8),
-    /// No value.
     NoValue,
-    /// A quorum of nobody, or of more acceptors than there are.
+    /// A quorum size is 0 or exceeds the number of acceptors.
     Quorum(u8),
-    /// With symmetry, more values than [`MAX_ALIKE`]: a state would be looked at in too many orders.
+    /// Symmetry reduction would need too many permutations, because there are more than [`MAX_ALIKE`] values.
     TooManyOrders,
-    /// Values and ballots together make more different messages than fit into a state.
+    /// The possible messages do not fit into a state's bit sets.
     TooManyMessages,
 }
 
-/// What is asked of the specification.
+/// The property to check on the specification.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
 pub enum Question {
-    /// Is at most one value ever chosen?
+    /// At most one value is ever chosen.
     #[default]
     Agreement,
-    /// Is no value ever chosen? (A violation is the shortest way to choose one.)
+    /// No value is ever chosen. The counterexample is the shortest schedule that chooses one.
     NeverChosen,
-    /// From every state, with one more ballot than are searched, can a value still be chosen? Tried is one schedule: all promise, and all
-    /// that may vote. Where it holds, it is the proof; where it fails, this one leads nowhere.
+    /// From every state, one extra ballot can choose a value. The check tries a single schedule in which every acceptor
+    /// promises and votes if it may. Success is a proof, but failure rules out only that schedule.
     CanDecide,
 }
 
 impl Question {
-    /// All of them.
     pub const ALL: [Question; 3] = [Question::Agreement, Question::NeverChosen, Question::CanDecide];
 
-    /// Its name.
     pub fn name(self) -> &'static str {
         match self {
             Question::Agreement => "agreement",
@@ -89,15 +89,15 @@ pub struct Paxos {
     constants: Constants,
     mutation: Option<Mutation>,
     question: Question,
-    /// The highest ballot that is searched: one less than there are if one is kept for [`Question::CanDecide`].
+    /// The highest ballot that the search uses. [`Question::CanDecide`] reserves one more.
     highest_searched: u8,
     property: [Property; 1],
-    /// The permutations of the values under which states are taken for one: only the identity without symmetry.
+    /// The permutations of values used for symmetry reduction. Only the identity if symmetry is off.
     value_orders: Vec<Vec<u8>>,
     symmetry: bool,
 }
 
-/// An acceptor's variables, and the messages that it sent. Ballots are kept as one more than they are, so that 0 is "none" (-1).
+/// An acceptor's variables and sent messages. Ballots are stored plus one, so that 0 represents -1 ("none").
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 struct Column {
     max_bal: u8,
@@ -122,15 +122,15 @@ pub struct State {
 /// A step of the specification.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Step {
-    /// Phase 1a of this ballot.
+    /// `Phase1a(ballot)`.
     Phase1a(u8),
-    /// Phase 1b: this acceptor, in this ballot.
+    /// `Phase1b(acceptor, ballot)`.
     Phase1b(u8, u8),
-    /// Phase 2a: in this ballot, for this value.
+    /// `Phase2a(ballot, value)`.
     Phase2a(u8, u8),
-    /// Phase 2b: this acceptor, in this ballot, for this value.
+    /// `Phase2b(acceptor, ballot, value)`.
     Phase2b(u8, u8, u8),
-    /// This acceptor crashes and starts again: only where a mutation lets it forget.
+    /// The acceptor crashes and restarts. Enabled only with a mistake that loses state.
     Crash(u8),
 }
 
@@ -173,7 +173,7 @@ impl Constants {
         0..=self.highest_ballot
     }
 
-    /// What a 1b may report: nothing, or a vote of some ballot for some value.
+    /// Returns the number of possible 1b reports: one per ballot and value, plus "no vote".
     fn report_count(self) -> u32 {
         1 + u32::from(self.ballot_count()) * u32::from(self.values)
     }
@@ -183,17 +183,17 @@ impl Constants {
         1 << (u32::from(ballot) * u32::from(self.values) + u32::from(value))
     }
 
-    /// Of a set of 2a or 2b messages those of a ballot, as a set of values.
+    /// Extracts one ballot's values from a bit set of 2a or 2b messages.
     fn values_in(self, votes: u128, ballot: u8) -> u128 {
         votes >> (u32::from(ballot) * u32::from(self.values)) & ((1 << self.values) - 1)
     }
 
-    /// The bit of a 1b message: its report is 0 for none, else 1 + the place of the vote.
+    /// Returns the bit of a 1b message. `report` is 0 for no vote, and otherwise the vote's index plus one.
     fn promise_bit(self, ballot: u8, report: u32) -> u128 {
         1 << (u32::from(ballot) * self.report_count() + report)
     }
 
-    /// The reports of an acceptor's 1b messages of a ballot, as a set.
+    /// Extracts one ballot's reports from an acceptor's bit set of 1b messages.
     fn reports_in(self, promises: u128, ballot: u8) -> u128 {
         let all = if self.report_count() >= 128 { u128::MAX } else { (1 << self.report_count()) - 1 };
         promises >> (u32::from(ballot) * self.report_count()) & all
@@ -201,10 +201,10 @@ impl Constants {
 }
 
 impl Paxos {
-    /// The specification, or one with a mistake in it.
+    /// Creates the model, optionally with a mistake.
     ///
     /// # Errors
-    /// The constants cannot be searched.
+    /// The constants are invalid or too large.
     pub fn new(
         constants: Constants,
         mutation: Option<Mutation>,
@@ -215,7 +215,7 @@ impl Paxos {
         let spare = u8::from(question == Question::CanDecide);
         let constants = Constants { highest_ballot: highest_searched.saturating_add(spare), ..constants };
         constants.check()?;
-        // Where values are compared, they are not alike.
+        // Values are not symmetric if the mistake compares them.
         let alike = symmetry && mutation != Some(Mutation::GreatestValue);
         if alike && constants.values > MAX_ALIKE {
             return Err(ConstantsError::TooManyOrders);
@@ -246,7 +246,7 @@ impl Paxos {
         }
     }
 
-    /// The report of an acceptor's vote in a 1b.
+    /// Encodes the acceptor's last vote for a 1b message.
     fn report(&self, column: &Column) -> u32 {
         if column.max_vbal == 0 || self.has(Mutation::HideVote) {
             return 0;
@@ -276,7 +276,7 @@ impl Paxos {
         }
     }
 
-    /// The values that may be proposed in a ballot, as a set.
+    /// Returns the bit set of values that may be proposed in the ballot.
     fn proposable(&self, state: &State, ballot: u8) -> u128 {
         let mine = self.constants.values_in(state.proposed, ballot);
         if mine != 0 && !self.has(Mutation::BallotReuse) {
@@ -285,7 +285,7 @@ impl Paxos {
         Reports::of(self, state, ballot).proposable() & !mine
     }
 
-    /// The values chosen, as a set.
+    /// Returns the bit set of chosen values.
     fn chosen(&self, state: &State) -> u128 {
         let need = if self.has(Mutation::DuplicateVote) { 1 } else { self.constants.quorums.phase2 };
         let voters = |value: u8, ballots: &mut dyn Iterator<Item = u8>| {
@@ -299,7 +299,7 @@ impl Paxos {
         (0..self.constants.values).filter(|value| is_chosen(*value)).fold(0, |set, value| set | 1 << value)
     }
 
-    /// Is a value chosen if all take part in the ballot that is kept for it?
+    /// Whether the reserved ballot chooses a value when all acceptors take part.
     fn can_decide(&self, mut state: State) -> bool {
         let ballot = self.constants.highest_ballot;
         for column in state.columns.iter_mut().filter(|column| self.may_promise(column, ballot)) {
@@ -313,7 +313,7 @@ impl Paxos {
         self.chosen(&state) != 0
     }
 
-    /// A state's fingerprint with its values renamed.
+    /// Returns the state's fingerprint after permuting its values.
     fn renamed_fingerprint(&self, state: &State, order: &[u8]) -> Fingerprint {
         let Constants { values, .. } = self.constants;
         let votes = |votes: u128| {
@@ -328,8 +328,8 @@ impl Paxos {
             self.constants.ballots().fold(0, |renamed, ballot| {
                 let here = self.constants.reports_in(promises, ballot);
                 let none = if here & 1 != 0 { self.constants.promise_bit(ballot, 0) } else { 0 };
-                let told = votes(here >> 1);
-                renamed | none | told << (u32::from(ballot) * self.constants.report_count() + 1)
+                let reported = votes(here >> 1);
+                renamed | none | reported << (u32::from(ballot) * self.constants.report_count() + 1)
             })
         };
         let columns = state.columns.iter().map(|column| Column {
@@ -343,7 +343,7 @@ impl Paxos {
 
     fn fingerprint_of(&self, columns: impl Iterator<Item = Column>, begun: u128, proposed: u128) -> Fingerprint {
         let shared = hash([begun, proposed]);
-        // With symmetry the order of the acceptors does not matter; without it each has its own number.
+        // With symmetry, the hash ignores which acceptor has which state.
         let each = columns.zip(1..).map(|(column, number)| column.hash(if self.symmetry { 0 } else { number }));
         mix(each.fold(shared, u64::wrapping_add))
     }
@@ -365,7 +365,7 @@ fn hash(numbers: [u128; 2]) -> u64 {
         .fold(1, |sum, part| mix(sum ^ part).wrapping_add(1))
 }
 
-/// Every order of these.
+/// Returns all permutations.
 fn orders(of: &[u8]) -> Vec<Vec<u8>> {
     if of.is_empty() {
         return vec![Vec::new()];
@@ -386,7 +386,8 @@ impl Model for Paxos {
         vec![State { columns, begun: 0, proposed: 0 }]
     }
 
-    /// By ballot: 1a, 2a for each value, then for each acceptor 1b and 2b for each value; then crashes. What would change nothing is left out.
+    /// For each ballot, lists 1a, then 2a for each value, then each acceptor's 1b and 2b steps. Crashes come last.
+    /// Repeated 1a and 2a messages are skipped.
     fn steps(&mut self, state: &State, out: &mut Vec<Step>) {
         for ballot in 0..=self.highest_searched {
             let begun = state.begun & 1 << ballot != 0;
@@ -417,12 +418,12 @@ impl Model for Paxos {
 
     fn next(&mut self, state: &State, step: &Step) -> Option<State> {
         let column = |acceptor: u8, change: &dyn Fn(&mut Column)| {
-            let place = usize::from(acceptor);
-            let mut column = state.columns[place];
+            let index = usize::from(acceptor);
+            let mut column = state.columns[index];
             change(&mut column);
-            (column != state.columns[place]).then(|| {
+            (column != state.columns[index]).then(|| {
                 let mut next = state.clone();
-                next.columns[place] = column;
+                next.columns[index] = column;
                 next
             })
         };
@@ -457,7 +458,7 @@ impl Model for Paxos {
         }
     }
 
-    /// Nothing is chosen.
+    /// A state is unfinished until a value is chosen.
     fn is_unfinished(&self, state: &State) -> bool {
         self.chosen(state) == 0
     }

@@ -1,31 +1,31 @@
-//! Mistakes that implementations made, made in the specification.
+//! Mistakes from real implementations, applied to the specification.
 
-/// A change to the specification.
+/// A mistake that changes one rule of the specification.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Mutation {
     /// 2a may be sent for any value without a single 1b (once per ballot).
     SkipPhase1,
-    /// 2a may be sent in a ballot that had one.
+    /// A ballot may have more than one 2a message.
     BallotReuse,
-    /// 1b's of any lower ballot count as promises too.
+    /// 1b messages of lower ballots also count as promises.
     StalePromises,
     /// One acceptor's 1b is enough for a quorum.
     DuplicatePromise,
     /// One acceptor's 2b is enough for a value to be chosen.
     DuplicateVote,
-    /// 2a takes any value, whatever the 1b's report.
+    /// Phase 2a ignores the reported votes.
     IgnorePromises,
     /// 1b never reports a vote.
     HideVote,
-    /// 2b whatever was promised; maxBal becomes the ballot, and may fall.
+    /// Phase 2b ignores the promise and sets maxBal to the ballot, even if that lowers it.
     AcceptUnchecked,
-    /// 1b whatever was promised; maxBal becomes the ballot, and may fall.
+    /// Phase 1b ignores the promise and sets maxBal to the ballot, even if that lowers it.
     PromiseUnchecked,
     /// A crash forgets the promise (maxBal becomes maxVBal).
     LosePromise,
     /// A crash forgets the vote.
     LoseVote,
-    /// A crash forgets both.
+    /// A crash forgets both the promise and the vote.
     LoseBoth,
     /// 2a takes any value that is reported.
     AnyValue,
@@ -35,16 +35,15 @@ pub enum Mutation {
     GreatestValue,
     /// 2b leaves maxBal as it is.
     NoRaise,
-    /// Votes for a value count together whatever their ballots.
+    /// Votes for the same value count together across ballots.
     VotesAcrossBallots,
-    /// 1b also for a ballot that was promised already.
+    /// An acceptor may send 1b again for the ballot that it has already promised.
     RePromise,
-    /// 2b only for a ballot above the one promised.
+    /// An acceptor votes only in ballots strictly above its promise.
     AcceptStrict,
 }
 
 impl Mutation {
-    /// All of them.
     pub const ALL: [Mutation; 19] = [
         Mutation::SkipPhase1,
         Mutation::BallotReuse,
@@ -67,7 +66,7 @@ impl Mutation {
         Mutation::AcceptStrict,
     ];
 
-    /// Its name on the command line.
+    /// Returns the name used on the command line.
     pub fn name(self) -> &'static str {
         match self {
             Mutation::SkipPhase1 => "skip-phase-1",
@@ -92,12 +91,12 @@ impl Mutation {
         }
     }
 
-    /// The mutation of this name.
+    /// Parses a name used on the command line.
     pub fn from_name(name: &str) -> Option<Mutation> {
         Self::ALL.into_iter().find(|mutation| mutation.name() == name)
     }
 
-    /// Does it let acceptors crash and forget?
+    /// Whether acceptors can crash and lose state.
     pub(super) fn forgets(self) -> bool {
         matches!(self, Mutation::LosePromise | Mutation::LoseVote | Mutation::LoseBoth)
     }

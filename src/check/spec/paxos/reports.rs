@@ -1,4 +1,4 @@
-//! Phase 2a: which values the 1b messages of a ballot allow.
+//! Computes the values that a ballot's 1b messages allow in phase 2a.
 
 use super::{Constants, Mutation, Paxos, State};
 use crate::protocol::Quorums;
@@ -6,7 +6,7 @@ use crate::protocol::Quorums;
 /// The 1b messages that count for a ballot.
 pub(super) struct Reports<'a> {
     model: &'a Paxos,
-    /// Of each acceptor, what it reports, as a set: 0 if it sent none.
+    /// Each acceptor's reports as a bit set, which is empty if the acceptor sent no 1b.
     of: Vec<u128>,
 }
 
@@ -20,7 +20,7 @@ impl<'a> Reports<'a> {
         Self { model, of: state.columns.iter().map(|column| reports(column.promises)).collect() }
     }
 
-    /// The values that some quorum of these allows, as a set.
+    /// Returns the bit set of values that at least one quorum allows.
     pub(super) fn proposable(&self) -> u128 {
         let Constants { values, quorums: Quorums { phase1, .. }, .. } = self.model.constants;
         let any = (1 << values) - 1;
@@ -29,14 +29,14 @@ impl<'a> Reports<'a> {
         }
         let promised: Vec<u128> = self.of.iter().copied().filter(|reports| *reports != 0).collect();
         if self.model.has(Mutation::DuplicatePromise) {
-            // Any quorum with one of them in it: so any of them may be missing, but not all.
+            // Duplicates can fill a quorum, so any non-empty subset of the acceptors is enough.
             return (1..=usize::from(phase1).min(promised.len()))
                 .fold(0, |all, of| all | self.by_quorums(&promised, of, 0));
         }
         self.by_quorums(&promised, usize::from(phase1), 0)
     }
 
-    /// What every choice of so many of these acceptors allows, together with what was gathered from others.
+    /// Returns the values allowed by any subset of `promised` with `of` members, combined with the `gathered` reports.
     fn by_quorums(&self, promised: &[u128], of: usize, gathered: u128) -> u128 {
         if of == 0 {
             return self.allowed(gathered);

@@ -11,21 +11,21 @@ fn search(
     question: Question,
     symmetry: bool,
 ) -> (Verdict<Step>, Coverage) {
-    let model = Paxos::new(constants, mutation, question, symmetry).expect("constants that fit");
+    let model = Paxos::new(constants, mutation, question, symmetry).expect("valid constants");
     let mut search = Search::new(model, Bounds::default());
     let verdict = search.run().clone();
     (verdict, search.covered())
 }
 
-/// The space has exactly so many states and, counted in states as TLC does, this depth; agreement holds.
+/// Asserts that agreement holds, with this number of states and this depth. Like TLC, the depth counts states.
 fn counts(constants: Constants, symmetry: bool, distinct: u64, depth: u32) {
     let (verdict, covered) = search(constants, None, Question::Agreement, symmetry);
     let found = (verdict, covered.distinct, covered.depth + 1);
     assert_eq!(found, (Verdict::Holds, distinct, depth), "{constants:?}, symmetry {symmetry}");
 }
 
-/// Of each mistake, with three acceptors and two values: a highest ballot with which it breaks agreement, none below if it is more than 1, and how many
-/// steps that takes; nothing, if it breaks nothing with this one either.
+/// For each mistake, with three acceptors and two values: the highest ballot to search, and the length of the shortest
+/// counterexample to agreement, if any. If the ballot is above 1, a lower bound finds no counterexample.
 const FOUND: [(Mutation, u8, Option<usize>); 19] = [
     // Lengths that TLC found.
     (Mutation::SkipPhase1, 1, Some(6)),
@@ -36,7 +36,7 @@ const FOUND: [(Mutation, u8, Option<usize>); 19] = [
     (Mutation::LoseBoth, 1, Some(13)),
     (Mutation::AnyValue, 2, Some(17)),
     (Mutation::VotesAcrossBallots, 3, Some(20)),
-    // Ours.
+    // Lengths that this checker found.
     (Mutation::StalePromises, 1, Some(9)),
     (Mutation::DuplicatePromise, 1, Some(10)),
     (Mutation::HideVote, 1, Some(12)),
@@ -50,7 +50,7 @@ const FOUND: [(Mutation, u8, Option<usize>); 19] = [
     (Mutation::AcceptStrict, 2, None),
 ];
 
-/// The length of the shortest violation of agreement; nothing, if there is none.
+/// Returns the length of the shortest counterexample to agreement.
 fn shortest(mutation: Mutation, highest_ballot: u8, symmetry: bool) -> Option<usize> {
     let (verdict, _) = search(majorities(3, 2, highest_ballot), Some(mutation), Question::Agreement, symmetry);
     match verdict {
@@ -63,7 +63,7 @@ fn shortest(mutation: Mutation, highest_ballot: u8, symmetry: bool) -> Option<us
 }
 
 #[test]
-fn the_space_is_as_large_and_as_deep_as_tlc_says() {
+fn state_counts_and_depths_match_tlc() {
     counts(majorities(3, 1, 1), false, 1_681, 17);
     counts(majorities(3, 2, 1), false, 3_921, 17);
     counts(majorities(3, 2, 1), true, 443, 17);
@@ -74,7 +74,7 @@ fn the_space_is_as_large_and_as_deep_as_tlc_says() {
 }
 
 #[test]
-fn choosing_takes_six_steps_of_three_and_eight_of_five() {
+fn choosing_takes_six_steps_with_three_acceptors_and_eight_with_five() {
     for (acceptors, steps) in [(1, 4), (3, 6), (5, 8)] {
         let (verdict, _) = search(majorities(acceptors, 1, 1), None, Question::NeverChosen, true);
         let Verdict::Violated { script, .. } = verdict else { panic!("{acceptors}: {verdict:?}") };
@@ -83,7 +83,7 @@ fn choosing_takes_six_steps_of_three_and_eight_of_five() {
 }
 
 #[test]
-fn a_value_can_always_be_chosen_but_with_a_mistake_that_keeps_those_who_promised_from_voting() {
+fn only_accept_strict_prevents_a_decision() {
     let can_decide = |mutation| search(majorities(3, 2, 0), mutation, Question::CanDecide, true).0;
     assert_eq!(search(majorities(3, 2, 1), None, Question::CanDecide, true).0, Verdict::Holds);
     let stuck: Vec<Mutation> =
@@ -94,7 +94,7 @@ fn a_value_can_always_be_chosen_but_with_a_mistake_that_keeps_those_who_promised
 }
 
 #[test]
-fn two_of_four_are_no_quorum() {
+fn two_of_four_acceptors_are_not_a_safe_quorum() {
     let halves = Constants { quorums: Quorums { phase1: 2, phase2: 2 }, ..majorities(4, 2, 1) };
     assert!(!halves.quorums.meet(4));
     let (verdict, _) = search(halves, None, Question::Agreement, true);
@@ -103,7 +103,7 @@ fn two_of_four_are_no_quorum() {
 }
 
 #[test]
-fn quorums_of_different_sizes_are_safe_if_they_meet() {
+fn quorums_of_different_sizes_are_safe_if_they_intersect() {
     let meet = Constants { quorums: Quorums { phase1: 3, phase2: 2 }, ..majorities(4, 2, 1) };
     assert!(meet.quorums.meet(4));
     assert_eq!(search(meet, None, Question::Agreement, true).0, Verdict::Holds);
@@ -112,7 +112,7 @@ fn quorums_of_different_sizes_are_safe_if_they_meet() {
 }
 
 #[test]
-fn mistakes_are_found_by_schedules_as_short_as_tlc_says() {
+fn counterexamples_have_the_expected_lengths() {
     let mut listed: Vec<&str> = FOUND.iter().map(|(mutation, ..)| mutation.name()).collect();
     listed.sort_unstable();
     let mut all = Mutation::ALL.map(Mutation::name);
@@ -131,19 +131,19 @@ fn mistakes_are_found_by_schedules_as_short_as_tlc_says() {
 }
 
 #[test]
-fn a_schedule_that_is_found_can_be_taken_and_ends_in_the_violation() {
+fn a_counterexample_replays_to_the_violation() {
     for mutation in [Mutation::SkipPhase1, Mutation::LoseBoth] {
         let mut model =
-            Paxos::new(majorities(3, 2, 1), Some(mutation), Question::Agreement, true).expect("constants that fit");
+            Paxos::new(majorities(3, 2, 1), Some(mutation), Question::Agreement, true).expect("valid constants");
         let mut search = Search::new(model.clone(), Bounds::default());
-        let Verdict::Violated { script, .. } = search.run().clone() else { panic!("nothing was found") };
+        let Verdict::Violated { script, .. } = search.run().clone() else { panic!("no counterexample") };
         let mut state = model.initial_states().remove(0);
         for step in &script {
-            assert!(model.holds(0, &state), "already before {step}");
+            assert!(model.holds(0, &state), "violated before {step}");
             let mut enabled = Vec::new();
             model.steps(&state, &mut enabled);
             assert!(enabled.contains(step), "{step} cannot be taken");
-            state = model.next(&state, step).expect("it leads somewhere");
+            state = model.next(&state, step).expect("the step changes the state");
         }
         assert!(!model.holds(0, &state));
     }
@@ -173,7 +173,7 @@ fn constants_that_cannot_be_searched_are_refused() {
 }
 
 #[test]
-fn names_lead_back_to_mutations() {
+fn mistake_names_round_trip() {
     for mutation in Mutation::ALL {
         assert_eq!(Mutation::from_name(mutation.name()), Some(mutation));
     }
