@@ -1,4 +1,4 @@
-//! The JavaScript API's entry point: the library's exported items are kept by linking it, and nothing is done at the start.
+//! The entry point of the JavaScript API. It only links the library, so that the library's exports are kept.
 
 use paxos_playground as _;
 

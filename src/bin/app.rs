@@ -1,4 +1,5 @@
-//! The page's entry point. Where there is no `#paxos-app` (a page that only wants the JavaScript API, a worker) it does nothing.
+//! The page's entry point. Does nothing without a `#paxos-app` element, such as in a worker or on a page that only uses
+//! the JavaScript API.
 
 use paxos_playground::ui;
 

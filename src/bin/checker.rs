@@ -1,4 +1,4 @@
-//! The checker's entry point, for the page's worker: the library's exported items are kept by linking it, and nothing is done at the start.
+//! The entry point of the checker's web worker. It only links the library, so that the library's exports are kept.
 
 use paxos_playground as _;
 

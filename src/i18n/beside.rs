@@ -1,10 +1,10 @@
-//! The words of two runs on one clock.
+//! Texts for comparison runs.
 
 use super::Lang;
 use super::fill::catalogue;
 
 catalogue! {
-    /// What two runs are called, and where they differ.
+    /// The names of the two runs, and descriptions of their differences.
     pub struct BesideWords {
         synod: "Synod" | "Synod",
         with: "With “{mistake}”" | "含“{mistake}”",
@@ -23,13 +23,13 @@ catalogue! {
     }
 }
 
-/// What stands at a caption of two runs.
+/// Returns the label for a caption that applies to both runs.
 #[inline(never)]
 pub fn both_runs(lang: Lang) -> &'static str {
     BesideWords::of(lang).both
 }
 
-/// Why no message is named.
+/// Explains why a command cannot name a message when two protocols are compared.
 #[inline(never)]
 pub fn no_messages(lang: Lang) -> &'static str {
     BesideWords::of(lang).no_messages

@@ -1,9 +1,8 @@
-//! The words of chaos: what is asked, how far it has come, what it came to. What it shares with the search stands in [`check`](super::check).
+//! Texts for chaos testing: options, progress and results.
 
 use super::fill::catalogue;
 
 catalogue! {
-    /// The words of chaos.
     pub struct ChaosWords {
         how: "How" | "方式",
         how_schedules: "Every schedule" | "每一种调度",

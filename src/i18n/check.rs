@@ -1,9 +1,8 @@
-//! The words of the search: what is asked, how far it has come, what it came to.
+//! Texts for the search: questions, progress and verdicts.
 
 use super::fill::catalogue;
 
 catalogue! {
-    /// The words of the search.
     pub struct CheckWords {
         title: "Can it ever go wrong?" | "会出错吗？",
         about: "Every schedule of this cluster within the bounds below is tried: each message delivered at once, late, twice or never, each timer at any time, each proposal whenever it does most harm." | "在下面的范围内尝试这个集群的每一种调度：消息可以立即、延迟或重复送达，也可以永不送达；定时器可以在任何时候触发；提案可以在最糟的时刻到来。",

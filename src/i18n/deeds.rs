@@ -1,9 +1,9 @@
-//! What can be done on the stage, what it is called once it is done, and why it may not be possible.
+//! Texts for the user's actions on the stage.
 
 use super::fill::catalogue;
 
 catalogue! {
-    /// Buttons beside what is picked, commands, and refusals.
+    /// Button labels for the selection, command names, and reasons why a command is refused.
     pub struct DeedWords {
         close: "Close" | "关闭",
         deliver: "Deliver now" | "立即送达",

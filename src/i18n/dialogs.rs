@@ -1,9 +1,8 @@
-//! The words of the dialogs.
+//! Texts for the dialogs.
 
 use super::fill::catalogue;
 
 catalogue! {
-    /// The words of the dialogs.
     pub struct DialogWords {
         close: "Close" | "关闭",
         cancel: "Cancel" | "取消",

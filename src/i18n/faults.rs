@@ -1,4 +1,4 @@
-//! The words of faults that few runs have: a node that stands still, disks that take their time, and what single links lose.
+//! Texts for the less common faults: pauses, slow disks, forged messages and loss on a single network link.
 
 use super::Lang;
 use super::fill::{catalogue, fill};
@@ -8,7 +8,6 @@ use crate::session::MessageContent;
 use crate::sim::{Command, CommandError, Span};
 
 catalogue! {
-    /// Commands, what they come to, and how it is called.
     pub struct FaultWords {
         pause: "Pause for {ticks} ticks" | "暂停 {ticks} 拍",
         command_pause: "pause {node} for {ticks:1 tick|# ticks}" | "使 {node} 暂停 {ticks} 拍",
@@ -46,7 +45,7 @@ catalogue! {
     }
 }
 
-/// What one of these commands is called.
+/// Formats a command for one of these faults as a short phrase.
 #[inline(never)]
 pub fn command_name(lang: Lang, command: &Command) -> String {
     let words = FaultWords::of(lang);
@@ -67,7 +66,7 @@ pub fn command_name(lang: Lang, command: &Command) -> String {
     }
 }
 
-/// Why a command is not possible because of them.
+/// Explains a refusal that involves one of these faults.
 #[inline(never)]
 pub fn refusal_text(lang: Lang, error: &CommandError) -> String {
     let words = FaultWords::of(lang);
@@ -79,23 +78,23 @@ pub fn refusal_text(lang: Lang, error: &CommandError) -> String {
     }
 }
 
-/// To have a node stand still for so many ticks, as a button says it.
+/// Returns the label of the button that pauses a node for `ticks`.
 pub fn pause_word(lang: Lang, ticks: u32) -> String {
     fill(FaultWords::of(lang).pause, &[("ticks", &ticks)])
 }
 
-/// To put another value into a message, as a button says it.
+/// Returns the label of the button that forges a message's value.
 pub fn alter_word(lang: Lang) -> &'static str {
     FaultWords::of(lang).alter
 }
 
-/// The word that a forged message leaves where it was thrown away.
+/// Returns the marker shown where a forged message was discarded.
 #[inline(never)]
 pub fn forged_mark(lang: Lang) -> &'static str {
     FaultWords::of(lang).mark_forged
 }
 
-/// What changed of disks, and what that means.
+/// Returns the lead and the reason that explain a change of disk latency.
 pub fn disk_set(lang: Lang, node: Option<NodeId>, span: Span) -> (String, &'static str) {
     let words = FaultWords::of(lang);
     let lead = match node {
@@ -105,7 +104,7 @@ pub fn disk_set(lang: Lang, node: Option<NodeId>, span: Span) -> (String, &'stat
     (lead, words.set_disk_why)
 }
 
-/// What the timer of a disk waits for: see [`log::timer_words`](super::log::timer_words).
+/// Returns the templates for the disk timer: one with the due tick and one with the remaining time.
 pub fn timer_words(lang: Lang) -> (&'static str, &'static str) {
     let words = FaultWords::of(lang);
     (words.timer_disk, words.timer_disk_in)

@@ -1,14 +1,14 @@
-//! Texts with gaps, and the catalogue that holds every text in both languages.
+//! Text templates, and the macro that defines them in both languages.
 //!
-//! A text is a `&'static str` with named gaps, `"{node} promises {ballot}."`; [`fill`] fills them. One small function does that for
-//! all texts, which keeps the page light, and lets each language put the gaps in its own order.
+//! A template is a `&'static str` with named placeholders, such as `"{node} promises {ballot}."`. [`fill`] substitutes
+//! them at run time. This keeps the page small and lets each language order its placeholders freely.
 //!
-//! A gap for a count says what stands there for one and for more, or for none, one and more, with `#` for the number: `{count:1 slot|# slots}`,
-//! `{count:nothing yet|slot 0|the first # slots}`.
+//! A placeholder for a count can list plural forms, as `one|many` or `zero|one|many`, in which `#` stands for the
+//! number: `{count:1 slot|# slots}`, `{count:nothing yet|slot 0|the first # slots}`.
 
 use std::fmt::{Display, Write};
 
-/// The text with each `{name}` replaced by the value of that name. A name that is not given stays as it is.
+/// Replaces each `{name}` in `text` with its value. Leaves unknown placeholders unchanged.
 pub fn fill(text: &str, values: &[(&str, &dyn Display)]) -> String {
     let mut filled = String::with_capacity(text.len() + 24);
     let mut rest = text;
@@ -32,8 +32,8 @@ pub fn fill(text: &str, values: &[(&str, &dyn Display)]) -> String {
     filled
 }
 
-/// Puts a value behind what is filled already; what is left of the text behind it. A Chinese text sets names of Latin letters off by spaces: where
-/// the value is Chinese too, or quoted, they go.
+/// Appends `value` and returns the rest of the template. Chinese templates put spaces around placeholders to set off
+/// Latin names. Those spaces are dropped next to a Chinese character or a quotation mark in the value.
 fn put<'a>(filled: &mut String, value: &str, rest: &'a str) -> &'a str {
     let is_chinese = |c: Option<char>| c.is_some_and(|c| ('\u{2E80}'..'\u{FFE7}').contains(&c));
     let joins = |c: Option<char>| is_chinese(c) || matches!(c, Some('“' | '”'));
@@ -48,7 +48,7 @@ fn put<'a>(filled: &mut String, value: &str, rest: &'a str) -> &'a str {
     }
 }
 
-/// Of `one|more` or `none|one|more`, what goes with the count. (Apart: nothing is counted on the first screen.)
+/// Selects the plural form for `count`. Not inlined, so that the first screen does not load this code.
 #[inline(never)]
 fn counted(forms: &str, count: &str) -> String {
     let more = forms.rsplit('|').next().unwrap_or_default();
@@ -60,7 +60,7 @@ fn counted(forms: &str, count: &str) -> String {
     form.unwrap_or(more).replace('#', count)
 }
 
-/// The names of a text's gaps, sorted.
+/// Returns the distinct placeholder names of a template, sorted.
 #[cfg(test)]
 pub fn gaps(text: &str) -> Vec<&str> {
     let mut names: Vec<_> =
@@ -70,8 +70,8 @@ pub fn gaps(text: &str) -> Vec<&str> {
     names
 }
 
-/// Makes a struct of texts and its two constants `EN` and `ZH`: `field: "English" | "中文",`. A text without its other language does
-/// not compile; a test sees to it that both have the same gaps.
+/// Defines a struct of texts with the constants `EN` and `ZH`, from entries of the form `field: "English" | "中文",`. A
+/// missing translation does not compile. Add the struct to the test below to check that the placeholders match.
 macro_rules! catalogue {
     ($(#[$meta:meta])* $vis:vis struct $name:ident { $($field:ident: $en:literal | $zh:literal,)* }) => {
         $(#[$meta])*
@@ -85,7 +85,7 @@ macro_rules! catalogue {
             /// Simplified Chinese.
             pub const ZH: Self = Self { $($field: $zh,)* };
 
-            /// The texts in this language.
+            /// Returns the texts in `lang`.
             pub fn of(lang: $crate::i18n::Lang) -> &'static Self {
                 match lang {
                     $crate::i18n::Lang::En => &Self::EN,
@@ -93,7 +93,7 @@ macro_rules! catalogue {
                 }
             }
 
-            /// Every text in both languages, with its field's name.
+            /// Returns the key, English text and Chinese text of every entry.
             #[cfg(test)]
             pub fn all() -> Vec<(&'static str, &'static str, &'static str)> {
                 vec![$((stringify!($field), $en, $zh),)*]
@@ -108,13 +108,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn gaps_are_filled_by_name() {
+    fn placeholders_are_filled_by_name() {
         assert_eq!(fill("{a} then {b}, {a}", &[("b", &2), ("a", &"one")]), "one then 2, one");
         assert_eq!(fill("{unknown} stays {", &[]), "{unknown} stays {");
     }
 
     #[test]
-    fn a_count_is_put_into_words() {
+    fn a_count_selects_its_plural_form() {
         let two = |count: usize| fill("{count:1 slot is|# slots are} done", &[("count", &count)]);
         assert_eq!(
             [0, 1, 2, 11].map(two),
@@ -127,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn no_space_stands_between_chinese_words() {
+    fn spaces_between_chinese_words_are_removed() {
         let filled = |who: &str| fill("收到 {who} 的承诺", &[("who", &who)]);
         assert_eq!(filled("n1"), "收到 n1 的承诺");
         assert_eq!(filled("接受者"), "收到接受者的承诺");
@@ -137,7 +137,7 @@ mod tests {
     }
 
     #[test]
-    fn both_languages_have_the_same_gaps() {
+    fn both_languages_have_the_same_placeholders() {
         let all = [
             crate::i18n::why::WhyWords::all(),
             crate::i18n::why::StepWords::all(),

@@ -1,25 +1,25 @@
-//! The glossary: what the field's terms mean, in a sentence or two, wherever one stands in a text.
+//! Short definitions of technical terms, which the page offers wherever a term appears.
 
 use super::Lang;
 
-/// A term.
+/// A glossary entry.
 #[derive(Debug)]
 pub struct Term {
-    /// The forms in which it stands in English texts, the longest first. Small letters stand for large ones too.
+    /// The English spellings, longest first. Lowercase letters also match uppercase ones.
     en_forms: &'static [&'static str],
-    /// And in Chinese texts.
+    /// The Chinese spellings.
     zh_forms: &'static [&'static str],
     en: &'static str,
     zh: &'static str,
 }
 
 impl Term {
-    /// The forms in which it stands in texts of this language.
+    /// Returns the spellings to look for in texts of this language.
     pub fn forms(&self, lang: Lang) -> &'static [&'static str] {
         lang.pick(self.en_forms, self.zh_forms)
     }
 
-    /// What it means.
+    /// Returns the definition.
     pub fn meaning(&self, lang: Lang) -> &'static str {
         lang.pick(self.en, self.zh)
     }
@@ -31,7 +31,7 @@ macro_rules! glossary {
     };
 }
 
-/// Every term. Where one is part of another, the longer one stands first.
+/// All terms. If one term contains another, the longer one comes first.
 pub const GLOSSARY: &[Term] = glossary![
     ["ballots", "ballot"] ["提案编号", "编号"]
         "One numbered attempt to get a value chosen. 2.n3 is the second round of node n3; the higher number counts for more."
@@ -127,7 +127,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_term_is_explained_in_short() {
+    fn every_term_has_a_short_definition() {
         for term in GLOSSARY {
             for lang in Lang::ALL {
                 let text = term.meaning(lang);

@@ -1,9 +1,8 @@
-//! The words that lead on: from a caption, from the end of a run, along the path.
+//! Texts for moving through the guided path, from one caption or lesson to the next.
 
 use super::fill::catalogue;
 
 catalogue! {
-    /// What leads on.
     pub struct GuideWords {
         go_on: "Go on" | "继续",
         go_on_title: "Go on (Space)" | "继续（空格键）",

@@ -1,9 +1,8 @@
-//! The words for what this browser keeps, and for what could not be fetched.
+//! Texts about runs saved in the browser and about failed downloads.
 
 use super::fill::catalogue;
 
 catalogue! {
-    /// The words for what this browser keeps, and for what could not be fetched.
     pub struct KeepingWords {
         only_here: "This run is kept in this tab only: the browser’s storage is full or switched off. Use “Share” to keep it." | "此次运行只保存在当前标签页中：浏览器存储空间已满或被禁用。请用“分享”保存。",
         heading: "Your runs" | "你的运行",

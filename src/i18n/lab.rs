@@ -1,12 +1,12 @@
-//! The words of the bug lab: what its mistakes are called, who made them, and what to say of a step while one is switched on. Then much that
-//! the other words claim is not sure any more ("a quorum has voted, so it stays"), and is not claimed here.
+//! Texts for the bug lab. Its explanations avoid claims that a mistake can falsify, such as "a chosen value stays
+//! chosen".
 
 use super::Lang;
 use super::fill::catalogue;
 use crate::protocol::Variant;
 
 catalogue! {
-    /// What each mistake is called, and who made it.
+    /// The name and origin of each mistake.
     pub struct LabWords {
         mistakes: "{count:With a mistake|With # mistakes}: {names}" | "{count:含错误|含 # 个错误}：{names}",
         mistakes_on: "Mistakes switched on: {count}." | "打开的错误：{count} 个。",
@@ -100,7 +100,7 @@ catalogue! {
 }
 
 catalogue! {
-    /// The words of the lab's dialog.
+    /// Texts for the bug lab's dialog.
     pub struct LabDialogWords {
         about: "Mistakes that people made, in articles and in programs. Switch some on, and the run begins anew with them; its commands, network and seed stay the same. Not every mistake does harm in every cluster: guess, then check." | "人们在文章和程序中犯过的错误。打开一些，运行便从头开始，命令、网络与种子不变。错误并非在每个集群中都有害：先猜，再检查。",
         captions: "The run’s captions were written without them." | "原有的解说没有考虑这些错误。",
@@ -141,7 +141,7 @@ catalogue! {
 }
 
 catalogue! {
-    /// What a step did, while a mistake is switched on.
+    /// Explanations for runs in which the protocol's guarantees do not apply.
     pub struct LabStepWords {
         recovered_promise: "It reads the promise {promised} from its disk. Everything else is gone." | "它从磁盘读回承诺 {promised}。其余内容都已丢失。",
         recovered_vote: "It reads the promise {promised} and the vote {vote} from its disk. Everything else is gone." | "它从磁盘读回承诺 {promised} 和投票 {vote}。其余内容都已丢失。",
@@ -199,12 +199,12 @@ catalogue! {
     }
 }
 
-/// What a mistake is called, in a few words.
+/// Returns a mistake's short name.
 pub fn variant_name(lang: Lang, variant: Variant) -> &'static str {
     of(LabWords::of(lang), variant).0
 }
 
-/// Who made it, in a sentence.
+/// Returns a sentence about a mistake's origin.
 pub fn variant_about(lang: Lang, variant: Variant) -> &'static str {
     of(LabWords::of(lang), variant).1
 }
@@ -258,7 +258,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_mistake_has_a_short_name_of_its_own() {
+    fn every_mistake_has_a_unique_short_name() {
         for lang in Lang::ALL {
             let names: std::collections::BTreeSet<_> =
                 Variant::ALL.into_iter().map(|variant| variant_name(lang, variant)).collect();

@@ -1,4 +1,4 @@
-//! The words of a replicated log: its slots, its servers and clients, and why they did what they did. The glossary is in [`why`](super::why), and:
+//! Texts for replicated logs. They use these translations in addition to those of the "Why" panel:
 //!
 //! | English | 中文 |
 //! | --- | --- |
@@ -16,7 +16,7 @@ use crate::session::{EntryView, NodeView, TimerView, View};
 use crate::world::Property;
 
 catalogue! {
-    /// What servers and clients are, and what stands in the log.
+    /// Labels for servers, clients and log entries.
     pub struct LogWords {
         multipaxos: "Multi-Paxos" | "Multi-Paxos",
         zab: "Zab" | "Zab",
@@ -107,7 +107,7 @@ catalogue! {
 }
 
 catalogue! {
-    /// What a step of a log did, and why.
+    /// Explanations of Multi-Paxos steps.
     pub struct LogStepWords {
         recovered: "{node} is back, with what its disk kept." | "{node} 重启，磁盘上的内容还在。",
         recovered_why: "On its disk: promise {promised}; log: {log}. What it knew to be chosen beyond its snapshot was only in memory: a leader will tell it, or it finds out as one." | "磁盘上的承诺：{promised}；日志：{log}。除快照以外，哪些已经选定只记在内存里，已经丢失：领导者会告诉它，或者它自己当上领导者后得知。",
@@ -288,7 +288,7 @@ catalogue! {
 }
 
 catalogue! {
-    /// The properties of a log: what each is called, what it says, and what proves that it fails.
+    /// Names, definitions and violation texts for the log properties.
     pub struct LogPropertyWords {
         nothing_skipped: "Nothing is skipped" | "不跳过任何槽位",
         nothing_skipped_about: "A server does a slot only after the slot below, or after taking over a state that includes it." | "服务器执行一个槽位之前，已执行前一个槽位，或已采用包含它的状态。",
@@ -303,18 +303,18 @@ catalogue! {
     }
 }
 
-/// A grant of a lease, as a word.
+/// Returns the name of the message that grants a lease.
 pub fn granted(lang: Lang) -> &'static str {
     LogWords::of(lang).kind_granted
 }
 
-/// What can be done before anything has happened.
+/// Returns the hint shown before the first event.
 #[inline(never)]
 pub fn nothing_yet(lang: Lang) -> &'static str {
     LogStepWords::of(lang).nothing_yet
 }
 
-/// What a timer of a server or a client waits for: in words with the tick at which it runs out, and in words with how long that takes still.
+/// Returns the templates for a server's or client's timer: one with the due tick and one with the remaining time.
 #[inline(never)]
 pub fn timer_words(lang: Lang, node: &NodeView, timer: &TimerView) -> (&'static str, &'static str) {
     let words = LogWords::of(lang);
@@ -333,7 +333,7 @@ pub fn timer_words(lang: Lang, node: &NodeView, timer: &TimerView) -> (&'static 
     }
 }
 
-/// A property of a log: its name, and what it says.
+/// Returns a log property's name and definition.
 pub fn log_property(lang: Lang, property: Property) -> (&'static str, &'static str) {
     let words = LogPropertyWords::of(lang);
     match property {
@@ -341,13 +341,13 @@ pub fn log_property(lang: Lang, property: Property) -> (&'static str, &'static s
         Property::FreshReads => (words.fresh_reads, words.fresh_reads_about),
         Property::EqualStates => (words.equal_states, words.equal_states_about),
         Property::Session(promise) => super::promises::promise(lang, promise),
-        // Of votes: named where those of a single decision are.
+        // The other properties have their texts in other catalogues.
         other => (other.word(), ""),
     }
 }
 
 catalogue! {
-    /// The rules of Multi-Paxos as pseudocode; each line of a text is a line of the rule.
+    /// The pseudocode of Multi-Paxos. Explanations refer to its lines by index.
     pub struct LogRuleWords {
         begin: "when no leader is heard for too long:\n  b ← a ballot of mine above all seen\n  send Prepare(b, from) to all that vote" | "太久没有收到领导者的消息时：\n  b ← 自己的编号，高于所见的一切\n  向所有投票者发送 Prepare(b, 起点)",
         promise: "1b. on Prepare(b, from):\n  if b > promised:\n    to disk: promised ← b, for every slot\n    answer Promise(b, votes from there on)\n  if b = promised: nothing (α: answer)\n  if b < promised: answer Refuse(promised)" | "1b. 收到 Prepare(b, 起点)：\n  若 b > 已承诺：\n    写盘：已承诺 ← b，对每个槽位\n    回答 Promise(b, 起点之后的投票)\n  若 b = 已承诺：不回答（有 α：回答）\n  若 b < 已承诺：回答 Refuse(已承诺)",
@@ -366,7 +366,7 @@ catalogue! {
     }
 }
 
-/// What stands on the chip about the cluster.
+/// Returns the text of the chip that summarizes the cluster.
 #[inline(never)]
 pub fn cluster_text(lang: Lang, view: &View) -> String {
     let words = LogWords::of(lang);
@@ -376,7 +376,7 @@ pub fn cluster_text(lang: Lang, view: &View) -> String {
         ProtocolName::Synod | ProtocolName::MultiPaxos => words.multipaxos,
     };
     let quorums = view.quorum_sizes;
-    // Where the phases need different numbers, a chip of its own says so.
+    // A separate chip shows the quorum sizes if they differ between phases.
     let text = if quorums.phase1 == quorums.phase2 { words.cluster } else { words.cluster_plain };
     fill(
         text,
@@ -389,7 +389,7 @@ pub fn cluster_text(lang: Lang, view: &View) -> String {
     )
 }
 
-/// An entry, as it is called in a sentence.
+/// Formats a log entry for use in a sentence.
 pub fn entry_text(entry: &EntryView, lang: Lang) -> String {
     let words = LogWords::of(lang);
     match entry {

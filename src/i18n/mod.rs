@@ -1,6 +1,7 @@
-//! The interface's words, English and Simplified Chinese, checked by the compiler: each part of the page has a struct of texts
-//! (and of functions where a text holds numbers or names) and two constants of it. A text that is missing in one language does
-//! not compile.
+//! The texts of the user interface, in English and Simplified Chinese.
+//!
+//! Each part of the page has a catalogue, which is a struct of templates with one constant per language. A missing
+//! translation is a compile error.
 
 pub mod beside;
 pub mod chaos;
@@ -45,10 +46,9 @@ pub enum Lang {
 }
 
 impl Lang {
-    /// Both.
     pub const ALL: [Lang; 2] = [Lang::En, Lang::Zh];
 
-    /// Its tag, as in `<html lang>` and in storage.
+    /// Returns the language tag used in `<html lang>` and in browser storage.
     pub fn tag(self) -> &'static str {
         match self {
             Lang::En => "en",
@@ -56,7 +56,7 @@ impl Lang {
         }
     }
 
-    /// The language that a tag asks for, if it is one of ours: `zh`, `zh-CN` and `zh-Hant` are Chinese, `en-GB` is English.
+    /// Parses a language tag by its first subtag: `zh`, `zh-CN` and `zh-Hant` are Chinese, and `en-GB` is English.
     pub fn from_tag(tag: &str) -> Option<Lang> {
         match tag.split(['-', '_']).next()?.to_ascii_lowercase().as_str() {
             "zh" => Some(Lang::Zh),
@@ -65,7 +65,7 @@ impl Lang {
         }
     }
 
-    /// Whichever of the two texts is in this language.
+    /// Returns the argument for this language.
     pub fn pick<T>(self, en: T, zh: T) -> T {
         match self {
             Lang::En => en,

@@ -1,4 +1,4 @@
-//! What messages, commands, refusals and properties are called, for all parts of the page.
+//! Display names for messages, commands, refusals and properties.
 
 use super::deeds::DeedWords;
 use super::fill::fill;
@@ -13,7 +13,7 @@ use crate::sim::{Command, CommandError, Link, LossCause, MessageName};
 use crate::world::Property;
 use std::fmt::Display;
 
-/// A message's kind, as a word.
+/// Returns the name of a message kind.
 pub fn kind_word(lang: Lang, kind: Kind) -> &'static str {
     let words = StageWords::of(lang);
     match kind {
@@ -33,7 +33,7 @@ pub fn kind_word(lang: Lang, kind: Kind) -> &'static str {
     }
 }
 
-/// The sign that stands for a kind where there is no room: `1a`, `1b`, `2a`, `2b`.
+/// Returns a message kind's symbol for tight spaces, such as `1a` or `2b`.
 pub fn kind_sign(kind: Kind) -> &'static str {
     match kind {
         Kind::Prepare => "1a",
@@ -52,12 +52,12 @@ pub fn kind_sign(kind: Kind) -> &'static str {
     }
 }
 
-/// A vote: `1.n1 “blue”`.
+/// Formats a vote as `1.n1 “blue”`.
 pub fn vote_text(lang: Lang, vote: &Vote) -> String {
     fill(WhyWords::of(lang).vote, &[("ballot", &vote.ballot), ("value", &vote.value)])
 }
 
-/// A value of the ledger, as it is called in a sentence: of a log, the operation, or that it is a no-op.
+/// Formats a ledger value for use in a sentence. A log entry is shown as its operation or as a no-op.
 pub fn entry_name(lang: Lang, value: &Value) -> String {
     match Entry::of_value(value) {
         Some(Entry::NoOp) => LogWords::of(lang).no_op.to_owned(),
@@ -66,11 +66,11 @@ pub fn entry_name(lang: Lang, value: &Value) -> String {
     }
 }
 
-/// What a message says, in short: `Accept 1.n1 “blue”`.
+/// Summarizes a message, as in `Accept 1.n1 “blue”`.
 pub fn message_title(lang: Lang, name: &MessageName, content: &MessageContent) -> String {
     let words = StageWords::of(lang);
     let kind = kind_word(lang, name.label.kind);
-    // It is of whatever epoch its connection is.
+    // A ping carries no epoch of its own.
     if name.label.kind == Kind::Ping {
         return kind.to_owned();
     }
@@ -91,32 +91,32 @@ pub fn message_title(lang: Lang, name: &MessageName, content: &MessageContent) -
     }
 }
 
-/// What a message under way says, in short.
+/// Summarizes a message in flight.
 pub fn message_view_title(lang: Lang, message: &MessageView) -> String {
     message_title(lang, &message.name, &message.content)
 }
 
-/// What a message says, in short.
+/// Summarizes a message from the history.
 pub fn trace_title(lang: Lang, trace: &TraceView) -> String {
     message_title(lang, &trace.name, &trace.content)
 }
 
-/// What a message is called that went nowhere.
+/// Summarizes a message by its label alone, such as one sent on a broken connection.
 pub fn label_title(lang: Lang, from: NodeId, to: NodeId, label: Label) -> String {
     message_title(lang, &MessageName { from, to, label, occurrence: 1 }, &MessageContent::default())
 }
 
-/// A message with its way: `Accept 1.n1 “blue” from n1 to n2`.
+/// Adds the sender and receiver to a title: `Accept 1.n1 “blue” from n1 to n2`.
 pub fn with_way(lang: Lang, title: &str, name: &MessageName) -> String {
     fill(StageWords::of(lang).message_way, &[("message", &title), ("from", &name.from), ("to", &name.to)])
 }
 
-/// A whole number with its digits in groups of three.
+/// Rounds to a non-negative integer and adds thousands separators.
 pub fn grouped(number: f64) -> String {
     let digits = format!("{:.0}", number.max(0.0));
     let mut grouped = String::with_capacity(digits.len() * 4 / 3);
-    for (place, digit) in digits.chars().enumerate() {
-        if place > 0 && (digits.len() - place).is_multiple_of(3) {
+    for (index, digit) in digits.chars().enumerate() {
+        if index > 0 && (digits.len() - index).is_multiple_of(3) {
             grouped.push(',');
         }
         grouped.push(digit);
@@ -124,26 +124,26 @@ pub fn grouped(number: f64) -> String {
     grouped
 }
 
-/// Some nodes in a sentence: `n1, n2 and n3`.
+/// Formats nodes as `n1, n2 and n3`.
 pub fn node_list(lang: Lang, nodes: &[NodeId]) -> String {
     let words = WhyWords::of(lang);
     let mut text = String::new();
-    for (place, node) in nodes.iter().enumerate() {
-        if place > 0 {
-            text.push_str(if place + 1 == nodes.len() { words.and } else { words.comma });
+    for (index, node) in nodes.iter().enumerate() {
+        if index > 0 {
+            text.push_str(if index + 1 == nodes.len() { words.and } else { words.comma });
         }
         text.push_str(&node.to_string());
     }
     text
 }
 
-/// Groups of nodes: `n1 n2 | n3`.
+/// Formats a partition as `n1 n2 | n3`.
 pub fn group_list(groups: &[Vec<NodeId>]) -> String {
     let sides = groups.iter().map(|group| joined(group, " "));
     joined(&sides.collect::<Vec<_>>(), " | ")
 }
 
-/// Directed links, both directions of one as one: `n1 ↔ n2, n1 → n3`. Of many, the first few.
+/// Formats network links as `n1 ↔ n2, n1 → n3`. Merges opposite directions and truncates long lists.
 pub fn link_list(lang: Lang, links: &[(NodeId, NodeId)]) -> String {
     const SHOWN: usize = 6;
     let once = links.iter().filter(|(from, to)| from < to || !links.contains(&(*to, *from)));
@@ -162,8 +162,8 @@ pub fn link_list(lang: Lang, links: &[(NodeId, NodeId)]) -> String {
 
 fn joined<T: Display>(things: &[T], between: &str) -> String {
     let mut text = String::new();
-    for (place, thing) in things.iter().enumerate() {
-        if place > 0 {
+    for (index, thing) in things.iter().enumerate() {
+        if index > 0 {
             text.push_str(between);
         }
         text.push_str(&thing.to_string());
@@ -171,94 +171,94 @@ fn joined<T: Display>(things: &[T], between: &str) -> String {
     text
 }
 
-/// A link, with the way it goes.
+/// Formats a network link with its direction.
 pub fn link_text(link: &Link) -> String {
     let arrow = if link.both_ways { '↔' } else { '→' };
     format!("{} {arrow} {}", link.from, link.to)
 }
 
-/// A command as a short phrase: `crash n2`.
+/// Formats a command as a short phrase, such as `crash n2`.
 pub fn command_name(lang: Lang, command: &Command) -> String {
-    let deeds = DeedWords::of(lang);
+    let labels = DeedWords::of(lang);
     let message = |text: &str, name: &MessageName| {
         let title = message_title(lang, name, &MessageContent::default());
         fill(text, &[("message", &with_way(lang, &title, name))])
     };
     let node = |text: &str, node: &NodeId| fill(text, &[("node", node)]);
     match command {
-        Command::Propose { node, value, .. } => fill(deeds.command_propose, &[("node", node), ("value", value)]),
-        Command::Deliver { message: name, .. } => message(deeds.command_deliver, name),
-        Command::Drop(name) => message(deeds.command_drop, name),
-        Command::Duplicate(name) => message(deeds.command_duplicate, name),
-        Command::Hold(name) => message(deeds.command_hold, name),
-        Command::Release(name) => message(deeds.command_release, name),
-        Command::Fire { node: which, .. } => node(deeds.command_fire, which),
-        Command::Crash(which) => node(deeds.command_crash, which),
-        Command::Restart(which) => node(deeds.command_restart, which),
-        Command::Wipe(which) => node(deeds.command_wipe, which),
-        Command::Cut(link) => fill(deeds.command_cut, &[("link", &link_text(link))]),
-        Command::Heal(link) => fill(deeds.command_heal, &[("link", &link_text(link))]),
-        Command::HealAll => deeds.command_heal_all.to_owned(),
-        Command::Partition(groups) => fill(deeds.command_partition, &[("groups", &group_list(groups))]),
-        Command::Isolate(which) => node(deeds.command_isolate, which),
+        Command::Propose { node, value, .. } => fill(labels.command_propose, &[("node", node), ("value", value)]),
+        Command::Deliver { message: name, .. } => message(labels.command_deliver, name),
+        Command::Drop(name) => message(labels.command_drop, name),
+        Command::Duplicate(name) => message(labels.command_duplicate, name),
+        Command::Hold(name) => message(labels.command_hold, name),
+        Command::Release(name) => message(labels.command_release, name),
+        Command::Fire { node: which, .. } => node(labels.command_fire, which),
+        Command::Crash(which) => node(labels.command_crash, which),
+        Command::Restart(which) => node(labels.command_restart, which),
+        Command::Wipe(which) => node(labels.command_wipe, which),
+        Command::Cut(link) => fill(labels.command_cut, &[("link", &link_text(link))]),
+        Command::Heal(link) => fill(labels.command_heal, &[("link", &link_text(link))]),
+        Command::HealAll => labels.command_heal_all.to_owned(),
+        Command::Partition(groups) => fill(labels.command_partition, &[("groups", &group_list(groups))]),
+        Command::Isolate(which) => node(labels.command_isolate, which),
         Command::Break(one, other) => zab::command_break(lang, one, other),
         Command::FireOf { node, timer, .. } => zab::command_fire_of(lang, node, *timer),
         Command::Notice { node, peer, .. } => zab::command_notice(lang, node, peer),
         Command::Alter(_) | Command::Pause { .. } | Command::SetLinkLoss(..) | Command::SetDisk { .. } => {
             faults::command_name(lang, command)
         }
-        Command::SetLoss(share) => fill(deeds.command_loss, &[("share", share)]),
-        Command::SetDuplication(share) => fill(deeds.command_duplication, &[("share", share)]),
-        Command::SetLatency { link: None, latency } => fill(deeds.command_latency, &[("span", latency)]),
+        Command::SetLoss(share) => fill(labels.command_loss, &[("share", share)]),
+        Command::SetDuplication(share) => fill(labels.command_duplication, &[("share", share)]),
+        Command::SetLatency { link: None, latency } => fill(labels.command_latency, &[("span", latency)]),
         Command::SetLatency { link: Some(link), latency } => {
-            fill(deeds.command_link_latency, &[("link", &link_text(link)), ("span", latency)])
+            fill(labels.command_link_latency, &[("link", &link_text(link)), ("span", latency)])
         }
     }
 }
 
-/// Why a command is not possible, as a sentence.
+/// Explains why a command was refused.
 pub fn refusal_text(lang: Lang, error: &CommandError) -> String {
-    let deeds = DeedWords::of(lang);
+    let labels = DeedWords::of(lang);
     let node = |text: &str, node: &NodeId| fill(text, &[("node", node)]);
     let link = |text: &str, from: &NodeId, to: &NodeId| fill(text, &[("from", from), ("to", to)]);
     match error {
-        CommandError::NoSuchNode(which, count) => fill(deeds.no_such_node, &[("node", which), ("count", count)]),
+        CommandError::NoSuchNode(which, count) => fill(labels.no_such_node, &[("node", which), ("count", count)]),
         CommandError::NoSuchMessage { name, sent, .. } => {
             let title = with_way(lang, &message_title(lang, name, &MessageContent::default()), name);
-            let text = if *sent < name.occurrence { deeds.never_sent } else { deeds.no_such_message };
+            let text = if *sent < name.occurrence { labels.never_sent } else { labels.no_such_message };
             fill(text, &[("message", &title)])
         }
-        CommandError::NodeDown(which) => node(deeds.node_is_down, which),
-        CommandError::NodeUp(which) => node(deeds.node_is_up, which),
+        CommandError::NodeDown(which) => node(labels.node_is_down, which),
+        CommandError::NodeUp(which) => node(labels.node_is_up, which),
         CommandError::Paused(..)
         | CommandError::DisksAtOnce
         | CommandError::Refused(_)
         | CommandError::NothingToAlter(_) => faults::refusal_text(lang, error),
-        CommandError::NotAsked(which) => node(deeds.node_not_asked, which),
-        CommandError::NoTimer(which) => node(deeds.no_timer, which),
-        CommandError::LinkCut(from, to) => link(deeds.link_is_cut, from, to),
-        CommandError::NotNext(_) => deeds.not_next.to_owned(),
-        CommandError::OnConnection(_) => deeds.on_connection.to_owned(),
+        CommandError::NotAsked(which) => node(labels.node_not_asked, which),
+        CommandError::NoTimer(which) => node(labels.no_timer, which),
+        CommandError::LinkCut(from, to) => link(labels.link_is_cut, from, to),
+        CommandError::NotNext(_) => labels.not_next.to_owned(),
+        CommandError::OnConnection(_) => labels.on_connection.to_owned(),
         CommandError::MessageOfTwo => super::beside::no_messages(lang).to_owned(),
-        CommandError::AlreadyHeld(_) => deeds.already_held.to_owned(),
-        CommandError::NotHeld(_) => deeds.not_held.to_owned(),
+        CommandError::AlreadyHeld(_) => labels.already_held.to_owned(),
+        CommandError::NotHeld(_) => labels.not_held.to_owned(),
         CommandError::NoConnection(one, other) => zab::no_connection(lang, one, other),
         CommandError::NoSuchTimer(node, timer) => zab::no_such_timer(lang, node, *timer),
-        CommandError::BoundByLease(which) => node(deeds.bound_by_lease, which),
+        CommandError::BoundByLease(which) => node(labels.bound_by_lease, which),
         CommandError::NothingToNotice(node, peer) => zab::nothing_to_notice(lang, node, peer),
-        CommandError::AlreadyCut(from, to) => link(deeds.already_cut, from, to),
-        CommandError::NotCut(from, to) => link(deeds.not_cut, from, to),
-        CommandError::NothingCut => deeds.nothing_cut.to_owned(),
-        CommandError::SelfLink(which) => node(deeds.self_link, which),
-        CommandError::NamedTwice(which) => node(deeds.named_twice, which),
-        CommandError::TooManyEvents(count) => fill(deeds.too_many_events, &[("count", count)]),
-        CommandError::TooManyBranches(count) => fill(deeds.too_many_branches, &[("count", count)]),
-        CommandError::TooManyCommands(count) => fill(deeds.too_many_commands, &[("count", count)]),
-        CommandError::TextFull(bytes) => fill(deeds.text_full, &[("bytes", bytes)]),
+        CommandError::AlreadyCut(from, to) => link(labels.already_cut, from, to),
+        CommandError::NotCut(from, to) => link(labels.not_cut, from, to),
+        CommandError::NothingCut => labels.nothing_cut.to_owned(),
+        CommandError::SelfLink(which) => node(labels.self_link, which),
+        CommandError::NamedTwice(which) => node(labels.named_twice, which),
+        CommandError::TooManyEvents(count) => fill(labels.too_many_events, &[("count", count)]),
+        CommandError::TooManyBranches(count) => fill(labels.too_many_branches, &[("count", count)]),
+        CommandError::TooManyCommands(count) => fill(labels.too_many_commands, &[("count", count)]),
+        CommandError::TextFull(bytes) => fill(labels.text_full, &[("bytes", bytes)]),
     }
 }
 
-/// The word that a lost message leaves at its place.
+/// Returns the marker shown where a message was lost.
 pub fn loss_word(lang: Lang, cause: LossCause) -> &'static str {
     let words = StageWords::of(lang);
     match cause {
@@ -271,7 +271,7 @@ pub fn loss_word(lang: Lang, cause: LossCause) -> &'static str {
     }
 }
 
-/// A property's name.
+/// Returns a property's display name.
 pub fn property_name(lang: Lang, property: Property) -> &'static str {
     let words = StepWords::of(lang);
     match property {
@@ -287,7 +287,7 @@ pub fn property_name(lang: Lang, property: Property) -> &'static str {
     }
 }
 
-/// A value, cut short to about `cells` Latin letters (a Chinese character takes two).
+/// Truncates text to about the width of `cells` Latin letters. A Chinese character counts as two.
 pub fn shortened(text: &str, cells: usize) -> String {
     let width = |c: char| if (c as u32) >= 0x1100 { 2 } else { 1 };
     let total: usize = text.chars().map(width).sum();
@@ -326,7 +326,7 @@ mod tests {
     }
 
     #[test]
-    fn under_zab_a_message_is_called_by_its_zxid_or_its_epoch() {
+    fn zab_messages_are_named_by_zxid_or_epoch() {
         let n = nodes(&[3, 1]);
         let title = |kind, slot| {
             let label = Label { kind, ballot: crate::protocol::Ballot::new(2, n[0]), slot };

@@ -1,4 +1,4 @@
-//! What a search left out, in words.
+//! Describes the parts of a scenario that a search left out.
 
 use super::Lang;
 use super::fill::{catalogue, fill};
@@ -42,7 +42,7 @@ catalogue! {
     }
 }
 
-/// Puts the omissions of one protocol's search into words.
+/// Formats the omissions of a search for one protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Wording {
     lang: Lang,
@@ -56,12 +56,12 @@ impl Wording {
         Self { lang, protocol, keywords: false }
     }
 
-    /// English that names properties and mistakes by their keywords in scenarios.
+    /// Uses English, and names properties and mistakes by their scenario keywords.
     pub fn with_keywords(protocol: ProtocolName) -> Self {
         Self { lang: Lang::En, protocol, keywords: true }
     }
 
-    /// A noun phrase.
+    /// Describes an omission as a noun phrase.
     pub fn text(self, omission: &Omission) -> String {
         let words = OmissionWords::of(self.lang);
         match omission {

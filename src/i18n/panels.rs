@@ -1,4 +1,4 @@
-//! What stands in panels that open at a press, and what is told in passing.
+//! Texts for pop-up panels and notifications.
 
 use super::fill::catalogue;
 

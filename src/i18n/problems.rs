@@ -1,12 +1,12 @@
-//! What is wrong with a text or a link, in words. The English sentences are those of the command line too, and come from the room of
-//! scenarios; here stand the Chinese ones.
+//! Error messages for scenarios and links. This module has the Chinese messages. The English ones come from the errors'
+//! `Display` implementations, which the command line also uses.
 
 use super::Lang;
 use crate::protocol::ValueError;
 use crate::scenario::link::{Damage, LinkError};
 use crate::scenario::{Expected, Found, Problem, Quantity, SETTING_WORDS, ScenarioError, TextRole};
 
-/// What is wrong with a scenario's text, and where.
+/// Describes a scenario error, with its line and column.
 pub fn problem_text(lang: Lang, error: &ScenarioError) -> String {
     match lang {
         Lang::En => sentence_case(&error.to_string()),
@@ -14,7 +14,7 @@ pub fn problem_text(lang: Lang, error: &ScenarioError) -> String {
     }
 }
 
-/// What is wrong with a link.
+/// Describes why a link cannot be read or created.
 pub fn link_problem_text(lang: Lang, error: &LinkError) -> String {
     match lang {
         Lang::En => error.to_string(),
@@ -200,7 +200,7 @@ fn form_problem(problem: &Problem) -> String {
         Problem::TooManyItems { limit } => format!("行数太多：主体与各分支合计上限为 {limit} 行。"),
         Problem::TooManyChecked { limit } => format!("检查结果太多：上限为 {limit} 个。"),
         Problem::TooManyBranches { limit } => format!("分支太多：上限为 {limit} 个。"),
-        // The others are told by the functions that called this one.
+        // The callers handle the other problems.
         _ => String::new(),
     }
 }

@@ -1,4 +1,4 @@
-//! What ZooKeeper promises to sessions, and what proves that a promise is broken.
+//! Texts for ZooKeeper's session guarantees.
 
 use super::Lang;
 use super::fill::{catalogue, fill};
@@ -7,7 +7,7 @@ use crate::protocol::zab::Zxid;
 use crate::world::{Broken, Promise, Sight};
 
 catalogue! {
-    /// Each promise: what it is called, and what it says; and what breaks it.
+    /// Names, definitions and violation texts for the guarantees.
     pub struct PromiseWords {
         session_order: "Sessions keep their order" | "会话保持次序",
         session_order_about: "A session’s writes are applied in the order in which it sent them, each at most once." | "会话的写入按发出的次序执行，每项至多执行一次。",
@@ -30,7 +30,7 @@ catalogue! {
     }
 }
 
-/// A promise: what it is called, and what it says.
+/// Returns a guarantee's name and definition.
 pub fn promise(lang: Lang, promise: Promise) -> (&'static str, &'static str) {
     let words = PromiseWords::of(lang);
     match promise {
@@ -42,13 +42,13 @@ pub fn promise(lang: Lang, promise: Promise) -> (&'static str, &'static str) {
     }
 }
 
-/// In a few words, that a promise is broken.
+/// Returns the short verdict for a violated guarantee.
 #[inline(never)]
 pub fn verdict(lang: Lang, broken: Promise) -> String {
     fill(PromiseWords::of(lang).broken, &[("name", &promise(lang, broken).0)])
 }
 
-/// What proves that a promise is broken.
+/// Describes the evidence that a guarantee is violated.
 pub fn broken_text(lang: Lang, broken: &Broken) -> String {
     let words = PromiseWords::of(lang);
     let of_sight = |text: &str, sight: &Sight| {

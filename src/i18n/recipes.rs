@@ -1,11 +1,11 @@
-//! What programs that a client runs by itself say of themselves, and the recipes by which they go.
+//! Texts for ZooKeeper recipes: locks, elections, barriers and queues.
 
 use super::Lang;
 use super::fill::catalogue;
 use crate::zookeeper::Says;
 
 catalogue! {
-    /// Each thing that a program says, and why.
+    /// Explanations of recipe steps, and the recipes' pseudocode.
     pub struct RecipeWords {
         begins: "{node} runs a program at {path}." | "{node} 在 {path} 上运行一个程序。",
         begins_why: "It asks by itself, beside what somebody types. It creates its path if that is missing; the parent must exist." | "它自行发出请求，与人输入的命令并行。路径不存在时它会先创建；父节点必须已存在。",
@@ -55,7 +55,7 @@ catalogue! {
     }
 }
 
-/// What a program says: the sentence, why, and what stands in its gap, whatever that is called.
+/// Returns a recipe step's lead template, its reason template, and the one value that fills their placeholders.
 pub fn says_words(lang: Lang, says: &Says) -> (&'static str, &'static str, String) {
     let words = RecipeWords::of(lang);
     match says {

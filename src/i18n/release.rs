@@ -1,4 +1,4 @@
-//! Which release of ZooKeeper the model follows. Backticks mark commands.
+//! Texts about the ZooKeeper release that the model follows. Backticks mark commands.
 
 use super::fill::catalogue;
 

@@ -1,9 +1,9 @@
-//! The words for what clients of ZooKeeper saw.
+//! Texts for the history that ZooKeeper's clients observed.
 
 use super::fill::catalogue;
 
 catalogue! {
-    /// What clients asked for and were answered, and whether one order explains it.
+    /// Describes requests and answers, and whether a single order explains them all.
     pub struct SeenWords {
         tab: "What clients saw" | "客户端所见",
         chart: "Requests of each client, from question to answer" | "各客户端的请求，从提问到答复",

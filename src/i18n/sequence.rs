@@ -1,9 +1,9 @@
-//! The words of sequence diagrams.
+//! Texts for sequence diagrams.
 
 use super::fill::catalogue;
 
 catalogue! {
-    /// What a sequence diagram says of messages and nodes. Messages and commands are called as in scenarios, in both languages.
+    /// Notes about messages and nodes. Both languages name messages and commands in scenario syntax.
     pub struct SequenceWords {
         reports: "{label}, reports {ballot} “{value}”" | "{label}，报告 {ballot} “{value}”",
         has_promised: "{label}, has promised {ballot}" | "{label}，已承诺 {ballot}",

@@ -1,4 +1,4 @@
-//! The words of the shell: header, transport, settings, notices.
+//! Texts for the page's header, playback controls, settings and notifications.
 
 use super::Lang;
 use super::fill::{catalogue, fill};
@@ -9,7 +9,6 @@ use crate::sim::Moment;
 use crate::world::Property;
 
 catalogue! {
-    /// The words of the shell.
     pub struct ShellWords {
         name: "Paxos Playground" | "Paxos Playground",
         language_name: "English" | "简体中文",
@@ -75,14 +74,14 @@ catalogue! {
 }
 
 impl ShellWords {
-    /// What stands on the chip about the cluster.
+    /// Returns the text of the chip that summarizes the cluster.
     pub fn cluster_text(&self, view: &View, lang: Lang) -> String {
         if view.protocol.keeps_log() {
             return log::cluster_text(lang, view);
         }
         match view.nodes.len() {
             1 => self.cluster_one.to_owned(),
-            // Where the phases need different numbers, a chip of its own says so.
+            // A separate chip shows the quorum sizes if they differ between phases.
             nodes if view.quorum_sizes.phase1 != view.quorum_sizes.phase2 => {
                 fill(self.cluster_plain, &[("nodes", &nodes)])
             }
@@ -90,13 +89,13 @@ impl ShellWords {
         }
     }
 
-    /// What stands on the chip about the properties: whether they hold, and the words.
+    /// Returns whether all properties hold, and the text of the verdict chip.
     pub fn verdict(&self, view: &View, lang: Lang) -> (bool, String) {
         let broken = view.properties.iter().find(|judged| judged.breach.is_some());
         self.verdict_on(broken.map(|judged| judged.property), view, lang)
     }
 
-    /// The same, given the most important broken property.
+    /// Like [`Self::verdict`], given the most important broken property.
     pub(crate) fn verdict_on(&self, broken: Option<Property>, view: &View, lang: Lang) -> (bool, String) {
         let text = match broken {
             None if view.protocol.keeps_log() => return (true, zab::verdict(lang, None)),
@@ -115,24 +114,24 @@ impl ShellWords {
         (false, text.to_owned())
     }
 
-    /// `t = 58+2`.
+    /// Formats a moment as `t = 58+2`.
     pub fn moment_text(&self, moment: Moment) -> String {
         fill(self.now, &[("moment", &moment)])
     }
 }
 
-/// The text in this language, or in the other if it is written only there.
+/// Returns the text in `lang`, falling back to the other language.
 pub fn bilingual(lang: Lang, text: &Bilingual) -> Option<&str> {
     let (first, second) = lang.pick((&text.en, &text.zh), (&text.zh, &text.en));
     first.as_deref().or(second.as_deref())
 }
 
-/// The text in this language.
+/// Returns the text in `lang`.
 pub fn words(lang: Lang, words: &Words) -> &str {
     lang.pick(&words.en, &words.zh)
 }
 
-/// How a speed is written: `1/20×`, `1.5×`.
+/// Formats a playback speed as `1/20×` or `1.5×`.
 pub fn speed_text((times, over): (u16, u16)) -> String {
     match (times, over) {
         (times, 1) => format!("{times}×"),

@@ -1,9 +1,8 @@
-//! The words of the space-time diagram. The glossary is in [`why`](super::why).
+//! Texts for the space-time diagram.
 
 use super::fill::catalogue;
 
 catalogue! {
-    /// The words of the space-time diagram.
     pub struct SpaceTimeWords {
         diagram: "Space-time diagram: who sent what to whom, over time" | "时空图：谁在何时向谁发送了什么",
         empty: "Messages will be drawn here as they travel: time runs to the right." | "消息传送时会画在这里：时间向右流动。",

@@ -1,9 +1,9 @@
-//! The words of the stage: nodes, messages, links, what can be done to them, and why not. The glossary is in [`why`](super::why).
+//! Texts for the stage, which draws nodes, messages and network links.
 
 use super::fill::catalogue;
 
 catalogue! {
-    /// The words of the stage, and the names of messages, commands and refusals that other parts use too.
+    /// Labels on the stage. Other parts of the page reuse the message names.
     pub struct StageWords {
         stage: "Stage: the nodes and the messages between them" | "舞台：各节点及其间的消息",
         nodes: "Nodes (up and down arrows)" | "节点（用上下方向键移动）",

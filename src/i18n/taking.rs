@@ -1,9 +1,8 @@
-//! The words for taking a run into other pages and other programs.
+//! Texts for embedding and exporting a run.
 
 use super::fill::catalogue;
 
 catalogue! {
-    /// The words for the frame that other pages show a run in, and for other formats.
     pub struct TakingWords {
         colours: "Colours" | "颜色",
         language: "Language" | "语言",

@@ -3,7 +3,6 @@
 use super::fill::catalogue;
 
 catalogue! {
-    /// Broken properties and failed expectations.
     pub(crate) struct VerdictWords {
         details: "Details" | "详情",
         failing: "This scenario does not play as written: {count:1 expectation fails|# expectations fail}." | "此场景的运行与所写的不符：有 {count} 项预期不成立。",

@@ -1,6 +1,6 @@
-//! The words of the panel "Why": what a step did, by which rule, and why; the rules themselves; a node's state.
+//! Texts for the "Why" panel: explanations, pseudocode and state tables.
 //!
-//! Glossary, for all files of this folder:
+//! All catalogues use these translations:
 //!
 //! | English | 中文 |
 //! | --- | --- |
@@ -21,7 +21,7 @@
 use super::fill::catalogue;
 
 catalogue! {
-    /// The words of the panel "Why".
+    /// The panel's headings, hints and punctuation.
     pub struct WhyWords {
         heading: "Why" | "为什么",
         also: "In the same step" | "同一步中还有",
@@ -43,7 +43,7 @@ catalogue! {
 }
 
 catalogue! {
-    /// What a step did and why, and which property is broken by what. (By itself: before the first step nobody needs it.)
+    /// Explanations of steps and violations. They are a separate catalogue so that the first screen does not load them.
     pub struct StepWords {
         recovered: "{node} is back, with what its disk kept." | "{node} 重启，磁盘上的内容还在。",
         recovered_promise: "It still holds to its promise {promised}; it had not voted. Everything else was only in memory, and is gone." | "它仍然遵守承诺 {promised}；此前没有投过票。其余内容只在内存中，都已丢失。",
@@ -201,7 +201,7 @@ catalogue! {
 }
 
 catalogue! {
-    /// The state of a node, and the message that is picked.
+    /// Labels for the state of the selected node or message.
     pub struct StateWords {
         state: "{node} now" | "{node} 的当前状态",
         state_changed: "{node} since the step before" | "{node}：与上一步相比",
@@ -245,7 +245,7 @@ catalogue! {
 }
 
 catalogue! {
-    /// The rules of the protocol as pseudocode; each line of a text is a line of the rule.
+    /// The pseudocode of single-decree Paxos. Explanations refer to its lines by index.
     pub struct RuleWords {
         rule_request: "when a client asks for v:\n  if I know the decision: answer with it\n  if I want a value already: turn v away\n  want ← v, and begin a ballot" | "当客户端请求 v：\n  若已知决议：以决议作答\n  若已有想要的值：不受理 v\n  想要 ← v，启用一个提案编号",
         rule_begin: "1a. to begin a ballot:\n  b ← a ballot of mine above all seen\n  promises ← ∅, start the timer\n  send Prepare(b) to every acceptor" | "1a. 启用提案编号：\n  b ← 自己的编号，高于所见的一切\n  承诺集 ← ∅，启动定时器\n  向每个接受者发送 Prepare(b)",

@@ -1,5 +1,4 @@
-//! The words of Zab: its servers, their phases and their messages. What it shares with any log is in [`log`](super::log), the rest of the glossary in
-//! [`why`](super::why), and:
+//! Texts for Zab. They use these translations in addition to those for replicated logs:
 //!
 //! | English | 中文 |
 //! | --- | --- |
@@ -18,7 +17,7 @@ use crate::session::{EventView, ReasonView};
 use crate::world::PrimaryOrder;
 
 catalogue! {
-    /// What servers are, what stands on their disks, and what their messages carry.
+    /// Labels for server roles, disk contents and message fields.
     pub struct ZabWords {
         looking: "votes {leader} · {have}, needs {need}" | "投给 {leader} · {have} 票，需 {need}",
         looking_observer: "looks for a leader" | "寻找领导者",
@@ -126,7 +125,7 @@ catalogue! {
 }
 
 catalogue! {
-    /// What a step of Zab did, and why.
+    /// Explanations of Zab steps.
     pub struct ZabStepWords {
         recovered: "{node} is back, with what its disk kept." | "{node} 重启，磁盘上的内容还在。",
         recovered_why: "It has accepted epoch {accepted}, and its history is of epoch {current}, up to {last}. Its log does not record commits: a leader will tell it, or it finds out as one." | "它已接受纪元 {accepted}，历史属于纪元 {current}，止于 {last}。日志不记录哪些已提交：领导者会告诉它，或者它自己当上领导者后得知。",
@@ -322,7 +321,7 @@ catalogue! {
 }
 
 catalogue! {
-    /// The rules of Zab as pseudocode; each line of a text is a line of the rule.
+    /// The pseudocode of Zab. Explanations refer to its lines by index.
     pub struct ZabRuleWords {
         look: "without a leader that is heard:\n  round ← round + 1; vote ← myself\n  tell every voter my vote\n  now and then: tell it again" | "没有能联系到的领导者时：\n  轮次 ← 轮次 + 1；选票 ← 自己\n  向每个投票者告知选票\n  定期：再次告知",
         vote: "on the vote v of one that looks:\n  later round: join it, forget all votes\n  earlier round: tell mine\n  v better (epoch, zxid, number): vote v\n  a quorum votes as I do: wait a little\n  still so: that is my leader" | "收到寻找者的选票 v：\n  轮次更晚：加入它，清空计票\n  轮次更早：告知自己的轮次和选票\n  v 更好（纪元、zxid、序号）：改投 v\n  与自己一致的达到法定人数：稍等片刻\n  仍然一致：这就是领导者",
@@ -341,7 +340,7 @@ catalogue! {
 }
 
 catalogue! {
-    /// What must be true of primaries and their transactions: names, meanings, and proofs that one fails.
+    /// Names, definitions and violation texts for Zab's ordering properties.
     pub struct OrderWords {
         answered_kept: "What clients were told stays" | "已告知客户端的结果不会丢失",
         answered_kept_about: "What a client was told to be done is in the history of every later primary, at its place, and some disk has it." | "告诉客户端已完成的，都在以后每个主服务器的历史之中，位置不变，且总有磁盘保存着它。",
@@ -386,7 +385,7 @@ catalogue! {
     }
 }
 
-/// A message's kind, as ZooKeeper calls it.
+/// Returns ZooKeeper's name for a message kind.
 #[inline(never)]
 pub fn kind_word(lang: Lang, kind: Kind) -> &'static str {
     match kind {
@@ -408,7 +407,7 @@ pub fn kind_word(lang: Lang, kind: Kind) -> &'static str {
     }
 }
 
-/// The sign that stands for a kind where there is no room.
+/// Returns a message kind's symbol for tight spaces.
 #[inline(never)]
 pub fn kind_sign(kind: Kind) -> &'static str {
     match kind {
@@ -435,7 +434,7 @@ pub fn kind_sign(kind: Kind) -> &'static str {
     }
 }
 
-/// The last transaction of a history; that there is none, where there is none.
+/// Formats the last zxid of a history, and marks zero as empty.
 #[inline(never)]
 pub fn zxid_text(lang: Lang, zxid: Zxid) -> String {
     match zxid {
@@ -444,7 +443,7 @@ pub fn zxid_text(lang: Lang, zxid: Zxid) -> String {
     }
 }
 
-/// What a message is about: the vote, the epoch or the transaction. Nothing for one of a client.
+/// Names the vote, epoch or transaction that a Zab message refers to. Returns `None` for other messages.
 #[inline(never)]
 pub fn place_text(lang: Lang, label: &Label) -> Option<String> {
     let words = ZabWords::of(lang);
@@ -459,7 +458,7 @@ pub fn place_text(lang: Lang, label: &Label) -> Option<String> {
     }
 }
 
-/// The transaction that the event delivers at this place, if it does.
+/// Returns the zxid that the event delivers in this slot, if any.
 #[inline(never)]
 pub fn delivered_at(event: &EventView, place: Slot) -> Option<Zxid> {
     event.reasons.iter().find_map(|reason| match reason {
@@ -468,7 +467,7 @@ pub fn delivered_at(event: &EventView, place: Slot) -> Option<Zxid> {
     })
 }
 
-/// What a server's timer of this name waits for: see [`log::timer_words`](super::log::timer_words).
+/// Returns the templates for a server's timer: one with the due tick and one with the remaining time.
 #[inline(never)]
 pub fn timer_words(lang: Lang, name: Option<TimerName>) -> (&'static str, &'static str) {
     let words = ZabWords::of(lang);
@@ -479,24 +478,24 @@ pub fn timer_words(lang: Lang, name: Option<TimerName>) -> (&'static str, &'stat
         Some(TimerName::Quorum) => (words.timer_quorum, words.timer_quorum_in),
         Some(TimerName::Disk) => faults::timer_words(lang),
         Some(TimerName::Naming(_)) => (words.timer_naming, words.timer_naming),
-        // That of one that has a leader. (The timers of Multi-Paxos are told by what they wait for.)
+        // The remaining Zab timer detects a silent leader. Multi-Paxos timers do not reach this function.
         _ => (words.timer_silence, words.timer_silence_in),
     }
 }
 
-/// A command as a short phrase: that a connection breaks.
+/// Formats the command that breaks a connection.
 #[inline(never)]
 pub fn command_break(lang: Lang, one: &NodeId, other: &NodeId) -> String {
     fill(ZabWords::of(lang).command_break, &[("one", one), ("other", other)])
 }
 
-/// Why a connection cannot break.
+/// Says that there is no connection to break.
 #[inline(never)]
 pub fn no_connection(lang: Lang, one: &NodeId, other: &NodeId) -> String {
     fill(ZabWords::of(lang).no_connection, &[("one", one), ("other", other)])
 }
 
-/// A command as a short phrase: that a timer among several is fired.
+/// Formats the command that fires a named timer.
 #[inline(never)]
 pub fn command_fire_of(lang: Lang, node: &NodeId, timer: TimerName) -> String {
     match timer {
@@ -505,13 +504,13 @@ pub fn command_fire_of(lang: Lang, node: &NodeId, timer: TimerName) -> String {
     }
 }
 
-/// A command as a short phrase: that a node notices the end of a connection.
+/// Formats the command that makes a node notice a closed connection.
 #[inline(never)]
 pub fn command_notice(lang: Lang, node: &NodeId, peer: &NodeId) -> String {
     fill(ZabWords::of(lang).command_notice, &[("node", node), ("peer", peer)])
 }
 
-/// Why a timer among several cannot be fired.
+/// Says that the named timer is not running.
 #[inline(never)]
 pub fn no_such_timer(lang: Lang, node: &NodeId, timer: TimerName) -> String {
     match timer {
@@ -520,19 +519,19 @@ pub fn no_such_timer(lang: Lang, node: &NodeId, timer: TimerName) -> String {
     }
 }
 
-/// Why a node cannot notice the end of a connection.
+/// Says that the node has no closed connection to notice.
 #[inline(never)]
 pub fn nothing_to_notice(lang: Lang, node: &NodeId, peer: &NodeId) -> String {
     fill(ZabWords::of(lang).nothing_to_notice, &[("node", node), ("peer", peer)])
 }
 
-/// The word that a message leaves at its place which was lost with its connection.
+/// Returns the marker shown where a message was lost with its connection.
 #[inline(never)]
 pub fn mark_disconnected(lang: Lang) -> &'static str {
     ZabWords::of(lang).mark_disconnected
 }
 
-/// What stands on the chip about the properties.
+/// Returns the text of the verdict chip.
 #[inline(never)]
 pub fn verdict(lang: Lang, broken: Option<PrimaryOrder>) -> String {
     let words = OrderWords::of(lang);
@@ -542,13 +541,13 @@ pub fn verdict(lang: Lang, broken: Option<PrimaryOrder>) -> String {
     }
 }
 
-/// What breaking a connection is called.
+/// Returns the label for breaking a connection.
 #[inline(never)]
 pub fn break_word(lang: Lang) -> &'static str {
     ZabWords::of(lang).break_connection
 }
 
-/// A property's name, and what it says.
+/// Returns an ordering property's name and definition.
 #[inline(never)]
 pub fn order_name(lang: Lang, property: PrimaryOrder) -> (&'static str, &'static str) {
     let words = OrderWords::of(lang);

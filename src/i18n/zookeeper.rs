@@ -1,4 +1,4 @@
-//! The words of ZooKeeper: its tree, sessions and watches. What belongs to its broadcast is in [`zab`](super::zab), and:
+//! Texts for ZooKeeper's tree, sessions and watches. They use these translations in addition to Zab's:
 //!
 //! | English | 中文 |
 //! | --- | --- |
@@ -14,7 +14,7 @@ use crate::protocol::{Kind, NodeId, TimerName, Wait};
 use crate::session::RunsView;
 
 catalogue! {
-    /// What clients are, and what stands in the tree.
+    /// Labels for the state of clients and of the tree.
     pub struct ZooKeeperWords {
         name: "ZooKeeper" | "ZooKeeper",
         kind_connect: "Connect" | "连接请求",
@@ -58,7 +58,7 @@ catalogue! {
 }
 
 catalogue! {
-    /// What stands below the stage: trees and consoles.
+    /// Texts for the trees and consoles below the stage.
     pub struct RealmWords {
         parts: "What is shown" | "显示内容",
         trees: "Trees" | "树",
@@ -93,7 +93,7 @@ catalogue! {
 }
 
 catalogue! {
-    /// Why servers and clients of ZooKeeper did what they did.
+    /// Explanations of the steps of ZooKeeper's servers and clients.
     pub struct ZooKeeperStepWords {
         types: "Somebody types “{line}” at {node}." | "有人在 {node} 上输入“{line}”。",
         types_why: "The console reads the line, and sends requests if the command needs any." | "控制台解析这一行；命令需要时才发出请求。",
@@ -199,7 +199,7 @@ catalogue! {
 }
 
 catalogue! {
-    /// The rules of ZooKeeper as pseudocode; each line of a text is a line of the rule.
+    /// The pseudocode of ZooKeeper. Explanations refer to its lines by index.
     pub struct ZooKeeperRuleWords {
         serve: "what a session asks for, in its order:\n  a write: pass it on to the leader\n  sync: ask the leader when I know all\n  a read: answer from my own tree\n  behind a write or a sync: wait\n  applied: tell who watches, then answer" | "会话的请求，按其次序：\n  写入：转交领导者\n  sync：询问领导者，赶上进度后再答复\n  读取：用自己的树答复\n  排在写入或 sync 之后：等待\n  应用之后：先通知监听者，再答复",
         prepare: "a wish comes to the leader:\n  take the next zxid\n  check it against the tree, and against\n    what is prepared and not applied yet\n  it can be: propose what comes of it\n  it cannot: propose the error" | "请求到达领导者：\n  取下一个 zxid\n  对照树检查，并对照\n    已预处理而尚未应用的事务\n  可以完成：提议其结果\n  不能完成：提议这个错误",
@@ -209,7 +209,7 @@ catalogue! {
     }
 }
 
-/// A message's kind, as a word.
+/// Returns the name of a message kind.
 #[inline(never)]
 pub fn kind_word(lang: Lang, kind: Kind) -> &'static str {
     let words = ZooKeeperWords::of(lang);
@@ -223,7 +223,7 @@ pub fn kind_word(lang: Lang, kind: Kind) -> &'static str {
     }
 }
 
-/// What a client's timer waits for: see [`log::timer_words`](super::log::timer_words).
+/// Returns the templates for a client's timer: one with the due tick and one with the remaining time.
 #[inline(never)]
 pub fn timer_words(lang: Lang, name: Option<TimerName>, waits: Wait) -> (&'static str, &'static str) {
     let words = ZooKeeperWords::of(lang);
@@ -237,14 +237,14 @@ pub fn timer_words(lang: Lang, name: Option<TimerName>, waits: Wait) -> (&'stati
     }
 }
 
-/// What a client has, or waits for, by the program that it runs.
+/// Describes the status of a client's recipe, such as holding or waiting for a lock.
 #[inline(never)]
 pub fn runs_text(runs: &RunsView, lang: Lang) -> String {
     let words = ZooKeeperWords::of(lang);
     fill(if runs.holds { words.runs_has } else { words.runs_waits }, &[("path", &runs.path)])
 }
 
-/// How a client stands to the servers, in few words. (Apart, so that its texts come when one is there.)
+/// Describes a client's connection state. Not inlined, so that its texts load only when a run has such a client.
 #[inline(never)]
 pub fn connection_text(connection: Connection, server: Option<NodeId>, lang: Lang) -> String {
     let words = ZooKeeperWords::of(lang);

@@ -1,5 +1,4 @@
-//! Finds transactions that Zab committed and then lost through wiped disks or a mistake. Only the ledger can detect
-//! such a loss.
+//! Recovers facts that no server can know: commits that Zab lost, and the contents of forged messages.
 
 use super::{Happening, History, ReasonView, TraceView};
 use crate::protocol::zab::{Durable, KeyValue, Reason, Zab, Zxid};

@@ -1,18 +1,18 @@
-//! Ctrl-C: what is under way ends with what it has come to, and says so. A second one ends the program at once.
+//! Ctrl-C handling. The first press stops the work and prints partial results. The second exits immediately.
 
 use std::process;
 use std::sync::Once;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-/// Exit status: it was called off (128 and the number of SIGINT, as shells have it).
+/// The exit status after Ctrl-C. By shell convention, it is 128 + SIGINT.
 pub const CALLED_OFF: u8 = 130;
 
 static IS_CALLED_OFF: AtomicBool = AtomicBool::new(false);
 static LISTENING: Once = Once::new();
 
-/// From now on Ctrl-C is heard by [`is_called_off`].
+/// Installs the handler behind [`is_called_off`].
 pub fn listen() {
-    // Where it cannot be heard, Ctrl-C ends the program as it always does.
+    // If that fails, Ctrl-C keeps its default effect and ends the process.
     LISTENING.call_once(|| drop(ctrlc::set_handler(call_off)));
 }
 
@@ -22,7 +22,7 @@ fn call_off() {
     }
 }
 
-/// Has somebody pressed Ctrl-C?
+/// Whether the user has pressed Ctrl-C.
 pub fn is_called_off() -> bool {
     IS_CALLED_OFF.load(Ordering::Relaxed)
 }

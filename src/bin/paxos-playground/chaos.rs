@@ -1,4 +1,4 @@
-//! `chaos FILE --seeds N`: runs with every fault, until one fails.
+//! `chaos FILE --seeds N` plays runs with random faults until one fails.
 
 use super::calling_off::{self, is_called_off};
 use super::input::{self, Placed};
@@ -15,7 +15,6 @@ use paxos_playground::scenario::format;
 use serde::Serialize;
 use std::time::Instant;
 
-/// The verb.
 pub const VERB: Verb = Verb {
     name: "chaos",
     usage: "chaos FILE --seeds N [--json] […]",
@@ -52,10 +51,9 @@ Exit status: 0 nothing was found; 1 a run failed; 2 bad input or usage; 130 it w
 played (a second Ctrl-C ends it at once).
 ";
 
-/// Runs between two looks at the clock.
+/// The number of runs between checks for Ctrl-C and progress messages.
 const BUDGET_RUNS: u32 = 200;
 
-/// What is asked for.
 struct Asked {
     first_seed: u64,
     seeds: u64,
@@ -105,18 +103,18 @@ fn asked(first_seed: u64, seeds: u64) -> Result<Asked, Failure> {
     }
 }
 
-/// Plays seed by seed, telling of progress on stderr.
+/// Plays one run per seed and reports progress on stderr.
 fn played(asked: &Asked, placed: &Placed, place: &str) -> Result<Report, Failure> {
     let started = Instant::now();
-    let mut told = started;
+    let mut last_progress = started;
     let mut chaos = Chaos::new(&placed.scenario, asked.first_seed, asked.seeds);
     calling_off::listen();
     while !chaos.advance(BUDGET_RUNS) {
         if is_called_off() {
             chaos.stop();
         }
-        if told.elapsed() >= SILENCE {
-            told = Instant::now();
+        if last_progress.elapsed() >= SILENCE {
+            last_progress = Instant::now();
             output::tell(&format!("{place}: {}", so_far(&chaos.progress(), started)));
         }
     }
@@ -131,7 +129,7 @@ fn so_far(progress: &Progress, started: Instant) -> String {
     format!("{runs} runs, {:.0} runs a second", runs as f64 / started.elapsed().as_secs_f64())
 }
 
-/// What `--json` prints of a scenario.
+/// The result for one scenario, as `--json` prints it.
 #[derive(Serialize)]
 struct Report {
     runs: u64,
@@ -145,7 +143,7 @@ struct Report {
     not_tried: Vec<String>,
     #[serde(skip)]
     called_off: bool,
-    /// What has to come in time, if anything.
+    /// Names the progress that must follow healing, if any is required.
     #[serde(skip)]
     demanded: Option<&'static str>,
 }

@@ -1,4 +1,4 @@
-//! `check FILE`: every schedule of a scenario's cluster.
+//! `check FILE` searches every schedule of a scenario's cluster.
 
 use super::calling_off::is_called_off;
 use super::input::{self, Input, Placed};
@@ -25,7 +25,6 @@ use paxos_playground::world::{NetworkKind, Step, World};
 use std::ffi::OsString;
 use std::time::Instant;
 
-/// The verb.
 pub const VERB: Verb = Verb {
     name: "check",
     usage: "check FILE [--json] […]",
@@ -91,12 +90,11 @@ Exit status: 0 nothing was found; 1 a property is violated; 2 bad input or usage
 had seen (a second Ctrl-C ends it at once).
 ";
 
-/// What the arguments ask for.
 #[derive(Default)]
 struct Asked {
     bounds: Bounds,
     file: Option<OsString>,
-    /// Words of properties.
+    /// The values of `--property`.
     questions: Vec<String>,
     goal: Option<String>,
     duel: bool,
@@ -105,12 +103,12 @@ struct Asked {
     unreduced: bool,
 }
 
-/// What is to be done with a scenario.
+/// The work that remains for a scenario after validation.
 enum Task {
-    /// Its model is to be searched, for answers to this.
+    /// Search the model to answer these questions.
     Search(Vec<Question>),
-    /// Nothing: it has been told.
-    Told(Found),
+    /// The result is already known, because `--duel` needs no search.
+    Done(Found),
 }
 
 fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
@@ -134,7 +132,7 @@ fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
     }
     let input = input::read(asked.file.as_ref().ok_or_else(|| VERB.missing("FILE"))?)?;
     asked.at_odds()?;
-    // Whatever is wrong is said before anything is printed.
+    // Validate every scenario before printing any result.
     let tasks: Vec<_> = input.scenarios.iter().map(|placed| asked.task(placed, &input)).collect::<Result<_, _>>()?;
     let mut outcome = Outcome::Fine;
     let mut reports = Vec::new();
@@ -157,12 +155,12 @@ fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
 }
 
 impl Asked {
-    /// What is to be done with a scenario.
+    /// Validates the options against a scenario and plans its check.
     fn task(&self, placed: &Placed, input: &Input) -> Result<Task, Failure> {
         let (place, protocol) = (input.place(placed), placed.scenario.settings.protocol);
         let questions = self.questions(protocol).map_err(|Failure(why)| Failure(format!("{place}: {why}")))?;
         if self.duel {
-            return never_decides(&placed.scenario).map(Task::Told);
+            return never_decides(&placed.scenario).map(Task::Done);
         }
         match placed.scenario.requests().len() > MAX_REQUESTS {
             true => Err(Failure(format!("{place}: more than {MAX_REQUESTS} values are proposed."))),
@@ -170,11 +168,11 @@ impl Asked {
         }
     }
 
-    /// What comes of it.
+    /// Carries out the task with the scenario's protocol.
     fn found(&self, placed: &Placed, task: Task) -> Found {
         let questions = match task {
             Task::Search(questions) => questions,
-            Task::Told(found) => return found,
+            Task::Done(found) => return found,
         };
         match placed.scenario.settings.protocol {
             ProtocolName::Synod => self.searched::<Synod>(placed, &questions),
@@ -185,7 +183,7 @@ impl Asked {
     }
 
     fn searched<P: Judging>(&self, placed: &Placed, questions: &[Question]) -> Found {
-        let model = placed.scenario.model_of::<P>().expect("it is of this protocol, and its requests were counted");
+        let model = placed.scenario.model_of::<P>().expect("the protocol and the request count were validated");
         let model = self.search(model.asked(questions.to_vec()));
         let order = model.symmetry_order();
         let found = search(model, self.bounds, |model, property, script| {
@@ -200,7 +198,7 @@ impl Asked {
         found.remarking(&symmetry(order)).remarking(&allowed(&placed.scenario))
     }
 
-    /// What the arguments ask of this protocol.
+    /// Translates the options into questions about this protocol.
     fn questions(&self, protocol: ProtocolName) -> Result<Vec<Question>, Failure> {
         let of_decisions = self.duel || self.goal.is_some();
         if of_decisions && protocol.keeps_log() {
@@ -216,7 +214,7 @@ impl Asked {
         }
     }
 
-    /// What the arguments ask, whatever the scenario, is one question.
+    /// Rejects conflicting options and an invalid `--can-choose` value.
     fn at_odds(&self) -> Result<(), Failure> {
         match (self.duel, &self.goal, self.questions.is_empty()) {
             (true, Some(_), _) | (true, _, false) => {
@@ -228,19 +226,19 @@ impl Asked {
         }
     }
 
-    /// The model, searched as the arguments say.
+    /// Applies `--no-symmetry` and `--no-reduction`.
     fn search<P: Judging>(&self, model: Cluster<P>) -> Cluster<P> {
         let model = if self.without_symmetry { model.without_symmetry() } else { model };
         if self.unreduced { model.unreduced() } else { model }
     }
 }
 
-/// The question of this word, among those that were asked.
+/// Finds the question with this keyword.
 fn answered<'a>(questions: &'a [Question], word: &str) -> Option<&'a Question> {
     questions.iter().find(|question| question.word() == word)
 }
 
-/// The duel of the first two nodes that are asked for something.
+/// Builds a livelock between the first two nodes that receive requests.
 fn never_decides(scenario: &Scenario) -> Result<Found, Failure> {
     let started = Instant::now();
     let requests = scenario.requests();
@@ -253,8 +251,8 @@ fn never_decides(scenario: &Scenario) -> Result<Found, Failure> {
     let none = || VERB.failure("these two decide something, or do not come to repeat themselves.");
     let Lasso { prefix, cycle, rounds_later } = duel(&start, [first.clone(), rival.clone()]).ok_or_else(none)?;
     let steps: Vec<_> = prefix.iter().chain(&cycle).cloned().collect();
-    let told = told(scenario, &steps, Some(Expectation::NothingChosen), None);
-    Ok(Found::never_decides(told, cycle.len(), rounds_later, started.elapsed()))
+    let schedule = told(scenario, &steps, Some(Expectation::NothingChosen), None);
+    Ok(Found::never_decides(schedule, cycle.len(), rounds_later, started.elapsed()))
 }
 
 const TWO_QUESTIONS: &str = "--can-choose and --property are two questions; ask one at a time.";
@@ -264,7 +262,7 @@ fn value_of(text: &str) -> Result<protocol::Value, Failure> {
     protocol::Value::new(text).map_err(no_value)
 }
 
-/// The word, if it is that of something that can be asked of some protocol.
+/// Returns `word` if it names a property of any protocol.
 fn known(word: String) -> Result<String, Failure> {
     let mut words: Vec<&str> = Vec::new();
     for question in ProtocolName::ALL.into_iter().flat_map(Question::worded) {
@@ -289,7 +287,7 @@ fn question(protocol: ProtocolName, word: &str) -> Result<Question, Failure> {
     })
 }
 
-/// What was taken for one, in a line, if anything was.
+/// Returns a line about the symmetry reduction, or an empty string if there was none.
 fn symmetry(order: usize) -> String {
     match order {
         1 => String::new(),
@@ -301,7 +299,7 @@ fn symmetry(order: usize) -> String {
 
 const ELECTED: &str = "An oracle elects: at any time it may name any leader to any server.\n";
 
-/// What was allowed, in a line.
+/// Describes the requests and faults that the search allowed.
 fn allowed(scenario: &Scenario) -> String {
     let Allowance { ballots, crashes, wipes, breaks } = scenario.allowance();
     let is_connected = scenario.settings.protocol.broadcasts();
@@ -323,7 +321,7 @@ fn allowed(scenario: &Scenario) -> String {
     )
 }
 
-/// A schedule as its steps, and as a scenario that plays it, ends so, and says so.
+/// Formats a schedule as a list of steps, and as a scenario that ends with the expectation `end` and `caption`.
 fn told<P: Judging>(
     scenario: &Scenario,
     steps: &[Step<P>],

@@ -1,4 +1,4 @@
-//! `export FILE --as FORMAT`: a run in a format that others read.
+//! `export FILE --as FORMAT` writes a run in a format for other tools.
 
 use super::input::{self, Input, Placed};
 use super::output::{self, Failure, Outcome};
@@ -15,7 +15,6 @@ use std::fs;
 use std::io::IsTerminal;
 use std::path::{Path, PathBuf};
 
-/// The verb.
 pub const VERB: Verb = Verb {
     name: "export",
     usage: "export FILE --as FORMAT [--from MOMENT] [--to MOMENT] [--png] [-o FILE]",
@@ -52,7 +51,6 @@ const HELP: &str = "  --as FORMAT     which; they are listed below
 The run ends with the last line of its text.
 ";
 
-/// What the command line asks for.
 #[derive(Default)]
 struct Asked {
     file: Option<OsString>,
@@ -94,13 +92,13 @@ fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
     }
     let input = input::read(file)?;
     let run = asked.run(chosen(&input, asked.line)?)?;
-    let wish = Wish {
+    let options = Wish {
         from: asked.from.unwrap_or_default(),
         to: asked.to.unwrap_or(Moment::END),
         dark: asked.dark,
         chinese: asked.chinese,
     };
-    let text = format.write(&run, &wish).map_err(|error| VERB.failure(&error.to_string()))?;
+    let text = format.write(&run, &options).map_err(|error| VERB.failure(&error.to_string()))?;
     asked.write(text)
 }
 
@@ -149,7 +147,7 @@ impl Asked {
         Ok(Outcome::Fine)
     }
 
-    /// The run that is wanted of a scenario, played to the end of what its text says.
+    /// Plays the selected branch to its last line. Returns that run, or its comparison run with `--beside`.
     fn run(&self, placed: &Placed) -> Result<Session, Failure> {
         let mut session = Session::new(placed.scenario.clone());
         let (branch, last) = (self.branch.unwrap_or(1), placed.scenario.branches.len() + 1);
@@ -165,7 +163,7 @@ impl Asked {
     }
 }
 
-/// The scenario of a file that is meant.
+/// Returns the scenario that `--line` selects, or the file's only scenario.
 fn chosen(input: &Input, line: Option<u32>) -> Result<&Placed, Failure> {
     let found = match (line, input.scenarios.as_slice()) {
         (None, [only]) => Some(only),
@@ -182,7 +180,7 @@ fn chosen(input: &Input, line: Option<u32>) -> Result<&Placed, Failure> {
     })
 }
 
-/// What the help says of formats.
+/// Returns the help's list of formats.
 fn formats() -> String {
     let width = FORMATS.iter().map(|format| format.word.len()).max().unwrap_or_default();
     let lines = FORMATS.iter().map(|format| format!("  {:width$}   {}\n", format.word, format.summary));
@@ -196,7 +194,8 @@ fn named(word: &str) -> Result<&'static Format, Failure> {
     })
 }
 
-/// The moment that stands behind an option, where a stretch begins there, and where it ends there: a tick is in it with all that happens at it.
+/// Reads an option's value as a moment, both as the start and as the end of a range. A bare tick includes all events of
+/// that tick.
 fn moment(option: &str, arguments: &mut Parser) -> Result<(Moment, Moment), Failure> {
     let text = VERB.text(option, arguments)?;
     let moment = parse_moment(&text).map_err(|error| VERB.failure(&format!("{option}: {}", error.problem)))?;

@@ -1,4 +1,4 @@
-//! FILE…: files, and folders that have some in them.
+//! Reads several FILE arguments and expands folders.
 
 use super::input::{self, Input, STDIN};
 use super::output::Failure;
@@ -6,26 +6,25 @@ use std::ffi::{OsStr, OsString};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// So many files are read of a folder.
+/// The maximum number of files to read from one folder argument.
 const MOST_FILES: usize = 10_000;
 
-/// Folders lie in each other so deeply.
+/// The maximum nesting depth of folders.
 const DEEPEST: usize = 64;
 
-/// Is it a folder?
 pub fn is_folder(file: &OsStr) -> bool {
     file != STDIN && Path::new(file).is_dir()
 }
 
-/// Reads them all, in this order; of a folder, every scenario and all Markdown with scenarios in it.
+/// Reads the files in order. A folder stands for all scenarios in it, including those in Markdown.
 ///
 /// # Errors
-/// All that is wrong in any of them.
+/// Returns the errors of all files in one message.
 pub fn read(files: &[OsString]) -> Result<Vec<Input>, Failure> {
-    let (mut inputs, mut wrong) = (Vec::new(), Vec::new());
+    let (mut inputs, mut errors) = (Vec::new(), Vec::new());
     let mut take = |read: Result<Option<Input>, Failure>| match read {
         Ok(input) => inputs.extend(input),
-        Err(Failure(message)) => wrong.push(message),
+        Err(Failure(message)) => errors.push(message),
     };
     for file in files {
         if !is_folder(file) {
@@ -40,8 +39,8 @@ pub fn read(files: &[OsString]) -> Result<Vec<Input>, Failure> {
             Err(failure) => take(Err(failure)),
         }
     }
-    match (wrong.is_empty(), inputs.is_empty()) {
-        (false, _) => Err(Failure(wrong.join("\n"))),
+    match (errors.is_empty(), inputs.is_empty()) {
+        (false, _) => Err(Failure(errors.join("\n"))),
         (true, true) => Err(nothing_in(files.first().map_or(OsStr::new(""), |file| file))),
         (true, false) => Ok(inputs),
     }
@@ -54,8 +53,8 @@ fn nothing_in(folder: &OsStr) -> Failure {
     ))
 }
 
-/// Finds the files of a folder that may hold scenarios, by name. What is hidden, and what a link leads to, is passed over.
-fn find(folder: &Path, deeper: usize, found: &mut Vec<PathBuf>) -> Result<(), Failure> {
+/// Recursively collects scenario and Markdown files, sorted by name. Skips hidden entries and symbolic links.
+fn find(folder: &Path, depth_left: usize, found: &mut Vec<PathBuf>) -> Result<(), Failure> {
     let failure = |words: &str| Failure(format!("{}: {words}", folder.display()));
     let entries = fs::read_dir(folder).map_err(|error| failure(&error.to_string()))?;
     let mut entries: Vec<_> = entries.filter_map(Result::ok).collect();
@@ -65,7 +64,7 @@ fn find(folder: &Path, deeper: usize, found: &mut Vec<PathBuf>) -> Result<(), Fa
         let is_hidden = entry.file_name().to_string_lossy().starts_with('.');
         match kind {
             _ if is_hidden => {}
-            Ok(kind) if kind.is_dir() && deeper > 0 => find(&path, deeper - 1, found)?,
+            Ok(kind) if kind.is_dir() && depth_left > 0 => find(&path, depth_left - 1, found)?,
             Ok(kind) if kind.is_file() && input::may_hold_scenarios(path.as_os_str()) => found.push(path),
             _ => {}
         }

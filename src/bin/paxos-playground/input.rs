@@ -1,4 +1,4 @@
-//! FILE: a scenario, or Markdown with scenarios in it; a file, or stdin.
+//! Reads the FILE argument, which is a scenario, a Markdown document or a link.
 
 use super::markdown::{self, Block};
 use super::output::{self, Failure};
@@ -9,52 +9,51 @@ use std::fs::{self, File};
 use std::io::{self, ErrorKind, Read};
 use std::path::Path;
 
-/// The most that is read, in bytes. A scenario may have much less; this bounds Markdown, and files that never end.
+/// Bounds Markdown documents and endless streams. The limit for a single scenario is much lower.
 const MAX_FILE_BYTES: usize = 4 * 1024 * 1024;
 
-/// The name of the file that is stdin.
+/// The file name that stands for stdin.
 pub const STDIN: &str = "-";
 
-/// What the help says of FILE.
+/// The help paragraph about FILE.
 pub const HELP: &str = "\
 FILE is a scenario, or Markdown (its name ends in .md, or it has such a block): then every fenced block marked “paxos” in it
 is a scenario, and every line number is the file's. - is what comes on stdin.
 ";
 
-/// What was read, every scenario of it understood.
+/// A file whose scenarios all parsed.
 pub struct Input {
-    /// What the file is called in messages.
+    /// The file's name in messages.
     pub name: String,
-    /// Whether it is Markdown, so that there may be several scenarios.
+    /// Only Markdown can contain several scenarios.
     pub is_markdown: bool,
-    /// Its scenarios, at least one. Their line numbers are those of the file.
+    /// Never empty. Line numbers refer to the whole file.
     pub scenarios: Vec<Placed>,
 }
 
-/// A scenario, and where it stands.
+/// A scenario and its position in the file.
 pub struct Placed {
-    /// The scenario.
     pub scenario: Scenario,
-    /// The line at which it begins, from 1: in Markdown, that of the opening fence.
+    /// The first line, starting at 1. In Markdown, this is the line of the opening fence.
     pub line: u32,
 }
 
 impl Input {
-    /// What a scenario is called in messages: the file, and in Markdown the line.
+    /// Returns the prefix for messages about a scenario: `FILE`, or `FILE:LINE` in Markdown.
     pub fn place(&self, placed: &Placed) -> String {
         if self.is_markdown { format!("{}:{}", self.name, placed.line) } else { self.name.clone() }
     }
 }
 
-/// A text in the one language that is spoken here, or in the other if it was written in that alone.
+/// Returns the English text, falling back to the Chinese one.
 pub fn in_english(words: &Bilingual) -> Option<&str> {
     words.en.as_deref().or(words.zh.as_deref())
 }
 
-/// Reads FILE.
+/// Reads and parses FILE.
 ///
 /// # Errors
-/// It cannot be read, or all that is wrong in it.
+/// Fails if the file is unreadable, has no scenario or has syntax errors. The message lists every syntax error.
 pub fn read(file: &OsStr) -> Result<Input, Failure> {
     let none = || {
         let name = file.to_string_lossy();
@@ -64,10 +63,7 @@ pub fn read(file: &OsStr) -> Result<Input, Failure> {
     read_if_any(file)?.ok_or_else(none)
 }
 
-/// The same; nothing, if it is Markdown without a scenario.
-///
-/// # Errors
-/// It cannot be read, or all that is wrong in it.
+/// Like [`read`], but returns `None` for Markdown without scenarios.
 pub fn read_if_any(file: &OsStr) -> Result<Option<Input>, Failure> {
     if let Some(link) =
         file.to_str().filter(|name| is_link(name) && !may_hold_scenarios(file) && !Path::new(file).exists())
@@ -88,14 +84,14 @@ pub fn read_if_any(file: &OsStr) -> Result<Option<Input>, Failure> {
     Ok(Some(Input { name, is_markdown, scenarios }))
 }
 
-/// Is the text a link, even a damaged one? A scenario that mentions a link in a comment is none.
+/// Whether the text is a link, possibly a damaged one. A scenario that mentions a link in a comment does not count.
 fn is_link(text: &str) -> bool {
     let first = text.split_whitespace().next().unwrap_or_default();
     let is_marked = first.starts_with("p1.") || first.contains("#p1") || first.contains("://");
     is_marked && !text.to_lowercase().contains("paxos 1")
 }
 
-/// The run of a link, with all its branches. Line numbers are those of `text LINK --all-branches`.
+/// Reads a link's run with all its branches. Line numbers match the output of `text LINK --all-branches`.
 fn of_link(name: String, link: &str) -> Result<Input, Failure> {
     let opened = Session::open(link).map_err(|error| Failure(format!("{name}: {error}")))?;
     if !opened.faithful {
@@ -105,10 +101,10 @@ fn of_link(name: String, link: &str) -> Result<Input, Failure> {
     Ok(Input { name, is_markdown: false, scenarios: vec![Placed { scenario, line: 1 }] })
 }
 
-/// What FILE is called in messages, and its text.
+/// Returns the file's name for messages, and its contents.
 ///
 /// # Errors
-/// It cannot be read, or is no text.
+/// Fails if the file is unreadable, too large, or neither UTF-8 nor UTF-16.
 pub fn text(file: &OsStr) -> Result<(String, String), Failure> {
     let name = if file == STDIN { "stdin".into() } else { file.to_string_lossy() }.into_owned();
     let bytes = bytes(file).map_err(|error| Failure(format!("{name}: {}", in_words(&error))))?;
@@ -128,7 +124,7 @@ fn bytes(file: &OsStr) -> io::Result<Vec<u8>> {
     if file == STDIN {
         io::stdin().lock().take(most).read_to_end(&mut bytes)?;
     } else {
-        // Said before it is opened: not every system has words for it afterwards.
+        // Check first, because some systems report an unclear error when a directory is opened as a file.
         if fs::metadata(file)?.is_dir() {
             return Err(ErrorKind::IsADirectory.into());
         }
@@ -146,7 +142,7 @@ fn in_words(error: &io::Error) -> String {
     }
 }
 
-/// The text of a file that begins with the byte order mark of UTF-16, as older editors save it.
+/// Decodes the bytes if they start with a UTF-16 byte order mark, as files from older editors do.
 fn utf16(bytes: &[u8]) -> Option<String> {
     let unit: fn([u8; 2]) -> u16 = match bytes {
         [0xff, 0xfe, ..] => u16::from_le_bytes,
@@ -172,7 +168,7 @@ fn is_named_markdown(file: &OsStr) -> bool {
     ends_in(file, &["md", "markdown"])
 }
 
-/// Does its name say that it is a scenario, or Markdown?
+/// Whether the file has the extension of a scenario or of Markdown.
 pub fn may_hold_scenarios(file: &OsStr) -> bool {
     ends_in(file, &["paxos"]) || is_named_markdown(file)
 }
@@ -182,19 +178,19 @@ fn ends_in(file: &OsStr, endings: &[&str]) -> bool {
     ending.is_some_and(|ending| endings.iter().any(|known| ending.eq_ignore_ascii_case(known)))
 }
 
-/// The scenarios of all blocks, or what is wrong in any.
+/// Parses every block and collects the errors of all of them.
 fn in_blocks(blocks: &[Block], name: &str) -> Result<Vec<Placed>, Failure> {
-    let (mut scenarios, mut wrong) = (Vec::new(), Vec::new());
+    let (mut scenarios, mut errors) = (Vec::new(), Vec::new());
     for block in blocks {
         match in_block(block, name) {
             Ok(placed) => scenarios.push(placed),
-            Err(Failure(message)) => wrong.push(message),
+            Err(Failure(message)) => errors.push(message),
         }
     }
-    if wrong.is_empty() { Ok(scenarios) } else { Err(Failure(wrong.join("\n"))) }
+    if errors.is_empty() { Ok(scenarios) } else { Err(Failure(errors.join("\n"))) }
 }
 
-/// A block's scenario, with the line numbers of the Markdown.
+/// Parses a block and maps its line numbers to the Markdown document.
 fn in_block(block: &Block, name: &str) -> Result<Placed, Failure> {
     let mut scenario = parse_all(&block.text).map_err(|mut errors| {
         let is_fragment = matches!(errors.as_slice(), [ScenarioError { problem: Problem::NoVersion { .. }, .. }]);
@@ -202,13 +198,13 @@ fn in_block(block: &Block, name: &str) -> Result<Placed, Failure> {
             error.column = block.column_of(error.line, error.column);
             error.lines_mut().for_each(|line| *line = block.line_of(*line));
         }
-        let Failure(told) = at(name, &errors);
+        let Failure(message) = at(name, &errors);
         let hint = if is_fragment {
             " A block that is only a part of a scenario is marked as “text” instead."
         } else {
             ""
         };
-        Failure(told + hint)
+        Failure(message + hint)
     })?;
     let sections = scenario.branches.iter_mut();
     let bodies = sections.map(|section| {
@@ -221,7 +217,7 @@ fn in_block(block: &Block, name: &str) -> Result<Placed, Failure> {
     Ok(Placed { scenario, line: block.line })
 }
 
-/// All that is wrong, each in a line.
+/// Formats each error as a `FILE:LINE:COLUMN: problem` line.
 fn at(name: &str, errors: &[ScenarioError]) -> Failure {
     let lines = errors.iter().map(|error| format!("{name}:{}:{}: {}", error.line, error.column, error.problem));
     Failure(lines.collect::<Vec<_>>().join("\n"))

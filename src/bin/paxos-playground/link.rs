@@ -1,4 +1,4 @@
-//! `link FILE`: a scenario as a link.
+//! `link FILE` encodes a scenario as a link.
 
 use super::input;
 use super::output::{self, Failure, Outcome};
@@ -8,7 +8,6 @@ use lexopt::Parser;
 use paxos_playground::scenario::Scenario;
 use paxos_playground::session::{LinkOptions, Session};
 
-/// The verb.
 pub const VERB: Verb = Verb {
     name: "link",
     usage: "link FILE [--base URL]",
@@ -38,7 +37,7 @@ fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
         }
     }
     let input = input::read(&file.ok_or_else(|| VERB.missing("FILE"))?)?;
-    // An address that was copied from the page may end in a link of its own.
+    // A URL copied from the page may already have a fragment.
     let page = base.split('#').next().unwrap_or_default();
     let mut links = String::new();
     for placed in &input.scenarios {
@@ -49,7 +48,7 @@ fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
     output::print(&links)
 }
 
-/// The link of a scenario of which nothing has been played, from the # on.
+/// Returns the URL fragment, including `#`, that opens the scenario at its start.
 pub fn unplayed(scenario: &Scenario, place: &str) -> Result<String, Failure> {
     let options = LinkOptions { all_branches: true, here: false };
     let link = Session::new(scenario.clone()).link(options);

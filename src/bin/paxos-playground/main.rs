@@ -1,8 +1,9 @@
-//! The command line, for authors and for CI: the core that runs in the page, without the page.
+//! The command line, for scenario authors and CI. It runs the same engine as the page.
 //!
-//! A verb is a file of its own, which says what it is called, how it is used and what it does ([`Verb`]); to add one, write the file and name
-//! it in [`VERBS`]. Results go to stdout; progress, notes and errors go to stderr. All input is read and understood before anything
-//! is played, so bad input leaves nothing behind but what is wrong with it.
+//! To add a subcommand, define a [`Verb`] in a new file and list it in [`VERBS`].
+//!
+//! Results go to stdout. Progress, warnings and errors go to stderr. All input is parsed before anything is played, so
+//! bad input produces only error messages.
 
 mod calling_off;
 mod chaos;
@@ -32,13 +33,13 @@ use paxos_playground::scenario::closest;
 use std::process::ExitCode;
 use verb::Verb;
 
-/// Every verb, in the order of the help.
+/// Every subcommand, in the order in which the help lists them.
 const VERBS: [&Verb; 8] =
     [&run::VERB, &check::VERB, &chaos::VERB, &spec::VERB, &link::VERB, &text::VERB, &export::VERB, &zookeeper::VERB];
 
-/// Exit status: something that a scenario expects did not come true, or that is claimed does not hold.
+/// The exit status for a failed expectation or a violated property.
 const REFUTED: u8 = 1;
-/// Exit status: the input or the command line cannot be understood.
+/// The exit status for invalid input or arguments.
 const BAD_INPUT: u8 = 2;
 
 fn main() -> ExitCode {
@@ -73,7 +74,7 @@ fn begin(arguments: &mut Parser) -> Result<Outcome, Failure> {
     }
 }
 
-/// `help`, and `help VERB`.
+/// Handles `help` and `help VERB`.
 fn help_with(arguments: &mut Parser) -> Result<Outcome, Failure> {
     match arguments.next() {
         Ok(Some(Value(name))) => match VERBS.into_iter().find(|verb| name == verb.name) {

@@ -1,37 +1,36 @@
-//! Scenarios in Markdown: the fenced blocks marked `paxos`.
+//! Extracts the fenced code blocks marked `paxos` from Markdown.
 
 use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
 
-/// The mark of a block that is a scenario.
 const MARK: &str = "paxos";
 
-/// A fenced block.
 #[derive(PartialEq, Eq, Debug)]
 pub struct Block {
-    /// The line of its opening fence, from 1.
+    /// The line of the opening fence, starting at 1.
     pub line: u32,
-    /// What stands in it, without what puts it into a list or a quotation.
+    /// The contents, without list indentation or quote markers.
     pub text: String,
-    /// Where each line of the text stands.
+    /// The position of each line of `text`.
     places: Vec<Place>,
 }
 
-/// Where a line of a block stands in the Markdown.
+/// The position of a block's line in the document.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct Place {
-    /// The line, from 1.
+    /// Starts at 1.
     line: u32,
-    /// How many characters stand before it.
+    /// The number of characters stripped from the start of the line.
     indent: u32,
 }
 
 impl Block {
-    /// The line of the Markdown in which a line of the text stands (both from 1). Behind the last it is that of the closing fence.
+    /// Maps a line of the block to a line of the document, both starting at 1. Lines past the end map to the closing
+    /// fence.
     pub fn line_of(&self, line: u32) -> u32 {
         self.place(line).line
     }
 
-    /// The column of the Markdown at which a column of a line of the text stands (all from 1).
+    /// Maps a column of the block to a column of the document. Lines and columns start at 1.
     pub fn column_of(&self, line: u32, column: u32) -> u32 {
         column.saturating_add(self.place(line).indent)
     }
@@ -43,7 +42,7 @@ impl Block {
     }
 }
 
-/// Every block marked `paxos`, in order.
+/// Returns every block marked `paxos`, in order.
 pub fn blocks(markdown: &str) -> Vec<Block> {
     let starts: Vec<usize> = std::iter::once(0).chain(markdown.match_indices('\n').map(|(at, _)| at + 1)).collect();
     let place = |at: usize| {
@@ -78,7 +77,7 @@ pub fn blocks(markdown: &str) -> Vec<Block> {
     blocks
 }
 
-/// The first word behind the fence is the mark, in whatever letters; or, where attributes stand in braces, one of the classes.
+/// Whether a fence's info string starts with `paxos` or has the class `{.paxos}`, ignoring case.
 fn is_marked(info: &str) -> bool {
     if let Some(attributes) = info.trim_start().strip_prefix('{') {
         let mut all = attributes.split(|character: char| character.is_whitespace() || character == '}');
@@ -96,7 +95,7 @@ fn small(number: usize) -> u32 {
 mod tests {
     use super::*;
 
-    /// A block: the line of its fence, its text, and where each line of it begins.
+    /// A block's fence line, its text, and the line and column at which each of its lines starts.
     type Expected<'a> = (u32, &'a str, &'a [(u32, u32)]);
 
     fn check(markdown: &str, expected: &[Expected<'_>]) {
@@ -125,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn lines_that_end_as_on_windows_are_counted_as_everywhere() {
+    fn crlf_does_not_change_line_numbers() {
         let markdown = "a\r\n\r\n```paxos\r\npaxos 1\r\n\r\nrun\r\n```\r\n\r\n```paxos\r\nx\r\n```\r\n";
         let found: Vec<_> =
             blocks(markdown).iter().map(|block| (block.line, block.line_of(1), block.line_of(3))).collect();
@@ -134,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn what_only_looks_like_a_block_is_none() {
+    fn unmarked_nested_and_commented_fences_are_ignored() {
         for markdown in [
             "",
             "paxos 1\nrun\n",
@@ -151,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn behind_the_last_line_stands_the_closing_fence() {
+    fn lines_past_the_end_map_to_the_closing_fence() {
         let found = blocks("\n```paxos\npaxos 1\n```\n");
         assert_eq!((found[0].line_of(1), found[0].line_of(2)), (3, 4));
         assert_eq!(blocks("\n```paxos\n```\n")[0].line_of(1), 3);

@@ -1,26 +1,26 @@
-//! What this process takes of the machine's memory, and what is left, as Linux tells it. Elsewhere a search counts only what it knows of itself.
+//! Reads memory usage from Linux. On other systems, a search relies on its own accounting.
 
 use std::fs::read_to_string;
 
-/// What has to be left, in bytes: a machine that has less is slow, or ends what takes most.
+/// The number of bytes to keep free. With less, the system slows down or kills its largest process.
 const RESERVE: usize = 64 << 20;
 
-/// What the process takes, in bytes, or 0 where nobody tells.
+/// Returns the resident set size in bytes, or 0 if it is unknown.
 pub fn taken() -> usize {
     read_to_string("/proc/self/status").ok().and_then(|text| kilobytes(&text, "VmRSS:")).unwrap_or_default()
 }
 
-/// Is there some left: on the machine, in the container, and for this process?
+/// Whether the machine, the container and the process limit all leave [`RESERVE`] bytes free.
 pub fn is_left() -> bool {
     let machine = read_to_string("/proc/meminfo").ok().and_then(|text| kilobytes(&text, "MemAvailable:"));
     let number = |name: &str| read_to_string(format!("/sys/fs/cgroup/{name}")).ok()?.trim().parse::<usize>().ok();
     let container = number("memory.max").zip(number("memory.current")).map(|(most, now)| most.saturating_sub(now));
-    // (`ulimit` is seen by asking for it.)
-    let may_ask = Vec::<u8>::new().try_reserve_exact(RESERVE).is_ok();
-    may_ask && [machine, container].into_iter().flatten().all(|left| left > RESERVE)
+    // A trial allocation detects `ulimit`.
+    let can_allocate = Vec::<u8>::new().try_reserve_exact(RESERVE).is_ok();
+    can_allocate && [machine, container].into_iter().flatten().all(|left| left > RESERVE)
 }
 
-/// The number of bytes behind a name, from a file that tells kilobytes.
+/// Finds the line `NAME 123 kB` and returns its value in bytes.
 fn kilobytes(text: &str, name: &str) -> Option<usize> {
     let line = text.lines().find_map(|line| line.strip_prefix(name))?;
     Some(line.trim().strip_suffix("kB")?.trim().parse::<usize>().ok()? << 10)

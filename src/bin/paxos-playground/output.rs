@@ -1,21 +1,20 @@
-//! What leaves the program.
+//! Writing to stdout and stderr, and the results that determine the exit status.
 
 use serde::Serialize;
 use std::io::{self, ErrorKind, Write};
 
-/// How something ended that could be done.
+/// The result of a subcommand whose input was valid.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Outcome {
-    /// As it should.
     Fine,
-    /// Something that a scenario expects did not come true, or that is claimed does not hold.
+    /// An expectation failed or a property is violated.
     Refuted,
-    /// It was called off, and came to what it printed until then.
+    /// The user pressed Ctrl-C, so the output is partial.
     CalledOff,
 }
 
 impl Outcome {
-    /// How both ended together: what was refuted stays so, and what was called off says nothing of the rest.
+    /// Combines two results. A violation outranks a cancellation, which outranks success.
     #[must_use]
     pub fn and(self, other: Outcome) -> Outcome {
         match (self, other) {
@@ -26,22 +25,16 @@ impl Outcome {
     }
 }
 
-/// Why something could not be done, for a person to read.
+/// An error message about bad input, bad usage or failed I/O.
 #[derive(Debug)]
 pub struct Failure(pub String);
 
-/// Writes to stdout. That the reader has left (`| head`) is no failure: it has what it wanted.
-///
-/// # Errors
-/// It cannot be written.
+/// Writes text to stdout. See [`write()`].
 pub fn print(text: &str) -> Result<Outcome, Failure> {
     write(text.as_bytes())
 }
 
-/// The same of what is no text.
-///
-/// # Errors
-/// It cannot be written.
+/// Writes bytes to stdout. A closed pipe, as with `| head`, is not an error.
 pub fn write(bytes: &[u8]) -> Result<Outcome, Failure> {
     let mut stdout = io::stdout().lock();
     match stdout.write_all(bytes).and_then(|()| stdout.flush()) {
@@ -52,16 +45,13 @@ pub fn write(bytes: &[u8]) -> Result<Outcome, Failure> {
     }
 }
 
-/// Writes exactly one object to stdout, in a line.
-///
-/// # Errors
-/// It cannot be written.
+/// Writes one JSON object to stdout, on one line.
 pub fn print_object(object: &impl Serialize) -> Result<Outcome, Failure> {
     let json = serde_json::to_string(object).map_err(|error| Failure(format!("paxos-playground: {error}")))?;
     print(&format!("{json}\n"))
 }
 
-/// Writes a line to stderr. If nobody reads it, there is nobody to tell.
+/// Writes a line to stderr. Ignores errors, because there is nowhere left to report them.
 pub fn tell(line: &str) {
     let _ = writeln!(io::stderr(), "{line}");
 }

@@ -1,4 +1,4 @@
-//! A scenario played to the end of what it says, with all its branches.
+//! Plays every branch of a scenario to its last line and collects the results.
 
 use super::words;
 use paxos_playground::protocol::clients::{Fixed, Misread};
@@ -10,10 +10,10 @@ use paxos_playground::ui::inspector::sentences;
 use paxos_playground::world::Property;
 use std::collections::BTreeSet;
 
-/// Of so many events it is told what happened.
+/// The maximum number of events in a transcript.
 const MOST_TOLD: usize = 10_000;
 
-/// The view behind an explanation needs no full list of a large election's messages.
+/// Limits the messages in the view behind each explanation. A large election has far more than an explanation needs.
 const MOST_MESSAGES: usize = 500;
 
 /// Which steps to print.
@@ -25,13 +25,13 @@ pub enum Transcript {
     WithoutPings,
 }
 
-/// What came of a scenario.
+/// The results of playing a scenario.
 pub struct Played {
-    /// The ends of its branches: that of the body, then that of each branch section.
+    /// The end of the body, then the end of each branch section.
     pub ends: Vec<End>,
-    /// What it expects, in the order of its lines; what several branches share, once.
+    /// In line order. An expectation that several branches share appears once.
     pub expectations: Vec<Judged>,
-    /// What its author should know, in the order of the branches.
+    /// Warnings for the scenario's author, in branch order.
     pub notes: Vec<Note>,
     /// A console refused a line, such as `connect nowhere`. That is an error in the scenario, whatever its timing.
     pub has_refused_line: bool,
@@ -39,65 +39,61 @@ pub struct Played {
 
 /// The end of a branch.
 pub struct End {
-    /// The line at which its section begins; nothing for the body.
+    /// The first line of the branch section, or `None` for the body.
     pub line: Option<u32>,
-    /// What happened, step by step, if that was asked for.
+    /// Present only if a transcript was requested.
     pub transcript: Option<String>,
-    /// The last state.
+    /// The final state.
     pub view: View,
-    /// Its digest.
+    /// The digest of the final state.
     pub digest: String,
     /// When each of the view's chosen votes became chosen.
     pub chosen_at: Vec<Option<Moment>>,
-    /// The end of the run beside, if there is one: by what it is beside, its last state and the digest of that.
+    /// The comparison run's protocol or mistake, its final state, and that state's digest.
     pub beside: Option<(&'static str, View, String)>,
 }
 
 impl End {
-    /// What is broken in the last state.
+    /// Returns the properties that the final state violates.
     pub fn broken(&self) -> impl Iterator<Item = Property> {
         self.view.properties.iter().filter(|judged| judged.breach.is_some()).map(|judged| judged.property)
     }
 }
 
-/// An expectation.
+/// An expectation and its result.
 pub struct Judged {
-    /// Its line.
     pub line: u32,
-    /// What it says.
     pub text: String,
-    /// If it did not hold: how, and what was the case instead.
+    /// Why the expectation failed, or `None` if it held.
     pub failure: Option<String>,
-    /// It says that something is broken.
+    /// Whether the line expects a property to be broken.
     pub of_breach: bool,
 }
 
-/// Something that is no failure, but probably not what was meant.
+/// A warning about something that the author probably did not intend.
 pub struct Note {
-    /// The line that it is about, if about one.
     pub line: Option<u32>,
-    /// What.
     pub text: String,
-    /// A command could not be carried out.
+    /// Whether the warning is about a command that could not be carried out.
     pub impossible: bool,
 }
 
-/// Plays a scenario. However long it would go on, a branch ends at the bound on events.
-pub fn play(scenario: Scenario, told: Transcript) -> Played {
-    play_by(scenario, told, Session::play_out)
+/// Plays a scenario. Each branch stops at the event limit at the latest.
+pub fn play(scenario: Scenario, detail: Transcript) -> Played {
+    play_by(scenario, detail, Session::play_out)
 }
 
-/// The same, with somebody else who plays the branch shown, and says whether all of its lines are done.
-fn play_by(scenario: Scenario, told: Transcript, play_out: impl Fn(&mut Session) -> bool) -> Played {
+/// Like [`play`], but `play_out` plays the current branch and returns whether it reached the last line.
+fn play_by(scenario: Scenario, detail: Transcript, play_out: impl Fn(&mut Session) -> bool) -> Played {
     let mut session = Session::new(scenario);
     let mut played = Played { ends: Vec::new(), expectations: Vec::new(), notes: Vec::new(), has_refused_line: false };
     let sections: Vec<u32> = session.scenario().branches.iter().map(|section| section.line).collect();
-    // A branch has the lines of its parent up to where it leaves it.
+    // A branch shares its parent's lines up to the fork. Report each line only once.
     let (mut noted, mut seen) = (BTreeSet::new(), BTreeSet::new());
     for (branch, line) in std::iter::once(None).chain(sections.into_iter().map(Some)).enumerate() {
         session.show_branch(branch);
         let all_done = play_out(&mut session);
-        let end = End { transcript: step_by_step(&session, told), ..end(&session, line) };
+        let end = End { transcript: step_by_step(&session, detail), ..end(&session, line) };
         let notes = impossible(&session)
             .into_iter()
             .chain(late(&session))
@@ -132,7 +128,7 @@ fn end(session: &Session, line: Option<u32>) -> End {
     }
 }
 
-/// Says so if the branch shown would have gone on.
+/// Warns if a limit on events or ticks cut the current branch short.
 fn endless(session: &Session, end: &End, all_done: bool) -> Option<Note> {
     if !all_done {
         let text = format!(
@@ -152,11 +148,11 @@ fn endless(session: &Session, end: &End, all_done: bool) -> Option<Note> {
     })
 }
 
-/// The commands of the branch shown that could not be carried out.
+/// Warns about commands in the current branch that could not be carried out.
 fn impossible(session: &Session) -> Vec<Note> {
     let history = session.history();
     let lines = session.to_scenario(false).body;
-    // Each command is an event, whatever comes of it.
+    // Every command produces an event, even if it fails.
     let commands = lines.iter().filter(|item| matches!(item.what, What::Command(_)));
     let note = |line: u32, event: &Happening, moment: Moment| match event {
         Happening::Impossible(command, error) => {
@@ -171,9 +167,9 @@ fn impossible(session: &Session) -> Vec<Note> {
         .collect()
 }
 
-/// What happened in the branch shown, each step with its reasons.
-fn step_by_step(session: &Session, told: Transcript) -> Option<String> {
-    let transcript = match told {
+/// Returns the transcript of the current branch, with an explanation of each step.
+fn step_by_step(session: &Session, detail: Transcript) -> Option<String> {
+    let transcript = match detail {
         Transcript::None => return None,
         Transcript::All => Session::transcript_with,
         Transcript::WithoutPings => Session::transcript_without_pings,
@@ -185,7 +181,8 @@ fn step_by_step(session: &Session, told: Transcript) -> Option<String> {
     }))
 }
 
-/// Lines of the branch shown whose time was over when the run had come to them: how far a “run” without a time goes, no text can know.
+/// Warns about lines whose time had already passed when the run reached them. The parser cannot detect this, because it
+/// does not know how long a bare `run` takes.
 fn late(session: &Session) -> Vec<Note> {
     let lines = session.to_scenario(false).body;
     let commands = lines.iter().filter(|item| matches!(item.what, What::Command(_)));
@@ -207,7 +204,7 @@ fn late(session: &Session) -> Vec<Note> {
     commands.zip(commanded).chain(judged).filter_map(note).collect()
 }
 
-/// What clients of the branch shown ask for, and the store takes for something else.
+/// Warns about client requests that the store would mistake for a key name.
 fn misread(session: &Session) -> Vec<Note> {
     let scenario = session.to_scenario(false);
     if !scenario.settings.protocol.keeps_store() {
@@ -231,14 +228,14 @@ fn misread(session: &Session) -> Vec<Note> {
     scenario.body.iter().filter_map(note).collect()
 }
 
-/// The expectations of the branch shown.
+/// Returns the results of the current branch's expectations.
 fn judged(session: &Session) -> Vec<Judged> {
     let judged = |expected: ExpectationView| {
         let failure = match (expected.held, expected.judged_at) {
             (Some(true), _) => None,
             (Some(false), Some((position, moment))) => {
                 let found = words::found(&expected.expectation, session, position);
-                // (Lines without a time happen at once; who forgets that expects what no time has passed for.)
+                // Lines without a time happen immediately, so the author may have forgotten a `run`.
                 let is_early = moment.tick == 0 && takes_time(&expected.expectation);
                 let still = if is_early { ". No time has passed yet: a line “run” lets it" } else { "" };
                 Some(format!("did not hold at {moment}: {found}{still}"))
@@ -251,7 +248,7 @@ fn judged(session: &Session) -> Vec<Judged> {
     session.expectations().into_iter().map(judged).collect()
 }
 
-/// Is it something that only messages bring about?
+/// Whether the expectation can hold only after messages were delivered.
 fn takes_time(expectation: &Expectation) -> bool {
     match expectation {
         Expectation::Chosen(_)
@@ -272,9 +269,9 @@ mod tests {
     use super::*;
     use paxos_playground::scenario::parse;
 
-    /// As if the bound were ten events. (That a branch ends at the bound that there is the command line's tests show with `PAXOS_LONG`: it takes a while.)
+    /// Simulates a limit of ten events. Reaching the real limit is slow, so that is tested only with `PAXOS_LONG`.
     #[test]
-    fn what_lies_beyond_the_bound_is_told() {
+    fn lines_beyond_the_event_limit_are_reported() {
         let text = "paxos 1\nnodes 3\nat 0 propose n1 \"a\"\nrun 20\nexpect nothing chosen\nrun\nexpect chosen \"a\"\n";
         let stops = |session: &mut Session| {
             while session.history().event_count() < 10 && session.step() {}

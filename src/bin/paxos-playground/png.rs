@@ -1,4 +1,4 @@
-//! A picture as a PNG: an SVG, rendered with the letters that this system has.
+//! Renders SVG to PNG with the system's fonts.
 
 use paxos_playground::drawing::draw::px;
 use resvg::tiny_skia::{Pixmap, Transform};
@@ -6,21 +6,21 @@ use resvg::usvg::fontdb::{Database, FaceInfo, Family, Query};
 use resvg::usvg::{FontdbResolver, Options, Resolvers, Tree};
 use std::fmt::Display;
 
-/// So many pixels for each of the SVG's, so that letters are sharp on a large screen,
+/// PNG pixels per SVG pixel. Keeps text sharp on large screens.
 const SHARP: f32 = 2.0;
-/// but no side longer than this.
+/// The maximum width and height in pixels. Larger pictures use a smaller scale.
 const LONGEST: f32 = 16_000.0;
 
 const NO_FONT: &str = "no font was found on this system, so a picture would have no letters. Install one (on Debian or Ubuntu: \
     fonts-noto-core, and fonts-noto-cjk for Chinese), or write the SVG, without --png.";
 
-/// What names of fonts have in them that write Chinese as it is written in China.
+/// Substrings that identify Simplified Chinese font families.
 const CHINESE: [&str; 4] = ["CJK SC", "Sans SC", "YaHei", "PingFang SC"];
 
-/// Renders an SVG.
+/// Returns the encoded PNG.
 ///
 /// # Errors
-/// There is no font, or it cannot be rendered.
+/// Fails if the system has no fonts or the SVG cannot be rendered.
 pub fn render(svg: &str) -> Result<Vec<u8>, String> {
     let fonts = fonts().ok_or(NO_FONT)?;
     let fonts = FontdbResolver::new(move || fonts);
@@ -36,8 +36,8 @@ pub fn render(svg: &str) -> Result<Vec<u8>, String> {
     pixels.encode_png().map_err(|error| cannot(&error))
 }
 
-/// The fonts of this system, if it has any. For signs that a font lacks, the first that has them is taken: so those without serifs come first, and Chinese ones
-/// before other ones with Chinese signs.
+/// Loads the system's fonts, if there are any. A missing glyph comes from the first font that has it, so Simplified
+/// Chinese fonts are sorted first, and serif and monospace fonts last.
 fn fonts() -> Option<Database> {
     let mut found = Database::new();
     found.load_system_fonts();

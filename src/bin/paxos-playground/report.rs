@@ -1,4 +1,4 @@
-//! What came of a scenario: for people, and for programs.
+//! Formats the results of a scenario as text and as JSON.
 
 use super::input::Input;
 use super::output::{self, Failure, Outcome};
@@ -10,61 +10,54 @@ use paxos_playground::sim::Moment;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// What `--json` prints of a scenario. All but the expectations tells of the body; those of the branches are counted too.
+/// The result for one scenario, as `--json` prints it. `expectations` covers all branches. The other fields describe
+/// only the body.
 #[derive(Serialize)]
 pub struct Report {
-    /// The digest of the last state.
+    /// The digest of the final state.
     digest: String,
-    /// How many ticks were played.
     ticks: u64,
-    /// How many events there were.
     events: usize,
-    /// What is chosen at the end: more than one value, if agreement is broken.
+    /// The values chosen at the end. A slot has several if agreement is broken.
     chosen: Vec<Chosen>,
     /// Whether each property holds at the end.
     properties: BTreeMap<&'static str, bool>,
-    /// What became of the expectations.
     expectations: Expectations,
-    /// What came of the run beside, if there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
     beside: Option<BesideReport>,
 }
 
-/// What came of the run beside.
+/// The result of the comparison run.
 #[derive(Serialize)]
 struct BesideReport {
-    /// The other protocol, or the mistake.
+    /// The protocol or mistake that the comparison run uses.
     with: &'static str,
     digest: String,
     chosen: Vec<Chosen>,
     properties: BTreeMap<&'static str, bool>,
 }
 
-/// What came of a scenario of a file.
+/// A scenario's report and its position in the file.
 #[derive(Serialize)]
 pub struct PlacedReport<R> {
-    /// The line at which it begins.
+    /// The scenario's first line.
     pub line: u32,
-    /// What came of it.
     #[serde(flatten)]
     pub report: R,
 }
 
-/// What `--json` prints of a file.
+/// The `--json` output for one file.
 #[derive(Serialize)]
 #[serde(untagged)]
 pub enum OfFile<R> {
-    /// Of its scenario.
     Scenario(R),
-    /// Of Markdown.
     Markdown {
-        /// Its scenarios, in order.
         scenarios: Vec<PlacedReport<R>>,
     },
 }
 
 impl<R> OfFile<R> {
-    /// What came of the scenarios of a file: of Markdown, all of them with their lines.
+    /// Keeps the line numbers only for Markdown, which can contain several scenarios.
     pub fn new(input: &Input, mut reports: Vec<PlacedReport<R>>) -> Self {
         match reports.pop() {
             Some(only) if !input.is_markdown => OfFile::Scenario(only.report),
@@ -76,31 +69,28 @@ impl<R> OfFile<R> {
     }
 }
 
-/// What `--json` prints of one of several files.
+/// One file's entry in a [`FilesReport`].
 #[derive(Serialize)]
 pub struct NamedReport<R> {
-    /// The file.
     pub file: String,
-    /// What came of it.
     #[serde(flatten)]
     pub report: OfFile<R>,
 }
 
-/// What `--json` prints of several files.
+/// The `--json` output for several files or a folder.
 #[derive(Serialize)]
 pub struct FilesReport<R> {
-    /// Each, in order.
     pub files: Vec<NamedReport<R>>,
 }
 
-/// Prints what came of the scenarios of a file as one object.
+/// Prints the reports of a file's scenarios as one JSON object.
 pub fn print_json<R: Serialize>(input: &Input, reports: Vec<PlacedReport<R>>) -> Result<Outcome, Failure> {
     output::print_object(&OfFile::new(input, reports))
 }
 
 #[derive(Serialize)]
 struct Chosen {
-    /// In a log.
+    /// Present only for protocols with a log.
     #[serde(skip_serializing_if = "Option::is_none")]
     slot: Option<Slot>,
     ballot: String,
@@ -152,14 +142,14 @@ fn passed(played: &Played) -> usize {
     played.expectations.iter().filter(|judged| judged.failure.is_none()).count()
 }
 
-/// What a person is told of a scenario, without what went wrong.
+/// Formats the results for stdout. Warnings and failed expectations go to stderr separately.
 pub fn for_people(heading: &str, played: &Played) -> String {
     let mut lines = vec![heading.to_owned()];
     for (number, end) in (1..).zip(&played.ends) {
         lines.extend(end.line.map(|line| format!("  branch {number}, of line {line}")));
         let indent = if end.line.is_some() { "    " } else { "  " };
-        let told = end.transcript.iter().flat_map(|text| text.lines());
-        lines.extend(told.map(|line| format!("{indent}{line}").trim_end().to_owned()));
+        let transcript = end.transcript.iter().flat_map(|text| text.lines());
+        lines.extend(transcript.map(|line| format!("{indent}{line}").trim_end().to_owned()));
         lines.extend(facts(end).into_iter().map(|fact| format!("{indent}{fact}")));
         if let Some((with, view, digest)) = &end.beside {
             lines.push(format!("{indent}beside {with}: digest {digest}"));
@@ -192,7 +182,7 @@ fn facts(end: &End) -> Vec<String> {
     facts
 }
 
-/// What is chosen, and since when as far as that is known; and what holds.
+/// Lists the chosen values, with the time of each if known, and the status of every property.
 fn outcome(view: &View, chosen_at: &[Option<Moment>]) -> Vec<String> {
     let mut facts = Vec::new();
     if view.chosen.is_empty() {
@@ -207,7 +197,7 @@ fn outcome(view: &View, chosen_at: &[Option<Moment>]) -> Vec<String> {
     facts
 }
 
-/// `1 event`, `2 events`.
+/// Formats a count with its noun: `1 event`, `2 events`.
 pub fn counted(count: usize, thing: &str) -> String {
     if count == 1 { format!("1 {thing}") } else { format!("{count} {thing}s") }
 }

@@ -1,4 +1,4 @@
-//! `run FILE`: plays a scenario, and judges what it expects.
+//! `run FILE` plays a scenario and checks its expectations.
 
 use super::files;
 use super::input::{self, Input, Placed};
@@ -12,7 +12,6 @@ use paxos_playground::scenario::reveal_blanks;
 use paxos_playground::world::Property;
 use std::ffi::OsString;
 
-/// The verb.
 pub const VERB: Verb = Verb {
     name: "run",
     usage: "run FILE|LINK… [--strict] [--transcript] [--no-pings] [--json]",
@@ -45,7 +44,6 @@ Each expectation that fails is told on stderr with its line and the reason, and 
 Exit status: 0 all is well; 1 an expectation or a “run until” failed, a console refused a line, a property is broken at the end and no line says “expect … broken”, or with --strict a command was not possible; 2 bad input or usage, told on stderr, and nothing on stdout.
 ";
 
-/// What the command line asks for.
 #[derive(Default)]
 struct Asked {
     files: Vec<OsString>,
@@ -109,7 +107,7 @@ fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
         reports.push(NamedReport { file: input.name.clone(), report: OfFile::new(input, of_file) });
     }
     if asked.json {
-        // (What one file is told as does not depend on how many there are in a folder.)
+        // The JSON's shape depends only on the arguments, so a folder with one file still produces a list.
         match reports.pop() {
             Some(only) if asked.files.len() == 1 && !files::is_folder(&asked.files[0]) => {
                 output::print_object(&only.report)?
@@ -127,7 +125,7 @@ fn heading(place: &str, placed: &Placed) -> String {
     }
 }
 
-/// Notes, expectations that failed, and what is broken where nothing says that it would be; true if there are any of these two.
+/// Prints warnings, failed expectations and unexpected violations to stderr. Returns whether the run failed.
 fn tell_what_went_wrong(input: &Input, place: &str, played: &Played) -> bool {
     let at = |line: Option<u32>| line.map_or_else(|| place.to_owned(), |line| format!("{}:{line}", input.name));
     for note in &played.notes {
@@ -141,7 +139,7 @@ fn tell_what_went_wrong(input: &Input, place: &str, played: &Played) -> bool {
             output::tell(&format!("{}: {message}.", at(Some(judged.line))));
         }
     }
-    // (Whoever expects one thing to be broken knows that others may be.)
+    // One violation often causes others, so a scenario that expects one does not have to list them all.
     if played.expectations.iter().any(|judged| judged.of_breach) {
         return failed;
     }

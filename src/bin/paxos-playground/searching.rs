@@ -1,4 +1,4 @@
-//! Searches to a verdict, and tells what it comes to: what `spec` and `check` share.
+//! Runs a search and reports its verdict, for both `spec` and `check`.
 
 use super::calling_off::{self, is_called_off};
 use super::memory;
@@ -12,44 +12,44 @@ use paxos_playground::session::Omission;
 use serde::Serialize;
 use std::time::{Duration, Instant};
 
-/// States that are expanded between two looks at the clock, and at the memory.
+/// The number of states to expand between checks of time and memory.
 const BUDGET: usize = 4_000;
-/// How long nothing is told of progress.
+/// The time between progress messages.
 pub const SILENCE: Duration = Duration::from_secs(2);
-/// The most memory that a search takes here if nothing else is said, in megabytes.
+/// The default for `--max-memory`.
 const MAX_MEGABYTES: usize = 8 << 10;
 
-/// What a search came to, as one object.
+/// The result of a search, as `--json` prints it.
 #[derive(Serialize)]
 pub struct Found {
     verdict: &'static str,
     property: Option<&'static str>,
     distinct: u64,
     generated: u64,
-    /// Of the search, in states: an initial state is 1.
+    /// The search depth in states. An initial state has depth 1.
     depth: u32,
-    /// Of the schedule, in steps.
+    /// The number of steps in the schedule.
     length: Option<usize>,
     script: Option<Vec<String>>,
     seconds: f64,
-    /// A text that plays the schedule.
+    /// A scenario that replays the schedule.
     #[serde(skip_serializing_if = "Option::is_none")]
     scenario: Option<String>,
-    /// How many of the schedule's last steps can be repeated for ever, if that is what it shows.
+    /// For a livelock, the number of final steps that can repeat forever.
     #[serde(skip_serializing_if = "Option::is_none")]
     cycle: Option<usize>,
-    /// What the scenario uses and the search left out, if it found no schedule.
+    /// Features of the scenario that the search left out. Empty if the search found a schedule.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     not_searched: Vec<NotSearched>,
     #[serde(skip)]
     bound: Option<Bound>,
-    /// Somebody called it off.
+    /// Whether the user pressed Ctrl-C.
     #[serde(skip)]
     called_off: bool,
-    /// States from which no step leads anywhere, and those of them in which nothing is chosen.
+    /// The number of terminal states, and how many of those have nothing chosen.
     #[serde(skip)]
     ends: (u64, u64),
-    /// What was allowed, and what was taken for one, in words.
+    /// Extra lines for the text output, such as the allowed faults and the symmetry reduction.
     #[serde(skip)]
     remarks: String,
 }
@@ -60,23 +60,20 @@ struct NotSearched {
     text: String,
 }
 
-/// A schedule, told.
+/// A schedule formatted for output.
 pub struct Told {
-    /// Its steps.
+    /// One line per step.
     pub lines: Vec<String>,
-    /// A scenario that plays it.
+    /// A scenario that replays the schedule.
     pub scenario: Option<String>,
 }
 
-/// The bounds of a search of which nothing is said.
+/// Returns the bounds that apply without any `--max-*` option.
 pub fn no_bounds() -> Bounds {
     Bounds { max_bytes: MAX_MEGABYTES << 20, ..Bounds::default() }
 }
 
-/// Reads what stands behind `--max-states`, `--max-depth` or `--max-memory`.
-///
-/// # Errors
-/// It is no such number.
+/// Parses the value of `--max-states`, `--max-depth` or `--max-memory` into `bounds`.
 pub fn bound(bounds: &mut Bounds, option: &str, verb: &Verb, arguments: &mut Parser) -> Result<(), Failure> {
     match option {
         "--max-states" => bounds.max_states = verb.count(option, arguments)?,
@@ -86,11 +83,11 @@ pub fn bound(bounds: &mut Bounds, option: &str, verb: &Verb, arguments: &mut Par
     Ok(())
 }
 
-/// Searches, telling of progress on stderr; a schedule that breaks a property is told by `tell`.
-pub fn search<M: Model>(model: M, bounds: Bounds, tell: impl Fn(&M, &str, &[M::Step]) -> Told) -> Found {
+/// Runs the search and reports progress on stderr. `describe` formats the schedule, if one is found.
+pub fn search<M: Model>(model: M, bounds: Bounds, describe: impl Fn(&M, &str, &[M::Step]) -> Told) -> Found {
     let started = Instant::now();
     let mut search = Search::new(model, bounds);
-    let mut told = started;
+    let mut last_progress = started;
     calling_off::listen();
     let before = memory::taken();
     while !search.advance(BUDGET) {
@@ -103,17 +100,17 @@ pub fn search<M: Model>(model: M, bounds: Bounds, tell: impl Fn(&M, &str, &[M::S
         if !memory::is_left() {
             search.machine_is_full();
         }
-        if told.elapsed() >= SILENCE {
-            told = Instant::now();
+        if last_progress.elapsed() >= SILENCE {
+            last_progress = Instant::now();
             let rate = search.covered().distinct as f64 / started.elapsed().as_secs_f64();
             output::tell(&format!("{}; {rate:.0} states a second", covered(&search.covered(), search.frontier())));
         }
     }
-    found(search, started.elapsed(), tell)
+    found(search, started.elapsed(), describe)
 }
 
-/// What the search came to, in so long.
-fn found<M: Model>(mut search: Search<M>, elapsed: Duration, tell: impl Fn(&M, &str, &[M::Step]) -> Told) -> Found {
+/// Builds the report of a finished search.
+fn found<M: Model>(mut search: Search<M>, elapsed: Duration, describe: impl Fn(&M, &str, &[M::Step]) -> Told) -> Found {
     let Coverage { distinct, generated, depth, terminal, dead_ends, .. } = search.covered();
     let properties = search.model().properties().to_vec();
     let goal = properties.iter().position(|property| property.claim == Claim::Sometimes);
@@ -125,7 +122,7 @@ fn found<M: Model>(mut search: Search<M>, elapsed: Duration, tell: impl Fn(&M, &
         }
         Some(Verdict::HoldsWithin(within)) => {
             bound = Some(within);
-            // That something was not reached yet speaks for nothing.
+            // A goal that was not reached within the bounds may still be reachable.
             if goal.is_some() { "stopped" } else { "holds-within" }
         }
         Some(Verdict::Unreachable { property: unreached }) => {
@@ -138,9 +135,9 @@ fn found<M: Model>(mut search: Search<M>, elapsed: Duration, tell: impl Fn(&M, &
         }
         Some(Verdict::OutOfMemory | Verdict::Stopped) | None => "stopped",
     };
-    let property = property.and_then(|place| properties.get(place)).map(|property| property.name);
+    let property = property.and_then(|index| properties.get(index)).map(|property| property.name);
     let script = script.map(|(_, steps)| steps);
-    let told = script.as_ref().map(|steps| tell(search.model(), property.unwrap_or_default(), steps));
+    let described = script.as_ref().map(|steps| describe(search.model(), property.unwrap_or_default(), steps));
     Found {
         verdict,
         property,
@@ -148,8 +145,8 @@ fn found<M: Model>(mut search: Search<M>, elapsed: Duration, tell: impl Fn(&M, &
         generated,
         depth: script.as_ref().map_or(depth, |script| script.len() as u32) + 1,
         length: script.as_ref().map(Vec::len),
-        script: told.as_ref().map(|told| told.lines.clone()),
-        scenario: told.and_then(|told| told.scenario),
+        script: described.as_ref().map(|described| described.lines.clone()),
+        scenario: described.and_then(|described| described.scenario),
         seconds: elapsed.as_secs_f64(),
         cycle: None,
         not_searched: Vec::new(),
@@ -166,9 +163,9 @@ fn covered(covered: &Coverage, frontier: usize) -> String {
 }
 
 impl Found {
-    /// A schedule whose last steps, so many of them, can be repeated for ever, and nothing is ever decided.
-    pub fn never_decides(told: Told, cycle: usize, rounds_later: u32, elapsed: Duration) -> Self {
-        let Told { lines: script, scenario } = told;
+    /// Reports a livelock: the last `cycle` steps can repeat forever without a decision.
+    pub fn never_decides(described: Told, cycle: usize, rounds_later: u32, elapsed: Duration) -> Self {
+        let Told { lines: script, scenario } = described;
         let states = script.len() as u64 + 1;
         Self {
             verdict: "violated",
@@ -191,14 +188,14 @@ impl Found {
         }
     }
 
-    /// The same, with a remark for people.
+    /// Appends a remark to the text output.
     pub fn remarking(self, remark: &str) -> Self {
         Self { remarks: self.remarks + remark, ..self }
     }
 
-    /// Adds what the search left out. A schedule that was found stands whatever was left out.
+    /// Records the features that the search left out. A schedule that was found is valid regardless of them.
     pub fn qualified(mut self, wording: Wording, omissions: impl FnOnce() -> Vec<Omission>) -> Self {
-        // Replaying the run takes time and memory, which a search that was called off or ran out of memory lacks.
+        // Finding omissions replays the run. Skip that if the search was cancelled or ran out of memory.
         if self.script.is_some() || (self.verdict == "stopped" && self.bound.is_none()) {
             return self;
         }
@@ -211,7 +208,6 @@ impl Found {
         self
     }
 
-    /// Prints it.
     pub fn print(&self, json: bool) -> Result<Outcome, Failure> {
         match json {
             true => output::print_object(self)?,
@@ -220,7 +216,6 @@ impl Found {
         Ok(self.outcome())
     }
 
-    /// How it ended: a violation is what was not expected.
     pub fn outcome(&self) -> Outcome {
         match self.verdict {
             "violated" => Outcome::Refuted,
@@ -229,7 +224,7 @@ impl Found {
         }
     }
 
-    /// What it came to, in lines.
+    /// Formats the report as text.
     pub fn for_people(&self) -> String {
         let property = self.property.unwrap_or_default();
         let after = |script: &[String]| {

@@ -1,4 +1,4 @@
-//! `spec paxos`: Lamport's specification, to hold the checker against TLC.
+//! `spec paxos` searches Lamport's specification, so that the checker can be compared with TLC.
 
 use super::output::{Failure, Outcome};
 use super::searching::{Told, bound, no_bounds, search};
@@ -10,7 +10,6 @@ use paxos_playground::check::spec::paxos::{Constants, ConstantsError, MAX_ACCEPT
 use paxos_playground::protocol::Quorums;
 use paxos_playground::scenario::closest;
 
-/// The verb.
 pub const VERB: Verb = Verb {
     name: "spec",
     usage: "spec paxos --acceptors N --values V --ballots B […]",
@@ -60,7 +59,6 @@ Exit status: 0 nothing was found; 1 the property is violated; 2 bad usage; 130 i
 seen (a second Ctrl-C ends it at once).
 ";
 
-/// What was asked for.
 #[derive(Default)]
 struct Asked {
     acceptors: Option<u8>,

@@ -1,4 +1,4 @@
-//! `text LINK`: a link as a text.
+//! `text LINK` prints the scenario that a link encodes.
 
 use super::input;
 use super::output::{self, Failure, Outcome};
@@ -7,7 +7,6 @@ use lexopt::Arg::{Long, Short, Value};
 use lexopt::Parser;
 use paxos_playground::session::Session;
 
-/// The verb.
 pub const VERB: Verb = Verb {
     name: "text",
     usage: "text LINK [--all-branches]",

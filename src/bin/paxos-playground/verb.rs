@@ -1,33 +1,31 @@
-//! What a verb is, and what is said of arguments that none of them understands.
+//! The description of a subcommand, and shared argument parsing.
 
 use super::output::{self, Failure, Outcome};
 use lexopt::{Arg, Parser};
 use paxos_playground::scenario::closest;
 use std::str::FromStr;
 
-/// Something that the program can be asked to do.
+/// A subcommand, which the help calls a verb.
 pub struct Verb {
-    /// What it is called.
     pub name: &'static str,
-    /// Its name and its arguments.
+    /// The name followed by the arguments.
     pub usage: &'static str,
-    /// What it does, in one line.
+    /// A one-line description.
     pub summary: &'static str,
-    /// What it does, in full: paragraphs.
+    /// The paragraphs of the full help.
     pub help: &'static [&'static str],
-    /// Its options, as they are written.
+    /// The long options, including their dashes.
     pub options: &'static [&'static str],
-    /// Does it, with the arguments behind its name.
+    /// Runs the subcommand with the arguments after its name.
     pub main: fn(&mut Parser) -> Result<Outcome, Failure>,
 }
 
 impl Verb {
-    /// Prints the help.
     pub fn print_help(&self) -> Result<Outcome, Failure> {
         self.print_help_with("")
     }
 
-    /// Prints the help, with what only the running program knows behind it.
+    /// Prints the help followed by `more`, which is text computed at run time.
     pub fn print_help_with(&self, more: &str) -> Result<Outcome, Failure> {
         output::print(&format!(
             "{}\n\nUsage: paxos-playground {}\n\n{}{more}",
@@ -37,12 +35,11 @@ impl Verb {
         ))
     }
 
-    /// The next argument.
     pub fn next<'a>(&self, arguments: &'a mut Parser) -> Result<Option<Arg<'a>>, Failure> {
         arguments.next().map_err(|error| self.failure(&format!("{error}. {}", self.see_help())))
     }
 
-    /// An argument that this verb has no use for.
+    /// Returns the error for an unknown option or an extra argument.
     pub fn unexpected(&self, argument: &Arg<'_>) -> Failure {
         match argument {
             Arg::Value(value) => {
@@ -53,24 +50,24 @@ impl Verb {
         }
     }
 
-    /// An argument that is not there.
+    /// Returns the error for a missing argument.
     pub fn missing(&self, what: &str) -> Failure {
         self.failure(&format!("{what} is missing. {}", self.see_help()))
     }
 
-    /// What stands behind an option.
+    /// Reads an option's value.
     pub fn text(&self, option: &str, arguments: &mut Parser) -> Result<String, Failure> {
         let value = arguments.value().map_err(|_| self.missing(&format!("The value of {option}")))?;
         value.into_string().map_err(|_| self.failure(&format!("the value of {option} is no UTF-8.")))
     }
 
-    /// The number that stands behind an option.
+    /// Reads an option's value as a number.
     pub fn number<T: FromStr>(&self, option: &str, arguments: &mut Parser) -> Result<T, Failure> {
         let text = self.text(option, arguments)?;
         text.parse().map_err(|_| self.failure(&format!("{option} is a whole number, and not so large, not “{text}”.")))
     }
 
-    /// The number of things that stands behind an option: one at least.
+    /// Reads an option's value as a number of at least 1.
     pub fn count<T: FromStr + Default + PartialEq>(&self, option: &str, arguments: &mut Parser) -> Result<T, Failure> {
         match self.number(option, arguments)? {
             none if none == T::default() => Err(self.failure(&format!("{option} is 1 at least, not 0."))),
@@ -78,7 +75,7 @@ impl Verb {
         }
     }
 
-    /// Something that is wrong with what was asked.
+    /// Returns an error prefixed with the subcommand's name.
     pub fn failure(&self, message: &str) -> Failure {
         Failure(format!("paxos-playground {}: {message}", self.name))
     }
@@ -88,7 +85,7 @@ impl Verb {
     }
 }
 
-/// What is said of an option that does not exist: what was probably meant, or else where to look.
+/// Returns the message for an unknown option. It suggests a similar option, or else ends with `otherwise`.
 pub fn unknown_option(option: &Arg<'_>, options: &[&'static str], otherwise: &str) -> String {
     let written = match option {
         Arg::Short(letter) => format!("-{letter}"),

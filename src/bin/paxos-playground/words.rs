@@ -1,4 +1,4 @@
-//! Sentences about a state, and about a schedule.
+//! Describes states and schedules in sentences.
 
 use super::report::counted;
 use paxos_playground::check::Question;
@@ -9,7 +9,7 @@ use paxos_playground::scenario::{Bilingual, Expectation, quoted};
 use paxos_playground::session::{ChosenView, NodeView, RoleView, ServerView, Session, View};
 use paxos_playground::world::{Breach, CastVote, Property};
 
-/// A client's last answer, and its recent events.
+/// Describes a client's last answer and its recent events.
 fn told(client: NodeId, run: &Session, position: usize) -> String {
     const MOST_EVENTS: usize = 5;
     let answer = match run.history().last_told(client, position) {
@@ -22,7 +22,7 @@ fn told(client: NodeId, run: &Session, position: usize) -> String {
     if events.is_empty() { answer } else { format!("{answer}; its latest events: {}", events.join(", ")) }
 }
 
-/// What is the case in a run after so many events, as far as an expectation asks for it.
+/// Describes the actual state after `position` events, for the message about a failed expectation.
 pub fn found(expectation: &Expectation, run: &Session, position: usize) -> String {
     match (expectation, run.beside()) {
         (Expectation::Beside(of_beside), Some(beside)) => found(of_beside, beside, position),
@@ -76,12 +76,11 @@ fn found_in(expectation: &Expectation, view: &View) -> String {
             server(*id, view, |_| format!("has {} node {}", if *expected { "no" } else { "the" }, value(path)))
         }
         Expectation::Answered(..) | Expectation::ToldTimes(..) | Expectation::Told(..) | Expectation::Beside(_) => {
-            unreachable!("no state tells")
+            unreachable!("these expectations are described from the history")
         }
     }
 }
 
-/// What is chosen in a slot.
 fn chosen_in(slot: Slot, view: &View) -> String {
     let all: Vec<String> = view
         .chosen
@@ -93,7 +92,7 @@ fn chosen_in(slot: Slot, view: &View) -> String {
     format!("in slot {slot} {all}")
 }
 
-/// What a server that is up says of itself.
+/// Describes a running server with `say`, or reports that the node is down or is not a server.
 fn server(id: NodeId, view: &View, say: impl Fn(&ServerView) -> String) -> String {
     let node = view.nodes.iter().find(|node| node.id == id);
     match node.and_then(|node| node.server.as_ref()) {
@@ -103,7 +102,7 @@ fn server(id: NodeId, view: &View, say: impl Fn(&ServerView) -> String) -> Strin
     }
 }
 
-/// What is chosen, by whom.
+/// Lists the chosen values and their voters.
 pub fn chosen(view: &View) -> String {
     if view.chosen.is_empty() {
         return "nothing is chosen".to_owned();
@@ -111,19 +110,19 @@ pub fn chosen(view: &View) -> String {
     view.chosen.iter().map(|chosen| one_chosen(chosen, view)).collect::<Vec<_>>().join(", and ")
 }
 
-/// One thing that is chosen; in a log, with its slot.
+/// Describes one chosen value, with its slot if the protocol has a log.
 pub fn one_chosen(chosen: &ChosenView, view: &View) -> String {
     let text = by_voters(&chosen.vote, &chosen.voters);
     if view.log.is_some() { format!("slot {}: {text}", chosen.slot) } else { text }
 }
 
-/// `"blue" is chosen in 1.n1 by n1 n2`.
+/// Formats a chosen vote as `"blue" is chosen in 1.n1 by n1 n2`.
 pub fn by_voters(chosen: &Vote, voters: &[NodeId]) -> String {
     let voters: Vec<String> = voters.iter().map(NodeId::to_string).collect();
     format!("{} is chosen in {} by {}", value(&chosen.value), chosen.ballot, voters.join(" "))
 }
 
-/// Whether a property holds, and if not, why.
+/// Says that a property holds, or why it is broken.
 pub fn property(asked: Property, view: &View) -> String {
     let judged = view.properties.iter().find(|judged| judged.property == asked);
     match judged.and_then(|judged| judged.breach.as_ref()) {
@@ -226,7 +225,7 @@ fn or_nothing(what: Option<String>) -> String {
     what.unwrap_or_else(|| "nothing".to_owned())
 }
 
-/// What a schedule shows that answers this question, where no state can tell: a caption for the end of it.
+/// Returns a closing caption for a counterexample whose violation is not visible in any single state.
 pub fn beyond_states(question: &Question) -> Option<Bilingual> {
     let said = |en: &str, zh: &str| Some(Bilingual { en: Some(en.to_owned()), zh: Some(zh.to_owned()) });
     match question {
@@ -248,9 +247,9 @@ mod tests {
     use paxos_playground::protocol::synod::ONLY_SLOT;
     use paxos_playground::world::{Chosen, Learned};
 
-    /// The proofs that no scenario of this protocol comes to.
+    /// Builds the violations directly, because a correct run never reaches them.
     #[test]
-    fn proofs_are_told() {
+    fn violations_are_described() {
         let node = |number| NodeId::new(number).expect("a node");
         let vote = |value: &str| Vote {
             ballot: Ballot { round: 1, node: node(1) },

@@ -1,4 +1,4 @@
-//! `zookeeper FILE.jsonl`: plays what somebody did with a real ZooKeeper, and compares.
+//! `zookeeper FILE.jsonl` replays sessions recorded from a real ZooKeeper and compares the answers.
 
 use super::input;
 use super::output::{self, Failure, Outcome};
@@ -10,7 +10,6 @@ use paxos_playground::zookeeper::{Ensemble, Printed};
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The verb.
 pub const VERB: Verb = Verb {
     name: "zookeeper",
     usage: "zookeeper FILE",
@@ -35,7 +34,6 @@ A JSON array of cases works too. - is what comes on stdin. A step has
 Of each case that differs the first difference is printed. The exit status is 1 if there is one.
 ";
 
-/// A case.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Case {
@@ -43,7 +41,7 @@ struct Case {
     steps: Vec<Step>,
 }
 
-/// A step, as it was recorded. What is left out is not compared, but for events.
+/// A recorded step. Missing fields are not compared, except that missing `events` means no events.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Step {
@@ -89,21 +87,21 @@ fn read(name: &str, text: &str) -> Result<Vec<Case>, Failure> {
     if cases.is_empty() { Err(Failure(format!("{name}: there is no case in it."))) } else { Ok(cases) }
 }
 
-/// Where a case first comes out otherwise than it was recorded.
+/// Describes the first step at which the model differs from the recording.
 fn first_difference(case: &Case) -> Option<String> {
     let clients: BTreeSet<&str> = case.steps.iter().map(|step| step.client.as_str()).collect();
     let clients: Vec<&str> = clients.into_iter().collect();
     let mut ensemble = Ensemble::new(clients.len());
     (1..).zip(&case.steps).find_map(|(number, step)| {
-        let place = clients.iter().position(|client| *client == step.client)?;
+        let index = clients.iter().position(|client| *client == step.client)?;
         let before = ensemble.last();
-        let difference = match play(&mut ensemble, place, &step.line) {
+        let difference = match play(&mut ensemble, index, &step.line) {
             Err(left_out) => Some(left_out),
             Ok(printed) => {
                 let used = ensemble.last() - before;
                 let told = told(&mut ensemble, &clients, &step.line);
                 compare(step, &printed, &told, used, |session| {
-                    ensemble.client_of(session).map_or("0x0", |place| clients[place])
+                    ensemble.client_of(session).map_or("0x0", |index| clients[index])
                 })
             }
         };
@@ -111,27 +109,28 @@ fn first_difference(case: &Case) -> Option<String> {
     })
 }
 
-/// What a client does. What is no line of zkCli happens to its connection.
-fn play(ensemble: &mut Ensemble, place: usize, line: &str) -> Result<Printed, String> {
+/// Runs a zkCli command, or applies `@cut`, `@back` or `@expire` to the client's connection.
+fn play(ensemble: &mut Ensemble, index: usize, line: &str) -> Result<Printed, String> {
     let happened = match line.trim() {
-        "@cut" => ensemble.cut(place),
-        "@back" => ensemble.come_back(place),
-        "@expire" => ensemble.expire(place),
+        "@cut" => ensemble.cut(index),
+        "@back" => ensemble.come_back(index),
+        "@expire" => ensemble.expire(index),
         _ => {
             let left_out = |name: String| format!("“{name}” is a command of zkCli that is left out here");
-            return ensemble.type_line(place, line).map_err(left_out);
+            return ensemble.type_line(index, line).map_err(left_out);
         }
     };
     if happened { Ok(Printed::default()) } else { Err("its connection is in no state for that".to_owned()) }
 }
 
-/// What clients were told, client by client. Where a real server's order is chance, events of nodes that follow each other are in the order of their texts.
+/// Takes the events that clients received, grouped by client. Sorts consecutive znode events after commands for which a
+/// real server's order is arbitrary.
 fn told(ensemble: &mut Ensemble, clients: &[&str], line: &str) -> Vec<String> {
     const BY_CHANCE: [&str; 6] = ["close", "connect", "@expire", "@back", "removewatches", "deleteall"];
     let mut told = ensemble.take_told();
-    told.sort_by_key(|(place, _)| *place);
+    told.sort_by_key(|(index, _)| *index);
     let is_by_chance = line.split_whitespace().next().is_some_and(|word| BY_CHANCE.contains(&word));
-    let mut told: Vec<String> = told.into_iter().map(|(place, event)| format!("{} {event}", clients[place])).collect();
+    let mut told: Vec<String> = told.into_iter().map(|(index, event)| format!("{} {event}", clients[index])).collect();
     if is_by_chance {
         let of_one = |one: &String, next: &String| {
             one.contains('/') && next.contains('/') && one.split(' ').next() == next.split(' ').next()
@@ -149,7 +148,7 @@ fn compare<'a>(
     owner: impl Fn(u64) -> &'a str,
 ) -> Option<String> {
     let texts = |what: &str, there: &str, here: &str| format!("{what} {there:?} there, and {here:?} here");
-    // (Whether the last line is empty, as where data are, is not recorded.)
+    // Recordings omit the trailing blank line that empty data produces.
     let here = printed.text.trim_end_matches('\n');
     if let Some(there) = step.prints.as_deref().filter(|there| there.trim_end_matches('\n') != here) {
         return Some(texts("prints", there, here));

@@ -1,4 +1,4 @@
-//! From an event to sentences: what happened, by which rule, and why. The words are in [`i18n::why`](crate::ui::i18n::why).
+//! Turns an event into sentences that say what happened, why, and by which rule.
 
 mod assumptions;
 mod network;
@@ -21,24 +21,24 @@ use crate::ui::i18n::why::{StepWords, WhyWords};
 use crate::ui::i18n::{Lang, faults};
 use std::fmt::Display;
 
-/// One thing that happened in a step.
+/// An explanation of one thing that happened in an event.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Sentence {
-    /// What happened.
+    /// The opening statement, which says what happened.
     pub lead: String,
-    /// Why.
+    /// The reason that follows the lead.
     pub why: String,
-    /// By which rule.
+    /// The line of pseudocode to highlight.
     pub line: Option<Line>,
-    /// How much it matters: the most important one is told first.
+    /// The importance. The sentence with the highest weight is shown first.
     pub weight: u8,
-    /// Something is broken.
+    /// Whether to show the sentence as a warning.
     pub bad: bool,
 }
 
 pub(super) type Gaps<'a> = &'a [(&'a str, &'a dyn Display)];
 
-/// Everything that happened in the event, the most important first and the others in their order.
+/// Explains an event. The most important sentence comes first, and the others keep their order.
 pub fn sentences(lang: Lang, event: &EventView, history: History<'_>, view: &View) -> Vec<Sentence> {
     let came = match event.what {
         Happening::Delivered(id) => history.message(id).map(|trace| (trace.name.from, trace.name.label.kind)),
@@ -52,50 +52,50 @@ pub fn sentences(lang: Lang, event: &EventView, history: History<'_>, view: &Vie
     let (of_log, zab) = (view.protocol.keeps_log(), view.protocol.broadcasts());
     let words = StepWords::of(lang);
     let node = event.node;
-    let tell =
+    let explainer =
         Tell { lang, words, node, event, history, view, came, notified, of_log, zab, variants, quorums, faults, sure };
-    let mut told = Vec::with_capacity(event.reasons.len() + 2);
-    told.extend(tell.happening(event, view));
-    told.extend(event.reasons.iter().filter(|reason| !tell.is_said_already(reason)).map(|reason| tell.why(reason)));
-    told.extend(event.vanished.iter().map(|(to, label)| tell.vanished(*to, *label)));
-    told.extend(event.newly_chosen.iter().map(|(slot, vote)| match view.log {
-        Some(_) => tell.chosen_in_log(*slot, vote),
-        None => tell.chosen(vote),
+    let mut all = Vec::with_capacity(event.reasons.len() + 2);
+    all.extend(explainer.happening(event, view));
+    all.extend(event.reasons.iter().filter(|reason| !explainer.is_said_already(reason)).map(|reason| explainer.why(reason)));
+    all.extend(event.vanished.iter().map(|(to, label)| explainer.vanished(*to, *label)));
+    all.extend(event.newly_chosen.iter().map(|(slot, vote)| match view.log {
+        Some(_) => explainer.chosen_in_log(*slot, vote),
+        None => explainer.chosen(vote),
     }));
     for property in &event.newly_broken {
         let breach = view.properties.iter().find(|judged| judged.property == *property);
         let why = breach.and_then(|judged| judged.breach.as_ref()).map(|breach| breach_text(lang, breach));
         let name = property_name(lang, *property);
-        let lead = fill(tell.words.broken, &[("property", &name)]);
-        told.push(Sentence { lead, why: why.unwrap_or_default(), line: None, weight: 110, bad: true });
+        let lead = fill(explainer.words.broken, &[("property", &name)]);
+        all.push(Sentence { lead, why: why.unwrap_or_default(), line: None, weight: 110, bad: true });
     }
     if let Some(count) = event.crashed_after {
-        let why = fill(tell.words.crashed_after_why, &[("count", &count)]);
-        told.push(Sentence { bad: true, ..tell.plain(tell.words.crashed_after, &[], why, Rule::Crash, 1, 92) });
+        let why = fill(explainer.words.crashed_after_why, &[("count", &count)]);
+        all.push(Sentence { bad: true, ..explainer.plain(explainer.words.crashed_after, &[], why, Rule::Crash, 1, 92) });
     }
     if let Some(wanted) = event.wanted {
-        let why = tell.words.wanted_why.to_owned();
-        told.push(Sentence {
-            lead: fill(tell.words.wanted, &[("moment", &wanted)]),
+        let why = explainer.words.wanted_why.to_owned();
+        all.push(Sentence {
+            lead: fill(explainer.words.wanted, &[("moment", &wanted)]),
             why,
             line: None,
             weight: 1,
             bad: false,
         });
     }
-    if let Some(first) = (0..told.len()).rev().max_by_key(|place| told[*place].weight) {
-        told[..=first].rotate_right(1);
+    if let Some(first) = (0..all.len()).rev().max_by_key(|index| all[*index].weight) {
+        all[..=first].rotate_right(1);
     }
-    told
+    all
 }
 
-/// The most important thing that happened in the event, as what and why.
+/// Returns the lead and the reason of the event's most important sentence.
 pub fn sentence(lang: Lang, event: &EventView, history: History<'_>, view: &View) -> (String, String) {
     let first = sentences(lang, event, history, view).into_iter().next();
     first.map(|first| (first.lead, first.why)).unwrap_or_default()
 }
 
-/// Which step this was, in a few words: the message that arrived, or the like.
+/// Names the message that the event delivered. Returns `None` for other events.
 pub fn occasion(lang: Lang, event: &EventView, history: History<'_>) -> Option<String> {
     let Happening::Delivered(id) = event.what else { return None };
     let trace = history.message_at(id, history.event_count())?;
@@ -103,32 +103,33 @@ pub fn occasion(lang: Lang, event: &EventView, history: History<'_>) -> Option<S
     Some(fill(StepWords::of(lang).delivered, &[("message", &title), ("to", &trace.name.to)]))
 }
 
-/// What all sentences of one event have in common.
+/// The context for explaining one event.
 pub(super) struct Tell<'a> {
     pub(super) lang: Lang,
     pub(super) words: &'static StepWords,
     pub(super) node: Option<NodeId>,
     pub(super) event: &'a EventView,
     pub(super) history: History<'a>,
-    /// What the event has led to.
+    /// The state after the event.
     pub(super) view: &'a View,
-    /// From whom a message came, and of which kind, if one did.
+    /// The sender and kind of the delivered message, if any.
     pub(super) came: Option<(NodeId, Kind)>,
-    /// The node was told what is chosen, and did not count votes itself.
+    /// Whether the event delivered a `Chosen` message.
     notified: bool,
-    /// It is a run of a log.
+    /// Whether the protocol replicates a log.
     of_log: bool,
-    /// It is a run under Zab.
+    /// Whether the protocol is Zab or is built on it.
     pub(super) zab: bool,
     pub(super) variants: Variants,
     pub(super) quorums: Quorums,
     pub(super) faults: Faults,
-    /// The protocol's guarantees apply: no mistake is on, quorums meet, no server lost its disk and no forged message arrived.
+    /// Whether the protocol's guarantees apply so far: no mistake is on, quorums intersect, no server lost its disk and
+    /// no forged message arrived.
     pub(super) sure: bool,
 }
 
 impl Tell<'_> {
-    /// Is the event about this node?
+    /// Whether the event happened at `node`.
     pub(super) fn is_about(&self, node: NodeId) -> bool {
         self.node == Some(node)
     }
@@ -137,7 +138,7 @@ impl Tell<'_> {
         self.node.map(|node| node.to_string()).unwrap_or_default()
     }
 
-    /// A sentence whose lead speaks of the event's node.
+    /// Builds a sentence from a lead template and a finished reason. `{node}` stands for the event's node.
     fn plain(&self, lead: &str, gaps: Gaps<'_>, why: String, rule: Rule, line: u8, weight: u8) -> Sentence {
         let node = self.node_name();
         let mut all: Vec<(&str, &dyn Display)> = vec![("node", &node)];
@@ -156,7 +157,7 @@ impl Tell<'_> {
         parts.join(self.lang.pick(" ", ""))
     }
 
-    /// The other side of an exchange within a node is named by its role.
+    /// Names the sender, or says "its own acceptor" if the node sent the message to itself.
     pub(super) fn acceptor(&self, from: NodeId) -> String {
         if Some(from) == self.node { WhyWords::of(self.lang).own_acceptor.to_owned() } else { from.to_string() }
     }
@@ -198,7 +199,7 @@ impl Tell<'_> {
                 Sentence { line: None, ..self.both(words.fired, words.fired_why, &[], Rule::Timer, 0, 20) }
             }
             Happening::Fired(_) => self.both(words.fired, words.nothing_to_retry_why, &[], Rule::Timer, 2, 20),
-            // What follows from it the node says itself.
+            // The node's own reasons explain the closed connection.
             Happening::Noticed(_) => return None,
             Happening::Paused(until) => self.paused(*until),
             Happening::Woke => self.woke(),
@@ -220,7 +221,7 @@ impl Tell<'_> {
                 };
                 self.both(words.restarted, why, &[], Rule::Restart, 1, 60)
             }
-            // No rule of the protocol knows of this.
+            // No rule of the protocol covers a wipe.
             Happening::Wiped => Sentence {
                 bad: true,
                 line: None,
@@ -254,13 +255,13 @@ impl Tell<'_> {
             LossCause::LinkCut => (words.lost_cut, words.lost_cut_why),
             LossCause::ReceiverDown => (words.lost_down, words.lost_down_why),
             LossCause::Forged => forged(self.lang),
-            // Told of its connection.
+            // `lost_on_connection` supplies the text.
             LossCause::Disconnected => ("", ""),
         };
-        let told = self.on_message(trace, lead, why, 1);
+        let sentence = self.on_message(trace, lead, why, 1);
         match trace.name.label.kind.is_on_connection(self.view.protocol) {
-            true => self.lost_on_connection(&self.message(trace), cause, told),
-            false => told,
+            true => self.lost_on_connection(&self.message(trace), cause, sentence),
+            false => sentence,
         }
     }
 
@@ -297,15 +298,15 @@ impl Tell<'_> {
         if lead.is_empty() {
             lead.push(words.links_unchanged.to_owned());
         }
-        let told =
+        let build =
             |why: &str| Sentence { lead: self.joined(&lead), why: why.to_owned(), line: None, weight: 60, bad: false };
         match cut.is_empty() {
-            true if healed.is_empty() => told(words.links_unchanged_why),
-            true if self.zab => told(words.healed_connections),
-            true if self.of_log => told(LogStepWords::of(self.lang).healed_why),
-            true => told(words.healed_why),
-            false if self.zab => self.guarantee(told(self.cut_under_zab())),
-            false => told(words.cut_why),
+            true if healed.is_empty() => build(words.links_unchanged_why),
+            true if self.zab => build(words.healed_connections),
+            true if self.of_log => build(LogStepWords::of(self.lang).healed_why),
+            true => build(words.healed_why),
+            false if self.zab => self.guarantee(build(self.cut_under_zab())),
+            false => build(words.cut_why),
         }
     }
 
@@ -330,8 +331,8 @@ impl Tell<'_> {
     }
 
     fn why(&self, reason: &ReasonView) -> Sentence {
-        if let Some(told) = self.interrupted(reason) {
-            return told;
+        if let Some(sentence) = self.interrupted(reason) {
+            return sentence;
         }
         match reason {
             ReasonView::Synod(reason) => self.reason(reason),
@@ -341,15 +342,15 @@ impl Tell<'_> {
     }
 
     fn reason(&self, reason: &Reason) -> Sentence {
-        let told = self.by_the_book(reason);
+        let sentence = self.by_the_book(reason);
         match reason {
-            _ if !self.sure => self.in_lab(reason, told),
+            _ if !self.sure => self.in_lab(reason, sentence),
             Reason::AlreadyDecided { .. }
             | Reason::PromiseCounted { vote: None, counted_before: false, .. }
             | Reason::Proposes { reported: None, .. }
             | Reason::LearnedByVotes { .. }
-            | Reason::LearnedByNotification { .. } => self.guarantee(told),
-            _ => told,
+            | Reason::LearnedByNotification { .. } => self.guarantee(sentence),
+            _ => sentence,
         }
     }
 
@@ -561,10 +562,10 @@ impl Tell<'_> {
             Reason::Contradicted { vote, known, .. } => {
                 let gaps: Gaps<'_> = &[("value", &vote.value), ("known", &known.value)];
                 let (rule, line) = if self.notified { (Rule::Told, 1) } else { (Rule::Learn, 2) };
-                let told = self.both(words.contradicted, words.contradicted_why, gaps, rule, line, 100);
-                Sentence { bad: true, ..told }
+                let sentence = self.both(words.contradicted, words.contradicted_why, gaps, rule, line, 100);
+                Sentence { bad: true, ..sentence }
             }
-            // Every other reason is told where its role is.
+            // The caller passes only a learner's reasons.
             _ => self.plain("", &[], String::new(), Rule::Learn, 0, 0),
         }
     }

@@ -1,5 +1,5 @@
-//! What to say of a step while a mistake of the bug lab is switched on, while quorums need not meet, or after a wipe or a forgery:
-//! it names the wrong rule that was applied, and claims no guarantee. The words are in [`i18n::lab`](crate::ui::i18n::lab).
+//! Explains steps when Paxos's guarantees do not apply: a mistake is on, quorums may not intersect, a disk was wiped or
+//! a message was forged. These sentences name any faulty rule and claim no guarantee.
 
 use super::explain::{Gaps, Sentence, Tell};
 use super::rules::Rule;
@@ -18,15 +18,15 @@ impl Tell<'_> {
         fill(LabWords::of(self.lang).mistake, &[("name", &variant_name(self.lang, variant))])
     }
 
-    /// A sentence of a rule that is none of the protocol's.
+    /// Builds a warning about a faulty rule, which has no line in the pseudocode.
     fn wrong(&self, lead: &str, why: &str, gaps: Gaps<'_>, weight: u8) -> Sentence {
         Sentence { line: None, bad: true, ..self.both(lead, why, gaps, Rule::Network, 0, weight) }
     }
 
-    /// The sentence for the reason, of which `told` is what would be said without mistakes.
-    pub(super) fn in_lab(&self, reason: &Reason, told: Sentence) -> Sentence {
+    /// Adapts `sentence`, the explanation for a correct run, to a run without guarantees.
+    pub(super) fn in_lab(&self, reason: &Reason, sentence: Sentence) -> Sentence {
         let words = self.lab_words();
-        let why = |why: String| Sentence { why, ..told.clone() };
+        let why = |why: String| Sentence { why, ..sentence.clone() };
         match reason {
             Reason::Recovered { promised, vote } => why(self.kept_in_lab(*promised, vote.as_ref())),
             Reason::Began { ballot, cause: BallotCause::Asked(value) } => {
@@ -52,31 +52,31 @@ impl Tell<'_> {
                 why(fill(words.refused_why, &[("promised", promised), ("from", &self.proposer(*from))]))
             }
             Reason::Promised { ballot, before, vote, .. } => {
-                self.promised_in_lab(*ballot, *before, vote.as_ref(), told)
+                self.promised_in_lab(*ballot, *before, vote.as_ref(), sentence)
             }
             Reason::Voted { vote, before, promised, again: false, .. } => {
-                self.voted_in_lab(vote, before.as_ref(), *promised, told)
+                self.voted_in_lab(vote, before.as_ref(), *promised, sentence)
             }
             Reason::Voted { vote, promised, again: true, .. } if *promised > Some(vote.ballot) => {
-                self.voted_in_lab(vote, None, *promised, told)
+                self.voted_in_lab(vote, None, *promised, sentence)
             }
-            other => self.learned_in_lab(other, told),
+            other => self.learned_in_lab(other, sentence),
         }
     }
 
-    fn learned_in_lab(&self, reason: &Reason, told: Sentence) -> Sentence {
+    fn learned_in_lab(&self, reason: &Reason, sentence: Sentence) -> Sentence {
         let words = self.lab_words();
         let both = |lead: &str, why: &str, gaps: Gaps<'_>| {
             let Sentence { lead, why, .. } = self.both(lead, why, gaps, Rule::Learn, 0, 0);
-            Sentence { lead, why, ..told.clone() }
+            Sentence { lead, why, ..sentence.clone() }
         };
         match reason {
             Reason::VoteCounted { vote, have, need, counted_before: false, .. } if have <= need => {
                 let why = fill(words.vote_counted_why, &[("value", &vote.value), ("need", need)]);
-                Sentence { why, ..told }
+                Sentence { why, ..sentence }
             }
             Reason::VoteCounted { vote, counted_before: false, .. } => {
-                Sentence { why: fill(words.already_decided_why, &[("learned", &vote.value)]), ..told }
+                Sentence { why: fill(words.already_decided_why, &[("learned", &vote.value)]), ..sentence }
             }
             Reason::LearnedByVotes { vote, voters } => {
                 let need = self.quorums.phase2;
@@ -98,7 +98,7 @@ impl Tell<'_> {
             }
             Reason::KnownAlready { vote, .. } => {
                 let lead = both(words.known_already, "", &[("value", &vote.value)]).lead;
-                Sentence { lead, ..told }
+                Sentence { lead, ..sentence }
             }
             Reason::Contradicted { vote, known, .. } => {
                 let gaps: Gaps<'_> = &[("value", &vote.value), ("known", &known.value)];
@@ -110,11 +110,11 @@ impl Tell<'_> {
                 };
                 both(words.contradicted, why, gaps)
             }
-            _ => told,
+            _ => sentence,
         }
     }
 
-    /// Does a crash take what was promised or voted?
+    /// Whether a mistake makes nodes forget promises or votes in a crash.
     pub(super) fn forgets(&self) -> bool {
         self.variants.has(Variant::LosePromise) || self.variants.has(Variant::LoseVote)
     }
@@ -131,7 +131,7 @@ impl Tell<'_> {
         fill(text, &[("promised", &promised), ("vote", &vote)])
     }
 
-    fn promised_in_lab(&self, ballot: Ballot, before: Option<Ballot>, vote: Option<&Vote>, told: Sentence) -> Sentence {
+    fn promised_in_lab(&self, ballot: Ballot, before: Option<Ballot>, vote: Option<&Vote>, sentence: Sentence) -> Sentence {
         let words = self.lab_words();
         let wrong = before >= Some(ballot);
         let text = match before {
@@ -154,11 +154,11 @@ impl Tell<'_> {
         } else {
             words.promise_written.to_owned()
         });
-        let line = told.line.filter(|_| !wrong);
-        Sentence { why: self.joined(&parts), line, bad: wrong, ..told }
+        let line = sentence.line.filter(|_| !wrong);
+        Sentence { why: self.joined(&parts), line, bad: wrong, ..sentence }
     }
 
-    fn voted_in_lab(&self, vote: &Vote, before: Option<&Vote>, promised: Option<Ballot>, told: Sentence) -> Sentence {
+    fn voted_in_lab(&self, vote: &Vote, before: Option<&Vote>, promised: Option<Ballot>, sentence: Sentence) -> Sentence {
         let words = self.lab_words();
         let ballot = vote.ballot;
         let wrong = promised > Some(ballot);
@@ -177,8 +177,8 @@ impl Tell<'_> {
             parts.push(fill(words.voted_keeps, &[("ballot", &ballot), ("mistake", &mistake)]));
         }
         parts.push(self.vote_kept());
-        let line = told.line.filter(|_| !wrong);
-        Sentence { why: self.joined(&parts), line, bad: wrong, ..told }
+        let line = sentence.line.filter(|_| !wrong);
+        Sentence { why: self.joined(&parts), line, bad: wrong, ..sentence }
     }
 
     /// Says whether the vote just cast is on disk.
@@ -190,7 +190,7 @@ impl Tell<'_> {
         }
     }
 
-    /// What a wrong rule did.
+    /// Explains the effect of a faulty rule.
     pub(super) fn mistake(&self, mistake: &Mistake) -> Sentence {
         let (words, steps) = (self.lab_words(), self.words);
         let name = self.mistake_name(mistake.variant());
@@ -201,12 +201,12 @@ impl Tell<'_> {
             }
             Mistake::StoresValue { vote, before, .. } => {
                 let gaps: Gaps<'_> = &[("value", &vote.value), ("ballot", &vote.ballot), ("mistake", &name)];
-                let mut told = self.wrong(words.stores, words.stores_why, gaps, 57);
+                let mut sentence = self.wrong(words.stores, words.stores_why, gaps, 57);
                 if let Some(before) = before {
                     let over = fill(words.stores_over, &[("before", &vote_text(self.lang, before))]);
-                    told.why = self.joined(&[told.why, over]);
+                    sentence.why = self.joined(&[sentence.why, over]);
                 }
-                told
+                sentence
             }
             Mistake::CountsPromiseAgain { from, have, need, .. } => {
                 let from = self.acceptor(*from);

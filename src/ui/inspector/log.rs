@@ -1,4 +1,4 @@
-//! Why servers and clients of a replicated log did what they did, and (in `rows`) their state as a table.
+//! Explains the steps of Multi-Paxos servers and of the clients of a replicated log.
 
 mod lease;
 mod rows;
@@ -19,7 +19,6 @@ use crate::ui::i18n::naming::{entry_name, node_list};
 use crate::ui::i18n::why::WhyWords;
 use crate::world::Breach;
 
-/// An entry as it is called in a sentence.
 fn entry_text(lang: Lang, entry: &Entry) -> String {
     match entry {
         Entry::NoOp => LogWords::of(lang).no_op.to_owned(),
@@ -28,7 +27,7 @@ fn entry_text(lang: Lang, entry: &Entry) -> String {
 }
 
 impl Tell<'_> {
-    /// Why, of a server or a client of Multi-Paxos.
+    /// Explains a reason given by a Multi-Paxos server or client.
     pub(super) fn of_log(&self, reason: &Reason) -> Sentence {
         match reason {
             Reason::Began { .. }
@@ -80,38 +79,39 @@ impl Tell<'_> {
         }
     }
 
-    /// Is it a client whose step this is?
+    /// Whether the event happened at a client.
     pub(super) fn is_client(&self) -> bool {
         self.node.is_some_and(NodeId::is_client)
     }
 
-    /// Of whom a server that gets this command has it: another server has passed it on, which is done only once.
+    /// Whether another server forwarded the request. A request is forwarded at most once.
     fn is_passed_on(&self) -> bool {
         self.came.is_some_and(|(from, _)| !from.is_client())
     }
 
-    /// Was anything of this kind said of the same step?
-    fn is_said(&self, is_it: fn(&Reason) -> bool) -> bool {
-        self.event.reasons.iter().any(|reason| matches!(reason, ReasonView::MultiPaxos(reason) if is_it(reason)))
+    /// Whether any Multi-Paxos reason of this event matches.
+    fn is_said(&self, predicate: fn(&Reason) -> bool) -> bool {
+        self.event.reasons.iter().any(|reason| matches!(reason, ReasonView::MultiPaxos(reason) if predicate(reason)))
     }
 
-    /// Does a leader give up with this step, since it votes no more? (Who never led asks around.)
+    /// Whether a leader resigns in this event because it is no longer a voter. A non-voter that was not leading polls
+    /// the other servers instead.
     pub(super) fn resigns(&self) -> bool {
         self.is_said(|reason| matches!(reason, Reason::IsNoMember { .. }))
             && !self.is_said(|reason| matches!(reason, Reason::AsksAround { .. }))
     }
 
-    /// Did a command come with this step that is proposed at once?
+    /// Whether this event queued a new request.
     fn is_asked_for(&self) -> bool {
         self.is_said(|reason| matches!(reason, Reason::Queued { .. }))
     }
 
-    /// Is it this kind of message that came?
+    /// Whether the event delivered a message of this kind.
     fn has_come(&self, kind: Kind) -> bool {
         self.came.is_some_and(|(_, came)| came == kind)
     }
 
-    /// Is that said in other words beside it? To answer again is to answer.
+    /// Whether another reason already covers this one. `AnsweredBefore` implies `Answers`.
     pub(super) fn is_said_already(&self, reason: &ReasonView) -> bool {
         let is_again = |reason: &ReasonView| {
             matches!(
@@ -127,13 +127,13 @@ impl Tell<'_> {
         answers && self.event.reasons.iter().any(is_again)
     }
 
-    /// It may have granted a lease before it crashed, and does not know.
+    /// Whether the server has restarted and must assume that it granted a lease before the crash.
     fn may_have_granted(&self) -> bool {
         let server = self.node.and_then(|node| self.view.node(node)?.server.as_ref());
         server.is_some_and(|server| server.lease == Some(LeaseView::Granted(None)))
     }
 
-    /// What there was on the disk of whoever starts again without a word, in a log.
+    /// Explains the restart of a client or Zab server that gave no reason itself.
     pub(super) fn restarted_in_log(&self) -> Option<&'static str> {
         match (self.is_client(), self.zab) {
             (true, _) => Some(LogStepWords::of(self.lang).restarted_client),
@@ -168,8 +168,8 @@ impl Tell<'_> {
                 };
                 let second = if *snapshot { words.promised_snapshot } else { words.promised_why };
                 let why = self.joined(&[first, fill(second, &[("votes", votes)])]);
-                let told = self.log((words.promised, ""), &[("ballot", ballot)], LogRule::Promise, 2, 45);
-                Sentence { why, ..told }
+                let sentence = self.log((words.promised, ""), &[("ballot", ballot)], LogRule::Promise, 2, 45);
+                Sentence { why, ..sentence }
             }
             Reason::AlreadyPromised { ballot } => {
                 let texts = (words.already_promised, words.already_promised_why);
@@ -177,14 +177,14 @@ impl Tell<'_> {
             }
             Reason::Refused { from, ballot, promised } => {
                 let gaps: Gaps<'_> = &[("from", from), ("ballot", ballot), ("promised", promised)];
-                let told = self.log((words.refused, words.refused_why), gaps, LogRule::Promise, 5, 55);
+                let sentence = self.log((words.refused, words.refused_why), gaps, LogRule::Promise, 5, 55);
                 let line = match self.came.map(|(_, kind)| kind) {
-                    Some(Kind::Prepare) => told.line,
+                    Some(Kind::Prepare) => sentence.line,
                     Some(Kind::Accept) => Some(Line { rule: Rule::Log(LogRule::Vote), line: 1 }),
                     Some(Kind::Heartbeat) => Some(Line { rule: Rule::Log(LogRule::Heartbeat), line: 5 }),
                     _ => None,
                 };
-                Sentence { line, ..told }
+                Sentence { line, ..sentence }
             }
             Reason::PromiseCounted { from, have, need } => {
                 let lead = if self.is_about(*from) { words.promise_counted_own } else { words.promise_counted };
@@ -199,11 +199,11 @@ impl Tell<'_> {
                 let mistake = variant_name(self.lang, Variant::IgnorePromises);
                 let (nodes, slots) = (node_list(self.lang, promised_by), slots_text(self.lang, *from, *end));
                 let gaps: Gaps<'_> = &[("ballot", ballot), ("nodes", &nodes), ("slots", &slots), ("mistake", &mistake)];
-                let mut told = self.log((words.leads, why), gaps, LogRule::Lead, 2, 90);
+                let mut sentence = self.log((words.leads, why), gaps, LogRule::Lead, 2, 90);
                 if self.view.voters_fixed.is_none() {
-                    told.why = self.joined(&[told.why, words.leads_until_change.to_owned()]);
+                    sentence.why = self.joined(&[sentence.why, words.leads_until_change.to_owned()]);
                 }
-                if ignoring { told } else { self.unless_mistaken(told) }
+                if ignoring { sentence } else { self.unless_mistaken(sentence) }
             }
             Reason::VotersChange { from, voters } => {
                 let voters = node_list(self.lang, voters);
@@ -249,10 +249,10 @@ impl Tell<'_> {
             Reason::NotNeeded { from } => self.passed_over((words.not_needed, words.not_needed_why), &[("from", from)]),
             Reason::GivesUp { ballot, higher, led } => {
                 let gaps: Gaps<'_> = &[("ballot", ballot), ("higher", higher)];
-                let told = |why: &str| self.log((words.gives_up, why), gaps, LogRule::Refused, 2, 70);
+                let build = |why: &str| self.log((words.gives_up, why), gaps, LogRule::Refused, 2, 70);
                 match led {
-                    true => self.guarantee(told(words.gives_up_why)),
-                    false => told(words.gives_up_candidate),
+                    true => self.guarantee(build(words.gives_up_why)),
+                    false => build(words.gives_up_candidate),
                 }
             }
             Reason::Follows { ballot } => {
@@ -296,8 +296,8 @@ impl Tell<'_> {
             Reason::Voted { slot, vote, .. } => {
                 let entry = entry_text(self.lang, &vote.entry);
                 let gaps: Gaps<'_> = &[("slot", slot), ("entry", &entry), ("ballot", &vote.ballot)];
-                let told = self.log((words.voted, words.voted_why), gaps, LogRule::Vote, 2, 56);
-                Sentence { why: self.joined(&[told.why, self.vote_kept()]), ..told }
+                let sentence = self.log((words.voted, words.voted_why), gaps, LogRule::Vote, 2, 56);
+                Sentence { why: self.joined(&[sentence.why, self.vote_kept()]), ..sentence }
             }
             Reason::VoteCounted { from, slot, have, need } => {
                 let lead = if self.is_about(*from) { words.vote_counted_own } else { words.vote_counted };
@@ -324,8 +324,8 @@ impl Tell<'_> {
                 let entry = entry_text(self.lang, entry);
                 let line = if *idle { 1 } else { 2 };
                 let gaps: Gaps<'_> = &[("slot", slot), ("entry", &entry)];
-                let told = self.log(texts, gaps, LogRule::Apply, line, 60);
-                if texts.1 == words.applied_why { self.guarantee(told) } else { told }
+                let sentence = self.log(texts, gaps, LogRule::Apply, line, 60);
+                if texts.1 == words.applied_why { self.guarantee(sentence) } else { sentence }
             }
             Reason::PassesOver { slot } => {
                 let texts = (words.passes_over, words.passes_over_why);
@@ -354,8 +354,8 @@ impl Tell<'_> {
                     false => (words.catches_up, words.catches_up_why),
                 };
                 let line = if *snapshot { 3 } else { 2 };
-                let told = self.log(texts, &[("to", to), ("from", from)], LogRule::CatchUp, line, 66);
-                self.if_asked(if *snapshot { told } else { self.guarantee(told) })
+                let sentence = self.log(texts, &[("to", to), ("from", from)], LogRule::CatchUp, line, 66);
+                self.if_asked(if *snapshot { sentence } else { self.guarantee(sentence) })
             }
             Reason::SendsState { to, from } => {
                 let texts = (words.sends_state, words.sends_state_why);
@@ -405,20 +405,20 @@ impl Tell<'_> {
             Reason::Mistake(variant) => self.mistake_made(*variant),
             Reason::Stale { from } => self.stale(from),
             Reason::Client(asking) => self.of_client(asking),
-            // Every other reason is told where its role is.
+            // `of_log` routes the other reasons elsewhere.
             _ => self.log(("", ""), &[], LogRule::Client, 0, 0),
         }
     }
 
-    /// A mistake that is switched on was made.
+    /// Says that a mistake took effect.
     pub(super) fn mistake_made(&self, variant: Variant) -> Sentence {
         let words = LogStepWords::of(self.lang);
         let name = variant_name(self.lang, variant);
-        let told = self.log((words.mistake, words.mistake_why), &[("mistake", &name)], LogRule::Vote, 0, 100);
-        Sentence { bad: true, line: None, ..told }
+        let sentence = self.log((words.mistake, words.mistake_why), &[("mistake", &name)], LogRule::Vote, 0, 100);
+        Sentence { bad: true, line: None, ..sentence }
     }
 
-    /// The message belongs to what is over.
+    /// Explains an outdated message, or the closing of an outdated connection.
     pub(super) fn stale(&self, from: &NodeId) -> Sentence {
         let words = LogStepWords::of(self.lang);
         let why =
@@ -426,12 +426,11 @@ impl Tell<'_> {
         self.passed_over((words.stale, why), &[("from", from)])
     }
 
-    /// Nothing is done with what came.
+    /// Builds a sentence about an input that the node ignores.
     pub(super) fn passed_over(&self, texts: (&str, &str), gaps: Gaps<'_>) -> Sentence {
         self.log(texts, gaps, LogRule::PassOver, 2, 21)
     }
 
-    /// What a client does.
     pub(super) fn of_client(&self, asking: &Asking) -> Sentence {
         let words = LogStepWords::of(self.lang);
         match asking {
@@ -442,8 +441,8 @@ impl Tell<'_> {
                 };
                 let gaps: Gaps<'_> =
                     &[("operation", &command.operation), ("server", server), ("sequence", &command.sequence)];
-                let told = self.log(texts, gaps, LogRule::Client, if *attempt == 1 { 1 } else { 2 }, 65);
-                if *attempt == 1 { told } else { self.guarantee(told) }
+                let sentence = self.log(texts, gaps, LogRule::Client, if *attempt == 1 { 1 } else { 2 }, 65);
+                if *attempt == 1 { sentence } else { self.guarantee(sentence) }
             }
             Asking::Answered { command, answer } => {
                 let answer = match answer {
@@ -455,16 +454,16 @@ impl Tell<'_> {
                 let (lead, before) = match KeyValue::only_reads(&command.operation) {
                     true if changes_voters => (words.answered_done, String::new()),
                     true => (words.answered, String::new()),
-                    // (It is answered with what it replaced.)
+                    // A write returns the value that it replaced.
                     false => (words.answered_done, fill(words.answered_before_it, gaps)),
                 };
                 let why = if self.zab { self.answered_under_zab() } else { words.answered_why };
-                let tell = |why: &str| self.log((lead, why), gaps, LogRule::Client, 3, 88);
+                let build = |why: &str| self.log((lead, why), gaps, LogRule::Client, 3, 88);
                 if self.faults.node_wiped {
-                    return tell(words.answered_wiped);
+                    return build(words.answered_wiped);
                 }
-                let told = self.guarantee(tell(why));
-                Sentence { why: self.joined(&[before, told.why]), ..told }
+                let sentence = self.guarantee(build(why));
+                Sentence { why: self.joined(&[before, sentence.why]), ..sentence }
             }
             Asking::Busy { asked, waits_for } => {
                 let gaps: Gaps<'_> = &[("operation", asked), ("waits", &waits_for.operation)];
@@ -474,7 +473,7 @@ impl Tell<'_> {
         }
     }
 
-    /// A slot's entry is chosen.
+    /// Explains that an entry became chosen in `slot`.
     pub(super) fn chosen_in_log(&self, slot: Slot, vote: &Vote) -> Sentence {
         if self.zab {
             return self.committed(slot, vote);
@@ -482,28 +481,28 @@ impl Tell<'_> {
         let words = LogStepWords::of(self.lang);
         let why = self.why_chosen(slot, vote, voters_of(self.view, slot), words.chosen_why);
         let gaps: Gaps<'_> = &[("slot", &slot), ("value", &entry_name(self.lang, &vote.value))];
-        // It is with the acceptor's vote that it is chosen, and not once the leader has counted it.
+        // Highlight the acceptor's rule, because the entry is chosen by the vote, before the leader counts it.
         Sentence { why, ..self.log((words.chosen, ""), gaps, LogRule::Vote, 2, 95) }
     }
 
-    /// What a server sends to one that lags: without a line where that did not ask for it.
-    fn if_asked(&self, told: Sentence) -> Sentence {
-        Sentence { line: told.line.filter(|_| self.has_come(Kind::Fetch)), ..told }
+    /// Keeps the highlighted catch-up rule only if the lagging server sent a `Fetch`.
+    fn if_asked(&self, sentence: Sentence) -> Sentence {
+        Sentence { line: sentence.line.filter(|_| self.has_come(Kind::Fetch)), ..sentence }
     }
 
-    /// A leader's heart beats.
+    /// Explains that a leader sends a heartbeat.
     pub(super) fn heartbeat(&self) -> Sentence {
         let words = LogStepWords::of(self.lang);
         self.log((words.heartbeat, words.heartbeat_why), &[], LogRule::Heartbeat, 1, 30)
     }
 
-    /// A follower hears the leader that it follows.
+    /// Explains that a follower receives its leader's heartbeat.
     pub(super) fn hears_leader(&self) -> Sentence {
         let words = LogStepWords::of(self.lang);
         self.log((words.hears_leader, words.hears_leader_why), &[], LogRule::Heartbeat, 2, 20)
     }
 
-    /// What a server's disk keeps in a crash.
+    /// Describes the disk contents that survive a crash.
     pub(super) fn kept_log(&self, server: &ServerView, promised: Option<crate::protocol::Ballot>) -> String {
         if let Some(epochs) = &server.epochs {
             return self.kept_history(epochs);
@@ -516,21 +515,21 @@ impl Tell<'_> {
     }
 }
 
-/// How many servers vote in the slot: where that may change, by what the server says that has come furthest.
+/// Returns the number of voters for `slot`, according to the server with the highest commit index.
 fn voters_of(view: &View, slot: Slot) -> usize {
     let known = view.nodes.iter().filter_map(|node| node.server.as_ref()).max_by_key(|server| server.commit);
     let voters = known.and_then(|server| server.voters.iter().rev().find(|(from, _)| *from <= slot));
     voters.map_or(view.voter_count.into(), |(_, voters)| voters.len())
 }
 
-/// Some slots, from the first to the one behind the last: `slot 2`, `slots 2 to 4`.
+/// Formats the range `first..end` as `slot 2` or `slots 2 to 4`.
 fn slots_text(lang: Lang, first: Slot, end: Slot) -> String {
     let (words, last) = (LogWords::of(lang), end.saturating_sub(1));
     let text = if first == last { words.row_log_one } else { words.row_log_text };
     fill(text, &[("first", &first), ("end", &last)])
 }
 
-/// A log that begins with the slot `first`: what lies below is a snapshot.
+/// Describes a log with the slots `first..end` and a snapshot of all earlier slots.
 fn log_text(lang: Lang, first: Slot, end: Slot) -> String {
     let words = LogWords::of(lang);
     let snapshot = || fill(words.row_log_snapshot, &[("first", &first)]);
@@ -542,7 +541,7 @@ fn log_text(lang: Lang, first: Slot, end: Slot) -> String {
     }
 }
 
-/// What proves that a property of a log fails.
+/// Describes the evidence that a log property is violated.
 pub(super) fn log_breach(lang: Lang, breach: &Breach) -> String {
     let words = LogPropertyWords::of(lang);
     match breach {
@@ -560,7 +559,7 @@ pub(super) fn log_breach(lang: Lang, breach: &Breach) -> String {
             let text = if one == other { words.two_states_of_one } else { words.two_states };
             fill(text, &[("one", one), ("other", other), ("count", &(place + 1))])
         }
-        // Of votes: told where those of a single decision are.
+        // `breach_text` handles the other violations.
         _ => String::new(),
     }
 }

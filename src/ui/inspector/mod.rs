@@ -1,4 +1,5 @@
-//! The panel at the side: why the last step did what it did, and the state of what is picked. What it says is pure, and the command line says it too.
+//! The side panel that explains the last event and shows the state of the selection. The explanations are pure
+//! functions, which the command line also uses for transcripts.
 
 mod explain;
 mod faults;

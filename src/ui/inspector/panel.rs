@@ -1,4 +1,4 @@
-//! The panel itself.
+//! Renders the inspector panel.
 
 use super::explain::{occasion, sentences};
 use super::log;
@@ -19,27 +19,22 @@ use crate::ui::palette::{message_class, owner_class};
 use crate::ui::verdict::broken_at;
 use yew::prelude::*;
 
-/// What [`inspector`] takes.
 pub struct InspectorProps {
-    /// The state shown.
+    /// The state at the cursor.
     pub view: Shared<View>,
     /// The state before the last event.
     pub before: Option<Shared<View>>,
     /// The last event before the cursor.
     pub event: Option<Shared<EventView>>,
-    /// What happened.
     pub history: HistoryHandle,
-    /// The language.
     pub lang: Lang,
-    /// What is picked.
     pub selection: Option<Selection>,
-    /// Picks something.
     pub on_select: Callback<Option<Selection>>,
-    /// Nothing can be done, only watched.
+    /// Whether the user can only watch the run.
     pub read_only: bool,
 }
 
-/// The panel.
+/// Renders the explanation of the last event, earlier violations, and the state of the selection.
 pub fn inspector(props: &InspectorProps) -> Html {
     html! {
         <div class="inspector">
@@ -52,7 +47,7 @@ pub fn inspector(props: &InspectorProps) -> Html {
     }
 }
 
-/// Properties that the run has broken, with the proof; those that fail just now are told in "Why".
+/// Renders earlier violations with their evidence. The "Why" section covers those that `event` caused.
 #[inline(never)]
 fn breaches(props: &InspectorProps, event: &EventView) -> Html {
     let old = props.view.properties.iter().filter(|judged| !event.newly_broken.contains(&judged.property));
@@ -95,7 +90,7 @@ fn why(props: &InspectorProps) -> Html {
     told(props, event)
 }
 
-/// Why the last step did what it did. (Apart, like the rule: before the first step nobody needs it.)
+/// Renders the explanation of an event. Not inlined, so that the first screen does not load this code.
 #[inline(never)]
 fn told(props: &InspectorProps, event: &EventView) -> Html {
     let words = WhyWords::of(props.lang);
@@ -140,15 +135,15 @@ fn told(props: &InspectorProps, event: &EventView) -> Html {
     }
 }
 
-/// The rule's pseudocode with its line marked. (Apart: before the first step nobody needs it.)
+/// Renders a rule with one line highlighted. Not inlined, so that the first screen does not load this code.
 #[inline(never)]
 fn rule(line: Line, lang: Lang, marks: &mut Marks) -> Html {
     html! {
         <pre class="rule" aria-label={WhyWords::of(lang).rule}>
-            for (place, text) in line.rule.text(lang).lines().enumerate() {
-                if place == usize::from(line.line) {
+            for (index, text) in line.rule.text(lang).lines().enumerate() {
+                if index == usize::from(line.line) {
                     <mark>{ text }</mark>
-                } else if place == 0 {
+                } else if index == 0 {
                     <span>{ marks.explain(text) }</span>
                 } else {
                     <span>{ text }</span>
@@ -170,7 +165,7 @@ fn picked(props: &InspectorProps) -> Html {
         Some(Selection::Link(from, to)) => html! {
             <>{ node_state(props, *from) }{ node_state(props, *to) }</>
         },
-        // Nothing is picked: the node of the last step is the one to look at.
+        // Without a selection, show the node of the last event.
         None => match props.event.as_ref().and_then(|event| event.node) {
             Some(node) => node_state(props, node),
             None => overview(props),
@@ -187,7 +182,7 @@ fn node_state(props: &InspectorProps, id: NodeId) -> Html {
     let before = props.before.as_ref().and_then(|view| view.node(id));
     let state = State::of(node, before, props.lang);
     let heading = if state.changed { words.state_changed } else { words.state };
-    // (Without a key: from one node to another the same elements serve.)
+    // The section has no key, so its elements are reused when the node changes.
     html! {
         <section class="state">
             <h2>{ fill(heading, &[("node", &id)]) }</h2>
@@ -244,7 +239,7 @@ fn message_state(props: &InspectorProps, id: u32) -> Html {
     let lang = props.lang;
     let (words, why) = (StateWords::of(lang), WhyWords::of(lang));
     let end = match &trace.end {
-        // What lies beyond the cursor has not happened yet.
+        // Events after the cursor have not happened yet.
         Some(end) if end.event < props.view.position => match end.lost {
             Some(cause) => loss_word(lang, cause).to_owned(),
             None => fill(words.message_delivered, &[("tick", &end.moment.tick)]),
@@ -281,7 +276,7 @@ fn message_state(props: &InspectorProps, id: u32) -> Html {
     }
 }
 
-/// Every node in a line, as long as nothing has happened.
+/// Renders a button for each node. Shown when neither the selection nor the last event names a node.
 fn overview(props: &InspectorProps) -> Html {
     let words = StateWords::of(props.lang);
     html! {

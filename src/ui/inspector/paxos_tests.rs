@@ -19,10 +19,10 @@ fn played(text: &str) -> Session {
 }
 
 /// Every English sentence of a run, as lead and reason.
-struct Told(Vec<(String, String)>);
+struct PaxosExplanations(Vec<(String, String)>);
 
-impl Told {
-    /// Plays lines that semicolons separate.
+impl PaxosExplanations {
+    /// Plays a scenario whose lines are separated by semicolons.
     fn of(lines: &str) -> Self {
         Self::of_text(&format!("paxos 1\n{}\n", lines.replace("; ", "\n")))
     }
@@ -35,9 +35,9 @@ impl Told {
         let session = played(text);
         let history = session.history();
         let mut all = Vec::new();
-        for (place, event) in history.events().enumerate() {
+        for (index, event) in history.events().enumerate() {
             assert!(!matches!(event.what, Happening::Impossible(..)), "{:?}", event.what);
-            let view = session.view_at(place + 1);
+            let view = session.view_at(index + 1);
             let [english, chinese] = Lang::ALL.map(|lang| sentences(lang, &event, history, &view));
             for text in english.iter().chain(&chinese).flat_map(|told| [&told.lead, &told.why]) {
                 assert!(!text.is_empty() && !text.contains('{'), "{english:?} {chinese:?}");
@@ -47,7 +47,7 @@ impl Told {
         Self(all)
     }
 
-    /// The last sentence with `lead` in its lead has `why` in its reason.
+    /// Asserts that the last sentence whose lead contains `lead` has a reason that contains `why`.
     #[track_caller]
     fn says(&self, lead: &str, why: &str) -> &Self {
         let found = self.0.iter().rfind(|told| told.0.contains(lead));
@@ -64,42 +64,42 @@ impl Told {
 
 #[test]
 fn guarantees_end_with_a_wipe_and_not_before() {
-    Told::of_gallery("wiped-disk")
+    PaxosExplanations::of_gallery("wiped-disk")
         .says("n1 proposes “blue”", "nothing was or can still be chosen")
         .says("n2 promises 2.n3", "as far as it remembers")
         .says("n3 proposes “green”", "has heard of no vote")
         .says("“green” is chosen.", "But “blue” is chosen too")
         .says("n1 hears that", "Two values are chosen");
-    Told::of(&format!("{LOG}; at 100 wipe n2; run 100")).says("c1 is told", "a disk was wiped").never("bug lab");
-    Told::of(&format!("{LOG}; at 100 crash n2; restart n2; run 100")).never("not guaranteed");
+    PaxosExplanations::of(&format!("{LOG}; at 100 wipe n2; run 100")).says("c1 is told", "a disk was wiped").never("bug lab");
+    PaxosExplanations::of(&format!("{LOG}; at 100 crash n2; restart n2; run 100")).never("not guaranteed");
 }
 
 #[test]
 fn guarantees_end_when_a_forged_message_arrives() {
-    Told::of_gallery("forged").says("“forged” is chosen.", "a forged message arrived");
+    PaxosExplanations::of_gallery("forged").says("“forged” is chosen.", "a forged message arrived");
     let forged = format!("{LOG}; at 120 alter n1->n3 accept 1.n1@0; run 100");
-    Told::of(&forged).says("n1 takes “x=1” for chosen", "trusts").never("comes to the same state");
-    Told::of(&format!("signed; {forged}")).says("n1 knows that “x=1”", "A quorum").never("not guaranteed");
+    PaxosExplanations::of(&forged).says("n1 takes “x=1” for chosen", "trusts").never("comes to the same state");
+    PaxosExplanations::of(&format!("signed; {forged}")).says("n1 knows that “x=1”", "A quorum").never("not guaranteed");
 }
 
 #[test]
-fn forged_news_is_not_a_second_chosen_value() {
+fn a_forged_chosen_message_is_not_a_second_chosen_value() {
     let decided = format!("{PROPOSED}; deliver n1->n2 accept 1.n1; deliver n2->n1 accepted 1.n1");
     let news = "n1->n2 chosen 1.n1";
-    Told::of(&format!("{decided}; duplicate {news}; alter {news} #2; deliver {news}; deliver {news} #2"))
+    PaxosExplanations::of(&format!("{decided}; duplicate {news}; alter {news} #2; deliver {news}; deliver {news} #2"))
         .says("n2 hears that “forged”", "one of the two")
         .never("Two values are chosen");
 }
 
 #[test]
 fn a_wipe_is_explained_by_what_the_disk_held() {
-    Told::of("protocol zab; nodes 4; observers 1; wipe n1; wipe n4; wipe c1")
+    PaxosExplanations::of("protocol zab; nodes 4; observers 1; wipe n1; wipe n4; wipe c1")
         .says("n1 loses", "epochs")
         .says("n4 loses", "observer")
         .says("c1 loses", "from 1 again")
         .never("Paxos");
-    Told::of("protocol zookeeper; wipe c1").says("c1 loses", "without a session");
-    Told::of(&format!("{LOG}; at 200 wipe c1; propose c1 \"y=2\"; run 80"))
+    PaxosExplanations::of("protocol zookeeper; wipe c1").says("c1 loses", "without a session");
+    PaxosExplanations::of(&format!("{LOG}; at 200 wipe c1; propose c1 \"y=2\"; run 80"))
         .says("c1 is told that “y=2”", "older command")
         .never("“y=2” was done");
 }
@@ -107,7 +107,7 @@ fn a_wipe_is_explained_by_what_the_disk_held() {
 #[test]
 fn a_crash_before_the_write_leaves_no_promise_and_no_vote() {
     let crash = |run: &str, message: &str, after: u8| {
-        Told::of(&format!("{run} deliver n1->n3 {message} crashing after {after}"))
+        PaxosExplanations::of(&format!("{run} deliver n1->n3 {message} crashing after {after}"))
     };
     let (synod, log) = (format!("{PROPOSED};"), format!("{LOG}; at 120"));
     for (run, message, done) in [
@@ -121,29 +121,29 @@ fn a_crash_before_the_write_leaves_no_promise_and_no_vote() {
 }
 
 #[test]
-fn a_prepare_behind_its_accept_is_no_duplicate() {
-    Told::of(&format!("{PROPOSED}; deliver n1->n3 accept 1.n1; deliver n1->n3 prepare 1.n1"))
+fn a_prepare_that_arrives_after_its_accept_is_not_called_a_duplicate() {
+    PaxosExplanations::of(&format!("{PROPOSED}; deliver n1->n3 accept 1.n1; deliver n1->n3 prepare 1.n1"))
         .says("n3 has promised 1.n1 already", "or voted in 1.n1");
 }
 
 #[test]
 fn asking_for_the_chosen_value_is_not_refused() {
-    Told::of("nodes 1; propose n1 \"a\"; propose n1 \"a\"; propose n1 \"b\"")
+    PaxosExplanations::of("nodes 1; propose n1 \"a\"; propose n1 \"a\"; propose n1 \"b\"")
         .says("answers “a” at once", "is chosen")
         .says("answers “a”, not “b”", "is chosen");
 }
 
 #[test]
 fn mistakes_are_explained_by_what_they_leave_on_disk() {
-    Told::of(&format!("variant no-raise; {PROPOSED}; deliver n1->n3 accept 1.n1; crash n3; restart n3"))
+    PaxosExplanations::of(&format!("variant no-raise; {PROPOSED}; deliver n1->n3 accept 1.n1; crash n3; restart n3"))
         .says("n3 crashes", "the vote 1.n1 “a”, but no promise")
         .says("n3 is back", "the vote 1.n1 “a”, but no promise");
-    Told::of(&format!("variant lose-vote; {LOG}; run 30")).says("n1 votes", "the mistake “votes not on disk”");
+    PaxosExplanations::of(&format!("variant lose-vote; {LOG}; run 30")).says("n1 votes", "the mistake “votes not on disk”");
 }
 
 #[test]
 fn a_lease_without_a_margin_needs_drift_to_do_harm() {
-    Told::of(&format!("lease; variant no-lease-margin; {LOG}; at 200 propose c1 \"x?\"; run 40"))
+    PaxosExplanations::of(&format!("lease; variant no-lease-margin; {LOG}; at 200 propose c1 \"x?\"; run 40"))
         .says("n1 holds round", "if clocks drift")
         .says("from its own state", "if clocks drift");
 }
@@ -151,26 +151,26 @@ fn a_lease_without_a_margin_needs_drift_to_do_harm() {
 #[test]
 fn voters_change_only_with_alpha() {
     let run = format!("{LOG}; at 200 propose c1 \"-n3\"; run 120");
-    Told::of(&run).says("c1 has its answer to “-n3”", "rests on").never("new voters");
-    Told::of(&format!("alpha 1; {run}")).says("“-n3” is done", "rests on").says("n1 leads ballot", "new voters");
+    PaxosExplanations::of(&run).says("c1 has its answer to “-n3”", "rests on").never("new voters");
+    PaxosExplanations::of(&format!("alpha 1; {run}")).says("“-n3” is done", "rests on").says("n1 leads ballot", "new voters");
 }
 
 #[test]
-fn an_early_slot_of_a_long_log_is_not_chosen_by_nobody() {
-    Told::of("protocol multipaxos; nodes 1; load 40; at 1 fire n1; at 1500 crash n1; restart n1; fire n1")
+fn an_early_slot_of_a_long_log_is_still_attributed_to_a_quorum() {
+    PaxosExplanations::of("protocol multipaxos; nodes 1; load 40; at 1 fire n1; at 1500 crash n1; restart n1; fire n1")
         .says("In slot 0,", "A quorum has voted for it in 2.n1")
         .never("another server");
 }
 
 #[test]
 fn links_that_stay_cut_are_not_healed() {
-    Told::of("isolate n1; isolate n1; partition n1 | n2 n3").says("No link changes", "already").never("get through");
-    Told::of("protocol zookeeper; isolate c1; heal").says("Healed", "opened again");
+    PaxosExplanations::of("isolate n1; isolate n1; partition n1 | n2 n3").says("No link changes", "already").never("get through");
+    PaxosExplanations::of("protocol zookeeper; isolate c1; heal").says("Healed", "opened again");
 }
 
 #[test]
 fn a_late_revalidate_takes_the_session_away() {
-    Told::of(
+    PaxosExplanations::of(
         "protocol zookeeper; clients 2; timeout 400; session 1200; at 10 fire n1; fire n2; fire n3; at 290 fire c1; fire c2; \
          at 440 propose c1 \"create /a 1\"; at 500 break c1--n1; at 554 hold n2->n3 revalidate 2.c1; at 600 fire c1 silence; \
          at 700 release n2->n3 revalidate 2.c1; at 712 hold n3->n2 revalidate 2.c1; release n3->n2 revalidate 2.c1",
@@ -217,7 +217,7 @@ fn only_messages_of_paxos_are_explained_by_ballots() {
 fn an_altered_message_is_named_by_its_current_value() {
     let accept = "n1->n3 accept 1.n1@0";
     let run = format!("{LOG}; at 120 hold {accept}; alter {accept}; release {accept}; deliver {accept}");
-    Told::of(&format!("signed; {run}"))
+    PaxosExplanations::of(&format!("signed; {run}"))
         .says("“x=1” from n1 to n3 is held", "until it is released")
         .says("“x=1” from n1 to n3 is altered", "“forged” now")
         .says("“x=forged” from n1 to n3 goes on", "its ballot")
@@ -233,8 +233,8 @@ fn an_altered_message_is_named_by_its_current_value() {
 #[test]
 fn guarantees_state_their_condition_before_any_wipe() {
     const CONDITION: &str = "assumes that no disk is lost and no message is forged";
-    Told::of_gallery("wiped-disk").says("n1 proposes “blue”", CONDITION).says("n1 knows that “blue”", CONDITION);
-    Told::of("propose n1 \"a\"; run; propose n1 \"b\"").says("n2 learns", CONDITION).says("n1 answers", CONDITION);
-    Told::of(&format!("{LOG}; run 120")).says("c1 is told", CONDITION);
-    Told::of("protocol zab; run 300; propose c1 \"x=1\"; run 100").says("c1 is told", CONDITION);
+    PaxosExplanations::of_gallery("wiped-disk").says("n1 proposes “blue”", CONDITION).says("n1 knows that “blue”", CONDITION);
+    PaxosExplanations::of("propose n1 \"a\"; run; propose n1 \"b\"").says("n2 learns", CONDITION).says("n1 answers", CONDITION);
+    PaxosExplanations::of(&format!("{LOG}; run 120")).says("c1 is told", CONDITION);
+    PaxosExplanations::of("protocol zab; run 300; propose c1 \"x=1\"; run 100").says("c1 is told", CONDITION);
 }

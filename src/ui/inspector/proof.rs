@@ -1,4 +1,4 @@
-//! What proves that a property fails, in words.
+//! Describes the evidence that a property is violated.
 
 use super::log::log_breach;
 use crate::protocol::{Value, Vote};
@@ -9,7 +9,7 @@ use crate::ui::i18n::promises::broken_text;
 use crate::ui::i18n::why::{StepWords, WhyWords};
 use crate::world::{Breach, CastVote};
 
-/// What proves that a property fails, naming the votes.
+/// Describes a violation by naming the votes or transactions that prove it.
 pub fn breach_text(lang: Lang, breach: &Breach) -> String {
     let words = StepWords::of(lang);
     let said = |value: &Value| entry_name(lang, value);
@@ -76,13 +76,13 @@ pub fn breach_text(lang: Lang, breach: &Breach) -> String {
     }
 }
 
-/// Votes with their acceptors: `n1 1.n1 “blue”, n2 2.n2 “blue”`.
+/// Formats votes with their acceptors: `n1 1.n1 “blue”, n2 2.n2 “blue”`.
 fn cast_list(lang: Lang, votes: &[CastVote]) -> String {
     let all: Vec<_> = votes.iter().map(|cast| format!("{} {}", cast.acceptor, cast_text(lang, &cast.vote))).collect();
     all.join(WhyWords::of(lang).comma)
 }
 
-/// A vote; of a log's entry, what it asks for.
+/// Formats a vote. A log entry is shown as its operation.
 fn cast_text(lang: Lang, vote: &Vote) -> String {
     fill(WhyWords::of(lang).vote, &[("ballot", &vote.ballot), ("value", &entry_name(lang, &vote.value))])
 }

@@ -1,4 +1,4 @@
-//! Why programs that a client runs by itself did what they did.
+//! Explains the steps of ZooKeeper recipes: locks, elections, barriers and queues.
 
 use super::explain::{Gaps, Sentence, Tell};
 use super::rules::ZooKeeperRule;
@@ -7,14 +7,14 @@ use crate::zookeeper::Says;
 
 impl Tell<'_> {
     pub(super) fn of_recipe(&self, says: &Says) -> Sentence {
-        let (lead, why, told) = says_words(self.lang, says);
-        let gaps: Gaps<'_> = &["path", "own", "before", "count", "data", "error"].map(|gap| (gap, &told as _));
+        let (lead, why, argument) = says_words(self.lang, says);
+        let gaps: Gaps<'_> = &["path", "own", "before", "count", "data", "error"].map(|gap| (gap, &argument as _));
         let (rule, line) = rule_of(says);
         self.zk((lead, why), gaps, rule, line, 88)
     }
 }
 
-/// The line of the recipe that was applied.
+/// Returns the recipe's rule and the line to highlight.
 fn rule_of(says: &Says) -> (ZooKeeperRule, u8) {
     use ZooKeeperRule::{Barrier, Queue, TakeFrom};
     match says {

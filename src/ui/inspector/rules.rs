@@ -1,4 +1,4 @@
-//! The rules of the protocol as pseudocode, and lines in them.
+//! Identifies the pseudocode rules and lines that explanations highlight.
 
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::log::LogRuleWords;
@@ -7,10 +7,10 @@ use crate::ui::i18n::why::RuleWords;
 use crate::ui::i18n::zab::ZabRuleWords;
 use crate::ui::i18n::zookeeper::ZooKeeperRuleWords;
 
-/// A rule.
+/// A block of pseudocode. The variants without data describe single-decree Paxos and faults.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Rule {
-    /// A client asks.
+    /// A client's request arrives.
     Request,
     /// Phase 1a.
     Begin,
@@ -22,55 +22,48 @@ pub enum Rule {
     Vote,
     /// A learner counts votes.
     Learn,
-    /// A learner is told.
+    /// A learner receives a `Chosen` message.
     Told,
-    /// A proposer is refused.
+    /// A proposer receives a refusal.
     Refused,
-    /// A timer runs out.
     Timer,
-    /// A crash.
     Crash,
-    /// A restart.
     Restart,
-    /// What networks do.
+    /// The faults that the network may cause.
     Network,
-    /// A rule of a replicated log.
     Log(LogRule),
-    /// A rule of Zab.
     Zab(ZabRule),
-    /// A rule of ZooKeeper.
     ZooKeeper(ZooKeeperRule),
 }
 
-/// A rule of ZooKeeper, beside those of its broadcast.
+/// A rule of the ZooKeeper layer above Zab.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ZooKeeperRule {
-    /// What a server does for a session.
+    /// A server handles a session's request.
     Serve,
-    /// A wish comes to a leader.
+    /// The leader turns a request into a transaction.
     Prepare,
-    /// A client comes to a server.
+    /// A client connects to a server.
     Admit,
-    /// A leader's sessions.
+    /// The leader tracks and expires sessions.
     Track,
-    /// What the client library does.
+    /// The client library.
     Library,
-    /// A program: a lock, or an election.
+    /// The lock and election recipes.
     Queue,
-    /// A program: a barrier.
+    /// The barrier recipe.
     Barrier,
-    /// A program: taking from a queue.
+    /// The recipe that takes an item from a queue.
     TakeFrom,
 }
 
-/// A rule of Zab.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ZabRule {
     /// Phase 0: a server looks for a leader.
     Look,
-    /// Phase 0: a vote comes.
+    /// Phase 0: a vote arrives.
     Vote,
-    /// Phase 0: somebody has settled.
+    /// Phase 0: a server reports that it already leads or follows.
     Settled,
     /// Phase 1, at a leader.
     Discover,
@@ -80,17 +73,17 @@ pub enum ZabRule {
     Synchronize,
     /// Phase 2, at a learner.
     Take,
-    /// Phase 3: a command comes to a primary.
+    /// Phase 3: the primary receives a request.
     Broadcast,
-    /// Phase 3: a transaction comes to a follower.
+    /// Phase 3: a follower receives a proposal.
     Log,
-    /// Phase 3: an acknowledgement comes to a primary.
+    /// Phase 3: the primary receives an acknowledgement.
     Commit,
-    /// What is committed is delivered.
+    /// A server delivers committed transactions.
     Deliver,
-    /// Who is there.
+    /// Failure detection.
     Ping,
-    /// What connections promise.
+    /// The guarantees of a connection.
     Connection,
 }
 
@@ -107,37 +100,36 @@ pub enum LogRule {
     Vote,
     /// A leader counts votes.
     Count,
-    /// What is chosen is done.
+    /// A server applies chosen entries.
     Apply,
-    /// A leader is heard.
+    /// A leader sends heartbeats and followers receive them.
     Heartbeat,
     /// A leader asks for a lease.
     Lease,
-    /// A command changes who votes.
+    /// A command changes the set of voters.
     Voters,
     /// A ballot is refused.
     Refused,
-    /// A server that lags gets what it lacks.
+    /// A lagging server fetches missing entries.
     CatchUp,
-    /// A command comes to a server.
+    /// A server receives a request.
     Request,
-    /// What clients do.
+    /// A client sends and retries requests.
     Client,
-    /// What is over, or beyond what is needed.
+    /// A server ignores an outdated or redundant message.
     PassOver,
 }
 
-/// A line of a rule, from 0 (its heading).
+/// One line of a rule's pseudocode.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Line {
-    /// The rule.
     pub rule: Rule,
-    /// The line.
+    /// The line's index. Line 0 is the heading.
     pub line: u8,
 }
 
 impl Rule {
-    /// Its pseudocode.
+    /// Returns the pseudocode.
     pub fn text(self, lang: Lang) -> &'static str {
         let words = RuleWords::of(lang);
         match self {
@@ -282,7 +274,7 @@ mod tests {
         let of_logs = log.map(Rule::Log).into_iter().chain(zab.map(Rule::Zab)).chain(zookeeper.map(Rule::ZooKeeper));
         for rule in all.into_iter().chain(of_logs) {
             assert_eq!(rule.text(Lang::En).lines().count(), rule.text(Lang::Zh).lines().count(), "{rule:?}");
-            // A line that wraps loses its indentation, and its meaning with it.
+            // Lines must fit the panel, because wrapping would destroy their indentation.
             for text in [Lang::En, Lang::Zh].into_iter().flat_map(|lang| rule.text(lang).lines()) {
                 let cells: usize = text.chars().map(|c| if (c as u32) >= 0x2E80 { 2 } else { 1 }).sum();
                 assert!(cells <= 42, "{text}");

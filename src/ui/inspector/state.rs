@@ -1,4 +1,4 @@
-//! A node's state as a table, with what has changed since the step before.
+//! Builds the table of a node's state, with the changes since the previous event.
 
 use super::log;
 use crate::protocol::synod::{Phase, Told};
@@ -10,36 +10,34 @@ use crate::ui::i18n::log::{LogWords, timer_words};
 use crate::ui::i18n::naming::{node_list, vote_text};
 use crate::ui::i18n::why::{StateWords, WhyWords};
 
-/// A row: what it is about, what it said before if that was different, and what it says now.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Row {
-    /// What it is about.
+    /// The row's label.
     pub head: &'static str,
-    /// What it said before, where that was something else.
+    /// The previous value, if it differs.
     pub before: Option<String>,
-    /// What it says.
+    /// The current value.
     pub now: String,
 }
 
-/// What the disk holds, and what memory holds; no memory while the node is down.
+/// The rows for a node's disk and memory.
 #[derive(Clone, PartialEq, Debug)]
 pub struct State {
-    /// On the disk.
     pub disk: Vec<Row>,
-    /// In memory.
+    /// `None` while the node is down.
     pub memory: Option<Vec<Row>>,
-    /// Something is not what it was.
+    /// Whether any row has changed.
     pub changed: bool,
 }
 
 impl State {
-    /// The state of a node, compared with the same node one step before.
+    /// Builds the table for `node`. `before` is the same node one event earlier.
     pub fn of(node: &NodeView, before: Option<&NodeView>, lang: Lang) -> State {
         let disk = compared(disk(node, lang), before.map(|node| disk_texts(node, lang)));
         let memory = memory(node, lang).map(|rows| {
             let earlier = before.and_then(|before| memory(before, lang)).map(texts);
             let rows = compared(rows, earlier);
-            // What says nothing now and said nothing before is left out.
+            // Hide rows that are empty and unchanged.
             rows.into_iter().filter(|row| !row.now.is_empty() || row.before.is_some()).collect::<Vec<_>>()
         });
         let changed = disk.iter().chain(memory.iter().flatten()).any(|row| row.before.is_some());
@@ -80,7 +78,7 @@ fn disk(node: &NodeView, lang: Lang) -> Rows {
     vec![(words.row_promised, promised), (words.row_vote, vote)]
 }
 
-/// What memory holds; nothing while the node is down.
+/// Returns the rows for a node's memory, or `None` while the node is down.
 fn memory(node: &NodeView, lang: Lang) -> Option<Rows> {
     if !node.up {
         return None;
@@ -162,9 +160,8 @@ mod tests {
     use crate::session::Session;
     use crate::ui::i18n::Lang;
 
-    /// Every timer that a run of the gallery has is told with all that belongs to it.
     #[test]
-    fn what_timers_wait_for_is_told_whole() {
+    fn timer_texts_have_no_unfilled_placeholders() {
         for entry in gallery() {
             let mut session = Session::new(parse(entry.text).expect("a scenario"));
             for tick in [100, 300, 500, 900, 1_300] {

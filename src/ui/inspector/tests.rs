@@ -1,4 +1,4 @@
-//! The sentences of every step of every scenario of the gallery.
+//! Checks the explanation of every event in the gallery.
 
 use super::{occasion, sentences};
 use crate::scenario::{gallery, parse};
@@ -6,7 +6,7 @@ use crate::session::{Happening, Session};
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::why::StepWords;
 
-/// One of something in the plural, or a space between two Chinese characters.
+/// Whether the text has a plural after "1", or a space between two Chinese characters.
 fn is_clumsy(text: &str) -> bool {
     const PLURALS: [&str; 6] = ["slots", "transactions", "commands", "servers", "voters", "ticks"];
     let words: Vec<&str> = text.split(' ').map(|word| word.trim_matches(|c: char| c.is_ascii_punctuation())).collect();
@@ -16,15 +16,15 @@ fn is_clumsy(text: &str) -> bool {
         || characters.windows(3).any(|three| is_chinese(three[0]) && three[1] == ' ' && is_chinese(three[2]))
 }
 
-/// The leads of every step of this scenario, most important first.
+/// Checks that every sentence of a run is well formed, and returns the first lead of each event.
 fn leads(text: &str, lang: Lang) -> Vec<String> {
     let mut session = Session::new(parse(text).expect("a scenario"));
     session.play_to(400);
     session.play_out();
     let history = session.history();
     let mut all = Vec::new();
-    for (place, event) in history.events().enumerate() {
-        let told = sentences(lang, &event, history, &session.view_at(place + 1));
+    for (index, event) in history.events().enumerate() {
+        let told = sentences(lang, &event, history, &session.view_at(index + 1));
         assert!(!told.is_empty(), "{:?}", event.what);
         assert!(told.iter().all(|sentence| sentence.why != StepWords::of(lang).delivered_none), "{told:?}");
         for sentence in &told {
@@ -43,7 +43,7 @@ fn leads(text: &str, lang: Lang) -> Vec<String> {
 }
 
 #[test]
-fn every_step_of_the_gallery_is_told_in_both_languages() {
+fn every_step_of_the_gallery_is_explained_in_both_languages() {
     for entry in gallery() {
         for lang in Lang::ALL {
             assert!(!leads(entry.text, lang).is_empty());
@@ -52,7 +52,7 @@ fn every_step_of_the_gallery_is_told_in_both_languages() {
 }
 
 #[test]
-fn the_first_run_reads_as_it_should() {
+fn the_first_lesson_explains_its_ballot_proposal_and_decision() {
     let first = leads(gallery()[0].text, Lang::En);
     assert_eq!(first[0], "n1 begins ballot 1.n1.");
     assert!(first.contains(&"n1 proposes “value1” in 1.n1.".to_owned()), "{first:#?}");
@@ -62,27 +62,27 @@ fn the_first_run_reads_as_it_should() {
     );
 }
 
-/// The line marked in the rule of the first sentence that begins with `lead`, over all of the gallery.
+/// Returns the highlighted pseudocode line of the gallery's first sentence that starts with `lead`.
 fn marked(lead: &str) -> Option<&'static str> {
     marked_in(&mut gallery().iter().map(|entry| entry.text), lead)
 }
 
-/// The same, over these scenarios.
+/// Like [`marked`], but searches the given scenarios.
 fn marked_in(texts: &mut dyn Iterator<Item = &str>, lead: &str) -> Option<&'static str> {
     for text in texts {
         let mut session = Session::new(parse(text).expect("a scenario"));
         session.play_to(400);
         session.play_out();
         let history = session.history();
-        for (place, event) in history.events().enumerate() {
-            let told = sentences(Lang::En, &event, history, &session.view_at(place + 1));
+        for (index, event) in history.events().enumerate() {
+            let told = sentences(Lang::En, &event, history, &session.view_at(index + 1));
             if let Some(sentence) = told.iter().find(|sentence| sentence.lead.starts_with(lead)) {
                 let line = sentence.line?;
                 return line.rule.text(Lang::En).lines().nth(line.line.into()).map(str::trim);
             }
         }
     }
-    panic!("nobody says {lead}");
+    panic!("no sentence starts with {lead}");
 }
 
 #[test]
@@ -99,28 +99,28 @@ fn the_line_marked_is_the_one_that_was_applied() {
     assert_eq!(marked("c2 is told that “x=2” is done."), Some("answered: done"));
 }
 
-/// Of what servers and clients of a log do: what a hand does to links has none.
+/// Changes to network links or settings, and pauses, are exempt because no rule covers them.
 #[test]
-fn every_step_of_a_log_is_told_by_a_rule() {
+fn every_step_of_a_log_protocol_highlights_a_rule() {
     for entry in gallery().iter().filter(|entry| entry.protocol.keeps_log()) {
         let mut session = Session::new(parse(entry.text).expect("a scenario"));
         session.play_to(400);
         session.play_out();
         let history = session.history();
-        for (place, event) in history.events().enumerate() {
-            let told = sentences(Lang::En, &event, history, &session.view_at(place + 1));
-            let by_nobody = matches!(
+        for (index, event) in history.events().enumerate() {
+            let told = sentences(Lang::En, &event, history, &session.view_at(index + 1));
+            let is_external = matches!(
                 event.what,
                 Happening::Rewired { .. } | Happening::Set(_) | Happening::Paused(_) | Happening::Woke
             );
-            assert!(by_nobody || told[0].line.is_some(), "{}: {:?}", entry.name, told[0]);
+            assert!(is_external || told[0].line.is_some(), "{}: {:?}", entry.name, told[0]);
         }
     }
 }
 
-/// A command that changes who votes, and one that asks for what cannot be.
+/// Covers valid membership changes and one that names an unknown server.
 #[test]
-fn every_change_of_who_votes_is_told_by_its_rule() {
+fn membership_changes_highlight_their_rule() {
     const TEXT: &str = "paxos 1
 protocol multipaxos
 nodes 4
@@ -139,18 +139,18 @@ run 300";
     }
 }
 
-/// Steps that no scenario of the gallery has: what is said first, of what was said of the step, and the line that is marked.
+/// Covers events that the gallery does not contain.
 #[test]
-fn what_happens_seldom_is_told_by_its_rule_too() {
+fn rare_events_highlight_their_rule() {
     const NET: &str = "nodes 3\nclients 4\nseed 42\nlatency 20..28\ntimeout 400\n";
     let marked = |protocol: &str, rest: &str, lead: &str| {
         marked_in(&mut [format!("paxos 1\nprotocol {protocol}\n{NET}{rest}\n").as_str()].into_iter(), lead)
     };
-    // n1 is voted out, and is asked for something before it has resigned.
+    // n1 is removed from the voters and receives a request before it resigns.
     let voted_out = "alpha 1\nat 10 fire n1\nat 90 propose c1 \"-n1\"\nat 160 propose c4 \"x=2\"\nrun 140";
     let told = marked("multipaxos", voted_out, "n1 cannot propose the command yet.");
     assert_eq!(told, Some("the leader proposes where that is known"));
-    // n2 comes to lead, and hears with the promise that it was voted out.
+    // n2 becomes leader and learns from a promise that it was removed from the voters.
     let leads_not = "alpha 1\nat 10 fire n1\nat 80 cut n1--n2\nat 90 propose c1 \"-n2\"\nat 200 heal n1--n2\nat 201 fire n2\n\
                      at 226 hold n3->n2 promise 2.n2\nat 260 release n3->n2 promise 2.n2\nrun 120";
     assert_eq!(marked("multipaxos", leads_not, "n2 leads no more."), Some("it has no vote there: it resigns"));
@@ -163,9 +163,8 @@ fn what_happens_seldom_is_told_by_its_rule_too() {
     assert_eq!(marked("zab", elected, "n1 tells every voter"), Some("now and then: tell it again"));
 }
 
-/// Where an oracle elects, nobody says that a quorum has voted.
 #[test]
-fn what_an_oracle_names_is_told_as_that() {
+fn an_election_by_oracle_is_attributed_to_the_oracle() {
     let mut session = Session::new(
         parse("paxos 1\nprotocol zab\nnodes 3\nclients 1\nelection oracle\nat 1 fire n1 naming n1\nat 2 fire n2 naming n1").expect("a scenario"),
     );
@@ -174,7 +173,7 @@ fn what_an_oracle_names_is_told_as_that() {
     let told = |lang: Lang| -> Vec<String> {
         let word = lang.pick("oracle", "预言者");
         let all = history.events().enumerate();
-        let all = all.flat_map(|(place, event)| sentences(lang, &event, history, &session.view_at(place + 1)));
+        let all = all.flat_map(|(index, event)| sentences(lang, &event, history, &session.view_at(index + 1)));
         all.filter(|sentence| sentence.why.contains(word)).map(|sentence| sentence.lead).collect()
     };
     assert_eq!(told(Lang::En)[..2], ["n1 is elected in round 1.", "n2 takes n1 for its leader, and connects to it."]);
@@ -182,17 +181,17 @@ fn what_an_oracle_names_is_told_as_that() {
 }
 
 #[test]
-fn what_goes_nowhere_is_told() {
+fn a_send_on_a_broken_connection_is_explained() {
     let mut session = Session::new(
         parse("paxos 1\nprotocol zab\nnodes 3\nclients 1\nat 150 break n1--n3\nfire n3 ping").expect("a scenario"),
     );
     session.play_to(150);
     let history = session.history();
-    let vanishes = |place: &usize| history.event(*place).is_some_and(|event| !event.vanished.is_empty());
-    let place = (0..history.event_count()).rev().find(vanishes).expect("a ping that went nowhere");
-    let event = history.event(place).expect("an event");
+    let vanishes = |index: &usize| history.event(*index).is_some_and(|event| !event.vanished.is_empty());
+    let index = (0..history.event_count()).rev().find(vanishes).expect("a ping that went nowhere");
+    let event = history.event(index).expect("an event");
     let told = |lang| {
-        let all = sentences(lang, &event, history, &session.view_at(place + 1));
+        let all = sentences(lang, &event, history, &session.view_at(index + 1));
         all.into_iter().find(|sentence| sentence.lead.contains("n1")).expect("a sentence")
     };
     let (english, chinese) = (told(Lang::En), told(Lang::Zh));

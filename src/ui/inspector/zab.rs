@@ -1,4 +1,4 @@
-//! Why servers of Zab did what they did; in `sync`, how a leader brings others to its history, and in `rows` their state as a table.
+//! Explains the steps of Zab servers.
 
 mod lost;
 mod rows;
@@ -24,7 +24,7 @@ use crate::ui::i18n::zab::{OrderWords, ZabStepWords, delivered_at, zxid_text};
 use crate::world::{Delivered, Disorder};
 
 impl Tell<'_> {
-    /// Why, of a server of Zab or its client.
+    /// Explains a reason given by a Zab server or client.
     pub(super) fn of_zab(&self, reason: &Reason) -> Sentence {
         self.unless_commit_lost(reason, self.zab_by_phase(reason))
     }
@@ -77,37 +77,34 @@ impl Tell<'_> {
         self.both(lead, why, gaps, Rule::Zab(rule), line, weight)
     }
 
-    /// Has the server a vote? The last ones only observe.
+    /// Whether the server is a voter. Observers have the highest node numbers.
     fn has_vote(&self, id: NodeId) -> bool {
         id.number() <= self.view.voter_count
     }
 
-    /// What its history ends with, if it is a server.
+    /// Returns the last zxid of the event's node, if that node is a server.
     fn last(&self) -> Option<Zxid> {
         Some(self.view.node(self.node?)?.server.as_ref()?.epochs?.last)
     }
 
-    /// Was anything of this kind said of the same step?
-    fn is_told(&self, is_it: fn(&Reason) -> bool) -> bool {
-        self.event.reasons.iter().any(|reason| matches!(reason, ReasonView::Zab(reason) if is_it(reason)))
+    /// Whether any Zab reason of this event matches.
+    fn is_told(&self, predicate: fn(&Reason) -> bool) -> bool {
+        self.event.reasons.iter().any(|reason| matches!(reason, ReasonView::Zab(reason) if predicate(reason)))
     }
 
-    /// What there was on the disk of a server that starts again without a word.
+    /// Explains a restart with a blank disk, for which the server gives no reason itself.
     pub(super) fn restarted_under_zab(&self) -> &'static str {
         ZabStepWords::of(self.lang).restarted_blank
     }
 
-    /// A transaction, or that there is none.
     fn zxid(&self, zxid: Zxid) -> String {
         zxid_text(self.lang, zxid)
     }
 
-    /// Why a cut does no harm.
     pub(super) fn cut_under_zab(&self) -> &'static str {
         ZabStepWords::of(self.lang).cut_why
     }
 
-    /// Why an answer stays true.
     pub(super) fn answered_under_zab(&self) -> &'static str {
         ZabStepWords::of(self.lang).answered_why
     }
@@ -143,10 +140,10 @@ impl Tell<'_> {
             }
             Reason::OldRound { from, round } => {
                 let gaps: Gaps<'_> = &[("from", from), ("round", round)];
-                let told = self.zab((words.old_round, words.old_round_why), gaps, ZabRule::Vote, 2, 35);
+                let sentence = self.zab((words.old_round, words.old_round_why), gaps, ZabRule::Vote, 2, 35);
                 match self.node.is_some_and(|node| self.has_vote(node)) {
-                    true => told,
-                    // (It tells nobody of its round.)
+                    true => sentence,
+                    // An observer does not reply with its own round, so the rule does not apply.
                     false => {
                         let silent = self.zab((words.old_round, words.old_round_observer), gaps, ZabRule::Vote, 0, 35);
                         Sentence { line: None, ..silent }
@@ -154,7 +151,7 @@ impl Tell<'_> {
                 }
             }
             Reason::TellsState { to } => {
-                // (An observer is told by whoever looks as well.)
+                // Replies to observers have their own line, because servers that are still looking send them too.
                 let line = if self.has_vote(*to) { 4 } else { 5 };
                 self.zab((words.tells_state, words.tells_state_why), &[("to", to)], ZabRule::Settled, line, 35)
             }
@@ -186,12 +183,12 @@ impl Tell<'_> {
         }
     }
 
-    /// It is settled who leads. By a rule of the protocol, unless an oracle says so.
+    /// Explains the end of an election. Highlights no rule if an oracle `named` the leader.
     fn settled(&self, texts: (&str, &str), gaps: Gaps<'_>, named: bool, weight: u8) -> Sentence {
         let by_settled = self.is_told(|reason| matches!(reason, Reason::CountsSettled { .. }));
         let (rule, line) = if by_settled { (ZabRule::Settled, 3) } else { (ZabRule::Vote, 5) };
-        let told = self.zab(texts, gaps, rule, line, weight);
-        Sentence { line: told.line.filter(|_| !named), ..told }
+        let sentence = self.zab(texts, gaps, rule, line, weight);
+        Sentence { line: sentence.line.filter(|_| !named), ..sentence }
     }
 
     fn zab_looks(&self, round: u32, cause: &Cause, by_oracle: bool) -> Sentence {
@@ -219,14 +216,14 @@ impl Tell<'_> {
             true => self.joined(&[why, words.looks_hangs_up.to_owned()]),
             false => why,
         };
-        let told = self.zab((words.looks, ""), &[("round", &round)], ZabRule::Look, 1, 72);
+        let sentence = self.zab((words.looks, ""), &[("round", &round)], ZabRule::Look, 1, 72);
         match by_oracle {
-            true if *cause == Cause::Oracle => Sentence { why, line: None, ..told },
-            true => Sentence { why: self.joined(&[why, words.looks_oracle_names.to_owned()]), line: None, ..told },
+            true if *cause == Cause::Oracle => Sentence { why, line: None, ..sentence },
+            true => Sentence { why: self.joined(&[why, words.looks_oracle_names.to_owned()]), line: None, ..sentence },
             false if self.node.is_some_and(|node| !self.has_vote(node)) => {
-                Sentence { why: self.joined(&[why, words.looks_observes.to_owned()]), ..told }
+                Sentence { why: self.joined(&[why, words.looks_observes.to_owned()]), ..sentence }
             }
-            false => Sentence { why: self.joined(&[why, words.looks_votes.to_owned()]), ..told },
+            false => Sentence { why: self.joined(&[why, words.looks_votes.to_owned()]), ..sentence },
         }
     }
 
@@ -246,10 +243,10 @@ impl Tell<'_> {
             }
             Reason::InfoCounted { from, accepted, have, need } => {
                 let gaps: Gaps<'_> = &[("from", from), ("accepted", accepted), ("have", have), ("need", need)];
-                let told = |texts| self.zab(texts, gaps, ZabRule::Discover, 0, 45);
+                let build = |texts| self.zab(texts, gaps, ZabRule::Discover, 0, 45);
                 match self.has_vote(*from) {
-                    true => self.guarantee(told((words.info_counted, words.info_counted_why))),
-                    false => told((words.info_noted, words.info_noted_why)),
+                    true => self.guarantee(build((words.info_counted, words.info_counted_why))),
+                    false => build((words.info_noted, words.info_noted_why)),
                 }
             }
             Reason::TellsEpoch { to, epoch } => {
@@ -320,13 +317,13 @@ impl Tell<'_> {
 
     fn zab_logs(&self, txn: &Txn) -> Sentence {
         let words = ZabStepWords::of(self.lang);
-        let told = |why| self.zab_txn((words.logs, why), txn, ZabRule::Log, 2, 56);
+        let build = |why| self.zab_txn((words.logs, why), txn, ZabRule::Log, 2, 56);
         if self.is_told(|reason| matches!(reason, Reason::Mistake(Variant::OldEpochProposal))) {
-            told(words.logs_stranger)
+            build(words.logs_stranger)
         } else if self.variants.has(Variant::AckUnwritten) {
-            told(words.logs_unwritten)
+            build(words.logs_unwritten)
         } else {
-            self.unless_unsure(told(words.logs_why))
+            self.unless_unsure(build(words.logs_why))
         }
     }
 
@@ -380,8 +377,8 @@ impl Tell<'_> {
             }
             Reason::Delivered { txn, done, .. } => {
                 let why = if *done { words.delivered_why } else { words.delivered_idle };
-                let told = self.zab_txn((words.delivered, why), txn, ZabRule::Deliver, 1, 60);
-                if *done { self.guarantee(told) } else { told }
+                let sentence = self.zab_txn((words.delivered, why), txn, ZabRule::Deliver, 1, 60);
+                if *done { self.guarantee(sentence) } else { sentence }
             }
             Reason::Answers { txn, .. } => {
                 self.guarantee(self.zab_txn((words.answers, words.answers_why), txn, ZabRule::Commit, 3, 50))
@@ -417,12 +414,12 @@ impl Tell<'_> {
             Reason::Client(asking) => self.of_client(asking),
             Reason::ZooKeeper(reason) => self.of_zookeeper(reason),
             Reason::Stale { from } => self.stale(from),
-            // Every other reason is told where its phase is.
+            // The function for each phase handles the other reasons.
             _ => self.zab(("", ""), &[], ZabRule::Deliver, 0, 0),
         }
     }
 
-    /// A transaction is delivered for the first time.
+    /// Explains the first delivery of a transaction by any server.
     pub(super) fn committed(&self, place: Slot, vote: &Vote) -> Sentence {
         let (words, view) = (ZabStepWords::of(self.lang), self.view);
         let zxid = delivered_at(self.event, place).map(|zxid| zxid.to_string());
@@ -436,7 +433,7 @@ impl Tell<'_> {
             ("have", &voters.len()),
             ("total", &view.voter_count),
         ];
-        // With the history of its epoch, or one by one.
+        // A transaction commits either with a new epoch's history or through its own acknowledgements.
         let (rule, line) = match self.is_told(|reason| matches!(reason, Reason::Established { .. })) {
             true => (ZabRule::Synchronize, 6),
             false => (ZabRule::Commit, 2),
@@ -452,25 +449,24 @@ impl Tell<'_> {
         self.zab(texts, gaps, rule, line, 95)
     }
 
-    /// A connection breaks.
     pub(super) fn connection_broken(&self, one: &NodeId, other: &NodeId) -> Sentence {
         let words = ZabStepWords::of(self.lang);
         let gaps: Gaps<'_> = &[("one", one), ("other", other)];
         self.zab((words.broken, words.broken_why), gaps, ZabRule::Connection, 2, 60)
     }
 
-    /// What is lost on a connection takes what stands behind it along.
-    pub(super) fn lost_on_connection(&self, message: &str, cause: LossCause, told: Sentence) -> Sentence {
+    /// Explains a loss on a connection, which also loses every message queued behind it.
+    pub(super) fn lost_on_connection(&self, message: &str, cause: LossCause, sentence: Sentence) -> Sentence {
         let words = ZabStepWords::of(self.lang);
         match cause {
             LossCause::Disconnected => {
                 self.zab((words.lost, words.lost_why), &[("message", &message)], ZabRule::Connection, 2, 60)
             }
-            _ => Sentence { why: self.joined(&[told.why, words.stream_lost_also.to_owned()]), ..told },
+            _ => Sentence { why: self.joined(&[sentence.why, words.stream_lost_also.to_owned()]), ..sentence },
         }
     }
 
-    /// A message was sent on a connection that was gone.
+    /// Explains a message that was sent on a broken connection.
     pub(super) fn vanished(&self, to: NodeId, label: Label) -> Sentence {
         let words = ZabStepWords::of(self.lang);
         let message = self.node.map(|from| label_title(self.lang, from, to, label)).unwrap_or_default();
@@ -478,7 +474,7 @@ impl Tell<'_> {
         self.zab((words.vanished, words.vanished_why), gaps, ZabRule::Connection, 2, 25)
     }
 
-    /// What a server's disk keeps in a crash.
+    /// Describes the disk contents that survive a crash.
     pub(super) fn kept_history(&self, epochs: &EpochsView) -> String {
         let last = self.zxid(epochs.last);
         let gaps: Gaps<'_> = &[("accepted", &epochs.accepted), ("current", &epochs.current), ("last", &last)];
@@ -486,14 +482,14 @@ impl Tell<'_> {
     }
 }
 
-/// What proves that a property of primaries and their transactions fails.
+/// Describes the evidence that one of Zab's ordering properties is violated.
 pub(super) fn disorder_text(lang: Lang, disorder: &Disorder) -> String {
     let words = OrderWords::of(lang);
-    let told = |delivered: &Delivered| delivered_text(lang, delivered);
+    let describe = |delivered: &Delivered| delivered_text(lang, delivered);
     let two =
-        |text: &str, one: &Delivered, other: &Delivered| fill(text, &[("one", &told(one)), ("other", &told(other))]);
+        |text: &str, one: &Delivered, other: &Delivered| fill(text, &[("one", &describe(one)), ("other", &describe(other))]);
     match disorder {
-        Disorder::NeverBroadcast(one) => fill(words.never_broadcast, &[("one", &told(one))]),
+        Disorder::NeverBroadcast(one) => fill(words.never_broadcast, &[("one", &describe(one))]),
         Disorder::Reordered(one, other) => two(words.reordered, one, other),
         Disorder::Diverged(one, other) => two(words.diverged, one, other),
         Disorder::EpochsReversed(one, other) => two(words.epochs_reversed, one, other),
@@ -501,7 +497,7 @@ pub(super) fn disorder_text(lang: Lang, disorder: &Disorder) -> String {
         Disorder::Overwritten(one, other) => two(words.overwritten, one, other),
         Disorder::WithoutPredecessor(one, missed) => {
             let zxid = Zxid::new(missed.epoch, missed.counter);
-            fill(words.without_predecessor, &[("one", &told(one)), ("zxid", &zxid)])
+            fill(words.without_predecessor, &[("one", &describe(one)), ("zxid", &zxid)])
         }
         Disorder::NotDelivered { broadcast, primary, delivered, missed } => {
             let gaps: Gaps<'_> = &[
@@ -509,7 +505,7 @@ pub(super) fn disorder_text(lang: Lang, disorder: &Disorder) -> String {
                 ("operation", &entry_name(lang, &broadcast.value)),
                 ("zxid", &Zxid::new(broadcast.epoch, broadcast.counter)),
                 ("count", delivered),
-                ("one", &told(missed)),
+                ("one", &describe(missed)),
             ];
             fill(words.not_delivered, gaps)
         }
@@ -521,13 +517,13 @@ pub(super) fn disorder_text(lang: Lang, disorder: &Disorder) -> String {
         }
         Disorder::NoQuorum(one, nodes) => {
             let nodes = if nodes.is_empty() { words.nobody.to_owned() } else { node_list(lang, nodes) };
-            fill(words.no_quorum, &[("one", &told(one)), ("nodes", &nodes)])
+            fill(words.no_quorum, &[("one", &describe(one)), ("nodes", &nodes)])
         }
-        Disorder::Lost(one, Some(leader)) => fill(words.lost_by_quorum, &[("one", &told(one)), ("leader", leader)]),
-        Disorder::Lost(one, None) => fill(words.lost_by_all, &[("one", &told(one))]),
+        Disorder::Lost(one, Some(leader)) => fill(words.lost_by_quorum, &[("one", &describe(one)), ("leader", leader)]),
+        Disorder::Lost(one, None) => fill(words.lost_by_all, &[("one", &describe(one))]),
         Disorder::Forgotten(one, later) => {
             let gaps: Gaps<'_> =
-                &[("one", &told(one)), ("primary", &later.primary), ("epoch", &later.epoch), ("count", &later.history)];
+                &[("one", &describe(one)), ("primary", &later.primary), ("epoch", &later.epoch), ("count", &later.history)];
             fill(words.forgotten, gaps)
         }
     }
@@ -536,7 +532,7 @@ pub(super) fn disorder_text(lang: Lang, disorder: &Disorder) -> String {
 fn delivered_text(lang: Lang, delivered: &Delivered) -> String {
     let Delivered { place, transaction, server, .. } = delivered;
     let words = OrderWords::of(lang);
-    // Nothing of Multi-Paxos has an epoch.
+    // Epoch 0 marks a Multi-Paxos entry, which has no zxid.
     let text = if transaction.epoch == 0 { words.delivered_slot } else { words.delivered };
     let gaps: Gaps<'_> = &[
         ("operation", &entry_name(lang, &transaction.value)),

@@ -1,4 +1,4 @@
-//! Why servers and clients of ZooKeeper did what they did, beside the broadcast; and their state as a table.
+//! Explains ZooKeeper's sessions, requests and watches, and builds the table of a client's state.
 
 use super::explain::{Gaps, Sentence, Tell};
 use super::rules::{Rule, ZooKeeperRule};
@@ -25,7 +25,7 @@ impl Tell<'_> {
         self.both(lead, why, gaps, Rule::ZooKeeper(rule), line, weight)
     }
 
-    /// Why, of whatever is done beside the broadcast.
+    /// Explains a reason from the layer above Zab.
     pub(super) fn of_zookeeper(&self, reason: &Reason) -> Sentence {
         match reason {
             Reason::Runs { says, .. } => self.of_recipe(says),
@@ -79,8 +79,8 @@ impl Tell<'_> {
                 self.zk((words.prints_nothing, words.prints_nothing_why), &[], Library, 0, 50)
             }
             Reason::Keeps { request } => {
-                let told = self.zk((words.keeps, words.keeps_why), &[("request", request)], Library, 1, 60);
-                if self.variants.has(Variant::RetryLost) { self.unless_unsure(told) } else { told }
+                let sentence = self.zk((words.keeps, words.keeps_why), &[("request", request)], Library, 1, 60);
+                if self.variants.has(Variant::RetryLost) { self.unless_unsure(sentence) } else { sentence }
             }
             Reason::Asks { request, server, .. } => {
                 let gaps: Gaps<'_> = &[("request", request), ("server", server)];
@@ -179,7 +179,7 @@ impl Tell<'_> {
         }
     }
 
-    /// Does the client of this step have a session?
+    /// Whether the event's client has a session.
     fn has_session(&self) -> bool {
         let node = self.view.nodes.iter().find(|node| Some(node.id) == self.node);
         node.and_then(|node| node.client.as_ref()?.program.as_ref()?.session).is_some()
@@ -289,13 +289,13 @@ impl Tell<'_> {
                 let gaps: Gaps<'_> = &[("learner", learner), ("client", client), ("zxid", zxid)];
                 self.zk((words.tells_synced, words.tells_synced_why), gaps, Serve, 2, 55)
             }
-            // Every other reason is told where its part is.
+            // `of_zookeeper` routes the other reasons elsewhere.
             _ => self.zk(("", ""), &[], Serve, 0, 0),
         }
     }
 }
 
-/// What a client keeps in memory.
+/// Returns the rows for a client's memory.
 pub(super) fn program_rows(client: &ClientView, program: &ProgramView, timers: String, lang: Lang) -> Rows {
     let words = ZooKeeperWords::of(lang);
     let session = program.session.map_or_else(|| words.row_session_none.to_owned(), |session| session.to_string());

@@ -1,5 +1,5 @@
-//! The usual explanations assume correct rules, disks that last, genuine messages and steps that finish. This module chooses the sentence where a run
-//! breaks one of these assumptions.
+//! Adjusts explanations to the assumptions behind them: correct rules, durable disks, genuine messages and steps that
+//! no crash interrupts.
 
 use super::{Gaps, Sentence, Tell};
 use crate::protocol::{ProtocolName, Slot, Variant, Vote, multipaxos, synod};
@@ -39,23 +39,23 @@ impl Faults {
 }
 
 impl Tell<'_> {
-    /// Adds why the guarantee in `told` does not apply to this run, if it does not.
-    pub(in crate::ui::inspector) fn unless_unsure(&self, told: Sentence) -> Sentence {
-        Sentence { why: self.with_caveat(told.why), ..told }
+    /// Appends a caveat if the run has already broken an assumption behind the claim.
+    pub(in crate::ui::inspector) fn unless_unsure(&self, sentence: Sentence) -> Sentence {
+        Sentence { why: self.with_caveat(sentence.why), ..sentence }
     }
 
     /// Qualifies a claim about the rest of the run. The user can wipe a disk or forge a message at any later point, so
     /// the claim states its condition even while the run meets it.
-    pub(in crate::ui::inspector) fn guarantee(&self, told: Sentence) -> Sentence {
+    pub(in crate::ui::inspector) fn guarantee(&self, sentence: Sentence) -> Sentence {
         if !self.sure {
-            return self.unless_unsure(told);
+            return self.unless_unsure(sentence);
         }
-        Sentence { why: self.joined(&[told.why, self.words.condition.to_owned()]), ..told }
+        Sentence { why: self.joined(&[sentence.why, self.words.condition.to_owned()]), ..sentence }
     }
 
     /// Like [`Self::unless_unsure`], for a claim that wipes and forgeries leave true.
-    pub(in crate::ui::inspector) fn unless_mistaken(&self, told: Sentence) -> Sentence {
-        if self.has_wrong_rules() { self.unless_unsure(told) } else { told }
+    pub(in crate::ui::inspector) fn unless_mistaken(&self, sentence: Sentence) -> Sentence {
+        if self.has_wrong_rules() { self.unless_unsure(sentence) } else { sentence }
     }
 
     fn has_wrong_rules(&self) -> bool {
@@ -72,7 +72,8 @@ impl Tell<'_> {
         self.joined(&[claim, caveat.to_owned()])
     }
 
-    /// Names the voters, out of `total`, and says whether the value stays the only one. `usual` is the text for a run in which it does.
+    /// Names the voters, out of `total`, and says whether the value stays the only one. `usual` is the text for a run
+    /// in which it does.
     pub(in crate::ui::inspector) fn why_chosen(&self, slot: Slot, vote: &Vote, total: usize, usual: &str) -> String {
         let in_slot = || self.view.chosen.iter().filter(|chosen| chosen.slot == slot);
         let Some(chosen) = in_slot().find(|chosen| chosen.vote == *vote) else {
@@ -106,7 +107,8 @@ impl Tell<'_> {
         }
     }
 
-    /// Explains a promise or a vote that a crash prevented. An acceptor gives its reason before it writes, so the reason alone does not show that it did.
+    /// Explains a promise or a vote that a crash prevented. An acceptor gives its reason before it writes, so the
+    /// reason alone does not prove that the write happened.
     pub(super) fn interrupted(&self, reason: &ReasonView) -> Option<Sentence> {
         let effects = self.event.crashed_after?;
         let (is_vote, slot, ballot) = match reason {

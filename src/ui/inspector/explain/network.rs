@@ -1,4 +1,4 @@
-//! Explains late and duplicated messages. What protects the receiver from them depends on the kind of message.
+//! Explains late and duplicated messages. The receiver's protection against them depends on the kind of message.
 
 use super::{Sentence, Tell};
 use crate::protocol::{Kind, NodeId};

@@ -1,4 +1,4 @@
-//! Why leases are asked for, granted and counted on.
+//! Explains how Multi-Paxos requests, grants and uses leases.
 
 use super::super::explain::{Gaps, Sentence, Tell};
 use super::super::rules::LogRule;
@@ -10,63 +10,63 @@ use crate::ui::i18n::log::LogStepWords;
 impl Tell<'_> {
     pub(super) fn of_lease(&self, reason: &Reason) -> Sentence {
         let words = LogStepWords::of(self.lang);
-        let tell = |texts: (&str, &str), gaps: Gaps<'_>, line: u8, weight: u8| {
+        let build = |texts: (&str, &str), gaps: Gaps<'_>, line: u8, weight: u8| {
             self.log(texts, gaps, LogRule::Lease, line, weight)
         };
         let mistake = [Variant::LongLease, Variant::NoLeaseMargin].into_iter().find(|made| self.variants.has(*made));
-        let long = mistake.map_or("", |made| variant_name(self.lang, made));
+        let mistake_name = mistake.map_or("", |made| variant_name(self.lang, made));
         match reason {
             Reason::AsksForLease { round, .. } => {
-                tell((words.asks_lease, words.asks_lease_why), &[("round", round)], 1, 35)
+                build((words.asks_lease, words.asks_lease_why), &[("round", round)], 1, 35)
             }
             Reason::Grants { ballot, round } => {
                 let gaps: Gaps<'_> = &[("leader", &ballot.node), ("round", round)];
-                tell((words.grants, words.grants_why), gaps, 2, 42)
+                build((words.grants, words.grants_why), gaps, 2, 42)
             }
             Reason::GrantCounted { from, have, need } if have > need => {
-                tell((words.grant_not_needed, words.grant_not_needed_why), &[("from", from)], 4, 27)
+                build((words.grant_not_needed, words.grant_not_needed_why), &[("from", from)], 4, 27)
             }
             Reason::GrantCounted { from, have, need } => {
                 let lead = if self.is_about(*from) { words.grant_counted_own } else { words.grant_counted };
                 let gaps: Gaps<'_> = &[("from", from), ("have", have), ("need", need)];
-                self.guarantee(tell((lead, words.grant_counted_why), gaps, 4, 27))
+                self.guarantee(build((lead, words.grant_counted_why), gaps, 4, 27))
             }
             Reason::HoldsLease { round, .. } => {
-                let told = |why: &str| tell((words.holds_lease, why), &[("round", round), ("mistake", &long)], 4, 72);
+                let build = |why: &str| build((words.holds_lease, why), &[("round", round), ("mistake", &mistake_name)], 4, 72);
                 match mistake {
-                    Some(Variant::LongLease) => told(words.holds_lease_long),
-                    Some(_) => told(words.holds_lease_no_margin),
-                    None => self.guarantee(told(words.holds_lease_why)),
+                    Some(Variant::LongLease) => build(words.holds_lease_long),
+                    Some(_) => build(words.holds_lease_no_margin),
+                    None => self.guarantee(build(words.holds_lease_why)),
                 }
             }
             Reason::LeaseOver { round, .. } => {
-                tell((words.lease_over, words.lease_over_why), &[("round", round)], 5, 60)
+                build((words.lease_over, words.lease_over_why), &[("round", round)], 5, 60)
             }
-            Reason::GrantOver => tell((words.grant_over, words.grant_over_why), &[], 3, 40),
+            Reason::GrantOver => build((words.grant_over, words.grant_over_why), &[], 3, 40),
             Reason::Bound { from, ballot, leads } => {
                 let why = match leads {
                     true => words.bound_leader_why,
                     false if self.may_have_granted() => words.may_have_granted,
                     false => words.bound_why,
                 };
-                tell((words.bound, why), &[("from", from), ("ballot", ballot)], 3, 68)
+                build((words.bound, why), &[("from", from), ("ballot", ballot)], 3, 68)
             }
             Reason::WaitsForGrant => {
                 let why = if self.may_have_granted() { words.may_have_granted } else { words.waits_grant_why };
-                tell((words.waits_grant, why), &[], 3, 50)
+                build((words.waits_grant, why), &[], 3, 50)
             }
-            Reason::AssumesGranted => tell((words.assumes_grant, words.assumes_grant_why), &[], 3, 55),
+            Reason::AssumesGranted => build((words.assumes_grant, words.assumes_grant_why), &[], 3, 55),
             Reason::Reads { command, commit } => {
                 let gaps: Gaps<'_> = &[
                     ("operation", &command.operation),
                     ("client", &command.client),
                     ("commit", commit),
-                    ("mistake", &long),
+                    ("mistake", &mistake_name),
                 ];
                 match mistake {
-                    Some(Variant::LongLease) => tell((words.reads, words.reads_long), gaps, 4, 86),
-                    Some(_) => tell((words.reads, words.reads_no_margin), gaps, 4, 86),
-                    None => self.guarantee(tell((words.reads, words.reads_why), gaps, 4, 86)),
+                    Some(Variant::LongLease) => build((words.reads, words.reads_long), gaps, 4, 86),
+                    Some(_) => build((words.reads, words.reads_no_margin), gaps, 4, 86),
+                    None => self.guarantee(build((words.reads, words.reads_why), gaps, 4, 86)),
                 }
             }
             _ => self.of_command(reason),

@@ -1,4 +1,4 @@
-//! The state of a server of Multi-Paxos and of a client as a table, and what their messages carry.
+//! Table rows for Multi-Paxos servers, clients and messages.
 
 use super::super::state::Rows;
 use super::log_text;
@@ -10,7 +10,7 @@ use crate::ui::i18n::log::LogWords;
 use crate::ui::i18n::naming::node_list;
 use crate::ui::i18n::why::{StateWords, WhyWords};
 
-/// What a server's disk holds, which has promised this.
+/// Returns the rows for a server's disk. `promised` is the finished row for its promise.
 pub(in super::super) fn disk_rows(server: &ServerView, promised: (&'static str, String), lang: Lang) -> Rows {
     if let Some(epochs) = &server.epochs {
         return super::super::zab::disk_rows(server, epochs, lang);
@@ -19,7 +19,7 @@ pub(in super::super) fn disk_rows(server: &ServerView, promised: (&'static str, 
     vec![promised, (words.row_log, log_text(lang, server.first, server.end))]
 }
 
-/// What a server's memory holds.
+/// Returns the rows for a server's memory.
 pub(in super::super) fn server_rows(server: &ServerView, timers: String, lang: Lang) -> Rows {
     if server.epochs.is_some() {
         return super::super::zab::server_rows(server, timers, lang);
@@ -35,7 +35,7 @@ pub(in super::super) fn server_rows(server: &ServerView, timers: String, lang: L
         Some(RoleView::Leader(ballot, count)) => {
             fill(words.role_leader_waiting, &[("ballot", ballot), ("count", count)])
         }
-        // Those of Zab have a table of their own.
+        // Zab's roles were handled above.
         _ => String::new(),
     };
     let store: Vec<String> = server.store.iter().map(|(key, value)| format!("{key}={value}")).collect();
@@ -70,7 +70,7 @@ pub(in super::super) fn server_rows(server: &ServerView, timers: String, lang: L
     rows
 }
 
-/// What a client's memory holds.
+/// Returns the rows for a client's memory.
 pub(in super::super) fn client_rows(client: &ClientView, timers: String, lang: Lang) -> Rows {
     if let Some(program) = &client.program {
         return super::super::zookeeper::program_rows(client, program, timers, lang);
@@ -86,7 +86,7 @@ pub(in super::super) fn client_rows(client: &ClientView, timers: String, lang: L
     ]
 }
 
-/// What a message of a log carries, as rows.
+/// Returns the rows for the message fields that only log protocols have.
 pub(in super::super) fn message_rows(trace: &TraceView, lang: Lang) -> Rows {
     let words = LogWords::of(lang);
     let content = &trace.content;

@@ -56,7 +56,7 @@ impl Tell<'_> {
         Some(Decision { event, leader: self.node?, learner })
     }
 
-    /// The sender's event: the learner still had its old history then.
+    /// Returns the event that sent the delivered message. The learner still had its old history then.
     fn received_decision(&self) -> Option<Decision> {
         let Happening::Delivered(id) = self.event.what else { return None };
         let message = self.history.message(id)?;

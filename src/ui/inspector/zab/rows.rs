@@ -1,4 +1,4 @@
-//! The state of a server of Zab as a table, and what its messages carry.
+//! Table rows for Zab servers and messages.
 
 use super::super::state::Rows;
 use crate::protocol::NodeId;
@@ -12,7 +12,6 @@ use crate::ui::i18n::why::{StateWords, WhyWords};
 use crate::ui::i18n::zab::{ZabWords, zxid_text};
 use crate::ui::i18n::zookeeper::ZooKeeperWords;
 
-/// What a server's disk holds.
 pub(in super::super) fn disk_rows(server: &ServerView, epochs: &EpochsView, lang: Lang) -> Rows {
     let words = ZabWords::of(lang);
     let text = match (server.first, server.end) {
@@ -28,7 +27,7 @@ pub(in super::super) fn disk_rows(server: &ServerView, epochs: &EpochsView, lang
     ]
 }
 
-/// What a server's memory holds.
+/// Returns the rows for a server's memory.
 pub(in super::super) fn server_rows(server: &ServerView, timers: String, lang: Lang) -> Rows {
     let (words, log) = (ZabWords::of(lang), LogWords::of(lang));
     let (role, with_it, learners) = match &server.role {
@@ -105,7 +104,6 @@ fn learner_text(learner: Learner, lang: Lang) -> &'static str {
     }
 }
 
-/// What a message of Zab carries, as rows.
 pub(in super::super) fn message_rows(trace: &TraceView, lang: Lang) -> Rows {
     let words = ZabWords::of(lang);
     let content = &trace.content;

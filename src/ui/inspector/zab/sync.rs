@@ -1,4 +1,4 @@
-//! Why a leader brought others to its history as it did, and what they made of it.
+//! Explains Zab's synchronization phase, at the leader and at its learners.
 
 use super::super::explain::{Gaps, Sentence, Tell};
 use super::super::rules::ZabRule;
@@ -37,8 +37,8 @@ impl Tell<'_> {
                 let weight = if *by == SyncBy::Nothing { 52 } else { 78 };
                 let (last, to) = (self.zxid(*last), self.zxid(*to));
                 let gaps: Gaps<'_> = &[("learner", learner), ("last", &last), ("to", &to)];
-                let told = self.zab(texts, gaps, ZabRule::Synchronize, line, weight);
-                if *by == SyncBy::Truncation { self.unless_unsure(told) } else { told }
+                let sentence = self.zab(texts, gaps, ZabRule::Synchronize, line, weight);
+                if *by == SyncBy::Truncation { self.unless_unsure(sentence) } else { sentence }
             }
             Reason::QueuesOutstanding { learner, count } => {
                 let gaps: Gaps<'_> = &[("learner", learner), ("count", count)];
@@ -46,20 +46,20 @@ impl Tell<'_> {
             }
             Reason::NewLeaderAcked { from, have, need } => {
                 let gaps: Gaps<'_> = &[("from", from), ("have", have), ("need", need)];
-                let told = |texts| self.zab(texts, gaps, ZabRule::Synchronize, 5, 52);
+                let build = |texts| self.zab(texts, gaps, ZabRule::Synchronize, 5, 52);
                 match self.has_vote(*from) {
-                    true => self.guarantee(told((words.new_leader_acked, words.new_leader_acked_why))),
-                    false => told((words.new_leader_noted, words.observes)),
+                    true => self.guarantee(build((words.new_leader_acked, words.new_leader_acked_why))),
+                    false => build((words.new_leader_noted, words.observes)),
                 }
             }
             Reason::Established { epoch, history } => {
                 let early = Variant::ActiveUnsynchronized;
                 let mistake = variant_name(self.lang, early);
                 let gaps: Gaps<'_> = &[("epoch", epoch), ("history", history), ("mistake", &mistake)];
-                let told = |why: &str| self.zab((words.established, why), gaps, ZabRule::Synchronize, 6, 92);
+                let build = |why: &str| self.zab((words.established, why), gaps, ZabRule::Synchronize, 6, 92);
                 match self.variants.has(early) {
-                    true => told(words.established_early),
-                    false => self.unless_unsure(told(words.established_why)),
+                    true => build(words.established_early),
+                    false => self.unless_unsure(build(words.established_why)),
                 }
             }
             Reason::TellsUpToDate { to, committed } => {

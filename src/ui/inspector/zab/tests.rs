@@ -1,4 +1,4 @@
-//! Zab's explanations in runs that break its usual arguments, and what the gallery says would happen otherwise.
+//! Tests explanations in runs that break Zab's assumptions, and the gallery's claims about variations of its lessons.
 
 use super::super::sentences;
 use crate::scenario::{gallery, parse};
@@ -8,9 +8,9 @@ use crate::ui::i18n::Lang;
 const LOST: &str = "was committed and then lost";
 
 /// Every sentence of a run, with its reason.
-struct Told(Vec<String>);
+struct ZabExplanations(Vec<String>);
 
-impl Told {
+impl ZabExplanations {
     fn of(text: &str, lang: Lang) -> Self {
         let mut session = Session::new(parse(text).expect("a scenario"));
         session.play_out();
@@ -26,7 +26,7 @@ impl Told {
         Self::of(&format!("paxos 1\nprotocol zab\nseed 1\n{lines}\n"), Lang::En)
     }
 
-    /// A lesson of the gallery with one replacement.
+    /// Plays a gallery lesson with the first `from` replaced by `to`.
     fn lesson(name: &str, from: &str, to: &str) -> Self {
         let text = gallery().iter().find(|entry| entry.name == name).expect("a lesson").text;
         assert!(text.contains(from), "{name} has no {from}");
@@ -51,12 +51,12 @@ impl Told {
 }
 
 /// Two wiped servers elect a leader while n1, which has `/data`, is down.
-fn outvoted(meanwhile: &str, lang: Lang) -> Told {
+fn outvoted(meanwhile: &str, lang: Lang) -> ZabExplanations {
     let text = format!(
         "paxos 1\nprotocol zookeeper\nclients 2\nseed 1\nrun 300\npropose c1 \"create /data mine\"\nrun 80\n\
          crash n1\nwipe n2\nwipe n3\nrun 300\n{meanwhile}restart n1\nrun 200\n"
     );
-    Told::of(&text, lang)
+    ZabExplanations::of(&text, lang)
 }
 
 #[test]
@@ -80,7 +80,7 @@ fn diff_over_reused_zxids_says_that_the_histories_differ() {
 
 #[test]
 fn snap_over_a_commit_says_that_it_was_lost() {
-    let told = Told::zab(
+    let told = ZabExplanations::zab(
         "run 300\npropose c1 \"x=1\"\nrun 80\ncrash n1\nwipe n2\nwipe n3\nrun 300\ncrash n3\nrestart n3\nrun 400\n\
          propose c1 \"y=1\"\nrun 400\nrestart n1\nrun 200",
     );
@@ -90,7 +90,7 @@ fn snap_over_a_commit_says_that_it_was_lost() {
 
 #[test]
 fn the_ledger_decides_whether_a_truncated_transaction_was_committed() {
-    let with = |variant| Told::lesson("zab-trunc", "timeout 400\n", &format!("timeout 400\nvariant {variant}\n"));
+    let with = |variant| ZabExplanations::lesson("zab-trunc", "timeout 400\n", &format!("timeout 400\nvariant {variant}\n"));
     with("commit-without-quorum").says("n3 cuts off", "“x=2” (1:2) was committed and then lost");
     let harmless = with("apply-twice");
     harmless.says("n2 tells n3 to cut off", "No earlier epoch committed them");
@@ -99,14 +99,14 @@ fn the_ledger_decides_whether_a_truncated_transaction_was_committed() {
 
 #[test]
 fn one_wiped_follower_loses_no_commit() {
-    let told = Told::zab("run 300\npropose c1 \"x=1\"\nrun 80\nwipe n2\nrun 300\ncrash n3\nrun 300");
+    let told = ZabExplanations::zab("run 300\npropose c1 \"x=1\"\nrun 80\nwipe n2\nrun 300\ncrash n3\nrun 300");
     told.says("n2 makes its history", "holds all that earlier epochs committed");
     told.never(LOST);
 }
 
 #[test]
 fn an_observer_does_not_stand_for_election() {
-    let told = Told::zab("nodes 4\nobservers 1\nrun 300\ncrash n3\nrun 50");
+    let told = ZabExplanations::zab("nodes 4\nobservers 1\nrun 300\ncrash n3\nrun 50");
     told.says("n4 looks for a leader", "An observer cannot be elected");
     told.says("n1 looks for a leader", "It votes for itself");
 }
@@ -114,17 +114,17 @@ fn an_observer_does_not_stand_for_election() {
 #[test]
 fn a_mistake_is_not_explained_by_the_rule_that_it_breaks() {
     let write = "run 300\npropose c1 \"x=1\"\nrun 25";
-    let early = Told::zab(&format!("disk 30\nvariant commit-without-quorum\nvariant ack-unwritten\n{write}\nrun 60"));
+    let early = ZabExplanations::zab(&format!("disk 30\nvariant commit-without-quorum\nvariant ack-unwritten\n{write}\nrun 60"));
     early.says("n3 commits 1:1", "It has 0 of the 2 acknowledgements");
     early.says("“x=1” (1:1) is delivered without a quorum", "0 of 3 voters");
     early.says("n1 writes 1:1", "acknowledges before its disk");
-    let left = Told::zab(&format!("variant old-epoch-proposal\n{write}\nfire n2\nrun 20"));
+    let left = ZabExplanations::zab(&format!("variant old-epoch-proposal\n{write}\nfire n2\nrun 20"));
     left.says("n2 writes 1:1", "no longer follows the sender");
 }
 
 #[test]
-fn one_shot_watches_hear_what_the_lesson_on_recursive_watches_says() {
-    let events = |read| Told::lesson("zk-recursive-watch", "addWatch /app", read).starting("c1 is told: Node").len();
+fn one_shot_watches_fire_as_the_recursive_watch_lesson_claims() {
+    let events = |read| ZabExplanations::lesson("zk-recursive-watch", "addWatch /app", read).starting("c1 is told: Node").len();
     assert_eq!([events("addWatch /app"), events("get -w /app"), events("ls -w /app")], [4, 0, 1]);
 }
 
@@ -134,10 +134,10 @@ fn a_lost_commit_is_found_when_the_leader_has_its_slot_only_in_a_snapshot() {
     let text = "paxos 1\nprotocol zab\nseed 1\nclients 2\nrun 300\npropose c1 \"x=1\"\nrun 80\n\
                 crash n1\nwipe n2\nwipe n3\nrun 300\ncrash n3\nrestart n3\nrun 400\npropose c2 \"y=1\"\nrun 400\n\
                 wipe n2\nrun 400\nwipe n3\nrun 400\nrestart n1\nrun 200";
-    let told = Told::of(text, Lang::En);
+    let told = ZabExplanations::of(text, Lang::En);
     for lead in ["n2 makes its history", "n2 sends n1 its state", "n1 takes over"] {
         told.says(lead, "“x=1” (1:1) was committed and then lost");
     }
     told.never("“y=1” (2:1) was committed and then lost");
-    Told::of(text, Lang::Zh).says("n2 把自己的历史", "（1:1）曾经提交，后来丢失了");
+    ZabExplanations::of(text, Lang::Zh).says("n2 把自己的历史", "（1:1）曾经提交，后来丢失了");
 }
