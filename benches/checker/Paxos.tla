@@ -1,14 +1,15 @@
 ------------------------------- MODULE Paxos -------------------------------
-(* Lamport's specification of Paxos: what the acceptors know, and the set of all messages ever sent. The same model as
-   src/check/spec/paxos, for TLC: both see as many states, as deep. A message stays in the set for ever, which is all loss,
-   delay and duplication. *)
+(* Lamport's specification of Paxos: the acceptors' state and the set of all messages ever sent.
+
+   This is the TLC version of the checker's built-in model; both reach the same state count and depth. Messages stay
+   in the set forever, which models loss, delay and duplication. *)
 EXTENDS Integers, FiniteSets
 
 CONSTANTS Acceptor, Value, HighestBallot, None
 
 Ballot == 0 .. HighestBallot
 
-(* Majorities, and none with more in it than it takes: a larger one allows nothing that one within it does not. *)
+(* Minimal majorities only: a larger quorum allows no additional behaviour. *)
 Quorum == {q \in SUBSET Acceptor : Cardinality(q) = Cardinality(Acceptor) \div 2 + 1}
 
 VARIABLES maxBal, maxVBal, maxVal, msgs

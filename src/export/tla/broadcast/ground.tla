@@ -5,8 +5,8 @@ Node == Server \cup Client
 
 Quorum == (Servers - Observers) \div 2 + 1
 
-(* A transaction has a number, its zxid: 1000 times the epoch of its primary, and the how-manieth of that epoch it
-   is. So 1002 is written 1:2 elsewhere. 0 is before every transaction. *)
+(* A zxid identifies a transaction: 1000 times the epoch, plus a counter within the epoch. 1002 is written 1:2
+   elsewhere. 0 precedes every transaction. *)
 Zxid(epoch, counter) == 1000 * epoch + counter
 Epoch(zxid) == zxid \div 1000
 Counter(zxid) == zxid % 1000
@@ -18,16 +18,16 @@ None == -1
 Name(n) == IF n > 100 THEN "c" \o ToString(n - 100) ELSE "n" \o ToString(n)
 
 VARIABLES
-  disk,     \* By server, what survives a crash: two epochs, and its history. By client, the last number that it used.
-  memory,   \* By server and client, what does not.
-  network,  \* What is under way.
-  asked,    \* Which requests were made.
-  looks,    \* By server, how often it has looked for a leader again.
-  crashes,  \* How many crashes there were.
-  wipes,    \* How many disks were lost.
-  breaks,   \* How many connections were broken.
-  ledger,   \* What nobody sees and nothing forgets. The properties are about this, and not about what servers believe.
-  \* Only told, and no part of a state to TLC: the steps taken, as lines of a scenario.
+  disk,     \* Durable state: a server's two epochs and history, or a client's last request number.
+  memory,   \* The volatile state of each node.
+  network,  \* The messages in flight.
+  asked,    \* The requests made so far.
+  looks,    \* The number of times each server has gone back to looking for a leader.
+  crashes,  \* The number of crashes so far.
+  wipes,    \* The number of disks lost so far.
+  breaks,   \* The number of connections broken so far.
+  ledger,   \* History that no node can read and no fault erases. The properties are checked against it.
+  \* The steps taken, as scenario lines. For error traces only: the view excludes it.
   schedule
 
 vars == <<disk, memory, network, asked, looks, crashes, wipes, breaks, ledger, schedule>>

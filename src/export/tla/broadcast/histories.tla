@@ -1,9 +1,8 @@
 -----------------------------------------------------------------------------
 (* HISTORIES
 
-   The disk of a server holds `accepted`, the highest epoch in which it has agreed to take part; `current`, the epoch
-   of which its history is; and that history: a log, and a snapshot of the store to which the first transactions led.
-   What comes before the log is in the snapshot only.                                                                 *)
+   A server's disk holds `accepted`, the highest epoch it has agreed to join; `current`, the epoch of its history;
+   and the history itself, as a snapshot and a log. Transactions that precede the log exist only in the snapshot. *)
 
 BlankDisk ==
   [accepted |-> 0, current |-> 0,
@@ -12,25 +11,25 @@ BlankDisk ==
 
 Blank(n) == IF n \in Client THEN 0 ELSE BlankDisk
 
-(* How many transactions the history has, with those before the log. *)
+(* The length of the history, including transactions that precede the log. *)
 Count(d) == d.before.count + Len(d.log)
 
-(* The transaction at a place of the history, from 0. *)
+(* The transaction at a zero-based index of the history. *)
 At(d, place) == d.log[place - d.before.count + 1]
 
 Between(d, from, end) == SubSeq(d.log, from - d.before.count + 1, end - d.before.count)
 
-(* The last of the first so many. *)
+(* The last zxid among the first `count` transactions. *)
 LastOf(d, count) == IF count > d.before.count /\ count <= Count(d) THEN At(d, count - 1).zxid ELSE d.before.last
 
 Last(d) == LastOf(d, Count(d))
 
-(* How many are not above this one. *)
+(* The number of transactions up to and including `zxid`. *)
 CountUpTo(d, zxid) == d.before.count + Cardinality({i \in DOMAIN d.log : d.log[i].zxid <= zxid})
 
 Has(d, zxid) == LastOf(d, CountUpTo(d, zxid)) = zxid
 
-(* How recent a server is. The leader of an epoch is as recent as any of the quorum that takes part in it. *)
+(* How recent a server's history is. A leader is at least as recent as every member of its epoch's quorum. *)
 Recency(d) == <<d.current, Last(d)>>
 
 IsMoreRecent(one, other) == one[1] > other[1] \/ (one[1] = other[1] /\ one[2] > other[2])
@@ -38,9 +37,9 @@ IsMoreRecent(one, other) == one[1] > other[1] \/ (one[1] = other[1] /\ one[2] > 
 -----------------------------------------------------------------------------
 (* CONNECTIONS
 
-   `network.ways` has, by sender and receiver, what is under way: it arrives in order, and each once. If anything of
-   it is lost, so is all behind it, and the connection with it. Both ends are told: "closed" stands in the queue like
-   a message, and is noticed when it is next.                                                                         *)
+   `network.ways` holds one queue per sender and receiver. Messages arrive in order, at most once. Losing a message
+   also loses all later ones and closes the connection. Each end notices when a "closed" item reaches the head of its
+   queue. *)
 
 Unconnected == [open |-> FALSE, items |-> <<>>]  \* `open`: the receiver knows of a connection.
 
@@ -53,13 +52,13 @@ WithClosed(way) ==
   LET staysOpen == IF way.items = <<>> THEN way.open ELSE ~ IsClosed(way.items[Len(way.items)])
   IN IF staysOpen THEN [way EXCEPT !.items = Append(@, [kind |-> "closed"])] ELSE way
 
-(* A message goes out; but if its sender has yet to notice that the connection is gone, it goes nowhere. *)
+(* Queues a message. It is dropped if the connection has closed and the sender has not noticed yet. *)
 Sending(all, from, to, message) ==
   IF IsClosing(all[to, from]) THEN all
   ELSE [all EXCEPT ![to, from].open = TRUE, ![from, to].items = Append(@, message)]
 
-(* A server hangs up. What it has sent still arrives, and what was under way to it is lost. (What stands behind a
-   "closed" is of the next connection.) *)
+(* Node n closes a connection. Its outgoing messages still arrive; incoming ones are lost. Items after a "closed"
+   belong to the next connection. *)
 HangingUp(all, n, peer) ==
   LET way == all[peer, n]
       end == CHOOSE i \in DOMAIN way.items :
@@ -78,15 +77,15 @@ Breaking(all, one, other) ==
   IN [all EXCEPT ![one, other] = Lose(@), ![other, one] = Lose(@)]
 
 -----------------------------------------------------------------------------
-(* HOW A STEP IS WORKED OUT
+(* COMPUTING A STEP
 
-   What a node does with one input may be several writes and messages, and a crash may come between any two of them. So
-   a step is worked out before it is taken, as a record that is handed on:
+   One input can cause several writes and messages, and the node can crash between any two. So each step is first
+   computed as a record, which the operators pass along:
 
      me      the node
      memory  its memory
-     left    what a crash would leave of the step: the disk, what is under way, and the ledger
-     past    what that was before each write and each message, in order                                               *)
+     left    the effects that survive a crash: the disk, the network and the ledger
+     past    the value of `left` before each write and each message, in order *)
 
 Step(n) ==
   [me |-> n,
@@ -103,14 +102,14 @@ SendAll(s, to, messages) == IF messages = <<>> THEN s ELSE SendAll(Send(s, to, H
 
 HangUp(s, peer) == [s EXCEPT !.left.network.ways = HangingUp(@, s.me, peer)]
 
-(* Something is done for one server after the other, in the order of their numbers. *)
+(* Applies Act to each of the servers, in ascending order. *)
 ForEach(s, some, Act(_, _)) ==
   LET after[n \in 0 .. Servers] ==
         IF n = 0 THEN s ELSE IF n \in some THEN Act(after[n - 1], n) ELSE after[n - 1]
   IN after[Servers]
 
 \*: if disk
-(* The disk has a transaction. *)
+(* A transaction becomes durable. *)
 Written(s, txn) ==
   [Lasting(s) EXCEPT !.left.disk.log = Append(@, txn), !.left.ledger.logged = @ \cup {[txn |-> txn, by |-> s.me]}]
 
@@ -119,29 +118,28 @@ AllWritten(s, txns) == IF txns = <<>> THEN s ELSE AllWritten(Written(s, Head(txn
 
 Flush(s) == [AllWritten(s, s.memory.waiting) EXCEPT !.memory.waiting = <<>>, !.memory.writing = 0]
 
-(* A server writes to its disk, and remembers. That waits for what the disk was given before. *)
+(* Flushes pending writes, then changes the disk and its copy in memory. *)
 Write(s, Change(_)) == [Lasting(Flush(s)) EXCEPT !.memory.disk = Change(@), !.left.disk = Change(@)]
 
-(* It puts a transaction at the end of its log. The disk will have that later: it takes all that waits in one go, and
-   does one thing at a time. *)
+(* Appends a transaction to the log asynchronously. The disk writes one batch at a time, with everything that is
+   pending. *)
 Log(s, txn) ==
   LET waiting == Append(s.memory.waiting, txn)
   IN [s EXCEPT !.memory.disk.log = Append(@, txn),
                !.memory.waiting = waiting,
                !.memory.writing = IF @ = 0 THEN Len(waiting) ELSE @]
 \*: else
-(* A server writes to its disk, and remembers. *)
+(* Changes the disk and its copy in memory. *)
 Write(s, Change(_)) == [Lasting(s) EXCEPT !.memory.disk = Change(@), !.left.disk = Change(@)]
 
-(* It puts a transaction at the end of its log. *)
+(* Appends a transaction to the log. *)
 Log(s, txn) ==
   LET logged == Write(s, LAMBDA d : [d EXCEPT !.log = Append(@, txn)])
   IN [logged EXCEPT !.left.ledger.logged = @ \cup {[txn |-> txn, by |-> s.me]}]
 \*: end
 \*: if snapshots
 
-(* It writes a snapshot, if it has delivered enough since the last, and has all of that on its disk. That shortens no
-   log. *)
+(* Writes a snapshot once enough new transactions are delivered and durable. The log is not truncated. *)
 SaveIfDue(s) ==
   LET m == s.memory
       snapshot == [count |-> m.delivered, last |-> LastOf(m.disk, m.delivered), store |-> m.store]

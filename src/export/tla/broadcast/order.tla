@@ -1,20 +1,20 @@
 -----------------------------------------------------------------------------
-(* WHAT MUST BE TRUE
+(* PROPERTIES
 
-   The ledger says who broadcast what (`delivered`: how much of the history it had delivered by then), on whose disk
-   it ever was, who delivered it at which place, of what clients were told, and who was established as a primary.     *)
+   The ledger records every broadcast (`delivered` counts the transactions that the primary had delivered by then),
+   log write, delivery, reply to a client and established primary. *)
 
 Delivered == {d.fact : d \in ledger.delivered}
 
-(* answered-kept: what a client was told to be done stays done, at its place. Nothing else is delivered there, each
-   primary of a later epoch has it, and it is not lost: by all disks; or by a quorum and by who comes to lead. *)
+(* answered-kept: a transaction confirmed to a client keeps its index. Nothing else is delivered there, and every
+   later primary has it. It is never missing from all disks, or from both a quorum and a new leader. *)
 AnsweredKept ==
   \A answer \in ledger.answered :
     /\ \A fact \in Delivered : fact.place = answer.place => fact.txn = answer.txn
     /\ \A primary \in ledger.established : primary.epoch > Epoch(answer.txn.zxid) => primary.history > answer.place
     /\ \A lost \in ledger.lost : lost.place # answer.place
 
-(* At places where different transactions were delivered: the first two, with the first server of each. *)
+(* For each index with conflicting deliveries, the first two transactions and the first server that delivered each. *)
 Conflicts ==
   LET Here(place) == {fact \in Delivered : fact.place = place}
       First(some) ==
@@ -32,14 +32,14 @@ IsOfOrder(pair) ==
 (* delivery-agreement: if one server delivers a and another delivers b, one of the two delivers both. *)
 DeliveryAgreement == \A pair \in Conflicts : IsOfOrder(pair)
 
-(* total-order: if one server delivers a before b, whoever delivers b delivers a before it. *)
+(* total-order: if one server delivers a before b, any server that delivers b delivers a before it. *)
 TotalOrder == \A pair \in Conflicts : ~ IsOfOrder(pair)
 
 (* integrity: only what was broadcast is delivered. *)
 Integrity == \A fact \in Delivered : \E broadcast \in ledger.broadcast : broadcast.txn = fact.txn
 
-(* local-primary-order: if a primary broadcasts a before b, whoever delivers b delivers a before it. (A server that
-   took over a snapshot has not delivered what that stands for, so its deliveries may have gaps.) *)
+(* local-primary-order: if a primary broadcasts a before b, any server that delivers b delivers a first. A server
+   that installed a snapshot skipped the transactions in it, so its deliveries may have gaps. *)
 LocalPrimaryOrder ==
   \A fact \in Delivered :
     LET before == {other \in Delivered : other.by = fact.by /\ other.place < fact.place}
@@ -48,12 +48,13 @@ LocalPrimaryOrder ==
     IN (\E broadcast \in ledger.broadcast : IsPrevious(broadcast.txn)) =>
          hasGap \/ \E other \in before : IsPrevious(other.txn)
 
-(* global-primary-order: whoever delivers transactions of two epochs delivers those of the lower one first. *)
+(* global-primary-order: a server delivers transactions of lower epochs first. *)
 GlobalPrimaryOrder ==
   \A one, other \in Delivered :
     one.by = other.by /\ one.place + 1 = other.place => Epoch(one.txn.zxid) <= Epoch(other.txn.zxid)
 
-(* primary-integrity: a primary has delivered whatever anybody delivers of lower epochs before it broadcasts. *)
+(* primary-integrity: before it broadcasts, a primary has delivered every transaction of a lower epoch that any
+   server ever delivers. *)
 PrimaryIntegrity ==
   \A fact \in Delivered, broadcast \in ledger.broadcast :
     LET isFirst == Counter(broadcast.txn.zxid) = 1 /\ Epoch(broadcast.txn.zxid) > Epoch(fact.txn.zxid)
@@ -66,7 +67,7 @@ OnePrimary ==
           \cup {[epoch |-> Epoch(broadcast.txn.zxid), by |-> broadcast.by] : broadcast \in ledger.broadcast}
   IN ledger.again = {} /\ \A one, other \in primaries : one.epoch = other.epoch => one.by = other.by
 
-(* done-once: a command is done once. *)
+(* done-once: a server applies each command at most once. *)
 DoneOnce ==
   \A one, other \in {d.fact : d \in {d \in ledger.delivered : d.does}} :
 \*: if sessions
@@ -75,12 +76,12 @@ DoneOnce ==
     one.by = other.by /\ one.txn.command = other.txn.command => one.place = other.place
 \*: end
 
-(* quorum-logged: what is delivered is, or was, on the disks of a quorum. *)
+(* quorum-logged: a quorum has written every delivered transaction to disk. *)
 QuorumLogged ==
   \A fact \in Delivered :
     Cardinality({n \in Voter : [txn |-> fact.txn, by |-> n] \in ledger.logged}) >= Quorum
 
-(* equal-states: servers that have done as much of the history have come to the same. *)
+(* equal-states: servers that have applied equally many entries have the same store. *)
 EqualStates ==
   LET stores ==
         {[count |-> d.fact.place + 1, store |-> d.store] : d \in ledger.delivered}

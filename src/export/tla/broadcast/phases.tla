@@ -5,31 +5,34 @@ DeliverUpTo(s, zxid) ==
   IN IF isNext THEN DeliverUpTo(DeliverNext(s), zxid) ELSE s
 
 -----------------------------------------------------------------------------
-(* WHAT A SERVER DOES
+(* SERVERS
 
-   Each definition needs those above it. To follow an epoch, begin with `Lead` and `Follow`, and read upwards: the
-   phases stand in the opposite order. The role of a server is one of these:
+   Definitions must precede their use, so the phases appear in reverse. Start at `Lead` and `Follow` and read
+   upwards. A server has one of three roles:
 
-     looking    for a leader. `early`: what those have accepted that follow it already
-     following  `leader`, up to a `stage`: discovery, synchronization, synchronized, up to date
-     leading    up to a `stage`: discovery, synchronization, broadcast. `infos`: what each has accepted; `epochAcks`:
-                who takes part in its epoch; `historyAcks`: who has its history; `learners`: how far those have come that
-                follow or observe it; `outstanding`: what it has broadcast and is not committed, and who has that     *)
+   Looking for a leader. `early` holds the accepted epochs of servers that already follow this one.
+
+   Following `leader`. Its `stage` is discovery, synchronization, synchronized or up to date.
+
+   Leading. Its `stage` is discovery, synchronization or broadcast. `infos` holds each server's accepted epoch,
+   `epochAcks` the servers that joined the epoch, `historyAcks` those that have the history, `learners` the progress
+   of followers and observers, and `outstanding` the uncommitted proposals with their acknowledgements. *)
 
 Is(s, role) == s.memory.role.is = role
 
 Looking == [is |-> "looking", early |-> [n \in Server |-> None]]
 
-(* How far a learner has come: away, connected, informed (of the epoch), in epoch (its history ends with `last`),
+(* A learner's stage: away, connected, informed (of the epoch), in epoch (its history ends with `last`),
    syncing (it was sent the history), synced (it has it), serving. *)
 Learner(stage) == [is |-> stage, last |-> 0]
 
 LearnersOf(role) == {n \in Server : role.learners[n].is # "away"}
 
-(* Those that get all proposals and commits. *)
+(* The learners that receive the broadcast. *)
 InSync(role) == {n \in Server : role.learners[n].is \in {"syncing", "synced", "serving"}}
 
-(* It gives up what it is, hangs up, and looks for a leader again. Safe: what it has promised stands on its disk. *)
+(* The server drops its role, closes its connections and looks for a leader again.
+   Safety: its promises are on disk. *)
 Look(s) ==
 \*: if disk
   LET again == [Flush(s) EXCEPT !.memory.round = @ + 1, !.left.looks = @ + 1]
@@ -40,7 +43,7 @@ Look(s) ==
       alone ==
         CASE Is(s, "looking") -> again
 \*: if old-epoch-proposal
-          \* MISTAKE old-epoch-proposal: it leaves its leader, and keeps the connection.
+          \* MISTAKE old-epoch-proposal: the follower leaves its leader but keeps the connection.
           [] Is(s, "following") -> again
 \*: else
           [] Is(s, "following") -> HangUp(again, role.leader)
@@ -55,22 +58,23 @@ Look(s) ==
 -----------------------------------------------------------------------------
 (* PHASE 3, BROADCAST: a two-phase commit without aborts, in order. *)
 
-(* When: a quorum has the first transaction that is not committed. Changes: it is committed, and delivered. Safe:
-   whoever leads a later epoch was chosen by a quorum of which one has it, and is as recent as that one. *)
+(* When: a quorum has acknowledged the oldest outstanding transaction.
+   Effect: the leader commits and delivers it.
+   Safety: any later leader is at least as recent as one member of that quorum. *)
 RECURSIVE CommitInOrder(_)
 CommitInOrder(s) ==
   LET role == s.memory.role
       first == Head(role.outstanding)
       commit == [kind |-> "commit", zxid |-> first.txn.zxid]
 \*: if observers
-      inform == [kind |-> "inform", txn |-> first.txn]  \* Who observes was sent no proposal.
+      inform == [kind |-> "inform", txn |-> first.txn]  \* Observers received no proposal.
       Tell(some, n) == Send(some, n, IF n \in Voter THEN commit ELSE inform)
 \*: else
       Tell(some, n) == Send(some, n, commit)
 \*: end
       told == ForEach([s EXCEPT !.memory.role.outstanding = Tail(@)], InSync(role), Tell)
 \*: if commit-without-quorum
-      \* MISTAKE commit-without-quorum: it waits for nobody.
+      \* MISTAKE commit-without-quorum: the leader waits for no acknowledgement.
       isEnough == TRUE
 \*: else
       isEnough == Cardinality(first.acks) >= Quorum
@@ -78,12 +82,12 @@ CommitInOrder(s) ==
   IN IF role.outstanding = <<>> THEN s
      ELSE IF isEnough THEN CommitInOrder(DeliverUpTo(told, first.txn.zxid)) ELSE s
 
-(* The primary broadcasts a transaction to every follower that was sent its history, and writes it down itself. *)
+(* The primary proposes a transaction to every follower that was sent its history, then logs it. *)
 Propose(s, command) ==
   LET role == s.memory.role
       txn == [zxid |-> Zxid(role.epoch, role.counter + 1), command |-> command]
 \*: if disk
-      outstanding == [txn |-> txn, acks |-> {}]  \* (It counts itself when its disk has it.)
+      outstanding == [txn |-> txn, acks |-> {}]  \* The leader counts itself after the write.
 \*: else
       outstanding == [txn |-> txn, acks |-> {s.me}]
 \*: end
@@ -91,7 +95,7 @@ Propose(s, command) ==
         [s EXCEPT !.memory.role = [@ EXCEPT !.counter = @ + 1, !.outstanding = Append(@, outstanding)],
                   !.left.ledger.broadcast = @ \cup {[txn |-> txn, by |-> s.me, delivered |-> s.memory.delivered]}]
 \*: if forget-late-joiner
-      \* MISTAKE forget-late-joiner: it leaves out who was sent the history and has not acknowledged it yet.
+      \* MISTAKE forget-late-joiner: the leader skips followers that have not acknowledged the history yet.
       followers == {n \in Voter \cap InSync(role) : role.learners[n].is # "syncing"}
 \*: else
       followers == Voter \cap InSync(role)
@@ -99,8 +103,9 @@ Propose(s, command) ==
       proposed == ForEach(broadcast, followers, LAMBDA some, n : Send(some, n, [kind |-> "proposal", txn |-> txn]))
   IN CommitInOrder(Log(proposed, txn))
 
-(* When: its leader proposes a transaction. Changes: it writes that down, and then says so. Safe: what it says is
-   true. *)
+(* When: the leader proposes a transaction.
+   Effect: the follower logs it, then acknowledges it.
+   Safety: an acknowledged transaction is durable. *)
 HearProposal(s, from, epoch, txn) ==
   LET d == s.memory.disk
       Ack(some) == Send(some, from, [kind |-> "ack", zxid |-> txn.zxid])
@@ -113,15 +118,16 @@ HearProposal(s, from, epoch, txn) ==
   IN CASE epoch \notin {0, Epoch(txn.zxid)} -> s
        [] epoch \in {0, Epoch(txn.zxid)} /\ txn.zxid <= Last(d) -> IF isWritten THEN Ack(s) ELSE s
 \*: if ack-unwritten
-       [] OTHER -> Log(Ack(s), txn)  \* MISTAKE ack-unwritten: it says so before its disk has it.
+       [] OTHER -> Log(Ack(s), txn)  \* MISTAKE ack-unwritten: acknowledges before writing.
 \*: else if disk
-       [] OTHER -> Log(s, txn)  \* (It says so when its disk has it: see `DiskIsDone`.)
+       [] OTHER -> Log(s, txn)  \* `DiskIsDone` sends the acknowledgement.
 \*: else
        [] OTHER -> Ack(Log(s, txn))
 \*: end
 
-(* When: its leader says that a transaction is committed. Changes: it delivers that, with all before it; if it does
-   not serve yet, it takes note. Safe: see `CommitInOrder`. *)
+(* When: the leader commits a transaction.
+   Effect: the learner delivers everything up to it, or only records the zxid if it is not serving yet.
+   Safety: see `CommitInOrder`. *)
 HearCommit(s, zxid) ==
   LET noted == [s EXCEPT !.memory.role.committed = Max(@, zxid)]
   IN IF s.memory.role.stage = "up to date" THEN DeliverUpTo(noted, zxid) ELSE noted
@@ -129,14 +135,13 @@ HearCommit(s, zxid) ==
 -----------------------------------------------------------------------------
 (* PHASE 2, SYNCHRONIZATION: a quorum is brought to the leader's history before anything new is broadcast. *)
 
-(* What brings a learner whose history ends with `last` to the first `end` transactions of the leader's, as ZooKeeper
-   does it. *)
+(* The messages that bring a learner from `last` to the leader's first `end` transactions, chosen as in ZooKeeper. *)
 WhatItLacks(s, last, end) ==
   LET m == s.memory
       d == m.disk
       upTo == LastOf(d, end)
       hasLog == end > d.before.count
-      \* A primary has begun its epoch, also before it has broadcast anything.
+      \* A primary is in its new epoch even before its first broadcast.
       comesTo == IF m.role.stage = "broadcast" THEN Max(upTo, Zxid(m.role.epoch, 0)) ELSE upTo
       highest == IF hasLog THEN upTo ELSE comesTo
       isInLog == hasLog /\ At(d, d.before.count).zxid <= last /\ Has(d, last)
@@ -149,7 +154,7 @@ WhatItLacks(s, last, end) ==
             <<[kind |-> "diff", upTo |-> upTo]>> \o Proposals(Between(d, CountUpTo(d, last), end))
        [] OTHER -> <<[kind |-> "snap", history |-> history, upTo |-> comesTo]>>
 
-(* A learner that takes part in the epoch is sent what it lacks; and behind that, if it votes, what is outstanding. *)
+(* Sends the missing history to a learner that joined the epoch. A voter also gets the outstanding proposals. *)
 Synchronize(s, n) ==
   LET m == s.memory
       role == m.role
@@ -157,7 +162,7 @@ Synchronize(s, n) ==
       newLeader == [kind |-> "newleader", epoch |-> role.epoch]
       brought == SendAll(s, n, Append(WhatItLacks(s, role.learners[n].last, end), newLeader))
       syncing == [brought EXCEPT !.memory.role.learners[n] = Learner("syncing")]
-      \* (It may have had some of that before, and just have been told to cut it off.)
+      \* Discard the learner's earlier acknowledgements: it may be about to truncate those transactions.
       outstanding == [i \in DOMAIN role.outstanding |-> [role.outstanding[i] EXCEPT !.acks = @ \ {n}]]
       proposals == [i \in DOMAIN outstanding |-> [kind |-> "proposal", txn |-> outstanding[i].txn]]
   IN IF role.learners[n].is # "in epoch" THEN s
@@ -167,15 +172,16 @@ Synchronize(s, n) ==
 TellUpToDate(s, n, committed) ==
   Send([s EXCEPT !.memory.role.learners[n] = Learner("serving")], n, [kind |-> "uptodate", zxid |-> committed])
 
-(* Of what clients were told, the first that is gone, if anything is: `Lacks` says who does not have a place of the
-   history. *)
+(* The first lost transaction among those confirmed to clients, if any. `Lacks` tests whether a server lacks an
+   index. *)
 FirstLost(told, from, Lacks(_, _), some, enough, leader) ==
   LET IsGone(place) == place >= from /\ Cardinality({n \in some : Lacks(n, place)}) >= enough
       gone == {place \in {fact.place : fact \in told} : IsGone(place)}
   IN {[place |-> place, leader |-> leader] : place \in {place \in gone : \A other \in gone : place <= other}}
 
-(* When: a quorum has its history. Changes: it is the primary of its epoch; its whole history is committed, and who
-   has it may serve. Safe: a later leader is as recent as one of that quorum. *)
+(* When: a quorum has the leader's history.
+   Effect: the leader becomes primary, its whole history is committed, and synchronized learners may serve.
+   Safety: any later leader is at least as recent as one member of that quorum. *)
 Establish(s) ==
   LET m == s.memory
       last == Last(m.disk)
@@ -200,8 +206,9 @@ EstablishWithQuorum(s) ==
   LET role == s.memory.role
   IN IF role.stage = "synchronization" /\ Cardinality(role.historyAcks) >= Quorum THEN Establish(s) ELSE s
 
-(* When: a learner has the history. Changes: if it votes, it is counted; if the leader is established, it may serve.
-   Safe: what is committed it has, or is sent on the same connection. *)
+(* When: a learner acknowledges the history.
+   Effect: a voter is counted. If the leader is established, the learner may serve.
+   Safety: the learner has every committed transaction, or receives it on the same connection. *)
 HearHistoryAck(s, from) ==
   LET m == s.memory
       synced == [s EXCEPT !.memory.role.learners[from] = Learner("synced")]
@@ -210,8 +217,9 @@ HearHistoryAck(s, from) ==
      ELSE IF m.role.stage = "broadcast" THEN TellUpToDate(counted, from, LastOf(m.disk, m.delivered))
      ELSE EstablishWithQuorum(counted)
 
-(* When: a server has a transaction on its disk. Changes: if that is not committed yet, it is counted. Safe: see
-   `CommitInOrder`. *)
+(* When: a server acknowledges a transaction.
+   Effect: the leader counts the acknowledgement if the transaction is outstanding.
+   Safety: see `CommitInOrder`. *)
 HearAck(s, from, zxid) ==
   LET role == s.memory.role
       Counted(some) == IF some.txn.zxid = zxid THEN [some EXCEPT !.acks = @ \cup {from}] ELSE some
@@ -222,7 +230,7 @@ HearAck(s, from, zxid) ==
 
 BeginSync(s) ==
 \*: if epoch-first
-  \* MISTAKE epoch-first: it writes down that its history is of this epoch before it has that history.
+  \* MISTAKE epoch-first: the learner writes its current epoch before it has that epoch's history.
   LET epoch == s.memory.role.epoch
       begun == [s EXCEPT !.memory.role.stage = "synchronization"]
   IN IF epoch = 0 THEN begun ELSE Write(begun, LAMBDA d : [d EXCEPT !.current = epoch])
@@ -230,14 +238,15 @@ BeginSync(s) ==
   [s EXCEPT !.memory.role.stage = "synchronization"]
 \*: end
 
-(* When: the leader lacks what it has behind this transaction. Changes: it cuts that off. Safe: no quorum ever had
-   it, or the leader would have it. *)
+(* When: the learner's log extends past `zxid`, where the leader's history ends.
+   Effect: the learner truncates its log.
+   Safety: the removed transactions are uncommitted, or the leader's history would include them. *)
 Truncate(s, zxid) ==
   LET Keep(d) == Max(CountUpTo(d, zxid), d.snapshot.count) - d.before.count
       cut == Write(s, LAMBDA d : [d EXCEPT !.log = SubSeq(@, 1, Keep(d))])
       snapshot == cut.memory.disk.snapshot
 \*: if skip-trunc
-  \* MISTAKE skip-trunc: it keeps what it is told to cut off.
+  \* MISTAKE skip-trunc: the learner does not truncate its log.
   IN IF Count(s.memory.disk) > CountUpTo(s.memory.disk, zxid) THEN s
      ELSE IF cut.memory.delivered <= Count(cut.memory.disk) THEN cut
 \*: else
@@ -245,7 +254,9 @@ Truncate(s, zxid) ==
 \*: end
      ELSE [cut EXCEPT !.memory.delivered = snapshot.count, !.memory.store = snapshot.store]
 
-(* When: it is sent the whole history. Changes: that takes the place of its own. Safe: as for `Truncate`. *)
+(* When: the leader sends its whole history.
+   Effect: the learner replaces its own.
+   Safety: see `Truncate`. *)
 Install(s, history) ==
   LET m == s.memory
       snapshot == history.snapshot
@@ -254,38 +265,42 @@ Install(s, history) ==
       fact == [count |-> snapshot.count, by |-> s.me, store |-> snapshot.store]
       takes == [s EXCEPT !.left.ledger.tookOver = @ \cup {fact}]
 \*: if snapshot-in-memory disk
-      \* MISTAKE snapshot-in-memory: it does not write it down.
+      \* MISTAKE snapshot-in-memory: the snapshot is not written to disk.
       has == [Flush(takes) EXCEPT !.memory.disk = Installed(@)]
 \*: else if snapshot-in-memory
-      \* MISTAKE snapshot-in-memory: it does not write it down.
+      \* MISTAKE snapshot-in-memory: the snapshot is not written to disk.
       has == [takes EXCEPT !.memory.disk = Installed(@)]
 \*: else
       logged == {[txn |-> history.log[i], by |-> s.me] : i \in DOMAIN history.log}
       has == [Write(takes, Installed) EXCEPT !.left.ledger.logged = @ \cup logged]
 \*: end
-      \* What it has delivered, and finds there again, stays delivered.
+      \* Delivered transactions that are also in the new history stay delivered.
       isFurther == m.delivered > snapshot.count /\ LastOf(has.memory.disk, m.delivered) = LastOf(m.disk, m.delivered)
   IN IF isFurther THEN has ELSE [has EXCEPT !.memory.delivered = snapshot.count, !.memory.store = snapshot.store]
 
-(* A transaction that it need not acknowledge. *)
+(* Logs a transaction that needs no acknowledgement. *)
 TakeOver(s, txn) == IF txn.zxid <= Last(s.memory.disk) THEN s ELSE Log(s, txn)
 
-(* When: it has been sent the history. Changes: its own is of this epoch now, and it says so. Safe: only who has the
-   history has the epoch, and both stand on its disk. *)
+(* When: the learner has received the history.
+   Effect: it writes its current epoch, then acknowledges.
+   Safety: the history is durable before the epoch is. *)
 HearNewLeader(s, from, epoch) ==
   LET synchronized == [s EXCEPT !.memory.role.stage = "synchronized"]
       written == Write(synchronized, LAMBDA d : [d EXCEPT !.current = epoch])
   IN Send(written, from, [kind |-> "ack", zxid |-> Zxid(epoch, 0)])
 
-(* When: its leader is established. Changes: it serves, and delivers what is committed. Safe: see `Establish`. *)
+(* When: the leader is established.
+   Effect: the learner delivers the committed transactions and starts serving.
+   Safety: see `Establish`. *)
 HearUpToDate(s, zxid) ==
   DeliverUpTo([s EXCEPT !.memory.role.stage = "up to date"], Max(zxid, s.memory.role.committed))
 
 -----------------------------------------------------------------------------
-(* PHASE 1, DISCOVERY: an epoch above every one in which a quorum has taken part, and a quorum that takes part in it. *)
+(* PHASE 1, DISCOVERY: the leader picks an epoch above any that a quorum has joined, and a quorum joins it. *)
 
-(* When: a quorum takes part in its epoch. Changes: its history is that of the epoch, and the others are brought to
-   it. Safe: none of the quorum is more recent, and none takes part in a lower epoch any more. *)
+(* When: a quorum has joined the epoch.
+   Effect: the leader's history becomes the epoch's initial history, and synchronization starts.
+   Safety: no member of the quorum is more recent, and all now reject lower epochs. *)
 TakeEpoch(s) ==
   LET role == s.memory.role
       taken == [s EXCEPT !.memory.role = [@ EXCEPT !.stage = "synchronization", !.historyAcks = {s.me}]]
@@ -293,7 +308,7 @@ TakeEpoch(s) ==
       synchronizing == ForEach(written, LearnersOf(role), Synchronize)
   IN IF Cardinality(role.epochAcks) < Quorum THEN s
 \*: if active-unsynchronized
-     \* MISTAKE active-unsynchronized: it is the primary before anybody else has its history.
+     \* MISTAKE active-unsynchronized: the leader becomes primary before any follower has its history.
      ELSE IF Quorum > 1 THEN Establish(synchronizing)
 \*: end
      ELSE EstablishWithQuorum(synchronizing)
@@ -302,8 +317,9 @@ TellEpoch(s, n) ==
   LET informed == [s EXCEPT !.memory.role.learners[n] = Learner("informed")]
   IN Send(informed, n, [kind |-> "leaderinfo", epoch |-> s.memory.role.epoch])
 
-(* When: a quorum has told what it has accepted. Changes: there is an epoch above all of that. Safe: no quorum has
-   taken part in it or in a higher one, since one of that quorum would be among these. *)
+(* When: a quorum has reported its accepted epochs.
+   Effect: the leader picks a higher epoch.
+   Safety: quorums intersect, so the new epoch exceeds any that a quorum had joined before these reports. *)
 ChooseEpoch(s) ==
   LET role == s.memory.role
       epoch == 1 + (CHOOSE top \in {role.infos[n] : n \in Server} : \A n \in Server : role.infos[n] <= top)
@@ -312,8 +328,9 @@ ChooseEpoch(s) ==
       hasQuorum == Cardinality({n \in Voter : role.infos[n] # None}) >= Quorum
   IN IF hasQuorum THEN TakeEpoch(ForEach(written, LearnersOf(role), TellEpoch)) ELSE s
 
-(* When: somebody follows it. Changes: that is noted, or if there is an epoch, told it. Safe: a learner that has
-   accepted a higher epoch refuses this one. *)
+(* When: a learner connects.
+   Effect: the leader records its accepted epoch, or sends the new epoch if there is one.
+   Safety: a learner that has accepted a higher epoch refuses this one. *)
 LetIn(s, from, accepted) ==
   LET role == s.memory.role
       connected == [s EXCEPT !.memory.role.learners[from] = Learner("connected")]
@@ -326,9 +343,10 @@ HearFollowerInfo(s, from, accepted) ==
     [] Is(s, "leading") ->
          IF s.memory.role.epoch = 0 THEN ChooseEpoch(LetIn(s, from, accepted)) ELSE LetIn(s, from, accepted)
 
-(* When: its leader tells its epoch. Changes: it takes part in that, and in none below. Safe: that is written before
-   it says so. If it has accepted the same epoch before, that may have been another server's, so it must not be
-   counted. *)
+(* When: the leader announces its epoch.
+   Effect: the learner joins it and rejects lower epochs from now on.
+   Safety: the learner writes before it answers. If it had already accepted this epoch, perhaps from another leader,
+   its answer does not count. *)
 HearLeaderInfo(s, from, epoch) ==
   LET d == s.memory.disk
       told == [s EXCEPT !.memory.role.epoch = epoch]
@@ -337,13 +355,14 @@ HearLeaderInfo(s, from, epoch) ==
   IN IF epoch < d.accepted THEN Look(s)
      ELSE IF epoch = d.accepted THEN Answer(told, None)
 \*: if ack-epoch-unwritten
-     ELSE Accept(Answer(told, d.current))  \* MISTAKE ack-epoch-unwritten: it says so before it writes it down.
+     ELSE Accept(Answer(told, d.current))  \* MISTAKE ack-epoch-unwritten: answers before writing.
 \*: else
      ELSE Answer(Accept(told), d.current)
 \*: end
 
-(* When: a learner takes part in its epoch. Changes: if it votes, it is counted. Safe: if it is more recent, the
-   leader gives up. *)
+(* When: a learner joins the epoch.
+   Effect: a voter is counted.
+   Safety: the leader gives up if that voter is more recent. *)
 HearEpochAck(s, from, current, last) ==
   LET role == s.memory.role
       inEpoch == [s EXCEPT !.memory.role.learners[from] = [is |-> "in epoch", last |-> last]]
@@ -354,7 +373,7 @@ HearEpochAck(s, from, current, last) ==
      ELSE IF IsMoreRecent(<<current, last>>, Recency(s.memory.disk)) THEN Look(s)
      ELSE TakeEpoch([inEpoch EXCEPT !.memory.role.epochAcks = @ \cup {from}])
 
-(* The oracle names a leader to a server that looks for one: this server itself ... *)
+(* The oracle tells a looking server to lead. *)
 Lead(s) ==
   LET early == s.memory.role.early
       role ==
@@ -365,7 +384,7 @@ Lead(s) ==
       leads == [s EXCEPT !.memory.vote = Recency(s.memory.disk), !.memory.role = role]
   IN ChooseEpoch(ForEach(leads, {n \in Server : early[n] # None}, LAMBDA some, n : LetIn(some, n, early[n])))
 
-(* ... or another one, which it follows from then on. *)
+(* The oracle tells a looking server to follow another. *)
 Follow(s, leader) ==
   LET others == {n \in Server : s.memory.role.early[n] # None /\ n # leader}
       role == [is |-> "following", leader |-> leader, stage |-> "discovery", epoch |-> 0, committed |-> 0]
@@ -373,9 +392,9 @@ Follow(s, leader) ==
   IN Send(follows, leader, [kind |-> "followerinfo", accepted |-> s.memory.disk.accepted])
 
 -----------------------------------------------------------------------------
-(* WHAT ARRIVES ON CONNECTIONS *)
+(* MESSAGE DISPATCH *)
 
-(* From its leader, as far as the server has come. *)
+(* Handles a message from the leader, depending on the learner's stage. *)
 HearLeader(s, from, m) ==
   LET role == s.memory.role
       isSynced == role.stage \in {"synchronized", "up to date"}
@@ -393,7 +412,7 @@ HearLeader(s, from, m) ==
 \*: end
        [] OTHER -> s
 
-(* From anybody. On who says what only leaders say, and is not its leader, it hangs up. *)
+(* Handles a message from any server. A leader's message from the wrong server closes that connection. *)
 Hear(s, from, m) ==
   CASE m.kind = "followerinfo" -> HearFollowerInfo(s, from, m.accepted)
     [] m.kind = "ackepoch" -> HearEpochAck(s, from, m.current, m.last)
@@ -401,7 +420,7 @@ Hear(s, from, m) ==
     [] OTHER ->
          IF Is(s, "following") /\ s.memory.role.leader = from THEN HearLeader(s, from, m)
 \*: if old-epoch-proposal
-         \* MISTAKE old-epoch-proposal: it takes proposals of one that it has left, whatever their epoch.
+         \* MISTAKE old-epoch-proposal: accepts proposals of any epoch from a former leader.
          ELSE IF m.kind = "proposal" THEN HearProposal(s, from, 0, m.txn) ELSE s
 \*: else
          ELSE HangUp(s, from)

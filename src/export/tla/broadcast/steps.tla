@@ -1,5 +1,5 @@
 -----------------------------------------------------------------------------
-(* WHAT MAY HAPPEN *)
+(* ACTIONS *)
 
 Init ==
   /\ disk = [n \in Node |-> Blank(n)]
@@ -58,8 +58,8 @@ Leaves(n, left) ==
 
 Down == [up |-> FALSE]
 
-(* The node takes the step, or crashes in the middle of it. (A crash before the first write or message, or after the
-   last, is one before or after the step.) *)
+(* The node completes the step or crashes partway. A crash before the first or after the last effect is equivalent to
+   a separate `Crash`. *)
 Take(s, line) ==
   \/ /\ Leaves(s.me, s.left)
      /\ network' = s.left.network
@@ -74,7 +74,7 @@ Take(s, line) ==
           /\ network' = [s.past[count + 1].network EXCEPT !.ways = Crashing(@, s.me)]
           /\ Tell(line \o " crashing after " \o ToString(count))
 
-(* What is next on a connection arrives, or its end is noticed. *)
+(* A node receives the next message on a connection, or notices that the connection closed. *)
 Receive(from, to) ==
   LET way == network.ways[from, to]
       m == Head(way.items)
@@ -91,7 +91,7 @@ Receive(from, to) ==
 \*: end
      /\ UNCHANGED <<asked, wipes, breaks>>
 
-(* The oracle names a leader to a server that looks for one. It may be wrong: nothing that is safe rests on it. *)
+(* The oracle names a leader to a looking server. Safety does not depend on its choice. *)
 BeNamed(n, leader) ==
   /\ memory[n].up
   /\ memory[n].role.is = "looking"
@@ -99,7 +99,7 @@ BeNamed(n, leader) ==
           "fire " \o Name(n) \o " naming " \o Name(leader))
   /\ UNCHANGED <<asked, wipes, breaks>>
 
-(* A follower has not heard its leader for too long, or a leader no quorum. That may be so at any time. *)
+(* A follower times out on its leader, or a leader on its quorum. This can happen at any time. *)
 GiveUp(n) ==
   LET line == "fire " \o Name(n)
   IN /\ memory[n].up
@@ -108,7 +108,7 @@ GiveUp(n) ==
      /\ UNCHANGED <<asked, wipes, breaks>>
 
 \*: if disk
-(* The disk of a server has written what it was given. A follower acknowledges that, and a leader counts itself. *)
+(* A disk write completes. A follower acknowledges the transactions; a leader counts itself. *)
 DiskIsDone(n) ==
   LET m == memory[n]
       txns == SubSeq(m.waiting, 1, m.writing)
@@ -116,7 +116,7 @@ DiskIsDone(n) ==
       done == [AllWritten(Step(n), txns) EXCEPT !.memory.waiting = waiting, !.memory.writing = 0]
       Counted(some) == IF \E i \in DOMAIN txns : txns[i] = some.txn THEN [some EXCEPT !.acks = @ \cup {n}] ELSE some
 \*: if ack-unwritten
-      acks == <<>>  \* (It has said so already.)
+      acks == <<>>  \* Already acknowledged.
 \*: else
       acks == [i \in DOMAIN txns |-> [kind |-> "ack", zxid |-> txns[i].zxid]]
 \*: end
@@ -166,7 +166,7 @@ Restart(n) ==
   /\ Tell("restart " \o Name(n))
   /\ UNCHANGED <<disk, network, asked, looks, crashes, wipes, breaks, ledger>>
 
-(* Or with a blank disk. That is not safe: others may count on what was there. *)
+(* A node restarts with a blank disk. This is unsafe: other nodes may rely on the lost data. *)
 RestartWiped(n) ==
   LET after == [disk EXCEPT ![n] = Blank(n)]
       Lacks(server, place) == Count(after[server]) <= place

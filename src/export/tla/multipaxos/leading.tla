@@ -1,26 +1,27 @@
 -----------------------------------------------------------------------------
-(* HOW A SERVER VOTES AND LEADS
+(* VOTING AND LEADING
 
-   Each definition needs those above it: to follow a ballot, begin with `Begin`, near the end, and read upwards.      *)
+   Definitions must precede their use. To follow a ballot, start at `Begin`, near the end, and read upwards. *)
 
-(* It leads no ballot, and follows nobody. *)
+(* The server becomes a follower without a leader. *)
 GiveUp(s) == [s EXCEPT !.memory.role = Follower, !.memory.leader = 0]
 
-(* When: an acceptor has promised a higher ballot. Changes: the server gives up the ballot that was refused, and the
-   next will be above that one. Safe: whoever does nothing contradicts nobody. *)
+(* When: an acceptor refuses because it has promised a higher ballot.
+   Effect: the proposer abandons the refused ballot. Its next one will exceed that promise.
+   Safety: giving up is always safe. *)
 HearRefusal(s, m) ==
   LET warned == [s EXCEPT !.memory.round = Max(@, Round(m.promised))]
   IN IF s.memory.role.ballot = m.ballot THEN GiveUp(warned) ELSE warned
 
 Refuse(s, from, ballot) == Send(s, from, [kind |-> "refuse", ballot |-> ballot, promised |-> s.memory.promised])
 
-(* It hears another server that leads, and gives up what it led itself. *)
+(* The server follows another leader and abandons its own ballot. *)
 Follow(s, ballot) ==
   [s EXCEPT !.memory.role = Follower, !.memory.leader = ballot, !.memory.round = Max(@, Round(ballot))]
 
 \*: if alpha
-(* It sends what it has come to. Whoever is asked may do so, also one that does not lead: what it knows is chosen, and
-   was so in no ballot above its promise. *)
+(* Sends the replicated state. Any server may do so: all it has applied was chosen in ballots no higher than the one
+   it sends. *)
 SendState(s, to, ballot) ==
   Send(s, to, [kind |-> "install", ballot |-> Max(s.memory.promised, ballot), snapshot |-> State(s)])
 
@@ -29,7 +30,8 @@ AskForState(s, to) ==
   IN Send(s, to, [kind |-> "fetch", ballot |-> ballot, first |-> s.memory.commit])
 
 \*: end
-(* When: the leader is heard. Changes: the server does what it now knows to be chosen, and asks for the rest. *)
+(* When: a heartbeat arrives.
+   Effect: the server applies the entries it now knows are chosen and fetches the rest. *)
 HearHeartbeat(s, from, m) ==
 \*: if lease
   LET knows == CatchUp(GrantLease(Follow(s, m.ballot), from, m), m.ballot, m.commit)
@@ -37,7 +39,7 @@ HearHeartbeat(s, from, m) ==
   LET knows == CatchUp(Follow(s, m.ballot), m.ballot, m.commit)
 \*: end
 \*: if alpha
-      \* The leader knows less, and not only because this comes late: it may wait for servers that vote no more.
+      \* A leader that is really behind (not just a late heartbeat) may be waiting for removed voters.
       log == knows.memory.log
       isLate == IF m.commit \in DOMAIN log THEN log[m.commit].ballot = m.ballot ELSE FALSE
       isBehind == m.commit < knows.memory.commit /\ ~ isLate
@@ -52,13 +54,13 @@ HearHeartbeat(s, from, m) ==
 (* Defined below: a leader whose own vote is enough goes on with the next slot at once. *)
 RECURSIVE HearVote(_, _, _)
 
-(* It votes, and has written that down before it says so. A vote that it has cast already it only tells again. *)
+(* Writes a vote to disk, then sends it. A repeated vote is only sent again. *)
 Vote(s, from, slot, vote) ==
   LET isCast == slot \in DOMAIN s.memory.log /\ s.memory.log[slot] = vote
       remembers == [s EXCEPT !.memory.promised = vote.ballot, !.memory.log = With(@, slot, vote)]
       accepted == [kind |-> "accepted", ballot |-> vote.ballot, slot |-> slot, entry |-> vote.entry]
 \*: if lose-vote
-      \* MISTAKE lose-vote: the vote is not written to the disk. (So it counts from when it is told.)
+      \* MISTAKE lose-vote: the vote is not written to disk, so it counts once sent.
       voted == IF isCast THEN s ELSE remembers
   IN IF from = s.me THEN HearVote(HasVoted(voted, slot, vote), from, accepted)
      ELSE HasVoted(Send(voted, from, accepted), slot, vote)
@@ -68,34 +70,36 @@ Vote(s, from, slot, vote) ==
   IN IF from = s.me THEN HearVote(voted, from, accepted) ELSE Send(voted, from, accepted)
 \*: end
 
-(* Phase 2b, in one slot. When: it is asked for a vote in a ballot that is not below its promise. Changes: that is its
-   vote there, and its promise rises to the ballot. Safe: the owner of the ballot asks for one entry only, which is safe
-   there. *)
+(* Phase 2b.
+   When: an accept arrives whose ballot is at least the acceptor's promise.
+   Effect: the acceptor votes and raises its promise to the ballot.
+   Safety: the ballot's owner proposes only one value here, and that value is safe. *)
 HearAccept(s, from, m) ==
   LET vote == [ballot |-> m.ballot, entry |-> m.entry]
       follows == IF from = s.me THEN s ELSE Follow(s, m.ballot)
   IN IF s.memory.promised > m.ballot THEN Refuse(s, from, m.ballot)
 \*: if snapshots
-     \* (The leader does not know what is chosen there, and this server has only what it led to.)
+     \* This server has compacted the slot, so it sends its snapshot instead.
      ELSE IF m.slot < s.memory.snapshot.end
           THEN Send(follows, from, [kind |-> "install", ballot |-> m.ballot, snapshot |-> s.memory.snapshot])
 \*: end
      ELSE CatchUp(Vote(follows, from, m.slot, vote), m.ballot, m.commit)
 
-(* Phase 2a. When: a leader has something to propose, and the next slots lie within its window. Changes: these slots
-   have their entries in its ballot, and all are asked to vote for them. Safe: where votes were reported, it proposes
-   what the highest of them was for, as in the Synod protocol. Where none was, nothing is or will be chosen below its
-   ballot: a no-op fills the gap, so that what comes behind it can be done. *)
+(* Phase 2a.
+   When: the leader has entries to propose and room in its window.
+   Effect: it assigns them to slots and asks for votes.
+   Safety: as in Synod, it proposes the entry of the highest reported vote. In a slot without one, no lower ballot
+   can choose anything, so a no-op may fill the gap and unblock later slots. *)
 Propose(s) ==
   LET commit == s.memory.commit
       role == s.memory.role
       free == Max(role.next, role.reportedEnd)
 \*: if alpha
-      \* Of who votes in a slot a quorum has to have promised, and the leader has to be one of them.
+      \* The leader must be a voter of the slot and have promises from a quorum of its voters.
       Voters(slot) == VotersIn(s.memory.voters, slot)
       HasPromises(slot) == s.me \in Voters(slot) /\ IsQuorumOf(Voters(slot), role.promises)
 \*: if wide-window
-      \* MISTAKE wide-window: it does not wait until it is settled who votes there.
+      \* MISTAKE wide-window: the leader proposes before the slot's voters are known.
       MayPropose(slot) == HasPromises(slot)
 \*: else
       MayPropose(slot) == HasPromises(slot) /\ slot < commit + Alpha
@@ -107,7 +111,7 @@ Propose(s) ==
       end == Min(commit + Window, free + Len(role.waiting))
 \*: end
 \*: if skip-gap
-      \* MISTAKE skip-gap: it leaves gaps open.
+      \* MISTAKE skip-gap: the leader leaves gaps open.
       slots == {slot \in role.next .. end - 1 : slot >= free \/ slot \in DOMAIN role.reported}
 \*: else
       slots == role.next .. end - 1
@@ -137,7 +141,7 @@ Propose(s) ==
 \*: end
   IN ForEach([s EXCEPT !.memory.role = proposes], slots, AskForVotes)
 
-(* So many votes are enough for what is open in a slot. *)
+(* Whether an open slot has a quorum of votes. *)
 IsChosen(open) ==
 \*: if alpha
   IsQuorumOf(open.electorate, open.voters)
@@ -145,7 +149,7 @@ IsChosen(open) ==
   Cardinality(open.voters) >= VotesNeeded
 \*: end
 
-(* It does what is chosen, slot by slot. Then there is room for more. *)
+(* Applies chosen entries in order, then proposes into the freed window. *)
 RECURSIVE Advance(_)
 Advance(s) ==
   LET commit == s.memory.commit
@@ -154,15 +158,14 @@ Advance(s) ==
       isNext == IF commit \in DOMAIN role.open THEN IsChosen(role.open[commit]) ELSE FALSE
   IN IF isNext THEN Advance(Learn([s EXCEPT !.memory.role.open = rest], role.open[commit].entry))
 \*: if skip-gap
-     \* (It passes over the gaps that it has left.)
+     \* The leader skips the gaps that it left.
      ELSE IF commit \notin DOMAIN role.open /\ commit < role.next
      THEN Advance([s EXCEPT !.memory.commit = @ + 1])
 \*: end
      ELSE Propose(s)
 
 \*: if alpha
-(* Of the voters of its next slot a quorum has not promised yet: those that have not are asked. If it votes there no
-   more, it gives up. *)
+(* Asks the next slot's voters for promises if a quorum is missing. A leader that is no longer a voter steps down. *)
 AskNewVoters(s) ==
   LET role == s.memory.role
       voters == VotersIn(s.memory.voters, role.next)
@@ -173,7 +176,7 @@ AskNewVoters(s) ==
      ELSE ForEach(s, voters \ role.promises, LAMBDA t, to : Send(t, to, prepare))
 
 \*: end
-(* The leader is heard again, and asks again for votes that have been missing since the last time. *)
+(* Sends heartbeats, and resends accepts that have been unanswered since the previous heartbeat. *)
 Beat(s) ==
   LET role == s.memory.role
 \*: if lease
@@ -198,8 +201,9 @@ Beat(s) ==
   IN ForEach([s EXCEPT !.memory.role.open = open], Others(s), Ask)
 \*: end
 
-(* When: a vote comes for what the leader proposes in a slot. Changes: it is counted, and with enough of them the entry
-   is chosen. Safe: so many votes in one ballot are what "chosen" means. *)
+(* When: a vote arrives for an open slot.
+   Effect: the leader counts it. With a quorum, the entry is chosen.
+   Safety: a quorum of votes in one ballot is the definition of "chosen". *)
 HearVote(s, from, m) ==
   LET role == s.memory.role
 \*: if votes-across-ballots
@@ -216,20 +220,20 @@ HearVote(s, from, m) ==
 \*: end
      ELSE IF ~ IsChosen(counted.memory.role.open[m.slot]) THEN counted
 \*: if lease
-     \* (A quorum is heard, after a round of the lease that none has granted: it asks for the next.)
+     \* A quorum is reachable again after a failed lease round, so start the next round.
      ELSE IF ~ IsChosen(role.open[m.slot]) /\ HasFailed(role.lease) THEN Advance(Beat(AskForLease(counted, TRUE)))
 \*: end
      ELSE Advance(counted)
 
 \*: if snapshots
-(* A leader has taken over what slots led to in which it proposes. *)
+(* A leader continues after installing a snapshot that may cover its open slots. *)
 GoOnFrom(s) ==
   LET commit == s.memory.commit
   IN Advance([s EXCEPT !.memory.role = [@ EXCEPT !.open = From(@, commit), !.next = Max(@, commit)]])
 
-(* When: a snapshot comes instead of what the sender's log has no more. Changes: the server takes over the store, and
-   its promise rises to the ballot. Safe: so it knows of nothing that was chosen above its promise, which `CatchUp`
-   needs. *)
+(* When: a snapshot arrives in place of compacted entries.
+   Effect: the server installs it and raises its promise to the ballot.
+   Safety: the server still knows nothing chosen above its promise, as `CatchUp` requires. *)
 HearInstall(s, from, m) ==
   LET follows ==
         IF from = Owner(m.ballot) THEN Follow(s, m.ballot)
@@ -241,16 +245,16 @@ HearInstall(s, from, m) ==
 
 \*: end
 \*: if alpha
-(* A server asks for what was chosen from a slot on, and is sent what that led to. Who asks about more than this one
-   knows is asked back: it may have no vote, and wait for this one to lead. *)
+(* Answers a fetch with the replicated state. If the sender is ahead, fetches from it instead: it may be a non-voter
+   that waits for this server to lead. *)
 HearFetch(s, from, m) ==
   IF m.first > s.memory.commit THEN AskForState(s, from)
   ELSE IF m.first = s.memory.commit THEN s ELSE SendState(s, from, m.ballot)
 
 \*: else
-(* When: a server asks for what was chosen from a slot on. Changes: the leader asks it for its votes there, in its own
-   ballot. Safe: what was chosen is what any higher ballot proposes as well. (In the playground these are at most 32 at
-   once.) *)
+(* When: a server fetches chosen entries.
+   Effect: the leader sends them as accepts in its own ballot (the playground sends at most 32 at once).
+   Safety: every higher ballot proposes the chosen entry anyway. *)
 HearFetch(s, from, m) ==
   LET log == s.memory.log
       slots == {slot \in DOMAIN log : slot >= m.first /\ slot < s.memory.commit}
@@ -264,11 +268,13 @@ HearFetch(s, from, m) ==
      ELSE ForEach(s, slots, LAMBDA t, slot : Send(t, from, Accept(slot)))
 
 \*: end
-(* When: enough acceptors have promised the ballot. Changes: the server leads. Safe: see `Propose`. *)
+(* When: a quorum has promised.
+   Effect: the server leads.
+   Safety: see `Propose`. *)
 Lead(s) ==
   LET m == s.memory
 \*: if ignore-promises
-      \* MISTAKE ignore-promises: it does not look at what the promises report.
+      \* MISTAKE ignore-promises: the leader ignores the reported votes.
       reported == Nowhere
 \*: else
       reported == m.role.reported
@@ -294,19 +300,19 @@ Lead(s) ==
 \*: end
 
 \*: if alpha
-(* Who votes in slots of which that is settled is asked for a promise, but for those that have promised. *)
+(* Sends a prepare to each voter of the next Alpha slots that has not promised yet. *)
 AskForPromises(s) ==
   LET m == s.memory
       voters == UNION {VotersIn(m.voters, slot) : slot \in m.commit .. m.commit + Alpha - 1}
       prepare == [kind |-> "prepare", ballot |-> m.role.ballot, first |-> m.commit]
   IN ForEach(s, voters \ (m.role.promises \cup {s.me}), LAMBDA t, to : Send(t, to, prepare))
 
-(* In each of these slots a quorum has promised. *)
+(* Whether a quorum has promised in each of the next Alpha slots. *)
 HasPromises(s) ==
   \A slot \in s.memory.commit .. s.memory.commit + Alpha - 1 :
     IsQuorumOf(VotersIn(s.memory.voters, slot), s.memory.role.promises)
 
-(* A promise to one that leads: of a voter of slots that it comes to later. What it reports binds there as well. *)
+(* A leader receives a promise from a voter of later slots. The reported votes constrain its proposals there. *)
 HearLatePromise(s, from, m) ==
   LET role == s.memory.role
       later == {slot \in DOMAIN m.votes : slot >= role.next}
@@ -318,8 +324,8 @@ HearLatePromise(s, from, m) ==
   IN IF from \in role.promises THEN s ELSE GoOnFrom([s EXCEPT !.memory.role = knows])
 
 \*: end
-(* When: a promise comes for the ballot that it prepares. Changes: it is counted, with the highest vote reported in each
-   slot; and with enough of them the server leads. *)
+(* When: a promise arrives for the candidate's ballot.
+   Effect: the candidate counts it and keeps the highest vote per slot. With a quorum, it leads. *)
 HearPromise(s, from, m) ==
 \*: if snapshots
   LET knows == IF m.snapshot = {} THEN s ELSE TakeOver(s, CHOOSE snapshot \in m.snapshot : TRUE)
@@ -343,11 +349,13 @@ HearPromise(s, from, m) ==
      ELSE IF Cardinality(role.promises \cup {from}) < PromisesNeeded THEN counted ELSE Lead(counted)
 \*: end
 
-(* Phase 1b, for every slot at once. When: it is asked to take part in a ballot above its promise. Changes: its promise
-   rises to the ballot. Safe: the votes that it reports are its last ones below the ballot for good. *)
+(* Phase 1b, for all slots at once.
+   When: a prepare arrives above the server's promise.
+   Effect: the server raises its promise.
+   Safety: it will never vote below this ballot again, so its report stays accurate. *)
 HearPrepare(s, from, m) ==
 \*: if alpha
-  \* (Of a leader that comes to slots in which it votes, the promise may have been lost.)
+  \* Answer a repeated prepare: the first promise may have been lost, and the leader now needs it.
   LET isAgain == s.memory.promised = m.ballot
       follows == IF from = s.me \/ isAgain THEN s ELSE GiveUp(s)
       promised == IF isAgain THEN s ELSE RaisePromise(follows, m.ballot)
@@ -378,9 +386,10 @@ HearPrepare(s, from, m) ==
      ELSE IF from = s.me THEN HearPromise(promised, from, promise) ELSE Send(promised, from, promise)
 \*: end
 
-(* Phase 1a, for every slot that it does not know. When: no leader was heard for too long. Changes: nothing that anybody
-   relies on. Safe: it only asks; and no ballot is begun twice, since it is above whatever its own acceptor has
-   promised, and that is the first to promise it. *)
+(* Phase 1a, for all slots not known to be chosen.
+   When: the election timer fires.
+   Effect: the server sends prepares.
+   Safety: no ballot is reused, because it exceeds the server's own promise and the server promises it first. *)
 Begin(s) ==
   LET m == s.memory
       round == Max(m.round, Round(m.promised)) + 1
@@ -390,7 +399,7 @@ Begin(s) ==
 \*: if alpha
       voters == UNION {VotersIn(m.voters, slot) : slot \in m.commit .. m.commit + Alpha - 1}
       promises == HearPrepare(prepares, s.me, prepare)
-  \* (If it has no vote there, it asks the others what it does not know: who had it may have been voted out since.)
+  \* A non-voter fetches the others' state instead: the membership may have changed.
   IN IF s.me \notin VotersIn(m.voters, m.commit) THEN ForEach(s, Others(s), AskForState)
      ELSE ForEach(promises, voters \ {s.me}, LAMBDA t, to : Send(t, to, prepare))
 \*: else if lease
@@ -400,7 +409,7 @@ Begin(s) ==
 \*: end
 
 \*: if lease
-(* It holds a lease, and has done all that was reported to it when it came to lead: so it answers what only reads. *)
+(* A leader may answer a read locally if it holds a lease and has applied every slot reported in phase 1. *)
 CanRead(s, command) ==
   LET request == Requests[CHOOSE i \in DOMAIN Requests : Requests[i].text = command.text]
   IN request.reads /\ HoldsLease(s) /\ s.memory.commit >= s.memory.role.reportedEnd
@@ -412,8 +421,8 @@ Read(s, command) ==
   IN [Send(s, command.client, reply) EXCEPT !.left.ledger.reads = @ \cup {fact}]
 
 \*: end
-(* When: a client asks for a command. Changes: a leader proposes it, unless it is done or under way. Whoever follows one
-   passes it on, once. *)
+(* When: a request arrives.
+   Effect: a leader proposes it unless it is applied or pending. A follower forwards it, at most one hop. *)
 HearRequest(s, m) ==
   LET role == s.memory.role
       isProposed == \E slot \in DOMAIN role.open : role.open[slot].entry = m.command
@@ -423,7 +432,7 @@ HearRequest(s, m) ==
      THEN IF m.isPassedOn \/ s.memory.leader = 0 THEN s
           ELSE Send(s, Owner(s.memory.leader), [m EXCEPT !.isPassedOn = TRUE])
 \*: if apply-twice
-     \* (It proposes a command again that is done or under way.)
+     \* The leader does not check for duplicates.
 \*: else
      ELSE IF IsDone(s.memory.store, m.command) THEN Reply(s, m.command)
      ELSE IF isProposed \/ isReported \/ isWaiting THEN s
@@ -433,7 +442,7 @@ HearRequest(s, m) ==
 \*: end
      ELSE Propose([s EXCEPT !.memory.role.waiting = Append(@, m.command)])
 
-(* An answer reaches the client that waits for it. From now on that asks who has answered. *)
+(* The client receives its answer and sends future requests to the server that replied. *)
 HearReply(s, from, m) ==
   IF s.memory.waitsFor = NoOp \/ s.memory.waitsFor.number # m.number THEN s
   ELSE [s EXCEPT !.memory.waitsFor = NoOp, !.memory.server = from]

@@ -1,11 +1,11 @@
 -----------------------------------------------------------------------------
-(* LEASES: for as long as enough servers are bound to promise nobody else anything, no other can come to lead. So
-   whatever any client was told is in the leader's store, and it answers reads from there.
+(* LEASES: while a quorum is bound not to promise to another server, no other leader can emerge. The leader's store
+   then reflects every answer given to a client, so the leader can read locally.
 
-   A leader asks for its lease in rounds, with its heartbeats. It knows the round `asked` for last; who has
-   `grantedBy` now, itself among them, and nobody once the timer of that round has run out; the round that is `held`,
-   on which it counts, or 0; and of which rounds a timer runs, the odd one or the even one. Each server that grants a
-   round is bound until its own timer has run out, which is later.                                                    *)
+   Heartbeats request the lease in rounds. `asked` is the latest round. `grantedBy` holds the servers that granted
+   it, including the leader, and is emptied when the round expires. `held` is the round that the leader relies on, or
+   0. `timers` holds the parities of the rounds with a running timer. A granting server is bound until its own,
+   later, timeout. *)
 
 NoLease == [asked |-> 0, grantedBy |-> {}, held |-> 0, isOverdue |-> FALSE, timers |-> {}]
 
@@ -20,8 +20,8 @@ CountGrant(s, from) ==
       isNew == lease.held # lease.asked /\ Cardinality(counted.grantedBy) >= VotesNeeded
   IN [s EXCEPT !.memory.role.lease = IF isNew THEN held ELSE counted]
 
-(* The next round, once the one before has been granted. After one that was not, there is none until a quorum is heard:
-   it would only keep the few that hear it from helping another leader. *)
+(* Starts the next round once the previous one is granted. After a failed round, the leader waits to hear from a
+   quorum; otherwise it would keep a minority from supporting another leader. *)
 AskForLease(s, isQuorumHeard) ==
   LET lease == s.memory.role.lease
       next == lease.asked + 1
@@ -30,8 +30,9 @@ AskForLease(s, isQuorumHeard) ==
                   !.left.begun = IF next > 1 THEN @ + 1 ELSE @]
   IN IF IsAsking(lease) \/ (HasFailed(lease) /\ ~ isQuorumHeard) THEN s ELSE CountGrant(asks, s.me)
 
-(* When: it hears the leader of a ballot that is not below its promise. Changes: it is bound. Safe: that it will not
-   promise is no promise; and its disk says that it heard of the ballot, so that after a restart it waits. *)
+(* When: a heartbeat arrives whose ballot is at least the server's promise.
+   Effect: the server is bound.
+   Safety: withholding promises is always safe. The ballot is on disk, so the server also waits after a restart. *)
 GrantLease(s, from, m) ==
   LET grant == s.memory.grant
       known == IF grant.isBound /\ grant.ballot = m.ballot THEN grant.round ELSE 0
@@ -47,13 +48,12 @@ HearGranted(s, from, m) ==
 
 HoldsLease(s) == IF s.memory.role.is = "leader" THEN s.memory.role.lease.held > 0 ELSE FALSE
 
-(* May it promise nothing to this candidate? By what it has granted; and a leader by the lease that it holds. *)
+(* Whether a granted or held lease forbids a promise to this candidate. *)
 IsBoundAgainst(s, candidate) ==
   LET grant == s.memory.grant
   IN HoldsLease(s) \/ (grant.isBound /\ (grant.ballot = 0 \/ Owner(grant.ballot) # candidate))
 
-(* The timer of the odd round or of the even one has run out: it counts on that no more, nor on what was asked for
-   earlier. *)
+(* The odd or even round expires. The leader stops relying on that round and earlier ones. *)
 LeaseIsOver(s, odd) ==
   LET fired == [s.memory.role.lease EXCEPT !.timers = @ \ {odd}]
       isHeld == fired.held > 0 /\ fired.held % 2 = odd
@@ -61,7 +61,7 @@ LeaseIsOver(s, odd) ==
       timers == IF fired.held = 0 THEN left.timers ELSE left.timers \ {fired.held % 2}
       over == [left EXCEPT !.held = 0, !.isOverdue = FALSE, !.timers = timers]
 \*: if long-lease
-      \* MISTAKE long-lease: it counts on it for as long again.
+      \* MISTAKE long-lease: the leader relies on the lease for twice as long.
       isOverdue == isHeld /\ ~ fired.isOverdue
       overdue == [fired EXCEPT !.isOverdue = TRUE, !.timers = @ \cup {odd}]
   IN [s EXCEPT !.memory.role.lease = IF isOverdue THEN overdue ELSE IF ~ isHeld /\ fired.isOverdue THEN left ELSE over]

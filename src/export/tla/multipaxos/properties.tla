@@ -1,5 +1,5 @@
 -----------------------------------------------------------------------------
-(* WHAT MUST BE TRUE *)
+(* PROPERTIES *)
 
 Votes == ledger.votes
 Done == ledger.done
@@ -30,31 +30,31 @@ VotesSafe ==
   IN \A cast \in Votes : \A ballot \in Below(cast.vote.ballot) :
        PromisesSuffice(Votes, cast.slot, Harmless(cast.slot, ballot, cast.vote.entry))
 
-(* learned-chosen: a server takes only for chosen what is. *)
+(* learned-chosen: a server learns only chosen entries. *)
 LearnedChosen == \A fact \in Done : \E vote \in Chosen(fact.slot) : vote.entry = fact.entry
 
-(* answered-kept: what a client was told to be done stays done, in its slot. *)
+(* answered-kept: a command confirmed to a client stays in its slot. *)
 AnsweredKept ==
   \A answer \in ledger.told : /\ \A fact \in Done : fact.slot = answer.slot => fact.entry = answer.entry
                               /\ \A gone \in ledger.lost : gone.slot # answer.slot
 
-(* Two servers have done different things in a slot, and one of them has done both, in whatever slots. *)
+(* Helpers that tell a different order from different entries. *)
 Differ(one, other) == one.slot = other.slot /\ one.entry # other.entry
 HasDone(n, entry) == \E fact \in Done : fact.by = n /\ fact.entry = entry
 AreReordered(one, other) == one.by # other.by /\ (HasDone(one.by, other.entry) \/ HasDone(other.by, one.entry))
 
-(* delivery-agreement: if one server does a and another does b, one of the two does both. *)
+(* delivery-agreement: if one server applies a and another applies b, one of them applies both. *)
 DeliveryAgreement == \A one, other \in Done : Differ(one, other) => AreReordered(one, other)
 
-(* total-order: if one server does a before b, whoever does b does a before it. *)
+(* total-order: if one server applies a before b, any server that applies b applies a first. *)
 TotalOrder == \A one, other \in Done : Differ(one, other) => ~ AreReordered(one, other)
 
-(* done-once: a server does a command once. *)
+(* done-once: a server applies each command at most once. *)
 DoneOnce ==
   \A one, other \in Done :
     one.by = other.by /\ one.entry = other.entry /\ one.isNew /\ other.isNew => one.slot = other.slot
 
-(* nothing-skipped: a server does the log slot by slot. *)
+(* nothing-skipped: a server applies the log slot by slot. *)
 NothingSkipped ==
   \A fact \in Done :
     \/ fact.slot = 0
@@ -63,15 +63,14 @@ NothingSkipped ==
     \/ \E before \in ledger.tookOver : before.by = fact.by /\ before.end = fact.slot
 \*: end
 
-(* fresh-reads: what only reads is answered from a store that has all that any client was told before it was asked
-   for. *)
+(* fresh-reads: a read reflects every answer that any client was given before the read began. *)
 FreshReads ==
 \*: if lease
   /\ \A answer \in ledger.reads : \A w \in ledger.wanted : w.entry = answer.entry => w.after <= answer.place
 \*: end
   /\ \A answer \in ledger.told : \A w \in ledger.wanted : w.entry = answer.entry => w.after <= answer.slot
 
-(* equal-states: servers that have done as much of the log have the same store. *)
+(* equal-states: servers that have applied equally many entries have the same store. *)
 EqualStates ==
 \*: if snapshots
   LET did == {[end |-> fact.slot + 1, store |-> fact.store] : fact \in Done}
@@ -81,8 +80,8 @@ EqualStates ==
   \A one, other \in Done : one.slot = other.slot => one.store = other.store
 \*: end
 
-(* Some servers that take part in the ballot, enough for its first phase, show that the entry is safe there: none of
-   them has voted below in the slot; or of those votes the highest was for this entry. *)
+(* Whether a phase 1 quorum shows that the vote is safe: either no member has voted in a lower ballot, or the highest
+   such vote is for the same value. *)
 IsShownSafe(cast) ==
   LET present == {n \in Server : n = cast.by \/ ledger.highest[n] >= cast.vote.ballot}
       below == {other \in VotesIn(cast.slot) : other.vote.ballot < cast.vote.ballot}

@@ -1,12 +1,12 @@
 -----------------------------------------------------------------------------
-(* WHAT A CLIENT DOES. It is beginning, resting (and then asks the next server), connecting, up, or over, as its
-   session is.
+(* CLIENTS
 
-   In `waiting` stands what has no answer yet. `for` says what becomes of the answer: it is for a "command", or for an
-   "errand", which is a command of several requests; for the "library" itself, or for the "program" that the client
-   runs; or with it the session is at its "end", or a "new one" begins.                                               *)
+   A client is beginning, resting (before it tries the next server), connecting, up, or over (its session has ended).
+   `waiting` holds its unanswered requests. `for` names the consumer of each answer: a "command", an "errand" (a
+   command of several requests), the "library" or a "program" (a recipe). The answer to an "end" closes the session,
+   and the answer to a "new one" also opens another. *)
 
-(* It sends what it has not sent yet, in order. *)
+(* Sends the unsent requests in order. *)
 RECURSIVE SendWaiting(_, _)
 SendWaiting(s, i) ==
   LET m == s.memory
@@ -18,7 +18,7 @@ SendWaiting(s, i) ==
 
 Numbered(s) == [Lasting(s) EXCEPT !.left.disk = @ + 1]
 
-(* It asks for something, now or once it is connected. *)
+(* Queues a request, and sends it if the client is connected. *)
 Ask(s, wish, for) ==
   LET numbered == Numbered(s)
       one == [number |-> numbered.left.disk, wish |-> wish, isSent |-> FALSE, for |-> for]
@@ -26,7 +26,7 @@ Ask(s, wish, for) ==
   IN IF s.memory.is = "up" THEN SendWaiting(asks, 1) ELSE asks
 
 \*: if errands
-(* A command of several requests goes on. *)
+(* Continues a command of several requests. *)
 Run(s, turn) ==
   LET asks == Ask(s, turn.wish, "errand")
   IN IF turn.does = "end" THEN s
@@ -36,7 +36,7 @@ Run(s, turn) ==
 \*: if programs
 NoProgram == <<>>
 
-(* Its program has done something: what comes next. *)
+(* Performs the recipe's next action. *)
 Perform(s, turn) ==
   LET next == [s EXCEPT !.memory.program = turn.program]
   IN CASE turn.does = "ask" -> Ask(next, turn.wish, "program")
@@ -45,8 +45,7 @@ Perform(s, turn) ==
        [] turn.does = "end" -> [next EXCEPT !.memory.program = NoProgram]
 
 \*: end
-(* The library notes what is watched from now on, and what no more. (The latter also where no server says so, if that
-   was asked for.) *)
+(* Updates the client's watches after an answer. A local removal needs no confirmation from a server. *)
 Noted(watched, wish, answer) ==
   LET ForgetsChild == wish.only \in {"", "child"}
       ForgetsData == wish.only \in {"", "data"}
@@ -67,7 +66,7 @@ Noted(watched, wish, answer) ==
              recursive |-> Without(watched.recursive, wish.only = "")]
        [] OTHER -> watched
 
-(* All that is waited for fails, and only then a program hears of it. Nobody can tell whether it was done. *)
+(* All pending requests fail before the recipe is notified. Their outcome is unknown. *)
 RECURSIVE NotedAll(_, _, _)
 NotedAll(watched, waiting, answer) ==
   IF waiting = <<>> THEN watched ELSE NotedAll(Noted(watched, Head(waiting).wish, answer), Tail(waiting), answer)
@@ -98,20 +97,20 @@ FailAll(s, why) ==
   IN failed
 \*: end
 
-(* Its session is over for it. *)
+(* The client treats its session as ended. *)
 BeOverWith(s, why) ==
   LET over == [s EXCEPT !.memory.is = "over"]
   IN FailAll(IF s.memory.is \in {"connecting", "up"} THEN HangUp(over, s.memory.server) ELSE over, why)
 BeOver(s) == BeOverWith(s, "SessionExpired")
 
-(* It asks a server to let it in. *)
+(* Sends a connect request. *)
 Connect(s) ==
   LET m == s.memory
       numbered == IF m.session = Nobody THEN Numbered(s) ELSE s
       connect == [kind |-> "connect", session |-> m.session, number |-> numbered.left.disk, last |-> m.last]
   IN Send([numbered EXCEPT !.memory.is = "connecting"], m.server, connect)
 
-(* It begins another session. *)
+(* Starts a new session. *)
 BeginAnew(s) ==
   LET over == IF s.memory.hosts = <<>> THEN s ELSE [s EXCEPT !.memory.server = s.memory.hosts[1]]
 \*: if rights
@@ -146,12 +145,12 @@ NextServer(m) ==
      ELSE IF before = {} THEN m.hosts[1]
      ELSE m.hosts[(CHOOSE i \in before : TRUE) + 1]
 
-(* It has lost its connection: what it has asked for may have been done or not, and fails. Its session lives on for a
-   while. A closing client never comes back to that session. *)
+(* The client loses its connection. Pending requests fail with an unknown outcome. The session lives until it
+   expires, but a closing client never resumes it. *)
 Lose(s) ==
   LET next == NextServer(s.memory)
 \*: if retry-lost
-      \* MISTAKE retry-lost: it will ask for that again.
+      \* MISTAKE retry-lost: the client resends requests whose outcome is unknown.
       IsAgain(one) == one.for \in {"command", "errand", "program"}
       IsLost(one) == ~ IsAgain(one)
       kept == SelectSeq(s.memory.waiting, IsAgain)
@@ -171,7 +170,7 @@ Lose(s) ==
 \*: end
      ELSE failed
 
-(* It is let in. First it asks for what it needs on each new connection, and then for what was asked for meanwhile. *)
+(* Once connected, the client restores its credentials and watches, then sends queued requests. *)
 \*: if rights
 RECURSIVE ShowAll(_, _)
 ShowAll(s, shown) ==
@@ -190,7 +189,7 @@ BeUp(s, session) ==
       watches == IF m.watched = NothingWatched THEN shows ELSE Ask(shows, again, "library")
   IN SendWaiting([watches EXCEPT !.memory.waiting = @ \o m.waiting], 1)
 
-(* It learns that its session is over. A program takes another. *)
+(* The client learns that its session expired. A recipe opens a new one. *)
 BeExpired(s) ==
 \*: if programs
   LET over == BeOver(s)
@@ -200,8 +199,8 @@ BeExpired(s) ==
   BeOver(s)
 \*: end
 
-(* What a client is shown is noted: the newest tree that its session has seen; whatever was older; and what it was told
-   of a change when it had seen that already. *)
+(* The ledger records the newest tree that each session has seen, any older tree it sees later, and any event that
+   arrives after the change was seen. *)
 SeenBefore(s) == {one \in s.left.ledger.shown : one.session = s.memory.session}
 
 Show(s, last) ==
@@ -216,7 +215,7 @@ ShowEvent(s, zxid) ==
       late == [shown |-> [session |-> s.memory.session, last |-> zxid], before |-> before]
   IN IF \E one \in before : zxid <= one.last THEN [s EXCEPT !.left.ledger.late = @ \cup {late}] ELSE s
 
-(* An event comes. The library looks who waits for that, and whoever waited for it once waits no more. *)
+(* A watch event arrives. The client notifies matching watches and removes the one-time ones. *)
 HearOfChange(s, m) ==
   LET watched == s.memory.watched
       isOfNode == m.what # "NodeChildrenChanged"
@@ -259,7 +258,7 @@ HearServer(s, from, m) ==
          [] m.kind = "event" -> HearOfChange(s, m)
          [] m.kind = "ping" -> s
 
-(* What somebody types. *)
+(* Handles a console command. *)
 Typed(s, wish) ==
   LET isOver == s.memory.is = "over"
       isUp == s.memory.is = "up"
@@ -281,7 +280,7 @@ Typed(s, wish) ==
             Ask([s EXCEPT !.memory.mode = mode], [does |-> "addWatch", path |-> wish.path, mode |-> mode], "command")
 \*: if rights
        [] wish.does = "show" /\ ~ isOver -> IF isUp THEN Ask(shows, wish, "library") ELSE shows
-       [] wish.does = "show nothing" /\ ~ isOver -> BeOver(Alone(s))  \* (In a way that no server knows.)
+       [] wish.does = "show nothing" /\ ~ isOver -> BeOver(Alone(s))  \* An unknown authentication scheme.
 \*: end
 \*: if programs
        [] wish.does = "run" /\ ~ isOver ->
@@ -293,8 +292,7 @@ Typed(s, wish) ==
        [] OTHER -> Ask(s, wish, "command")
 
 \*: if redo
-(* `redo`: the line that the console kept in this place, if there is one before this and it is no `redo` itself. It stands
-   in the list then as if it had been typed again. *)
+(* `redo` repeats an earlier history line, unless that is a `redo` too. The repeated line replaces it in the history. *)
 Redone(s, wish) ==
   LET lines == s.memory.typed
       line == lines[wish.number + 1]

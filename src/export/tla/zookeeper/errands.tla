@@ -1,9 +1,9 @@
 -----------------------------------------------------------------------------
-(* WHAT TAKES SEVERAL REQUESTS: `ls -R`, `setAcl -R` and `deleteall`.
+(* COMMANDS OF SEVERAL REQUESTS: `ls -R`, `setAcl -R` and `deleteall`.
 
-   `steps` is what such a command has before it, the next one last: to "begin" at a node, to "visit" one, to look
-   "below" one, or to "delete" some at once. `found` are the nodes that it lists, and `failed` those whose rights it
-   could not set, with the reason. What it does in a turn is a record: it asks for something, or is over.             *)
+   `steps` is a stack, with the next step last: "begin" at a node, "visit" it, list the children "below" it, or
+   "delete" a batch. `found` holds the listed nodes, and `failed` those whose ACL could not be set, with the error.
+   Each turn returns a record that either makes a request or ends the command. *)
 
 OneStep(does, path) == [does |-> does, path |-> path]
 
@@ -34,13 +34,13 @@ RECURSIVE StepsTo(_, _, _)
 StepsTo(does, path, names) ==
   IF names = <<>> THEN <<>> ELSE Append(StepsTo(does, path, Tail(names)), OneStep(does, Append(path, Head(names))))
 
-(* So many are deleted at once. *)
+(* Splits deletions into batches of `size`. *)
 RECURSIVE Batches(_, _)
 Batches(parts, size) ==
   IF Len(parts) <= size THEN <<[does |-> "delete", parts |-> parts]>>
   ELSE Append(Batches(SubSeq(parts, size + 1, Len(parts)), size), [does |-> "delete", parts |-> SubSeq(parts, 1, size)])
 
-(* `deleteall` first looks for all of them, those above before those below, and then deletes them the other way round. *)
+(* `deleteall` lists the subtree from the top down, then deletes it in reverse order. *)
 ToDeleteWith(e, path, names) ==
   LET delete == [does |-> "delete", path |-> path, version |-> -1]
       isFirst == IF e.steps = <<>> THEN TRUE ELSE e.steps[1].does # "delete"
@@ -50,7 +50,7 @@ ToDeleteWith(e, path, names) ==
   IN [e EXCEPT !.steps = IF ahead = <<>> THEN Batches(parts, e.wish.batch)
                          ELSE <<[does |-> "delete", parts |-> parts]>> \o ahead]
 
-(* Its last request has an answer. *)
+(* Continues the command with the answer to its last request. *)
 GoOnErrand(e, answer) ==
   LET last == Len(e.steps)
       step == e.steps[last]

@@ -1,10 +1,9 @@
 -----------------------------------------------------------------------------
-(* HOW A WISH BECOMES A TRANSACTION
+(* PREPARING TRANSACTIONS
 
-   The leader holds a wish against what the tree will be once all is applied that was broadcast. So what a transaction
-   says depends on all before it, and it must not be applied without those: that is why ZooKeeper needs primary order.
-
-   `prepared` has, by path, what a node will be, and after which transaction; of others the tree tells it.            *)
+   The leader validates a request (`wish`) against the tree as it will be after all outstanding transactions. Each
+   transaction therefore depends on all earlier ones, which is why ZooKeeper needs primary order. `prepared` maps
+   each path with a pending change to its future node and the zxid of that change. *)
 
 Gone == [version |-> None]
 
@@ -17,7 +16,7 @@ Expected(prepared, nodes, path) ==
 \*: end
         count |-> Cardinality(nodes[path].names)]
 
-(* A transaction, and what some nodes will be after it. *)
+(* A transaction, with the pending changes updated. *)
 Made(prepared, zxid, txn, changes) ==
   [txn |-> txn, prepared |-> [path \in DOMAIN changes |-> [zxid |-> zxid, node |-> changes[path]]] @@ prepared]
 
@@ -26,7 +25,7 @@ Failure(prepared, why) == [txn |-> [does |-> "error", why |-> why], prepared |->
 IsFailure(made) == made.txn.does = "error"
 
 \*: if rights
-(* An entry for "auth" is for all that the client has shown to be. *)
+(* An "auth" entry expands to all of the client's authenticated identities. *)
 AclFor(acl, shown) ==
   UNION {IF entry.id = "auth" THEN {[entry EXCEPT !.id = id] : id \in shown} ELSE {entry} : entry \in acl}
 
@@ -34,14 +33,14 @@ IsAclValid(acl, shown) ==
   \A entry \in acl : entry.id # "nobody" /\ (entry.id = "auth" => shown # {})
 
 \*: end
-(* One thing is made of `wish`. `from` says what there is: the nodes, the next zxid, and who wishes. *)
+(* Prepares one operation. `from` holds the nodes, the next zxid and the requesting session. *)
 MakeOne(prepared, from, wish) ==
   LET Now(path) == Expected(prepared, from.nodes, path)
       Makes(txn, changes) == Made(prepared, from.zxid, txn, changes)
       Fails(why) == Failure(prepared, why)
       above == Above(wish.path)
       parent == Now(above)
-      \* A sequential node is called by how many children its parent has had.
+      \* A sequential node's suffix is the number of children ever created under its parent.
       numbered == Append(above, <<NameOf(wish.path)[1], parent.creates>>)
       path == IF wish.does = "create" /\ wish.isNumbered THEN numbered ELSE wish.path
       node == Now(path)
@@ -103,7 +102,7 @@ MakeOne(prepared, from, wish) ==
                        path :> [node EXCEPT !.acl = acl, !.aclVersion = @ + 1])
 \*: end
 
-(* The parts of a multi, each for what those before it make of the tree. *)
+(* Prepares the operations of a multi. Each sees the effects of the earlier ones. *)
 RECURSIVE MakeParts(_, _, _)
 MakeParts(made, from, parts) ==
   LET one == MakeOne(made.prepared, from, Head(parts))
@@ -118,14 +117,14 @@ MakeAll(prepared, from, parts) ==
       Why(i) == IF i < first THEN "" ELSE IF i = first THEN made.txns[i].why ELSE "RuntimeInconsistency"
       errors == [i \in DOMAIN parts |-> [does |-> "error", why |-> Why(i)]]
 \*: if torn-multi
-      \* MISTAKE torn-multi: what can be is done, also where another part cannot.
+      \* MISTAKE torn-multi: valid operations are applied even if another one fails.
   IN [txn |-> [does |-> "multi", parts |-> made.txns], prepared |-> made.prepared]
 \*: else
   IN IF failed = {} THEN [txn |-> [does |-> "multi", parts |-> made.txns], prepared |-> made.prepared]
      ELSE [txn |-> [does |-> "multi", parts |-> errors], prepared |-> prepared]
 \*: end
 
-(* A session ends, and all that belongs to it goes, also what is not there yet. *)
+(* Closing a session deletes its ephemeral nodes, including those whose creation is pending. *)
 MakeEnd(prepared, from) ==
   LET Now(path) == Expected(prepared, from.nodes, path)
       IsOwned(path) == Now(path) # Gone /\ Now(path).owner = from.session
@@ -133,7 +132,7 @@ MakeEnd(prepared, from) ==
       parents == {parent \in {Above(path) : path \in paths} : Now(parent) # Gone}
       Left(parent) == [Now(parent) EXCEPT !.count = @ - Cardinality({path \in paths : Above(path) = parent})]
 \*: if close-applied
-      \* MISTAKE close-applied: it looks only for what is there.
+      \* MISTAKE close-applied: the leader overlooks pending creations.
       owned == OwnedIn([nodes |-> from.nodes], from.session)
   IN [txn |-> [does |-> "closeSession", paths |-> owned], prepared |-> prepared]
 \*: else
@@ -141,7 +140,7 @@ MakeEnd(prepared, from) ==
           [path \in paths \cup parents |-> IF path \in paths THEN Gone ELSE Left(path)])
 \*: end
 
-(* The leader makes a transaction of a wish, and broadcasts it. If the wish cannot be, that is a transaction too. *)
+(* The leader turns a request into a transaction and broadcasts it. An invalid request becomes an error transaction. *)
 Prepare(s, from, wished) ==
   LET m == s.memory
       session == wished.session
@@ -171,15 +170,15 @@ Prepare(s, from, wished) ==
       command == [client |-> wished.client, number |-> wished.number, session |-> session, txn |-> made.txn]
   IN IF m.role.is # "leading" THEN s ELSE Propose(IF refusal = "" THEN heard ELSE s, command)
 
-(* A server sees to it that its leader hears of a wish. *)
+(* Forwards a request to the leader. *)
 PassOn(s, wished) ==
   IF ServesUnder(s) \in {None, s.me} THEN Prepare(s, s.me, wished)
   ELSE Send(s, ServesUnder(s), [kind |-> "request", wished |-> wished])
 
 -----------------------------------------------------------------------------
-(* WHAT SERVERS HEAR OF CLIENTS *)
+(* MESSAGES FROM CLIENTS *)
 
-(* It is known whether the session lives with which a client has come. *)
+(* Handles the result of revalidating a reconnecting client's session. *)
 HearWhetherItLives(s, session, number, lives) ==
   LET c == session[2]
       visit == s.memory.desk.visits[c]
@@ -189,14 +188,15 @@ HearWhetherItLives(s, session, number, lives) ==
      ELSE IF lives THEN Connected([s EXCEPT !.memory.desk.visits[c].isIn = TRUE], session)
      ELSE HangUpOn(Connected(s, Nobody), c)
 
-(* The leader notes that the client of a session has come to this server. *)
+(* The leader records that a session has moved to this server. *)
 Move(s, session, server) ==
   LET living == Living(s, session)
   IN [s EXCEPT !.memory.desk.tracked = (@ \ living) \cup {[one EXCEPT !.server = server] : one \in living},
                !.memory.desk.running = @ \cup {one.session : one \in living}]
 
-(* When: a client wants to be let in, with its session or for a new one. Changes: that is asked of the leader, or
-   becomes a transaction. Safe: a server lets in nobody who has seen more than it has itself. *)
+(* When: a client connects.
+   Effect: the leader revalidates its session, or creates one with a transaction.
+   Safety: a server rejects a client that has seen a later zxid than its own. *)
 HearConnect(s, c, m) ==
   LET leader == ServesUnder(s)
       session == IF m.session = Nobody THEN <<s.me, c, m.number>> ELSE m.session
@@ -213,7 +213,7 @@ HearConnect(s, c, m) ==
       received == [s EXCEPT !.memory.desk.visits[c] = visit]
       lives == Living(s, session) # {}
 \*: if admit-behind
-      isBehind == FALSE  \* MISTAKE admit-behind: it does not look at what the client has seen.
+      isBehind == FALSE  \* MISTAKE admit-behind: the server ignores the client's last zxid.
 \*: else
       isBehind == m.last > s.memory.store.last
 \*: end
@@ -247,9 +247,10 @@ HearClient(s, c, m) ==
          LET visit == s.memory.desk.visits[c]
          IN IF visit = Nobody THEN s ELSE Send(Hears(s, visit.session), c, [kind |-> "ping"])
 
-(* When: a server asks for its client whether it knows all. Changes: it is told at once; or, if something is on its
-   way, behind the commit of that. Safe: on their connection that comes first. (A leader that was replaced and does not
-   know it answers as well: so `sync` does not promise that what is read is new.) *)
+(* When: a learner forwards a sync.
+   Effect: the leader answers once the currently outstanding proposals are committed.
+   Safety: the commits precede the answer on the connection. A deposed leader may still answer, so `sync` does not
+   guarantee a fresh read. *)
 HearSync(s, from, m) ==
   LET done == [kind |-> "sync", client |-> m.client, number |-> m.number, isDone |-> TRUE]
       outstanding == s.memory.role.outstanding
@@ -257,7 +258,7 @@ HearSync(s, from, m) ==
       sync == [last |-> last, learner |-> from, client |-> m.client, number |-> m.number]
   IN IF outstanding = <<>> THEN Send(s, from, done) ELSE [s EXCEPT !.memory.desk.syncs = Append(@, sync)]
 
-(* What servers say to each other of their clients. *)
+(* Handles messages that servers exchange on behalf of clients. *)
 HearOfClient(s, from, m) ==
   CASE m.kind = "request" -> IF Leads(s) THEN Prepare(s, from, m.wished) ELSE s
     [] m.kind = "sync" /\ "isDone" \in DOMAIN m ->

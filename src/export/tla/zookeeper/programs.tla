@@ -1,11 +1,9 @@
 -----------------------------------------------------------------------------
-(* WHAT CLIENTS RUN BY THEMSELVES: a lock, an election, a barrier or a queue, after ZooKeeper's recipes. The lock
-   adds fencing.
+(* RECIPES: ZooKeeper's lock, election, barrier and queue. The lock adds fencing.
 
-   A program knows its `recipe`, as it was typed; its `mark`, with which the names of its own nodes begin; `own`, the
-   node by which it queues; whether it `mayHaveTwo` of them, since it never heard what came of one; and its `stage`.
-   What it does in a turn is a record: the program after that, and whether it asks for something, works, rests, or
-   ends. *)
+   A program holds its `recipe`; `mark`, the prefix of its node names; `own`, its node in the queue; `mayHaveTwo`,
+   set when a create had an unknown outcome; and its `stage`. Each turn returns the updated program and an action:
+   ask, work, rest or end. *)
 
 Stage(is) == [is |-> is, needed |-> <<>>, path |-> <<>>, data |-> ""]
 
@@ -26,12 +24,11 @@ IsA(p, recipe) == p.recipe.is = recipe
 Within(p, name) == Append(p.recipe.path, name)
 List(p, stage, watches) == Wants(p, Stage(stage), [does |-> "ls", path |-> p.recipe.path, watches |-> watches])
 
-(* At a barrier: the node that says that it is open. (Were that said by how many there are, who is slow could miss
-   it.) *)
+(* The node that marks a barrier as open. A slow client could miss the opening if it only counted children. *)
 Ready(p) == Within(p, Plain("ready"))
 Came(names) == Cardinality(names \ {Plain("ready")})
 
-(* In a queue: its order, and which nodes are a program's own. *)
+(* The order of queue nodes, and the nodes that belong to a program. *)
 \*: if texts
 Number(name) == LET text == Written(name) IN SubSeq(text, Max(1, Len(text) - 9), Len(text))
 IsEarlier(one, other) ==
@@ -46,7 +43,7 @@ LookAround(p) ==
   CASE IsA(p, "barrier") -> Wants(p, Stage("asks"), [does |-> "stat", path |-> Ready(p), watches |-> TRUE])
     [] IsA(p, "queue") -> List(p, "looks", TRUE)
 \*: if herd
-    [] OTHER -> List(p, "looks", TRUE)  \* MISTAKE herd: who waits watches the whole queue, and not the one before.
+    [] OTHER -> List(p, "looks", TRUE)  \* MISTAKE herd: watches the whole queue instead of the predecessor.
 \*: else
     [] OTHER -> List(p, "looks", FALSE)
 \*: end
@@ -57,7 +54,7 @@ Join(p) ==
        [] IsA(p, "queue") -> LookAround(p)
        [] OTHER -> Wants(p, Stage("joins"), ToCreate(Within(p, Plain(p.mark \o "-")), "ephemeral", TRUE))
 
-(* First it makes the nodes that have to be there. *)
+(* Creates the nodes that the recipe needs, then joins. *)
 MakeReady(p, needed) ==
   IF needed = <<>> THEN Join(p)
   ELSE Wants(p, [Stage("prepares") EXCEPT !.needed = needed], ToCreate(Head(needed), "persistent", FALSE))
@@ -66,14 +63,13 @@ Joined(p, own) == LookAround([p EXCEPT !.own = own])
 
 LetGo(p) == IF p.own = <<>> THEN Does(p, "end") ELSE Wants(p, Stage("goes"), ToDelete(p.own))
 
-(* What came of its work is written. The node by which it has the lock has to be there still: that is one
-   transaction. *)
+(* Writes the result. The same transaction checks that the client's lock node still exists. *)
 WriteDown(p) ==
   LET set == [does |-> "set", path |-> p.recipe.resource, data |-> p.recipe.name, version |-> -1]
       check == [does |-> "check", path |-> p.own, version |-> -1]
   IN IF p.recipe.resource = <<>> \/ p.own = <<>> THEN LetGo(p)
 \*: if no-fencing
-     ELSE Wants(p, Stage("writes"), set)  \* MISTAKE no-fencing: it does not name the lock by which it may.
+     ELSE Wants(p, Stage("writes"), set)  \* MISTAKE no-fencing: writes without checking the lock.
 \*: else
      ELSE Wants(p, Stage("writes"), [does |-> "multi", parts |-> <<check, set>>])
 \*: end
@@ -104,7 +100,7 @@ HasGone(p) ==
     [] ~ IsA(p, "barrier") /\ p.mayHaveTwo -> List(p, "checks", FALSE)
     [] OTHER -> Does(p, "end")
 
-(* Who is first in the queue has it. Everybody else watches the one before, so that one is woken at a time. *)
+(* The first client in the queue wins. Every other client watches its predecessor, so only one wakes at a time. *)
 FindPlace(p, names) ==
   LET own == NameOf(p.own)
       others == Marked(p, names) \ {own}
@@ -130,8 +126,7 @@ Looked(p, names) ==
          IN IF names = {} THEN Rests(p) ELSE Wants(p, [Stage("reads") EXCEPT !.path = first], get)
     [] OTHER -> FindPlace(p, names)
 
-(* What it asked for was lost, or its answer. All but one thing can be asked for again: a node with a number would be
-   made twice. *)
+(* Handles a connection loss. Any request can be retried except a sequential create, which could make a second node. *)
 HearLoss(p) ==
   LET stage == p.stage
   IN CASE stage.is = "prepares" -> MakeReady(p, stage.needed)
@@ -146,13 +141,13 @@ HearLoss(p) ==
        [] stage.is \in {"rests", "works", "lingers"} -> Does(p, "rest")
        [] stage.is = "closes" -> Does(p, "end")
 
-(* All that was asked for before its node was deleted is done by now: what is not in the queue never will be. *)
+(* All requests made before the delete have completed, so no further node of this client can appear. *)
 Checked(p, names) ==
   LET others == Marked(p, names)
       sure == [p EXCEPT !.mayHaveTwo = FALSE]
   IN IF others = {} THEN HasGone(sure) ELSE Wants(sure, Stage("goes"), ToDelete(Within(p, FirstOf(others))))
 
-(* What it asked for has an answer. *)
+(* Handles the answer to the recipe's request. *)
 HearResult(p, answer) ==
   LET stage == p.stage
       why == IF answer.is = "error" THEN answer.why ELSE ""
@@ -185,7 +180,7 @@ HearResult(p, answer) ==
        [] Fails({"confirms", "reads", "takes", "takes again"}, "NoNode") -> LookAround(p)
        [] OTHER -> Does(p, "end")
 
-(* It is told of something that it watches. *)
+(* Handles a watch event. *)
 HearEvent(p, path) ==
   LET isOfIt == path = p.recipe.path \/ IsBelow(path, p.recipe.path)
   IN CASE isOfIt /\ p.stage.is = "rests" ->
@@ -194,8 +189,7 @@ HearEvent(p, path) ==
        [] isOfIt /\ p.stage.is = "lingers" -> List(p, "sees off", FALSE)
        [] OTHER -> Does(p, "rest")
 
-(* Its session is over, and it has another. It queues again; but what it was about to write or to take it still
-   tries. *)
+(* Resumes in a new session. The client retries a pending write or dequeue; otherwise it queues again. *)
 BeginAgain(p) ==
   CASE p.stage.is = "writes" -> WriteDown(p)
     [] p.stage.is = "prepares" -> MakeReady(p, p.stage.needed)

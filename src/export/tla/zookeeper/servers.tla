@@ -1,7 +1,7 @@
 -----------------------------------------------------------------------------
-(* WHAT SERVERS DO FOR CLIENTS *)
+(* SERVING CLIENTS *)
 
-(* The server under which it serves; none, if it does not serve. *)
+(* The server's leader, or None if it is not serving. *)
 ServesUnder(s) ==
   LET role == s.memory.role
   IN CASE role.is = "leading" /\ role.stage = "broadcast" -> s.me
@@ -10,14 +10,14 @@ ServesUnder(s) ==
 
 Leads(s) == ServesUnder(s) = s.me
 
-(* What a leader knows of a session that lives: one thing, or nothing. *)
+(* The leader's record of a live session, as a set of at most one element. *)
 Living(s, session) == {one \in s.memory.desk.tracked : one.session = session /\ ~ one.isClosing}
 
-(* It has heard of a session: its time begins anew. Only the leader counts that. *)
+(* Records activity in a session. Only the leader runs expiry timers. *)
 Hears(s, session) ==
   LET isTracked == Living(s, session) # {}
 \*: if expire-anywhere
-      \* MISTAKE expire-anywhere: any server does.
+      \* MISTAKE expire-anywhere: every server runs them.
       running == IF isTracked \/ ~ Leads(s) THEN {session} ELSE {}
 \*: else
       running == IF isTracked /\ Leads(s) THEN {session} ELSE {}
@@ -35,14 +35,14 @@ HangUpOnAll(s, some) ==
   LET c == CHOOSE c \in some : TRUE
   IN IF some = {} THEN s ELSE HangUpOnAll(HangUpOn(s, c), some \ {c})
 
-(* It serves nobody any more. *)
+(* Disconnects all clients. *)
 CloseAll(s) ==
   LET desk == s.memory.desk
       running == desk.running \ {one.session : one \in desk.tracked}
       alone == HangUpOnAll(s, {c \in Client : desk.visits[c] # Nobody})
   IN [alone EXCEPT !.memory.desk = [Desk EXCEPT !.running = running]]
 
-(* A new leader gives each session its whole time again. *)
+(* A new leader restarts every session's timeout. *)
 TrackAll(s) ==
   LET sessions == s.memory.store.sessions
       Tracked(session) == [session |-> session, server |-> None, isClosing |-> FALSE]
@@ -53,7 +53,7 @@ TrackAll(s) ==
 TellAnswer(s, c, number, answer) ==
   Send(s, c, [kind |-> "reply", number |-> number, answer |-> answer, last |-> s.memory.store.last])
 
-(* What needs nobody else is answered from the server's own tree, which may be old. *)
+(* Answers a read from the server's own tree, which may be stale. *)
 AnswerTo(s, c, wish) ==
   LET nodes == s.memory.store.nodes
       Missing(path) == path \notin DOMAIN nodes
@@ -91,13 +91,13 @@ AnswerTo(s, c, wish) ==
        [] wish.does = "removewatches" -> IF removed = {} THEN [is |-> "error", why |-> "NoWatcher"] ELSE OK
        [] OTHER -> OK
 
-(* What the server keeps of it. *)
+(* Records the watches or credentials that a request changes. *)
 Noting(s, c, wish, answer) ==
   LET Watches(table, mode) == [s EXCEPT !.memory.desk.watches = With(@, c, table, wish.path, mode)]
       IsOfKind(one) == wish.only = "" \/ one.table = wish.only
       IsRemoved(one) == one.client = c /\ one.path = wish.path /\ IsOfKind(one)
   IN CASE wish.does = "get" /\ wish.watches /\ answer.is = "data" -> Watches("data", "once")
-       [] wish.does = "stat" /\ wish.watches -> Watches("data", "once")  \* (Also what is not there yet.)
+       [] wish.does = "stat" /\ wish.watches -> Watches("data", "once")  \* Even if the node is missing.
        [] wish.does = "ls" /\ wish.watches /\ answer.is = "children" -> Watches("child", "once")
        [] wish.does = "addWatch" -> [s EXCEPT !.memory.desk.watches = WithBoth(@, c, wish.path, wish.mode)]
        [] wish.does = "removewatches" -> [s EXCEPT !.memory.desk.watches = {one \in @ : ~ IsRemoved(one)}]
@@ -109,7 +109,7 @@ Noting(s, c, wish, answer) ==
 
 IsWrite(wish) == wish.does \in {"open", "close", "create", "set", "setAcl", "delete", "multi"}
 
-(* `sync` waits for the leader, who knows of all that is broadcast. It has nobody to ask itself. *)
+(* Whether the request is a `sync` that must go to the leader. *)
 AsksLeader(s, wish) ==
 \*: if skip-sync
   FALSE  \* MISTAKE skip-sync: the server answers it at once.
@@ -117,8 +117,7 @@ AsksLeader(s, wish) ==
   wish.does = "sync" /\ ~ Leads(s)
 \*: end
 
-(* What a client has asked for is answered in order: so what is read waits for what the same client has asked for
-   earlier, and for nobody else. *)
+(* Answers a client's requests in order. A read waits only for earlier requests of the same client. *)
 RECURSIVE GoOn(_, _)
 GoOn(s, c) ==
   LET visit == s.memory.desk.visits[c]
@@ -138,8 +137,7 @@ AnswerFirst(s, c, answer) ==
   LET number == Head(s.memory.desk.visits[c].queue).number
   IN GoOn(TellAnswer([s EXCEPT !.memory.desk.visits[c].queue = Tail(@)], c, number, answer), c)
 
-(* The client of a transaction is answered by the server that it visits; if what it asked for was a session, it is
-   let in. *)
+(* The server that the client is connected to answers its write, or confirms its new session. *)
 AnswerWriter(s, fact, answer) ==
   LET command == fact.txn.command
       c == command.client
@@ -152,7 +150,7 @@ AnswerWriter(s, fact, answer) ==
      ELSE IF visit.isIn THEN AnswerFirst(told, c, answer)
      ELSE Send(letIn, c, [kind |-> "connected", session |-> visit.session, number |-> command.number])
 
-(* A session is over. Who visits with it is told by the end of the connection. *)
+(* Forgets a closed session and disconnects its client. *)
 EndSession(s, session) ==
   LET over == {one \in s.memory.desk.tracked : one.session = session}
       forgotten ==
@@ -161,15 +159,14 @@ EndSession(s, session) ==
       visits == {c \in Client : s.memory.desk.visits[c] # Nobody /\ s.memory.desk.visits[c].session = session}
   IN HangUpOnAll(forgotten, visits)
 
-(* A leader has committed a transaction behind which somebody's `sync` stands. *)
+(* Answers the syncs that were waiting for a commit. *)
 RECURSIVE TellSynced(_, _)
 TellSynced(s, syncs) ==
   LET sync == Head(syncs)
       told == Send(s, sync.learner, [kind |-> "sync", client |-> sync.client, number |-> sync.number, isDone |-> TRUE])
   IN IF syncs = <<>> THEN s ELSE TellSynced(told, Tail(syncs))
 
-(* A server delivers the next transaction of its history. Who waits for what it changes is told before anybody is
-   answered from the new tree. *)
+(* Delivers the next transaction. Watch events are sent before any answer from the new tree. *)
 DeliverNext(s) ==
   LET m == s.memory
       txn == At(m.disk, m.delivered)
@@ -183,7 +180,7 @@ DeliverNext(s) ==
                   !.memory.desk.prepared = [path \in open |-> prepared[path]],
                   !.left.ledger.delivered = @ \cup {[fact |-> fact, does |-> TRUE, store |-> did.store]}]
 \*: if late-event
-      \* MISTAKE late-event: it answers first.
+      \* MISTAKE late-event: the answer is sent before the events.
       told == TellOfChanges(AnswerWriter(delivered, fact, did.answer), did.changes, txn.zxid)
 \*: else
       told == AnswerWriter(TellOfChanges(delivered, did.changes, txn.zxid), fact, did.answer)

@@ -1,6 +1,6 @@
 -----------------------------------------------------------------------------
-(* TEXTS, where their order matters, or how they begin. TLC has no order of texts: that of the characters is written
-   down here. (A character that stands as its number, in braces, comes last.)                                         *)
+(* STRINGS: ordering and prefixes. TLC cannot order strings, so `Letters` defines the character order. Escaped
+   characters (a number in braces) sort last. *)
 
 Letters == " !#$%&'()*+,-./0123456789:;<=>?@ABCDEFGHIJKLMNOPQRSTUVWXYZ[]^_abcdefghijklmnopqrstuvwxyz|}~{"
 
@@ -12,7 +12,7 @@ IsBefore(one, other) ==
   IF one = "" \/ other = "" THEN other # ""
   ELSE IF PlaceOf(one) = PlaceOf(other) THEN IsBefore(Ends(one), Ends(other)) ELSE PlaceOf(one) < PlaceOf(other)
 
-(* The number behind a name has ten digits. *)
+(* A sequence suffix has ten digits. *)
 Written(name) ==
   LET number == ToString(name[2])
   IN IF name[2] = -1 THEN name[1] ELSE name[1] \o SubSeq("0000000000", 1, 10 - Len(number)) \o number

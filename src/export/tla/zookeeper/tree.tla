@@ -1,15 +1,15 @@
 -----------------------------------------------------------------------------
-(* THE TREE: what transactions lead to, with the sessions that there are.
+(* THE TREE: the replicated znodes and sessions.
 
-   A path is a sequence of names, and the root is <<>>. A name is a text, and the number that a server has put behind
-   it; None, if it has put none there.                                                                                *)
+   A path is a sequence of names, and the root is <<>>. A name is a string paired with its sequence number, or with
+   None. *)
 
 Above(path) == SubSeq(path, 1, Len(path) - 1)
 NameOf(path) == path[Len(path)]
 IsBelow(path, other) == Len(path) > Len(other) /\ SubSeq(path, 1, Len(other)) = other
 
 \*: if rights
-(* Who may do what with a node, as a set of entries: any one that fits is enough. *)
+(* An ACL is a set of entries. One matching entry grants access. *)
 Anyone == {[id |-> "world:anyone", perms |-> {"c", "d", "r", "w", "a"}]}
 Allows(acl, perms, known) == \E entry \in acl : entry.id \in known \cup {"world:anyone"} /\ entry.perms \cap perms # {}
 
@@ -42,9 +42,8 @@ Empty ==
 
 OwnedIn(store, session) == {path \in DOMAIN store.nodes : store.nodes[path].owner = session}
 
-(* What is done of a transaction is handed on from part to part: the nodes by then, the changes for which somebody may
-   wait, in order, and what each part came to. (With a mistake, it may not be possible any more what was prepared. Then
-   as much is done as can be.) *)
+(* `did` accumulates a transaction's effects: the nodes, the ordered changes for watches, and each operation's
+   result. A mistake can make a prepared transaction invalid; it is then applied as far as possible. *)
 Changed(nodes, what, path) ==
 \*: if rights
   [what |-> what, path |-> path, acl |-> nodes[path].acl,
@@ -105,7 +104,7 @@ DoOne(did, zxid, txn) ==
 RECURSIVE DoAll(_, _, _)
 DoAll(did, zxid, txns) == IF txns = <<>> THEN did ELSE DoAll(DoOne(did, zxid, Head(txns)), zxid, Tail(txns))
 
-(* The whole of a transaction: the store that it leads to, what has changed, and what its client is told. *)
+(* Applies a transaction. Returns the new store, the changes and the client's answer. *)
 Do(store, zxid, command) ==
   LET txn == command.txn
       isMulti == txn.does = "multi"

@@ -1,6 +1,6 @@
 -----------------------------------------------------------------------------
-(* WATCHES: a server keeps in memory which of its clients wait for what. There are two tables: "data" for a node itself,
-   and "child" for its children. A watch is for "once", "persistent", or "recursive": then for all that is below too. *)
+(* WATCHES: a server keeps its clients' watches in memory, in a "data" table and a "child" table. The mode is "once",
+   "persistent" or "recursive", which also covers all descendants. *)
 
 With(watches, c, table, path, mode) ==
   LET IsSame(one) == one.client = c /\ one.table = table /\ one.path = path
@@ -8,7 +8,7 @@ With(watches, c, table, path, mode) ==
 
 WithBoth(watches, c, path, mode) == With(With(watches, c, "data", path, mode), c, "child", path, mode)
 
-(* Who is told that this has happened to a node, and what is left then. *)
+(* The clients to notify of an event on a node. *)
 WhoWaits(watches, table, path, what) ==
   LET here == {one \in watches : one.table = table /\ one.path = path}
       above == {one \in watches : one.table = table /\ one.mode = "recursive" /\ IsBelow(path, one.path)}
@@ -26,13 +26,13 @@ SendToEach(s, some, message) ==
 Event(what, path, zxid) == [kind |-> "event", what |-> what, path |-> path, zxid |-> zxid]
 
 \*: if rights
-(* Who has shown to be whom. (Which addresses fit is known beforehand.) *)
+(* A client's identities: its credentials and the precomputed matching addresses. *)
 Known(c, shown) == {shown[i] : i \in DOMAIN shown} \cup {one.id : one \in {one \in Addresses : one.client = c}}
 
 MayRead(s, some, acl) == {c \in some : Allows(acl, {"r"}, Known(c, s.memory.desk.visits[c].shown))}
 
 \*: end
-(* Of each change those are told who wait for it: of the node, and then of its parent's children. *)
+(* Notifies the watchers of the changed node, then the watchers of its parent's children. *)
 TellOfChange(s, change, zxid) ==
   LET isSet == change.what = "set"
       isGone == change.what = "deleted"
@@ -46,7 +46,7 @@ TellOfChange(s, change, zxid) ==
       ofParent == IF isSet THEN {} ELSE WhoWaits(behindGone, "child", above, "NodeChildrenChanged")
       left == IF isSet THEN behindGone ELSE WithoutOnce(behindGone, "child", above)
 \*: if rights
-      (* What one waited for who may not read it is used up, and nothing is said. *)
+      (* Without read permission, the watch is consumed and no event is sent. *)
       first == MayRead(s, ofNode, change.acl)
       second == MayRead(s, ofGone, change.acl)
       third == MayRead(s, ofParent, change.aclAbove)
@@ -66,8 +66,8 @@ TellOfChanges(s, changes, zxid) ==
 RECURSIVE Listed(_)
 Listed(some) == LET one == CHOOSE one \in some : TRUE IN IF some = {} THEN <<>> ELSE <<one>> \o Listed(some \ {one})
 
-(* On a new connection a client watches again what it watched before. Of what has changed since the last transaction of
-   which it was told it hears at once; but by what there is now, and not by what has happened. *)
+(* Restores a client's watches on a new connection. Changes since its last zxid fire at once, but they are inferred
+   from the current tree, so some can be missed. *)
 WatchAgain(s, c, watched, last) ==
   LET nodes == s.memory.store.nodes
       IsGone(path) == path \notin DOMAIN nodes
