@@ -1,4 +1,4 @@
-//! axe finds nothing, in light and dark, wide and narrow, whatever is open.
+//! Accessibility: axe checks the page in both themes and at two widths, with each menu and dialog open.
 
 use super::person::{close_dialog, open_dialog, open_node, step_to};
 use crate::axe;
@@ -16,7 +16,7 @@ pub const CASES: &[Case] = cases![
     axe_narrow_dark,
     axe_tutorial,
     axe_frame,
-    nothing_spills_over_at_any_width,
+    nothing_overflows_at_any_width,
 ];
 
 const WIDE: (u32, u32) = (1280, 800);
@@ -38,7 +38,8 @@ async fn axe_narrow_dark(lab: Lab) -> Result<()> {
     every_state(&lab, NARROW, true).await
 }
 
-/// Collects what is found in each state, so that one run names all: each rule once, with where it was first broken, and when else.
+/// Collects violations across page states, so that one run reports them all. Maps each rule to its first violation and
+/// the states in which it failed.
 #[derive(Default)]
 struct Found(BTreeMap<String, (String, Vec<String>)>);
 
@@ -56,7 +57,7 @@ impl Found {
             return Ok(());
         }
         let all = self.0.into_values().map(|(violation, when)| format!("\n{violation}\n      {}", when.join("; ")));
-        bail!("axe finds:{}", all.collect::<String>())
+        bail!("axe violations:{}", all.collect::<String>())
     }
 }
 
@@ -117,7 +118,7 @@ async fn every_state(lab: &Lab, size: (u32, u32), dark: bool) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// The search and chaos: their questions, and an answer of each.
+/// Runs axe on the forms and results of the search and of chaos.
 async fn look_at_checks(page: &Page, found: &mut Found) -> Result<()> {
     const DIALOG: &str = "Can it ever go wrong?";
     open_dialog(page, "Check", DIALOG).await?;
@@ -127,7 +128,7 @@ async fn look_at_checks(page: &Page, found: &mut Found) -> Result<()> {
     found.look(page, "with what the search found").await?;
     page.click("radio", starts_with("Chaos")).await?;
     found.look(page, "asking chaos").await?;
-    // An engine that interprets the WebAssembly takes its time.
+    // Keep the run count low for browsers that interpret WebAssembly.
     page.find_guessed("combobox", "Runs, at most").await?.select_by_label("1,000").await?;
     page.click("button", "Start the check").await?;
     page.says("Found nothing in 1,000 runs.").await?;
@@ -166,8 +167,7 @@ async fn axe_frame(lab: Lab) -> Result<()> {
     found.none()
 }
 
-/// From 360 to 2560 nothing sticks out sideways, and the transport can be reached.
-async fn nothing_spills_over_at_any_width(lab: Lab) -> Result<()> {
+async fn nothing_overflows_at_any_width(lab: Lab) -> Result<()> {
     let page = lab.open_as(&Want { reduced_motion: true, ..Want::default() }, "index.html").await?;
     step_to(&page, "42+1").await?;
     let mut found = Vec::new();
@@ -198,7 +198,7 @@ async fn nothing_spills_over_at_any_width(lab: Lab) -> Result<()> {
             )
             .await?;
         if !out.is_empty() {
-            found.push(format!("at {width}x{height} these stick out: {out}"));
+            found.push(format!("at {width}x{height} these controls overflow: {out}"));
         }
     }
     ensure!(found.is_empty(), "{}", found.join("\n"));

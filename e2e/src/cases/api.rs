@@ -1,4 +1,4 @@
-//! The JavaScript API, loaded by a page of another origin: the cases are JavaScript themselves (api.js).
+//! The JavaScript API, loaded from another origin. The cases themselves are in api.js.
 
 use crate::browser::Want;
 use crate::suite::{Case, Lab};
@@ -58,6 +58,6 @@ async fn run(lab: &Lab, name: &str) -> Result<()> {
     let given = json!({ "first": FIRST, "declarations": DECLARATIONS, "golden": golden });
     let arguments = vec![json!(script), json!(name), json!(lab.site.url("")), given];
     let told = page.browser.client.execute_async(CALL, arguments).await?;
-    ensure!(told.is_null(), "{}", told.as_str().unwrap_or("it failed without a word"));
+    ensure!(told.is_null(), "{}", told.as_str().unwrap_or("the case failed without a message"));
     Ok(())
 }

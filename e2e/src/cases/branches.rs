@@ -1,4 +1,4 @@
-//! The past is changed: branches, undo and redo, and the run that is kept.
+//! Branches, undo, redo and reloading.
 
 use super::person::{FIRST_END, command_node, heard, listen, node_is, stands_at, step_to};
 use crate::cases;
@@ -9,7 +9,6 @@ use anyhow::{Result, ensure};
 pub const CASES: &[Case] =
     cases![a_command_in_the_past_opens_a_branch, undo_and_redo_take_back_every_command, the_run_is_kept_over_a_reload];
 
-/// Scrubbed back, a command opens a branch; the old one is still there, and can be shown.
 async fn a_command_in_the_past_opens_a_branch(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     listen(&page).await?;
@@ -42,7 +41,7 @@ async fn a_command_in_the_past_opens_a_branch(lab: Lab) -> Result<()> {
     page.find("button", "Branches 2/2").await?;
     node_is(&page, "n2", "n2, down").await?;
 
-    // The first command of a branch taken back, the branch is gone; given again, it is there.
+    // Undoing a branch's first command removes the branch; redo restores it.
     page.press("Control+z").await?;
     heard(&page, "Taken back: crash n2.").await?;
     page.find("button", "Branches").await?;
@@ -54,7 +53,6 @@ async fn a_command_in_the_past_opens_a_branch(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// Every kind of command is taken back and given again, by button and key.
 async fn undo_and_redo_take_back_every_command(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     step_to(&page, "20+1").await?;
@@ -77,11 +75,11 @@ async fn undo_and_redo_take_back_every_command(lab: Lab) -> Result<()> {
     page.press("Control+Shift+z").await?;
     node_is(&page, "n3", "isolated").await?;
     let redo = page.find("button", "Redo").await?;
-    ensure!(!redo.is_enabled().await?, "there is something left to give again");
+    ensure!(!redo.is_enabled().await?, "Redo is still enabled");
     lab.calm(&page).await
 }
 
-/// A reload, at once after a command, finds the run as it was: state, moment, branches.
+/// A reload right after a command restores the state, the moment and the branches.
 async fn the_run_is_kept_over_a_reload(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     step_to(&page, "63+1").await?;
@@ -98,7 +96,7 @@ async fn the_run_is_kept_over_a_reload(lab: Lab) -> Result<()> {
     page.find("button", "Undo: crash n2").await?;
     stands_at(&page, "41+2").await?;
     page.find("button", "Choose a scenario. Now open: Three nodes agree").await?;
-    // Nobody else's: a fresh profile begins at the beginning.
+    // A fresh browser profile does not see the run.
     let other = lab.open("index.html").await?;
     stands_at(&other, "0").await?;
     node_is(&other, "n2", "n2, up").await?;

@@ -1,4 +1,4 @@
-//! The search: asked, steered, answered; in a worker, and where there can be none.
+//! The Check dialog: searches and chaos, with and without a worker.
 
 use super::person::{close_dialog, moment, open_dialog, shared_text, until_tick};
 use crate::browser::Want;
@@ -10,24 +10,24 @@ use anyhow::{Result, ensure};
 pub const CASES: &[Case] = cases![
     a_mistake_is_found_and_played,
     a_correct_cluster_holds,
-    what_is_not_searched_is_named,
-    what_a_check_came_to_is_kept_with_the_scenario,
-    whether_a_value_can_still_be_chosen,
-    from_here_less_can_happen,
-    a_long_check_is_paused_and_called_off_and_the_page_goes_on,
+    the_verdict_lists_omissions,
+    results_are_saved_with_the_scenario,
+    a_search_shows_how_a_value_can_be_chosen,
+    a_search_from_the_stage_visits_fewer_states,
+    a_long_search_can_be_paused_and_cancelled,
     checks_wait_for_each_other,
     chaos_finds_a_mistake_shrinks_it_and_plays_it,
-    chaos_that_finds_nothing_says_in_how_many_runs,
-    chaos_is_paused_and_called_off,
-    where_no_worker_is_allowed_the_page_searches_itself,
+    chaos_reports_its_run_count,
+    chaos_can_be_paused_and_cancelled,
+    checks_run_without_a_worker,
     logs_are_searched_too,
 ];
 
 const DIALOG: &str = "Can it ever go wrong?";
 const HALVES: &str = "paxos 1\nnodes 4\nvariant half-quorum\n\nat 0 propose n1 \"red\"\nat 0 propose n2 \"blue\"\n";
 const TWO: &str = "paxos 1\nnodes 3\n\nat 0 propose n1 \"red\"\nat 0 propose n2 \"blue\"\n";
-/// Two promises are enough, and one vote is: a quorum of either kind need not meet one of the other.
-const MEET_NOT: &str = "paxos 1
+/// Phase 1 and phase 2 quorums that need not intersect.
+const DISJOINT_QUORUMS: &str = "paxos 1
 protocol multipaxos
 nodes 3
 clients 2
@@ -40,10 +40,10 @@ propose c2 \"x=2\"
 const LARGE: &str =
     "paxos 1\nnodes 3\nallow ballots 2 crashes 1\n\nat 0 propose n1 \"red\"\nat 0 propose n2 \"blue\"\n";
 
-/// Opens a run by its text.
+/// Types a scenario into the Text dialog and opens it.
 pub async fn play_text(page: &Page, text: &str) -> Result<()> {
     open_dialog(page, "Text", "The run as text").await?;
-    // Enter is written as the key that it is: WebKit's driver leaves out line breaks.
+    // Send the Enter key, because WebKit's driver drops line breaks.
     page.fill("textbox", "Scenario", &text.replace('\n', "\u{E007}")).await?;
     page.click("button", "Play this text").await?;
     page.gone("dialog", "The run as text").await
@@ -54,16 +54,16 @@ async fn ask(page: &Page, guess: &str) -> Result<()> {
     page.click("button", "Start the check").await
 }
 
-/// Fills in what is asked of chaos, from the first seed on, and asks it.
+/// Starts chaos from seed 1.
 async fn ask_chaos(page: &Page, runs: &str, guess: &str) -> Result<()> {
     page.click("radio", starts_with("Chaos")).await?;
-    // (WebKit computes another role for a list of choices.)
+    // WebKit computes a different role for `<select>`.
     page.find_guessed("combobox", "Runs, at most").await?.select_by_label(runs).await?;
     page.fill("textbox", "First seed", "1").await?;
     ask(page, guess).await
 }
 
-/// The bug lab's promise: guess, check, and the shortest schedule lands on the stage, plays, and can be given away.
+/// The shortest counterexample plays on the stage and can be shared.
 async fn a_mistake_is_found_and_played(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     play_text(&page, HALVES).await?;
@@ -83,19 +83,19 @@ async fn a_mistake_is_found_and_played(lab: Lab) -> Result<()> {
     let other = lab.blank(&Want::default()).await?;
     other.goto(&link).await?;
     other.mounted().await?;
-    ensure!(shared_text(&other).await? == text, "somebody else has another schedule");
+    ensure!(shared_text(&other).await? == text, "the link opens a different schedule");
     lab.calm(&other).await?;
     lab.calm(&page).await
 }
 
-/// Over a reload, and in a link; and it says when the scenario is another one since.
-async fn what_a_check_came_to_is_kept_with_the_scenario(lab: Lab) -> Result<()> {
+/// A result survives a reload, and is marked as outdated when the scenario changes.
+async fn results_are_saved_with_the_scenario(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     play_text(&page, TWO).await?;
     open_dialog(&page, "Check", DIALOG).await?;
     page.click("button", "Start the check").await?;
     page.says("It holds.").await?;
-    ensure!(!page.text().await?.contains("Kept with this scenario"), "it is told twice");
+    ensure!(!page.text().await?.contains("Kept with this scenario"), "the result is shown twice");
     close_dialog(&page, DIALOG).await?;
     let text = shared_text(&page).await?;
     ensure!(
@@ -111,7 +111,7 @@ async fn what_a_check_came_to_is_kept_with_the_scenario(lab: Lab) -> Result<()> 
     page.says("An earlier check said so; it saw").await?;
     page.click("button", "Check again").await?;
     page.says("states that are allowed were seen").await?;
-    page.until("it is told once", "return document.querySelectorAll('.check-entry').length === 1").await?;
+    page.until("the result is shown once", "return document.querySelectorAll('.check-entry').length === 1").await?;
     close_dialog(&page, DIALOG).await?;
 
     play_text(&page, &text.replace("\"blue\"", "\"green\"")).await?;
@@ -120,11 +120,11 @@ async fn what_a_check_came_to_is_kept_with_the_scenario(lab: Lab) -> Result<()> 
     lab.calm(&page).await
 }
 
-/// Some of the runs that a check has covered can be looked at; the run before can be taken back.
+/// Plays one of the sample runs of a search, then returns to the previous run.
 async fn a_covered_run_plays(page: &Page) -> Result<()> {
     open_dialog(page, "Check", DIALOG).await?;
     let open = "document.querySelector('.check-entry details').open = true; return document.querySelectorAll('.check-sample li').length === 5";
-    page.until("there are five of them", open).await?;
+    page.until("five sample runs are listed", open).await?;
     page.click("button", starts_with("Play it: Run 2")).await?;
     page.gone("dialog", DIALOG).await?;
     page.find("button", containing("one of the runs that were checked")).await?;
@@ -142,17 +142,17 @@ async fn a_correct_cluster_holds(lab: Lab) -> Result<()> {
     page.says("states that are allowed were seen").await?;
     close_dialog(&page, DIALOG).await?;
     a_covered_run_plays(&page).await?;
-    // It is still there, and says of which run it was.
+    // The result stays listed after another run opens, and names its own run.
     page.click("button", starts_with("Choose a scenario")).await?;
     page.click("button", containing("A minority")).await?;
     open_dialog(&page, "Check", DIALOG).await?;
     page.says("of another run: A run of your own").await?;
     page.click("button", "Remove").await?;
-    page.until("it is gone", "return !document.querySelector('.check-entry')").await?;
+    page.until("the result is removed", "return !document.querySelector('.check-entry')").await?;
     lab.calm(&page).await
 }
 
-async fn what_is_not_searched_is_named(lab: Lab) -> Result<()> {
+async fn the_verdict_lists_omissions(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     play_text(
         &page,
@@ -170,12 +170,11 @@ async fn what_is_not_searched_is_named(lab: Lab) -> Result<()> {
     ask_chaos(&page, "1,000", "No guess").await?;
     page.says("Found nothing in 1,000 runs; not tried: alter.").await?;
     close_dialog(&page, DIALOG).await?;
-    ensure!(!shared_text(&page).await?.contains("checked"), "the verdict is kept without what it left out");
+    ensure!(!shared_text(&page).await?.contains("checked"), "the verdict is saved without its omissions");
     lab.calm(&page).await
 }
 
-/// “From here, can it still be chosen?”
-async fn whether_a_value_can_still_be_chosen(lab: Lab) -> Result<()> {
+async fn a_search_shows_how_a_value_can_be_chosen(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     play_text(&page, TWO).await?;
     open_dialog(&page, "Check", DIALOG).await?;
@@ -194,14 +193,13 @@ async fn whether_a_value_can_still_be_chosen(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// The state on the stage is where it begins: what has happened cannot happen otherwise any more.
-async fn from_here_less_can_happen(lab: Lab) -> Result<()> {
+async fn a_search_from_the_stage_visits_fewer_states(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     play_text(&page, TWO).await?;
     page.press("ArrowRight").await?;
     page.press("ArrowRight").await?;
     page.press("ArrowRight").await?;
-    // All three steps, and not only the first.
+    // Wait for all three steps.
     page.says("t = 8+1").await?;
     let here = moment(&page).await?;
     open_dialog(&page, "Check", DIALOG).await?;
@@ -217,11 +215,11 @@ async fn from_here_less_can_happen(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-async fn a_long_check_is_paused_and_called_off_and_the_page_goes_on(lab: Lab) -> Result<()> {
+async fn a_long_search_can_be_paused_and_cancelled(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     play_text(&page, LARGE).await?;
     open_dialog(&page, "Check", DIALOG).await?;
-    // (WebKit computes another role for a list of choices.)
+    // WebKit computes a different role for `<select>`.
     page.find_guessed("combobox", "States").await?.select_by_label("20,000,000").await?;
     page.click("button", "Start the check").await?;
     page.says("a second").await?;
@@ -230,8 +228,8 @@ async fn a_long_check_is_paused_and_called_off_and_the_page_goes_on(lab: Lab) ->
     let distinct = "return document.querySelector('.check-numbers-text').innerText";
     let before = page.text_of(distinct).await?;
     page.click("button", "Go on").await?;
-    page.until("it has gone on", &format!("return (() => {{ {distinct} }})() !== {before:?}")).await?;
-    // Meanwhile the page plays.
+    page.until("the check has resumed", &format!("return (() => {{ {distinct} }})() !== {before:?}")).await?;
+    // The page still plays during the search.
     close_dialog(&page, DIALOG).await?;
     page.press("Space").await?;
     page.find("button", starts_with("Agreement holds")).await?;
@@ -258,17 +256,17 @@ async fn checks_wait_for_each_other(lab: Lab) -> Result<()> {
     page.click("button", "Start the check").await?;
     page.says("Waits for its turn.").await?;
     page.click("button", "Start the check").await?;
-    // One that waits is called off at once, and nothing else is.
-    page.until("there are three", "return document.querySelectorAll('.check-entry').length === 3").await?;
-    page.until("the last is called off", "document.querySelector('.check-entry button').click(); return true").await?;
+    // Cancelling a queued check takes effect at once and leaves the others alone.
+    page.until("three checks are listed", "return document.querySelectorAll('.check-entry').length === 3").await?;
+    page.until("the last is cancelled", "document.querySelector('.check-entry button').click(); return true").await?;
     page.until(
-        "it says so, and the first goes on",
+        "only the last check has stopped",
         "const [last, next, first] = [...document.querySelectorAll('.check-entry')].map((entry) => entry.innerText);
             return last.includes('Called off.') && next.includes('Waits for its turn.') && first.includes('a second')",
     )
     .await?;
     page.until(
-        "the first is called off",
+        "the first is cancelled",
         "const buttons = [...document.querySelectorAll('.check-entry:last-child button, li:last-child .check-entry button')]; buttons.at(-1).click(); return true",
     )
     .await?;
@@ -277,7 +275,6 @@ async fn checks_wait_for_each_other(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// The same seed fails everywhere: tests/chaos.rs says in the how-manieth run.
 async fn chaos_finds_a_mistake_shrinks_it_and_plays_it(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     play_text(&page, HALVES).await?;
@@ -287,9 +284,9 @@ async fn chaos_finds_a_mistake_shrinks_it_and_plays_it(lab: Lab) -> Result<()> {
     let seed = page.text_of(drawn).await?;
     ensure!(seed.parse::<u64>().is_ok(), "the seed that was drawn is {seed}");
     page.fill("textbox", "First seed", "no seed").await?;
-    page.until("it cannot be asked", "return document.querySelector('.modal .button.primary').disabled").await?;
+    page.until("Start is disabled", "return document.querySelector('.modal .button.primary').disabled").await?;
     page.click("button", "Draw another seed").await?;
-    page.until("it can", "return !document.querySelector('.modal .button.primary').disabled").await?;
+    page.until("Start is enabled", "return !document.querySelector('.modal .button.primary').disabled").await?;
 
     ask_chaos(&page, "1,000", "It holds").await?;
     page.says("was broken in run").await?;
@@ -309,17 +306,17 @@ async fn chaos_finds_a_mistake_shrinks_it_and_plays_it(lab: Lab) -> Result<()> {
     page.gone("dialog", DIALOG).await?;
     page.find("button", starts_with("Agreement is broken")).await?;
     let text = shared_text(&page).await?;
-    ensure!(text.contains("seed ") && text.contains(&steps), "what plays is {text}");
+    ensure!(text.contains("seed ") && text.contains(&steps), "the opened scenario is {text}");
 
     let other = lab.blank(&Want::default()).await?;
     other.goto(&link).await?;
     other.mounted().await?;
-    ensure!(shared_text(&other).await? == told, "somebody else has another run");
+    ensure!(shared_text(&other).await? == told, "the link opens a different run");
     lab.calm(&other).await?;
     lab.calm(&page).await
 }
 
-async fn chaos_that_finds_nothing_says_in_how_many_runs(lab: Lab) -> Result<()> {
+async fn chaos_reports_its_run_count(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     play_text(&page, TWO).await?;
     open_dialog(&page, "Check", DIALOG).await?;
@@ -331,8 +328,8 @@ async fn chaos_that_finds_nothing_says_in_how_many_runs(lab: Lab) -> Result<()> 
     page.says("This proves nothing about other runs").await?;
     page.says("Your guess stays open.").await?;
     let entry = page.text_of("return document.querySelector('.check-entry').innerText").await?;
-    ensure!(!entry.contains("safe") && !entry.contains("holds"), "it claims more than was seen: {entry}");
-    // Whoever asks for a way to wipe a disk gets one.
+    ensure!(!entry.contains("safe") && !entry.contains("holds"), "the result claims safety: {entry}");
+    // Allowing a wipe lets chaos find a violation.
     page.fill("textbox", "Wiped disks in each run", "1").await?;
     page.find_guessed("combobox", "Runs, at most").await?.select_by_label("100,000").await?;
     page.click("button", "Start the check").await?;
@@ -342,7 +339,7 @@ async fn chaos_that_finds_nothing_says_in_how_many_runs(lab: Lab) -> Result<()> 
     lab.calm(&page).await
 }
 
-async fn chaos_is_paused_and_called_off(lab: Lab) -> Result<()> {
+async fn chaos_can_be_paused_and_cancelled(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     play_text(&page, TWO).await?;
     open_dialog(&page, "Check", DIALOG).await?;
@@ -352,18 +349,18 @@ async fn chaos_is_paused_and_called_off(lab: Lab) -> Result<()> {
     page.says("Paused.").await?;
     let numbers = "return document.querySelector('.check-numbers-text').innerText";
     let before = page.text_of(numbers).await?;
-    // The other kind of check waits for it.
+    // A search queues behind the paused chaos run.
     page.click("radio", "Every schedule").await?;
     page.click("button", "Start the check").await?;
     page.says("Waits for its turn.").await?;
     page.click("button", "Go on").await?;
     page.until(
-        "it has gone on",
+        "the check has resumed",
         &format!("return [...document.querySelectorAll('.check-numbers-text')].at(-1).innerText !== {before:?}"),
     )
     .await?;
     page.until(
-        "chaos is called off",
+        "chaos is cancelled",
         "const buttons = [...document.querySelectorAll('li:last-child .check-entry button')]; buttons.at(-1).click(); return true",
     )
     .await?;
@@ -374,8 +371,8 @@ async fn chaos_is_paused_and_called_off(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// In a frame with nothing but `allow-scripts`, on a page of another origin.
-async fn where_no_worker_is_allowed_the_page_searches_itself(lab: Lab) -> Result<()> {
+/// A cross-origin frame with only `allow-scripts` cannot start the worker.
+async fn checks_run_without_a_worker(lab: Lab) -> Result<()> {
     let frame = lab.site.url("embed.html");
     let host = lab.elsewhere.put(
         "/checks.html",
@@ -387,19 +384,18 @@ async fn where_no_worker_is_allowed_the_page_searches_itself(lab: Lab) -> Result
     page.mounted().await?;
     page.find_guessed("button", "Check").await?.click().await?;
     page.find_guessed("radio", "It holds").await?.click().await?;
-    page.until("the question is asked", "document.querySelector('.modal .button.primary').click(); return true")
-        .await?;
+    page.until("the search starts", "document.querySelector('.modal .button.primary').click(); return true").await?;
     page.says("You guessed right.").await?;
     page.find_guessed("radio", "Chaos: random runs with every fault").await?.click().await?;
     page.find_guessed("combobox", "Runs, at most").await?.select_by_label("1,000").await?;
-    page.until("chaos is asked", "document.querySelector('.modal .button.primary').click(); return true").await?;
+    page.until("chaos starts", "document.querySelector('.modal .button.primary').click(); return true").await?;
     page.says("Found nothing in 1,000 runs.").await
 }
 
-/// A log is searched, and put to chaos: each finds what is wrong, and it plays on the stage. What another protocol gets wrong is not offered.
+/// The search and chaos both find a violation in a log. The bug lab offers only that protocol's mistakes.
 async fn logs_are_searched_too(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
-    play_text(&page, MEET_NOT).await?;
+    play_text(&page, DISJOINT_QUORUMS).await?;
     open_dialog(&page, "Check", DIALOG).await?;
     page.says("each command whenever it does most harm").await?;
     ask(&page, "It can go wrong").await?;

@@ -1,5 +1,5 @@
-//! `<paxos-playground>` in other people's pages, and blocks of code that become one. The page is on one origin, and the playground on
-//! another, which lets no stranger read its files: as most hosts do.
+//! `<paxos-playground>` and converted code blocks in an author's page. The playground is on another origin and, like
+//! most hosts, sends no CORS headers.
 
 use super::person::until_tick;
 use crate::browser::{Engine, Want};
@@ -13,21 +13,21 @@ use serde_json::{Value, json};
 use std::rc::Rc;
 
 pub const CASES: &[Case] = cases![
-    it_shows_a_file_a_text_or_a_link,
-    it_does_as_scripts_say,
-    it_says_why_it_cannot_play,
+    the_element_shows_a_file_a_text_or_a_link,
+    scripts_control_the_element,
+    the_element_explains_failures,
     blocks_of_every_tool_are_read_as_they_were_written,
-    several_share_what_is_compiled,
-    a_wheel_over_one_scrolls_the_page,
-    what_is_higher_than_its_frame_scrolls_for_who_is_in_it,
+    elements_share_the_compiled_module,
+    a_wheel_over_the_element_scrolls_the_page,
+    a_frame_scrolls_only_when_focused,
 ];
 
-/// The playgrounds of a page, also those in shadows, as `all`.
+/// Defines `all`: the page's playgrounds, including those in shadow roots.
 const ALL: &str = "const within = (root) => [...root.querySelectorAll('*')].flatMap((one) =>
     one.localName === 'paxos-playground' ? [one] : one.shadowRoot ? within(one.shadowRoot) : []);
     const all = within(document);";
 
-/// Waits until the first playground of the page shows its scenario; then somebody plays it until it has decided on this value.
+/// Plays the page's first playground until it chooses `value`.
 pub async fn plays(page: &Page, value: &str) -> Result<()> {
     shows(page, 0).await?;
     page.script(
@@ -36,7 +36,8 @@ pub async fn plays(page: &Page, value: &str) -> Result<()> {
     )
     .await?;
     frame(page, 0).await?.enter_frame().await?;
-    // (By script: where a page is scaled, as slides of Reveal.js are, a driver's mouse misses, and WebKit's keys reach no button in a frame.)
+    // Click by script: the driver's mouse misses on scaled pages such as Reveal.js slides, and WebKit's keys do not
+    // reach buttons in frames.
     let button = json!(page.find_guessed("button", "Play").await?);
     page.script("arguments[0].click()", vec![button]).await?;
     until_tick(page, 20).await?;
@@ -44,7 +45,7 @@ pub async fn plays(page: &Page, value: &str) -> Result<()> {
     page.until(&format!("it decides on {value}"), &format!("return window.decided === {value:?}")).await.map(|_| ())
 }
 
-/// Waits until the playground of this number shows what it is to show.
+/// Waits until the playground with this index shows its content.
 async fn shows(page: &Page, number: usize) -> Result<()> {
     let script = format!(
         "{ALL} const one = all[{number}]; one?.scrollIntoView({{ block: 'center' }});
@@ -58,14 +59,14 @@ async fn frame(page: &Page, number: usize) -> Result<Element> {
     page.element(page.script(&script, vec![]).await?)
 }
 
-/// The playground, on a host that allows nothing to strangers.
+/// Serves the playground without CORS headers.
 async fn playground(lab: &Lab) -> Result<Site> {
     let site = Site::start(&lab.dist, "/paxos/", 0, false).await?;
     site.keep_to_itself();
     Ok(site)
 }
 
-/// Opens an author's page with this in it, under a policy that names the playground's host for scripts and frames, and no more.
+/// Opens an author's page containing `elements`. Its policy allows only scripts and frames from the playground's host.
 async fn page_with(lab: &Lab, playground: &Site, elements: &str) -> Result<Rc<Page>> {
     let (host, script) = (playground.origin(), playground.url("www/embed.js"));
     let text = format!(
@@ -78,12 +79,11 @@ async fn page_with(lab: &Lab, playground: &Site, elements: &str) -> Result<Rc<Pa
     Ok(page)
 }
 
-/// A scenario with so many nodes.
 fn scenario(nodes: u32) -> String {
     format!("paxos 1\nnodes {nodes}\nat 0 propose n1 \"teal\"")
 }
 
-/// Waits until this playground shows a scenario with so many nodes.
+/// Waits until the playground with this index shows `nodes` nodes.
 async fn has_nodes(page: &Page, number: usize, nodes: u32) -> Result<()> {
     shows(page, number).await?;
     frame(page, number).await?.enter_frame().await?;
@@ -97,12 +97,12 @@ async fn has_nodes(page: &Page, number: usize, nodes: u32) -> Result<()> {
 
 async fn calm(page: &Page) -> Result<()> {
     let complaints = page.complaints().await?;
-    ensure!(complaints.is_empty(), "the page complains: {}", complaints.join("; "));
+    ensure!(complaints.is_empty(), "the page logged errors: {}", complaints.join("; "));
     Ok(())
 }
 
-/// The file is one that an older editor has saved. The first of them is then played by hand.
-async fn it_shows_a_file_a_text_or_a_link(lab: Lab) -> Result<()> {
+/// The file uses UTF-16 and CRLF, as older editors do.
+async fn the_element_shows_a_file_a_text_or_a_link(lab: Lab) -> Result<()> {
     let playground = playground(&lab).await?;
     let wide: Vec<u8> =
         format!("\u{feff}{}", scenario(4).replace('\n', "\r\n")).encode_utf16().flat_map(u16::to_le_bytes).collect();
@@ -129,8 +129,8 @@ const LINK: &str =
     "return import(new URL('www/paxos.js', document.baseURI).href).then(({ load }) => load()).then(({ Playground }) =>
     new Playground('paxos 1\\nnodes 6').link())";
 
-/// Methods, attributes that change, and a place in the page that changes.
-async fn it_does_as_scripts_say(lab: Lab) -> Result<()> {
+/// Covers methods, changed attributes and moving the element.
+async fn scripts_control_the_element(lab: Lab) -> Result<()> {
     let playground = playground(&lab).await?;
     let element = format!("<paxos-playground><pre>{}</pre></paxos-playground><div></div>", scenario(3));
     let page = page_with(&lab, &playground, &element).await?;
@@ -141,7 +141,7 @@ async fn it_does_as_scripts_say(lab: Lab) -> Result<()> {
     let expected = json!({
         "seek": 20, "step": true, "back": true, "playing": [true, false], "refused": ["scenario", 2, 7], "nothing": "scenario",
     });
-    ensure!(said == expected, "scripts were told {said}");
+    ensure!(said == expected, "the methods returned {said}");
     has_nodes(&page, 0, 5).await?;
     frame(&page, 0).await?.enter_frame().await?;
     let dark =
@@ -154,8 +154,8 @@ async fn it_does_as_scripts_say(lab: Lab) -> Result<()> {
     calm(&page).await
 }
 
-/// The text in the element comes back where the playground does not come, and leaves again when it does.
-async fn it_says_why_it_cannot_play(lab: Lab) -> Result<()> {
+/// The fallback text appears on failure and disappears on recovery.
+async fn the_element_explains_failures(lab: Lab) -> Result<()> {
     let playground = playground(&lab).await?;
     let elements = "<paxos-playground><pre>paxos 1\nnodes x</pre></paxos-playground>";
     let page = page_with(&lab, &playground, elements).await?;
@@ -164,20 +164,20 @@ async fn it_says_why_it_cannot_play(lab: Lab) -> Result<()> {
             "{ALL} return all[0].shadowRoot.querySelector('p').textContent.includes({words:?}) && all[0].innerText.includes('nodes x')"
         )
     };
-    page.until("it says what is wrong with the scenario", &cause("This scenario cannot be read:")).await?;
+    page.until("the scenario error is shown", &cause("This scenario cannot be read:")).await?;
     page.script("document.querySelector('pre').firstChild.data = arguments[0]", vec![json!(scenario(4))]).await?;
     has_nodes(&page, 0, 4).await?;
 
     playground.fail("embed.html", Fault::Missing);
     let page = page_with(&lab, &playground, elements).await?;
-    page.until("it says that the playground does not come", &cause("This could not be loaded:")).await?;
+    page.until("the load error is shown", &cause("This could not be loaded:")).await?;
     playground.mend();
     page.script("document.querySelector('pre').firstChild.data = arguments[0]", vec![json!(scenario(4))]).await?;
     page.script(&format!("{ALL} all[0].shadowRoot.querySelector('button').click()"), vec![]).await?;
     has_nodes(&page, 0, 4).await
 }
 
-/// Each tool has its own way to write a block; a page that stands in for the playground tells what it was given.
+/// Each tool marks up code blocks differently. A stand-in playground echoes the text that it receives.
 async fn blocks_of_every_tool_are_read_as_they_were_written(lab: Lab) -> Result<()> {
     let playground = playground(&lab).await?;
     playground.put("/echo/embed.html", include_str!("echo.html"));
@@ -196,7 +196,7 @@ async fn blocks_of_every_tool_are_read_as_they_were_written(lab: Lab) -> Result<
             "the block of {tool} was read as {read}"
         );
     }
-    // What the page said about heights held from the start, and code in another language stays what it is.
+    // The page's height rule applies, and blocks in other languages are left alone.
     let rest = page
         .script("return [document.querySelector('#vitepress > div').offsetHeight, 'other' in told]", vec![])
         .await?;
@@ -204,8 +204,8 @@ async fn blocks_of_every_tool_are_read_as_they_were_written(lab: Lab) -> Result<
     calm(&page).await
 }
 
-/// The first fetches the second file of the WebAssembly, and the others have it from there. (Each file is compiled where it is fetched.)
-async fn several_share_what_is_compiled(lab: Lab) -> Result<()> {
+/// Only the first playground fetches and compiles the second WebAssembly file.
+async fn elements_share_the_compiled_module(lab: Lab) -> Result<()> {
     let playground = playground(&lab).await?;
     let elements = (3..6).map(|nodes| format!("<paxos-playground><pre>{}</pre></paxos-playground>", scenario(nodes)));
     let page = page_with(&lab, &playground, &elements.collect::<String>()).await?;
@@ -213,13 +213,12 @@ async fn several_share_what_is_compiled(lab: Lab) -> Result<()> {
         has_nodes(&page, number, nodes).await?;
     }
     let fetched = playground.asked().iter().filter(|path| path.contains("app_second.wasm")).count();
-    ensure!(fetched == 1, "it was fetched {fetched} times");
+    ensure!(fetched == 1, "the module was fetched {fetched} times");
     calm(&page).await
 }
 
-/// Who reads on with the mouse or a finger over a playground is not held there.
-async fn a_wheel_over_one_scrolls_the_page(lab: Lab) -> Result<()> {
-    // (The wheel that WebKitGTK's driver turns scrolls no page at all.)
+async fn a_wheel_over_the_element_scrolls_the_page(lab: Lab) -> Result<()> {
+    // Wheel events from WebKitGTK's driver never scroll a page.
     if lab.engine == Engine::Webkit {
         return Ok(());
     }
@@ -253,8 +252,7 @@ async fn a_wheel_over_one_scrolls_the_page(lab: Lab) -> Result<()> {
     Ok(())
 }
 
-/// A frame that is lower than what it holds lets everybody pass who only reads on.
-async fn what_is_higher_than_its_frame_scrolls_for_who_is_in_it(lab: Lab) -> Result<()> {
+async fn a_frame_scrolls_only_when_focused(lab: Lab) -> Result<()> {
     if lab.engine == Engine::Webkit {
         return Ok(());
     }
@@ -277,7 +275,7 @@ async fn what_is_higher_than_its_frame_scrolls_for_who_is_in_it(lab: Lab) -> Res
     page.wheel(x, y, 100).await?;
     frame(&page, 0).await?.enter_frame().await?;
     page.until("the frame scrolls", "return scrollY > 0").await?;
-    // (By script: a driver brings what it clicks into sight.)
+    // Click by script, because the driver would scroll the button into view.
     let way = json!(page.find_guessed("button", "Diagram").await?);
     page.script("arguments[0].click()", vec![way]).await?;
     page.until(
@@ -286,6 +284,6 @@ async fn what_is_higher_than_its_frame_scrolls_for_who_is_in_it(lab: Lab) -> Res
     )
     .await?;
     page.leave_frame().await?;
-    ensure!(page.script("return scrollY", vec![]).await? == 0, "a way within the frame scrolled the page");
+    ensure!(page.script("return scrollY", vec![]).await? == 0, "a jump within the frame scrolled the page");
     Ok(())
 }

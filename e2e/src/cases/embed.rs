@@ -1,4 +1,4 @@
-//! In other people's pages: the tutorial, its frames, and what a host may ask of a frame.
+//! The tutorial, embedded frames and their parameters.
 
 use super::person::{
     click_meanwhile, close_dialog, find_meanwhile, moment, node_is, open_dialog, open_node, stands_at, step_to, tick,
@@ -13,16 +13,16 @@ use anyhow::{Context, Result, ensure};
 use fantoccini::wd::WindowHandle;
 
 pub const CASES: &[Case] = cases![
-    the_tutorial_judges_and_plays,
+    the_tutorial_passes_and_plays,
     the_tutorial_on_another_origin,
     the_tutorial_in_chinese,
-    a_frame_does_as_it_is_asked,
-    the_frame_of_share_leads_to_its_run,
+    frame_parameters_take_effect,
+    a_shared_frame_links_to_its_run,
 ];
 
 const FRAME: &str = "Playground: a value that may have been chosen";
 
-/// Both scenarios of the tutorial came true, and twenty seeds decide.
+/// Checks that both tutorial scenarios meet their expectations and that the twenty-seed example finishes.
 async fn verdicts(page: &Page) -> Result<()> {
     page.until("the tutorial is ready", "return 'ready' in document.documentElement.dataset").await?;
     page.says("All 2 things that this scenario expects came true.").await?;
@@ -33,14 +33,14 @@ async fn verdicts(page: &Page) -> Result<()> {
     page.says("Seed 20: chosen at").await
 }
 
-/// Waits until the playground is there, in a frame that may only just have begun to load.
+/// Waits until the app has mounted in the current frame.
 async fn framed(page: &Page) -> Result<()> {
     page.until("the playground is in the frame", "return document.querySelector('#paxos-app > :not(.boot) main')")
         .await?;
     Ok(())
 }
 
-/// The frame plays, takes a command, and keeps its address. The page looks into the frame afterwards.
+/// Checks that the frame plays, accepts a command and keeps its URL. Leaves the driver inside the frame.
 async fn frame_plays(page: &Page) -> Result<()> {
     page.script(
         "[...document.querySelectorAll('iframe')].find((frame) => frame.title === arguments[0]).scrollIntoView({ block: 'center' })",
@@ -62,7 +62,7 @@ async fn frame_plays(page: &Page) -> Result<()> {
     );
     page.enter_frame(FRAME).await?;
     framed(page).await?;
-    page.until("the frame's origin is its own", "return self.origin === 'null'").await?;
+    page.until("the frame's origin is opaque", "return self.origin === 'null'").await?;
     page.find_guessed("button", "Play").await?.click().await?;
     page.find_guessed("button", "Pause").await?;
     until_tick(page, 2).await?;
@@ -77,8 +77,7 @@ async fn frame_plays(page: &Page) -> Result<()> {
     Ok(())
 }
 
-/// As it is served beside the page.
-async fn the_tutorial_judges_and_plays(lab: Lab) -> Result<()> {
+async fn the_tutorial_passes_and_plays(lab: Lab) -> Result<()> {
     let page = lab.blank(&Want::default()).await?;
     page.goto(&lab.site.url("www/tutorial.html")).await?;
     verdicts(&page).await?;
@@ -88,7 +87,7 @@ async fn the_tutorial_judges_and_plays(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// As an author has it: the tutorial on one origin, the playground (script, style, API and frame) on another.
+/// The tutorial loads its script, styles, API and frame from another origin, as an author's page would.
 async fn the_tutorial_on_another_origin(lab: Lab) -> Result<()> {
     let text = std::fs::read_to_string(lab.dist.join("www/tutorial.html"))?;
     let theirs = lab.site.origin();
@@ -107,18 +106,18 @@ async fn the_tutorial_on_another_origin(lab: Lab) -> Result<()> {
     lab.calm(&page).await?;
     page.leave_frame().await?;
     let complaints = page.complaints().await?;
-    ensure!(complaints.is_empty(), "the host complains: {}", complaints.join("; "));
+    ensure!(complaints.is_empty(), "the host logged errors: {}", complaints.join("; "));
     let foreign: Vec<_> = page
         .requests()
         .await?
         .into_iter()
         .filter(|url| !url.starts_with(theirs) && !url.starts_with(lab.elsewhere.origin()))
         .collect();
-    ensure!(foreign.is_empty(), "asked others: {foreign:?}");
+    ensure!(foreign.is_empty(), "requests to other origins: {foreign:?}");
     Ok(())
 }
 
-/// The Chinese tutorial, and its frame in Chinese whatever the browser speaks.
+/// The Chinese tutorial's frame is in Chinese regardless of the browser's language.
 async fn the_tutorial_in_chinese(lab: Lab) -> Result<()> {
     let page = lab.blank(&Want::default()).await?;
     page.goto(&lab.site.url("www/tutorial.zh.html")).await?;
@@ -143,15 +142,14 @@ async fn the_tutorial_in_chinese(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// `theme`, `lang`, `controls`, `autoplay`, `readonly` in the frame's address.
-async fn a_frame_does_as_it_is_asked(lab: Lab) -> Result<()> {
+async fn frame_parameters_take_effect(lab: Lab) -> Result<()> {
     let page = lab.open("embed.html?controls=none&readonly=1&theme=dark").await?;
     page.until(
         "the frame is dark",
         "const [r] = getComputedStyle(document.documentElement).backgroundColor.match(/\\d+/g).map(Number); return r < 90",
     )
     .await?;
-    ensure!(!page.has("button", "Play").await?, "there is a transport, though none was asked for");
+    ensure!(!page.has("button", "Play").await?, "controls=none shows playback controls");
     ensure!(!page.has("button", "Share").await?, "there is a header in a frame");
     // Keys work, commands do not.
     page.press("ArrowRight").await?;
@@ -173,7 +171,7 @@ async fn a_frame_does_as_it_is_asked(lab: Lab) -> Result<()> {
     page.find("button", "播放").await?;
     page.find("link", starts_with("在 Playground 中打开")).await?;
     ensure!(!page.url().await?.contains('#'), "the frame changed its address to {}", page.url().await?);
-    // Nothing is kept of a frame.
+    // A frame stores nothing.
     page.press("1").await?;
     page.press("k").await?;
     node_is(&page, "n1", "宕机").await?;
@@ -187,9 +185,9 @@ async fn a_frame_does_as_it_is_asked(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// The code that *Share* gives, on a page of another origin, from a host that allows nothing to strangers: it plays, and leads to the page with
-/// everything on it at the moment shown, by mouse and by keyboard.
-async fn the_frame_of_share_leads_to_its_run(lab: Lab) -> Result<()> {
+/// The embed code from *Share* works across origins without CORS headers. Its link opens the full page at the current
+/// moment, by mouse and by keyboard.
+async fn a_shared_frame_links_to_its_run(lab: Lab) -> Result<()> {
     let site = Site::start(&lab.dist, "/plain/", 0, true).await?;
     site.keep_to_itself();
     let page = lab.blank(&Want::default()).await?;
@@ -208,7 +206,7 @@ async fn the_frame_of_share_leads_to_its_run(lab: Lab) -> Result<()> {
     for (moment, by_key) in [("21+1", false), ("41+1", true)] {
         page.enter_frame("Paxos Playground").await?;
         framed(&page).await?;
-        // (Keys reach a frame that somebody has clicked into.)
+        // Click first, so that the frame receives keys.
         page.find_guessed("button", "One step").await?.click().await?;
         stands_at(&page, moment).await?;
         let link = page.find_guessed("link", starts_with("Open in the playground")).await?;
@@ -230,7 +228,7 @@ async fn the_frame_of_share_leads_to_its_run(lab: Lab) -> Result<()> {
     Ok(())
 }
 
-/// Waits for a window beside this one.
+/// Waits for a second window to open.
 async fn another_window(page: &Page, this: &WindowHandle) -> Result<WindowHandle> {
     for _ in 0..100 {
         if let Some(other) = page.browser.client.windows().await?.into_iter().find(|window| window != this) {

@@ -1,4 +1,4 @@
-//! Breaking it: messages dropped, two proposers at once, crashes, cut links.
+//! Faults: dropped messages, duelling proposers, crashes and cut network links.
 
 use super::person::{
     all_holds_and, click_meanwhile, command_node, find_meanwhile, heard, listen, node_is, open_dialog, open_node,
@@ -11,15 +11,15 @@ use anyhow::{Result, ensure};
 
 pub const CASES: &[Case] = cases![
     dropped_requests_choose_nothing,
-    a_network_that_loses_all_chooses_nothing,
+    total_message_loss_chooses_nothing,
     a_duel_is_refused_and_backs_off,
     a_crashed_node_comes_back_with_its_disk,
     a_wiped_disk_breaks_agreement,
-    a_cut_link_loses_what_falls_due,
+    a_cut_link_loses_messages,
     a_held_message_waits,
 ];
 
-/// Lets the messages that were just sent come apart, so that each can be clicked.
+/// Plays a few ticks, so that new messages move apart and each can be clicked.
 async fn part(page: &Page, from: u64) -> Result<()> {
     page.press("-").await?;
     page.press("-").await?;
@@ -30,7 +30,7 @@ async fn part(page: &Page, from: u64) -> Result<()> {
     Ok(())
 }
 
-/// n1 asks n2 and n3 to accept; both requests are dropped, one by its panel and one by its key. Nothing is chosen.
+/// One accept is dropped from its panel and the other with the keyboard.
 async fn dropped_requests_choose_nothing(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     listen(&page).await?;
@@ -50,14 +50,14 @@ async fn dropped_requests_choose_nothing(lab: Lab) -> Result<()> {
     page.gone("button", starts_with("Accept 1.n1")).await?;
     page.find("button", "Undo: drop Accept 1.n1 from n1 to n3").await?;
     all_holds_and(&page, "Nothing is chosen yet.").await?;
-    // Nothing is under way: the next to happen is n1's own timer.
+    // No message is in flight, so the next event is n1's timeout.
     page.press("ArrowRight").await?;
     heard(&page, "n1 begins ballot 2.n1.").await?;
     why_says(&page, "It proposed in 1.n1 and heard of no decision in time.").await?;
     node_is(&page, "n2", "has accepted nothing").await?;
     node_is(&page, "n3", "has accepted nothing").await?;
     all_holds_and(&page, "Nothing is chosen yet.").await?;
-    // It is recorded as commands.
+    // The scenario text records both drops.
     open_dialog(&page, "Text", "The run as text").await?;
     let text = value(&page, "Scenario").await?;
     ensure!(
@@ -67,8 +67,7 @@ async fn dropped_requests_choose_nothing(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// With all messages lost, the proposer tries again and again, and nothing is chosen.
-async fn a_network_that_loses_all_chooses_nothing(lab: Lab) -> Result<()> {
+async fn total_message_loss_chooses_nothing(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     listen(&page).await?;
     page.click("button", "Faults").await?;
@@ -95,7 +94,7 @@ async fn a_network_that_loses_all_chooses_nothing(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// n3 overtakes n1, n1 is refused and backs off; its timer is fired by hand, and it overtakes n3. In the end one value is chosen.
+/// n3 preempts n1, which backs off. Firing n1's timer makes it preempt n3. Both end up with the same value.
 async fn a_duel_is_refused_and_backs_off(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     listen(&page).await?;
@@ -103,7 +102,7 @@ async fn a_duel_is_refused_and_backs_off(lab: Lab) -> Result<()> {
     propose(&page, "n3", "green").await?;
     node_is(&page, "n3", "prepares 2.n3 with 1 of 2 promises").await?;
     heard(&page, "n3 begins ballot 2.n3.").await?;
-    // Until somebody is refused.
+    // Step until n1 is refused.
     for _ in 0..30 {
         if state(&page, "n1").await?.contains("backs off") {
             break;
@@ -115,7 +114,7 @@ async fn a_duel_is_refused_and_backs_off(lab: Lab) -> Result<()> {
     why_says(&page, "It waits a random time before it goes higher").await?;
     node_is(&page, "n1", "backs off after 1.n1 for 2.n3").await?;
     node_is(&page, "n1", "tries again in").await?;
-    // Impatient: n1 goes on at once, above n3.
+    // Skip the back-off, so that n1 preempts n3.
     command_node(&page, "n1", "Fire its timer").await?;
     node_is(&page, "n1", "prepares 3.n1").await?;
     heard(&page, "n1 begins ballot 3.n1.").await?;
@@ -134,7 +133,6 @@ async fn a_duel_is_refused_and_backs_off(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// A crash takes the memory and leaves the disk; the node comes back with its promise and its vote.
 async fn a_crashed_node_comes_back_with_its_disk(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     listen(&page).await?;
@@ -146,8 +144,8 @@ async fn a_crashed_node_comes_back_with_its_disk(lab: Lab) -> Result<()> {
     why_says(&page, "Its disk keeps the promise 1.n1 and the vote 1.n1 “value1”.").await?;
     why_says(&page, "Down: nothing is left in memory.").await?;
     let disk = page.find("table", containing("On disk")).await?.text().await?;
-    ensure!(disk.contains("1.n1 “value1”"), "on its disk is: {disk}");
-    // A command that is not possible says why.
+    ensure!(disk.contains("1.n1 “value1”"), "the disk holds: {disk}");
+    // A disabled command shows the reason.
     let fire = page.find("button", "Fire its timer").await?;
     ensure!(
         fire.attr("aria-disabled").await?.as_deref() == Some("true"),
@@ -158,7 +156,7 @@ async fn a_crashed_node_comes_back_with_its_disk(lab: Lab) -> Result<()> {
     node_is(&page, "n2", "n2, up, has promised 1.n1, has accepted 1.n1 “value1”").await?;
     heard(&page, "n2 is back, with what its disk kept.").await?;
     why_says(&page, "Nothing but a copy of its disk.").await?;
-    // The same by keys, on the node that is picked.
+    // Repeat with the keyboard.
     page.press("Escape").await?;
     page.gone("dialog", "n2").await?;
     page.press("2").await?;
@@ -166,12 +164,11 @@ async fn a_crashed_node_comes_back_with_its_disk(lab: Lab) -> Result<()> {
     node_is(&page, "n2", "n2, down").await?;
     page.press("k").await?;
     node_is(&page, "n2", "n2, up, has promised 1.n1, has accepted 1.n1 “value1”").await?;
-    // The vote was cast: the decision stands.
+    // The crash does not undo the decision.
     all_holds_and(&page, "1.n1 “value1”, by n1 and n2").await?;
     lab.calm(&page).await
 }
 
-/// The scenario of the wiped disk: agreement fails, the chip says so, and the votes that prove it are named.
 async fn a_wiped_disk_breaks_agreement(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     page.find("button", "Agreement holds so far: details").await?;
@@ -181,7 +178,7 @@ async fn a_wiped_disk_breaks_agreement(lab: Lab) -> Result<()> {
     ensure!(entry.is_some(), "no scenario of a wiped disk in the gallery: {:?}", page.names("button").await?);
     page.click("button", &title).await?;
     page.gone("dialog", "Scenarios").await?;
-    // So fast that it waits for no reader.
+    // At this speed, playback does not pause at captions.
     for _ in 0..10 {
         page.press("+").await?;
     }
@@ -193,8 +190,7 @@ async fn a_wiped_disk_breaks_agreement(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// A link is cut with a click on it, and what falls due on it is lost; healed, it carries again.
-async fn a_cut_link_loses_what_falls_due(lab: Lab) -> Result<()> {
+async fn a_cut_link_loses_messages(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     listen(&page).await?;
     page.press("ArrowRight").await?;
@@ -222,7 +218,6 @@ async fn a_cut_link_loses_what_falls_due(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// A message that is held stays where it is until it is released; a copy arrives as well.
 async fn a_held_message_waits(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     listen(&page).await?;

@@ -1,4 +1,4 @@
-//! Led by the hand: captions that wait, the end of a run, the path, what a term means, and the ways about a phone.
+//! Guidance: captions, the end of a run, lessons, definitions and navigation on a phone.
 
 use super::person::{heard, listen, moment, open_dialog, press_on, stands_at, step_to, until_tick};
 use crate::axe::expect_no_violation;
@@ -11,14 +11,14 @@ use std::rc::Rc;
 use std::time::Duration;
 
 pub const CASES: &[Case] = cases![
-    captions_wait_for_their_reader,
-    whoever_does_not_want_to_wait_is_not_stopped,
-    the_path_leads_on_and_is_remembered,
-    what_only_sets_the_stage_passes_quickly,
-    terms_say_what_they_mean,
+    playback_pauses_at_captions,
+    caption_pauses_can_be_turned_off,
+    lesson_progress_is_saved,
+    setup_steps_play_quickly,
+    terms_show_definitions,
     a_mistake_without_harm_leads_to_check,
     a_notice_covers_nothing,
-    a_phone_leads_to_everything,
+    every_panel_is_one_tap_away_on_a_phone,
     a_phone_shows_that_there_are_two_runs,
 ];
 
@@ -31,8 +31,7 @@ async fn opened(lab: &Lab, want: &Want, title: &str) -> Result<Rc<Page>> {
     Ok(page)
 }
 
-/// The page opens with the problem; playing stops at each caption until somebody goes on, by the button or with Space; and at the end it says so.
-async fn captions_wait_for_their_reader(lab: Lab) -> Result<()> {
+async fn playback_pauses_at_captions(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     listen(&page).await?;
     page.says("Paxos lets them agree on one value all the same, and never on two.").await?;
@@ -41,13 +40,13 @@ async fn captions_wait_for_their_reader(lab: Lab) -> Result<()> {
     page.says("Phase 1, prepare: n1 begins ballot 1.n1").await?;
     let waits_at = moment(&page).await?;
     tokio::time::sleep(Duration::from_millis(600)).await;
-    ensure!(moment(&page).await? == waits_at, "it does not wait for its reader");
+    ensure!(moment(&page).await? == waits_at, "playback did not pause at the caption");
     expect_no_violation(&page, "at a caption").await?;
     page.press("Space").await?;
     page.says("Promise: n2 takes part in no lower ballot any more.").await?;
     page.click("button", "Go on").await?;
     page.says("Phase 2, accept").await?;
-    // By hand nothing stops, and nothing is to go on from.
+    // Manual steps do not pause at captions.
     press_on(&page, "ArrowRight").await?;
     page.gone("button", "Go on").await?;
     page.press("Space").await?;
@@ -58,7 +57,7 @@ async fn captions_wait_for_their_reader(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-async fn whoever_does_not_want_to_wait_is_not_stopped(lab: Lab) -> Result<()> {
+async fn caption_pauses_can_be_turned_off(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     page.click("button", "Settings").await?;
     page.click("checkbox", "Pause at captions").await?;
@@ -78,8 +77,8 @@ async fn whoever_does_not_want_to_wait_is_not_stopped(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// Next leads from step to step; the gallery ticks off what was played to its end, over a reload too, whatever else is kept there.
-async fn the_path_leads_on_and_is_remembered(lab: Lab) -> Result<()> {
+/// Finished lessons survive a reload, even if the stored value also contains junk.
+async fn lesson_progress_is_saved(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     page.script("localStorage.setItem('paxos-path', '{\"odd\": 1} duel')", vec![]).await?;
     step_to(&page, super::person::FIRST_END).await?;
@@ -96,17 +95,17 @@ async fn the_path_leads_on_and_is_remembered(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// A reader who goes on at once soon sees commands in the logs. (How soon is held natively, by the tests of the tempo.)
-async fn what_only_sets_the_stage_passes_quickly(lab: Lab) -> Result<()> {
+/// Native tests check the exact pacing.
+async fn setup_steps_play_quickly(lab: Lab) -> Result<()> {
     let page = opened(&lab, &Want::default(), "Side by side: b without a").await?;
     page.press("Space").await?;
     let filled = "document.querySelector('.go-on')?.click(); return [...document.querySelectorAll('.log td')].some((cell) => cell.textContent.includes('a=1'))";
-    page.until("a command stands in a log", filled).await?;
+    page.until("a command appears in a log", filled).await?;
     lab.calm(&page).await
 }
 
-/// A term says what it means to whoever points at it or comes to it by Tab; Escape closes that, and it never lies over the text it stands in.
-async fn terms_say_what_they_mean(lab: Lab) -> Result<()> {
+/// A definition opens on hover or focus, closes with Escape, and never covers its caption.
+async fn terms_show_definitions(lab: Lab) -> Result<()> {
     const APART: &str = "
         const [tip, text] = ['.term-tip', '.caption p'].map((one) => document.querySelector(one).getBoundingClientRect());
         return tip.width > 50 && (tip.top >= text.bottom || tip.bottom <= text.top || tip.left >= text.right || tip.right <= text.left)";
@@ -114,7 +113,7 @@ async fn terms_say_what_they_mean(lab: Lab) -> Result<()> {
     step_to(&page, "0+1").await?;
     page.script("document.querySelector('.caption .term[data-term=\"0\"]').focus()", vec![]).await?;
     page.says("One numbered attempt to get a value chosen.").await?;
-    page.until("it stands beside the text", APART).await?;
+    page.until("the tooltip does not cover the text", APART).await?;
     expect_no_violation(&page, "with a term explained").await?;
     page.press("Escape").await?;
     let hidden = "return document.querySelector('.term-tip').hidden";
@@ -129,7 +128,7 @@ async fn terms_say_what_they_mean(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// With a mistake switched on a caption that was written without it says so; where the run ends well, the page offers to look for one that does not.
+/// Captions warn about the mistake. If the run ends without a violation, the page offers a search.
 async fn a_mistake_without_harm_leads_to_check(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     open_dialog(&page, "Bug lab", "Bug lab").await?;
@@ -155,7 +154,7 @@ async fn a_notice_covers_nothing(lab: Lab) -> Result<()> {
     for want in [Want::default(), phone()] {
         let page = opened(&lab, &want, "A duel, and how it ends").await?;
         page.find("button", "Back to the run before").await?;
-        page.until("the notice covers nothing that one looks at", COVERED).await?;
+        page.until("the notice covers no content", COVERED).await?;
         press_on(&page, "ArrowRight").await?;
         ensure!(!page.has("button", "Back to the run before").await?, "the notice outlasts the first step");
         page.click("button", "Settings").await?;
@@ -170,8 +169,7 @@ pub fn phone() -> Want {
     Want { size: (390, 844), reduced_motion: true, ..Want::default() }
 }
 
-/// From the line about the last step one tap leads to the panel and the diagram, and to Check and the bug lab.
-async fn a_phone_leads_to_everything(lab: Lab) -> Result<()> {
+async fn every_panel_is_one_tap_away_on_a_phone(lab: Lab) -> Result<()> {
     let page = lab.open_as(&phone(), "index.html").await?;
     step_to(&page, "0+1").await?;
     for (name, part) in [("Why", "#why"), ("Diagram", "#diagram"), ("Stage", "#stage")] {
@@ -190,15 +188,14 @@ async fn a_phone_leads_to_everything(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// The names of both runs stand side by side, and each brings up its own stage.
 async fn a_phone_shows_that_there_are_two_runs(lab: Lab) -> Result<()> {
     const SEEN: &str =
         "return [...document.querySelectorAll('.stages .stage-box')].map((one) => one.checkVisibility()).join()";
     let page = opened(&lab, &phone(), "Side by side: b without a").await?;
     page.find("button", "Multi-Paxos").await?;
-    ensure!(page.text_of(SEEN).await? == "true,false", "the first run is to be seen, alone");
+    ensure!(page.text_of(SEEN).await? == "true,false", "only the first run should be visible");
     page.tap("button", "Zab").await?;
-    page.until("the second run is to be seen", &format!("return (() => {{ {SEEN} }})() === 'false,true'")).await?;
+    page.until("the second run is visible", &format!("return (() => {{ {SEEN} }})() === 'false,true'")).await?;
     expect_no_violation(&page, "with two runs on a phone").await?;
     lab.calm(&page).await
 }

@@ -1,4 +1,4 @@
-//! The keyboard alone, from the first Tab on.
+//! Using the page with only the keyboard.
 
 use super::person::{find_meanwhile, heard, listen, moment, node_is, stands_at, step_to, tab_to, until_tick, why_says};
 use crate::browser::Want;
@@ -23,17 +23,16 @@ async fn focus_is(page: &Page, wanted: &str) -> Result<()> {
     }
 }
 
-/// Play, pause, step, pick a node, propose, crash, undo, the list of keys: no mouse anywhere.
 async fn everything_by_keys(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     listen(&page).await?;
-    // Tab comes to the stage by the first link.
+    // The skip link leads to the stage.
     page.press("Tab").await?;
     focus_is(&page, "link Skip to the stage").await?;
     page.press("Enter").await?;
     page.press("Tab").await?;
     focus_is(&page, "button n1, up").await?;
-    // Along the nodes; Enter picks one, and its panel has the focus: on a button, so that letters still act on the node.
+    // Enter opens a node's panel and focuses a button rather than a field, so that letter shortcuts still work.
     page.press("ArrowDown").await?;
     focus_is(&page, "button n2, up").await?;
     page.press("ArrowDown").await?;
@@ -53,7 +52,7 @@ async fn everything_by_keys(lab: Lab) -> Result<()> {
     stands_at(&page, "0").await?;
     page.press("ArrowRight").await?;
     stands_at(&page, "0+1").await?;
-    // Propose: n2 is picked, P leads into its field, and what is typed replaces the value suggested.
+    // P focuses n2's value field, and typing replaces the suggestion.
     page.press("p").await?;
     focus_is(&page, "textbox Value to propose").await?;
     page.write("tea").await?;
@@ -61,9 +60,9 @@ async fn everything_by_keys(lab: Lab) -> Result<()> {
     page.gone("dialog", "n2").await?;
     node_is(&page, "n2", "prepares 1.n2 ").await?;
     why_says(&page, "A client asked it for “tea”.").await?;
-    // The focus comes back to the stage, and is not lost.
+    // The focus returns to the stage.
     focus_is(&page, "button n2").await?;
-    // Crash and restart what is picked.
+    // Crash and restart the selected node.
     page.press("k").await?;
     node_is(&page, "n2", "n2, down").await?;
     page.press("k").await?;
@@ -73,18 +72,18 @@ async fn everything_by_keys(lab: Lab) -> Result<()> {
     page.press("Control+z").await?;
     node_is(&page, "n2", "n2, up").await?;
     heard(&page, "Taken back: crash n2.").await?;
-    // One key cuts it off, and lets it back in.
+    // The same key isolates and reconnects the node.
     page.press("i").await?;
     page.find("button", starts_with("Undo: isolate n2")).await?;
     page.press("i").await?;
     page.find("button", starts_with("Undo: heal")).await?;
-    // The list of keys, and back.
+    // Open and close the list of keys.
     page.press("?").await?;
     page.find("dialog", "Keys").await?;
     page.press("Escape").await?;
     page.gone("dialog", "Keys").await?;
     focus_is(&page, "button n2").await?;
-    // A message's panel begins on its delivery, and gives the focus back.
+    // A message's panel focuses Deliver now, and restores the focus when it closes.
     tab_to(&page, "button Prepare").await?;
     let message = page.focused().await?;
     page.press("Enter").await?;
@@ -99,14 +98,13 @@ async fn everything_by_keys(lab: Lab) -> Result<()> {
     focus_is(&page, "button Pause").await?;
     page.press("Enter").await?;
     page.find("button", "Play").await?;
-    // And with Space, wherever it means nothing else.
+    // Home works while the button has the focus.
     page.press("Home").await?;
     stands_at(&page, "0").await?;
     page.press("Tab").await?;
     lab.calm(&page).await
 }
 
-/// Every control of the page is reached by Tab, in both directions, and nothing traps the focus.
 async fn tab_reaches_every_control(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     step_to(&page, "20+1").await?;
@@ -146,7 +144,7 @@ async fn tab_reaches_every_control(lab: Lab) -> Result<()> {
     ] {
         ensure!(
             seen.iter().any(|name| name.starts_with(wanted)),
-            "Tab never came to “{wanted}”, but to: {}",
+            "Tab never reached “{wanted}”; it visited: {}",
             seen.join(" | ")
         );
     }
@@ -160,7 +158,6 @@ async fn tab_reaches_every_control(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// Each dialog begins inside itself, and gives the focus back to the button that opened it.
 async fn focus_returns_from_every_dialog(lab: Lab) -> Result<()> {
     let page = lab.open_as(&Want { reduced_motion: true, ..Want::default() }, "index.html").await?;
     for (button, dialog) in [

@@ -9,11 +9,11 @@ use anyhow::{Result, ensure};
 
 pub const CASES: &[Case] = cases![
     a_mistake_is_switched_on_found_played_and_switched_off,
-    a_mistake_brings_bounds_in_which_it_shows,
-    quorums_say_whether_they_meet,
-    what_was_done_stays_when_a_mistake_is_switched_on,
+    a_mistake_presets_bounds_that_expose_it,
+    quorum_sizes_are_validated,
+    switching_on_a_mistake_keeps_commands,
     the_lab_by_keys,
-    a_frame_has_the_lab_where_it_has_the_search,
+    only_editable_frames_with_full_controls_have_the_lab,
 ];
 
 const LAB: &str = "Bug lab";
@@ -29,14 +29,13 @@ async fn enabled(page: &Page, button: &str) -> Result<bool> {
     Ok(page.find("button", button).await?.is_enabled().await?)
 }
 
-/// From the first screen to a broken agreement on the stage, and back to a cluster without a mistake.
 async fn a_mistake_is_switched_on_found_played_and_switched_off(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     listen(&page).await?;
     open_dialog(&page, "Bug lab", LAB).await?;
-    ensure!(!is_checked(&page, OWN_VALUE).await?, "a mistake is on that nobody switched on");
+    ensure!(!is_checked(&page, OWN_VALUE).await?, "a mistake is on by default");
     page.click("checkbox", OWN_VALUE).await?;
-    // Its scenario proposes one value, and one value cannot disagree with itself.
+    // Breaking agreement needs a second value.
     page.click("checkbox", "Also, at the start: n2 proposes “value2”").await?;
     page.click("button", "Run with this mistake").await?;
     page.gone("dialog", LAB).await?;
@@ -46,7 +45,7 @@ async fn a_mistake_is_switched_on_found_played_and_switched_off(lab: Lab) -> Res
     ensure!(text.contains("\nvariant ignore-promises\n") && text.contains("seed 42"), "the text is {text}");
     ensure!(text.contains("at 0 propose n2 \"value2\"\n"), "the text is {text}");
 
-    // The chip leads back; nothing is changed, so the search is asked about the run as it is.
+    // The chip reopens the lab. With no changes, the search uses the current run.
     open_dialog(&page, CHIP, LAB).await?;
     ensure!(is_checked(&page, OWN_VALUE).await?, "the mistake is on, and the dialog says it is off");
     page.click("button", "Guess, then check…").await?;
@@ -62,7 +61,7 @@ async fn a_mistake_is_switched_on_found_played_and_switched_off(lab: Lab) -> Res
 
     open_dialog(&page, CHIP, LAB).await?;
     page.click("button", "Switch all off").await?;
-    ensure!(!is_checked(&page, OWN_VALUE).await?, "it was switched off, and is on");
+    ensure!(!is_checked(&page, OWN_VALUE).await?, "the mistake is still on");
     page.click("button", "Run without mistakes").await?;
     page.gone("dialog", LAB).await?;
     page.gone("button", CHIP).await?;
@@ -73,8 +72,8 @@ async fn a_mistake_is_switched_on_found_played_and_switched_off(lab: Lab) -> Res
     lab.calm(&page).await
 }
 
-/// The run proposes one value, so the search is of the mistake's example unless a rival is added.
-async fn a_mistake_brings_bounds_in_which_it_shows(lab: Lab) -> Result<()> {
+/// The run proposes one value, so the search uses the mistake's example unless a rival is added.
+async fn a_mistake_presets_bounds_that_expose_it(lab: Lab) -> Result<()> {
     for with_rival in [false, true] {
         let page = lab.open("index.html").await?;
         super::check::play_text(&page, "paxos 1\nat 0 propose n1 \"value1\"\n").await?;
@@ -98,8 +97,8 @@ async fn a_mistake_brings_bounds_in_which_it_shows(lab: Lab) -> Result<()> {
     Ok(())
 }
 
-/// Any two sizes; those that meet are said to, and what no text may say is refused.
-async fn quorums_say_whether_they_meet(lab: Lab) -> Result<()> {
+/// The dialog reports whether quorums intersect, and rejects invalid sizes.
+async fn quorum_sizes_are_validated(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     open_dialog(&page, "Bug lab", LAB).await?;
     page.says("2 + 2 is more than 3, so").await?;
@@ -113,7 +112,7 @@ async fn quorums_say_whether_they_meet(lab: Lab) -> Result<()> {
     page.says("1 + 3 is more than 3, so").await?;
     page.click("checkbox", "half is a quorum").await?;
     page.says("“half is a quorum” says already how many: leave 2 in both fields, or switch it off.").await?;
-    ensure!(!enabled(&page, "Run with this mistake").await?, "two things say how large quorums are");
+    ensure!(!enabled(&page, "Run with this mistake").await?, "conflicting quorum settings are accepted");
     page.click("checkbox", "half is a quorum").await?;
     page.click("button", "Run with these quorums").await?;
     page.gone("dialog", LAB).await?;
@@ -123,8 +122,8 @@ async fn quorums_say_whether_they_meet(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// The commands given by hand are in the run that begins anew; asked for the search, it is changed first.
-async fn what_was_done_stays_when_a_mistake_is_switched_on(lab: Lab) -> Result<()> {
+/// "Guess, then check" restarts the run with the mistakes and keeps the manual commands.
+async fn switching_on_a_mistake_keeps_commands(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     step_to(&page, "20+1").await?;
     page.press("2").await?;
@@ -161,24 +160,24 @@ async fn the_lab_by_keys(lab: Lab) -> Result<()> {
     page.press("b").await?;
     page.find("dialog", LAB).await?;
     tab_to(&page, "checkbox a ballot used twice").await?;
-    // What has the focus is in sight, and so are the buttons.
+    // The focused control and the dialog's buttons are both visible.
     let seen = "const box = document.activeElement.getBoundingClientRect(), body = document.querySelector('.modal-body').getBoundingClientRect();
         return box.top >= body.top && box.bottom <= body.bottom && document.querySelector('.modal-foot').getBoundingClientRect().bottom <= innerHeight";
-    page.until("it is in sight", seen).await?;
+    page.until("the checkbox is visible", seen).await?;
     page.press("Space").await?;
     tab_to(&page, "button Run with this mistake").await?;
     page.press("Enter").await?;
     page.gone("dialog", LAB).await?;
     page.find("button", "With a mistake: a ballot used twice").await?;
-    // The focus is on the stage: keys play.
+    // The stage gets the focus, so playback keys work.
     page.until("the stage has the focus", "return document.activeElement.id === 'stage'").await?;
     page.press("ArrowRight").await?;
     stands_at(&page, "0+1").await?;
     lab.calm(&page).await
 }
 
-/// In a frame the chip leads to the lab where all controls are, and else only says what is on.
-async fn a_frame_has_the_lab_where_it_has_the_search(lab: Lab) -> Result<()> {
+/// In other frames, the chip only names the mistake.
+async fn only_editable_frames_with_full_controls_have_the_lab(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     open_dialog(&page, "Bug lab", LAB).await?;
     page.click("checkbox", OWN_VALUE).await?;

@@ -1,4 +1,4 @@
-//! A replicated log: elections, slots by servers, a leader that is lost, clients that ask, and the link to all of it.
+//! Replicated logs: elections, the log table, leader failures, requests and comparison runs.
 
 use super::person::{
     by_api, command_node, digest, find_meanwhile, follow, moment, node_is, open_dialog, open_node, opened, propose,
@@ -17,16 +17,16 @@ use std::time::{Duration, Instant};
 pub const CASES: &[Case] = cases![
     an_election_makes_a_leader,
     a_log_grows_slot_by_slot,
-    a_client_is_asked_and_a_server_is_not,
-    the_next_leader_proposes_what_it_finds,
+    only_clients_accept_requests,
+    a_new_leader_adopts_reported_votes,
     zab_elects_synchronizes_and_broadcasts,
-    a_connection_breaks_and_the_link_holds_it,
-    two_stages_stand_on_one_clock,
-    of_two_runs_both_are_judged,
+    a_shared_link_includes_a_broken_connection,
+    two_runs_share_one_clock,
+    both_runs_get_a_verdict,
     a_long_log_shows_the_state_of_each_moment,
 ];
 
-/// What stands in a row of the log, slot by slot.
+/// Waits until a row of the log table has these cells. `-` stands for an empty cell.
 async fn row(page: &Page, name: &str, wanted: &str) -> Result<()> {
     let find = format!(
         "const row = [...document.querySelectorAll('.log tr')].find((row) => row.cells[0].textContent === '{name}'); \
@@ -35,14 +35,16 @@ async fn row(page: &Page, name: &str, wanted: &str) -> Result<()> {
     page.until(&format!("the row “{name}” says “{wanted}”"), &find).await.map(drop)
 }
 
-/// Nothing is hard to read or to reach, once what comes in has come.
+/// Runs axe once all animations have finished.
 async fn no_violation(page: &Page, when: &str) -> Result<()> {
-    page.until("all has come in", "return document.getAnimations().every((one) => one.playState !== 'running')")
-        .await?;
+    page.until(
+        "animations have finished",
+        "return document.getAnimations().every((one) => one.playState !== 'running')",
+    )
+    .await?;
     expect_no_violation(page, when).await
 }
 
-/// A server that missed a leader asks for promises, and a quorum makes it the leader; its heartbeat makes the others follow.
 async fn an_election_makes_a_leader(lab: Lab) -> Result<()> {
     let page = opened(&lab, "A leader is elected").await?;
     node_is(&page, "n1", "knows no leader").await?;
@@ -60,7 +62,6 @@ async fn an_election_makes_a_leader(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// Two clients' commands become chosen, each in its slot, and everybody does them in that order.
 async fn a_log_grows_slot_by_slot(lab: Lab) -> Result<()> {
     let page = opened(&lab, "A log in the steady state").await?;
     step_to(&page, "136+1").await?;
@@ -83,13 +84,12 @@ async fn a_log_grows_slot_by_slot(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// A person has a client ask; what it asks for comes into the log. Servers offer no such thing, and can be crashed like any node.
-async fn a_client_is_asked_and_a_server_is_not(lab: Lab) -> Result<()> {
+async fn only_clients_accept_requests(lab: Lab) -> Result<()> {
     let page = opened(&lab, "A leader is elected").await?;
     step_to(&page, "88+2").await?;
     open_node(&page, "n2").await?;
     page.find("button", "Crash").await?;
-    ensure!(!page.has("button", "Propose").await?, "a server can be asked for something");
+    ensure!(!page.has("button", "Propose").await?, "a server offers Propose");
     page.press("Escape").await?;
     propose(&page, "c1", "k=9").await?;
     row(&page, "slot", "").await?;
@@ -102,8 +102,8 @@ async fn a_client_is_asked_and_a_server_is_not(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// The vote that a crashed leader left binds the next; a link shows somebody else the same, and what is done there goes on from it.
-async fn the_next_leader_proposes_what_it_finds(lab: Lab) -> Result<()> {
+/// The new leader adopts the crashed leader's entry. A link reproduces that state and accepts further commands.
+async fn a_new_leader_adopts_reported_votes(lab: Lab) -> Result<()> {
     let page = opened(&lab, "The leader is lost while the command is voted for").await?;
     step_to(&page, "143+1").await?;
     node_is(&page, "n1", "n1, down").await?;
@@ -116,7 +116,7 @@ async fn the_next_leader_proposes_what_it_finds(lab: Lab) -> Result<()> {
     let other = follow(&lab, &link).await?;
     stands_at(&other, "198+1").await?;
     let (one, two) = (digest(&page).await?, digest(&other).await?);
-    ensure!(one == two, "the one shows the state {one}, the other {two}");
+    ensure!(one == two, "the digests differ: {one} and {two}");
     row(&other, "n2", "x=1").await?;
     command_node(&other, "n1", "Restart").await?;
     node_is(&other, "n1", "n1, up").await?;
@@ -124,7 +124,6 @@ async fn the_next_leader_proposes_what_it_finds(lab: Lab) -> Result<()> {
     lab.calm(&other).await
 }
 
-/// Fast leader election, an epoch, a history: each seen on the stage, and told with its rule.
 async fn zab_elects_synchronizes_and_broadcasts(lab: Lab) -> Result<()> {
     let page = opened(&lab, "Votes make a leader").await?;
     node_is(&page, "n1", "looks for a leader in round 1: votes for n1, 1 of 2 agree").await?;
@@ -139,8 +138,7 @@ async fn zab_elects_synchronizes_and_broadcasts(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// A connection is broken by hand: both ends notice, and the run's link holds it.
-async fn a_connection_breaks_and_the_link_holds_it(lab: Lab) -> Result<()> {
+async fn a_shared_link_includes_a_broken_connection(lab: Lab) -> Result<()> {
     let page = opened(&lab, "Votes make a leader").await?;
     step_to(&page, "253+1").await?;
     page.click("button", containing("Link n1 – n3")).await?;
@@ -149,12 +147,12 @@ async fn a_connection_breaks_and_the_link_holds_it(lab: Lab) -> Result<()> {
     let link = shared_link(&page, true).await?;
     let again = follow(&lab, &link).await?;
     why_says(&again, "The connection of n1 and n3 breaks.").await?;
-    ensure!(digest(&page).await? == digest(&again).await?, "another state");
+    ensure!(digest(&page).await? == digest(&again).await?, "the digests differ");
     lab.calm(&again).await
 }
 
-/// The same script under two protocols, on one clock: the first difference is marked, and one link holds both.
-async fn two_stages_stand_on_one_clock(lab: Lab) -> Result<()> {
+/// The page marks the first difference between the protocols, and one link holds both runs.
+async fn two_runs_share_one_clock(lab: Lab) -> Result<()> {
     let page = opened(&lab, "Side by side: b without a").await?;
     page.until("two stages are there", TWO_STAGES).await?;
     page.says("they have done the same commands").await?;
@@ -165,37 +163,37 @@ async fn two_stages_stand_on_one_clock(lab: Lab) -> Result<()> {
 
     until_fastest(&page).await?;
     page.press("Space").await?;
-    page.until("they part", "return document.querySelector('.difference.is-different') !== null").await?;
+    page.until("the runs diverge", "return document.querySelector('.difference.is-different') !== null").await?;
     page.press("Space").await?;
     find_meanwhile(&page, "button", "Play").await?;
     let parted = page.text_of(PARTED).await?;
     let told = "t = 1407. Under Multi-Paxos this was done by then: “b=a+1”, command 1 of c6. Under Zab no";
-    ensure!(parted.contains(told), "they part otherwise: {parted}");
-    ensure!(parted.contains(" b=a+1, "), "it is marked in both logs: {parted}");
+    ensure!(parted.contains(told), "unexpected difference: {parted}");
+    ensure!(parted.contains(" b=a+1, "), "the difference should be marked in both logs: {parted}");
     let link = shared_link(&page, true).await?;
     let again = follow(&lab, &link).await?;
     again.until("two stages are there as well", TWO_STAGES).await?;
-    ensure!(digest(&page).await? == digest(&again).await?, "another state");
+    ensure!(digest(&page).await? == digest(&again).await?, "the digests differ");
     let seen = again.text_of(PARTED).await?;
-    ensure!(seen == parted, "somebody else sees: {seen}, and not: {parted}");
+    ensure!(seen == parted, "the link shows {seen} instead of {parted}");
     lab.calm(&again).await?;
     lab.calm(&page).await
 }
 
 const TWO_STAGES: &str = "return document.querySelectorAll('.stages .stage-drawing').length === 2";
 
-/// Where two runs part, in words, and in which column of either log.
+/// Returns the description of the first difference and the marked log cells.
 const PARTED: &str = "
     const marked = [...document.querySelectorAll('.log td.is-different')];
     return document.querySelector('.difference').innerText + ' ' + marked.map((cell) => cell.textContent).join(', ')";
 
-/// Of two runs only the one with the mistake is wrong: the chip tells so, and the dialog that it opens tells of both, of that one first.
-async fn of_two_runs_both_are_judged(lab: Lab) -> Result<()> {
+/// Only the run with the mistake fails. The dialog lists both runs, the failing one first.
+async fn both_runs_get_a_verdict(lab: Lab) -> Result<()> {
     let page = opened(&lab, "Side by side: a window wider than alpha").await?;
     until_fastest(&page).await?;
     page.press("Space").await?;
     let broken = "return document.querySelector('.verdict-chip').textContent.includes('Learned, but not chosen')";
-    page.until("the mistake does its harm", broken).await?;
+    page.until("a property breaks", broken).await?;
     page.press("Space").await?;
     find_meanwhile(&page, "button", "Play").await?;
     page.script("document.querySelector('.verdict-chip').click()", vec![]).await?;
@@ -204,20 +202,20 @@ async fn of_two_runs_both_are_judged(lab: Lab) -> Result<()> {
     let (with, without) = (place("With “a window wider than alpha”")?, place("Without “a window wider than alpha”")?);
     let fails = place("fails")?;
     ensure!(with < fails && fails < without, "the run that is wrong should come first: {text}");
-    ensure!(!text[without..].contains("fails"), "nothing is wrong without the mistake: {text}");
+    ensure!(!text[without..].contains("fails"), "the run without the mistake fails: {text}");
     no_violation(&page, "with two runs judged").await?;
     lab.calm(&page).await
 }
 
-/// How many commands the client of a long log asks for.
+/// The number of commands in the long log.
 const COMMANDS: u32 = 1_200;
 
-/// Places on the scrubber, from its start to its end, that a person goes to one after the other.
+/// The scrubber positions to visit, from 0 to 1.
 const PLACES: [f64; 5] = [0.31, 0.74, 0.08, 0.52, 0.95];
 
-/// What is to be seen of a state: the slots in sight and what is chosen there, what each server has there, which of that it has done, and how many slots in all.
+/// Reads the visible slots, the chosen entries, and each server's entries and progress from the page.
 const SEEN: &str = "
-    // (Under Zab a transaction's number stands before it.)
+    // Under Zab, a cell starts with the zxid.
     const texts = (cells) => [...cells].slice(1).map((cell) => cell.lastChild?.textContent ?? '');
     const rows = [...document.querySelectorAll('.log tr')];
     const count = (id) => document.querySelector(`.node-hit[data-pick=${id}]`).ariaLabel.match(/has (?:done|delivered) (\\d+) of /)?.[1] ?? 0;
@@ -229,7 +227,7 @@ const SEEN: &str = "
         slots: texts(rows[0].cells).map(Number), chosen: texts(rows[1].cells), servers: rows.slice(2).map(server),
     })";
 
-/// The same of a run that goes forward to each of these ticks (in order) and has never been further.
+/// Computes the same data as [`SEEN`] with the API, by playing forward to each tick in order.
 const TOLD: &str = "(text, ticks) => {
     const run = new Playground(text);
     const entry = (entry) => entry === null ? '' : entry.kind === 'no-op' ? 'no-op' : entry.operation;
@@ -254,7 +252,7 @@ async fn seen(page: &Page) -> Result<Value> {
     Ok(serde_json::from_str(&page.text_of(SEEN).await?)?)
 }
 
-/// What is to be seen where one has come to, once it stands still; it was another moment before.
+/// Waits until the page has left the moment `before` and settled, then returns the visible state.
 async fn seen_after(page: &Page, before: &str) -> Result<Value> {
     let deadline = Instant::now() + PATIENCE;
     let mut last = (String::new(), Value::Null);
@@ -264,12 +262,12 @@ async fn seen_after(page: &Page, before: &str) -> Result<Value> {
         if now == last && now.0 != before {
             return Ok(now.1);
         }
-        ensure!(Instant::now() < deadline, "it stays at {before}, or does not come to rest: {}", now.0);
+        ensure!(Instant::now() < deadline, "the page stays at {before} or does not settle: {}", now.0);
         last = now;
     }
 }
 
-/// Clicks on the scrubber, so far along it: the tick to which that leads, and what is to be seen there.
+/// Clicks the scrubber at a position from 0 to 1. Returns the tick and the visible state.
 async fn go_to(page: &Page, place: f64) -> Result<(u64, Value)> {
     let before = moment(page).await?;
     let scrubber = page.find("slider", "Point in time").await?;
@@ -278,19 +276,19 @@ async fn go_to(page: &Page, place: f64) -> Result<(u64, Value)> {
     Ok((tick(page).await?, seen))
 }
 
-/// Presses a key that leads to another moment; what is to be seen there.
+/// Presses a key that changes the moment, and returns the visible state.
 async fn press(page: &Page, key: &str) -> Result<Value> {
     let before = moment(page).await?;
     page.press(key).await?;
     seen_after(page, &before).await
 }
 
-/// How many slots the first server has done.
+/// The number of slots that the first server has applied.
 fn count(seen: &Value) -> u64 {
     seen["servers"][0]["count"].as_u64().unwrap_or_default()
 }
 
-/// So far along the scrubber the log still grows, and not much further: behind that nothing happens but heartbeats.
+/// Returns a scrubber position shortly before the log stops growing and only heartbeats remain.
 async fn busy_part(page: &Page) -> Result<f64> {
     let all = count(&seen(page).await?);
     let (mut grows, mut rests) = (0.0, 1.0);
@@ -304,7 +302,7 @@ async fn busy_part(page: &Page) -> Result<f64> {
     Ok(grows)
 }
 
-/// Goes to and fro, by the scrubber and by keys: what is to be seen at a tick, of ticks in order. Whenever one comes back to a moment, it is the same.
+/// Seeks back and forth, and checks that revisited moments look the same. Returns the visited states, sorted by tick.
 async fn to_and_fro(page: &Page) -> Result<Vec<(u64, Value)>> {
     let busy = busy_part(page).await?;
     let mut visits = Vec::new();
@@ -312,22 +310,21 @@ async fn to_and_fro(page: &Page) -> Result<Vec<(u64, Value)>> {
         visits.push(go_to(page, place * busy).await?);
     }
     for (place, visit) in PLACES.iter().zip(&visits) {
-        ensure!(go_to(page, place * busy).await? == *visit, "at {} it is something else the second time", visit.0);
+        ensure!(go_to(page, place * busy).await? == *visit, "at {} the state differs the second time", visit.0);
     }
     let on = press(page, "ArrowRight").await?;
     press(page, "ArrowRight").await?;
-    ensure!(press(page, "ArrowLeft").await? == on, "after a step on and back it is something else");
+    ensure!(press(page, "ArrowLeft").await? == on, "after a step on and back the state differs");
     let end = press(page, "End").await?;
     press(page, "Home").await?;
-    ensure!(press(page, "End").await? == end, "the end is something else the second time");
+    ensure!(press(page, "End").await? == end, "the end differs the second time");
     visits.sort_by_key(|(tick, _)| *tick);
     let counts: Vec<u64> = visits.iter().map(|(_, seen)| count(seen)).collect();
     ensure!(counts.windows(2).all(|pair| pair[0] < pair[1]), "the log does not grow: {counts:?}");
     Ok(visits)
 }
 
-/// A long log is played as fast as it goes, and gone to and fro in: whichever way one comes to a moment, one sees what somebody sees who comes there from the
-/// start.
+/// Seeking must show the same state as playing from the start.
 async fn a_long_log_shows_the_state_of_each_moment(lab: Lab) -> Result<()> {
     for protocol in ["multipaxos", "zab"] {
         let load = format!("load {COMMANDS} pause 1");
@@ -339,16 +336,16 @@ async fn a_long_log_shows_the_state_of_each_moment(lab: Lab) -> Result<()> {
         let elsewhere = lab.blank(&Want::default()).await?;
         let told = by_api(&lab, &elsewhere, TOLD, json!([text, ticks])).await?;
         let told = told.as_array().cloned().unwrap_or_default();
-        ensure!(told.len() == visits.len(), "the API tells of {} moments, and not of {ticks:?}", told.len());
+        ensure!(told.len() == visits.len(), "the API returned {} states for {ticks:?}", told.len());
         for ((tick, seen), told) in visits.iter().zip(&told) {
-            let both = || format!("the page shows\n{seen}\nand a run that comes there has\n{told}");
+            let both = || format!("the page shows\n{seen}\nand the API gives\n{told}");
             ensure!(seen == told, "under {protocol}, at {tick}, {}", both());
         }
     }
     Ok(())
 }
 
-/// Has time pass as fast as it may.
+/// Sets the highest speed.
 async fn until_fastest(page: &Page) -> Result<()> {
     let is_fastest = "const speed = document.querySelector('.speed input'); return speed.value === speed.max";
     while page.script(is_fastest, vec![]).await? != json!(true) {
@@ -357,7 +354,7 @@ async fn until_fastest(page: &Page) -> Result<()> {
     Ok(())
 }
 
-/// A run of this text, at the fastest speed until all servers have done all that the client asks for, and then paused.
+/// Plays a scenario at top speed until every server has the last command, then pauses.
 async fn played_to_the_end(lab: &Lab, text: &str) -> Result<Rc<Page>> {
     let page = lab.open("index.html").await?;
     open_dialog(&page, "Text", "The run as text").await?;
@@ -372,7 +369,7 @@ async fn played_to_the_end(lab: &Lab, text: &str) -> Result<Rc<Page>> {
     );
     let deadline = Instant::now() + 6 * PATIENCE;
     while page.script(&all, vec![]).await? != json!(true) {
-        ensure!(Instant::now() < deadline, "not all is done by {}", moment(&page).await?);
+        ensure!(Instant::now() < deadline, "the log is incomplete at {}", moment(&page).await?);
         tokio::time::sleep(Duration::from_millis(50)).await;
     }
     page.press("Space").await?;

@@ -28,7 +28,7 @@ mod zookeeper;
 
 use crate::suite::Case;
 
-/// In the order in which they are run: the cheap and fundamental first.
+/// All cases in running order, with the quick and basic ones first.
 pub fn all() -> impl Iterator<Item = &'static Case> {
     [
         smoke::CASES,
@@ -54,7 +54,7 @@ pub fn all() -> impl Iterator<Item = &'static Case> {
         hosts::CASES,
         access::CASES,
         forced_colors::CASES,
-        // (`./dev test recipes` makes the pages for these.)
+        // `./dev test recipes` builds the pages for these.
         if std::env::var_os("E2E_RECIPES").is_some() { recipes::CASES } else { &[] },
     ]
     .into_iter()

@@ -1,4 +1,4 @@
-//! What moves while time passes: the browser moves it by itself, and the clock says where it has to be.
+//! Browser-driven animations must agree with the simulation clock.
 
 use super::check::play_text;
 use super::person::{click_meanwhile, moment, stands_at, tick, until_tick};
@@ -10,18 +10,18 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
 pub const CASES: &[Case] = cases![
-    a_message_paused_in_mid_flight_stands_where_the_clock_says,
+    a_paused_message_matches_the_clock,
     two_playing_pages_show_the_same_moment_at_the_same_place,
     a_change_of_speed_does_not_make_anything_jump,
 ];
 
-/// One message, a long time under way.
+/// A scenario with one slow message.
 const TEXT: &str = "paxos 1\nnodes 2\nproposers n1\nseed 3\nlatency 60\ntimeout 500\nat 0 propose n1 \"blue\"\n";
 
-/// A tick is so much of the way, in parts of it; and a frame at speed 1 is less than a quarter of that.
+/// The fraction of its path that the message travels per tick. A frame at speed 1 covers less than a quarter of that.
 const TICK: f64 = 1.0 / 60.0;
 
-/// Where the first message is on its way from n1 to n2, as a part of the way between their middles.
+/// Defines `part()`: the first message's position, from 0 at n1's centre to 1 at n2's.
 const PART: &str = "
     const part = () => {
         const middle = (element) => { const box = element.getBoundingClientRect(); return [box.x + box.width / 2, box.y + box.height / 2] };
@@ -34,10 +34,10 @@ const PART: &str = "
 
 async fn part(page: &Page) -> Result<f64> {
     let found = page.script(&format!("{PART} return part()"), vec![]).await?;
-    found.as_f64().context("no message is under way")
+    found.as_f64().context("no message is in flight")
 }
 
-/// Notes for some frames where the message is whenever the clock has just come to another tick.
+/// Records the message's position at each new tick, for the given duration.
 async fn followed(page: &Page, milliseconds: u32) -> Result<BTreeMap<u64, f64>> {
     let script = format!(
         "{PART} const [milliseconds, done] = arguments, found = {{}}, start = performance.now();
@@ -52,11 +52,11 @@ async fn followed(page: &Page, milliseconds: u32) -> Result<BTreeMap<u64, f64>> 
     );
     let found = page.browser.client.execute_async(&script, vec![json!(milliseconds)]).await?;
     let entry = |(tick, at): (&String, &Value)| Some((tick.parse().ok()?, at.as_f64()?));
-    Ok(found.as_object().context("nothing was noted")?.iter().filter_map(entry).collect())
+    Ok(found.as_object().context("no positions were recorded")?.iter().filter_map(entry).collect())
 }
 
-/// Paused, a message stands where it also stands when one goes to that moment; and between two moments it has come as far as time has.
-async fn a_message_paused_in_mid_flight_stands_where_the_clock_says(lab: Lab) -> Result<()> {
+/// Pausing and seeking give the same position, and distance is proportional to time.
+async fn a_paused_message_matches_the_clock(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     play_text(&page, TEXT).await?;
     page.click("button", "Play").await?;
@@ -69,7 +69,7 @@ async fn a_message_paused_in_mid_flight_stands_where_the_clock_says(lab: Lab) ->
     click_meanwhile(&page, "button", "Pause").await?;
     page.find("button", "Play").await?;
     let (second, at_second) = (tick(&page).await?, part(&page).await?);
-    // Between the edges of the nodes it is a little less than from middle to middle.
+    // Messages travel from edge to edge, which is shorter than from centre to centre.
     let speed = (at_second - at_first) / (second - first) as f64 / TICK;
     ensure!((0.5..1.0).contains(&speed), "{first}: {at_first}, {second}: {at_second}");
     let scrubber = page.find("slider", "Point in time").await?;
@@ -87,7 +87,6 @@ async fn a_message_paused_in_mid_flight_stands_where_the_clock_says(lab: Lab) ->
     lab.calm(&page).await
 }
 
-/// At the same tick both have the message at the same place, as near as frames allow.
 async fn two_playing_pages_show_the_same_moment_at_the_same_place(lab: Lab) -> Result<()> {
     let (one, other) = (lab.open("index.html").await?, lab.open("index.html").await?);
     let mut found = Vec::new();
@@ -98,9 +97,9 @@ async fn two_playing_pages_show_the_same_moment_at_the_same_place(lab: Lab) -> R
         found.push(followed(page, 2_000).await?);
     }
     let both: Vec<_> = found[0].iter().filter_map(|(tick, at)| Some((tick, *at, *found[1].get(tick)?))).collect();
-    ensure!(both.len() >= 5, "hardly any tick was seen in both: {found:?}");
+    ensure!(both.len() >= 5, "too few ticks were recorded in both: {found:?}");
     for (tick, here, there) in both {
-        // (A busy machine brings the text of a tick late by as much.)
+        // On a busy machine, the clock's text can lag by this much.
         ensure!(
             (here - there).abs() < 3.0 * TICK,
             "at tick {tick} the message is at {here} here, and there at {there}"
@@ -110,7 +109,6 @@ async fn two_playing_pages_show_the_same_moment_at_the_same_place(lab: Lab) -> R
     lab.calm(&other).await
 }
 
-/// Time goes on from where it is, and the message with it.
 async fn a_change_of_speed_does_not_make_anything_jump(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     play_text(&page, TEXT).await?;
@@ -122,7 +120,7 @@ async fn a_change_of_speed_does_not_make_anything_jump(lab: Lab) -> Result<()> {
     }
     let after = followed(&page, 1_500).await?;
     let all: Vec<(u64, f64)> = before.into_iter().chain(after).collect();
-    ensure!(all.len() >= 4, "hardly any tick was seen: {all:?}");
+    ensure!(all.len() >= 4, "too few ticks were recorded: {all:?}");
     for pair in all.windows(2) {
         let [(tick, at), (next, then)] = [pair[0], pair[1]];
         let expected = (next - tick) as f64 * TICK;

@@ -16,7 +16,7 @@ pub const CASES: &[Case] = cases![
 
 const LESSONS: usize = 14;
 
-/// Presses Go on, but only where a reader could: in sight and not covered. Returns true if it did, or the words at the lesson's end.
+/// Clicks Go on if it is visible and uncovered, and returns true. At the end of a lesson, returns the closing text.
 const GO_ON: &str = "
     const reachable = (one) => {
         const box = one?.getBoundingClientRect();

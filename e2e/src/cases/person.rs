@@ -1,4 +1,4 @@
-//! What a person does on this page again and again: reads the time, steps to a moment, listens, opens a dialog, takes a link.
+//! Common user actions and observations, shared by the cases.
 
 use crate::page::{Name, PATIENCE, Page, containing, says_stale, starts_with};
 use crate::suite::Lab;
@@ -8,10 +8,10 @@ use serde_json::{Value, json};
 use std::rc::Rc;
 use std::time::{Duration, Instant};
 
-/// The scenario that the page opens with: `n1` proposes “value1” at 0, and everybody knows it at 110.
+/// The last moment of the opening scenario, when all nodes have learned “value1”.
 pub const FIRST_END: &str = "110+1";
 
-// ----------------------------------------------------------------------------------------------------------------- time
+// ----- time
 
 /// The moment that the transport shows: `41+1`, or a tick alone.
 pub async fn moment(page: &Page) -> Result<String> {
@@ -41,7 +41,7 @@ pub async fn stands_at(page: &Page, wanted: &str) -> Result<()> {
     }
 }
 
-/// Presses a key that leads to another moment, and waits until that is shown: a glide there ends first, and what was pressed is drawn only then.
+/// Presses a key that changes the moment, and returns the new moment once it is shown.
 pub async fn press_on(page: &Page, chord: &str) -> Result<String> {
     let before = moment(page).await?;
     page.press(chord).await?;
@@ -60,23 +60,23 @@ pub async fn step_to(page: &Page, wanted: &str) -> Result<()> {
         let now = press_on(page, "ArrowRight").await.with_context(|| format!("on the way to {wanted}"))?;
         seen.push(now);
     }
-    bail!("stepping never came to {wanted}, but to {}", seen.join(", "))
+    bail!("stepping never reached {wanted}; it visited {}", seen.join(", "))
 }
 
-/// Waits until time has come this far, and goes on wherever it waits for its reader.
+/// Waits for this tick, clicking Go on at each caption.
 pub async fn until_tick(page: &Page, wanted: u64) -> Result<()> {
     let deadline = Instant::now() + 2 * PATIENCE;
     while tick(page).await? < wanted {
         page.script("document.querySelector('.go-on')?.click()", vec![]).await?;
         if Instant::now() > deadline {
-            bail!("time should come to {wanted}, and is {}", moment(page).await?);
+            bail!("time should reach {wanted}, and is {}", moment(page).await?);
         }
         tokio::time::sleep(Duration::from_millis(30)).await;
     }
     Ok(())
 }
 
-/// Plays until time has come this far, and pauses. (The speed must leave time to press the key.)
+/// Plays to this tick and pauses. The speed must leave enough time to press the key.
 pub async fn play_past(page: &Page, wanted: u64) -> Result<()> {
     page.press("Space").await?;
     until_tick(page, wanted).await?;
@@ -85,9 +85,9 @@ pub async fn play_past(page: &Page, wanted: u64) -> Result<()> {
     Ok(())
 }
 
-// ------------------------------------------------------------------------------------------------------- what is to hear
+// ----- live regions
 
-/// Begins to note what the live regions say.
+/// Starts recording the announcements of live regions.
 pub async fn listen(page: &Page) -> Result<()> {
     let script = "const told = window.__probe.told = [];
         const look = () => {
@@ -101,13 +101,13 @@ pub async fn listen(page: &Page) -> Result<()> {
     page.script(script, vec![]).await.map(|_| ())
 }
 
-/// What the live regions have said since [`listen`].
+/// Returns the announcements since [`listen`].
 pub async fn told(page: &Page) -> Result<Vec<String>> {
     let told = page.script("return window.__probe.told", vec![]).await?;
     Ok(told.as_array().into_iter().flatten().filter_map(Value::as_str).map(str::to_owned).collect())
 }
 
-/// Waits until the live regions have said something with `text` in it.
+/// Waits for an announcement that contains `text`.
 pub async fn heard(page: &Page, text: &str) -> Result<()> {
     let deadline = Instant::now() + PATIENCE;
     loop {
@@ -122,9 +122,9 @@ pub async fn heard(page: &Page, text: &str) -> Result<()> {
     }
 }
 
-// -------------------------------------------------------------------------------------------------- things on the stage
+// ----- the stage
 
-/// The node's whole name as it is now: `n2, up, has promised 1.n1, …`.
+/// Returns the node's accessible name: `n2, up, has promised 1.n1, …`.
 pub async fn state(page: &Page, node: &str) -> Result<String> {
     let names = page.names("button").await?;
     let state =
@@ -132,12 +132,12 @@ pub async fn state(page: &Page, node: &str) -> Result<String> {
     state.with_context(|| format!("no node {node} on the stage"))
 }
 
-/// Whether the page was only redrawn while it was looked at.
+/// Whether a redraw caused the error by making an element stale.
 fn redrawn(error: &anyhow::Error) -> bool {
     says_stale(&format!("{error:#}"))
 }
 
-/// Waits for something while messages come and go all around it.
+/// Finds an element during playback, retrying after redraws.
 pub async fn find_meanwhile(page: &Page, role: &str, name: impl Into<Name>) -> Result<Element> {
     let name = name.into();
     for _ in 0..10 {
@@ -146,10 +146,10 @@ pub async fn find_meanwhile(page: &Page, role: &str, name: impl Into<Name>) -> R
             found => return found,
         }
     }
-    bail!("{role} {name} was redrawn ten times while being looked at")
+    bail!("{role} {name} was redrawn ten times during the lookup")
 }
 
-/// Clicks something while messages come and go all around it.
+/// Clicks an element during playback, retrying after redraws.
 pub async fn click_meanwhile(page: &Page, role: &str, name: impl Into<Name>) -> Result<()> {
     let name = name.into();
     for _ in 0..10 {
@@ -183,7 +183,7 @@ pub async fn open_node(page: &Page, node: &str) -> Result<()> {
     Ok(())
 }
 
-/// Gives a command by the node's panel, which it opens if it is not open.
+/// Clicks a command in the node's panel, opening the panel if needed.
 pub async fn command_node(page: &Page, node: &str, command: &str) -> Result<()> {
     if !page.has("dialog", node).await? {
         open_node(page, node).await?;
@@ -192,7 +192,7 @@ pub async fn command_node(page: &Page, node: &str, command: &str) -> Result<()> 
     click_in(page, &panel, "button", command).await
 }
 
-/// Lets a node propose a value by its panel.
+/// Proposes a value from the node's panel.
 pub async fn propose(page: &Page, node: &str, value: &str) -> Result<()> {
     open_node(page, node).await?;
     page.fill("textbox", "Value to propose", value).await?;
@@ -200,7 +200,7 @@ pub async fn propose(page: &Page, node: &str, value: &str) -> Result<()> {
     page.gone("dialog", node).await
 }
 
-/// Clicks something inside another thing.
+/// Clicks a descendant of `inside`.
 pub async fn click_in(page: &Page, inside: &Element, role: &str, name: impl Into<Name>) -> Result<()> {
     let name = name.into();
     let element = page.find_in(Some(inside), role, &name).await?;
@@ -222,19 +222,19 @@ pub async fn region_says(page: &Page, role: &str, name: &str, text: &str) -> Res
     }
 }
 
-/// The panel "Why" says this.
+/// Waits until the Why panel contains `text`.
 pub async fn why_says(page: &Page, text: &str) -> Result<()> {
     region_says(page, "complementary", "Why: the last step and the selection", text).await
 }
 
-// ------------------------------------------------------------------------------------------------------------- dialogs
+// ----- dialogs
 
-/// What a field holds.
+/// Returns the value of a text field.
 pub async fn value(page: &Page, name: &str) -> Result<String> {
     Ok(page.find("textbox", name).await?.prop("value").await?.unwrap_or_default())
 }
 
-/// Presses a dialog's button, and waits for the dialog.
+/// Clicks a button and waits for the dialog that it opens.
 pub async fn open_dialog(page: &Page, button: impl Into<Name>, dialog: &str) -> Result<()> {
     page.click("button", button).await?;
     page.find("dialog", dialog).await?;
@@ -257,7 +257,7 @@ pub async fn close_dialog(page: &Page, dialog: &str) -> Result<()> {
     page.gone("dialog", dialog).await
 }
 
-/// What is chosen, and whether all holds, as the dialog behind the chip says it.
+/// Returns the text of the verdict dialog.
 pub async fn verdict(page: &Page) -> Result<String> {
     open_dialog(page, containing(": details"), "Is it still correct?").await?;
     let text = page.find("dialog", "Is it still correct?").await?.text().await?;
@@ -265,12 +265,12 @@ pub async fn verdict(page: &Page) -> Result<String> {
     Ok(text)
 }
 
-/// Fails unless the dialog behind the chip says that all five properties hold, and `chosen` under "Chosen".
+/// Checks that the verdict dialog shows all five properties holding and contains `chosen`.
 pub async fn all_holds_and(page: &Page, chosen: &str) -> Result<()> {
     page.find("button", "Agreement holds so far: details").await?;
     let verdict = verdict(page).await?;
     ensure!(verdict.matches("holds").count() >= 5, "not all properties hold: {verdict}");
-    ensure!(verdict.contains(chosen), "“{chosen}” should be said of what is chosen: {verdict}");
+    ensure!(verdict.contains(chosen), "“{chosen}” is missing from the verdict: {verdict}");
     Ok(())
 }
 
@@ -295,14 +295,14 @@ pub async fn shared_text(page: &Page) -> Result<String> {
     Ok(text)
 }
 
-// -------------------------------------------------------------------------------------------------------------- digests
+// ----- digests
 
 /// The digest of the state that the page shows: 16 hexadecimal digits.
 pub async fn digest(page: &Page) -> Result<String> {
     page.text_of("return document.querySelector('[data-digest]')?.dataset.digest ?? ''").await
 }
 
-/// What the JavaScript API says of a link.
+/// A link's run, as reported by the JavaScript API.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Judged {
     pub digest: String,
@@ -310,7 +310,7 @@ pub struct Judged {
     pub text: String,
 }
 
-/// Opens a page of another origin that has the JavaScript API and defines a function of these arguments with it; what the function gives for these.
+/// Calls a JavaScript function on a page of another origin, with `Playground` in scope, and returns its result.
 pub async fn by_api(lab: &Lab, page: &Page, function: &str, arguments: Value) -> Result<Value> {
     let api = lab.site.url("www/paxos.js");
     let asks = lab.elsewhere.put(
@@ -347,7 +347,7 @@ pub async fn judged(lab: &Lab, page: &Page, links: &[&str]) -> Result<Vec<Judged
         .collect())
 }
 
-/// A person with a fresh profile follows a link.
+/// Opens a link in a fresh browser profile.
 pub async fn follow(lab: &Lab, link: &str) -> Result<Rc<Page>> {
     let page = lab.blank(&crate::browser::Want::default()).await?;
     page.goto(link).await?;
@@ -355,7 +355,7 @@ pub async fn follow(lab: &Lab, link: &str) -> Result<Rc<Page>> {
     Ok(page)
 }
 
-/// Tab until the focus is on something that fits.
+/// Presses Tab until the focused element's role and name start with `wanted`.
 pub async fn tab_to(page: &Page, wanted: &str) -> Result<()> {
     let mut seen = Vec::new();
     for _ in 0..40 {
@@ -366,5 +366,5 @@ pub async fn tab_to(page: &Page, wanted: &str) -> Result<()> {
         seen.push(focused);
         page.press("Tab").await?;
     }
-    bail!("Tab never came to “{wanted}”, but to: {}", seen.join(" | "))
+    bail!("Tab never reached “{wanted}”; it visited: {}", seen.join(" | "))
 }

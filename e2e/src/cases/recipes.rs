@@ -1,5 +1,5 @@
-//! Pages that authors make with their own tools, as docs/embedding.md tells them to. `./dev test recipes` has the tools build them into
-//! the folder `E2E_RECIPES`, for a playground at the port `E2E_RECIPES_PORT`.
+//! The recipes of docs/embedding.md. `./dev test recipes` builds them into the folder `E2E_RECIPES`, pointing at a
+//! playground on port `E2E_RECIPES_PORT`.
 
 use super::element::plays;
 use crate::browser::Want;
@@ -32,10 +32,10 @@ async fn jupyter(lab: Lab) -> Result<()> {
     plays_in(lab, "jupyter", "index.html").await
 }
 
-/// The page is on one origin, and the playground on another, which allows strangers to read its files, or does not.
+/// Plays a recipe's page against a playground on another origin, with and without CORS headers.
 async fn plays_in(lab: Lab, recipe: &str, file: &str) -> Result<()> {
-    let folder = var("E2E_RECIPES").context("E2E_RECIPES does not say where the pages are")?;
-    let port = var("E2E_RECIPES_PORT").context("E2E_RECIPES_PORT does not say where they look for the playground")?;
+    let folder = var("E2E_RECIPES").context("E2E_RECIPES is not set")?;
+    let port = var("E2E_RECIPES_PORT").context("E2E_RECIPES_PORT is not set")?;
     let author = Site::start(&Path::new(&folder).join(recipe), "/", 0, true).await?;
     let playground = Site::start(&lab.dist, "/paxos/", port.parse()?, false).await?;
     for shares in [true, false] {
@@ -45,10 +45,10 @@ async fn plays_in(lab: Lab, recipe: &str, file: &str) -> Result<()> {
         let page = lab.blank(&Want::default()).await?;
         page.goto(&author.url(file)).await?;
         plays(&page, "teal").await.with_context(|| format!("with Access-Control-Allow-Origin: {shares}"))?;
-        // (Tools have complaints of their own, such as that nobody told them how to colour this language.)
+        // Ignore the tools' own warnings, such as an unknown language for highlighting.
         let mut complaints = page.complaints().await?;
         complaints.retain(|line| line.starts_with("policy: ") || line.contains(playground.origin()));
-        ensure!(complaints.is_empty(), "the page complains: {}", complaints.join("; "));
+        ensure!(complaints.is_empty(), "the page logged errors: {}", complaints.join("; "));
     }
     Ok(())
 }

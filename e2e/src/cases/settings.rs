@@ -17,7 +17,6 @@ async fn speaks(page: &Page, tag: &str) -> Result<()> {
     Ok(())
 }
 
-/// From English to Chinese and back, kept over a reload.
 async fn the_language_is_switched_and_kept(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     speaks(&page, "en").await?;
@@ -44,7 +43,7 @@ async fn the_language_is_switched_and_kept(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// A Chinese browser gets the page in Chinese, and no English words are left in it: not on it, not in names, not in the dialogs.
+/// With a Chinese browser, no English remains in the text, accessible names or dialogs.
 async fn chinese_is_chinese_throughout(lab: Lab) -> Result<()> {
     let page = lab.open_as(&Want { lang: "zh-CN".into(), ..Want::default() }, "index.html").await?;
     speaks(&page, "zh-Hans").await?;
@@ -86,7 +85,7 @@ async fn chinese_is_chinese_throughout(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// Words of three and more Latin letters, but for those that are the same in Chinese, code and addresses.
+/// Fails on any word of three or more Latin letters outside code, text areas and the allowed list.
 async fn only_chinese(page: &Page, when: &str) -> Result<()> {
     let script = r#"
         const allowed = new Set(arguments[0]);
@@ -103,7 +102,7 @@ async fn only_chinese(page: &Page, when: &str) -> Result<()> {
         };
         walk(document.body);
         return [...new Set(found)].slice(0, 12).join(" | ");"#;
-    // The name of the page and of the protocol, the value of the first scenario, names of standards.
+    // Product names, protocol terms and scenario values.
     let allowed = [
         "Paxos",
         "Multi",
@@ -123,7 +122,7 @@ async fn only_chinese(page: &Page, when: &str) -> Result<()> {
         "red",
         "teal",
         "disk",
-        // What ZooKeeper calls its own, and a user in a scenario.
+        // ZooKeeper identifiers, and a user name from a scenario.
         "ConnectionLoss",
         "addWatch",
         "multi",
@@ -136,7 +135,6 @@ async fn only_chinese(page: &Page, when: &str) -> Result<()> {
     Ok(())
 }
 
-/// Light, dark, and as the system has it; kept over a reload.
 async fn the_theme_is_switched_and_kept(lab: Lab) -> Result<()> {
     let background = |dark: bool| {
         let compare = if dark { "< 90" } else { "> 200" };

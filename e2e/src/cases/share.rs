@@ -1,4 +1,4 @@
-//! Links: copied, opened by somebody else, broken.
+//! Sharing links, and opening broken ones.
 
 use super::person::{
     close_dialog, command_node, digest, follow, judged, moment, node_is, open_dialog, press_on, propose, shared_link,
@@ -11,7 +11,7 @@ use crate::suite::{Case, Lab};
 use anyhow::{Result, ensure};
 
 pub const CASES: &[Case] = cases![
-    a_link_shows_somebody_else_the_same_run,
+    a_link_reproduces_the_run,
     a_reload_shows_as_much_as_was_played,
     a_link_to_the_start_opens_at_the_start,
     the_copy_button_says_that_it_copied,
@@ -19,8 +19,8 @@ pub const CASES: &[Case] = cases![
     a_broken_link_pasted_into_an_open_page_loses_nothing,
 ];
 
-/// A run with faults and a branch is copied as a link; a fresh profile finds the same moment, states, text and digest.
-async fn a_link_shows_somebody_else_the_same_run(lab: Lab) -> Result<()> {
+/// The run has faults and a branch. A fresh profile must get the same moment, states, text and digest.
+async fn a_link_reproduces_the_run(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     step_to(&page, "63+1").await?;
     page.press("Home").await?;
@@ -34,7 +34,7 @@ async fn a_link_shows_somebody_else_the_same_run(lab: Lab) -> Result<()> {
         press_on(&page, "ArrowRight").await?;
     }
     let here = moment(&page).await?;
-    // On and back at once, while time still glides, leads to where one was.
+    // Stepping back during a forward step's animation returns to the same moment.
     page.press("ArrowRight").await?;
     page.press("ArrowLeft").await?;
     stands_at(&page, &here).await?;
@@ -54,7 +54,7 @@ async fn a_link_shows_somebody_else_the_same_run(lab: Lab) -> Result<()> {
         node_is(&other, node, state).await?;
     }
     other.find("button", "Branches 2/2").await?;
-    ensure!(shared_text(&other).await? == text, "the text is another:\n{text}\n---\n{}", shared_text(&other).await?);
+    ensure!(shared_text(&other).await? == text, "the text differs:\n{text}\n---\n{}", shared_text(&other).await?);
     let again = shared_link(&other, true).await?;
     lab.calm(&page).await?;
     lab.calm(&other).await?;
@@ -63,8 +63,8 @@ async fn a_link_shows_somebody_else_the_same_run(lab: Lab) -> Result<()> {
     ensure!(both[0].digest == here_digest, "the page says {here_digest}, the link {both:?}");
     ensure!(both[0] == both[1], "the runs differ: {both:?}");
     ensure!(both[0].moment == here, "the link is to {}, the page showed {here}", both[0].moment);
-    ensure!(both[0].text.trim() == text.trim(), "the text of the link is another:\n{}\n---\n{text}", both[0].text);
-    // And it plays on alike.
+    ensure!(both[0].text.trim() == text.trim(), "the text of the link differs:\n{}\n---\n{text}", both[0].text);
+    // Both pages continue identically.
     other.goto(&link).await?;
     other.mounted().await?;
     stands_at(&other, &here).await?;
@@ -78,14 +78,13 @@ async fn a_link_shows_somebody_else_the_same_run(lab: Lab) -> Result<()> {
     same_digest(&page, &other).await
 }
 
-/// Fails unless both pages show the same state to the last bit.
 async fn same_digest(page: &Page, other: &Page) -> Result<()> {
     let (one, two) = (digest(page).await?, digest(other).await?);
-    ensure!(one == two, "the one shows the state {one}, the other {two}");
+    ensure!(one == two, "the digests differ: {one} and {two}");
     Ok(())
 }
 
-/// What was not played before the page was left is not shown after: a command at the end opens no branch.
+/// A reload does not play ahead, so a command at the end opens no branch.
 async fn a_reload_shows_as_much_as_was_played(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     step_to(&page, "20+1").await?;
@@ -107,7 +106,6 @@ async fn a_reload_shows_as_much_as_was_played(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// The choice “The start” is in the link.
 async fn a_link_to_the_start_opens_at_the_start(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     step_to(&page, "20+1").await?;
@@ -119,14 +117,13 @@ async fn a_link_to_the_start_opens_at_the_start(lab: Lab) -> Result<()> {
     node_is(&other, "n3", "n3, up").await?;
     step_to(&other, "20+2").await?;
     node_is(&other, "n3", "n3, down").await?;
-    // Once changed, the address no longer claims to be the run.
+    // Changing the run clears the link from the URL.
     command_node(&other, "n3", "Restart").await?;
-    other.until("the address is plain", "return location.hash === ''").await?;
+    other.until("the URL fragment is cleared", "return location.hash === ''").await?;
     lab.calm(&page).await?;
     lab.calm(&other).await
 }
 
-/// The copy buttons put the text on the clipboard, or say that they could not.
 async fn the_copy_button_says_that_it_copied(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     open_dialog(&page, "Share", "Share").await?;
@@ -143,7 +140,7 @@ async fn the_copy_button_says_that_it_copied(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// A link that was cut off, changed, of a newer version or no link at all: the message says which, and the text is kept.
+/// Truncated, damaged, newer and unrelated links each get their own message.
 async fn a_broken_link_is_explained_and_kept(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     let link = shared_link(&page, false).await?;
@@ -160,29 +157,32 @@ async fn a_broken_link_is_explained_and_kept(lab: Lab) -> Result<()> {
     ];
     let page = lab.blank(&Want::default()).await?;
     for (broken, message) in cases {
-        // By way of another page, since a mere change of the fragment would load nothing.
+        // Leave the page first, because changing only the fragment would not reload it.
         page.goto("about:blank").await?;
         page.goto(&format!("{}#{broken}", lab.site.url("index.html"))).await?;
         page.mounted().await?;
         page.find("dialog", "This link could not be opened").await?;
         let dialog = page.find("dialog", "This link could not be opened").await?.text().await?;
-        ensure!(dialog.contains(message), "of {broken} it should say “{message}”; it says: {dialog}");
-        ensure!(value(&page, "The link’s text").await? == broken, "kept is {}", value(&page, "The link’s text").await?);
+        ensure!(dialog.contains(message), "for {broken} the dialog should say “{message}”; it says: {dialog}");
+        ensure!(
+            value(&page, "The link’s text").await? == broken,
+            "the kept text is {}",
+            value(&page, "The link’s text").await?
+        );
         close_dialog(&page, "This link could not be opened").await?;
         page.find("button", "Choose a scenario. Now open: Three nodes agree").await?;
-        page.until("the address has let go of it", "return location.hash === ''").await?;
+        page.until("the URL fragment is cleared", "return location.hash === ''").await?;
         lab.calm(&page).await?;
-        // Once read, it is not brought up again.
+        // The error does not reappear after a reload.
         page.reload().await?;
         page.mounted().await?;
         page.find("button", "Choose a scenario. Now open: Three nodes agree").await?;
-        ensure!(!page.has("dialog", "This link could not be opened").await?, "{broken} is brought up again");
+        ensure!(!page.has("dialog", "This link could not be opened").await?, "{broken} is reported again");
     }
     step_to(&page, "20+1").await?;
     lab.calm(&page).await
 }
 
-/// A broken link in the address of an open page: the run that is open stays, also over a reload.
 async fn a_broken_link_pasted_into_an_open_page_loses_nothing(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     step_to(&page, "20+1").await?;
@@ -193,7 +193,7 @@ async fn a_broken_link_pasted_into_an_open_page_loses_nothing(lab: Lab) -> Resul
     page.find("dialog", "This link could not be opened").await?;
     ensure!(
         value(&page, "The link’s text").await? == "p1.nonsense",
-        "kept is {}",
+        "the kept text is {}",
         value(&page, "The link’s text").await?
     );
     page.says("Nothing else is lost: the run that was open here is still open.").await?;
@@ -205,9 +205,9 @@ async fn a_broken_link_pasted_into_an_open_page_loses_nothing(lab: Lab) -> Resul
     page.reload().await?;
     page.mounted().await?;
     node_is(&page, "n3", "n3, down").await?;
-    ensure!(!page.has("dialog", "This link could not be opened").await?, "the broken link is brought up again");
+    ensure!(!page.has("dialog", "This link could not be opened").await?, "the broken link is reported again");
     stands_at(&page, "20+2").await?;
-    // A good link there opens, and the run before can be taken back.
+    // A valid link opens, and the previous run can be restored.
     let link = follow(&lab, &lab.site.url("index.html")).await?;
     step_to(&link, "41+1").await?;
     let good = shared_link(&link, true).await?;
@@ -219,7 +219,7 @@ async fn a_broken_link_pasted_into_an_open_page_loses_nothing(lab: Lab) -> Resul
     page.click("button", containing("Back to the run before")).await?;
     node_is(&page, "n3", "n3, down").await?;
     lab.calm(&page).await?;
-    // A run that came with the address, and stands only there, is in the address again.
+    // If the open run came from a link, that link returns to the URL.
     let other = follow(&lab, &good).await?;
     stands_at(&other, "41+1").await?;
     other.script("location.hash = 'p1.nonsense'", vec![]).await?;

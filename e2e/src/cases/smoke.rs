@@ -1,4 +1,4 @@
-//! The page stands: it loads from any folder, asks nobody else for anything, and does not die in silence.
+//! Smoke tests: the page loads from any path, contacts no other origin and reports fatal errors.
 
 use super::person::until_tick;
 use crate::axe;
@@ -13,10 +13,10 @@ use serde_json::json;
 pub const CASES: &[Case] = cases![
     loads_under_a_subpath,
     loads_only_what_is_weighed,
-    the_second_file_comes_once,
-    what_is_not_there_yet_is_waited_for,
+    the_second_file_loads_once,
+    an_early_click_waits_for_the_second_file,
     without_the_second_file_the_page_says_so,
-    the_browser_is_as_asked_for,
+    browser_options_take_effect,
     embed_loads_in_a_sandbox_of_another_origin,
     importing_the_module_mounts_nothing,
     a_trap_shows_the_panel,
@@ -25,19 +25,18 @@ pub const CASES: &[Case] = cases![
     a_page_that_cannot_load_says_so,
 ];
 
-/// The built page opens under `/some/where/`, mounts the app, and keeps calm.
 async fn loads_under_a_subpath(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     ensure!(page.text_of("return document.title").await?.contains("Paxos"));
     lab.calm(&page).await?;
-    // As a folder, too.
+    // The directory URL works too.
     page.goto(&lab.site.url("")).await?;
     page.mounted().await?;
     lab.calm(&page).await
 }
 
-/// Every file that the first screen asks for is named in index.html, where `./dev weight` reads what it weighs: in every language, theme
-/// and width. What comes after it may be another; but the page never stands still for it before anybody acts.
+/// `./dev weight` counts the files named in index.html, so the first screen must load no others, in any language, theme
+/// or width. It must not block on later files either.
 async fn loads_only_what_is_weighed(lab: Lab) -> Result<()> {
     let chinese = Want { dark: true, lang: "zh-CN".into(), ..Want::default() };
     let narrow = Want { size: (390, 844), ..Want::default() };
@@ -46,7 +45,8 @@ async fn loads_only_what_is_weighed(lab: Lab) -> Result<()> {
         let unnamed = unnamed_requests(&lab, &page).await?;
         ensure!(unnamed.is_empty(), "{unnamed:?} are not named in index.html");
         if lab.is_split()? {
-            page.until("the rest has come", "return performance.getEntriesByName('paxos-complete').length").await?;
+            page.until("the second file has loaded", "return performance.getEntriesByName('paxos-complete').length")
+                .await?;
         }
         ensure!(
             !page.stood_still().await?,
@@ -66,29 +66,28 @@ async fn unnamed_requests(lab: &Lab, page: &Page) -> Result<Vec<String>> {
     let first = "const [ready] = performance.getEntriesByName('paxos-ready');
         const first = performance.getEntriesByType('resource').filter((entry) => entry.startTime < ready.startTime);
         return first.map((entry) => entry.name)";
-    page.until("the first screen stands", "return performance.getEntriesByName('paxos-ready').length").await?;
+    page.until("the first screen is ready", "return performance.getEntriesByName('paxos-ready').length").await?;
     let asked: Vec<String> = serde_json::from_value(page.script(first, vec![]).await?)?;
     Ok(asked.into_iter().filter(is_unnamed).collect())
 }
 
-/// What the first screen does without is fetched, once, when that stands.
-async fn the_second_file_comes_once(lab: Lab) -> Result<()> {
+async fn the_second_file_loads_once(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     page.press("Tab").await?;
-    page.until("the second file has come", &format!("return {SECOND} === 1")).await?;
+    page.until("the second file has loaded", &format!("return {SECOND} === 1")).await?;
     page.click("button", "Play").await?;
     until_tick(&page, 65).await?;
     page.says("is chosen").await?;
-    page.until("it came once", &format!("return {SECOND} === 1")).await?;
+    page.until("the file was requested once", &format!("return {SECOND} === 1")).await?;
     lab.calm(&page).await
 }
 
-/// How often the second file was asked for.
+/// Counts the requests for the second WebAssembly file.
 const SECOND: &str =
     "performance.getEntriesByType('resource').filter((entry) => entry.name.includes('app_second.wasm')).length";
 
-/// Somebody who is quicker than the second file waits, and all is well. (A click by script: nothing moves before it.)
-async fn what_is_not_there_yet_is_waited_for(lab: Lab) -> Result<()> {
+/// Clicks by script, so that no pointer movement starts the download early.
+async fn an_early_click_waits_for_the_second_file(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     page.script(SHARE, vec![]).await?;
     page.find("dialog", "Share").await?;
@@ -98,7 +97,7 @@ async fn what_is_not_there_yet_is_waited_for(lab: Lab) -> Result<()> {
 const SHARE: &str =
     "[...document.querySelectorAll('button')].find((button) => button.textContent.includes('Share')).click()";
 
-/// The second file cannot be had, and the page cannot wait for it: it says so, and that nothing is lost. (What a person does can wait: see `keeping`.)
+/// A scripted click cannot be queued, so it fails with the error panel. `keeping` tests real input, which waits.
 async fn without_the_second_file_the_page_says_so(lab: Lab) -> Result<()> {
     let site = Site::start(&lab.dist, "/cut/off/", 0, true).await?;
     site.fail("app_second.wasm", Fault::Cut);
@@ -108,17 +107,17 @@ async fn without_the_second_file_the_page_says_so(lab: Lab) -> Result<()> {
     if !lab.is_split()? {
         return Ok(());
     }
-    // (The click throws as the page dies.)
+    // The click throws when the app fails.
     let _ = page.script(SHARE, vec![]).await;
     page.find("alertdialog", "The playground could not be loaded").await?;
     page.says("A part of the page could not be loaded.").await
 }
 
-/// Does no element have a transition?
+/// Whether all transitions are off.
 const STILL: &str = "return [...document.querySelectorAll('body *')].every((one) => parseFloat(getComputedStyle(one).transitionDuration) === 0)";
 
-/// The harness itself: size, scheme, motion and language reach the page.
-async fn the_browser_is_as_asked_for(lab: Lab) -> Result<()> {
+/// Tests the harness: the requested size, colour scheme, motion preference and language reach the page.
+async fn browser_options_take_effect(lab: Lab) -> Result<()> {
     let want = Want { size: (820, 640), dark: true, reduced_motion: true, lang: "zh-CN".into(), ..Want::default() };
     let page = lab.open_as(&want, "index.html").await?;
     let media = |query: &str| format!("return matchMedia('({query})').matches");
@@ -126,7 +125,7 @@ async fn the_browser_is_as_asked_for(lab: Lab) -> Result<()> {
     page.until("the scheme is dark", &media("prefers-color-scheme: dark")).await?;
     page.until("motion is reduced", &media("prefers-reduced-motion: reduce")).await?;
     page.until("the language is Chinese", "return navigator.language.startsWith('zh')").await?;
-    // A duration however short would do harm in WebKit (see style.css).
+    // Even very short transitions trigger a WebKit bug (see style.css).
     page.until("nothing has a transition", STILL).await?;
     let page = lab.open("index.html").await?;
     page.until("the scheme is light", &media("prefers-color-scheme: light")).await?;
@@ -171,7 +170,7 @@ async fn importing_the_module_mounts_nothing(lab: Lab) -> Result<()> {
     Ok(())
 }
 
-/// Kills the app the way a panic does, by a trap inside a callback, just after it has told its link.
+/// Simulates a panic: saves a link, then traps inside a callback.
 async fn trap(page: &Page) -> Result<()> {
     page.script("window.paxosKeepLink('#1-kept'); window.__probe.trap()", vec![]).await.map(|_| ())
 }
@@ -186,7 +185,7 @@ async fn a_trap_shows_the_panel(lab: Lab) -> Result<()> {
     let kept = field.prop("value").await?.unwrap_or_default();
     ensure!(kept == format!("{}#1-kept", lab.site.url("index.html")), "the link kept is {kept}");
     ensure!(page.focused().await? == "button Reload", "the focus is on {}", page.focused().await?);
-    // Nothing gets past it: not Escape, not a later panic.
+    // Neither Escape nor a second panic closes the panel.
     page.press("Escape").await?;
     page.press("Escape").await?;
     page.script("paxosPanicked('again')", vec![]).await?;
@@ -197,7 +196,7 @@ async fn a_trap_shows_the_panel(lab: Lab) -> Result<()> {
     page.mounted().await?;
     page.until("the kept run is put aside", "return localStorage.getItem('paxos-run') === null").await?;
     let aside = page.text_of("return localStorage.getItem('paxos-old')").await?;
-    ensure!(aside.contains(" 1-kept") && aside.contains(" p1.mine"), "put aside is {aside}");
+    ensure!(aside.contains(" 1-kept") && aside.contains(" p1.mine"), "the earlier runs are {aside}");
     ensure!(!page.url().await?.contains("kept"), "still at {}", page.url().await?);
 
     // Reload comes back to the link.
@@ -234,7 +233,6 @@ async fn the_panel_is_accessible(lab: Lab) -> Result<()> {
     Ok(())
 }
 
-/// Where its other files are missing, the page says that it could not be loaded, instead of loading for ever.
 async fn a_page_that_cannot_load_says_so(lab: Lab) -> Result<()> {
     let site = Site::start(&lab.dist, "/broken/", 0, true).await?;
     site.fail("/app", Fault::Missing);

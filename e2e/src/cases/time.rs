@@ -13,11 +13,11 @@ use anyhow::{Result, ensure};
 pub const CASES: &[Case] = cases![
     space_plays_to_the_decision,
     the_button_plays_to_the_decision,
-    steps_are_told_one_by_one,
+    each_step_is_announced,
     the_scrubber_goes_anywhere,
     the_scrubber_goes_by_events_within_a_tick,
     a_phone_has_the_same_buttons_and_says_things_once,
-    the_diagram_leads_to_an_event,
+    clicking_the_diagram_seeks,
     the_gallery_opens_and_goes_back,
     a_new_run_has_the_nodes_asked_for,
     a_text_is_played_or_its_error_shown,
@@ -31,7 +31,6 @@ async fn decided(page: &Page) -> Result<()> {
     all_holds_and(page, "1.n1 “value1”, by n1, n2 and n3").await
 }
 
-/// Space plays; the live region tells what happens; in the end all three nodes know “value1”, and agreement holds.
 async fn space_plays_to_the_decision(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     listen(&page).await?;
@@ -45,16 +44,11 @@ async fn space_plays_to_the_decision(lab: Lab) -> Result<()> {
     page.find("button", "Play").await?;
     stands_at(&page, FIRST_END).await?;
     let told = told(&page).await?;
-    ensure!(
-        told.len() >= 3,
-        "three seconds of playing should tell at least two steps; told were: {}",
-        told.join(" | ")
-    );
+    ensure!(told.len() >= 3, "three seconds of playing should announce at least two steps; got: {}", told.join(" | "));
     decided(&page).await?;
     lab.calm(&page).await
 }
 
-/// The button plays, and pauses again where time stood; captions tell the story.
 async fn the_button_plays_to_the_decision(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     page.click("button", "Play").await?;
@@ -64,7 +58,7 @@ async fn the_button_plays_to_the_decision(lab: Lab) -> Result<()> {
     click_meanwhile(&page, "button", "Pause").await?;
     page.find("button", "Play").await?;
     let paused = moment(&page).await?;
-    // Nothing moves while it is paused: the next frames change nothing.
+    // Wait 20 frames to check that the clock has stopped.
     page.browser
         .client
         .execute_async(
@@ -73,7 +67,6 @@ async fn the_button_plays_to_the_decision(lab: Lab) -> Result<()> {
         )
         .await?;
     ensure!(moment(&page).await? == paused, "paused at {paused}, and now it is {}", moment(&page).await?);
-    // The speed is a slider.
     let speed = page.find("slider", "Speed").await?;
     page.drag(&speed, (0.43, 0.5), (0.67, 0.5)).await?;
     page.until("it is fast", "return [...document.querySelectorAll('input[type=range]')].some((slider) => /^(4|5|7|10) times$/.test(slider.ariaValueText))").await?;
@@ -85,8 +78,8 @@ async fn the_button_plays_to_the_decision(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// → and ← lead from one step to the next, the live region tells each, and the panel at the side says why.
-async fn steps_are_told_one_by_one(lab: Lab) -> Result<()> {
+/// The live region announces each step, and the Why panel explains it.
+async fn each_step_is_announced(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     listen(&page).await?;
     why_says(&page, "Nothing has happened yet.").await?;
@@ -123,7 +116,7 @@ async fn steps_are_told_one_by_one(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// The scrubber is dragged back, and steered with the arrow keys once it has the focus.
+/// The scrubber responds to dragging and, once focused, to the arrow keys.
 async fn the_scrubber_goes_anywhere(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     step_to(&page, "84+1").await?;
@@ -142,7 +135,7 @@ async fn the_scrubber_goes_anywhere(lab: Lab) -> Result<()> {
     .await?;
     let said = scrubber.attr("aria-valuetext").await?.unwrap_or_default();
     ensure!(said.starts_with(&format!("t = {}", before - 1)) && said.contains("of 8"), "the slider says “{said}”");
-    // What has happened is still there.
+    // Seeking back keeps the later events.
     page.press("End").await?;
     page.until(
         "End leads to the end",
@@ -153,11 +146,11 @@ async fn the_scrubber_goes_anywhere(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// While all that has happened happened at tick 0, the scrubber goes from event to event.
+/// While all events are in tick 0, the scrubber moves by events.
 async fn the_scrubber_goes_by_events_within_a_tick(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     let disabled = "return document.querySelector('.scrubber input').disabled";
-    ensure!(page.text_of(disabled).await? == "true", "there is somewhere to go before anything has happened");
+    ensure!(page.text_of(disabled).await? == "true", "the scrubber is enabled before the first event");
     page.press("ArrowRight").await?;
     stands_at(&page, "0+1").await?;
     page.find("slider", "Point in time").await?.click().await?;
@@ -170,7 +163,7 @@ async fn the_scrubber_goes_by_events_within_a_tick(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// On a phone the end is reached by a button too; and the words of a notice are seen once, and heard.
+/// A notice is announced, but appears on screen only once.
 async fn a_phone_has_the_same_buttons_and_says_things_once(lab: Lab) -> Result<()> {
     let want = Want { size: (390, 844), reduced_motion: true, ..Want::default() };
     let page = lab.open_as(&want, "index.html").await?;
@@ -187,35 +180,33 @@ async fn a_phone_has_the_same_buttons_and_says_things_once(lab: Lab) -> Result<(
             "return [...document.querySelectorAll('p')].filter((p) => p.getBoundingClientRect().width > 2 && p.textContent.startsWith('Taken back: ')).length",
         )
         .await?;
-    ensure!(seen == "1", "it is seen {seen} times");
+    ensure!(seen == "1", "the notice appears {seen} times");
     lab.calm(&page).await
 }
 
-/// The cursor of the space-time diagram stands where time stands; a click on the diagram leads back to that moment.
-async fn the_diagram_leads_to_an_event(lab: Lab) -> Result<()> {
+/// The diagram's cursor follows the clock, and a click on the diagram seeks.
+async fn clicking_the_diagram_seeks(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     step_to(&page, "63+1").await?;
-    // Where the cursor's line is on the screen.
     let cursor = "const box = document.querySelector('[aria-label=\"Space-time diagram\"] .cursor-line').getBoundingClientRect();
         return box.x + box.width / 2";
     let late = page.script(cursor, vec![]).await?.as_f64().unwrap_or_default();
-    ensure!(late > 300.0, "at 63 the cursor stands at {late} pixels");
+    ensure!(late > 300.0, "at 63 the cursor is at {late} pixels");
     let drawing = page.find("img", starts_with("Space-time diagram")).await?;
     let (left, _, width, _) = drawing.rectangle().await?;
-    // Between the lines of n1 and n2, in the middle of what has happened.
+    // Click between the lines of n1 and n2, about halfway to the cursor.
     let at = ((left.max(0.0) + (late - left.max(0.0)) * 0.45 - left) / width, 0.3);
     page.drag(&drawing, at, at).await?;
     page.until("time has gone back", "const t = parseInt(document.querySelector('output[aria-live=off]').textContent.slice(4)); return t > 0 && t < 63").await?;
     let early = page.script(cursor, vec![]).await?.as_f64().unwrap_or_default();
     let clicked = left + at.0 * width;
-    ensure!((early - clicked).abs() < 100.0, "clicked at {clicked}, the cursor stands at {early}");
+    ensure!((early - clicked).abs() < 100.0, "clicked at {clicked}, the cursor is at {early}");
     node_is(&page, "n2", "has accepted nothing").await?;
     page.find("button", "Copy as SVG").await?;
     page.find("button", "Save as SVG").await?;
     lab.calm(&page).await
 }
 
-/// The gallery names what is open, opens another, and the run before can be taken back.
 async fn the_gallery_opens_and_goes_back(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     step_to(&page, "41+1").await?;
@@ -229,7 +220,7 @@ async fn the_gallery_opens_and_goes_back(lab: Lab) -> Result<()> {
     page.click("button", "Back to the run before").await?;
     page.find("button", "Choose a scenario. Now open: Three nodes agree").await?;
     stands_at(&page, "41+1").await?;
-    // And forth again: what is said is about the run that is open now.
+    // The notice now names the restored run, and its button switches again.
     page.until(
         "the notice is about this run",
         "return document.querySelector('.notice p').textContent.includes('Three nodes agree')",
@@ -240,7 +231,6 @@ async fn the_gallery_opens_and_goes_back(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// A new run: so many nodes, proposers and this seed; nonsense is said and cannot be started.
 async fn a_new_run_has_the_nodes_asked_for(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     open_dialog(&page, "New run", "New run").await?;
@@ -273,14 +263,13 @@ async fn a_new_run_has_the_nodes_asked_for(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// The run as text is changed and played anew; an error is said with its place.
 async fn a_text_is_played_or_its_error_shown(lab: Lab) -> Result<()> {
     let page = lab.open("index.html").await?;
     open_dialog(&page, "Text", "The run as text").await?;
-    // Enter is written as the key that it is: WebKit's driver leaves out line breaks.
+    // Send the Enter key, because WebKit's driver drops line breaks.
     page.fill("textbox", "Scenario", "paxos 1\u{E007}nodes 4\u{E007}at 0 propse n2 \"tea\"").await?;
     page.click("button", "Play this text").await?;
-    page.until("the error is said", "return [...document.querySelectorAll('[role=alert]')].some((alert) => /line 3/i.test(alert.textContent) && alert.textContent.includes('propose'))").await?;
+    page.until("the error is shown", "return [...document.querySelectorAll('[role=alert]')].some((alert) => /line 3/i.test(alert.textContent) && alert.textContent.includes('propose'))").await?;
     page.find("dialog", "The run as text").await?;
     page.fill("textbox", "Scenario", "paxos 1\u{E007}nodes 4\u{E007}at 0 propose n2 \"tea\"").await?;
     page.click("button", "Play this text").await?;

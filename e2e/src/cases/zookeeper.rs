@@ -8,13 +8,13 @@ use crate::suite::{Case, Lab};
 use anyhow::{Result, ensure};
 
 pub const CASES: &[Case] =
-    cases![a_command_comes_into_every_tree, a_client_runs_a_lock, an_old_answer_is_told, a_message_is_forged];
+    cases![a_console_write_reaches_every_tree, a_client_runs_a_lock, a_stale_read_is_explained, a_message_is_forged];
 
-/// Some steps before c3 has the lock, and before c3 has read.
+/// Step counts that stop shortly before c3 gets the lock, and before c3 completes its read.
 const HAS_LOCK: u32 = 165;
 const HAS_READ: u32 = 170;
 
-/// Steps so often as with the arrow key, wherever the focus is, and waits until the last step has glided to its event.
+/// Steps `count` times regardless of the focus, and waits for the last animation.
 async fn steps(page: &Page, count: u32) -> Result<()> {
     let press = format!(
         "const [done] = arguments;
@@ -25,7 +25,7 @@ async fn steps(page: &Page, count: u32) -> Result<()> {
     Ok(())
 }
 
-/// What the servers have of a node of the tree.
+/// Waits until the tree's row for `path` shows these values, one per server.
 async fn tree_says(page: &Page, path: &str, wanted: &str) -> Result<()> {
     let find = format!(
         "const row = [...document.querySelectorAll('.trees tbody tr')].find((row) => row.cells[0].textContent.startsWith('{path}')); \
@@ -34,8 +34,7 @@ async fn tree_says(page: &Page, path: &str, wanted: &str) -> Result<()> {
     page.until(&format!("the servers have “{wanted}” at {path}"), &find).await.map(drop)
 }
 
-/// Somebody types at a client’s console; the command goes to the leader, into every tree, and comes back as zkCli would print it.
-async fn a_command_comes_into_every_tree(lab: Lab) -> Result<()> {
+async fn a_console_write_reaches_every_tree(lab: Lab) -> Result<()> {
     let page = opened(&lab, "A lock, each in its turn").await?;
     steps(&page, 70).await?;
     page.fill("textbox", "The next command", "create /hello world").await?;
@@ -52,7 +51,6 @@ async fn a_command_comes_into_every_tree(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// One line has a client queue for a lock, and the stage says who has it.
 async fn a_client_runs_a_lock(lab: Lab) -> Result<()> {
     let page = opened(&lab, "A lock, each in its turn").await?;
     steps(&page, HAS_LOCK).await?;
@@ -62,20 +60,19 @@ async fn a_client_runs_a_lock(lab: Lab) -> Result<()> {
     lab.calm(&page).await
 }
 
-/// What was read fits into no order, and it is said why; that each session is in order still holds.
-async fn an_old_answer_is_told(lab: Lab) -> Result<()> {
+/// The page explains why the read is not linearizable, while all of ZooKeeper's guarantees still hold.
+async fn a_stale_read_is_explained(lab: Lab) -> Result<()> {
     let page = opened(&lab, "A sync that a deposed leader answers").await?;
     steps(&page, HAS_READ).await?;
     step_to(&page, "902+2").await?;
     page.click("tab", "What clients saw").await?;
     page.says("1 answer fits into no order that respects time").await?;
     page.says("c3 asked for “get /a”").await?;
-    ensure!(page.has("button", containing("All properties hold")).await?, "a promise is told to be broken");
+    ensure!(page.has("button", containing("All properties hold")).await?, "a property is reported as broken");
     expect_no_violation(&page, "with what clients saw").await?;
     lab.calm(&page).await
 }
 
-/// A person alters a message, and its receiver cannot tell.
 async fn a_message_is_forged(lab: Lab) -> Result<()> {
     let page = opened(&lab, "A liar on the way").await?;
     step_to(&page, "62+1").await?;
