@@ -1,4 +1,4 @@
-// Whether Mermaid itself understands diagrams. Names those that it does not, with its reason, and fails.
+// Parses diagrams with Mermaid. Prints each error and fails if there is one.
 //
 //     node e2e/mermaid.mjs MERMAID FILE...      MERMAID: the folder of the npm package
 import { readFileSync } from "node:fs";

@@ -1,4 +1,4 @@
-// What pack.js makes of the API's WebAssembly and of the JavaScript that wasm-bindgen writes beside it.
+// Types for core.js, which pack.js generates from the API's WebAssembly and wasm-bindgen's glue code.
 export const Playground: import("../www/playground.js").Core["Playground"];
 export function initSync(given: { module: BufferSource | WebAssembly.Module }): unknown;
 /** The WebAssembly, in hexadecimal digits. */

@@ -1,6 +1,5 @@
 // @ts-check
-// The npm package: the class of www/playground.js, with its WebAssembly inside a module. So it is there wherever the module is, in Node, in browsers and
-// in whatever a bundler writes, and the first run needs no waiting.
+// The npm entry point. The WebAssembly is inlined in a module, so it loads synchronously in Node, browsers and bundles.
 import { Playground as Run, WASM, initSync } from "./core.js";
 import { png } from "../www/picture.js";
 import { Playground, bring, frameAt } from "../www/playground.js";
@@ -29,7 +28,7 @@ bring(() => start(bytes()));
 /** @type {ReturnType<typeof import("../www/paxos.js").load> | undefined} */
 let loading;
 
-/** Compiles the WebAssembly in the background, once, and gives the API. @type {typeof import("../www/paxos.js").load} */
+/** Compiles the WebAssembly once, in the background. @type {typeof import("../www/paxos.js").load} */
 export function load() {
   loading ??= WebAssembly.compile(bytes()).then((module) => {
     start(module);

@@ -1,16 +1,16 @@
 // @ts-check
-// Puts the npm package together:
+// Assembles the npm package:
 //
 //     node npm/pack.js BUILD FOLDER
 //
-// BUILD has api.js and api_bg.wasm, as `site make api` leaves them; FOLDER is made anew.
+// BUILD holds api.js and api_bg.wasm from `site make api`. FOLDER is recreated.
 import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 const [build, folder] = process.argv.slice(2);
 if (!build || !folder) throw new Error("Usage: node npm/pack.js BUILD FOLDER");
 
-/** A text in which something stands exactly once, with something else there. @param {string} text @param {string} old @param {string} now */
+/** Replaces `old`, which must occur exactly once. @param {string} text @param {string} old @param {string} now */
 function replaced(text, old, now) {
   if (text.split(old).length !== 2) throw new Error(`\`${old}\` is to be there exactly once`);
   return text.replace(old, () => now);
@@ -24,8 +24,8 @@ const read = (file) => readFileSync(file, "utf8");
 rmSync(folder, { recursive: true, force: true });
 mkdirSync(folder, { recursive: true });
 
-// Bundlers would look for the file that wasm-bindgen names. Here it is a text: hexadecimal digits are longer than base64, and a quarter smaller once
-// compressed, as every byte stays one to the compressor.
+// Remove the .wasm URL, which bundlers would try to resolve, and inline the bytes. Hex is longer than base64 but
+// compresses a quarter smaller, because it keeps byte boundaries.
 const glue = replaced(read(join(build, "api.js")), "module_or_path = new URL('api_bg.wasm', import.meta.url);", "");
 put("core.js", `${glue}\nexport const WASM = "${readFileSync(join(build, "api_bg.wasm")).toString("hex")}";\n`);
 const index = replaced(read("npm/index.js"), '"../www/picture.js"', '"./picture.js"');

@@ -1,10 +1,10 @@
 // @ts-check
-// Installs the packed package in a new project for each of those who may use it, has each make what it makes, and runs that:
+// Installs the package in a new project for each runtime and bundler, then builds and runs that project:
 //
 //     node npm/test.js PACKED FOLDER
 //
-// PACKED is the .tgz. Where the tools are is said in the environment, by `./dev test package`: VITE, WEBPACK, ESBUILD and TYPESCRIPT are folders of
-// packages, OLDEST_NODE and CHROMIUM are programs.
+// PACKED is the .tgz. `./dev test package` passes the tools in the environment: VITE, WEBPACK, ESBUILD and TYPESCRIPT
+// are package folders; OLDEST_NODE and CHROMIUM are executables.
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -18,16 +18,16 @@ import { promisify } from "node:util";
 const [packed, folder] = process.argv.slice(2).map((path) => resolve(path));
 const { VITE = "", WEBPACK = "", ESBUILD = "", TYPESCRIPT = "", OLDEST_NODE = "", CHROMIUM = "" } = process.env;
 
-/** What npm/cases/decides.js tells. */
+/** The expected output of npm/cases/decides.js. */
 const TOLD = "blue blue";
 
-/** How long a page may take to tell it, in milliseconds. */
+/** The timeout for a page's report, in milliseconds. */
 const PATIENCE = 60_000;
 
-/** Runs a program in a folder, and gives what it prints. @param {string} cwd @param {string} program @param {string[]} given */
+/** Runs a program and returns its stdout. @param {string} cwd @param {string} program @param {string[]} given */
 const run = (cwd, program, ...given) => execFileSync(program, given, { cwd, encoding: "utf8", stdio: ["ignore", "pipe", "pipe"] });
 
-/** A new project with the package in it, and the program of npm/cases. @param {string} name */
+/** Creates a project with the package and the test program. @param {string} name */
 function project(name) {
   const place = join(folder, name);
   rmSync(place, { recursive: true, force: true });
@@ -43,7 +43,7 @@ function same(found, wanted) {
   if (JSON.stringify(found) !== JSON.stringify(wanted)) throw new Error(`${JSON.stringify(found)} is not ${JSON.stringify(wanted)}`);
 }
 
-/** A page that starts a script, and tells of errors too. @param {string} place @param {string} head */
+/** Writes a page that runs a script and reports errors. @param {string} place @param {string} head */
 function page(place, head) {
   const telling = '(event) => fetch("/told", { method: "POST", body: event.message ?? event.reason })';
   const errors = `for (const kind of ["error", "unhandledrejection"]) addEventListener(kind, ${telling});`;
@@ -52,7 +52,7 @@ function page(place, head) {
 
 const TYPES = /** @type {Record<string, string>} */ ({ ".html": "text/html", ".js": "text/javascript" });
 
-/** Serves a folder on this machine, and hands on what its page tells. @param {string} place @param {(body: string) => void} tell */
+/** Serves a folder; passes POST bodies to `tell`. @param {string} place @param {(body: string) => void} tell */
 async function served(place, tell) {
   const server = createServer(async (request, response) => {
     if (request.method === "POST") {
@@ -74,7 +74,7 @@ async function served(place, tell) {
   return server;
 }
 
-/** Opens the page of a folder in Chromium, and gives what its script tells. @param {string} place @returns {Promise<string>} */
+/** Opens a folder's page in Chromium and returns its report. @param {string} place @returns {Promise<string>} */
 async function told(place) {
   /** @type {(body: string) => void} */
   let tell = () => {};
@@ -98,7 +98,7 @@ async function told(place) {
   }
 }
 
-/** Each is a case, and fails by throwing. @type {Record<string, () => unknown>} */
+/** The test cases, which fail by throwing. @type {Record<string, () => unknown>} */
 const cases = {
   "Node runs it": () => same(run(project("node"), process.execPath, "main.js").trim(), TOLD),
   "the oldest Node runs it": () => same(run(project("oldest-node"), OLDEST_NODE, "main.js").trim(), TOLD),

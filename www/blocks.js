@@ -1,20 +1,20 @@
 // @ts-check
-// Turns every block of code that is marked `paxos` into a playground, whatever made the page:
+// Turns every code block marked `paxos` into a playground, whichever tool generated the page:
 //
 //   <script defer src="https://…/www/blocks.js"></script>
 //
-// `./dev stamp` puts embed.js before this, so that one address brings both.
+// The build prepends embed.js, so one URL loads both.
 //
-// A page may belong to a framework, which counts on finding what it has made. So nothing is moved or taken away: a <div> around a
-// block is given a shadow that shows the playground; a <pre> without one is hidden, and the playground stands behind it.
+// Frameworks expect their DOM to stay intact, so no node is moved or removed. A wrapper <div> gets a shadow root that
+// shows the playground. A bare <pre> is hidden, and the playground is inserted after it.
 (() => {
   "use strict";
 
   const MARKED = ".language-paxos,.lang-paxos,.highlight-paxos,.highlight-source-paxos,pre.paxos,pre>.paxos,pre[lang=paxos],pre[data-language=paxos]";
-  // What tools put around a block: with the numbers of its lines, and buttons.
+  // Wrappers that tools add for line numbers and buttons.
   const AROUND = "div.highlight,div.language-paxos,div.highlight-paxos,div.highlight-source-paxos";
 
-  /** Each hidden <pre>, and the playground behind it. @type {Map<Element, HTMLElement>} */
+  /** Maps each hidden <pre> to its playground. @type {Map<Element, HTMLElement>} */
   const behind = new Map();
 
   function scan() {
@@ -39,7 +39,7 @@
     const playground = document.createElement("paxos-playground");
     playground.append(document.createElement("slot"));
     const room = block.attachShadow({ mode: "open" });
-    // (With nothing in it yet, it is only high if the page says how high.)
+    // The shadow root is still empty, so any height comes from the page's styles.
     if (block.clientHeight > 99) playground.style.height = "100%";
     playground.style.margin = "0";
     room.append(playground);
@@ -62,7 +62,7 @@
     playground.replaceChildren(copy);
   }
 
-  // Also what comes later: the next page of a site that does not reload, or a slide.
+  // Also convert blocks added later, such as by client-side navigation or a slide change.
   let due = false;
   function scanSoon() {
     if (due) return;
@@ -76,7 +76,7 @@
     scan();
     new MutationObserver(scanSoon).observe(document.documentElement, { childList: true, characterData: true, subtree: true });
   }
-  // (Half a block is none.)
+  // Wait for the parser, or a block might be incomplete.
   if (document.readyState === "loading") addEventListener("DOMContentLoaded", start);
   else start();
 })();

@@ -1,27 +1,27 @@
 /**
- * `<paxos-playground>`, the element that `embed.js` makes known to a page:
+ * The `<paxos-playground>` element, defined by `embed.js`:
  *
  *     <script defer src="https://…/www/embed.js"></script>
  *     <paxos-playground src="duel.paxos"></paxos-playground>
  *
- * It shows the first of these that it has: the file that `src` names (an address, relative to the page), the run of a `link`, the
- * scenario that stands in it. Other attributes: `theme` (`light`, `dark`, `auto`: as the reader's system; left out: as the page),
- * `lang` (`en`, `zh`; left out: as the page), `controls` (`full`, `min`, `none`), `autoplay`, `readonly`, `moment`, and `height` in
- * pixels (480), or `auto`: grows to what it needs.
+ * It shows the file at `src` (relative to the page), or else the run in `link`, or else its own text. `theme` (`light`,
+ * `dark`, or `auto` for the system's) and `lang` (`en`, `zh`) follow the page by default. `height` is in pixels
+ * (default 480), or `auto` to fit the content. The other attributes are `controls` (`full`, `min`, `none`), `autoplay`,
+ * `readonly` and `moment`.
  *
- * Its events are `ready`, `moved`, `decided`, `broken` and `failed`; what each tells is its `detail`.
+ * It fires `ready`, `moved`, `decided`, `broken` and `failed`, with their data in `detail`.
  *
  * Its methods reject with a {@link PlaygroundError}. If the playground did not load or has stopped, the next call loads it again.
  */
 export interface PaxosPlaygroundElement extends HTMLElement {
   play(): Promise<State | null>;
   pause(): Promise<State | null>;
-  /** One event forward. This and the next two resolve with the state that they lead to. */
+  /** Advances one event. Like the other methods, it resolves with the resulting state. */
   step(): Promise<State | null>;
   stepBack(): Promise<State | null>;
-  /** Goes to a moment: a tick, with all that happens in it, or `"58+2"`. */
+  /** Seeks to the end of a tick, or to a moment such as `"58+2"`. */
   seek(moment: number | string): Promise<State | null>;
-  /** Shows another scenario. Rejects with a {@link PlaygroundError} if it cannot be read; then the old one stays. */
+  /** Shows another scenario. If it is invalid, rejects with a {@link PlaygroundError} and keeps the old one. */
   load(scenario: string): Promise<State | null>;
 
   addEventListener<Type extends keyof PlaygroundEvents>(
@@ -32,42 +32,41 @@ export interface PaxosPlaygroundElement extends HTMLElement {
   addEventListener(type: string, listener: EventListenerOrEventListenerObject | null, options?: boolean | AddEventListenerOptions): void;
 }
 
-/** Where a run stands. */
+/** The playback position of a run. */
 export interface State {
   /** `"58+2"`: tick 58, after two events of it. */
   moment: string;
   tick: number;
-  /** How many events lie before this moment, and how many have been simulated. */
+  /** The number of events before this moment. `eventCount` is the number simulated so far. */
   position: number;
   eventCount: number;
   playing: boolean;
 }
 
 export interface PlaygroundEvents {
-  /** It shows what it is to show, and can be commanded. */
+  /** The content is shown, and the element accepts commands. */
   ready: { moment: string; height: number };
   moved: State;
-  /** A value is chosen: of a log, in this slot. */
+  /** A value was chosen. `slot` is null for a single decision. */
   decided: { slot: number | null; value: string; moment: string };
-  /** A property, such as `"agreement"`, holds no longer. */
+  /** A property, such as `"agreement"`, was violated. */
   broken: { property: string; moment: string };
   failed: Failure;
 }
 
-/** Why something cannot be shown. If the playground has nothing else to show, the text in the element is, with this cause. */
+/** A failure. If the playground has no run to show, the element shows this error above its fallback text. */
 export interface Failure {
   /**
-   * The scenario or the link cannot be read; there is no such moment; a file or the playground could not be loaded; the playground
-   * has stopped.
+   * An invalid scenario, link or moment; a failure to load a file or the playground; or a crash of the playground.
    */
   reason: "scenario" | "link" | "moment" | "load" | "stopped";
   message: string;
-  /** Of a scenario: from 1. */
+  /** The location of a scenario error, starting at 1. */
   line?: number;
   column?: number;
 }
 
-/** What a method rejects with: an `Error` that has the fields of the failure. */
+/** The `Error` that methods reject with. It has the fields of the failure. */
 export interface PlaygroundError extends Error, Failure {}
 
 declare global {

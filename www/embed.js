@@ -1,18 +1,18 @@
 // @ts-check
-// <paxos-playground>: a playground in somebody's page. One line makes it known there:
+// Defines the <paxos-playground> element:
 //
 //   <script defer src="https://…/www/embed.js"></script>
 //
-// A classic script: it then also comes from a host that sends no Access-Control-Allow-Origin. (Where that is sent, `import` works too.)
-// The element holds a frame of the build that this script belongs to, and speaks with it by messages. What stands in the element
-// can be read until the frame plays, and where it does not. Types and documentation: embed.d.ts.
+// This is a classic script, so it loads without CORS headers; with them, `import` works too. The element wraps a frame
+// from the same build and controls it with messages. Its own content is the fallback while the frame loads and after a
+// failure. See embed.d.ts for types and documentation.
 //
-// Of the page's policy it needs script-src and frame-src for this host, and no more: its styles are set by script.
+// Styles are set by script, so the page's policy only needs this host in script-src and frame-src.
 (() => {
   "use strict";
 
   const NAME = "paxos-playground";
-  // Several copies of this script may be in a page; the first one serves.
+  // The page may include this script more than once.
   if (customElements.get(NAME)) return;
 
   /** @typedef {import("./embed.d.ts").PaxosPlaygroundElement} Declared */
@@ -20,12 +20,12 @@
   /** @typedef {import("./embed.d.ts").State} State */
   /** @typedef {{ scenario: string } | { link: string }} Content */
 
-  // (An imported script has no element; its own stack names it.)
+  // An imported script has no element, so take its URL from a stack trace.
   const script = document.currentScript;
   const here = script instanceof HTMLScriptElement ? script.src : /\w+:\/\/\S+?\/\w+\.js/.exec(String(new Error().stack))?.[0];
   const home = new URL("../embed.html", here);
 
-  // How long the playground may take to come, and to say what a command has led to.
+  // Timeouts in milliseconds, for loading the frame and for a command's reply.
   const PATIENCE = 20000;
   const SOON = 1000;
 
@@ -54,7 +54,7 @@
     "div { height: 100%; overflow: auto }",
     "p { margin: 0 0 .5em }",
     "iframe { position: absolute; inset: 0; box-sizing: border-box; width: 100%; height: 100%; border: 1px solid #8886; border-radius: 8px }",
-    // (A browser does not let a frame get on that it does not lay out.)
+    // Hide with opacity, because browsers stall frames that have no layout.
     "[inert] { opacity: 0; pointer-events: none }",
   ].join("");
 
@@ -71,28 +71,28 @@
   /** @param {Failure} failure */
   const canRetry = ({ reason }) => reason === "load" || reason === "stopped";
 
-  // ----- the scenario, as its author wrote it
+  // ----- reading the scenario
 
-  // What tools put among the lines of a block: their numbers, and buttons.
+  // Line numbers and buttons that tools insert into code blocks.
   const ADDED = "button,.linenos,.lineno,.ln,.lnt,.hljs-ln-numbers,.line-number,.line-numbers";
 
   /** Unlike `instanceof`, this also works for nodes of another window. @param {Node} node @returns {node is Element} */
   const isElement = (node) => node.nodeType === Node.ELEMENT_NODE;
 
   /**
-   * What stands in the last <pre> of these nodes, if they have one. (The first may be a column with the numbers of the lines.)
+   * Returns the text of the last <pre>, or of all nodes if there is none. An earlier <pre> may hold line numbers.
    * @param {Node[]} nodes
    */
   function scenarioIn(nodes) {
     const blocks = nodes.flatMap((node) => (isElement(node) ? [...(node.matches("pre") ? [node] : node.querySelectorAll("pre"))] : []));
     const block = blocks.at(-1);
     const text = (block ? [block.querySelector("code") ?? block] : nodes).map(textOf).join("");
-    // (Jupyter puts the name of a language that it does not know above the text.)
+    // Jupyter prepends the name of an unknown language.
     return text.replace(/^\s*paxos\s*\n(?=\s*paxos )/, "");
   }
 
   /**
-   * As `textContent`, with a new line wherever a reader sees one.
+   * Like `textContent`, but keeps visible line breaks.
    * @param {Node} node
    * @returns {string}
    */
@@ -105,7 +105,7 @@
   }
 
   /**
-   * What a frame is called, for those who hear it: ten of them may be in a page.
+   * Returns the frame's title, so that screen reader users can tell several playgrounds apart.
    * @param {Content | null} content
    */
   function titleOf(content) {
@@ -114,7 +114,7 @@
   }
 
   /**
-   * The text of a file as people save it: in UTF-8 or, if its first two bytes say so, in UTF-16.
+   * Fetches a text file in UTF-8 or, with a byte order mark, UTF-16.
    * @param {string} src
    * @param {string} base
    */
@@ -138,13 +138,13 @@
 
   // ----- one WebAssembly for all frames
 
-  // The first frame goes ahead, and leaves what it has compiled to the others (frame.js). They stand in shadows, from which none sees
-  // another; but all see a window of their origin that stands in the page itself. Any file that runs nothing will do for it.
+  // The first frame loads alone and shares its compiled modules (frame.js). Frames in shadow roots cannot see each
+  // other, so they meet at a "shelf": a frame of their origin in the main document. Any passive file works for it.
 
   let elements = 0;
   /** @type {WeakSet<Document>} */
   const pagesWithShelf = new WeakSet();
-  /** The first has come, or will not. @type {Promise<void> | null} */
+  /** Resolves when the first frame has loaded or failed. @type {Promise<void> | null} */
   let ahead = null;
   let goOn = () => {};
 
@@ -154,7 +154,7 @@
       pagesWithShelf.add(page);
       const shelf = page.createElement("iframe");
       shelf.src = new URL("icon.svg", here).href;
-      // (Nothing in a head is shown.)
+      // A frame in the head is invisible.
       page.head.append(shelf);
     }
     if (ahead) {
@@ -180,13 +180,13 @@
 
     /** @type {HTMLIFrameElement | null} */
     #frame = null;
-    // Whether the frame answers, and whether it shows what it is to show.
+    // Whether the frame has answered, and whether it shows the requested content.
     #answers = false;
     #shows = false;
     // The frame did not load, or has stopped: the next command replaces it.
     #dead = false;
     #targetOrigin = home.origin;
-    // What it was last given, as text; and how often something was: the answer to an older one is of no interest.
+    // The content last sent, as JSON, and a counter that identifies outdated loads.
     #given = "";
     #turn = 0;
     #knocking = 0;
@@ -194,9 +194,9 @@
     #needed = 0;
     /** @type {State | null} */
     #state = null;
-    /** Who waits for what a command leads to. @type {((failure: Failure | null) => void)[]} */
+    /** Callbacks waiting for a command's result. @type {((failure: Failure | null) => void)[]} */
     #waiting = [];
-    /** The command before: the next one waits for what that leads to, or it would be told of that. @type {Promise<unknown>} */
+    /** The previous command. Replies have no IDs, so commands run one at a time. @type {Promise<unknown>} */
     #before = Promise.resolve();
 
     /** @type {IntersectionObserver | undefined} */
@@ -206,7 +206,7 @@
     /** @type {AbortController | undefined} */
     #listeners;
     #edited = new MutationObserver(() => this.#textChanged());
-    // A page that is switched to dark says so on <html> or <body>, and may take a moment to fade.
+    // Pages switch themes with an attribute on <html> or <body>, sometimes with a transition.
     #restyled = new MutationObserver(() => this.#lookAround());
     #looking = 0;
     #shownTheme = "";
@@ -258,7 +258,7 @@
     attributeChangedCallback(name, before, now) {
       if (before === now) return;
       if (name === "height") this.#setHeight();
-      // (What is not said here is read when the frame answers.)
+      // Until the frame answers, changes can wait: the attributes are read then.
       if (!this.#frame) return;
       if (name === "controls" || name === "readonly") this.#restart();
       if (!this.#answers) return;
@@ -269,7 +269,7 @@
       if (name === "src" || name === "link") this.#open();
     }
 
-    // ----- for scripts
+    // ----- public methods
 
     play() {
       return this.#command("play");
@@ -289,7 +289,7 @@
     }
     /** @param {string} scenario */
     load(scenario) {
-      // (Whatever is no text is refused as a scenario.)
+      // Other types become strings, which then fail as invalid scenarios.
       return this.#command("load", { scenario: String(scenario) });
     }
 
@@ -299,13 +299,13 @@
      */
     async #command(type, more) {
       if (this.#dead) this.#restart();
-      // (What cannot be read may be replaced.)
+      // After invalid content, `load` must still be able to replace it.
       const refused = this.#answers && this.#cause.textContent;
       if (!this.#shows && !refused) {
         await new Promise((resolve, reject) => {
           this.addEventListener("ready", resolve, { once: true });
           this.addEventListener("failed", (event) => reject(errorOf(/** @type {CustomEvent} */ (event).detail)), { once: true });
-          // (It may be far from what is seen.)
+          // An element far outside the viewport has not started loading yet.
           this.#begin();
         }).catch((error) => {
           if (type !== "load" || this.#dead) throw error;
@@ -335,7 +335,7 @@
       frame.allow = "clipboard-write";
       frame.part.add("frame");
       frame.inert = true;
-      // Also where the frame reloads itself.
+      // This also fires when the frame reloads itself.
       frame.addEventListener("load", () => this.#knock());
       this.#frame = frame;
       inTurn(this.ownerDocument, () => {
@@ -377,7 +377,7 @@
       this.#answers = false;
       this.#given = "";
       clearInterval(this.#knocking);
-      // (To whoever is there: where the frame did not come, that is a page of the browser's own.)
+      // Use "*", because a failed frame shows the browser's error page, which has another origin.
       const hello = () => this.#post("hello", {}, "*");
       hello();
       this.#knocking = setInterval(hello, 200);
@@ -401,7 +401,7 @@
         this.#open();
       }
       if (type === "ready" || type === "height") {
-        // (It never shrinks: the text below would jump with every step.)
+        // Never shrink, or the text below would jump with every step.
         this.#needed = Math.max(this.#needed, detail.height);
         this.#setHeight();
       }
@@ -423,7 +423,7 @@
     }
 
     /**
-     * Resolves with the state that a command leads to; soon also where it changes nothing.
+     * Queues a command. Resolves with the resulting state, or after a short timeout if nothing changes.
      * @param {string} type
      * @param {object} [more]
      * @returns {Promise<State | null>}
@@ -459,7 +459,7 @@
       this.dispatchEvent(new CustomEvent(type, { detail, composed: true }));
     }
 
-    // ----- what it shows
+    // ----- content
 
     /** @returns {Promise<Content | null>} */
     async #content() {
@@ -467,7 +467,7 @@
       if (src) return { scenario: await fileAt(src, this.baseURI) };
       const link = this.getAttribute("link");
       if (link) return { link: link.replace(/^.*#/, "") };
-      // (The rest of the text may still be on its way.)
+      // The element's text may not be fully parsed yet.
       const page = this.ownerDocument;
       if (page.readyState === "loading") await new Promise((resolve) => page.addEventListener("DOMContentLoaded", resolve, { once: true }));
       const scenario = scenarioIn(this.#slot.assignedNodes({ flatten: true }));
@@ -502,7 +502,7 @@
     }
 
     /**
-     * What stands in the element comes back, with the cause above it. The frame stays: it may only be slow.
+     * Shows the error above the fallback content. The frame is kept, because it may just be slow.
      * @param {Failure} failure
      */
     #fail(failure) {
@@ -532,13 +532,13 @@
       if (moment) this.#post("go", { moment: /^\d+$/.test(moment) ? Number(moment) : moment });
     }
 
-    // Once it is seen; who wants little motion starts it by hand.
+    // Autoplays once visible, unless the reader prefers reduced motion.
     #playAlone() {
       this.#seen?.disconnect();
       if (!matchMedia("(prefers-reduced-motion: reduce)").matches) this.#post("play");
     }
 
-    // ----- how it looks
+    // ----- appearance
 
     #setHeight() {
       const asked = this.getAttribute("height");
@@ -547,11 +547,11 @@
       this.#style?.replaceSync(`:host { height: ${height}px }${STYLE}`);
     }
 
-    // As the page, if nothing is asked for: light letters stand on something dark.
+    // Without a `theme` attribute, follow the page: light text implies a dark theme.
     #theme() {
       const asked = this.getAttribute("theme");
       if (asked) return asked;
-      // (A block of code may have colours of its own: blocks.js.)
+      // A converted code block (blocks.js) may have its own colours, so look at its parent.
       const around = /** @type {Partial<ShadowRoot>} */ (this.getRootNode()).host?.parentElement;
       const color = getComputedStyle(around ?? this).color;
       const [red, green, blue] = (color.match(/[\d.]+/g) ?? []).map(Number);

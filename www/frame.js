@@ -1,8 +1,8 @@
 // @ts-check
-// What a frame and the page around it tell each other: docs/embedding.md lists the messages. Only embed.html asks for this script.
+// Messaging between embed.html and its host page. docs/embedding.md lists the messages.
 //
-// The host begins, with `hello`. Whoever says that first, from the window around this one, is obeyed from then on, and told what happens; nobody else is.
-// To the app (src/ui/host.rs) each message is a line: a word, and what belongs to it, with tabs between.
+// The host's first `hello` fixes the only origin that the frame talks to. Messages to and from the app are lines of
+// tab-separated fields, starting with the message type.
 (() => {
   "use strict";
 
@@ -13,11 +13,11 @@
 
   /** The origin of the host, once it has said hello. @type {string | null} */
   let host = null;
-  /** The app is there. */
+  /** Whether the app has started. */
   let here = false;
-  /** What was asked for before that. @type {string[]} */
+  /** Commands received before the app started. @type {string[]} */
   const early = [];
-  /** Where the run stands. @type {Record<string, unknown>} */
+  /** The run's latest position. @type {Record<string, unknown>} */
   let moved = {};
   let height = 0;
   /** Why the app cannot run. It may fail before the host says hello. @type {Record<string, unknown> | null} */
@@ -28,7 +28,7 @@
 
   /** @param {string} type @param {Record<string, unknown>} rest */
   function tell(type, rest) {
-    // (A host without an origin, as a file has none, cannot be named.)
+    // An opaque origin, such as a local file's, can only be addressed with "*".
     if (host !== null) parent.postMessage({ [NAME]: VERSION, type, ...rest }, host === "null" ? "*" : host);
   }
 
@@ -88,7 +88,7 @@
     here() {
       here = true;
       early.splice(0).forEach(ask);
-      // (What it shows is drawn first.)
+      // Let the app draw first.
       requestAnimationFrame(beReady);
     },
     moved(moment, tick, position, eventCount, playing) {
@@ -110,23 +110,23 @@
     told[word]?.(...rest);
   });
 
-  // ----- how high the frame should be
+  // ----- frame height
 
-  /** The height that shows everything, with a stage that is easy to see. @param {HTMLElement} app */
+  /** Returns the height that fits all content with a readable stage. @param {HTMLElement} app */
   function needed(app) {
     const stage = Math.ceil(Math.max(innerWidth * 0.56, 300));
     const rest = [...app.children].filter((part) => !part.matches(".stage-area") && getComputedStyle(part).position !== "absolute");
-    // (The diagram takes what is left over; and the panel says now more, now less, which is not to move the text below the frame.)
+    // Use fixed heights for the diagram, which stretches, and the panel, whose changing text must not resize the frame.
     const heights = rest.map((part) => (part.matches(".diagram") ? 260 : part.matches(".side") ? 320 : part instanceof HTMLElement ? part.offsetHeight : 0));
     const sum = heights.reduce((all, height) => all + height, 0);
     const area = app.querySelector(".stage-area");
     const below = area?.querySelector(":scope > :is(.log, .realm)");
-    // Where panel and stage stand side by side, all of it fits at any height: the diagram wants its own, and so do ZooKeeper's trees.
+    // The side-by-side layout fits any height. Only the diagram and ZooKeeper's trees need extra space.
     if (innerWidth >= 900 || !app.matches(".controls-full")) {
       const transport = app.querySelector(".transport")?.clientHeight ?? 0;
       return Math.min(stage, 440) + transport + (app.querySelector(".diagram") ? 220 : 0) + (below?.matches(".controls-full .realm") ? 300 : 0);
     }
-    // What comes below the stage has its own height too.
+    // Add the log or trees below the stage.
     const isBelow = below instanceof HTMLElement && (below.matches(".realm") || innerWidth < 600);
     return stage + sum + (isBelow ? below.offsetHeight + 100 : 0);
   }
@@ -140,20 +140,19 @@
     if (here) tell("height", { height });
   }
 
-  // ----- who scrolls
+  // ----- scrolling
 
-  // Whoever reads on with the mouse or a finger over a frame is not held there, even where it is lower than what it holds: that scrolls only for
-  // whoever is in it (frame.css).
+  // The frame scrolls only while it has the focus (frame.css), so it does not trap readers scrolling the host page.
   function noteReader() {
     document.documentElement.dataset.reader = document.hasFocus() ? "here" : "passes";
   }
 
   // ----- one WebAssembly for all frames of a page
   //
-  // Frames of one origin reach each other through the window around them, and what one has compiled serves all. Those of <paxos-playground> stand in
-  // shadows, where none sees another; but each sees the window that the element has put into the page for them (embed.js).
+  // Same-origin frames share compiled modules through their parent's frame list. Frames in shadow roots are not in that
+  // list, so <paxos-playground> adds a "shelf" frame that is (embed.js).
 
-  /** A window on which modules lie, by their address. @typedef {Window & { paxosModules?: Record<string, WebAssembly.Module> }} Shelf */
+  /** Caches modules by URL. @typedef {Window & { paxosModules?: Record<string, WebAssembly.Module> }} Shelf */
 
   /** @returns {Shelf[]} */
   function shelves() {
@@ -171,7 +170,7 @@
   async function compiled(url) {
     const found = shelves().find((one) => one.paxosModules?.[url])?.paxosModules?.[url];
     if (found) {
-      // (A browser complains of what was preloaded and not taken.)
+      // Consume the preload, or the browser warns that it was unused.
       const preloaded = document.querySelector("link[rel=preload]");
       if (preloaded instanceof HTMLLinkElement && preloaded.href === url) fetch(url).then(({ body }) => body?.cancel(), () => {});
       return found;
@@ -187,9 +186,10 @@
 
   Reflect.set(globalThis, "paxosCompiled", compiled);
 
-  // ----- a sandbox that keeps the frame from its own files
+  // ----- sandboxes without CORS headers
 
-  // Without an origin the frame is a stranger to the server of its files, whose answers only a header lets it read. Scripts like this one come all the same.
+  // With an opaque origin, the frame needs CORS headers to fetch its own files. Classic scripts like this one still
+  // load.
   const script = document.currentScript instanceof HTMLScriptElement ? document.currentScript.src : "";
   const cause = {
     en: "This frame's sandbox leaves out “allow-same-origin”, and the server of the playground does not send “Access-Control-Allow-Origin: *”. One of the two is needed.",

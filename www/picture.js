@@ -1,6 +1,5 @@
 // @ts-check
-// Pictures that `export` has written, as PNGs: the browser draws them. As with `--png` on the command line, each of the SVG's pixels becomes two
-// each way, and no side is longer than 16,000.
+// Converts exported SVGs to PNGs in the browser. Like `--png`, it doubles the resolution, up to 16,000 pixels a side.
 
 const SHARP = 2;
 const LONGEST = 16000;
@@ -23,7 +22,7 @@ export async function png(svg) {
   });
 }
 
-/** Offers it to the person as a file. @param {string} svg @param {string} name */
+/** Downloads the picture as a PNG file. @param {string} svg @param {string} name */
 export async function save(svg, name) {
   const link = document.createElement("a");
   link.href = URL.createObjectURL(await png(svg));

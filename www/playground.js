@@ -1,24 +1,24 @@
 // @ts-check
-// The class of a run, as paxos.js beside a page and the npm package (npm/) give it alike; paxos.d.ts declares it. Arguments are held to their types
-// here, and said to be wrong in words: WebAssembly would take them for something else, or break off.
+// The Playground class, shared by paxos.js and the npm package and declared in paxos.d.ts. It checks argument types,
+// because the WebAssembly would misread wrong ones or trap.
 
 /** @typedef {import("./paxos.js").Command} Command */
 /** @typedef {import("./paxos.js").Playground} Declared */
 /** @typedef {string | number | undefined} Moment */
 /** @typedef {Omit<Declared, "export"> & { export(format: string, from: Moment, to: Moment, dark: boolean, chinese: boolean): string }} Run */
-/** What wasm-bindgen makes of src/api/run.rs. @typedef {{ Playground: { new (text: string): Run, open(link: string): Run } }} Core */
+/** wasm-bindgen's exports. @typedef {{ Playground: { new (text: string): Run, open(link: string): Run } }} Core */
 
 /** @type {() => Core} */
 let core = () => {
   throw new Error("The WebAssembly is not loaded yet: wait for load() first.");
 };
 
-/** Says where the WebAssembly is had from. @param {() => Core} source */
+/** Sets the provider of the WebAssembly exports. @param {() => Core} source */
 export function bring(source) {
   core = source;
 }
 
-/** The runs in WebAssembly, of those that have not been given back. @type {WeakMap<object, Run>} */
+/** The WebAssembly object of each run that has not been freed. @type {WeakMap<object, Run>} */
 const runs = new WeakMap();
 
 /** @param {Playground} playground */
@@ -65,7 +65,7 @@ const FIELDS = {
 };
 
 /**
- * A copy of a command, so that nothing behind its fields can call the run while it is at work.
+ * Copies a command, so that its getters cannot re-enter the run during the call.
  * @param {Command} command @returns {Command}
  */
 function copied(command) {
@@ -100,7 +100,7 @@ export class Playground {
 
   /** @param {number} ticks */
   advance(ticks) {
-    // (A text of digits is taken too: it always was, and pages pass on what somebody typed.)
+    // Numeric strings stay accepted for compatibility: pages pass on the values of input fields.
     return within(this).advance(typeof ticks === "number" || typeof ticks === "string" ? Number(ticks) : NaN);
   }
 
@@ -163,17 +163,17 @@ export class Playground {
   }
 }
 
-// With `using`, where there is that.
+// Support `using` where the runtime has it.
 const { dispose } = /** @type {{ dispose?: symbol }} */ (Symbol);
 if (dispose) Object.defineProperty(Playground.prototype, dispose, { value: Playground.prototype.free, configurable: true, writable: true });
 
 /**
- * The address of a frame that shows a link. @param {string | URL} page the folder in which the page lies
+ * Returns the URL of a frame for a link. @param {string | URL} page the folder in which the page lies
  * @param {string} link @param {import("./paxos.js").FrameParameters} parameters
  */
 export function frameAt(page, link, parameters) {
   const folder = new URL(page);
-  // (A folder may be named without the slash at its end.)
+  // Accept a folder URL without a trailing slash.
   if (!/(\/|\.html)$/.test(folder.pathname)) folder.pathname += "/";
   const url = new URL("embed.html", folder);
   url.search = new URLSearchParams(/** @type {Record<string, string>} */ (parameters)).toString();

@@ -1,5 +1,5 @@
-// What the page says when the network or the app fails it. boot.js fetches it as soon as the page stands, so that it is there when
-// nothing can be fetched any more. Plain elements: the app may be dead, and its own style sheet missing.
+// Error messages for network and app failures. boot.js loads this early, while the network still works. It uses plain
+// DOM elements, because the app and its styles may be unavailable.
 
 const TEXTS = {
   en: {
@@ -46,9 +46,9 @@ const TEXTS = {
   },
 };
 
-// So long a wait goes without a word.
+// Shorter waits show no message.
 const SHORT_MILLISECONDS = 400;
-// So often it is tried again without being asked for.
+// The interval between automatic retries.
 const RETRY_MILLISECONDS = 5000;
 
 const here = new URL(import.meta.url);
@@ -76,7 +76,7 @@ function button(label, action) {
   return made;
 }
 
-// What the server has in this page's place now: nothing (it does not answer), "same", or "new" where it is of another build.
+// Checks which build the server has now: "same", "new", or null if it is unreachable.
 async function served() {
   try {
     const response = await fetch(location.href, { cache: "no-store" });
@@ -88,7 +88,7 @@ async function served() {
   }
 }
 
-// After a while, when the network is back, or when `asked` is pressed.
+// Resolves after the retry interval, when the network returns, or when `asked` is clicked.
 function nextTry(asked) {
   return new Promise((resolve) => {
     addEventListener("online", resolve, { once: true });
@@ -97,13 +97,13 @@ function nextTry(asked) {
   });
 }
 
-/** Says what is being waited for until `waited` has come; where it fails, `again` tries anew. */
+/** Shows a status bar until `waited` resolves. Calls `again` to retry after each failure. */
 export async function wait(waited, again) {
   const say = texts();
   const bar = element("div", { id: "paxos-wait", role: "status" });
   const retry = button(say.retry, () => {});
   const tell = (text, ...buttons) => {
-    // (What is said already is not said again: a screen reader would repeat it.)
+    // Skip unchanged text, which a screen reader would repeat.
     if (bar.firstChild?.textContent === text) return;
     bar.replaceChildren(element("p", { textContent: text }), ...buttons);
     document.body.append(bar);
@@ -118,7 +118,7 @@ export async function wait(waited, again) {
       const answer = await served();
       if (answer === "new") {
         tell(say.renewed, button(say.reload, () => location.reload()));
-        // Nothing that this page could do would help.
+        // Only a reload can help, so stop retrying.
         await new Promise(() => {});
       }
       tell(answer === null ? say.offline : say.missing, retry);
@@ -130,10 +130,10 @@ export async function wait(waited, again) {
   bar.remove();
 }
 
-/** Shows that the app is dead, and what is left: `cause` is trap, load or old. */
+/** Shows the fatal error panel with recovery options. `cause` is trap, load or old. */
 export function showPanel(boot, cause, detail) {
   const say = texts();
-  // (What is no WebAssembly at all is another file in its place.)
+  // A compile error means an old browser, unless the file is not WebAssembly at all.
   if (/^CompileError(?!.*(magic|asm))/.test(detail)) cause = "old";
   const link = boot.link();
   const about = element("p", { id: "paxos-panic-text", textContent: say[cause] ?? say.missing });
@@ -150,7 +150,7 @@ export function showPanel(boot, cause, detail) {
   } else if (!boot.embedded && stored("paxos-run")) {
     panel.append(element("p", { textContent: say.kept }));
   }
-  // Only what may itself be the cause is worth opening without.
+  // Only a trap can be caused by the run itself.
   if (cause === "trap") {
     buttons.append(button(say.without, () => openWithout(boot)));
     if (!boot.embedded) panel.append(element("p", { className: "panic-aside", textContent: say.aside }));
@@ -158,7 +158,7 @@ export function showPanel(boot, cause, detail) {
   panel.append(buttons, status);
   if (detail) panel.append(element("details", {}, element("summary", { textContent: say.details }), element("pre", { textContent: detail })));
   open(boot, panel);
-  // A frame takes no focus from the page around it, and tells it (frame.js).
+  // A frame must not steal the host's focus. It notifies the host instead (frame.js).
   if (!boot.embedded || document.hasFocus()) again.focus();
   globalThis.paxosTell?.(["failed", cause === "trap" ? "stopped" : "load", "", "", about.textContent].join("\t"));
   if (cause === "load") goOnWhenServed(boot, about);
@@ -173,12 +173,12 @@ function open({ root, embedded }, panel) {
     root.removeAttribute("aria-busy");
   }
   document.body.append(panel);
-  // (A modal dialog would take the focus.)
+  // A modal dialog would steal the host's focus.
   if (panel.showModal && (!embedded || document.hasFocus())) panel.showModal();
   else panel.setAttribute("open", "");
 }
 
-// Where the server did not answer, the page opens as soon as it does. (Where it answers and a file is missing, that would never end.)
+// Reloads once an unreachable server is back. If the server is up but lacks a file, reloading would loop forever.
 async function goOnWhenServed(boot, about) {
   if ((await served()) !== null) return;
   about.textContent = texts().offline;
@@ -189,7 +189,7 @@ async function goOnWhenServed(boot, about) {
 }
 
 async function reload(boot, status) {
-  // Without an answer there would be no page at all after it.
+  // Reloading while offline would replace this panel with the browser's error page.
   if ((await served()) === null) status.textContent = texts().silent;
   else toLink(boot);
 }
@@ -200,7 +200,7 @@ function toLink({ embedded, link }) {
   location.reload();
 }
 
-// The address that reproduces the run, on the page that has everything on it.
+// Returns the run's URL on the full page.
 function address({ embedded, link }) {
   const base = embedded ? new URL("./index.html", location.href) : new URL(location.href);
   base.hash = "";
@@ -215,7 +215,7 @@ function stored(key) {
   }
 }
 
-// The first scenario opens, and the run goes to those that can be opened again (src/ui/keep/browser.rs).
+// Moves the run to the list of earlier runs and opens the first scenario.
 function openWithout({ embedded, link }) {
   if (!embedded) putAside([link().replace(/^#/, ""), stored("paxos-run")]);
   history.replaceState(null, "", location.pathname + location.search);
@@ -230,7 +230,7 @@ function putAside(runs) {
     for (const key of Object.keys(sessionStorage)) if (key.startsWith("paxos-run")) sessionStorage.removeItem(key);
     localStorage.setItem("paxos-old", [...added.map((run) => `${Date.now()} ${run}`), ...lines].join("\n").trim());
   } catch {
-    // There is no storage, or it is full: the link stood in the panel.
+    // Storage is unavailable or full. The panel has already shown the link.
   }
 }
 

@@ -1,9 +1,8 @@
-// What an author would write for each tool: the recipes of docs/embedding.md, word for word, and a lesson. The playground's address
-// is the only thing that is changed in them.
+// Writes a project for each recipe in docs/embedding.md, with a lesson. Only the playground's URL is changed.
 //
 //     node e2e/recipes/sources.mjs FOLDER PLAYGROUND DECK
 //
-// DECK is Reveal.js's own first page.
+// DECK is the index.html that ships with Reveal.js.
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
@@ -13,7 +12,7 @@ const beside = (name) => readFileSync(new URL(name, import.meta.url), "utf8");
 const lesson = beside("lesson.md");
 const scenario = /```paxos\n([^]*?)```/.exec(lesson)[1];
 
-// "**mdBook**: into `theme/head.hbs`.", and the block behind it.
+// A recipe is a paragraph that starts with "**Tool**: " and names a file, followed by a code block.
 const recipes = {};
 for (const [, tool, said, text] of beside("../../docs/embedding.md").matchAll(/^\*\*(.+?)\*\*: ([^]*?)\n\n```\w+\n([^]*?)```/gm)) {
   const file = /`([^`]+\.\w+)`/.exec(said)?.[1];
@@ -26,7 +25,7 @@ function write(path, text) {
   writeFileSync(file, text);
 }
 
-/** The recipe of a tool as its file in `into`; `put` may put it where it belongs in that file. */
+/** Writes a tool's recipe to its file under `into`. `put` can wrap the snippet in a complete file. */
 function follow(tool, into, put = (text) => text) {
   const { file, text } = recipes[tool];
   write(join(into, file), put(text));

@@ -1,6 +1,5 @@
 // @ts-check
-// What a first program does with the package, in Node and in whatever a bundler makes of it: it tells what was chosen in two runs, one before load() and one
-// after it.
+// A minimal user of the package. Reports the values chosen in two runs, one before load() and one after.
 import { Playground, load } from "paxos-playground";
 
 /** @param {typeof Playground} Given */

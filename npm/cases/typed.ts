@@ -1,4 +1,4 @@
-// A program in strict TypeScript: it is only checked. Each line below an "expect-error" has to be wrong.
+// Type-checked in strict mode, never run. Each line after an "expect-error" must fail the check.
 import { type Command, type PlaygroundError, type View, Playground, frameAddress, load } from "paxos-playground";
 
 const run = new Playground("paxos 1\nnodes 3");

@@ -1,12 +1,12 @@
 // @ts-check
-// What the methods of <paxos-playground> answer, and what it then looks like: it ends with another scenario, dark and in Chinese.
+// Calls the element's methods and returns their results. Leaves it dark, in Chinese, with a new scenario.
 
 /** @typedef {import("../../../www/embed.d.ts").Failure} Failure */
 
 /** @param {string} scenario */
 export async function command(scenario) {
   const playground = document.querySelector("paxos-playground");
-  // (Each command is told what itself leads to, also where nobody waits for the one before.)
+  // Each call must resolve with its own result, even if the previous call was not awaited.
   void playground?.seek(5);
   const sought = await playground?.seek(20);
   if (!playground || !sought) throw new Error("There is no playground, or it says nothing.");
