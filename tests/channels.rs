@@ -82,7 +82,11 @@ fn a_cut_blocks_messages_but_not_close_notifications() {
     ask(&mut world, 1, "n2 a,close");
     assert_eq!(take(&mut world, Action::Cut(node(1), node(2))), Ok(()));
     assert_eq!(take(&mut world, words(1, 2, "a")), Err(NotEnabled::LinkCut(node(1), node(2))));
-    assert_eq!(take(&mut world, notice(1, 2)), Err(NotEnabled::NothingToNotice(node(1), node(2))), "message a comes first");
+    assert_eq!(
+        take(&mut world, notice(1, 2)),
+        Err(NotEnabled::NothingToNotice(node(1), node(2))),
+        "message a comes first"
+    );
     assert_eq!(take(&mut world, Action::Heal(node(1), node(2))), Ok(()));
     assert_eq!(take(&mut world, words(1, 2, "a")), Ok(()));
     assert_eq!(take(&mut world, Action::Cut(node(1), node(2))), Ok(()));

@@ -149,8 +149,8 @@ at 0 propose n1 "end; <script>"
     assert!(plantuml.contains(title), "{plantuml}");
     assert_eq!(plantuml.matches('@').count(), 2, "{plantuml}");
     // PlantUML strikes through text between two pairs of dashes.
-    let plantuml =
-        written("plantuml", "paxos 1\ntitle \"n1--n2 --- x\"\nat 0 propose n1 \"a\"", &ALL).expect("the export succeeds");
+    let plantuml = written("plantuml", "paxos 1\ntitle \"n1--n2 --- x\"\nat 0 propose n1 \"a\"", &ALL)
+        .expect("the export succeeds");
     assert!(plantuml.contains("title n1-<U+002D>n2 -<U+002D><U+002D> x\n"), "{plantuml}");
 }
 

@@ -78,7 +78,9 @@ fn a_client_retries_each_server_in_turn() {
     play.ask(1, "x=1");
     let mut asked = Vec::new();
     for _ in 0..4 {
-        let envelope = play.under_way(|envelope| matches!(envelope.message, Message::Request { .. })).expect("a request is in flight");
+        let envelope = play
+            .under_way(|envelope| matches!(envelope.message, Message::Request { .. }))
+            .expect("a request is in flight");
         asked.push(envelope.to);
         play.take(Action::Drop(envelope));
         play.fire(1, Timer::Retry);
@@ -215,7 +217,11 @@ fn a_restarted_server_keeps_its_votes_and_relearns_commits() {
     play.settle();
     play.crash(2);
     play.restart(2);
-    assert_eq!((play.server(2).commit(), play.server(2).disk().end()), (2, 3), "only the snapshot is known to be chosen");
+    assert_eq!(
+        (play.server(2).commit(), play.server(2).disk().end()),
+        (2, 3),
+        "only the snapshot is known to be chosen"
+    );
     play.fire(1, Timer::Heartbeat);
     play.settle();
     assert_eq!(play.server(2).applied(), play.server(1).applied());

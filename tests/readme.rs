@@ -39,7 +39,9 @@ fn the_readme_scenario_passes() {
 #[cfg(feature = "cli")]
 fn the_readme_output_matches_the_program() {
     let page = include_str!("../README.md");
-    let shown = between(page, "```console\n$ cargo run -- run README.md\n", "```").next().expect("the README has sample output");
+    let shown = between(page, "```console\n$ cargo run -- run README.md\n", "```")
+        .next()
+        .expect("the README has sample output");
     let program =
         std::process::Command::new(env!("CARGO_BIN_EXE_paxos-playground")).args(["run", "README.md"]).output();
     let printed = String::from_utf8(program.expect("the program starts").stdout).expect("text");

@@ -59,7 +59,8 @@ fn compare(name: &str, model: &Cluster<Synod>, most_states: u32) -> bool {
     });
     let ways = [model.clone().unreduced(), model.clone().without_symmetry(), model.clone()];
     let counts = ways.map(|way| {
-        let (other, count) = search(way, bounds).unwrap_or_else(|_| panic!("{name}: more states than the unreduced search"));
+        let (other, count) =
+            search(way, bounds).unwrap_or_else(|_| panic!("{name}: more states than the unreduced search"));
         assert_eq!(other, found, "{name}");
         count
     });

@@ -39,7 +39,8 @@ fn scenario(head: &str, typed: &[&str], variants: &[Variant]) -> String {
 
 /// Asserts that both checkers count the same number of states within `steps` steps. Properties are not checked.
 fn agree(scenario: &str, steps: u32) {
-    let model = parse(scenario).expect("a scenario").model_of::<ZooKeeper>().expect("a ZooKeeper scenario").asked(Vec::new());
+    let model =
+        parse(scenario).expect("a scenario").model_of::<ZooKeeper>().expect("a ZooKeeper scenario").asked(Vec::new());
     let mut search = Search::new(model, Bounds { max_depth: steps, ..Bounds::default() });
     assert!(matches!(search.run(), Verdict::HoldsWithin(Bound::Depth(_))), "the search must reach its depth limit");
     let ours = Came::Through { states: search.covered().distinct, depth: steps };

@@ -297,7 +297,8 @@ fn a_superseded_request_is_not_answered() {
     let mut play = three();
     play.lead(1, &[2, 3]);
     play.ask(1, "x=1");
-    let Envelope { from, message, .. } = play.world.network().distinct().next().cloned().expect("a request is in flight");
+    let Envelope { from, message, .. } =
+        play.world.network().distinct().next().cloned().expect("a request is in flight");
     play.settle();
     done(&mut play, 1, "x=2");
     let (config, mut server) = (play.world.config().clone(), play.running(1).expect("n1 runs").clone());

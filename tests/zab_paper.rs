@@ -522,7 +522,8 @@ fn s4_3_a_follower_that_has_left_an_epoch_accepts_no_proposal_of_it() {
     // The follower would ignore the proposal even if it arrived.
     let config = play.world.config().clone();
     let mut server = play.running(3).expect("the node is running").clone();
-    let txn: Txn = play.world.place(node(1)).expect("the node exists").disk.log().next().expect("a logged transaction").clone();
+    let txn: Txn =
+        play.world.place(node(1)).expect("the node exists").disk.log().next().expect("a logged transaction").clone();
     for from in [1, 2] {
         let mut out = Effects::<Node>::default();
         let message = Message::Proposal { txn: txn.clone() };

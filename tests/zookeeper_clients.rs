@@ -36,7 +36,11 @@ fn an_attempt_to_reconnect_gets_its_share_of_the_session_time() {
         let first = |wait| {
             let mut events =
                 run.history().events().filter(|event| event.moment.tick > 400 && event.what == Happening::Fired(wait));
-            events.find(|event| event.node.is_some_and(|node| node.to_string() == "c1")).expect("the timer fires").moment.tick
+            events
+                .find(|event| event.node.is_some_and(|node| node.to_string() == "c1"))
+                .expect("the timer fires")
+                .moment
+                .tick
         };
         assert_eq!(first(Wait::SessionSilence) - first(Wait::BackOff), limit, "{head}");
     }

@@ -23,11 +23,24 @@ pub(super) struct Sequence<'a> {
 
 /// One row of the diagram.
 pub(super) enum Line {
-    Message { from: NodeId, to: NodeId, end: End, text: String },
+    Message {
+        from: NodeId,
+        to: NodeId,
+        end: End,
+        text: String,
+    },
     /// A note over one participant or a range of participants.
-    Note { from: NodeId, to: NodeId, text: String },
+    Note {
+        from: NodeId,
+        to: NodeId,
+        text: String,
+    },
     /// A scenario caption, which spans all participants.
-    Caption { from: NodeId, to: NodeId, text: String },
+    Caption {
+        from: NodeId,
+        to: NodeId,
+        text: String,
+    },
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -8,14 +8,9 @@ pub enum Effect<P: Protocol> {
     /// Write to the disk.
     Persist(P::Write),
     /// Send a message. A node handles a message to itself immediately.
-    Send {
-        to: NodeId,
-        message: P::Message,
-    },
+    Send { to: NodeId, message: P::Message },
     /// Close the connection to a peer. Outgoing messages still arrive; incoming messages are lost.
-    Close {
-        peer: NodeId,
-    },
+    Close { peer: NodeId },
     /// Arm a timer, or restart it if it is already armed.
     SetTimer {
         timer: P::Timer,
@@ -25,10 +20,7 @@ pub enum Effect<P: Protocol> {
     /// Disarm a timer.
     CancelTimer(P::Timer),
     /// Report that the node has learned the chosen value of a slot.
-    Decide {
-        slot: Slot,
-        value: Value,
-    },
+    Decide { slot: Slot, value: Value },
     /// Report the reason for the node's behaviour.
     Explain(P::Reason),
 }

@@ -93,19 +93,14 @@ impl Canonical for Vote {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Input<P: Protocol> {
     /// A message arrives.
-    Deliver {
-        from: NodeId,
-        message: P::Message,
-    },
+    Deliver { from: NodeId, message: P::Message },
     /// One of the node's timers fires.
     Fire(P::Timer),
     /// The user, or the scenario's load, submits a request to this node.
     Request(P::Request),
     /// The connection to a peer has closed, and its undelivered messages are lost. The next message to the peer opens a
     /// new connection.
-    Closed {
-        peer: NodeId,
-    },
+    Closed { peer: NodeId },
 }
 
 /// An inconsistency within one server's replicated state.

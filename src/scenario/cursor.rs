@@ -192,7 +192,12 @@ impl<'a> Piece<'a> {
     }
 
     /// Parses `2.n1@5`, with a round of `min_round` or higher.
-    pub fn ballot_and_slot(self, min_round: u32, roster: Roster, expected: &'static [Expected]) -> Read<(Ballot, Slot)> {
+    pub fn ballot_and_slot(
+        self,
+        min_round: u32,
+        roster: Roster,
+        expected: &'static [Expected],
+    ) -> Read<(Ballot, Slot)> {
         let Some((ballot, slot)) = self.split("@") else { return Err(self.unexpected(expected, None)) };
         Ok((ballot.ballot_from(min_round, roster, expected)?, slot.number(Quantity::Slot, 0, MAX_SLOT)?))
     }

@@ -66,7 +66,14 @@ pub(super) trait Reel {
     /// Replaces the script with an equivalent one.
     fn reword(&mut self, script: Vec<Entry>);
     /// Rewinds and replaces the script. See [`Timeline::rewrite`].
-    fn rewrite(&mut self, position: usize, moment: Moment, same: usize, script: Vec<Entry>, event_index: &mut Chronicle);
+    fn rewrite(
+        &mut self,
+        position: usize,
+        moment: Moment,
+        same: usize,
+        script: Vec<Entry>,
+        event_index: &mut Chronicle,
+    );
 }
 
 /// A [`Simulation`] of any protocol.
@@ -299,7 +306,14 @@ impl<P: Shown> Reel for Played<P> {
         self.timeline.reword(script);
     }
 
-    fn rewrite(&mut self, position: usize, moment: Moment, same: usize, script: Vec<Entry>, event_index: &mut Chronicle) {
+    fn rewrite(
+        &mut self,
+        position: usize,
+        moment: Moment,
+        same: usize,
+        script: Vec<Entry>,
+        event_index: &mut Chronicle,
+    ) {
         self.timeline.rewrite(position, moment, same, script);
         self.go_back(event_index);
     }

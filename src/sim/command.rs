@@ -111,16 +111,9 @@ impl fmt::Display for Link {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Command {
     /// `propose n1 "blue"`: submits a request to the node.
-    Propose {
-        node: NodeId,
-        value: Value,
-        crash_after: Option<u16>,
-    },
+    Propose { node: NodeId, value: Value, crash_after: Option<u16> },
     /// `deliver n1->n3 accept 2.n1`: delivers the message now, even if it is held.
-    Deliver {
-        message: MessageName,
-        crash_after: Option<u16>,
-    },
+    Deliver { message: MessageName, crash_after: Option<u16> },
     /// `drop n1->n3 accept 2.n1`.
     Drop(MessageName),
     /// `alter n1->n2 accept 1.n1`: forges the value of a message in flight.
@@ -132,22 +125,11 @@ pub enum Command {
     /// `release n1->n3 accept 2.n1`: lets a held message continue.
     Release(MessageName),
     /// `fire n1`: fires the node's earliest timer now.
-    Fire {
-        node: NodeId,
-        crash_after: Option<u16>,
-    },
+    Fire { node: NodeId, crash_after: Option<u16> },
     /// `fire n1 ping`, `fire n1 naming n3`: fires the named timer now.
-    FireOf {
-        node: NodeId,
-        timer: TimerName,
-        crash_after: Option<u16>,
-    },
+    FireOf { node: NodeId, timer: TimerName, crash_after: Option<u16> },
     /// `notice n1 lost n2`: notifies n1 now that its connection to n2 has closed.
-    Notice {
-        node: NodeId,
-        peer: NodeId,
-        crash_after: Option<u16>,
-    },
+    Notice { node: NodeId, peer: NodeId, crash_after: Option<u16> },
     /// `crash n1`: crashes the node, which keeps only its disk.
     Crash(NodeId),
     /// `restart n1`: restarts the node from its disk.
@@ -155,10 +137,7 @@ pub enum Command {
     /// `wipe n1`: restarts the node with a blank disk. A running node crashes first.
     Wipe(NodeId),
     /// `pause n1 40`: suspends the node for 40 ticks without notifying it.
-    Pause {
-        node: NodeId,
-        ticks: u32,
-    },
+    Pause { node: NodeId, ticks: u32 },
     /// `cut n1->n2`, `cut n1--n2`.
     Cut(Link),
     /// `heal n1->n2`, `heal n1--n2`.

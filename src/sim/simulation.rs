@@ -549,7 +549,8 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         let mut key = Projection::default();
         id.project(&mut key);
         // The rate is uniform in 10,000 ± `max_drift` basis points.
-        let rate = 10_000 - max_drift + draw::scale(draw::draw(self.setup.seed, Purpose::Drift, &key), 2 * max_drift + 1);
+        let rate =
+            10_000 - max_drift + draw::scale(draw::draw(self.setup.seed, Purpose::Drift, &key), 2 * max_drift + 1);
         ticks.saturating_mul(rate) / 10_000
     }
 

@@ -181,7 +181,14 @@ impl DataTree {
         }
     }
 
-    fn create(&mut self, header: &Header, path: &Text, node: Node, parent_creates: i32, on_change: &mut impl FnMut(Change)) {
+    fn create(
+        &mut self,
+        header: &Header,
+        path: &Text,
+        node: Node,
+        parent_creates: i32,
+        on_change: &mut impl FnMut(Change),
+    ) {
         let (zxid, owner) = (node.created.0, node.owner);
         let known = self.change(parent_of(path), |parent| {
             // The counter stays at its maximum after an overflow.

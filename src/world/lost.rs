@@ -29,6 +29,7 @@ where
         }
     };
     let known = lead.map_or(0, |(_, known)| known);
-    let place = (known..acknowledged.end()).find(|place| acknowledged.of(*place).next().is_some() && is_gone(*place))?;
+    let place =
+        (known..acknowledged.end()).find(|place| acknowledged.of(*place).next().is_some() && is_gone(*place))?;
     Some(Lost { place, leader: lead.map(|(leader, _)| leader) })
 }

@@ -195,8 +195,11 @@ fn local_primary_order(slot: u64, facts: &Broadcasts) -> Option<Disorder> {
         // Search backwards for the predecessor, stopping at a gap in the server's deliveries.
         let mut slot = delivered.place.checked_sub(1);
         let (epoch, before) = (delivered.transaction.epoch, delivered.transaction.counter - 1);
-        let is_predecessor = |other: &Delivered| (other.transaction.epoch, other.transaction.counter) == (epoch, before);
-        while at(facts, delivered.server, slot).next().is_some() && !at(facts, delivered.server, slot).any(is_predecessor) {
+        let is_predecessor =
+            |other: &Delivered| (other.transaction.epoch, other.transaction.counter) == (epoch, before);
+        while at(facts, delivered.server, slot).next().is_some()
+            && !at(facts, delivered.server, slot).any(is_predecessor)
+        {
             slot = slot.and_then(|slot| slot.checked_sub(1));
         }
         if slot.is_none()

@@ -29,14 +29,9 @@ pub enum Misvote {
         promised: Ballot,
     },
     /// The same ballot already has a vote for another value.
-    OtherValue {
-        vote: CastVote,
-        other: CastVote,
-    },
+    OtherValue { vote: CastVote, other: CastVote },
     /// No quorum shows that the value is safe at the ballot.
-    NotShownSafe {
-        vote: CastVote,
-    },
+    NotShownSafe { vote: CastVote },
 }
 
 /// Returns the first vote added between two ledgers that Voting does not allow.

@@ -48,7 +48,13 @@ impl Handle {
 
     /// Handles a reply from a server whose latest zxid is `last`, and returns the result for the caller. Updates the
     /// watches and reports each removal to `notify`.
-    pub fn answered(&mut self, request: &Request, answer: Answer, last: u64, notify: &mut impl FnMut(String)) -> Answer {
+    pub fn answered(
+        &mut self,
+        request: &Request,
+        answer: Answer,
+        last: u64,
+        notify: &mut impl FnMut(String),
+    ) -> Answer {
         // A failure without a server has no zxid and must not lower `self.last`.
         self.last = self.last.max(last);
         let Request::Read(read) = request else { return answer };

@@ -64,7 +64,8 @@ impl Parsed {
         word: &str,
         rest: &mut impl Iterator<Item = &'a String>,
     ) -> Result<(), String> {
-        let unrecognized = || format!("org.apache.commons.cli.UnrecognizedOptionException: Unrecognized option: {word}");
+        let unrecognized =
+            || format!("org.apache.commons.cli.UnrecognizedOptionException: Unrecognized option: {word}");
         for (at, letter) in word[1..].char_indices() {
             let (_, wants_value) = known.iter().find(|(other, _)| *other == letter).ok_or_else(unrecognized)?;
             if !wants_value {

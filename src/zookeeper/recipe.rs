@@ -41,14 +41,9 @@ pub enum Recipe {
         path: Text,
     },
     /// Enter a double barrier once `count` clients have arrived, and leave it together with them.
-    Barrier {
-        path: Text,
-        count: usize,
-    },
+    Barrier { path: Text, count: usize },
     /// Consume the children of `path` in sequence order.
-    Queue {
-        path: Text,
-    },
+    Queue { path: Text },
 }
 
 /// The mistakes that affect recipes.

@@ -170,7 +170,12 @@ pub fn is_broken_along<P: Judging>(scenario: &str, way: &Walk<P>) {
     let (property, steps) = (way.broken.clone().expect("expected a violation"), way.lines.len() as u32);
     println!("{property} after {steps} steps of {}", scenario.replace('\n', "; "));
     let tlc_output = along(scenario, &way.lines, 0, true);
-    assert_eq!(came(&tlc_output), Some(Came::Broken { property, steps }), "{scenario}\n{}\n{tlc_output}", way.lines.join("\n"));
+    assert_eq!(
+        came(&tlc_output),
+        Some(Came::Broken { property, steps }),
+        "{scenario}\n{}\n{tlc_output}",
+        way.lines.join("\n")
+    );
 }
 
 /// Runs TLC on the states within `away` steps of a schedule and returns its output.
@@ -197,7 +202,8 @@ Where == <<{view}, On, Len(schedule) - On>>
         Some(("  Pings", _)) => Some("  Pings = 1".to_owned()),
         _ if line.starts_with("VIEW") => Some("VIEW Where".to_owned()),
         _ if line.starts_with("SPECIFICATION") => Some("SPECIFICATION Nearby".to_owned()),
-        _ => (check_properties || !line.starts_with("INVARIANT") && !line.starts_with("PROPERTY")).then(|| line.to_owned()),
+        _ => (check_properties || !line.starts_with("INVARIANT") && !line.starts_with("PROPERTY"))
+            .then(|| line.to_owned()),
     };
     tlc_with("along", scenario, rewrite, Some(&around))
 }

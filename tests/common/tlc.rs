@@ -22,8 +22,14 @@ pub fn exported(scenario: &str, word: &str) -> Result<String, String> {
 #[derive(PartialEq, Eq, Debug)]
 pub enum Came {
     /// The search found no violation. `depth` is the number of steps to the furthest state.
-    Through { states: u64, depth: u32 },
-    Broken { property: String, steps: u32 },
+    Through {
+        states: u64,
+        depth: u32,
+    },
+    Broken {
+        property: String,
+        steps: u32,
+    },
 }
 
 /// Runs TLC on the scenario in a folder called `name` and returns its output. `rewrite` changes or removes each line of
@@ -33,7 +39,12 @@ pub fn tlc(name: &str, scenario: &str, rewrite: impl Fn(&str) -> Option<String>)
 }
 
 /// Like [`tlc`], but checks `extension` if given: a module that extends the exported one.
-pub fn tlc_with(name: &str, scenario: &str, rewrite: impl Fn(&str) -> Option<String>, extension: Option<&str>) -> String {
+pub fn tlc_with(
+    name: &str,
+    scenario: &str,
+    rewrite: impl Fn(&str) -> Option<String>,
+    extension: Option<&str>,
+) -> String {
     let jar = std::env::var_os(JAR).expect("TLA2TOOLS names tla2tools.jar: `./dev tla` fetches it");
     let jar = fs::canonicalize(jar).expect("the jar is there");
     let folder = folder(name);
@@ -74,7 +85,8 @@ pub fn came(tlc_output: &str) -> Option<Came> {
     }
     tlc_output.contains("Model checking completed. No error has been found.").then_some(())?;
     let numbers = |ending: &str| -> Vec<u64> {
-        let line = tlc_output.lines().find(|line| line.contains(ending) && !line.starts_with("Progress")).unwrap_or_default();
+        let line =
+            tlc_output.lines().find(|line| line.contains(ending) && !line.starts_with("Progress")).unwrap_or_default();
         line.split(|character: char| !character.is_ascii_digit()).filter_map(|digits| digits.parse().ok()).collect()
     };
     let (states, depth) = (*numbers("states left on queue").get(1)?, *numbers("depth of the complete").first()?);

@@ -51,9 +51,7 @@ pub struct PlacedReport<R> {
 #[serde(untagged)]
 pub enum OfFile<R> {
     Scenario(R),
-    Markdown {
-        scenarios: Vec<PlacedReport<R>>,
-    },
+    Markdown { scenarios: Vec<PlacedReport<R>> },
 }
 
 impl<R> OfFile<R> {

@@ -149,7 +149,11 @@ fn recomputed_sum(model: &Cluster<Synod>, state: &Row) -> u64 {
 fn pair(model: &Cluster<Synod>, before: u32, after: u32, alike: &[NodeId]) -> (u64, u64) {
     let renamings = renamings(model.start.node_count(), alike);
     let by = |number, renaming: &Renaming| hash(&model.tables.ledgers.thing(number).renamed(renaming));
-    renamings.iter().map(|renaming| (by(before, renaming), by(after, renaming))).min().expect("the identity permutation")
+    renamings
+        .iter()
+        .map(|renaming| (by(before, renaming), by(after, renaming)))
+        .min()
+        .expect("the identity permutation")
 }
 
 /// Returns every ledger transition with its minimum depth, and the number of visited states. Properties can observe

@@ -31,25 +31,13 @@ pub trait Served: Protocol<Request = Value> {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Asking {
     /// The client sends a command. Attempts are numbered from 1.
-    Asks {
-        command: Command,
-        server: NodeId,
-        attempt: u32,
-    },
+    Asks { command: Command, server: NodeId, attempt: u32 },
     /// The client receives the answer to its command.
-    Answered {
-        command: Command,
-        answer: Option<Value>,
-    },
+    Answered { command: Command, answer: Option<Value> },
     /// The client rejects the operation `asked` because the command `waits_for` is pending.
-    Busy {
-        asked: Value,
-        waits_for: Command,
-    },
+    Busy { asked: Value, waits_for: Command },
     /// The client ignores a reply to an earlier command.
-    Stale {
-        from: NodeId,
-    },
+    Stale { from: NodeId },
 }
 
 /// A client's in-memory state. The sequence number is also persisted, so that a restart never reuses one.

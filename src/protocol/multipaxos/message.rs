@@ -7,10 +7,7 @@ use std::sync::Arc;
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Message<S: StateMachine> {
     /// Phase 1a for all slots: asks for a promise and for the votes in slot `from` and later.
-    Prepare {
-        ballot: Ballot,
-        from: Slot,
-    },
+    Prepare { ballot: Ballot, from: Slot },
     /// Phase 1b for all slots: promises `ballot` and reports earlier votes.
     Promise {
         ballot: Ballot,
@@ -20,23 +17,11 @@ pub enum Message<S: StateMachine> {
         votes: Vec<(Slot, SlotVote)>,
     },
     /// Rejects `ballot` because the sender has promised the higher ballot `promised`.
-    Refuse {
-        ballot: Ballot,
-        promised: Ballot,
-    },
+    Refuse { ballot: Ballot, promised: Ballot },
     /// Phase 2a: asks for a vote for `entry` in `slot`. All slots below `commit` are chosen.
-    Accept {
-        ballot: Ballot,
-        slot: Slot,
-        entry: Entry,
-        commit: Slot,
-    },
+    Accept { ballot: Ballot, slot: Slot, entry: Entry, commit: Slot },
     /// Phase 2b: reports a vote.
-    Accepted {
-        ballot: Ballot,
-        slot: Slot,
-        entry: Entry,
-    },
+    Accepted { ballot: Ballot, slot: Slot, entry: Entry },
     /// Shows that the leader is alive. All slots below `commit` are chosen.
     Heartbeat {
         ballot: Ballot,
@@ -45,20 +30,11 @@ pub enum Message<S: StateMachine> {
         lease: Option<u32>,
     },
     /// Grants a lease round to the leader of `ballot`.
-    Granted {
-        ballot: Ballot,
-        round: u32,
-    },
+    Granted { ballot: Ballot, round: u32 },
     /// Asks for the entries chosen in slot `from` and later.
-    Fetch {
-        ballot: Ballot,
-        from: Slot,
-    },
+    Fetch { ballot: Ballot, from: Slot },
     /// Transfers a snapshot to a lagging server.
-    Install {
-        ballot: Ballot,
-        snapshot: Arc<Snapshot<S>>,
-    },
+    Install { ballot: Ballot, snapshot: Arc<Snapshot<S>> },
     /// Asks a server to execute a command.
     Request {
         command: Command,
@@ -66,10 +42,7 @@ pub enum Message<S: StateMachine> {
         forwarded: bool,
     },
     /// Answers the client's command with this sequence number.
-    Reply {
-        sequence: u32,
-        answer: Option<Value>,
-    },
+    Reply { sequence: u32, answer: Option<Value> },
 }
 
 impl<S: StateMachine> Message<S> {

@@ -299,7 +299,9 @@ impl<S: StateMachine> Server<S> {
         }
         let length = self.commit - self.disk.first();
         // Take a snapshot when the voters change, so that a restart does not depend on voters that may be gone.
-        if self.voters.change_at(self.commit) || config.snapshot_every.is_some_and(|interval| length >= Slot::from(interval)) {
+        if self.voters.change_at(self.commit)
+            || config.snapshot_every.is_some_and(|interval| length >= Slot::from(interval))
+        {
             out.explain(Reason::TookSnapshot { up_to: self.commit });
             let snapshot = self.snapshot_now();
             self.write(config, Write::Snapshot(Arc::new(snapshot)), out);

@@ -319,7 +319,8 @@ mod tests {
             |from| Effect::Explain(Reason::Contradicted { from: node(from), vote: red.clone(), known: blue.clone() });
         let learner = check(Learning::Notification, told, false, vec![contradicted(3)]);
         assert_eq!(learner.learned().map(|learned| &learned.vote), Some(&blue));
-        let voted = vec![Received::Chosen(2, blue.clone()), Received::Vote(1, red.clone()), Received::Vote(2, red.clone())];
+        let voted =
+            vec![Received::Chosen(2, blue.clone()), Received::Vote(1, red.clone()), Received::Vote(2, red.clone())];
         check(Learning::Notification, voted, false, vec![contradicted(2)]);
     }
 }

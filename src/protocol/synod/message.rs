@@ -5,40 +5,20 @@ use super::super::{Ballot, Canonical, Projection, Renamed, Renaming, Value, Vote
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Message {
     /// Phase 1a: asks an acceptor to promise that it will ignore lower ballots.
-    Prepare {
-        ballot: Ballot,
-    },
+    Prepare { ballot: Ballot },
     /// Phase 1a with a value that the acceptor stores immediately. Used only by the mistake
     /// [`PrepareStoresValue`](super::super::Variant::PrepareStoresValue).
-    PrepareValue {
-        ballot: Ballot,
-        value: Value,
-    },
+    PrepareValue { ballot: Ballot, value: Value },
     /// Phase 1b: promises `ballot` and reports the acceptor's highest vote, if any.
-    Promise {
-        ballot: Ballot,
-        vote: Option<Vote>,
-    },
+    Promise { ballot: Ballot, vote: Option<Vote> },
     /// Rejects `ballot` because the acceptor has promised the higher ballot `promised`.
-    Refuse {
-        ballot: Ballot,
-        promised: Ballot,
-    },
+    Refuse { ballot: Ballot, promised: Ballot },
     /// Phase 2a: asks an acceptor to vote for `value`.
-    Accept {
-        ballot: Ballot,
-        value: Value,
-    },
+    Accept { ballot: Ballot, value: Value },
     /// Phase 2b: reports a vote.
-    Accepted {
-        ballot: Ballot,
-        value: Value,
-    },
+    Accepted { ballot: Ballot, value: Value },
     /// Announces that a quorum has voted for `value` in `ballot`.
-    Chosen {
-        ballot: Ballot,
-        value: Value,
-    },
+    Chosen { ballot: Ballot, value: Value },
 }
 
 impl Message {

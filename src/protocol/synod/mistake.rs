@@ -8,31 +8,13 @@ use super::super::{Ballot, NodeId, Variant, Vote};
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Mistake {
     /// `ballot-reuse`: the proposer starts a ballot that is not above its own acceptor's promise.
-    BallotNotAbove {
-        ballot: Ballot,
-        promised: Ballot,
-    },
+    BallotNotAbove { ballot: Ballot, promised: Ballot },
     /// `prepare-stores-value`: the acceptor stores the prepare's value as its vote, overwriting `before`.
-    StoresValue {
-        from: NodeId,
-        vote: Vote,
-        before: Option<Vote>,
-    },
+    StoresValue { from: NodeId, vote: Vote, before: Option<Vote> },
     /// `duplicate-promise`: the proposer counts a promise twice.
-    CountsPromiseAgain {
-        from: NodeId,
-        ballot: Ballot,
-        have: u8,
-        need: u8,
-    },
+    CountsPromiseAgain { from: NodeId, ballot: Ballot, have: u8, need: u8 },
     /// `stale-promises`: the proposer counts a promise for the older `ballot` towards its current ballot, `led`.
-    CountsStalePromise {
-        from: NodeId,
-        ballot: Ballot,
-        led: Ballot,
-        have: u8,
-        need: u8,
-    },
+    CountsStalePromise { from: NodeId, ballot: Ballot, led: Ballot, have: u8, need: u8 },
     /// The proposer proposes a value other than the one that the promises require.
     Proposes {
         /// The mistake that selected the value.
@@ -46,12 +28,7 @@ pub enum Mistake {
         promised_by: Vec<NodeId>,
     },
     /// `duplicate-vote`: the learner counts a vote twice.
-    CountsVoteAgain {
-        from: NodeId,
-        vote: Vote,
-        have: u8,
-        need: u8,
-    },
+    CountsVoteAgain { from: NodeId, vote: Vote, have: u8, need: u8 },
     /// `votes-across-ballots`: the learner adds up votes from different ballots.
     CountsVotesAcross {
         from: NodeId,

@@ -37,10 +37,7 @@ pub enum Phase {
         promises: Promises,
     },
     /// Waiting to retry after `higher` preempted `ballot`.
-    BackingOff {
-        ballot: Ballot,
-        higher: Ballot,
-    },
+    BackingOff { ballot: Ballot, higher: Ballot },
 }
 
 /// The timers of a proposer; at most one is armed.

@@ -144,7 +144,8 @@ fn lose_promise_with_lose_vote_writes_nothing() {
 fn accept_unchecked_votes_below_its_promise_and_the_promise_falls() {
     let blue = vote(1, 2, "blue");
     let disk = promised(2, 3);
-    let reason = Reason::Voted { from: node(2), vote: blue.clone(), before: None, promised: disk.promised, again: false };
+    let reason =
+        Reason::Voted { from: node(2), vote: blue.clone(), before: None, promised: disk.promised, again: false };
     let expected = vec![explain(reason), Effect::Persist(Write::Voted(blue.clone())), send(2, accepted(blue.clone()))];
     let acceptor = check(Variant::AcceptUnchecked, &disk, &[from(2, accept(blue.clone()))], expected.clone());
     assert_eq!(acceptor.acceptor().promised(), Some(blue.ballot));
@@ -154,7 +155,8 @@ fn accept_unchecked_votes_below_its_promise_and_the_promise_falls() {
 #[test]
 fn no_raise_votes_and_then_promises_a_lower_ballot() {
     let (disk, blue) = (promised(1, 1), vote(2, 3, "blue"));
-    let reason = Reason::Voted { from: node(3), vote: blue.clone(), before: None, promised: disk.promised, again: false };
+    let reason =
+        Reason::Voted { from: node(3), vote: blue.clone(), before: None, promised: disk.promised, again: false };
     let expected =
         vec![explain(reason), Effect::Persist(Write::VoteAlone(blue.clone())), send(3, accepted(blue.clone()))];
     let vote_first = from(3, accept(blue.clone()));

@@ -52,12 +52,18 @@ impl<S: Service> Server<S> {
         doubt(&[
             (!leading.learners.contains_key(&self.id), "a leader is not its own learner"),
             (epoch.is_none_or(|epoch| epoch == disk.accepted_epoch), "a leader has accepted its own epoch"),
-            (leading.stage == Stage::Discovery || epoch == Some(disk.current_epoch), "after discovery, the leader's epoch is its current epoch"),
+            (
+                leading.stage == Stage::Discovery || epoch == Some(disk.current_epoch),
+                "after discovery, the leader's epoch is its current epoch",
+            ),
             (!is_primary || leading.history_acks.len() >= need, "a quorum has the history of a primary"),
             (!is_primary || all == disk.count(), "every transaction is outstanding or delivered"),
             (is_primary || outstanding.is_empty(), "only a primary broadcasts"),
             (last.is_none_or(|last| last == disk.last()), "the last proposal ends the leader's log"),
-            (outstanding.first().is_none_or(|first| first.acks.len() < need), "the oldest outstanding proposal lacks a quorum"),
+            (
+                outstanding.first().is_none_or(|first| first.acks.len() < need),
+                "the oldest outstanding proposal lacks a quorum",
+            ),
         ])
     }
 }

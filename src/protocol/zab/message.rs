@@ -28,19 +28,11 @@ pub enum State {
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Message<S: Service> {
     /// Election: reports the sender's round, role and vote.
-    Notification {
-        round: u32,
-        state: State,
-        vote: Ticket,
-    },
+    Notification { round: u32, state: State, vote: Ticket },
     /// Discovery (CEPOCH in the paper): a learner connects and reports its `acceptedEpoch`.
-    FollowerInfo {
-        accepted: u32,
-    },
+    FollowerInfo { accepted: u32 },
     /// Discovery (NEWEPOCH in the paper): the leader announces its epoch.
-    LeaderInfo {
-        epoch: u32,
-    },
+    LeaderInfo { epoch: u32 },
     /// Discovery (ACK-E in the paper): a learner accepts the epoch and will reject lower ones.
     AckEpoch {
         /// The learner's `currentEpoch`, or `None` if it had already accepted the new epoch and must not be counted.
@@ -49,13 +41,9 @@ pub enum Message<S: Service> {
         last: Zxid,
     },
     /// Synchronization: the missing transactions up to `to` follow as proposals.
-    Diff {
-        to: Zxid,
-    },
+    Diff { to: Zxid },
     /// Synchronization: the learner must remove all transactions after `to`.
-    Trunc {
-        to: Zxid,
-    },
+    Trunc { to: Zxid },
     /// Synchronization: replaces the learner's history.
     Snap {
         history: Arc<History<S>>,
@@ -63,29 +51,17 @@ pub enum Message<S: Service> {
         to: Zxid,
     },
     /// Synchronization: the learner now has the leader's history and must make `epoch` its current epoch.
-    NewLeader {
-        epoch: u32,
-    },
+    NewLeader { epoch: u32 },
     /// Confirms that a transaction is on disk. A counter of 0 acknowledges NEWLEADER.
-    Ack {
-        zxid: Zxid,
-    },
+    Ack { zxid: Zxid },
     /// Ends synchronization (COMMIT-LD in the paper): all transactions up to `committed` are committed.
-    UpToDate {
-        committed: Zxid,
-    },
+    UpToDate { committed: Zxid },
     /// Broadcast: proposes a transaction. Before NEWLEADER, it carries part of the leader's history instead.
-    Proposal {
-        txn: Txn,
-    },
+    Proposal { txn: Txn },
     /// Broadcast: a quorum has persisted the transaction.
-    Commit {
-        zxid: Zxid,
-    },
+    Commit { zxid: Zxid },
     /// Broadcast: a combined proposal and commit for an observer.
-    Inform {
-        txn: Txn,
-    },
+    Inform { txn: Txn },
     /// A leader's heartbeat, or a learner's reply to it.
     Ping,
     /// A message of the [`Service`], sent to, by or on behalf of a client.

@@ -12,33 +12,18 @@ pub enum Cause {
     /// The leader was silent for too long.
     LeaderSilent(NodeId),
     /// The leader announced an epoch below the one that this server has accepted.
-    OldEpoch {
-        leader: NodeId,
-        epoch: u32,
-        accepted: u32,
-    },
+    OldEpoch { leader: NodeId, epoch: u32, accepted: u32 },
     /// A follower has accepted an epoch above the leader's. Never produced, because such a leader continues; the
     /// variant remains for compatibility.
-    FollowerAhead {
-        follower: NodeId,
-        accepted: u32,
-        epoch: u32,
-    },
+    FollowerAhead { follower: NodeId, accepted: u32, epoch: u32 },
     /// The leader heard from only `have` of the `need` voters required, counting itself.
-    NoQuorum {
-        have: u8,
-        need: u8,
-    },
+    NoQuorum { have: u8, need: u8 },
     /// The leader hears from a quorum but did not become established in time.
     NotEstablished,
     /// The oracle made the leader step down.
     Oracle,
     /// A follower's history is more recent than the leader's, compared by current epoch and then by last zxid.
-    FollowerMoreRecent {
-        follower: NodeId,
-        theirs: (u32, Zxid),
-        ours: (u32, Zxid),
-    },
+    FollowerMoreRecent { follower: NodeId, theirs: (u32, Zxid), ours: (u32, Zxid) },
 }
 
 /// Why an ACKEPOCH does not count towards the quorum.

@@ -14,15 +14,9 @@ use super::{Config, MAX_OUTSTANDING, Message, Progress, Reason, Txn, Zab};
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Talk {
     /// Asks a server to execute a command. `forwarded` is set when a learner relays it to the leader.
-    Request {
-        command: Command,
-        forwarded: bool,
-    },
+    Request { command: Command, forwarded: bool },
     /// Answers the client's command with this sequence number.
-    Reply {
-        sequence: u32,
-        answer: Option<Value>,
-    },
+    Reply { sequence: u32, answer: Option<Value> },
 }
 
 impl<M: StateMachine> Service for M {

@@ -12,10 +12,7 @@ pub enum Refusal {
     /// The server is neither an established leader nor an up-to-date learner.
     ServesNobody,
     /// The client has seen zxid `last`, but the server has applied only up to `own`.
-    Behind {
-        last: Zxid,
-        own: Zxid,
-    },
+    Behind { last: Zxid, own: Zxid },
 }
 
 /// Why a client lost its connection.
@@ -32,32 +29,17 @@ pub enum Left {
 pub enum Reason {
     // ----- clients
     /// The user types a line.
-    Types {
-        line: Value,
-    },
+    Types { line: Value },
     /// The client rejects a line because too many requests are pending.
-    TooMany {
-        line: Value,
-    },
+    TooMany { line: Value },
     /// A command finishes with this output.
-    Prints {
-        text: Option<Value>,
-    },
+    Prints { text: Option<Value> },
     /// The running recipe reports `says`, which is printed as `text`.
-    Runs {
-        says: Says,
-        text: Option<Value>,
-    },
+    Runs { says: Says, text: Option<Value> },
     /// The client queues a request until it is connected.
-    Keeps {
-        request: Text,
-    },
+    Keeps { request: Text },
     /// The client sends the request with this sequence number.
-    Asks {
-        number: u32,
-        request: Text,
-        server: NodeId,
-    },
+    Asks { number: u32, request: Text, server: NodeId },
     /// The client receives the reply to the request with this sequence number.
     IsAnswered {
         number: u32,
@@ -79,18 +61,11 @@ pub enum Reason {
         shown: Option<Shown>,
     },
     /// The client ignores an event that matches no registered watch.
-    NobodyWatches {
-        event: Event,
-    },
+    NobodyWatches { event: Event },
     /// The client connects, resuming `session` if it has one.
-    Connects {
-        server: NodeId,
-        session: Option<Session>,
-    },
+    Connects { server: NodeId, session: Option<Session> },
     /// The client learns that its session has expired.
-    IsOver {
-        session: Option<Session>,
-    },
+    IsOver { session: Option<Session> },
     /// The client loses its connection.
     LosesConnection {
         server: NodeId,
@@ -102,62 +77,31 @@ pub enum Reason {
         failed: usize,
     },
     /// The connection was lost while the client was closing its session.
-    ClosesUnanswered {
-        server: NodeId,
-    },
+    ClosesUnanswered { server: NodeId },
     /// The idle client pings its server.
-    TellsServer {
-        server: NodeId,
-    },
+    TellsServer { server: NodeId },
     /// The client receives the reply to its ping.
-    HearsServer {
-        server: NodeId,
-    },
+    HearsServer { server: NodeId },
 
     // ----- servers and their clients
     /// The server starts to open a session for a client, or to resume `session`.
-    Receives {
-        client: NodeId,
-        session: Option<Session>,
-    },
+    Receives { client: NodeId, session: Option<Session> },
     /// The server refuses a client and closes the connection. The session is unaffected.
-    Refuses {
-        client: NodeId,
-        refusal: Refusal,
-    },
+    Refuses { client: NodeId, refusal: Refusal },
     /// The server admits a client.
-    LetsIn {
-        client: NodeId,
-        session: Session,
-    },
+    LetsIn { client: NodeId, session: Session },
     /// The server tells a client that its session has expired.
-    TellsOver {
-        client: NodeId,
-        session: Session,
-    },
+    TellsOver { client: NodeId, session: Session },
     /// A revalidation result arrives for a client that is no longer waiting.
-    NobodyWaits {
-        session: Session,
-    },
+    NobodyWaits { session: Session },
     /// A client's connection closed. Its session stays alive.
-    ClientGone {
-        client: NodeId,
-        session: Session,
-    },
+    ClientGone { client: NodeId, session: Session },
     /// The server stops serving and disconnects all clients.
-    ClosesAll {
-        clients: Vec<NodeId>,
-    },
+    ClosesAll { clients: Vec<NodeId> },
     /// The server answers a client's ping.
-    AnswersPing {
-        client: NodeId,
-    },
+    AnswersPing { client: NodeId },
     /// The server forwards the write request `wish` to the leader.
-    Passes {
-        client: NodeId,
-        wish: Text,
-        leader: NodeId,
-    },
+    Passes { client: NodeId, wish: Text, leader: NodeId },
     /// The server answers from its local tree.
     Reads {
         client: NodeId,
@@ -168,35 +112,17 @@ pub enum Reason {
         place: u64,
     },
     /// A request waits for the session's earlier request with sequence number `behind`.
-    Waits {
-        client: NodeId,
-        request: Text,
-        behind: u32,
-    },
+    Waits { client: NodeId, request: Text, behind: u32 },
     /// The server forwards a sync to the leader.
-    AsksSync {
-        client: NodeId,
-        leader: NodeId,
-    },
+    AsksSync { client: NodeId, leader: NodeId },
     /// The leader has answered a sync, and the server answers its client.
-    CompletesSync {
-        client: NodeId,
-    },
+    CompletesSync { client: NodeId },
     /// The server sends a watch event, before any reply that reflects the change.
-    TellsWatcher {
-        client: NodeId,
-        event: Event,
-    },
+    TellsWatcher { client: NodeId, event: Event },
     /// A client authenticates as `name`.
-    HearsName {
-        client: NodeId,
-        name: Text,
-    },
+    HearsName { client: NodeId, name: Text },
     /// A reconnected client restores its watches. `missed` counts the changes that the server can still detect.
-    WatchesAgain {
-        client: NodeId,
-        missed: usize,
-    },
+    WatchesAgain { client: NodeId, missed: usize },
     /// A client that has reconnected sets its persistent watches again.
     RestoresPersistentWatches {
         client: NodeId,
@@ -225,13 +151,9 @@ pub enum Reason {
         before: Option<NodeId>,
     },
     /// The leader renews the sessions that a learner has heard from.
-    HearsOf {
-        sessions: Vec<Session>,
-    },
+    HearsOf { sessions: Vec<Session> },
     /// The leader expires a session that has timed out.
-    Expires {
-        session: Session,
-    },
+    Expires { session: Session },
     /// The leader receives a sync from a learner.
     SyncAsked {
         learner: NodeId,
@@ -240,11 +162,7 @@ pub enum Reason {
         last: Option<Zxid>,
     },
     /// The leader answers a sync after committing `zxid`.
-    TellsSynced {
-        learner: NodeId,
-        client: NodeId,
-        zxid: Zxid,
-    },
+    TellsSynced { learner: NodeId, client: NodeId, zxid: Zxid },
 }
 
 impl Reason {

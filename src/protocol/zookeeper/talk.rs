@@ -10,57 +10,27 @@ use crate::zookeeper::{Answer, Request};
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Talk {
     /// Resumes `session`, or opens a new one if it is `None`. `last` is the last zxid that the client has seen.
-    Connect {
-        session: Option<Session>,
-        number: u32,
-        last: Zxid,
-    },
+    Connect { session: Option<Session>, number: u32, last: Zxid },
     /// Answers `Connect`. `session` is `None` if it has expired.
-    Connected {
-        session: Option<Session>,
-        number: u32,
-    },
+    Connected { session: Option<Session>, number: u32 },
     /// A client's request to its server.
-    Request {
-        number: u32,
-        request: Request,
-    },
+    Request { number: u32, request: Request },
     /// Answers a request. `last` is the last zxid that the server has applied.
-    Reply {
-        number: u32,
-        answer: Answer,
-        last: Zxid,
-    },
+    Reply { number: u32, answer: Answer, last: Zxid },
     /// Reports a watched change made by transaction `zxid`.
-    Event {
-        event: Event,
-        zxid: Zxid,
-    },
+    Event { event: Event, zxid: Zxid },
     /// A client's heartbeat, or the server's reply to it.
     Ping,
     /// A learner forwards a write to the leader.
     Pass(Passed),
     /// A learner forwards a `sync` to the leader.
-    AskSync {
-        client: NodeId,
-        number: u32,
-    },
+    AskSync { client: NodeId, number: u32 },
     /// Answers `AskSync` once all earlier proposals are committed.
-    Synced {
-        client: NodeId,
-        number: u32,
-    },
+    Synced { client: NodeId, number: u32 },
     /// A learner asks the leader whether a reconnecting client's session is alive.
-    Revalidate {
-        session: Session,
-        number: u32,
-    },
+    Revalidate { session: Session, number: u32 },
     /// Answers `Revalidate`. `lives` says whether the session is alive.
-    Revalidated {
-        session: Session,
-        number: u32,
-        lives: bool,
-    },
+    Revalidated { session: Session, number: u32, lives: bool },
     /// A learner's reply to a ping, listing the sessions heard from since its last reply.
     Alive(Vec<Session>),
 }

@@ -52,7 +52,8 @@ fn load_conflicts_with_manual() {
 /// Without the setting, the comparison run would be identical.
 #[test]
 fn a_compared_mistake_requires_its_setting() {
-    let check_log = |settings: &str, message: &str| check(&format!("paxos 1\nprotocol multipaxos\n{settings}"), message);
+    let check_log =
+        |settings: &str, message: &str| check(&format!("paxos 1\nprotocol multipaxos\n{settings}"), message);
     for (variant, setting) in [("long-lease", "lease"), ("wide-window", "alpha 2")] {
         let word = setting.trim_end_matches(" 2");
         let message = format!(

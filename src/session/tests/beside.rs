@@ -109,7 +109,8 @@ fn two_protocols_diverge_when_one_loses_a_command_that_the_other_chose() {
 fn a_client_answered_in_only_one_run_is_a_difference() {
     let entry = gallery().iter().find(|entry| entry.name == "log-deaf-leader").expect("a scenario");
     let mut session = session(entry.text);
-    let now = |session: &Session| session.unanswered(&session.view(), &session.beside().expect("a comparison run").view());
+    let now =
+        |session: &Session| session.unanswered(&session.view(), &session.beside().expect("a comparison run").view());
     session.play_to(300);
     assert_eq!(now(&session), None, "both wait");
     session.play_to(800);
@@ -210,7 +211,8 @@ fn a_link_restores_both_runs() {
     let link = session.link(LinkOptions { all_branches: false, here: true }).expect("a short run");
     let opened = Session::open(&link).expect("a link");
     assert!(opened.faithful);
-    let (beside, again) = (session.beside().expect("a comparison run"), opened.session.beside().expect("a comparison run"));
+    let (beside, again) =
+        (session.beside().expect("a comparison run"), opened.session.beside().expect("a comparison run"));
     assert_eq!((beside.moment(), beside.digest()), (again.moment(), again.digest()));
     assert_eq!(format(opened.session.scenario()), format(session.scenario()));
 }

@@ -104,8 +104,9 @@ fn from_the_end_of_a_run_nothing_new_is_proposed() {
 fn a_search_reports_progress_and_can_be_cancelled() {
     let session = session_of("nodes 3\nallow ballots 2 crashes 1", "at 0 propose n1 \"a\"\nat 0 propose n2 \"b\"");
     let bounds = Bounds { max_states: 20_000, ..Bounds::default() };
-    let mut check =
-        session.check(CheckFrom::Start, Question::states(), session.scenario().settings.allow, bounds).expect("few proposals");
+    let mut check = session
+        .check(CheckFrom::Start, Question::states(), session.scenario().settings.allow, bounds)
+        .expect("few proposals");
     assert!(!check.advance(100));
     let progress = check.progress();
     assert!(progress.frontier > 0 && progress.covered.expanded == 100 && progress.bound_permille > 0);
@@ -192,7 +193,11 @@ fn results_are_saved_in_the_scenario_and_its_link() {
         assert_eq!(again.keep_check(Checked { of: seen, ..start.clone() }), Ok(()));
     }
     let seen: Vec<u64> = again.scenario().checked.iter().map(|checked| checked.of).collect();
-    assert_eq!(seen, (MAX_CHECKED as u64..2 * MAX_CHECKED as u64).collect::<Vec<_>>(), "only the latest results remain");
+    assert_eq!(
+        seen,
+        (MAX_CHECKED as u64..2 * MAX_CHECKED as u64).collect::<Vec<_>>(),
+        "only the latest results remain"
+    );
     assert!(parse(&again.text(true)).is_ok());
 }
 
@@ -346,8 +351,9 @@ fn a_zookeeper_write_is_searched_from_its_request() {
         session.play_to(440);
         let bounds = Bounds { max_depth: STEPS, ..Bounds::default() };
         let questions = Question::states_of(ProtocolName::ZooKeeper);
-        let mut check =
-            session.check(CheckFrom::Here, questions, session.scenario().settings.allow, bounds).expect("few proposals");
+        let mut check = session
+            .check(CheckFrom::Here, questions, session.scenario().settings.allow, bounds)
+            .expect("few proposals");
         while !check.advance(1000) {}
         check.result().expect("the search has ended")
     };

@@ -139,7 +139,8 @@ fn a_lost_entry_past_the_end_of_every_log_is_shown() {
     {
         assert!(session.step(), "nothing is logged");
     }
-    let logged = (1..=3).find(|id| matches!(cell(&session, 0, *id), CellView::Vote { .. })).expect("a server with the entry");
+    let logged =
+        (1..=3).find(|id| matches!(cell(&session, 0, *id), CellView::Vote { .. })).expect("a server with the entry");
     // Wipe the only disk that has the entry. The view must still show the entry as gone.
     assert_eq!((1..=3).filter(|id| matches!(cell(&session, 0, *id), CellView::Vote { .. })).count(), 1);
     give(&mut session, &format!("crash n{logged}"));

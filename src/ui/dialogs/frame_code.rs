@@ -163,7 +163,8 @@ fn use_asked_height(frame: &NodeRef) -> u32 {
             let frame = frame.clone();
             let on_message = move |event: Event| {
                 let get = |of: &JsValue, name: &str| Reflect::get(of, &name.into()).unwrap_or_default();
-                let is_from_frame = window_of(&frame).is_some_and(|window| get(&event, "source") == JsValue::from(window));
+                let is_from_frame =
+                    window_of(&frame).is_some_and(|window| get(&event, "source") == JsValue::from(window));
                 let asked = get(&get(&event, "data"), "height").as_f64();
                 if let Some(asked) = asked.filter(|asked| is_from_frame && *asked >= 1.0) {
                     height.set((asked as u32).min(MOST_HEIGHT));

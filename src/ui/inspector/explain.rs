@@ -56,7 +56,9 @@ pub fn sentences(lang: Lang, event: &EventView, history: History<'_>, view: &Vie
         Tell { lang, words, node, event, history, view, came, notified, of_log, zab, variants, quorums, faults, sure };
     let mut all = Vec::with_capacity(event.reasons.len() + 2);
     all.extend(explainer.happening(event, view));
-    all.extend(event.reasons.iter().filter(|reason| !explainer.is_said_already(reason)).map(|reason| explainer.why(reason)));
+    all.extend(
+        event.reasons.iter().filter(|reason| !explainer.is_said_already(reason)).map(|reason| explainer.why(reason)),
+    );
     all.extend(event.vanished.iter().map(|(to, label)| explainer.vanished(*to, *label)));
     all.extend(event.newly_chosen.iter().map(|(slot, vote)| match view.log {
         Some(_) => explainer.chosen_in_log(*slot, vote),
@@ -71,7 +73,10 @@ pub fn sentences(lang: Lang, event: &EventView, history: History<'_>, view: &Vie
     }
     if let Some(count) = event.crashed_after {
         let why = fill(explainer.words.crashed_after_why, &[("count", &count)]);
-        all.push(Sentence { bad: true, ..explainer.plain(explainer.words.crashed_after, &[], why, Rule::Crash, 1, 92) });
+        all.push(Sentence {
+            bad: true,
+            ..explainer.plain(explainer.words.crashed_after, &[], why, Rule::Crash, 1, 92)
+        });
     }
     if let Some(wanted) = event.wanted {
         let why = explainer.words.wanted_why.to_owned();

@@ -131,7 +131,13 @@ impl Tell<'_> {
         fill(text, &[("promised", &promised), ("vote", &vote)])
     }
 
-    fn promised_in_lab(&self, ballot: Ballot, before: Option<Ballot>, vote: Option<&Vote>, sentence: Sentence) -> Sentence {
+    fn promised_in_lab(
+        &self,
+        ballot: Ballot,
+        before: Option<Ballot>,
+        vote: Option<&Vote>,
+        sentence: Sentence,
+    ) -> Sentence {
         let words = self.lab_words();
         let wrong = before >= Some(ballot);
         let text = match before {
@@ -158,7 +164,13 @@ impl Tell<'_> {
         Sentence { why: self.joined(&parts), line, bad: wrong, ..sentence }
     }
 
-    fn voted_in_lab(&self, vote: &Vote, before: Option<&Vote>, promised: Option<Ballot>, sentence: Sentence) -> Sentence {
+    fn voted_in_lab(
+        &self,
+        vote: &Vote,
+        before: Option<&Vote>,
+        promised: Option<Ballot>,
+        sentence: Sentence,
+    ) -> Sentence {
         let words = self.lab_words();
         let ballot = vote.ballot;
         let wrong = promised > Some(ballot);

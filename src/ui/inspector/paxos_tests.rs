@@ -70,7 +70,9 @@ fn guarantees_end_with_a_wipe_and_not_before() {
         .says("n3 proposes “green”", "has heard of no vote")
         .says("“green” is chosen.", "But “blue” is chosen too")
         .says("n1 hears that", "Two values are chosen");
-    PaxosExplanations::of(&format!("{LOG}; at 100 wipe n2; run 100")).says("c1 is told", "a disk was wiped").never("bug lab");
+    PaxosExplanations::of(&format!("{LOG}; at 100 wipe n2; run 100"))
+        .says("c1 is told", "a disk was wiped")
+        .never("bug lab");
     PaxosExplanations::of(&format!("{LOG}; at 100 crash n2; restart n2; run 100")).never("not guaranteed");
 }
 
@@ -138,7 +140,8 @@ fn mistakes_are_explained_by_what_they_leave_on_disk() {
     PaxosExplanations::of(&format!("variant no-raise; {PROPOSED}; deliver n1->n3 accept 1.n1; crash n3; restart n3"))
         .says("n3 crashes", "the vote 1.n1 “a”, but no promise")
         .says("n3 is back", "the vote 1.n1 “a”, but no promise");
-    PaxosExplanations::of(&format!("variant lose-vote; {LOG}; run 30")).says("n1 votes", "the mistake “votes not on disk”");
+    PaxosExplanations::of(&format!("variant lose-vote; {LOG}; run 30"))
+        .says("n1 votes", "the mistake “votes not on disk”");
 }
 
 #[test]
@@ -152,7 +155,9 @@ fn a_lease_without_a_margin_needs_drift_to_do_harm() {
 fn voters_change_only_with_alpha() {
     let run = format!("{LOG}; at 200 propose c1 \"-n3\"; run 120");
     PaxosExplanations::of(&run).says("c1 has its answer to “-n3”", "rests on").never("new voters");
-    PaxosExplanations::of(&format!("alpha 1; {run}")).says("“-n3” is done", "rests on").says("n1 leads ballot", "new voters");
+    PaxosExplanations::of(&format!("alpha 1; {run}"))
+        .says("“-n3” is done", "rests on")
+        .says("n1 leads ballot", "new voters");
 }
 
 #[test]
@@ -164,7 +169,9 @@ fn an_early_slot_of_a_long_log_is_still_attributed_to_a_quorum() {
 
 #[test]
 fn links_that_stay_cut_are_not_healed() {
-    PaxosExplanations::of("isolate n1; isolate n1; partition n1 | n2 n3").says("No link changes", "already").never("get through");
+    PaxosExplanations::of("isolate n1; isolate n1; partition n1 | n2 n3")
+        .says("No link changes", "already")
+        .never("get through");
     PaxosExplanations::of("protocol zookeeper; isolate c1; heal").says("Healed", "opened again");
 }
 
@@ -233,8 +240,12 @@ fn an_altered_message_is_named_by_its_current_value() {
 #[test]
 fn guarantees_state_their_condition_before_any_wipe() {
     const CONDITION: &str = "assumes that no disk is lost and no message is forged";
-    PaxosExplanations::of_gallery("wiped-disk").says("n1 proposes “blue”", CONDITION).says("n1 knows that “blue”", CONDITION);
-    PaxosExplanations::of("propose n1 \"a\"; run; propose n1 \"b\"").says("n2 learns", CONDITION).says("n1 answers", CONDITION);
+    PaxosExplanations::of_gallery("wiped-disk")
+        .says("n1 proposes “blue”", CONDITION)
+        .says("n1 knows that “blue”", CONDITION);
+    PaxosExplanations::of("propose n1 \"a\"; run; propose n1 \"b\"")
+        .says("n2 learns", CONDITION)
+        .says("n1 answers", CONDITION);
     PaxosExplanations::of(&format!("{LOG}; run 120")).says("c1 is told", CONDITION);
     PaxosExplanations::of("protocol zab; run 300; propose c1 \"x=1\"; run 100").says("c1 is told", CONDITION);
 }

@@ -486,8 +486,9 @@ impl Tell<'_> {
 pub(super) fn disorder_text(lang: Lang, disorder: &Disorder) -> String {
     let words = OrderWords::of(lang);
     let describe = |delivered: &Delivered| delivered_text(lang, delivered);
-    let two =
-        |text: &str, one: &Delivered, other: &Delivered| fill(text, &[("one", &describe(one)), ("other", &describe(other))]);
+    let two = |text: &str, one: &Delivered, other: &Delivered| {
+        fill(text, &[("one", &describe(one)), ("other", &describe(other))])
+    };
     match disorder {
         Disorder::NeverBroadcast(one) => fill(words.never_broadcast, &[("one", &describe(one))]),
         Disorder::Reordered(one, other) => two(words.reordered, one, other),
@@ -522,8 +523,12 @@ pub(super) fn disorder_text(lang: Lang, disorder: &Disorder) -> String {
         Disorder::Lost(one, Some(leader)) => fill(words.lost_by_quorum, &[("one", &describe(one)), ("leader", leader)]),
         Disorder::Lost(one, None) => fill(words.lost_by_all, &[("one", &describe(one))]),
         Disorder::Forgotten(one, later) => {
-            let gaps: Gaps<'_> =
-                &[("one", &describe(one)), ("primary", &later.primary), ("epoch", &later.epoch), ("count", &later.history)];
+            let gaps: Gaps<'_> = &[
+                ("one", &describe(one)),
+                ("primary", &later.primary),
+                ("epoch", &later.epoch),
+                ("count", &later.history),
+            ];
             fill(words.forgotten, gaps)
         }
     }

@@ -40,7 +40,10 @@ enum Motion {
     Still,
     Playing,
     /// A single step is animating to tick `to`, at `rate` ticks per millisecond.
-    Gliding { to: f64, rate: f64 },
+    Gliding {
+        to: f64,
+        rate: f64,
+    },
 }
 
 type FrameClosure = Closure<dyn FnMut(f64)>;

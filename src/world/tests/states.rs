@@ -43,7 +43,9 @@ fn played<S: StateMachine>() -> World<MultiPaxos<S>> {
     for action in [Action::Fire(NodeId::FIRST, Timer::Election), ask, Action::Fire(NodeId::FIRST, Timer::Heartbeat)] {
         world.apply(&Step { action, crash_after: None }).expect("the step is enabled");
         while let Some(envelope) = next(&world) {
-            world.apply(&Step { action: Action::Deliver(envelope), crash_after: None }).expect("the message is in flight");
+            world
+                .apply(&Step { action: Action::Deliver(envelope), crash_after: None })
+                .expect("the message is in flight");
         }
     }
     let done = |server| world.place(server)?.running.as_ref()?.node.done().map(|(count, _)| count);
@@ -67,5 +69,8 @@ fn equal_logs_produce_equal_states() {
 #[test]
 fn a_nondeterministic_state_machine_is_detected() {
     let servers = [1, 2].map(|number| NodeId::new(number).expect("a server"));
-    assert_eq!(broken(&played::<Nondeterministic>()), [(Property::EqualStates, Breach::TwoStates { place: 0, servers })]);
+    assert_eq!(
+        broken(&played::<Nondeterministic>()),
+        [(Property::EqualStates, Breach::TwoStates { place: 0, servers })]
+    );
 }

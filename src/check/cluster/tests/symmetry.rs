@@ -63,8 +63,15 @@ fn visits_one_state_per_equivalence_class() {
         let alike: Vec<NodeId> = alike.iter().map(|number| node(*number)).collect();
         let (states, classes) = count(model().without_symmetry(), &alike);
         let (verdict, covered) = search(model());
-        assert_eq!((verdict, covered.distinct), (Verdict::Holds, classes as u64), "{nodes} {proposers:?} {allowance:?}");
-        assert!(classes < states && states <= classes * model().symmetry_order(), "{states} states of {classes} classes");
+        assert_eq!(
+            (verdict, covered.distinct),
+            (Verdict::Holds, classes as u64),
+            "{nodes} {proposers:?} {allowance:?}"
+        );
+        assert!(
+            classes < states && states <= classes * model().symmetry_order(),
+            "{states} states of {classes} classes"
+        );
     }
 }
 

@@ -24,7 +24,8 @@ pub(super) fn has_errands(requests: &Requests) -> bool {
 /// a queue that contains a znode without a sequence number.
 pub(super) fn is_about_texts(requests: &Requests) -> bool {
     let queues: Vec<Text> = recipes(requests).filter(has_order).map(|it| it.path().clone()).collect();
-    let is_unnumbered_in_queue = |path: &Text| !is_numbered(path) && queues.iter().any(|queue| parent_of(path) == &**queue);
+    let is_unnumbered_in_queue =
+        |path: &Text| !is_numbered(path) && queues.iter().any(|queue| parent_of(path) == &**queue);
     has_errands(requests)
         || recipes(requests).any(|recipe| matches!(recipe, Recipe::Barrier { .. }))
         || commands(requests).any(|command| matches!(command, Command::GetEphemerals(Some(_))))

@@ -32,7 +32,8 @@ impl Tell<'_> {
                 self.guarantee(build((lead, words.grant_counted_why), gaps, 4, 27))
             }
             Reason::HoldsLease { round, .. } => {
-                let build = |why: &str| build((words.holds_lease, why), &[("round", round), ("mistake", &mistake_name)], 4, 72);
+                let build =
+                    |why: &str| build((words.holds_lease, why), &[("round", round), ("mistake", &mistake_name)], 4, 72);
                 match mistake {
                     Some(Variant::LongLease) => build(words.holds_lease_long),
                     Some(_) => build(words.holds_lease_no_margin),

@@ -90,7 +90,8 @@ fn snap_over_a_commit_says_that_it_was_lost() {
 
 #[test]
 fn the_ledger_decides_whether_a_truncated_transaction_was_committed() {
-    let with = |variant| ZabExplanations::lesson("zab-trunc", "timeout 400\n", &format!("timeout 400\nvariant {variant}\n"));
+    let with =
+        |variant| ZabExplanations::lesson("zab-trunc", "timeout 400\n", &format!("timeout 400\nvariant {variant}\n"));
     with("commit-without-quorum").says("n3 cuts off", "“x=2” (1:2) was committed and then lost");
     let harmless = with("apply-twice");
     harmless.says("n2 tells n3 to cut off", "No earlier epoch committed them");
@@ -114,7 +115,9 @@ fn an_observer_does_not_stand_for_election() {
 #[test]
 fn a_mistake_is_not_explained_by_the_rule_that_it_breaks() {
     let write = "run 300\npropose c1 \"x=1\"\nrun 25";
-    let early = ZabExplanations::zab(&format!("disk 30\nvariant commit-without-quorum\nvariant ack-unwritten\n{write}\nrun 60"));
+    let early = ZabExplanations::zab(&format!(
+        "disk 30\nvariant commit-without-quorum\nvariant ack-unwritten\n{write}\nrun 60"
+    ));
     early.says("n3 commits 1:1", "It has 0 of the 2 acknowledgements");
     early.says("“x=1” (1:1) is delivered without a quorum", "0 of 3 voters");
     early.says("n1 writes 1:1", "acknowledges before its disk");
@@ -124,7 +127,8 @@ fn a_mistake_is_not_explained_by_the_rule_that_it_breaks() {
 
 #[test]
 fn one_shot_watches_fire_as_the_recursive_watch_lesson_claims() {
-    let events = |read| ZabExplanations::lesson("zk-recursive-watch", "addWatch /app", read).starting("c1 is told: Node").len();
+    let events =
+        |read| ZabExplanations::lesson("zk-recursive-watch", "addWatch /app", read).starting("c1 is told: Node").len();
     assert_eq!([events("addWatch /app"), events("get -w /app"), events("ls -w /app")], [4, 0, 1]);
 }
 
