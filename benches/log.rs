@@ -8,9 +8,11 @@
 use paxos_playground::protocol::multipaxos::MultiPaxos;
 use paxos_playground::protocol::synod::Synod;
 use paxos_playground::protocol::zab::{Service, Zab};
-use paxos_playground::protocol::zookeeper::Tree;
+use paxos_playground::protocol::zookeeper::ZooKeeperService;
 use paxos_playground::protocol::{NodeId, Protocol, Value, clients::KeyValue, multipaxos, synod, zab};
-use paxos_playground::sim::{Act, Advance, Command, Entry, FaultProfile, Moment, Setup, Share, Simulation, Span};
+use paxos_playground::sim::{
+    Advance, Command, FaultProfile, Moment, Percentage, ScriptAction, ScriptEntry, Setup, Simulation, Span,
+};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -63,32 +65,32 @@ fn setup(seed: u64) -> Arc<Setup> {
         timeout_ticks: 200,
         session_ticks: 120,
         backoff: span(1, 1),
-        drift: Share::default(),
+        drift: Percentage::default(),
         manual: false,
         signed: false,
         load: None,
     })
 }
 
-fn asked(at_tick: u64, node: NodeId, text: &str) -> Entry {
+fn request_entry(at_tick: u64, node: NodeId, text: &str) -> ScriptEntry {
     let value = Value::new(text).expect("a value");
     let propose = Command::Propose { node, value, crash_after: None };
-    Entry { at: Some(Moment::at_tick(at_tick)), act: Act::Command(propose) }
+    ScriptEntry { at: Some(Moment::at_tick(at_tick)), act: ScriptAction::Command(propose) }
 }
 
 /// Returns a sequence of requests from one client.
-fn script() -> Vec<Entry> {
+fn script() -> Vec<ScriptEntry> {
     let client = NodeId::client(1).expect("a client");
     let command =
         // All values have the same length, so only the length of the log varies.
-        |number: usize| asked(1_000 + number as u64 * PACE_TICKS, client, &format!("k{}={number:06}", number % 10));
+        |number: usize| request_entry(1_000 + number as u64 * PACE_TICKS, client, &format!("k{}={number:06}", number % 10));
     (0..LONG + WINDOW).map(command).collect()
 }
 
 /// Plays the script up to entry `until` and returns the number of steps.
 fn play<P: Protocol<Request = Value>>(
     state: &mut Simulation<P>,
-    script: &[Entry],
+    script: &[ScriptEntry],
     until: usize,
     mut each: impl FnMut(usize, &Simulation<P>),
 ) -> usize {
@@ -105,7 +107,7 @@ fn play<P: Protocol<Request = Value>>(
 }
 
 /// Returns the seconds per step while the log grows by [`WINDOW`] commands.
-fn cost<P: Log>(start: &Simulation<P>, script: &[Entry]) -> f64 {
+fn cost<P: Log>(start: &Simulation<P>, script: &[ScriptEntry]) -> f64 {
     let (mut state, mut kept) = (start.clone(), Vec::new());
     let until = start.next_entry() + WINDOW;
     let started = Instant::now();
@@ -119,11 +121,11 @@ fn cost<P: Log>(start: &Simulation<P>, script: &[Entry]) -> f64 {
 
 /// Returns the highest number of commands that any server has applied.
 fn done<P: Log>(state: &Simulation<P>) -> u64 {
-    let running = NodeId::all(SERVERS).filter_map(|id| state.world().place(id)?.running.as_ref());
+    let running = NodeId::all(SERVERS).filter_map(|id| state.world().host(id)?.running.as_ref());
     running.filter_map(|running| running.node.done()).max().unwrap_or_default()
 }
 
-fn measure<P: Log>(name: &str, config: P::Config, script: &[Entry]) {
+fn measure<P: Log>(name: &str, config: P::Config, script: &[ScriptEntry]) {
     let mut short = Simulation::<P>::new(config, setup(1));
     play(&mut short, script, SHORT, |_, _| {});
     let mut long = short.clone();
@@ -147,7 +149,7 @@ fn measure_synod() {
     const RUNS: u64 = 2_000;
     let script: Vec<_> = [(0, 1, "blue"), (5, 3, "green")]
         .into_iter()
-        .map(|(tick, number, text)| asked(tick, NodeId::new(number).expect("a node"), text))
+        .map(|(tick, number, text)| request_entry(tick, NodeId::new(number).expect("a node"), text))
         .collect();
     let turn = || {
         let (mut steps, mut elapsed) = (0, Duration::ZERO);
@@ -176,19 +178,19 @@ const WRITE_TICKS: u64 = 24;
 
 /// Returns the number of setup entries and the whole script. The setup creates nodes and watches. The remaining entries
 /// write to unwatched nodes.
-fn tree_script((nodes, watches): (usize, usize)) -> (usize, Vec<Entry>) {
+fn tree_script((nodes, watches): (usize, usize)) -> (usize, Vec<ScriptEntry>) {
     let client = NodeId::client(1).expect("a client");
     let made = (0..nodes).map(|number| format!("create /k{number:05}"));
     let watched = (0..watches).map(|number| format!("get -w /k{:05}", nodes - 1 - number));
     let set = (0..WINDOW).map(|number| format!("set /k{:05} {number:06}", number % 10));
     let at = |number: usize| 1_000 + number as u64 * WRITE_TICKS;
     let all = made.chain(watched).chain(set).enumerate();
-    (nodes + watches, all.map(|(number, line)| asked(at(number), client, &line)).collect())
+    (nodes + watches, all.map(|(number, line)| request_entry(at(number), client, &line)).collect())
 }
 
 /// Compares the cost of a step for a small tree, a large tree, and Zab's key-value store at the same request rate.
 fn measure_zookeeper() {
-    type Played = (Simulation<Zab<Tree>>, Vec<Entry>);
+    type Played = (Simulation<Zab<ZooKeeperService>>, Vec<ScriptEntry>);
     let begun = |size| -> Played {
         let (before, script) = tree_script(size);
         let mut state = Simulation::new(zab::Config::majorities(SERVERS, 1), setup(1));
@@ -197,8 +199,10 @@ fn measure_zookeeper() {
     };
     let (small, large) = (begun(SMALL), begun(LARGE));
     let client = NodeId::client(1).expect("a client");
-    let store: Vec<Entry> = (0..SHORT + WINDOW)
-        .map(|number| asked(1_000 + number as u64 * WRITE_TICKS, client, &format!("k{}={number:06}", number % 10)))
+    let store: Vec<ScriptEntry> = (0..SHORT + WINDOW)
+        .map(|number| {
+            request_entry(1_000 + number as u64 * WRITE_TICKS, client, &format!("k{}={number:06}", number % 10))
+        })
         .collect();
     let mut zab = Simulation::<Zab<KeyValue>>::new(zab::Config::majorities(SERVERS, 1), setup(1));
     play(&mut zab, &store, SHORT, |_, _| {});

@@ -6,63 +6,63 @@ use crate::common::golden;
 use crate::common::long::usual_or_long;
 use crate::common::talk;
 use golden::Dice;
-use paxos_playground::check::{Allowance, Bounds, Cluster, Model, Search, Verdict};
+use paxos_playground::check::{Bounds, Cluster, Model, Search, SearchBudget, SearchVerdict};
 use paxos_playground::protocol::{Canonical, Projection, Quorums};
 use paxos_playground::sim::{
-    Act, Advance, Command, CommandError, Entry, FaultProfile, Link, LossCause, Moment, Occurrence, Run, Setup, Share,
-    Simulation, Span,
+    Advance, Command, CommandError, FaultProfile, LossCause, Moment, NetworkLink, Percentage, RunLength, ScriptAction,
+    ScriptEntry, Setup, SimEventKind, Simulation, Span,
 };
-use paxos_playground::world::{Action, Envelope, Item, NetworkKind, NotEnabled, Step, World};
+use paxos_playground::world::{Action, Envelope, NetworkKind, NotEnabled, Step, StreamItem, World};
 use std::sync::Arc;
-use talk::{Talk, Words, node, value};
+use talk::{TextMessage, TextProtocol, node, value};
 
-type Cast = World<Talk>;
+type TestWorld = World<TextProtocol>;
 
-fn three() -> Cast {
+fn three() -> TestWorld {
     World::new(3, NetworkKind::Bag)
 }
 
-fn take(world: &mut Cast, action: Action<Talk>) -> Result<(), NotEnabled> {
+fn take(world: &mut TestWorld, action: Action<TextProtocol>) -> Result<(), NotEnabled> {
     world.apply(&Step { action, crash_after: None }).map(|_| ())
 }
 
-/// Submits a [`Talk`] request at the node.
-fn ask(world: &mut Cast, number: u8, asked: &str) {
+/// Submits a [`TextProtocol`] request at the node.
+fn ask(world: &mut TestWorld, number: u8, asked: &str) {
     assert_eq!(take(world, Action::Request(node(number), value(asked))), Ok(()));
 }
 
-fn words(from: u8, to: u8, text: &str) -> Action<Talk> {
-    Action::Deliver(Envelope { from: node(from), to: node(to), message: Words(value(text)) })
+fn delivery(from: u8, to: u8, text: &str) -> Action<TextProtocol> {
+    Action::Deliver(Envelope { from: node(from), to: node(to), message: TextMessage(value(text)) })
 }
 
-fn notice(from: u8, to: u8) -> Action<Talk> {
+fn notice(from: u8, to: u8) -> Action<TextProtocol> {
     Action::Notice { from: node(from), to: node(to) }
 }
 
 /// Formats one direction's queue. `a b |` means two messages and a close notification.
-fn under_way(world: &Cast, from: u8, to: u8) -> String {
+fn under_way(world: &TestWorld, from: u8, to: u8) -> String {
     let way = world.network().streams().way(node(from), node(to));
-    let text = |item: &Item<Words>| match item {
-        Item::Message(words) => words.0.to_string(),
-        Item::Closed => "|".to_owned(),
+    let text = |item: &StreamItem<TextMessage>| match item {
+        StreamItem::Message(words) => words.0.to_string(),
+        StreamItem::Closed => "|".to_owned(),
     };
     way.map(|way| way.items().map(text).collect::<Vec<_>>().join(" ")).unwrap_or_default()
 }
 
-fn heard(world: &Cast, number: u8) -> Vec<(u8, String)> {
-    let running = world.place(node(number)).and_then(|place| place.running.as_ref()).expect("the node is running");
+fn heard(world: &TestWorld, number: u8) -> Vec<(u8, String)> {
+    let running = world.host(node(number)).and_then(|place| place.running.as_ref()).expect("the node is running");
     running.node.heard.iter().map(|(from, text)| (from.number(), text.clone())).collect()
 }
 
 #[test]
 fn only_the_head_of_a_queue_is_delivered_and_only_once() {
     for kind in [NetworkKind::Bag, NetworkKind::Set] {
-        let mut world: Cast = World::new(3, kind);
+        let mut world: TestWorld = World::new(3, kind);
         ask(&mut world, 1, "n2 a,b");
-        assert_eq!(take(&mut world, words(1, 2, "b")), Err(NotEnabled::NoSuchMessage));
-        assert_eq!(take(&mut world, words(1, 2, "a")), Ok(()));
-        assert_eq!(take(&mut world, words(1, 2, "a")), Err(NotEnabled::NoSuchMessage));
-        assert_eq!(take(&mut world, words(1, 2, "b")), Ok(()));
+        assert_eq!(take(&mut world, delivery(1, 2, "b")), Err(NotEnabled::NoSuchMessage));
+        assert_eq!(take(&mut world, delivery(1, 2, "a")), Ok(()));
+        assert_eq!(take(&mut world, delivery(1, 2, "a")), Err(NotEnabled::NoSuchMessage));
+        assert_eq!(take(&mut world, delivery(1, 2, "b")), Ok(()));
         assert_eq!(heard(&world, 2), [(1, "a".to_owned()), (1, "b".to_owned())]);
     }
 }
@@ -71,7 +71,7 @@ fn only_the_head_of_a_queue_is_delivered_and_only_once() {
 fn a_single_message_on_a_connection_cannot_be_dropped_or_duplicated() {
     let mut world = three();
     ask(&mut world, 1, "n2 a");
-    let Action::Deliver(envelope) = words(1, 2, "a") else { panic!("expected a delivery") };
+    let Action::Deliver(envelope) = delivery(1, 2, "a") else { panic!("expected a delivery") };
     assert_eq!(take(&mut world, Action::Drop(envelope.clone())), Err(NotEnabled::NoSuchMessage));
     assert_eq!(take(&mut world, Action::Duplicate(envelope)), Err(NotEnabled::NoSuchMessage));
 }
@@ -81,14 +81,14 @@ fn a_cut_blocks_messages_but_not_close_notifications() {
     let mut world = three();
     ask(&mut world, 1, "n2 a,close");
     assert_eq!(take(&mut world, Action::Cut(node(1), node(2))), Ok(()));
-    assert_eq!(take(&mut world, words(1, 2, "a")), Err(NotEnabled::LinkCut(node(1), node(2))));
+    assert_eq!(take(&mut world, delivery(1, 2, "a")), Err(NotEnabled::LinkCut(node(1), node(2))));
     assert_eq!(
         take(&mut world, notice(1, 2)),
         Err(NotEnabled::NothingToNotice(node(1), node(2))),
         "message a comes first"
     );
     assert_eq!(take(&mut world, Action::Heal(node(1), node(2))), Ok(()));
-    assert_eq!(take(&mut world, words(1, 2, "a")), Ok(()));
+    assert_eq!(take(&mut world, delivery(1, 2, "a")), Ok(()));
     assert_eq!(take(&mut world, Action::Cut(node(1), node(2))), Ok(()));
     assert_eq!(take(&mut world, notice(1, 2)), Ok(()));
     assert_eq!(heard(&world, 2).last(), Some(&(1, "closed".to_owned())));
@@ -98,7 +98,7 @@ fn a_cut_blocks_messages_but_not_close_notifications() {
 fn a_break_loses_all_queued_messages_and_notifies_both_ends() {
     let mut world = three();
     ask(&mut world, 1, "n2 a,b,c");
-    assert_eq!(take(&mut world, words(1, 2, "a")), Ok(()));
+    assert_eq!(take(&mut world, delivery(1, 2, "a")), Ok(()));
     ask(&mut world, 2, "n1 d");
     assert_eq!(take(&mut world, Action::Break(node(1), node(2))), Ok(()));
     assert_eq!((under_way(&world, 1, 2), under_way(&world, 2, 1)), ("|".to_owned(), "|".to_owned()));
@@ -117,7 +117,7 @@ fn a_node_that_received_nothing_is_not_notified_of_a_break() {
 fn sends_are_lost_until_the_break_is_noticed_and_then_reconnect() {
     let mut world = three();
     ask(&mut world, 1, "n2 a");
-    assert_eq!(take(&mut world, words(1, 2, "a")), Ok(()));
+    assert_eq!(take(&mut world, delivery(1, 2, "a")), Ok(()));
     assert_eq!(take(&mut world, Action::Break(node(1), node(2))), Ok(()));
     let step = Step { action: Action::Request(node(1), value("n2 b")), crash_after: None };
     let outcome = world.apply(&step).expect("the node is up");
@@ -126,12 +126,12 @@ fn sends_are_lost_until_the_break_is_noticed_and_then_reconnect() {
     assert_eq!(take(&mut world, notice(2, 1)), Ok(()));
     ask(&mut world, 1, "n2 c");
     assert_eq!(under_way(&world, 1, 2), "| c", "c is queued after the close notification");
-    assert_eq!(take(&mut world, words(1, 2, "c")), Err(NotEnabled::NoSuchMessage));
+    assert_eq!(take(&mut world, delivery(1, 2, "c")), Err(NotEnabled::NoSuchMessage));
     // n2 has not noticed the break yet, so it sends on the old connection.
     ask(&mut world, 2, "n1 d");
     assert_eq!(under_way(&world, 2, 1), "");
     assert_eq!(take(&mut world, notice(1, 2)), Ok(()));
-    assert_eq!(take(&mut world, words(1, 2, "c")), Ok(()));
+    assert_eq!(take(&mut world, delivery(1, 2, "c")), Ok(()));
     ask(&mut world, 2, "n1 e");
     assert_eq!(under_way(&world, 2, 1), "e");
 }
@@ -140,7 +140,7 @@ fn sends_are_lost_until_the_break_is_noticed_and_then_reconnect() {
 fn breaking_a_new_connection_keeps_the_old_close_notification() {
     let mut world = three();
     ask(&mut world, 1, "n2 a");
-    assert_eq!(take(&mut world, words(1, 2, "a")), Ok(()));
+    assert_eq!(take(&mut world, delivery(1, 2, "a")), Ok(()));
     assert_eq!(take(&mut world, Action::Break(node(1), node(2))), Ok(()));
     assert_eq!(take(&mut world, notice(2, 1)), Ok(()));
     ask(&mut world, 1, "n2 b");
@@ -152,7 +152,7 @@ fn breaking_a_new_connection_keeps_the_old_close_notification() {
 fn closing_keeps_outgoing_messages_and_discards_incoming_ones() {
     let mut world = three();
     ask(&mut world, 1, "n2 a");
-    assert_eq!(take(&mut world, words(1, 2, "a")), Ok(()));
+    assert_eq!(take(&mut world, delivery(1, 2, "a")), Ok(()));
     ask(&mut world, 2, "n1 b");
     ask(&mut world, 1, "n2 c,close");
     assert_eq!((under_way(&world, 1, 2), under_way(&world, 2, 1)), ("c |".to_owned(), String::new()));
@@ -168,7 +168,7 @@ fn closing_keeps_outgoing_messages_and_discards_incoming_ones() {
 fn closing_an_old_connection_keeps_messages_of_a_newer_one() {
     let mut world = three();
     ask(&mut world, 1, "n2 a");
-    assert_eq!(take(&mut world, words(1, 2, "a")), Ok(()));
+    assert_eq!(take(&mut world, delivery(1, 2, "a")), Ok(()));
     ask(&mut world, 1, "n2 b,close,c");
     assert_eq!(under_way(&world, 1, 2), "b | c");
     ask(&mut world, 2, "n1 close");
@@ -187,9 +187,9 @@ fn a_crash_closes_every_connection() {
     // A node can start connecting to a peer that is down.
     assert_eq!(take(&mut world, notice(1, 3)), Ok(()));
     ask(&mut world, 3, "n1 d");
-    assert_eq!(take(&mut world, words(3, 1, "d")), Err(NotEnabled::NodeDown(node(1))));
+    assert_eq!(take(&mut world, delivery(3, 1, "d")), Err(NotEnabled::NodeDown(node(1))));
     assert_eq!(take(&mut world, Action::Restart(node(1))), Ok(()));
-    assert_eq!(take(&mut world, words(3, 1, "d")), Ok(()));
+    assert_eq!(take(&mut world, delivery(3, 1, "d")), Ok(()));
 }
 
 #[test]
@@ -205,17 +205,17 @@ fn enabled_lists_connection_steps_last_and_in_order() {
     let mut world = three();
     ask(&mut world, 3, "n1 a,b");
     ask(&mut world, 1, "n2 c,close");
-    assert_eq!(take(&mut world, words(1, 2, "c")), Ok(()));
+    assert_eq!(take(&mut world, delivery(1, 2, "c")), Ok(()));
     let mut steps = Vec::new();
     world.enabled(&[], &mut steps);
     let streams: Vec<_> = steps.into_iter().map(|step| step.action).skip(3 + 6).collect();
-    let expected = [notice(1, 2), words(3, 1, "a"), Action::Break(node(1), node(3))];
+    let expected = [notice(1, 2), delivery(3, 1, "a"), Action::Break(node(1), node(3))];
     assert_eq!(streams, expected);
 }
 
 #[test]
 fn closed_connections_do_not_affect_the_projection() {
-    let bytes = |world: &Cast| {
+    let bytes = |world: &TestWorld| {
         let mut projection = Projection::default();
         world.network().project(&mut projection);
         projection.bytes().to_vec()
@@ -224,7 +224,7 @@ fn closed_connections_do_not_affect_the_projection() {
     assert_eq!(bytes(&world), [0, 0, 0, 0, 0]);
     ask(&mut world, 1, "n2 a");
     assert!(bytes(&world).len() > 5);
-    assert_eq!(take(&mut world, words(1, 2, "a")), Ok(()));
+    assert_eq!(take(&mut world, delivery(1, 2, "a")), Ok(()));
     // Once both ends have noticed the break, the connection leaves no trace in the state.
     let open = world.clone();
     assert_eq!(take(&mut world, Action::Break(node(1), node(2))), Ok(()));
@@ -247,7 +247,7 @@ fn random_walks_never_reorder_or_duplicate_messages() {
             let request = (node(from), value(&format!("n{to} {text}")));
             let mut steps = Vec::new();
             world.enabled(&if from == to { Vec::new() } else { vec![request] }, &mut steps);
-            let keep = |step: &Step<Talk>| match step.action {
+            let keep = |step: &Step<TextProtocol>| match step.action {
                 Action::Crash(_) | Action::Cut(..) | Action::RestartWiped(_) | Action::Break(..) => dice.below(12) == 0,
                 _ => true,
             };
@@ -259,7 +259,7 @@ fn random_walks_never_reorder_or_duplicate_messages() {
                 world.apply(step).expect("the step is enabled");
             }
             for number in 1..=3 {
-                let Some(running) = &world.place(node(number)).expect("the node exists").running else { continue };
+                let Some(running) = &world.host(node(number)).expect("the node exists").running else { continue };
                 for peer in 1..=3 {
                     let numbers: Vec<u32> = (running.node.heard.iter())
                         .filter(|(from, _)| *from == node(peer))
@@ -278,14 +278,14 @@ fn setup(latency: (u32, u32), loss: u16) -> Setup {
     Setup {
         seed: 7,
         profile: FaultProfile {
-            loss: Share::from_basis_points(loss).expect("a share"),
-            duplication: Share::from_basis_points(5_000).expect("a share"),
+            loss: Percentage::from_basis_points(loss).expect("a share"),
+            duplication: Percentage::from_basis_points(5_000).expect("a share"),
             ..FaultProfile::steady(Span::new(latency.0, latency.1).expect("a span"))
         },
         timeout_ticks: 100,
         session_ticks: 120,
         backoff: Span::new(1, 1).expect("a span"),
-        drift: Share::default(),
+        drift: Percentage::default(),
         manual: false,
         signed: false,
         load: None,
@@ -293,13 +293,13 @@ fn setup(latency: (u32, u32), loss: u16) -> Setup {
 }
 
 /// An event's tick, its kind, and the ID and progress of each message that was lost with a connection.
-type Happened = (u64, Occurrence<Talk>, Vec<(u32, u16)>);
+type RecordedEvent = (u64, SimEventKind<TextProtocol>, Vec<(u32, u16)>);
 
-fn play(setup: Setup, commands: Vec<(u64, Command)>) -> (Simulation<Talk>, Vec<Happened>) {
-    let entry = |(tick, command)| Entry { at: Some(Moment::at_tick(tick)), act: Act::Command(command) };
-    let mut script: Vec<Entry> = commands.into_iter().map(entry).collect();
-    script.push(Entry { at: None, act: Act::Run(Run::Quiet) });
-    let mut state = Simulation::<Talk>::new(3, Arc::new(setup));
+fn play(setup: Setup, commands: Vec<(u64, Command)>) -> (Simulation<TextProtocol>, Vec<RecordedEvent>) {
+    let entry = |(tick, command)| ScriptEntry { at: Some(Moment::at_tick(tick)), act: ScriptAction::Command(command) };
+    let mut script: Vec<ScriptEntry> = commands.into_iter().map(entry).collect();
+    script.push(ScriptEntry { at: None, act: ScriptAction::Run(RunLength::Quiet) });
+    let mut state = Simulation::<TextProtocol>::new(3, Arc::new(setup));
     let mut events = Vec::new();
     while let Some(advance) = state.advance(&script, Moment::END) {
         if let Advance::Event(event) = advance {
@@ -323,14 +323,14 @@ fn the_scheduler_never_reorders_or_duplicates_messages() {
 
 #[test]
 fn a_loss_breaks_the_connection_and_both_ends_notice_one_latency_later() {
-    let cut = Command::Cut(Link { from: node(1), to: node(2), both_ways: false });
+    let cut = Command::Cut(NetworkLink { from: node(1), to: node(2), both_ways: false });
     let commands = vec![(0, say(1, "n2 a")), (50, say(1, "n2 b,c")), (51, cut)];
     let (state, events) = play(setup((10, 10), 0), commands);
-    let lost = events.iter().find(|(_, what, _)| matches!(what, Occurrence::Lost(1, LossCause::LinkCut, _)));
+    let lost = events.iter().find(|(_, what, _)| matches!(what, SimEventKind::Lost(1, LossCause::LinkCut, _)));
     let (tick, _, others) = lost.expect("b is lost");
     assert_eq!((*tick, others.as_slice()), (60, &[(2, 1_000)][..]), "c is lost too, just before it would arrive");
     let noticed: Vec<_> =
-        events.iter().filter(|(_, what, _)| matches!(what, Occurrence::Noticed(_))).map(|(tick, ..)| *tick).collect();
+        events.iter().filter(|(_, what, _)| matches!(what, SimEventKind::Noticed(_))).map(|(tick, ..)| *tick).collect();
     assert_eq!(noticed, [70, 70]);
     assert_eq!(heard(state.world(), 1), [(2, "closed".to_owned())]);
     assert_eq!(heard(state.world(), 2), [(1, "a".to_owned()), (1, "closed".to_owned())]);
@@ -343,15 +343,15 @@ fn peers_notice_a_crash_after_pending_messages_or_when_they_send() {
     let (state, events) = play(setup((10, 10), 0), commands);
     assert_eq!(heard(state.world(), 2), [(1, "a".to_owned()), (1, "closed".to_owned()), (1, "closed".to_owned())]);
     assert_eq!(heard(state.world(), 3), [(1, "closed".to_owned())]);
-    let down = |what: &Occurrence<Talk>| matches!(what, Occurrence::Lost(_, LossCause::ReceiverDown, _));
+    let down = |what: &SimEventKind<TextProtocol>| matches!(what, SimEventKind::Lost(_, LossCause::ReceiverDown, _));
     assert_eq!(events.iter().filter(|(_, what, _)| down(what)).count(), 2);
 }
 
 #[test]
 fn a_held_message_blocks_later_messages() {
-    let entry = |tick, command| Entry { at: Some(Moment::at_tick(tick)), act: Act::Command(command) };
-    let mut state = Simulation::<Talk>::new(3, Arc::new(setup((10, 10), 0)));
-    let script = [entry(0, say(1, "n2 a,b")), Entry { at: None, act: Act::Run(Run::Ticks(5)) }];
+    let entry = |tick, command| ScriptEntry { at: Some(Moment::at_tick(tick)), act: ScriptAction::Command(command) };
+    let mut state = Simulation::<TextProtocol>::new(3, Arc::new(setup((10, 10), 0)));
+    let script = [entry(0, say(1, "n2 a,b")), ScriptEntry { at: None, act: ScriptAction::Run(RunLength::Ticks(5)) }];
     while state.advance(&script, Moment::at_tick(5)).is_some() {}
     let names: Vec<_> = state.flights().values().map(|flight| flight.name).collect();
     let refused = |command: Command| state.refusal(&command);
@@ -362,13 +362,13 @@ fn a_held_message_blocks_later_messages() {
     let later = [
         script.as_slice(),
         &[entry(6, Command::Hold(names[0])), entry(40, Command::Release(names[0]))],
-        &[Entry { at: None, act: Act::Run(Run::Quiet) }],
+        &[ScriptEntry { at: None, act: ScriptAction::Run(RunLength::Quiet) }],
     ]
     .concat();
     let mut ticks = Vec::new();
     while let Some(advance) = state.advance(&later, Moment::END) {
         if let Advance::Event(event) = advance
-            && matches!(event.what, Occurrence::Delivered(_))
+            && matches!(event.what, SimEventKind::Delivered(_))
         {
             ticks.push(event.moment.tick);
         }
@@ -379,8 +379,8 @@ fn a_held_message_blocks_later_messages() {
 /// The second message is already overdue when it is held. It is released after the first has arrived.
 #[test]
 fn an_overdue_message_arrives_once_as_soon_as_it_is_released() {
-    let entry = |tick, command| Entry { at: Some(Moment::at_tick(tick)), act: Act::Command(command) };
-    let mut state = Simulation::<Talk>::new(3, Arc::new(setup((10, 10), 0)));
+    let entry = |tick, command| ScriptEntry { at: Some(Moment::at_tick(tick)), act: ScriptAction::Command(command) };
+    let mut state = Simulation::<TextProtocol>::new(3, Arc::new(setup((10, 10), 0)));
     let mut script = vec![entry(0, say(1, "n2 a,b"))];
     state.advance(&script, Moment::END);
     let names: Vec<_> = state.flights().values().map(|flight| flight.name).collect();
@@ -389,7 +389,7 @@ fn an_overdue_message_arrives_once_as_soon_as_it_is_released() {
     let mut ticks = Vec::new();
     while let Some(advance) = state.advance(&script, Moment::END) {
         if let Advance::Event(event) = advance
-            && matches!(event.what, Occurrence::Delivered(_))
+            && matches!(event.what, SimEventKind::Delivered(_))
         {
             ticks.push(event.moment.tick);
         }
@@ -400,13 +400,13 @@ fn an_overdue_message_arrives_once_as_soon_as_it_is_released() {
 
 #[test]
 fn a_manual_drop_breaks_the_connection() {
-    let mut state = Simulation::<Talk>::new(3, Arc::new(setup((10, 10), 0)));
-    let entry = |tick, command| Entry { at: Some(Moment::at_tick(tick)), act: Act::Command(command) };
+    let mut state = Simulation::<TextProtocol>::new(3, Arc::new(setup((10, 10), 0)));
+    let entry = |tick, command| ScriptEntry { at: Some(Moment::at_tick(tick)), act: ScriptAction::Command(command) };
     let mut script = vec![entry(0, say(1, "n2 a,b"))];
     state.advance(&script, Moment::END);
     let name = state.flights().values().next().expect("a").name;
     script.push(entry(3, Command::Drop(name)));
-    script.push(Entry { at: None, act: Act::Run(Run::Quiet) });
+    script.push(ScriptEntry { at: None, act: ScriptAction::Run(RunLength::Quiet) });
     while state.advance(&script, Moment::END).is_some() {}
     assert_eq!(heard(state.world(), 1), [(2, "closed".to_owned())]);
     assert!(heard(state.world(), 2).is_empty(), "n2 never saw the connection");
@@ -420,7 +420,7 @@ fn every_loss_is_eventually_noticed() {
         let mut commands: Vec<(u64, Command)> = Vec::new();
         for number in 0..40 {
             let (one, other) = (1 + dice.below(3) as u8, 1 + dice.below(3) as u8);
-            let link = Link { from: node(one), to: node(other), both_ways: dice.below(2) == 0 };
+            let link = NetworkLink { from: node(one), to: node(other), both_ways: dice.below(2) == 0 };
             let command = match dice.below(12) {
                 0 => Command::Crash(node(one)),
                 1 | 2 => Command::Restart(node(one)),
@@ -447,7 +447,7 @@ fn a_search_takes_the_steps_of_the_world() {
     let requests: Vec<_> = [(1, "n2 a,b"), (2, "n1 c"), (1, "n2 close"), (2, "n1 d"), (1, "n2 e")]
         .map(|(of, text)| (node(of), value(text)))
         .to_vec();
-    let allowance = Allowance { ballots: 1, crashes: 2, wipes: 0, breaks: 2 };
+    let allowance = SearchBudget { ballots: 1, crashes: 2, wipes: 0, breaks: 2 };
     let quorums = Quorums::majorities(3);
     let mut model = Cluster::new(three(), requests, quorums, allowance);
     for seed in 0..300 {
@@ -470,14 +470,14 @@ fn a_search_takes_the_steps_of_the_world() {
 #[test]
 fn a_search_sees_every_state() {
     let requests = vec![(node(1), value("n2 a,b")), (node(2), value("n1 c"))];
-    let allowance = Allowance { ballots: 1, crashes: 0, wipes: 0, breaks: 1 };
-    let start: Cast = World::new(2, NetworkKind::Set);
+    let allowance = SearchBudget { ballots: 1, crashes: 0, wipes: 0, breaks: 1 };
+    let start: TestWorld = World::new(2, NetworkKind::Set);
     let mut search = Search::new(
         Cluster::new(start.clone(), requests.clone(), Quorums::majorities(2), allowance),
         Bounds::default(),
     );
-    assert!(matches!(search.run(), Verdict::Holds | Verdict::Violated { .. }));
-    let mut seen: Vec<(Cast, Vec<(_, _)>, u8)> = vec![(start, requests, 1)];
+    assert!(matches!(search.run(), SearchVerdict::Holds | SearchVerdict::Violated { .. }));
+    let mut seen: Vec<(TestWorld, Vec<(_, _)>, u8)> = vec![(start, requests, 1)];
     let mut at = 0;
     while at < seen.len() {
         let (world, requests, breaks) = seen[at].clone();

@@ -6,10 +6,12 @@
 use crate::common::golden;
 use crate::common::log;
 use crate::common::long::is_long;
-use paxos_playground::chaos::{Chaos, Failure, Finding, Progress, Script, Terms, Verdict, run};
+use paxos_playground::chaos::{
+    ChaosConfig, ChaosFailure, ChaosFinding, ChaosProgress, ChaosSearch, ChaosVerdict, Script, run,
+};
 use paxos_playground::protocol::{ProtocolName, Quorums, Variant, Variants};
-use paxos_playground::scenario::{Scenario, What, format, gallery_of, parse};
-use paxos_playground::session::{Happening, LinkOptions, Session};
+use paxos_playground::scenario::{Scenario, Statement, format, gallery_of, parse};
+use paxos_playground::session::{EventKind, LinkOptions, Session};
 use paxos_playground::sim::{Advance, Moment, Simulation};
 use paxos_playground::world::{Property, chosen};
 use std::collections::BTreeSet;
@@ -21,12 +23,12 @@ fn scenario(head: &str) -> Scenario {
 }
 
 /// Plays up to `runs` runs. Returns the first finding and the number of runs it took.
-fn found(scenario: &Scenario, runs: u64) -> Option<(Finding, u64)> {
-    let mut chaos = Chaos::new(scenario, 1, runs);
+fn found(scenario: &Scenario, runs: u64) -> Option<(ChaosFinding, u64)> {
+    let mut chaos = ChaosSearch::new(scenario, 1, runs);
     while !chaos.advance(1_000) {}
     assert_eq!(chaos.progress().cut_short, 0);
     match chaos.verdict() {
-        Some(Verdict::Found(finding)) => Some(((**finding).clone(), chaos.progress().runs)),
+        Some(ChaosVerdict::Found(finding)) => Some(((**finding).clone(), chaos.progress().runs)),
         _ => None,
     }
 }
@@ -54,7 +56,7 @@ const FOUND_IN: [(Variant, &str, u64); 16] = [
 ];
 
 /// Like [`FOUND_IN`], for two combined mistakes and for quorums that do not intersect.
-const FOUND_TOO: [(&str, u64); 6] = [
+const FOUND_IN_OTHER_SETTINGS: [(&str, u64); 6] = [
     ("nodes 3\nvariant lose-promise\nvariant lose-vote", 1),
     ("nodes 3\nquorums 1 2", 4),
     ("nodes 3\nquorums 2 1", 10),
@@ -64,20 +66,20 @@ const FOUND_TOO: [(&str, u64); 6] = [
 ];
 
 /// Leadership moves away from a server and back while votes for its first ballot are still in flight.
-const OFTEN_LED: &str = "nodes 5\nclients 3\nlatency 5..60\ntimeout 100";
+const FREQUENT_LEADER_CHANGES: &str = "nodes 5\nclients 3\nlatency 5..60\ntimeout 100";
 
 /// Clients read from leaders that hold leases.
-const READ: &str = "nodes 3\nclients 3\nlease\n\nat 0 propose c1 \"x?\"\nat 0 propose c2 \"x=1\"";
+const LEASE_READS: &str = "nodes 3\nclients 3\nlease\n\nat 0 propose c1 \"x?\"\nat 0 propose c2 \"x=1\"";
 
 /// The membership changes.
-const CHANGED: &str = "nodes 5\nclients 3\nalpha 1 members 3\n\nat 0 propose c1 \"+n4\"\nat 0 propose c1 \"-n4\"\nat 0 propose c2 \"+n5\"\nat 0 propose c3 \"x=1\"";
+const MEMBERSHIP_CHANGES: &str = "nodes 5\nclients 3\nalpha 1 members 3\n\nat 0 propose c1 \"+n4\"\nat 0 propose c1 \"-n4\"\nat 0 propose c2 \"+n5\"\nat 0 propose c3 \"x=1\"";
 
 /// A new leader is elected long before the old one notices.
-const SWIFT: &str = "nodes 5\nclients 4\nlatency 1..2\ntimeout 200\nsession 300";
+const FAST_FAILOVER: &str = "nodes 5\nclients 4\nlatency 1..2\ntimeout 200\nsession 300";
 
 /// Mistakes that violate no ZooKeeper guarantee. A herd is only slow, and the others rely on behaviour that ZooKeeper
 /// never promised.
-const UNPROMISED: [Variant; 3] = [Variant::Herd, Variant::NoFencing, Variant::SkipSync];
+const WITHOUT_PROPERTY: [Variant; 3] = [Variant::Herd, Variant::NoFencing, Variant::SkipSync];
 
 /// Like [`FOUND_IN`], for the protocols that keep a log.
 const FOUND_IN_LOGS: [(ProtocolName, Variant, &str, u64); 25] = [
@@ -85,11 +87,11 @@ const FOUND_IN_LOGS: [(ProtocolName, Variant, &str, u64); 25] = [
     (ProtocolName::MultiPaxos, Variant::LosePromise, "nodes 3", 1_088),
     (ProtocolName::MultiPaxos, Variant::LoseVote, "nodes 3", 1),
     (ProtocolName::MultiPaxos, Variant::IgnorePromises, "nodes 3", 1),
-    (ProtocolName::MultiPaxos, Variant::VotesAcrossBallots, OFTEN_LED, 11_490),
+    (ProtocolName::MultiPaxos, Variant::VotesAcrossBallots, FREQUENT_LEADER_CHANGES, 11_490),
     (ProtocolName::MultiPaxos, Variant::ApplyTwice, "nodes 3", 1),
     (ProtocolName::MultiPaxos, Variant::SkipGap, "nodes 3\nclients 3", 2),
-    (ProtocolName::MultiPaxos, Variant::LongLease, READ, 36_817),
-    (ProtocolName::MultiPaxos, Variant::WideWindow, CHANGED, 4),
+    (ProtocolName::MultiPaxos, Variant::LongLease, LEASE_READS, 36_817),
+    (ProtocolName::MultiPaxos, Variant::WideWindow, MEMBERSHIP_CHANGES, 4),
     (ProtocolName::Zab, Variant::AckEpochUnwritten, "nodes 3", 6_632),
     (ProtocolName::Zab, Variant::CommitWithoutQuorum, "nodes 3", 1),
     (ProtocolName::Zab, Variant::AckUnwritten, "nodes 3\ndisk 1..40", 3),
@@ -100,7 +102,7 @@ const FOUND_IN_LOGS: [(ProtocolName, Variant, &str, u64); 25] = [
     (ProtocolName::Zab, Variant::ApplyTwice, "nodes 3", 4),
     (ProtocolName::Zab, Variant::EpochFirst, "nodes 3", 2_540),
     (ProtocolName::Zab, Variant::SnapshotInMemory, "nodes 3", 5),
-    (ProtocolName::ZooKeeper, Variant::AdmitBehind, SWIFT, 451),
+    (ProtocolName::ZooKeeper, Variant::AdmitBehind, FAST_FAILOVER, 451),
     (ProtocolName::ZooKeeper, Variant::LateEvent, "nodes 3\nclients 3", 55),
     (ProtocolName::ZooKeeper, Variant::ExpireAnywhere, "nodes 3\nclients 3", 90),
     (ProtocolName::ZooKeeper, Variant::RetryLost, "nodes 3\nclients 3", 11),
@@ -112,7 +114,7 @@ const FOUND_IN_LOGS: [(ProtocolName, Variant, &str, u64); 25] = [
 /// construct that case directly.
 const TOO_RARE: Variant = Variant::NoLeaseMargin;
 
-const MOST_RUNS: u64 = 100_000;
+const MAX_RUNS: u64 = 100_000;
 
 /// With three servers, counting votes across ballots is harmless: the leader and one other server also form a quorum
 /// for the same entry in the older ballot.
@@ -130,7 +132,7 @@ fn with(head: &str, variant: Variant) -> Scenario {
 #[test]
 fn every_mistake_is_found_in_the_stated_number_of_runs() {
     assert_eq!(FOUND_IN.map(|(variant, ..)| variant), Variant::SYNOD, "the table must list every mistake once");
-    let wrong = FOUND_IN.map(|(variant, head, stated)| found_otherwise(&with(head, variant), stated));
+    let wrong = FOUND_IN.map(|(variant, head, stated)| run_count_mismatch(&with(head, variant), stated));
     assert_eq!(wrong.into_iter().flatten().collect::<Vec<_>>(), Vec::<String>::new());
 }
 
@@ -141,7 +143,8 @@ fn every_mistake_of_a_log_is_found_in_the_stated_number_of_runs() {
         // Mistakes in the broadcast layer are tested under Zab.
         let is_own = |variant: &Variant| protocol != ProtocolName::ZooKeeper || !ProtocolName::Zab.makes(*variant);
         let makes = Variant::ALL.into_iter().filter(|variant| protocol.makes(*variant)).filter(is_own);
-        let makes: BTreeSet<Variant> = makes.filter(|one| *one != TOO_RARE && !UNPROMISED.contains(one)).collect();
+        let makes: BTreeSet<Variant> =
+            makes.filter(|one| *one != TOO_RARE && !WITHOUT_PROPERTY.contains(one)).collect();
         assert_eq!(stated.clone().count(), makes.len());
         assert_eq!(stated.collect::<BTreeSet<_>>(), makes, "the table must list every mistake once");
     }
@@ -150,20 +153,20 @@ fn every_mistake_of_a_log_is_found_in_the_stated_number_of_runs() {
     };
     // The higher run counts take minutes.
     let played = FOUND_IN_LOGS.into_iter().filter(|(.., stated)| is_long() || *stated < 1_000);
-    let wrong =
-        played.filter_map(|(protocol, variant, head, stated)| found_otherwise(&with(protocol, variant, head), stated));
+    let wrong = played
+        .filter_map(|(protocol, variant, head, stated)| run_count_mismatch(&with(protocol, variant, head), stated));
     assert_eq!(wrong.collect::<Vec<_>>(), Vec::<String>::new());
 }
 
 #[test]
 fn combined_mistakes_and_disjoint_quorums_are_found_in_the_stated_number_of_runs() {
-    let wrong = FOUND_TOO.map(|(head, stated)| found_otherwise(&scenario(head), stated));
+    let wrong = FOUND_IN_OTHER_SETTINGS.map(|(head, stated)| run_count_mismatch(&scenario(head), stated));
     assert_eq!(wrong.into_iter().flatten().collect::<Vec<_>>(), Vec::<String>::new());
 }
 
 /// Returns an error message unless chaos finds a violation in exactly `stated` runs.
-fn found_otherwise(scenario: &Scenario, stated: u64) -> Option<String> {
-    let finding = found(scenario, MOST_RUNS);
+fn run_count_mismatch(scenario: &Scenario, stated: u64) -> Option<String> {
+    let finding = found(scenario, MAX_RUNS);
     if let Some((finding, _)) = &finding {
         check_finding(finding);
     }
@@ -200,10 +203,10 @@ const LOGS: [&str; 10] = [
 fn nothing_is_found_in_correct_logs() {
     let runs = if is_long() { 10_000 } else { 100 };
     for head in LOGS {
-        let mut chaos = Chaos::new(&scenario(head), 1, runs);
+        let mut chaos = ChaosSearch::new(&scenario(head), 1, runs);
         while !chaos.advance(1_000) {}
-        assert_eq!(chaos.verdict(), Some(&Verdict::FoundNothing), "{head}");
-        let Progress { decided, cut_short, .. } = chaos.progress();
+        assert_eq!(chaos.verdict(), Some(&ChaosVerdict::FoundNothing), "{head}");
+        let ChaosProgress { decided, cut_short, .. } = chaos.progress();
         assert_eq!((decided, cut_short), (runs, 0), "{head}");
     }
 }
@@ -213,7 +216,7 @@ fn nothing_is_found_in_correct_logs() {
 fn acknowledged_commands_are_never_lost() {
     let runs = if is_long() { 10_000 } else { 100 };
     for head in &LOGS[..4] {
-        let terms = Terms::of(&scenario(head));
+        let terms = ChaosConfig::of(&scenario(head));
         let mut told = 0;
         for seed in 0..runs {
             told += check_acknowledged(&run(&terms, seed).script);
@@ -295,7 +298,7 @@ fn a_stalled_log_is_reported_as_no_answer() {
     for protocol in ["multipaxos", "zab"] {
         let hasty = scenario(&format!("protocol {protocol}\nnodes 3\nlatency 100..120\ntimeout 40"));
         let (finding, _) = found(&hasty, 100).expect("no leader lasts");
-        assert_eq!(finding.failed.failure, Failure::NoAnswer, "{}", format(&finding.scenario));
+        assert_eq!(finding.failed.failure, ChaosFailure::NoAnswer, "{}", format(&finding.scenario));
         let session = played(&finding.scenario);
         let judged: Vec<_> =
             session.expectations().iter().map(|expected| (expected.held, expected.judged_at)).collect();
@@ -311,17 +314,17 @@ fn a_stalled_log_is_reported_as_no_answer() {
 
 /// Asserts that the counterexample survives round trips through text and link, replays to the same violation, is
 /// minimal, and violates nothing without the mistake.
-fn check_finding(finding: &Finding) {
+fn check_finding(finding: &ChaosFinding) {
     let text = format(&finding.scenario);
     assert!(finding.minimal, "{text}");
     assert_eq!(parse(&text).map(Scenario::without_lines).as_ref(), Ok(&finding.scenario), "{text}");
-    let Failure::Broken(property) = finding.failed.failure else { panic!("{text}") };
+    let ChaosFailure::Broken(property) = finding.failed.failure else { panic!("{text}") };
     let session = played(&finding.scenario);
     let expectations = session.expectations();
     assert_eq!(expectations.len(), 1, "{text}");
     assert_eq!(expectations[0].held, Some(true), "{text}{}", session.transcript());
     assert_eq!(broken_at(&session, property), Some(finding.failed.moment), "{text}");
-    let impossible = |what: &Happening| matches!(what, Happening::Impossible(..));
+    let impossible = |what: &EventKind| matches!(what, EventKind::Impossible(..));
     assert!(!session.history().events().any(|event| impossible(&event.what)), "{text}");
     let link = session.link(LinkOptions { all_branches: true, here: true }).expect("a link");
     assert!(Session::open(&link).is_ok_and(|opened| opened.faithful), "{text}");
@@ -334,12 +337,12 @@ fn check_finding(finding: &Finding) {
 
 /// Asserts that removing any one command prevents the violation, even after extra time.
 fn check_minimal(scenario: &Scenario, property: Property) {
-    let patience_ticks = Terms::of(scenario).patience_ticks();
-    for index in (0..scenario.body.len()).filter(|index| matches!(scenario.body[*index].what, What::Command(_))) {
+    let patience_ticks = ChaosConfig::of(scenario).patience_ticks();
+    for index in (0..scenario.body.len()).filter(|index| matches!(scenario.body[*index].what, Statement::Command(_))) {
         let mut without = scenario.clone();
         let left_out = without.body.remove(index);
         // The extra time starts at the last command, so remove the later expectation.
-        without.body.retain(|item| matches!(item.what, What::Command(_)));
+        without.body.retain(|item| matches!(item.what, Statement::Command(_)));
         let mut session = played(&without);
         session.play_to(session.moment().tick + patience_ticks);
         assert_eq!(broken_at(&session, property), None, "{left_out:?} can be left out of\n{}", format(scenario));
@@ -400,7 +403,7 @@ fn correct_clusters_always_decide() {
 #[test]
 fn too_short_a_timeout_is_reported_as_no_decision() {
     let (finding, _) = found(&scenario("nodes 3\nlatency 30..40\ntimeout 60"), 100).expect("no ballot can be finished");
-    assert_eq!(finding.failed.failure, Failure::NoDecision);
+    assert_eq!(finding.failed.failure, ChaosFailure::NoDecision);
     assert!(finding.minimal && finding.commands < finding.commands_before);
     let session = played(&finding.scenario);
     let judged: Vec<_> = session.expectations().iter().map(|expected| (expected.held, expected.judged_at)).collect();
@@ -420,7 +423,7 @@ fn golden_runs() {
 #[test]
 fn a_run_is_a_scenario() {
     for entry in gallery_of(ProtocolName::Synod) {
-        let terms = Terms::of(&parse(entry.text).expect("a scenario of the gallery"));
+        let terms = ChaosConfig::of(&parse(entry.text).expect("a scenario of the gallery"));
         for seed in 0..10 {
             let run = run(&terms, seed);
             let session = played(&run.script.to_scenario(run.failed));

@@ -2,7 +2,7 @@
 #![cfg(feature = "cli")]
 
 use crate::common::program::*;
-use paxos_playground::scenario::link::{Link, encode};
+use paxos_playground::scenario::link::{RunLink, encode};
 use paxos_playground::scenario::{gallery, parse};
 use std::io::Write;
 use std::path::PathBuf;
@@ -48,10 +48,10 @@ fn bad_input_prints_only_one_error() {
         (&second, format!("{second}:7:11: there is no node n9: this scenario has 3 nodes, n1 to n3.")),
         (&huge, format!("{huge}: the file is too large: it may have 4194304 bytes.")),
     ];
-    check_error(&ran(&["link", folder]), &format!("{folder}: this is a folder, and not a file."));
+    check_error(&run_cli(&["link", folder]), &format!("{folder}: this is a folder, and not a file."));
     for (path, expected) in table {
         for arguments in [&["run", path][..], &["run", "--json", path], &["link", path]] {
-            check_error(&ran(arguments), &expected);
+            check_error(&run_cli(arguments), &expected);
         }
     }
 }
@@ -93,29 +93,29 @@ fn bad_arguments_print_only_one_error() {
         ),
     ];
     for (arguments, expected) in table {
-        check_error(&ran(arguments), expected);
+        check_error(&run_cli(arguments), expected);
     }
-    let nothing = ran(&[]);
+    let nothing = run_cli(&[]);
     assert_eq!((nothing.status, nothing.stdout.as_str()), (Some(BAD_INPUT), ""));
-    assert_eq!(nothing.stderr, ran(&["--help"]).stdout);
+    assert_eq!(nothing.stderr, run_cli(&["--help"]).stdout);
 }
 
 #[test]
 fn help_and_version_are_printed() {
-    let help = ran(&["--help"]);
-    assert_eq!((help.status, help.stderr.as_str()), (Some(FINE), ""));
+    let help = run_cli(&["--help"]);
+    assert_eq!((help.status, help.stderr.as_str()), (Some(SUCCESS), ""));
     for (verb, option) in [("run", "--json"), ("link", "--base"), ("text", "--all-branches"), ("export", "--as")] {
         assert!(help.stdout.contains(&format!("\n  {verb} ")), "{verb}: {}", help.stdout);
-        let of_verb = ran(&[verb, "--help"]);
-        assert_eq!((of_verb.status, of_verb.stderr.as_str()), (Some(FINE), ""));
+        let of_verb = run_cli(&[verb, "--help"]);
+        assert_eq!((of_verb.status, of_verb.stderr.as_str()), (Some(SUCCESS), ""));
         assert!(of_verb.stdout.contains(&format!("\nUsage: paxos-playground {verb} ")), "{}", of_verb.stdout);
         assert!(of_verb.stdout.contains(&format!("\n  {option} ")), "{}", of_verb.stdout);
-        assert_eq!(ran(&[verb, "-h"]), of_verb);
+        assert_eq!(run_cli(&[verb, "-h"]), of_verb);
     }
-    let version = ran(&["--version"]);
+    let version = run_cli(&["--version"]);
     assert_eq!(
         (version.status, version.stdout),
-        (Some(FINE), format!("paxos-playground {}\n", env!("CARGO_PKG_VERSION")))
+        (Some(SUCCESS), format!("paxos-playground {}\n", env!("CARGO_PKG_VERSION")))
     );
 }
 
@@ -124,47 +124,47 @@ fn help_and_version_are_printed() {
 #[test]
 fn lessons_round_trip_through_links() {
     for entry in gallery() {
-        let link = ran(&["link", &gallery_file(entry.name)]);
-        assert_eq!((link.status, link.stderr.as_str()), (Some(FINE), ""));
+        let link = run_cli(&["link", &gallery_file(entry.name)]);
+        assert_eq!((link.status, link.stderr.as_str()), (Some(SUCCESS), ""));
         let code = link.stdout.strip_prefix('#').and_then(|code| code.strip_suffix('\n')).expect("# and a line's end");
         let address = format!("https://example.org/paxos/#{code}");
         for written in [code, &format!("#{code}"), &address] {
-            let text = ran(&["text", written]);
+            let text = run_cli(&["text", written]);
             assert_eq!(
                 (text.status, text.stdout.as_str(), text.stderr.as_str()),
-                (Some(FINE), entry.text, ""),
+                (Some(SUCCESS), entry.text, ""),
                 "{written}"
             );
         }
         for base in ["https://example.org/paxos/", "https://example.org/paxos/#p1.of-another-run"] {
-            assert_eq!(ran(&["link", "--base", base, &gallery_file(entry.name)]).stdout, format!("{address}\n"));
+            assert_eq!(run_cli(&["link", "--base", base, &gallery_file(entry.name)]).stdout, format!("{address}\n"));
         }
-        assert_eq!(ran_with(&["link", "-"], entry.text.as_bytes()), link);
+        assert_eq!(run_cli_with(&["link", "-"], entry.text.as_bytes()), link);
     }
 }
 
 #[test]
 fn all_branches_round_trip_through_a_link() {
     let text = "paxos 1\nprotocol synod\nnodes 3\nseed 1\n\nat 0 propose n1 \"blue\"\nrun\n\nbranch from 1 at 5\nat 5 crash n2\nrun\n";
-    let link = ran_with(&["link", "-"], text.as_bytes());
-    let all = ran(&["text", "--all-branches", link.stdout.trim()]);
+    let link = run_cli_with(&["link", "-"], text.as_bytes());
+    let all = run_cli(&["text", "--all-branches", link.stdout.trim()]);
     assert_eq!(all.stdout, text);
-    assert_eq!(ran_with(&["link", "-"], all.stdout.as_bytes()), link);
-    let shown = ran(&["text", link.stdout.trim()]);
+    assert_eq!(run_cli_with(&["link", "-"], all.stdout.as_bytes()), link);
+    let shown = run_cli(&["text", link.stdout.trim()]);
     assert_eq!(shown.stdout, "paxos 1\nprotocol synod\nnodes 3\nseed 1\n\nat 0 propose n1 \"blue\"\nrun\n");
 }
 
 #[test]
 fn markdown_yields_a_line_number_and_link_per_scenario() {
-    let links = ran_with(&["link", "-"], TWO.as_bytes());
-    assert_eq!((links.status, links.stderr.as_str()), (Some(FINE), ""));
+    let links = run_cli_with(&["link", "-"], TWO_SCENARIOS.as_bytes());
+    assert_eq!((links.status, links.stderr.as_str()), (Some(SUCCESS), ""));
     let lines: Vec<_> = links.stdout.lines().map(|line| line.split_once(": #p1.").map(|(line, _)| line)).collect();
     assert_eq!(lines, [Some("4"), Some("17")]);
 }
 
 #[test]
 fn an_invalid_link_prints_only_one_error() {
-    let link = ran(&["link", &gallery_file("duel")]).stdout.trim().to_owned();
+    let link = run_cli(&["link", &gallery_file("duel")]).stdout.trim().to_owned();
     let middle = link.len() / 2;
     let other = if link.as_bytes()[middle] == b'A' { "B" } else { "A" };
     let changed = format!("{}{other}{}", &link[..middle], &link[middle + 1..]);
@@ -187,7 +187,7 @@ fn an_invalid_link_prints_only_one_error() {
         ),
     ];
     for (link, expected) in table {
-        check_error(&ran(&["text", link]), &format!("paxos-playground text: {expected}"));
+        check_error(&run_cli(&["text", link]), &format!("paxos-playground text: {expected}"));
     }
 }
 
@@ -195,9 +195,9 @@ fn an_invalid_link_prints_only_one_error() {
 fn a_link_with_a_wrong_digest_prints_its_text_and_a_note() {
     let text = "paxos 1\nprotocol synod\nnodes 3\nseed 1\n";
     let scenario = parse(text).expect("a scenario");
-    let link = encode(&Link::unplayed(scenario, 1)).expect("a link");
-    let told = ran(&["text", &link]);
-    assert_eq!((told.status, told.stdout.as_str()), (Some(FINE), text));
+    let link = encode(&RunLink::unplayed(scenario, 1)).expect("a link");
+    let told = run_cli(&["text", &link]);
+    assert_eq!((told.status, told.stdout.as_str()), (Some(SUCCESS), text));
     assert!(told.stderr.starts_with("note: ") && told.stderr.lines().count() == 1, "{}", told.stderr);
 }
 
@@ -213,7 +213,7 @@ fn a_closed_stdout_is_not_an_error() {
         let output = child.wait_with_output().expect("the program ends");
         assert_eq!(
             (output.status.code(), String::from_utf8_lossy(&output.stderr).as_ref()),
-            (Some(FINE), ""),
+            (Some(SUCCESS), ""),
             "{arguments:?}"
         );
     }

@@ -7,7 +7,7 @@ use std::io::Write;
 use std::process::{Command, Stdio};
 
 /// Runs the program and returns its exit status, stdout and stderr.
-fn ran(arguments: &[&str], stdin: &str) -> (Option<i32>, String, String) {
+fn run_cli(arguments: &[&str], stdin: &str) -> (Option<i32>, String, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_paxos-playground"));
     command.current_dir(env!("CARGO_MANIFEST_DIR")).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.args(arguments).spawn().expect("the program starts");
@@ -19,7 +19,7 @@ fn ran(arguments: &[&str], stdin: &str) -> (Option<i32>, String, String) {
 }
 
 fn chaos(arguments: &[&str], stdin: &str) -> (Option<i32>, String, String) {
-    ran(&[&["chaos"], arguments].concat(), stdin)
+    run_cli(&[&["chaos"], arguments].concat(), stdin)
 }
 
 /// Runs `chaos --json` and returns the exit status and the parsed output.
@@ -62,10 +62,10 @@ fn a_finding_includes_a_playable_scenario_and_its_link() {
     let moment = found["moment"].as_str().expect("a moment");
     assert!(text.ends_with(&format!("\nat {moment} expect votes-safe broken\n")), "{text}");
 
-    let (status, played, _) = ran(&["run", "-"], text);
+    let (status, played, _) = run_cli(&["run", "-"], text);
     assert_eq!(status, Some(0), "{played}");
     assert!(played.contains("1 of 1 expectations held") && played.contains("votes-safe is broken: "), "{played}");
-    let linked = ran(&["text", found["link"].as_str().expect("a link")], "");
+    let linked = run_cli(&["text", found["link"].as_str().expect("a link")], "");
     assert_eq!(linked, (Some(0), text.to_owned(), String::new()));
 
     let (status, stdout, _) = chaos(&["-", "--seeds", "1000"], MISTAKEN);
@@ -167,7 +167,7 @@ fn logs_must_answer_clients_after_healing() {
     let mistaken = "paxos 1\nprotocol zab\nvariant apply-twice\n";
     let (status, report) = object(&["-", "--seeds", "20"], mistaken);
     assert_eq!((status, &report["found"]["minimal"]), (Some(1), &true.into()));
-    let (status, played, _) = ran(&["run", "-"], report["found"]["scenario"].as_str().expect("a text"));
+    let (status, played, _) = run_cli(&["run", "-"], report["found"]["scenario"].as_str().expect("a text"));
     assert!(status == Some(0) && played.contains("1 of 1 expectations held"), "{played}");
     let hasty = "paxos 1\nprotocol multipaxos\nlatency 100..120\ntimeout 40\n";
     let (status, stdout, _) = chaos(&["-", "--seeds", "100"], hasty);

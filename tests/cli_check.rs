@@ -307,7 +307,7 @@ fn cells(line: &str) -> Vec<&str> {
 }
 
 /// Converts a table row of docs/checking.md to its scenario, state count and depth.
-fn searched(row: &str, protocol: &str) -> (String, u64, Option<u64>) {
+fn parse_row(row: &str, protocol: &str) -> (String, u64, Option<u64>) {
     let cells = cells(row);
     let number = |cell: &str| cell.replace(',', "").parse::<u64>().unwrap_or_else(|_| panic!("{cell} in {row}"));
     let (settings, asked, states, depth) = match cells.as_slice() {
@@ -343,7 +343,7 @@ fn the_table_of_what_was_searched_is_true() {
             "Zab" => "zab",
             _ => protocol,
         };
-        let (text, states, depth) = searched(row, protocol);
+        let (text, states, depth) = parse_row(row, protocol);
         count += 1;
         if states > usual_or_long(40_000, u64::MAX) {
             continue;

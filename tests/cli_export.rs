@@ -8,15 +8,15 @@ use std::fs;
 /// Runs `export`, asserts that it succeeds with an empty stderr, and returns stdout.
 #[track_caller]
 fn exported(arguments: &[&str]) -> String {
-    let ran = ran(&[&["export"], arguments].concat());
-    assert_eq!((ran.status, ran.stderr.as_str()), (Some(FINE), ""), "{arguments:?}");
+    let ran = run_cli(&[&["export"], arguments].concat());
+    assert_eq!((ran.status, ran.stderr.as_str()), (Some(SUCCESS), ""), "{arguments:?}");
     ran.stdout
 }
 
 #[test]
 fn the_help_lists_every_format() {
-    let help = ran(&["export", "--help"]);
-    assert_eq!(help, ran(&["help", "export"]));
+    let help = run_cli(&["export", "--help"]);
+    assert_eq!(help, run_cli(&["help", "export"]));
     for format in FORMATS {
         let lists = |line: &str| line.trim_start().starts_with(format.word) && line.ends_with(format.summary);
         assert!(help.stdout.lines().any(lists), "{}: {}", format.word, help.stdout);
@@ -39,16 +39,16 @@ fn options_select_a_time_range_a_branch_or_the_comparison_run() {
 
 #[test]
 fn a_markdown_scenario_is_selected_by_line() {
-    let two = file("export-two.md", TWO);
+    let two = file("export-two.md", TWO_SCENARIOS);
     assert!(exported(&[&two, "--as", "json", "--line", "4"]).contains("\"en\":\"Fine\""));
     assert!(exported(&[&two, "--as", "json", "--line", "17"]).contains("\"en\":null"));
     let one = file("export-one.md", "```paxos\npaxos 1\nnodes 1\nat 0 propose n1 \"a\"\n```\n");
     assert!(exported(&[&one, "--as", "shiviz"]).contains("0+1 n1 is asked for \"a\""));
     let said =
         format!("paxos-playground export: {two} has several scenarios: choose one with --line. They begin in: 4, 17.");
-    check_error(&ran(&["export", &two, "--as", "json"]), &said);
+    check_error(&run_cli(&["export", &two, "--as", "json"]), &said);
     let said = format!("paxos-playground export: {two}: no scenario begins in line 5. They begin in: 4, 17.");
-    check_error(&ran(&["export", &two, "--as", "json", "--line", "5"]), &said);
+    check_error(&run_cli(&["export", &two, "--as", "json", "--line", "5"]), &said);
 }
 
 #[test]
@@ -71,10 +71,10 @@ fn bad_arguments_print_only_one_error() {
         (&["--as", "mermaid", "--form", "3"], "there is no option --form. Did you mean --from?"),
     ];
     for (arguments, expected) in table {
-        let ran = ran(&[&["export", &duel], arguments].concat());
+        let ran = run_cli(&[&["export", &duel], arguments].concat());
         check_error(&ran, &format!("paxos-playground export: {expected}"));
     }
-    let unknown = ran(&["export", &duel, "--as", "word"]);
+    let unknown = run_cli(&["export", &duel, "--as", "word"]);
     assert!(
         unknown.stderr.starts_with("paxos-playground export: there is no format “word”. There are: "),
         "{unknown:?}"
@@ -107,7 +107,7 @@ fn a_png_is_written_for_the_flag_or_the_file_name() {
 fn a_failed_export_overwrites_nothing() {
     let folder = folder("export-kept", &[("run.paxos", BRANCHES), ("old.mmd", "old")]);
     let path = |name: &str| format!("{folder}/{name}");
-    let export = |more: &[&str]| ran(&[&["export", &path("run.paxos"), "--as", "mermaid"], more].concat());
+    let export = |more: &[&str]| run_cli(&[&["export", &path("run.paxos"), "--as", "mermaid"], more].concat());
     let table: [(&[&str], &str); 4] = [
         (&["-o", &path("old.mmd"), "--branch", "3"], "there is no branch 3: the body is 1, and the last is 2."),
         (&["-o", &path("../export-kept/run.paxos")], "-o would overwrite the scenario: choose another file."),

@@ -42,25 +42,25 @@ fn every_lesson_has_the_same_result_as_in_a_session() {
             "properties": properties(&view),
             "expectations": { "passed": session.expectations().len(), "failed": 0 },
         });
-        if let Some((with, other)) = session.scenario().settings.beside.zip(session.beside()) {
+        if let Some((with, other)) = session.scenario().settings.beside.zip(session.comparison()) {
             let view = other.view_at(usize::MAX);
             let (chosen, properties, digest) = (chosen(&view), properties(&view), digest_text(other.end_digest()));
             expected["beside"] =
                 json!({ "with": with.word(), "digest": digest, "chosen": chosen, "properties": properties });
         }
-        let json = ran(&["run", "--json", &gallery_file(entry.name)]);
-        assert_eq!((json.status, json.stderr.as_str()), (Some(FINE), ""), "{}", entry.name);
+        let json = run_cli(&["run", "--json", &gallery_file(entry.name)]);
+        assert_eq!((json.status, json.stderr.as_str()), (Some(SUCCESS), ""), "{}", entry.name);
         assert_eq!(one_object(&json.stdout), expected, "{}", entry.name);
-        assert_eq!(ran_with(&["run", "-", "--json"], entry.text.as_bytes()), json, "{} on stdin", entry.name);
+        assert_eq!(run_cli_with(&["run", "-", "--json"], entry.text.as_bytes()), json, "{} on stdin", entry.name);
         let windows = file("windows.paxos", format!("\u{feff}{}", entry.text.replace('\n', "\r\n")));
-        assert_eq!(ran(&["run", "--json", &windows]), json, "{} with the line ends of Windows", entry.name);
+        assert_eq!(run_cli(&["run", "--json", &windows]), json, "{} with the line ends of Windows", entry.name);
     }
 }
 
 #[test]
 fn the_summary_describes_the_result() {
-    let output = ran(&["run", &gallery_file("duel")]);
-    assert_eq!((output.status, output.stderr.as_str()), (Some(FINE), ""));
+    let output = run_cli(&["run", &gallery_file("duel")]);
+    assert_eq!((output.status, output.stderr.as_str()), (Some(SUCCESS), ""));
     let expected = "\
 src/scenario/gallery/duel.paxos: A duel, and how it ends
   45 events up to tick 318, digest 20c8fd91a7d2be23
@@ -73,7 +73,7 @@ src/scenario/gallery/duel.paxos: A duel, and how it ends
   9 of 9 expectations held
 ";
     assert_eq!(output.stdout, expected);
-    let json = ran(&["run", "--json", &gallery_file("duel")]).stdout;
+    let json = run_cli(&["run", "--json", &gallery_file("duel")]).stdout;
     let page = include_str!("../docs/command-line.md");
     assert!(page.contains(&json), "docs/command-line.md does not show {json}");
 }
@@ -85,7 +85,7 @@ fn a_clients_answer_can_be_expected() {
             "paxos 1\nprotocol {protocol}\nnodes 3\nrun 3000\npropose c1 \"x=1\"\nexpect c1 told nothing\nrun 1000\nexpect c1 told nothing\n\
              propose c1 \"x?\"\nrun 1000\nexpect c1 told \"1\"\nexpect c1 told \"2\"\n"
         );
-        let output = ran_with(&["run", "-"], text.as_bytes());
+        let output = run_cli_with(&["run", "-"], text.as_bytes());
         let failures: Vec<&str> = output.stderr.lines().map(|line| line.rsplit(": ").next().unwrap_or(line)).collect();
         assert_eq!(
             (output.status, failures),
@@ -96,15 +96,15 @@ fn a_clients_answer_can_be_expected() {
 
 #[test]
 fn enabled_mistakes_are_listed() {
-    let output = ran_with(&["run", "-"], b"paxos 1\nvariant no-raise\nvariant lose-vote\nrun");
-    assert_eq!((output.status, output.stderr.as_str()), (Some(FINE), ""));
+    let output = run_cli_with(&["run", "-"], b"paxos 1\nvariant no-raise\nvariant lose-vote\nrun");
+    assert_eq!((output.status, output.stderr.as_str()), (Some(SUCCESS), ""));
     assert!(output.stdout.contains("\n  mistakes switched on: lose-vote, no-raise\n"), "{}", output.stdout);
 }
 
 #[test]
 fn messages_in_flight_at_the_end_are_reported() {
-    let output = ran_with(&["run", "-"], b"paxos 1\nnodes 3\nat 0 propose n1 \"blue\"\n");
-    assert_eq!((output.status, output.stderr.as_str()), (Some(FINE), ""));
+    let output = run_cli_with(&["run", "-"], b"paxos 1\nnodes 3\nat 0 propose n1 \"blue\"\n");
+    assert_eq!((output.status, output.stderr.as_str()), (Some(SUCCESS), ""));
     assert!(output.stdout.contains("  1 event up to tick 0, "), "{}", output.stdout);
     assert!(output.stdout.contains("\n  2 messages under way at the end\n  nothing is chosen\n"), "{}", output.stdout);
     assert!(output.stdout.ends_with("\n  nothing is expected\n"), "{}", output.stdout);
@@ -112,19 +112,19 @@ fn messages_in_flight_at_the_end_are_reported() {
 
 #[test]
 fn markdown_blocks_are_played_and_reported_with_file_line_numbers() {
-    for text in [TWO.to_owned(), TWO.replace('\n', "\r\n")] {
+    for text in [TWO_SCENARIOS.to_owned(), TWO_SCENARIOS.replace('\n', "\r\n")] {
         let path = file("two.md", text);
         let failures = format!(
             "{path}:22: expectation “expect chosen \"blue\"” did not hold at 0+1: nothing is chosen. No time has passed yet: a line “run” lets it.\n\
              {path}:24: expectation “expect chosen \"green\"” did not hold at 49+1: \"blue\" is chosen in 1.n1 by n1 n2 n3.\n"
         );
         let progress = [format!("{path}:4: playing 1 of 2\n"), format!("{path}:17: playing 2 of 2\n")].concat();
-        let output = ran(&["run", &path]);
+        let output = run_cli(&["run", &path]);
         assert_eq!((output.status, &output.stderr), (Some(EXPECTATION_FAILED), &format!("{progress}{failures}")));
         let headings: Vec<&str> = output.stdout.lines().filter(|line| !line.starts_with(' ')).collect();
         assert_eq!(headings, [format!("{path}:4: Fine"), format!("{path}:17")]);
 
-        let json = ran(&["run", &path, "--json"]);
+        let json = run_cli(&["run", &path, "--json"]);
         assert_eq!((json.status, &json.stderr), (output.status, &output.stderr));
         let object = one_object(&json.stdout);
         let scenarios = object["scenarios"].as_array().expect("a list");
@@ -154,15 +154,15 @@ fn several_files_or_a_whole_folder_can_be_played() {
     );
     let names = [format!("{folder}/a/deep.md"), format!("{folder}/b.paxos")];
     for arguments in [&["run", "--json", &folder][..], &["run", "--json", &names[0], &names[1]]] {
-        let output = ran(arguments);
-        assert_eq!(output.status, Some(FINE), "{}", output.stderr);
+        let output = run_cli(arguments);
+        assert_eq!(output.status, Some(SUCCESS), "{}", output.stderr);
         let object = one_object(&output.stdout);
         let files = object["files"].as_array().expect("a list");
         assert_eq!(files.iter().map(|file| &file["file"]).collect::<Vec<_>>(), [&json!(names[0]), &json!(names[1])]);
         assert_eq!(files[0]["scenarios"][0]["digest"], files[1]["digest"]);
         assert_eq!(files[1]["expectations"], json!({ "passed": 1, "failed": 0 }));
     }
-    let headings = ran(&["run", &folder]).stdout;
+    let headings = run_cli(&["run", &folder]).stdout;
     let headings: Vec<&str> = headings.lines().filter(|line| !line.starts_with(' ')).collect();
     assert_eq!(headings, [format!("{}:1", names[0]), names[1].clone()]);
 }
@@ -170,20 +170,20 @@ fn several_files_or_a_whole_folder_can_be_played() {
 #[test]
 fn errors_of_all_files_are_reported() {
     let folder = folder("wrong", &[("a.paxos", "paxos 1\ncrash n4\ncrash n5\n"), ("b.paxos", "paxos 1\nsed 1\n")]);
-    let output = ran(&["run", &folder]);
+    let output = run_cli(&["run", &folder]);
     let places: Vec<&str> = output.stderr.lines().filter_map(|line| line.split(": ").next()).collect();
     assert_eq!((output.status, output.stdout.as_str()), (Some(BAD_INPUT), ""));
     let places_expected = ["a.paxos:2:7", "a.paxos:3:7", "b.paxos:2:1"].map(|place| format!("{folder}/{place}"));
     assert_eq!(places, places_expected);
     let empty = self::folder("empty", &[("readme.txt", "")]);
     let none = "there is no scenario in this folder: no file that ends in .paxos, and none in Markdown.";
-    check_error(&ran(&["run", &empty]), &format!("{empty}: {none}"));
+    check_error(&run_cli(&["run", &empty]), &format!("{empty}: {none}"));
 }
 
 #[test]
 fn the_transcript_explains_each_step() {
-    let output = ran(&["run", &gallery_file("duel"), "--transcript"]);
-    assert_eq!((output.status, output.stderr.as_str()), (Some(FINE), ""));
+    let output = run_cli(&["run", &gallery_file("duel"), "--transcript"]);
+    assert_eq!((output.status, output.stderr.as_str()), (Some(SUCCESS), ""));
     for line in
         ["    22+2  n1->n3 prepare 1.n1 arrives", "          disk: promised 1.n1", "          why: n3 promises 1.n1."]
     {
@@ -193,7 +193,7 @@ fn the_transcript_explains_each_step() {
             output.stdout
         );
     }
-    let both = ran(&["run", &gallery_file("duel"), "--transcript", "--json"]);
+    let both = run_cli(&["run", &gallery_file("duel"), "--transcript", "--json"]);
     let message = "paxos-playground run: --transcript is for people, and --json for programs: leave one of them out.";
     check_error(&both, message);
 }
@@ -201,22 +201,22 @@ fn the_transcript_explains_each_step() {
 #[test]
 fn a_time_that_has_already_passed_gets_a_note() {
     let text = "paxos 1\nnodes 3\nat 0 propose n1 \"a\"\nrun\nat 30 crash n2\nat 40 expect n2 down\n";
-    let output = ran_with(&["run", "-"], text.as_bytes());
+    let output = run_cli_with(&["run", "-"], text.as_bytes());
     let over = |line: u32, at: u32, done: &str| {
         format!("stdin:{line}: note: {at} was over: the run had come to {done}, and this line counts from there.\n")
     };
-    assert_eq!((output.status, output.stderr), (Some(FINE), over(5, 30, "49+2") + &over(6, 40, "49+2")));
+    assert_eq!((output.status, output.stderr), (Some(SUCCESS), over(5, 30, "49+2") + &over(6, 40, "49+2")));
 }
 
 #[test]
 fn markdown_is_detected_by_its_content() {
     let markdown = "# paxos\n\n```paxos\npaxos 1\n```\n";
-    let on_stdin = ran_with(&["run", "-"], markdown.as_bytes());
-    assert_eq!((on_stdin.status, on_stdin.stdout.lines().next()), (Some(FINE), Some("stdin:3")));
+    let on_stdin = run_cli_with(&["run", "-"], markdown.as_bytes());
+    assert_eq!((on_stdin.status, on_stdin.stdout.lines().next()), (Some(SUCCESS), Some("stdin:3")));
     // Markdown always yields an array, even for one scenario, so that scripts need no special case.
-    let json = ran(&["run", "--json", &file("one.markdown", markdown)]);
+    let json = run_cli(&["run", "--json", &file("one.markdown", markdown)]);
     assert_eq!(one_object(&json.stdout)["scenarios"][0]["line"], 3);
-    assert_eq!(ran(&["run", "README.md"]).status, Some(FINE));
+    assert_eq!(run_cli(&["run", "README.md"]).status, Some(SUCCESS));
 }
 
 #[test]
@@ -234,7 +234,7 @@ fn a_failed_expectation_reports_the_actual_state() {
         ("n2 down", "n2 is up"),
         ("agreement broken", "agreement holds"),
     ] {
-        let output = ran_with(&["run", "-"], format!("{text}{expectation}\n").as_bytes());
+        let output = run_cli_with(&["run", "-"], format!("{text}{expectation}\n").as_bytes());
         let expected = format!("stdin:7: expectation “expect {expectation}” did not hold at 49+2: {found}.\n");
         assert_eq!((output.status, output.stderr), (Some(EXPECTATION_FAILED), expected));
     }
@@ -245,7 +245,7 @@ fn a_violated_property_is_reported_with_evidence() {
     let wiped = gallery().iter().find(|entry| entry.name == "wiped-disk").expect("a gallery with a wiped disk");
     let lines = wiped.text.lines().count();
     let text = format!("{}expect agreement holds\nexpect votes-safe holds\n", wiped.text);
-    let output = ran_with(&["run", "-"], text.as_bytes());
+    let output = run_cli_with(&["run", "-"], text.as_bytes());
     assert_eq!(output.status, Some(EXPECTATION_FAILED));
     let agreement =
         "agreement is broken: \"blue\" is chosen in 1.n1 by n1 n2, and \"green\" is chosen in 2.n3 by n1 n2 n3";
@@ -264,10 +264,10 @@ fn branches_are_played_and_each_expectation_counts_once() {
                 branch from 1 at 5\nat 5 crash n2\nrun\nexpect n2 up\nexpect chosen \"blue\"\n";
     let failures = "stdin:5: expectation “expect n2 down” did not hold at 0+1: n2 is up.\n\
                     stdin:12: expectation “expect n2 up” did not hold at 50+1: n2 is down.\n";
-    let output = ran_with(&["run", "-"], text.as_bytes());
+    let output = run_cli_with(&["run", "-"], text.as_bytes());
     assert_eq!((output.status, output.stderr.as_str()), (Some(EXPECTATION_FAILED), failures));
     assert!(output.stdout.contains("\n  branch 2, of line 9\n    10 events up to tick 50, "), "{}", output.stdout);
-    let json = one_object(&ran_with(&["run", "--json", "-"], text.as_bytes()).stdout);
+    let json = one_object(&run_cli_with(&["run", "--json", "-"], text.as_bytes()).stdout);
     assert_eq!(json["expectations"], json!({ "passed": 2, "failed": 2 }));
     assert_eq!(json["chosen"][0]["voters"], json!(["n1", "n2", "n3"]), "the body, in which n2 is up");
 }
@@ -275,26 +275,26 @@ fn branches_are_played_and_each_expectation_counts_once() {
 #[test]
 fn an_impossible_command_gets_a_note_and_fails_only_with_strict() {
     let text = "paxos 1\nnodes 3\nat 0 propose n1 \"a\"\nat 3 crash n2\ncrash n2\n\nbranch from 1 at 4\nat 4 crash n3\nrestart n1\n";
-    let output = ran_with(&["run", "-"], text.as_bytes());
+    let output = run_cli_with(&["run", "-"], text.as_bytes());
     let notes = "stdin:5: note: “crash n2” was not possible at 3+2: n2 is down: restart it first.\n\
                  stdin:9: note: “restart n1” was not possible at 4+2: n1 is up already.\n";
-    assert_eq!((output.status, output.stderr.as_str()), (Some(FINE), notes));
-    let strict = ran_with(&["run", "--strict", "-"], text.as_bytes());
+    assert_eq!((output.status, output.stderr.as_str()), (Some(SUCCESS), notes));
+    let strict = run_cli_with(&["run", "--strict", "-"], text.as_bytes());
     let demanded = format!("{notes}stdin: a command was not possible, and --strict demands that all are.\n");
     assert_eq!((strict.status, strict.stderr), (Some(EXPECTATION_FAILED), demanded));
     let possible = text.replace("crash n2\n\n", "\n").replace("\nrestart n1", "");
-    assert_eq!(ran_with(&["run", "--strict", "-"], possible.as_bytes()).status, Some(FINE));
+    assert_eq!(run_cli_with(&["run", "--strict", "-"], possible.as_bytes()).status, Some(SUCCESS));
 }
 
 #[test]
 fn an_endless_run_stops_with_a_note() {
     let restless = "paxos 1\nnodes 3\ntimeout 10\nat 0 propose n1 \"a\"\nisolate n1\nrun\nexpect chosen \"a\"\n";
-    let output = ran_with(&["run", "-"], restless.as_bytes());
+    let output = run_cli_with(&["run", "-"], restless.as_bytes());
     let expected = "stdin:6: note: this “run” does not come to rest: it waits 20000 ticks, and something is due after that.\n\
                     stdin:7: expectation “expect chosen \"a\"” did not hold at 20000: nothing is chosen.\n";
     assert_eq!((output.status, output.stderr.as_str()), (Some(EXPECTATION_FAILED), expected));
 
-    let help = ran(&["run", "--help"]).stdout;
+    let help = run_cli(&["run", "--help"]).stdout;
     let bounds = format!("“run” waits {QUIET_LIMIT_TICKS} ticks at most, and a branch has {MAX_EVENTS} events at most");
     assert!(help.contains(&bounds), "{help}");
 }
@@ -307,7 +307,7 @@ fn a_branch_stops_at_the_event_limit_with_a_note() {
     }
     // An isolated proposer that keeps retrying is the cheapest source of a million events.
     let lonely = "paxos 1\nnodes 3\nlatency 1\ntimeout 1\nbackoff 0\nat 0 propose n1 \"a\"\nisolate n1\nrun 1000000\nexpect nothing chosen\n";
-    let output = ran_with(&["run", "-"], lonely.as_bytes());
+    let output = run_cli_with(&["run", "-"], lonely.as_bytes());
     let expected = "stdin: note: the run has come to 1500000 events, the most that it may have: what its lines say after that was not \
                     played.\nstdin:9: expectation “expect nothing chosen” was not reached: the run has come to 1500000 events, the most \
                     that it may have.\n";

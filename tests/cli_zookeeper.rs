@@ -1,7 +1,7 @@
 //! Black-box tests of `zookeeper FILE`.
 #![cfg(feature = "cli")]
 
-use crate::common::program::{Ran, ran_with};
+use crate::common::program::{CliOutput, run_cli_with};
 
 /// Builds a case in which c2 watches a node that c1 creates. `reads` is the expected output of c2's `get`, and `taken`
 /// is the expected number of transactions for c1's `create`.
@@ -15,8 +15,8 @@ fn case(name: &str, reads: &str, taken: u32) -> String {
     .replace('\n', " ")
 }
 
-fn played(text: &str) -> Ran {
-    ran_with(&["zookeeper", "-"], text.as_bytes())
+fn played(text: &str) -> CliOutput {
+    run_cli_with(&["zookeeper", "-"], text.as_bytes())
 }
 
 #[test]

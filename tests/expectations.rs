@@ -1,7 +1,7 @@
 //! Tests `expect` and `run until`, and how the command line reports them.
 #![cfg(feature = "cli")]
 
-use crate::common::program::{EXPECTATION_FAILED, FINE, passing_transcript, ran, ran_with, session};
+use crate::common::program::{EXPECTATION_FAILED, SUCCESS, passing_transcript, run_cli, run_cli_with, session};
 use paxos_playground::protocol::NodeId;
 use paxos_playground::scenario::{format, parse};
 use paxos_playground::session::{LinkOptions, Session};
@@ -50,7 +50,7 @@ fn a_failure_says_what_was_found() {
         ("run until c2 answered 2", "“run until c2 answered 2” did not hold at 20"),
         ("expect c1 told \"Created\u{a0}/lock\"", "Created<U+00A0 no-break space>/lock"),
     ] {
-        let ran = ran_with(&["run", "-"], format!("{WATCH}{line}").as_bytes());
+        let ran = run_cli_with(&["run", "-"], format!("{WATCH}{line}").as_bytes());
         assert_eq!(ran.status, Some(EXPECTATION_FAILED), "{line}");
         assert!(ran.stderr.contains(found), "{}", ran.stderr);
     }
@@ -105,14 +105,14 @@ fn run_until_survives_seeking_branching_links_and_undo() {
 
 #[test]
 fn two_finished_runs_are_at_rest() {
-    let ran = ran_with(&["run", "-"], b"paxos 1\nbeside half-quorum\npropose n1 \"a\"\nrun");
-    assert_eq!((ran.status, ran.stderr.as_str()), (Some(FINE), ""));
+    let ran = run_cli_with(&["run", "-"], b"paxos 1\nbeside half-quorum\npropose n1 \"a\"\nrun");
+    assert_eq!((ran.status, ran.stderr.as_str()), (Some(SUCCESS), ""));
 }
 
 #[test]
 fn a_transcript_can_leave_out_pings() {
     let text = format!("{WATCH}run 1000");
-    let all = ran_with(&["run", "-", "--transcript"], text.as_bytes()).stdout;
+    let all = run_cli_with(&["run", "-", "--transcript"], text.as_bytes()).stdout;
     let short = passing_transcript(&text);
     assert!(all.contains(" ping 0.") && !short.contains(" ping 0."));
     let arrivals =
@@ -139,18 +139,18 @@ fn words_from_other_tools_get_one_suggestion() {
 #[test]
 fn run_plays_a_link() {
     let link = session(WATCH).link(LinkOptions::default()).expect("a link");
-    let expected = ran_with(&["run", "-", "--json"], WATCH.as_bytes());
+    let expected = run_cli_with(&["run", "-", "--json"], WATCH.as_bytes());
     for link in [format!("https://example.org/#{link}"), format!("#{link}"), link] {
-        assert_eq!(ran(&["run", &link, "--json"]), expected);
-        assert_eq!(ran_with(&["run", "-", "--json"], link.as_bytes()), expected);
+        assert_eq!(run_cli(&["run", &link, "--json"]), expected);
+        assert_eq!(run_cli_with(&["run", "-", "--json"], link.as_bytes()), expected);
     }
-    assert!(ran(&["run", "step1.txt"]).stderr.contains("no such file"));
+    assert!(run_cli(&["run", "step1.txt"]).stderr.contains("no such file"));
 }
 
 #[test]
 fn recorded_cases_can_be_a_json_array() {
     let cases = "[\n{\"name\": \"a\",\n\"steps\": [{\"client\": \"c1\", \"do\": \"create /a\", \"prints\": \"Created /a\"}]}\n]";
-    assert_eq!(ran_with(&["zookeeper", "-"], cases.as_bytes()).stdout, "1 of 1 cases alike\n");
+    assert_eq!(run_cli_with(&["zookeeper", "-"], cases.as_bytes()).stdout, "1 of 1 cases alike\n");
 }
 
 #[test]

@@ -2,10 +2,10 @@
 #![cfg(feature = "export")]
 
 use boon::{Compiler, Schemas};
-use paxos_playground::export::{ExportError, FORMATS, Format, Wish};
+use paxos_playground::export::{ExportError, ExportOptions, FORMATS, Format};
 use paxos_playground::protocol::NodeId;
 use paxos_playground::scenario::{gallery, parse};
-use paxos_playground::session::{Happening, Session};
+use paxos_playground::session::{EventKind, Session};
 use paxos_playground::sim::Moment;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -30,14 +30,15 @@ fn played(text: &str) -> Session {
     session
 }
 
-const ALL: Wish = Wish { from: Moment { tick: 0, events: 0 }, to: Moment::END, dark: false, chinese: false };
+const ALL: ExportOptions =
+    ExportOptions { from: Moment { tick: 0, events: 0 }, to: Moment::END, dark: false, chinese: false };
 
-fn written(format: &str, text: &str, wish: &Wish) -> Result<String, ExportError> {
+fn written(format: &str, text: &str, wish: &ExportOptions) -> Result<String, ExportError> {
     Format::of(format).expect("a known format").write(&played(text), wish)
 }
 
 #[track_caller]
-fn check(format: &str, text: &str, wish: &Wish, expected: &str) {
+fn check(format: &str, text: &str, wish: &ExportOptions, expected: &str) {
     let written = written(format, text, wish).expect("the export succeeds");
     assert_eq!(written, expected, "\n{written}");
 }
@@ -70,7 +71,7 @@ fn mermaid_is_written() {
 /// Exports in Chinese. The range starts while a caption is showing and ends with a message in flight.
 #[test]
 fn plantuml_is_written() {
-    let wish = Wish { from: Moment::at_tick(55), to: Moment { tick: 90, events: 1 }, chinese: true, ..ALL };
+    let wish = ExportOptions { from: Moment::at_tick(55), to: Moment { tick: 90, events: 1 }, chinese: true, ..ALL };
     let expected = "@startuml
 title 一次崩溃
 participant n1
@@ -90,7 +91,7 @@ n2 ->o n1: 90– accepted 2.n1 “blue”
 
 #[test]
 fn a_log_for_shiviz_is_written() {
-    let wish = Wish { to: Moment::after_tick(90), ..ALL };
+    let wish = ExportOptions { to: Moment::after_tick(90), ..ALL };
     let expected = "
 
 0+1 n1 is asked for \"blue\"; sends n1->n2 prepare 1.n1
@@ -115,7 +116,7 @@ n2 {\"n1\":3,\"n2\":5}
 
 #[test]
 fn json_is_written() {
-    let wish = Wish { from: Moment::at_tick(81), to: Moment::after_tick(90), ..ALL };
+    let wish = ExportOptions { from: Moment::at_tick(81), to: Moment::after_tick(90), ..ALL };
     let expected = r#"{"format":1,"title":{"en":"A crash","zh":"一次崩溃"},"protocol":"synod","nodes":["n1","n2"],"from":"81","to":"90+1","events":[
 {"moment":"81+1","kind":"delivered","node":"n1","message":"n2->n1 promise 2.n1","detail":null,"commanded":false,"sent":["n1->n2 accept 2.n1"],"vanished":[],"newlyChosen":[],"newlyBroken":[]},
 {"moment":"90+1","kind":"delivered","node":"n2","message":"n1->n2 accept 2.n1","detail":null,"commanded":false,"sent":["n2->n1 accepted 2.n1"],"vanished":[],"newlyChosen":[{"slot":null,"ballot":"2.n1","value":"blue"}],"newlyBroken":[]}
@@ -160,7 +161,7 @@ fn captions_can_span_several_lines() {
     let text = "paxos 1\nnodes 1\ncaption \"one\\nparticipant x\" zh \"很长的一句话，很长的一句话，很长的一句话，很长的一句话，很长的一句话。\"\nat 0 propose n1 \"a\"\n";
     let mermaid = written("mermaid", text, &ALL).expect("the export succeeds");
     assert!(mermaid.contains("\n    Note over n1: wrap: one<br/>participant x\n"), "{mermaid}");
-    let plantuml = written("plantuml", text, &Wish { chinese: true, ..ALL }).expect("the export succeeds");
+    let plantuml = written("plantuml", text, &ExportOptions { chinese: true, ..ALL }).expect("the export succeeds");
     let note = ": 很长的一句话，很长的一句话，很长的一句话，很长的一句话，\\n很长的一句话。\n";
     assert!(plantuml.contains(note), "{plantuml}");
 }
@@ -219,10 +220,10 @@ fn oversized_and_empty_diagrams_are_refused() {
         " are too many for one diagram, which may have 50000 characters: end it at {last} at the latest, or begin it later."
     );
     assert!(refused.to_string().ends_with(&said), "{refused}");
-    let fits = written("mermaid", long, &Wish { to: last, ..ALL }).expect("the suggested range fits");
+    let fits = written("mermaid", long, &ExportOptions { to: last, ..ALL }).expect("the suggested range fits");
     let length = fits.encode_utf16().count();
     assert!((49_000..=50_000).contains(&length), "{length}");
-    let nothing = Wish { from: Moment::at_tick(300), ..ALL };
+    let nothing = ExportOptions { from: Moment::at_tick(300), ..ALL };
     for format in ["mermaid", "plantuml", "shiviz"] {
         let refused = written(format, SMALL, &nothing).expect_err("nothing happens");
         assert_eq!(refused.to_string(), "nothing happens in this stretch. The run has come to 110+1.");
@@ -276,7 +277,7 @@ fn clocks(log: &str) -> Vec<(String, Clock)> {
 }
 
 /// Computes the vector clocks independently, from each event's full set of causal predecessors.
-fn happened_before(session: &Session, wish: &Wish) -> Vec<(String, Clock)> {
+fn happened_before(session: &Session, wish: &ExportOptions) -> Vec<(String, Clock)> {
     let history = session.history();
     let mut before: Vec<BTreeSet<usize>> = Vec::new();
     let mut at: BTreeMap<usize, usize> = BTreeMap::new();
@@ -287,12 +288,12 @@ fn happened_before(session: &Session, wish: &Wish) -> Vec<(String, Clock)> {
         let Some(node) = event.node else { continue };
         let mut all = BTreeSet::from([before.len()]);
         all.extend(last.get(&node).into_iter().flat_map(|last| &before[*last]).copied());
-        if let Happening::Delivered(id) = event.what {
+        if let EventKind::Delivered(id) = event.what {
             // A duplicate has the same send event as its original.
             let sender = |mut id: u32| loop {
                 let index = history.message(id).expect("a message").sent_by;
                 match history.event(index).expect("an event").what {
-                    Happening::Duplicated(original, _) => id = original,
+                    EventKind::Duplicated(original, _) => id = original,
                     _ => return index,
                 }
             };
@@ -318,7 +319,7 @@ fn vector_clocks_match_the_happened_before_relation() {
     for one in gallery() {
         let session = played(one.text);
         let middle = session.history().moments()[session.history().event_count() / 3];
-        for wish in [ALL, Wish { from: middle, ..ALL }] {
+        for wish in [ALL, ExportOptions { from: middle, ..ALL }] {
             let log = format.write(&session, &wish).expect("the export succeeds");
             assert_eq!(clocks(&log), happened_before(&session, &wish), "{} from {}", one.name, wish.from);
         }
@@ -333,7 +334,7 @@ fn every_lesson_exports_to_every_applicable_format() {
         let session = played(one.text);
         for format in FORMATS {
             for chinese in [false, true] {
-                let is_acceptable = match format.write(&session, &Wish { chinese, ..ALL }) {
+                let is_acceptable = match format.write(&session, &ExportOptions { chinese, ..ALL }) {
                     Ok(text) => !text.is_empty(),
                     // Only pictures limit the number of events.
                     Err(ExportError::TooLong { .. }) => format.media == "image/svg+xml",

@@ -2,8 +2,10 @@
 //!
 //! `UPDATE_TRANSCRIPTS=1 cargo test --test all gallery::` rewrites the transcripts. Review the diff before committing.
 
-use paxos_playground::scenario::{Bilingual, Expectation, GalleryEntry, Item, Scenario, What, format, gallery, parse};
-use paxos_playground::session::{Happening, Session, View};
+use paxos_playground::scenario::{
+    Bilingual, Expectation, GalleryEntry, Scenario, ScriptLine, Statement, format, gallery, parse,
+};
+use paxos_playground::session::{EventKind, Session, View};
 use paxos_playground::sim::Moment;
 use paxos_playground::world::Property;
 use std::collections::BTreeSet;
@@ -13,8 +15,8 @@ use std::path::{Path, PathBuf};
 /// Lessons are downloaded with the page, so their size is limited.
 const MAX_BYTES_EACH: usize = 3 * 1024;
 const MAX_BYTES_TOGETHER: usize = 128 * 1024;
-const LEAST_SCENARIOS: usize = 68;
-const LEAST_CAPTIONS: usize = 3;
+const MIN_SCENARIOS: usize = 68;
+const MIN_CAPTIONS: usize = 3;
 /// The minimum duration of a caption: just over a second at speed 1.
 const CAPTION_TICKS: u64 = 12;
 
@@ -42,15 +44,15 @@ fn check_each(check: impl Fn(&GalleryEntry) -> Result<(), String>) {
     assert!(failures.is_empty(), "{} of {} scenarios fail\n{}", failures.len(), gallery().len(), failures.join("\n"));
 }
 
-fn demand(holds: bool, problem: impl FnOnce() -> String) -> Result<(), String> {
+fn ensure(holds: bool, problem: impl FnOnce() -> String) -> Result<(), String> {
     if holds { Ok(()) } else { Err(problem()) }
 }
 
-fn captions(scenario: &Scenario) -> Vec<(&Item, &Bilingual)> {
+fn captions(scenario: &Scenario) -> Vec<(&ScriptLine, &Bilingual)> {
     let items = scenario.body.iter();
     items
         .filter_map(|item| match &item.what {
-            What::Caption(words) => Some((item, words)),
+            Statement::Caption(words) => Some((item, words)),
             _ => None,
         })
         .collect()
@@ -74,11 +76,11 @@ fn first_difference(expected: &str, found: &str) -> String {
 fn there_are_enough_lessons_and_their_names_are_unique() {
     let names: BTreeSet<_> = gallery().iter().map(|entry| entry.name).collect();
     assert_eq!(names.len(), gallery().len(), "duplicate name");
-    assert!(names.len() >= LEAST_SCENARIOS, "only {} scenarios", names.len());
+    assert!(names.len() >= MIN_SCENARIOS, "only {} scenarios", names.len());
     assert_eq!(gallery().first().map(|entry| entry.name), Some("first-run"), "the page opens with the first lesson");
     check_each(|entry| {
         let kebab = entry.name.split('-').all(|word| !word.is_empty() && word.chars().all(|c| c.is_ascii_lowercase()));
-        demand(kebab, || "the name is not in kebab-case".to_owned())
+        ensure(kebab, || "the name is not in kebab-case".to_owned())
     });
 }
 
@@ -97,7 +99,7 @@ fn every_file_of_the_folder_belongs_to_a_scenario() {
 #[test]
 fn texts_are_small_enough_for_the_page() {
     check_each(|entry| {
-        demand(entry.text.len() <= MAX_BYTES_EACH, || format!("{} bytes of {MAX_BYTES_EACH}", entry.text.len()))
+        ensure(entry.text.len() <= MAX_BYTES_EACH, || format!("{} bytes of {MAX_BYTES_EACH}", entry.text.len()))
     });
     let together: usize = gallery().iter().map(|entry| entry.text.len()).sum();
     assert!(together <= MAX_BYTES_TOGETHER, "{together} bytes of {MAX_BYTES_TOGETHER}");
@@ -107,7 +109,7 @@ fn texts_are_small_enough_for_the_page() {
 fn texts_are_canonical() {
     check_each(|entry| {
         let canonical = format(&parsed(entry)?);
-        demand(canonical == entry.text, || {
+        ensure(canonical == entry.text, || {
             format!("not in canonical form, {}", first_difference(&canonical, entry.text))
         })
     });
@@ -118,7 +120,7 @@ fn every_text_exists_in_both_languages() {
     check_each(|entry| {
         let scenario = parsed(entry)?;
         let captions = captions(&scenario);
-        demand(captions.len() >= LEAST_CAPTIONS, || format!("only {} captions", captions.len()))?;
+        ensure(captions.len() >= MIN_CAPTIONS, || format!("only {} captions", captions.len()))?;
         in_both_languages("title", &scenario.title)?;
         in_both_languages("about", &scenario.about)?;
         captions
@@ -131,11 +133,11 @@ fn in_both_languages(what: &str, words: &Bilingual) -> Result<(), String> {
     let is_chinese = |c: char| ('\u{4e00}'..='\u{9fff}').contains(&c);
     let en = words.en.as_deref().unwrap_or_default();
     let zh = words.zh.as_deref().unwrap_or_default();
-    demand(en.contains(|c: char| c.is_ascii_lowercase()), || format!("{what}: no English"))?;
-    demand(!en.contains(is_chinese), || format!("{what}: Chinese in the English"))?;
-    demand(zh.contains(is_chinese), || format!("{what}: no Chinese"))?;
+    ensure(en.contains(|c: char| c.is_ascii_lowercase()), || format!("{what}: no English"))?;
+    ensure(!en.contains(is_chinese), || format!("{what}: Chinese in the English"))?;
+    ensure(zh.contains(is_chinese), || format!("{what}: no Chinese"))?;
     let straight = [en, zh].iter().any(|text| text.contains(['\'', '"']));
-    demand(!straight, || format!("{what}: straight quotes, rather than “ ” and ’"))
+    ensure(!straight, || format!("{what}: straight quotes, rather than “ ” and ’"))
 }
 
 #[test]
@@ -144,17 +146,17 @@ fn captions_appear_on_time_and_stay_long_enough() {
         let session = played_out(entry)?;
         let (scenario, history) = (session.scenario(), session.history());
         let written = captions(scenario);
-        demand(history.captions().len() == written.len(), || {
+        ensure(history.captions().len() == written.len(), || {
             format!("{} of {} captions are reached", history.captions().len(), written.len())
         })?;
         written.iter().zip(history.captions()).try_for_each(|((item, _), (_, moment, words))| {
-            demand(item.at.is_none_or(|at| at == *moment), || {
+            ensure(item.at.is_none_or(|at| at == *moment), || {
                 format!("line {}: the caption comes at {moment}: “{}”", item.line, words.en)
             })
         })?;
         history.captions().windows(2).try_for_each(|pair| {
             let ticks = pair[1].1.tick - pair[0].1.tick;
-            demand(ticks >= CAPTION_TICKS, || format!("a caption of {ticks} ticks at {}", pair[0].1))
+            ensure(ticks >= CAPTION_TICKS, || format!("a caption of {ticks} ticks at {}", pair[0].1))
         })
     });
 }
@@ -163,7 +165,7 @@ fn captions_appear_on_time_and_stay_long_enough() {
 fn commands_are_possible() {
     check_each(|entry| {
         let session = played_out(entry)?;
-        let impossible = session.history().events().find(|event| matches!(event.what, Happening::Impossible(..)));
+        let impossible = session.history().events().find(|event| matches!(event.what, EventKind::Impossible(..)));
         impossible.map_or(Ok(()), |event| Err(format!("at {}: {:?}", event.moment, event.what)))
     });
 }
@@ -172,7 +174,7 @@ fn commands_are_possible() {
 fn expectations_are_met() {
     check_each(|entry| {
         let expectations = played_out(entry)?.expectations();
-        demand(!expectations.is_empty(), || "nothing is expected".to_owned())?;
+        ensure(!expectations.is_empty(), || "nothing is expected".to_owned())?;
         let failed: Vec<String> = expectations
             .iter()
             .filter(|expectation| expectation.held != Some(true))
@@ -181,7 +183,7 @@ fn expectations_are_met() {
                 format!("line {} {how}: {}", expectation.line, expectation.text)
             })
             .collect();
-        demand(failed.is_empty(), || failed.join("; "))
+        ensure(failed.is_empty(), || failed.join("; "))
     });
 }
 
@@ -195,14 +197,14 @@ fn only_the_expected_properties_are_violated() {
             .body
             .iter()
             .filter_map(|item| match item.what {
-                What::Expect(Expectation::Property(property, false)) => Some(property),
+                Statement::Expect(Expectation::Property(property, false)) => Some(property),
                 _ => None,
             })
             .collect();
         let judged = session.view().properties;
         let broken: BTreeSet<_> =
             judged.iter().filter(|judged| judged.breach.is_some()).map(|judged| judged.property).collect();
-        demand(broken == expected, || format!("broken: {broken:?}, expected: {expected:?}"))
+        ensure(broken == expected, || format!("broken: {broken:?}, expected: {expected:?}"))
     });
 }
 
@@ -216,7 +218,7 @@ fn transcripts_are_as_recorded() {
             return fs::write(&path, transcript).map_err(|error| format!("{}: {error}", path.display()));
         }
         let recorded = fs::read_to_string(&path).unwrap_or_default();
-        demand(recorded == transcript, || {
+        ensure(recorded == transcript, || {
             let difference = first_difference(&recorded, &transcript);
             format!(
                 "the recorded (-) and actual (+) transcripts differ at {difference}\n  \
@@ -232,17 +234,17 @@ fn seeking_and_playing_give_the_same_views() {
         let mut session = played_out(entry)?;
         let last = session.history().event_count();
         let played = views_while_playing(parsed(entry)?, last);
-        demand(played.len() == last + 1, || "stepping ends before playing does".to_owned())?;
+        ensure(played.len() == last + 1, || "stepping ends before playing does".to_owned())?;
         // Seek backward, then forward, then alternately from both ends.
         let leaps = (0..=last).map(|index| if index % 2 == 0 { index / 2 } else { last - index / 2 });
         for position in (0..=last).rev().chain(0..=last).chain(leaps) {
             session.seek_position(position);
-            let (sought, expected) = (only_here(&session), &played[position]);
+            let (sought, expected) = (view_at_cursor(&session), &played[position]);
             let moment = session.moment();
-            demand(sought == *expected, || format!("position {position} at {moment} looks different"))?;
+            ensure(sought == *expected, || format!("position {position} at {moment} looks different"))?;
             let mut fresh = Session::new(parsed(entry)?);
             fresh.seek(moment);
-            demand(fresh.digest() == expected.1, || format!("a fresh run reaches a different state at {moment}"))?;
+            ensure(fresh.digest() == expected.1, || format!("a fresh run reaches a different state at {moment}"))?;
         }
         Ok(())
     });
@@ -251,18 +253,18 @@ fn seeking_and_playing_give_the_same_views() {
 /// Steps through a fresh session and returns the view and digest at each position up to `last`.
 fn views_while_playing(scenario: Scenario, last: usize) -> Vec<(View, u64)> {
     let mut session = Session::new(scenario);
-    let mut views = vec![only_here(&session)];
+    let mut views = vec![view_at_cursor(&session)];
     while views.len() <= last && session.step() {
         // A step may advance only the comparison run.
         if session.view().position == views.len() {
-            views.push(only_here(&session));
+            views.push(view_at_cursor(&session));
         }
     }
     views
 }
 
 /// Returns the view without any information about events after the cursor, and the digest.
-fn only_here(session: &Session) -> (View, u64) {
+fn view_at_cursor(session: &Session) -> (View, u64) {
     let beyond = View { frontier: Moment::default(), event_count: 0, next_tick: None, ..session.view() };
     (View { undo: None, redo: None, branches: Vec::new(), ..beyond }, session.digest())
 }

@@ -2,17 +2,17 @@
 #![cfg(feature = "cli")]
 
 use crate::common::long::usual_or_long;
-use crate::common::program::{one_object, ran_with, session};
-use crate::common::tlc::{came, check, exported, tlc};
-use paxos_playground::chaos::{Dice, Terms, run};
-use paxos_playground::check::{Allowance, Bounds, Cluster, Question, Search, Verdict};
+use crate::common::program::{one_object, run_cli_with, session};
+use crate::common::tlc::{check, exported, parse_tlc_output, tlc};
+use paxos_playground::chaos::{ChaosConfig, SeededRng, run};
+use paxos_playground::check::{Bounds, Cluster, Question, Search, SearchBudget, SearchVerdict};
 use paxos_playground::protocol::clients::KeyValue;
 use paxos_playground::protocol::multipaxos::MultiPaxos;
 use paxos_playground::protocol::synod::Synod;
 use paxos_playground::protocol::zab::Zab;
 use paxos_playground::protocol::zookeeper::ZooKeeper;
 use paxos_playground::protocol::{NodeId, ProtocolName, Variant};
-use paxos_playground::scenario::{Judging, gallery, parse};
+use paxos_playground::scenario::{ScenarioProtocol, gallery, parse};
 use paxos_playground::session::{CheckFrom, CheckVerdict, Omission, Session};
 use paxos_playground::sim::Command;
 use paxos_playground::world::{NetworkKind, World};
@@ -30,12 +30,12 @@ const WIPED: [&str; 4] = [
 ];
 
 fn first_line(arguments: &[&str], text: &str) -> String {
-    let ran = ran_with(&[arguments, &["-"]].concat(), text.as_bytes());
+    let ran = run_cli_with(&[arguments, &["-"]].concat(), text.as_bytes());
     ran.stdout.lines().next().unwrap_or_else(|| panic!("{ran:?}\n{text}")).to_owned()
 }
 
 fn object(arguments: &[&str], text: &str) -> Value {
-    let ran = ran_with(&[arguments, &["-", "--json"]].concat(), text.as_bytes());
+    let ran = run_cli_with(&[arguments, &["-", "--json"]].concat(), text.as_bytes());
     assert!(!ran.stdout.is_empty(), "{ran:?}\n{text}");
     one_object(&ran.stdout)
 }
@@ -63,19 +63,19 @@ fn an_allowed_wipe_includes_its_crash() {
 fn a_directly_constructed_cluster_tries_its_wipes() {
     let scenario = parse(WIPED[0]).expect("a scenario");
     let start = World::<Synod>::new(scenario.settings.config(), NetworkKind::Set);
-    let allowance = Allowance { wipes: 1, ..Allowance::DEFAULT };
+    let allowance = SearchBudget { wipes: 1, ..SearchBudget::DEFAULT };
     let cluster = Cluster::new(start, scenario.requests(), scenario.settings.quorums, allowance);
-    assert!(matches!(Search::new(cluster, Bounds::default()).run(), Verdict::Violated { .. }));
+    assert!(matches!(Search::new(cluster, Bounds::default()).run(), SearchVerdict::Violated { .. }));
 }
 
 #[test]
 #[ignore = "needs TLC: ./dev tla"]
 fn tla_modules_try_an_allowed_wipe() {
-    fn agree<P: Judging>(text: &str) {
+    fn agree<P: ScenarioProtocol>(text: &str) {
         let ours = check::<P>(text, true, Question::all_of(P::NAME), 100_000).expect("a small cluster");
         let said = tlc("wipes", text, |line| Some(line.to_owned()));
         println!("{:?}: {ours:?}", P::NAME);
-        assert_eq!(came(&said), Some(ours), "{said}");
+        assert_eq!(parse_tlc_output(&said), Some(ours), "{said}");
         let said = tlc("wipes", text, |line| Some(line.replace("Crashes = 1", "Crashes = 0")));
         assert!(said.contains("Error: Assumption"), "{said}");
     }
@@ -104,12 +104,12 @@ fn altered_messages_are_named_everywhere() {
 fn a_qualified_verdict_is_not_kept_as_holds() {
     let mut forged = session(FORGED);
     // From here on no `alter` is left in the text, but the altered messages are under way.
-    while forged.to_come(CheckFrom::Here).iter().any(|command| matches!(command, Command::Alter(_))) {
+    while forged.remaining_commands(CheckFrom::Here).iter().any(|command| matches!(command, Command::Alter(_))) {
         forged.step();
     }
     for from in [CheckFrom::Start, CheckFrom::Here] {
         let mut check =
-            forged.check(from, Question::states(), Allowance::DEFAULT, Bounds::default()).expect("one request");
+            forged.check(from, Question::states(), SearchBudget::DEFAULT, Bounds::default()).expect("one request");
         while !check.advance(1_000) {}
         let result = check.result().expect("the search has ended");
         assert_eq!((result.verdict, result.kept), (CheckVerdict::Incomplete, None));
@@ -167,7 +167,7 @@ fn a_verdict_within_smaller_bounds_than_a_mistake_needs_says_so() {
 }
 
 /// A cluster that is small enough for most searches to end.
-fn random_head(protocol: ProtocolName, dice: &mut Dice) -> String {
+fn random_head(protocol: ProtocolName, dice: &mut SeededRng) -> String {
     let nodes = 1 + dice.below(2) + u64::from(!protocol.keeps_log());
     let mut head = format!("paxos 1\nprotocol {}\nnodes {nodes}\nseed {}\n", protocol.word(), dice.below(1_000));
     let mistakes: Vec<_> = Variant::ALL.into_iter().filter(|variant| protocol.makes(*variant)).collect();
@@ -184,9 +184,9 @@ fn random_head(protocol: ProtocolName, dice: &mut Dice) -> String {
 
 /// Generates a short run with the faults of chaos plus alterations, wipes and pauses. Some commands open new branches.
 fn random_run(protocol: ProtocolName, seed: u64) -> String {
-    let mut dice = Dice::new(seed);
+    let mut dice = SeededRng::new(seed);
     let mut played = session(&random_head(protocol, &mut dice));
-    let terms = Terms::of(played.scenario());
+    let terms = ChaosConfig::of(played.scenario());
     let faults: Vec<Command> = run(&terms, seed).script.to_scenario(None).commands().cloned().collect();
     let nodes: Vec<_> = NodeId::all(terms.settings().node_count).collect();
     played.play_to(if protocol.keeps_log() { 500 } else { 0 });
@@ -225,7 +225,7 @@ fn breaks_a_property(mut played: Session) -> bool {
 
 /// Asserts that `check` does not report "holds" for a run that violates a property. Returns whether the search was
 /// complete and still found nothing.
-fn is_never_said_to_hold(text: &str) -> bool {
+fn missed_by_complete_search(text: &str) -> bool {
     const MAX_STATES: u64 = 5_000;
     let found = object(&["check", "--max-states", &MAX_STATES.to_string()], text);
     if found["verdict"] == "violated" {
@@ -244,7 +244,7 @@ fn a_run_that_breaks_a_property_never_holds() {
     let counts = ProtocolName::ALL.map(|protocol| {
         let texts = (0..usual_or_long(300, 5_000)).map(|seed| random_run(protocol, seed));
         let broken: Vec<String> = texts.filter(|text| breaks_a_property(session(text))).collect();
-        (protocol, broken.len(), broken.iter().filter(|text| is_never_said_to_hold(text)).count())
+        (protocol, broken.len(), broken.iter().filter(|text| missed_by_complete_search(text)).count())
     });
     println!("broken runs, and those that a complete search missed: {counts:?}");
     for (protocol, broken, missed) in counts {
@@ -256,6 +256,7 @@ fn a_run_that_breaks_a_property_never_holds() {
 #[test]
 fn no_lesson_that_breaks_a_property_holds() {
     let broken = gallery().iter().filter(|lesson| breaks_a_property(session(lesson.text)));
-    let missed: Vec<_> = broken.filter(|lesson| is_never_said_to_hold(lesson.text)).map(|lesson| lesson.name).collect();
+    let missed: Vec<_> =
+        broken.filter(|lesson| missed_by_complete_search(lesson.text)).map(|lesson| lesson.name).collect();
     assert_eq!(missed, ["forged"]);
 }

@@ -5,7 +5,7 @@
 
 use paxos_playground::protocol::{Quorums, Variant};
 use paxos_playground::scenario::parse;
-use paxos_playground::session::{Happening, LinkOptions, Session};
+use paxos_playground::session::{EventKind, LinkOptions, Session};
 use paxos_playground::ui::i18n::Lang;
 use paxos_playground::ui::i18n::lab::variant_name;
 use paxos_playground::ui::inspector::{sentence, sentences};
@@ -28,7 +28,7 @@ fn ever_broken(session: &Session) -> BTreeSet<Property> {
 }
 
 /// Returns the explanations of all steps in both languages. Asserts that none is empty or has an unfilled placeholder.
-fn told(session: &Session) -> String {
+fn explanations(session: &Session) -> String {
     let history = session.history();
     let mut told = String::new();
     for (index, event) in history.events().enumerate() {
@@ -50,7 +50,7 @@ fn told(session: &Session) -> String {
 fn breaks(head: &str, mistake: &str, body: &str, expected: &[Property]) {
     let session = played(&format!("{head}\n{mistake}"), body);
     let record = session.transcript();
-    let impossible = |what: &Happening| matches!(what, Happening::Impossible(..));
+    let impossible = |what: &EventKind| matches!(what, EventKind::Impossible(..));
     assert!(!session.history().events().any(|event| impossible(&event.what)), "{record}");
     let missed: Vec<_> = session.expectations().into_iter().filter(|expected| expected.held != Some(true)).collect();
     assert!(missed.is_empty(), "{missed:#?}\n{record}");
@@ -58,7 +58,7 @@ fn breaks(head: &str, mistake: &str, body: &str, expected: &[Property]) {
     let words = mistake.lines().filter_map(|line| line.strip_prefix("variant "));
     for made in words.filter_map(Variant::from_word).filter(|made| *made != Variant::HalfQuorum) {
         let name = variant_name(Lang::En, made);
-        assert!(told(&session).contains(&format!("“{name}”")), "no explanation names “{name}”\n{record}");
+        assert!(explanations(&session).contains(&format!("“{name}”")), "no explanation names “{name}”\n{record}");
     }
     let correct = played(head, body);
     assert_eq!(ever_broken(&correct), BTreeSet::new(), "without “{mistake}”\n{}", correct.transcript());
@@ -395,7 +395,7 @@ expect chosen \"green\"";
 // ----- explanations
 
 /// Returns the English explanation of the last step.
-fn last_words(head: &str, body: &str) -> String {
+fn last_explanation(head: &str, body: &str) -> String {
     let session = played(head, body);
     let history = session.history();
     let event = history.last_event().expect("an event");
@@ -414,28 +414,28 @@ propose n3 \"green\"
 deliver n3->n2 prepare 1.n3
 deliver n1->n2 accept 1.n1";
     let head = format!("{THREE} accept-unchecked");
-    let all = told(&played(&head, body));
+    let all = explanations(&played(&head, body));
     let vote = "n2 accepts “red” in 1.n1. It has promised 1.n3, which is higher, and should refuse. It votes without looking: the \
                 mistake “votes below the promise”.";
     assert!(all.contains(vote), "{all}");
-    assert!(last_words(&head, body).ends_with("Here that does not rule out another chosen value."));
+    assert!(last_explanation(&head, body).ends_with("Here that does not rule out another chosen value."));
 }
 
 #[test]
 fn a_promise_kept_only_in_memory_is_explained() {
     let body = "propose n1 \"red\"\ndeliver n1->n2 prepare 1.n1";
     assert_eq!(
-        last_words(&format!("{THREE} lose-promise"), body),
+        last_explanation(&format!("{THREE} lose-promise"), body),
         "n2 promises 1.n1. It had promised nothing, as far as it remembers. It has no vote to report. The promise is only in its \
          memory, and a crash takes it: the mistake “promises not on disk”."
     );
-    assert!(last_words("nodes 3", body).ends_with("The promise is on its disk before the answer leaves."));
+    assert!(last_explanation("nodes 3", body).ends_with("The promise is on its disk before the answer leaves."));
 }
 
 #[test]
 fn a_wrong_proposal_names_the_ignored_vote() {
     let body = format!("{RED_CHOSEN}propose n3 \"green\"\ndeliver n3->n2 prepare 1.n3\ndeliver n2->n3 promise 1.n3");
-    let all = told(&played(&format!("{THREE} ignore-promises"), &body));
+    let all = explanations(&played(&format!("{THREE} ignore-promises"), &body));
     let proposal = "n3 proposes “green” in 1.n3. n2 reported its vote 1.n1 “red”, the highest reported: it must propose “red”. It \
                     proposes what it wants instead: the mistake “own value in spite of promises”.";
     assert!(all.contains(proposal), "{all}");
@@ -450,7 +450,7 @@ duplicate n1->n3 accepted 1.n1
 deliver n1->n3 accepted 1.n1
 deliver n1->n3 accepted 1.n1 #2";
     let session = played("nodes 3\nlearning votes\nvariant duplicate-vote", body);
-    let all = told(&session);
+    let all = explanations(&session);
     assert!(all.contains("n3 takes “red” for chosen. It has counted 2 votes, but n1 alone cast them."), "{all}");
     assert!(!all.contains("knows that “red” is chosen"), "{all}");
 }

@@ -1,10 +1,10 @@
 //! Tests that a search finds each mistake in the example that the bug lab provides for it.
 
-use paxos_playground::check::{Allowance, Bounds, Question};
+use paxos_playground::check::{Bounds, Question, SearchBudget};
 use paxos_playground::protocol::{ProtocolName, Variant};
 use paxos_playground::scenario::Scenario;
 use paxos_playground::session::{
-    CheckFrom, CheckResult, CheckVerdict, Example, Happening, LinkOptions, Omission, Session,
+    CheckFrom, CheckResult, CheckVerdict, EventKind, Example, LinkOptions, Omission, Session,
 };
 
 /// A quarter of the page's default.
@@ -14,7 +14,7 @@ const MAX_STATES: u32 = 250_000;
 fn search(example: &Example) -> CheckResult {
     let link = example.session().link(LinkOptions { all_branches: false, here: true }).expect("a short run");
     let session = Session::open(&link).expect("our own link").session;
-    let is_impossible = session.history().events().any(|event| matches!(event.what, Happening::Impossible(..)));
+    let is_impossible = session.history().events().any(|event| matches!(event.what, EventKind::Impossible(..)));
     assert!(!is_impossible, "{}", session.transcript());
     let (questions, allow) = (vec![Question::Holds(example.property())], session.scenario().settings.allow);
     let bounds = Bounds { max_states: MAX_STATES, ..Bounds::default() };
@@ -36,7 +36,7 @@ fn flaw(example: &Example) -> Option<String> {
         other => return Some(format!("{other:?}")),
     };
     // The opening and the schedule together must stay within the bounds that verdicts name for the mistake.
-    let allow = Allowance { ballots: example.scenario().allowance().ballots, ..Allowance::NOTHING };
+    let allow = SearchBudget { ballots: example.scenario().allowance().ballots, ..SearchBudget::NOTHING };
     let omissions =
         Session::new(found.clone()).omissions(CheckFrom::Start, &[Question::Holds(example.property())], allow);
     if !matches!(omissions[..], [Omission::Run(_), Omission::Mistake(..)]) {

@@ -4,14 +4,16 @@
 use crate::common::log;
 use crate::common::multipaxos;
 use log::{Node, client, node, value};
-use multipaxos::Play;
-use paxos_playground::protocol::multipaxos::{Command, Config, Entry, KeyValue, Message, Role, Timer};
+use multipaxos::MultiPaxosHarness;
+use paxos_playground::protocol::multipaxos::{
+    ClientCommand, Config, KeyValue, LogEntry, Message, MultiPaxosRole, Timer,
+};
 use paxos_playground::protocol::{Ballot, Effect, Kind, Quorums, Variant, Variants};
-use paxos_playground::world::{Action, Breach, Envelope, Property};
+use paxos_playground::world::{Action, Envelope, Property, Violation};
 
 /// Three servers and two clients.
-fn three() -> Play {
-    Play::new(Config::majorities(3, 2))
+fn three() -> MultiPaxosHarness {
+    MultiPaxosHarness::new(Config::majorities(3, 2))
 }
 
 // ----- a log in the steady state
@@ -22,15 +24,19 @@ fn a_command_is_chosen_applied_everywhere_and_answered() {
     play.lead(1);
     play.ask(1, "x=1");
     play.settle();
-    assert_eq!(play.holds(1, "x").as_deref(), Some("1"));
+    assert_eq!(play.stored_value(1, "x").as_deref(), Some("1"));
     // The followers learn of the commit from the next heartbeat.
     assert_eq!(play.server(2).commit(), 0);
     play.fire(1, Timer::Heartbeat);
     play.settle();
     for server in 1..=3 {
-        assert_eq!((play.server(server).commit(), play.holds(server, "x").as_deref()), (1, Some("1")), "n{server}");
+        assert_eq!(
+            (play.server(server).commit(), play.stored_value(server, "x").as_deref()),
+            (1, Some("1")),
+            "n{server}"
+        );
     }
-    let client = play.world.place(client(1)).and_then(|place| place.running.as_ref()).expect("the node is running");
+    let client = play.world.host(client(1)).and_then(|place| place.running.as_ref()).expect("the node is running");
     assert_eq!(client.node.client().expect("a client").waits_for(), None, "the client has its answer");
 }
 
@@ -38,19 +44,19 @@ fn a_command_is_chosen_applied_everywhere_and_answered() {
 #[test]
 fn each_phase_uses_its_configured_quorum() {
     let quorums = Quorums { phase1: 4, phase2: 2 };
-    let mut play = Play::new(Config { quorums, ..Config::majorities(5, 1) });
+    let mut play = MultiPaxosHarness::new(Config { quorums, ..Config::majorities(5, 1) });
     play.fire(1, Timer::Election);
     for (other, leads) in [(2, false), (3, false), (4, true)] {
-        play.pass(1, other, Kind::Prepare);
-        play.pass(other, 1, Kind::Promise);
-        assert_eq!(matches!(play.server(1).role(), Role::Leader(_)), leads, "promised by n{other} too");
+        play.deliver(1, other, Kind::Prepare);
+        play.deliver(other, 1, Kind::Promise);
+        assert_eq!(matches!(play.server(1).role(), MultiPaxosRole::Leader(_)), leads, "promised by n{other} too");
     }
     play.ask(1, "x=1");
-    play.pass_from(client(1), 1, Kind::Request);
+    play.deliver_from(client(1), 1, Kind::Request);
     assert_eq!(play.server(1).commit(), 0, "its own vote is not enough");
-    play.pass(1, 5, Kind::Accept);
-    play.pass(5, 1, Kind::Accepted);
-    assert_eq!((play.server(1).commit(), play.holds(1, "x").as_deref()), (1, Some("1")));
+    play.deliver(1, 5, Kind::Accept);
+    play.deliver(5, 1, Kind::Accepted);
+    assert_eq!((play.server(1).commit(), play.stored_value(1, "x").as_deref()), (1, Some("1")));
     play.check();
 }
 
@@ -66,9 +72,9 @@ fn a_retried_command_is_applied_once_and_answered_again() {
     play.settle();
     play.fire(1, Timer::Retry);
     play.settle();
-    assert_eq!(play.holds(1, "x").as_deref(), Some("2"), "the retry must not overwrite x");
+    assert_eq!(play.stored_value(1, "x").as_deref(), Some("2"), "the retry must not overwrite x");
     assert_eq!(play.server(1).commit(), 2);
-    let client = play.world.place(client(1)).and_then(|place| place.running.as_ref()).expect("the node is running");
+    let client = play.world.host(client(1)).and_then(|place| place.running.as_ref()).expect("the node is running");
     assert_eq!(client.node.client().expect("a client").waits_for(), None, "the client has its answer");
 }
 
@@ -79,7 +85,7 @@ fn a_client_retries_each_server_in_turn() {
     let mut asked = Vec::new();
     for _ in 0..4 {
         let envelope = play
-            .under_way(|envelope| matches!(envelope.message, Message::Request { .. }))
+            .find_in_flight(|envelope| matches!(envelope.message, Message::Request { .. }))
             .expect("a request is in flight");
         asked.push(envelope.to);
         play.take(Action::Drop(envelope));
@@ -92,7 +98,7 @@ fn a_client_retries_each_server_in_turn() {
 /// chosen in slot 0. When n2 leads, it recovers both slots.
 #[test]
 fn a_command_chosen_twice_is_applied_once() {
-    let mut play = Play::new(Config::majorities(5, 2));
+    let mut play = MultiPaxosHarness::new(Config::majorities(5, 2));
     play.lead(1);
     play.ask(2, "y=1");
     let is_accept = |envelope: &Envelope<Message<KeyValue>>| matches!(envelope.message, Message::Accept { .. });
@@ -125,12 +131,12 @@ fn a_follower_forwards_requests_to_its_leader() {
     play.lead(1);
     // c2 contacts n2 first.
     play.ask(2, "x=1");
-    let request = play.under_way(|envelope| envelope.to == node(2)).expect("a request to n2");
+    let request = play.find_in_flight(|envelope| envelope.to == node(2)).expect("a request to n2");
     let outcome = play.take(Action::Deliver(request));
     let passed_on = |effect: &Effect<Node>| matches!(effect, Effect::Send { to, message: Message::Request { forwarded: true, .. } } if *to == node(1));
     assert!(outcome.performed.iter().any(|performed| passed_on(&performed.effect)));
     play.settle();
-    assert_eq!(play.holds(1, "x").as_deref(), Some("1"));
+    assert_eq!(play.stored_value(1, "x").as_deref(), Some("1"));
 }
 
 /// Otherwise two servers that each consider the other the leader would forward a request forever.
@@ -167,7 +173,7 @@ fn a_server_that_missed_slots_fetches_them() {
 
 #[test]
 fn a_server_that_missed_compacted_slots_gets_a_snapshot() {
-    let mut play = Play::new(Config { snapshot_every: Some(10), ..Config::majorities(3, 1) });
+    let mut play = MultiPaxosHarness::new(Config { snapshot_every: Some(10), ..Config::majorities(3, 1) });
     play.lead(1);
     for number in 0..25 {
         play.ask(1, &format!("k{number}=1"));
@@ -186,13 +192,13 @@ fn a_server_that_missed_compacted_slots_gets_a_snapshot() {
     play.ask(1, "after=1");
     play.fire(1, Timer::Retry);
     play.settle();
-    assert_eq!(play.holds(3, "after").as_deref(), Some("1"));
+    assert_eq!(play.stored_value(3, "after").as_deref(), Some("1"));
 }
 
 /// Promises include a snapshot when the candidate's log ends before it.
 #[test]
 fn a_lagging_candidate_gets_a_snapshot_with_its_promises() {
-    let mut play = Play::new(Config { snapshot_every: Some(4), ..Config::majorities(3, 1) });
+    let mut play = MultiPaxosHarness::new(Config { snapshot_every: Some(4), ..Config::majorities(3, 1) });
     play.lead(1);
     for number in 0..6 {
         play.ask(1, &format!("k{number}=1"));
@@ -207,7 +213,7 @@ fn a_lagging_candidate_gets_a_snapshot_with_its_promises() {
 
 #[test]
 fn a_restarted_server_keeps_its_votes_and_relearns_commits() {
-    let mut play = Play::new(Config { snapshot_every: Some(2), ..Config::majorities(3, 1) });
+    let mut play = MultiPaxosHarness::new(Config { snapshot_every: Some(2), ..Config::majorities(3, 1) });
     play.lead(1);
     for number in 0..3 {
         play.ask(1, &format!("k{number}=1"));
@@ -243,10 +249,10 @@ fn a_ballot_is_not_reused_after_a_restart() {
 #[test]
 fn different_entries_have_different_ledger_values() {
     let command = |number: u8, sequence, operation: &str| {
-        Entry::Command(Command::new(client(number), sequence, value(operation)))
+        LogEntry::Command(ClientCommand::new(client(number), sequence, value(operation)))
     };
     let entries = [
-        Entry::NoOp,
+        LogEntry::NoOp,
         command(1, 1, "x=1"),
         command(1, 2, "x=1"),
         command(2, 1, "x=1"),
@@ -264,28 +270,28 @@ fn different_entries_have_different_ledger_values() {
 
 /// n1 and n2 vote for x in 1.n1, and only n3 votes for y in 2.n3. n1 leads again and proposes y, and n4 votes for it.
 /// Then n2's old vote for x arrives. It is the third vote for the slot, but only two of five voted in this ballot.
-fn a_late_vote_of_another_ballot(variants: Variants) -> Play {
+fn a_late_vote_of_another_ballot(variants: Variants) -> MultiPaxosHarness {
     let config = Config { variants, ..Config::majorities(5, 2) };
-    let mut play = Play::unjudged(config);
-    let lead = |play: &mut Play, leader: u8, others: [u8; 2]| {
+    let mut play = MultiPaxosHarness::unchecked(config);
+    let lead = |play: &mut MultiPaxosHarness, leader: u8, others: [u8; 2]| {
         play.fire(leader, Timer::Election);
-        others.iter().for_each(|other| play.pass(leader, *other, Kind::Prepare));
-        others.iter().for_each(|other| play.pass(*other, leader, Kind::Promise));
-        assert!(matches!(play.server(leader).role(), Role::Leader(_)), "n{leader} leads");
+        others.iter().for_each(|other| play.deliver(leader, *other, Kind::Prepare));
+        others.iter().for_each(|other| play.deliver(*other, leader, Kind::Promise));
+        assert!(matches!(play.server(leader).role(), MultiPaxosRole::Leader(_)), "n{leader} leads");
     };
     lead(&mut play, 1, [2, 3]);
     play.ask(1, "x=1");
-    play.pass_from(client(1), 1, Kind::Request);
-    play.pass(1, 2, Kind::Accept);
+    play.deliver_from(client(1), 1, Kind::Request);
+    play.deliver(1, 2, Kind::Accept);
     lead(&mut play, 3, [4, 5]);
     play.ask(2, "y=1");
     play.fire(2, Timer::Retry);
-    play.pass_from(client(2), 3, Kind::Request);
-    play.pass(3, 1, Kind::Heartbeat);
+    play.deliver_from(client(2), 3, Kind::Request);
+    play.deliver(3, 1, Kind::Heartbeat);
     lead(&mut play, 1, [3, 4]);
-    play.pass(1, 4, Kind::Accept);
-    play.pass(4, 1, Kind::Accepted);
-    play.pass(2, 1, Kind::Accepted);
+    play.deliver(1, 4, Kind::Accept);
+    play.deliver(4, 1, Kind::Accepted);
+    play.deliver(2, 1, Kind::Accepted);
     play
 }
 
@@ -297,6 +303,6 @@ fn votes_of_different_ballots_do_not_form_a_quorum() {
     let mistaken = a_late_vote_of_another_ballot(Variants::default().with(Variant::VotesAcrossBallots));
     assert_eq!(mistaken.server(1).commit(), 1, "n1 considers y chosen");
     let (config, ledger) = (mistaken.world.config(), mistaken.world.ledger());
-    let breach = Property::LearnedChosen.judge(ledger, config.quorums, config.servers);
-    assert!(matches!(breach, Some(Breach::NotChosen { .. })), "{breach:?}");
+    let breach = Property::LearnedChosen.check(ledger, config.quorums, config.servers);
+    assert!(matches!(breach, Some(Violation::NotChosen { .. })), "{breach:?}");
 }

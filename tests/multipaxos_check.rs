@@ -4,42 +4,42 @@ use crate::common::log;
 use crate::common::long::is_long;
 use crate::common::multipaxos;
 use log::{Node, client, value};
-use multipaxos::Play;
-use paxos_playground::check::{Allowance, Bound, Bounds, Cluster, Model, Question, Search, Verdict};
+use multipaxos::MultiPaxosHarness;
+use paxos_playground::check::{Bound, Bounds, Cluster, Model, Question, Search, SearchBudget, SearchVerdict};
 use paxos_playground::protocol::multipaxos::Config;
 use paxos_playground::protocol::{Kind, Quorums, Variant};
 use paxos_playground::world::{PrimaryOrder, Property};
 
-fn cluster(config: Config, operations: &[(u8, &str)], allowance: Allowance) -> Cluster<Node> {
-    cluster_from(Play::unjudged(config), operations, allowance)
+fn cluster(config: Config, operations: &[(u8, &str)], allowance: SearchBudget) -> Cluster<Node> {
+    cluster_from(MultiPaxosHarness::unchecked(config), operations, allowance)
 }
 
 /// Builds a model that starts from a manually prepared state.
-fn cluster_from(start: Play, operations: &[(u8, &str)], allowance: Allowance) -> Cluster<Node> {
+fn cluster_from(start: MultiPaxosHarness, operations: &[(u8, &str)], allowance: SearchBudget) -> Cluster<Node> {
     let quorums = start.world.config().quorums;
     let request = |(number, operation): &(u8, &str)| (client(*number), value(operation));
     Cluster::new(start.world, operations.iter().map(request).collect(), quorums, allowance)
 }
 
 /// Searches up to `max_depth` steps. Returns the verdict and the number of distinct states.
-fn run(model: Cluster<Node>, max_depth: u32) -> (Verdict<<Cluster<Node> as Model>::Step>, u64) {
+fn run(model: Cluster<Node>, max_depth: u32) -> (SearchVerdict<<Cluster<Node> as Model>::Step>, u64) {
     let mut search = Search::new(model, Bounds { max_depth, ..Bounds::default() });
     (search.run().clone(), search.covered().distinct)
 }
 
-const ONE_BALLOT: Allowance = Allowance { ballots: 1, crashes: 0, wipes: 0, breaks: 0 };
+const ONE_BALLOT: SearchBudget = SearchBudget { ballots: 1, crashes: 0, wipes: 0, breaks: 0 };
 
 /// Asserts that an exhaustive search visits `distinct` states and violates no state or step property.
 #[track_caller]
-fn holds(config: Config, operations: &[(u8, &str)], allowance: Allowance, distinct: u64) {
+fn holds(config: Config, operations: &[(u8, &str)], allowance: SearchBudget, distinct: u64) {
     let (verdict, seen) = run(cluster(config, operations, allowance), u32::MAX);
-    assert!(matches!(verdict, Verdict::Holds));
+    assert!(matches!(verdict, SearchVerdict::Holds));
     assert_eq!(seen, distinct);
 }
 
 #[test]
 fn two_servers_that_may_both_lead() {
-    holds(Config::majorities(2, 1), &[(1, "x=1")], Allowance { crashes: 1, ..ONE_BALLOT }, 30_148);
+    holds(Config::majorities(2, 1), &[(1, "x=1")], SearchBudget { crashes: 1, ..ONE_BALLOT }, 30_148);
     holds(Config::majorities(2, 1), &[(1, "x=1"), (1, "x=2")], ONE_BALLOT, 200_598);
 }
 
@@ -47,7 +47,7 @@ fn two_servers_that_may_both_lead() {
 #[test]
 fn two_servers_and_two_ballots() {
     if is_long() {
-        holds(Config::majorities(2, 1), &[(1, "x=1")], Allowance { ballots: 2, ..ONE_BALLOT }, 6_203_610);
+        holds(Config::majorities(2, 1), &[(1, "x=1")], SearchBudget { ballots: 2, ..ONE_BALLOT }, 6_203_610);
     }
 }
 
@@ -56,7 +56,7 @@ fn two_servers_and_two_ballots() {
 fn a_nonexistent_server_is_never_contacted() {
     let config = Config { alpha: Some(1), members: 2, ..Config::majorities(2, 1) };
     let (verdict, _) = run(cluster(config, &[(1, "+n3"), (1, "x=1")], ONE_BALLOT), u32::MAX);
-    assert!(matches!(verdict, Verdict::Holds), "{verdict:?}");
+    assert!(matches!(verdict, SearchVerdict::Holds), "{verdict:?}");
 }
 
 #[test]
@@ -75,7 +75,7 @@ fn three_servers_that_may_all_lead() {
 #[test]
 fn three_servers_and_a_command_up_to_depth_12() {
     let (verdict, seen) = run(cluster(Config::majorities(3, 1), &[(1, "x=1")], ONE_BALLOT), 12);
-    assert!(matches!(verdict, Verdict::HoldsWithin(Bound::Depth(12))));
+    assert!(matches!(verdict, SearchVerdict::HoldsWithin(Bound::Depth(12))));
     assert!(seen > 300_000, "only {seen}");
 }
 
@@ -84,57 +84,57 @@ fn three_servers_and_a_command_up_to_depth_12() {
 fn disjoint_quorums_are_found() {
     let config = Config { quorums: Quorums { phase1: 2, phase2: 1 }, ..Config::majorities(3, 1) };
     let model = cluster(config, &[(1, "x=1"), (1, "x=2")], ONE_BALLOT);
-    let mut search = Search::new(model.asked(vec![Question::Holds(Property::Agreement)]), Bounds::default());
-    let Verdict::Violated { script, .. } = search.run() else { panic!("agreement holds") };
+    let mut search = Search::new(model.with_questions(vec![Question::Holds(Property::Agreement)]), Bounds::default());
+    let SearchVerdict::Violated { script, .. } = search.run() else { panic!("agreement holds") };
     assert_eq!(script.len(), 12);
 }
 
 /// The starting state, client requests and allowance of a search.
 struct Trial {
     config: Config,
-    start: fn(Config) -> Play,
+    start: fn(Config) -> MultiPaxosHarness,
     operations: &'static [(u8, &'static str)],
-    allowance: Allowance,
+    allowance: SearchBudget,
 }
 
 /// Each mistake must be found within this many states.
-const MOST_STATES: u64 = 2_500_000;
+const MAX_STATES: u64 = 2_500_000;
 
 /// Asserts that the mistake's shortest counterexample has `steps` steps, and that the correct protocol has none up to
 /// that depth.
 #[track_caller]
-fn found(variant: Variant, question: &Question, trial: &Trial, steps: usize) {
+fn assert_found(variant: Variant, question: &Question, trial: &Trial, steps: usize) {
     let run = |config: Config, max_depth: u32| {
         let model = cluster_from((trial.start)(config), trial.operations, trial.allowance);
-        run(model.asked(vec![question.clone()]), max_depth)
+        run(model.with_questions(vec![question.clone()]), max_depth)
     };
     let (verdict, seen) =
         run(Config { variants: trial.config.variants.with(variant), ..trial.config.clone() }, u32::MAX);
-    let Verdict::Violated { script, .. } = verdict else { panic!("{}: {verdict:?}", variant.word()) };
+    let SearchVerdict::Violated { script, .. } = verdict else { panic!("{}: {verdict:?}", variant.word()) };
     let (verdict, without) = run(trial.config.clone(), steps as u32);
     eprintln!("{}: {} steps, {seen} states; without it {without}", variant.word(), script.len());
     assert_eq!(script.len(), steps, "{}", variant.word());
-    assert!(seen <= MOST_STATES, "{}: {seen} states", variant.word());
-    assert!(matches!(verdict, Verdict::Holds | Verdict::HoldsWithin(Bound::Depth(_))), "{verdict:?}");
+    assert!(seen <= MAX_STATES, "{}: {seen} states", variant.word());
+    assert!(matches!(verdict, SearchVerdict::Holds | SearchVerdict::HoldsWithin(Bound::Depth(_))), "{verdict:?}");
 }
 
-fn fresh(config: Config) -> Play {
-    Play::unjudged(config)
+fn fresh(config: Config) -> MultiPaxosHarness {
+    MultiPaxosHarness::unchecked(config)
 }
 
 /// n1 leads n2 and n3.
-fn led(config: Config) -> Play {
-    let mut play = Play::unjudged(config);
+fn with_leader(config: Config) -> MultiPaxosHarness {
+    let mut play = MultiPaxosHarness::unchecked(config);
     play.elect(1, &[2, 3]);
     play
 }
 
 /// n1 proposed x and crashed before it received n2's vote.
-fn chosen_unknown(config: Config) -> Play {
-    let mut play = led(config);
+fn chosen_unknown(config: Config) -> MultiPaxosHarness {
+    let mut play = with_leader(config);
     play.ask(1, "x=1");
-    play.pass_from(client(1), 1, Kind::Request);
-    play.pass(1, 2, Kind::Accept);
+    play.deliver_from(client(1), 1, Kind::Request);
+    play.deliver(1, 2, Kind::Accept);
     play.crash(1);
     play
 }
@@ -146,10 +146,10 @@ fn a_leader_that_ignores_reports_is_found() {
     let config = Config::majorities(3, 2);
     let trial =
         Trial { config: config.clone(), start: chosen_unknown, operations: &[(2, "x=2")], allowance: ONE_BALLOT };
-    found(Variant::IgnorePromises, &question, &trial, 5);
+    assert_found(Variant::IgnorePromises, &question, &trial, 5);
     if is_long() {
         let operations = &[(1, "x=1"), (1, "x=2")];
-        found(
+        assert_found(
             Variant::IgnorePromises,
             &question,
             &Trial { config, start: fresh, operations, allowance: ONE_BALLOT },
@@ -161,20 +161,24 @@ fn a_leader_that_ignores_reports_is_found() {
 /// A retried command gets a second slot and is applied again.
 #[test]
 fn a_command_applied_twice_is_found() {
-    let trial =
-        Trial { config: Config::majorities(3, 1), start: led, operations: &[(1, "x=1")], allowance: ONE_BALLOT };
-    found(Variant::ApplyTwice, &Question::Holds(Property::Order(PrimaryOrder::DoneOnce)), &trial, 7);
+    let trial = Trial {
+        config: Config::majorities(3, 1),
+        start: with_leader,
+        operations: &[(1, "x=1")],
+        allowance: ONE_BALLOT,
+    };
+    assert_found(Variant::ApplyTwice, &Question::Holds(Property::Order(PrimaryOrder::DoneOnce)), &trial, 7);
 }
 
 /// n1 proposed in slots 0 and 1 and crashed. Only the accept for slot 1 arrived, at n2.
-fn gap_left(config: Config) -> Play {
-    let mut play = led(config);
+fn gap_left(config: Config) -> MultiPaxosHarness {
+    let mut play = with_leader(config);
     play.ask(1, "x=1");
-    play.pass_from(client(1), 1, Kind::Request);
+    play.deliver_from(client(1), 1, Kind::Request);
     play.ask(2, "x=2");
-    play.pass_from(client(2), 2, Kind::Request);
-    play.pass(2, 1, Kind::Request);
-    play.pass(1, 2, Kind::Accept);
+    play.deliver_from(client(2), 2, Kind::Request);
+    play.deliver(2, 1, Kind::Request);
+    play.deliver(1, 2, Kind::Accept);
     play.crash(1);
     play
 }
@@ -183,16 +187,16 @@ fn gap_left(config: Config) -> Play {
 #[test]
 fn a_skipped_gap_is_found() {
     let trial = Trial { config: Config::majorities(3, 2), start: gap_left, operations: &[], allowance: ONE_BALLOT };
-    found(Variant::SkipGap, &Question::Holds(Property::NothingSkipped), &trial, 5);
+    assert_found(Variant::SkipGap, &Question::Holds(Property::NothingSkipped), &trial, 5);
 }
 
 /// n1 proposed x in 1.n1, n2 voted for it, and n1 restarted. From here n1 can propose x in 2.n1 and get n3's vote. That
 /// makes three voters of four, but no quorum in either ballot.
-fn voted_in_two_ballots(config: Config) -> Play {
-    let mut play = led(config);
+fn voted_in_two_ballots(config: Config) -> MultiPaxosHarness {
+    let mut play = with_leader(config);
     play.ask(1, "x=1");
-    play.pass_from(client(1), 1, Kind::Request);
-    play.pass(1, 2, Kind::Accept);
+    play.deliver_from(client(1), 1, Kind::Request);
+    play.deliver(1, 2, Kind::Accept);
     play.crash(1);
     play.restart(1);
     play
@@ -202,18 +206,18 @@ fn voted_in_two_ballots(config: Config) -> Play {
 fn votes_of_different_ballots_counted_together_are_found() {
     let trial =
         Trial { config: Config::majorities(4, 1), start: voted_in_two_ballots, operations: &[], allowance: ONE_BALLOT };
-    found(Variant::VotesAcrossBallots, &Question::Holds(Property::LearnedChosen), &trial, 8);
+    assert_found(Variant::VotesAcrossBallots, &Question::Holds(Property::LearnedChosen), &trial, 8);
 }
 
 /// A promise or vote that a crash erased shows up as the first illegal vote after it.
 #[test]
 fn mistakes_are_found_from_the_start() {
     let once: &[(u8, &str)] = &[(1, "x=1")];
-    let crash = Allowance { crashes: 1, ..ONE_BALLOT };
+    let crash = SearchBudget { crashes: 1, ..ONE_BALLOT };
     let changing = Config { alpha: Some(1), members: 3, ..Config::majorities(4, 2) };
     let done_once = Question::Holds(Property::Order(PrimaryOrder::DoneOnce));
     let (skipped, learned) = (Question::Holds(Property::NothingSkipped), Question::Holds(Property::LearnedChosen));
-    let two_ballots = Allowance { ballots: 2, ..ONE_BALLOT };
+    let two_ballots = SearchBudget { ballots: 2, ..ONE_BALLOT };
     let three = || Config::majorities(3, 1);
     // A phase 1 quorum of one shortens the counterexamples.
     let quorums = |servers: u8, phase1: u8, phase2: u8| Config {
@@ -228,7 +232,7 @@ fn mistakes_are_found_from_the_start() {
         (Variant::VotesAcrossBallots, learned, quorums(3, 1, 3), once, two_ballots, 10),
         (Variant::WideWindow, Question::VotingStep, changing, &[(1, "+n4"), (2, "x=1")], ONE_BALLOT, 9),
     ] {
-        found(variant, &question, &Trial { config, start: fresh, operations, allowance }, steps);
+        assert_found(variant, &question, &Trial { config, start: fresh, operations, allowance }, steps);
     }
 }
 
@@ -239,10 +243,10 @@ fn leasing(servers: u8, clients: u8) -> Config {
 }
 
 /// n1 leads and holds a lease from n2. c2's write is on its way to n2.
-fn leased(config: Config) -> Play {
-    let mut play = Play::unjudged(config);
+fn leased(config: Config) -> MultiPaxosHarness {
+    let mut play = MultiPaxosHarness::unchecked(config);
     play.elect(1, &[2]);
-    play.pass(2, 1, Kind::Granted);
+    play.deliver(2, 1, Kind::Granted);
     play.ask(2, "x=1");
     play
 }
@@ -253,7 +257,7 @@ const READ: &[(u8, &str)] = &[(1, "x?")];
 #[test]
 fn a_lease_that_lasts_too_long_is_found() {
     let trial = Trial { config: leasing(3, 2), start: leased, operations: READ, allowance: ONE_BALLOT };
-    found(Variant::LongLease, &Question::Holds(Property::FreshReads), &trial, 10);
+    assert_found(Variant::LongLease, &Question::Holds(Property::FreshReads), &trial, 10);
 }
 
 /// With clock drift, n2's grant can expire before n1's lease. The margin prevents that.
@@ -262,14 +266,14 @@ fn a_lease_without_a_margin_is_broken_by_clocks_that_drift() {
     let drifting = Config { drift: true, ..leasing(3, 2) };
     let unguarded = drifting.variants.with(Variant::NoLeaseMargin);
     let model = |config: Config| {
-        cluster_from(leased(config), READ, ONE_BALLOT).asked(vec![Question::Holds(Property::FreshReads)])
+        cluster_from(leased(config), READ, ONE_BALLOT).with_questions(vec![Question::Holds(Property::FreshReads)])
     };
     let (verdict, _) = run(model(Config { variants: unguarded, ..drifting.clone() }), u32::MAX);
-    let Verdict::Violated { script, .. } = verdict else { panic!("{verdict:?}") };
+    let SearchVerdict::Violated { script, .. } = verdict else { panic!("{verdict:?}") };
     assert_eq!(script.len(), 9);
     let (verdict, seen) = run(model(drifting), if is_long() { 11 } else { 10 });
     eprintln!("with a margin: {verdict:?}, {seen} states");
-    assert!(matches!(verdict, Verdict::HoldsWithin(Bound::Depth(_))), "{verdict:?}");
+    assert!(matches!(verdict, SearchVerdict::HoldsWithin(Bound::Depth(_))), "{verdict:?}");
 }
 
 /// Exhaustively searches a leader change with leases.
@@ -281,14 +285,14 @@ fn two_servers_with_leases() {
 // ----- membership changes
 
 /// n1 leads three voters with n2's promise. It has received a request to add n4 from the next slot on, then a write.
-fn about_to_change(config: Config) -> Play {
-    let mut play = Play::unjudged(config);
+fn about_to_change(config: Config) -> MultiPaxosHarness {
+    let mut play = MultiPaxosHarness::unchecked(config);
     play.elect(1, &[2]);
     play.ask(1, "+n4");
-    play.pass_from(client(1), 1, Kind::Request);
+    play.deliver_from(client(1), 1, Kind::Request);
     play.ask(2, "x=1");
-    play.pass_from(client(2), 2, Kind::Request);
-    play.pass(2, 1, Kind::Request);
+    play.deliver_from(client(2), 2, Kind::Request);
+    play.deliver(2, 1, Kind::Request);
     play
 }
 
@@ -298,7 +302,7 @@ fn about_to_change(config: Config) -> Play {
 fn a_window_wider_than_alpha_is_found() {
     let config = Config { alpha: Some(1), members: 3, ..Config::majorities(4, 2) };
     let trial = Trial { config, start: about_to_change, operations: &[], allowance: ONE_BALLOT };
-    found(Variant::WideWindow, &Question::Holds(Property::LearnedChosen), &trial, 4);
+    assert_found(Variant::WideWindow, &Question::Holds(Property::LearnedChosen), &trial, 4);
 }
 
 /// Exhaustively searches the removal of one of two voters.

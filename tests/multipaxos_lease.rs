@@ -4,25 +4,27 @@ use crate::common::log;
 use crate::common::long::usual_or_long;
 use crate::common::multipaxos;
 use log::{Node, client, node, value};
-use multipaxos::{Play, broken};
-use paxos_playground::protocol::multipaxos::{Config, Message, Reason, Role, Timer};
+use multipaxos::{MultiPaxosHarness, broken};
+use paxos_playground::protocol::multipaxos::{Config, Message, MultiPaxosRole, Reason, Timer};
 use paxos_playground::protocol::{Effect, Kind, NodeId, Variant, Variants};
-use paxos_playground::sim::{Act, Command, Entry, FaultProfile, Moment, Setup, Share, Simulation, Span};
-use paxos_playground::world::{Action, Envelope, Outcome, Property};
+use paxos_playground::sim::{
+    Command, FaultProfile, Moment, Percentage, ScriptAction, ScriptEntry, Setup, Simulation, Span,
+};
+use paxos_playground::world::{Action, Envelope, Property, StepOutcome};
 use std::sync::Arc;
 
 fn leasing(servers: u8, clients: u8) -> Config {
     Config { lease: true, ..Config::majorities(servers, clients) }
 }
 
-fn has(outcome: &Outcome<Node>, wanted: impl Fn(&Reason) -> bool) -> bool {
+fn has_reason(outcome: &StepOutcome<Node>, wanted: impl Fn(&Reason) -> bool) -> bool {
     let is_match = |effect: &Effect<Node>| matches!(effect, Effect::Explain(reason) if wanted(reason));
     outcome.performed.iter().any(|performed| is_match(&performed.effect))
 }
 
 /// n1 leads, has applied x=1, and holds a lease from all servers.
-fn leased() -> Play {
-    let mut play = Play::new(leasing(3, 2));
+fn leased() -> MultiPaxosHarness {
+    let mut play = MultiPaxosHarness::new(leasing(3, 2));
     play.lead(1);
     play.ask(1, "x=1");
     play.settle();
@@ -30,15 +32,15 @@ fn leased() -> Play {
 }
 
 #[track_caller]
-fn request_arrives(play: &mut Play, from: NodeId) -> Outcome<Node> {
+fn request_arrives(play: &mut MultiPaxosHarness, from: NodeId) -> StepOutcome<Node> {
     let is_request =
         |envelope: &Envelope<_>| envelope.from == from && matches!(envelope.message, Message::Request { .. });
-    let request = play.under_way(is_request).expect("a request is in flight");
+    let request = play.find_in_flight(is_request).expect("a request is in flight");
     play.take(Action::Deliver(request))
 }
 
-fn timers(play: &Play, number: u8) -> Vec<Timer> {
-    let running = play.world.place(node(number)).and_then(|place| place.running.as_ref());
+fn timers(play: &MultiPaxosHarness, number: u8) -> Vec<Timer> {
+    let running = play.world.host(node(number)).and_then(|place| place.running.as_ref());
     running.expect("the node is running").timers.iter().copied().collect()
 }
 
@@ -62,7 +64,7 @@ fn with_a_lease_reads_need_no_slot() {
 
 #[test]
 fn without_a_lease_reads_go_through_the_log() {
-    let mut never = Play::new(Config::majorities(3, 1));
+    let mut never = MultiPaxosHarness::new(Config::majorities(3, 1));
     never.lead(1);
     never.ask(1, "x?");
     never.settle();
@@ -81,10 +83,10 @@ fn a_lease_is_renewed_before_it_expires() {
     assert!(timers(&play, 1).contains(&Timer::OddLease));
     play.fire(1, Timer::Heartbeat);
     assert!([Timer::OddLease, Timer::EvenLease].iter().all(|timer| timers(&play, 1).contains(timer)));
-    let Role::Leader(leader) = play.server(1).role() else { panic!("expected a leader") };
+    let MultiPaxosRole::Leader(leader) = play.server(1).role() else { panic!("expected a leader") };
     assert_eq!((leader.lease.asked, leader.lease.held), (2, Some(1)));
     play.settle();
-    let Role::Leader(leader) = play.server(1).role() else { panic!("expected a leader") };
+    let MultiPaxosRole::Leader(leader) = play.server(1).role() else { panic!("expected a leader") };
     assert_eq!(leader.lease.held, Some(2));
     assert!(!timers(&play, 1).contains(&Timer::OddLease), "the new round replaces the old one");
     // If the grants for the next round are lost, both rounds expire and the leader has no lease.
@@ -92,28 +94,28 @@ fn a_lease_is_renewed_before_it_expires() {
     play.settle_without(|envelope| matches!(envelope.message, Message::Granted { .. }));
     play.fire(1, Timer::EvenLease);
     play.fire(1, Timer::OddLease);
-    let Role::Leader(leader) = play.server(1).role() else { panic!("expected a leader") };
+    let MultiPaxosRole::Leader(leader) = play.server(1).role() else { panic!("expected a leader") };
     assert_eq!((leader.lease.asked, leader.lease.held), (3, None));
 }
 
 /// Once the round has expired, the granting server may already be free to promise another ballot.
 #[test]
 fn a_late_grant_is_ignored() {
-    let mut play = Play::new(leasing(3, 1));
+    let mut play = MultiPaxosHarness::new(leasing(3, 1));
     play.fire(1, Timer::Election);
     play.settle_without(|envelope| matches!(envelope.message, Message::Granted { .. }) && envelope.from == node(3));
-    let mut late = Play::new(leasing(3, 1));
+    let mut late = MultiPaxosHarness::new(leasing(3, 1));
     late.fire(1, Timer::Election);
     let is_grant = |envelope: &Envelope<Message<_>>| matches!(envelope.message, Message::Granted { .. });
-    while let Some(envelope) = late.under_way(|envelope| !is_grant(envelope)) {
+    while let Some(envelope) = late.find_in_flight(|envelope| !is_grant(envelope)) {
         late.take(Action::Deliver(envelope));
     }
     late.fire(1, Timer::OddLease);
-    while let Some(envelope) = late.under_way(is_grant) {
-        assert!(has(&late.take(Action::Deliver(envelope)), |reason| matches!(reason, Reason::Stale { .. })));
+    while let Some(envelope) = late.find_in_flight(is_grant) {
+        assert!(has_reason(&late.take(Action::Deliver(envelope)), |reason| matches!(reason, Reason::Stale { .. })));
     }
-    let held = |play: &Play| match play.server(1).role() {
-        Role::Leader(leader) => leader.lease.held,
+    let held = |play: &MultiPaxosHarness| match play.server(1).role() {
+        MultiPaxosRole::Leader(leader) => leader.lease.held,
         role => panic!("{role:?}"),
     };
     assert_eq!((held(&play), held(&late)), (Some(1), None), "in time, one grant and its own are enough");
@@ -125,15 +127,15 @@ fn a_grant_blocks_promises_to_other_servers_until_it_expires() {
     play.crash(1);
     // A server that granted a lease does not start a ballot either.
     let outcome = play.take(Action::Fire(node(3), Timer::Election));
-    assert!(has(&outcome, |reason| matches!(reason, Reason::WaitsForGrant)));
+    assert!(has_reason(&outcome, |reason| matches!(reason, Reason::WaitsForGrant)));
     play.fire(3, Timer::Grant);
     play.fire(3, Timer::Election);
     play.settle();
-    assert!(matches!(play.server(3).role(), Role::Candidate(_)), "n2 is bound");
+    assert!(matches!(play.server(3).role(), MultiPaxosRole::Candidate(_)), "n2 is bound");
     play.fire(2, Timer::Grant);
     play.fire(3, Timer::Election);
     play.settle();
-    assert!(matches!(play.server(3).role(), Role::Leader(_)));
+    assert!(matches!(play.server(3).role(), MultiPaxosRole::Leader(_)));
 }
 
 /// The leader's own grant is part of the quorum for its lease.
@@ -144,19 +146,19 @@ fn a_lease_holder_does_not_promise_other_ballots() {
     play.fire(3, Timer::Election);
     let is_for_n1 =
         |envelope: &Envelope<Message<_>>| matches!(envelope.message, Message::Prepare { .. }) && envelope.to == node(1);
-    let prepare = play.under_way(is_for_n1).expect("n3 asks");
+    let prepare = play.find_in_flight(is_for_n1).expect("n3 asks");
     let outcome = play.take(Action::Deliver(prepare.clone()));
-    assert!(has(&outcome, |reason| matches!(reason, Reason::Bound { leads: true, .. })));
+    assert!(has_reason(&outcome, |reason| matches!(reason, Reason::Bound { leads: true, .. })));
     play.fire(1, Timer::OddLease);
     play.fire(3, Timer::Election);
     play.settle();
-    assert!(!matches!(play.server(1).role(), Role::Leader(_)), "without a lease it is free to promise");
+    assert!(!matches!(play.server(1).role(), MultiPaxosRole::Leader(_)), "without a lease it is free to promise");
 }
 
 /// n3 receives no messages, so it keeps starting new ballots.
 #[test]
 fn a_server_that_receives_nothing_cannot_depose_a_lease_holder() {
-    log::goes_as_expected(
+    log::assert_expectations(
         "paxos 1\nprotocol multipaxos\nnodes 3\nseed 1\nclients 1\nload 1000\nlease\n\nat 10 fire n1\nat 100 cut n1->n3\ncut n2->n3\n\
          at 20000 expect n1 leads 1.n1\nexpect n3 leads nothing\n",
     );
@@ -173,9 +175,9 @@ fn a_restarted_server_waits_as_if_it_had_granted_a_lease() {
     play.fire(3, Timer::Grant);
     play.fire(3, Timer::Election);
     play.settle();
-    assert!(matches!(play.server(3).role(), Role::Candidate(_)), "n2 waits");
+    assert!(matches!(play.server(3).role(), MultiPaxosRole::Candidate(_)), "n2 waits");
     // A server with an empty disk cannot have granted a lease.
-    let mut fresh = Play::new(leasing(3, 1));
+    let mut fresh = MultiPaxosHarness::new(leasing(3, 1));
     fresh.crash(2);
     fresh.restart(2);
     assert!(!timers(&fresh, 2).contains(&Timer::Grant));
@@ -184,7 +186,7 @@ fn a_restarted_server_waits_as_if_it_had_granted_a_lease() {
 /// Until it applies the entries reported in phase 1, a new leader's state may lack chosen commands.
 #[test]
 fn a_new_leader_applies_reported_entries_before_reading_locally() {
-    let mut play = Play::new(leasing(3, 2));
+    let mut play = MultiPaxosHarness::new(leasing(3, 2));
     play.lead(1);
     play.ask(1, "x=1");
     play.settle_without(|envelope| matches!(envelope.message, Message::Accept { .. }) && envelope.to == node(3));
@@ -193,16 +195,16 @@ fn a_new_leader_applies_reported_entries_before_reading_locally() {
     // n3 becomes leader and gets a lease while its accepts are still in flight.
     play.fire(3, Timer::Election);
     let is_accept = |envelope: &Envelope<Message<_>>| matches!(envelope.message, Message::Accept { .. });
-    while let Some(envelope) = play.under_way(|envelope| !is_accept(envelope)) {
+    while let Some(envelope) = play.find_in_flight(|envelope| !is_accept(envelope)) {
         let down = envelope.to == node(1);
         play.take(if down { Action::Drop(envelope) } else { Action::Deliver(envelope) });
     }
-    let Role::Leader(leader) = play.server(3).role() else { panic!("expected a leader") };
+    let MultiPaxosRole::Leader(leader) = play.server(3).role() else { panic!("expected a leader") };
     assert!(leader.lease.held.is_some() && leader.reported_end == 1);
     play.ask(2, "x?");
     request_arrives(&mut play, client(2));
     let outcome = request_arrives(&mut play, node(2));
-    assert!(has(&outcome, |reason| matches!(reason, Reason::Queued { .. })), "the read takes a slot");
+    assert!(has_reason(&outcome, |reason| matches!(reason, Reason::Queued { .. })), "the read takes a slot");
     play.settle();
     assert_eq!(play.server(3).commit(), 2);
 }
@@ -211,7 +213,7 @@ fn a_new_leader_applies_reported_entries_before_reading_locally() {
 /// and the lease has no margin.
 #[test]
 fn a_grant_outlasts_the_lease() {
-    let fires = |play: &Play, number: u8| {
+    let fires = |play: &MultiPaxosHarness, number: u8| {
         let mut steps = Vec::new();
         play.world.enabled(&[], &mut steps);
         steps.iter().any(|step| step.action == Action::Fire(node(number), Timer::Grant))
@@ -223,8 +225,8 @@ fn a_grant_outlasts_the_lease() {
     let mut next = leased();
     next.fire(1, Timer::Heartbeat);
     assert!(!fires(&next, 2), "the first round is still valid");
-    next.pass(1, 3, Kind::Heartbeat);
-    next.pass(3, 1, Kind::Granted);
+    next.deliver(1, 3, Kind::Heartbeat);
+    next.deliver(3, 1, Kind::Granted);
     assert!(fires(&next, 2) && !fires(&next, 3), "n2 did not grant the second round");
     let mut crashed = leased();
     crashed.crash(2);
@@ -232,12 +234,12 @@ fn a_grant_outlasts_the_lease() {
     assert!(!fires(&crashed, 2), "n2 forgot which round it granted");
     crashed.fire(1, Timer::Heartbeat);
     assert!(!fires(&crashed, 2), "the next round has no quorum yet");
-    crashed.pass(1, 3, Kind::Heartbeat);
-    crashed.pass(3, 1, Kind::Granted);
+    crashed.deliver(1, 3, Kind::Heartbeat);
+    crashed.deliver(3, 1, Kind::Granted);
     assert!(fires(&crashed, 2), "the next round does not rely on n2");
     for (mistakes, runs_out) in [(Variants::default(), false), (Variants::default().with(Variant::NoLeaseMargin), true)]
     {
-        let mut drifting = Play::new(Config { drift: true, variants: mistakes, ..leasing(3, 1) });
+        let mut drifting = MultiPaxosHarness::new(Config { drift: true, variants: mistakes, ..leasing(3, 1) });
         drifting.lead(1);
         assert_eq!(fires(&drifting, 2), runs_out);
     }
@@ -252,7 +254,7 @@ const WRITERS: u8 = 19;
 
 fn setup(seed: u64, drift_percent: u16) -> Setup {
     let profile = FaultProfile::steady(Span::new(1, 5).expect("a span"));
-    let drift = Share::from_basis_points(100 * drift_percent).expect("a share");
+    let drift = Percentage::from_basis_points(100 * drift_percent).expect("a share");
     let backoff = Span::new(1, 1).expect("a span");
     Setup {
         seed,
@@ -267,13 +269,13 @@ fn setup(seed: u64, drift_percent: u16) -> Setup {
     }
 }
 
-fn played(state: &mut Simulation<Node>, script: &[Entry], until: u64) {
+fn play_until(state: &mut Simulation<Node>, script: &[ScriptEntry], until: u64) {
     while state.advance(script, Moment::after_tick(until)).is_some() {}
 }
 
 fn leader(state: &Simulation<Node>) -> Option<NodeId> {
-    let server = |id| state.world().place(id).and_then(|place| place.running.as_ref()?.node.server());
-    NodeId::all(3).find(|id| server(*id).is_some_and(|server| matches!(server.role(), Role::Leader(_))))
+    let server = |id| state.world().host(id).and_then(|place| place.running.as_ref()?.node.server());
+    NodeId::all(3).find(|id| server(*id).is_some_and(|server| matches!(server.role(), MultiPaxosRole::Leader(_))))
 }
 
 /// Isolates the leader together with c1, which keeps reading, while the other clients write through a new leader.
@@ -281,13 +283,16 @@ fn leader(state: &Simulation<Node>) -> Option<NodeId> {
 fn cut_off(config: &Config, seed: u64, drift_percent: u16) -> Option<Property> {
     const CUT: u64 = 1_500;
     let mut state = Simulation::<Node>::new(config.clone(), Arc::new(setup(seed, drift_percent)));
-    let at = |tick: u64, command: Command| Entry { at: Some(Moment::at_tick(tick)), act: Act::Command(command) };
+    let at = |tick: u64, command: Command| ScriptEntry {
+        at: Some(Moment::at_tick(tick)),
+        act: ScriptAction::Command(command),
+    };
     let ask = |tick: u64, number: u8, operation: &str| {
         at(tick, Command::Propose { node: client(number), value: value(operation), crash_after: None })
     };
     // Force n1 to lead. Otherwise the server with the fastest clock wins, and its lease expires safely early.
     let mut script = vec![at(1, Command::Fire { node: node(1), crash_after: None }), ask(1_000, 1, "x=0")];
-    played(&mut state, &script, CUT - 1);
+    play_until(&mut state, &script, CUT - 1);
     let leader = leader(&state).expect("somebody leads by now");
     let others = NodeId::all(3).filter(|id| *id != leader).chain((2..=1 + WRITERS).map(client));
     script.push(at(CUT, Command::Partition(vec![vec![leader, client(1)], others.collect()])));
@@ -295,7 +300,7 @@ fn cut_off(config: &Config, seed: u64, drift_percent: u16) -> Option<Property> {
         script.push(ask(tick, 1, "x?"));
         script.push(ask(tick, 2 + number % WRITERS, &format!("x={number}")));
     }
-    played(&mut state, &script, CUT + 4 * u64::from(TIMEOUT_TICKS));
+    play_until(&mut state, &script, CUT + 4 * u64::from(TIMEOUT_TICKS));
     let found = broken(state.world()).map(|(property, _)| property);
     assert!(!state.world().ledger().reads().answered().is_empty(), "seed {seed}: nothing was read");
     found
@@ -306,7 +311,7 @@ fn seeds() -> u64 {
 }
 
 /// Returns the number of seeds with a stale read. Asserts that no other property is violated.
-fn stale(config: &Config, drift_percent: u16) -> usize {
+fn count_stale_seeds(config: &Config, drift_percent: u16) -> usize {
     let found: Vec<_> = (0..seeds()).filter_map(|seed| cut_off(config, seed, drift_percent)).collect();
     assert!(found.iter().all(|property| *property == Property::FreshReads), "{found:?}");
     found.len()
@@ -316,9 +321,9 @@ fn stale(config: &Config, drift_percent: u16) -> usize {
 fn an_isolated_leader_serves_stale_reads_only_with_a_lease_mistake() {
     let config = leasing(3, 1 + WRITERS);
     let with = |mistake| Config { variants: config.variants.with(mistake), ..config.clone() };
-    assert_eq!([0, 1, 5, 40].map(|drift| stale(&config, drift)), [0; 4]);
-    let unguarded = [0, 5, 40].map(|drift| stale(&with(Variant::NoLeaseMargin), drift));
-    let long = stale(&with(Variant::LongLease), 0);
+    assert_eq!([0, 1, 5, 40].map(|drift| count_stale_seeds(&config, drift)), [0; 4]);
+    let unguarded = [0, 5, 40].map(|drift| count_stale_seeds(&with(Variant::NoLeaseMargin), drift));
+    let long = count_stale_seeds(&with(Variant::LongLease), 0);
     eprintln!(
         "of {} seeds stale: {unguarded:?} without a margin, with clocks that drift by 0, 5 and 40%; {long} with a lease that lasts too long",
         seeds()
@@ -332,14 +337,14 @@ fn an_isolated_leader_serves_stale_reads_only_with_a_lease_mistake() {
 fn a_scenario_with_a_lease_is_played() {
     let text = "paxos 1\nprotocol multipaxos\nnodes 3\nseed 1\nlease\n\nat 10 fire n1\nrun 100\npropose c1 \"x=1\"\nrun 100\n\
                 propose c1 \"x?\"\nrun 60\nexpect c1 answered 2\nexpect n1 applied 1\nexpect fresh-reads holds\n";
-    log::goes_as_expected(text);
-    log::goes_as_expected(&text.replace("lease\n", "").replace("n1 applied 1", "n1 applied 2"));
+    log::assert_expectations(text);
+    log::assert_expectations(&text.replace("lease\n", "").replace("n1 applied 1", "n1 applied 2"));
 }
 
 /// n1 can reach only n2. It must stop renewing n2's grant, so that n3 or n4 can win with n2's promise.
 #[test]
 fn a_leader_without_a_quorum_does_not_block_elections() {
-    log::goes_as_expected(
+    log::assert_expectations(
         "paxos 1\nprotocol multipaxos\nnodes 4\nclients 1\nlatency 10\ntimeout 400\nlease\n\nat 10 fire n1\nat 60 propose c1 \"x=1\"\n\
          at 150 expect c1 answered 1\ncut n1--n3\ncut n1--n4\npropose c1 \"x=2\"\nrun 20000\nexpect c1 answered 2\n",
     );
@@ -348,7 +353,7 @@ fn a_leader_without_a_quorum_does_not_block_elections() {
 /// A leader that lost its lease requests a new one once a quorum votes for a command.
 #[test]
 fn a_lease_comes_back_with_the_next_command() {
-    log::goes_as_expected(
+    log::assert_expectations(
         "paxos 1\nprotocol multipaxos\nnodes 3\nclients 1\nlatency 10\ntimeout 400\nlease\n\nat 10 fire n1\nat 60 propose c1 \"x=1\"\n\
          at 150 cut n2->n1\ncut n3->n1\nrun 1000\nheal\nrun 500\nexpect n1 leads 1.n1\npropose c1 \"x?\"\nrun 100\nexpect slot 1 chosen \"x?\"\n\
          expect c1 answered 2\npropose c1 \"x?\"\nrun 100\nexpect slot 2 chosen nothing\nexpect c1 answered 3\n",

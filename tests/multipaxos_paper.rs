@@ -4,8 +4,10 @@
 use crate::common::log;
 use crate::common::multipaxos;
 use log::{Node, client, node};
-use multipaxos::Play;
-use paxos_playground::protocol::multipaxos::{Config, Entry, KeyValue, Leader, Message, Reason, Role, Timer};
+use multipaxos::MultiPaxosHarness;
+use paxos_playground::protocol::multipaxos::{
+    Config, KeyValue, Leader, LogEntry, Message, MultiPaxosRole, Reason, Timer,
+};
 use paxos_playground::protocol::{Ballot, Effect, Kind, Protocol, Slot};
 use paxos_playground::world::{Action, Envelope, chosen};
 use std::cell::RefCell;
@@ -14,8 +16,8 @@ use std::collections::BTreeMap;
 type Sent = Envelope<Message<KeyValue>>;
 
 /// Creates a three-server cluster. c1 and c4 contact n1 first, and c2 and c5 contact n2 first.
-fn three(clients: u8) -> Play {
-    Play::new(Config::majorities(3, clients))
+fn three(clients: u8) -> MultiPaxosHarness {
+    MultiPaxosHarness::new(Config::majorities(3, clients))
 }
 
 fn kind(sent: &Sent) -> Kind {
@@ -23,7 +25,7 @@ fn kind(sent: &Sent) -> Kind {
 }
 
 /// Empties the network, dropping the messages that match `lost`. Returns the other messages.
-fn settled_without(play: &mut Play, lost: impl Fn(&Sent) -> bool) -> Vec<Sent> {
+fn settled_without(play: &mut MultiPaxosHarness, lost: impl Fn(&Sent) -> bool) -> Vec<Sent> {
     let arrived = RefCell::new(Vec::new());
     play.settle_without(|sent| {
         let is_lost = lost(sent);
@@ -35,16 +37,17 @@ fn settled_without(play: &mut Play, lost: impl Fn(&Sent) -> bool) -> Vec<Sent> {
     arrived.into_inner()
 }
 
-fn settled(play: &mut Play) -> Vec<Sent> {
+fn settled(play: &mut MultiPaxosHarness) -> Vec<Sent> {
     settled_without(play, |_| false)
 }
 
 /// Delivers matching messages, including newly sent ones, and leaves the rest in flight. Returns the delivered messages
 /// and the receivers' explanations.
-fn arrive(play: &mut Play, wanted: impl Fn(&Sent) -> bool) -> (Vec<Sent>, Vec<Reason>) {
+fn deliver_matching(play: &mut MultiPaxosHarness, wanted: impl Fn(&Sent) -> bool) -> (Vec<Sent>, Vec<Reason>) {
     let (mut arrived, mut reasons) = (Vec::new(), Vec::new());
-    let runs = |play: &Play, sent: &Sent| play.world.place(sent.to).is_some_and(|place| place.running.is_some());
-    while let Some(sent) = play.under_way(|sent| wanted(sent) && runs(play, sent)) {
+    let runs =
+        |play: &MultiPaxosHarness, sent: &Sent| play.world.host(sent.to).is_some_and(|place| place.running.is_some());
+    while let Some(sent) = play.find_in_flight(|sent| wanted(sent) && runs(play, sent)) {
         let outcome = play.take(Action::Deliver(sent.clone()));
         arrived.push(sent);
         reasons.extend(outcome.performed.into_iter().filter_map(|performed| match performed.effect {
@@ -61,15 +64,15 @@ fn count(sent: &[Sent]) -> BTreeMap<&'static str, usize> {
     counts
 }
 
-fn leader(play: &Play, number: u8) -> &Leader {
+fn leader(play: &MultiPaxosHarness, number: u8) -> &Leader {
     match play.server(number).role() {
-        Role::Leader(leader) => leader,
+        MultiPaxosRole::Leader(leader) => leader,
         role => panic!("n{number} does not lead: {role:?}"),
     }
 }
 
 /// Submits a request and runs until every server has applied it.
-fn done(play: &mut Play, leader: u8, client: u8, operation: &str) {
+fn complete_request(play: &mut MultiPaxosHarness, leader: u8, client: u8, operation: &str) {
     play.ask(client, operation);
     play.settle();
     play.fire(leader, Timer::Heartbeat);
@@ -77,7 +80,7 @@ fn done(play: &mut Play, leader: u8, client: u8, operation: &str) {
 }
 
 /// Returns the chosen value of each slot according to the ledger.
-fn all_chosen(play: &Play) -> BTreeMap<Slot, String> {
+fn all_chosen(play: &MultiPaxosHarness) -> BTreeMap<Slot, String> {
     let chosen = chosen(play.world.ledger(), play.world.config().quorums);
     chosen.into_iter().map(|chosen| (chosen.slot, chosen.vote.value.to_string())).collect()
 }
@@ -105,7 +108,7 @@ fn s3_servers_that_execute_the_same_commands_come_to_the_same_states_and_outputs
     let mut play = three(3);
     play.lead(1);
     for (asks, operation) in [(1, "x=1"), (2, "x=2"), (3, "x?"), (1, "y=1"), (2, "x=3")] {
-        done(&mut play, 1, asks, operation);
+        complete_request(&mut play, 1, asks, operation);
         for other in [2, 3] {
             assert_eq!(play.server(other).commit(), play.server(1).commit());
             assert_eq!(play.server(other).applied(), play.server(1).applied(), "{operation}");
@@ -118,7 +121,7 @@ fn s3_servers_that_execute_the_same_commands_come_to_the_same_states_and_outputs
     play.crash(1);
     play.fire(2, Timer::Election);
     play.settle_without(|sent| kind(sent) == Kind::Reply);
-    done(&mut play, 2, 2, "x=5");
+    complete_request(&mut play, 2, 2, "x=5");
     play.fire(1, Timer::Retry);
     let answer = |sent: &Sent| match &sent.message {
         Message::Reply { answer, .. } if sent.to == client(1) => Some(answer.as_ref().map(ToString::to_string)),
@@ -135,7 +138,7 @@ fn s3_the_value_chosen_in_the_ith_instance_is_the_ith_command_of_every_server() 
     let mut play = three(3);
     play.lead(1);
     for (asks, operation) in [(2, "x=1"), (1, "y=1"), (3, "x=2"), (1, "x=3")] {
-        done(&mut play, 1, asks, operation);
+        complete_request(&mut play, 1, asks, operation);
     }
     let chosen = all_chosen(&play);
     assert_eq!(chosen.keys().copied().collect::<Vec<_>>(), [0, 1, 2, 3]);
@@ -152,11 +155,15 @@ fn s3_each_server_is_proposer_acceptor_and_learner() {
     for number in 1..=3 {
         let mut play = three(1);
         play.lead(number);
-        done(&mut play, number, 1, "x=1");
+        complete_request(&mut play, number, 1, "x=1");
         for server in 1..=3 {
             let vote = play.server(server).disk().vote(0).expect("an acceptor");
             assert_eq!(vote.ballot.node, node(number), "n{number} is the proposer");
-            assert_eq!((play.server(server).commit(), play.holds(server, "x").as_deref()), (1, Some("1")), "a learner");
+            assert_eq!(
+                (play.server(server).commit(), play.stored_value(server, "x").as_deref()),
+                (1, Some("1")),
+                "a learner"
+            );
         }
     }
 }
@@ -184,7 +191,7 @@ fn s3_the_leader_decides_where_in_the_sequence_a_command_appears() {
     play.ask(1, "x=first");
     play.ask(4, "x=second");
     // The second request arrives first.
-    arrive(&mut play, |sent| is_request(sent) && sent.from == client(4));
+    deliver_matching(&mut play, |sent| is_request(sent) && sent.from == client(4));
     play.settle();
     assert_eq!(play.log(1), ["x=second #c4.1", "x=first #c1.1"]);
 }
@@ -197,16 +204,16 @@ fn s3_at_most_one_command_is_chosen_where_two_leaders_have_different_ideas() {
     let mut play = three(2);
     play.lead(1);
     play.ask(1, "x=one");
-    arrive(&mut play, is_request);
+    deliver_matching(&mut play, is_request);
     // n2 becomes leader with n3's promise. n1 is unaware of that, and its accepts are delayed.
     play.fire(2, Timer::Election);
-    arrive(&mut play, |sent| is_phase_1(sent) && sent.to != node(1));
+    deliver_matching(&mut play, |sent| is_phase_1(sent) && sent.to != node(1));
     assert!(leader(&play, 1).ballot < leader(&play, 2).ballot);
     play.ask(2, "x=other");
-    arrive(&mut play, |sent| is_request(sent) && sent.from == client(2));
+    deliver_matching(&mut play, |sent| is_request(sent) && sent.from == client(2));
     let ideas = [1, 2].map(|number| leader(&play, number).open[&0].entry.to_string());
     assert_eq!(ideas, ["x=one #c1.1", "x=other #c2.1"]);
-    arrive(&mut play, |sent| is_accept(sent) && sent.from == node(2) && sent.to == node(3));
+    deliver_matching(&mut play, |sent| is_accept(sent) && sent.from == node(2) && sent.to == node(3));
     play.settle();
     assert_eq!(all_chosen(&play).into_values().collect::<Vec<_>>(), ["x=other #c2.1"]);
     play.lead(1);
@@ -218,7 +225,7 @@ fn s3_at_most_one_command_is_chosen_where_two_leaders_have_different_ideas() {
 fn s3_the_value_to_be_proposed_is_not_chosen_until_phase_2() {
     let mut play = three(1);
     play.fire(1, Timer::Election);
-    for sent in arrive(&mut play, is_phase_1).0 {
+    for sent in deliver_matching(&mut play, is_phase_1).0 {
         match sent.message {
             // The pattern lists every field, so a prepare cannot carry a value.
             Message::Prepare { ballot: _, from: 0 } => {}
@@ -228,9 +235,9 @@ fn s3_the_value_to_be_proposed_is_not_chosen_until_phase_2() {
     }
     let ballot = leader(&play, 1).ballot;
     play.ask(1, "x=1");
-    arrive(&mut play, is_request);
-    let accept = play.under_way(is_accept).expect("phase 2");
-    assert!(matches!(accept.message, Message::Accept { ballot: of, entry: Entry::Command(_), .. } if of == ballot));
+    deliver_matching(&mut play, is_request);
+    let accept = play.find_in_flight(is_accept).expect("phase 2");
+    assert!(matches!(accept.message, Message::Accept { ballot: of, entry: LogEntry::Command(_), .. } if of == ballot));
 }
 
 // ----- a new leader
@@ -240,7 +247,7 @@ fn s3_the_value_to_be_proposed_is_not_chosen_until_phase_2() {
 fn s3_at_startup_every_value_is_free_and_there_is_no_gap() {
     let mut play = three(1);
     play.fire(1, Timer::Election);
-    let (_, reasons) = arrive(&mut play, is_phase_1);
+    let (_, reasons) = deliver_matching(&mut play, is_phase_1);
     assert!(reasons.iter().any(|reason| matches!(reason, Reason::Leads { open: (0, 0), .. })), "{reasons:?}");
     assert!(leader(&play, 1).reported.is_empty() && leader(&play, 1).open.is_empty());
     play.settle();
@@ -252,13 +259,13 @@ fn s3_at_startup_every_value_is_free_and_there_is_no_gap() {
 ///
 /// Here slot 0 is known, 1 and 4 are determined, and 2 and 3 form the gap. The old leader n1 is down. n2 received the
 /// accepts for 1 and 4, and n3 received neither.
-fn example() -> Play {
+fn example() -> MultiPaxosHarness {
     let mut play = three(5);
     play.lead(1);
-    done(&mut play, 1, 1, "a=1");
+    complete_request(&mut play, 1, 1, "a=1");
     for asks in 2..=5 {
         play.ask(asks, &format!("k{asks}=1"));
-        arrive(&mut play, is_request);
+        deliver_matching(&mut play, is_request);
     }
     play.settle_without(|sent| match &sent.message {
         Message::Accept { slot, .. } => sent.to == node(3) || [2, 3].contains(slot),
@@ -271,10 +278,10 @@ fn example() -> Play {
 }
 
 /// The [`example`] after n2 has finished phase 1.
-fn example_led() -> Play {
+fn example_led() -> MultiPaxosHarness {
     let mut play = example();
     play.fire(2, Timer::Election);
-    arrive(&mut play, is_phase_1);
+    deliver_matching(&mut play, is_phase_1);
     play
 }
 
@@ -286,7 +293,7 @@ fn s3_phase_1_of_infinitely_many_instances_is_a_single_short_message() {
         let mut play = three(1);
         play.lead(1);
         for number in 0..commands {
-            done(&mut play, 1, 1, &format!("x={number}"));
+            complete_request(&mut play, 1, 1, &format!("x={number}"));
         }
         play.crash(1);
         play.fire(2, Timer::Election);
@@ -310,7 +317,7 @@ fn s3_an_acceptor_responds_with_more_than_ok_only_where_it_received_a_phase_2_me
     play.restart(2);
     play.fire(3, Timer::Election);
     assert!(play.server(3).disk().votes_from(1).next().is_none(), "n3 received none");
-    let (sent, _) = arrive(&mut play, is_phase_1);
+    let (sent, _) = deliver_matching(&mut play, is_phase_1);
     let promises: Vec<_> = sent.iter().filter(|sent| kind(sent) == Kind::Promise).collect();
     let [Envelope { from, message: Message::Promise { votes, snapshot: None, .. }, .. }] = &promises[..] else {
         panic!("a single message of n2: {promises:?}")
@@ -320,7 +327,7 @@ fn s3_an_acceptor_responds_with_more_than_ok_only_where_it_received_a_phase_2_me
     // With the roles swapped, n3 answers with a simple OK.
     let mut play = example();
     play.fire(2, Timer::Election);
-    let (sent, _) = arrive(&mut play, is_phase_1);
+    let (sent, _) = deliver_matching(&mut play, is_phase_1);
     let ok = |sent: &&Sent| matches!(&sent.message, Message::Promise { votes, .. } if votes.is_empty());
     assert_eq!(sent.iter().filter(ok).map(|sent| sent.from).collect::<Vec<_>>(), [node(3)]);
 }
@@ -339,7 +346,7 @@ fn s3_a_new_leader_proposes_what_phase_1_determined_and_fills_the_gap_with_no_op
     play.settle();
     for server in [2, 3] {
         assert_eq!(play.log(server), ["a=1 #c1.1", "k2=1 #c2.1", "no-op", "no-op", "k5=1 #c5.1"]);
-        assert_eq!(play.holds(server, "k5").as_deref(), Some("1"));
+        assert_eq!(play.stored_value(server, "k5").as_deref(), Some("1"));
     }
 }
 
@@ -354,12 +361,12 @@ fn s3_what_is_chosen_behind_a_gap_cannot_be_executed_before_the_gap_is_filled() 
             _ => false,
         }
     };
-    let (_, reasons) = arrive(&mut play, of([1, 4]));
+    let (_, reasons) = deliver_matching(&mut play, of([1, 4]));
     assert_eq!(all_chosen(&play).into_keys().collect::<Vec<_>>(), [0, 1, 4]);
     assert!(reasons.iter().any(|reason| matches!(reason, Reason::Chosen { slot: 4, waits: true, .. })), "{reasons:?}");
-    assert_eq!((play.server(2).commit(), play.holds(2, "k5")), (2, None), "0 and 1 are executed, and 4 is not");
-    arrive(&mut play, of([2, 3]));
-    assert_eq!((play.server(2).commit(), play.holds(2, "k5").as_deref()), (5, Some("1")));
+    assert_eq!((play.server(2).commit(), play.stored_value(2, "k5")), (2, None), "0 and 1 are executed, and 4 is not");
+    deliver_matching(&mut play, of([2, 3]));
+    assert_eq!((play.server(2).commit(), play.stored_value(2, "k5").as_deref()), (5, Some("1")));
 }
 
 /// "A special 'no-op' command that leaves the state unchanged."
@@ -372,9 +379,9 @@ fn s3_a_no_op_leaves_the_state_unchanged() {
             _ => false,
         }
     };
-    arrive(&mut play, upto(1));
+    deliver_matching(&mut play, upto(1));
     let before = play.server(2).applied().clone();
-    arrive(&mut play, upto(3));
+    deliver_matching(&mut play, upto(3));
     assert_eq!((play.server(2).commit(), play.server(2).applied()), (4, &before));
 }
 
@@ -402,12 +409,12 @@ fn s3_the_next_commands_get_the_next_numbers_without_phase_1() {
 // ----- the steady state
 
 /// n1 leads. Its accepts for slot 0 are lost, and slot 1 is chosen.
-fn second_before_first() -> Play {
+fn second_before_first() -> MultiPaxosHarness {
     let mut play = three(4);
     play.lead(1);
     for asks in [1, 4] {
         play.ask(asks, &format!("k{asks}=1"));
-        arrive(&mut play, is_request);
+        deliver_matching(&mut play, is_request);
     }
     play.settle_without(|sent| matches!(sent.message, Message::Accept { slot: 0, .. }));
     play
@@ -448,11 +455,11 @@ fn s3_a_leader_retransmits_what_was_not_answered() {
 fn s3_a_leader_that_fails_leaves_a_gap_of_at_most_alpha_minus_1_commands() {
     for alpha in 1..=5_u8 {
         let ahead = usize::from(alpha);
-        let mut play = Play::new(Config { window: alpha, ..Config::majorities(3, 7) });
+        let mut play = MultiPaxosHarness::new(Config { window: alpha, ..Config::majorities(3, 7) });
         play.lead(1);
         for asks in 1..=7 {
             play.ask(asks, &format!("k{asks}=1"));
-            arrive(&mut play, is_request);
+            deliver_matching(&mut play, is_request);
         }
         assert_eq!(leader(&play, 1).open.len(), ahead, "at most alpha slots are open");
         assert_eq!(leader(&play, 1).waiting.len(), 7 - ahead);
@@ -476,7 +483,7 @@ fn s3_a_leader_that_fails_leaves_a_gap_of_at_most_alpha_minus_1_commands() {
 #[test]
 fn s3_a_command_costs_one_phase_2() {
     for servers in [3, 5, 7] {
-        let mut play = Play::new(Config::majorities(servers, 1));
+        let mut play = MultiPaxosHarness::new(Config::majorities(servers, 1));
         play.lead(1);
         let others = usize::from(servers) - 1;
         let phase_2 = BTreeMap::from([("request", 1), ("accept", others), ("accepted", others), ("reply", 1)]);
@@ -494,7 +501,7 @@ fn s3_a_command_costs_one_phase_2() {
 #[test]
 fn s3_without_a_leader_nothing_is_proposed() {
     let mut play = three(3);
-    let ask_all = |play: &mut Play| {
+    let ask_all = |play: &mut MultiPaxosHarness| {
         (1..=3).for_each(|asks| play.ask(asks, "x=1"));
         (0..4).for_each(|_| {
             (1..=3).for_each(|asks| play.fire(asks, Timer::Retry));
@@ -522,18 +529,18 @@ fn s3_several_leaders_can_prevent_progress_and_break_no_safety() {
         // Both leaders reach n3, but not each other.
         let with_n3 = |sent: &Sent| sent.from != node(other) && sent.to != node(other);
         play.fire(number, Timer::Election);
-        arrive(&mut play, |sent| is_phase_1(sent) && with_n3(sent));
+        deliver_matching(&mut play, |sent| is_phase_1(sent) && with_n3(sent));
         if round < 2 {
             play.ask(number, &format!("x={number}"));
-            arrive(&mut play, |sent| is_request(sent) && sent.from == client(number));
+            deliver_matching(&mut play, |sent| is_request(sent) && sent.from == client(number));
         }
         let (ballot, idea) = (leader(&play, number).ballot, leader(&play, number).open[&0].entry.to_string());
         assert_eq!(idea, format!("x={number} #c{number}.1"), "both propose in the same instance");
         // The previous leader's accept arrives too late.
         let of = |sent: &Sent| Node::label(sent.from, sent.to, &sent.message).ballot;
-        let (late, _) = arrive(&mut play, |sent| is_accept(sent) && of(sent) < ballot && sent.to == node(3));
+        let (late, _) = deliver_matching(&mut play, |sent| is_accept(sent) && of(sent) < ballot && sent.to == node(3));
         assert_eq!(late.len(), usize::from(round > 0));
-        arrive(&mut play, |sent| kind(sent) == Kind::Refuse);
+        deliver_matching(&mut play, |sent| kind(sent) == Kind::Refuse);
         assert_eq!(all_chosen(&play), BTreeMap::new(), "nothing is chosen");
     }
     // Let n2 finish undisturbed.
@@ -560,7 +567,7 @@ fn s3_an_old_leader_in_the_minority_chooses_nothing() {
     assert_eq!(play.server(1).commit(), 0, "n1 has only its own vote");
     play.fire(1, Timer::Heartbeat);
     play.settle();
-    assert!(matches!(play.server(1).role(), Role::Follower), "n1 was refused");
+    assert!(matches!(play.server(1).role(), MultiPaxosRole::Follower), "n1 was refused");
 }
 
 #[test]
@@ -574,6 +581,6 @@ fn s3_what_was_chosen_stays_chosen_under_a_new_leader() {
     play.crash(1);
     play.lead(3);
     assert_eq!(play.log(3), ["x=old #c1.1"]);
-    done(&mut play, 3, 2, "x=new");
+    complete_request(&mut play, 3, 2, "x=new");
     assert_eq!(play.log(3), ["x=old #c1.1", "x=new #c2.1"]);
 }

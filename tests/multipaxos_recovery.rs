@@ -1,12 +1,12 @@
 //! Regression scenarios for stalls and safety violations in Multi-Paxos.
 
 use crate::common::log;
-use log::goes_as_expected;
+use log::assert_expectations;
 
 /// n1 is removed, and the heartbeat that would tell n2 it is the only voter is lost. n2 times out and asks n1.
 #[test]
 fn an_uninformed_new_voter_asks_the_previous_voters() {
-    goes_as_expected(
+    assert_expectations(
         "paxos 1\nprotocol multipaxos\nnodes 2\nclients 2\nseed 1\nlatency 10..10\ntimeout 400\nalpha 1 members 1\n\n\
          at 5 fire n1\nat 20 propose c1 \"+n2\"\nat 25 propose c2 \"-n1\"\nat 106 drop n1->n2 heartbeat 1.n1 #2\nat 200 expect n1 applied 2\n\
          expect n2 applied 0\nrun 300\npropose c1 \"x=1\"\nrun 3000\nexpect c1 answered 2\nexpect n2 store \"x=1\"\n",
@@ -17,7 +17,7 @@ fn an_uninformed_new_voter_asks_the_previous_voters() {
 /// `+n4` must have no effect.
 #[test]
 fn a_membership_change_chosen_twice_is_applied_once() {
-    goes_as_expected(
+    assert_expectations(
         "paxos 1\nprotocol multipaxos\nnodes 4\nclients 5\nseed 1\nlatency 10..10\ntimeout 400\nalpha 4 members 3\n\n\
          at 5 fire n1\nat 60 cut n1->n2\ncut n1->n3\npropose c3 \"a=1\"\npropose c4 \"b=1\"\nat 90 propose c1 \"+n4\"\nat 125 crash c3\ncrash c4\n\
          isolate n1\nat 200 fire n2\nrun 600\nexpect c1 answered 1\npropose c2 \"-n4\"\nrun 600\nexpect c2 answered 1\n\
@@ -31,7 +31,7 @@ fn a_membership_change_chosen_twice_is_applied_once() {
 /// treat entries chosen in that ballot as chosen in its own.
 #[test]
 fn a_leader_steps_down_on_receiving_state_from_a_higher_ballot() {
-    goes_as_expected(
+    assert_expectations(
         "paxos 1\nprotocol multipaxos\nnodes 5\nclients 3\nlatency 10\ntimeout 400\nalpha 3\n\nat 10 fire n3\nat 50 cut n3->n1\n\
          propose c3 \"x=0\"\nat 85 heal n3->n1\nat 90 fire n3\nat 101 hold n1->n3 fetch 1.n3\nat 150 cut n1--n2\ncut n2--n5\nfire n1\n\
          at 165 cut n1->n3\ncut n1->n4\nat 175 propose c1 \"e=1\"\nat 200 fire n2\nat 225 propose c2 \"g=1\"\nat 260 fire n2\n\
@@ -43,7 +43,7 @@ fn a_leader_steps_down_on_receiving_state_from_a_higher_ballot() {
 /// c1's `+n4` is chosen after c1's next command. The servers skip it, so the ledger must skip it too.
 #[test]
 fn a_superseded_membership_change_has_no_effect() {
-    goes_as_expected(
+    assert_expectations(
         "paxos 1\nprotocol multipaxos\nnodes 4\nclients 2\nlatency 10\ntimeout 400\nalpha 2 members 3\n\nat 10 fire n1\n\
          at 60 propose c1 \"+n4\"\nhold c1->n1 request 1.c1\nat 61 crash c1\nrestart c1\nat 62 propose c1 \"x=1\"\n\
          at 72+1 deliver c1->n1 request 1.c1\nat 150 propose c1 \"y=1\"\nat 200 isolate n3\nat 210 propose c1 \"z=1\"\n\
@@ -55,7 +55,7 @@ fn a_superseded_membership_change_has_no_effect() {
 /// n1 leads without knowing that n4 and n5 were added. The old voters n2 and n3 crash, so n4 and n5 must update n1.
 #[test]
 fn a_lagging_leader_learns_the_current_voters() {
-    goes_as_expected(
+    assert_expectations(
         "paxos 1\nprotocol multipaxos\nnodes 5\nclients 2\nlatency 10\ntimeout 400\nalpha 1 members 3\n\nat 10 fire n3\nat 45 isolate n1\n\
          propose c2 \"+n4\"\nrun 1000\npropose c2 \"+n5\"\nrun 1000\nexpect c2 answered 2\nexpect n1 applied 0\nheal\nfire n1\nrun 11\n\
          crash n2\ncrash n3\nrun 100\npropose c2 \"x=1\"\nrun 20000\nexpect c2 answered 3\nexpect n1 applied 3\n",
@@ -65,7 +65,7 @@ fn a_lagging_leader_learns_the_current_voters() {
 /// n1 learns of its removal from a late promise, while it waits for votes in a slot that is already chosen.
 #[test]
 fn a_leader_steps_down_when_a_promise_reveals_its_removal() {
-    goes_as_expected(
+    assert_expectations(
         "paxos 1\nprotocol multipaxos\nnodes 3\nclients 2\nlatency 10\ntimeout 400\nalpha 1\n\nat 10 fire n3\nat 50 cut n3->n2\n\
          propose c1 \"-n1\"\nat 91 expect n3 applied 1\ncut n3->n1\nheal n3->n2\nat 141 hold n2->n3 fetch 1.n3\nat 150 fire n1\n\
          duplicate n1->n2 prepare 2.n1\nhold n1->n2 prepare 2.n1 #2\nat 170+1 expect n1 leads 2.n1\ndrop n1->n2 accept 2.n1@0\n\
@@ -77,7 +77,7 @@ fn a_leader_steps_down_when_a_promise_reveals_its_removal() {
 /// The only voters, n3 and n4, restart after the former voters n1 and n2 have crashed.
 #[test]
 fn membership_survives_a_restart() {
-    goes_as_expected(
+    assert_expectations(
         "paxos 1\nprotocol multipaxos\nnodes 4\nclients 1\nlatency 10\ntimeout 400\nalpha 1 members 3\n\nat 10 fire n3\n\
          at 60 propose c1 \"+n4\"\nrun 1000\npropose c1 \"-n1\"\nrun 1000\npropose c1 \"-n2\"\nrun 1000\ncrash n1\ncrash n2\n\
          propose c1 \"x=1\"\nrun 1000\nexpect c1 answered 4\ncrash n3\ncrash n4\nrestart n3\nrestart n4\nrun 1000\npropose c1 \"x=2\"\n\
@@ -89,7 +89,7 @@ fn membership_survives_a_restart() {
 /// state.
 #[test]
 fn a_lagging_candidate_learns_the_current_voters() {
-    goes_as_expected(
+    assert_expectations(
         "paxos 1\nprotocol multipaxos\nnodes 4\nclients 2\nlatency 10\ntimeout 400\nalpha 1\n\nat 10 fire n4\nat 50 cut n4->n1\n\
          propose c1 \"-n2\"\nat 200 expect n4 applied 1\ncrash n2\npropose c1 \"-n3\"\nat 300 expect n4 applied 2\ncrash n3\n\
          at 341 heal n4->n1\npropose c1 \"-n4\"\nat 385 expect n4 applied 3\nexpect c1 answered 3\nexpect n1 applied 0\ncut n4->n1\n\
@@ -101,7 +101,7 @@ fn a_lagging_candidate_learns_the_current_voters() {
 #[test]
 fn followers_keep_up_despite_message_loss() {
     let text = "paxos 1\nprotocol multipaxos\nnodes 3\nclients 20\nseed 1\nlatency 1..2\nloss 2%\ntimeout 1000\nload 2000 pause 1\n\nat 5 fire n1\n";
-    let mut session = log::played(text);
+    let mut session = log::open_scenario(text);
     session.play_to(20_000);
     let view = session.view();
     let done: Vec<u64> = view.nodes.iter().filter_map(|node| Some(node.server.as_ref()?.commit)).collect();
@@ -114,9 +114,9 @@ fn followers_keep_up_despite_message_loss() {
 fn a_client_that_reuses_sequence_numbers_gets_a_wrong_answer() {
     let text = "paxos 1\nprotocol multipaxos\nnodes 3\nclients 2\nseed 1\n\nat 5 fire n1\nat 60 propose c1 \"x=1\"\nrun 100\nwipe c1\n\
                 at 300 propose c1 \"y=7\"\nrun 500\nexpect c1 answered 1\nexpect answered-kept broken\n";
-    goes_as_expected(text);
-    goes_as_expected(&text.replace("multipaxos", "zab"));
-    goes_as_expected(
+    assert_expectations(text);
+    assert_expectations(&text.replace("multipaxos", "zab"));
+    assert_expectations(
         &text.replace("wipe c1", "crash c1\nrestart c1").replace("answered 1", "answered 2").replace("broken", "holds"),
     );
 }
@@ -124,7 +124,7 @@ fn a_client_that_reuses_sequence_numbers_gets_a_wrong_answer() {
 /// n3 does not know that it is the only voter. The non-voter n2 knows, so n3 must fetch from n2 when n2 contacts it.
 #[test]
 fn a_server_fetches_from_a_requester_that_is_further_ahead() {
-    goes_as_expected(
+    assert_expectations(
         "paxos 1\nprotocol multipaxos\nnodes 3\nclients 2\nlatency 10\ntimeout 400\nalpha 1 members 1\n\nat 10 fire n1\nat 20 propose c1 \"+n3\"\n\
          at 150 expect n3 applied 1\npropose c1 \"-n1\"\nat 211 drop n1->n3 heartbeat 1.n1 #3\nat 245 expect n2 applied 2\nexpect n3 applied 1\n\
          crash n1\nrun 100\npropose c1 \"x=1\"\nrun 20000\nexpect c1 answered 3\n",
@@ -135,7 +135,7 @@ fn a_server_fetches_from_a_requester_that_is_further_ahead() {
 /// not reveal that, so n5 must report it.
 #[test]
 fn a_follower_reports_chosen_slots_that_its_leader_still_waits_for() {
-    goes_as_expected(
+    assert_expectations(
         "paxos 1\nprotocol multipaxos\nnodes 5\nclients 3\nlatency 10\ntimeout 400\nalpha 2 members 4\n\nat 10 fire n4\nat 50 propose c1 \"+n5\"\n\
          at 160 propose c1 \"a=1\"\npropose c2 \"b=1\"\nat 185 hold n4->n5 accept 1.n4@2\ndrop n4->n1 accept 1.n4@2\ndrop n4->n2 accept 1.n4@2\n\
          at 205 cut n4->n1\ncut n4->n2\ncut n4->n3\nat 270 deliver n4->n5 accept 1.n4@2\nat 345 expect n5 applied 3\ncrash n4\nat 360 cut n1->n5\n\

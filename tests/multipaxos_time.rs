@@ -4,7 +4,7 @@
 use crate::common::faults;
 use crate::common::log;
 use crate::common::long::usual_or_long;
-use faults::{Faults, done};
+use faults::{Faults, applied_counts};
 use log::{Node, acknowledged};
 use paxos_playground::protocol::multipaxos::Config;
 use paxos_playground::protocol::{ProtocolName, Quorums};
@@ -35,7 +35,7 @@ fn check_state(state: &Simulation<Node>, acknowledged: &BTreeSet<String>) {
     let (world, ledger) = (state.world(), state.world().ledger());
     let quorums = world.config().quorums;
     for property in Property::of(ProtocolName::MultiPaxos) {
-        assert_eq!(property.judge(ledger, quorums, SERVERS), None, "{property:?}");
+        assert_eq!(property.check(ledger, quorums, SERVERS), None, "{property:?}");
     }
     let chosen = world::chosen(ledger, quorums);
     let read = |command: &String| ledger.reads().answered().iter().any(|read| read.value.as_str().ends_with(command));
@@ -51,7 +51,7 @@ fn play(seed: u64, config: &Config) -> (u64, u64) {
     let (state, ticks) =
         FAULTS.play::<Node>(seed, config, patience, |event| told.extend(acknowledged(&event.performed)));
     check_state(&state, &told);
-    (ticks, done(&state).max().unwrap_or_default())
+    (ticks, applied_counts(&state).max().unwrap_or_default())
 }
 
 #[test]

@@ -11,9 +11,9 @@ use log::{Node, acknowledged, node, value};
 use multipaxos::{Cluster, broken};
 use paxos_playground::protocol::multipaxos::{Config, Timer};
 use paxos_playground::protocol::{NodeId, Quorums, Variant, Variants};
-use paxos_playground::world::{Action, NetworkKind, Outcome, Step, World, chosen, misvote};
+use paxos_playground::world::{Action, NetworkKind, Step, StepOutcome, World, chosen, misvote};
 use std::collections::BTreeSet;
-use walk::{States, drawn};
+use walk::{States, weighted_step};
 
 /// The server states and acknowledged commands observed during a walk.
 #[derive(Default)]
@@ -25,10 +25,10 @@ struct Seen {
 }
 
 impl Seen {
-    fn look(&mut self, world: &Cluster, outcome: &Outcome<Node>) {
-        self.states.look(world);
+    fn observe(&mut self, world: &Cluster, outcome: &StepOutcome<Node>) {
+        self.states.observe(world);
         for number in 1..=world.config().servers {
-            let running = world.place(node(number)).and_then(|place| place.running.as_ref());
+            let running = world.host(node(number)).and_then(|place| place.running.as_ref());
             let Some(server) = running.and_then(|running| running.node.server()) else { continue };
             self.changes = self.changes.max(server.voters().iter().count().saturating_sub(1));
             // A leader attributes chosen entries to its own ballot, so it must not know of a higher ballot.
@@ -69,7 +69,7 @@ fn random_step(world: &Cluster, dice: &mut Dice) -> Option<Step<Node>> {
         }
     };
     let requests: Vec<_> = NodeId::clients(config.clients).map(|client| (client, value(&operation()))).collect();
-    drawn(world, &requests, dice, 60, |action| match action {
+    weighted_step(world, &requests, dice, 60, |action| match action {
         Action::Deliver(_) => 12,
         Action::Request(..) => 3,
         Action::Fire(_, Timer::Heartbeat) => 2,
@@ -90,10 +90,10 @@ fn walk(config: &Config, seed: u64, steps: usize) -> (u64, usize) {
         let misvote = misvote(&before, world.ledger(), config.quorums, config.servers);
         assert_eq!(misvote, None, "seed {seed}: {step:?}");
         assert_eq!(broken(&world), None, "seed {seed}: {step:?}");
-        seen.look(&world, &outcome);
+        seen.observe(&world, &outcome);
     }
     seen.check_acknowledged(&world);
-    (seen.states.most(), seen.changes)
+    (seen.states.max_applied(), seen.changes)
 }
 
 /// The walks include loss, duplication, reordering and crashes during a step.

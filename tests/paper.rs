@@ -5,25 +5,25 @@ use crate::common::golden;
 use crate::common::long::usual_or_long;
 use paxos_playground::protocol::synod::Reason;
 use paxos_playground::protocol::{Ballot, Kind, NodeId, Value, Vote, majority};
-use paxos_playground::session::{Happening, Session, WrittenView};
+use paxos_playground::session::{EventKind, Session, WrittenView};
 use std::collections::BTreeMap;
 
 /// Plays a scenario and asserts that every command is possible and every expectation holds.
-fn plays(settings: &str, body: &str) -> Session {
+fn play_checked(settings: &str, body: &str) -> Session {
     let text = format!("paxos 1\nprotocol synod\n{settings}\n\n{body}\n");
     let mut session = golden::session(&text);
     session.play_out();
     let failed: Vec<_> =
         session.expectations().into_iter().filter(|expectation| expectation.held != Some(true)).collect();
     assert!(failed.is_empty(), "{failed:#?}\n{text}\n{}", session.transcript());
-    let impossible = |what: &Happening| matches!(what, Happening::Impossible(..));
+    let impossible = |what: &EventKind| matches!(what, EventKind::Impossible(..));
     assert!(!session.history().events().any(|event| impossible(&event.what)), "{text}\n{}", session.transcript());
     session
 }
 
-/// Like [`plays`] in manual mode, where only commands deliver messages and fire timers.
-fn by_hand(nodes: u8, body: &str) -> Session {
-    plays(&format!("nodes {nodes}\nseed 1\nmanual"), body)
+/// Like [`play_checked`] in manual mode, where only commands deliver messages and fire timers.
+fn play_manually(nodes: u8, body: &str) -> Session {
+    play_checked(&format!("nodes {nodes}\nseed 1\nmanual"), body)
 }
 
 /// The proposals, votes and decisions of a run.
@@ -54,7 +54,7 @@ fn record(session: &Session) -> Record {
                 record.accepted.push((node, vote.clone()));
             }
         }
-        if let Happening::Proposed(value) = &event.what {
+        if let EventKind::Proposed(value) = &event.what {
             record.asked.push(value.clone());
         }
         record.chosen.extend(event.newly_chosen.iter().map(|(_, vote)| vote.clone()));
@@ -66,7 +66,7 @@ fn record(session: &Session) -> Record {
 /// Returns runs with every fault except disk loss, which the paper excludes.
 fn runs() -> impl Iterator<Item = (Session, Record)> {
     let seeds = usual_or_long(150, 4_000);
-    let no_wipe = |session: &Session| !session.history().events().any(|event| event.what == Happening::Wiped);
+    let no_wipe = |session: &Session| !session.history().events().any(|event| event.what == EventKind::Wiped);
     (1_000..1_000 + seeds).map(golden::run).filter(no_wipe).map(|session| {
         let record = record(&session);
         (session, record)
@@ -116,7 +116,7 @@ fn s2_1_a_process_never_learns_that_a_value_has_been_chosen_unless_it_actually_h
 /// P1. An acceptor must accept the first proposal that it receives.
 #[test]
 fn p1_an_acceptor_accepts_the_first_proposal_it_receives() {
-    by_hand(
+    play_manually(
         3,
         "propose n1 \"blue\"\n\
          deliver n1->n2 prepare 1.n1\n\
@@ -133,7 +133,7 @@ fn p1_an_acceptor_accepts_the_first_proposal_it_receives() {
 #[test]
 fn p1a_an_acceptor_accepts_unless_it_has_answered_a_higher_prepare() {
     // If: n3 has answered no prepare higher than this proposal.
-    by_hand(
+    play_manually(
         3,
         "propose n1 \"blue\"\n\
          deliver n1->n3 prepare 1.n1\n\
@@ -143,7 +143,7 @@ fn p1a_an_acceptor_accepts_unless_it_has_answered_a_higher_prepare() {
          expect chosen \"blue\"",
     );
     // Only if: n3 has answered a higher prepare.
-    by_hand(
+    play_manually(
         3,
         "propose n1 \"blue\"\n\
          deliver n1->n2 prepare 1.n1\n\
@@ -231,7 +231,7 @@ fn p2c_each_proposal_issued_is_justified_by_what_a_majority_accepted_below_it() 
 
 #[test]
 fn p2c_a_proposer_adopts_the_value_of_the_highest_proposal_reported() {
-    by_hand(
+    play_manually(
         5,
         "# n1 gets one vote, its own; n2, which hears of none of it, gets one too.\n\
          propose n1 \"low\"\n\
@@ -270,7 +270,7 @@ fn s2_2_different_proposals_have_different_numbers() {
 /// section 2.2 describes as an optimization that does not affect correctness.
 #[test]
 fn s2_2_a_lower_prepare_is_refused_and_the_proposer_abandons_it() {
-    by_hand(
+    play_manually(
         3,
         "propose n3 \"red\"\n\
          deliver n3->n2 prepare 1.n3\n\
@@ -291,8 +291,8 @@ fn s2_2_messages_may_be_duplicated() {
             "propose n1 \"blue\"\n{extra}deliver n1->n2 prepare 1.n1\ndeliver n2->n1 promise 1.n1\ndeliver n1->n2 accept 1.n1\n"
         )
     };
-    let once = by_hand(3, &body(""));
-    let twice = by_hand(
+    let once = play_manually(3, &body(""));
+    let twice = play_manually(
         3,
         &format!(
             "{}deliver n1->n2 prepare 1.n1 #2\nexpect n2 accepted 1.n1 \"blue\"\nexpect chosen \"blue\"",
@@ -319,7 +319,7 @@ fn s2_3_learning_by_votes_takes_the_product_of_messages_and_by_notification_the_
     let run = |learning: &str| {
         let settings = format!("nodes 5\nseed 1\nlatency 10\nlearning {learning}");
         let ends = (1..=5).map(|node| format!("expect n{node} learned \"blue\"")).collect::<Vec<_>>().join("\n");
-        plays(&settings, &format!("at 0 propose n1 \"blue\"\nrun\n{ends}"))
+        play_checked(&settings, &format!("at 0 propose n1 \"blue\"\nrun\n{ends}"))
     };
     let (by_votes, by_notification) = (run("votes"), run("notification"));
     assert_eq!((messages_of(&by_votes, Kind::Accepted), messages_of(&by_votes, Kind::Chosen)), (5 * 4, 0));
@@ -335,7 +335,7 @@ fn s2_3_learning_by_votes_takes_the_product_of_messages_and_by_notification_the_
 /// out.
 #[test]
 fn s2_3_a_value_may_be_chosen_and_nobody_know_until_somebody_proposes() {
-    plays(
+    play_checked(
         "nodes 3\nseed 1",
         "at 0 propose n1 \"blue\"\n\
          run to 25\n\
@@ -382,7 +382,7 @@ fn s2_4_two_proposers_can_keep_each_other_from_ever_being_chosen() {
         }
         body += "expect nothing chosen\n";
     }
-    let session = by_hand(3, &body);
+    let session = play_manually(3, &body);
     assert_eq!(record(&session).issued.len(), ballots.len());
 }
 
@@ -391,7 +391,7 @@ fn s2_4_two_proposers_can_keep_each_other_from_ever_being_chosen() {
 fn s2_4_back_off_ends_a_duel() {
     for seed in 1..=20 {
         let body = "at 0 propose n1 \"a\"\nat 0 propose n2 \"b\"\nat 0 propose n3 \"c\"\nrun\nexpect agreement holds";
-        let session = plays(&format!("nodes 3\nseed {seed}"), body);
+        let session = play_checked(&format!("nodes 3\nseed {seed}"), body);
         assert!(!record(&session).chosen.is_empty(), "{}", session.transcript());
     }
 }
@@ -401,7 +401,7 @@ fn s2_4_back_off_ends_a_duel() {
 /// An acceptor records its intended response in stable storage before actually sending the response.
 #[test]
 fn s2_5_an_acceptor_writes_its_response_down_before_it_sends_it() {
-    let session = by_hand(
+    let session = play_manually(
         3,
         "propose n1 \"blue\"\n\
          deliver n1->n2 prepare 1.n1 crashing after 1\n\
@@ -423,7 +423,7 @@ fn s2_5_an_acceptor_writes_its_response_down_before_it_sends_it() {
 /// with a higher one even after a crash.
 #[test]
 fn s2_5_a_proposer_begins_with_a_higher_number_than_any_it_has_used() {
-    by_hand(
+    play_manually(
         3,
         "propose n1 \"blue\"\n\
          expect n1 leads 1.n1\n\
@@ -449,7 +449,7 @@ fn s2_5_a_proposer_uses_only_its_own_numbers() {
 /// The paper assumes stable storage. This test shows why the assumption is necessary.
 #[test]
 fn s2_5_where_stable_storage_is_lost_two_values_may_be_chosen() {
-    let session = by_hand(
+    let session = play_manually(
         3,
         "propose n1 \"blue\"\n\
          deliver n1->n2 prepare 1.n1\n\

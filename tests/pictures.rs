@@ -1,7 +1,7 @@
 //! Checks the SVG exports of every lesson with an independent XML parser.
 
 use paxos_playground::drawing::draw::text_width;
-use paxos_playground::export::{ExportError, Format, Wish};
+use paxos_playground::export::{ExportError, ExportOptions, Format};
 use paxos_playground::scenario::{gallery, parse};
 use paxos_playground::session::Session;
 use paxos_playground::sim::Moment;
@@ -13,12 +13,12 @@ fn played(text: &str) -> Session {
     session
 }
 
-fn wish(from: u64, to: u64, other: bool) -> Wish {
+fn export_options(from: u64, to: u64, other: bool) -> ExportOptions {
     let (from, to) = (Moment::after_tick(from), Moment::after_tick(to));
-    Wish { from: if from.tick == 0 { Moment::default() } else { from }, to, dark: other, chinese: other }
+    ExportOptions { from: if from.tick == 0 { Moment::default() } else { from }, to, dark: other, chinese: other }
 }
 
-fn picture(session: &Session, word: &str, wish: &Wish) -> Result<String, ExportError> {
+fn picture(session: &Session, word: &str, wish: &ExportOptions) -> Result<String, ExportError> {
     Format::of(word).expect("a format").write(session, wish)
 }
 
@@ -106,7 +106,7 @@ fn the_stage_of_every_lesson_fits_its_picture() {
         let session = played(entry.text);
         let end = session.view().frontier.tick;
         for (index, tick) in [end / 5, end / 3, end / 2, end * 3 / 4, end].into_iter().enumerate() {
-            let svg = picture(&session, "stage", &wish(0, tick, index % 2 == 1)).expect("a picture");
+            let svg = picture(&session, "stage", &export_options(0, tick, index % 2 == 1)).expect("a picture");
             let size = check(&svg);
             assert_eq!(size, (1280.0, 720.0));
             let document = Document::parse(&svg).expect("XML");
@@ -121,7 +121,7 @@ fn the_diagram_of_every_lesson_fits_its_picture() {
         let session = played(entry.text);
         let end = session.view().frontier.tick;
         for (from, to) in [(0, end), (0, 200), (end / 2, end / 2 + 150)] {
-            let svg = picture(&session, "diagram", &wish(from, to, from > 0)).expect("a picture");
+            let svg = picture(&session, "diagram", &export_options(from, to, from > 0)).expect("a picture");
             let size = check(&svg);
             assert!(size.0 >= 1280.0 && size.1 >= 720.0);
             assert!(to - from > 200 || size.0 < 1281.0, "{size:?}");
@@ -135,7 +135,7 @@ fn the_diagram_of_every_lesson_fits_its_picture() {
 fn the_animation_of_every_lesson_has_a_bounded_size() {
     for entry in gallery() {
         let session = played(entry.text);
-        let svg = picture(&session, "animation", &wish(0, 400, false)).expect("a picture");
+        let svg = picture(&session, "animation", &export_options(0, 400, false)).expect("a picture");
         assert_eq!(check(&svg), (1280.0, 720.0));
         assert!(svg.len() < 200_000, "{}: {} bytes", session.scenario().title.en.as_deref().unwrap_or(""), svg.len());
         assert!(svg.contains("prefers-reduced-motion"));
@@ -154,7 +154,7 @@ fn user_text_is_escaped_and_fits_the_picture() {
     );
     let session = played(&text);
     for word in ["stage", "diagram", "animation"] {
-        let svg = picture(&session, word, &wish(0, 25, false)).expect("a picture");
+        let svg = picture(&session, word, &export_options(0, 25, false)).expect("a picture");
         let size = check(&svg);
         let document = Document::parse(&svg).expect("XML");
         let texts = || document.descendants().filter_map(|node| node.text());
@@ -171,7 +171,7 @@ fn user_text_is_escaped_and_fits_the_picture() {
 fn a_halo_is_a_separate_text_under_its_label() {
     let session = played("paxos 1\nnodes 3\nlatency 10\nat 0 propose n1 \"blue\"\nrun\n");
     for word in ["stage", "diagram", "animation"] {
-        let svg = picture(&session, word, &wish(0, 35, false)).expect("a picture");
+        let svg = picture(&session, word, &export_options(0, 35, false)).expect("a picture");
         assert!(!svg.contains("paint-order"), "{word}");
         let document = Document::parse(&svg).expect("XML");
         let halos: Vec<_> =
@@ -203,7 +203,7 @@ fn large_clusters_fit_the_picture() {
         };
         let session = played(&format!("paxos 1\n{head}run 200\n"));
         for word in ["stage", "diagram"] {
-            let svg = picture(&session, word, &wish(0, 30, false)).expect("a picture");
+            let svg = picture(&session, word, &export_options(0, 30, false)).expect("a picture");
             let size = check(&svg);
             let document = Document::parse(&svg).expect("XML");
             check_inside(document.root_element(), Frame { scale: 1.0, x: 0.0, y: 0.0 }, size);
@@ -215,7 +215,7 @@ fn large_clusters_fit_the_picture() {
 fn a_range_with_too_many_events_is_refused() {
     let text = "paxos 1\nprotocol multipaxos\nnodes 5\nclients 2\nat 5 fire n1\nrun 20000\n";
     let session = played(text);
-    let whole = Wish { to: Moment::END, ..wish(0, 0, false) };
+    let whole = ExportOptions { to: Moment::END, ..export_options(0, 0, false) };
     for (word, most) in [("diagram", 1000), ("animation", 400)] {
         match picture(&session, word, &whole) {
             Err(ExportError::TooLong { count, most: bound, things: "events" }) => {
@@ -223,7 +223,7 @@ fn a_range_with_too_many_events_is_refused() {
             }
             other => panic!("{word}: {:?}", other.map(|svg| svg.len())),
         }
-        assert!(picture(&session, word, &wish(0, 300, false)).is_ok());
+        assert!(picture(&session, word, &export_options(0, 300, false)).is_ok());
     }
     assert!(picture(&session, "stage", &whole).is_ok());
 }

@@ -1,6 +1,6 @@
 //! Tests the search for values that can still be chosen from the middle of a run.
 
-use paxos_playground::check::{Bounds, Cluster, Model, Question, Search, Verdict};
+use paxos_playground::check::{Bounds, Cluster, Model, Question, Search, SearchVerdict};
 use paxos_playground::protocol::synod::{Message, Synod};
 use paxos_playground::protocol::{NodeId, Value};
 use paxos_playground::scenario::{Scenario, parse};
@@ -13,12 +13,12 @@ fn value(text: &str) -> Value {
 }
 
 /// Returns the length of the shortest schedule that chooses the value from `world`, if any. Verifies it by replay.
-fn still(scenario: &Scenario, world: &World<Synod>, text: &str) -> Option<usize> {
+fn steps_to_choose(scenario: &Scenario, world: &World<Synod>, text: &str) -> Option<usize> {
     let model = Cluster::new(world.clone(), scenario.requests(), world.config().quorums, scenario.allowance());
-    let mut search = Search::new(model.asked(vec![Question::CanChoose(value(text))]), Bounds::default());
+    let mut search = Search::new(model.with_questions(vec![Question::CanChoose(value(text))]), Bounds::default());
     match search.run().clone() {
-        Verdict::Unreachable { property: 0 } => None,
-        Verdict::Holds => {
+        SearchVerdict::Unreachable { property: 0 } => None,
+        SearchVerdict::Holds => {
             let (_, script) = search.schedule_to(0).expect("the goal was reached");
             assert_eq!(search.model().properties()[0].name, "can-choose");
             let mut played = world.clone();
@@ -41,8 +41,11 @@ fn still(scenario: &Scenario, world: &World<Synod>, text: &str) -> Option<usize>
 fn other_values_become_unreachable_once_one_is_chosen() {
     let scenario = parse(BOTH).expect("a scenario");
     let mut world = World::new(scenario.settings.config(), NetworkKind::Bag);
-    assert_eq!((still(&scenario, &world, "blue"), still(&scenario, &world, "green")), (Some(4), Some(4)));
-    assert_eq!(still(&scenario, &world, "red"), None, "no node proposes red");
+    assert_eq!(
+        (steps_to_choose(&scenario, &world, "blue"), steps_to_choose(&scenario, &world, "green")),
+        (Some(4), Some(4))
+    );
+    assert_eq!(steps_to_choose(&scenario, &world, "red"), None, "no node proposes red");
     let [n1, n2] = [1, 2].map(|number| NodeId::new(number).expect("a node"));
     let take = |world: &mut World<Synod>, action| {
         world.apply(&Step { action, crash_after: None }).expect("an enabled step");
@@ -54,8 +57,11 @@ fn other_values_become_unreachable_once_one_is_chosen() {
         let mut sent = world.network().distinct();
         let next = sent.find(|sent| (sent.from, sent.to) == between && is_next(&sent.message)).cloned();
         drop(sent);
-        assert!(still(&scenario, &world, "green").is_some(), "green is possible until a value is chosen");
+        assert!(steps_to_choose(&scenario, &world, "green").is_some(), "green is possible until a value is chosen");
         take(&mut world, Action::Deliver(next.expect("a message in flight")));
     }
-    assert_eq!((still(&scenario, &world, "blue"), still(&scenario, &world, "green")), (Some(0), None));
+    assert_eq!(
+        (steps_to_choose(&scenario, &world, "blue"), steps_to_choose(&scenario, &world, "green")),
+        (Some(0), None)
+    );
 }

@@ -3,34 +3,34 @@
 //! A search models the network as a set, and a session models it as a bag. The converted schedule must still violate
 //! the same property, and only at its last step.
 
-use paxos_playground::check::{Bounds, Model, Question, Search, Verdict};
+use paxos_playground::check::{Bounds, Model, Question, Search, SearchVerdict};
 use paxos_playground::protocol::Variant;
 use paxos_playground::protocol::clients::KeyValue;
 use paxos_playground::protocol::multipaxos::MultiPaxos;
 use paxos_playground::protocol::synod::Synod;
 use paxos_playground::protocol::zab::Zab;
 use paxos_playground::protocol::zookeeper::ZooKeeper;
-use paxos_playground::scenario::{Expectation, Judging, Scenario, Scheduled, What, format, parse};
-use paxos_playground::session::{Happening, Session};
+use paxos_playground::scenario::{Expectation, Scenario, ScenarioProtocol, Scheduled, Statement, format, parse};
+use paxos_playground::session::{EventKind, Session};
 use paxos_playground::world::{PrimaryOrder, Property};
 
 /// Limits each search to keep the test fast.
-const MOST_STATES: u32 = 300_000;
+const MAX_STATES: u32 = 300_000;
 
-/// The minimum number of counterexamples. `LEAST_WITH_COPIES` of them must deliver a message twice.
-const LEAST_FOUND: usize = 19;
-const LEAST_WITH_COPIES: usize = 2;
+/// The minimum number of counterexamples. `MIN_WITH_COPIES` of them must deliver a message twice.
+const MIN_FOUND: usize = 19;
+const MIN_WITH_COPIES: usize = 2;
 
 fn scenario(lines: &str) -> Scenario {
     parse(&format!("paxos 1\n{lines}\nat 0 propose n1 \"red\"\nat 0 propose n2 \"blue\"\n")).expect("a scenario")
 }
 
 /// Returns the shortest counterexample as a scenario, and its number of steps.
-fn found<P: Judging>(scenario: &Scenario, max_states: u32) -> Option<(Scheduled, usize)> {
+fn shortest_counterexample<P: ScenarioProtocol>(scenario: &Scenario, max_states: u32) -> Option<(Scheduled, usize)> {
     let bounds = Bounds { max_states, ..Bounds::default() };
     let model = scenario.model_of::<P>().expect("within the request limit");
-    let mut search = Search::new(model.asked(Question::states_of(P::NAME)), bounds);
-    let Verdict::Violated { property, script, .. } = search.run().clone() else { return None };
+    let mut search = Search::new(model.with_questions(Question::states_of(P::NAME)), bounds);
+    let SearchVerdict::Violated { property, script, .. } = search.run().clone() else { return None };
     let steps: Vec<_> = script.iter().map(|a_move| search.model().step(*a_move)).collect();
     let property = Property::from_word(search.model().properties()[property].name).expect("a property of the ledger");
     let end = Expectation::Property(property, false);
@@ -46,7 +46,7 @@ fn check_played(scenario: &Scenario) {
     let history = session.history();
     let events: Vec<_> = history.events().collect();
     let (last, earlier) = events.split_last().expect("something happened");
-    assert!(!history.events().any(|event| matches!(event.what, Happening::Impossible(..))), "{text}");
+    assert!(!history.events().any(|event| matches!(event.what, EventKind::Impossible(..))), "{text}");
     assert!(earlier.iter().all(|event| event.newly_broken.is_empty()), "broken earlier\n{text}");
     assert!(!last.newly_broken.is_empty(), "{text}");
     assert!(session.expectations().iter().all(|expected| expected.held == Some(true)), "{text}");
@@ -59,7 +59,9 @@ fn the_schedule_of_every_mistake_plays() {
     for variant in Variant::SYNOD {
         for model in models {
             let scenario = scenario(&format!("{model}\nvariant {}", variant.word()));
-            let Some((Scheduled { scenario, places }, length)) = found::<Synod>(&scenario, MOST_STATES) else {
+            let Some((Scheduled { scenario, places }, length)) =
+                shortest_counterexample::<Synod>(&scenario, MAX_STATES)
+            else {
                 continue;
             };
             check_played(&scenario);
@@ -69,33 +71,34 @@ fn the_schedule_of_every_mistake_plays() {
             with_copies += usize::from(scenario.body.len() > length + 1);
         }
     }
-    assert!(schedules >= LEAST_FOUND, "only {schedules}");
-    assert!(with_copies >= LEAST_WITH_COPIES, "only {with_copies}");
+    assert!(schedules >= MIN_FOUND, "only {schedules}");
+    assert!(with_copies >= MIN_WITH_COPIES, "only {with_copies}");
 }
 
 #[test]
 fn a_wiped_disk_is_played_as_well() {
-    let (scheduled, _) =
-        found::<Synod>(&scenario("nodes 3\nallow wipes 1"), MOST_STATES).expect("a wiped disk breaks a promise");
+    let (scheduled, _) = shortest_counterexample::<Synod>(&scenario("nodes 3\nallow wipes 1"), MAX_STATES)
+        .expect("a wiped disk breaks a promise");
     check_played(&scheduled.scenario);
 }
 
 /// (settings, body, length of the shortest counterexample, violated property)
-type OfLog = (&'static str, &'static str, usize, Property);
+type LogCase = (&'static str, &'static str, usize, Property);
 
 const DONE_ONCE: Property = Property::Order(PrimaryOrder::DoneOnce);
 const ANSWERED_KEPT: Property = Property::Order(PrimaryOrder::AnsweredKept);
 
 const ASKED: &str = "at 0 propose c1 \"x=1\"";
 
-fn check_log<P: Judging>((head, body, length, broken): OfLog) {
+fn check_log<P: ScenarioProtocol>((head, body, length, broken): LogCase) {
     let text = format!("paxos 1\nprotocol {}\n{head}\n\n{body}\n", P::NAME.word());
     let scenario = parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
-    let (scheduled, found) = found::<P>(&scenario, 6_000_000).unwrap_or_else(|| panic!("nothing is found\n{text}"));
+    let (scheduled, found) =
+        shortest_counterexample::<P>(&scenario, 6_000_000).unwrap_or_else(|| panic!("nothing is found\n{text}"));
     assert_eq!((found, scheduled.places.len()), (length, length), "{text}");
     let end = scheduled.scenario.body.last().map(|line| &line.what);
     let expected = Expectation::Property(broken, false);
-    assert!(matches!(end, Some(What::Expect(end)) if *end == expected), "{end:?}");
+    assert!(matches!(end, Some(Statement::Expect(end)) if *end == expected), "{end:?}");
     check_played(&scheduled.scenario);
 }
 
@@ -141,7 +144,8 @@ const FROM_TWO: &str = "at 0 propose c1 \"x=1\"\nat 0 propose c2 \"x=2\"";
 fn a_schedule_with_a_client_disconnect_plays() {
     let head = "paxos 1\nprotocol zookeeper\nnodes 1\nallow ballots 0\nvariant retry-lost";
     let scenario = parse(&format!("{head}\nat 0 propose c1 \"create /a 1\"\n")).expect("a scenario");
-    let (Scheduled { scenario, .. }, _) = found::<ZooKeeper>(&scenario, MOST_STATES).expect("a node is made twice");
+    let (Scheduled { scenario, .. }, _) =
+        shortest_counterexample::<ZooKeeper>(&scenario, MAX_STATES).expect("a node is made twice");
     assert!(format(&scenario).contains("fire c1 silence"), "{}", format(&scenario));
     check_played(&scenario);
 }

@@ -11,7 +11,7 @@ use proptest::prelude::*;
 
 /// An action that a user performs on a session.
 #[derive(Clone, Debug)]
-enum Deed {
+enum UserAction {
     Step(u8),
     StepBack(u8),
     Play(u64),
@@ -28,18 +28,18 @@ enum Deed {
     Reopen,
 }
 
-fn deed() -> impl Strategy<Value = Deed> {
+fn user_action() -> impl Strategy<Value = UserAction> {
     prop_oneof![
-        2 => (1..9_u8).prop_map(Deed::Step),
-        1 => (1..9_u8).prop_map(Deed::StepBack),
-        4 => (0..40_u64).prop_map(Deed::Play),
-        2 => (0..=1_000_usize).prop_map(Deed::Seek),
-        1 => (0..=1_000_u64).prop_map(Deed::SeekTick),
-        8 => any::<u64>().prop_map(Deed::Command),
-        2 => Just(Deed::Undo),
-        2 => Just(Deed::Redo),
-        1 => (0..4_usize).prop_map(Deed::Show),
-        1 => Just(Deed::Reopen),
+        2 => (1..9_u8).prop_map(UserAction::Step),
+        1 => (1..9_u8).prop_map(UserAction::StepBack),
+        4 => (0..40_u64).prop_map(UserAction::Play),
+        2 => (0..=1_000_usize).prop_map(UserAction::Seek),
+        1 => (0..=1_000_u64).prop_map(UserAction::SeekTick),
+        8 => any::<u64>().prop_map(UserAction::Command),
+        2 => Just(UserAction::Undo),
+        2 => Just(UserAction::Redo),
+        1 => (0..4_usize).prop_map(UserAction::Show),
+        1 => Just(UserAction::Reopen),
     ]
 }
 
@@ -124,32 +124,32 @@ fn played_to(session: &Session, tick: u64) -> String {
     session.transcript()
 }
 
-fn do_it(session: &mut Session, deed: &Deed) -> Result<(), TestCaseError> {
+fn perform(session: &mut Session, deed: &UserAction) -> Result<(), TestCaseError> {
     match deed {
-        Deed::Step(count) => (0..*count).try_for_each(|_| check_step(session))?,
-        Deed::StepBack(count) => (0..*count).for_each(|_| {
+        UserAction::Step(count) => (0..*count).try_for_each(|_| check_step(session))?,
+        UserAction::StepBack(count) => (0..*count).for_each(|_| {
             session.step_back();
         }),
-        Deed::Play(ticks) => {
+        UserAction::Play(ticks) => {
             session.play_to(session.moment().tick + ticks);
         }
-        Deed::Seek(permille) => session.seek_position(session.view().event_count * permille / 1_000),
-        Deed::SeekTick(permille) => {
+        UserAction::Seek(permille) => session.seek_position(session.view().event_count * permille / 1_000),
+        UserAction::SeekTick(permille) => {
             let tick = session.view().frontier.tick * permille / 1_000;
             session.seek(Moment::at_tick(tick));
             prop_assert_eq!((session.moment().tick, session.moment().events), (tick, 0));
         }
-        Deed::Command(seed) => check_command(session, *seed)?,
-        Deed::Undo => check_undo(session)?,
-        Deed::Redo => {
+        UserAction::Command(seed) => check_command(session, *seed)?,
+        UserAction::Undo => check_undo(session)?,
+        UserAction::Redo => {
             let expected = session.view().redo;
             prop_assert_eq!(session.redo(), expected);
         }
-        Deed::Show(branch) => {
+        UserAction::Show(branch) => {
             let known = session.view().branches.len();
             prop_assert_eq!(session.show_branch(*branch), *branch < known);
         }
-        Deed::Reopen => *session = golden::session(&session.text(true)),
+        UserAction::Reopen => *session = golden::session(&session.text(true)),
     }
     Ok(())
 }
@@ -176,7 +176,7 @@ fn check_command(session: &mut Session, seed: u64) -> Result<(), TestCaseError> 
     let seen_before = seen(session);
     let before = &seen_before.0;
     let text = golden::command(&mut Dice(seed), before);
-    let command = golden::read(session, &text);
+    let command = golden::parse_command(session, &text);
     let in_the_past = before.position < before.event_count || forks_later(before);
     let end = before.frontier.tick + 200;
     let mut kept = others(session, end);
@@ -197,7 +197,7 @@ fn check_command(session: &mut Session, seed: u64) -> Result<(), TestCaseError> 
     prop_assert_eq!(now, kept, "{} changed another branch", text);
     let future = played_out(session);
     prop_assert_eq!(session.undo(), Some(command.clone()));
-    if session.view().branches.len() < before.branches.len() && says_what_its_parent_says(&session_before) {
+    if session.view().branches.len() < before.branches.len() && equals_its_parent(&session_before) {
         // Undo closes a branch that equals its parent, even if the branch existed before the command.
         prop_assert_eq!(session.redo(), Some(command));
         prop_assert_eq!(&seen(session), &seen_after, "redo of {}", text);
@@ -223,7 +223,7 @@ fn forks_later(view: &View) -> bool {
 }
 
 /// Whether the current branch has the same text as its parent. Only a scenario text can create such a branch.
-fn says_what_its_parent_says(session: &Session) -> bool {
+fn equals_its_parent(session: &Session) -> bool {
     let view = session.view();
     let Some((parent, _)) = view.branches[view.branch].parent else { return false };
     let told = |branch: usize| {
@@ -296,7 +296,7 @@ fn check_branches_round_trip(session: &Session) -> Result<(), TestCaseError> {
 
 /// Checks that a link restores the run and the cursor, and that the actions in `next` have the same effect on the
 /// original and the copy. A link does not include the redo history.
-fn check_link_round_trip(session: &Session, undone: bool, next: &[Deed]) -> Result<(), TestCaseError> {
+fn check_link_round_trip(session: &Session, undone: bool, next: &[UserAction]) -> Result<(), TestCaseError> {
     for (all_branches, here) in [(true, true), (true, false), (false, true), (false, false)] {
         let options = LinkOptions { all_branches, here };
         let link = session.link(options).map_err(|error| TestCaseError::fail(error.to_string()))?;
@@ -308,20 +308,27 @@ fn check_link_round_trip(session: &Session, undone: bool, next: &[Deed]) -> Resu
         }
         prop_assert_eq!(again.link(options), Ok(link), "the link differs");
         // A link to a single branch cannot support actions that involve other branches.
-        let comparable = |deed: &&Deed| all_branches || !matches!(deed, Deed::Show(_) | Deed::Undo | Deed::Reopen);
+        let comparable = |deed: &&UserAction| {
+            all_branches || !matches!(deed, UserAction::Show(_) | UserAction::Undo | UserAction::Reopen)
+        };
         let mut undone = undone;
         for deed in [None].into_iter().chain(next.iter().filter(comparable).map(Some)) {
             if let Some(deed) = deed {
                 // Before a fork, a command opens a branch in the original. The single-branch copy has no such fork.
-                if !all_branches && matches!(deed, Deed::Command(_)) && forks_later(&original.view()) {
+                if !all_branches && matches!(deed, UserAction::Command(_)) && forks_later(&original.view()) {
                     continue;
                 }
-                deed_on_both(&mut original, &mut again, deed)?;
+                perform_on_both(&mut original, &mut again, deed)?;
             }
-            prop_assert_eq!(carried(&again, all_branches), carried(&original, all_branches), "after {:?}", deed);
+            prop_assert_eq!(
+                preserved_by_link(&again, all_branches),
+                preserved_by_link(&original, all_branches),
+                "after {:?}",
+                deed
+            );
             prop_assert_eq!(&again.history(), &original.history(), "after {:?}", deed);
             // Undo may restore a shortened `run 30` as the equivalent `run to 30`.
-            undone |= matches!(deed, Some(Deed::Undo));
+            undone |= matches!(deed, Some(UserAction::Undo));
             let texts = (again.text(all_branches), original.text(all_branches));
             if undone && texts.0 != texts.1 {
                 prop_assert_eq!(records(&texts.0), records(&texts.1), "after {:?}: {}\nand {}", deed, texts.0, texts.1);
@@ -341,7 +348,7 @@ fn records(text: &str) -> Vec<String> {
 }
 
 /// Returns the parts of the view that a link preserves, and the digest. A single branch becomes the root branch.
-fn carried(session: &Session, all_branches: bool) -> (View, u64) {
+fn preserved_by_link(session: &Session, all_branches: bool) -> (View, u64) {
     let mut view = View { redo: None, ..session.view() };
     if !all_branches {
         let alone = view.branches[view.branch].clone();
@@ -351,20 +358,20 @@ fn carried(session: &Session, all_branches: bool) -> (View, u64) {
     (view, session.digest())
 }
 
-fn deed_on_both(one: &mut Session, other: &mut Session, deed: &Deed) -> Result<(), TestCaseError> {
+fn perform_on_both(one: &mut Session, other: &mut Session, deed: &UserAction) -> Result<(), TestCaseError> {
     let counts = (one.view().branches.len(), other.view().branches.len());
     match deed {
-        Deed::Command(seed) => {
+        UserAction::Command(seed) => {
             let text = golden::command(&mut Dice(*seed), &one.view());
-            let command = golden::read(one, &text);
+            let command = golden::parse_command(one, &text);
             prop_assert_eq!(one.execute(command.clone()), other.execute(command), "{}", text);
             let opened = |session: &Session, before: usize| session.view().branches.len() - before;
             prop_assert_eq!(opened(other, counts.1), opened(one, counts.0), "{} opened a branch in one only", text);
         }
-        Deed::Redo => {}
+        UserAction::Redo => {}
         deed => {
-            do_it(one, deed)?;
-            do_it(other, deed)?;
+            perform(one, deed)?;
+            perform(other, deed)?;
         }
     }
     Ok(())
@@ -388,30 +395,30 @@ proptest! {
     #![proptest_config(cases(300))]
 
     #[test]
-    fn every_state_matches_a_replay_after_random_actions(start in start(), deeds in vec(deed(), 1..30)) {
+    fn every_state_matches_a_replay_after_random_actions(start in start(), deeds in vec(user_action(), 1..30)) {
         let mut session = golden::session(&start);
         for deed in &deeds {
-            do_it(&mut session, deed).map_err(|error| told(error, &start, &session))?;
+            perform(&mut session, deed).map_err(|error| with_context(error, &start, &session))?;
         }
-        check_against_replay(&session).map_err(|error| told(error, &start, &session))?;
-        check_branches_round_trip(&session).map_err(|error| told(error, &start, &session))?;
+        check_against_replay(&session).map_err(|error| with_context(error, &start, &session))?;
+        check_branches_round_trip(&session).map_err(|error| with_context(error, &start, &session))?;
     }
 
     #[test]
     fn a_link_restores_the_run_after_random_actions(
-        start in start(), deeds in vec(deed(), 1..20), next in vec(deed(), 0..6),
+        start in start(), deeds in vec(user_action(), 1..20), next in vec(user_action(), 0..6),
     ) {
         let mut session = golden::session(&start);
         for deed in &deeds {
-            do_it(&mut session, deed).map_err(|error| told(error, &start, &session))?;
+            perform(&mut session, deed).map_err(|error| with_context(error, &start, &session))?;
         }
-        let undone = deeds.iter().any(|deed| matches!(deed, Deed::Undo));
-        check_link_round_trip(&session, undone, &next).map_err(|error| told(error, &start, &session))?;
+        let undone = deeds.iter().any(|deed| matches!(deed, UserAction::Undo));
+        check_link_round_trip(&session, undone, &next).map_err(|error| with_context(error, &start, &session))?;
     }
 }
 
 /// Adds the scenario and the run to a failure, so that it can be reproduced.
-fn told(error: TestCaseError, start: &str, session: &Session) -> TestCaseError {
+fn with_context(error: TestCaseError, start: &str, session: &Session) -> TestCaseError {
     match error {
         TestCaseError::Fail(reason) => {
             TestCaseError::fail(format!("{reason}\n\nthe scenario:\n{start}\n\nthe run:\n{}", session.text(true)))

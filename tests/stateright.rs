@@ -1,11 +1,11 @@
 //! Tests that our checker and stateright report the same state counts and verdicts. `PAXOS_LONG=1` adds larger models
 //! and takes several minutes.
 
-use crate::adapter::Plain;
+use crate::adapter::StaterightModel;
 use crate::common::harmful;
 use crate::common::long::{is_long, usual_or_long};
 use harmful::harmful;
-use paxos_playground::check::{Bound, Bounds, Search, Verdict};
+use paxos_playground::check::{Bound, Bounds, Search, SearchVerdict};
 use paxos_playground::protocol::{ProtocolName, Variant};
 use paxos_playground::scenario::{gallery_of, parse};
 use stateright::{Checker, Model};
@@ -16,11 +16,11 @@ fn most_states() -> u32 {
 }
 
 /// Counts the states within the depth bound. Returns `None` if the search hits another bound.
-fn states(model: &Plain, bounds: Bounds) -> Option<u64> {
+fn states(model: &StaterightModel, bounds: Bounds) -> Option<u64> {
     // With no properties to check, the search continues past violations.
-    let mut search = Search::new(model.cluster().asked(Vec::new()), bounds);
+    let mut search = Search::new(model.cluster().with_questions(Vec::new()), bounds);
     match search.run() {
-        Verdict::Holds | Verdict::HoldsWithin(Bound::Depth(_)) => Some(search.covered().distinct),
+        SearchVerdict::Holds | SearchVerdict::HoldsWithin(Bound::Depth(_)) => Some(search.covered().distinct),
         _ => None,
     }
 }
@@ -32,7 +32,7 @@ struct Agreed {
 
 /// Asserts that both checkers report the same state count and verdict. A model that is too large is compared up to the
 /// depth of its first violation. Returns `None` if it is too large and no violation is found.
-fn agree(model: &Plain, most_states: u32) -> Option<Agreed> {
+fn agree(model: &StaterightModel, most_states: u32) -> Option<Agreed> {
     let bounds = Bounds { max_states: most_states, ..Bounds::default() };
     let all = states(model, bounds);
     let broken_after = broken_after(model, bounds);
@@ -48,9 +48,9 @@ fn agree(model: &Plain, most_states: u32) -> Option<Agreed> {
 }
 
 /// Returns the length of the shortest counterexample, and asserts that stateright agrees.
-fn broken_after(model: &Plain, bounds: Bounds) -> Option<u32> {
+fn broken_after(model: &StaterightModel, bounds: Bounds) -> Option<u32> {
     let mut search = Search::new(model.cluster(), bounds);
-    let Verdict::Violated { script, .. } = search.run() else { return None };
+    let SearchVerdict::Violated { script, .. } = search.run() else { return None };
     let length = script.len();
     // Stateright measures depth in states and does not check the states at its depth limit.
     let within = |states| model.clone().checker().target_max_depth(states).spawn_bfs().join();
@@ -61,7 +61,7 @@ fn broken_after(model: &Plain, bounds: Bounds) -> Option<u32> {
 
 /// Runs [`agree`] on three nodes with the settings in `lines`. The first `proposals` nodes propose.
 fn check(lines: &str, proposals: u32) {
-    let model = Plain::of(&parse(&text(lines, proposals)).expect("a scenario"));
+    let model = StaterightModel::of(&parse(&text(lines, proposals)).expect("a scenario"));
     assert!(agree(&model, u32::MAX - 1).is_some(), "too many states");
 }
 
@@ -95,7 +95,7 @@ fn a_wiped_disk() {
 fn every_scenario_of_the_gallery_that_is_small_enough() {
     let scenarios = gallery_of(ProtocolName::Synod).map(|entry| (entry.name, parse(entry.text).expect("a scenario")));
     let compared: Vec<_> = scenarios
-        .filter(|(_, scenario)| agree(&Plain::of(scenario), most_states()).is_some())
+        .filter(|(_, scenario)| agree(&StaterightModel::of(scenario), most_states()).is_some())
         .map(|(name, _)| name)
         .collect();
     eprintln!("{} compared", compared.len());
@@ -109,7 +109,7 @@ fn every_mistake_that_is_small_enough() {
     for variant in Variant::SYNOD {
         for allow in ["ballots 1", "ballots 1 crashes 1"] {
             let text = text(&format!("variant {}\nallow {allow}", variant.word()), 2);
-            let model = Plain::of(&parse(&text).expect("a scenario"));
+            let model = StaterightModel::of(&parse(&text).expect("a scenario"));
             compared += u32::from(agree(&model, most_states()).is_some());
         }
     }
@@ -122,7 +122,7 @@ fn every_mistake_that_is_small_enough() {
 fn every_mistake_where_it_does_harm() {
     let mut compared = 0;
     for (text, length) in harmful() {
-        let agreed = agree(&Plain::of(&parse(&text).expect("a scenario")), most_states());
+        let agreed = agree(&StaterightModel::of(&parse(&text).expect("a scenario")), most_states());
         assert!(agreed.is_some() || !is_long(), "too many states: {text}");
         if let Some(agreed) = agreed {
             assert_eq!(agreed.broken_after, Some(length), "{text}");

@@ -6,7 +6,7 @@
 use crate::common::harmful;
 use crate::common::long::{is_long, usual_or_long};
 use harmful::harmful;
-use paxos_playground::check::{Bound, Bounds, Cluster, Model, Question, Search, Verdict};
+use paxos_playground::check::{Bound, Bounds, Cluster, Model, Question, Search, SearchVerdict};
 use paxos_playground::protocol::synod::Synod;
 use paxos_playground::protocol::{ProtocolName, Variant};
 use paxos_playground::scenario::{gallery_of, parse};
@@ -27,21 +27,21 @@ fn search(model: Cluster<Synod>, bounds: Bounds) -> Result<Found, u32> {
     let mut search = Search::new(model, bounds);
     let name = |search: &Search<Cluster<Synod>>, property: usize| search.model().properties()[property].name;
     let found = match search.run().clone() {
-        Verdict::Holds if !search.model().properties().is_empty() && search.reached(0) => {
+        SearchVerdict::Holds if !search.model().properties().is_empty() && search.reached(0) => {
             let length = search.schedule_to(0).map_or(0, |(_, script)| script.len());
             format!("{} after {length}", name(&search, 0))
         }
-        Verdict::Violated { property, script, .. } => {
+        SearchVerdict::Violated { property, script, .. } => {
             format!("{} broken after {}", name(&search, property), script.len())
         }
         // A reduced search may finish before the depth limit, which counts as the same verdict.
-        Verdict::Holds | Verdict::Unreachable { .. } | Verdict::HoldsWithin(Bound::Depth(_))
+        SearchVerdict::Holds | SearchVerdict::Unreachable { .. } | SearchVerdict::HoldsWithin(Bound::Depth(_))
             if bounds.max_depth < u32::MAX =>
         {
             format!("nothing within {} steps", bounds.max_depth)
         }
-        Verdict::Holds => "holds".to_owned(),
-        Verdict::Unreachable { property } => format!("{} never", name(&search, property)),
+        SearchVerdict::Holds => "holds".to_owned(),
+        SearchVerdict::Unreachable { property } => format!("{} never", name(&search, property)),
         _ => return Err(search.covered().depth),
     };
     Ok((found, search.covered().distinct))
@@ -88,7 +88,7 @@ fn compare_all(scenarios: impl Iterator<Item = (String, String)>, asked_alone: b
         for question in alone.into_iter().flatten() {
             let name = format!("{name}, {}", question.word());
             let most_states = if question == Question::CanDecide { MOST_STATES_TO_DECIDE } else { most_states() };
-            compare(&name, &model.clone().asked(vec![question]), most_states);
+            compare(&name, &model.clone().with_questions(vec![question]), most_states);
         }
     }
     eprintln!("{to_the_end} to the end");

@@ -3,7 +3,7 @@
 
 use crate::common::harmful::harmful;
 use crate::common::long::is_long;
-use crate::common::tlc::{Came, came, check, exported, played, schedule, tlc};
+use crate::common::tlc::{SearchOutcome, check, exported, parse_tlc_output, replay_schedule, schedule, tlc};
 use paxos_playground::check::Question;
 use paxos_playground::protocol::Variant;
 use paxos_playground::protocol::synod::Synod;
@@ -36,20 +36,20 @@ fn scenario((head, asked): (&str, &[u8]), variants: &[Variant]) -> String {
 /// Counts the states with our search. Returns `None` if there are too many.
 ///
 /// A reduced search checks `LearnedChosen`, because it would otherwise merge more states than the module does.
-fn seen(scenario: &str, reduced: bool) -> Option<Came> {
+fn count_states(scenario: &str, reduced: bool) -> Option<SearchOutcome> {
     let asked = if reduced { vec![Question::Holds(Property::LearnedChosen)] } else { Vec::new() };
     check::<Synod>(scenario, reduced, asked, 2_000)
 }
 
 /// Asserts that TLC's result equals `ours`.
-fn agree(scenario: &str, reduced: bool, ours: &Came) {
+fn agree(scenario: &str, reduced: bool, ours: &SearchOutcome) {
     println!("{ours:?} of {}", scenario.replace('\n', "; "));
     let tlc_output = tlc("states", scenario, |line| match line.split_once(' ') {
         Some(("VIEW", _)) if !reduced => Some("VIEW Everything".to_owned()),
         Some(("INVARIANT" | "PROPERTY", property)) if !reduced || property != "LearnedChosen" => None,
         _ => Some(line.to_owned()),
     });
-    assert_eq!(came(&tlc_output).as_ref(), Some(ours), "{scenario}\n{tlc_output}");
+    assert_eq!(parse_tlc_output(&tlc_output).as_ref(), Some(ours), "{scenario}\n{tlc_output}");
 }
 
 #[test]
@@ -58,7 +58,7 @@ fn tlc_sees_as_many_states() {
     for cluster in CLUSTERS {
         let scenario = scenario(cluster, &[]);
         for reduced in [true, false] {
-            seen(&scenario, reduced).into_iter().for_each(|ours| agree(&scenario, reduced, &ours));
+            count_states(&scenario, reduced).into_iter().for_each(|ours| agree(&scenario, reduced, &ours));
         }
     }
 }
@@ -70,15 +70,15 @@ fn tlc_sees_as_many_states_with_mistakes() {
     for variant in Variant::SYNOD {
         for (cluster, reduced) in CLUSTERS.into_iter().flat_map(|cluster| [(cluster, true), (cluster, false)]) {
             let mistaken = scenario(cluster, &[variant]);
-            let ours =
-                seen(&mistaken, reduced).filter(|ours| seen(&scenario(cluster, &[]), reduced).as_ref() != Some(ours));
+            let ours = count_states(&mistaken, reduced)
+                .filter(|ours| count_states(&scenario(cluster, &[]), reduced).as_ref() != Some(ours));
             ours.iter().for_each(|ours| agree(&mistaken, reduced, ours));
         }
     }
     let others = |one: Variant| Variant::SYNOD.into_iter().filter(move |other| is_long() && one < *other);
     for pair in Variant::SYNOD.into_iter().flat_map(|one| others(one).map(move |other| [one, other])) {
         let mistaken = scenario(CRASHING, &pair);
-        seen(&mistaken, false).iter().for_each(|ours| agree(&mistaken, false, ours));
+        count_states(&mistaken, false).iter().for_each(|ours| agree(&mistaken, false, ours));
     }
 }
 
@@ -90,9 +90,9 @@ fn tlc_finds_what_each_mistake_breaks() {
         let ours = check::<Synod>(&scenario, true, Question::all(), u32::MAX - 1).expect("expected a violation");
         println!("{ours:?} by {}", scenario.replace('\n', "; "));
         let tlc_output = tlc("mistakes", &scenario, |line| Some(line.to_owned()));
-        assert_eq!(came(&tlc_output).as_ref(), Some(&ours), "{scenario}\n{tlc_output}");
-        let Came::Broken { property, .. } = ours else { panic!("expected a violation") };
-        let broken = played(&scenario, &schedule(&tlc_output));
+        assert_eq!(parse_tlc_output(&tlc_output).as_ref(), Some(&ours), "{scenario}\n{tlc_output}");
+        let SearchOutcome::Broken { property, .. } = ours else { panic!("expected a violation") };
+        let broken = replay_schedule(&scenario, &schedule(&tlc_output));
         assert!(property == "VotingStep" || broken.contains(&property), "{broken:?}\n{scenario}\n{tlc_output}");
     }
 }

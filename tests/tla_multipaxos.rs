@@ -1,10 +1,10 @@
 //! Tests the text of the Multi-Paxos TLA+ module, and compares TLC's results with our search. `./dev tla` includes the
 //! tests that need TLC.
 
-use crate::common::around::{Walk, agree_around, agree_around_walks, is_broken_along, states_around, walk};
+use crate::common::around::{Walk, agree_around, agree_around_walks, assert_tlc_finds_violation, states_around, walk};
 use crate::common::log::Node;
 use crate::common::long::usual_or_long;
-use crate::common::tlc::{Came, came, check, exported, played, schedule, tlc};
+use crate::common::tlc::{SearchOutcome, check, exported, parse_tlc_output, replay_schedule, schedule, tlc};
 use paxos_playground::check::Question;
 use paxos_playground::protocol::{ProtocolName, Variant};
 
@@ -42,7 +42,7 @@ const HARMFUL: [(Variant, &str, &[&str]); 6] = [
 ];
 
 /// Like [`CLUSTERS`], with leases or membership changes.
-const WIDER: [(&str, &[&str]); 8] = [
+const EXTENDED_CLUSTERS: [(&str, &[&str]); 8] = [
     ("nodes 2\nlease", &[]),
     ("nodes 1\nlease\nallow ballots 2 crashes 1", &["c1 \"x=1\"", "c1 \"x?\""]),
     ("nodes 2\nlease\nquorums 2 1", &["c1 \"x?\""]),
@@ -73,22 +73,22 @@ fn scenario(head: &str, asked: &[&str], variants: &[Variant]) -> String {
 }
 
 /// Counts the states with our search, without checking properties. Returns `None` if there are too many.
-fn seen(scenario: &str) -> Option<Came> {
+fn count_states(scenario: &str) -> Option<SearchOutcome> {
     check::<Node>(scenario, true, Vec::new(), 4_000)
 }
 
-/// The state limit for [`WIDER`].
-const MANY: u32 = 20_000;
+/// The state limit for [`EXTENDED_CLUSTERS`].
+const MAX_EXTENDED_STATES: u32 = 20_000;
 
 /// Asserts that TLC's result equals `ours`.
-fn agree(scenario: &str, ours: &Came) {
+fn agree(scenario: &str, ours: &SearchOutcome) {
     println!("{ours:?} of {}", scenario.replace('\n', "; "));
     let tlc_output = tlc("multipaxos", scenario, |line| match line.split_once(' ') {
         Some(("VIEW", _)) => Some("VIEW Everything".to_owned()),
         Some(("INVARIANT" | "PROPERTY", _)) => None,
         _ => Some(line.to_owned()),
     });
-    assert_eq!(came(&tlc_output).as_ref(), Some(ours), "{scenario}\n{tlc_output}");
+    assert_eq!(parse_tlc_output(&tlc_output).as_ref(), Some(ours), "{scenario}\n{tlc_output}");
 }
 
 #[test]
@@ -96,11 +96,14 @@ fn agree(scenario: &str, ours: &Came) {
 fn tlc_sees_as_many_states() {
     for (head, asked) in CLUSTERS {
         let scenario = scenario(head, asked, &[]);
-        agree(&scenario, &seen(&scenario).expect("few states"));
+        agree(&scenario, &count_states(&scenario).expect("few states"));
     }
-    for (head, asked) in WIDER {
+    for (head, asked) in EXTENDED_CLUSTERS {
         let scenario = scenario(head, asked, &[]);
-        agree(&scenario, &check::<Node>(&scenario, true, Vec::new(), MANY).expect("not too many states"));
+        agree(
+            &scenario,
+            &check::<Node>(&scenario, true, Vec::new(), MAX_EXTENDED_STATES).expect("not too many states"),
+        );
     }
 }
 
@@ -128,7 +131,7 @@ fn tlc_agrees_on_lease_and_membership_mistakes() {
         };
         let (walk, _, scenario) = all.find(differs).expect("the mistake affects some walk");
         match walk.broken {
-            Some(_) => is_broken_along(&scenario, &walk),
+            Some(_) => assert_tlc_finds_violation(&scenario, &walk),
             None => agree_around(&scenario, &walk, 1),
         }
     }
@@ -141,7 +144,8 @@ fn tlc_sees_as_many_states_with_mistakes() {
     for (variant, (head, asked)) in IN_MODULE.into_iter().flat_map(|variant| CLUSTERS.map(|cluster| (variant, cluster)))
     {
         let mistaken = scenario(head, asked, &[variant]);
-        let ours = seen(&mistaken).filter(|ours| seen(&scenario(head, asked, &[])).as_ref() != Some(ours));
+        let ours =
+            count_states(&mistaken).filter(|ours| count_states(&scenario(head, asked, &[])).as_ref() != Some(ours));
         ours.iter().for_each(|ours| agree(&mistaken, ours));
     }
 }
@@ -156,9 +160,9 @@ fn tlc_finds_what_mistakes_break() {
         let ours = check::<Node>(&scenario, true, questions, u32::MAX - 1).expect("expected a violation");
         println!("{ours:?} by {}", scenario.replace('\n', "; "));
         let tlc_output = tlc("multipaxos-mistakes", &scenario, |line| Some(line.to_owned()));
-        assert_eq!(came(&tlc_output).as_ref(), Some(&ours), "{scenario}\n{tlc_output}");
-        let Came::Broken { property, .. } = ours else { panic!("expected a violation") };
-        let broken = played(&scenario, &schedule(&tlc_output));
+        assert_eq!(parse_tlc_output(&tlc_output).as_ref(), Some(&ours), "{scenario}\n{tlc_output}");
+        let SearchOutcome::Broken { property, .. } = ours else { panic!("expected a violation") };
+        let broken = replay_schedule(&scenario, &schedule(&tlc_output));
         assert!(property == "VotingStep" || broken.contains(&property), "{broken:?}\n{scenario}\n{tlc_output}");
     }
 }

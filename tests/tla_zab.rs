@@ -2,13 +2,13 @@
 //! that need TLC.
 
 use crate::common::long::is_long;
-use crate::common::tlc::{Came, came, check, exported, in_tla, schedule, tlc};
+use crate::common::tlc::{SearchOutcome, check, exported, parse_tlc_output, schedule, tla_name, tlc};
 use paxos_playground::check::Question;
 use paxos_playground::protocol::Variant;
 use paxos_playground::protocol::clients::KeyValue;
 use paxos_playground::protocol::zab::Zab;
 use paxos_playground::scenario::parse;
-use paxos_playground::session::{Happening, Session};
+use paxos_playground::session::{EventKind, Session};
 
 /// The settings and requests of clusters that are searched exhaustively.
 const CLUSTERS: [(&str, &str); 12] = [
@@ -50,15 +50,15 @@ fn scenario((head, asked): (&str, &str), variants: &[Variant]) -> String {
 
 /// Counts the states with our search, without checking properties. Returns `None` if there are too many. The only
 /// reduction for Zab is to ignore a client's retry count.
-fn seen(scenario: &str) -> Option<Came> {
+fn count_states(scenario: &str) -> Option<SearchOutcome> {
     check::<Zab<KeyValue>>(scenario, true, Vec::new(), if is_long() { 200_000 } else { 12_000 })
 }
 
 /// Asserts that TLC's result equals `ours`.
-fn agree(scenario: &str, ours: &Came) {
+fn agree(scenario: &str, ours: &SearchOutcome) {
     println!("{ours:?} of {}", scenario.replace('\n', "; "));
     let tlc_output = tlc("zab", scenario, |line| (!line.starts_with("INVARIANT")).then(|| line.to_owned()));
-    assert_eq!(came(&tlc_output).as_ref(), Some(ours), "{scenario}\n{tlc_output}");
+    assert_eq!(parse_tlc_output(&tlc_output).as_ref(), Some(ours), "{scenario}\n{tlc_output}");
 }
 
 #[test]
@@ -66,7 +66,7 @@ fn agree(scenario: &str, ours: &Came) {
 fn tlc_sees_as_many_states() {
     for cluster in CLUSTERS {
         let scenario = scenario(cluster, &[]);
-        agree(&scenario, &seen(&scenario).expect("within the state limit"));
+        agree(&scenario, &count_states(&scenario).expect("within the state limit"));
     }
 }
 
@@ -77,7 +77,7 @@ fn tlc_sees_as_many_states_with_mistakes() {
     for (cluster, variant) in MISTAKEN.into_iter().flat_map(|cluster| Variant::ZAB.map(|variant| (cluster, variant))) {
         let mistaken = scenario(cluster, &[variant]);
         // A mistake that keeps rebroadcasting a request has infinitely many states and is skipped.
-        let ours = seen(&mistaken).filter(|ours| seen(&scenario(cluster, &[])).as_ref() != Some(ours));
+        let ours = count_states(&mistaken).filter(|ours| count_states(&scenario(cluster, &[])).as_ref() != Some(ours));
         ours.iter().for_each(|ours| agree(&mistaken, ours));
     }
 }
@@ -91,8 +91,8 @@ fn tlc_finds_what_mistakes_break() {
         let ours = check::<Zab<KeyValue>>(&scenario, true, Question::primary_order(), u32::MAX - 1);
         println!("{ours:?} by {}", scenario.replace('\n', "; "));
         let tlc_output = tlc("zab-mistakes", &scenario, |line| Some(line.to_owned()));
-        assert_eq!(came(&tlc_output), ours, "{scenario}\n{tlc_output}");
-        let Some(Came::Broken { property, .. }) = ours else { panic!("expected a violation") };
+        assert_eq!(parse_tlc_output(&tlc_output), ours, "{scenario}\n{tlc_output}");
+        let Some(SearchOutcome::Broken { property, .. }) = ours else { panic!("expected a violation") };
         let broken = broken_by(&scenario, &schedule(&tlc_output));
         assert!(broken.contains(&property), "{broken:?}\n{scenario}\n{tlc_output}");
     }
@@ -125,9 +125,9 @@ fn played(scenario: &str) -> Option<Vec<String>> {
     session.play_out();
     session.seek_position(usize::MAX);
     let events = || session.history().events();
-    let is_possible = !events().any(|event| matches!(event.what, Happening::Impossible(..)));
+    let is_possible = !events().any(|event| matches!(event.what, EventKind::Impossible(..)));
     let broken = events().flat_map(|event| event.newly_broken.clone());
-    is_possible.then(|| broken.map(|property| in_tla(property.word())).collect())
+    is_possible.then(|| broken.map(|property| tla_name(property.word())).collect())
 }
 
 #[test]

@@ -1,10 +1,12 @@
 //! Tests the text of the ZooKeeper TLA+ module, and compares TLC's results with our search. `./dev tla` includes the
 //! tests that need TLC.
 
-use crate::common::around::{Walk, agree_around, agree_around_walks, follow, is_broken_along, states_around, walk};
+use crate::common::around::{
+    Walk, agree_around, agree_around_walks, assert_tlc_finds_violation, follow, states_around, walk,
+};
 use crate::common::long::usual_or_long;
-use crate::common::tlc::{Came, came, check, exported, in_tla, tlc};
-use paxos_playground::check::{Bound, Bounds, Question, Search, Verdict};
+use crate::common::tlc::{SearchOutcome, check, exported, parse_tlc_output, tla_name, tlc};
+use paxos_playground::check::{Bound, Bounds, Question, Search, SearchVerdict};
 use paxos_playground::protocol::zookeeper::ZooKeeper;
 use paxos_playground::protocol::{ProtocolName, Variant};
 use paxos_playground::scenario::parse;
@@ -39,18 +41,24 @@ fn scenario(head: &str, typed: &[&str], variants: &[Variant]) -> String {
 
 /// Asserts that both checkers count the same number of states within `steps` steps. Properties are not checked.
 fn agree(scenario: &str, steps: u32) {
-    let model =
-        parse(scenario).expect("a scenario").model_of::<ZooKeeper>().expect("a ZooKeeper scenario").asked(Vec::new());
+    let model = parse(scenario)
+        .expect("a scenario")
+        .model_of::<ZooKeeper>()
+        .expect("a ZooKeeper scenario")
+        .with_questions(Vec::new());
     let mut search = Search::new(model, Bounds { max_depth: steps, ..Bounds::default() });
-    assert!(matches!(search.run(), Verdict::HoldsWithin(Bound::Depth(_))), "the search must reach its depth limit");
-    let ours = Came::Through { states: search.covered().distinct, depth: steps };
+    assert!(
+        matches!(search.run(), SearchVerdict::HoldsWithin(Bound::Depth(_))),
+        "the search must reach its depth limit"
+    );
+    let ours = Came::Complete { states: search.covered().distinct, depth: steps };
     println!("{ours:?} of {}", scenario.replace('\n', "; "));
     let tlc_output = tlc("zookeeper", scenario, |line| match line.split_once(" = ") {
         Some(("  Steps", _)) => Some(format!("  Steps = {steps}")),
         Some(("  Pings", _)) => Some("  Pings = 1".to_owned()),
         _ => (!line.starts_with("INVARIANT")).then(|| line.to_owned()),
     });
-    assert_eq!(came(&tlc_output), Some(ours), "{scenario}\n{tlc_output}");
+    assert_eq!(parse_tlc_output(&tlc_output), Some(ours), "{scenario}\n{tlc_output}");
 }
 
 #[test]
@@ -75,8 +83,8 @@ fn tlc_finds_what_a_mistake_breaks() {
     let ours = check::<ZooKeeper>(&scenario, true, Question::all_of(ProtocolName::ZooKeeper), u32::MAX - 1);
     println!("{ours:?} of {}", scenario.replace('\n', "; "));
     let tlc_output = tlc("zookeeper-mistakes", &scenario, |line| Some(line.to_owned()));
-    assert_eq!(came(&tlc_output), ours, "{scenario}\n{tlc_output}");
-    assert!(matches!(ours, Some(Came::Broken { .. })), "expected a violation");
+    assert_eq!(parse_tlc_output(&tlc_output), ours, "{scenario}\n{tlc_output}");
+    assert!(matches!(ours, Some(SearchOutcome::Broken { .. })), "expected a violation");
 }
 
 /// The settings and client commands for random walks.
@@ -151,20 +159,20 @@ fn tlc_sees_as_many_states_along_schedules() {
 /// The steps until both servers are ready for clients.
 const SERVING: &str = "fire n1 naming n1, fire n2 naming n1, deliver n2->n1 followerinfo, deliver n1->n2 leaderinfo, \
     deliver n2->n1 ackepoch, deliver n1->n2 diff, deliver n1->n2 newleader, deliver n2->n1 ack, deliver n1->n2 uptodate";
-/// The steps that open c1's session at n1. `SECOND_IN` opens c2's session at n2.
-const FIRST_IN: &str =
+/// The steps that open c1's session at n1. `C2_CONNECTS` opens c2's session at n2.
+const C1_CONNECTS: &str =
     "fire c1, deliver c1->n1 connect, deliver n1->n2 proposal, deliver n2->n1 ack, deliver n1->c1 connected";
-const SECOND_IN: &str = "fire c2, deliver c2->n2 connect, deliver n2->n1 request, deliver n1->n2 proposal, deliver n2->n1 ack, \
+const C2_CONNECTS: &str = "fire c2, deliver c2->n2 connect, deliver n2->n1 request, deliver n1->n2 proposal, deliver n2->n1 ack, \
     deliver n1->n2 commit, deliver n2->c2 connected";
 
 /// Mistakes that random walks rarely trigger, with client commands and a schedule that triggers them.
-const SELDOM: [(Variant, &[&str], &[&str]); 6] = [
+const RARE_MISTAKES: [(Variant, &[&str], &[&str]); 6] = [
     (
         Variant::AdmitBehind,
         &["c1 create /a 1"],
         &[
             SERVING,
-            FIRST_IN,
+            C1_CONNECTS,
             "propose c1, deliver c1->n1 request, deliver n1->n2 commit, deliver n1->n2 proposal, deliver n2->n1 ack",
             "deliver n1->c1 reply, fire c1 silence, fire c1, deliver c1->n2 connect",
         ],
@@ -174,7 +182,7 @@ const SELDOM: [(Variant, &[&str], &[&str]); 6] = [
         &["c2 create -e /a 1"],
         &[
             SERVING,
-            SECOND_IN,
+            C2_CONNECTS,
             "propose c2, deliver c2->n2 request, deliver n2->n1 request, deliver n1->n2 proposal, deliver n2->n1 ack",
             "deliver n1->n2 commit, deliver n2->c2 reply, fire c2 ping, deliver c2->n2 ping, fire n2 session c2",
         ],
@@ -184,7 +192,7 @@ const SELDOM: [(Variant, &[&str], &[&str]); 6] = [
         &["c1 create -e /a 1", "c1 close"],
         &[
             SERVING,
-            FIRST_IN,
+            C1_CONNECTS,
             "propose c1 \"create, propose c1 \"close, deliver c1->n1 request, deliver c1->n1 request",
             "deliver n1->n2 commit, deliver n1->n2 proposal, deliver n2->n1 ack, deliver n1->n2 proposal, deliver n2->n1 ack",
         ],
@@ -194,9 +202,9 @@ const SELDOM: [(Variant, &[&str], &[&str]); 6] = [
         &["c1 run lock /l", "c2 run lock /l"],
         &[
             SERVING,
-            FIRST_IN,
+            C1_CONNECTS,
             "deliver n1->n2 commit",
-            SECOND_IN,
+            C2_CONNECTS,
             "propose c1, deliver c1->n1 request, deliver n1->n2 proposal, deliver n2->n1 ack, deliver n1->c1 reply",
             "deliver c1->n1 request, deliver n1->n2 commit, deliver n1->n2 proposal, deliver n2->n1 ack, deliver n1->c1 reply",
             "deliver c1->n1 request, deliver n1->c1 reply, deliver n1->n2 commit",
@@ -210,7 +218,7 @@ const SELDOM: [(Variant, &[&str], &[&str]); 6] = [
         &["c1 run lock /l 60 /d"],
         &[
             SERVING,
-            FIRST_IN,
+            C1_CONNECTS,
             "propose c1, deliver c1->n1 request, deliver n1->n2 commit, deliver n1->n2 proposal, deliver n2->n1 ack",
             "deliver n1->c1 reply, deliver c1->n1 request, deliver n1->n2 commit, deliver n1->n2 proposal, deliver n2->n1 ack",
             "deliver n1->c1 reply, deliver c1->n1 request, deliver n1->n2 commit, deliver n1->n2 proposal, deliver n2->n1 ack",
@@ -218,21 +226,21 @@ const SELDOM: [(Variant, &[&str], &[&str]); 6] = [
             "deliver n1->n2 proposal, deliver n2->n1 ack, deliver n1->c1 reply",
         ],
     ),
-    (Variant::SkipSync, &["c2 sync /"], &[SERVING, SECOND_IN, "propose c2, deliver c2->n2 request"]),
+    (Variant::SkipSync, &["c2 sync /"], &[SERVING, C2_CONNECTS, "propose c2, deliver c2->n2 request"]),
 ];
 
 /// On a schedule that the mistake affects, TLC must report the same violation, or else the same state count.
 #[test]
 #[ignore = "needs TLC: ./dev tla"]
 fn tlc_agrees_on_each_mistake() {
-    for (variant, typed, way) in SELDOM {
+    for (variant, typed, way) in RARE_MISTAKES {
         let [right, wrong] = [&[][..], &[variant]].map(|variants| walked("nodes 2\nclients 2", typed, variants));
         let way: Vec<&str> = way.iter().flat_map(|part| part.split(", ")).map(str::trim).collect();
         let walk = follow::<ZooKeeper>(&wrong, &way);
         assert_ne!(states_around(&wrong, &walk, 1), states_around(&right, &walk, 1), "{}", variant.word());
         agree_around(&wrong, &walk, 1);
     }
-    let is_seldom = |variant: &Variant| SELDOM.iter().any(|(other, ..)| other == variant);
+    let is_seldom = |variant: &Variant| RARE_MISTAKES.iter().any(|(other, ..)| other == variant);
     for variant in Variant::ZOOKEEPER.into_iter().filter(|variant| !is_seldom(variant)) {
         let all = (0..1_000).flat_map(|seed| WALKED.map(|what| (seed, what)));
         let mut all = all.map(|(seed, (head, typed))| {
@@ -245,7 +253,7 @@ fn tlc_agrees_on_each_mistake() {
         };
         let (_, walk, _, scenario) = all.find(differs).expect("the mistake affects some walk");
         match walk.broken {
-            Some(_) => is_broken_along(&scenario, &walk),
+            Some(_) => assert_tlc_finds_violation(&scenario, &walk),
             None => agree_around(&scenario, &walk, 1),
         }
     }
@@ -344,5 +352,5 @@ fn the_module_contains_only_enabled_mistakes() {
 fn the_configuration_checks_every_property() {
     let configuration = exported(&scenario("nodes 3", &["create /a 1"], &[]), "tla-cfg").expect("a configuration");
     let asked: Vec<&str> = configuration.lines().filter_map(|line| line.strip_prefix("INVARIANT ")).collect();
-    assert_eq!(asked, Property::ZOOKEEPER.into_iter().map(Property::word).map(in_tla).collect::<Vec<_>>());
+    assert_eq!(asked, Property::ZOOKEEPER.into_iter().map(Property::word).map(tla_name).collect::<Vec<_>>());
 }

@@ -2,19 +2,24 @@
 //! clients. Every property is checked after every step.
 
 use crate::common::zab;
-use paxos_playground::protocol::zab::{Beyond, Config, Message, Progress, Reason, Stage, SyncBy, Talk, Timer, Txn};
+use paxos_playground::protocol::zab::{
+    Config, FollowerPhase, LeaderPhase, Message, Reason, SnapshotCause, StoreMessage, SyncMethod, Timer, ZabTxn,
+};
 use paxos_playground::protocol::{Effect, Effects, Input, Protocol, Variant};
-use paxos_playground::world::{Action, Disorder, Envelope, PrimaryOrder};
-use zab::{Node, Play, asked, behind, broken, done, has, missed, node, oracle, reasons, three, with, zxid};
+use paxos_playground::world::{Action, Envelope, OrderViolation, PrimaryOrder};
+use zab::{
+    Node, ZabHarness, broken, complete_request, has_reason, node, oracle, reasons, submit_to_leader, three,
+    with_blank_servers, with_lagging_follower, with_mistake, zxid,
+};
 
 // ----- synchronization
 
 /// Connects a learner to the leader and returns the synchronization method that the leader picks.
-fn synced(play: &mut Play, learner: u8, leader: u8) -> SyncBy {
-    play.name(learner, leader);
+fn synced(play: &mut ZabHarness, learner: u8, leader: u8) -> SyncMethod {
+    play.name_leader(learner, leader);
     loop {
-        let to_leader = !play.on_way(learner, leader).is_empty();
-        let outcome = if to_leader { play.next(learner, leader) } else { play.next(leader, learner) };
+        let to_leader = !play.queued(learner, leader).is_empty();
+        let outcome = if to_leader { play.deliver_next(learner, leader) } else { play.deliver_next(leader, learner) };
         let by = |reason: Reason| match reason {
             Reason::Synchronizes { by, .. } => Some(by),
             _ => None,
@@ -28,18 +33,18 @@ fn synced(play: &mut Play, learner: u8, leader: u8) -> SyncBy {
 
 #[test]
 fn an_up_to_date_learner_gets_an_empty_diff() {
-    let mut play = behind(oracle(3, 2), 0);
-    assert_eq!(synced(&mut play, 3, 1), SyncBy::Nothing);
+    let mut play = with_lagging_follower(oracle(3, 2), 0);
+    assert_eq!(synced(&mut play, 3, 1), SyncMethod::Nothing);
     assert!(play.arrived.iter().any(|text| text == "n1->n3 DIFF(1:1)"));
-    assert_eq!(play.following(3).stage, Progress::UpToDate);
+    assert_eq!(play.following(3).stage, FollowerPhase::UpToDate);
 }
 
 #[test]
 fn a_learner_slightly_behind_gets_a_diff_from_memory() {
     // Taking a snapshot does not truncate the log.
     for snapshot_every in [None, Some(1)] {
-        let mut play = behind(Config { snapshot_every, ..oracle(3, 2) }, 4);
-        assert_eq!(synced(&mut play, 3, 1), SyncBy::CommittedLog);
+        let mut play = with_lagging_follower(Config { snapshot_every, ..oracle(3, 2) }, 4);
+        assert_eq!(synced(&mut play, 3, 1), SyncMethod::CommittedLog);
         assert_eq!(play.log(3), ["1:1", "1:2", "1:3", "1:4", "1:5"]);
         assert_eq!(play.server(3).applied(), play.server(1).applied());
     }
@@ -47,8 +52,8 @@ fn a_learner_slightly_behind_gets_a_diff_from_memory() {
 
 #[test]
 fn a_learner_further_behind_gets_a_diff_from_the_log() {
-    let mut play = behind(Config { committed_log: 2, ..oracle(3, 2) }, 5);
-    assert_eq!(synced(&mut play, 3, 1), SyncBy::TransactionLog);
+    let mut play = with_lagging_follower(Config { committed_log: 2, ..oracle(3, 2) }, 5);
+    assert_eq!(synced(&mut play, 3, 1), SyncMethod::TransactionLog);
     assert_eq!(play.server(3).delivered(), 6);
 }
 
@@ -56,11 +61,11 @@ fn a_learner_further_behind_gets_a_diff_from_the_log() {
 #[test]
 fn a_learner_far_behind_gets_a_snapshot() {
     let small = Config { committed_log: 2, snapshot_every: Some(3), ..oracle(3, 2) };
-    let mut play = behind(small, 8);
-    assert_eq!(synced(&mut play, 3, 1), SyncBy::Snapshot(Beyond::Log));
+    let mut play = with_lagging_follower(small, 8);
+    assert_eq!(synced(&mut play, 3, 1), SyncMethod::Snapshot(SnapshotCause::Log));
     assert_eq!((play.log(3), play.server(3).delivered()), (vec![], 9));
     assert_eq!(play.server(3).applied(), play.server(1).applied());
-    done(&mut play, 1, "next=1");
+    complete_request(&mut play, 1, "next=1");
     // The snapshot survives a crash.
     play.crash(3);
     play.restart(3);
@@ -70,8 +75,8 @@ fn a_learner_far_behind_gets_a_snapshot() {
 #[test]
 fn a_blank_learner_gets_a_snapshot() {
     for count in [0, 5] {
-        let mut play = missed(oracle(3, 2), count);
-        assert_eq!(synced(&mut play, 3, 1), SyncBy::Snapshot(Beyond::Nothing));
+        let mut play = with_blank_servers(oracle(3, 2), count);
+        assert_eq!(synced(&mut play, 3, 1), SyncMethod::Snapshot(SnapshotCause::Nothing));
         assert_eq!((play.log(3), play.server(3).delivered()), (vec![], u64::from(count)));
         assert_eq!(play.server(3).applied(), play.server(1).applied());
     }
@@ -81,21 +86,21 @@ fn a_blank_learner_gets_a_snapshot() {
 /// the whole log in one message.
 #[test]
 fn uncommitted_transactions_are_sent_with_the_snapshot() {
-    let mut play = missed(oracle(3, 2), 3);
+    let mut play = with_blank_servers(oracle(3, 2), 3);
     (1..=3).for_each(|number| play.crash(number));
     play.settle();
     (1..=3).for_each(|number| play.restart(number));
-    play.name(1, 1);
-    play.name(3, 1);
+    play.name_leader(1, 1);
+    play.name_leader(3, 1);
     play.settle();
     assert_eq!((play.log(3).len(), play.server(3).delivered()), (3, 3));
     assert!(play.arrived.iter().any(|text| text == "n1->n3 SNAP(1:3)"));
 }
 
 /// After `before` committed transactions, n1 logs a proposal that no follower receives, and crashes. n2 takes over.
-fn left_over(before: u32) -> Play {
-    let mut play = missed(oracle(3, 2), before);
-    asked(&mut play, 1, "lost=1");
+fn with_orphaned_proposal(before: u32) -> ZabHarness {
+    let mut play = with_blank_servers(oracle(3, 2), before);
+    submit_to_leader(&mut play, 1, "lost=1");
     play.crash(1);
     // The proposal to n2 is lost with the connection.
     assert_eq!(play.world.apply(&step(Action::Break(node(1), node(2)))).err(), None);
@@ -106,39 +111,39 @@ fn left_over(before: u32) -> Play {
 
 #[test]
 fn a_learner_truncates_uncommitted_transactions() {
-    let mut play = left_over(1);
+    let mut play = with_orphaned_proposal(1);
     play.restart(1);
-    assert_eq!(synced(&mut play, 1, 2), SyncBy::Truncation);
+    assert_eq!(synced(&mut play, 1, 2), SyncMethod::Truncation);
     assert_eq!(play.log(1), ["1:1"]);
-    assert_eq!(play.holds(1, "lost"), None);
+    assert_eq!(play.stored_value(1, "lost"), None);
 }
 
 #[test]
 fn a_learner_ahead_of_an_empty_leader_gets_a_snapshot() {
-    let mut play = left_over(0);
+    let mut play = with_orphaned_proposal(0);
     play.restart(1);
-    assert_eq!(synced(&mut play, 1, 2), SyncBy::Snapshot(Beyond::Nothing));
-    assert_eq!((play.log(1), play.holds(1, "lost")), (vec![], None));
+    assert_eq!(synced(&mut play, 1, 2), SyncMethod::Snapshot(SnapshotCause::Nothing));
+    assert_eq!((play.log(1), play.stored_value(1, "lost")), (vec![], None));
 }
 
 #[test]
 fn a_learner_that_diverged_in_an_earlier_epoch_gets_a_snapshot() {
-    let mut play = left_over(1);
-    done(&mut play, 2, "kept=1");
+    let mut play = with_orphaned_proposal(1);
+    complete_request(&mut play, 2, "kept=1");
     play.restart(1);
-    assert_eq!(synced(&mut play, 1, 2), SyncBy::Snapshot(Beyond::Epoch));
-    assert_eq!((play.server(1).delivered(), play.holds(1, "lost")), (2, None));
-    assert_eq!(play.holds(1, "kept").as_deref(), Some("1"));
+    assert_eq!(synced(&mut play, 1, 2), SyncMethod::Snapshot(SnapshotCause::Epoch));
+    assert_eq!((play.server(1).delivered(), play.stored_value(1, "lost")), (2, None));
+    assert_eq!(play.stored_value(1, "kept").as_deref(), Some("1"));
 }
 
 /// n3's last zxid is the start of its epoch, so it wins the next election even against servers with higher IDs.
 #[test]
 fn the_last_leader_is_reelected_if_nothing_was_broadcast() {
-    let mut play = Play::new(Config::majorities(5, 1));
+    let mut play = ZabHarness::new(Config::majorities(5, 1));
     play.crash(5);
     play.crash(4);
     play.elect();
-    assert_eq!(play.leading(3).stage, Stage::Broadcast);
+    assert_eq!(play.leading(3).stage, LeaderPhase::Broadcast);
     assert_eq!(play.server(3).last(), zxid(1, 0));
     play.restart(4);
     play.restart(5);
@@ -150,7 +155,7 @@ fn the_last_leader_is_reelected_if_nothing_was_broadcast() {
     play.settle();
     play.elect();
     assert_eq!(play.following(5).leader, node(3));
-    assert_eq!(play.leading(3).stage, Stage::Broadcast);
+    assert_eq!(play.leading(3).stage, LeaderPhase::Broadcast);
 }
 
 fn step(action: Action<Node>) -> paxos_playground::world::Step<Node> {
@@ -164,12 +169,12 @@ fn a_command_is_proposed_acknowledged_committed_delivered_and_answered() {
     let mut play = three();
     play.lead(1, &[2, 3]);
     play.arrived.clear();
-    done(&mut play, 1, "x=1");
+    complete_request(&mut play, 1, "x=1");
     let between: Vec<&str> =
         play.arrived.iter().map(String::as_str).filter(|text| text.starts_with("n1->n2")).collect();
     assert_eq!(between, ["n1->n2 PROPOSAL(1:1)", "n1->n2 COMMIT(1:1)"]);
     for number in 1..=3 {
-        assert_eq!(play.holds(number, "x").as_deref(), Some("1"));
+        assert_eq!(play.stored_value(number, "x").as_deref(), Some("1"));
     }
 }
 
@@ -178,10 +183,10 @@ fn a_command_is_proposed_acknowledged_committed_delivered_and_answered() {
 fn a_duplicate_proposal_is_tolerated() {
     let mut play = three();
     play.lead(1, &[2]);
-    done(&mut play, 1, "x=1");
+    complete_request(&mut play, 1, "x=1");
     let config = play.world.config().clone();
     let mut server = play.running(2).expect("the node is running").clone();
-    let txn: Txn = play.server(2).disk().log().next().expect("x").clone();
+    let txn: ZabTxn = play.server(2).disk().log().next().expect("x").clone();
     let mut out = Effects::<Node>::default();
     server.handle(&config, Input::Deliver { from: node(1), message: Message::Proposal { txn } }, &mut out);
     let effects = out.into_vec();
@@ -192,43 +197,43 @@ fn a_duplicate_proposal_is_tolerated() {
 /// A follower acknowledges a proposal, reconnects and must truncate it. The leader must discard the acknowledgement.
 #[test]
 fn acknowledgements_from_before_a_reconnect_do_not_count() {
-    let mut play = Play::new(oracle(5, 1));
+    let mut play = ZabHarness::new(oracle(5, 1));
     play.lead(1, &[2, 3, 4, 5]);
-    asked(&mut play, 1, "x=1");
-    play.next(1, 2);
-    play.next(2, 1);
+    submit_to_leader(&mut play, 1, "x=1");
+    play.deliver_next(1, 2);
+    play.deliver_next(2, 1);
     assert_eq!(play.leading(1).outstanding[0].acks.len(), 2);
     play.fire(2, Timer::Silence);
-    play.next(2, 1);
-    play.name(2, 1);
-    while !play.on_way(1, 2).iter().any(|text| text.starts_with("TRUNC")) {
-        match play.on_way(2, 1).is_empty() {
-            true => play.next(1, 2),
-            false => play.next(2, 1),
+    play.deliver_next(2, 1);
+    play.name_leader(2, 1);
+    while !play.queued(1, 2).iter().any(|text| text.starts_with("TRUNC")) {
+        match play.queued(2, 1).is_empty() {
+            true => play.deliver_next(1, 2),
+            false => play.deliver_next(2, 1),
         };
     }
     assert_eq!(play.leading(1).outstanding[0].acks.len(), 1, "only the leader's acknowledgement remains");
     play.settle();
-    assert_eq!(play.holds(2, "x").as_deref(), Some("1"));
+    assert_eq!(play.stored_value(2, "x").as_deref(), Some("1"));
 }
 
 #[test]
 fn an_observer_receives_commits_but_never_counts_toward_a_quorum() {
-    let mut play = Play::new(Config { servers: 4, observers: 1, ..oracle(4, 1) });
-    play.name(1, 1);
-    play.name(4, 1);
+    let mut play = ZabHarness::new(Config { servers: 4, observers: 1, ..oracle(4, 1) });
+    play.name_leader(1, 1);
+    play.name_leader(4, 1);
     play.settle();
     assert_eq!(play.leading(1).epoch, None, "one voter and an observer are no quorum of three");
-    play.name(2, 1);
+    play.name_leader(2, 1);
     play.settle();
-    assert_eq!(play.following(4).stage, Progress::UpToDate);
+    assert_eq!(play.following(4).stage, FollowerPhase::UpToDate);
     play.arrived.clear();
-    done(&mut play, 1, "x=1");
+    complete_request(&mut play, 1, "x=1");
     assert!(play.arrived.contains(&"n1->n4 INFORM(1:1)".to_owned()));
     assert!(!play.arrived.iter().any(|text| text.starts_with("n4->n1 ACK")));
-    assert_eq!(play.holds(4, "x").as_deref(), Some("1"));
+    assert_eq!(play.stored_value(4, "x").as_deref(), Some("1"));
     // An observer never wins an election, even with the highest ID.
-    let mut play = Play::new(Config { servers: 4, observers: 1, ..Config::majorities(4, 1) });
+    let mut play = ZabHarness::new(Config { servers: 4, observers: 1, ..Config::majorities(4, 1) });
     play.elect();
     assert_eq!(play.following(4).leader, node(3));
 }
@@ -237,13 +242,13 @@ fn an_observer_receives_commits_but_never_counts_toward_a_quorum() {
 
 #[test]
 fn pings_keep_a_leader_and_its_followers_together() {
-    let mut play = Play::new(Config::majorities(3, 1));
+    let mut play = ZabHarness::new(Config::majorities(3, 1));
     play.elect();
     for _ in 0..5 {
         play.fire(3, Timer::Ping);
         play.settle();
         play.fire(3, Timer::Quorum);
-        assert_eq!(play.leading(3).stage, Stage::Broadcast);
+        assert_eq!(play.leading(3).stage, LeaderPhase::Broadcast);
     }
 }
 
@@ -255,13 +260,13 @@ fn a_forwarded_and_retried_command_is_applied_once() {
     play.lead(1, &[2, 3]);
     // c2 contacts n2 first.
     play.ask(2, "x=1");
-    play.settle_without(|_, _, message| matches!(message, Some(Message::Talk(Talk::Reply { .. }))));
-    assert_eq!(play.holds(1, "x").as_deref(), Some("1"));
-    done(&mut play, 1, "x=2");
+    play.settle_without(|_, _, message| matches!(message, Some(Message::Talk(StoreMessage::Reply { .. }))));
+    assert_eq!(play.stored_value(1, "x").as_deref(), Some("1"));
+    complete_request(&mut play, 1, "x=2");
     play.fire(2, Timer::Retry);
     play.settle();
     assert_eq!(play.client(2).waits_for(), None);
-    assert_eq!((play.holds(1, "x").as_deref(), play.log(1).len()), (Some("2"), 2));
+    assert_eq!((play.stored_value(1, "x").as_deref(), play.log(1).len()), (Some("2"), 2));
 }
 
 /// n1 commits and crashes before it replies. n2 applies the transaction, becomes leader and answers the client's retry.
@@ -270,18 +275,19 @@ fn a_forwarded_and_retried_command_is_applied_once() {
 fn the_ledger_records_the_answer_to_a_retry() {
     let mut play = three();
     play.lead(1, &[2]);
-    asked(&mut play, 1, "x=1");
-    play.next(1, 2);
+    submit_to_leader(&mut play, 1, "x=1");
+    play.deliver_next(1, 2);
     let ack = Envelope { from: node(2), to: node(1), message: Message::Ack { zxid: zxid(1, 1) } };
-    play.crash_in(Action::Deliver(ack), Some(1));
-    assert_eq!(play.on_way(1, 2).first().map(String::as_str), Some("COMMIT(1:1)"));
-    play.next(1, 2);
-    let told =
-        |play: &Play| play.world.ledger().broadcasts().answered().of(0).map(|told| told.server).collect::<Vec<_>>();
+    play.take_with_crash(Action::Deliver(ack), Some(1));
+    assert_eq!(play.queued(1, 2).first().map(String::as_str), Some("COMMIT(1:1)"));
+    play.deliver_next(1, 2);
+    let told = |play: &ZabHarness| {
+        play.world.ledger().broadcasts().answered().of(0).map(|told| told.server).collect::<Vec<_>>()
+    };
     assert_eq!((play.server(2).delivered(), told(&play)), (1, vec![]), "n2 applied the transaction without replying");
     play.settle();
-    play.name(3, 2);
-    play.name(2, 2);
+    play.name_leader(3, 2);
+    play.name_leader(2, 2);
     play.settle();
     assert_eq!(told(&play), [], "a new primary does not reply for transactions it applied earlier");
     while play.client(1).waits_for().is_some() {
@@ -300,7 +306,7 @@ fn a_superseded_request_is_not_answered() {
     let Envelope { from, message, .. } =
         play.world.network().distinct().next().cloned().expect("a request is in flight");
     play.settle();
-    done(&mut play, 1, "x=2");
+    complete_request(&mut play, 1, "x=2");
     let (config, mut server) = (play.world.config().clone(), play.running(1).expect("n1 runs").clone());
     let mut out = Effects::<Node>::default();
     server.handle(&config, Input::Deliver { from, message }, &mut out);
@@ -312,13 +318,13 @@ fn a_superseded_request_is_not_answered() {
 
 #[test]
 fn the_step_that_makes_a_mistake_names_it() {
-    let mut play = Play::unjudged(with(oracle(3, 2), Variant::CommitWithoutQuorum));
+    let mut play = ZabHarness::unchecked(with_mistake(oracle(3, 2), Variant::CommitWithoutQuorum));
     play.lead(1, &[2]);
     play.ask(1, "x=1");
     let request = play.world.network().distinct().next().cloned().expect("a request is in flight");
     let outcome = play.take(Action::Deliver(request));
-    assert!(has(&outcome, |reason| matches!(reason, Reason::Mistake(Variant::CommitWithoutQuorum))));
+    assert!(has_reason(&outcome, |reason| matches!(reason, Reason::Mistake(Variant::CommitWithoutQuorum))));
     let (property, disorder) = broken(&play.world).expect("expected a violation");
     assert_eq!(property, PrimaryOrder::QuorumLogged);
-    assert!(matches!(disorder, Disorder::NoQuorum(_, servers) if servers == [node(1)]));
+    assert!(matches!(disorder, OrderViolation::NoQuorum(_, servers) if servers == [node(1)]));
 }

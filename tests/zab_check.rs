@@ -3,11 +3,11 @@
 
 use crate::common::long::is_long;
 use crate::common::zab;
-use paxos_playground::check::{Allowance, Bound, Bounds, Cluster, Model, Question, Search, Verdict};
-use paxos_playground::protocol::zab::{Config, Election, Message, Talk};
+use paxos_playground::check::{Bound, Bounds, Cluster, Model, Question, Search, SearchBudget, SearchVerdict};
+use paxos_playground::protocol::zab::{Config, Election, Message, StoreMessage};
 use paxos_playground::protocol::{Quorums, Variant};
 use paxos_playground::world::{Action, Envelope, NetworkKind, PrimaryOrder, Property, World};
-use zab::{Node, Play, client, node, oracle, value, with};
+use zab::{Node, ZabHarness, client, node, oracle, value, with_mistake};
 
 /// The allowance of a search. `looks` is the number of times each server may abandon its leader.
 #[derive(Clone, Copy)]
@@ -22,9 +22,9 @@ const NOTHING: Allowed = Allowed { looks: 0, crashes: 0, breaks: 0 };
 fn cluster(start: World<Node>, operations: &[(u8, &str)], allowed: Allowed) -> Cluster<Node> {
     let quorums = Quorums::majorities(start.config().voters());
     let request = |(number, operation): &(u8, &str)| (client(*number), value(operation));
-    let allowance = Allowance { ballots: allowed.looks, crashes: allowed.crashes, wipes: 0, breaks: allowed.breaks };
+    let allowance = SearchBudget { ballots: allowed.looks, crashes: allowed.crashes, wipes: 0, breaks: allowed.breaks };
     let model = Cluster::new(start, operations.iter().map(request).collect(), quorums, allowance);
-    model.asked(Question::primary_order())
+    model.with_questions(Question::primary_order())
 }
 
 fn fresh(config: Config) -> World<Node> {
@@ -32,7 +32,7 @@ fn fresh(config: Config) -> World<Node> {
 }
 
 /// Searches up to `max_depth` steps. Returns the verdict and the number of distinct states.
-fn search(model: Cluster<Node>, max_depth: u32) -> (Verdict<<Cluster<Node> as Model>::Step>, u64) {
+fn search(model: Cluster<Node>, max_depth: u32) -> (SearchVerdict<<Cluster<Node> as Model>::Step>, u64) {
     let mut search = Search::new(model, Bounds { max_depth, ..Bounds::default() });
     let verdict = search.run().clone();
     (verdict, search.covered().distinct)
@@ -42,7 +42,7 @@ fn search(model: Cluster<Node>, max_depth: u32) -> (Verdict<<Cluster<Node> as Mo
 #[track_caller]
 fn holds(config: Config, operations: &[(u8, &str)], allowed: Allowed, distinct: u64) {
     let (verdict, seen) = search(cluster(fresh(config), operations, allowed), u32::MAX);
-    assert!(matches!(verdict, Verdict::Holds), "{verdict:?}");
+    assert!(matches!(verdict, SearchVerdict::Holds), "{verdict:?}");
     assert_eq!(seen, distinct);
 }
 
@@ -73,40 +73,40 @@ fn three_servers_with_faults() {
 fn two_servers_with_fast_leader_election() {
     let config = Config { election: Election::Fast, ..Config::majorities(2, 1) };
     let (verdict, seen) = search(cluster(fresh(config), &[], NOTHING), 14);
-    assert!(matches!(verdict, Verdict::HoldsWithin(Bound::Depth(14))), "{verdict:?}");
+    assert!(matches!(verdict, SearchVerdict::HoldsWithin(Bound::Depth(14))), "{verdict:?}");
     assert!(seen > 500, "only {seen}");
 }
 
 /// The starting state, client requests and allowance of a search.
 struct Trial {
-    start: fn(Config) -> Play,
+    start: fn(Config) -> ZabHarness,
     operations: &'static [(u8, &'static str)],
     allowed: Allowed,
 }
 
 /// Each mistake must be found within this many states.
-const MOST_STATES: u64 = 1_100_000;
+const MAX_STATES: u64 = 1_100_000;
 
 /// Asserts that the mistake's shortest counterexample has `steps` steps, and that the correct protocol has none up to
 /// that depth.
 #[track_caller]
-fn found(variant: Variant, property: PrimaryOrder, trial: &Trial, steps: usize) {
+fn assert_found(variant: Variant, property: PrimaryOrder, trial: &Trial, steps: usize) {
     let model = |config: Config| {
         let start = (trial.start)(config).world;
-        cluster(start, trial.operations, trial.allowed).asked(vec![Question::Holds(Property::Order(property))])
+        cluster(start, trial.operations, trial.allowed).with_questions(vec![Question::Holds(Property::Order(property))])
     };
-    let (verdict, seen) = search(model(with(oracle(3, 2), variant)), u32::MAX);
-    let Verdict::Violated { script, .. } = verdict else { panic!("{}: {verdict:?}", variant.word()) };
+    let (verdict, seen) = search(model(with_mistake(oracle(3, 2), variant)), u32::MAX);
+    let SearchVerdict::Violated { script, .. } = verdict else { panic!("{}: {verdict:?}", variant.word()) };
     let (verdict, without) = search(model(oracle(3, 2)), steps as u32);
     eprintln!("{}: {} steps, {seen} states; without it {without}", variant.word(), script.len());
     assert_eq!(script.len(), steps, "{}", variant.word());
-    assert!(seen <= MOST_STATES, "{}: {seen} states", variant.word());
-    assert!(matches!(verdict, Verdict::Holds | Verdict::HoldsWithin(Bound::Depth(_))), "{verdict:?}");
+    assert!(seen <= MAX_STATES, "{}: {seen} states", variant.word());
+    assert!(matches!(verdict, SearchVerdict::Holds | SearchVerdict::HoldsWithin(Bound::Depth(_))), "{verdict:?}");
 }
 
 /// n1 leads, n2 follows, and n3 looks for a leader.
-fn led(config: Config) -> Play {
-    let mut play = Play::unjudged(config);
+fn with_leader(config: Config) -> ZabHarness {
+    let mut play = ZabHarness::unchecked(config);
     play.lead(1, &[2]);
     play
 }
@@ -116,36 +116,36 @@ const LOOKS: Allowed = Allowed { looks: 1, ..NOTHING };
 /// The primary answers the client without waiting for a quorum, then loses leadership.
 #[test]
 fn commit_without_quorum_is_found() {
-    let trial = Trial { start: led, operations: &[(1, "x=1")], allowed: LOOKS };
-    found(Variant::CommitWithoutQuorum, PrimaryOrder::AnsweredKept, &trial, 11);
+    let trial = Trial { start: with_leader, operations: &[(1, "x=1")], allowed: LOOKS };
+    assert_found(Variant::CommitWithoutQuorum, PrimaryOrder::AnsweredKept, &trial, 11);
 }
 
 /// n3 misses a proposal made during its synchronization, then acknowledges the next one.
 #[test]
 fn forget_late_joiner_is_found() {
-    let trial = Trial { start: led, operations: &[(1, "x=1"), (2, "x=2")], allowed: NOTHING };
-    found(Variant::ForgetLateJoiner, PrimaryOrder::LocalPrimaryOrder, &trial, 19);
+    let trial = Trial { start: with_leader, operations: &[(1, "x=1"), (2, "x=2")], allowed: NOTHING };
+    assert_found(Variant::ForgetLateJoiner, PrimaryOrder::LocalPrimaryOrder, &trial, 19);
 }
 
 #[test]
 fn apply_twice_is_found() {
-    let trial = Trial { start: led, operations: &[(1, "x=1")], allowed: NOTHING };
-    found(Variant::ApplyTwice, PrimaryOrder::DoneOnce, &trial, 7);
+    let trial = Trial { start: with_leader, operations: &[(1, "x=1")], allowed: NOTHING };
+    assert_found(Variant::ApplyTwice, PrimaryOrder::DoneOnce, &trial, 7);
 }
 
 /// n2 switches from n1 to n3 but still acknowledges a proposal from n1.
 #[test]
 fn old_epoch_proposal_is_found() {
-    let trial = Trial { start: led, operations: &[(1, "x=1")], allowed: LOOKS };
-    found(Variant::OldEpochProposal, PrimaryOrder::AnsweredKept, &trial, 13);
+    let trial = Trial { start: with_leader, operations: &[(1, "x=1")], allowed: LOOKS };
+    assert_found(Variant::OldEpochProposal, PrimaryOrder::AnsweredKept, &trial, 13);
 }
 
 /// n1 logged a proposal that no follower received, and restarted. n2 leads n3, so n1 must truncate when it joins.
-fn left_over(config: Config) -> Play {
-    let mut play = led(config);
-    zab::done(&mut play, 1, "x=0");
+fn with_orphaned_proposal(config: Config) -> ZabHarness {
+    let mut play = with_leader(config);
+    zab::complete_request(&mut play, 1, "x=0");
     play.ask(1, "x=1");
-    play.settle_without(|_, _, message| !matches!(message, Some(Message::Talk(Talk::Request { .. }))));
+    play.settle_without(|_, _, message| !matches!(message, Some(Message::Talk(StoreMessage::Request { .. }))));
     play.crash(1);
     play.take(Action::Break(node(1), node(2)));
     play.settle();
@@ -156,19 +156,19 @@ fn left_over(config: Config) -> Play {
 
 #[test]
 fn skip_trunc_is_found() {
-    let trial = Trial { start: left_over, operations: &[(2, "x=2")], allowed: NOTHING };
-    found(Variant::SkipTrunc, PrimaryOrder::TotalOrder, &trial, 13);
+    let trial = Trial { start: with_orphaned_proposal, operations: &[(2, "x=2")], allowed: NOTHING };
+    assert_found(Variant::SkipTrunc, PrimaryOrder::TotalOrder, &trial, 13);
 }
 
 /// n2 crashes after the first effect of handling n1's new epoch. That effect is normally the disk write, but with the
 /// mistake it is the acknowledgement.
-fn crashed_in_discovery(config: Config) -> Play {
-    let mut play = Play::unjudged(config);
-    play.name(1, 1);
-    play.name(2, 1);
-    play.next(2, 1);
+fn crashed_in_discovery(config: Config) -> ZabHarness {
+    let mut play = ZabHarness::unchecked(config);
+    play.name_leader(1, 1);
+    play.name_leader(2, 1);
+    play.deliver_next(2, 1);
     let envelope = Envelope { from: node(1), to: node(2), message: Message::LeaderInfo { epoch: 1 } };
-    play.crash_in(Action::Deliver(envelope), Some(1));
+    play.take_with_crash(Action::Deliver(envelope), Some(1));
     play
 }
 
@@ -176,14 +176,14 @@ fn crashed_in_discovery(config: Config) -> Play {
 #[test]
 fn ack_epoch_unwritten_is_found() {
     let trial = Trial { start: crashed_in_discovery, operations: &[], allowed: LOOKS };
-    found(Variant::AckEpochUnwritten, PrimaryOrder::OnePrimary, &trial, 18);
+    assert_found(Variant::AckEpochUnwritten, PrimaryOrder::OnePrimary, &trial, 18);
 }
 
 /// n1 starts serving before any follower has its history, so it delivers a transaction that no quorum has logged.
 #[test]
 fn active_unsynchronized_is_found() {
-    let trial = Trial { start: left_over, operations: &[], allowed: LOOKS };
-    found(Variant::ActiveUnsynchronized, PrimaryOrder::QuorumLogged, &trial, 8);
+    let trial = Trial { start: with_orphaned_proposal, operations: &[], allowed: LOOKS };
+    assert_found(Variant::ActiveUnsynchronized, PrimaryOrder::QuorumLogged, &trial, 8);
 }
 
 /// Runs only with `PAXOS_LONG=1`, because these searches take minutes.
@@ -199,9 +199,9 @@ fn deep_mistakes_are_found_from_the_initial_state() {
         (Variant::ActiveUnsynchronized, PrimaryOrder::AnsweredKept, operations, LOOKS, 20),
         (Variant::AckEpochUnwritten, PrimaryOrder::OnePrimary, &[], crash, 22),
     ] {
-        let model = cluster(fresh(with(oracle(3, 1), variant)), operations, allowed);
-        let (verdict, seen) = search(model.asked(vec![Question::Holds(Property::Order(property))]), u32::MAX);
-        let Verdict::Violated { script, .. } = verdict else { panic!("{}: {verdict:?}", variant.word()) };
+        let model = cluster(fresh(with_mistake(oracle(3, 1), variant)), operations, allowed);
+        let (verdict, seen) = search(model.with_questions(vec![Question::Holds(Property::Order(property))]), u32::MAX);
+        let SearchVerdict::Violated { script, .. } = verdict else { panic!("{}: {verdict:?}", variant.word()) };
         eprintln!("{}: {} steps, {seen} states", variant.word(), script.len());
         assert_eq!(script.len(), steps, "{}", variant.word());
     }

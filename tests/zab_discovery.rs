@@ -1,16 +1,16 @@
 //! Manually driven tests of ZooKeeper's handshake and of fast leader election, which the Zab paper leaves open.
 
 use crate::common::zab;
-use paxos_playground::protocol::zab::{Config, Progress, State, Timer};
-use zab::{Play, done, node, three};
+use paxos_playground::protocol::zab::{Config, FollowerPhase, PeerState, Timer};
+use zab::{ZabHarness, complete_request, node, three};
 
 // ----- handshake and election
 
 #[test]
 fn the_handshake_messages_arrive_in_order() {
     let mut play = three();
-    play.name(1, 1);
-    play.name(2, 1);
+    play.name_leader(1, 1);
+    play.name_leader(2, 1);
     play.settle();
     let expected = [
         "n2->n1 FOLLOWERINFO(0)",
@@ -26,15 +26,15 @@ fn the_handshake_messages_arrive_in_order() {
 
 #[test]
 fn elections_compare_epoch_then_zxid_then_server_id() {
-    let mut play = Play::new(Config::majorities(3, 1));
+    let mut play = ZabHarness::new(Config::majorities(3, 1));
     play.elect();
-    assert_eq!(play.server(3).state(), State::Leading, "the highest ID wins");
+    assert_eq!(play.server(3).state(), PeerState::Leading, "the highest ID wins");
     // n1 and n2 continue without n3. n3 returns with an older history and loses despite its higher ID.
     play.crash(3);
     play.settle();
     play.elect();
     assert_eq!(play.leading(2).epoch, Some(2));
-    done(&mut play, 1, "x=1");
+    complete_request(&mut play, 1, "x=1");
     play.crash(1);
     play.crash(2);
     [1, 3].into_iter().for_each(|number| play.restart(number));
@@ -45,7 +45,7 @@ fn elections_compare_epoch_then_zxid_then_server_id() {
 /// Two candidates get two votes each. Once the halves can communicate, the higher vote wins.
 #[test]
 fn a_split_vote_is_settled_by_the_order_of_votes() {
-    let mut play = Play::new(Config::majorities(4, 1));
+    let mut play = ZabHarness::new(Config::majorities(4, 1));
     // Partition n1 and n2 from n3 and n4, so that neither half has a quorum.
     let apart = |from: u8, to: u8| (from <= 2) != (to <= 2);
     (1..=4).for_each(|number| drop(play.fire(number, Timer::Notify)));
@@ -59,7 +59,7 @@ fn a_split_vote_is_settled_by_the_order_of_votes() {
 
 #[test]
 fn a_late_server_adopts_the_established_leader_and_round() {
-    let mut play = Play::new(Config::majorities(3, 1));
+    let mut play = ZabHarness::new(Config::majorities(3, 1));
     play.crash(3);
     play.elect();
     let round = play.server(2).round();
@@ -72,7 +72,7 @@ fn a_late_server_adopts_the_established_leader_and_round() {
 
 #[test]
 fn a_quorum_that_agrees_waits_a_little_for_a_better_vote() {
-    let mut play = Play::new(Config::majorities(3, 1));
+    let mut play = ZabHarness::new(Config::majorities(3, 1));
     let from_3 = |from, to| from == node(3) || to == node(3);
     [1, 2].into_iter().for_each(|number| drop(play.fire(number, Timer::Notify)));
     play.settle_without(|from, to, _| from_3(from, to));
@@ -90,9 +90,9 @@ fn a_leader_continues_when_a_follower_has_accepted_a_higher_epoch() {
     let mut play = three();
     // n3 accepts epochs 1 and 2 without establishing either.
     for _ in 0..2 {
-        play.name(3, 3);
-        play.name(2, 3);
-        play.next(2, 3);
+        play.name_leader(3, 3);
+        play.name_leader(2, 3);
+        play.deliver_next(2, 3);
         play.crash(2);
         play.restart(2);
         play.fire(3, Timer::Quorum);
@@ -101,13 +101,13 @@ fn a_leader_continues_when_a_follower_has_accepted_a_higher_epoch() {
     assert_eq!((play.server(3).disk().accepted_epoch, play.server(2).disk().accepted_epoch), (2, 0));
     play.lead(1, &[2]);
     assert_eq!(play.leading(1).epoch, Some(1));
-    play.name(3, 1);
+    play.name_leader(3, 1);
     play.settle();
     assert!(play.is_looking(3), "n3 refuses epoch 1");
-    assert_eq!((play.leading(1).epoch, play.following(2).stage), (Some(1), Progress::UpToDate));
+    assert_eq!((play.leading(1).epoch, play.following(2).stage), (Some(1), FollowerPhase::UpToDate));
     play.fire(1, Timer::Quorum);
     play.settle();
     play.lead(1, &[3]);
     assert_eq!(play.leading(1).epoch, Some(3), "the next election goes above what n3 has accepted");
-    assert_eq!(play.following(3).stage, Progress::UpToDate);
+    assert_eq!(play.following(3).stage, FollowerPhase::UpToDate);
 }

@@ -10,12 +10,12 @@ use crate::common::long::usual_or_long;
 use crate::common::zab;
 use crate::common::zab_walk;
 use golden::Dice;
-use paxos_playground::protocol::zab::{Config, History, KeyValue, Reason, Write, Zxid};
+use paxos_playground::protocol::zab::{Config, KeyValue, Reason, SnapPayload, Write, Zxid};
 use paxos_playground::protocol::{Effect, NodeId, Transaction, Variant, majority};
-use paxos_playground::world::{Action, NetworkKind, Outcome, Step, World};
+use paxos_playground::world::{Action, NetworkKind, Step, StepOutcome, World};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
-use zab::{Cluster, Node, node, oracle, value, with};
+use zab::{Cluster, Node, node, oracle, value, with_mistake};
 use zab_walk::random_step;
 
 /// A transaction that a primary broadcast.
@@ -29,7 +29,7 @@ struct Broadcast {
 }
 
 /// An action of a follower.
-enum Deed {
+enum FollowerAction {
     /// Stored its acknowledgement of NEWEPOCH for this epoch.
     Acknowledges(u32),
     /// Accepted a proposal in phase 3. The second field is the follower's f.p at that time.
@@ -43,7 +43,7 @@ struct Record {
     /// Each server's delivered transactions, by slot. After a crash, a server must deliver the same sequence again.
     delivered: BTreeMap<NodeId, Vec<Transaction>>,
     /// The servers that delivered two different transactions in one slot.
-    delivered_otherwise: BTreeSet<NodeId>,
+    inconsistent_servers: BTreeSet<NodeId>,
     /// Each server's delivered transactions since its last start.
     since_start: BTreeMap<NodeId, Vec<Transaction>>,
     /// Transactions delivered before a quorum had logged them, with the number of servers that had.
@@ -52,14 +52,14 @@ struct Record {
     /// Epoch, primary, and initial history.
     established: Vec<(u32, NodeId, Vec<Zxid>)>,
     committed: BTreeSet<Zxid>,
-    deeds: BTreeMap<NodeId, Vec<Deed>>,
+    follower_actions: BTreeMap<NodeId, Vec<FollowerAction>>,
     crashes: usize,
 }
 
 impl Record {
-    fn note(&mut self, before: &Cluster, step: &Step<Node>, outcome: &Outcome<Node>, world: &Cluster) {
+    fn note(&mut self, before: &Cluster, step: &Step<Node>, outcome: &StepOutcome<Node>, world: &Cluster) {
         let server = step.action.node();
-        let f_p = before.place(server).map_or(0, |place| place.disk.accepted_epoch);
+        let f_p = before.host(server).map_or(0, |place| place.disk.accepted_epoch);
         let performed = outcome.performed.iter().map(|performed| &performed.effect);
         performed.for_each(|effect| self.note_effect(server, f_p, effect, world));
         let installed = outcome.performed.iter().find_map(|performed| match &performed.effect {
@@ -67,19 +67,19 @@ impl Record {
             _ => None,
         });
         if let (Some(history), Action::Deliver(envelope)) = (installed, &step.action) {
-            self.take_over(envelope.from, server, history);
+            self.install_snapshot(envelope.from, server, history);
         }
         if matches!(step.action, Action::Crash(_)) || outcome.crashed_after.is_some() {
             self.crashes += 1;
             // Transactions in the stored snapshot count as delivered after the restart.
-            let kept = world.place(server).map_or(0, |place| place.disk.snapshot().count as usize);
+            let kept = world.host(server).map_or(0, |place| place.disk.snapshot().count as usize);
             let ever = self.delivered.get(&server).into_iter().flatten();
             self.since_start.insert(server, ever.take(kept).cloned().collect());
         }
     }
 
     /// Records an installed snapshot. The receiver is treated as having delivered all the transactions in it.
-    fn take_over(&mut self, from: NodeId, server: NodeId, history: &History<KeyValue>) {
+    fn install_snapshot(&mut self, from: NodeId, server: NodeId, history: &SnapPayload<KeyValue>) {
         for txn in &history.log {
             self.logged.entry(txn.transaction()).or_default().insert(server);
         }
@@ -88,7 +88,7 @@ impl Record {
         let ever = self.delivered.entry(server).or_default();
         let both = count.min(ever.len());
         if theirs[..both] != ever[..both] {
-            self.delivered_otherwise.insert(server);
+            self.inconsistent_servers.insert(server);
         }
         ever.extend_from_slice(&theirs[both..]);
         let since_start = self.since_start.entry(server).or_default();
@@ -100,13 +100,13 @@ impl Record {
     fn note_effect(&mut self, server: NodeId, f_p: u32, effect: &Effect<Node>, world: &Cluster) {
         match effect {
             Effect::Persist(Write::AcceptedEpoch(epoch)) => {
-                self.deeds.entry(server).or_default().push(Deed::Acknowledges(*epoch));
+                self.follower_actions.entry(server).or_default().push(FollowerAction::Acknowledges(*epoch));
             }
             Effect::Persist(Write::Logged(txn)) => {
                 self.logged.entry(txn.transaction()).or_default().insert(server);
             }
             Effect::Explain(Reason::Logs { txn }) => {
-                self.deeds.entry(server).or_default().push(Deed::Accepts(txn.zxid, f_p));
+                self.follower_actions.entry(server).or_default().push(FollowerAction::Accepts(txn.zxid, f_p));
             }
             Effect::Explain(Reason::Proposes { txn, .. }) => {
                 let transaction = txn.transaction();
@@ -119,7 +119,7 @@ impl Record {
                 self.committed.insert(*zxid);
             }
             Effect::Explain(Reason::Established { epoch, .. }) => {
-                let disk = &world.place(server).expect("the node exists").disk;
+                let disk = &world.host(server).expect("the node exists").disk;
                 let before = self.delivered.get(&server).into_iter().flatten().take(disk.first() as usize);
                 let before = before.map(|txn| Zxid::new(txn.epoch, txn.counter));
                 let history = before.chain(disk.log().map(|txn| txn.zxid)).collect();
@@ -142,7 +142,7 @@ impl Record {
         since_start.push(transaction.clone());
         let ever = self.delivered.entry(server).or_default();
         match ever.get(place) {
-            Some(other) if *other != transaction => drop(self.delivered_otherwise.insert(server)),
+            Some(other) if *other != transaction => drop(self.inconsistent_servers.insert(server)),
             Some(_) => {}
             None => ever.push(transaction),
         }
@@ -172,7 +172,7 @@ fn integrity(record: &Record) -> bool {
 fn total_order(record: &Record) -> bool {
     let mut pairs = record.orders().flat_map(|order| order.windows(2));
     let kept = pairs.all(|pair| !record.orders().any(|order| lacks_before(order, &pair[0], &pair[1])));
-    kept && record.delivered_otherwise.is_empty()
+    kept && record.inconsistent_servers.is_empty()
 }
 
 /// "If some process p delivers ⟨v, z⟩ and some process q delivers ⟨v', z'⟩, then either p delivers ⟨v', z'⟩ or q
@@ -224,15 +224,15 @@ fn one_primary_of_an_epoch(record: &Record) -> bool {
 /// A follower acknowledges strictly increasing epochs. In phase 3 it accepts proposals only from its f.p, the last
 /// epoch it acknowledged.
 fn accepted_only_in_the_acknowledged_epoch(record: &Record) -> bool {
-    record.deeds.values().all(|deeds| {
+    record.follower_actions.values().all(|deeds| {
         let mut acknowledged = 0;
         deeds.iter().all(|deed| match deed {
-            Deed::Acknowledges(epoch) => {
+            FollowerAction::Acknowledges(epoch) => {
                 let is_later = *epoch > acknowledged;
                 acknowledged = *epoch;
                 is_later
             }
-            Deed::Accepts(zxid, f_p) => zxid.epoch == *f_p && *f_p == acknowledged,
+            FollowerAction::Accepts(zxid, f_p) => zxid.epoch == *f_p && *f_p == acknowledged,
         })
     })
 }
@@ -376,7 +376,7 @@ const BROKEN_BY: [(Claim, Variant); 7] = [
 #[test]
 fn mistakes_violate_the_expected_claims() {
     for (property, variant) in BROKEN_BY {
-        let config = with(oracle(3, 2), variant);
+        let config = with_mistake(oracle(3, 2), variant);
         let mut records = (0..60).map(|seed| walk(&config, seed, STEPS));
         assert!(records.any(|record| !property(&record)), "{}", variant.word());
     }

@@ -4,10 +4,10 @@
 use crate::common::faults;
 use crate::common::long::usual_or_long;
 use crate::common::zab;
-use faults::{Faults, done};
-use paxos_playground::protocol::zab::{Config, KeyValue, Message, Reason, Server, Talk};
+use faults::{Faults, applied_counts};
+use paxos_playground::protocol::zab::{Config, KeyValue, Message, Reason, Server, StoreMessage};
 use paxos_playground::protocol::{Effect, NodeId, Quorums};
-use paxos_playground::sim::{Event, Occurrence, Simulation};
+use paxos_playground::sim::{Event, SimEventKind, Simulation};
 use paxos_playground::world::Property;
 use std::collections::BTreeSet;
 use zab::{Node, broken};
@@ -29,25 +29,25 @@ const FAULTS: Faults = Faults {
 };
 
 fn servers(state: &Simulation<Node>) -> impl Iterator<Item = &Server<KeyValue>> {
-    let running = |id| state.world().place(id).and_then(|place| place.running.as_ref());
+    let running = |id| state.world().host(id).and_then(|place| place.running.as_ref());
     NodeId::all(state.world().config().servers).filter_map(move |id| running(id)?.node.server())
 }
 
 /// The observations from one run.
 #[derive(Default)]
 struct Run {
-    told: BTreeSet<(NodeId, u32)>,
+    acknowledged: BTreeSet<(NodeId, u32)>,
     established: u64,
     broken_connections: u64,
 }
 
 impl Run {
     fn note(&mut self, event: &Event<Node>) {
-        self.broken_connections += u64::from(matches!(event.what, Occurrence::Noticed(_)));
+        self.broken_connections += u64::from(matches!(event.what, SimEventKind::Noticed(_)));
         for performed in &event.performed {
             match &performed.effect {
-                Effect::Send { to, message: Message::Talk(Talk::Reply { sequence, .. }) } => {
-                    self.told.insert((*to, *sequence));
+                Effect::Send { to, message: Message::Talk(StoreMessage::Reply { sequence, .. }) } => {
+                    self.acknowledged.insert((*to, *sequence));
                 }
                 Effect::Explain(Reason::Established { .. }) => self.established += 1,
                 _ => {}
@@ -60,8 +60,8 @@ fn check_state(state: &Simulation<Node>, run: &Run) {
     assert_eq!(broken(state.world()), None);
     let world = state.world();
     let quorums = Quorums::majorities(world.config().voters());
-    assert_eq!(Property::EqualStates.judge(world.ledger(), quorums, world.acceptor_count()), None);
-    for (client, sequence) in &run.told {
+    assert_eq!(Property::EqualStates.check(world.ledger(), quorums, world.acceptor_count()), None);
+    for (client, sequence) in &run.acknowledged {
         for server in servers(state) {
             let answered = server.applied().answered(*client);
             assert!(answered.is_some_and(|answered| answered.sequence >= *sequence), "{client}.{sequence} is lost");
@@ -74,7 +74,7 @@ fn play(faults: &Faults, seed: u64, config: &Config) -> (u64, Run, u64) {
     let mut run = Run::default();
     let (state, ticks) = faults.play::<Node>(seed, config, PROGRESS_WITHIN_TICKS, |event| run.note(event));
     check_state(&state, &run);
-    (ticks, run, done(&state).max().unwrap_or_default())
+    (ticks, run, applied_counts(&state).max().unwrap_or_default())
 }
 
 #[test]

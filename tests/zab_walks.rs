@@ -9,10 +9,10 @@ use crate::common::zab_walk;
 use golden::Dice;
 use paxos_playground::protocol::Variant;
 use paxos_playground::protocol::zab::{Config, Reason};
-use paxos_playground::world::{Disorder, NetworkKind, PrimaryOrder, World};
+use paxos_playground::world::{NetworkKind, OrderViolation, PrimaryOrder, World};
 use std::collections::BTreeMap;
 use walk::States;
-use zab::{Cluster, Node, broken, node, oracle, reasons, with};
+use zab::{Cluster, Node, broken, node, oracle, reasons, with_mistake};
 use zab_walk::random_step;
 
 /// Statistics accumulated over several walks.
@@ -29,15 +29,15 @@ struct Walk {
 }
 
 impl Walk {
-    fn look(&mut self, world: &Cluster, judge_states: bool) {
+    fn observe(&mut self, world: &Cluster, judge_states: bool) {
         let in_memory = world.config().variants.has(Variant::SnapshotInMemory);
         for number in (1..=world.config().servers).filter(|_| !in_memory) {
-            let running = world.place(node(number)).and_then(|place| place.running.as_ref());
+            let running = world.host(node(number)).and_then(|place| place.running.as_ref());
             let Some(server) = running.and_then(|running| running.node.server()) else { continue };
-            assert_eq!(world.place(node(number)).map(|place| &place.disk), Some(server.disk()), "memory and disk");
+            assert_eq!(world.host(node(number)).map(|place| &place.disk), Some(server.disk()), "memory and disk");
         }
         if judge_states {
-            self.states.look(world);
+            self.states.observe(world);
         }
     }
 
@@ -54,14 +54,20 @@ impl Walk {
 }
 
 /// Takes up to `steps` random steps and returns the first violation.
-fn walk(config: &Config, seed: u64, steps: usize, crash_in: u64, sum: &mut Walk) -> Option<(PrimaryOrder, Disorder)> {
+fn walk(
+    config: &Config,
+    seed: u64,
+    steps: usize,
+    crash_in: u64,
+    sum: &mut Walk,
+) -> Option<(PrimaryOrder, OrderViolation)> {
     let mut world: Cluster = World::new(config.clone(), NetworkKind::Bag);
     let mut dice = Dice(seed);
     sum.states = States::default();
     for _ in 0..steps {
         let step = random_step(&world, &mut dice, crash_in)?;
         let outcome = world.apply(&step).unwrap_or_else(|error| panic!("{error:?}: {step:?}"));
-        sum.look(&world, config.variants.is_empty());
+        sum.observe(&world, config.variants.is_empty());
         sum.count(reasons(&outcome));
         let found = broken(&world);
         if found.is_some() {
@@ -107,7 +113,7 @@ fn mistakes_are_found() {
     for variant in Variant::ZAB {
         let (seeds, crash_in) = if variant == Variant::AckEpochUnwritten { (3_000, 12) } else { (60, 150) };
         let found = [oracle(3, 2), oracle(5, 2), Config::majorities(3, 2)].into_iter().find_map(|config| {
-            let config = with(config, variant);
+            let config = with_mistake(config, variant);
             let walk = |seed| walk(&config, seed, 1_000, crash_in, &mut Walk::default());
             (0..seeds).find_map(|seed| Some((seed, walk(seed)?)))
         });

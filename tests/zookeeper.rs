@@ -1,10 +1,10 @@
 //! Tests ZooKeeper's guarantees to clients, and that each mistake violates the corresponding guarantee.
 
 use crate::common::long::usual_or_long;
-use paxos_playground::chaos::{Chaos, Verdict};
+use paxos_playground::chaos::{ChaosSearch, ChaosVerdict};
 use paxos_playground::protocol::Variant;
 use paxos_playground::scenario::{Scenario, gallery, parse};
-use paxos_playground::session::witness::{End, asked};
+use paxos_playground::session::witness::{OperationOutcome, client_operations};
 use paxos_playground::session::{Session, View};
 
 fn scenario(text: &str) -> Scenario {
@@ -79,9 +79,9 @@ const CLUSTERS: [&str; 3] = [
 fn every_property_holds_under_random_faults() {
     for head in CLUSTERS {
         let scenario = scenario(&format!("paxos 1\nprotocol zookeeper\n{head}"));
-        let mut chaos = Chaos::new(&scenario, 1, usual_or_long(60, 10_000));
+        let mut chaos = ChaosSearch::new(&scenario, 1, usual_or_long(60, 10_000));
         while !chaos.advance(1_000) {}
-        if let Some(Verdict::Found(finding)) = chaos.verdict() {
+        if let Some(ChaosVerdict::Found(finding)) = chaos.verdict() {
             panic!("{head}: {finding:?}");
         }
         assert_eq!(chaos.progress().cut_short, 0);
@@ -89,7 +89,8 @@ fn every_property_holds_under_random_faults() {
 }
 
 fn holders(view: &View) -> usize {
-    let holds = |program: &paxos_playground::session::ProgramView| program.runs.as_ref().is_some_and(|runs| runs.holds);
+    let holds =
+        |program: &paxos_playground::session::ZooKeeperClientView| program.runs.as_ref().is_some_and(|runs| runs.holds);
     view.nodes.iter().filter_map(|node| node.client.as_ref()?.program.as_ref()).filter(|program| holds(program)).count()
 }
 
@@ -192,10 +193,12 @@ fn out_of_order(name: &str, tick: u64) -> Vec<(String, String, String)> {
     let entry = gallery().iter().find(|entry| entry.name == name).expect("a scenario of the gallery");
     let mut session = Session::new(scenario(entry.text));
     session.play_to(tick);
-    let all = asked(session.history(), session.view().position);
+    let all = client_operations(session.history(), session.view().position);
     assert!(!all.is_empty());
     let old = all.iter().filter_map(|asked| match asked.end {
-        End::Old(old) => Some((asked.client.to_string(), asked.request.to_string(), old.missed.to_string())),
+        OperationOutcome::Old(old) => {
+            Some((asked.client.to_string(), asked.request.to_string(), old.missed.to_string()))
+        }
         _ => None,
     });
     old.collect()

@@ -1,9 +1,9 @@
 //! ZooKeeper's client library, its recipes and their explanations, checked against release 3.8 and Curator.
 #![cfg(feature = "cli")]
 
-use crate::common::program::{EXPECTATION_FAILED, gallery_file, passing_transcript, ran, ran_with, session};
-use paxos_playground::protocol::Wait;
-use paxos_playground::session::Happening;
+use crate::common::program::{EXPECTATION_FAILED, gallery_file, passing_transcript, run_cli, run_cli_with, session};
+use paxos_playground::protocol::TimerPurpose;
+use paxos_playground::session::EventKind;
 
 /// The last server leads, and c1 has an ephemeral node at n1.
 fn scenario(head: &str, body: &str) -> String {
@@ -35,14 +35,14 @@ fn an_attempt_to_reconnect_gets_its_share_of_the_session_time() {
         run.play_out();
         let first = |wait| {
             let mut events =
-                run.history().events().filter(|event| event.moment.tick > 400 && event.what == Happening::Fired(wait));
+                run.history().events().filter(|event| event.moment.tick > 400 && event.what == EventKind::Fired(wait));
             events
                 .find(|event| event.node.is_some_and(|node| node.to_string() == "c1"))
                 .expect("the timer fires")
                 .moment
                 .tick
         };
-        assert_eq!(first(Wait::SessionSilence) - first(Wait::BackOff), limit, "{head}");
+        assert_eq!(first(TimerPurpose::SessionSilence) - first(TimerPurpose::BackOff), limit, "{head}");
     }
 }
 
@@ -65,7 +65,7 @@ fn connect_goes_to_the_named_servers_and_no_others() {
 #[test]
 fn an_unknown_host_is_an_error() {
     for host in ["nowhere", "n4", "c1", "n1:port", "localhost:2181"] {
-        let ran = ran_with(&["run", "-"], scenario("", &format!("propose c1 \"connect {host}\"")).as_bytes());
+        let ran = run_cli_with(&["run", "-"], scenario("", &format!("propose c1 \"connect {host}\"")).as_bytes());
         assert_eq!(ran.status, Some(EXPECTATION_FAILED));
         assert!(ran.stderr.contains(&format!("Unknown host {host}: the servers are n1 to n3")), "{}", ran.stderr);
     }
@@ -74,7 +74,7 @@ fn an_unknown_host_is_an_error() {
 #[test]
 fn newer_options_are_named_as_left_out() {
     for name in ["get -b", "get -x", "set -b", "removewatches -p", "removewatches -r", "whoami"] {
-        let ran = ran_with(&["run", "-"], scenario("", &format!("propose c1 \"{name} /me\"")).as_bytes());
+        let ran = run_cli_with(&["run", "-"], scenario("", &format!("propose c1 \"{name} /me\"")).as_bytes());
         assert!(ran.stderr.contains(&format!("“{name}” is a command of zkCli that is left out")), "{}", ran.stderr);
     }
 }
@@ -139,7 +139,7 @@ fn persistent_watches_report_nothing_that_was_missed() {
 #[test]
 fn sync_is_advised_only_where_it_helps() {
     let advice = |lesson| {
-        let transcript = ran(&["run", &gallery_file(lesson), "--no-pings"]).stdout;
+        let transcript = run_cli(&["run", &gallery_file(lesson), "--no-pings"]).stdout;
         ["A sync makes a read wait", "A sync doesn’t help"].map(|text| transcript.contains(text))
     };
     assert_eq!(advice("zk-stale-read"), [true, false]);

@@ -12,7 +12,7 @@ mod memory;
 mod synod;
 mod tlc;
 
-use paxos_playground::check::{Bounds, Model, Search, Verdict};
+use paxos_playground::check::{Bounds, Model, Search, SearchVerdict};
 use std::time::Instant;
 
 /// The number of runs per checker.
@@ -21,7 +21,7 @@ const TURNS: usize = 3;
 fn main() {
     synod::compare();
     tlc::compare();
-    memory::tell();
+    memory::report();
 }
 
 /// A checker's best and worst time, in seconds.
@@ -41,7 +41,7 @@ impl Speed {
         self.worst = self.worst.max(seconds);
     }
 
-    fn tell(&self, name: &str) {
+    fn print(&self, name: &str) {
         let rate = |seconds: f64| self.states as f64 / seconds;
         println!(
             "  {name:<12}{:>10.0} states a second; {:.0} at worst ({:.2} to {:.2} s)",
@@ -53,7 +53,7 @@ impl Speed {
     }
 
     /// Prints the speedup over `other`.
-    fn tell_ratio(&self, other: &Speed) {
+    fn print_ratio(&self, other: &Speed) {
         println!("  {:<12}{:>10.1} times; {:.1} at worst", "ratio", other.best / self.best, other.best / self.worst);
     }
 }
@@ -61,7 +61,7 @@ impl Speed {
 /// Searches exhaustively. Returns the number of states and the depth in steps.
 fn search<M: Model>(model: M) -> (u64, u32) {
     let mut search = Search::new(model, Bounds { max_bytes: usize::MAX, ..Bounds::default() });
-    assert!(matches!(search.run(), Verdict::Holds), "the search must be complete");
+    assert!(matches!(search.run(), SearchVerdict::Holds), "the search must be complete");
     let covered = search.covered();
     (covered.distinct, covered.depth)
 }

@@ -17,7 +17,7 @@ const BUDGET: usize = 100;
 /// Sampling starts at this many states. Below that, preallocated memory dominates.
 const MANY: u64 = 100_000;
 
-pub fn tell() {
+pub fn report() {
     let model = parse(SCENARIO).expect("a scenario").model().expect("within the request limit");
     let mut search = Search::new(model, Bounds { max_bytes: usize::MAX, ..Bounds::default() });
     let mut most = 0.0_f64;

@@ -1,7 +1,7 @@
 //! Compares our checker with stateright's breadth-first search on the same Synod cluster. Both search exhaustively on
 //! one thread, without reduction or symmetry.
 
-use super::adapter::Plain;
+use super::adapter::StaterightModel;
 use super::{Speed, TURNS, search, time};
 use paxos_playground::scenario::parse;
 use stateright::{Checker, Model};
@@ -10,7 +10,7 @@ use stateright::{Checker, Model};
 const SCENARIO: &str = include_str!("synod.paxos");
 
 pub fn compare() {
-    let model = Plain::of(&parse(SCENARIO).expect("a scenario"));
+    let model = StaterightModel::of(&parse(SCENARIO).expect("a scenario"));
     let (states, _) = search(model.cluster());
     let (mut ours, mut theirs) = (Speed::of(states), Speed::of(states));
     for _ in 0..TURNS {
@@ -20,7 +20,7 @@ pub fn compare() {
         theirs.add(seconds);
     }
     println!("Synod, three nodes, two proposers of one ballot, one crash, no reduction or symmetry: {states} states");
-    ours.tell("ours");
-    theirs.tell("stateright");
-    ours.tell_ratio(&theirs);
+    ours.print("ours");
+    theirs.print("stateright");
+    ours.print_ratio(&theirs);
 }

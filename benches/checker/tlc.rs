@@ -3,7 +3,7 @@
 //! TLC is timed from its initial state to the end of its search, which excludes JVM startup and parsing.
 
 use super::{Speed, TURNS, search, time};
-use paxos_playground::check::spec::paxos::{Constants, Paxos, Question};
+use paxos_playground::check::spec::paxos::{Constants, Paxos, SpecQuestion};
 use paxos_playground::protocol::Quorums;
 use std::ffi::OsStr;
 use std::io::{BufRead, BufReader};
@@ -33,14 +33,14 @@ pub fn compare() {
         highest_ballot: HIGHEST_BALLOT,
         quorums: Quorums::majorities(ACCEPTORS),
     };
-    let spec = || Paxos::new(constants, None, Question::Agreement, false).expect("constants that fit");
+    let spec = || Paxos::new(constants, None, SpecQuestion::Agreement, false).expect("constants that fit");
     let (states, depth) = search(spec());
     println!(
         "Lamport's specification, {ACCEPTORS} acceptors, {VALUES} values, ballots 0..{HIGHEST_BALLOT}: {states} states, {depth} steps deep"
     );
     let (mut ours, mut theirs) = (Speed::of(states), Speed::of(states));
     (0..TURNS).for_each(|_| ours.add(time(|| search(spec())).0));
-    ours.tell("ours");
+    ours.print("ours");
     let Some(jar) = std::env::var_os(JAR).filter(|jar| !jar.is_empty()) else {
         println!("  TLC         not measured: {JAR} names no tla2tools.jar (`./dev bench` fetches it)");
         return;
@@ -57,8 +57,8 @@ pub fn compare() {
             }
         }
     }
-    theirs.tell("TLC");
-    ours.tell_ratio(&theirs);
+    theirs.print("TLC");
+    ours.print_ratio(&theirs);
 }
 
 /// Runs TLC with one worker.

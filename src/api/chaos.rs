@@ -2,8 +2,8 @@
 
 use super::{error, link_error, to_js};
 use crate::chaos::MAX_EVENTS;
-use crate::chaos::{self, Finding, Verdict};
-use crate::scenario::{Item, What, format, format_item};
+use crate::chaos::{self, ChaosFinding, ChaosVerdict};
+use crate::scenario::{ScriptLine, Statement, format, format_item};
 use crate::session::{LinkOptions, Session};
 use serde::Serialize;
 use wasm_bindgen::JsValue;
@@ -12,7 +12,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 /// Plays runs with random faults until one fails, then shrinks the failing run.
 #[wasm_bindgen]
 pub struct Chaos {
-    chaos: chaos::Chaos,
+    chaos: chaos::ChaosSearch,
 }
 
 #[wasm_bindgen]
@@ -47,7 +47,7 @@ impl Chaos {
     /// # Errors
     /// Throws only if serialization fails.
     pub fn progress(&self) -> Result<JsValue, JsValue> {
-        to_js(&Played::of(&self.chaos))
+        to_js(&ChaosProgressObject::of(&self.chaos))
     }
 
     /// Returns the result, or `undefined` while the test is running.
@@ -55,14 +55,16 @@ impl Chaos {
     /// # Errors
     /// Throws only if serialization fails.
     pub fn result(&self) -> Result<JsValue, JsValue> {
-        self.chaos.verdict().map_or(Ok(JsValue::UNDEFINED), |verdict| to_js(&Told::of(&self.chaos, verdict)))
+        self.chaos
+            .verdict()
+            .map_or(Ok(JsValue::UNDEFINED), |verdict| to_js(&ChaosResultObject::of(&self.chaos, verdict)))
     }
 }
 
 /// The totals so far, and the limits that apply to each run.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Played {
+struct ChaosProgressObject {
     runs: f64,
     events: f64,
     decided: f64,
@@ -72,9 +74,9 @@ struct Played {
     decision_within_ticks: f64,
 }
 
-impl Played {
-    fn of(chaos: &chaos::Chaos) -> Self {
-        let chaos::Progress { runs, events, decided, cut_short, trials } = chaos.progress();
+impl ChaosProgressObject {
+    fn of(chaos: &chaos::ChaosSearch) -> Self {
+        let chaos::ChaosProgress { runs, events, decided, cut_short, trials } = chaos.progress();
         Self {
             runs: runs as f64,
             events: events as f64,
@@ -89,12 +91,12 @@ impl Played {
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Told {
+struct ChaosResultObject {
     /// `found-nothing`, `found` or `stopped`.
     verdict: &'static str,
     #[serde(flatten)]
-    played: Played,
-    found: Option<Found>,
+    played: ChaosProgressObject,
+    found: Option<FindingObject>,
     /// The features of the scenario that chaos runs do not exercise.
     not_tried: Vec<String>,
 }
@@ -102,7 +104,7 @@ struct Told {
 /// A failing run after shrinking.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Found {
+struct FindingObject {
     /// The name of the violated property, or `decision` or `answer` if the run made no progress.
     word: &'static str,
     seed: String,
@@ -115,20 +117,20 @@ struct Found {
     link: Option<String>,
 }
 
-impl Told {
-    fn of(chaos: &chaos::Chaos, verdict: &Verdict) -> Self {
+impl ChaosResultObject {
+    fn of(chaos: &chaos::ChaosSearch, verdict: &ChaosVerdict) -> Self {
         let (verdict, found) = match verdict {
-            Verdict::FoundNothing => ("found-nothing", None),
-            Verdict::Found(finding) => ("found", Some(Found::of(finding))),
-            Verdict::Stopped => ("stopped", None),
+            ChaosVerdict::FoundNothing => ("found-nothing", None),
+            ChaosVerdict::Found(finding) => ("found", Some(FindingObject::of(finding))),
+            ChaosVerdict::Stopped => ("stopped", None),
         };
-        Self { verdict, played: Played::of(chaos), found, not_tried: chaos.terms().not_tried().to_vec() }
+        Self { verdict, played: ChaosProgressObject::of(chaos), found, not_tried: chaos.terms().not_tried().to_vec() }
     }
 }
 
-impl Found {
-    fn of(finding: &Finding) -> Self {
-        let Finding { seed, failed, commands_before, commands, minimal, scenario } = finding;
+impl FindingObject {
+    fn of(finding: &ChaosFinding) -> Self {
+        let ChaosFinding { seed, failed, commands_before, commands, minimal, scenario } = finding;
         Self {
             word: failed.failure.word(),
             seed: seed.to_string(),
@@ -142,6 +144,6 @@ impl Found {
     }
 }
 
-fn is_command(item: &Item) -> bool {
-    matches!(item.what, What::Command(_))
+fn is_command(item: &ScriptLine) -> bool {
+    matches!(item.what, Statement::Command(_))
 }

@@ -1,11 +1,11 @@
 //! The model checker's interface to the page's worker.
 
 use super::{error, link_error, to_js};
-use crate::check::{Allowance, Bound, Bounds, Coverage, Question};
+use crate::check::{Bound, Bounds, Coverage, Question, SearchBudget};
 use crate::i18n::Lang;
 use crate::i18n::omission::Wording;
 use crate::protocol::{ProtocolName, Value};
-use crate::scenario::{Expectation, Scheduled, SlotContent, What};
+use crate::scenario::{Expectation, Scheduled, SlotContent, Statement};
 use crate::session::{
     self, CheckFrom, CheckRefusal, CheckResult, CheckSchedule, CheckVerdict, LinkOptions, Omission, Session,
 };
@@ -16,7 +16,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 /// An exhaustive search of a run's schedules.
 #[wasm_bindgen]
 pub struct Check {
-    check: session::Check,
+    check: session::SessionCheck,
     protocol: ProtocolName,
 }
 
@@ -48,8 +48,8 @@ impl Check {
         let bounds = Bounds { max_states, max_bytes, ..Bounds::default() };
         let check = opened
             .session
-            .check(from, questions(protocol, asked, value)?, Allowance { ballots, crashes, wipes, breaks }, bounds)
-            .map_err(refused)?;
+            .check(from, questions(protocol, asked, value)?, SearchBudget { ballots, crashes, wipes, breaks }, bounds)
+            .map_err(refusal_error)?;
         Ok(Self { check, protocol })
     }
 
@@ -75,8 +75,8 @@ impl Check {
     /// Throws only if serialization fails.
     pub fn progress(&self) -> Result<JsValue, JsValue> {
         let progress = self.check.progress();
-        to_js(&Progress {
-            covered: Covered::from(progress.covered),
+        to_js(&CheckProgressObject {
+            covered: CoverageObject::from(progress.covered),
             frontier: progress.frontier as f64,
             bound_permille: progress.bound_permille,
         })
@@ -98,8 +98,8 @@ impl Check {
             | CheckVerdict::OutOfMemory
             | CheckVerdict::Stopped => &[],
         };
-        let not_searched = omissions.iter().map(|omission| NotSearched::of(omission, self.protocol)).collect();
-        to_js(&Told::of(&result, not_searched))
+        let not_searched = omissions.iter().map(|omission| OmissionObject::of(omission, self.protocol)).collect();
+        to_js(&CheckResultObject::of(&result, not_searched))
     }
 }
 
@@ -120,14 +120,14 @@ fn questions(protocol: ProtocolName, asked: &str, value: &str) -> Result<Vec<Que
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Covered {
+struct CoverageObject {
     distinct: f64,
     depth: u32,
     bytes: f64,
     dead_ends: f64,
 }
 
-impl From<Coverage> for Covered {
+impl From<Coverage> for CoverageObject {
     fn from(covered: Coverage) -> Self {
         Self {
             distinct: covered.distinct as f64,
@@ -140,40 +140,40 @@ impl From<Coverage> for Covered {
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Progress {
+struct CheckProgressObject {
     #[serde(flatten)]
-    covered: Covered,
+    covered: CoverageObject,
     frontier: f64,
     bound_permille: u16,
 }
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Told {
+struct CheckResultObject {
     verdict: &'static str,
     #[serde(flatten)]
-    covered: Covered,
+    covered: CoverageObject,
     collision_chance: f64,
     /// The limit that ended the search early (`states`, `steps` or `bytes`) and its value.
     bound: Option<(&'static str, f64)>,
-    schedule: Option<Schedule>,
+    schedule: Option<ScheduleObject>,
     /// A sample of the explored schedules, if the search found nothing.
-    sample: Vec<Schedule>,
+    sample: Vec<ScheduleObject>,
     /// The result as a `checked` line for the scenario's header, without the keyword.
     kept: Option<String>,
     /// The features of the scenario that the search omitted. Listed only if the search found nothing.
-    not_searched: Vec<NotSearched>,
+    not_searched: Vec<OmissionObject>,
 }
 
 #[derive(Serialize)]
-struct NotSearched {
+struct OmissionObject {
     kind: &'static str,
     text: String,
     /// The text in Chinese.
     zh: String,
 }
 
-impl NotSearched {
+impl OmissionObject {
     fn of(omission: &Omission, protocol: ProtocolName) -> Self {
         let text = |lang| Wording::new(lang, protocol).text(omission);
         Self { kind: omission.word(), text: text(Lang::En), zh: text(Lang::Zh) }
@@ -182,7 +182,7 @@ impl NotSearched {
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Schedule {
+struct ScheduleObject {
     /// The name of the violated property or of the goal that was reached.
     word: &'static str,
     length: usize,
@@ -193,21 +193,21 @@ struct Schedule {
     chosen: Option<String>,
 }
 
-impl Told {
-    fn of(result: &CheckResult, not_searched: Vec<NotSearched>) -> Self {
+impl CheckResultObject {
+    fn of(result: &CheckResult, not_searched: Vec<OmissionObject>) -> Self {
         let (verdict, bound, schedule) = match &result.verdict {
             CheckVerdict::Holds => ("holds", None, None),
             CheckVerdict::Incomplete => ("holds-within", None, None),
             CheckVerdict::HoldsWithin(bound) => ("holds-within", Some(bound_of(*bound)), None),
-            CheckVerdict::Violated(schedule) => ("violated", None, Some(Schedule::of(schedule))),
-            CheckVerdict::Reached(schedule) => ("reached", None, Some(Schedule::of(schedule))),
+            CheckVerdict::Violated(schedule) => ("violated", None, Some(ScheduleObject::of(schedule))),
+            CheckVerdict::Reached(schedule) => ("reached", None, Some(ScheduleObject::of(schedule))),
             CheckVerdict::Unreachable => ("unreachable", None, None),
             CheckVerdict::OutOfMemory => ("out-of-memory", None, None),
             CheckVerdict::Stopped => ("stopped", None, None),
         };
-        let covered = Covered::from(result.covered);
+        let covered = CoverageObject::from(result.covered);
         let kept = result.kept.as_ref().map(ToString::to_string);
-        let sample = result.sample.iter().map(Schedule::of).collect();
+        let sample = result.sample.iter().map(ScheduleObject::of).collect();
         Self {
             verdict,
             covered,
@@ -229,13 +229,13 @@ fn bound_of(bound: Bound) -> (&'static str, f64) {
     }
 }
 
-impl Schedule {
+impl ScheduleObject {
     fn of(schedule: &CheckSchedule) -> Self {
         let CheckSchedule { word, length, scheduled } = schedule;
         let replay = scheduled.as_ref().ok();
         let chosen = replay.and_then(|replay| match &replay.scenario.body.last()?.what {
-            What::Expect(Expectation::Chosen(value)) => Some(value.as_str().to_owned()),
-            What::Expect(Expectation::Slot(_, SlotContent::NoOp)) => Some("no-op".to_owned()),
+            Statement::Expect(Expectation::Chosen(value)) => Some(value.as_str().to_owned()),
+            Statement::Expect(Expectation::Slot(_, SlotContent::NoOp)) => Some("no-op".to_owned()),
             _ => None,
         });
         let session = replay.map(|replay| Session::new(replay.scenario.clone()));
@@ -249,7 +249,7 @@ impl Schedule {
     }
 }
 
-fn refused(refusal: CheckRefusal) -> JsValue {
+fn refusal_error(refusal: CheckRefusal) -> JsValue {
     match refusal {
         CheckRefusal::TooManyProposals(count) => {
             error(format!("{count} values are proposed; a search can have {}.", crate::check::MAX_REQUESTS))

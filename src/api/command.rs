@@ -1,8 +1,8 @@
 //! Executes commands from JavaScript, given as scenario lines or as an object.
 
 use super::error;
-use super::run::{scenario_error, with, with_place};
-use crate::scenario::{Item, ScenarioError, What, format_item, parse_lines, quoted};
+use super::run::{scenario_error, with_position, with_property};
+use crate::scenario::{ScenarioError, ScriptLine, Statement, format_item, parse_lines, quoted};
 use crate::session::Session;
 use crate::sim::CommandError;
 use serde::Deserialize;
@@ -12,7 +12,7 @@ use wasm_bindgen::JsValue;
 /// A command in object form. It is converted to a scenario line, so that both forms share one parser.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-struct Order {
+struct CommandObject {
     command: String,
     node: Option<String>,
     timer: Option<String>,
@@ -28,15 +28,15 @@ struct Order {
 
 /// The reason why commands were rejected.
 #[derive(PartialEq, Eq, Debug)]
-enum Refusal {
+enum ExecuteError {
     /// The text does not parse.
     Unreadable(ScenarioError),
     /// The line parses but cannot be executed at the cursor.
-    NotNow { line: u32, column: u32, why: Why },
+    NotNow { line: u32, column: u32, why: RejectedLine },
 }
 
 #[derive(PartialEq, Eq, Debug)]
-enum Why {
+enum RejectedLine {
     Impossible(CommandError),
     /// The line has an `at` prefix.
     Timed,
@@ -48,67 +48,67 @@ enum Why {
 pub(super) fn execute(session: &mut Session, command: JsValue) -> Result<(), JsValue> {
     let text = match command.as_string() {
         Some(text) => text,
-        None => serde_wasm_bindgen::from_value::<Order>(command).map_err(error)?.line(),
+        None => serde_wasm_bindgen::from_value::<CommandObject>(command).map_err(error)?.line(),
     };
-    carry_out(session, &text).map_err(|refusal| refusal.told(text.trim_end().contains('\n')))
+    execute_lines(session, &text).map_err(|refusal| refusal.to_js_error(text.trim_end().contains('\n')))
 }
 
 /// Executes the lines in order. If any line fails, the session is left unchanged.
-fn carry_out(session: &mut Session, text: &str) -> Result<(), Refusal> {
-    let items = parse_lines(text, &session.scenario().settings).map_err(Refusal::Unreadable)?;
+fn execute_lines(session: &mut Session, text: &str) -> Result<(), ExecuteError> {
+    let items = parse_lines(text, &session.scenario().settings).map_err(ExecuteError::Unreadable)?;
     if items.is_empty() {
-        return Err(Refusal::NotNow { line: 1, column: 1, why: Why::NoCommand(text.trim().to_owned()) });
+        return Err(ExecuteError::NotNow { line: 1, column: 1, why: RejectedLine::NoCommand(text.trim().to_owned()) });
     }
     // A rejected command changes nothing, so a single line needs no rollback.
     let before = (items.len() > 1).then(|| session.clone());
     for (column, item) in items {
         let line = item.line;
         let why = match (item.at, item.what) {
-            (None, What::Command(command)) => session.execute(command).err().map(Why::Impossible),
-            (None, what) => Some(Why::NoCommand(format_item(&Item { at: None, what, line }))),
-            (Some(_), _) => Some(Why::Timed),
+            (None, Statement::Command(command)) => session.execute(command).err().map(RejectedLine::Impossible),
+            (None, what) => Some(RejectedLine::NoCommand(format_item(&ScriptLine { at: None, what, line }))),
+            (Some(_), _) => Some(RejectedLine::Timed),
         };
         if let Some(why) = why {
             if let Some(before) = before {
                 *session = before;
             }
-            return Err(Refusal::NotNow { line, column, why });
+            return Err(ExecuteError::NotNow { line, column, why });
         }
     }
     Ok(())
 }
 
-impl Refusal {
+impl ExecuteError {
     /// Builds the JavaScript error. For multi-line input, the message includes the position.
-    fn told(&self, is_multiline: bool) -> JsValue {
+    fn to_js_error(&self, is_multiline: bool) -> JsValue {
         let (line, column, why) = match self {
-            Refusal::Unreadable(problem) => return scenario_error(problem),
-            Refusal::NotNow { line, column, why } => (*line, *column, why),
+            ExecuteError::Unreadable(problem) => return scenario_error(problem),
+            ExecuteError::NotNow { line, column, why } => (*line, *column, why),
         };
         let js_error = match is_multiline {
-            true => with_place(error(format_args!("line {line}, column {column}: {why}")), line, column),
+            true => with_position(error(format_args!("line {line}, column {column}: {why}")), line, column),
             false => error(why),
         };
         match why {
-            Why::Impossible(problem) => with(js_error, "reason", problem.word()),
-            Why::Timed | Why::NoCommand(_) => js_error,
+            RejectedLine::Impossible(problem) => with_property(js_error, "reason", problem.word()),
+            RejectedLine::Timed | RejectedLine::NoCommand(_) => js_error,
         }
     }
 }
 
-impl fmt::Display for Why {
+impl fmt::Display for RejectedLine {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Why::Impossible(problem) => problem.fmt(f),
-            Why::Timed => {
+            RejectedLine::Impossible(problem) => problem.fmt(f),
+            RejectedLine::Timed => {
                 f.write_str("A command is carried out now: go to its moment with seek(), and leave out `at`.")
             }
-            Why::NoCommand(line) => write!(f, "`{line}` is no command."),
+            RejectedLine::NoCommand(line) => write!(f, "`{line}` is no command."),
         }
     }
 }
 
-impl Order {
+impl CommandObject {
     fn line(self) -> String {
         let groups =
             self.groups.map(|groups| groups.iter().map(|group| group.join(" ")).collect::<Vec<_>>().join(" | "));
@@ -128,9 +128,9 @@ mod tests {
     use crate::scenario::parse;
 
     /// Executes `text` at the start of a three-node run.
-    fn given(text: &str) -> (Session, Result<(), Refusal>) {
+    fn given(text: &str) -> (Session, Result<(), ExecuteError>) {
         let mut session = Session::new(parse("paxos 1\nprotocol synod\nnodes 3\nseed 1\n").expect("a scenario"));
-        let result = carry_out(&mut session, text);
+        let result = execute_lines(&mut session, text);
         (session, result)
     }
 
@@ -151,13 +151,13 @@ mod tests {
             ("crash n1\ncrash n2\nat 5 crash n3", (3, 1), "A command is carried out now"),
         ] {
             let (session, result) = given(text);
-            let Err(Refusal::NotNow { line, column, why }) = result else { panic!("{result:?}\n{text}") };
+            let Err(ExecuteError::NotNow { line, column, why }) = result else { panic!("{result:?}\n{text}") };
             assert_eq!((line, column), place, "{text}");
             assert!(why.to_string().starts_with(what), "{why}");
             assert_eq!((session.text(true), session.digest()), (start.text(true), start.digest()), "{text}");
         }
         let (session, result) = given("crash n1\ncrush n2");
-        let Err(Refusal::Unreadable(problem)) = result else { panic!("{result:?}") };
+        let Err(ExecuteError::Unreadable(problem)) = result else { panic!("{result:?}") };
         assert_eq!((problem.line, problem.column), (2, 1));
         assert_eq!(session.text(true), start.text(true));
     }
@@ -177,7 +177,7 @@ mod tests {
             (r#"{"command": "notice", "node": "n2", "lost": "n1"}"#, "notice n2 lost n1"),
             (r#"{"command": "crash", "node": "n1\ncrash n2"}"#, "crash n1 crash n2"),
         ] {
-            let order: Order = serde_json::from_str(object).unwrap_or_else(|error| panic!("{error}: {object}"));
+            let order: CommandObject = serde_json::from_str(object).unwrap_or_else(|error| panic!("{error}: {object}"));
             assert_eq!(order.line(), line);
         }
     }
@@ -185,8 +185,8 @@ mod tests {
     #[test]
     fn a_text_without_a_command_is_refused() {
         for text in ["", "# nothing"] {
-            let why = Why::NoCommand(text.to_owned());
-            assert_eq!(given(text).1, Err(Refusal::NotNow { line: 1, column: 1, why }));
+            let why = RejectedLine::NoCommand(text.to_owned());
+            assert_eq!(given(text).1, Err(ExecuteError::NotNow { line: 1, column: 1, why }));
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The `Playground` class, which lets external scripts drive a run.
 
 use super::{command, error, link_error, plain, to_js};
-use crate::export::{FORMATS, Format, RunEvent, Wish};
+use crate::export::{ExportOptions, FORMATS, Format, RunEvent};
 use crate::scenario::{ScenarioError, parse, parse_moment};
 use crate::session::{LinkOptions, Session};
 use crate::sim::{CommandError, Moment};
@@ -58,7 +58,7 @@ impl Playground {
     /// # Errors
     /// Throws if `ticks` is negative, too large or NaN.
     pub fn advance(&mut self, ticks: f64) -> Result<bool, JsValue> {
-        let tick = self.session.moment().tick.saturating_add(whole(ticks)?);
+        let tick = self.session.moment().tick.saturating_add(ticks_from_js(ticks)?);
         Ok(self.session.play_to(tick))
     }
 
@@ -98,12 +98,12 @@ impl Playground {
         self.session.redo().is_some()
     }
 
-    /// Returns the state at the cursor (see `View` in `paxos.d.ts`).
+    /// Returns the state at the cursor (see `ViewObject` in `paxos.d.ts`).
     ///
     /// # Errors
     /// Throws only if serialization fails.
     pub fn view(&self) -> Result<JsValue, JsValue> {
-        to_js(&plain::View::of(&self.session))
+        to_js(&plain::ViewObject::of(&self.session))
     }
 
     /// Returns all events of the current branch, or of the comparison run if `beside` is set (see `RunEvent` in
@@ -113,7 +113,7 @@ impl Playground {
     /// Throws only if serialization fails.
     pub fn events(&self, beside: Option<bool>) -> Result<JsValue, JsValue> {
         match beside {
-            Some(true) => to_js(&self.session.beside().map(RunEvent::all).unwrap_or_default()),
+            Some(true) => to_js(&self.session.comparison().map(RunEvent::all).unwrap_or_default()),
             _ => to_js(&RunEvent::all(&self.session)),
         }
     }
@@ -123,7 +123,7 @@ impl Playground {
     /// # Errors
     /// Throws only if serialization fails.
     pub fn expectations(&self) -> Result<JsValue, JsValue> {
-        let all: Vec<_> = self.session.expectations().iter().map(plain::Expectation::from).collect();
+        let all: Vec<_> = self.session.expectations().iter().map(plain::ExpectationObject::from).collect();
         to_js(&all)
     }
 
@@ -158,7 +158,7 @@ impl Playground {
             let words: Vec<&str> = FORMATS.iter().map(|format| format.word).collect();
             error(format_args!("There is no format “{format}”. There are: {}.", words.join(", ")))
         })?;
-        let mut wish = Wish { dark, chinese, ..Wish::up_to_here(&self.session) };
+        let mut wish = ExportOptions { dark, chinese, ..ExportOptions::up_to_here(&self.session) };
         if !to.is_undefined() {
             wish.to = moment_of(to)?;
         }
@@ -173,14 +173,14 @@ impl Playground {
 
 fn moment_of(given: &JsValue) -> Result<Moment, JsValue> {
     match (given.as_f64(), given.as_string()) {
-        (Some(tick), _) => Ok(Moment::after_tick(whole(tick)?)),
+        (Some(tick), _) => Ok(Moment::after_tick(ticks_from_js(tick)?)),
         (None, Some(text)) => parse_moment(&text).map_err(|error| scenario_error(&error)),
         (None, None) => Err(error("A moment is a number of ticks or a text such as \"58+2\".")),
     }
 }
 
-fn whole(ticks: f64) -> Result<u64, JsValue> {
-    // JavaScript's `Number.MAX_SAFE_INTEGER`.
+fn ticks_from_js(ticks: f64) -> Result<u64, JsValue> {
+    // JavaScript's `SequenceNumber.MAX_SAFE_INTEGER`.
     const MAX_SAFE: f64 = 9_007_199_254_740_991.0;
     match ticks {
         ticks if (0.0..=MAX_SAFE).contains(&ticks) => Ok(ticks as u64),
@@ -188,20 +188,20 @@ fn whole(ticks: f64) -> Result<u64, JsValue> {
     }
 }
 
-pub(super) fn with(error: JsValue, name: &str, value: impl Into<JsValue>) -> JsValue {
+pub(super) fn with_property(error: JsValue, name: &str, value: impl Into<JsValue>) -> JsValue {
     // Setting a property of a fresh object cannot fail.
     let _ = js_sys::Reflect::set(&error, &name.into(), &value.into());
     error
 }
 
 pub(super) fn scenario_error(problem: &ScenarioError) -> JsValue {
-    with_place(error(problem), problem.line, problem.column)
+    with_position(error(problem), problem.line, problem.column)
 }
 
-pub(super) fn with_place(error: JsValue, line: u32, column: u32) -> JsValue {
-    with(with(error, "line", line), "column", column)
+pub(super) fn with_position(error: JsValue, line: u32, column: u32) -> JsValue {
+    with_property(with_property(error, "line", line), "column", column)
 }
 
 fn command_error(problem: &CommandError) -> JsValue {
-    with(error(problem), "reason", problem.word())
+    with_property(error(problem), "reason", problem.word())
 }

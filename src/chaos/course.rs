@@ -1,21 +1,21 @@
 //! Drives one chaos run and checks the ledger after every event.
 
-use super::demand::Demanding;
-use super::{Failure, MAX_EVENTS, Script};
+use super::demand::Liveness;
+use super::{ChaosFailure, MAX_EVENTS, Script};
 use crate::protocol::{NodeId, Protocol};
-use crate::scenario::{Judging, Settings};
-use crate::sim::{Act, Advance, Command, Entry, Event, Moment, Share, Simulation};
+use crate::scenario::{ScenarioProtocol, Settings};
+use crate::sim::{Advance, Command, Event, Moment, Percentage, ScriptAction, ScriptEntry, Simulation};
 use crate::world::{Property, World, slots_touched};
 use std::sync::Arc;
 
-pub struct Course<P: Demanding> {
+pub struct Runner<P: Liveness> {
     state: Simulation<P>,
-    entries: Vec<Entry>,
+    entries: Vec<ScriptEntry>,
     watched: Vec<Property>,
     events: usize,
 }
 
-impl<P: Demanding> Course<P> {
+impl<P: Liveness> Runner<P> {
     /// Starts a run that checks the `watched` properties in the given order.
     pub fn new(script: &Script, watched: &[Property]) -> Self {
         let Script { settings, entries } = script;
@@ -37,15 +37,17 @@ impl<P: Demanding> Course<P> {
     }
 
     /// Returns the time of `failure`: now for a violated property, or the deadline for missing progress.
-    pub fn moment_of(&self, failure: Failure, patience_ticks: u64) -> Moment {
+    pub fn moment_of(&self, failure: ChaosFailure, patience_ticks: u64) -> Moment {
         match failure {
-            Failure::Broken(_) => self.state.now(),
-            Failure::NoDecision | Failure::NoAnswer => Moment::at_tick(deadline(&self.entries, patience_ticks)),
+            ChaosFailure::Broken(_) => self.state.now(),
+            ChaosFailure::NoDecision | ChaosFailure::NoAnswer => {
+                Moment::at_tick(deadline(&self.entries, patience_ticks))
+            }
         }
     }
 
     /// Returns the script entries executed so far.
-    pub fn into_entries(mut self) -> Vec<Entry> {
+    pub fn into_entries(mut self) -> Vec<ScriptEntry> {
         self.entries.truncate(self.state.next_entry());
         self.entries
     }
@@ -54,8 +56,8 @@ impl<P: Demanding> Course<P> {
     ///
     /// # Errors
     /// A watched property is violated. The run stops right after the violating event.
-    pub fn pass(&mut self, tick: u64, should_stop: impl Fn(&Simulation<P>) -> bool) -> Result<(), Failure> {
-        while !should_stop(&self.state) && self.take(Moment::at_tick(tick))? {}
+    pub fn run_until(&mut self, tick: u64, should_stop: impl Fn(&Simulation<P>) -> bool) -> Result<(), ChaosFailure> {
+        while !should_stop(&self.state) && self.step(Moment::at_tick(tick))? {}
         Ok(())
     }
 
@@ -64,21 +66,21 @@ impl<P: Demanding> Course<P> {
     ///
     /// # Errors
     /// A watched property is violated.
-    pub fn order(&mut self, tick: u64, command: Command) -> Result<(), Failure> {
-        self.entries.push(Entry { at: Some(Moment::at_tick(tick)), act: Act::Command(command) });
-        self.take(Moment::after_tick(tick)).map(|_| ())
+    pub fn execute(&mut self, tick: u64, command: Command) -> Result<(), ChaosFailure> {
+        self.entries.push(ScriptEntry { at: Some(Moment::at_tick(tick)), act: ScriptAction::Command(command) });
+        self.step(Moment::after_tick(tick)).map(|_| ())
     }
 
     /// Executes the next event up to `until`. Returns whether there was one.
-    fn take(&mut self, until: Moment) -> Result<bool, Failure> {
+    fn step(&mut self, until: Moment) -> Result<bool, ChaosFailure> {
         if self.events >= MAX_EVENTS {
             return Ok(false);
         }
         let Some(advance) = self.state.advance(&self.entries, until) else { return Ok(false) };
         self.events += 1;
         match advance {
-            Advance::Event(event) => match broken(&self.watched, &event, self.state.world()) {
-                Some(property) => Err(Failure::Broken(property)),
+            Advance::Event(event) => match violated_property(&self.watched, &event, self.state.world()) {
+                Some(property) => Err(ChaosFailure::Broken(property)),
                 None => Ok(true),
             },
             Advance::Reached(_) => Ok(true),
@@ -88,33 +90,37 @@ impl<P: Demanding> Course<P> {
 
 /// Returns the first watched property that `event` violates. All of them held before the event, so only the slots that
 /// it touched need checking.
-fn broken<P: Judging>(watched: &[Property], event: &Event<P>, world: &World<P>) -> Option<Property> {
+fn violated_property<P: ScenarioProtocol>(
+    watched: &[Property],
+    event: &Event<P>,
+    world: &World<P>,
+) -> Option<Property> {
     let (ledger, quorums, acceptors) = (world.ledger(), P::quorums(world.config()), world.acceptor_count());
     let slots = slots_touched(&event.performed, ledger);
     let fails = |property: &&Property| {
-        slots.iter().any(|slot| property.judge_slot(*slot, ledger, quorums, acceptors).is_some())
+        slots.iter().any(|slot| property.check_slot(*slot, ledger, quorums, acceptors).is_some())
     };
     watched.iter().find(fails).copied()
 }
 
 /// Returns the tick by which the cluster must make progress.
-pub fn deadline(entries: &[Entry], patience_ticks: u64) -> u64 {
+pub fn deadline(entries: &[ScriptEntry], patience_ticks: u64) -> u64 {
     entries.last().and_then(|entry| entry.at).map_or(0, |at| at.tick).saturating_add(patience_ticks)
 }
 
 /// Returns the commands that heal all network links, release held messages, restart crashed nodes, restore the
 /// configured latencies, and turn off loss and duplication. Empty if nothing needs healing.
-pub fn healing<P: Judging>(state: &Simulation<P>, settings: &Settings) -> Vec<Command> {
+pub fn healing_commands<P: ScenarioProtocol>(state: &Simulation<P>, settings: &Settings) -> Vec<Command> {
     let (world, profile) = (state.world(), state.profile());
     let mut commands = Vec::new();
     if !world.cuts().is_empty() {
         commands.push(Command::HealAll);
     }
-    if profile.loss != Share::default() || !profile.link_loss.is_empty() {
-        commands.push(Command::SetLoss(Share::default()));
+    if profile.loss != Percentage::default() || !profile.link_loss.is_empty() {
+        commands.push(Command::SetLoss(Percentage::default()));
     }
-    if profile.duplication != Share::default() {
-        commands.push(Command::SetDuplication(Share::default()));
+    if profile.duplication != Percentage::default() {
+        commands.push(Command::SetDuplication(Percentage::default()));
     }
     if profile.latency != settings.latency || !profile.link_latency.is_empty() {
         commands.push(Command::SetLatency { link: None, latency: settings.latency });
@@ -130,5 +136,5 @@ pub fn healing<P: Judging>(state: &Simulation<P>, settings: &Settings) -> Vec<Co
 }
 
 pub fn is_up<P: Protocol>(world: &World<P>, node: NodeId) -> bool {
-    world.place(node).is_some_and(|place| place.running.is_some())
+    world.host(node).is_some_and(|place| place.running.is_some())
 }

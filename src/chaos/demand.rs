@@ -1,19 +1,19 @@
 //! The progress that each protocol must make once all faults have healed.
 
-use super::Failure;
-use crate::protocol::clients::{Client, KeyValue};
-use crate::protocol::multipaxos::{MultiPaxos, Role};
+use super::ChaosFailure;
+use crate::protocol::clients::{KeyValue, LogClient};
+use crate::protocol::multipaxos::{MultiPaxos, MultiPaxosRole};
 use crate::protocol::synod::Synod;
 use crate::protocol::zab::{self, Zab};
-use crate::protocol::zookeeper::{self, Connection, Tree};
+use crate::protocol::zookeeper::{self, Connection, ZooKeeperService};
 use crate::protocol::{NodeId, Protocol};
-use crate::scenario::{Expectation, Judging, Used};
+use crate::scenario::{Expectation, ScenarioProtocol, ScenarioService};
 use crate::world::World;
 
 /// The protocol-specific part of a chaos run.
-pub trait Demanding: Judging {
+pub trait Liveness: ScenarioProtocol {
     /// The failure to report when the cluster makes no progress.
-    const LATE: Failure;
+    const LATE: ChaosFailure;
 
     /// Returns the most active nodes. About half of all node faults target them.
     fn busy(world: &World<Self>, asked: &[NodeId]) -> Vec<NodeId>;
@@ -29,8 +29,8 @@ pub trait Demanding: Judging {
 }
 
 /// The node that received the last request must learn the decision.
-impl Demanding for Synod {
-    const LATE: Failure = Failure::NoDecision;
+impl Liveness for Synod {
+    const LATE: ChaosFailure = ChaosFailure::NoDecision;
 
     fn busy(_world: &World<Self>, asked: &[NodeId]) -> Vec<NodeId> {
         asked.to_vec()
@@ -50,12 +50,14 @@ impl Demanding for Synod {
 }
 
 /// Every client must get its answer.
-impl Demanding for MultiPaxos<KeyValue> {
-    const LATE: Failure = Failure::NoAnswer;
+impl Liveness for MultiPaxos<KeyValue> {
+    const LATE: ChaosFailure = ChaosFailure::NoAnswer;
 
     fn busy(world: &World<Self>, _asked: &[NodeId]) -> Vec<NodeId> {
         let leads = |id: &NodeId| {
-            running(world, *id).and_then(Self::server).is_some_and(|server| matches!(server.role(), Role::Leader(_)))
+            running(world, *id)
+                .and_then(Self::server)
+                .is_some_and(|server| matches!(server.role(), MultiPaxosRole::Leader(_)))
         };
         NodeId::all(world.node_count()).filter(leads).collect()
     }
@@ -74,30 +76,30 @@ impl Demanding for MultiPaxos<KeyValue> {
 }
 
 /// Defines client progress for a service that runs on Zab.
-pub trait Waited: Used {
+pub trait ServiceLiveness: ScenarioService {
     /// Whether the client's requests have completed.
     fn is_content(client: &Self::Client) -> bool {
         Self::is_idle(client)
     }
 }
 
-impl Waited for KeyValue {}
+impl ServiceLiveness for KeyValue {}
 
 /// The client must also be connected, unless its session has ended.
-impl Waited for Tree {
-    fn is_content(client: &zookeeper::Client) -> bool {
+impl ServiceLiveness for ZooKeeperService {
+    fn is_content(client: &zookeeper::ZooKeeperClient) -> bool {
         client.waiting().is_empty() && matches!(client.connection(), Connection::Up | Connection::Over)
     }
 }
 
 /// Every client must get its answer.
-impl<S: Waited> Demanding for Zab<S> {
-    const LATE: Failure = Failure::NoAnswer;
+impl<S: ServiceLiveness> Liveness for Zab<S> {
+    const LATE: ChaosFailure = ChaosFailure::NoAnswer;
 
     fn busy(world: &World<Self>, _asked: &[NodeId]) -> Vec<NodeId> {
         let leads = |id: &NodeId| {
             let server = running(world, *id).and_then(Self::server);
-            server.is_some_and(|server| matches!(server.role(), zab::Role::Leading(_)))
+            server.is_some_and(|server| matches!(server.role(), zab::ZabRole::Leading(_)))
         };
         NodeId::all(world.node_count()).filter(leads).collect()
     }
@@ -116,21 +118,21 @@ impl<S: Waited> Demanding for Zab<S> {
 }
 
 fn running<P: Protocol>(world: &World<P>, node: NodeId) -> Option<&P> {
-    world.place(node)?.running.as_ref().map(|running| &running.node)
+    world.host(node)?.running.as_ref().map(|running| &running.node)
 }
 
 /// Whether the client is up and has no pending request.
-fn is_answered(client: Option<&Client>) -> bool {
+fn is_answered(client: Option<&LogClient>) -> bool {
     client.is_some_and(|client| client.waits_for().is_none())
 }
 
 /// Returns the first client that is still waiting.
-fn waiting<P: Demanding>(world: &World<P>) -> Option<NodeId> {
+fn waiting<P: Liveness>(world: &World<P>) -> Option<NodeId> {
     NodeId::clients(P::client_count(world.config())).find(|client| !P::is_content(world, *client))
 }
 
 /// Expects the current answer count of the first waiting client, or of `asked` if none is waiting.
-fn unanswered<P: Demanding>(world: &World<P>, asked: NodeId) -> Expectation {
+fn unanswered<P: Liveness>(world: &World<P>, asked: NodeId) -> Expectation {
     let client = waiting(world).unwrap_or(asked);
     Expectation::Answered(client, P::progress(client, world).unwrap_or(0) as u32)
 }

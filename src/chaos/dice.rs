@@ -1,25 +1,25 @@
 //! Deterministic random numbers. The nth draw depends only on the seed and n, so it is the same on every machine.
 
 use crate::protocol::Projection;
-use crate::sim::{self, Purpose};
+use crate::sim::{self, DrawPurpose};
 
 /// A seeded random number generator.
-pub struct Dice {
+pub struct SeededRng {
     seed: u64,
-    thrown: u32,
+    draw_count: u32,
 }
 
-impl Dice {
+impl SeededRng {
     pub fn new(seed: u64) -> Self {
-        Self { seed, thrown: 0 }
+        Self { seed, draw_count: 0 }
     }
 
     /// Returns a uniform number in `0..below`, or 0 if that range is empty.
     pub fn below(&mut self, below: u64) -> u64 {
         let mut key = Projection::default();
-        key.u32(self.thrown);
-        self.thrown += 1;
-        sim::scale(sim::draw(self.seed, Purpose::Chaos, &key), below)
+        key.u32(self.draw_count);
+        self.draw_count += 1;
+        sim::scale(sim::draw(self.seed, DrawPurpose::Chaos, &key), below)
     }
 
     /// Returns true with probability `1 / throws`.

@@ -12,11 +12,11 @@
 //!    limit their number (zero by default). All other faults must be harmless, so the limits on crashes and ballots are
 //!    ignored.
 //! 2. **Safety.** After every event, each [`Property`] of the protocol is checked on the slots that the event touched.
-//! 3. **Progress.** All faults are healed and one more request is sent. Within [`Terms::patience_ticks`], its proposer
+//! 3. **Progress.** All faults are healed and one more request is sent. Within [`ChaosConfig::patience_ticks`], its proposer
 //!    must learn a decision, or, for a log, every client must get its answer. Runs with an election oracle are exempt.
 //!    Safety checks continue to the end.
 //!
-//! [`Chaos`] runs seeds in batches, so that a worker can report progress and be cancelled. Finding nothing proves
+//! [`ChaosSearch`] runs seeds in batches, so that a worker can report progress and be cancelled. Finding nothing proves
 //! nothing.
 
 mod course;
@@ -29,11 +29,11 @@ mod search;
 mod shrink;
 mod terms;
 
-pub use dice::Dice;
-pub use run::{Run, run};
+pub use dice::SeededRng;
+pub use run::{ChaosRun, run};
 pub use script::Script;
-pub use search::{Chaos, Finding, MAX_TRIALS, Progress, Verdict};
-pub use terms::Terms;
+pub use search::{ChaosFinding, ChaosProgress, ChaosSearch, ChaosVerdict, MAX_TRIALS};
+pub use terms::ChaosConfig;
 
 use crate::sim::Moment;
 use crate::world::Property;
@@ -43,7 +43,7 @@ pub const MAX_EVENTS: usize = 50_000;
 
 /// The reason why a run failed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Failure {
+pub enum ChaosFailure {
     /// A safety property was violated.
     Broken(Property),
     /// After healing, the last proposer did not learn a decision in time.
@@ -52,21 +52,21 @@ pub enum Failure {
     NoAnswer,
 }
 
-impl Failure {
+impl ChaosFailure {
     /// Returns a machine-readable name: the property's keyword, `decision` or `answer`.
     pub fn word(self) -> &'static str {
         match self {
-            Failure::Broken(property) => property.word(),
-            Failure::NoDecision => "decision",
-            Failure::NoAnswer => "answer",
+            ChaosFailure::Broken(property) => property.word(),
+            ChaosFailure::NoDecision => "decision",
+            ChaosFailure::NoAnswer => "answer",
         }
     }
 }
 
 /// A failure and its time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Failed {
-    pub failure: Failure,
+pub struct TimedFailure {
+    pub failure: ChaosFailure,
     /// Right after the violating event, or at the progress deadline.
     pub moment: Moment,
 }

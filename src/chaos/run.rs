@@ -1,75 +1,85 @@
 //! One chaos run: inject faults, heal them, require progress.
 
-use super::course::{Course, healing};
-use super::demand::Demanding;
-use super::dice::Dice;
-use super::faults::Faults;
-use super::{Failed, Failure, MAX_EVENTS, Script, Terms};
+use super::course::{Runner, healing_commands};
+use super::demand::Liveness;
+use super::dice::SeededRng;
+use super::faults::FaultGenerator;
+use super::{ChaosConfig, ChaosFailure, MAX_EVENTS, Script, TimedFailure};
 use crate::scenario::{Settings, with_protocol};
 use crate::sim::Command;
 use crate::world::Property;
 
 /// The result of a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Run {
+pub struct ChaosRun {
     pub script: Script,
     /// The number of events.
     pub events: usize,
     /// Whether the last proposer learned a decision in time or, for a log, every client got its answer.
     pub decided: bool,
-    pub failed: Option<Failed>,
+    pub failed: Option<TimedFailure>,
     /// Whether the run was stopped at [`MAX_EVENTS`] and so was only partly checked.
     pub cut_short: bool,
 }
 
 /// Executes the run for `seed`. The result depends only on the arguments.
-pub fn run(terms: &Terms, seed: u64) -> Run {
+pub fn run(terms: &ChaosConfig, seed: u64) -> ChaosRun {
     with_protocol!(terms.settings().protocol, P => run_of::<P>(terms, seed))
 }
 
-fn run_of<P: Demanding>(terms: &Terms, seed: u64) -> Run {
+fn run_of<P: Liveness>(terms: &ChaosConfig, seed: u64) -> ChaosRun {
     let settings = Settings { seed, ..terms.settings().clone() };
     let mut script = Script { settings, entries: Vec::new() };
-    let mut course = Course::<P>::new(&script, Property::of(P::NAME));
-    let mut dice = Dice::new(seed);
-    let ended = disturb(&mut course, terms, &mut dice).and_then(|tick| demand(&mut course, terms, &mut dice, tick));
+    let mut course = Runner::<P>::new(&script, Property::of(P::NAME));
+    let mut dice = SeededRng::new(seed);
+    let ended = inject_faults(&mut course, terms, &mut dice)
+        .and_then(|tick| require_progress(&mut course, terms, &mut dice, tick));
     let decided = ended.is_ok_and(|decided| decided);
     let failed =
-        ended.err().map(|failure| Failed { failure, moment: course.moment_of(failure, terms.patience_ticks()) });
+        ended.err().map(|failure| TimedFailure { failure, moment: course.moment_of(failure, terms.patience_ticks()) });
     let events = course.events();
     script.entries = course.into_entries();
-    Run { script, events, decided, failed, cut_short: events >= MAX_EVENTS }
+    ChaosRun { script, events, decided, failed, cut_short: events >= MAX_EVENTS }
 }
 
 /// Runs the fault phase and returns the tick at which it ended.
-fn disturb<P: Demanding>(course: &mut Course<P>, terms: &Terms, dice: &mut Dice) -> Result<u64, Failure> {
-    let mut faults = Faults::new::<P>(terms, dice);
+fn inject_faults<P: Liveness>(
+    course: &mut Runner<P>,
+    terms: &ChaosConfig,
+    dice: &mut SeededRng,
+) -> Result<u64, ChaosFailure> {
+    let mut faults = FaultGenerator::new::<P>(terms, dice);
     let mut tick = 0;
-    for command in faults.first(dice) {
-        course.order(tick, command)?;
+    for command in faults.initial_commands(dice) {
+        course.execute(tick, command)?;
     }
     for _ in 0..faults.count() {
         tick += dice.below(faults.longest_gap_ticks() + 1);
-        course.pass(tick, |_| false)?;
+        course.run_until(tick, |_| false)?;
         if let Some(command) = faults.next(dice, course.state()) {
-            course.order(tick, command)?;
+            course.execute(tick, command)?;
         }
     }
     // Give the last faults time to take effect before healing.
     tick += dice.below(2 * u64::from(terms.settings().timeout_ticks));
-    course.pass(tick, |_| false)?;
+    course.run_until(tick, |_| false)?;
     // A paused node cannot take a request, so wait until all have resumed.
     let state = course.state();
     let awake = state.world().ids().filter_map(|node| state.paused_until(node)).fold(tick, u64::max);
-    course.pass(awake, |state| state.world().ids().all(|node| state.paused_until(node).is_none()))?;
+    course.run_until(awake, |state| state.world().ids().all(|node| state.paused_until(node).is_none()))?;
     Ok(awake)
 }
 
 /// Heals all faults and sends one request, preferably to a node that is still waiting. Returns whether the cluster made
 /// progress in time.
-fn demand<P: Demanding>(course: &mut Course<P>, terms: &Terms, dice: &mut Dice, tick: u64) -> Result<bool, Failure> {
-    for command in healing(course.state(), terms.settings()) {
-        course.order(tick, command)?;
+fn require_progress<P: Liveness>(
+    course: &mut Runner<P>,
+    terms: &ChaosConfig,
+    dice: &mut SeededRng,
+    tick: u64,
+) -> Result<bool, ChaosFailure> {
+    for command in healing_commands(course.state(), terms.settings()) {
+        course.execute(tick, command)?;
     }
     let asked = terms.asked().iter().copied();
     let waiting: Vec<_> = asked.filter(|node| !P::is_content(course.state().world(), *node)).collect();
@@ -77,8 +87,8 @@ fn demand<P: Demanding>(course: &mut Course<P>, terms: &Terms, dice: &mut Dice, 
     let (Some(node), Some(value)) = (dice.pick(candidates).copied(), dice.pick(terms.values()).cloned()) else {
         return Ok(false);
     };
-    course.order(tick, Command::Propose { node, value, crash_after: None })?;
-    course.pass(tick + terms.patience_ticks(), |state| P::is_done(state.world(), node))?;
+    course.execute(tick, Command::Propose { node, value, crash_after: None })?;
+    course.run_until(tick + terms.patience_ticks(), |state| P::is_done(state.world(), node))?;
     // A run that hit the event limit might still have made progress, so it does not fail.
     let decided = P::is_done(course.state().world(), node);
     if !decided && terms.demands_progress() && course.events() < MAX_EVENTS { Err(P::LATE) } else { Ok(decided) }

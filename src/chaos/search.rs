@@ -1,7 +1,7 @@
 //! Tries one seed after another and shrinks the first failing run. The search can pause or stop between runs.
 
-use super::shrink::Shrink;
-use super::{Failed, Terms, run};
+use super::shrink::Shrinker;
+use super::{ChaosConfig, TimedFailure, run};
 use crate::scenario::{Bilingual, Scenario};
 
 /// The maximum number of replays spent on shrinking.
@@ -9,7 +9,7 @@ pub const MAX_TRIALS: u32 = 5_000;
 
 /// Counters of a chaos search.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
-pub struct Progress {
+pub struct ChaosProgress {
     /// Completed runs, including the failing one.
     pub runs: u64,
     /// Events in all runs.
@@ -24,20 +24,20 @@ pub struct Progress {
 
 /// The result of a chaos search.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Verdict {
+pub enum ChaosVerdict {
     /// None of the tried seeds failed. Other seeds still might.
     FoundNothing,
-    Found(Box<Finding>),
+    Found(Box<ChaosFinding>),
     /// The search was cancelled before any run failed.
     Stopped,
 }
 
 /// A failing run after shrinking.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Finding {
+pub struct ChaosFinding {
     pub seed: u64,
     /// The failure of the shrunk run. It has the original kind, but its moment may differ.
-    pub failed: Failed,
+    pub failed: TimedFailure,
     /// The number of commands before shrinking.
     pub commands_before: usize,
     /// The number of commands after shrinking.
@@ -48,47 +48,47 @@ pub struct Finding {
     pub scenario: Scenario,
 }
 
-/// A search for a seed whose run fails. Call [`Chaos::advance`] until there is a verdict.
-pub struct Chaos {
+/// A search for a seed whose run fails. Call [`ChaosSearch::advance`] until there is a verdict.
+pub struct ChaosSearch {
     title: Bilingual,
-    terms: Terms,
+    terms: ChaosConfig,
     next_seed: u64,
     runs_left: u64,
-    progress: Progress,
+    progress: ChaosProgress,
     shrinking: Option<Shrinking>,
-    verdict: Option<Verdict>,
+    verdict: Option<ChaosVerdict>,
 }
 
 struct Shrinking {
     seed: u64,
     commands_before: usize,
-    shrink: Shrink,
+    shrink: Shrinker,
 }
 
-impl Chaos {
+impl ChaosSearch {
     /// Creates a search over `seeds` consecutive seeds, starting at `first_seed` and wrapping around to 0.
     pub fn new(scenario: &Scenario, first_seed: u64, seeds: u64) -> Self {
         Self {
             title: scenario.title.clone(),
-            terms: Terms::of(scenario),
+            terms: ChaosConfig::of(scenario),
             next_seed: first_seed,
             runs_left: seeds,
-            progress: Progress::default(),
+            progress: ChaosProgress::default(),
             shrinking: None,
-            verdict: (seeds == 0).then_some(Verdict::FoundNothing),
+            verdict: (seeds == 0).then_some(ChaosVerdict::FoundNothing),
         }
     }
 
-    pub fn terms(&self) -> &Terms {
+    pub fn terms(&self) -> &ChaosConfig {
         &self.terms
     }
 
-    pub fn progress(&self) -> Progress {
+    pub fn progress(&self) -> ChaosProgress {
         self.progress
     }
 
     /// Returns `None` until the search has ended.
-    pub fn verdict(&self) -> Option<&Verdict> {
+    pub fn verdict(&self) -> Option<&ChaosVerdict> {
         self.verdict.as_ref()
     }
 
@@ -97,12 +97,12 @@ impl Chaos {
         for _ in 0..budget_runs {
             match &mut self.shrinking {
                 _ if self.verdict.is_some() => return true,
-                None => self.play(),
+                None => self.run_next_seed(),
                 Some(shrinking) => {
                     let goes_on = shrinking.shrink.step();
                     self.progress.trials = shrinking.shrink.trials();
                     if !goes_on {
-                        self.verdict = Some(Verdict::Found(Box::new(shrinking.finding(&self.title))));
+                        self.verdict = Some(ChaosVerdict::Found(Box::new(shrinking.finding(&self.title))));
                     }
                 }
             }
@@ -113,11 +113,11 @@ impl Chaos {
     /// Cancels an unfinished search. During shrinking, the smallest failing run so far becomes the result.
     pub fn stop(&mut self) {
         let found =
-            || self.shrinking.as_ref().map(|shrinking| Verdict::Found(Box::new(shrinking.finding(&self.title))));
-        self.verdict = self.verdict.take().or_else(found).or(Some(Verdict::Stopped));
+            || self.shrinking.as_ref().map(|shrinking| ChaosVerdict::Found(Box::new(shrinking.finding(&self.title))));
+        self.verdict = self.verdict.take().or_else(found).or(Some(ChaosVerdict::Stopped));
     }
 
-    fn play(&mut self) {
+    fn run_next_seed(&mut self) {
         let seed = self.next_seed;
         (self.next_seed, self.runs_left) = (seed.wrapping_add(1), self.runs_left - 1);
         let run = run(&self.terms, seed);
@@ -127,18 +127,18 @@ impl Chaos {
         self.progress.cut_short += u64::from(run.cut_short);
         if let Some(failed) = run.failed {
             let commands_before = run.script.entries.len();
-            let shrink = Shrink::new(run.script, failed, self.terms.patience_ticks(), MAX_TRIALS);
+            let shrink = Shrinker::new(run.script, failed, self.terms.patience_ticks(), MAX_TRIALS);
             self.shrinking = Some(Shrinking { seed, commands_before, shrink });
         } else if self.runs_left == 0 {
-            self.verdict = Some(Verdict::FoundNothing);
+            self.verdict = Some(ChaosVerdict::FoundNothing);
         }
     }
 }
 
 impl Shrinking {
-    fn finding(&self, title: &Bilingual) -> Finding {
+    fn finding(&self, title: &Bilingual) -> ChaosFinding {
         let (script, failed) = (self.shrink.script(), self.shrink.failed());
-        Finding {
+        ChaosFinding {
             seed: self.seed,
             failed,
             commands_before: self.commands_before,

@@ -5,18 +5,18 @@
 //! commands until none can be removed. Then it tries simplifications: no loss, no duplication, no crash in the middle
 //! of a step. The seed never changes, so the remaining messages keep their random draws.
 
-use super::{Failed, Script};
-use crate::sim::{Act, Command, Share};
+use super::{Script, TimedFailure};
+use crate::sim::{Command, Percentage, ScriptAction};
 
 /// The state of shrinking. `script` always fails.
-pub struct Shrink {
+pub struct Shrinker {
     script: Script,
-    failed: Failed,
+    failed: TimedFailure,
     patience_ticks: u64,
     /// The number of commands to remove at once.
-    length: usize,
+    chunk_length: usize,
     /// The index of the first command to remove.
-    place: usize,
+    chunk_start: usize,
     /// Whether the current pass has removed anything.
     progressed: bool,
     /// The next simplification to try, once no single command can be removed.
@@ -26,14 +26,14 @@ pub struct Shrink {
     ended: bool,
 }
 
-impl Shrink {
-    pub fn new(script: Script, failed: Failed, patience_ticks: u64, max_trials: u32) -> Self {
+impl Shrinker {
+    pub fn new(script: Script, failed: TimedFailure, patience_ticks: u64, max_trials: u32) -> Self {
         Self {
-            length: (script.entries.len() / 2).max(1),
+            chunk_length: (script.entries.len() / 2).max(1),
             script,
             failed,
             patience_ticks,
-            place: 0,
+            chunk_start: 0,
             progressed: false,
             simplification: None,
             trials: 0,
@@ -47,7 +47,7 @@ impl Shrink {
         &self.script
     }
 
-    pub fn failed(&self) -> Failed {
+    pub fn failed(&self) -> TimedFailure {
         self.failed
     }
 
@@ -68,35 +68,35 @@ impl Shrink {
         }
         self.trials += 1;
         match self.simplification {
-            None => self.leave_out(),
+            None => self.try_without_chunk(),
             Some(number) => self.simplify(number),
         }
         !self.ended
     }
 
-    fn leave_out(&mut self) {
+    fn try_without_chunk(&mut self) {
         let mut candidate = self.script.clone();
-        let end = (self.place + self.length).min(candidate.entries.len());
-        if self.place < end {
-            candidate.entries.drain(self.place..end);
+        let end = (self.chunk_start + self.chunk_length).min(candidate.entries.len());
+        if self.chunk_start < end {
+            candidate.entries.drain(self.chunk_start..end);
             match self.take_if_it_fails(candidate) {
                 true => self.progressed = true,
-                false => self.place = end,
+                false => self.chunk_start = end,
             }
         }
-        if self.place >= self.script.entries.len() {
-            self.pass_over();
+        if self.chunk_start >= self.script.entries.len() {
+            self.next_pass();
         }
     }
 
     /// Starts the next pass after all chunks of the current length were tried.
-    fn pass_over(&mut self) {
-        match self.length {
+    fn next_pass(&mut self) {
+        match self.chunk_length {
             1 if !self.progressed => self.simplification = Some(0),
             1 => {}
-            length => self.length = length / 2,
+            length => self.chunk_length = length / 2,
         }
-        (self.place, self.progressed) = (0, false);
+        (self.chunk_start, self.progressed) = (0, false);
     }
 
     /// Tries simplification `number`. On success, goes back to removing single commands.
@@ -129,15 +129,15 @@ impl Shrink {
 fn simplified(script: &Script, number: usize) -> Option<Script> {
     let mut script = script.clone();
     match number {
-        0 => script.settings.loss = Share::default(),
-        1 => script.settings.duplication = Share::default(),
-        number => uncut(&mut script.entries.get_mut(number - 2)?.act),
+        0 => script.settings.loss = Percentage::default(),
+        1 => script.settings.duplication = Percentage::default(),
+        number => remove_mid_step_crash(&mut script.entries.get_mut(number - 2)?.act),
     }
     Some(script)
 }
 
-fn uncut(act: &mut Act) {
-    if let Act::Command(
+fn remove_mid_step_crash(act: &mut ScriptAction) {
+    if let ScriptAction::Command(
         Command::Propose { crash_after, .. } | Command::Deliver { crash_after, .. } | Command::Fire { crash_after, .. },
     ) = act
     {

@@ -2,7 +2,7 @@
 
 use crate::protocol::zab::Election;
 use crate::protocol::{NodeId, ProtocolName, Value};
-use crate::scenario::{Scenario, Settings, What};
+use crate::scenario::{Scenario, Settings, Statement};
 use crate::sim::{Command, MAX_SPAN_TICKS};
 
 /// The number of ballots that a proposer may lose after healing.
@@ -17,18 +17,18 @@ const LONGEST_ELECTION: u64 = 2;
 /// The largest factor by which the back-off range grows.
 const LONGEST_BACKOFF: u64 = 8;
 /// The highest latency that chaos sets, as a multiple of the scenario's.
-const WIDEST: u32 = 4;
+const MAX_LATENCY_FACTOR: u32 = 4;
 /// The number of distinct generated ZooKeeper requests.
-const OF_ZOOKEEPER: u32 = 10;
+const ZOOKEEPER_REQUEST_KINDS: u32 = 10;
 /// Returns the minimum number of distinct values. Disagreement needs two, and ZooKeeper should see every kind of
 /// request.
-fn least_values(protocol: ProtocolName) -> usize {
-    if protocol == ProtocolName::ZooKeeper { OF_ZOOKEEPER as usize } else { 2 }
+fn min_value_count(protocol: ProtocolName) -> usize {
+    if protocol == ProtocolName::ZooKeeper { ZOOKEEPER_REQUEST_KINDS as usize } else { 2 }
 }
 
 /// The configuration shared by all chaos runs of a scenario.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Terms {
+pub struct ChaosConfig {
     settings: Settings,
     asked: Vec<NodeId>,
     values: Vec<Value>,
@@ -36,7 +36,7 @@ pub struct Terms {
     not_tried: Vec<String>,
 }
 
-impl Terms {
+impl ChaosConfig {
     /// Derives the configuration from a scenario. It takes:
     ///
     /// - the cluster and network settings, with manual mode turned off;
@@ -47,15 +47,15 @@ impl Terms {
     /// The rest of the body is ignored.
     pub fn of(scenario: &Scenario) -> Self {
         let requests = scenario.requests();
-        let mut asked = scenario.settings.asked();
+        let mut asked = scenario.settings.request_targets();
         asked.extend(requests.iter().map(|(node, _)| *node));
         asked.sort_unstable();
         asked.dedup();
         let values = requests.into_iter().map(|(_, value)| value).collect();
-        let own = own_of(scenario.settings.protocol);
+        let own = value_generator(scenario.settings.protocol);
         Self {
             settings: Settings { manual: false, beside: None, load: None, ..scenario.settings.clone() },
-            values: filled_up(values, asked.len().max(least_values(scenario.settings.protocol)), own),
+            values: pad_values(values, asked.len().max(min_value_count(scenario.settings.protocol)), own),
             asked,
             wipes: scenario.allowance().wipes,
             not_tried: not_tried(scenario),
@@ -96,7 +96,7 @@ impl Terms {
     /// Returns the highest message latency that a run may set.
     pub fn widest_latency_ticks(&self) -> u32 {
         let longest = self.settings.latency.high_ticks().max(1);
-        longest.saturating_mul(WIDEST).min(MAX_SPAN_TICKS)
+        longest.saturating_mul(MAX_LATENCY_FACTOR).min(MAX_SPAN_TICKS)
     }
 
     /// Returns the time allowed for progress after healing: the highest message latency, plus
@@ -124,11 +124,11 @@ impl Terms {
 fn not_tried(scenario: &Scenario) -> Vec<String> {
     let settings = &scenario.settings;
     let (is_zookeeper, wipes) = (settings.protocol == ProtocolName::ZooKeeper, scenario.allowance().wipes);
-    let fault = |what: &What| match what {
-        What::Command(Command::Alter(_)) if !settings.signed => Some("alter".to_owned()),
-        What::Command(Command::Pause { .. }) if !is_zookeeper => Some("pause".to_owned()),
-        What::Command(Command::SetDisk { .. }) if !is_zookeeper => Some("set disk".to_owned()),
-        What::Command(Command::Wipe(node)) if node.is_client() || wipes == 0 => Some(format!("wipe {node}")),
+    let fault = |what: &Statement| match what {
+        Statement::Command(Command::Alter(_)) if !settings.signed => Some("alter".to_owned()),
+        Statement::Command(Command::Pause { .. }) if !is_zookeeper => Some("pause".to_owned()),
+        Statement::Command(Command::SetDisk { .. }) if !is_zookeeper => Some("set disk".to_owned()),
+        Statement::Command(Command::Wipe(node)) if node.is_client() || wipes == 0 => Some(format!("wipe {node}")),
         _ => None,
     };
     let items = scenario.body.iter().chain(scenario.branches.iter().flat_map(|branch| &branch.body));
@@ -141,12 +141,12 @@ fn not_tried(scenario: &Scenario) -> Vec<String> {
 }
 
 /// Returns a function that generates the nth value or operation for `protocol`.
-fn own_of(protocol: ProtocolName) -> fn(u32) -> String {
+fn value_generator(protocol: ProtocolName) -> fn(u32) -> String {
     match protocol {
         ProtocolName::Synod => |number| format!("value{number}"),
         ProtocolName::MultiPaxos | ProtocolName::Zab => |number| format!("x={number}"),
         // Covers persistent and ephemeral znodes, dependent operations, watches and new sessions.
-        ProtocolName::ZooKeeper => |number| match number % OF_ZOOKEEPER {
+        ProtocolName::ZooKeeper => |number| match number % ZOOKEEPER_REQUEST_KINDS {
             1 => "create /a".to_owned(),
             2 => format!("set /a {number}"),
             3 => "create -e -s /a/e-".to_owned(),
@@ -162,7 +162,7 @@ fn own_of(protocol: ProtocolName) -> fn(u32) -> String {
 }
 
 /// Deduplicates `values` and adds generated ones until there are at least `count`.
-fn filled_up(mut values: Vec<Value>, count: usize, own: fn(u32) -> String) -> Vec<Value> {
+fn pad_values(mut values: Vec<Value>, count: usize, own: fn(u32) -> String) -> Vec<Value> {
     values.sort_unstable();
     values.dedup();
     let own = (1..).filter_map(|number: u32| Value::new(&own(number)).ok());

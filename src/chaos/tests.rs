@@ -1,34 +1,34 @@
-use super::course::{healing, is_up};
-use super::shrink::Shrink;
+use super::course::{healing_commands, is_up};
+use super::shrink::Shrinker;
 use super::*;
 use crate::protocol::clients::KeyValue;
 use crate::protocol::multipaxos::MultiPaxos;
 use crate::protocol::synod::Synod;
 use crate::protocol::zab::Zab;
 use crate::protocol::{NodeId, ProtocolName, Variant, Variants};
-use crate::scenario::{Judging, Settings, format_command, gallery_of, parse};
-use crate::sim::{Act, Advance, Command, Entry, Occurrence, Simulation};
-use crate::world::{Breach, Property};
+use crate::scenario::{ScenarioProtocol, Settings, format_command, gallery_of, parse};
+use crate::sim::{Advance, Command, ScriptAction, ScriptEntry, SimEventKind, Simulation};
+use crate::world::{Property, Violation};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-fn terms(head: &str) -> Terms {
+fn terms(head: &str) -> ChaosConfig {
     let text = format!("paxos 1\n{head}\n");
-    Terms::of(&parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}")))
+    ChaosConfig::of(&parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}")))
 }
 
 fn commands(script: &Script) -> impl Iterator<Item = &Command> {
     script.entries.iter().filter_map(|entry| match &entry.act {
-        Act::Command(command) => Some(command),
-        Act::Run(_) | Act::Mark => None,
+        ScriptAction::Command(command) => Some(command),
+        ScriptAction::Run(_) | ScriptAction::Mark => None,
     })
 }
 
 /// Replays a script up to `until` and calls `look` after every event.
-fn play<P: Judging>(
+fn play<P: ScenarioProtocol>(
     script: &Script,
     until: Moment,
-    mut look: impl FnMut(&Simulation<P>, &Occurrence<P>),
+    mut look: impl FnMut(&Simulation<P>, &SimEventKind<P>),
 ) -> Simulation<P> {
     let mut state = Simulation::new(P::config(&script.settings), Arc::new(script.settings.setup()));
     while let Some(advance) = state.advance(&script.entries, until) {
@@ -39,21 +39,21 @@ fn play<P: Judging>(
     state
 }
 
-fn texts(run: &Run) -> Vec<String> {
+fn texts(run: &ChaosRun) -> Vec<String> {
     commands(&run.script).map(format_command).collect()
 }
 
 /// Runs without mistakes assert the node invariants after every step. This test shows that those assertions can fail.
 #[test]
 fn mistakes_violate_node_invariants() {
-    fn violates_invariant<P: Judging>(head: &str) -> bool {
+    fn violates_invariant<P: ScenarioProtocol>(head: &str) -> bool {
         let terms = terms(head);
         (0..1_000).any(|seed| {
             let script = run(&terms, seed).script;
             let sound = P::config(&Settings { variants: Variants::default(), ..script.settings.clone() });
             let mut violated = false;
             play::<P>(&script, Moment::after_tick(2_000), |state, _| {
-                let places = state.world().ids().filter_map(|id| state.world().place(id));
+                let places = state.world().ids().filter_map(|id| state.world().host(id));
                 let mut nodes = places.filter_map(|place| place.running.as_ref());
                 violated |= nodes.any(|running| running.node.doubt(&sound).is_some());
             });
@@ -179,13 +179,13 @@ fn clusters_of_any_size_are_played() {
 #[test]
 fn every_command_of_a_run_is_possible_and_in_the_end_everything_is_healed() {
     for entry in gallery_of(ProtocolName::Synod) {
-        let terms = Terms::of(&parse(entry.text).expect("a scenario of the gallery"));
+        let terms = ChaosConfig::of(&parse(entry.text).expect("a scenario of the gallery"));
         for seed in 0..20 {
             let run = run(&terms, seed);
             if run.failed.is_some() {
                 continue;
             }
-            let impossible = |what: &Occurrence<Synod>| matches!(what, Occurrence::Impossible(..));
+            let impossible = |what: &SimEventKind<Synod>| matches!(what, SimEventKind::Impossible(..));
             let last = run.script.entries.last().and_then(|entry| entry.at).expect("a command");
             let state = play::<Synod>(&run.script, Moment::after_tick(last.tick), |_, what| {
                 assert!(!impossible(what), "{} with the seed {seed}: {what:?}", entry.name);
@@ -196,7 +196,7 @@ fn every_command_of_a_run_is_possible_and_in_the_end_everything_is_healed() {
             let profile = state.profile();
             assert_eq!((profile.loss.basis_points(), profile.duplication.basis_points()), (0, 0));
             assert_eq!((profile.latency, profile.link_latency.len()), (terms.settings().latency, 0));
-            assert!(healing(&state, terms.settings()).is_empty());
+            assert!(healing_commands(&state, terms.settings()).is_empty());
         }
     }
 }
@@ -215,7 +215,7 @@ fn incremental_and_full_checks_agree() {
 }
 
 /// Returns the number of failing runs.
-fn check_judged<P: Judging>(head: &str, variant: Variant, seeds: u64) -> usize {
+fn check_judged<P: ScenarioProtocol>(head: &str, variant: Variant, seeds: u64) -> usize {
     let mut failures = 0;
     let terms = terms(&format!("{head}\nvariant {}", variant.word()));
     for seed in 0..seeds {
@@ -226,13 +226,13 @@ fn check_judged<P: Judging>(head: &str, variant: Variant, seeds: u64) -> usize {
         play::<P>(&run.script, until, |state, _| {
             let world = state.world();
             let (quorums, acceptors) = (P::quorums(world.config()), world.acceptor_count());
-            let fails = |property: &Property| property.judge(world.ledger(), quorums, acceptors).is_some();
+            let fails = |property: &Property| property.check(world.ledger(), quorums, acceptors).is_some();
             let broken = || Property::of(P::NAME).iter().copied().find(fails);
             first = first.or_else(|| broken().map(|property| (property, state.now())));
         });
-        let found = run.failed.and_then(|Failed { failure, moment }| match failure {
-            Failure::Broken(property) => Some((property, moment)),
-            Failure::NoDecision | Failure::NoAnswer => None,
+        let found = run.failed.and_then(|TimedFailure { failure, moment }| match failure {
+            ChaosFailure::Broken(property) => Some((property, moment)),
+            ChaosFailure::NoDecision | ChaosFailure::NoAnswer => None,
         });
         assert_eq!(first, found, "{} with the seed {seed}", variant.word());
         failures += usize::from(found.is_some());
@@ -257,14 +257,14 @@ fn undecided_script() -> Script {
     let terms = terms(HASTY);
     let failing =
         (0..100).map(|seed| run(&terms, seed)).find(|run| run.failed.is_some()).expect("no ballot can be finished");
-    assert_eq!(failing.failed.map(|failed| failed.failure), Some(Failure::NoDecision));
+    assert_eq!(failing.failed.map(|failed| failed.failure), Some(ChaosFailure::NoDecision));
     failing.script
 }
 
 #[test]
 fn a_cluster_that_cannot_decide_is_found() {
     let terms = terms(HASTY);
-    assert!(undecided_script().replay(Failure::NoDecision, terms.patience_ticks()).is_some());
+    assert!(undecided_script().replay(ChaosFailure::NoDecision, terms.patience_ticks()).is_some());
 }
 
 #[test]
@@ -272,10 +272,10 @@ fn missing_progress_counts_only_after_healing_and_a_final_request() {
     let patience_ticks = terms(HASTY).patience_ticks();
     let mut script = undecided_script();
     let ask = script.entries.pop().expect("the last command");
-    assert_eq!(script.replay(Failure::NoDecision, patience_ticks), None, "the final request is missing");
+    assert_eq!(script.replay(ChaosFailure::NoDecision, patience_ticks), None, "the final request is missing");
     let command = Command::Crash(NodeId::new(2).expect("a node"));
-    script.entries.extend([Entry { at: ask.at, act: Act::Command(command) }, ask]);
-    assert_eq!(script.replay(Failure::NoDecision, patience_ticks), None, "a node is down");
+    script.entries.extend([ScriptEntry { at: ask.at, act: ScriptAction::Command(command) }, ask]);
+    assert_eq!(script.replay(ChaosFailure::NoDecision, patience_ticks), None, "a node is down");
 }
 
 // ----- diverging states
@@ -284,19 +284,19 @@ fn missing_progress_counts_only_after_healing_and_a_final_request() {
 #[test]
 fn diverging_server_states_are_found() {
     let terms = terms("protocol multipaxos\nnodes 3\nvariant lose-vote");
-    let failure = Failure::Broken(Property::EqualStates);
+    let failure = ChaosFailure::Broken(Property::EqualStates);
     let fails = |seed| {
         let run = run(&terms, seed);
         let (moment, _) = run.script.replay(failure, terms.patience_ticks())?;
-        Some(Run { failed: Some(Failed { failure, moment }), ..run })
+        Some(ChaosRun { failed: Some(TimedFailure { failure, moment }), ..run })
     };
     let found = (0..200).find_map(fails).expect("a run in which two servers come to different states");
     let shrink = shrunk(&(terms.clone(), found), 500);
     let (script, failed) = (shrink.script(), shrink.failed());
     let state = play::<MultiPaxos<KeyValue>>(script, failed.moment, |_, _| {});
     let (world, quorums) = (state.world(), state.world().config().quorums);
-    let breach = Property::EqualStates.judge(world.ledger(), quorums, 3);
-    let Some(Breach::TwoStates { place, servers: [one, other] }) = breach else { panic!("{breach:?}") };
+    let breach = Property::EqualStates.check(world.ledger(), quorums, 3);
+    let Some(Violation::TwoStates { place, servers: [one, other] }) = breach else { panic!("{breach:?}") };
     assert_ne!(one, other);
     // The servers applied different commands in that slot.
     let done = world.ledger().broadcasts().delivered().of(place);
@@ -307,15 +307,15 @@ fn diverging_server_states_are_found() {
 // ----- shrinking
 
 /// Returns the configuration and its first failing run.
-fn failing(head: &str) -> (Terms, Run) {
+fn failing(head: &str) -> (ChaosConfig, ChaosRun) {
     let terms = terms(head);
     let run = (0..10_000).map(|seed| run(&terms, seed)).find(|run| run.failed.is_some()).expect("a run that fails");
     (terms, run)
 }
 
-fn shrunk((terms, run): &(Terms, Run), max_trials: u32) -> Shrink {
+fn shrunk((terms, run): &(ChaosConfig, ChaosRun), max_trials: u32) -> Shrinker {
     let failed = run.failed.expect("a failure");
-    let mut shrink = Shrink::new(run.script.clone(), failed, terms.patience_ticks(), max_trials);
+    let mut shrink = Shrinker::new(run.script.clone(), failed, terms.patience_ticks(), max_trials);
     while shrink.step() {}
     shrink
 }
@@ -367,8 +367,8 @@ fn shrinking_keeps_a_failing_run_at_the_trial_limit() {
 
 // ----- the search
 
-fn search(head: &str, seeds: u64) -> Chaos {
-    Chaos::new(&parse(&format!("paxos 1\n{head}\n")).expect("a scenario"), 1, seeds)
+fn search(head: &str, seeds: u64) -> ChaosSearch {
+    ChaosSearch::new(&parse(&format!("paxos 1\n{head}\n")).expect("a scenario"), 1, seeds)
 }
 
 #[test]
@@ -379,7 +379,7 @@ fn the_result_is_independent_of_the_budget() {
     while !bit_by_bit.advance(1) {}
     assert_eq!(bit_by_bit.verdict(), at_once.verdict());
     assert_eq!(bit_by_bit.progress(), at_once.progress());
-    assert!(matches!(at_once.verdict(), Some(Verdict::Found(found)) if found.minimal));
+    assert!(matches!(at_once.verdict(), Some(ChaosVerdict::Found(found)) if found.minimal));
     let done = at_once.progress();
     assert!(at_once.advance(100), "the search has ended");
     assert_eq!(at_once.progress(), done, "an ended search runs nothing");
@@ -392,14 +392,14 @@ fn a_budget_is_not_exceeded() {
     assert_eq!(chaos.progress().runs, 30);
     assert!(!chaos.advance(69) && !chaos.advance(0));
     assert!(chaos.advance(1));
-    assert_eq!((chaos.verdict(), chaos.progress().runs), (Some(&Verdict::FoundNothing), 100));
+    assert_eq!((chaos.verdict(), chaos.progress().runs), (Some(&ChaosVerdict::FoundNothing), 100));
 }
 
 #[test]
 fn the_reported_seed_reproduces_the_failure() {
     let mut chaos = search("nodes 3\nvariant any-value", 5_000);
     while !chaos.advance(100) {}
-    let Some(Verdict::Found(found)) = chaos.verdict() else { panic!("nothing was found") };
+    let Some(ChaosVerdict::Found(found)) = chaos.verdict() else { panic!("nothing was found") };
     assert_eq!(found.seed, chaos.progress().runs, "seeds count from 1");
     let again = run(chaos.terms(), found.seed);
     assert_eq!(again.failed.map(|failed| failed.failure), Some(found.failed.failure));
@@ -414,11 +414,11 @@ fn runs_that_decide_are_counted() {
     assert_eq!((chaos.progress().decided, chaos.progress().cut_short), (200, 0));
     let mut chaos = search(HASTY, 100);
     while !chaos.advance(100) {}
-    let Progress { runs, decided, .. } = chaos.progress();
-    assert_eq!((decided, matches!(chaos.verdict(), Some(Verdict::Found(_)))), (runs - 1, true));
+    let ChaosProgress { runs, decided, .. } = chaos.progress();
+    assert_eq!((decided, matches!(chaos.verdict(), Some(ChaosVerdict::Found(_)))), (runs - 1, true));
     let mut chaos = search("nodes 20\ntimeout 1", 12);
     while !chaos.advance(100) {}
-    let Progress { decided, cut_short, .. } = chaos.progress();
+    let ChaosProgress { decided, cut_short, .. } = chaos.progress();
     assert!(cut_short > 0 && decided < 12 && decided + cut_short >= 12, "{decided} and {cut_short}");
 }
 
@@ -429,8 +429,8 @@ fn oracle_elections_require_no_progress() {
     assert!(!terms(head).demands_progress() && terms("protocol zab").demands_progress());
     let mut chaos = search(head, 50);
     while !chaos.advance(100) {}
-    let Progress { decided, .. } = chaos.progress();
-    assert_eq!(chaos.verdict(), Some(&Verdict::FoundNothing));
+    let ChaosProgress { decided, .. } = chaos.progress();
+    assert_eq!(chaos.verdict(), Some(&ChaosVerdict::FoundNothing));
     assert!(decided < 50, "some runs must end without an answer");
 }
 
@@ -439,7 +439,7 @@ fn cancelling_keeps_a_partly_shrunk_counterexample() {
     let mut chaos = search("nodes 3", 100);
     chaos.advance(30);
     chaos.stop();
-    assert_eq!((chaos.verdict(), chaos.progress().runs), (Some(&Verdict::Stopped), 30));
+    assert_eq!((chaos.verdict(), chaos.progress().runs), (Some(&ChaosVerdict::Stopped), 30));
     assert!(chaos.advance(100), "the search has ended");
     assert_eq!(chaos.progress().runs, 30, "an ended search runs nothing");
 
@@ -448,9 +448,9 @@ fn cancelling_keeps_a_partly_shrunk_counterexample() {
         assert!(!chaos.advance(1));
     }
     chaos.stop();
-    let Some(Verdict::Found(found)) = chaos.verdict() else { panic!("{:?}", chaos.verdict()) };
+    let Some(ChaosVerdict::Found(found)) = chaos.verdict() else { panic!("{:?}", chaos.verdict()) };
     assert!(!found.minimal && found.commands <= found.commands_before);
     let told = found.clone();
     chaos.stop();
-    assert_eq!(chaos.verdict(), Some(&Verdict::Found(told)), "a second stop changes nothing");
+    assert_eq!(chaos.verdict(), Some(&ChaosVerdict::Found(told)), "a second stop changes nothing");
 }

@@ -8,7 +8,7 @@
 //!
 //! The comparison ignores the ledger, which nodes cannot read, and attempt counters, which only affect timer durations.
 
-use crate::protocol::{Ballot, Kind, NodeId, Protocol, Renamed, Renaming};
+use crate::protocol::{Ballot, Kind, NodeId, Protocol, Relabeling, Renamed};
 use crate::world::{Action, Envelope, Step, World};
 
 /// The number of turns to try before giving up. Once both proposers have started, a cycle takes two turns.
@@ -35,7 +35,7 @@ impl<P: Protocol> Lasso<P> {
             return false;
         }
         (0..times).all(|time| {
-            let later = Renaming::of_rounds(world.node_count(), time * self.rounds_later);
+            let later = Relabeling::of_rounds(world.node_count(), time * self.rounds_later);
             let before = world.clone();
             let outcomes: Vec<_> =
                 self.cycle.iter().map_while(|step| take(&mut world, &step.renamed(&later))).collect();
@@ -51,8 +51,8 @@ impl<P: Protocol> Lasso<P> {
 /// Whether `after` equals `before` with all ballots shifted by `rounds`.
 fn is_later<P: Protocol>(before: &World<P>, after: &World<P>, rounds: u32) -> bool {
     let at = |world: &World<P>, rounds| {
-        let renaming = Renaming::of_rounds(world.node_count(), rounds);
-        let places = world.ids().filter_map(|id| Some(world.place(id)?.renamed(&renaming)));
+        let renaming = Relabeling::of_rounds(world.node_count(), rounds);
+        let places = world.ids().filter_map(|id| Some(world.host(id)?.renamed(&renaming)));
         (places.collect::<Vec<_>>(), world.network().renamed(&renaming), world.cuts().clone())
     };
     at(before, rounds) == at(after, 0)
@@ -64,7 +64,7 @@ pub fn duel<P: Protocol>(start: &World<P>, rivals: [(NodeId, P::Request); 2]) ->
     if rivals[0].0 == rivals[1].0 {
         return None;
     }
-    let mut run = Run { world: start.clone(), steps: Vec::new() };
+    let mut run = DuelRun { world: start.clone(), steps: Vec::new() };
     let mut moments: Vec<(usize, World<P>, u32)> = Vec::new();
     let mut led = run.begin(&rivals[0])?;
     for turn in 1..MAX_TURNS {
@@ -89,16 +89,16 @@ pub fn duel<P: Protocol>(start: &World<P>, rivals: [(NodeId, P::Request); 2]) ->
 }
 
 /// A run in progress.
-struct Run<P: Protocol> {
+struct DuelRun<P: Protocol> {
     world: World<P>,
     steps: Vec<Step<P>>,
 }
 
-impl<P: Protocol> Run<P> {
+impl<P: Protocol> DuelRun<P> {
     /// Starts a ballot by firing the node's timer, or with the request if no timer is armed. Then delivers all
     /// prepares.
     fn begin(&mut self, (node, request): &(NodeId, P::Request)) -> Option<Ballot> {
-        let timer = self.world.place(*node)?.running.as_ref()?.timers.first().copied();
+        let timer = self.world.host(*node)?.running.as_ref()?.timers.first().copied();
         let action = timer.map_or_else(|| Action::Request(*node, request.clone()), |timer| Action::Fire(*node, timer));
         let ballot = self.take(action)?;
         self.deliver(Kind::Prepare, ballot?)?;

@@ -1,6 +1,6 @@
 //! The model checker: a resumable breadth-first search over all schedules of a [`Model`].
 //!
-//! [`Search`] takes initial states, steps and properties, and produces a [`Verdict`] that says whether a bound cut the
+//! [`Search`] takes initial states, steps and properties, and produces a [`SearchVerdict`] that says whether a bound cut the
 //! search short. For each state it stores only a fingerprint, the parent and the index of the step. It drops full
 //! states once they are expanded, and reconstructs a counterexample by replay.
 //!
@@ -19,8 +19,8 @@ mod search;
 mod seen;
 pub mod spec;
 
-pub use cluster::{Allowance, Cluster, MAX_QUESTIONS, MAX_REQUESTS, Move, Question, Row};
+pub use cluster::{Cluster, MAX_QUESTIONS, MAX_REQUESTS, Move, PackedState, Question, SearchBudget};
 pub use duel::{Lasso, duel};
 pub use fingerprint::{Fingerprint, collision_chance, mix};
-pub use model::{Claim, Model, Property};
-pub use search::{Bound, Bounds, Coverage, Search, Verdict};
+pub use model::{Claim, Model, ModelProperty};
+pub use search::{Bound, Bounds, Coverage, Search, SearchVerdict};

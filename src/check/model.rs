@@ -22,7 +22,7 @@ pub trait Model {
     /// Returns a hash of the state. States that are equivalent by symmetry have the same fingerprint.
     fn fingerprint(&self, state: &Self::State) -> Fingerprint;
 
-    fn properties(&self) -> &[Property];
+    fn properties(&self) -> &[ModelProperty];
 
     /// Whether the property with this index holds in the state.
     fn holds(&mut self, property: usize, state: &Self::State) -> bool;
@@ -56,7 +56,7 @@ pub trait Model {
 
 /// A named property of a model.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Property {
+pub struct ModelProperty {
     pub name: &'static str,
     pub claim: Claim,
 }

@@ -1,6 +1,6 @@
 //! A resumable breadth-first search that reports its coverage.
 
-use super::seen::{Full, Seen};
+use super::seen::{Full, VisitedSet};
 use super::{Claim, Model};
 use std::collections::VecDeque;
 
@@ -35,7 +35,7 @@ pub enum Bound {
 
 /// The result of a search.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Verdict<Step> {
+pub enum SearchVerdict<Step> {
     /// All properties hold, and the search visited every reachable state. If all properties are [`Claim::Sometimes`],
     /// the search instead stops once each is reached (see [`Search::schedule_to`]).
     Holds,
@@ -84,7 +84,7 @@ pub struct Coverage {
 pub struct Search<M: Model> {
     model: M,
     bounds: Bounds,
-    seen: Seen,
+    seen: VisitedSet,
     /// The states waiting to be expanded, in order of discovery.
     queue: VecDeque<M::State>,
     queue_bytes: usize,
@@ -96,7 +96,7 @@ pub struct Search<M: Model> {
     /// For each `Sometimes` property, the number of the first state that satisfies it.
     reached: Vec<Option<u32>>,
     depth_cut: bool,
-    verdict: Option<Verdict<M::Step>>,
+    verdict: Option<SearchVerdict<M::Step>>,
     steps: Vec<M::Step>,
 }
 
@@ -108,7 +108,7 @@ impl<M: Model> Search<M> {
         let mut search = Self {
             model,
             bounds,
-            seen: Seen::default(),
+            seen: VisitedSet::default(),
             queue: VecDeque::new(),
             queue_bytes: 0,
             covered: Coverage::default(),
@@ -120,7 +120,7 @@ impl<M: Model> Search<M> {
             steps: Vec::new(),
         };
         for (choice, state) in (0_u32..).zip(initial) {
-            search.meet(state, None, choice);
+            search.visit(state, None, choice);
         }
         search.level_end = search.seen.len() as u64;
         search
@@ -169,15 +169,15 @@ impl<M: Model> Search<M> {
     /// Returns the depth up to which all states were visited, or `None` if the search is complete.
     fn complete_steps(&self) -> Option<u32> {
         match self.verdict {
-            Some(Verdict::Holds | Verdict::Unreachable { .. }) => None,
-            Some(Verdict::HoldsWithin(Bound::Depth(depth))) => Some(depth),
+            Some(SearchVerdict::Holds | SearchVerdict::Unreachable { .. }) => None,
+            Some(SearchVerdict::HoldsWithin(Bound::Depth(depth))) => Some(depth),
             _ => Some(self.covered.depth),
         }
     }
 
     /// Takes a random walk of at most `max_steps` through visited states, and returns its steps and final state.
     /// `draw(n)` must pick an index below `n`.
-    pub fn wander(&mut self, max_steps: u32, mut draw: impl FnMut(usize) -> usize) -> (Vec<M::Step>, M::State) {
+    pub fn random_walk(&mut self, max_steps: u32, mut draw: impl FnMut(usize) -> usize) -> (Vec<M::Step>, M::State) {
         let mut initial = self.model.initial_states();
         let mut state = initial.swap_remove(draw(initial.len()));
         let mut script = Vec::new();
@@ -198,7 +198,7 @@ impl<M: Model> Search<M> {
     }
 
     /// Returns the verdict, or `None` while the search is running.
-    pub fn verdict(&self) -> Option<&Verdict<M::Step>> {
+    pub fn verdict(&self) -> Option<&SearchVerdict<M::Step>> {
         self.verdict.as_ref()
     }
 
@@ -214,27 +214,27 @@ impl<M: Model> Search<M> {
     }
 
     /// Searches to the end.
-    pub fn run(&mut self) -> &Verdict<M::Step> {
+    pub fn run(&mut self) -> &SearchVerdict<M::Step> {
         while self.verdict.is_none() {
             self.expand();
         }
-        self.verdict.as_ref().unwrap_or(&Verdict::OutOfMemory)
+        self.verdict.as_ref().unwrap_or(&SearchVerdict::OutOfMemory)
     }
 
     /// Stops the search at [`Bounds::max_bytes`]. The search only estimates its memory, so a caller that measures the
     /// process can enforce the bound with this method.
-    pub fn takes_all_it_may(&mut self) {
-        self.verdict.get_or_insert(Verdict::HoldsWithin(Bound::Bytes(self.bounds.max_bytes)));
+    pub fn stop_at_memory_bound(&mut self) {
+        self.verdict.get_or_insert(SearchVerdict::HoldsWithin(Bound::Bytes(self.bounds.max_bytes)));
     }
 
     /// Stops the search because the caller has found that the machine is out of memory.
-    pub fn machine_is_full(&mut self) {
-        self.verdict.get_or_insert(Verdict::OutOfMemory);
+    pub fn stop_out_of_memory(&mut self) {
+        self.verdict.get_or_insert(SearchVerdict::OutOfMemory);
     }
 
     /// Cancels the search, unless it already has a verdict.
     pub fn stop(&mut self) {
-        self.verdict.get_or_insert(Verdict::Stopped);
+        self.verdict.get_or_insert(SearchVerdict::Stopped);
     }
 
     /// Expands the next state, or sets the verdict if the queue is empty.
@@ -242,9 +242,9 @@ impl<M: Model> Search<M> {
         let Some(state) = self.queue.pop_front() else {
             let of = |index: &usize| self.claims[*index] == Claim::Sometimes && self.reached[*index].is_none();
             self.verdict = Some(match (self.depth_cut, (0..self.claims.len()).find(of)) {
-                (true, _) => Verdict::HoldsWithin(Bound::Depth(self.bounds.max_depth)),
-                (false, Some(property)) => Verdict::Unreachable { property },
-                (false, None) => Verdict::Holds,
+                (true, _) => SearchVerdict::HoldsWithin(Bound::Depth(self.bounds.max_depth)),
+                (false, Some(property)) => SearchVerdict::Unreachable { property },
+                (false, None) => SearchVerdict::Holds,
             });
             return;
         };
@@ -259,29 +259,29 @@ impl<M: Model> Search<M> {
         steps.clear();
         self.model.steps(&state, &mut steps);
         if self.covered.depth >= self.bounds.max_depth {
-            self.depth_cut |= steps.iter().any(|step| self.leads_on(&state, step));
+            self.depth_cut |= steps.iter().any(|step| self.leads_to_new_state(&state, step));
         } else {
-            self.take_all(index, &state, &steps);
+            self.visit_successors(index, &state, &steps);
         }
         self.steps = steps;
     }
 
     /// Whether the step leads to an unvisited state.
-    fn leads_on(&mut self, state: &M::State, step: &M::Step) -> bool {
+    fn leads_to_new_state(&mut self, state: &M::State, step: &M::Step) -> bool {
         let next = self.model.next(state, step);
         next.is_some_and(|next| !self.seen.contains(self.model.fingerprint(&next)))
     }
 
-    fn take_all(&mut self, index: u32, state: &M::State, steps: &[M::Step]) {
+    fn visit_successors(&mut self, index: u32, state: &M::State, steps: &[M::Step]) {
         let mut taken = false;
         for (choice, step) in (0_u32..).zip(steps) {
             let Some(next) = self.model.next(state, step) else { continue };
             taken = true;
-            if let Some(property) = self.broken_step(state, step, &next) {
+            if let Some(property) = self.check_step(state, step, &next) {
                 self.violated(property, index, Some(step.clone()));
                 return;
             }
-            self.meet(next, Some(index), choice);
+            self.visit(next, Some(index), choice);
             if self.verdict.is_some() {
                 return;
             }
@@ -294,7 +294,7 @@ impl<M: Model> Search<M> {
 
     /// If the step violates a step property, returns the first violated property. That can be a state property with a
     /// lower index.
-    fn broken_step(&mut self, before: &M::State, step: &M::Step, after: &M::State) -> Option<usize> {
+    fn check_step(&mut self, before: &M::State, step: &M::Step, after: &M::State) -> Option<usize> {
         let claims = self.claims.iter().enumerate();
         let mut of_steps = claims.filter(|(_, claim)| **claim == Claim::EachStep).map(|(index, _)| index);
         let broken = of_steps.find(|index| !self.model.step_holds(*index, before, step, after))?;
@@ -303,29 +303,29 @@ impl<M: Model> Search<M> {
     }
 
     /// Visits a state. A new state is recorded, checked and queued.
-    fn meet(&mut self, state: M::State, parent: Option<u32>, choice: u32) {
+    fn visit(&mut self, state: M::State, parent: Option<u32>, choice: u32) {
         self.covered.generated += 1;
         let fingerprint = self.model.fingerprint(&state);
         if self.seen.len() as u64 >= u64::from(self.bounds.max_states) {
             if !self.seen.contains(fingerprint) {
-                self.verdict = Some(Verdict::HoldsWithin(Bound::States(self.bounds.max_states)));
+                self.verdict = Some(SearchVerdict::HoldsWithin(Bound::States(self.bounds.max_states)));
             }
             return;
         }
         let growth = self.seen.growth();
         if growth > 0 && self.bytes() + growth > self.bounds.max_bytes && !self.seen.contains(fingerprint) {
-            self.verdict = Some(Verdict::HoldsWithin(Bound::Bytes(self.bounds.max_bytes)));
+            self.verdict = Some(SearchVerdict::HoldsWithin(Bound::Bytes(self.bounds.max_bytes)));
             return;
         }
         let index = match self.seen.insert(fingerprint, parent, choice) {
             Ok(Some(index)) => index,
             Ok(None) => return,
             Err(Full) => {
-                self.verdict = Some(Verdict::OutOfMemory);
+                self.verdict = Some(SearchVerdict::OutOfMemory);
                 return;
             }
         };
-        if let Some(property) = self.judge(index, &state) {
+        if let Some(property) = self.check_state(index, &state) {
             self.violated(property, index, None);
             return;
         }
@@ -334,17 +334,17 @@ impl<M: Model> Search<M> {
         }
         self.queue_bytes += self.model.state_bytes(&state);
         if self.queue.try_reserve(1).is_err() {
-            self.verdict = Some(Verdict::OutOfMemory);
+            self.verdict = Some(SearchVerdict::OutOfMemory);
             return;
         }
         self.queue.push_back(state);
         if self.bytes() > self.bounds.max_bytes {
-            self.verdict = Some(Verdict::HoldsWithin(Bound::Bytes(self.bounds.max_bytes)));
+            self.verdict = Some(SearchVerdict::HoldsWithin(Bound::Bytes(self.bounds.max_bytes)));
         }
     }
 
     /// Returns the first invariant that a new state violates, and records the `Sometimes` properties that it satisfies.
-    fn judge(&mut self, number: u32, state: &M::State) -> Option<usize> {
+    fn check_state(&mut self, number: u32, state: &M::State) -> Option<usize> {
         for (index, claim) in self.claims.iter().enumerate() {
             match claim {
                 Claim::Always if !self.model.holds(index, state) => return Some(index),
@@ -355,7 +355,7 @@ impl<M: Model> Search<M> {
             }
         }
         if !self.reached.is_empty() && self.reached.iter().all(Option::is_some) {
-            self.verdict = Some(Verdict::Holds);
+            self.verdict = Some(SearchVerdict::Holds);
         }
         None
     }
@@ -363,7 +363,7 @@ impl<M: Model> Search<M> {
     fn violated(&mut self, property: usize, index: u32, last: Option<M::Step>) {
         let (initial, mut script) = self.script(index);
         script.extend(last);
-        self.verdict = Some(Verdict::Violated { property, initial, script });
+        self.verdict = Some(SearchVerdict::Violated { property, initial, script });
     }
 
     /// Reconstructs the schedule to a state by replaying the recorded choices.

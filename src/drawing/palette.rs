@@ -56,7 +56,7 @@ pub const DARK: Palette = Palette {
 };
 
 /// Returns the index of a node's colour in [`Palette::owners`]. Returns `None` for clients, which own no ballots.
-pub fn owner_place(node: NodeId) -> Option<usize> {
+pub fn owner_color_index(node: NodeId) -> Option<usize> {
     (!node.is_client()).then(|| node.index() % OWNER_COLORS)
 }
 
@@ -65,18 +65,18 @@ const CLASSES: [&str; OWNER_COLORS] =
 
 /// Returns the CSS class that sets `--owner` to the node's colour.
 pub fn owner_class(node: NodeId) -> &'static str {
-    owner_place(node).map_or("owner-none", |index| CLASSES[index])
+    owner_color_index(node).map_or("owner-none", |index| CLASSES[index])
 }
 
 /// Returns the index of a client's colour. The first clients get different colours from the first servers.
-pub fn client_place(client: NodeId) -> usize {
+pub fn client_color_index(client: NodeId) -> usize {
     const INDICES: [usize; OWNER_COLORS] = [4, 5, 3, 7, 6, 2, 1, 0];
     INDICES[client.index() % OWNER_COLORS]
 }
 
 /// Returns the CSS class for a client's colour.
 pub fn client_class(client: NodeId) -> &'static str {
-    CLASSES[client_place(client)]
+    CLASSES[client_color_index(client)]
 }
 
 /// Returns the CSS class for the owner of a message's ballot. Pings have no ballot.

@@ -1,9 +1,9 @@
 //! Events as plain objects, for the JavaScript API and the JSON export. `paxos.d.ts` documents every field.
 
-use super::stretch::Stretch;
-use crate::protocol::{Slot, Vote, Wait};
+use super::stretch::EventRange;
+use crate::protocol::{Slot, TimerPurpose, Vote};
 use crate::scenario::format_command;
-use crate::session::{EventView, Happening, History, Session};
+use crate::session::{EventKind, EventView, RunHistory, Session};
 use crate::sim::LossCause;
 use serde::Serialize;
 
@@ -33,7 +33,7 @@ struct NewlyChosen {
 impl RunEvent {
     /// Returns all events of the current branch, including those after the cursor.
     pub fn all(session: &Session) -> Vec<Self> {
-        Self::of_stretch(&Stretch::whole(session)).collect()
+        Self::of_stretch(&EventRange::whole(session)).collect()
     }
 
     /// Converts an event from the history of `session`.
@@ -41,13 +41,13 @@ impl RunEvent {
         Self::of(event, session.history(), session.scenario().settings.protocol.keeps_log())
     }
 
-    pub(super) fn of_stretch(stretch: &Stretch<'_>) -> impl Iterator<Item = Self> {
+    pub(super) fn of_stretch(stretch: &EventRange<'_>) -> impl Iterator<Item = Self> {
         let (history, keeps_log) = (stretch.history, stretch.keeps_log);
         stretch.events().map(move |event| Self::of(&event, history, keeps_log))
     }
 
-    fn of(event: &EventView, history: History<'_>, keeps_log: bool) -> Self {
-        let (kind, message, detail) = told(event, history);
+    fn of(event: &EventView, history: RunHistory<'_>, keeps_log: bool) -> Self {
+        let (kind, message, detail) = kind_and_details(event, history);
         let vanished = event.vanished.iter().filter_map(|(to, label)| Some(format!("{}->{to} {label}", event.node?)));
         Self {
             moment: event.moment.to_string(),
@@ -71,50 +71,50 @@ impl NewlyChosen {
     }
 }
 
-fn message_name(history: History<'_>, id: u32) -> Option<String> {
+fn message_name(history: RunHistory<'_>, id: u32) -> Option<String> {
     history.message(id).map(|trace| trace.name.to_string())
 }
 
 /// Returns an event's kind, message ID and detail text.
-fn told(event: &EventView, history: History<'_>) -> (&'static str, Option<u32>, Option<String>) {
+fn kind_and_details(event: &EventView, history: RunHistory<'_>) -> (&'static str, Option<u32>, Option<String>) {
     match &event.what {
-        Happening::Proposed(value) => ("proposed", None, Some(value.to_string())),
-        Happening::Delivered(id) => ("delivered", Some(*id), None),
-        Happening::Lost(id, cause) => ("lost", Some(*id), Some(loss_word(*cause).to_owned())),
-        Happening::Duplicated(id, copy) => ("duplicated", Some(*id), message_name(history, *copy)),
-        Happening::Altered(id) => ("altered", Some(*id), None),
-        Happening::Held(id) => ("held", Some(*id), None),
-        Happening::Released(id) => ("released", Some(*id), None),
-        Happening::Fired(wait) => ("fired", None, Some(wait_word(*wait).to_owned())),
-        Happening::Noticed(_) => ("noticed", None, None),
-        Happening::Broken(one, other) => ("broken", None, Some(format!("{one}--{other}"))),
-        Happening::Paused(until) => ("paused", None, Some(until.to_string())),
-        Happening::Woke => ("woke", None, None),
-        Happening::Crashed => ("crashed", None, None),
-        Happening::Restarted => ("restarted", None, None),
-        Happening::Wiped => ("wiped", None, None),
-        Happening::Rewired { command, .. } => ("rewired", None, Some(format_command(command))),
-        Happening::Set(command) => ("set", None, Some(format_command(command))),
-        Happening::Impossible(command, error) => {
+        EventKind::Proposed(value) => ("proposed", None, Some(value.to_string())),
+        EventKind::Delivered(id) => ("delivered", Some(*id), None),
+        EventKind::Lost(id, cause) => ("lost", Some(*id), Some(loss_word(*cause).to_owned())),
+        EventKind::Duplicated(id, copy) => ("duplicated", Some(*id), message_name(history, *copy)),
+        EventKind::Altered(id) => ("altered", Some(*id), None),
+        EventKind::Held(id) => ("held", Some(*id), None),
+        EventKind::Released(id) => ("released", Some(*id), None),
+        EventKind::Fired(wait) => ("fired", None, Some(wait_word(*wait).to_owned())),
+        EventKind::Noticed(_) => ("noticed", None, None),
+        EventKind::Broken(one, other) => ("broken", None, Some(format!("{one}--{other}"))),
+        EventKind::Paused(until) => ("paused", None, Some(until.to_string())),
+        EventKind::Woke => ("woke", None, None),
+        EventKind::Crashed => ("crashed", None, None),
+        EventKind::Restarted => ("restarted", None, None),
+        EventKind::Wiped => ("wiped", None, None),
+        EventKind::Rewired { command, .. } => ("rewired", None, Some(format_command(command))),
+        EventKind::Set(command) => ("set", None, Some(format_command(command))),
+        EventKind::Impossible(command, error) => {
             ("impossible", None, Some(format!("{}: {error}", format_command(command))))
         }
     }
 }
 
-fn wait_word(wait: Wait) -> &'static str {
+fn wait_word(wait: TimerPurpose) -> &'static str {
     match wait {
-        Wait::Election => "election",
-        Wait::Lease => "lease",
-        Wait::Grant => "grant",
-        Wait::Work => "work",
-        Wait::Disk => "disk",
-        Wait::Begin => "begin",
-        Wait::Session => "session",
-        Wait::SessionPing => "session-ping",
-        Wait::SessionSilence => "session-silence",
-        Wait::Heartbeat => "heartbeat",
-        Wait::Timeout => "timeout",
-        Wait::BackOff => "back-off",
+        TimerPurpose::Election => "election",
+        TimerPurpose::Lease => "lease",
+        TimerPurpose::Grant => "grant",
+        TimerPurpose::Work => "work",
+        TimerPurpose::Disk => "disk",
+        TimerPurpose::Begin => "begin",
+        TimerPurpose::Session => "session",
+        TimerPurpose::SessionPing => "session-ping",
+        TimerPurpose::SessionSilence => "session-silence",
+        TimerPurpose::Heartbeat => "heartbeat",
+        TimerPurpose::Timeout => "timeout",
+        TimerPurpose::BackOff => "back-off",
     }
 }
 

@@ -1,8 +1,8 @@
 //! Exports a run as JSON, with one event per line. The events match those of the JavaScript API, and
 //! `docs/run.schema.json` describes the file.
 
-use super::stretch::Stretch;
-use super::{ExportError, Format, Part, RunEvent, Wish, is_line_break};
+use super::stretch::EventRange;
+use super::{ExportError, ExportOptions, ExportScope, Format, RunEvent, is_line_break};
 use crate::protocol::NodeId;
 use crate::scenario::Bilingual;
 use crate::session::Session;
@@ -14,7 +14,7 @@ pub(super) const FORMAT: Format = Format {
     ending: "json",
     media: "application/json",
     summary: "every event, for programs",
-    shows: Part::Stretch,
+    shows: ExportScope::Stretch,
     write,
 };
 
@@ -22,11 +22,11 @@ pub(super) const FORMAT: Format = Format {
 const VERSION: u32 = 1;
 
 /// This limit gives about 20 MB of text, of which a browser tab holds several copies.
-const MOST_EVENTS: usize = 100_000;
+const MAX_EVENTS: usize = 100_000;
 
 /// All top-level fields except `events`.
 #[derive(Serialize)]
-struct Head<'a> {
+struct JsonHeader<'a> {
     format: u32,
     title: Title<'a>,
     protocol: &'static str,
@@ -41,11 +41,11 @@ struct Title<'a> {
     zh: Option<&'a str>,
 }
 
-fn write(session: &Session, wish: &Wish) -> Result<String, ExportError> {
-    let stretch = Stretch::of(session, wish);
-    stretch.has_at_most(MOST_EVENTS)?;
+fn write(session: &Session, wish: &ExportOptions) -> Result<String, ExportError> {
+    let stretch = EventRange::of(session, wish);
+    stretch.require_at_most(MAX_EVENTS)?;
     let Bilingual { en, zh } = &session.scenario().title;
-    let head = Head {
+    let head = JsonHeader {
         format: VERSION,
         title: Title { en: en.as_deref(), zh: zh.as_deref() },
         protocol: session.scenario().settings.protocol.word(),

@@ -1,7 +1,7 @@
 //! Exports a Mermaid sequence diagram, which many sites render inside Markdown.
 
-use super::sequence::{End, Line, Sequence};
-use super::{ExportError, Format, Part, Wish, is_line_break};
+use super::sequence::{ArrowEnd, Sequence, SequenceRow};
+use super::{ExportError, ExportOptions, ExportScope, Format, is_line_break};
 use crate::protocol::NodeId;
 use crate::session::Session;
 use std::fmt::Write;
@@ -11,11 +11,11 @@ pub(super) const FORMAT: Format = Format {
     ending: "mmd",
     media: "text/vnd.mermaid",
     summary: "a sequence diagram, for Markdown",
-    shows: Part::Stretch,
+    shows: ExportScope::Stretch,
     write,
 };
 
-fn write(session: &Session, wish: &Wish) -> Result<String, ExportError> {
+fn write(session: &Session, wish: &ExportOptions) -> Result<String, ExportError> {
     let sequence = Sequence::of(session, wish)?;
     let mut text = "sequenceDiagram\n".to_owned();
     if let Some(title) = sequence.title() {
@@ -27,18 +27,20 @@ fn write(session: &Session, wish: &Wish) -> Result<String, ExportError> {
     sequence.write(text, line)
 }
 
-fn line(line: &Line) -> String {
+fn line(line: &SequenceRow) -> String {
     match line {
-        Line::Message { from, to, end, text } => {
+        SequenceRow::Message { from, to, end, text } => {
             let arrow = match end {
-                End::Arrived => "->>",
-                End::Lost => "-x",
-                End::Open => "-)",
+                ArrowEnd::Arrived => "->>",
+                ArrowEnd::Lost => "-x",
+                ArrowEnd::Open => "-)",
             };
             format!("    {from}{arrow}{to}: {}\n", quoted(text))
         }
-        Line::Note { from, to, text } => format!("    Note over {}: {}\n", over(*from, *to), quoted(text)),
-        Line::Caption { from, to, text } => format!("    Note over {}: wrap: {}\n", over(*from, *to), quoted(text)),
+        SequenceRow::Note { from, to, text } => format!("    Note over {}: {}\n", over(*from, *to), quoted(text)),
+        SequenceRow::Caption { from, to, text } => {
+            format!("    Note over {}: wrap: {}\n", over(*from, *to), quoted(text))
+        }
     }
 }
 

@@ -44,13 +44,13 @@ pub struct Format {
     pub media: &'static str,
     /// A short description for users.
     pub summary: &'static str,
-    pub shows: Part,
-    write: fn(&Session, &Wish) -> Result<String, ExportError>,
+    pub shows: ExportScope,
+    write: fn(&Session, &ExportOptions) -> Result<String, ExportError>,
 }
 
 /// The part of a run that a format exports.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Part {
+pub enum ExportScope {
     /// The events between two moments.
     Stretch,
     /// The state at one moment.
@@ -61,7 +61,7 @@ pub enum Part {
 
 /// The options of an export.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Wish {
+pub struct ExportOptions {
     /// The start of the range. Events up to and including this moment are excluded.
     pub from: Moment,
     /// The inclusive end of the range. Formats that show a single moment use this one.
@@ -72,7 +72,7 @@ pub struct Wish {
     pub chinese: bool,
 }
 
-impl Wish {
+impl ExportOptions {
     /// Returns options that export the current branch from its start to the cursor.
     pub fn up_to_here(session: &Session) -> Self {
         Self { from: Moment::default(), to: session.moment(), dark: false, chinese: false }
@@ -144,7 +144,7 @@ impl Format {
     ///
     /// # Errors
     /// Fails if the selected range does not fit the format.
-    pub fn write(&self, session: &Session, wish: &Wish) -> Result<String, ExportError> {
+    pub fn write(&self, session: &Session, wish: &ExportOptions) -> Result<String, ExportError> {
         (self.write)(session, wish)
     }
 }

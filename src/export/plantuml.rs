@@ -1,7 +1,7 @@
 //! Exports a PlantUML sequence diagram.
 
-use super::sequence::{End, Line, Sequence};
-use super::{ExportError, Format, Part, Wish, is_line_break};
+use super::sequence::{ArrowEnd, Sequence, SequenceRow};
+use super::{ExportError, ExportOptions, ExportScope, Format, is_line_break};
 use crate::session::Session;
 use std::fmt::Write;
 
@@ -10,11 +10,11 @@ pub(super) const FORMAT: Format = Format {
     ending: "puml",
     media: "text/plain",
     summary: "a sequence diagram, for PlantUML",
-    shows: Part::Stretch,
+    shows: ExportScope::Stretch,
     write,
 };
 
-fn write(session: &Session, wish: &Wish) -> Result<String, ExportError> {
+fn write(session: &Session, wish: &ExportOptions) -> Result<String, ExportError> {
     let sequence = Sequence::of(session, wish)?;
     let mut text = "@startuml\n".to_owned();
     if let Some(title) = sequence.title() {
@@ -26,21 +26,21 @@ fn write(session: &Session, wish: &Wish) -> Result<String, ExportError> {
     Ok(sequence.write(text, line)? + "@enduml\n")
 }
 
-fn line(line: &Line) -> String {
+fn line(line: &SequenceRow) -> String {
     match line {
-        Line::Message { from, to, end, text } => {
+        SequenceRow::Message { from, to, end, text } => {
             let arrow = match end {
-                End::Arrived => "->",
-                End::Lost => "->x",
-                End::Open => "->o",
+                ArrowEnd::Arrived => "->",
+                ArrowEnd::Lost => "->x",
+                ArrowEnd::Open => "->o",
             };
             format!("{from} {arrow} {to}: {}\n", quoted(text))
         }
-        Line::Note { from, to, text } | Line::Caption { from, to, text } if from == to => {
-            format!("note over {from}: {}\n", quoted(&in_lines(text)))
+        SequenceRow::Note { from, to, text } | SequenceRow::Caption { from, to, text } if from == to => {
+            format!("note over {from}: {}\n", quoted(&wrapped(text)))
         }
-        Line::Note { from, to, text } | Line::Caption { from, to, text } => {
-            format!("note over {from}, {to}: {}\n", quoted(&in_lines(text)))
+        SequenceRow::Note { from, to, text } | SequenceRow::Caption { from, to, text } => {
+            format!("note over {from}, {to}: {}\n", quoted(&wrapped(text)))
         }
     }
 }
@@ -76,7 +76,7 @@ fn quoted(text: &str) -> String {
             _ if is_line_break(character) => quoted.push_str("\\n"),
             _ if is_unwritable(character) => quoted.push(char::REPLACEMENT_CHARACTER),
             // PlantUML strikes out text between double dashes.
-            _ if MEANT.contains(character) || (before, character) == ('-', '-') => {
+            _ if MARKUP_CHARACTERS.contains(character) || (before, character) == ('-', '-') => {
                 let _ = write!(quoted, "<U+{:04X}>", u32::from(character));
             }
             other => quoted.push(other),
@@ -87,10 +87,10 @@ fn quoted(text: &str) -> String {
 }
 
 /// The characters that can be markup in PlantUML.
-const MEANT: &str = "<>&~\\%$!#@=*/_\"'|[]{}";
+const MARKUP_CHARACTERS: &str = "<>&~\\%$!#@=*/_\"'|[]{}";
 
 /// Wraps a text to [`COLUMNS`], breaking only after spaces and Chinese punctuation.
-fn in_lines(text: &str) -> String {
+fn wrapped(text: &str) -> String {
     let (mut lines, mut width) = (String::with_capacity(text.len()), 0);
     for piece in text.split_inclusive(|sign| is_line_break(sign) || " ，。；：、！？".contains(sign)) {
         let columns: usize = piece.chars().map(|sign| if sign < '\u{2e80}' { 1 } else { 2 }).sum();

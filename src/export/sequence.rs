@@ -4,29 +4,29 @@
 //! its text includes the tick at which it was sent. Messages still in flight appear at the end. Events that only send
 //! messages, such as heartbeat timers, are omitted.
 
-use super::stretch::Stretch;
-use super::{ExportError, Wish, is_line_break, words};
+use super::stretch::EventRange;
+use super::{ExportError, ExportOptions, is_line_break, words};
 use crate::protocol::{NodeId, Value};
 use crate::scenario::{Bilingual, format_command};
-use crate::session::{EventView, Happening, Session, Words};
+use crate::session::{EventKind, EventView, Session, Words};
 use crate::sim::Moment;
 
 /// Mermaid's default `maxTextSize`. A longer diagram would be unreadable anyway.
-const MOST_CHARACTERS: usize = 50_000;
+const MAX_CHARACTERS: usize = 50_000;
 
 pub(super) struct Sequence<'a> {
-    stretch: Stretch<'a>,
+    stretch: EventRange<'a>,
     title: &'a Bilingual,
     to: Moment,
     chinese: bool,
 }
 
 /// One row of the diagram.
-pub(super) enum Line {
+pub(super) enum SequenceRow {
     Message {
         from: NodeId,
         to: NodeId,
-        end: End,
+        end: ArrowEnd,
         text: String,
     },
     /// A note over one participant or a range of participants.
@@ -44,7 +44,7 @@ pub(super) enum Line {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum End {
+pub(super) enum ArrowEnd {
     Arrived,
     Lost,
     /// The message is still in flight at the end of the range.
@@ -54,9 +54,9 @@ pub(super) enum End {
 impl<'a> Sequence<'a> {
     /// # Errors
     /// Fails if the range has no events.
-    pub fn of(session: &'a Session, wish: &Wish) -> Result<Self, ExportError> {
-        let stretch = Stretch::of(session, wish);
-        stretch.has_any()?;
+    pub fn of(session: &'a Session, wish: &ExportOptions) -> Result<Self, ExportError> {
+        let stretch = EventRange::of(session, wish);
+        stretch.require_events()?;
         Ok(Self { stretch, title: &session.scenario().title, to: wish.to, chinese: wish.chinese })
     }
 
@@ -76,42 +76,42 @@ impl<'a> Sequence<'a> {
     /// Formats every row with `put` and appends it to `text`.
     ///
     /// # Errors
-    /// Fails if the result exceeds [`MOST_CHARACTERS`].
-    pub fn write(&self, mut text: String, put: fn(&Line) -> String) -> Result<String, ExportError> {
-        let written = |lines: Vec<Line>| lines.iter().map(put).collect::<String>();
+    /// Fails if the result exceeds [`MAX_CHARACTERS`].
+    pub fn write(&self, mut text: String, put: fn(&SequenceRow) -> String) -> Result<String, ExportError> {
+        let written = |lines: Vec<SequenceRow>| lines.iter().map(put).collect::<String>();
         let length = |text: &str| text.encode_utf16().count();
         // The length of the text before each event.
         let mut lengths = vec![length(&text)];
-        let places = self.stretch.places.clone();
+        let places = self.stretch.indices.clone();
         for index in places.clone() {
-            let lines = written(self.at(index));
+            let lines = written(self.event_rows(index));
             lengths.push(lengths.last().unwrap_or(&0) + length(&lines));
             text.push_str(&lines);
-            if lengths.last().is_some_and(|length| *length > MOST_CHARACTERS) {
+            if lengths.last().is_some_and(|length| *length > MAX_CHARACTERS) {
                 break;
             }
         }
         let fits =
-            |count: &usize| lengths[*count] + length(&written(self.at_end(places.start + count))) <= MOST_CHARACTERS;
+            |count: &usize| lengths[*count] + length(&written(self.final_rows(places.start + count))) <= MAX_CHARACTERS;
         let most = (0..lengths.len()).rev().find(fits).unwrap_or_default();
         if most < places.len() {
             let last = (places.start + most).checked_sub(1).and_then(|last| self.stretch.history.moments().get(last));
             let last = last.copied().unwrap_or_default();
-            return Err(ExportError::TooMuchText { most: MOST_CHARACTERS, events: places.len(), last });
+            return Err(ExportError::TooMuchText { most: MAX_CHARACTERS, events: places.len(), last });
         }
-        Ok(text + &written(self.at_end(places.end)))
+        Ok(text + &written(self.final_rows(places.end)))
     }
 
     /// Returns the rows for the event with this index, preceded by its captions.
-    fn at(&self, index: usize) -> Vec<Line> {
+    fn event_rows(&self, index: usize) -> Vec<SequenceRow> {
         let captions = self.stretch.history.captions();
         let known = captions.partition_point(|(position, ..)| *position <= index);
         // The diagram starts with the caption that is active at the start of the range.
-        let first = match index == self.stretch.places.start {
+        let first = match index == self.stretch.indices.start {
             true => known.saturating_sub(1),
             false => captions.partition_point(|(position, ..)| *position < index),
         };
-        let mut lines: Vec<Line> =
+        let mut lines: Vec<SequenceRow> =
             captions[first..known].iter().filter_map(|(.., words)| self.caption(words)).collect();
         if let Some(event) = self.stretch.history.event(index) {
             lines.extend(self.message(&event));
@@ -122,25 +122,25 @@ impl<'a> Sequence<'a> {
     }
 
     /// Returns the final rows of a range that ends before the event `end`: trailing captions and messages in flight.
-    fn at_end(&self, end: usize) -> Vec<Line> {
+    fn final_rows(&self, end: usize) -> Vec<SequenceRow> {
         let history = self.stretch.history;
         let captions = history.captions().iter().filter(|(position, moment, _)| *position == end && *moment <= self.to);
         let sent = history.sent_before(end) as u32;
         let open = (0..sent).filter(|id| history.ended_by(*id).is_none_or(|index| index >= end));
-        let open = open.filter_map(|id| self.arrow(id, End::Open, None));
+        let open = open.filter_map(|id| self.arrow(id, ArrowEnd::Open, None));
         captions.filter_map(|(.., words)| self.caption(words)).chain(open).collect()
     }
 
-    fn message(&self, event: &EventView) -> Option<Line> {
+    fn message(&self, event: &EventView) -> Option<SequenceRow> {
         let (id, end) = match event.what {
-            Happening::Delivered(id) => (id, End::Arrived),
-            Happening::Lost(id, _) => (id, End::Lost),
+            EventKind::Delivered(id) => (id, ArrowEnd::Arrived),
+            EventKind::Lost(id, _) => (id, ArrowEnd::Lost),
             _ => return None,
         };
         self.arrow(id, end, Some(event.moment))
     }
 
-    fn arrow(&self, id: u32, end: End, ended: Option<Moment>) -> Option<Line> {
+    fn arrow(&self, id: u32, end: ArrowEnd, ended: Option<Moment>) -> Option<SequenceRow> {
         let mut trace = (*self.stretch.history.message(id)?).clone();
         if self.is_altered(id, trace.sent_by, ended) {
             trace.content.value = Value::new(Value::FORGED).ok();
@@ -148,38 +148,42 @@ impl<'a> Sequence<'a> {
         let description = words::message(&trace, self.stretch.keeps_log, self.chinese);
         let ended = ended.map_or_else(String::new, |ended| ended.tick.to_string());
         let text = format!("{}–{ended} {description}", trace.sent.tick);
-        Some(Line::Message { from: trace.name.from, to: trace.name.to, end, text })
+        Some(SequenceRow::Message { from: trace.name.from, to: trace.name.to, end, text })
     }
 
     /// Whether the message was altered between the event `sent_by` and `now`, which defaults to the end of the range.
     fn is_altered(&self, id: u32, sent_by: usize, now: Option<Moment>) -> bool {
         let history = self.stretch.history;
         let (noted, moments) = (history.noted(), history.moments());
-        let until = now.map_or(self.stretch.places.end, |now| moments.partition_point(|moment| *moment < now));
+        let until = now.map_or(self.stretch.indices.end, |now| moments.partition_point(|moment| *moment < now));
         let first = noted.partition_point(|noted| noted.place <= sent_by);
         let meanwhile = noted[first..].iter().take_while(|noted| noted.place < until).filter(|noted| noted.fault);
         let mut events = meanwhile.filter_map(|noted| history.event(noted.place));
-        events.any(|event| event.what == Happening::Altered(id))
+        events.any(|event| event.what == EventKind::Altered(id))
     }
 
-    fn notes(&self, event: &EventView) -> Vec<Line> {
+    fn notes(&self, event: &EventView) -> Vec<SequenceRow> {
         let mut notes = Vec::new();
         match &event.what {
-            Happening::Rewired { command, .. } | Happening::Set(command) => {
+            EventKind::Rewired { command, .. } | EventKind::Set(command) => {
                 notes.push(self.over_all(format_command(command)))
             }
-            Happening::Altered(id) => notes.extend(self.stretch.history.message(*id).map(|trace| {
+            EventKind::Altered(id) => notes.extend(self.stretch.history.message(*id).map(|trace| {
                 let text = words::altered(&trace, self.chinese);
-                Line::Note { from: trace.name.from, to: trace.name.to, text }
+                SequenceRow::Note { from: trace.name.from, to: trace.name.to, text }
             })),
-            Happening::Broken(one, other) => {
+            EventKind::Broken(one, other) => {
                 let text = words::broken(self.chinese).to_owned();
-                notes.push(Line::Note { from: *one, to: *other, text });
+                notes.push(SequenceRow::Note { from: *one, to: *other, text });
             }
             _ => {}
         }
         if let Some(node) = event.node {
-            notes.extend(words::of_node(event, self.chinese).map(|text| Line::Note { from: node, to: node, text }));
+            notes.extend(words::of_node(event, self.chinese).map(|text| SequenceRow::Note {
+                from: node,
+                to: node,
+                text,
+            }));
         }
         let chosen = event.newly_chosen.iter();
         notes.extend(chosen.map(|(slot, vote)| {
@@ -191,28 +195,33 @@ impl<'a> Sequence<'a> {
     }
 
     /// Returns `None` for an empty caption, which only clears the previous caption.
-    fn caption(&self, words: &Words) -> Option<Line> {
+    fn caption(&self, words: &Words) -> Option<SequenceRow> {
         let text = if self.chinese { &words.zh } else { &words.en };
-        let (from, to) = self.all();
-        (!text.trim().is_empty()).then(|| Line::Caption { from, to, text: text.clone() })
+        let (from, to) = self.outer_participants();
+        (!text.trim().is_empty()).then(|| SequenceRow::Caption { from, to, text: text.clone() })
     }
 
-    fn over_all(&self, text: String) -> Line {
-        let (from, to) = self.all();
-        Line::Note { from, to, text }
+    fn over_all(&self, text: String) -> SequenceRow {
+        let (from, to) = self.outer_participants();
+        SequenceRow::Note { from, to, text }
     }
 
     /// Returns the first and the last participant.
-    fn all(&self) -> (NodeId, NodeId) {
+    fn outer_participants(&self) -> (NodeId, NodeId) {
         let ends = self.stretch.nodes.first().zip(self.stretch.nodes.last());
         ends.map_or((NodeId::FIRST, NodeId::FIRST), |(first, last)| (*first, *last))
     }
 }
 
 /// Returns the rows for messages that were sent on a closed connection and lost immediately.
-fn vanished(event: &EventView) -> impl Iterator<Item = Line> {
+fn vanished(event: &EventView) -> impl Iterator<Item = SequenceRow> {
     let tick = event.moment.tick;
     event.vanished.iter().filter_map(move |(to, label)| {
-        Some(Line::Message { from: event.node?, to: *to, end: End::Lost, text: format!("{tick}–{tick} {label}") })
+        Some(SequenceRow::Message {
+            from: event.node?,
+            to: *to,
+            end: ArrowEnd::Lost,
+            text: format!("{tick}–{tick} {label}"),
+        })
     })
 }

@@ -3,11 +3,11 @@
 //! This matches ShiViz's default expression, `(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`. ShiViz reserves the first two
 //! lines of an uploaded file for custom expressions, so they are left empty.
 
-use super::stretch::Stretch;
-use super::{ExportError, Format, Part, Wish, is_line_break};
+use super::stretch::EventRange;
+use super::{ExportError, ExportOptions, ExportScope, Format, is_line_break};
 use crate::protocol::NodeId;
 use crate::scenario::quoted;
-use crate::session::{EventView, Happening, History, Session};
+use crate::session::{EventKind, EventView, RunHistory, Session};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
@@ -16,19 +16,19 @@ pub(super) const FORMAT: Format = Format {
     ending: "log",
     media: "text/plain",
     summary: "a log with vector clocks, for ShiViz",
-    shows: Part::Stretch,
+    shows: ExportScope::Stretch,
     write,
 };
 
 /// ShiViz draws all events at once, and this number takes a browser about eight seconds.
-const MOST_EVENTS: usize = 5_000;
+const MAX_EVENTS: usize = 5_000;
 
-type Clock = BTreeMap<NodeId, usize>;
+type VectorClock = BTreeMap<NodeId, usize>;
 
-fn write(session: &Session, wish: &Wish) -> Result<String, ExportError> {
-    let stretch = Stretch::of(session, wish);
-    stretch.has_any()?;
-    stretch.has_at_most(MOST_EVENTS)?;
+fn write(session: &Session, wish: &ExportOptions) -> Result<String, ExportError> {
+    let stretch = EventRange::of(session, wish);
+    stretch.require_events()?;
+    stretch.require_at_most(MAX_EVENTS)?;
     let mut clocks = Clocks::default();
     let mut text = "\n\n".to_owned();
     for event in stretch.events() {
@@ -43,22 +43,22 @@ fn write(session: &Session, wish: &Wish) -> Result<String, ExportError> {
 /// The vector clocks of all nodes and of all messages in flight.
 #[derive(Default)]
 struct Clocks {
-    nodes: BTreeMap<NodeId, Clock>,
-    messages: BTreeMap<u32, Clock>,
+    nodes: BTreeMap<NodeId, VectorClock>,
+    messages: BTreeMap<u32, VectorClock>,
 }
 
 impl Clocks {
     /// Advances the clock of the event's node and returns the node and its clock. Returns `None` for an event without a
     /// node, such as a cut network link.
-    fn tick(&mut self, event: &EventView) -> Option<(NodeId, &Clock)> {
-        if let Happening::Duplicated(original, copy) = event.what
+    fn tick(&mut self, event: &EventView) -> Option<(NodeId, &VectorClock)> {
+        if let EventKind::Duplicated(original, copy) = event.what
             && let Some(carried) = self.messages.get(&original)
         {
             self.messages.insert(copy, carried.clone());
         }
         let node = event.node?;
         let clock = self.nodes.entry(node).or_default();
-        if let Happening::Delivered(id) = event.what {
+        if let EventKind::Delivered(id) = event.what {
             // A message sent before the exported range carries no clock.
             for (other, count) in self.messages.remove(&id).into_iter().flatten() {
                 let known = clock.entry(other).or_default();
@@ -72,7 +72,7 @@ impl Clocks {
 }
 
 /// Describes an event on one line.
-fn describe(event: &EventView, history: History<'_>, keeps_log: bool) -> String {
+fn describe(event: &EventView, history: RunHistory<'_>, keeps_log: bool) -> String {
     let mut description = format!("{} {}", event.moment, history.headline(event));
     let sent: Vec<String> = event.sent.iter().filter_map(|id| Some(history.message(*id)?.name.to_string())).collect();
     if !sent.is_empty() {

@@ -3,10 +3,10 @@
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::sequence::SequenceWords;
-use crate::protocol::multipaxos::Entry;
+use crate::protocol::multipaxos::LogEntry;
 use crate::protocol::zab::Reason;
-use crate::protocol::{Slot, TimerName, Value, Wait};
-use crate::session::{EventView, Happening, ReasonView, TraceView};
+use crate::protocol::{Slot, TimerName, TimerPurpose, Value};
+use crate::session::{EventKind, EventView, ReasonView, TraceView};
 use crate::world::Property;
 
 fn words(chinese: bool) -> &'static SequenceWords {
@@ -27,9 +27,9 @@ pub(super) fn message(trace: &TraceView, keeps_log: bool, chinese: bool) -> Stri
 
 /// Formats a value. For a log entry, returns only the operation.
 fn entry(value: &Value, keeps_log: bool, chinese: bool) -> String {
-    match Entry::of_value(value).filter(|_| keeps_log) {
-        Some(Entry::NoOp) => words(chinese).no_op.to_owned(),
-        Some(Entry::Command(command)) => command.operation.to_string(),
+    match LogEntry::of_value(value).filter(|_| keeps_log) {
+        Some(LogEntry::NoOp) => words(chinese).no_op.to_owned(),
+        Some(LogEntry::Command(command)) => command.operation.to_string(),
         None => value.to_string(),
     }
 }
@@ -65,41 +65,45 @@ pub(super) fn of_node(event: &EventView, chinese: bool) -> Option<String> {
         return Some(words.crashes_midway.to_owned());
     }
     Some(match &event.what {
-        Happening::Proposed(value) => {
+        EventKind::Proposed(value) => {
             let is_client = event.node.is_some_and(|node| node.is_client());
             fill(if is_client { words.asks } else { words.proposes }, &[("value", value)])
         }
         // A successful quorum check only restarts the leader's count.
-        Happening::Fired(_) if event.reasons.iter().any(is_as_before) => return None,
-        Happening::Fired(wait) => return fired(*wait, event.timer, words),
-        Happening::Noticed(peer) => fill(words.notices, &[("peer", peer)]),
-        Happening::Paused(until) => fill(words.stands_still, &[("tick", until)]),
-        Happening::Woke => words.goes_on.to_owned(),
-        Happening::Crashed => words.crashes.to_owned(),
-        Happening::Restarted => words.restarts.to_owned(),
-        Happening::Wiped => words.restarts_wiped.to_owned(),
+        EventKind::Fired(_) if event.reasons.iter().any(keeps_quorum) => return None,
+        EventKind::Fired(wait) => return fired(*wait, event.timer, words),
+        EventKind::Noticed(peer) => fill(words.notices, &[("peer", peer)]),
+        EventKind::Paused(until) => fill(words.stands_still, &[("tick", until)]),
+        EventKind::Woke => words.goes_on.to_owned(),
+        EventKind::Crashed => words.crashes.to_owned(),
+        EventKind::Restarted => words.restarts.to_owned(),
+        EventKind::Wiped => words.restarts_wiped.to_owned(),
         _ => return None,
     })
 }
 
 /// Whether the reason is that a Zab leader still has a quorum.
-fn is_as_before(reason: &ReasonView) -> bool {
+fn keeps_quorum(reason: &ReasonView) -> bool {
     matches!(reason, ReasonView::Zab(Reason::HasQuorum { .. }))
 }
 
 /// Returns the note for an expired timer, or `None` for a routine timer.
-fn fired(wait: Wait, timer: Option<TimerName>, words: &SequenceWords) -> Option<String> {
+fn fired(wait: TimerPurpose, timer: Option<TimerName>, words: &SequenceWords) -> Option<String> {
     let text = match wait {
-        Wait::Timeout => words.no_answers,
-        Wait::BackOff => words.backed_off,
-        Wait::Election => words.no_leader,
-        Wait::Lease | Wait::Grant => words.lease_round,
-        Wait::SessionSilence => words.server_silent,
-        Wait::Session => match timer {
+        TimerPurpose::Timeout => words.no_answers,
+        TimerPurpose::BackOff => words.backed_off,
+        TimerPurpose::Election => words.no_leader,
+        TimerPurpose::Lease | TimerPurpose::Grant => words.lease_round,
+        TimerPurpose::SessionSilence => words.server_silent,
+        TimerPurpose::Session => match timer {
             Some(TimerName::Session(client)) => return Some(fill(words.session_of, &[("client", &client)])),
             _ => words.session,
         },
-        Wait::Work | Wait::Disk | Wait::Begin | Wait::SessionPing | Wait::Heartbeat => return None,
+        TimerPurpose::Work
+        | TimerPurpose::Disk
+        | TimerPurpose::Begin
+        | TimerPurpose::SessionPing
+        | TimerPurpose::Heartbeat => return None,
     };
     Some(text.to_owned())
 }

@@ -5,7 +5,7 @@ use super::fill::catalogue;
 
 catalogue! {
     /// The names of the two runs, and descriptions of their differences.
-    pub struct BesideWords {
+    pub struct ComparisonWords {
         synod: "Synod" | "Synod",
         with: "With “{mistake}”" | "含“{mistake}”",
         without: "Without “{mistake}”" | "不含“{mistake}”",
@@ -26,11 +26,11 @@ catalogue! {
 /// Returns the label for a caption that applies to both runs.
 #[inline(never)]
 pub fn both_runs(lang: Lang) -> &'static str {
-    BesideWords::of(lang).both
+    ComparisonWords::of(lang).both
 }
 
 /// Explains why a command cannot name a message when two protocols are compared.
 #[inline(never)]
 pub fn no_messages(lang: Lang) -> &'static str {
-    BesideWords::of(lang).no_messages
+    ComparisonWords::of(lang).no_messages
 }

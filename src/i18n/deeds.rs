@@ -4,7 +4,7 @@ use super::fill::catalogue;
 
 catalogue! {
     /// Button labels for the selection, command names, and reasons why a command is refused.
-    pub struct DeedWords {
+    pub struct ActionLabels {
         close: "Close" | "关闭",
         deliver: "Deliver now" | "立即送达",
         drop_it: "Drop" | "丢弃",

@@ -22,8 +22,8 @@ pub fn fill(text: &str, values: &[(&str, &dyn Display)]) -> String {
         let (name, forms) = gap.split_once(':').map_or((gap, None), |(name, forms)| (name, Some(forms)));
         rest = tail;
         match (values.iter().find(|(given, _)| *given == name), forms) {
-            (Some((_, value)), None) => rest = put(&mut filled, &value.to_string(), tail),
-            (Some((_, count)), Some(forms)) => filled.push_str(&counted(forms, &count.to_string())),
+            (Some((_, value)), None) => rest = push_value(&mut filled, &value.to_string(), tail),
+            (Some((_, count)), Some(forms)) => filled.push_str(&plural_form(forms, &count.to_string())),
             // Writing to a string does not fail.
             (None, _) => drop(write!(filled, "{{{gap}}}")),
         }
@@ -34,7 +34,7 @@ pub fn fill(text: &str, values: &[(&str, &dyn Display)]) -> String {
 
 /// Appends `value` and returns the rest of the template. Chinese templates put spaces around placeholders to set off
 /// Latin names. Those spaces are dropped next to a Chinese character or a quotation mark in the value.
-fn put<'a>(filled: &mut String, value: &str, rest: &'a str) -> &'a str {
+fn push_value<'a>(filled: &mut String, value: &str, rest: &'a str) -> &'a str {
     let is_chinese = |c: Option<char>| c.is_some_and(|c| ('\u{2E80}'..'\u{FFE7}').contains(&c));
     let joins = |c: Option<char>| is_chinese(c) || matches!(c, Some('“' | '”'));
     let before = filled.strip_suffix(' ').filter(|before| is_chinese(before.chars().next_back()));
@@ -50,7 +50,7 @@ fn put<'a>(filled: &mut String, value: &str, rest: &'a str) -> &'a str {
 
 /// Selects the plural form for `count`. Not inlined, so that the first screen does not load this code.
 #[inline(never)]
-fn counted(forms: &str, count: &str) -> String {
+fn plural_form(forms: &str, count: &str) -> String {
     let more = forms.rsplit('|').next().unwrap_or_default();
     let form = match count {
         "0" if forms.matches('|').count() > 1 => forms.split('|').next(),
@@ -62,7 +62,7 @@ fn counted(forms: &str, count: &str) -> String {
 
 /// Returns the distinct placeholder names of a template, sorted.
 #[cfg(test)]
-pub fn gaps(text: &str) -> Vec<&str> {
+pub fn placeholder_names(text: &str) -> Vec<&str> {
     let mut names: Vec<_> =
         text.split('{').skip(1).filter_map(|part| part.split_once('}')?.0.split(':').next()).collect();
     names.sort_unstable();
@@ -123,7 +123,7 @@ mod tests {
         let three = |count: usize| fill("{count:nothing|slot 0|the first #}", &[("count", &count)]);
         assert_eq!([0, 1, 10].map(three), ["nothing", "slot 0", "the first 10"]);
         assert_eq!(fill("{other:one|more}", &[]), "{other:one|more}");
-        assert_eq!(gaps("{count:1 slot|# slots} of {node}"), ["count", "node"]);
+        assert_eq!(placeholder_names("{count:1 slot|# slots} of {node}"), ["count", "node"]);
     }
 
     #[test]
@@ -147,7 +147,7 @@ mod tests {
             crate::i18n::spacetime::SpaceTimeWords::all(),
             crate::i18n::shell::ShellWords::all(),
             crate::i18n::dialogs::DialogWords::all(),
-            crate::i18n::beside::BesideWords::all(),
+            crate::i18n::beside::ComparisonWords::all(),
             crate::i18n::log::LogWords::all(),
             crate::i18n::log::LogStepWords::all(),
             crate::i18n::log::LogPropertyWords::all(),
@@ -170,7 +170,7 @@ mod tests {
             crate::i18n::verdict::VerdictWords::all(),
         ];
         for (field, en, zh) in all.into_iter().flatten() {
-            assert_eq!(gaps(en), gaps(zh), "{field}");
+            assert_eq!(placeholder_names(en), placeholder_names(zh), "{field}");
             assert!(!en.is_empty() && !zh.is_empty(), "{field}");
         }
     }

@@ -3,7 +3,7 @@
 use super::fill::catalogue;
 
 catalogue! {
-    pub struct KeepingWords {
+    pub struct StorageWords {
         only_here: "This run is kept in this tab only: the browser’s storage is full or switched off. Use “Share” to keep it." | "此次运行只保存在当前标签页中：浏览器存储空间已满或被禁用。请用“分享”保存。",
         heading: "Your runs" | "你的运行",
         about: "This browser keeps them: the last ones that you changed." | "此浏览器保存着你最近改动过的运行。",

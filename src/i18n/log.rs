@@ -11,7 +11,7 @@
 
 use super::fill::{catalogue, fill};
 use super::{Lang, zab, zookeeper};
-use crate::protocol::{ProtocolName, Wait};
+use crate::protocol::{ProtocolName, TimerPurpose};
 use crate::session::{EntryView, NodeView, TimerView, View};
 use crate::world::Property;
 
@@ -324,11 +324,11 @@ pub fn timer_words(lang: Lang, node: &NodeView, timer: &TimerView) -> (&'static 
             zookeeper::timer_words(lang, timer.name, waits)
         }
         _ if node.client.is_some() => (words.timer_retry, words.timer_retry_in),
-        waits @ (Wait::Session | Wait::Begin) => zookeeper::timer_words(lang, timer.name, waits),
+        waits @ (TimerPurpose::Session | TimerPurpose::Begin) => zookeeper::timer_words(lang, timer.name, waits),
         _ if is_zab => zab::timer_words(lang, timer.name),
-        Wait::Lease => (words.timer_lease, words.timer_lease_in),
-        Wait::Grant => (words.timer_grant, words.timer_grant_in),
-        Wait::Heartbeat => (words.timer_heartbeat, words.timer_heartbeat_in),
+        TimerPurpose::Lease => (words.timer_lease, words.timer_lease_in),
+        TimerPurpose::Grant => (words.timer_grant, words.timer_grant_in),
+        TimerPurpose::Heartbeat => (words.timer_heartbeat, words.timer_heartbeat_in),
         _ => (words.timer_election, words.timer_election_in),
     }
 }

@@ -1,15 +1,15 @@
 //! Display names for messages, commands, refusals and properties.
 
-use super::deeds::DeedWords;
+use super::deeds::ActionLabels;
 use super::fill::fill;
 use super::log::{LogWords, log_property};
 use super::stage::StageWords;
 use super::why::{StepWords, WhyWords};
 use super::{Lang, faults, log, zab};
-use crate::protocol::multipaxos::Entry;
+use crate::protocol::multipaxos::LogEntry;
 use crate::protocol::{Kind, Label, NodeId, Value, Vote};
 use crate::session::{MessageContent, MessageView, TraceView};
-use crate::sim::{Command, CommandError, Link, LossCause, MessageName};
+use crate::sim::{Command, CommandError, LossCause, MessageName, NetworkLink};
 use crate::world::Property;
 use std::fmt::Display;
 
@@ -59,9 +59,9 @@ pub fn vote_text(lang: Lang, vote: &Vote) -> String {
 
 /// Formats a ledger value for use in a sentence. A log entry is shown as its operation or as a no-op.
 pub fn entry_name(lang: Lang, value: &Value) -> String {
-    match Entry::of_value(value) {
-        Some(Entry::NoOp) => LogWords::of(lang).no_op.to_owned(),
-        Some(Entry::Command(command)) => command.operation.to_string(),
+    match LogEntry::of_value(value) {
+        Some(LogEntry::NoOp) => LogWords::of(lang).no_op.to_owned(),
+        Some(LogEntry::Command(command)) => command.operation.to_string(),
         None => value.to_string(),
     }
 }
@@ -74,7 +74,7 @@ pub fn message_title(lang: Lang, name: &MessageName, content: &MessageContent) -
     if name.label.kind == Kind::Ping {
         return kind.to_owned();
     }
-    let ballot = zab::place_text(lang, &name.label).unwrap_or_else(|| name.label.place());
+    let ballot = zab::subject_text(lang, &name.label).unwrap_or_else(|| name.label.ballot_and_slot());
     match (&content.reported, &content.higher, &content.value) {
         (Some(vote), _, _) => {
             let vote = vote_text(lang, vote);
@@ -107,12 +107,12 @@ pub fn label_title(lang: Lang, from: NodeId, to: NodeId, label: Label) -> String
 }
 
 /// Adds the sender and receiver to a title: `Accept 1.n1 “blue” from n1 to n2`.
-pub fn with_way(lang: Lang, title: &str, name: &MessageName) -> String {
+pub fn with_route(lang: Lang, title: &str, name: &MessageName) -> String {
     fill(StageWords::of(lang).message_way, &[("message", &title), ("from", &name.from), ("to", &name.to)])
 }
 
 /// Rounds to a non-negative integer and adds thousands separators.
-pub fn grouped(number: f64) -> String {
+pub fn with_thousands_separators(number: f64) -> String {
     let digits = format!("{:.0}", number.max(0.0));
     let mut grouped = String::with_capacity(digits.len() * 4 / 3);
     for (index, digit) in digits.chars().enumerate() {
@@ -172,17 +172,17 @@ fn joined<T: Display>(things: &[T], between: &str) -> String {
 }
 
 /// Formats a network link with its direction.
-pub fn link_text(link: &Link) -> String {
+pub fn link_text(link: &NetworkLink) -> String {
     let arrow = if link.both_ways { '↔' } else { '→' };
     format!("{} {arrow} {}", link.from, link.to)
 }
 
 /// Formats a command as a short phrase, such as `crash n2`.
 pub fn command_name(lang: Lang, command: &Command) -> String {
-    let labels = DeedWords::of(lang);
+    let labels = ActionLabels::of(lang);
     let message = |text: &str, name: &MessageName| {
         let title = message_title(lang, name, &MessageContent::default());
-        fill(text, &[("message", &with_way(lang, &title, name))])
+        fill(text, &[("message", &with_route(lang, &title, name))])
     };
     let node = |text: &str, node: &NodeId| fill(text, &[("node", node)]);
     match command {
@@ -218,13 +218,13 @@ pub fn command_name(lang: Lang, command: &Command) -> String {
 
 /// Explains why a command was refused.
 pub fn refusal_text(lang: Lang, error: &CommandError) -> String {
-    let labels = DeedWords::of(lang);
+    let labels = ActionLabels::of(lang);
     let node = |text: &str, node: &NodeId| fill(text, &[("node", node)]);
     let link = |text: &str, from: &NodeId, to: &NodeId| fill(text, &[("from", from), ("to", to)]);
     match error {
         CommandError::NoSuchNode(which, count) => fill(labels.no_such_node, &[("node", which), ("count", count)]),
         CommandError::NoSuchMessage { name, sent, .. } => {
-            let title = with_way(lang, &message_title(lang, name, &MessageContent::default()), name);
+            let title = with_route(lang, &message_title(lang, name, &MessageContent::default()), name);
             let text = if *sent < name.occurrence { labels.never_sent } else { labels.no_such_message };
             fill(text, &[("message", &title)])
         }

@@ -4,7 +4,7 @@
 use super::Lang;
 use crate::protocol::ValueError;
 use crate::scenario::link::{Damage, LinkError};
-use crate::scenario::{Expected, Found, Problem, Quantity, SETTING_WORDS, ScenarioError, TextRole};
+use crate::scenario::{ExpectedInput, FoundInput, Problem, Quantity, SETTING_WORDS, ScenarioError, TextRole};
 
 /// Describes a scenario error, with its line and column.
 pub fn problem_text(lang: Lang, error: &ScenarioError) -> String {
@@ -70,11 +70,11 @@ fn problem(problem: &Problem) -> String {
     }
 }
 
-fn unexpected(found: &Found, expected: &[Expected], suggestion: Option<&str>) -> String {
+fn unexpected(found: &FoundInput, expected: &[ExpectedInput], suggestion: Option<&str>) -> String {
     let lead = match found {
-        Found::EndOfLine | Found::EndOfText => "这一行结束得太早。".to_owned(),
-        Found::Word(word) => format!("“{word}”不应出现在这里。"),
-        Found::Text(text) => format!("文本 \"{text}\" 不应出现在这里。"),
+        FoundInput::EndOfLine | FoundInput::EndOfText => "这一行结束得太早。".to_owned(),
+        FoundInput::Word(word) => format!("“{word}”不应出现在这里。"),
+        FoundInput::Text(text) => format!("文本 \"{text}\" 不应出现在这里。"),
     };
     let choices: Vec<String> = expected.iter().map(|one| expected_text(*one)).collect();
     let meant = suggestion.map(|suggestion| format!("是否想写“{suggestion}”？")).unwrap_or_default();
@@ -84,30 +84,30 @@ fn unexpected(found: &Found, expected: &[Expected], suggestion: Option<&str>) ->
     format!("{lead}{meant}此处应为：{}。", choices.join("、"))
 }
 
-fn expected_text(expected: Expected) -> String {
+fn expected_text(expected: ExpectedInput) -> String {
     let noun = match expected {
-        Expected::EndOfLine => return "行尾".to_owned(),
-        Expected::Setting => return format!("一项设置（{}）", SETTING_WORDS.join("、")),
-        Expected::Kind(_) => "消息类型",
-        Expected::Protocol => "协议",
-        Expected::Learning => "获知方式",
-        Expected::Property(_) => "性质",
-        Expected::Variant(_) => "错误",
-        Expected::Allowance => "可允许的事项",
-        Expected::Timer(_) => "定时器",
-        Expected::Node => "节点",
-        Expected::Link => "链路",
-        Expected::Connection => "连接",
-        Expected::Message => "消息",
-        Expected::Ballot => "提案编号",
-        Expected::BallotAndSlot => "提案编号与槽位",
-        Expected::Moment => "时刻",
-        Expected::Number => "数字",
-        Expected::Digest => "摘要",
-        Expected::Share => "百分比",
-        Expected::Span => "拍数范围",
-        Expected::Text => "双引号中的文本",
-        Expected::Occurrence => "第几条",
+        ExpectedInput::EndOfLine => return "行尾".to_owned(),
+        ExpectedInput::Setting => return format!("一项设置（{}）", SETTING_WORDS.join("、")),
+        ExpectedInput::Kind(_) => "消息类型",
+        ExpectedInput::Protocol => "协议",
+        ExpectedInput::Learning => "获知方式",
+        ExpectedInput::Property(_) => "性质",
+        ExpectedInput::Variant(_) => "错误",
+        ExpectedInput::Allowance => "可允许的事项",
+        ExpectedInput::Timer(_) => "定时器",
+        ExpectedInput::Node => "节点",
+        ExpectedInput::Link => "链路",
+        ExpectedInput::Connection => "连接",
+        ExpectedInput::Message => "消息",
+        ExpectedInput::Ballot => "提案编号",
+        ExpectedInput::BallotAndSlot => "提案编号与槽位",
+        ExpectedInput::Moment => "时刻",
+        ExpectedInput::Number => "数字",
+        ExpectedInput::Digest => "摘要",
+        ExpectedInput::Share => "百分比",
+        ExpectedInput::Span => "拍数范围",
+        ExpectedInput::Text => "双引号中的文本",
+        ExpectedInput::Occurrence => "第几条",
         _ => "",
     };
     match (expected.example(), expected.words()) {

@@ -4,7 +4,7 @@ use super::Lang;
 use super::fill::{catalogue, fill};
 use super::naming::entry_name;
 use crate::protocol::zab::Zxid;
-use crate::world::{Broken, Promise, Sight};
+use crate::world::{MisorderedObservation, SessionGuarantee, SessionViolation};
 
 catalogue! {
     /// Names, definitions and violation texts for the guarantees.
@@ -31,40 +31,40 @@ catalogue! {
 }
 
 /// Returns a guarantee's name and definition.
-pub fn promise(lang: Lang, promise: Promise) -> (&'static str, &'static str) {
+pub fn promise(lang: Lang, promise: SessionGuarantee) -> (&'static str, &'static str) {
     let words = PromiseWords::of(lang);
     match promise {
-        Promise::SessionOrder => (words.session_order, words.session_order_about),
-        Promise::NeverOlder => (words.never_older, words.never_older_about),
-        Promise::EventFirst => (words.event_first, words.event_first_about),
-        Promise::MultiWhole => (words.multi_whole, words.multi_whole_about),
-        Promise::NothingOutlives => (words.nothing_outlives, words.nothing_outlives_about),
+        SessionGuarantee::SessionOrder => (words.session_order, words.session_order_about),
+        SessionGuarantee::NeverOlder => (words.never_older, words.never_older_about),
+        SessionGuarantee::EventFirst => (words.event_first, words.event_first_about),
+        SessionGuarantee::MultiWhole => (words.multi_whole, words.multi_whole_about),
+        SessionGuarantee::NothingOutlives => (words.nothing_outlives, words.nothing_outlives_about),
     }
 }
 
 /// Returns the short verdict for a violated guarantee.
 #[inline(never)]
-pub fn verdict(lang: Lang, broken: Promise) -> String {
+pub fn verdict(lang: Lang, broken: SessionGuarantee) -> String {
     fill(PromiseWords::of(lang).broken, &[("name", &promise(lang, broken).0)])
 }
 
 /// Describes the evidence that a guarantee is violated.
-pub fn broken_text(lang: Lang, broken: &Broken) -> String {
+pub fn broken_text(lang: Lang, broken: &SessionViolation) -> String {
     let words = PromiseWords::of(lang);
-    let of_sight = |text: &str, sight: &Sight| {
+    let of_sight = |text: &str, sight: &MisorderedObservation| {
         let [last, before] = [sight.shown.last, sight.before].map(|(epoch, counter)| Zxid::new(epoch, counter));
         fill(text, &[("client", &sight.client), ("last", &last), ("before", &before)])
     };
     match broken {
-        Broken::OutOfOrder(first, second) => {
+        SessionViolation::OutOfOrder(first, second) => {
             let [one, other] = [first, second].map(|done| entry_name(lang, &done.transaction.value));
             let text = if broken.is_done_twice() { words.done_twice } else { words.out_of_order };
             fill(text, &[("node", &first.server), ("first", &one), ("second", &other)])
         }
-        Broken::Older(sight) => of_sight(words.older, sight),
-        Broken::Late(sight) => of_sight(words.late, sight),
-        Broken::Torn(done) | Broken::Outlives(done) => {
-            let text = if matches!(broken, Broken::Torn(_)) { words.torn } else { words.outlives };
+        SessionViolation::Older(sight) => of_sight(words.older, sight),
+        SessionViolation::Late(sight) => of_sight(words.late, sight),
+        SessionViolation::Torn(done) | SessionViolation::Outlives(done) => {
+            let text = if matches!(broken, SessionViolation::Torn(_)) { words.torn } else { words.outlives };
             fill(text, &[("node", &done.server), ("entry", &entry_name(lang, &done.transaction.value))])
         }
     }

@@ -2,7 +2,7 @@
 
 use super::Lang;
 use super::fill::catalogue;
-use crate::zookeeper::Says;
+use crate::zookeeper::RecipeReport;
 
 catalogue! {
     /// Explanations of recipe steps, and the recipes' pseudocode.
@@ -56,29 +56,29 @@ catalogue! {
 }
 
 /// Returns a recipe step's lead template, its reason template, and the one value that fills their placeholders.
-pub fn says_words(lang: Lang, says: &Says) -> (&'static str, &'static str, String) {
+pub fn recipe_step_words(lang: Lang, says: &RecipeReport) -> (&'static str, &'static str, String) {
     let words = RecipeWords::of(lang);
     match says {
-        Says::Begins(path) => (words.begins, words.begins_why, path.to_string()),
-        Says::Queues(own) => (words.queues, words.queues_why, own.to_string()),
-        Says::Comes(own) => (words.comes, words.comes_why, own.to_string()),
-        Says::WaitsForAny(path) => (words.waits_for_any, words.waits_for_any_why, path.to_string()),
-        Says::WroteUnfenced(path) => (words.wrote, words.wrote_unfenced_why, path.to_string()),
-        Says::HasTwo(other) => (words.has_two, words.has_two_why, other.to_string()),
-        Says::Waits(before) => (words.waits, words.waits_why, before.to_string()),
-        Says::Has(path) => (words.has, words.has_why, path.to_string()),
-        Says::StepsDown(path) => (words.steps_down, words.steps_down_why, path.to_string()),
-        Says::Wrote(path) => (words.wrote, words.wrote_why, path.to_string()),
-        Says::Fenced(path) => (words.fenced, words.fenced_why, path.to_string()),
-        Says::LetsGo(path) => (words.lets_go, words.lets_go_why, path.to_string()),
-        Says::Counts(count) => (words.counts, words.counts_why, count.to_string()),
-        Says::SeesOff(count) => (words.sees_off, words.sees_off_why, count.to_string()),
-        Says::Enters => (words.enters, words.enters_why, String::new()),
-        Says::Leaves => (words.leaves, words.leaves_why, String::new()),
-        Says::Took(data) => (words.took, words.took_why, data.to_string()),
-        Says::MayHaveTaken(data) => (words.may_have_taken, words.may_have_taken_why, data.to_string()),
-        Says::Empty => (words.empty, words.empty_why, String::new()),
-        Says::BeginsAnew => (words.begins_anew, words.begins_anew_why, String::new()),
-        Says::GivesUp(code) => (words.gives_up, words.gives_up_why, code.name().to_owned()),
+        RecipeReport::Begins(path) => (words.begins, words.begins_why, path.to_string()),
+        RecipeReport::Queues(own) => (words.queues, words.queues_why, own.to_string()),
+        RecipeReport::Comes(own) => (words.comes, words.comes_why, own.to_string()),
+        RecipeReport::WaitsForAny(path) => (words.waits_for_any, words.waits_for_any_why, path.to_string()),
+        RecipeReport::WroteUnfenced(path) => (words.wrote, words.wrote_unfenced_why, path.to_string()),
+        RecipeReport::HasTwo(other) => (words.has_two, words.has_two_why, other.to_string()),
+        RecipeReport::Waits(before) => (words.waits, words.waits_why, before.to_string()),
+        RecipeReport::Has(path) => (words.has, words.has_why, path.to_string()),
+        RecipeReport::StepsDown(path) => (words.steps_down, words.steps_down_why, path.to_string()),
+        RecipeReport::Wrote(path) => (words.wrote, words.wrote_why, path.to_string()),
+        RecipeReport::Fenced(path) => (words.fenced, words.fenced_why, path.to_string()),
+        RecipeReport::LetsGo(path) => (words.lets_go, words.lets_go_why, path.to_string()),
+        RecipeReport::Counts(count) => (words.counts, words.counts_why, count.to_string()),
+        RecipeReport::SeesOff(count) => (words.sees_off, words.sees_off_why, count.to_string()),
+        RecipeReport::Enters => (words.enters, words.enters_why, String::new()),
+        RecipeReport::Leaves => (words.leaves, words.leaves_why, String::new()),
+        RecipeReport::Took(data) => (words.took, words.took_why, data.to_string()),
+        RecipeReport::MayHaveTaken(data) => (words.may_have_taken, words.may_have_taken_why, data.to_string()),
+        RecipeReport::Empty => (words.empty, words.empty_why, String::new()),
+        RecipeReport::BeginsAnew => (words.begins_anew, words.begins_anew_why, String::new()),
+        RecipeReport::GivesUp(code) => (words.gives_up, words.gives_up_why, code.name().to_owned()),
     }
 }

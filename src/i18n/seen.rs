@@ -4,7 +4,7 @@ use super::fill::catalogue;
 
 catalogue! {
     /// Describes requests and answers, and whether a single order explains them all.
-    pub struct SeenWords {
+    pub struct ClientHistoryWords {
         tab: "What clients saw" | "客户端所见",
         chart: "Requests of each client, from question to answer" | "各客户端的请求，从提问到答复",
         nothing: "No client has asked for anything yet." | "还没有客户端提出请求。",

@@ -3,7 +3,7 @@
 use super::fill::catalogue;
 
 catalogue! {
-    pub struct TakingWords {
+    pub struct SharingWords {
         colours: "Colours" | "颜色",
         language: "Language" | "语言",
         as_reader: "As the reader has it" | "跟随读者",

@@ -445,7 +445,7 @@ pub fn zxid_text(lang: Lang, zxid: Zxid) -> String {
 
 /// Names the vote, epoch or transaction that a Zab message refers to. Returns `None` for other messages.
 #[inline(never)]
-pub fn place_text(lang: Lang, label: &Label) -> Option<String> {
+pub fn subject_text(lang: Lang, label: &Label) -> Option<String> {
     let words = ZabWords::of(lang);
     let (epoch, leader) = (label.ballot.round, label.ballot.node);
     match label.kind {

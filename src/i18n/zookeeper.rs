@@ -10,8 +10,8 @@
 use super::Lang;
 use super::fill::{catalogue, fill};
 use crate::protocol::zookeeper::Connection;
-use crate::protocol::{Kind, NodeId, TimerName, Wait};
-use crate::session::RunsView;
+use crate::protocol::{Kind, NodeId, TimerName, TimerPurpose};
+use crate::session::RecipeView;
 
 catalogue! {
     /// Labels for the state of clients and of the tree.
@@ -59,7 +59,7 @@ catalogue! {
 
 catalogue! {
     /// Texts for the trees and consoles below the stage.
-    pub struct RealmWords {
+    pub struct TreePanelWords {
         parts: "What is shown" | "显示内容",
         trees: "Trees" | "树",
         trees_about: "The tree of each server: nodes by servers" | "每台服务器的树：节点 × 服务器",
@@ -225,21 +225,21 @@ pub fn kind_word(lang: Lang, kind: Kind) -> &'static str {
 
 /// Returns the templates for a client's timer: one with the due tick and one with the remaining time.
 #[inline(never)]
-pub fn timer_words(lang: Lang, name: Option<TimerName>, waits: Wait) -> (&'static str, &'static str) {
+pub fn timer_words(lang: Lang, name: Option<TimerName>, waits: TimerPurpose) -> (&'static str, &'static str) {
     let words = ZooKeeperWords::of(lang);
     match (waits, name) {
-        (Wait::Session, _) => (words.timer_session, words.timer_session_in),
-        (Wait::Begin, _) => (words.timer_begin, words.timer_begin_in),
-        (Wait::SessionPing, _) => (words.timer_ping, words.timer_ping_in),
-        (Wait::Work, _) => (words.timer_work, words.timer_work_in),
-        (Wait::SessionSilence, _) => (words.timer_hush, words.timer_hush_in),
+        (TimerPurpose::Session, _) => (words.timer_session, words.timer_session_in),
+        (TimerPurpose::Begin, _) => (words.timer_begin, words.timer_begin_in),
+        (TimerPurpose::SessionPing, _) => (words.timer_ping, words.timer_ping_in),
+        (TimerPurpose::Work, _) => (words.timer_work, words.timer_work_in),
+        (TimerPurpose::SessionSilence, _) => (words.timer_hush, words.timer_hush_in),
         _ => (words.timer_connect, words.timer_connect_in),
     }
 }
 
 /// Describes the status of a client's recipe, such as holding or waiting for a lock.
 #[inline(never)]
-pub fn runs_text(runs: &RunsView, lang: Lang) -> String {
+pub fn recipe_status_text(runs: &RecipeView, lang: Lang) -> String {
     let words = ZooKeeperWords::of(lang);
     fill(if runs.holds { words.runs_has } else { words.runs_waits }, &[("path", &runs.path)])
 }

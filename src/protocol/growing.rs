@@ -9,22 +9,22 @@ const CHUNK: usize = 16;
 
 /// A vector whose clones share storage. Cloning, and access near the end, take constant time.
 #[derive(Clone, Debug)]
-pub struct Growing<T> {
+pub struct PersistentVec<T> {
     /// The older items, in full chunks. A lookup here takes logarithmic time, but is rare.
     head: VectorSync<Arc<[T]>>,
     /// The newest items, always fewer than two chunks.
     tail: Arc<Vec<T>>,
 }
 
-impl<T> Default for Growing<T> {
+impl<T> Default for PersistentVec<T> {
     fn default() -> Self {
         Self { head: VectorSync::new_sync(), tail: Arc::default() }
     }
 }
 
-impl<T> Growing<T> {
+impl<T> PersistentVec<T> {
     pub fn len(&self) -> usize {
-        self.split() + self.tail.len()
+        self.tail_start() + self.tail.len()
     }
 
     pub fn is_empty(&self) -> bool {
@@ -32,7 +32,7 @@ impl<T> Growing<T> {
     }
 
     pub fn get(&self, index: usize) -> Option<&T> {
-        match index.checked_sub(self.split()) {
+        match index.checked_sub(self.tail_start()) {
             Some(index) => self.tail.get(index),
             None => self.head.get(index / CHUNK)?.get(index % CHUNK),
         }
@@ -47,12 +47,12 @@ impl<T> Growing<T> {
     }
 
     /// Returns the index at which the tail starts.
-    fn split(&self) -> usize {
+    fn tail_start(&self) -> usize {
         self.head.len() * CHUNK
     }
 }
 
-impl<T: Clone> Growing<T> {
+impl<T: Clone> PersistentVec<T> {
     pub fn push(&mut self, item: T) {
         let tail = Arc::make_mut(&mut self.tail);
         tail.push(item);
@@ -70,7 +70,7 @@ impl<T: Clone> Growing<T> {
     }
 
     pub fn get_mut(&mut self, index: usize) -> Option<&mut T> {
-        match index.checked_sub(self.split()) {
+        match index.checked_sub(self.tail_start()) {
             Some(index) => Arc::make_mut(&mut self.tail).get_mut(index),
             None => Arc::make_mut(self.head.get_mut(index / CHUNK)?).get_mut(index % CHUNK),
         }
@@ -78,22 +78,22 @@ impl<T: Clone> Growing<T> {
 }
 
 /// Equal vectors can have tails of different lengths.
-impl<T: PartialEq> PartialEq for Growing<T> {
+impl<T: PartialEq> PartialEq for PersistentVec<T> {
     fn eq(&self, other: &Self) -> bool {
         self.len() == other.len() && self.iter().eq(other.iter())
     }
 }
 
-impl<T: Eq> Eq for Growing<T> {}
+impl<T: Eq> Eq for PersistentVec<T> {}
 
-impl<T: Hash> Hash for Growing<T> {
+impl<T: Hash> Hash for PersistentVec<T> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.len().hash(state);
         self.iter().for_each(|item| item.hash(state));
     }
 }
 
-impl<T: Clone> FromIterator<T> for Growing<T> {
+impl<T: Clone> FromIterator<T> for PersistentVec<T> {
     fn from_iter<I: IntoIterator<Item = T>>(items: I) -> Self {
         let mut all = Self::default();
         items.into_iter().for_each(|item| all.push(item));
@@ -112,7 +112,7 @@ mod tests {
 
     #[test]
     fn behaves_like_a_vec_and_leaves_clones_unchanged() {
-        let (mut growing, mut vector) = (Growing::default(), Vec::new());
+        let (mut growing, mut vector) = (PersistentVec::default(), Vec::new());
         let mut copies = Vec::new();
         // A Lehmer generator drives a random sequence of pushes, pops and updates.
         let mut dice = 7_u64;
@@ -140,7 +140,7 @@ mod tests {
         for (growing, vector) in copies {
             assert!(growing.iter().eq(&vector) && growing.iter().rev().eq(vector.iter().rev()));
             assert!((0..vector.len() + 2).all(|index| growing.get(index) == vector.get(index)));
-            let again: Growing<_> = vector.into_iter().collect();
+            let again: PersistentVec<_> = vector.into_iter().collect();
             assert!(growing == again && hash(&growing) == hash(&again));
             let mut other = again.clone();
             other.push(0);
@@ -151,7 +151,7 @@ mod tests {
     /// Crosses chunk boundaries in both directions.
     #[test]
     fn shrinks_to_empty_and_grows_again() {
-        let mut growing: Growing<_> = (0..5 * CHUNK).collect();
+        let mut growing: PersistentVec<_> = (0..5 * CHUNK).collect();
         let whole = growing.clone();
         (0..5 * CHUNK).rev().for_each(|index| assert_eq!(growing.pop(), Some(index)));
         assert_eq!((growing.pop(), growing.last()), (None, None));

@@ -220,14 +220,14 @@ impl Label {
     }
 
     /// Formats the ballot and slot, as in `2.n1` or `2.n1@5`.
-    pub fn place(&self) -> String {
+    pub fn ballot_and_slot(&self) -> String {
         self.slot.map_or_else(|| self.ballot.to_string(), |slot| format!("{}@{slot}", self.ballot))
     }
 }
 
 impl fmt::Display for Label {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} {}", self.kind.word(), self.place())
+        write!(f, "{} {}", self.kind.word(), self.ballot_and_slot())
     }
 }
 

@@ -2,7 +2,7 @@
 //! section 3: "the set of servers that execute instance i + alpha of the consensus algorithm \[is\] specified by the
 //! state after execution of the i-th state machine command").
 
-use super::{Canonical, NodeId, Projection, Renamed, Renaming, Slot, Value};
+use super::{Canonical, NodeId, Projection, Relabeling, Renamed, Slot, Value};
 
 /// The settings for membership changes.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -17,36 +17,36 @@ pub struct Membership {
 
 /// A change to the set of voters.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Change {
+pub enum MembershipChange {
     /// `+n4`: adds a voter.
     Add(NodeId),
     /// `-n2`: removes a voter.
     Remove(NodeId),
 }
 
-impl Change {
+impl MembershipChange {
     /// Parses an operation. Returns `None` if it is not a membership change.
-    pub fn of(operation: &Value) -> Option<Change> {
+    pub fn of(operation: &Value) -> Option<MembershipChange> {
         let text = operation.as_str();
         let node = |name: &str| NodeId::new(name.strip_prefix('n')?.parse().ok()?);
         match text.strip_prefix('+') {
-            Some(name) => node(name).map(Change::Add),
-            None => text.strip_prefix('-').and_then(node).map(Change::Remove),
+            Some(name) => node(name).map(MembershipChange::Add),
+            None => text.strip_prefix('-').and_then(node).map(MembershipChange::Remove),
         }
     }
 
     /// Parses a command in the ledger's format, such as `+n4 #c1.7`.
-    pub fn of_command(value: &Value) -> Option<Change> {
+    pub fn of_command(value: &Value) -> Option<MembershipChange> {
         let (operation, _) = value.as_str().rsplit_once(" #")?;
-        Change::of(&Value::new(operation).ok()?)
+        MembershipChange::of(&Value::new(operation).ok()?)
     }
 }
 
 /// The known voter sets, each with its first slot, in slot order. Empty if membership is fixed.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Electorates(Vec<(Slot, Vec<NodeId>)>);
+pub struct VoterHistory(Vec<(Slot, Vec<NodeId>)>);
 
-impl Electorates {
+impl VoterHistory {
     /// Starts with the initial voters.
     pub fn first(membership: Membership) -> Self {
         Self(vec![(0, NodeId::all(membership.first).collect())])
@@ -82,12 +82,14 @@ impl Electorates {
 
     /// Applies the change chosen in `slot`, effective `alpha` slots later. Returns `false` and does nothing if the
     /// change is redundant, adds an unknown server or removes the last voter.
-    pub fn change(&mut self, slot: Slot, membership: Membership, change: Change) -> bool {
+    pub fn change(&mut self, slot: Slot, membership: Membership, change: MembershipChange) -> bool {
         let Some((_, members)) = self.0.last() else { return false };
         let mut members = members.clone();
         match change {
-            Change::Add(node) if node.number() <= membership.servers && !members.contains(&node) => members.push(node),
-            Change::Remove(node) if members.contains(&node) && members.len() > 1 => {
+            MembershipChange::Add(node) if node.number() <= membership.servers && !members.contains(&node) => {
+                members.push(node)
+            }
+            MembershipChange::Remove(node) if members.contains(&node) && members.len() > 1 => {
                 members.retain(|member| *member != node);
             }
             _ => return false,
@@ -100,8 +102,8 @@ impl Electorates {
     }
 }
 
-impl Renamed for Electorates {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+impl Renamed for VoterHistory {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         let renamed = |members: &Vec<NodeId>| {
             let mut members: Vec<_> = members.iter().map(|member| member.renamed(renaming)).collect();
             members.sort_unstable();
@@ -111,7 +113,7 @@ impl Renamed for Electorates {
     }
 }
 
-impl Canonical for Electorates {
+impl Canonical for VoterHistory {
     /// Adds no bytes if membership is fixed, which keeps existing digests stable.
     fn project(&self, out: &mut Projection) {
         for (from, members) in &self.0 {
@@ -129,28 +131,31 @@ mod tests {
         NodeId::new(number).expect("a node")
     }
 
-    fn change(text: &str) -> Option<Change> {
-        Change::of(&Value::new(text).expect("a value"))
+    fn change(text: &str) -> Option<MembershipChange> {
+        MembershipChange::of(&Value::new(text).expect("a value"))
     }
 
     #[test]
     fn parses_membership_changes() {
-        assert_eq!((change("+n4"), change("-n2")), (Some(Change::Add(node(4))), Some(Change::Remove(node(2)))));
+        assert_eq!(
+            (change("+n4"), change("-n2")),
+            (Some(MembershipChange::Add(node(4))), Some(MembershipChange::Remove(node(2))))
+        );
         for other in ["n4", "+4", "+n0", "+n100", "x=+n4", "+n4=1", "-"] {
             assert_eq!(change(other), None, "{other}");
         }
         let command = Value::new("+n4 #c1.7").expect("a value");
-        assert_eq!(Change::of_command(&command), Some(Change::Add(node(4))));
+        assert_eq!(MembershipChange::of_command(&command), Some(MembershipChange::Add(node(4))));
     }
 
     /// The state after slot i determines the voters of slot i + alpha.
     #[test]
     fn a_change_takes_effect_alpha_slots_later() {
         let membership = Membership { alpha: 3, first: 3, servers: 4 };
-        let mut electorates = Electorates::first(membership);
-        assert!(electorates.change(2, membership, Change::Add(node(4))));
-        assert!(!electorates.change(3, membership, Change::Add(node(4))), "n4 is already a voter");
-        assert!(electorates.change(4, membership, Change::Remove(node(1))));
+        let mut electorates = VoterHistory::first(membership);
+        assert!(electorates.change(2, membership, MembershipChange::Add(node(4))));
+        assert!(!electorates.change(3, membership, MembershipChange::Add(node(4))), "n4 is already a voter");
+        assert!(electorates.change(4, membership, MembershipChange::Remove(node(1))));
         let numbers = |slot| electorates.of(slot).iter().map(|node| node.number()).collect::<Vec<_>>();
         assert_eq!((numbers(0), numbers(4)), (vec![1, 2, 3], vec![1, 2, 3]));
         assert_eq!((numbers(5), numbers(6), numbers(7)), (vec![1, 2, 3, 4], vec![1, 2, 3, 4], vec![2, 3, 4]));
@@ -161,17 +166,17 @@ mod tests {
     #[test]
     fn the_last_voter_cannot_be_removed() {
         let membership = Membership { alpha: 1, first: 1, servers: 1 };
-        let mut electorates = Electorates::first(membership);
-        assert!(!electorates.change(0, membership, Change::Remove(node(1))));
+        let mut electorates = VoterHistory::first(membership);
+        assert!(!electorates.change(0, membership, MembershipChange::Remove(node(1))));
         assert_eq!(electorates.of(9), [node(1)]);
     }
 
     #[test]
     fn only_existing_servers_can_become_voters() {
         let membership = Membership { alpha: 1, first: 2, servers: 3 };
-        let mut electorates = Electorates::first(membership);
-        assert!(!electorates.change(0, membership, Change::Add(node(4))), "there is no n4");
-        assert!(electorates.change(0, membership, Change::Add(node(3))));
+        let mut electorates = VoterHistory::first(membership);
+        assert!(!electorates.change(0, membership, MembershipChange::Add(node(4))), "there is no n4");
+        assert!(electorates.change(0, membership, MembershipChange::Add(node(3))));
         assert_eq!(electorates.of(1), [node(1), node(2), node(3)]);
     }
 }

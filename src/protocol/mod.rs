@@ -54,14 +54,14 @@ pub use channel::Channel;
 pub(crate) use chunked::ChunkedMap;
 pub use collections::{Map, Set};
 pub use effects::{Effect, Effects};
-pub use growing::Growing;
+pub use growing::PersistentVec;
 pub use label::{Kind, Label};
-pub use membership::{Change, Electorates, Membership};
+pub use membership::{Membership, MembershipChange, VoterHistory};
 pub use name::ProtocolName;
 pub use node_id::{MAX_CLIENTS, MAX_NODES, NodeId, Roster};
-pub use paged::Paged;
+pub use paged::BlockMap;
 pub use quorum::{Quorums, half, majority};
-pub use renaming::{Renamed, Renaming};
+pub use renaming::{Relabeling, Renamed};
 pub use timer_name::TimerName;
 pub use transaction::Transaction;
 pub use value::{MAX_VALUE_CHARS, Value, ValueError};
@@ -105,7 +105,7 @@ pub enum Input<P: Protocol> {
 
 /// An inconsistency within one server's replicated state.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Flaw {
+pub enum StateFlaw {
     /// An atomic group of operations was applied only in part.
     Torn,
     /// Data owned by a session still exists after the session has ended.
@@ -114,7 +114,7 @@ pub enum Flaw {
 
 /// A reply or watch event that a client session received.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Shown {
+pub struct SessionObservation {
     pub session: u64,
     /// The epoch and counter of a transaction. For a reply, this is the last transaction that the server had applied.
     /// For a watch event, it is the transaction that triggered the watch.
@@ -125,7 +125,7 @@ pub struct Shown {
 
 /// A fact that the ledger derives from an effect. The ledger keeps the fact even if the node later forgets it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Testimony {
+pub enum Observation {
     /// The acceptor has promised to ignore all lower ballots.
     Promised(Ballot),
     /// The acceptor has voted.
@@ -152,17 +152,17 @@ pub enum Testimony {
         /// A digest of the resulting state.
         state: u64,
         /// An inconsistency within the resulting state.
-        flaw: Option<Flaw>,
+        flaw: Option<StateFlaw>,
     },
     /// A client session received a reply or a watch event.
-    Shown(Shown),
+    Shown(SessionObservation),
     /// A server has acknowledged a transaction to its client.
     Answered {
         /// The slot of the transaction.
         place: u64,
         transaction: Transaction,
     },
-    /// Like [`Testimony::Asked`], for a read-only command. The reply must reflect everything acknowledged so far.
+    /// Like [`Observation::Asked`], for a read-only command. The reply must reflect everything acknowledged so far.
     AskedToRead(Value),
     /// A server has answered a read-only command from its local state.
     Read {
@@ -189,7 +189,7 @@ pub enum Testimony {
 
 /// The purpose of a timer, from which the driver derives its duration.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Wait {
+pub enum TimerPurpose {
     /// The deadline for replies.
     Timeout,
     /// A random delay that lets competitors finish. It grows with each attempt.
@@ -212,11 +212,11 @@ pub enum Wait {
     Work,
     /// The latency of a disk write.
     Disk,
-    /// The time for which a server honours a lease that it granted. It outlasts [`Wait::Lease`].
+    /// The time for which a server honours a lease that it granted. It outlasts [`TimerPurpose::Lease`].
     Grant,
 }
 
-/// A client's attempt to connect. During the attempt, [`Wait::SessionSilence`] has a limit of its own.
+/// A client's attempt to connect. During the attempt, [`TimerPurpose::SessionSilence`] has a limit of its own.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Dialing {
     /// The number of servers that the client may try.
@@ -227,7 +227,7 @@ pub struct Dialing {
 
 /// A node's state and the faults that it may still suffer. The search uses this to prune irrelevant messages.
 #[derive(Clone, Copy, Debug)]
-pub struct Outlook<'a, P: Protocol> {
+pub struct PruningContext<'a, P: Protocol> {
     pub disk: &'a P::Durable,
     /// The node's memory, or `None` while it is down.
     pub node: Option<&'a P>,
@@ -301,7 +301,7 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Canonical + Renamed {
     fn label(from: NodeId, to: NodeId, message: &Self::Message) -> Label;
 
     /// Returns the purpose of the timer, which determines its duration.
-    fn wait(timer: Self::Timer) -> Wait;
+    fn wait(timer: Self::Timer) -> TimerPurpose;
 
     /// Whether the protocol relies on bounded clock drift. If not, the drivers skip [`Protocol::may_run_out`].
     const CLOCKS: bool = false;
@@ -333,7 +333,7 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Canonical + Renamed {
 
     /// Returns the fact that the ledger records for this effect. A vote counts as soon as it is either persisted or
     /// sent.
-    fn testimony(effect: &Effect<Self>) -> Option<Testimony>;
+    fn testimony(effect: &Effect<Self>) -> Option<Observation>;
 
     /// Returns the ballot that this effect starts. The search limits the number of ballots per node.
     fn begun(effect: &Effect<Self>) -> Option<Ballot>;
@@ -351,7 +351,7 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Canonical + Renamed {
         _config: &Self::Config,
         _to: NodeId,
         _message: &Self::Message,
-        _outlook: &dyn Fn(NodeId) -> Outlook<'a, Self>,
+        _outlook: &dyn Fn(NodeId) -> PruningContext<'a, Self>,
     ) -> bool
     where
         Self: 'a,

@@ -10,7 +10,7 @@ pub const MAX_NODES: u8 = 99;
 pub const MAX_CLIENTS: u8 = 20;
 
 /// The offset added to a client's number, so that clients sort after all nodes.
-const CLIENTS: u8 = 100;
+const CLIENT_OFFSET: u8 = 100;
 
 /// Identifies a node (`n1` to `n99`) or a client (`c1` to `c20`). Clients sort after nodes.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -27,16 +27,16 @@ impl NodeId {
 
     /// The client of this number, if it lies between 1 and [`MAX_CLIENTS`].
     pub fn client(number: u8) -> Option<Self> {
-        (1..=MAX_CLIENTS).contains(&number).then(|| Self(CLIENTS + number))
+        (1..=MAX_CLIENTS).contains(&number).then(|| Self(CLIENT_OFFSET + number))
     }
 
     pub fn is_client(self) -> bool {
-        self.0 > CLIENTS
+        self.0 > CLIENT_OFFSET
     }
 
     /// Returns the number in the name, such as 3 for both `n3` and `c3`.
     pub fn number(self) -> u8 {
-        if self.is_client() { self.0 - CLIENTS } else { self.0 }
+        if self.is_client() { self.0 - CLIENT_OFFSET } else { self.0 }
     }
 
     /// Returns the zero-based index among the nodes, or among the clients.
@@ -46,7 +46,7 @@ impl NodeId {
 
     /// Returns the index in a list of `node_count` nodes followed by the clients. The index of an unknown node is out
     /// of range.
-    pub fn place(self, node_count: u8) -> usize {
+    pub fn host_index(self, node_count: u8) -> usize {
         match (self.is_client(), self.index()) {
             (true, index) => usize::from(node_count) + index,
             (false, index) if index < usize::from(node_count) => index,
@@ -54,8 +54,8 @@ impl NodeId {
         }
     }
 
-    /// The inverse of [`NodeId::place`].
-    pub fn at_place(place: u8, node_count: u8) -> Option<Self> {
+    /// The inverse of [`NodeId::host_index`].
+    pub fn from_host_index(place: u8, node_count: u8) -> Option<Self> {
         match place.checked_sub(node_count) {
             Some(client) => Self::client(client.checked_add(1)?),
             None => Self::new(place + 1),
@@ -69,7 +69,7 @@ impl NodeId {
 
     /// Returns the first `client_count` clients, in order.
     pub fn clients(client_count: u8) -> impl Iterator<Item = NodeId> + Clone {
-        (1..=client_count.min(MAX_CLIENTS)).map(|number| NodeId(CLIENTS + number))
+        (1..=client_count.min(MAX_CLIENTS)).map(|number| NodeId(CLIENT_OFFSET + number))
     }
 }
 

@@ -35,7 +35,7 @@ impl Quorums {
     }
 
     /// Whether every phase-1 quorum intersects every phase-2 quorum.
-    pub fn meet(self, node_count: u8) -> bool {
+    pub fn intersect(self, node_count: u8) -> bool {
         u16::from(self.phase1) + u16::from(self.phase2) > u16::from(node_count)
     }
 }
@@ -68,8 +68,8 @@ mod tests {
     #[test]
     fn halves_intersect_only_in_odd_clusters() {
         for nodes in 1..=99 {
-            assert!(Quorums::majorities(nodes).meet(nodes));
-            assert_eq!(Quorums::halves(nodes).meet(nodes), nodes % 2 == 1, "{nodes} nodes");
+            assert!(Quorums::majorities(nodes).intersect(nodes));
+            assert_eq!(Quorums::halves(nodes).intersect(nodes), nodes % 2 == 1, "{nodes} nodes");
             assert_eq!(half(nodes) == majority(nodes), nodes % 2 == 1, "{nodes} nodes");
         }
     }
@@ -77,7 +77,7 @@ mod tests {
     #[test]
     fn flexible_quorums_intersect_if_their_sum_exceeds_the_cluster_size() {
         for (phase1, phase2, meet) in [(4, 2, true), (2, 4, true), (1, 5, true), (2, 3, false), (1, 1, false)] {
-            assert_eq!(Quorums { phase1, phase2 }.meet(5), meet, "{phase1} and {phase2} of 5");
+            assert_eq!(Quorums { phase1, phase2 }.intersect(5), meet, "{phase1} and {phase2} of 5");
         }
     }
 }

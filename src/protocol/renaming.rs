@@ -4,13 +4,13 @@ use super::{Ballot, Map, NodeId, Set, Vote};
 
 /// A permutation of node ids, or a shift of ballot rounds.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Renaming {
+pub struct Relabeling {
     names: Vec<NodeId>,
     rounds_later: u32,
     counts_attempts: bool,
 }
 
-impl Renaming {
+impl Relabeling {
     /// Maps the node with index `i` to `names[i]`. Ballots stay unchanged because their owners determine their order,
     /// so only nodes that own no ballot may be permuted.
     pub fn of_nodes(names: Vec<NodeId>) -> Self {
@@ -38,11 +38,11 @@ impl Renaming {
 pub trait Renamed {
     /// Returns a copy with all node ids and ballots relabeled.
     #[must_use]
-    fn renamed(&self, renaming: &Renaming) -> Self;
+    fn renamed(&self, renaming: &Relabeling) -> Self;
 }
 
 impl Renamed for NodeId {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         // Clients keep their ids.
         let name = renaming.names.get(self.index()).filter(|_| !self.is_client());
         name.copied().unwrap_or(*self)
@@ -50,25 +50,25 @@ impl Renamed for NodeId {
 }
 
 impl Renamed for Ballot {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self { round: renaming.round(self.round), node: self.node }
     }
 }
 
 impl Renamed for Vote {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self { ballot: self.ballot.renamed(renaming), value: self.value.clone() }
     }
 }
 
 impl<T: Renamed> Renamed for Option<T> {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         self.as_ref().map(|item| item.renamed(renaming))
     }
 }
 
 impl<T: Renamed + Ord> Renamed for Set<T> {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         let mut set = Self::default();
         for item in self {
             set.insert(item.renamed(renaming));
@@ -78,13 +78,13 @@ impl<T: Renamed + Ord> Renamed for Set<T> {
 }
 
 impl<K: Renamed + Ord, V: Renamed> Renamed for Map<K, V> {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         self.iter().map(|(key, value)| (key.renamed(renaming), value.renamed(renaming))).collect()
     }
 }
 
 impl Renamed for u8 {
-    fn renamed(&self, _: &Renaming) -> Self {
+    fn renamed(&self, _: &Relabeling) -> Self {
         *self
     }
 }
@@ -95,9 +95,9 @@ mod tests {
 
     #[test]
     fn clients_keep_their_names() {
-        let swapped = Renaming::of_nodes([2, 1].map(|number| NodeId::new(number).expect("a node")).to_vec());
+        let swapped = Relabeling::of_nodes([2, 1].map(|number| NodeId::new(number).expect("a node")).to_vec());
         let client = NodeId::client(1).expect("a client");
-        for renaming in [&swapped, &Renaming::of_rounds(3, 4)] {
+        for renaming in [&swapped, &Relabeling::of_rounds(3, 4)] {
             assert_eq!(client.renamed(renaming), client);
         }
         assert_eq!(NodeId::FIRST.renamed(&swapped), NodeId::new(2).expect("a node"));

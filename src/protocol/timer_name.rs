@@ -41,7 +41,7 @@ impl TimerName {
     pub const SESSION: &'static str = "session";
 
     /// Returns the protocol's timers whose names take no argument.
-    fn alone(protocol: ProtocolName) -> &'static [TimerName] {
+    fn without_argument(protocol: ProtocolName) -> &'static [TimerName] {
         use TimerName::{
             Disk, Election, EvenLease, Finalize, Grant, Heartbeat, Notify, OddLease, Ping, Quorum, Silence,
         };
@@ -75,12 +75,12 @@ impl TimerName {
     pub fn words(protocol: ProtocolName) -> Vec<&'static str> {
         let naming = protocol.broadcasts().then_some(Self::NAMING);
         let session = (protocol == ProtocolName::ZooKeeper).then_some(Self::SESSION);
-        Self::alone(protocol).iter().map(|name| name.word()).chain(naming).chain(session).collect()
+        Self::without_argument(protocol).iter().map(|name| name.word()).chain(naming).chain(session).collect()
     }
 
     /// Parses the name of a timer that takes no argument.
     pub fn from_word(protocol: ProtocolName, word: &str) -> Option<Self> {
-        Self::alone(protocol).iter().copied().find(|name| name.word() == word)
+        Self::without_argument(protocol).iter().copied().find(|name| name.word() == word)
     }
 }
 

@@ -51,7 +51,7 @@ impl Value {
     }
 
     /// Wraps generated text without validation. The text may exceed the length limit for requests.
-    pub(crate) fn of_parts(text: &str) -> Self {
+    pub(crate) fn new_unchecked(text: &str) -> Self {
         Self(text.into())
     }
 

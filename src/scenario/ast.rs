@@ -1,12 +1,12 @@
 //! The syntax tree of a scenario, produced by [`parse`](super::parse) and written by [`format`](super::format).
 
 use super::checked::Checked;
-use crate::check::Allowance;
-use crate::protocol::clients::Fixed;
+use crate::check::SearchBudget;
+use crate::protocol::clients::FixedMembership;
 use crate::protocol::synod::Learning;
 use crate::protocol::zab::Election;
 use crate::protocol::{Ballot, Membership, NodeId, ProtocolName, Quorums, Roster, Slot, Value, Variant, Variants};
-use crate::sim::{Command, Load, Moment, Run, Share, Span};
+use crate::sim::{Command, Load, Moment, Percentage, RunLength, Span};
 use crate::world::Property;
 
 /// A text in English, Chinese or both.
@@ -30,7 +30,7 @@ pub struct Scenario {
     /// Comment lines before the first setting, without their `#`.
     pub head_comments: Vec<String>,
     /// The script of the first branch.
-    pub body: Vec<Item>,
+    pub body: Vec<ScriptLine>,
     /// Further branches, each forking from an earlier one.
     pub branches: Vec<BranchSection>,
 }
@@ -58,7 +58,7 @@ pub struct Settings {
     /// The requests that each client generates automatically.
     pub load: Option<Load>,
     /// The maximum clock drift in either direction.
-    pub drift: Share,
+    pub drift: Percentage,
     /// The configured quorum sizes. See [`Settings::effective_quorums`] for the sizes in effect.
     pub quorums: Quorums,
     /// The nodes that propose; sorted, never empty.
@@ -68,9 +68,9 @@ pub struct Settings {
     /// The latency of every network link, in ticks.
     pub latency: Span,
     /// The probability that a message is lost.
-    pub loss: Share,
+    pub loss: Percentage,
     /// The probability that a message is duplicated.
-    pub duplication: Share,
+    pub duplication: Percentage,
     /// Whether messages are signed, so that receivers discard altered ones.
     pub signed: bool,
     /// The latency of a log write in ticks, or `None` for instant writes.
@@ -86,30 +86,30 @@ pub struct Settings {
     /// The enabled mistakes.
     pub variants: Variants,
     /// The ballots and faults that a search may add to the script.
-    pub allow: Allowance,
+    pub allow: SearchBudget,
     /// Whether events happen only on command.
     pub manual: bool,
     /// Whether playback continues through captions instead of pausing.
     pub captions_pass: bool,
     /// The comparison run, if any.
-    pub beside: Option<Beside>,
+    pub beside: Option<ComparisonMode>,
 }
 
 /// How the comparison run differs from the main run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Beside {
+pub enum ComparisonMode {
     /// `beside zab`: uses another log protocol.
     Protocol(ProtocolName),
     /// `beside apply-twice`: toggles this mistake.
     Variant(Variant),
 }
 
-impl Beside {
+impl ComparisonMode {
     /// Returns the keyword used in scenarios.
     pub fn word(self) -> &'static str {
         match self {
-            Beside::Protocol(protocol) => protocol.word(),
-            Beside::Variant(variant) => variant.word(),
+            ComparisonMode::Protocol(protocol) => protocol.word(),
+            ComparisonMode::Variant(variant) => variant.word(),
         }
     }
 }
@@ -122,30 +122,30 @@ pub struct BranchSection {
     /// The moment of the fork.
     pub from: Moment,
     /// The script after the fork.
-    pub body: Vec<Item>,
+    pub body: Vec<ScriptLine>,
     /// The 1-based line number, or 0 if the section was not parsed from text.
     pub line: u32,
 }
 
 /// One line of the body.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Item {
+pub struct ScriptLine {
     /// The line's time. An untimed line runs right after the previous line, or right after the fork if it starts a
     /// branch.
     pub at: Option<Moment>,
-    pub what: What,
+    pub what: Statement,
     /// The 1-based line number, or 0 if the item was not parsed from text. See [`Scenario::without_lines`].
     pub line: u32,
 }
 
-impl Item {
+impl ScriptLine {
     /// Returns a lower bound on the time after this line, given the bound `reached` before it. An open-ended `run` adds
     /// nothing. The parser rejects a later line that is timed before this bound.
     pub fn reaches(&self, reached: Moment) -> Moment {
         let start = self.at.unwrap_or(reached);
         match &self.what {
-            What::Run(Run::Ticks(ticks @ 1..)) => Moment::at_tick(start.tick.saturating_add(*ticks)),
-            What::Run(Run::To(moment)) => *moment,
+            Statement::Run(RunLength::Ticks(ticks @ 1..)) => Moment::at_tick(start.tick.saturating_add(*ticks)),
+            Statement::Run(RunLength::To(moment)) => *moment,
             _ => start,
         }
     }
@@ -153,10 +153,10 @@ impl Item {
 
 /// A script line without its time.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum What {
+pub enum Statement {
     Command(Command),
     /// Lets time pass.
-    Run(Run),
+    Run(RunLength),
     Caption(Bilingual),
     Expect(Expectation),
     /// A comment line, without its `#`.
@@ -232,13 +232,13 @@ impl Settings {
             membership: None,
             lease: false,
             load: None,
-            drift: Share::default(),
+            drift: Percentage::default(),
             quorums: Quorums::majorities(node_count),
             proposers: NodeId::all(node_count).collect(),
             seed: 1,
             latency: span(8, 12),
-            loss: Share::default(),
-            duplication: Share::default(),
+            loss: Percentage::default(),
+            duplication: Percentage::default(),
             signed: false,
             timeout_ticks: 60,
             session_ticks: 240,
@@ -246,7 +246,7 @@ impl Settings {
             backoff: span(10, 40),
             learning: Learning::Notification,
             variants: Variants::default(),
-            allow: Allowance::DEFAULT,
+            allow: SearchBudget::DEFAULT,
             manual: false,
             captions_pass: false,
             beside: None,
@@ -254,14 +254,14 @@ impl Settings {
     }
 
     /// Returns the settings of the comparison run, without the mistakes that its protocol does not support.
-    pub fn of_beside(&self) -> Option<Settings> {
+    pub fn comparison_settings(&self) -> Option<Settings> {
         let settings = Settings { beside: None, ..self.clone() };
         Some(match self.beside? {
-            Beside::Protocol(protocol) => {
+            ComparisonMode::Protocol(protocol) => {
                 let variants = self.variants.iter().filter(|variant| protocol.makes(*variant)).collect();
                 Settings { protocol, variants, ..settings }
             }
-            Beside::Variant(variant) => {
+            ComparisonMode::Variant(variant) => {
                 let variants = match self.variants.has(variant) {
                     true => self.variants.without(variant),
                     false => self.variants.with(variant),
@@ -272,8 +272,8 @@ impl Settings {
     }
 
     /// Whether the scenario compares two protocols, in which case its lines cannot name messages.
-    pub fn is_of_two_protocols(&self) -> bool {
-        matches!(self.beside, Some(Beside::Protocol(_)))
+    pub fn compares_protocols(&self) -> bool {
+        matches!(self.beside, Some(ComparisonMode::Protocol(_)))
     }
 
     pub fn roster(&self) -> Roster {
@@ -281,7 +281,7 @@ impl Settings {
     }
 
     /// Returns the targets of `propose`: the clients of a log protocol, or else the proposers.
-    pub fn asked(&self) -> Vec<NodeId> {
+    pub fn request_targets(&self) -> Vec<NodeId> {
         match self.protocol.keeps_log() {
             true => NodeId::clients(self.client_count).collect(),
             false => self.proposers.clone(),
@@ -289,10 +289,10 @@ impl Settings {
     }
 
     /// Returns the reason why membership is fixed, or `None` if it can change.
-    pub fn voters_fixed(&self) -> Option<Fixed> {
+    pub fn voters_fixed(&self) -> Option<FixedMembership> {
         match self.protocol {
-            ProtocolName::MultiPaxos => self.membership.is_none().then_some(Fixed::ByScenario),
-            ProtocolName::Synod | ProtocolName::Zab | ProtocolName::ZooKeeper => Some(Fixed::ByProtocol),
+            ProtocolName::MultiPaxos => self.membership.is_none().then_some(FixedMembership::ByScenario),
+            ProtocolName::Synod | ProtocolName::Zab | ProtocolName::ZooKeeper => Some(FixedMembership::ByProtocol),
         }
     }
 

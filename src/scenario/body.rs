@@ -2,25 +2,25 @@
 
 mod expect;
 
-use super::ast::{Settings, What};
-use super::cursor::{Cursor, Fault, Read};
-use super::error::{BODY_WORDS, Expected, Problem, Quantity, TextRole};
+use super::ast::{Settings, Statement};
+use super::cursor::{ColumnError, ParseResult, TokenCursor};
+use super::error::{BODY_WORDS, ExpectedInput, Problem, Quantity, TextRole};
 use super::limits::{MAX_CAPTION_CHARS, MAX_CRASH_AFTER, MAX_RUN_TICKS};
 use super::reveal_blanks;
 use crate::protocol::synod::Learning;
 use crate::protocol::{Kind, Label, NodeId, ProtocolName, Roster, TimerName, Value};
-use crate::sim::{Command, Link, MAX_SPAN_TICKS, MessageName, Moment, Run};
-use crate::zookeeper::{Refused, check_line};
+use crate::sim::{Command, MAX_SPAN_TICKS, MessageName, Moment, NetworkLink, RunLength};
+use crate::zookeeper::{ZkCommandError, check_line};
 
-const END: &[Expected] = &[Expected::EndOfLine];
-const ADDRESS: &[Expected] = &[Expected::BallotAndSlot];
+const END: &[ExpectedInput] = &[ExpectedInput::EndOfLine];
+const ADDRESS: &[ExpectedInput] = &[ExpectedInput::BallotAndSlot];
 
 /// Returns the keyword if `word` can start a script line.
 pub(super) fn body_word(word: &str) -> Option<&'static str> {
     BODY_WORDS.into_iter().find(|first| *first == word)
 }
 
-enum End {
+enum MessageEnd {
     Sender,
     Receiver,
 }
@@ -43,74 +43,74 @@ impl<'s> BodyReader<'s> {
     }
 
     /// Reads the rest of a line that begins with `first`.
-    pub fn read(self, first: &'static str, rest: &mut Cursor<'_>) -> Read<What> {
+    pub fn read(self, first: &'static str, rest: &mut TokenCursor<'_>) -> ParseResult<Statement> {
         let what = match first {
             // The comparison run waits for the same goal independently, so a goal cannot use `beside`.
-            "run" if rest.accept("until") => What::RunUntil(self.own_expectation(rest)?),
-            "run" => What::Run(self.run(rest)?),
-            "caption" => What::Caption(rest.bilingual(TextRole::Caption, MAX_CAPTION_CHARS)?),
-            "expect" => What::Expect(self.expectation(rest)?),
-            _ => What::Command(self.command(first, rest)?),
+            "run" if rest.accept("until") => Statement::RunUntil(self.own_expectation(rest)?),
+            "run" => Statement::Run(self.run(rest)?),
+            "caption" => Statement::Caption(rest.bilingual(TextRole::Caption, MAX_CAPTION_CHARS)?),
+            "expect" => Statement::Expect(self.expectation(rest)?),
+            _ => Statement::Command(self.command(first, rest)?),
         };
         rest.end(END)?;
         Ok(what)
     }
 
     /// Parses the rest of `run …`.
-    fn run(self, rest: &mut Cursor<'_>) -> Read<Run> {
-        const HOW_LONG: &[Expected] =
-            &[Expected::Number, Expected::Word("to"), Expected::Word("until"), Expected::EndOfLine];
+    fn run(self, rest: &mut TokenCursor<'_>) -> ParseResult<RunLength> {
+        const HOW_LONG: &[ExpectedInput] =
+            &[ExpectedInput::Number, ExpectedInput::Word("to"), ExpectedInput::Word("until"), ExpectedInput::EndOfLine];
         if rest.is_at_end() {
-            return Ok(Run::Quiet);
+            return Ok(RunLength::Quiet);
         }
         if rest.accept("to") {
-            let word = rest.word(&[Expected::Moment])?;
-            return Ok(Run::To(word.moment_from(self.reached)?));
+            let word = rest.word(&[ExpectedInput::Moment])?;
+            return Ok(RunLength::To(word.moment_from(self.reached)?));
         }
         let word = rest.word(HOW_LONG)?;
-        Ok(Run::Ticks(word.number_among(HOW_LONG, Quantity::RunTicks, 0, MAX_RUN_TICKS)?))
+        Ok(RunLength::Ticks(word.number_among(HOW_LONG, Quantity::RunTicks, 0, MAX_RUN_TICKS)?))
     }
 
-    fn command(self, first: &str, rest: &mut Cursor<'_>) -> Read<Command> {
+    fn command(self, first: &str, rest: &mut TokenCursor<'_>) -> ParseResult<Command> {
         Ok(match first {
             "propose" => {
-                let node = self.asked(rest)?;
+                let node = self.request_target(rest)?;
                 let column = rest.column();
-                let value = self.value(rest, &[Expected::Text])?;
-                self.understood(&value, column)?;
+                let value = self.value(rest, &[ExpectedInput::Text])?;
+                self.check_client_command(&value, column)?;
                 Command::Propose { node, value, crash_after: crash_after(rest, AFTER_STEP)? }
             }
-            "fire" => self.fired(rest)?,
-            "notice" => self.noticed(rest)?,
+            "fire" => self.fire_command(rest)?,
+            "notice" => self.notice_command(rest)?,
             "deliver" => {
                 let (message, counted) = self.message(rest)?;
                 let also = if counted { AFTER_STEP } else { AFTER_UNCOUNTED_DELIVERY };
                 Command::Deliver { message, crash_after: crash_after(rest, also)? }
             }
-            "drop" => Command::Drop(self.only_message(rest)?),
-            "duplicate" => Command::Duplicate(self.only_message(rest)?),
-            "alter" => Command::Alter(self.only_message(rest)?),
-            "hold" => Command::Hold(self.only_message(rest)?),
-            "release" => Command::Release(self.only_message(rest)?),
+            "drop" => Command::Drop(self.message_at_end(rest)?),
+            "duplicate" => Command::Duplicate(self.message_at_end(rest)?),
+            "alter" => Command::Alter(self.message_at_end(rest)?),
+            "hold" => Command::Hold(self.message_at_end(rest)?),
+            "release" => Command::Release(self.message_at_end(rest)?),
             "crash" => Command::Crash(rest.node(self.nodes())?),
             "restart" => Command::Restart(rest.node(self.nodes())?),
             "wipe" => Command::Wipe(rest.node(self.nodes())?),
-            "break" => self.broken(rest)?,
+            "break" => self.break_command(rest)?,
             "isolate" => Command::Isolate(rest.node(self.nodes())?),
             "pause" => {
                 let node = rest.node(self.nodes())?;
-                let ticks = rest.word(&[Expected::Number])?.small_number(Quantity::Pause, 1, MAX_SPAN_TICKS)?;
+                let ticks = rest.word(&[ExpectedInput::Number])?.small_number(Quantity::Pause, 1, MAX_SPAN_TICKS)?;
                 Command::Pause { node, ticks }
             }
-            "cut" => Command::Cut(rest.link(self.nodes(), &[Expected::Link])?.0),
-            "heal" => self.healed(rest)?,
+            "cut" => Command::Cut(rest.link(self.nodes(), &[ExpectedInput::Link])?.0),
+            "heal" => self.heal_command(rest)?,
             "partition" => self.partition(rest)?,
             _ => self.set(rest)?,
         })
     }
 
     /// Parses the rest of `heal` or `heal n1--n2`.
-    fn healed(self, rest: &mut Cursor<'_>) -> Read<Command> {
+    fn heal_command(self, rest: &mut TokenCursor<'_>) -> ParseResult<Command> {
         if rest.is_at_end() {
             return Ok(Command::HealAll);
         }
@@ -118,36 +118,36 @@ impl<'s> BodyReader<'s> {
         if let Ok(node) = ahead.node(self.nodes())
             && ahead.is_at_end()
         {
-            return Err(rest.fault(Problem::HealOfNode(node)));
+            return Err(rest.error(Problem::HealOfNode(node)));
         }
-        Ok(Command::Heal(rest.link(self.nodes(), &[Expected::Link, Expected::EndOfLine])?.0))
+        Ok(Command::Heal(rest.link(self.nodes(), &[ExpectedInput::Link, ExpectedInput::EndOfLine])?.0))
     }
 
     /// Parses the target of a request, which must be a client in a log protocol.
-    fn asked(self, rest: &mut Cursor<'_>) -> Read<NodeId> {
+    fn request_target(self, rest: &mut TokenCursor<'_>) -> ParseResult<NodeId> {
         let column = rest.column();
         let found = rest.node(self.nodes())?;
-        match self.settings.asked().first() {
+        match self.settings.request_targets().first() {
             Some(suggestion) if self.settings.protocol.keeps_log() && !found.is_client() => {
-                Err(Fault { column, problem: Problem::WrongRole { found, suggestion: *suggestion } })
+                Err(ColumnError { column, problem: Problem::WrongRole { found, suggestion: *suggestion } })
             }
             _ => Ok(found),
         }
     }
 
     /// Parses `n1->n3 accept 2.n1 #2`. The flag says whether the `#2` part was present.
-    fn message(self, rest: &mut Cursor<'_>) -> Read<(MessageName, bool)> {
+    fn message(self, rest: &mut TokenCursor<'_>) -> ParseResult<(MessageName, bool)> {
         let from_column = rest.column();
-        if self.settings.is_of_two_protocols() {
-            return Err(Fault { column: from_column, problem: Problem::MessageOfTwo });
+        if self.settings.compares_protocols() {
+            return Err(ColumnError { column: from_column, problem: Problem::MessageOfTwo });
         }
-        let (link, to_column) = rest.link(self.nodes(), &[Expected::Message])?;
+        let (link, to_column) = rest.link(self.nodes(), &[ExpectedInput::Message])?;
         let protocol = self.settings.protocol;
-        let kinds: &[Expected] = match protocol {
-            ProtocolName::Synod => &[Expected::Kind(ProtocolName::Synod)],
-            ProtocolName::MultiPaxos => &[Expected::Kind(ProtocolName::MultiPaxos)],
-            ProtocolName::Zab => &[Expected::Kind(ProtocolName::Zab)],
-            ProtocolName::ZooKeeper => &[Expected::Kind(ProtocolName::ZooKeeper)],
+        let kinds: &[ExpectedInput] = match protocol {
+            ProtocolName::Synod => &[ExpectedInput::Kind(ProtocolName::Synod)],
+            ProtocolName::MultiPaxos => &[ExpectedInput::Kind(ProtocolName::MultiPaxos)],
+            ProtocolName::Zab => &[ExpectedInput::Kind(ProtocolName::Zab)],
+            ProtocolName::ZooKeeper => &[ExpectedInput::Kind(ProtocolName::ZooKeeper)],
         };
         let kind = rest.choice(kinds, |word| Kind::from_word(protocol, word))?;
         let least = u32::from(!protocol.broadcasts());
@@ -157,22 +157,22 @@ impl<'s> BodyReader<'s> {
         } else {
             Label::of_ballot(
                 kind,
-                rest.word(&[Expected::Ballot])?.ballot_from(least, self.nodes(), &[Expected::Ballot])?,
+                rest.word(&[ExpectedInput::Ballot])?.ballot_from(least, self.nodes(), &[ExpectedInput::Ballot])?,
             )
         };
         let occurrence = rest.occurrence()?;
         let message = MessageName { from: link.from, to: link.to, label, occurrence: occurrence.unwrap_or(1) };
         match self.wrong_end(message) {
-            Some(problem @ Problem::WrongSender { .. }) => Err(Fault { column: from_column, problem }),
-            Some(problem) => Err(Fault { column: to_column, problem }),
+            Some(problem @ Problem::WrongSender { .. }) => Err(ColumnError { column: from_column, problem }),
+            Some(problem) => Err(ColumnError { column: to_column, problem }),
             None => Ok((message, occurrence.is_some())),
         }
     }
 
     /// Parses a message name that must end the line.
-    fn only_message(self, rest: &mut Cursor<'_>) -> Read<MessageName> {
+    fn message_at_end(self, rest: &mut TokenCursor<'_>) -> ParseResult<MessageName> {
         let (message, counted) = self.message(rest)?;
-        rest.end(if counted { END } else { &[Expected::Occurrence, Expected::EndOfLine] })?;
+        rest.end(if counted { END } else { &[ExpectedInput::Occurrence, ExpectedInput::EndOfLine] })?;
         Ok(message)
     }
 
@@ -181,35 +181,35 @@ impl<'s> BodyReader<'s> {
         let MessageName { from, to, label, .. } = message;
         let owner = label.ballot.node;
         match self.owners_end(label.kind)? {
-            End::Sender if from != owner => {
+            MessageEnd::Sender if from != owner => {
                 let to = if to == owner { from } else { to };
                 Some(Problem::WrongSender { message, suggestion: MessageName { from: owner, to, ..message } })
             }
-            End::Receiver if to != owner => {
+            MessageEnd::Receiver if to != owner => {
                 let from = if from == owner { to } else { from };
                 Some(Problem::WrongReceiver { message, suggestion: MessageName { from, to: owner, ..message } })
             }
-            End::Sender | End::Receiver => None,
+            MessageEnd::Sender | MessageEnd::Receiver => None,
         }
     }
 
     /// Returns the end of the message at which the ballot's owner must be, if any.
-    fn owners_end(self, kind: Kind) -> Option<End> {
+    fn owners_end(self, kind: Kind) -> Option<MessageEnd> {
         match kind {
-            Kind::Prepare | Kind::Accept | Kind::Chosen | Kind::Heartbeat => Some(End::Sender),
+            Kind::Prepare | Kind::Accept | Kind::Chosen | Kind::Heartbeat => Some(MessageEnd::Sender),
             Kind::Accepted if self.settings.learning == Learning::Votes => None,
             Kind::Promise | Kind::Refuse | Kind::Accepted | Kind::Granted | Kind::Fetch | Kind::Reply => {
-                Some(End::Receiver)
+                Some(MessageEnd::Receiver)
             }
             // Any server can send a snapshot or forward a request.
             Kind::Install | Kind::Request => None,
-            Kind::Connect => Some(End::Sender),
-            Kind::Connected | Kind::Event => Some(End::Receiver),
+            Kind::Connect => Some(MessageEnd::Sender),
+            Kind::Connected | Kind::Event => Some(MessageEnd::Receiver),
             // Servers exchange these on behalf of a client.
             Kind::Sync | Kind::Revalidate => None,
             // An election vote can name any server.
             Kind::Notification => None,
-            Kind::FollowerInfo | Kind::AckEpoch | Kind::Ack => Some(End::Receiver),
+            Kind::FollowerInfo | Kind::AckEpoch | Kind::Ack => Some(MessageEnd::Receiver),
             Kind::LeaderInfo
             | Kind::Diff
             | Kind::Trunc
@@ -219,17 +219,17 @@ impl<'s> BodyReader<'s> {
             | Kind::Proposal
             | Kind::Commit
             | Kind::Inform
-            | Kind::Ping => Some(End::Sender),
+            | Kind::Ping => Some(MessageEnd::Sender),
         }
     }
 
     /// Parses the rest of `fire n1`, with an optional timer name as in `fire n1 naming n3`.
-    fn fired(self, rest: &mut Cursor<'_>) -> Read<Command> {
+    fn fire_command(self, rest: &mut TokenCursor<'_>) -> ParseResult<Command> {
         let node = rest.node(self.nodes())?;
         let is_named = rest.peek_word().is_some_and(|word| word.text != "crashing");
         let protocol = self.settings.protocol;
         // Timer names are protocol-specific, so a comparison of two protocols cannot use them.
-        if !is_named || !protocol.keeps_log() || self.settings.is_of_two_protocols() {
+        if !is_named || !protocol.keeps_log() || self.settings.compares_protocols() {
             return Ok(Command::Fire { node, crash_after: crash_after(rest, AFTER_STEP)? });
         }
         let expected = match protocol {
@@ -240,7 +240,7 @@ impl<'s> BodyReader<'s> {
         let timer = if protocol.broadcasts() && rest.accept(TimerName::NAMING) {
             TimerName::Naming(self.server(rest)?)
         } else if protocol == ProtocolName::ZooKeeper && rest.accept(TimerName::SESSION) {
-            TimerName::Session(self.asked(rest)?)
+            TimerName::Session(self.request_target(rest)?)
         } else {
             rest.choice(expected, |word| TimerName::from_word(protocol, word))?
         };
@@ -248,46 +248,46 @@ impl<'s> BodyReader<'s> {
     }
 
     /// Parses a node name and rejects clients.
-    fn server(self, rest: &mut Cursor<'_>) -> Read<NodeId> {
+    fn server(self, rest: &mut TokenCursor<'_>) -> ParseResult<NodeId> {
         let column = rest.column();
         let found = rest.node(self.nodes())?;
         match found.is_client() {
-            true => Err(Fault { column, problem: Problem::WrongRole { found, suggestion: NodeId::FIRST } }),
+            true => Err(ColumnError { column, problem: Problem::WrongRole { found, suggestion: NodeId::FIRST } }),
             false => Ok(found),
         }
     }
 
     /// Parses the rest of `notice n1 lost n2`.
-    fn noticed(self, rest: &mut Cursor<'_>) -> Read<Command> {
-        if !self.is_of_zab_alone() {
-            return Err(self.strange("notice", 1));
+    fn notice_command(self, rest: &mut TokenCursor<'_>) -> ParseResult<Command> {
+        if !self.allows_connections() {
+            return Err(self.unsupported("notice", 1));
         }
         // ZooKeeper clients have connections too.
-        let end = |rest: &mut Cursor<'_>| match self.settings.protocol {
+        let end = |rest: &mut TokenCursor<'_>| match self.settings.protocol {
             ProtocolName::ZooKeeper => rest.node(self.nodes()),
             _ => self.server(rest),
         };
         let node = end(rest)?;
-        rest.require("lost", &[Expected::Word("lost")])?;
+        rest.require("lost", &[ExpectedInput::Word("lost")])?;
         let column = rest.column();
         let peer = end(rest)?;
         if node == peer {
-            return Err(Fault { column, problem: Problem::ToItself(node) });
+            return Err(ColumnError { column, problem: Problem::ToItself(node) });
         }
         Ok(Command::Notice { node, peer, crash_after: crash_after(rest, AFTER_STEP)? })
     }
 
     /// Parses the rest of `break n1--n2`.
-    fn broken(self, rest: &mut Cursor<'_>) -> Read<Command> {
-        if !self.is_of_zab_alone() {
-            return Err(self.strange("break", rest.column()));
+    fn break_command(self, rest: &mut TokenCursor<'_>) -> ParseResult<Command> {
+        if !self.allows_connections() {
+            return Err(self.unsupported("break", rest.column()));
         }
-        let (Link { from, to, .. }, _) = rest.link(self.nodes(), &[Expected::Connection])?;
+        let (NetworkLink { from, to, .. }, _) = rest.link(self.nodes(), &[ExpectedInput::Connection])?;
         Ok(Command::Break(from, to))
     }
 
-    fn partition(self, rest: &mut Cursor<'_>) -> Read<Command> {
-        const MORE: &[Expected] = &[Expected::Node, Expected::Word("|"), Expected::EndOfLine];
+    fn partition(self, rest: &mut TokenCursor<'_>) -> ParseResult<Command> {
+        const MORE: &[ExpectedInput] = &[ExpectedInput::Node, ExpectedInput::Word("|"), ExpectedInput::EndOfLine];
         let mut groups: Vec<Vec<NodeId>> = Vec::new();
         let mut named: Vec<NodeId> = Vec::new();
         loop {
@@ -296,7 +296,7 @@ impl<'s> BodyReader<'s> {
                 let column = rest.column();
                 let node = rest.node(self.nodes())?;
                 if named.contains(&node) {
-                    return Err(Fault { column, problem: Problem::NamedTwice(node) });
+                    return Err(ColumnError { column, problem: Problem::NamedTwice(node) });
                 }
                 named.push(node);
                 group.push(node);
@@ -312,15 +312,19 @@ impl<'s> BodyReader<'s> {
     }
 
     /// Parses the rest of `set …`.
-    fn set(self, rest: &mut Cursor<'_>) -> Read<Command> {
-        const WHAT: &[Expected] =
-            &[Expected::Word("loss"), Expected::Word("duplication"), Expected::Word("latency"), Expected::Word("disk")];
+    fn set(self, rest: &mut TokenCursor<'_>) -> ParseResult<Command> {
+        const WHAT: &[ExpectedInput] = &[
+            ExpectedInput::Word("loss"),
+            ExpectedInput::Word("duplication"),
+            ExpectedInput::Word("latency"),
+            ExpectedInput::Word("disk"),
+        ];
         let has_disks = self.settings.protocol.broadcasts();
         let what = if has_disks { WHAT } else { &WHAT[..3] };
-        const LOSS: &[Expected] = &[Expected::Share, Expected::Link];
-        const DISK: &[Expected] = &[Expected::Span, Expected::Node];
-        const LATENCY: &[Expected] = &[Expected::Span, Expected::Link];
-        let has_number = |rest: &mut Cursor<'_>| {
+        const LOSS: &[ExpectedInput] = &[ExpectedInput::Share, ExpectedInput::Link];
+        const DISK: &[ExpectedInput] = &[ExpectedInput::Span, ExpectedInput::Node];
+        const LATENCY: &[ExpectedInput] = &[ExpectedInput::Span, ExpectedInput::Link];
+        let has_number = |rest: &mut TokenCursor<'_>| {
             rest.peek_word().is_some_and(|word| word.text.starts_with(|first: char| first.is_ascii_digit()))
         };
         if rest.accept("loss") {
@@ -328,14 +332,14 @@ impl<'s> BodyReader<'s> {
                 return Ok(Command::SetLoss(rest.word(LOSS)?.share()?));
             }
             let link = rest.link(self.nodes(), LOSS)?.0;
-            return Ok(Command::SetLinkLoss(link, rest.word(&[Expected::Share])?.share()?));
+            return Ok(Command::SetLinkLoss(link, rest.word(&[ExpectedInput::Share])?.share()?));
         }
         if has_disks && rest.accept("disk") {
             let node = if has_number(rest) || rest.is_at_end() { None } else { Some(rest.node(self.nodes())?) };
             return Ok(Command::SetDisk { node, ticks: rest.word(DISK)?.span()? });
         }
         if rest.accept("duplication") {
-            return Ok(Command::SetDuplication(rest.word(&[Expected::Share])?.share()?));
+            return Ok(Command::SetDuplication(rest.word(&[ExpectedInput::Share])?.share()?));
         }
         rest.require("latency", what)?;
         let starts_with_digit = |text: &str| text.starts_with(|first: char| first.is_ascii_digit());
@@ -346,58 +350,59 @@ impl<'s> BodyReader<'s> {
             }
             _ => {
                 let link = Some(rest.link(self.nodes(), LATENCY)?.0);
-                Ok(Command::SetLatency { link, latency: rest.word(&[Expected::Span])?.span()? })
+                Ok(Command::SetLatency { link, latency: rest.word(&[ExpectedInput::Span])?.span()? })
             }
         }
     }
 
     /// Under ZooKeeper, checks that the request is a valid client command.
-    fn understood(self, line: &Value, column: u32) -> Read<()> {
+    fn check_client_command(self, line: &Value, column: u32) -> ParseResult<()> {
         if self.settings.protocol != ProtocolName::ZooKeeper {
             return Ok(());
         }
         let revealed = reveal_blanks(line.as_str());
         let problem = |refused| match refused {
-            Refused::Said(lines) if revealed != line.as_str() => {
+            ZkCommandError::Said(lines) if revealed != line.as_str() => {
                 Problem::NoCommand(format!("{} ({revealed})", lines.join("; ")))
             }
-            Refused::Said(lines) => Problem::NoCommand(lines.join("; ")),
-            Refused::LeftOut(name) => Problem::CommandLeftOut(name),
+            ZkCommandError::Said(lines) => Problem::NoCommand(lines.join("; ")),
+            ZkCommandError::LeftOut(name) => Problem::CommandLeftOut(name),
         };
-        check_line(line.as_str()).map_err(|refused| Fault { column, problem: problem(refused) })
+        check_line(line.as_str()).map_err(|refused| ColumnError { column, problem: problem(refused) })
     }
 
     /// Parses a quoted value within the protocol's length limit.
-    fn value(self, rest: &mut Cursor<'_>, expected: &'static [Expected]) -> Read<Value> {
+    fn value(self, rest: &mut TokenCursor<'_>, expected: &'static [ExpectedInput]) -> ParseResult<Value> {
         rest.value_up_to(self.settings.protocol.longest_value(), expected)
     }
 
     /// Whether lines may name connections, which requires Zab and no comparison with another protocol.
-    fn is_of_zab_alone(self) -> bool {
-        self.settings.protocol.broadcasts() && !self.settings.is_of_two_protocols()
+    fn allows_connections(self) -> bool {
+        self.settings.protocol.broadcasts() && !self.settings.compares_protocols()
     }
 
-    fn strange(self, word: &'static str, column: u32) -> Fault {
-        Fault { column, problem: Problem::NotOfProtocol { word, protocol: self.settings.protocol } }
+    fn unsupported(self, word: &'static str, column: u32) -> ColumnError {
+        ColumnError { column, problem: Problem::NotOfProtocol { word, protocol: self.settings.protocol } }
     }
 }
 
-const AFTER_FIRED: &[Expected] =
-    &[Expected::Timer(ProtocolName::MultiPaxos), Expected::Word("crashing"), Expected::EndOfLine];
-const AFTER_FIRED_ZAB: &[Expected] =
-    &[Expected::Timer(ProtocolName::Zab), Expected::Word("crashing"), Expected::EndOfLine];
-const AFTER_FIRED_ZOOKEEPER: &[Expected] =
-    &[Expected::Timer(ProtocolName::ZooKeeper), Expected::Word("crashing"), Expected::EndOfLine];
-const AFTER_STEP: &[Expected] = &[Expected::Word("crashing"), Expected::EndOfLine];
-const AFTER_UNCOUNTED_DELIVERY: &[Expected] = &[Expected::Occurrence, Expected::Word("crashing"), Expected::EndOfLine];
+const AFTER_FIRED: &[ExpectedInput] =
+    &[ExpectedInput::Timer(ProtocolName::MultiPaxos), ExpectedInput::Word("crashing"), ExpectedInput::EndOfLine];
+const AFTER_FIRED_ZAB: &[ExpectedInput] =
+    &[ExpectedInput::Timer(ProtocolName::Zab), ExpectedInput::Word("crashing"), ExpectedInput::EndOfLine];
+const AFTER_FIRED_ZOOKEEPER: &[ExpectedInput] =
+    &[ExpectedInput::Timer(ProtocolName::ZooKeeper), ExpectedInput::Word("crashing"), ExpectedInput::EndOfLine];
+const AFTER_STEP: &[ExpectedInput] = &[ExpectedInput::Word("crashing"), ExpectedInput::EndOfLine];
+const AFTER_UNCOUNTED_DELIVERY: &[ExpectedInput] =
+    &[ExpectedInput::Occurrence, ExpectedInput::Word("crashing"), ExpectedInput::EndOfLine];
 
 /// Parses an optional `crashing after 1`.
-fn crash_after(rest: &mut Cursor<'_>, expected: &'static [Expected]) -> Read<Option<u16>> {
+fn crash_after(rest: &mut TokenCursor<'_>, expected: &'static [ExpectedInput]) -> ParseResult<Option<u16>> {
     if rest.is_at_end() {
         return Ok(None);
     }
     rest.require("crashing", expected)?;
-    rest.require("after", &[Expected::Word("after")])?;
-    let count = rest.word(&[Expected::Number])?.small_number(Quantity::CrashAfter, 0, MAX_CRASH_AFTER.into())?;
+    rest.require("after", &[ExpectedInput::Word("after")])?;
+    let count = rest.word(&[ExpectedInput::Number])?.small_number(Quantity::CrashAfter, 0, MAX_CRASH_AFTER.into())?;
     Ok(u16::try_from(count).ok())
 }

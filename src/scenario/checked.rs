@@ -4,11 +4,11 @@
 //! Such a line is a claim that only a new search can confirm. Its digest identifies the search's input, which reveals
 //! when an edit has made the result stale.
 
-use super::cursor::{Cursor, Read};
-use super::error::{Expected, Quantity};
+use super::cursor::{ParseResult, TokenCursor};
+use super::error::{ExpectedInput, Quantity};
 use super::format::quoted;
 use super::settings::allowance_words;
-use crate::check::Allowance;
+use crate::check::SearchBudget;
 use crate::protocol::{ProtocolName, Value};
 use crate::sim::{Moment, digest_text};
 use crate::world::Property;
@@ -17,21 +17,21 @@ use std::fmt;
 /// A saved search result.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Checked {
-    pub asked: Asked,
+    pub asked: CheckedQuestion,
     /// The starting moment, or `None` for the initial state.
     pub from: Option<Moment>,
     /// The ballots and faults that the search could add to the script.
-    pub allow: Allowance,
+    pub allow: SearchBudget,
     /// The digest of the search's input.
     pub of: u64,
     /// The number of distinct states visited.
     pub seen: u64,
-    pub outcome: Outcome,
+    pub outcome: CheckedOutcome,
 }
 
 /// The question of a saved search.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Asked {
+pub enum CheckedQuestion {
     /// Whether this property always holds.
     Holds(Property),
     /// Whether all state invariants hold.
@@ -42,7 +42,7 @@ pub enum Asked {
 
 /// The verdict of a saved search.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Outcome {
+pub enum CheckedOutcome {
     /// The properties hold in every allowed state.
     Holds,
     /// Nothing was found within this bound.
@@ -83,49 +83,51 @@ const STATES: &str = "states";
 const CAN_CHOOSE: &str = "can-choose";
 
 /// The first words of an outcome.
-const OUTCOMES: &[Expected] = &[
-    Expected::Word("holds"),
-    Expected::Word("within"),
-    Expected::Word("broken"),
-    Expected::Word("chosen"),
-    Expected::Word("never"),
+const OUTCOMES: &[ExpectedInput] = &[
+    ExpectedInput::Word("holds"),
+    ExpectedInput::Word("within"),
+    ExpectedInput::Word("broken"),
+    ExpectedInput::Word("chosen"),
+    ExpectedInput::Word("never"),
 ];
 
 impl Checked {
     /// Parses the rest of a `checked` line. If `protocol` is not known yet, accepts the properties of every protocol.
-    pub(super) fn read(protocol: Option<ProtocolName>, rest: &mut Cursor<'_>) -> Read<Checked> {
+    pub(super) fn read(protocol: Option<ProtocolName>, rest: &mut TokenCursor<'_>) -> ParseResult<Checked> {
         let asked = asked(protocol, rest)?;
-        rest.require("from", &[Expected::Word("from")])?;
+        rest.require("from", &[ExpectedInput::Word("from")])?;
         let from = beginning(rest)?;
-        rest.require("allow", &[Expected::Word("allow")])?;
+        rest.require("allow", &[ExpectedInput::Word("allow")])?;
         let allow = allowance(rest)?;
-        rest.require("of", &[Expected::Word("of")])?;
-        let of = rest.choice(&[Expected::Digest], digest)?;
-        rest.require("seen", &[Expected::Word("seen")])?;
+        rest.require("of", &[ExpectedInput::Word("of")])?;
+        let of = rest.choice(&[ExpectedInput::Digest], digest)?;
+        rest.require("seen", &[ExpectedInput::Word("seen")])?;
         let seen = count(rest)?;
         Ok(Checked { asked, from, allow, of, seen, outcome: outcome(protocol, rest)? })
     }
 }
 
-fn beginning(rest: &mut Cursor<'_>) -> Read<Option<Moment>> {
+fn beginning(rest: &mut TokenCursor<'_>) -> ParseResult<Option<Moment>> {
     let is_moment = rest.peek_word().is_some_and(|word| word.text.starts_with(|first: char| first.is_ascii_digit()));
     if is_moment {
-        return rest.word(&[Expected::Moment])?.moment().map(Some);
+        return rest.word(&[ExpectedInput::Moment])?.moment().map(Some);
     }
-    rest.require("start", &[Expected::Word("start"), Expected::Moment])?;
+    rest.require("start", &[ExpectedInput::Word("start"), ExpectedInput::Moment])?;
     Ok(None)
 }
 
-fn asked(protocol: Option<ProtocolName>, rest: &mut Cursor<'_>) -> Read<Asked> {
-    const SYNOD: &[Expected] =
-        &[Expected::Property(ProtocolName::Synod), Expected::Word(STATES), Expected::Word(CAN_CHOOSE)];
-    const MULTIPAXOS: &[Expected] = &[Expected::Property(ProtocolName::MultiPaxos), Expected::Word(STATES)];
-    const ZAB: &[Expected] = &[Expected::Property(ProtocolName::Zab), Expected::Word(STATES)];
-    const ZOOKEEPER: &[Expected] = &[Expected::Property(ProtocolName::ZooKeeper), Expected::Word(STATES)];
+fn asked(protocol: Option<ProtocolName>, rest: &mut TokenCursor<'_>) -> ParseResult<CheckedQuestion> {
+    const SYNOD: &[ExpectedInput] =
+        &[ExpectedInput::Property(ProtocolName::Synod), ExpectedInput::Word(STATES), ExpectedInput::Word(CAN_CHOOSE)];
+    const MULTIPAXOS: &[ExpectedInput] =
+        &[ExpectedInput::Property(ProtocolName::MultiPaxos), ExpectedInput::Word(STATES)];
+    const ZAB: &[ExpectedInput] = &[ExpectedInput::Property(ProtocolName::Zab), ExpectedInput::Word(STATES)];
+    const ZOOKEEPER: &[ExpectedInput] =
+        &[ExpectedInput::Property(ProtocolName::ZooKeeper), ExpectedInput::Word(STATES)];
     if rest.accept(STATES) {
-        Ok(Asked::States)
+        Ok(CheckedQuestion::States)
     } else if protocol.is_none_or(|protocol| !protocol.keeps_log()) && rest.accept(CAN_CHOOSE) {
-        Ok(Asked::CanChoose(rest.value(&[Expected::Text])?))
+        Ok(CheckedQuestion::CanChoose(rest.value(&[ExpectedInput::Text])?))
     } else {
         let expected = match protocol.unwrap_or_default() {
             ProtocolName::Synod => SYNOD,
@@ -133,7 +135,7 @@ fn asked(protocol: Option<ProtocolName>, rest: &mut Cursor<'_>) -> Read<Asked> {
             ProtocolName::Zab => ZAB,
             ProtocolName::ZooKeeper => ZOOKEEPER,
         };
-        Ok(Asked::Holds(rest.choice(expected, property_of(protocol))?))
+        Ok(CheckedQuestion::Holds(rest.choice(expected, property_of(protocol))?))
     }
 }
 
@@ -144,20 +146,21 @@ fn property_of(protocol: Option<ProtocolName>) -> impl Fn(&str) -> Option<Proper
 }
 
 /// Parses `ballots N crashes N wipes N`, optionally followed by `breaks N`.
-fn allowance(rest: &mut Cursor<'_>) -> Read<Allowance> {
-    const EXPECTED: [&[Expected]; 3] =
-        [&[Expected::Word("ballots")], &[Expected::Word("crashes")], &[Expected::Word("wipes")]];
-    let mut allow = Allowance::DEFAULT;
+fn allowance(rest: &mut TokenCursor<'_>) -> ParseResult<SearchBudget> {
+    const EXPECTED: [&[ExpectedInput]; 3] =
+        [&[ExpectedInput::Word("ballots")], &[ExpectedInput::Word("crashes")], &[ExpectedInput::Word("wipes")]];
+    let mut allow = SearchBudget::DEFAULT;
     let mut expected = EXPECTED.into_iter();
-    for word in Allowance::WORDS {
+    for word in SearchBudget::WORDS {
         match expected.next() {
             Some(expected) => rest.require(word, expected)?,
             None if !rest.accept(word) => break,
             None => {}
         }
-        let number = rest.word(&[Expected::Number])?.small_number(Quantity::Allowed, 0, Allowance::MAX.into())?;
+        let number =
+            rest.word(&[ExpectedInput::Number])?.small_number(Quantity::Allowed, 0, SearchBudget::MAX.into())?;
         if let Some(allowed) = allow.of_mut(word) {
-            *allowed = u8::try_from(number).unwrap_or(Allowance::MAX);
+            *allowed = u8::try_from(number).unwrap_or(SearchBudget::MAX);
         }
     }
     Ok(allow)
@@ -168,40 +171,41 @@ fn digest(word: &str) -> Option<u64> {
     u64::from_str_radix(word, 16).ok().filter(|_| is_digest)
 }
 
-fn outcome(protocol: Option<ProtocolName>, rest: &mut Cursor<'_>) -> Read<Outcome> {
+fn outcome(protocol: Option<ProtocolName>, rest: &mut TokenCursor<'_>) -> ParseResult<CheckedOutcome> {
     if rest.accept("within") {
-        const LIMITS: &[Expected] = &[Expected::Word("states"), Expected::Word("steps"), Expected::Word("bytes")];
+        const LIMITS: &[ExpectedInput] =
+            &[ExpectedInput::Word("states"), ExpectedInput::Word("steps"), ExpectedInput::Word("bytes")];
         let limit = rest.choice(LIMITS, |word| Limit::ALL.into_iter().find(|limit| limit.word() == word))?;
-        return Ok(Outcome::Within(limit, count(rest)?));
+        return Ok(CheckedOutcome::Within(limit, count(rest)?));
     }
     if rest.accept("broken") {
-        let expected: &[Expected] = match protocol.unwrap_or_default() {
-            ProtocolName::Synod => &[Expected::Property(ProtocolName::Synod)],
-            ProtocolName::MultiPaxos => &[Expected::Property(ProtocolName::MultiPaxos)],
-            ProtocolName::Zab => &[Expected::Property(ProtocolName::Zab)],
-            ProtocolName::ZooKeeper => &[Expected::Property(ProtocolName::ZooKeeper)],
+        let expected: &[ExpectedInput] = match protocol.unwrap_or_default() {
+            ProtocolName::Synod => &[ExpectedInput::Property(ProtocolName::Synod)],
+            ProtocolName::MultiPaxos => &[ExpectedInput::Property(ProtocolName::MultiPaxos)],
+            ProtocolName::Zab => &[ExpectedInput::Property(ProtocolName::Zab)],
+            ProtocolName::ZooKeeper => &[ExpectedInput::Property(ProtocolName::ZooKeeper)],
         };
         let property = rest.choice(expected, property_of(protocol))?;
-        return Ok(Outcome::Broken(property, steps(rest)?));
+        return Ok(CheckedOutcome::Broken(property, steps(rest)?));
     }
     if rest.accept("chosen") {
-        return Ok(Outcome::Chosen(steps(rest)?));
+        return Ok(CheckedOutcome::Chosen(steps(rest)?));
     }
     if rest.accept("never") {
-        rest.require("chosen", &[Expected::Word("chosen")])?;
-        return Ok(Outcome::NeverChosen);
+        rest.require("chosen", &[ExpectedInput::Word("chosen")])?;
+        return Ok(CheckedOutcome::NeverChosen);
     }
     rest.require("holds", OUTCOMES)?;
-    Ok(Outcome::Holds)
+    Ok(CheckedOutcome::Holds)
 }
 
-fn steps(rest: &mut Cursor<'_>) -> Read<u32> {
-    rest.require("in", &[Expected::Word("in")])?;
-    rest.word(&[Expected::Number])?.small_number(Quantity::Steps, 0, u32::MAX)
+fn steps(rest: &mut TokenCursor<'_>) -> ParseResult<u32> {
+    rest.require("in", &[ExpectedInput::Word("in")])?;
+    rest.word(&[ExpectedInput::Number])?.small_number(Quantity::Steps, 0, u32::MAX)
 }
 
-fn count(rest: &mut Cursor<'_>) -> Read<u64> {
-    rest.word(&[Expected::Number])?.number(Quantity::Seen, 0, u64::MAX)
+fn count(rest: &mut TokenCursor<'_>) -> ParseResult<u64> {
+    rest.word(&[ExpectedInput::Number])?.number(Quantity::Seen, 0, u64::MAX)
 }
 
 /// Writes the part of the line after `checked`.
@@ -214,24 +218,24 @@ impl fmt::Display for Checked {
     }
 }
 
-impl fmt::Display for Asked {
+impl fmt::Display for CheckedQuestion {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Asked::Holds(property) => f.write_str(property.word()),
-            Asked::States => f.write_str(STATES),
-            Asked::CanChoose(value) => write!(f, "{CAN_CHOOSE} {}", quoted(value.as_str())),
+            CheckedQuestion::Holds(property) => f.write_str(property.word()),
+            CheckedQuestion::States => f.write_str(STATES),
+            CheckedQuestion::CanChoose(value) => write!(f, "{CAN_CHOOSE} {}", quoted(value.as_str())),
         }
     }
 }
 
-impl fmt::Display for Outcome {
+impl fmt::Display for CheckedOutcome {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Outcome::Holds => f.write_str("holds"),
-            Outcome::Within(limit, most) => write!(f, "within {} {most}", limit.word()),
-            Outcome::Broken(property, steps) => write!(f, "broken {} in {steps}", property.word()),
-            Outcome::Chosen(steps) => write!(f, "chosen in {steps}"),
-            Outcome::NeverChosen => f.write_str("never chosen"),
+            CheckedOutcome::Holds => f.write_str("holds"),
+            CheckedOutcome::Within(limit, most) => write!(f, "within {} {most}", limit.word()),
+            CheckedOutcome::Broken(property, steps) => write!(f, "broken {} in {steps}", property.word()),
+            CheckedOutcome::Chosen(steps) => write!(f, "chosen in {steps}"),
+            CheckedOutcome::NeverChosen => f.write_str("never chosen"),
         }
     }
 }

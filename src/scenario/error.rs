@@ -1,7 +1,7 @@
 //! Parse errors. Each has a location and enough data to build a message in any language.
 
-use super::expected::expectation;
-pub use super::expected::{BODY_WORDS, Expected, Quantity, SETTING_WORDS, TextRole};
+use super::expected::expected_sentence;
+pub use super::expected::{BODY_WORDS, ExpectedInput, Quantity, SETTING_WORDS, TextRole};
 use super::suggest::command_for;
 use crate::protocol::{NodeId, ProtocolName, ValueError};
 use crate::sim::{MessageName, Moment};
@@ -27,7 +27,7 @@ pub enum Problem {
     },
     /// The first line other than blanks and comments is not `paxos 1`.
     NoVersion {
-        found: Found,
+        found: FoundInput,
     },
     /// The format is newer than this program.
     NewerVersion {
@@ -37,9 +37,9 @@ pub enum Problem {
     },
     /// An unexpected token.
     Unexpected {
-        found: Found,
+        found: FoundInput,
         /// The valid alternatives.
-        expected: &'static [Expected],
+        expected: &'static [ExpectedInput],
         suggestion: Option<String>,
     },
     /// A number is too small or too large.
@@ -180,7 +180,7 @@ pub enum Problem {
 
 /// The input at the location of an error.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Found {
+pub enum FoundInput {
     /// A word or symbol, truncated if long.
     Word(String),
     /// A quoted string, truncated if long.
@@ -212,20 +212,21 @@ impl fmt::Display for ScenarioError {
     }
 }
 
-impl Found {
+impl FoundInput {
     /// Whether the word is a known synonym of a command. If so, the message omits the list of all commands.
-    pub(crate) fn is_synonym_among(&self, expected: &[Expected]) -> bool {
-        expected.contains(&Expected::BodyLine) && matches!(self, Found::Word(word) if command_for(word).is_some())
+    pub(crate) fn is_synonym_among(&self, expected: &[ExpectedInput]) -> bool {
+        expected.contains(&ExpectedInput::BodyLine)
+            && matches!(self, FoundInput::Word(word) if command_for(word).is_some())
     }
 }
 
-impl fmt::Display for Found {
+impl fmt::Display for FoundInput {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Found::Word(word) => write!(f, "“{word}”"),
-            Found::Text(text) => write!(f, "the text \"{text}\""),
-            Found::EndOfLine => f.write_str("the end of the line"),
-            Found::EndOfText => f.write_str("the end of the text"),
+            FoundInput::Word(word) => write!(f, "“{word}”"),
+            FoundInput::Text(text) => write!(f, "the text \"{text}\""),
+            FoundInput::EndOfLine => f.write_str("the end of the line"),
+            FoundInput::EndOfText => f.write_str("the end of the text"),
         }
     }
 }
@@ -235,8 +236,8 @@ impl fmt::Display for Problem {
         match self {
             Problem::Unexpected { found, expected, suggestion } => {
                 match (found, expected) {
-                    (Found::EndOfLine | Found::EndOfText, _) => f.write_str("the line ends too early.")?,
-                    (Found::Word(word), [one]) if one.noun().is_some() => {
+                    (FoundInput::EndOfLine | FoundInput::EndOfText, _) => f.write_str("the line ends too early.")?,
+                    (FoundInput::Word(word), [one]) if one.noun().is_some() => {
                         write!(f, "“{word}” is no {}.", one.noun().unwrap_or_default())?;
                     }
                     _ => write!(f, "{found} is out of place.")?,
@@ -247,7 +248,7 @@ impl fmt::Display for Problem {
                         return Ok(());
                     }
                 }
-                write!(f, " {}", expectation(expected))
+                write!(f, " {}", expected_sentence(expected))
             }
             Problem::OutOfRange { quantity, found, low, high } => {
                 write!(f, "{} has to lie between {low} and {high}, not {found}.", quantity.name())
@@ -263,7 +264,7 @@ impl fmt::Display for Problem {
 
 impl Problem {
     /// Whether the problem depends on the settings in the header.
-    pub(super) fn is_of_cluster(&self) -> bool {
+    pub(super) fn depends_on_settings(&self) -> bool {
         matches!(
             self,
             Problem::NoSuchNode { .. }
@@ -277,7 +278,7 @@ impl Problem {
     }
 
     /// Whether a size limit was exceeded, so that every later line would fail too.
-    pub(super) fn is_of_length(&self) -> bool {
+    pub(super) fn is_size_limit(&self) -> bool {
         matches!(self, Problem::TextTooLarge { .. } | Problem::TooManyItems { .. } | Problem::TooManyBranches { .. })
     }
 

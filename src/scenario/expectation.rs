@@ -1,16 +1,16 @@
 //! Evaluates expectations against each protocol's state.
 
 use super::{Expectation, Settings, SlotContent};
-use crate::protocol::clients::{Applied, Client, KeyValue};
-use crate::protocol::multipaxos::{Entry, MultiPaxos, Role};
+use crate::protocol::clients::{Applied, KeyValue, LogClient};
+use crate::protocol::multipaxos::{LogEntry, MultiPaxos, MultiPaxosRole};
 use crate::protocol::synod::{Phase, Synod};
-use crate::protocol::zab::{self, Service, Stage, Zab};
-use crate::protocol::zookeeper::{self, Realm, Tree};
+use crate::protocol::zab::{self, LeaderPhase, Service, Zab};
+use crate::protocol::zookeeper::{self, ReplicatedState, ZooKeeperService};
 use crate::protocol::{Ballot, NodeId, Protocol, ProtocolName, Quorums, Slot, Value};
 use crate::world::{self, Chosen, Ledger, World};
 
 /// A protocol that scenarios can configure and make assertions about.
-pub trait Judging: Protocol<Request = Value> + 'static {
+pub trait ScenarioProtocol: Protocol<Request = Value> + 'static {
     const NAME: ProtocolName;
 
     /// Builds the node configuration from a scenario's settings.
@@ -25,10 +25,10 @@ pub trait Judging: Protocol<Request = Value> + 'static {
     fn end_of(world: &World<Self>) -> Expectation {
         let (ledger, quorums) = (world.ledger(), Self::quorums(world.config()));
         let chosen = (0..ledger.end()).flat_map(|slot| Self::chosen_in(slot, ledger, quorums));
-        let entry = |chosen: Chosen| Some((chosen.slot, Entry::of_value(&chosen.vote.value)?));
+        let entry = |chosen: Chosen| Some((chosen.slot, LogEntry::of_value(&chosen.vote.value)?));
         match chosen.filter_map(entry).next() {
-            Some((_, Entry::Command(command))) => Expectation::Chosen(command.operation),
-            Some((slot, Entry::NoOp)) => Expectation::Slot(slot, SlotContent::NoOp),
+            Some((_, LogEntry::Command(command))) => Expectation::Chosen(command.operation),
+            Some((slot, LogEntry::NoOp)) => Expectation::Slot(slot, SlotContent::NoOp),
             None => Expectation::NothingChosen,
         }
     }
@@ -45,7 +45,7 @@ pub trait Judging: Protocol<Request = Value> + 'static {
     }
 }
 
-impl Judging for Synod {
+impl ScenarioProtocol for Synod {
     const NAME: ProtocolName = ProtocolName::Synod;
 
     fn config(settings: &Settings) -> Self::Config {
@@ -82,7 +82,7 @@ impl Judging for Synod {
             }
             Expectation::Up(node, up) => running(world, *node).is_some() == *up,
             Expectation::Property(property, holds) => {
-                let breach = property.judge(world.ledger(), world.config().quorums, world.node_count());
+                let breach = property.check(world.ledger(), world.config().quorums, world.node_count());
                 breach.is_none() == *holds
             }
             Expectation::Slot(..)
@@ -97,7 +97,7 @@ impl Judging for Synod {
     }
 }
 
-impl Judging for MultiPaxos<KeyValue> {
+impl ScenarioProtocol for MultiPaxos<KeyValue> {
     const NAME: ProtocolName = ProtocolName::MultiPaxos;
 
     fn config(settings: &Settings) -> Self::Config {
@@ -118,8 +118,8 @@ impl Judging for MultiPaxos<KeyValue> {
             Expectation::Promised(node, ballot) => disk(world, *node).is_some_and(|disk| disk.promised == *ballot),
             Expectation::Leads(node, ballot) => {
                 let leads = server(*node).and_then(|server| match server.role() {
-                    Role::Leader(leader) => Some(leader.ballot),
-                    Role::Follower | Role::Candidate(_) => None,
+                    MultiPaxosRole::Leader(leader) => Some(leader.ballot),
+                    MultiPaxosRole::Follower | MultiPaxosRole::Candidate(_) => None,
                 });
                 leads == *ballot
             }
@@ -130,7 +130,7 @@ impl Judging for MultiPaxos<KeyValue> {
 }
 
 /// A service on top of Zab that scenarios can make assertions about.
-pub trait Used: Service + 'static {
+pub trait ScenarioService: Service + 'static {
     /// The name of Zab combined with this service.
     const NAME: ProtocolName;
 
@@ -146,22 +146,22 @@ pub trait Used: Service + 'static {
     fn answered(client: &Self::Client, asked: u32) -> u32;
 }
 
-impl Used for KeyValue {
+impl ScenarioService for KeyValue {
     const NAME: ProtocolName = ProtocolName::Zab;
 
     fn stores(state: &Applied<KeyValue>, pair: &Value) -> bool {
         stores(state, pair)
     }
 
-    fn answered(client: &Client, asked: u32) -> u32 {
+    fn answered(client: &LogClient, asked: u32) -> u32 {
         answered(client, asked)
     }
 }
 
-impl Used for Tree {
+impl ScenarioService for ZooKeeperService {
     const NAME: ProtocolName = ProtocolName::ZooKeeper;
 
-    fn stores(state: &Realm, pair: &Value) -> bool {
+    fn stores(state: &ReplicatedState, pair: &Value) -> bool {
         let Some((path, held)) = pair.as_str().split_once('=') else { return false };
         let node = state.tree().node(path.trim());
         match held.trim() {
@@ -170,16 +170,16 @@ impl Used for Tree {
         }
     }
 
-    fn has_node(state: &Realm, path: &Value) -> bool {
+    fn has_node(state: &ReplicatedState, path: &Value) -> bool {
         state.tree().node(path.as_str()).is_some()
     }
 
-    fn answered(client: &zookeeper::Client, _asked: u32) -> u32 {
+    fn answered(client: &zookeeper::ZooKeeperClient, _asked: u32) -> u32 {
         client.commands_answered()
     }
 }
 
-impl<S: Used> Judging for Zab<S> {
+impl<S: ScenarioService> ScenarioProtocol for Zab<S> {
     const NAME: ProtocolName = S::NAME;
 
     fn config(settings: &Settings) -> zab::Config {
@@ -207,7 +207,7 @@ impl<S: Used> Judging for Zab<S> {
             }),
             Expectation::Leads(node, ballot) => {
                 let leads = server(*node).and_then(|server| match server.role() {
-                    zab::Role::Leading(leading) if leading.stage == Stage::Broadcast => leading.epoch,
+                    zab::ZabRole::Leading(leading) if leading.stage == LeaderPhase::Broadcast => leading.epoch,
                     _ => None,
                 });
                 leads.map(|epoch| Ballot::new(epoch, *node)) == *ballot
@@ -222,7 +222,7 @@ impl<S: Used> Judging for Zab<S> {
 }
 
 /// Evaluates the expectations that all log protocols share.
-fn holds_of_log<P: Judging>(expectation: &Expectation, world: &World<P>) -> bool {
+fn holds_of_log<P: ScenarioProtocol>(expectation: &Expectation, world: &World<P>) -> bool {
     let slots = || 0..world.ledger().end();
     match expectation {
         Expectation::Chosen(value) => slots().any(|slot| is_chosen(world, slot, Some(value))),
@@ -232,18 +232,18 @@ fn holds_of_log<P: Judging>(expectation: &Expectation, world: &World<P>) -> bool
         }
         Expectation::NothingChosen => !slots().any(|slot| is_chosen(world, slot, None)),
         Expectation::Slot(slot, SlotContent::Nothing) => !is_chosen(world, *slot, None),
-        Expectation::Slot(slot, SlotContent::NoOp) => chosen_entries(world, *slot).contains(&Some(Entry::NoOp)),
+        Expectation::Slot(slot, SlotContent::NoOp) => chosen_entries(world, *slot).contains(&Some(LogEntry::NoOp)),
         Expectation::Slot(slot, SlotContent::Operation(value)) => is_chosen(world, *slot, Some(value)),
         Expectation::Up(node, up) => running(world, *node).is_some() == *up,
         Expectation::Property(property, holds) => {
             let (quorums, acceptors) = (P::quorums(world.config()), world.acceptor_count());
-            property.judge(world.ledger(), quorums, acceptors).is_none() == *holds
+            property.check(world.ledger(), quorums, acceptors).is_none() == *holds
         }
         _ => false,
     }
 }
 
-/// See [`Used::stores`].
+/// See [`ScenarioService::stores`].
 fn stores(applied: &Applied<KeyValue>, pair: &Value) -> bool {
     let Some((key, held)) = pair.as_str().split_once('=') else { return false };
     let (key, held) = (Value::new(key.trim()).ok(), held.trim());
@@ -251,28 +251,28 @@ fn stores(applied: &Applied<KeyValue>, pair: &Value) -> bool {
     found.as_ref().map_or("", Value::as_str) == held
 }
 
-fn answered(client: &Client, asked: u32) -> u32 {
+fn answered(client: &LogClient, asked: u32) -> u32 {
     asked - u32::from(client.waits_for().is_some())
 }
 
 /// Returns the entries chosen in `slot`, with `None` for a value that is not a valid entry.
-fn chosen_entries<P: Judging>(world: &World<P>, slot: Slot) -> Vec<Option<Entry>> {
+fn chosen_entries<P: ScenarioProtocol>(world: &World<P>, slot: Slot) -> Vec<Option<LogEntry>> {
     let all = P::chosen_in(slot, world.ledger(), P::quorums(world.config())).into_iter();
-    all.map(|chosen| Entry::of_value(&chosen.vote.value)).collect()
+    all.map(|chosen| LogEntry::of_value(&chosen.vote.value)).collect()
 }
 
 /// Whether `operation` is chosen in `slot`. `None` matches any entry.
-fn is_chosen<P: Judging>(world: &World<P>, slot: Slot, operation: Option<&Value>) -> bool {
+fn is_chosen<P: ScenarioProtocol>(world: &World<P>, slot: Slot, operation: Option<&Value>) -> bool {
     chosen_entries(world, slot).into_iter().any(|entry| match (entry, operation) {
-        (Some(Entry::Command(command)), Some(operation)) => command.operation == *operation,
+        (Some(LogEntry::Command(command)), Some(operation)) => command.operation == *operation,
         (_, asked) => asked.is_none(),
     })
 }
 
 fn disk<P: Protocol>(world: &World<P>, node: NodeId) -> Option<&P::Durable> {
-    world.place(node).map(|place| &place.disk)
+    world.host(node).map(|place| &place.disk)
 }
 
 fn running<P: Protocol>(world: &World<P>, node: NodeId) -> Option<&P> {
-    world.place(node)?.running.as_ref().map(|running| &running.node)
+    world.host(node)?.running.as_ref().map(|running| &running.node)
 }

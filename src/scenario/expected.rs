@@ -1,13 +1,13 @@
 //! The vocabulary of parse errors: expected tokens, and the names of numbers and strings.
 
-use crate::check::Allowance;
+use crate::check::SearchBudget;
 use crate::protocol::{Kind, ProtocolName, TimerName, Variant};
 use crate::world::Property;
 use std::fmt;
 
 /// A kind of input that the parser would have accepted.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Expected {
+pub enum ExpectedInput {
     /// Exactly this word or symbol.
     Word(&'static str),
     /// One of [`SETTING_WORDS`].
@@ -110,24 +110,26 @@ pub const BODY_WORDS: [&str; 22] = [
     "expect",
 ];
 
-impl Expected {
+impl ExpectedInput {
     /// Returns the matching keywords. The list is empty for free-form input such as numbers.
     pub fn words(self) -> Vec<&'static str> {
         match self {
-            Expected::Word(word) => vec![word],
-            Expected::Setting => SETTING_WORDS.to_vec(),
-            Expected::BodyLine => BODY_WORDS.to_vec(),
-            Expected::Placed => vec!["at", "branch"],
-            Expected::Kind(protocol) => Kind::of(protocol).iter().map(|kind| kind.word()).collect(),
-            Expected::Protocol => ProtocolName::ALL.map(ProtocolName::word).to_vec(),
-            Expected::Learning => vec!["notification", "votes"],
-            Expected::Property(protocol) => Property::of(protocol).iter().map(|property| property.word()).collect(),
-            Expected::Variant(protocol) => {
+            ExpectedInput::Word(word) => vec![word],
+            ExpectedInput::Setting => SETTING_WORDS.to_vec(),
+            ExpectedInput::BodyLine => BODY_WORDS.to_vec(),
+            ExpectedInput::Placed => vec!["at", "branch"],
+            ExpectedInput::Kind(protocol) => Kind::of(protocol).iter().map(|kind| kind.word()).collect(),
+            ExpectedInput::Protocol => ProtocolName::ALL.map(ProtocolName::word).to_vec(),
+            ExpectedInput::Learning => vec!["notification", "votes"],
+            ExpectedInput::Property(protocol) => {
+                Property::of(protocol).iter().map(|property| property.word()).collect()
+            }
+            ExpectedInput::Variant(protocol) => {
                 let made = Variant::ALL.into_iter().filter(|variant| protocol.makes(*variant));
                 made.map(Variant::word).collect()
             }
-            Expected::Allowance => Allowance::WORDS.to_vec(),
-            Expected::Timer(protocol) => TimerName::words(protocol),
+            ExpectedInput::Allowance => SearchBudget::WORDS.to_vec(),
+            ExpectedInput::Timer(protocol) => TimerName::words(protocol),
             _ => Vec::new(),
         }
     }
@@ -135,27 +137,31 @@ impl Expected {
     /// Returns the English name of this kind of input, if it has one.
     pub fn noun(self) -> Option<&'static str> {
         Some(match self {
-            Expected::Kind(_) => "kind of message",
-            Expected::Protocol => "protocol",
-            Expected::Learning => "way of learning",
-            Expected::Property(_) => "property",
-            Expected::Variant(_) => "mistake",
-            Expected::Allowance => "thing that can be allowed",
-            Expected::Timer(_) => "timer",
-            Expected::Node => "node",
-            Expected::Link => "link",
-            Expected::Connection => "connection",
-            Expected::Message => "message",
-            Expected::Ballot => "ballot",
-            Expected::BallotAndSlot => "ballot with a slot",
-            Expected::Moment => "moment",
-            Expected::Number => "number",
-            Expected::Digest => "digest",
-            Expected::Share => "share",
-            Expected::Span => "range of ticks",
-            Expected::Text => "text in double quotes",
-            Expected::Occurrence => "count of messages",
-            Expected::Word(_) | Expected::Setting | Expected::BodyLine | Expected::Placed | Expected::EndOfLine => {
+            ExpectedInput::Kind(_) => "kind of message",
+            ExpectedInput::Protocol => "protocol",
+            ExpectedInput::Learning => "way of learning",
+            ExpectedInput::Property(_) => "property",
+            ExpectedInput::Variant(_) => "mistake",
+            ExpectedInput::Allowance => "thing that can be allowed",
+            ExpectedInput::Timer(_) => "timer",
+            ExpectedInput::Node => "node",
+            ExpectedInput::Link => "link",
+            ExpectedInput::Connection => "connection",
+            ExpectedInput::Message => "message",
+            ExpectedInput::Ballot => "ballot",
+            ExpectedInput::BallotAndSlot => "ballot with a slot",
+            ExpectedInput::Moment => "moment",
+            ExpectedInput::Number => "number",
+            ExpectedInput::Digest => "digest",
+            ExpectedInput::Share => "share",
+            ExpectedInput::Span => "range of ticks",
+            ExpectedInput::Text => "text in double quotes",
+            ExpectedInput::Occurrence => "count of messages",
+            ExpectedInput::Word(_)
+            | ExpectedInput::Setting
+            | ExpectedInput::BodyLine
+            | ExpectedInput::Placed
+            | ExpectedInput::EndOfLine => {
                 return None;
             }
         })
@@ -164,19 +170,19 @@ impl Expected {
     /// Returns an example of free-form input.
     pub fn example(self) -> Option<&'static str> {
         Some(match self {
-            Expected::Node => "n1",
-            Expected::Link => "n1->n2 or n1--n2",
-            Expected::Connection => "n1--n2",
-            Expected::Message => "n1->n3 accept 2.n1",
-            Expected::Ballot => "2.n1",
-            Expected::BallotAndSlot => "2.n1@5",
-            Expected::Moment => "58 or 58+2",
-            Expected::Number => "30",
-            Expected::Digest => "20c8fd91a7d2be23",
-            Expected::Share => "12.5%",
-            Expected::Span => "10 or 8..12",
-            Expected::Text => "\"blue\"",
-            Expected::Occurrence => "#2",
+            ExpectedInput::Node => "n1",
+            ExpectedInput::Link => "n1->n2 or n1--n2",
+            ExpectedInput::Connection => "n1--n2",
+            ExpectedInput::Message => "n1->n3 accept 2.n1",
+            ExpectedInput::Ballot => "2.n1",
+            ExpectedInput::BallotAndSlot => "2.n1@5",
+            ExpectedInput::Moment => "58 or 58+2",
+            ExpectedInput::Number => "30",
+            ExpectedInput::Digest => "20c8fd91a7d2be23",
+            ExpectedInput::Share => "12.5%",
+            ExpectedInput::Span => "10 or 8..12",
+            ExpectedInput::Text => "\"blue\"",
+            ExpectedInput::Occurrence => "#2",
             _ => return None,
         })
     }
@@ -287,12 +293,12 @@ impl TextRole {
     }
 }
 
-impl fmt::Display for Expected {
+impl fmt::Display for ExpectedInput {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Expected::EndOfLine => f.write_str("the end of the line"),
-            Expected::Setting => write!(f, "a setting ({})", SETTING_WORDS.join(", ")),
-            Expected::Occurrence => f.write_str("a count (#2)"),
+            ExpectedInput::EndOfLine => f.write_str("the end of the line"),
+            ExpectedInput::Setting => write!(f, "a setting ({})", SETTING_WORDS.join(", ")),
+            ExpectedInput::Occurrence => f.write_str("a count (#2)"),
             other => match (other.noun(), other.example()) {
                 (Some(noun), Some(example)) => write!(f, "a {noun} ({example})"),
                 _ => f.write_str(&listed(&other.words())),
@@ -302,11 +308,11 @@ impl fmt::Display for Expected {
 }
 
 /// Formats `Expected a, b or c.`, listing each keyword separately.
-pub(super) fn expectation(expected: &[Expected]) -> String {
+pub(super) fn expected_sentence(expected: &[ExpectedInput]) -> String {
     let mut items: Vec<String> = Vec::new();
     for one in expected {
         match one {
-            Expected::Setting => items.push(one.to_string()),
+            ExpectedInput::Setting => items.push(one.to_string()),
             _ if one.words().is_empty() => items.push(one.to_string()),
             _ => items.extend(one.words().into_iter().map(str::to_owned)),
         }

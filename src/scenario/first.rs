@@ -1,9 +1,9 @@
 //! The page's opening scenario, built in code so that the first screen needs neither the parser nor the gallery. A test
 //! keeps it equal to the gallery's `first-run`.
 
-use super::{Bilingual, Expectation, Item, Scenario, Settings, What};
+use super::{Bilingual, Expectation, Scenario, ScriptLine, Settings, Statement};
 use crate::protocol::{Ballot, Value};
-use crate::sim::{Command, Moment, Run, Span};
+use crate::sim::{Command, Moment, RunLength, Span};
 
 /// Returns the scenario "Three nodes agree".
 pub fn first_scenario() -> Scenario {
@@ -25,7 +25,7 @@ pub fn first_scenario() -> Scenario {
     let learned_nothing = |node| expect(Expectation::Learned(node, None));
     let propose = Command::Propose { node: n1, value: value.clone(), crash_after: None };
     scenario.body = vec![
-        Item { at: Some(Moment::default()), what: What::Command(propose), line: 0 },
+        ScriptLine { at: Some(Moment::default()), what: Statement::Command(propose), line: 0 },
         caption(
             0,
             "Phase 1, prepare: n1 begins ballot 1.n1 and asks everybody to promise it. It promises at once itself.",
@@ -66,7 +66,7 @@ pub fn first_scenario() -> Scenario {
             "All three know. Whatever the network does from here on, no other value can be chosen.",
             "三个节点都知道了。从此无论网络怎样，都不可能再选定别的值。",
         ),
-        Item { at: None, what: What::Run(Run::Quiet), line: 0 },
+        ScriptLine { at: None, what: Statement::Run(RunLength::Quiet), line: 0 },
         learned(n2),
         learned(n3),
     ];
@@ -78,12 +78,12 @@ fn both(en: &str, zh: &str) -> Bilingual {
 }
 
 /// Builds a caption that appears after the first event of `tick`.
-fn caption(tick: u64, en: &str, zh: &str) -> Item {
-    Item { at: Some(Moment { tick, events: 1 }), what: What::Caption(both(en, zh)), line: 0 }
+fn caption(tick: u64, en: &str, zh: &str) -> ScriptLine {
+    ScriptLine { at: Some(Moment { tick, events: 1 }), what: Statement::Caption(both(en, zh)), line: 0 }
 }
 
-fn expect(expectation: Expectation) -> Item {
-    Item { at: None, what: What::Expect(expectation), line: 0 }
+fn expect(expectation: Expectation) -> ScriptLine {
+    ScriptLine { at: None, what: Statement::Expect(expectation), line: 0 }
 }
 
 #[cfg(test)]

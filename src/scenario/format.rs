@@ -3,11 +3,11 @@
 //! Settings have a fixed order, and defaults are omitted except for `protocol`, `nodes` and `seed`. One space separates
 //! words, and one empty line precedes the body and each branch.
 
-use super::ast::{Bilingual, Expectation, Item, Scenario, Settings, SlotContent, What};
+use super::ast::{Bilingual, Expectation, Scenario, ScriptLine, Settings, SlotContent, Statement};
 use super::parse::FORMAT_VERSION;
 use super::settings::{allowance_words, election_word, learning_word};
 use crate::protocol::{Ballot, Membership, NodeId};
-use crate::sim::{Command, Load, Run};
+use crate::sim::{Command, Load, RunLength};
 use std::fmt::{Display, Write};
 
 /// Returns the canonical text, which parses back to the same scenario.
@@ -34,7 +34,7 @@ pub fn format(scenario: &Scenario) -> String {
 }
 
 /// Formats a script line, without a line break.
-pub fn format_item(item: &Item) -> String {
+pub fn format_item(item: &ScriptLine) -> String {
     match item.at {
         Some(at) => format!("at {at} {}", format_what(&item.what)),
         None => format_what(&item.what),
@@ -42,16 +42,16 @@ pub fn format_item(item: &Item) -> String {
 }
 
 /// Formats a script line without its time.
-pub fn format_what(what: &What) -> String {
+pub fn format_what(what: &Statement) -> String {
     match what {
-        What::Command(command) => format_command(command),
-        What::Run(Run::Quiet) => "run".to_owned(),
-        What::Run(Run::Ticks(ticks)) => format!("run {ticks}"),
-        What::Run(Run::To(moment)) => format!("run to {moment}"),
-        What::RunUntil(goal) => format_expectation(goal).replacen("expect", "run until", 1),
-        What::Caption(words) => format!("caption {}", bilingual(words)),
-        What::Expect(expectation) => format_expectation(expectation),
-        What::Comment(comment) => {
+        Statement::Command(command) => format_command(command),
+        Statement::Run(RunLength::Quiet) => "run".to_owned(),
+        Statement::Run(RunLength::Ticks(ticks)) => format!("run {ticks}"),
+        Statement::Run(RunLength::To(moment)) => format!("run to {moment}"),
+        Statement::RunUntil(goal) => format_expectation(goal).replacen("expect", "run until", 1),
+        Statement::Caption(words) => format!("caption {}", bilingual(words)),
+        Statement::Expect(expectation) => format_expectation(expectation),
+        Statement::Comment(comment) => {
             let mut text = String::new();
             push_comment(&mut text, comment);
             text.trim_end_matches('\n').to_owned()
@@ -195,31 +195,31 @@ fn push_settings(text: &mut String, settings: &Settings) {
     let proposers = nodes(&settings.proposers);
     push_line(text, &format!("protocol {}", settings.protocol.word()));
     push_line(text, &format!("nodes {}", settings.node_count));
-    push_other(text, "clients", &settings.client_count, &defaults.client_count);
+    push_unless_default(text, "clients", &settings.client_count, &defaults.client_count);
     if let Some(Load { commands, keys, pause_ticks }) = settings.load {
         let keys = keys.map_or_else(String::new, |keys| format!(" keys {keys}"));
         let pause = if pause_ticks == Load::PAUSE_TICKS { String::new() } else { format!(" pause {pause_ticks}") };
         push_line(text, &format!("load {commands}{keys}{pause}"));
     }
-    push_other(text, "observers", &settings.observer_count, &defaults.observer_count);
-    push_other(text, "election", &election_word(settings.election), &election_word(defaults.election));
-    push_other(text, "quorums", &quorums(settings), &quorums(&defaults));
-    push_other(text, "proposers", &proposers, &nodes(&defaults.proposers));
+    push_unless_default(text, "observers", &settings.observer_count, &defaults.observer_count);
+    push_unless_default(text, "election", &election_word(settings.election), &election_word(defaults.election));
+    push_unless_default(text, "quorums", &quorums(settings), &quorums(&defaults));
+    push_unless_default(text, "proposers", &proposers, &nodes(&defaults.proposers));
     push_line(text, &format!("seed {}", settings.seed));
-    push_other(text, "latency", &settings.latency, &defaults.latency);
-    push_other(text, "loss", &settings.loss, &defaults.loss);
-    push_other(text, "duplication", &settings.duplication, &defaults.duplication);
+    push_unless_default(text, "latency", &settings.latency, &defaults.latency);
+    push_unless_default(text, "loss", &settings.loss, &defaults.loss);
+    push_unless_default(text, "duplication", &settings.duplication, &defaults.duplication);
     if settings.signed {
         push_line(text, "signed");
     }
     if let Some(disk) = &settings.disk {
         push_line(text, &format!("disk {disk}"));
     }
-    push_other(text, "timeout", &settings.timeout_ticks, &defaults.timeout_ticks);
-    push_other(text, "session", &settings.session_ticks, &defaults.session_ticks);
-    push_other(text, "backoff", &settings.backoff, &defaults.backoff);
-    push_other(text, "learning", &learning_word(settings.learning), &learning_word(defaults.learning));
-    push_other(text, "window", &settings.window, &defaults.window);
+    push_unless_default(text, "timeout", &settings.timeout_ticks, &defaults.timeout_ticks);
+    push_unless_default(text, "session", &settings.session_ticks, &defaults.session_ticks);
+    push_unless_default(text, "backoff", &settings.backoff, &defaults.backoff);
+    push_unless_default(text, "learning", &learning_word(settings.learning), &learning_word(defaults.learning));
+    push_unless_default(text, "window", &settings.window, &defaults.window);
     if let Some(slots) = settings.snapshot_every {
         push_line(text, &format!("snapshots {slots}"));
     }
@@ -230,11 +230,11 @@ fn push_settings(text: &mut String, settings: &Settings) {
     if settings.lease {
         push_line(text, "lease");
     }
-    push_other(text, "drift", &settings.drift, &defaults.drift);
+    push_unless_default(text, "drift", &settings.drift, &defaults.drift);
     for variant in settings.variants.iter() {
         push_line(text, &format!("variant {}", variant.word()));
     }
-    push_other(text, "allow", &allowance_words(settings.allow), &allowance_words(defaults.allow));
+    push_unless_default(text, "allow", &allowance_words(settings.allow), &allowance_words(defaults.allow));
     if let Some(beside) = settings.beside {
         push_line(text, &format!("beside {}", beside.word()));
     }
@@ -247,21 +247,21 @@ fn push_settings(text: &mut String, settings: &Settings) {
 }
 
 /// Writes a setting unless it has its default value.
-fn push_other<T: Display + PartialEq>(text: &mut String, word: &str, value: &T, default: &T) {
+fn push_unless_default<T: Display + PartialEq>(text: &mut String, word: &str, value: &T, default: &T) {
     if value != default {
         // Writing to a String cannot fail.
         let _ = writeln!(text, "{word} {value}");
     }
 }
 
-fn push_section(text: &mut String, items: &[Item]) {
+fn push_section(text: &mut String, items: &[ScriptLine]) {
     if !items.is_empty() {
         text.push('\n');
         push_items(text, items);
     }
 }
 
-fn push_items(text: &mut String, items: &[Item]) {
+fn push_items(text: &mut String, items: &[ScriptLine]) {
     for item in items {
         push_line(text, &format_item(item));
     }

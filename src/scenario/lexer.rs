@@ -4,14 +4,14 @@
 //! the leftmost error, whether it is lexical or syntactic.
 
 use super::error::Problem;
-use super::spelling::{Quotes, next_plain, plain, plain_word};
+use super::spelling::{Quotes, next_normalized, normalize_char, normalize_word};
 use std::borrow::Cow;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct Token<'a> {
+pub(super) struct SourceToken<'a> {
     /// The 1-based start column, in characters.
     pub column: u32,
-    /// The normalized source text (see [`plain_word`]). Empty for strings.
+    /// The normalized source text (see [`normalize_word`]). Empty for strings.
     pub text: Cow<'a, str>,
     pub kind: TokenKind,
 }
@@ -36,8 +36,8 @@ pub(super) enum TokenKind {
 
 /// A tokenized line.
 #[derive(Debug)]
-pub(super) struct Line<'a> {
-    pub tokens: Vec<Token<'a>>,
+pub(super) struct TokenizedLine<'a> {
+    pub tokens: Vec<SourceToken<'a>>,
     /// The comment, without `#` and one following space.
     pub comment: Option<&'a str>,
     /// The column after the last token, where missing input is reported.
@@ -45,15 +45,15 @@ pub(super) struct Line<'a> {
 }
 
 /// The commands that name a message and may therefore contain `#2`.
-const OF_MESSAGES: [&str; 6] = ["deliver", "drop", "duplicate", "alter", "hold", "release"];
+const MESSAGE_COMMANDS: [&str; 6] = ["deliver", "drop", "duplicate", "alter", "hold", "release"];
 
-impl<'a> Line<'a> {
+impl<'a> TokenizedLine<'a> {
     /// Tokenizes a line. Errors become [`TokenKind::Bad`] tokens.
     pub fn read(text: &'a str) -> Self {
         let mut scanner = Scanner { rest: text, column: 1, unclosed: false };
-        let mut line = Line { tokens: Vec::new(), comment: None, end_column: 1 };
+        let mut line = TokenizedLine { tokens: Vec::new(), comment: None, end_column: 1 };
         while let Some((first, bytes)) = scanner.skip_space() {
-            if first == '#' && !line.counts(&scanner.rest[bytes..]) {
+            if first == '#' && !line.starts_occurrence(&scanner.rest[bytes..]) {
                 let text = scanner.rest[bytes..].trim_end();
                 line.comment = Some(text.strip_prefix(' ').unwrap_or(text));
                 break;
@@ -70,10 +70,10 @@ impl<'a> Line<'a> {
     }
 
     /// Whether the text after a `#` is a message's occurrence number rather than a comment.
-    fn counts(&self, after_hash: &str) -> bool {
+    fn starts_occurrence(&self, after_hash: &str) -> bool {
         // `at TIME` may precede the command.
-        let is_of_message = self.tokens.iter().take(3).any(|token| OF_MESSAGES.contains(&&*token.text));
-        is_of_message && after_hash.chars().next().and_then(plain).is_some_and(|first| first.is_ascii_digit())
+        let is_of_message = self.tokens.iter().take(3).any(|token| MESSAGE_COMMANDS.contains(&&*token.text));
+        is_of_message && after_hash.chars().next().and_then(normalize_char).is_some_and(|first| first.is_ascii_digit())
     }
 }
 
@@ -92,7 +92,7 @@ impl<'a> Scanner<'a> {
     fn skip_space(&mut self) -> Option<(char, usize)> {
         loop {
             let first = self.rest.chars().next()?;
-            match plain(first) {
+            match normalize_char(first) {
                 Some(plain) if !first.is_whitespace() => return Some((plain, first.len_utf8())),
                 _ => self.take(first.len_utf8()),
             };
@@ -109,7 +109,7 @@ impl<'a> Scanner<'a> {
     }
 
     /// Consumes a token. `first` and `length` come from [`Self::skip_space`].
-    fn token(&mut self, first: char, length: usize) -> Token<'a> {
+    fn token(&mut self, first: char, length: usize) -> SourceToken<'a> {
         if let Some(quotes) = self.rest.chars().next().and_then(Quotes::opened_by) {
             return self.text(quotes);
         }
@@ -124,11 +124,11 @@ impl<'a> Scanner<'a> {
             Some(stray) if bytes == 0 => (stray.len_utf8(), TokenKind::Bad(Problem::WrongQuote(stray))),
             _ => (bytes, kind),
         };
-        Token { column, text: plain_word(self.take(bytes)), kind }
+        SourceToken { column, text: normalize_word(self.take(bytes)), kind }
     }
 
     /// Consumes a string. If it opens with `"` and has no closing `"`, a typographic quote may close it.
-    fn text(&mut self, quotes: Quotes) -> Token<'a> {
+    fn text(&mut self, quotes: Quotes) -> SourceToken<'a> {
         if quotes != Quotes::Plain {
             return self.text_in(quotes);
         }
@@ -145,9 +145,9 @@ impl<'a> Scanner<'a> {
     }
 
     /// Errors point at the offending character, or at the opening quote if the string is not closed.
-    fn text_in(&mut self, quotes: Quotes) -> Token<'a> {
+    fn text_in(&mut self, quotes: Quotes) -> SourceToken<'a> {
         let column = self.column;
-        let token = |column, kind| Token { column, text: Cow::Borrowed(""), kind };
+        let token = |column, kind| SourceToken { column, text: Cow::Borrowed(""), kind };
         let mut text = String::new();
         let opening = self.rest.chars().next().unwrap_or('"');
         self.take(opening.len_utf8());
@@ -181,8 +181,8 @@ impl<'a> Scanner<'a> {
 
 /// Recognizes an arrow or dash at the start of `rest`. Returns its length in bytes and its kind.
 fn sign(rest: &str) -> Option<(usize, TokenKind)> {
-    let (first, length) = next_plain(rest)?;
-    let is_next = |from: usize, wanted: char| match next_plain(&rest[from..]) {
+    let (first, length) = next_normalized(rest)?;
+    let is_next = |from: usize, wanted: char| match next_normalized(&rest[from..]) {
         Some((next, bytes)) if next == wanted => Some(from + bytes),
         _ => None,
     };
@@ -202,10 +202,10 @@ fn sign(rest: &str) -> Option<(usize, TokenKind)> {
 fn word_bytes(rest: &str) -> usize {
     let ends = |(at, character): (usize, char)| {
         character.is_whitespace()
-            || matches!(plain(character), Some('"' | '|' | '#'))
+            || matches!(normalize_char(character), Some('"' | '|' | '#'))
             || Quotes::opened_by(character).is_some()
             || matches!(character, '」' | '』' | '〞')
-            || (plain(character).is_some() && sign(&rest[at..]).is_some())
+            || (normalize_char(character).is_some() && sign(&rest[at..]).is_some())
     };
     rest.char_indices().find(|place| ends(*place)).map_or(rest.len(), |(at, _)| at)
 }

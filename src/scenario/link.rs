@@ -54,7 +54,7 @@ const CHECKSUM_BYTES: usize = 4;
 
 /// The contents of a link.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Link {
+pub struct RunLink {
     pub scenario: Scenario,
     /// The digest of all frontier states, which reveals whether a replay matches the original.
     pub digest: u64,
@@ -68,7 +68,7 @@ pub struct Link {
     pub by_hand: Vec<bool>,
 }
 
-impl Link {
+impl RunLink {
     /// Creates a link to the start of an unplayed scenario.
     pub fn unplayed(scenario: Scenario, digest: u64) -> Self {
         let frontiers = vec![Moment::default(); scenario.branches.len() + 1];
@@ -77,7 +77,7 @@ impl Link {
     }
 
     /// Whether the fields are consistent with each other. Each field is validated separately beforehand.
-    fn is_sound(&self) -> bool {
+    fn is_consistent(&self) -> bool {
         let frontier = self.frontiers.get(self.branch);
         self.frontiers.len() == self.scenario.branches.len() + 1
             && self.by_hand.len() == line_count(&self.scenario)
@@ -94,14 +94,14 @@ fn line_count(scenario: &Scenario) -> usize {
 ///
 /// # Errors
 /// Fails if the run is too large, the scenario is invalid or the fields are inconsistent.
-pub fn encode(link: &Link) -> Result<String, LinkError> {
+pub fn encode(link: &RunLink) -> Result<String, LinkError> {
     let text = format(&link.scenario);
     if text.len() > MAX_TEXT_BYTES {
         return Err(LinkError::TextTooLarge { limit_bytes: MAX_TEXT_BYTES });
     }
     // Never produce a link that cannot be opened.
     parse(&text).map_err(LinkError::Scenario)?;
-    if !link.is_sound() {
+    if !link.is_consistent() {
         return Err(LinkError::Damaged(Damage::Content));
     }
     let bytes = seal(link, &packing::deflate(&text));
@@ -120,12 +120,12 @@ pub fn encode(link: &Link) -> Result<String, LinkError> {
 /// # Errors
 /// Fails if the text is not a playground link, or if the link is damaged, too large, from a newer version or contains
 /// an invalid scenario.
-pub fn decode(pasted: &str) -> Result<Link, LinkError> {
+pub fn decode(pasted: &str) -> Result<RunLink, LinkError> {
     // This first limit leaves room for a URL before the fragment.
     if pasted.len() > 2 * MAX_LINK_CHARS {
         return Err(LinkError::TooLong { limit_chars: MAX_LINK_CHARS });
     }
-    let text = pasted::bare(pasted);
+    let text = pasted::extract_fragment(pasted);
     if text.is_empty() {
         return Err(LinkError::Empty);
     }
@@ -134,16 +134,16 @@ pub fn decode(pasted: &str) -> Result<Link, LinkError> {
     }
     let payload = payload(&text)?;
     let bytes = pasted::unseal_restoring(payload)?;
-    let (head, packed) = Head::read(&bytes)?;
+    let (head, packed) = LinkHeader::read(&bytes)?;
     let text = packing::inflate(packed)?;
     let scenario = parse(&text).map_err(LinkError::Scenario)?;
-    let Head { moment, branch, frontiers, by_hand, digest } = head;
-    let unplayed = Link::unplayed(scenario, digest);
-    let mut link = Link { moment, branch, frontiers: frontiers.unwrap_or(unplayed.frontiers), ..unplayed };
+    let LinkHeader { moment, branch, frontiers, by_hand, digest } = head;
+    let unplayed = RunLink::unplayed(scenario, digest);
+    let mut link = RunLink { moment, branch, frontiers: frontiers.unwrap_or(unplayed.frontiers), ..unplayed };
     // The lines after the last manual line are scripted.
     let own = link.by_hand.len().saturating_sub(by_hand.len());
     link.by_hand = [by_hand, vec![false; own]].concat();
-    if link.is_sound() { Ok(link) } else { Err(LinkError::Damaged(Damage::Content)) }
+    if link.is_consistent() { Ok(link) } else { Err(LinkError::Damaged(Damage::Content)) }
 }
 
 fn is_link_character(character: char) -> bool {
@@ -166,7 +166,7 @@ fn payload(text: &str) -> Result<&str, LinkError> {
 }
 
 /// Wraps the deflated text in the header and checksum.
-fn seal(link: &Link, packed: &[u8]) -> Vec<u8> {
+fn seal(link: &RunLink, packed: &[u8]) -> Vec<u8> {
     let mut rest = Vec::with_capacity(packed.len() + 32);
     let mut flags = 0;
     if let Some(moment) = link.moment {
@@ -184,7 +184,7 @@ fn seal(link: &Link, packed: &[u8]) -> Vec<u8> {
     }
     if link.by_hand.contains(&true) {
         flags |= HAS_BY_HAND;
-        let runs = runs(&link.by_hand);
+        let runs = run_lengths(&link.by_hand);
         push_varint(&mut rest, runs.len() as u64);
         runs.into_iter().for_each(|lines| push_varint(&mut rest, lines as u64));
     }
@@ -198,7 +198,7 @@ fn seal(link: &Link, packed: &[u8]) -> Vec<u8> {
 }
 
 /// Returns the alternating run lengths of scripted and manual lines, up to the last manual line.
-fn runs(by_hand: &[bool]) -> Vec<usize> {
+fn run_lengths(by_hand: &[bool]) -> Vec<usize> {
     let mut runs: Vec<usize> = by_hand.chunk_by(|one, next| one == next).map(<[bool]>::len).collect();
     if by_hand.first() == Some(&true) {
         runs.insert(0, 0);
@@ -247,7 +247,7 @@ fn bad_character(payload: &str, position: usize) -> LinkError {
 }
 
 /// The fields before the deflated text.
-struct Head {
+struct LinkHeader {
     moment: Option<Moment>,
     branch: usize,
     frontiers: Option<Vec<Moment>>,
@@ -256,7 +256,7 @@ struct Head {
     digest: u64,
 }
 
-impl Head {
+impl LinkHeader {
     /// Returns the header and the remaining bytes.
     fn read(bytes: &[u8]) -> Result<(Self, &[u8]), LinkError> {
         let mut reader = Reader { rest: bytes };
@@ -317,7 +317,7 @@ impl Reader<'_> {
         usize::try_from(self.varint()?).ok().filter(|count| *count <= most)
     }
 
-    /// Expands the output of [`runs`] to one flag per line.
+    /// Expands the output of [`run_lengths`] to one flag per line.
     fn by_hand(&mut self) -> Option<Vec<bool>> {
         let mut by_hand = Vec::new();
         for turn in 0..self.count(MAX_ITEMS)? {

@@ -26,9 +26,9 @@ mod suggest;
 mod typed;
 
 pub use ast::*;
-pub use checked::{Asked, Checked, Limit, Outcome};
+pub use checked::{Checked, CheckedOutcome, CheckedQuestion, Limit};
 pub use error::*;
-pub use expectation::{Judging, Used};
+pub use expectation::{ScenarioProtocol, ScenarioService};
 pub use first::first_scenario;
 pub use format::*;
 pub use gallery::{GalleryEntry, gallery, gallery_of};

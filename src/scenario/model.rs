@@ -1,12 +1,12 @@
 //! Converts a scenario to node configurations, a simulation setup and a model for the search.
 
-use super::Judging;
-use super::ast::{Scenario, Settings, What};
-use crate::check::{Allowance, Cluster, MAX_REQUESTS, Question};
+use super::ScenarioProtocol;
+use super::ast::{Scenario, Settings, Statement};
+use crate::check::{Cluster, MAX_REQUESTS, Question, SearchBudget};
 use crate::protocol::synod::{Config, Synod};
 use crate::protocol::zab::Election;
 use crate::protocol::{NodeId, Value, multipaxos, zab};
-use crate::sim::{Command, FaultProfile, Setup, Share};
+use crate::sim::{Command, FaultProfile, Percentage, Setup};
 use crate::world::{NetworkKind, World};
 use std::borrow::Cow;
 
@@ -30,7 +30,7 @@ impl Settings {
             window: self.window,
             snapshot_every: self.snapshot_every,
             lease: self.lease,
-            drift: self.drift != Share::default(),
+            drift: self.drift != Percentage::default(),
             alpha: self.membership.map(|membership| membership.alpha),
             members: self.membership.map_or(self.node_count, |membership| membership.first),
             variants: self.variants,
@@ -81,8 +81,8 @@ pub fn requests_of<'a>(commands: impl IntoIterator<Item = &'a Command>) -> Vec<(
 
 /// Returns `allow` plus the crashes, wipes and breaks in `commands`. Only a crashed node can restart with an empty
 /// disk, so each wipe also adds a crash.
-pub fn allowance_of<'a>(allow: Allowance, commands: impl IntoIterator<Item = &'a Command>) -> Allowance {
-    let mut allowance = Allowance { crashes: allow.crashes.saturating_add(allow.wipes), ..allow };
+pub fn allowance_of<'a>(allow: SearchBudget, commands: impl IntoIterator<Item = &'a Command>) -> SearchBudget {
+    let mut allowance = SearchBudget { crashes: allow.crashes.saturating_add(allow.wipes), ..allow };
     for command in commands {
         allowance.breaks = allowance.breaks.saturating_add(u8::from(matches!(command, Command::Break(..))));
         let (crashes, wiped) = match command {
@@ -109,7 +109,7 @@ impl Scenario {
     }
 
     /// Returns the scenario's `allow` plus the faults in its body.
-    pub fn allowance(&self) -> Allowance {
+    pub fn allowance(&self) -> SearchBudget {
         allowance_of(self.settings.allow, self.commands())
     }
 
@@ -133,20 +133,20 @@ impl Scenario {
 
     /// Builds the model for a [search from the start](Self::searched). Returns `None` if the protocol is not `P` or
     /// there are more than [`MAX_REQUESTS`] requests.
-    pub fn model_of<P: Judging>(&self) -> Option<Cluster<P>> {
+    pub fn model_of<P: ScenarioProtocol>(&self) -> Option<Cluster<P>> {
         let searched = self.searched();
         let (config, requests) = (P::config(&searched.settings), self.requests());
         let quorums = P::quorums(&config);
         let is_supported = self.settings.protocol == P::NAME && requests.len() <= MAX_REQUESTS;
         let start = || World::new(config, NetworkKind::Set);
         let questions = || Question::all_of(P::NAME);
-        is_supported.then(|| Cluster::new(start(), requests, quorums, self.allowance()).asked(questions()))
+        is_supported.then(|| Cluster::new(start(), requests, quorums, self.allowance()).with_questions(questions()))
     }
 
     /// The commands of the body.
     pub fn commands(&self) -> impl Iterator<Item = &Command> {
         self.body.iter().filter_map(|item| match &item.what {
-            What::Command(command) => Some(command),
+            Statement::Command(command) => Some(command),
             _ => None,
         })
     }

@@ -3,15 +3,15 @@
 //! The parser takes linear time and never panics. Settings may appear in any order, so checks that involve several of
 //! them, such as a quorum larger than the cluster, wait until the end of the header.
 
-use super::ast::{BranchSection, Item, Scenario, Settings, What};
+use super::ast::{BranchSection, Scenario, ScriptLine, Settings, Statement};
 use super::body::{BodyReader, body_word};
 use super::checked::Checked;
-use super::cursor::{Cursor, Fault, Piece, Read};
-use super::error::{Expected, Found, Problem, ScenarioError};
+use super::cursor::{ColumnError, ParseResult, SourceWord, TokenCursor};
+use super::error::{ExpectedInput, FoundInput, Problem, ScenarioError};
 use super::format::format;
-use super::lexer::Line;
+use super::lexer::TokenizedLine;
 use super::limits::{MAX_BRANCHES, MAX_ERRORS, MAX_ITEMS, MAX_TEXT_BYTES};
-use super::settings::{Head, setting_word};
+use super::settings::{ScenarioHeader, setting_word};
 use super::spelling::lines;
 use crate::sim::Moment;
 
@@ -28,7 +28,7 @@ pub fn parse(text: &str) -> Result<Scenario, ScenarioError> {
     let mut last_line = 1;
     for (index, line) in lines(text).enumerate() {
         last_line = u32::try_from(index + 1).unwrap_or(u32::MAX);
-        let read = Line::read(line);
+        let read = TokenizedLine::read(line);
         parser.line(last_line, &read)?;
     }
     let scenario = parser.finish(last_line)?;
@@ -56,15 +56,15 @@ fn all_errors(text: &str, first: ScenarioError) -> Vec<ScenarioError> {
     let mut errors = vec![first];
     let mut parser = Parser::default();
     for (number, line) in (1..).zip(lines(text)) {
-        let read = Line::read(line);
+        let read = TokenizedLine::read(line);
         let found = parser.errors_in(number, &read);
-        let is_too_large = found.iter().any(|error| error.problem.is_of_length());
+        let is_too_large = found.iter().any(|error| error.problem.is_size_limit());
         for error in found {
             if !errors.contains(&error) {
                 errors.push(error);
             }
         }
-        if is_too_large || !parser.is_understood || errors.len() >= MAX_ERRORS {
+        if is_too_large || !parser.can_continue || errors.len() >= MAX_ERRORS {
             break;
         }
     }
@@ -77,7 +77,7 @@ fn all_errors(text: &str, first: ScenarioError) -> Vec<ScenarioError> {
 ///
 /// # Errors
 /// Fails if the line is invalid under `settings`.
-pub fn parse_line(text: &str, settings: &Settings) -> Result<Option<Item>, ScenarioError> {
+pub fn parse_line(text: &str, settings: &Settings) -> Result<Option<ScriptLine>, ScenarioError> {
     check_size(text)?;
     let first_line = lines(text).next().unwrap_or_default();
     Ok(line_of_body(1, first_line, settings)?.map(|(_, item)| item))
@@ -87,20 +87,20 @@ pub fn parse_line(text: &str, settings: &Settings) -> Result<Option<Item>, Scena
 ///
 /// # Errors
 /// Returns the first error.
-pub fn parse_lines(text: &str, settings: &Settings) -> Result<Vec<(u32, Item)>, ScenarioError> {
+pub fn parse_lines(text: &str, settings: &Settings) -> Result<Vec<(u32, ScriptLine)>, ScenarioError> {
     check_size(text)?;
     (1..).zip(lines(text)).filter_map(|(number, line)| line_of_body(number, line, settings).transpose()).collect()
 }
 
-fn line_of_body(number: u32, text: &str, settings: &Settings) -> Result<Option<(u32, Item)>, ScenarioError> {
-    let read = Line::read(text);
-    let mut cursor = Cursor::new(&read);
+fn line_of_body(number: u32, text: &str, settings: &Settings) -> Result<Option<(u32, ScriptLine)>, ScenarioError> {
+    let read = TokenizedLine::read(text);
+    let mut cursor = TokenCursor::new(&read);
     if cursor.is_at_end() {
         return Ok(None);
     }
     let column = cursor.column();
     let item = read_item(&mut cursor, settings, Moment::default());
-    item.map(|(at, what)| Some((column, Item { at, what, line: number }))).map_err(|fault| on_line(number, fault))
+    item.map(|(at, what)| Some((column, ScriptLine { at, what, line: number }))).map_err(|fault| on_line(number, fault))
 }
 
 /// Parses a saved search result, without the leading `checked`.
@@ -109,10 +109,12 @@ fn line_of_body(number: u32, text: &str, settings: &Settings) -> Result<Option<(
 /// Returns the first error.
 pub fn parse_checked(text: &str) -> Result<Checked, ScenarioError> {
     check_size(text)?;
-    let read = Line::read(text);
-    let mut cursor = Cursor::new(&read);
+    let read = TokenizedLine::read(text);
+    let mut cursor = TokenCursor::new(&read);
     let checked = Checked::read(None, &mut cursor);
-    checked.and_then(|checked| cursor.end(&[Expected::EndOfLine]).map(|()| checked)).map_err(|fault| on_line(1, fault))
+    checked
+        .and_then(|checked| cursor.end(&[ExpectedInput::EndOfLine]).map(|()| checked))
+        .map_err(|fault| on_line(1, fault))
 }
 
 /// Parses a moment: `58` or `58+2`.
@@ -121,14 +123,14 @@ pub fn parse_checked(text: &str) -> Result<Checked, ScenarioError> {
 /// Fails if the moment is malformed or out of range.
 pub fn parse_moment(text: &str) -> Result<Moment, ScenarioError> {
     check_size(text)?;
-    let read = Line::read(text);
-    let mut cursor = Cursor::new(&read);
-    let moment = cursor.word(&[Expected::Moment]).and_then(Piece::moment);
-    let moment = moment.and_then(|moment| cursor.end(&[Expected::EndOfLine]).map(|()| moment));
+    let read = TokenizedLine::read(text);
+    let mut cursor = TokenCursor::new(&read);
+    let moment = cursor.word(&[ExpectedInput::Moment]).and_then(SourceWord::moment);
+    let moment = moment.and_then(|moment| cursor.end(&[ExpectedInput::EndOfLine]).map(|()| moment));
     moment.map_err(|fault| on_line(1, fault))
 }
 
-fn on_line(line: u32, fault: Fault) -> ScenarioError {
+fn on_line(line: u32, fault: ColumnError) -> ScenarioError {
     ScenarioError { line, column: fault.column, problem: fault.problem }
 }
 
@@ -152,22 +154,22 @@ fn check_size(text: &str) -> Result<(), ScenarioError> {
 struct Parser {
     /// Whether `paxos 1` has been read.
     versioned: bool,
-    head: Head,
+    head: ScenarioHeader,
     head_comments: Vec<String>,
     /// Comment lines that belong to whatever comes next.
-    pending: Vec<Item>,
+    pending: Vec<ScriptLine>,
     /// The body and the branches, once the first line of the body has been read.
-    started: Option<Started>,
+    script: Option<ParsedScript>,
     /// Whether the header had an error, so that the body is checked against the largest possible cluster.
-    is_guessed: bool,
+    uses_fallback_settings: bool,
     /// Whether parsing can continue after the last line's error.
-    is_understood: bool,
+    can_continue: bool,
 }
 
 /// The script parsed so far.
-struct Started {
+struct ParsedScript {
     settings: Settings,
-    body: Vec<Item>,
+    body: Vec<ScriptLine>,
     branches: Vec<BranchSection>,
     item_count: usize,
     /// The earliest moment that the next line may name.
@@ -175,14 +177,15 @@ struct Started {
 }
 
 impl Parser {
-    fn line(&mut self, number: u32, line: &Line<'_>) -> Result<(), ScenarioError> {
-        let comment = line.comment.map(|text| Item { at: None, what: What::Comment(text.to_owned()), line: number });
+    fn line(&mut self, number: u32, line: &TokenizedLine<'_>) -> Result<(), ScenarioError> {
+        let comment =
+            line.comment.map(|text| ScriptLine { at: None, what: Statement::Comment(text.to_owned()), line: number });
         if line.tokens.is_empty() {
             self.pending.extend(comment);
             // Pending comments count towards the limit because they may become part of the body.
             return self.check_pending(number);
         }
-        let mut cursor = Cursor::new(line);
+        let mut cursor = TokenCursor::new(line);
         if !self.versioned {
             read_version(&mut cursor).map_err(|fault| on_line(number, fault))?;
             self.versioned = true;
@@ -204,31 +207,36 @@ impl Parser {
 
     fn setting(
         &mut self,
-        first: Piece<'_>,
+        first: SourceWord<'_>,
         setting: &'static str,
         line: u32,
-        cursor: &mut Cursor<'_>,
+        cursor: &mut TokenCursor<'_>,
     ) -> Result<(), ScenarioError> {
-        if self.started.is_some() {
+        if self.script.is_some() {
             let problem = Problem::SettingTooLate { setting };
             return Err(ScenarioError { line, column: first.column, problem });
         }
-        cursor.word(&[Expected::Setting]).map_err(|fault| on_line(line, fault))?;
+        cursor.word(&[ExpectedInput::Setting]).map_err(|fault| on_line(line, fault))?;
         self.head.read(setting, first.column, line, cursor).map_err(|fault| on_line(line, fault))
     }
 
-    fn body_line(&mut self, number: u32, cursor: &mut Cursor<'_>, comment: Option<Item>) -> Result<(), ScenarioError> {
-        const IN_HEAD: &[Expected] = &[Expected::Setting, Expected::Placed, Expected::BodyLine];
-        const IN_BODY: &[Expected] = &[Expected::Placed, Expected::BodyLine];
-        if !cursor.peek_word().is_some_and(|first| is_of_body(first.text)) {
-            let expected = if self.started.is_some() { IN_BODY } else { IN_HEAD };
+    fn body_line(
+        &mut self,
+        number: u32,
+        cursor: &mut TokenCursor<'_>,
+        comment: Option<ScriptLine>,
+    ) -> Result<(), ScenarioError> {
+        const IN_HEAD: &[ExpectedInput] = &[ExpectedInput::Setting, ExpectedInput::Placed, ExpectedInput::BodyLine];
+        const IN_BODY: &[ExpectedInput] = &[ExpectedInput::Placed, ExpectedInput::BodyLine];
+        if !cursor.peek_word().is_some_and(|first| starts_body_line(first.text)) {
+            let expected = if self.script.is_some() { IN_BODY } else { IN_HEAD };
             return Err(on_line(number, cursor.unexpected(expected)));
         }
-        let started = match self.started.take() {
+        let started = match self.script.take() {
             Some(started) => started,
-            None => Started::new(self.head.settings()?),
+            None => ParsedScript::new(self.head.settings()?),
         };
-        let started = self.started.insert(started);
+        let started = self.script.insert(started);
         started.add(self.pending.drain(..), number)?;
         if cursor.accept("branch") {
             started.open_branch(number, cursor).map_err(|fault| on_line(number, fault))?;
@@ -236,62 +244,63 @@ impl Parser {
         }
         let (at, what) =
             read_item(cursor, &started.settings, started.reached).map_err(|fault| on_line(number, fault))?;
-        let item = Item { at, what, line: number };
+        let item = ScriptLine { at, what, line: number };
         started.reached = item.reaches(started.reached);
         started.add(comment.into_iter().chain([item]), number)
     }
 
     /// Returns a line's errors, except those that an earlier error may have caused.
-    fn errors_in(&mut self, number: u32, line: &Line<'_>) -> Vec<ScenarioError> {
-        let first = Cursor::new(line).peek_word().map_or("", |word| word.text);
-        let header_error = if self.started.is_none() && is_of_body(first) { self.start_anyway() } else { None };
+    fn errors_in(&mut self, number: u32, line: &TokenizedLine<'_>) -> Vec<ScenarioError> {
+        let first = TokenCursor::new(line).peek_word().map_or("", |word| word.text);
+        let header_error = if self.script.is_none() && starts_body_line(first) { self.start_anyway() } else { None };
         let line_error = self.line(number, line).err();
         let has_error = line_error.is_some();
         // Without the version or the protocol, the syntax of later lines is unknown.
-        self.is_understood = !has_error || (self.versioned && first != "protocol");
-        match &mut self.started {
-            None => self.is_guessed |= has_error,
+        self.can_continue = !has_error || (self.versioned && first != "protocol");
+        match &mut self.script {
+            None => self.uses_fallback_settings |= has_error,
             // The intended time is unknown, so accept any time on the next line.
             Some(started) if has_error => started.reached = Moment::default(),
             Some(_) => {}
         }
-        let line_error = line_error.filter(|error| !self.is_guessed || !error.problem.is_of_cluster());
+        let line_error =
+            line_error.filter(|error| !self.uses_fallback_settings || !error.problem.depends_on_settings());
         header_error.into_iter().chain(line_error).collect()
     }
 
     /// Starts the body even if the header is invalid. Returns the error from validating the header, if any.
     fn start_anyway(&mut self) -> Option<ScenarioError> {
         let settings = self.head.settings();
-        self.is_guessed |= settings.is_err();
-        let guessed = self.is_guessed.then(|| self.head.guessed());
+        self.uses_fallback_settings |= settings.is_err();
+        let guessed = self.uses_fallback_settings.then(|| self.head.fallback_settings());
         let (settings, error) = match settings {
             Ok(settings) => (guessed.unwrap_or(settings), None),
-            Err(error) => (self.head.guessed(), Some(error)),
+            Err(error) => (self.head.fallback_settings(), Some(error)),
         };
-        self.started = Some(Started::new(settings));
+        self.script = Some(ParsedScript::new(settings));
         error
     }
 
     fn pending_to_head(&mut self) {
         self.head_comments.extend(self.pending.drain(..).filter_map(|item| match item.what {
-            What::Comment(text) => Some(text),
+            Statement::Comment(text) => Some(text),
             _ => None,
         }));
     }
 
     fn check_pending(&self, line: u32) -> Result<(), ScenarioError> {
-        let before = self.started.as_ref().map_or(0, |started| started.item_count);
+        let before = self.script.as_ref().map_or(0, |started| started.item_count);
         check_item_count(before + self.pending.len(), line)
     }
 
     fn finish(mut self, last_line: u32) -> Result<Scenario, ScenarioError> {
         if !self.versioned {
-            let problem = Problem::NoVersion { found: Found::EndOfText };
+            let problem = Problem::NoVersion { found: FoundInput::EndOfText };
             return Err(ScenarioError { line: last_line, column: 1, problem });
         }
-        let mut started = match self.started.take() {
+        let mut started = match self.script.take() {
             Some(started) => started,
-            None => Started::new(self.head.settings()?),
+            None => ParsedScript::new(self.head.settings()?),
         };
         started.add(self.pending, last_line)?;
         Ok(Scenario {
@@ -306,13 +315,13 @@ impl Parser {
     }
 }
 
-impl Started {
+impl ParsedScript {
     fn new(settings: Settings) -> Self {
         Self { settings, body: Vec::new(), branches: Vec::new(), item_count: 0, reached: Moment::default() }
     }
 
     /// Adds lines to the section that is being read.
-    fn add(&mut self, items: impl IntoIterator<Item = Item>, line: u32) -> Result<(), ScenarioError> {
+    fn add(&mut self, items: impl IntoIterator<Item = ScriptLine>, line: u32) -> Result<(), ScenarioError> {
         let section = self.branches.last_mut().map_or(&mut self.body, |branch| &mut branch.body);
         let before = section.len();
         section.extend(items);
@@ -321,18 +330,18 @@ impl Started {
     }
 
     /// Reads the rest of `branch from 1 at 58+2`.
-    fn open_branch(&mut self, line: u32, rest: &mut Cursor<'_>) -> Read<()> {
-        rest.require("from", &[Expected::Word("from")])?;
-        let word = rest.word(&[Expected::Number])?;
+    fn open_branch(&mut self, line: u32, rest: &mut TokenCursor<'_>) -> ParseResult<()> {
+        rest.require("from", &[ExpectedInput::Word("from")])?;
+        let word = rest.word(&[ExpectedInput::Number])?;
         let parent = word.branch(self.branches.len() + 1).map_err(|fault| match word.moment() {
-            Ok(at) if rest.is_at_end() => Fault { column: fault.column, problem: Problem::BranchOfNone { at } },
+            Ok(at) if rest.is_at_end() => ColumnError { column: fault.column, problem: Problem::BranchOfNone { at } },
             _ => fault,
         })?;
-        rest.require("at", &[Expected::Word("at")])?;
-        let from = rest.word(&[Expected::Moment])?.moment()?;
-        rest.end(&[Expected::EndOfLine])?;
+        rest.require("at", &[ExpectedInput::Word("at")])?;
+        let from = rest.word(&[ExpectedInput::Moment])?.moment()?;
+        rest.end(&[ExpectedInput::EndOfLine])?;
         if self.branches.len() == MAX_BRANCHES {
-            return Err(Fault { column: 1, problem: Problem::TooManyBranches { limit: MAX_BRANCHES } });
+            return Err(ColumnError { column: 1, problem: Problem::TooManyBranches { limit: MAX_BRANCHES } });
         }
         self.branches.push(BranchSection { parent, from, body: Vec::new(), line });
         self.reached = from;
@@ -341,7 +350,7 @@ impl Started {
 }
 
 /// Whether a line that starts with this word belongs to the body.
-fn is_of_body(first: &str) -> bool {
+fn starts_body_line(first: &str) -> bool {
     first == "at" || first == "branch" || body_word(first).is_some()
 }
 
@@ -353,34 +362,40 @@ fn check_item_count(count: usize, line: u32) -> Result<(), ScenarioError> {
 }
 
 /// Reads `paxos 1`.
-fn read_version(line: &mut Cursor<'_>) -> Read<()> {
-    const VERSION: &[Expected] = &[Expected::Word("1")];
+fn read_version(line: &mut TokenCursor<'_>) -> ParseResult<()> {
+    const VERSION: &[ExpectedInput] = &[ExpectedInput::Word("1")];
     if !line.accept("paxos") {
-        let fault = line.unexpected(&[Expected::Word("paxos")]);
+        let fault = line.unexpected(&[ExpectedInput::Word("paxos")]);
         return Err(match fault.problem {
-            Problem::Unexpected { found, .. } => Fault { column: fault.column, problem: Problem::NoVersion { found } },
-            problem => Fault { column: fault.column, problem },
+            Problem::Unexpected { found, .. } => {
+                ColumnError { column: fault.column, problem: Problem::NoVersion { found } }
+            }
+            problem => ColumnError { column: fault.column, problem },
         });
     }
     let word = line.peek_word().ok_or_else(|| line.unexpected(VERSION))?;
     if let Some(problem) = word.newer_version(FORMAT_VERSION) {
-        return Err(line.fault(problem));
+        return Err(line.error(problem));
     }
     line.choice(VERSION, |word| (word.parse() == Ok(FORMAT_VERSION)).then_some(()))?;
-    line.end(&[Expected::EndOfLine])
+    line.end(&[ExpectedInput::EndOfLine])
 }
 
 /// Reads a line of the body, with its time if it has one.
-fn read_item(line: &mut Cursor<'_>, settings: &Settings, reached: Moment) -> Read<(Option<Moment>, What)> {
+fn read_item(
+    line: &mut TokenCursor<'_>,
+    settings: &Settings,
+    reached: Moment,
+) -> ParseResult<(Option<Moment>, Statement)> {
     let mut at = None;
     if line.accept("at") {
-        let word = line.word(&[Expected::Moment])?;
+        let word = line.word(&[ExpectedInput::Moment])?;
         at = Some(word.moment_from(reached)?);
     }
     let setting = line.peek_word().and_then(|word| setting_word(word.text));
     if let Some(setting) = setting {
-        return Err(line.fault(Problem::SettingTooLate { setting }));
+        return Err(line.error(Problem::SettingTooLate { setting }));
     }
-    let first = line.choice(&[Expected::BodyLine], body_word)?;
+    let first = line.choice(&[ExpectedInput::BodyLine], body_word)?;
     Ok((at, BodyReader::new(settings, at.unwrap_or(reached)).read(first, line)?))
 }

@@ -3,13 +3,13 @@
 //! A search treats the network as a set, so a message can be delivered repeatedly. A simulation consumes a message on
 //! delivery, so the scenario duplicates it before every delivery except the last.
 
-use super::Judging;
-use super::ast::{Expectation, Item, Scenario, Settings, What};
+use super::ScenarioProtocol;
+use super::ast::{Expectation, Scenario, ScriptLine, Settings, Statement};
 use super::format::format_command;
 use super::limits::MAX_ITEMS;
 use crate::check::Question;
 use crate::protocol::{NodeId, TimerName};
-use crate::sim::{Act, Command, CommandError, Entry, Link, MessageName, Moment, Simulation};
+use crate::sim::{Command, CommandError, MessageName, Moment, NetworkLink, ScriptAction, ScriptEntry, Simulation};
 use crate::world::{Action, Envelope, Step};
 use std::collections::BTreeSet;
 use std::fmt;
@@ -44,7 +44,7 @@ impl Scenario {
     ///
     /// # Errors
     /// Fails if the schedule is too long or impossible in this cluster.
-    pub fn of_schedule<P: Judging>(
+    pub fn of_schedule<P: ScenarioProtocol>(
         &self,
         done: &[Command],
         steps: &[Step<P>],
@@ -70,9 +70,9 @@ impl Scenario {
                 Err(stuck) => return Err(stuck),
             }
         };
-        let item = |what| Item { at: None, what, line: 0 };
-        let mut body: Vec<Item> = commands.into_iter().map(|command| item(What::Command(command))).collect();
-        body.extend(end.map(|end| item(What::Expect(end))));
+        let item = |what| ScriptLine { at: None, what, line: 0 };
+        let mut body: Vec<ScriptLine> = commands.into_iter().map(|command| item(Statement::Command(command))).collect();
+        body.extend(end.map(|end| item(Statement::Expect(end))));
         if body.len() > MAX_ITEMS {
             return Err(Unplayable::TooLong(body.len()));
         }
@@ -93,7 +93,7 @@ impl Scheduled {
     /// Formats each step as a command.
     pub fn lines(&self) -> Vec<String> {
         let line = |place: &usize| match &self.scenario.body[*place].what {
-            What::Command(command) => Some(format_command(command)),
+            Statement::Command(command) => Some(format_command(command)),
             _ => None,
         };
         self.places.iter().filter_map(line).collect()
@@ -113,14 +113,14 @@ impl Expectation {
 }
 
 /// Finds the last earlier step that delivers the same message.
-fn delivered_before<P: Judging>(steps: &[Step<P>], step: usize) -> Option<usize> {
+fn delivered_before<P: ScenarioProtocol>(steps: &[Step<P>], step: usize) -> Option<usize> {
     let Action::Deliver(wanted) = &steps[step].action else { return None };
     steps[..step].iter().rposition(|earlier| matches!(&earlier.action, Action::Deliver(same) if same == wanted))
 }
 
 /// Converts a schedule to commands, adding a `duplicate` before each step in `copies`. Also returns each step's command
 /// index.
-fn play<P: Judging>(
+fn play<P: ScenarioProtocol>(
     settings: &Settings,
     done: &[Command],
     steps: &[Step<P>],
@@ -128,43 +128,43 @@ fn play<P: Judging>(
 ) -> Result<(Vec<Command>, Vec<usize>), Unplayable> {
     let mut player = Player::<P>::new(settings);
     for command in done {
-        player.give(command.clone()).map_err(Unplayable::Before)?;
+        player.execute(command.clone()).map_err(Unplayable::Before)?;
     }
     if !player.simulation.world().cuts().is_empty() {
-        player.give(Command::HealAll).map_err(Unplayable::Before)?;
+        player.execute(Command::HealAll).map_err(Unplayable::Before)?;
     }
     let mut places = Vec::with_capacity(steps.len());
     for (place, step) in steps.iter().enumerate() {
         let stuck = |error| Unplayable::Step(place + 1, error);
         let command = player.command(step).ok_or_else(|| stuck(None))?;
         if let (true, Command::Deliver { message, .. }) = (copies.contains(&place), &command) {
-            player.give(Command::Duplicate(*message)).map_err(|error| stuck(Some(error)))?;
+            player.execute(Command::Duplicate(*message)).map_err(|error| stuck(Some(error)))?;
         }
         places.push(player.commands.len());
-        player.give(command).map_err(|error| stuck(Some(error)))?;
+        player.execute(command).map_err(|error| stuck(Some(error)))?;
     }
     Ok((player.commands, places))
 }
 
 /// Plays commands one after the other.
-struct Player<P: Judging> {
+struct Player<P: ScenarioProtocol> {
     simulation: Simulation<P>,
-    script: Vec<Entry>,
+    script: Vec<ScriptEntry>,
     commands: Vec<Command>,
 }
 
-impl<P: Judging> Player<P> {
+impl<P: ScenarioProtocol> Player<P> {
     fn new(settings: &Settings) -> Self {
         let simulation = Simulation::new(P::config(settings), Arc::new(settings.setup()));
         Self { simulation, script: Vec::new(), commands: Vec::new() }
     }
 
-    fn give(&mut self, command: Command) -> Result<(), CommandError> {
+    fn execute(&mut self, command: Command) -> Result<(), CommandError> {
         if let Some(error) = self.simulation.refusal(&command) {
             return Err(error);
         }
         self.commands.push(command.clone());
-        self.script.push(Entry { at: None, act: Act::Command(command) });
+        self.script.push(ScriptEntry { at: None, act: ScriptAction::Command(command) });
         self.simulation.advance(&self.script, Moment::END);
         Ok(())
     }
@@ -172,7 +172,7 @@ impl<P: Judging> Player<P> {
     /// Returns the command for `step` in the current state, or `None` if there is none.
     fn command(&self, step: &Step<P>) -> Option<Command> {
         let crash_after = step.crash_after;
-        let link = |from, to| Link { from, to, both_ways: false };
+        let link = |from, to| NetworkLink { from, to, both_ways: false };
         Some(match &step.action {
             Action::Deliver(envelope) => Command::Deliver { message: self.name(envelope)?, crash_after },
             // Searches never forge messages.

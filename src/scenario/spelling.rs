@@ -4,7 +4,7 @@
 use std::borrow::Cow;
 
 /// Returns the normalized character, or `None` if it is invisible.
-pub(super) fn plain(character: char) -> Option<char> {
+pub(super) fn normalize_char(character: char) -> Option<char> {
     let plain = match character {
         character if is_invisible(character) => return None,
         '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(character) - 0xfee0)?,
@@ -17,16 +17,16 @@ pub(super) fn plain(character: char) -> Option<char> {
 }
 
 /// Normalizes every character of a word.
-pub(super) fn plain_word(word: &str) -> Cow<'_, str> {
+pub(super) fn normalize_word(word: &str) -> Cow<'_, str> {
     if word.bytes().all(|byte| byte.is_ascii() && !byte.is_ascii_uppercase()) {
         return Cow::Borrowed(word);
     }
-    word.chars().filter_map(plain).collect::<String>().into()
+    word.chars().filter_map(normalize_char).collect::<String>().into()
 }
 
 /// Returns the next visible character, normalized, and the byte offset just past it.
-pub(super) fn next_plain(text: &str) -> Option<(char, usize)> {
-    text.char_indices().find_map(|(at, character)| Some((plain(character)?, at + character.len_utf8())))
+pub(super) fn next_normalized(text: &str) -> Option<(char, usize)> {
+    text.char_indices().find_map(|(at, character)| Some((normalize_char(character)?, at + character.len_utf8())))
 }
 
 /// Whether this is a zero-width character or direction mark, as often found in copied text.
@@ -60,10 +60,10 @@ fn ends_line(character: char) -> bool {
 pub fn lines(text: &str) -> impl Iterator<Item = &str> {
     let has_feeds = text.contains('\n');
     text.split('\n').flat_map(move |line| {
-        let mut context = Place::Plain;
+        let mut context = LexicalContext::Plain;
         line.strip_suffix('\r').unwrap_or(line).split(move |character| {
             let ends = ends_line(character) && context.may_end(character);
-            context = if ends { Place::Plain } else { context.after(character, has_feeds) };
+            context = if ends { LexicalContext::Plain } else { context.after(character, has_feeds) };
             ends
         })
     })
@@ -71,27 +71,29 @@ pub fn lines(text: &str) -> impl Iterator<Item = &str> {
 
 /// The lexical context of a character.
 #[derive(Clone, Copy)]
-enum Place {
+enum LexicalContext {
     Plain,
     Quoted { escaped: bool },
     Comment,
 }
 
-impl Place {
+impl LexicalContext {
     fn may_end(self, character: char) -> bool {
         match self {
-            Place::Plain => true,
-            Place::Quoted { .. } => character.is_control(),
-            Place::Comment => false,
+            LexicalContext::Plain => true,
+            LexicalContext::Quoted { .. } => character.is_control(),
+            LexicalContext::Comment => false,
         }
     }
 
-    fn after(self, character: char, has_comments: bool) -> Place {
+    fn after(self, character: char, has_comments: bool) -> LexicalContext {
         match (self, character) {
-            (Place::Plain, '"') => Place::Quoted { escaped: false },
-            (Place::Plain, '#') if has_comments => Place::Comment,
-            (Place::Quoted { escaped: false }, '"') => Place::Plain,
-            (Place::Quoted { escaped }, _) => Place::Quoted { escaped: character == '\\' && !escaped },
+            (LexicalContext::Plain, '"') => LexicalContext::Quoted { escaped: false },
+            (LexicalContext::Plain, '#') if has_comments => LexicalContext::Comment,
+            (LexicalContext::Quoted { escaped: false }, '"') => LexicalContext::Plain,
+            (LexicalContext::Quoted { escaped }, _) => {
+                LexicalContext::Quoted { escaped: character == '\\' && !escaped }
+            }
             _ => self,
         }
     }
@@ -145,7 +147,7 @@ impl Quotes {
 
 /// Whether `rest` starts with white space or a comment, or is empty.
 fn word_ends(rest: &str) -> bool {
-    next_plain(rest).is_none_or(|(next, _)| next.is_whitespace() || next == '#')
+    next_normalized(rest).is_none_or(|(next, _)| next.is_whitespace() || next == '#')
 }
 
 #[cfg(test)]
@@ -167,7 +169,7 @@ mod tests {
             ("节点", "节点"),
         ];
         for (written, meant) in table {
-            assert_eq!(plain_word(written), meant, "{written}");
+            assert_eq!(normalize_word(written), meant, "{written}");
         }
     }
 

@@ -3,29 +3,29 @@
 //! The comparison run has no commands of its own. Its cursor follows the main run to the end of the same tick, and the
 //! run is rebuilt whenever the script changes.
 
-use super::reel::State;
-use super::{EntryView, EventView, History, NodeView, Session, View, log};
-use crate::protocol::multipaxos::{Command, Entry};
+use super::reel::AnyState;
+use super::{EntryView, EventView, NodeView, RunHistory, Session, View, log};
+use crate::protocol::multipaxos::{ClientCommand, LogEntry};
 use crate::protocol::{NodeId, Slot, Value};
-use crate::scenario::{Beside, Expectation, Item, MAX_TICK, Scenario, What};
+use crate::scenario::{ComparisonMode, Expectation, MAX_TICK, Scenario, ScriptLine, Statement};
 use crate::sim::Moment;
 use std::rc::Rc;
 
 /// The comparison run, and how much of it has been compared with the main run.
 #[derive(Clone, Debug)]
-pub(super) struct Other {
+pub(super) struct ComparisonRun {
     pub session: Box<Session>,
     /// The number of leading events that are equal in both runs.
-    agreed: usize,
+    equal_events: usize,
     /// The common prefix of chosen commands, in the main run and in the comparison run.
-    done: [Done; 2],
+    common_prefix: [ChosenPrefix; 2],
     /// The first difference between two protocols, cached once both runs are past its tick.
-    parted: Option<Difference>,
+    divergence: Option<RunDifference>,
 }
 
 /// A prefix of a log in which every slot is chosen.
 #[derive(Clone, Copy, Default, Debug)]
-struct Done {
+struct ChosenPrefix {
     /// The number of commands, excluding no-ops.
     count: usize,
     /// The first slot after the prefix.
@@ -36,15 +36,15 @@ struct Done {
 
 /// The first difference between two runs.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Difference {
+pub struct RunDifference {
     /// The tick at which the runs diverge.
     pub tick: u64,
-    pub what: Differing,
+    pub what: DifferenceKind,
 }
 
 /// How two runs differ.
 #[derive(Clone, PartialEq, Debug)]
-pub enum Differing {
+pub enum DifferenceKind {
     /// The runs chose different commands at the same point of their command sequence.
     Command {
         /// The index in the command sequence, which excludes no-ops.
@@ -81,87 +81,88 @@ pub enum Differing {
 
 impl Session {
     /// Returns the comparison run, if the scenario has one. Its cursor is at the end of this run's current tick.
-    pub fn beside(&self) -> Option<&Session> {
-        self.other.as_ref().map(|other| &*other.session)
+    pub fn comparison(&self) -> Option<&Session> {
+        self.comparison.as_ref().map(|other| &*other.session)
     }
 
     /// Returns the first difference from the comparison run, if the runs have diverged by the current tick.
-    pub fn difference(&self) -> Option<Difference> {
-        let other = self.other.as_ref()?;
+    pub fn difference(&self) -> Option<RunDifference> {
+        let other = self.comparison.as_ref()?;
         let difference = match self.scenario.settings.beside? {
-            Beside::Protocol(_) => other.parted.clone().or_else(|| self.other_command(other)),
-            Beside::Variant(_) => self.other_event(other),
+            ComparisonMode::Protocol(_) => other.divergence.clone().or_else(|| self.first_command_difference(other)),
+            ComparisonMode::Variant(_) => self.first_event_difference(other),
         };
         difference.filter(|difference| difference.tick <= self.cursor.moment.tick)
     }
 
     /// Whether nothing is due after the frontier in either the current branch or the comparison run.
     pub fn is_at_rest(&self) -> bool {
-        self.branch().reel.next_tick().is_none() && self.beside().is_none_or(Session::is_at_rest)
+        self.branch().timeline.next_tick().is_none() && self.comparison().is_none_or(Session::is_at_rest)
     }
 
     /// Returns the tick of the comparison run's next event.
-    pub(super) fn due_beside(&self) -> Option<u64> {
-        let beside = self.beside()?;
+    pub(super) fn next_comparison_tick(&self) -> Option<u64> {
+        let beside = self.comparison()?;
         beside.next_tick(beside.cursor.position)
     }
 
     /// Rebuilds the comparison run from the lines of the current branch.
-    pub(super) fn begin_beside(&mut self) {
+    pub(super) fn restart_comparison(&mut self) {
         if self.scenario.settings.beside.is_some() {
-            self.begin_other();
+            self.build_comparison();
         }
     }
 
     #[inline(never)]
-    fn begin_other(&mut self) {
-        let Some(settings) = self.scenario.settings.of_beside() else { return };
-        let body = self.branch().lines.iter().map(|line| of_beside(&line.item)).collect();
+    fn build_comparison(&mut self) {
+        let Some(settings) = self.scenario.settings.comparison_settings() else { return };
+        let body = self.branch().lines.iter().map(|line| comparison_item(&line.item)).collect();
         let session = Box::new(Session::new(Scenario { body, ..Scenario::new(settings) }));
-        self.other = Some(Other { session, agreed: 0, done: Default::default(), parted: None });
-        self.keep_up();
+        self.comparison =
+            Some(ComparisonRun { session, equal_events: 0, common_prefix: Default::default(), divergence: None });
+        self.sync_comparison();
     }
 
     /// Moves the comparison run to the current tick.
-    pub(super) fn keep_up(&mut self) {
-        if let Some(other) = self.other.take() {
-            self.follow(other);
+    pub(super) fn sync_comparison(&mut self) {
+        if let Some(other) = self.comparison.take() {
+            self.advance_comparison(other);
         }
     }
 
     #[inline(never)]
-    fn follow(&mut self, mut other: Other) {
+    fn advance_comparison(&mut self, mut other: ComparisonRun) {
         match self.cursor.moment == Moment::default() && self.cursor.position == 0 {
             true => other.session.seek_position(0),
             false => _ = other.session.play_to(self.cursor.moment.tick),
         }
-        other.session.foresee();
+        other.session.simulate_next_event();
         let (here, beside) = (self.history(), other.session.history());
         let both = here.event_count().min(beside.event_count());
         let same = |place: &usize| here.event(*place) == beside.event(*place);
-        other.agreed += (other.agreed..both).take_while(same).count();
-        if matches!(self.scenario.settings.beside, Some(Beside::Protocol(_))) && other.parted.is_none() {
+        other.equal_events += (other.equal_events..both).take_while(same).count();
+        if matches!(self.scenario.settings.beside, Some(ComparisonMode::Protocol(_))) && other.divergence.is_none() {
             let pair = [self.history(), other.session.history()];
-            while let Some(next) = same_command(pair, other.done) {
-                other.done = next;
+            while let Some(next) = same_command(pair, other.common_prefix) {
+                other.common_prefix = next;
             }
             // The current tick may have more events to come, so only an earlier difference is final.
-            let is_settled = |difference: &Difference| difference.tick < self.cursor.moment.tick;
-            other.parted = self.other_command(&other).filter(is_settled);
+            let is_settled = |difference: &RunDifference| difference.tick < self.cursor.moment.tick;
+            other.divergence = self.first_command_difference(&other).filter(is_settled);
         }
-        self.other = Some(other);
+        self.comparison = Some(other);
     }
 
     /// Simulates the next event without moving the cursor, so that the reported next tick does not depend on how far
     /// the run was played before.
-    fn foresee(&mut self) {
+    fn simulate_next_event(&mut self) {
         while self.branch().event_count() <= self.cursor.position
             && self.branch_mut().advance(Moment::after_tick(MAX_TICK))
         {}
     }
 
-    fn other_event(&self, other: &Other) -> Option<Difference> {
-        let events = |session: &Session| session.history().event(other.agreed);
+    fn first_event_difference(&self, other: &ComparisonRun) -> Option<RunDifference> {
+        let events = |session: &Session| session.history().event(other.equal_events);
         let (here, beside) = (events(self), events(&other.session));
         let tick = |event: &Option<Rc<EventView>>| event.as_ref().map(|event| event.moment.tick);
         let first = tick(&here).into_iter().chain(tick(&beside)).min()?;
@@ -172,32 +173,33 @@ impl Session {
                 || session.next_tick(session.cursor.position).is_none()
         };
         let is_known = known(self, &here) && known(&other.session, &beside);
-        is_known.then_some(Difference { tick: first, what: Differing::Event(here, beside) })
+        is_known.then_some(RunDifference { tick: first, what: DifferenceKind::Event(here, beside) })
     }
 
     /// Finds a client that has its answer in one run and still waits in the other, given the current views of both.
     ///
     /// This applies only to two protocols. For a toggled mistake, [`Session::difference`] reports the first differing
     /// event.
-    pub fn unanswered(&self, here: &View, beside: &View) -> Option<Difference> {
-        let other = self.beside().filter(|_| matches!(self.scenario.settings.beside, Some(Beside::Protocol(_))))?;
-        let waits = |waiting: &View, answered: &View, other_state: &dyn State, beside: bool| {
+    pub fn unanswered(&self, here: &View, beside: &View) -> Option<RunDifference> {
+        let other =
+            self.comparison().filter(|_| matches!(self.scenario.settings.beside, Some(ComparisonMode::Protocol(_))))?;
+        let waits = |waiting: &View, answered: &View, other_state: &dyn AnyState, beside: bool| {
             let mut clients = waiting.nodes.iter().zip(&answered.nodes);
-            clients.find_map(|(one, other)| left_waiting(one, other, other_state, beside))
+            clients.find_map(|(one, other)| unanswered_request(one, other, other_state, beside))
         };
         let what = waits(here, beside, &*other.cursor.state, false)
             .or_else(|| waits(beside, here, &*self.cursor.state, true))?;
-        Some(Difference { tick: here.moment.tick, what })
+        Some(RunDifference { tick: here.moment.tick, what })
     }
 
     /// Finds the first command that differs between the runs, or that one run has lost.
-    fn other_command(&self, other: &Other) -> Option<Difference> {
+    fn first_command_difference(&self, other: &ComparisonRun) -> Option<RunDifference> {
         let pair = [self.history(), other.session.history()];
         let lost = |beside: bool| {
             let [losing, choosing] = if beside { [pair[1], pair[0]] } else { pair };
             lost_commands(losing, choosing, beside)
         };
-        let all = another_command(pair, other.done).into_iter().chain(lost(false)).chain(lost(true));
+        let all = differing_command(pair, other.common_prefix).into_iter().chain(lost(false)).chain(lost(true));
         all.min_by_key(|difference| difference.tick)
     }
 }
@@ -206,20 +208,25 @@ impl Session {
 ///
 /// Comparing sequence numbers is not enough: a waiting client ignores new requests, so the numbers of the two runs can
 /// drift apart.
-fn left_waiting(waiting: &NodeView, answered: &NodeView, other_state: &dyn State, beside: bool) -> Option<Differing> {
+fn unanswered_request(
+    waiting: &NodeView,
+    answered: &NodeView,
+    other_state: &dyn AnyState,
+    beside: bool,
+) -> Option<DifferenceKind> {
     let (here, there) = (waiting.client.as_ref().filter(|client| client.asks_again)?, answered.client.as_ref()?);
     let (sequence, operation) = here.waits_for.clone()?;
     if there.asked < sequence || there.waits_for.as_ref().is_some_and(|(other, _)| *other <= sequence) {
         return None;
     }
-    let command = Entry::Command(Command::new(waiting.id, sequence, operation)).value();
-    let done = other_state.done_in(&command)?;
-    Some(Differing::Unanswered { beside, client: waiting.id, entry: log::of_value(&command)?, done })
+    let command = LogEntry::Command(ClientCommand::new(waiting.id, sequence, operation)).value();
+    let done = other_state.applied_slot(&command)?;
+    Some(DifferenceKind::Unanswered { beside, client: waiting.id, entry: log::entry_from_value(&command)?, done })
 }
 
-impl Done {
+impl ChosenPrefix {
     /// Returns the next chosen command and the prefix that ends with it.
-    fn next<'a>(mut self, history: History<'a>) -> Option<(&'a Value, Self)> {
+    fn next<'a>(mut self, history: RunHistory<'a>) -> Option<(&'a Value, Self)> {
         loop {
             let (tick, value) = history.first_chosen(self.end)?;
             self.end += 1;
@@ -237,34 +244,39 @@ impl Done {
     }
 
     /// Iterates over the chosen commands up to the first gap.
-    fn all<'a>(history: History<'a>) -> impl Iterator<Item = (&'a Value, Self)> {
+    fn all<'a>(history: RunHistory<'a>) -> impl Iterator<Item = (&'a Value, Self)> {
         std::iter::successors(Self::default().next(history), move |(_, done)| done.next(history))
     }
 }
 
 /// Extends both prefixes if the runs agree on the next command.
-fn same_command([here, beside]: [History<'_>; 2], [one, other]: [Done; 2]) -> Option<[Done; 2]> {
+fn same_command([here, beside]: [RunHistory<'_>; 2], [one, other]: [ChosenPrefix; 2]) -> Option<[ChosenPrefix; 2]> {
     let ((one, here), (other, beside)) = (one.next(here)?, other.next(beside)?);
     (one == other).then_some([here, beside])
 }
 
 /// Returns a difference if the runs disagree on the next command.
-fn another_command([here, beside]: [History<'_>; 2], [one, other]: [Done; 2]) -> Option<Difference> {
+fn differing_command([here, beside]: [RunHistory<'_>; 2], [one, other]: [ChosenPrefix; 2]) -> Option<RunDifference> {
     let ((one, here), (other, beside)) = (one.next(here)?, other.next(beside)?);
     if one == other {
         return None;
     }
-    let what = Differing::Command {
+    let what = DifferenceKind::Command {
         number: here.count - 1,
-        here: (here.slot(), log::of_value(one)?),
-        beside: (beside.slot(), log::of_value(other)?),
+        here: (here.slot(), log::entry_from_value(one)?),
+        beside: (beside.slot(), log::entry_from_value(other)?),
     };
-    Some(Difference { tick: here.since_tick.max(beside.since_tick), what })
+    Some(RunDifference { tick: here.since_tick.max(beside.since_tick), what })
 }
 
 /// Finds the commands that `choosing` chose and that `losing` lost without choosing them.
-fn lost_commands<'a>(losing: History<'a>, choosing: History<'a>, beside: bool) -> impl Iterator<Item = Difference> {
-    let done = |history: History<'a>, command: &Value| Done::all(history).find(|(value, _)| *value == command);
+fn lost_commands<'a>(
+    losing: RunHistory<'a>,
+    choosing: RunHistory<'a>,
+    beside: bool,
+) -> impl Iterator<Item = RunDifference> {
+    let done =
+        |history: RunHistory<'a>, command: &Value| ChosenPrefix::all(history).find(|(value, _)| *value == command);
     losing.lost().iter().filter_map(move |lost| {
         let (value, there) = done(choosing, &lost.value)?;
         let tick = there.since_tick.max(lost.tick);
@@ -272,18 +284,19 @@ fn lost_commands<'a>(losing: History<'a>, choosing: History<'a>, beside: bool) -
         if !lost.is_gone_at(tick) || is_done() {
             return None;
         }
-        let what = Differing::Lost { beside, entry: log::of_value(value)?, done: there.slot(), stood: lost.slot };
-        Some(Difference { tick, what })
+        let what =
+            DifferenceKind::Lost { beside, entry: log::entry_from_value(value)?, done: there.slot(), stood: lost.slot };
+        Some(RunDifference { tick, what })
     })
 }
 
 /// Translates a line for the comparison run. Lines that do not apply become comments, which preserves line indices and
 /// relative times.
-fn of_beside(item: &Item) -> Item {
+fn comparison_item(item: &ScriptLine) -> ScriptLine {
     let what = match &item.what {
-        What::Expect(Expectation::Beside(expectation)) => What::Expect((**expectation).clone()),
-        What::Expect(_) | What::Caption(_) => What::Comment(String::new()),
+        Statement::Expect(Expectation::Beside(expectation)) => Statement::Expect((**expectation).clone()),
+        Statement::Expect(_) | Statement::Caption(_) => Statement::Comment(String::new()),
         other => other.clone(),
     };
-    Item { what, ..item.clone() }
+    ScriptLine { what, ..item.clone() }
 }

@@ -1,16 +1,16 @@
 //! Chaos testing of a session's cluster.
 
 use super::Session;
-use crate::chaos::Chaos;
+use crate::chaos::ChaosSearch;
 
 impl Session {
     /// Prepares `runs` random fault runs, with consecutive seeds from `first_seed`.
     ///
     /// Every run starts from the initial state and requests the values of the current branch, including those proposed
     /// manually. `wipes` replaces the scenario's `allow wipes`, and each `wipe` command in the branch allows one more.
-    pub fn chaos(&self, wipes: u8, first_seed: u64, runs: u64) -> Chaos {
+    pub fn chaos(&self, wipes: u8, first_seed: u64, runs: u64) -> ChaosSearch {
         let mut scenario = self.to_scenario(false);
         scenario.settings.allow.wipes = wipes;
-        Chaos::new(&scenario, first_seed, runs)
+        ChaosSearch::new(&scenario, first_seed, runs)
     }
 }

@@ -1,18 +1,20 @@
 //! Model checking of a run, from its initial state or from the cursor.
 
-use super::branch::{Branch, Line};
+use super::branch::{Branch, BranchLine};
 use super::omission::{Omission, Scope};
-use super::searching::{Searching, Subject, searching};
-use super::{EventView, Happening, Session};
-use crate::chaos::Dice;
-use crate::check::{Allowance, Bound, Bounds, Coverage, MAX_REQUESTS, Move, Question, Verdict, collision_chance};
+use super::searching::{AnySearch, SearchInput, new_search};
+use super::{EventKind, EventView, Session};
+use crate::chaos::SeededRng;
+use crate::check::{
+    Bound, Bounds, Coverage, MAX_REQUESTS, Move, Question, SearchBudget, SearchVerdict, collision_chance,
+};
 use crate::protocol::synod::Learning;
 use crate::protocol::{Canonical, NodeId, Projection, ProtocolName, Variant};
 use crate::scenario::{
-    Asked, Checked, Expectation, Judging, Limit, MAX_CHECKED, Outcome, Scenario, Scheduled, Settings, Unplayable, What,
-    allowance_of, requests_of, with_protocol,
+    Checked, CheckedOutcome, CheckedQuestion, Expectation, Limit, MAX_CHECKED, Scenario, ScenarioProtocol, Scheduled,
+    Settings, Statement, Unplayable, allowance_of, requests_of, with_protocol,
 };
-use crate::sim::{Command, CommandError, Moment, Share};
+use crate::sim::{Command, CommandError, Moment, Percentage};
 use crate::world::{NetworkKind, Property, World};
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -40,17 +42,17 @@ pub enum CheckRefusal {
     NotAsked(ProtocolName),
 }
 
-/// An incremental search of a run's schedules. Call [`Check::advance`] until it returns true.
-pub struct Check {
-    search: Box<dyn Searching>,
+/// An incremental search of a run's schedules. Call [`SessionCheck::advance`] until it returns true.
+pub struct SessionCheck {
+    search: Box<dyn AnySearch>,
     questions: Vec<Question>,
     bounds: Bounds,
     scenario: Scenario,
-    done: Vec<Command>,
+    earlier_commands: Vec<Command>,
     /// The starting moment, or `None` for the initial state.
     from: Option<Moment>,
     subject: u64,
-    allow: Allowance,
+    allow: SearchBudget,
     scope: Scope,
     omissions: OnceCell<Vec<Omission>>,
 }
@@ -79,7 +81,7 @@ pub struct CheckResult {
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum CheckVerdict {
-    /// The properties hold in every allowed state. [`Check::omissions`] lists what the search did not allow.
+    /// The properties hold in every allowed state. [`SessionCheck::omissions`] lists what the search did not allow.
     Holds,
     /// The properties hold in every allowed state, but the scenario's own run leaves those states and violates one.
     Incomplete,
@@ -114,9 +116,9 @@ pub const COVERED: &str = "covered";
 impl Session {
     /// Returns the commands of the current branch that remain after `from`. A search may make their requests at any
     /// time, and adds their faults to its allowance.
-    pub fn to_come(&self, from: CheckFrom) -> Vec<Command> {
-        let command = |line: &Line| match &line.item.what {
-            What::Command(command) => Some(command.clone()),
+    pub fn remaining_commands(&self, from: CheckFrom) -> Vec<Command> {
+        let command = |line: &BranchLine| match &line.item.what {
+            Statement::Command(command) => Some(command.clone()),
             _ => None,
         };
         let done = if from == CheckFrom::Start { 0 } else { self.cursor.state.next_entry() };
@@ -125,8 +127,8 @@ impl Session {
 
     /// Returns a digest that identifies a search's input: the cluster and its mistakes, the starting state, and the
     /// remaining requests and faults.
-    pub fn subject(&self, from: CheckFrom) -> u64 {
-        let to_come = self.to_come(from);
+    pub fn search_digest(&self, from: CheckFrom) -> u64 {
+        let to_come = self.remaining_commands(from);
         let mut subject = Projection::default();
         project_cluster(&self.scenario.settings, &mut subject);
         match from {
@@ -137,7 +139,7 @@ impl Session {
             node.project(&mut subject);
             value.project(&mut subject);
         }
-        let Allowance { crashes, wipes, breaks, .. } = allowance_of(Allowance::NOTHING, &to_come);
+        let SearchBudget { crashes, wipes, breaks, .. } = allowance_of(SearchBudget::NOTHING, &to_come);
         subject.u8(crashes);
         subject.u8(wipes);
         if self.scenario.settings.protocol.broadcasts() {
@@ -165,7 +167,7 @@ impl Session {
             kept.remove(0);
         }
         kept.push(checked);
-        self.room_in_text().inspect_err(|_| self.scenario = before)
+        self.check_text_capacity().inspect_err(|_| self.scenario = before)
     }
 
     /// Removes a saved search result from the scenario.
@@ -182,9 +184,9 @@ impl Session {
         &self,
         from: CheckFrom,
         questions: Vec<Question>,
-        allow: Allowance,
+        allow: SearchBudget,
         bounds: Bounds,
-    ) -> Result<Check, CheckRefusal> {
+    ) -> Result<SessionCheck, CheckRefusal> {
         let protocol = self.scenario.settings.protocol;
         if !questions.iter().all(|question| question.is_of(protocol)) {
             return Err(CheckRefusal::NotAsked(protocol));
@@ -201,17 +203,29 @@ impl Session {
         if from == CheckFrom::Start {
             scenario = scenario.searched().into_owned();
         }
-        let to_come = self.to_come(from);
+        let to_come = self.remaining_commands(from);
         let requests = requests_of(&to_come);
         if requests.len() > MAX_REQUESTS {
             return Err(CheckRefusal::TooManyProposals(requests.len()));
         }
         let allowance = allowance_of(allow, &to_come);
         let asked = questions.clone();
-        let search = searching(Subject { scenario: &scenario, state, requests, allowance, questions: asked }, bounds);
-        let subject = self.subject(from);
+        let search =
+            new_search(SearchInput { scenario: &scenario, state, requests, allowance, questions: asked }, bounds);
+        let subject = self.search_digest(from);
         let (scope, omissions) = (self.scope(from, allow), OnceCell::new());
-        Ok(Check { search, questions, bounds, scenario, done, from: moment, subject, allow, scope, omissions })
+        Ok(SessionCheck {
+            search,
+            questions,
+            bounds,
+            scenario,
+            earlier_commands: done,
+            from: moment,
+            subject,
+            allow,
+            scope,
+            omissions,
+        })
     }
 }
 
@@ -231,7 +245,7 @@ fn project_cluster(settings: &Settings, subject: &mut Projection) {
         subject.u32(settings.snapshot_every.unwrap_or_default());
         subject.u8(u8::from(settings.lease));
         // Clock drift affects a search only if leases have no margin.
-        let drifts = settings.drift != Share::default() && settings.variants.has(Variant::NoLeaseMargin);
+        let drifts = settings.drift != Percentage::default() && settings.variants.has(Variant::NoLeaseMargin);
         subject.u8(u8::from(drifts));
         subject.u8(settings.membership.map_or(0, |membership| membership.alpha));
         subject.u8(settings.membership.map_or(0, |membership| membership.first));
@@ -245,12 +259,12 @@ fn project_cluster(settings: &Settings, subject: &mut Projection) {
     settings.variants.iter().for_each(|variant| subject.text(variant.word()));
 }
 
-impl Check {
+impl SessionCheck {
     /// Restarts the search without state reductions, so that its state count and speed are comparable with other model
     /// checkers.
     #[must_use]
     pub fn plain(self) -> Self {
-        Self { search: self.search.plain(self.bounds), ..self }
+        Self { search: self.search.without_reductions(self.bounds), ..self }
     }
 
     /// Expands up to `budget` states. Returns true once the result is ready.
@@ -286,41 +300,47 @@ impl Check {
         let covered = self.search.covered();
         let goal = self.questions.iter().position(|question| matches!(question, Question::CanChoose(_)));
         let verdict = match self.search.verdict()? {
-            Verdict::Holds => match goal.and_then(|goal| Some((goal, self.search.schedule_to(goal)?))) {
+            SearchVerdict::Holds => match goal.and_then(|goal| Some((goal, self.search.schedule_to(goal)?))) {
                 Some((goal, script)) => CheckVerdict::Reached(self.schedule(goal, &script)),
                 None if self.omissions().iter().any(Omission::refutes) => CheckVerdict::Incomplete,
                 None => CheckVerdict::Holds,
             },
-            Verdict::HoldsWithin(bound) => CheckVerdict::HoldsWithin(bound),
-            Verdict::Violated { property, script, .. } => CheckVerdict::Violated(self.schedule(property, &script)),
-            Verdict::Unreachable { .. } => CheckVerdict::Unreachable,
-            Verdict::OutOfMemory => CheckVerdict::OutOfMemory,
-            Verdict::Stopped => CheckVerdict::Stopped,
+            SearchVerdict::HoldsWithin(bound) => CheckVerdict::HoldsWithin(bound),
+            SearchVerdict::Violated { property, script, .. } => {
+                CheckVerdict::Violated(self.schedule(property, &script))
+            }
+            SearchVerdict::Unreachable { .. } => CheckVerdict::Unreachable,
+            SearchVerdict::OutOfMemory => CheckVerdict::OutOfMemory,
+            SearchVerdict::Stopped => CheckVerdict::Stopped,
         };
         let passed = matches!(verdict, CheckVerdict::Holds | CheckVerdict::HoldsWithin(_));
-        let sample = if passed { (0..SAMPLE_RUNS).map(|run| self.covered_run(run)).collect() } else { Vec::new() };
-        let kept = self.kept(&verdict, covered);
+        let sample = if passed { (0..SAMPLE_RUNS).map(|run| self.sample_run(run)).collect() } else { Vec::new() };
+        let kept = self.to_checked(&verdict, covered);
         Some(CheckResult { verdict, covered, collision_chance: collision_chance(covered.distinct), sample, kept })
     }
 
-    fn kept(&self, verdict: &CheckVerdict, covered: Coverage) -> Option<Checked> {
+    fn to_checked(&self, verdict: &CheckVerdict, covered: Coverage) -> Option<Checked> {
         let asked = match &self.questions[..] {
-            [Question::Holds(property)] => Asked::Holds(*property),
-            [Question::CanChoose(value)] => Asked::CanChoose(value.clone()),
-            questions if questions == Question::states_of(self.scenario.settings.protocol) => Asked::States,
+            [Question::Holds(property)] => CheckedQuestion::Holds(*property),
+            [Question::CanChoose(value)] => CheckedQuestion::CanChoose(value.clone()),
+            questions if questions == Question::states_of(self.scenario.settings.protocol) => CheckedQuestion::States,
             _ => return None,
         };
         let steps = |schedule: &CheckSchedule| u32::try_from(schedule.length).unwrap_or(u32::MAX);
         let outcome = match verdict {
             // A `checked` line cannot record omissions.
             CheckVerdict::Holds | CheckVerdict::Unreachable if !self.omissions().is_empty() => return None,
-            CheckVerdict::Holds => Outcome::Holds,
-            CheckVerdict::HoldsWithin(Bound::States(states)) => Outcome::Within(Limit::States, u64::from(*states)),
-            CheckVerdict::HoldsWithin(Bound::Depth(steps)) => Outcome::Within(Limit::Steps, u64::from(*steps)),
-            CheckVerdict::HoldsWithin(Bound::Bytes(bytes)) => Outcome::Within(Limit::Bytes, *bytes as u64),
-            CheckVerdict::Violated(schedule) => Outcome::Broken(Property::from_word(schedule.word)?, steps(schedule)),
-            CheckVerdict::Reached(schedule) => Outcome::Chosen(steps(schedule)),
-            CheckVerdict::Unreachable => Outcome::NeverChosen,
+            CheckVerdict::Holds => CheckedOutcome::Holds,
+            CheckVerdict::HoldsWithin(Bound::States(states)) => {
+                CheckedOutcome::Within(Limit::States, u64::from(*states))
+            }
+            CheckVerdict::HoldsWithin(Bound::Depth(steps)) => CheckedOutcome::Within(Limit::Steps, u64::from(*steps)),
+            CheckVerdict::HoldsWithin(Bound::Bytes(bytes)) => CheckedOutcome::Within(Limit::Bytes, *bytes as u64),
+            CheckVerdict::Violated(schedule) => {
+                CheckedOutcome::Broken(Property::from_word(schedule.word)?, steps(schedule))
+            }
+            CheckVerdict::Reached(schedule) => CheckedOutcome::Chosen(steps(schedule)),
+            CheckVerdict::Unreachable => CheckedOutcome::NeverChosen,
             CheckVerdict::Incomplete | CheckVerdict::OutOfMemory | CheckVerdict::Stopped => return None,
         };
         let Self { from, allow, subject: of, .. } = *self;
@@ -328,19 +348,19 @@ impl Check {
     }
 
     /// Draws the `nth` sample run.
-    fn covered_run(&mut self, nth: usize) -> CheckSchedule {
-        let mut dice = Dice::new(self.scenario.settings.seed.wrapping_add(nth as u64));
-        let (script, end) = self.search.wander(SAMPLE_STEPS, &mut |among| dice.place(among).unwrap_or_default());
-        self.told(COVERED, &script, Some(end))
+    fn sample_run(&mut self, nth: usize) -> CheckSchedule {
+        let mut dice = SeededRng::new(self.scenario.settings.seed.wrapping_add(nth as u64));
+        let (script, end) = self.search.random_walk(SAMPLE_STEPS, &mut |among| dice.place(among).unwrap_or_default());
+        self.build_schedule(COVERED, &script, Some(end))
     }
 
     fn schedule(&self, question: usize, script: &[Move]) -> Box<CheckSchedule> {
         let question = &self.questions[question];
-        Box::new(self.told(question.word(), script, Expectation::answering(question)))
+        Box::new(self.build_schedule(question.word(), script, Expectation::answering(question)))
     }
 
-    fn told(&self, word: &'static str, script: &[Move], end: Option<Expectation>) -> CheckSchedule {
-        let scheduled = self.search.told(&self.scenario, &self.done, script, end);
+    fn build_schedule(&self, word: &'static str, script: &[Move], end: Option<Expectation>) -> CheckSchedule {
+        let scheduled = self.search.to_scenario(&self.scenario, &self.earlier_commands, script, end);
         CheckSchedule { word, length: script.len(), scheduled }
     }
 }
@@ -356,25 +376,25 @@ fn command_of(branch: &Branch, event: &EventView) -> Option<Command> {
     let at = |command: fn(NodeId) -> Command| event.node.map(command);
     let crash_after = event.crashed_after;
     match &event.what {
-        Happening::Proposed(value) => {
+        EventKind::Proposed(value) => {
             event.node.map(|node| Command::Propose { node, value: value.clone(), crash_after })
         }
-        Happening::Delivered(id) => name(*id).map(|message| Command::Deliver { message, crash_after }),
-        Happening::Lost(id, ..) => name(*id).map(Command::Drop),
-        Happening::Duplicated(id, _) => name(*id).map(Command::Duplicate),
-        Happening::Altered(id) => name(*id).map(Command::Alter),
-        Happening::Fired(_) => event.node.map(|node| match event.timer {
+        EventKind::Delivered(id) => name(*id).map(|message| Command::Deliver { message, crash_after }),
+        EventKind::Lost(id, ..) => name(*id).map(Command::Drop),
+        EventKind::Duplicated(id, _) => name(*id).map(Command::Duplicate),
+        EventKind::Altered(id) => name(*id).map(Command::Alter),
+        EventKind::Fired(_) => event.node.map(|node| match event.timer {
             Some(timer) => Command::FireOf { node, timer, crash_after },
             None => Command::Fire { node, crash_after },
         }),
-        Happening::Crashed => at(Command::Crash),
-        Happening::Restarted => at(Command::Restart),
-        Happening::Wiped => at(Command::Wipe),
-        Happening::Rewired { command, .. } | Happening::Set(command) => Some(command.clone()),
-        Happening::Broken(one, other) => Some(Command::Break(*one, *other)),
-        Happening::Noticed(peer) => event.node.map(|node| Command::Notice { node, peer: *peer, crash_after }),
+        EventKind::Crashed => at(Command::Crash),
+        EventKind::Restarted => at(Command::Restart),
+        EventKind::Wiped => at(Command::Wipe),
+        EventKind::Rewired { command, .. } | EventKind::Set(command) => Some(command.clone()),
+        EventKind::Broken(one, other) => Some(Command::Break(*one, *other)),
+        EventKind::Noticed(peer) => event.node.map(|node| Command::Notice { node, peer: *peer, crash_after }),
         // Pauses and holds do not matter in a manual run, and a failed command changed nothing.
-        Happening::Paused(_) | Happening::Woke => None,
-        Happening::Held(_) | Happening::Released(_) | Happening::Impossible(..) => None,
+        EventKind::Paused(_) | EventKind::Woke => None,
+        EventKind::Held(_) | EventKind::Released(_) | EventKind::Impossible(..) => None,
     }
 }

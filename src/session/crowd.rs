@@ -46,7 +46,7 @@ impl Session {
 
     /// Whether anything is due after the cursor.
     pub fn is_anything_due(&self) -> bool {
-        self.next_tick(self.cursor.position).is_some() || self.due_beside().is_some()
+        self.next_tick(self.cursor.position).is_some() || self.next_comparison_tick().is_some()
     }
 }
 

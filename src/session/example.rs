@@ -3,14 +3,14 @@
 mod table;
 
 use super::{CheckFrom, Session};
-use crate::check::{Allowance, Question};
+use crate::check::{Question, SearchBudget};
 use crate::protocol::{NodeId, ProtocolName, Value, Variant};
 use crate::scenario::{Scenario, Settings, allowance_of, parse};
-use crate::sim::Share;
+use crate::sim::Percentage;
 use crate::world::Property;
 
 /// Pairs of a node or client and its request.
-type Requests = &'static [(&'static str, &'static str)];
+type ExampleRequests = &'static [(&'static str, &'static str)];
 
 /// A search setup that exposes a mistake.
 #[derive(PartialEq, Eq, Debug)]
@@ -22,7 +22,7 @@ pub struct Example {
     head: &'static str,
     /// Commands that are played before the search, because a search from the start would take too long.
     opening: &'static [&'static str],
-    requests: Requests,
+    requests: ExampleRequests,
 }
 
 /// Something that a mistake's example has and another search lacks.
@@ -92,22 +92,22 @@ impl Example {
 
     /// Returns the allowance that makes a search of `run` as large as this example, provided that their clusters and
     /// requests are alike. Returns `None` for log protocols, whose runs are too large to search from the start.
-    pub fn allow_for(&self, run: &Scenario) -> Option<Allowance> {
+    pub fn allow_for(&self, run: &Scenario) -> Option<SearchBudget> {
         let own = self.scenario();
         let crashes =
-            own.settings.allow.crashes.checked_sub(allowance_of(Allowance::NOTHING, run.commands()).crashes)?;
+            own.settings.allow.crashes.checked_sub(allowance_of(SearchBudget::NOTHING, run.commands()).crashes)?;
         let size = |of: &Scenario| (of.settings.node_count, of.settings.quorums, of.requests().len());
         let is_alike = !self.protocol.keeps_log() && size(&own) == size(run) && missing_requests(&own, run).is_none();
-        is_alike.then_some(Allowance { crashes, ..own.settings.allow })
+        is_alike.then_some(SearchBudget { crashes, ..own.settings.allow })
     }
 
     /// Lists the features of this example that a search of `run` lacks.
-    pub(super) fn needs(&self, run: &Scenario, allowance: Allowance, questions: &[Question]) -> Vec<Need> {
+    pub(super) fn needs(&self, run: &Scenario, allowance: SearchBudget, questions: &[Question]) -> Vec<Need> {
         let own = self.scenario();
         let (nodes, has_nodes) = (own.settings.node_count, run.settings.node_count);
         // Half of an odd number, rounded up, is a majority.
         let lacks_nodes = if self.variant == Variant::HalfQuorum { has_nodes % 2 == 1 } else { has_nodes < nodes };
-        let Allowance { ballots, crashes, breaks, .. } = own.allowance();
+        let SearchBudget { ballots, crashes, breaks, .. } = own.allowance();
         let needs = [
             lacks_nodes.then_some(Need::Nodes(nodes)),
             missing_requests(&own, run),
@@ -125,7 +125,7 @@ impl Example {
 fn features(settings: &Settings) -> impl Iterator<Item = &'static str> {
     let features = [
         ("lease", settings.lease),
-        ("drift", settings.drift != Share::default()),
+        ("drift", settings.drift != Percentage::default()),
         ("alpha", settings.membership.is_some()),
         ("disk", settings.disk.is_some()),
     ];

@@ -2,7 +2,7 @@
 
 use super::Session;
 use super::branch::Branch;
-use crate::scenario::{Expectation, What, format_expectation, format_what};
+use crate::scenario::{Expectation, Statement, format_expectation, format_what};
 use crate::sim::Moment;
 
 /// An expectation and its result.
@@ -24,7 +24,7 @@ impl Session {
     pub fn expectations(&self) -> Vec<ExpectationView> {
         let branch = self.branch();
         // Line indices are the same in the comparison run.
-        let of = |expectation: &Expectation| match (expectation, self.beside()) {
+        let of = |expectation: &Expectation| match (expectation, self.comparison()) {
             (Expectation::Beside(_), Some(beside)) => beside.branch(),
             _ => branch,
         };
@@ -32,20 +32,20 @@ impl Session {
             branch.verdicts.iter().find(|(reached, _)| *reached == index).map(|(_, held)| *held)
         };
         let judged_at = |branch: &Branch, index| {
-            let reached = branch.reel.reached().iter().find(|reached| reached.place == index);
+            let reached = branch.timeline.reached().iter().find(|reached| reached.place == index);
             reached.map(|reached| (reached.events_before, reached.moment))
         };
         let lines = branch.lines.iter().enumerate();
         lines
             .filter_map(|(index, line)| match &line.item.what {
-                What::Expect(expectation) => Some(ExpectationView {
+                Statement::Expect(expectation) => Some(ExpectationView {
                     line: line.item.line,
                     text: format_expectation(expectation),
                     expectation: expectation.clone(),
                     held: verdict(of(expectation), index),
                     judged_at: judged_at(of(expectation), index),
                 }),
-                What::RunUntil(goal) if verdict(branch, index) == Some(false) => Some(ExpectationView {
+                Statement::RunUntil(goal) if verdict(branch, index) == Some(false) => Some(ExpectationView {
                     line: line.item.line,
                     text: format_what(&line.item.what),
                     expectation: goal.clone(),

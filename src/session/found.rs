@@ -1,9 +1,9 @@
 //! The actual values behind a failed expectation, expressed as expectations that would have held.
 
 use super::{ExpectationView, NodeView, RoleView, ServerView, Session, View};
-use crate::protocol::multipaxos::Entry;
+use crate::protocol::multipaxos::LogEntry;
 use crate::protocol::synod::Phase;
-use crate::protocol::zab::Stage;
+use crate::protocol::zab::LeaderPhase;
 use crate::protocol::{Ballot, NodeId, Value};
 use crate::scenario::{Expectation, SlotContent};
 
@@ -12,20 +12,22 @@ const MAX_LISTED: usize = 8;
 
 impl Session {
     /// Returns expectations that hold where `expected` failed. The list is empty if it did not fail.
-    pub(crate) fn found(&self, expected: &ExpectationView) -> Vec<Expectation> {
+    pub(crate) fn actual_values(&self, expected: &ExpectationView) -> Vec<Expectation> {
         match (expected.held, expected.judged_at) {
-            (Some(false), Some((position, _))) => self.found_at(&expected.expectation, position).unwrap_or_default(),
+            (Some(false), Some((position, _))) => {
+                self.actual_values_at(&expected.expectation, position).unwrap_or_default()
+            }
             _ => Vec::new(),
         }
     }
 
-    fn found_at(&self, expectation: &Expectation, position: usize) -> Option<Vec<Expectation>> {
+    fn actual_values_at(&self, expectation: &Expectation, position: usize) -> Option<Vec<Expectation>> {
         use Expectation::*;
         let view = self.view_at(position);
         let server = |id: NodeId| view.node(id)?.server.as_ref();
         let found = match *expectation {
             Beside(ref inner) => {
-                let found = self.beside()?.found_at(inner, position)?;
+                let found = self.comparison()?.actual_values_at(inner, position)?;
                 return Some(found.into_iter().map(|found| Beside(Box::new(found))).collect());
             }
             Chosen(_) | NothingChosen => return Some(chosen(&view)),
@@ -52,9 +54,9 @@ impl Session {
                 ToldTimes(id, text.clone(), self.history().times_told(id, text, position).try_into().ok()?)
             }
             Told(id, _) => {
-                let mut told = self.told(id, position);
+                let mut told = self.recent_responses(id, position);
                 if told.is_empty() {
-                    told = self.found_at(&Answered(id, 0), position)?;
+                    told = self.actual_values_at(&Answered(id, 0), position)?;
                 }
                 return Some(told);
             }
@@ -65,7 +67,7 @@ impl Session {
     }
 
     /// A client's last answer, then its recent events.
-    fn told(&self, client: NodeId, position: usize) -> Vec<Expectation> {
+    fn recent_responses(&self, client: NodeId, position: usize) -> Vec<Expectation> {
         let answer = self.history().last_told(client, position).cloned();
         let events = self.history().recent_notifications(client, position).cloned().map(Some);
         answer.into_iter().chain(events).take(MAX_LISTED).map(|text| Expectation::Told(client, text)).collect()
@@ -73,7 +75,10 @@ impl Session {
 
     /// Asks the state, because a view has only the last slots of a long log.
     fn is_slot_empty(&self, slot: crate::protocol::Slot, view: &View) -> bool {
-        self.branch().reel.state_at(view.position, view.moment).holds(&Expectation::Slot(slot, SlotContent::Nothing))
+        self.branch()
+            .timeline
+            .state_at(view.position, view.moment)
+            .holds(&Expectation::Slot(slot, SlotContent::Nothing))
     }
 }
 
@@ -88,9 +93,9 @@ fn chosen(view: &View) -> Vec<Expectation> {
 }
 
 fn slot_content(value: &Value) -> SlotContent {
-    match Entry::of_value(value) {
-        Some(Entry::Command(command)) => SlotContent::Operation(command.operation),
-        Some(Entry::NoOp) => SlotContent::NoOp,
+    match LogEntry::of_value(value) {
+        Some(LogEntry::Command(command)) => SlotContent::Operation(command.operation),
+        Some(LogEntry::NoOp) => SlotContent::NoOp,
         None => SlotContent::Operation(value.clone()),
     }
 }
@@ -106,7 +111,7 @@ fn led_ballot(node: &NodeView) -> Option<Ballot> {
     if let Some(server) = &node.server {
         return match server.role.as_ref()? {
             RoleView::Leader(ballot, _) => Some(*ballot),
-            RoleView::Leading(leading) if leading.stage == Stage::Broadcast => leading.ballot,
+            RoleView::Leading(leading) if leading.stage == LeaderPhase::Broadcast => leading.ballot,
             _ => None,
         };
     }
@@ -124,13 +129,13 @@ fn stored(server: &ServerView, pair: &Value) -> Value {
         Some(held) => held.tree.node(key).and_then(|node| node.data.as_deref()),
         None => server.store.iter().find(|(known, _)| known.as_str() == key).map(|(_, value)| value.as_str()),
     };
-    Value::of_parts(&format!("{key}={}", value.unwrap_or_default()))
+    Value::new_unchecked(&format!("{key}={}", value.unwrap_or_default()))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::{Scenario, What, gallery, parse};
+    use crate::scenario::{Scenario, Statement, gallery, parse};
 
     fn played(scenario: Scenario) -> Session {
         let mut session = Session::new(scenario);
@@ -147,9 +152,10 @@ mod tests {
             scenario.settings.latency = crate::sim::Span::new(25, 40).expect("a span");
             let session = played(scenario.clone());
             for failed in session.expectations().iter().filter(|expected| expected.held == Some(false)) {
-                let found = session.found(failed).pop().unwrap_or_else(|| panic!("{}: {}", entry.name, failed.text));
+                let found =
+                    session.actual_values(failed).pop().unwrap_or_else(|| panic!("{}: {}", entry.name, failed.text));
                 let item = scenario.body.iter_mut().find(|item| item.line == failed.line).expect("its line");
-                item.what = What::Expect(found);
+                item.what = Statement::Expect(found);
                 replaced += 1;
             }
             for expected in played(scenario).expectations() {

@@ -1,32 +1,37 @@
 //! Tracks chosen values and property violations incrementally, by checking only the slots that each event touches.
 
 use super::EventView;
-use super::shown::Shown;
+use super::shown::Viewable;
 use crate::protocol::{Map, Protocol, Set, Slot, Vote};
 use crate::sim::{Event, Simulation};
-use crate::world::{Breach, Ledger, Property, World, slots_touched};
+use crate::world::{Ledger, Property, Violation, World, slots_touched};
 
 /// The chosen values and violations as of the last event.
 #[derive(Clone, Debug)]
-pub(super) struct Judged {
+pub(super) struct PropertyTracker {
     /// The ledger when tracking began. It still describes the slots that no event has touched.
-    first: Ledger,
+    initial_ledger: Ledger,
     /// The chosen votes of the touched slots. Keeping a recent ledger instead would force each event to copy shared
     /// data.
     chosen: Map<Slot, Vec<Vote>>,
     broken: Set<(Property, Slot)>,
     /// Whether the upcoming events are known to violate nothing.
-    is_sound: bool,
+    skips_checks: bool,
 }
 
-impl Judged {
+impl PropertyTracker {
     /// Starts from a state without violations.
     pub fn new<P: Protocol>(world: &World<P>) -> Self {
-        Self { first: world.ledger().clone(), chosen: Map::new_vec(), broken: Set::default(), is_sound: false }
+        Self {
+            initial_ledger: world.ledger().clone(),
+            chosen: Map::new_vec(),
+            broken: Set::default(),
+            skips_checks: false,
+        }
     }
 
     /// Starts from `state`, given the violations recorded before it.
-    pub fn of<P: Shown>(state: &Simulation<P>, before: &[(usize, Property, Slot)]) -> Self {
+    pub fn from_state<P: Viewable>(state: &Simulation<P>, before: &[(usize, Property, Slot)]) -> Self {
         let mut judged = Self::new(state.world());
         for (property, slot, _) in broken(state, before) {
             judged.broken.insert((property, slot));
@@ -36,16 +41,16 @@ impl Judged {
 
     /// Starts a replay. `by_then` lists the violations up to the end of the replay; if it is empty, properties are not
     /// checked again.
-    pub fn again<P: Shown>(
+    pub fn for_replay<P: Viewable>(
         state: &Simulation<P>,
         before: &[(usize, Property, Slot)],
         by_then: &[(usize, Property, Slot)],
     ) -> Self {
-        Self { is_sound: by_then.is_empty(), ..Self::of(state, before) }
+        Self { skips_checks: by_then.is_empty(), ..Self::from_state(state, before) }
     }
 
     /// Fills in the `newly_chosen` and `newly_broken` fields of `view`. Returns the new violations with their slots.
-    pub fn judge<P: Shown>(
+    pub fn judge<P: Viewable>(
         &mut self,
         event: &Event<P>,
         world: &World<P>,
@@ -55,7 +60,7 @@ impl Judged {
         for slot in slots.iter().copied() {
             view.newly_chosen.extend(self.newly_chosen(slot, world).into_iter().map(|vote| (slot, vote)));
         }
-        if slots.is_empty() || self.is_sound {
+        if slots.is_empty() || self.skips_checks {
             return Vec::new();
         }
         let before = self.broken.clone();
@@ -66,20 +71,20 @@ impl Judged {
         newly_broken
     }
 
-    fn newly_chosen<P: Shown>(&mut self, slot: Slot, world: &World<P>) -> Vec<Vote> {
+    fn newly_chosen<P: Viewable>(&mut self, slot: Slot, world: &World<P>) -> Vec<Vote> {
         let votes = |ledger: &Ledger| -> Vec<Vote> {
             P::chosen_in(slot, ledger, P::quorums(world.config())).into_iter().map(|chosen| chosen.vote).collect()
         };
         let now = votes(world.ledger());
-        let known = self.chosen.insert(slot, now.clone()).unwrap_or_else(|| votes(&self.first));
+        let known = self.chosen.insert(slot, now.clone()).unwrap_or_else(|| votes(&self.initial_ledger));
         now.into_iter().filter(|vote| !known.contains(vote)).collect()
     }
 
     /// Returns the new violations in `slots`, and forgets violations that have ended.
-    fn newly_broken<P: Shown>(&mut self, slots: Vec<Slot>, world: &World<P>) -> Vec<(Property, Slot)> {
+    fn newly_broken<P: Viewable>(&mut self, slots: Vec<Slot>, world: &World<P>) -> Vec<(Property, Slot)> {
         let quorums = P::quorums(world.config());
         let is_broken = |(property, slot): (Property, Slot)| {
-            property.judge_slot(slot, world.ledger(), quorums, world.acceptor_count()).is_some()
+            property.check_slot(slot, world.ledger(), quorums, world.acceptor_count()).is_some()
         };
         let healed: Vec<_> = self.broken.iter().filter(|known| !is_broken(**known)).copied().collect();
         healed.iter().for_each(|known| {
@@ -92,13 +97,13 @@ impl Judged {
 }
 
 /// Returns the violations from `before` that persist in `state`, each with its evidence.
-pub(super) fn broken<'a, P: Shown>(
+pub(super) fn broken<'a, P: Viewable>(
     state: &'a Simulation<P>,
     before: &'a [(usize, Property, Slot)],
-) -> impl Iterator<Item = (Property, Slot, Breach)> + 'a {
+) -> impl Iterator<Item = (Property, Slot, Violation)> + 'a {
     let (world, quorums) = (state.world(), P::quorums(state.world().config()));
     before.iter().filter_map(move |(_, property, slot)| {
-        let breach = property.judge_slot(*slot, world.ledger(), quorums, world.acceptor_count())?;
+        let breach = property.check_slot(*slot, world.ledger(), quorums, world.acceptor_count())?;
         Some((*property, *slot, breach))
     })
 }

@@ -1,91 +1,96 @@
 //! Builds the views of Multi-Paxos.
 
-use super::lost::{KeepsLog, OfLog};
-use super::reel::{Played, Reel};
-use super::shown::{Inside, Shown};
+use super::lost::{KeepsLog, LogLossTracker};
+use super::reel::{AnyTimeline, TrackedTimeline};
+use super::shown::{NodeDetails, Viewable};
 use super::view::first_shown;
 use super::{
     CandidateView, CellView, ClientView, EntryView, LeaseView, LogView, MessageContent, QuorumView, ReasonView,
     RoleView, ServerView, SlotView, WrittenView,
 };
 use crate::protocol::multipaxos::{
-    Applied, Candidate, Client, Command, Config, Durable, Entry, KeyValue, Message, MultiPaxos, Role, Server, SlotVote,
-    Write,
+    Applied, Candidate, ClientCommand, Config, Durable, KeyValue, LogClient, LogEntry, Message, MultiPaxos,
+    MultiPaxosRole, Server, SlotVote, Write,
 };
 use crate::protocol::{NodeId, Slot, Value, majority};
 use crate::scenario::Settings;
 use crate::sim;
-use crate::world::{self, Ledger, Place, World};
+use crate::world::{self, Ledger, NodeHost, World};
 
 /// Multi-Paxos with a key-value store as its state machine.
-type Log = MultiPaxos<KeyValue>;
+type KeyValuePaxos = MultiPaxos<KeyValue>;
 
-pub(super) fn multipaxos(settings: &Settings, script: Vec<sim::Entry>) -> Box<dyn Reel> {
-    Box::new(Played::<Log>::new(settings.multipaxos(), settings, script))
+pub(super) fn multipaxos(settings: &Settings, script: Vec<sim::ScriptEntry>) -> Box<dyn AnyTimeline> {
+    Box::new(TrackedTimeline::<KeyValuePaxos>::new(settings.multipaxos(), settings, script))
 }
 
-impl KeepsLog for Log {
-    fn first(disk: &Durable<KeyValue>) -> Slot {
+impl KeepsLog for KeyValuePaxos {
+    fn first_slot(disk: &Durable<KeyValue>) -> Slot {
         disk.first()
     }
 
-    fn put(write: &Write<KeyValue>) -> Option<Value> {
+    fn added_command(write: &Write<KeyValue>) -> Option<Value> {
         match write {
             Write::Voted(_, vote) => Some(vote.entry.value()),
             _ => None,
         }
     }
 
-    fn takes(write: &Write<KeyValue>) -> bool {
+    fn may_remove(write: &Write<KeyValue>) -> bool {
         matches!(write, Write::Voted(..) | Write::Snapshot(_))
     }
 
-    fn taken(server: NodeId, by: Option<&Write<KeyValue>>, first: Slot, world: &World<Self>) -> Vec<(Slot, Value)> {
+    fn removed_commands(
+        server: NodeId,
+        by: Option<&Write<KeyValue>>,
+        first: Slot,
+        world: &World<Self>,
+    ) -> Vec<(Slot, Value)> {
         let ledger = world.ledger();
         let slots = match by {
             Some(Write::Voted(slot, _)) => *slot..slot + 1,
             Some(Write::Snapshot(snapshot)) => first..snapshot.up_to,
             _ => 0..ledger.votes().end(),
         };
-        let here = |slot| world.place(server).and_then(|place| place.disk.vote(slot)).map(|vote| vote.entry.value());
+        let here = |slot| world.host(server).and_then(|place| place.disk.vote(slot)).map(|vote| vote.entry.value());
         let taken = |slot: Slot| {
             let here = here(slot);
             let cast = ledger.votes().of(slot).filter(move |cast| cast.acceptor == server);
             let gone = cast.map(|cast| &cast.vote.value).filter(move |value| Some(*value) != here.as_ref());
             let is_done = move |value: &Value| ledger.learned().of(slot).any(|learned| learned.value == *value);
-            let commands = gone.filter(move |value| !is_done(value) && Command::number_of(value).is_some());
+            let commands = gone.filter(move |value| !is_done(value) && ClientCommand::number_of(value).is_some());
             commands.map(move |value| (slot, value.clone()))
         };
         slots.flat_map(taken).collect()
     }
 
-    fn has(disk: &Durable<KeyValue>, slot: Slot, command: &Value) -> bool {
+    fn contains_command(disk: &Durable<KeyValue>, slot: Slot, command: &Value) -> bool {
         let is_it = |vote: &SlotVote| vote.entry.value() == *command;
         disk.vote(slot).is_some_and(is_it) || disk.votes_from(disk.first()).any(|(_, vote)| is_it(vote))
     }
 }
 
-impl Shown for Log {
-    type Lost = OfLog;
+impl Viewable for KeyValuePaxos {
+    type Lost = LogLossTracker;
 
     /// Asks the server that has applied the most slots.
     fn voters(world: &World<Self>) -> Vec<NodeId> {
-        let servers = NodeId::all(world.node_count()).filter_map(|id| world.place(id)?.running.as_ref()?.node.server());
+        let servers = NodeId::all(world.node_count()).filter_map(|id| world.host(id)?.running.as_ref()?.node.server());
         let most = servers.max_by_key(|server| server.commit());
         let known = most.map_or(&[][..], |server| server.voters_of(server.commit()));
         if known.is_empty() { NodeId::all(world.node_count()).collect() } else { known.to_vec() }
     }
 
-    fn inside(id: NodeId, place: &Place<Self>, config: &Config, voters: &[NodeId]) -> Inside {
+    fn node_details(id: NodeId, place: &NodeHost<Self>, config: &Config, voters: &[NodeId]) -> NodeDetails {
         let node = place.running.as_ref().map(|running| &running.node);
-        Inside {
+        NodeDetails {
             disk_promised: place.disk.promised,
             server: (!id.is_client()).then(|| ServerView {
                 votes: voters.contains(&id),
                 ..server(config, &place.disk, node.and_then(Self::server))
             }),
             client: id.is_client().then(|| client(place.disk.asked, node.and_then(Self::client))),
-            ..Inside::default()
+            ..NodeDetails::default()
         }
     }
 
@@ -126,8 +131,8 @@ impl Shown for Log {
         })
     }
 
-    fn led(world: &World<Self>) -> Vec<QuorumView> {
-        let role = |id: NodeId| Some(world.place(id)?.running.as_ref()?.node.server()?.role());
+    fn leader_quorums(world: &World<Self>) -> Vec<QuorumView> {
+        let role = |id: NodeId| Some(world.host(id)?.running.as_ref()?.node.server()?.role());
         let voters = Self::voters(world);
         let voter_count = voters.len() as u8;
         let need = match world.config().membership() {
@@ -135,7 +140,7 @@ impl Shown for Log {
             None => world.config().quorums.phase1,
         };
         let led = |id: NodeId| match role(id)? {
-            Role::Leader(leader) => {
+            MultiPaxosRole::Leader(leader) => {
                 let with_it = |id: &NodeId| world.ledger().highest(*id) == Some(leader.ballot);
                 let members: Vec<_> = voters.iter().copied().filter(with_it).collect();
                 // A deposed leader has no quorum once a majority has moved to a higher ballot.
@@ -148,7 +153,7 @@ impl Shown for Log {
     }
 
     fn log(world: &World<Self>) -> Option<LogView> {
-        let servers: Vec<_> = NodeId::all(world.node_count()).filter_map(|id| Some((id, world.place(id)?))).collect();
+        let servers: Vec<_> = NodeId::all(world.node_count()).filter_map(|id| Some((id, world.host(id)?))).collect();
         let end = servers
             .iter()
             .map(|(_, place)| place.disk.end())
@@ -159,14 +164,14 @@ impl Shown for Log {
         let slot = |slot: Slot| SlotView {
             chosen: world::chosen_in(slot, world.ledger(), world.config().quorums)
                 .first()
-                .and_then(|chosen| of_value(&chosen.vote.value)),
+                .and_then(|chosen| entry_from_value(&chosen.vote.value)),
             servers: servers.iter().map(|(id, place)| cell(place, *id, slot, world.ledger())).collect(),
         };
         Some(LogView { from, slots: (from..end).map(slot).collect() })
     }
 }
 
-fn of_candidate(config: &Config, server: &Server<KeyValue>, candidate: &Candidate) -> CandidateView {
+fn candidate_view(config: &Config, server: &Server<KeyValue>, candidate: &Candidate) -> CandidateView {
     let promises: Vec<NodeId> = candidate.promises.iter().copied().collect();
     // Only a fallback: a candidate with enough promises becomes leader immediately.
     let enough = (promises.len() as u8, promises.len() as u8);
@@ -178,9 +183,9 @@ fn server(config: &Config, disk: &Durable<KeyValue>, server: Option<&Server<KeyV
     let applied = server.map_or(&disk.snapshot().applied, |server| server.applied());
     ServerView {
         role: server.map(|server| match server.role() {
-            Role::Follower => RoleView::Follower,
-            Role::Candidate(candidate) => RoleView::Candidate(of_candidate(config, server, candidate)),
-            Role::Leader(leader) => RoleView::Leader(leader.ballot, leader.waiting.len()),
+            MultiPaxosRole::Follower => RoleView::Follower,
+            MultiPaxosRole::Candidate(candidate) => RoleView::Candidate(candidate_view(config, server, candidate)),
+            MultiPaxosRole::Leader(leader) => RoleView::Leader(leader.ballot, leader.waiting.len()),
         }),
         first: disk.first(),
         end: disk.end(),
@@ -201,8 +206,8 @@ fn server(config: &Config, disk: &Durable<KeyValue>, server: Option<&Server<KeyV
 
 fn lease(server: &Server<KeyValue>) -> Option<LeaseView> {
     match (server.role(), server.grant()) {
-        (Role::Leader(leader), _) if leader.lease.held.is_some() => Some(LeaseView::Held),
-        (Role::Leader(leader), _) if leader.lease.asked > 0 => Some(LeaseView::Asked),
+        (MultiPaxosRole::Leader(leader), _) if leader.lease.held.is_some() => Some(LeaseView::Held),
+        (MultiPaxosRole::Leader(leader), _) if leader.lease.asked > 0 => Some(LeaseView::Asked),
         (_, Some(grant)) => Some(LeaseView::Granted(grant.ballot)),
         _ => None,
     }
@@ -214,18 +219,18 @@ pub(super) fn store(applied: &Applied<KeyValue>) -> Vec<(Value, Value)> {
 }
 
 /// `asked` is the client's request count. `client` is `None` while the client is down.
-pub(super) fn client(asked: u32, client: Option<&Client>) -> ClientView {
-    let waits_for = client.and_then(Client::waits_for);
+pub(super) fn client(asked: u32, client: Option<&LogClient>) -> ClientView {
+    let waits_for = client.and_then(LogClient::waits_for);
     ClientView {
         asked,
         waits_for: waits_for.map(|command| (command.sequence, command.operation.clone())),
-        server: client.map(Client::server),
-        asks_again: client.is_some_and(Client::asks_again),
+        server: client.map(LogClient::server),
+        asks_again: client.is_some_and(LogClient::asks_again),
         program: None,
     }
 }
 
-fn cell(place: &Place<Log>, id: NodeId, slot: Slot, ledger: &Ledger) -> CellView {
+fn cell(place: &NodeHost<KeyValuePaxos>, id: NodeId, slot: Slot, ledger: &Ledger) -> CellView {
     let server = place.running.as_ref().and_then(|running| running.node.server());
     let commit = server.map_or(place.disk.first(), |server| server.commit());
     match place.disk.vote(slot) {
@@ -233,33 +238,33 @@ fn cell(place: &Place<Log>, id: NodeId, slot: Slot, ledger: &Ledger) -> CellView
         Some(vote) => {
             CellView::Vote { ballot: vote.ballot, counter: None, entry: entry(&vote.entry), applied: slot < commit }
         }
-        None => gone(id, slot, ledger).unwrap_or(CellView::Empty),
+        None => removed_cell(id, slot, ledger).unwrap_or(CellView::Empty),
     }
 }
 
 /// Looks up the server's last vote for `slot` in the ledger.
-fn gone(id: NodeId, slot: Slot, ledger: &Ledger) -> Option<CellView> {
+fn removed_cell(id: NodeId, slot: Slot, ledger: &Ledger) -> Option<CellView> {
     let votes = ledger.votes().of(slot).filter(|cast| cast.acceptor == id).map(|cast| &cast.vote);
     let vote = votes.max_by_key(|vote| vote.ballot)?;
-    Some(CellView::Gone { ballot: vote.ballot, counter: None, entry: of_value(&vote.value)? })
+    Some(CellView::Gone { ballot: vote.ballot, counter: None, entry: entry_from_value(&vote.value)? })
 }
 
 pub(super) fn is_no_op(value: &Value) -> bool {
-    Entry::is_no_op(value)
+    LogEntry::is_no_op(value)
 }
 
 /// Decodes a ledger value as a log entry.
-pub(super) fn of_value(value: &Value) -> Option<EntryView> {
-    Entry::of_value(value).as_ref().map(entry)
+pub(super) fn entry_from_value(value: &Value) -> Option<EntryView> {
+    LogEntry::of_value(value).as_ref().map(entry)
 }
 
-fn entry(entry: &Entry) -> EntryView {
+fn entry(entry: &LogEntry) -> EntryView {
     match entry {
-        Entry::NoOp => EntryView::NoOp,
-        Entry::Command(command) => of_command(command),
+        LogEntry::NoOp => EntryView::NoOp,
+        LogEntry::Command(command) => entry_from_command(command),
     }
 }
 
-pub(super) fn of_command(command: &Command) -> EntryView {
+pub(super) fn entry_from_command(command: &ClientCommand) -> EntryView {
     EntryView::Command { client: command.client, sequence: command.sequence, operation: command.operation.clone() }
 }

@@ -1,16 +1,16 @@
 //! Converts simulation types to views.
 
 use super::Sample;
-use super::reel::Look;
-use super::shown::{Inside, Shown};
+use super::reel::StateView;
+use super::shown::{NodeDetails, Viewable};
 use super::view::SLOTS_SHOWN;
 use super::{
-    ChosenView, EventView, Happening, MessageView, NetworkView, NodeView, Obstacle, QuorumView, TimerView, TraceView,
-    Words,
+    ChosenView, DeliveryObstacle, EventKind, EventView, MessageView, NetworkView, NodeView, QuorumView, TimerView,
+    TraceView, Words,
 };
 use crate::protocol::{Effect, NodeId, Protocol, Value};
 use crate::scenario::Bilingual;
-use crate::sim::{Event, Flight, Moment, Occurrence, Simulation};
+use crate::sim::{Event, Flight, Moment, SimEventKind, Simulation};
 use crate::world::World;
 
 /// Fills in a missing language from the other one.
@@ -20,7 +20,7 @@ pub(super) fn words(text: &Bilingual) -> Words {
 }
 
 /// Builds the trace of a message that has just been sent.
-pub(super) fn trace<P: Shown>(flight: &Flight<P::Message>, sent: Moment, sent_by: usize) -> TraceView {
+pub(super) fn trace<P: Viewable>(flight: &Flight<P::Message>, sent: Moment, sent_by: usize) -> TraceView {
     TraceView {
         name: flight.name,
         content: P::content(&flight.envelope.message),
@@ -35,10 +35,10 @@ pub(super) fn trace<P: Shown>(flight: &Flight<P::Message>, sent: Moment, sent_by
 }
 
 /// Builds an event's view, leaving `newly_chosen` and `newly_broken` empty.
-pub(super) fn event<P: Shown>(event: &Event<P>) -> EventView {
+pub(super) fn event<P: Viewable>(event: &Event<P>) -> EventView {
     let mut view = EventView {
         moment: event.moment,
-        what: happening(event),
+        what: event_kind(event),
         node: event.node,
         commanded: event.commanded,
         wanted: event.wanted,
@@ -49,7 +49,7 @@ pub(super) fn event<P: Shown>(event: &Event<P>) -> EventView {
         decided: Vec::new(),
         crashed_after: event.crashed_after,
         timer: match event.what {
-            Occurrence::Fired(timer) => P::timer_name(timer),
+            SimEventKind::Fired(timer) => P::timer_name(timer),
             _ => None,
         },
         newly_chosen: Vec::new(),
@@ -69,32 +69,32 @@ pub(super) fn event<P: Shown>(event: &Event<P>) -> EventView {
     view
 }
 
-fn happening<P: Protocol<Request = Value>>(event: &Event<P>) -> Happening {
+fn event_kind<P: Protocol<Request = Value>>(event: &Event<P>) -> EventKind {
     match &event.what {
-        Occurrence::Requested(value) => Happening::Proposed(value.clone()),
-        Occurrence::Delivered(id) => Happening::Delivered(*id),
-        Occurrence::Lost(id, cause, _) => Happening::Lost(*id, *cause),
-        Occurrence::Duplicated(id, copy) => Happening::Duplicated(*id, *copy),
-        Occurrence::Altered(id) => Happening::Altered(*id),
-        Occurrence::Held(id) => Happening::Held(*id),
-        Occurrence::Released(id) => Happening::Released(*id),
-        Occurrence::Fired(timer) => Happening::Fired(P::wait(*timer)),
-        Occurrence::Noticed(peer) => Happening::Noticed(*peer),
-        Occurrence::Paused(until) => Happening::Paused(*until),
-        Occurrence::Woke => Happening::Woke,
-        Occurrence::Crashed => Happening::Crashed,
-        Occurrence::Restarted => Happening::Restarted,
-        Occurrence::Wiped => Happening::Wiped,
-        Occurrence::Rewired { command, cut, healed } => {
-            Happening::Rewired { command: command.clone(), cut: cut.clone(), healed: healed.clone() }
+        SimEventKind::Requested(value) => EventKind::Proposed(value.clone()),
+        SimEventKind::Delivered(id) => EventKind::Delivered(*id),
+        SimEventKind::Lost(id, cause, _) => EventKind::Lost(*id, *cause),
+        SimEventKind::Duplicated(id, copy) => EventKind::Duplicated(*id, *copy),
+        SimEventKind::Altered(id) => EventKind::Altered(*id),
+        SimEventKind::Held(id) => EventKind::Held(*id),
+        SimEventKind::Released(id) => EventKind::Released(*id),
+        SimEventKind::Fired(timer) => EventKind::Fired(P::wait(*timer)),
+        SimEventKind::Noticed(peer) => EventKind::Noticed(*peer),
+        SimEventKind::Paused(until) => EventKind::Paused(*until),
+        SimEventKind::Woke => EventKind::Woke,
+        SimEventKind::Crashed => EventKind::Crashed,
+        SimEventKind::Restarted => EventKind::Restarted,
+        SimEventKind::Wiped => EventKind::Wiped,
+        SimEventKind::Rewired { command, cut, healed } => {
+            EventKind::Rewired { command: command.clone(), cut: cut.clone(), healed: healed.clone() }
         }
-        Occurrence::Broken(one, other) => Happening::Broken(*one, *other),
-        Occurrence::Set(command) => Happening::Set(command.clone()),
-        Occurrence::Impossible(command, error) => Happening::Impossible(command.clone(), error.clone()),
+        SimEventKind::Broken(one, other) => EventKind::Broken(*one, *other),
+        SimEventKind::Set(command) => EventKind::Set(command.clone()),
+        SimEventKind::Impossible(command, error) => EventKind::Impossible(command.clone(), error.clone()),
     }
 }
 
-pub(super) fn state<P: Shown>(state: &Simulation<P>, most_messages: usize) -> Look {
+pub(super) fn state<P: Viewable>(state: &Simulation<P>, most_messages: usize) -> StateView {
     let world = state.world();
     let chosen = chosen(world);
     let log = P::log(world);
@@ -106,13 +106,13 @@ pub(super) fn state<P: Shown>(state: &Simulation<P>, most_messages: usize) -> Lo
         members: chosen.voters.clone(),
         voter_count: world.node_count(),
     });
-    Look {
+    StateView {
         nodes: nodes(state),
         messages: messages(state, most_messages),
         cuts: world.cuts().iter().copied().collect(),
         connections: connections(world),
         groups: groups(world),
-        quorums: P::led(world).into_iter().chain(votes).collect(),
+        quorums: P::leader_quorums(world).into_iter().chain(votes).collect(),
         chosen,
         network: network(state),
         log,
@@ -121,7 +121,7 @@ pub(super) fn state<P: Shown>(state: &Simulation<P>, most_messages: usize) -> Lo
 
 /// Returns the messages in flight, in sending order. If there are more than `most`, returns a sample plus all held
 /// messages.
-fn messages<P: Shown>(state: &Simulation<P>, most: usize) -> Vec<MessageView> {
+fn messages<P: Viewable>(state: &Simulation<P>, most: usize) -> Vec<MessageView> {
     let sample = Sample::new(state.flights.len(), most);
     state
         .flights
@@ -131,10 +131,10 @@ fn messages<P: Shown>(state: &Simulation<P>, most: usize) -> Vec<MessageView> {
         .collect()
 }
 
-fn message<P: Shown>(id: u32, flight: &Flight<P::Message>, state: &Simulation<P>) -> MessageView {
+fn message<P: Viewable>(id: u32, flight: &Flight<P::Message>, state: &Simulation<P>) -> MessageView {
     let world = state.world();
     let name = flight.name;
-    let receiver_up = world.place(name.to).is_some_and(|place| place.running.is_some());
+    let receiver_up = world.host(name.to).is_some_and(|place| place.running.is_some());
     MessageView {
         id,
         name,
@@ -145,24 +145,24 @@ fn message<P: Shown>(id: u32, flight: &Flight<P::Message>, state: &Simulation<P>
         copy: flight.copy > 0,
         ahead: state.ahead_of(id),
         undeliverable: if world.cuts().contains(&(name.from, name.to)) {
-            Some(Obstacle::LinkCut)
+            Some(DeliveryObstacle::LinkCut)
         } else if !receiver_up {
-            Some(Obstacle::ReceiverDown)
+            Some(DeliveryObstacle::ReceiverDown)
         } else {
-            (!state.is_next(id)).then_some(Obstacle::NotNext)
+            (!state.is_next(id)).then_some(DeliveryObstacle::NotNext)
         },
     }
 }
 
-fn nodes<P: Shown>(state: &Simulation<P>) -> Vec<NodeView> {
+fn nodes<P: Viewable>(state: &Simulation<P>) -> Vec<NodeView> {
     let world = state.world();
     let voters = P::voters(world);
     world
         .ids()
         .filter_map(|id| {
-            let place = world.place(id)?;
-            let Inside { disk_promised, disk_vote, memory, server, client } =
-                P::inside(id, place, world.config(), &voters);
+            let place = world.host(id)?;
+            let NodeDetails { disk_promised, disk_vote, memory, server, client } =
+                P::node_details(id, place, world.config(), &voters);
             Some(NodeView {
                 id,
                 up: place.running.is_some(),
@@ -179,7 +179,7 @@ fn nodes<P: Shown>(state: &Simulation<P>) -> Vec<NodeView> {
         .collect()
 }
 
-fn timers<P: Shown>(state: &Simulation<P>, id: NodeId) -> Vec<TimerView> {
+fn timers<P: Viewable>(state: &Simulation<P>, id: NodeId) -> Vec<TimerView> {
     let of_node = state.timers().iter().filter(|((node, _), _)| *node == id);
     let mut timers: Vec<_> = of_node
         .map(|((_, timer), armed)| TimerView {
@@ -193,7 +193,7 @@ fn timers<P: Shown>(state: &Simulation<P>, id: NodeId) -> Vec<TimerView> {
     timers
 }
 
-fn isolated<P: Shown>(world: &World<P>, id: NodeId) -> bool {
+fn isolated<P: Viewable>(world: &World<P>, id: NodeId) -> bool {
     let mut others = world.ids().filter(|other| *other != id).peekable();
     let cut = |from, to| world.cuts().contains(&(from, to));
     others.peek().is_some() && others.all(|other| cut(id, other) && cut(other, id))
@@ -201,7 +201,7 @@ fn isolated<P: Shown>(world: &World<P>, id: NodeId) -> bool {
 
 /// Returns the groups of nodes that two-way network links connect, directly or indirectly. The list is empty if there
 /// is only one group.
-fn groups<P: Shown>(world: &World<P>) -> Vec<Vec<NodeId>> {
+fn groups<P: Viewable>(world: &World<P>) -> Vec<Vec<NodeId>> {
     if world.cuts().is_empty() {
         return Vec::new();
     }
@@ -224,7 +224,7 @@ fn groups<P: Shown>(world: &World<P>) -> Vec<Vec<NodeId>> {
 }
 
 /// Pairs of nodes whose connection is open at both ends.
-fn connections<P: Shown>(world: &World<P>) -> Vec<(NodeId, NodeId)> {
+fn connections<P: Viewable>(world: &World<P>) -> Vec<(NodeId, NodeId)> {
     let open = world.network().streams().iter().filter(|(_, _, way)| way.is_open());
     let mut open: Vec<(NodeId, NodeId)> = open.map(|(from, to, _)| (from, to)).collect();
     open.sort_unstable();
@@ -233,7 +233,7 @@ fn connections<P: Shown>(world: &World<P>) -> Vec<(NodeId, NodeId)> {
 }
 
 /// Returns the chosen values of the last [`SLOTS_SHOWN`] slots, according to the ledger.
-fn chosen<P: Shown>(world: &World<P>) -> Vec<ChosenView> {
+fn chosen<P: Viewable>(world: &World<P>) -> Vec<ChosenView> {
     let end = world.ledger().end();
     let quorums = P::quorums(world.config());
     let slots = end.saturating_sub(SLOTS_SHOWN)..end;
@@ -241,7 +241,7 @@ fn chosen<P: Shown>(world: &World<P>) -> Vec<ChosenView> {
     all.map(|chosen| ChosenView { slot: chosen.slot, vote: chosen.vote, voters: chosen.voters }).collect()
 }
 
-fn network<P: Shown>(state: &Simulation<P>) -> NetworkView {
+fn network<P: Viewable>(state: &Simulation<P>) -> NetworkView {
     let profile = state.profile();
     NetworkView {
         seed: state.setup().seed,

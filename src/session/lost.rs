@@ -2,115 +2,120 @@
 //!
 //! When two protocols are compared, such a loss can reveal a difference long before another command fills the slot.
 
-use super::shown::Shown;
+use super::shown::Viewable;
 use crate::protocol::{Effect, Map, NodeId, Protocol, Slot, Value};
-use crate::sim::{Event, Occurrence, Simulation};
+use crate::sim::{Event, SimEventKind, Simulation};
 use crate::world::World;
 use std::fmt::Debug;
 
 /// A command that has vanished from the last disk that held it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct Lost {
+pub(super) struct LostCommand {
     /// The index of the event that lost the command.
-    place: usize,
+    event: usize,
     pub tick: u64,
     /// The slot that last held the command.
     pub slot: Slot,
     /// The command as a ledger value.
     pub value: Value,
     /// The index and tick of the event that wrote the command to a disk again.
-    again: Option<(usize, u64)>,
+    restored: Option<(usize, u64)>,
 }
 
-impl Lost {
+impl LostCommand {
     /// Whether the command was missing from every disk at the end of `tick`.
     pub fn is_gone_at(&self, tick: u64) -> bool {
-        self.tick <= tick && self.again.is_none_or(|(_, again)| again > tick)
+        self.tick <= tick && self.restored.is_none_or(|(_, again)| again > tick)
     }
 }
 
 /// Tracks lost commands event by event.
-pub(super) trait Losses<P: Protocol>: Clone + Default + Debug {
+pub(super) trait LossTracker<P: Protocol>: Clone + Default + Debug {
     /// Records an event, given its index and the state after it.
     fn note(&mut self, place: usize, event: &Event<P>, state: &Simulation<P>);
     /// Forgets the events from this index on. `state` is the state after the remaining events.
-    fn cut_back(&mut self, place: usize, state: &Simulation<P>);
-    fn all(&self) -> &[Lost];
+    fn truncate(&mut self, place: usize, state: &Simulation<P>);
+    fn all(&self) -> &[LostCommand];
 }
 
 /// For protocols without a log.
-impl<P: Protocol> Losses<P> for () {
+impl<P: Protocol> LossTracker<P> for () {
     fn note(&mut self, _place: usize, _event: &Event<P>, _state: &Simulation<P>) {}
 
-    fn cut_back(&mut self, _place: usize, _state: &Simulation<P>) {}
+    fn truncate(&mut self, _place: usize, _state: &Simulation<P>) {}
 
-    fn all(&self) -> &[Lost] {
+    fn all(&self) -> &[LostCommand] {
         &[]
     }
 }
 
 /// A protocol whose servers keep a log.
-pub(super) trait KeepsLog: Shown {
+pub(super) trait KeepsLog: Viewable {
     /// Returns the first log slot on the disk. A snapshot covers the earlier slots.
-    fn first(disk: &Self::Durable) -> Slot;
+    fn first_slot(disk: &Self::Durable) -> Slot;
     /// Returns the command that `write` adds to the log.
-    fn put(write: &Self::Write) -> Option<Value>;
+    fn added_command(write: &Self::Write) -> Option<Value>;
     /// Whether `write` can remove commands from the log.
-    fn takes(write: &Self::Write) -> bool;
+    fn may_remove(write: &Self::Write) -> bool;
     /// Returns the unapplied commands, with their slots, that the write `by` removed from the server's disk. `by` is
     /// `None` for a wipe. `first` is the first log slot before the write.
-    fn taken(server: NodeId, by: Option<&Self::Write>, first: Slot, world: &World<Self>) -> Vec<(Slot, Value)>;
+    fn removed_commands(
+        server: NodeId,
+        by: Option<&Self::Write>,
+        first: Slot,
+        world: &World<Self>,
+    ) -> Vec<(Slot, Value)>;
     /// Whether the log on `disk` contains `command` anywhere. `slot` is checked first.
-    fn has(disk: &Self::Durable, slot: Slot, command: &Value) -> bool;
+    fn contains_command(disk: &Self::Durable, slot: Slot, command: &Value) -> bool;
 }
 
 #[derive(Clone, Default, Debug)]
-pub(super) struct OfLog {
-    lost: Vec<Lost>,
+pub(super) struct LogLossTracker {
+    lost: Vec<LostCommand>,
     /// The first slot of the log on each server's disk.
-    firsts: Map<NodeId, Slot>,
+    first_slots: Map<NodeId, Slot>,
 }
 
-impl<P: KeepsLog> Losses<P> for OfLog {
+impl<P: KeepsLog> LossTracker<P> for LogLossTracker {
     fn note(&mut self, place: usize, event: &Event<P>, state: &Simulation<P>) {
         let Some(server) = event.node.filter(|node| !node.is_client()) else { return };
         let tick = event.moment.tick;
         for performed in &event.performed {
             let Effect::Persist(write) = &performed.effect else { continue };
-            self.put::<P>(write, (place, tick));
-            if P::takes(write) {
-                self.take(place, tick, server, Some(write), state);
+            self.record_write::<P>(write, (place, tick));
+            if P::may_remove(write) {
+                self.record_removal(place, tick, server, Some(write), state);
             }
         }
-        if matches!(event.what, Occurrence::Wiped) {
-            self.take(place, tick, server, None, state);
+        if matches!(event.what, SimEventKind::Wiped) {
+            self.record_removal(place, tick, server, None, state);
         }
     }
 
-    fn cut_back(&mut self, place: usize, state: &Simulation<P>) {
-        self.lost.retain(|lost| lost.place < place);
+    fn truncate(&mut self, place: usize, state: &Simulation<P>) {
+        self.lost.retain(|lost| lost.event < place);
         self.lost.iter_mut().for_each(|lost| {
-            lost.again.take_if(|(again, _)| *again >= place);
+            lost.restored.take_if(|(again, _)| *again >= place);
         });
-        self.firsts = firsts(state.world());
+        self.first_slots = firsts(state.world());
     }
 
-    fn all(&self) -> &[Lost] {
+    fn all(&self) -> &[LostCommand] {
         &self.lost
     }
 }
 
-impl OfLog {
-    fn put<P: KeepsLog>(&mut self, write: &P::Write, again: (usize, u64)) {
-        let mut lost = self.lost.iter_mut().filter(|lost| lost.again.is_none()).peekable();
+impl LogLossTracker {
+    fn record_write<P: KeepsLog>(&mut self, write: &P::Write, again: (usize, u64)) {
+        let mut lost = self.lost.iter_mut().filter(|lost| lost.restored.is_none()).peekable();
         if lost.peek().is_none() {
             return;
         }
-        let command = P::put(write);
-        lost.filter(|lost| Some(&lost.value) == command.as_ref()).for_each(|lost| lost.again = Some(again));
+        let command = P::added_command(write);
+        lost.filter(|lost| Some(&lost.value) == command.as_ref()).for_each(|lost| lost.restored = Some(again));
     }
 
-    fn take<P: KeepsLog>(
+    fn record_removal<P: KeepsLog>(
         &mut self,
         place: usize,
         tick: u64,
@@ -119,20 +124,20 @@ impl OfLog {
         state: &Simulation<P>,
     ) {
         let world = state.world();
-        let first = self.firsts.get(&server).copied().unwrap_or_default();
-        for (slot, value) in P::taken(server, by, first, world) {
-            let mut disks = world.ids().filter_map(|id| world.place(id)).map(|place| &place.disk);
-            let is_known = self.lost.iter().any(|lost| lost.again.is_none() && lost.value == value);
-            if !is_known && !disks.any(|disk| P::has(disk, slot, &value)) {
-                self.lost.push(Lost { place, tick, slot, value, again: None });
+        let first = self.first_slots.get(&server).copied().unwrap_or_default();
+        for (slot, value) in P::removed_commands(server, by, first, world) {
+            let mut disks = world.ids().filter_map(|id| world.host(id)).map(|place| &place.disk);
+            let is_known = self.lost.iter().any(|lost| lost.restored.is_none() && lost.value == value);
+            if !is_known && !disks.any(|disk| P::contains_command(disk, slot, &value)) {
+                self.lost.push(LostCommand { event: place, tick, slot, value, restored: None });
             }
         }
-        if let Some(place) = world.place(server) {
-            self.firsts.insert(server, P::first(&place.disk));
+        if let Some(place) = world.host(server) {
+            self.first_slots.insert(server, P::first_slot(&place.disk));
         }
     }
 }
 
 fn firsts<P: KeepsLog>(world: &World<P>) -> Map<NodeId, Slot> {
-    world.ids().filter_map(|id| Some((id, P::first(&world.place(id)?.disk)))).collect()
+    world.ids().filter_map(|id| Some((id, P::first_slot(&world.host(id)?.disk)))).collect()
 }

@@ -1,10 +1,10 @@
 //! Recovers facts that no server can know: commits that Zab lost, and the contents of forged messages.
 
-use super::{Happening, History, ReasonView, TraceView};
+use super::{EventKind, ReasonView, RunHistory, TraceView};
 use crate::protocol::zab::{Durable, KeyValue, Reason, Zab, Zxid};
-use crate::protocol::zookeeper::Tree;
+use crate::protocol::zookeeper::ZooKeeperService;
 use crate::protocol::{NodeId, Slot, Transaction, Value};
-use crate::scenario::Used;
+use crate::scenario::ScenarioService;
 use crate::sim::Simulation;
 use crate::world::World;
 use std::cell::LazyCell;
@@ -21,16 +21,16 @@ pub(crate) struct LostCommit {
 }
 
 #[cfg_attr(not(any(feature = "page", feature = "cli")), allow(dead_code))]
-impl History<'_> {
+impl RunHistory<'_> {
     /// Returns a message with its content after `position` events. [`Self::message`] returns the content as sent.
     pub(crate) fn message_at(self, id: u32, position: usize) -> Option<Rc<TraceView>> {
         let sent = self.message(id)?;
         let end = self.ended_by(id).map_or(position, |end| end.min(position));
         let since_sent = &self.noted()[self.noted().partition_point(|noted| noted.place <= sent.sent_by)..];
         let alteration = (since_sent.iter().take_while(|noted| noted.place < end).filter(|noted| noted.commanded))
-            .find(|noted| self.event(noted.place).is_some_and(|event| event.what == Happening::Altered(id)));
+            .find(|noted| self.event(noted.place).is_some_and(|event| event.what == EventKind::Altered(id)));
         let Some(index) = alteration.map(|noted| noted.place) else { return Some(sent) };
-        let look = self.reel.state_at(index + 1, self.moments()[index]).look(self.message_count());
+        let look = self.timeline.state_at(index + 1, self.moments()[index]).view(self.message_count());
         let content = look.messages.iter().find(|message| message.id == id)?.content.clone();
         Some(Rc::new(TraceView { content, ..(*sent).clone() }))
     }
@@ -38,14 +38,14 @@ impl History<'_> {
     /// Returns the last commit that `leader` has lost after the event at index `event`. With a `learner`, only commits
     /// in that server's history count.
     pub(crate) fn lost_commit(self, event: usize, leader: NodeId, learner: Option<NodeId>) -> Option<LostCommit> {
-        let state = self.reel.state_at(event + 1, *self.moments().get(event)?);
-        if let Some(run) = state.as_any().downcast_ref::<Simulation<Zab<Tree>>>() {
+        let state = self.timeline.state_at(event + 1, *self.moments().get(event)?);
+        if let Some(run) = state.as_any().downcast_ref::<Simulation<Zab<ZooKeeperService>>>() {
             return self.last_lost(run.world(), event, leader, learner);
         }
         self.last_lost(state.as_any().downcast_ref::<Simulation<Zab<KeyValue>>>()?.world(), event, leader, learner)
     }
 
-    fn last_lost<S: Used>(
+    fn last_lost<S: ScenarioService>(
         self,
         world: &World<Zab<S>>,
         event: usize,
@@ -83,11 +83,16 @@ impl History<'_> {
 
     /// Traces the snapshot that `server` installed back to logs. Returns the sender's history at the time of sending,
     /// then the history behind the sender's own snapshot, and so on.
-    fn snapshot_sources<S: Used>(self, world: &World<Zab<S>>, event: usize, server: NodeId) -> Vec<Durable<S>> {
+    fn snapshot_sources<S: ScenarioService>(
+        self,
+        world: &World<Zab<S>>,
+        event: usize,
+        server: NodeId,
+    ) -> Vec<Durable<S>> {
         let own = history_of(world, server).map(|history| (event, server, history.clone()));
         let chain = std::iter::successors(own, |(event, server, history)| {
             let snap = self.installed_snap(*event, *server, history.first())?;
-            let state = self.reel.state_at(snap.sent_by + 1, self.moments()[snap.sent_by]);
+            let state = self.timeline.state_at(snap.sent_by + 1, self.moments()[snap.sent_by]);
             let earlier = state.as_any().downcast_ref::<Simulation<Zab<S>>>()?.world();
             Some((snap.sent_by, snap.name.from, history_of(earlier, snap.name.from)?.clone()))
         });
@@ -105,20 +110,20 @@ impl History<'_> {
         };
         let mut events = (0..=last).rev().filter_map(|index| self.event(index));
         let event = events.find(|event| event.node == Some(server) && event.reasons.iter().any(installs))?;
-        let Happening::Delivered(id) = event.what else { return None };
+        let EventKind::Delivered(id) = event.what else { return None };
         self.message(id)
     }
 }
 
 /// Returns a server's history, including writes that have not reached its disk yet.
-fn history_of<S: Used>(world: &World<Zab<S>>, server: NodeId) -> Option<&Durable<S>> {
-    let place = world.place(server)?;
+fn history_of<S: ScenarioService>(world: &World<Zab<S>>, server: NodeId) -> Option<&Durable<S>> {
+    let place = world.host(server)?;
     let running = place.running.as_ref().and_then(|running| running.node.server());
     Some(running.map_or(&place.disk, |server| server.disk()))
 }
 
 /// Compares contents, because wiped servers reuse zxids. A snapshot records only its last zxid.
-fn may_contain<S: Used>(history: &Durable<S>, slot: Slot, txn: &Transaction) -> bool {
+fn may_contain<S: ScenarioService>(history: &Durable<S>, slot: Slot, txn: &Transaction) -> bool {
     match history.at(slot) {
         Some(logged) => logged.transaction() == *txn,
         None => slot < history.first() && Zxid::new(txn.epoch, txn.counter) <= history.last_of(history.first()),

@@ -59,23 +59,24 @@ mod zab;
 mod zookeeper;
 
 pub use crate::sim::digest_text;
-pub use beside::{Difference, Differing};
+pub use beside::{DifferenceKind, RunDifference};
 pub use check::{
-    COVERED, Check, CheckFrom, CheckProgress, CheckRefusal, CheckResult, CheckSchedule, CheckVerdict, SAMPLE_RUNS,
+    COVERED, CheckFrom, CheckProgress, CheckRefusal, CheckResult, CheckSchedule, CheckVerdict, SAMPLE_RUNS,
+    SessionCheck,
 };
 pub(crate) use crowd::Sample;
 pub use example::{Example, Need};
 pub use expectation::ExpectationView;
-pub use history::{History, Noted};
+pub use history::{NotableEvent, RunHistory};
 pub use omission::Omission;
-pub use record::{LinkOptions, Opened};
+pub use record::{LinkOptions, OpenedLink};
 pub use view::*;
 
 use crate::protocol::Projection;
-use crate::scenario::{Beside, Bilingual, Item, MAX_TICK, Scenario, What};
-use crate::sim::{self, Command, CommandError, Moment, Run};
-use branch::{Branch, Line};
-use reel::{Look, State};
+use crate::scenario::{Bilingual, ComparisonMode, MAX_TICK, Scenario, ScriptLine, Statement};
+use crate::sim::{self, Command, CommandError, Moment, RunLength};
+use branch::{Branch, BranchLine};
+use reel::{AnyState, StateView};
 use std::rc::Rc;
 use undo::Undone;
 
@@ -87,45 +88,45 @@ pub const MAX_BRANCHES: usize = 64;
 pub struct Session {
     scenario: Rc<Scenario>,
     branches: Vec<Branch>,
-    shown: usize,
-    cursor: Cursor,
+    current_branch: usize,
+    cursor: RunCursor,
     undone: Vec<Undone>,
-    other: Option<beside::Other>,
+    comparison: Option<beside::ComparisonRun>,
 }
 
 /// The point of the current branch that views show.
 #[derive(Clone, Debug)]
-struct Cursor {
+struct RunCursor {
     /// The current time, between the previous event (inclusive) and the next.
     moment: Moment,
     /// The number of events before the cursor.
     position: usize,
-    state: Rc<dyn State>,
+    state: Rc<dyn AnyState>,
 }
 
 impl Session {
     /// Creates a run with all of the scenario's branches. The cursor is at the start of the first branch.
     pub fn new(scenario: Scenario) -> Self {
-        Self::with_hands(scenario, &[])
+        Self::with_manual_lines(scenario, &[])
     }
 
     /// Like [`Session::new`], with one flag per line that says whether the user entered it.
-    fn with_hands(scenario: Scenario, by_hand: &[bool]) -> Self {
+    fn with_manual_lines(scenario: Scenario, by_hand: &[bool]) -> Self {
         let by_hand = &mut by_hand.iter().copied();
         let lines = record::lines_of(&scenario.body, by_hand);
         let main = Branch::new(&scenario.settings, lines);
-        let start = main.reel.state_at(0, Moment::default());
+        let start = main.timeline.state_at(0, Moment::default());
         let mut session = Self {
             branches: vec![main],
-            shown: 0,
-            cursor: Cursor { moment: Moment::default(), position: 0, state: start },
+            current_branch: 0,
+            cursor: RunCursor { moment: Moment::default(), position: 0, state: start },
             undone: Vec::new(),
-            other: None,
+            comparison: None,
             scenario: Rc::new(scenario),
         };
         session.open_sections(by_hand);
         session.seek_position(0);
-        session.begin_beside();
+        session.restart_comparison();
         session
     }
 
@@ -156,24 +157,24 @@ impl Session {
         self.view_from(&self.cursor_at(position), usize::MAX)
     }
 
-    fn cursor_at(&self, position: usize) -> Cursor {
+    fn cursor_at(&self, position: usize) -> RunCursor {
         let position = position.min(self.branch().event_count());
         let moment = self.last_moment(position);
-        let state = self.branch().reel.state_at(position, moment);
-        Cursor { moment, position, state }
+        let state = self.branch().timeline.state_at(position, moment);
+        RunCursor { moment, position, state }
     }
 
-    fn view_from(&self, cursor: &Cursor, most_messages: usize) -> View {
+    fn view_from(&self, cursor: &RunCursor, most_messages: usize) -> View {
         let branch = self.branch();
         let settings = &self.scenario.settings;
-        let Look { nodes, messages, cuts, connections, groups, chosen, quorums, network, log } =
-            cursor.state.look(most_messages);
+        let StateView { nodes, messages, cuts, connections, groups, chosen, quorums, network, log } =
+            cursor.state.view(most_messages);
         View {
             moment: cursor.moment,
             position: cursor.position,
             frontier: self.frontier(),
             event_count: branch.event_count(),
-            next_tick: self.next_tick(cursor.position).into_iter().chain(self.due_beside()).min(),
+            next_tick: self.next_tick(cursor.position).into_iter().chain(self.next_comparison_tick()).min(),
             protocol: settings.protocol,
             node_count: settings.node_count,
             voter_count: settings.voter_count(),
@@ -182,12 +183,12 @@ impl Session {
             caption: self.caption(cursor),
             manual: settings.manual,
             voters_fixed: settings.voters_fixed(),
-            proposers: settings.asked(),
+            proposers: settings.request_targets(),
             undo: self.undoable().map(|(_, command)| command.clone()),
             redo: self.undone.last().map(|undone| undone.command().clone()),
             branches: self.branches.iter().map(branch_view).collect(),
-            branch: self.shown,
-            properties: cursor.state.judge(&branch.chronicle),
+            branch: self.current_branch,
+            properties: cursor.state.property_views(&branch.event_index),
             nodes,
             messages,
             cuts,
@@ -211,18 +212,18 @@ impl Session {
     }
 
     /// Returns the history of the current branch, including events after the cursor.
-    pub fn history(&self) -> History<'_> {
+    pub fn history(&self) -> RunHistory<'_> {
         self.branch().history()
     }
 
     /// Returns the error that [`Session::execute`] would return for `command`, if any.
     pub fn refusal(&self, command: &Command) -> Option<CommandError> {
         let is_ambiguous = match self.scenario.settings.beside {
-            Some(Beside::Protocol(_)) => command.is_of_one_protocol(),
-            Some(Beside::Variant(_)) => command.names_message(),
+            Some(ComparisonMode::Protocol(_)) => command.is_of_one_protocol(),
+            Some(ComparisonMode::Variant(_)) => command.names_message(),
             None => false,
         };
-        let error = is_ambiguous.then_some(CommandError::MessageOfTwo).or_else(|| self.bounds().err());
+        let error = is_ambiguous.then_some(CommandError::MessageOfTwo).or_else(|| self.check_limits().err());
         error.or_else(|| self.cursor.state.refusal(command))
     }
 
@@ -232,7 +233,7 @@ impl Session {
     /// due.
     pub fn step(&mut self) -> bool {
         let own = self.next_tick(self.cursor.position);
-        if let Some(tick) = self.due_beside().filter(|tick| own.is_none_or(|own| *tick < own)) {
+        if let Some(tick) = self.next_comparison_tick().filter(|tick| own.is_none_or(|own| *tick < own)) {
             self.seek(Moment::after_tick(tick));
             return true;
         }
@@ -242,7 +243,7 @@ impl Session {
                 // A final `run` line can advance time without an event.
                 let moment = self.frontier();
                 let moved = moment > self.cursor.moment;
-                self.stand(self.cursor.position, moment);
+                self.set_cursor(self.cursor.position, moment);
                 return moved;
             }
         }
@@ -259,7 +260,7 @@ impl Session {
             }
             None => {
                 let moved = self.cursor.moment > Moment::default();
-                self.stand(0, Moment::default());
+                self.set_cursor(0, Moment::default());
                 moved
             }
         }
@@ -277,16 +278,16 @@ impl Session {
         // The scenario format cannot express later ticks.
         let moment = Moment { tick: moment.tick.min(MAX_TICK), ..moment };
         while self.branch_mut().advance(moment) {}
-        let position = self.branch().reel.position_at(moment);
+        let position = self.branch().timeline.position_at(moment);
         let last = self.last_moment(position);
         let events = if last.tick == moment.tick { last.events } else { 0 };
-        self.stand(position, Moment { tick: moment.tick, events });
+        self.set_cursor(position, Moment { tick: moment.tick, events });
     }
 
     /// Moves to the state after `position` events, clamped to the frontier.
     pub fn seek_position(&mut self, position: usize) {
         let position = position.min(self.branch().event_count());
-        self.stand(position, self.last_moment(position));
+        self.set_cursor(position, self.last_moment(position));
     }
 
     /// Switches branches. The cursor keeps its moment, clamped to the new branch's frontier. Returns false if the
@@ -295,9 +296,9 @@ impl Session {
         if branch >= self.branches.len() {
             return false;
         }
-        self.shown = branch;
+        self.current_branch = branch;
         self.seek(self.cursor.moment.min(self.branch().frontier()));
-        self.begin_beside();
+        self.restart_comparison();
         true
     }
 
@@ -317,79 +318,80 @@ impl Session {
             self.add_line(command);
         }
         self.undone.clear();
-        debug_assert!(self.is_in_order(), "{}", self.text(true));
+        debug_assert!(self.branches_are_consistent(), "{}", self.text(true));
         self.step();
-        self.begin_beside();
+        self.restart_comparison();
         Ok(())
     }
 
     /// Whether a simulated event or a fork lies after the cursor.
     fn in_the_past(&self) -> bool {
         let now = self.cursor.moment;
-        let leaves_later = |branch: &Branch| branch.parent.is_some_and(|fork| fork.0 == self.shown && fork.1 > now);
+        let leaves_later =
+            |branch: &Branch| branch.parent.is_some_and(|fork| fork.0 == self.current_branch && fork.1 > now);
         self.cursor.position < self.branch().event_count()
             || self.branch().parent.is_some_and(|(_, fork)| fork > now)
             || self.branches.iter().any(leaves_later)
     }
 
-    fn bounds(&self) -> Result<(), CommandError> {
+    fn check_limits(&self) -> Result<(), CommandError> {
         if self.branch().event_count() >= sim::MAX_EVENTS && !self.in_the_past() {
             return Err(CommandError::TooManyEvents(sim::MAX_EVENTS));
         }
         if self.in_the_past() && self.branches.len() >= MAX_BRANCHES {
             return Err(CommandError::TooManyBranches(MAX_BRANCHES));
         }
-        self.room_in_text()
+        self.check_text_capacity()
     }
 
     /// Returns the branch's lines with `command` inserted at the cursor.
-    fn lines_with(&self, command: Command, keep_later_by_hand: bool) -> Vec<Line> {
+    fn lines_with(&self, command: Command, keep_later_by_hand: bool) -> Vec<BranchLine> {
         let (branch, state, now) = (self.branch(), &self.cursor.state, self.cursor.moment);
         let done = state.next_entry();
         let mut lines = branch.lines[..done].to_vec();
         // At the end of a manual run, a command needs no time: it follows the previous one after a fixed delay.
         let paced =
             self.scenario.settings.manual && done == branch.lines.len() && now == state.now().max(state.entry_base());
-        let item = Item { at: (!paced).then_some(now), what: What::Command(command), line: 0 };
-        lines.push(Line { item, by_hand: true, displaced: None });
-        let later = branch.lines[done..].iter().filter(|line| keep_later_by_hand || !line.by_hand);
+        let item = ScriptLine { at: (!paced).then_some(now), what: Statement::Command(command), line: 0 };
+        lines.push(BranchLine { item, is_manual: true, interrupted_run: None });
+        let later = branch.lines[done..].iter().filter(|line| keep_later_by_hand || !line.is_manual);
         lines.extend(later.cloned());
         if let Some(next) = lines.get_mut(done + 1) {
             let before = next.item.clone();
             fix_end_of_run(&mut next.item, state.entry_base(), now);
-            lines[done].displaced = (lines[done + 1].item != before).then_some(before);
+            lines[done].interrupted_run = (lines[done + 1].item != before).then_some(before);
         }
         lines
     }
 
     fn add_line(&mut self, command: Command) {
         let (position, moment) = (self.cursor.position, self.cursor.moment);
-        self.tell_as_done(self.shown, self.cursor.state.next_entry(), moment);
-        let lines = self.in_own_words(self.shown, self.lines_with(command, true));
+        self.clamp_executed_lines(self.current_branch, self.cursor.state.next_entry(), moment);
+        let lines = self.retime_own_lines(self.current_branch, self.lines_with(command, true));
         self.branch_mut().rewrite(position, moment, usize::MAX, lines);
     }
 
     fn open_branch(&mut self, command: Command) {
         let (position, moment, done) = (self.cursor.position, self.cursor.moment, self.cursor.state.next_entry());
-        self.tell_as_done(self.shown, done, moment);
+        self.clamp_executed_lines(self.current_branch, done, moment);
         let lines = self.lines_with(command, false);
         let mut branch = self.branch().clone();
-        branch.parent = Some((self.shown, moment));
+        branch.parent = Some((self.current_branch, moment));
         branch.shared = if moment == Moment::default() { 0 } else { done };
         self.branches.push(branch);
-        self.shown = self.branches.len() - 1;
-        let lines = self.in_own_words(self.shown, lines);
+        self.current_branch = self.branches.len() - 1;
+        let lines = self.retime_own_lines(self.current_branch, lines);
         self.branch_mut().rewrite(position, moment, usize::MAX, lines);
     }
 
     // ----- helpers
 
     fn branch(&self) -> &Branch {
-        &self.branches[self.shown]
+        &self.branches[self.current_branch]
     }
 
     fn branch_mut(&mut self) -> &mut Branch {
-        &mut self.branches[self.shown]
+        &mut self.branches[self.current_branch]
     }
 
     /// Returns the later of the branch's frontier and the cursor's moment.
@@ -398,52 +400,52 @@ impl Session {
     }
 
     fn next_tick(&self, position: usize) -> Option<u64> {
-        match self.branch().reel.moments().get(position) {
+        match self.branch().timeline.moments().get(position) {
             Some(moment) => Some(moment.tick),
-            None => self.branch().reel.next_tick(),
+            None => self.branch().timeline.next_tick(),
         }
     }
 
     /// Returns the moment right after the first `position` events.
     fn last_moment(&self, position: usize) -> Moment {
-        let moments = self.branch().reel.moments();
+        let moments = self.branch().timeline.moments();
         position.checked_sub(1).and_then(|last| moments.get(last)).copied().unwrap_or_default()
     }
 
-    fn stand(&mut self, position: usize, moment: Moment) {
+    fn set_cursor(&mut self, position: usize, moment: Moment) {
         if position == self.branch().event_count() {
-            self.branch_mut().settle(moment);
+            self.branch_mut().execute_due_lines(moment);
         }
         let branch = self.branch();
         // The start and the frontier need no replay, so there are no event views to cache.
         let state = match (1..branch.event_count()).contains(&position) {
-            true => branch.reel.state_seen(position, moment, &branch.chronicle),
-            false => branch.reel.state_at(position, moment),
+            true => branch.timeline.state_at_caching_views(position, moment, &branch.event_index),
+            false => branch.timeline.state_at(position, moment),
         };
-        self.cursor = Cursor { moment, position, state };
-        self.keep_up();
+        self.cursor = RunCursor { moment, position, state };
+        self.sync_comparison();
     }
 
-    fn caption(&self, cursor: &Cursor) -> Option<CaptionView> {
-        let mut captions = self.branch().chronicle.captions.iter().rev();
+    fn caption(&self, cursor: &RunCursor) -> Option<CaptionView> {
+        let mut captions = self.branch().event_index.captions.iter().rev();
         let (_, _, words) =
             captions.find(|(position, moment, _)| *position <= cursor.position && *moment <= cursor.moment)?;
-        let run_changed = self.branch().lines[..cursor.state.next_entry()].iter().any(|line| line.by_hand);
+        let run_changed = self.branch().lines[..cursor.state.next_entry()].iter().any(|line| line.is_manual);
         Some(CaptionView { words: words.clone(), run_changed })
     }
 }
 
 /// Rewrites a `run` line that a command interrupts at `now`, so that its end time stays the same.
-fn fix_end_of_run(item: &mut Item, base: Moment, now: Moment) {
-    if matches!(item.what, What::RunUntil(_)) {
+fn fix_end_of_run(item: &mut ScriptLine, base: Moment, now: Moment) {
+    if matches!(item.what, Statement::RunUntil(_)) {
         item.at = item.at.filter(|at| *at > now);
     }
-    if let What::Run(run) = &mut item.what {
+    if let Statement::Run(run) = &mut item.what {
         let start = item.at.unwrap_or(base);
         if start <= now {
             item.at = None;
-            if let Run::Ticks(ticks) = *run {
-                *run = Run::To(Moment::at_tick(start.tick.saturating_add(ticks)).max(now));
+            if let RunLength::Ticks(ticks) = *run {
+                *run = RunLength::To(Moment::at_tick(start.tick.saturating_add(ticks)).max(now));
             }
         }
     }
@@ -451,12 +453,12 @@ fn fix_end_of_run(item: &mut Item, base: Moment, now: Moment) {
 
 fn branch_view(branch: &Branch) -> BranchView {
     let own = branch.lines.iter().skip(branch.shared);
-    let commands = |line: &Line| matches!(line.item.what, What::Command(_));
+    let commands = |line: &BranchLine| matches!(line.item.what, Statement::Command(_));
     BranchView {
         parent: branch.parent,
         command_count: branch.lines.iter().filter(|line| commands(line)).count(),
         first_command: own.clone().find_map(|line| match &line.item.what {
-            What::Command(command) => Some(command.clone()),
+            Statement::Command(command) => Some(command.clone()),
             _ => None,
         }),
         frontier: branch.frontier(),
@@ -464,7 +466,7 @@ fn branch_view(branch: &Branch) -> BranchView {
 }
 
 /// Returns the combined digest of the states.
-fn digest_of<'a>(states: impl IntoIterator<Item = &'a dyn State>) -> u64 {
+fn digest_of<'a>(states: impl IntoIterator<Item = &'a dyn AnyState>) -> u64 {
     let mut projection = Projection::default();
     for state in states {
         state.project(&mut projection);

@@ -7,12 +7,12 @@ mod replay;
 
 use super::branch::Branch;
 use super::example::{Example, Need};
-use super::reel::State;
+use super::reel::AnyState;
 use super::{CheckFrom, Session};
-use crate::check::{Allowance, Question};
+use crate::check::{Question, SearchBudget};
 use crate::protocol::{NodeId, Value, Variant};
-use crate::scenario::{Beside, Scenario, What, allowance_of, requests_of, with_protocol};
-use crate::sim::{Entry, Moment};
+use crate::scenario::{ComparisonMode, Scenario, Statement, allowance_of, requests_of, with_protocol};
+use crate::sim::{Moment, ScriptEntry};
 use crate::world::Property;
 use std::rc::Rc;
 
@@ -43,7 +43,7 @@ pub enum Omission {
     /// Clients generate their own requests (`load`).
     Load,
     /// The comparison run.
-    Beside(Beside),
+    Beside(ComparisonMode),
     /// The run is too long to compare all of it with the bounds.
     LongRun,
     /// The mistake's [`Example`] exposes it with these features, which the search lacks.
@@ -83,14 +83,14 @@ pub(super) struct Scope {
     /// The branch that is searched.
     scenario: Scenario,
     /// Where the search begins, if not at the start.
-    state: Option<Rc<dyn State>>,
+    state: Option<Rc<dyn AnyState>>,
     requests: Vec<(NodeId, Value)>,
-    allowance: Allowance,
+    allowance: SearchBudget,
     runs: Vec<OwnRun>,
 }
 
 struct OwnRun {
-    script: Vec<Entry>,
+    script: Vec<ScriptEntry>,
     /// The number of events that the user has played after the start of the search, possibly past the end of the
     /// script.
     played: usize,
@@ -98,11 +98,11 @@ struct OwnRun {
 
 impl Session {
     /// Returns the omissions of a [`Session::check`] with the same arguments.
-    pub fn omissions(&self, from: CheckFrom, questions: &[Question], allow: Allowance) -> Vec<Omission> {
+    pub fn omissions(&self, from: CheckFrom, questions: &[Question], allow: SearchBudget) -> Vec<Omission> {
         self.scope(from, allow).omissions(questions)
     }
 
-    pub(super) fn scope(&self, from: CheckFrom, allow: Allowance) -> Scope {
+    pub(super) fn scope(&self, from: CheckFrom, allow: SearchBudget) -> Scope {
         let (branches, state, position) = match from {
             CheckFrom::Start => (&self.branches[..], None, 0),
             CheckFrom::Here => {
@@ -113,7 +113,7 @@ impl Session {
             script: timed_script(branch, position + MAX_EVENTS / branches.len()),
             played: branch.event_count() - position,
         };
-        let to_come = self.to_come(from);
+        let to_come = self.remaining_commands(from);
         Scope {
             scenario: self.to_scenario(false),
             state,
@@ -125,12 +125,14 @@ impl Session {
 }
 
 /// The branch's script. Only playing the branch tells when each `run until` ends, so a copy plays up to the last one.
-fn timed_script(branch: &Branch, max_events: usize) -> Vec<Entry> {
-    let Some(last) = branch.lines.iter().rposition(|line| matches!(line.item.what, What::RunUntil(_))) else {
+fn timed_script(branch: &Branch, max_events: usize) -> Vec<ScriptEntry> {
+    let Some(last) = branch.lines.iter().rposition(|line| matches!(line.item.what, Statement::RunUntil(_))) else {
         return branch.script();
     };
     let mut copy = branch.clone();
-    while copy.reel.frontier().next_entry() <= last && copy.event_count() < max_events && copy.advance(Moment::END) {}
+    while copy.timeline.frontier().next_entry() <= last && copy.event_count() < max_events && copy.advance(Moment::END)
+    {
+    }
     copy.script()
 }
 

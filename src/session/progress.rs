@@ -1,25 +1,25 @@
 //! How far a run has followed its scenario, and whether the user has departed from it.
 
 use super::Session;
-use crate::scenario::What;
+use crate::scenario::Statement;
 use crate::sim::{Command, Moment};
 
 impl Session {
     /// Whether the cursor is past the scenario's last line in both this run and the comparison run.
     pub(crate) fn is_past_last_line(&self) -> bool {
         let mut remaining = self.branch().lines.iter().skip(self.cursor.state.next_entry());
-        remaining.all(|line| line.by_hand) && self.beside().is_none_or(Session::is_past_last_line)
+        remaining.all(|line| line.is_manual) && self.comparison().is_none_or(Session::is_past_last_line)
     }
 
     /// Whether the user has given a command in the current branch.
-    pub(crate) fn has_commands_by_hand(&self) -> bool {
-        self.branch().lines.iter().any(|line| line.by_hand)
+    pub(crate) fn has_manual_commands(&self) -> bool {
+        self.branch().lines.iter().any(|line| line.is_manual)
     }
 
     /// Whether the user has undone one of the scenario's own commands.
     pub(crate) fn has_undone_written_command(&self) -> bool {
         self.undone.iter().any(|undone| {
-            let command = What::Command(undone.command().clone());
+            let command = Statement::Command(undone.command().clone());
             let loaded = self.scenario.body.iter().filter(|item| item.what == command).count();
             loaded > self.branch().lines.iter().filter(|line| line.item.what == command).count()
         })
@@ -28,28 +28,31 @@ impl Session {
     /// The scenario's own commands in the current branch.
     pub(crate) fn written_commands(&self) -> impl Iterator<Item = &Command> {
         self.branch().lines.iter().filter_map(|line| match &line.item.what {
-            What::Command(command) if !line.by_hand => Some(command),
+            Statement::Command(command) if !line.is_manual => Some(command),
             _ => None,
         })
     }
 
     /// Returns the number of evaluated expectations. Much cheaper than [`Session::expectations`].
     pub(crate) fn verdict_count(&self) -> usize {
-        self.branch().verdicts.len() + self.beside().map_or(0, Session::verdict_count)
+        self.branch().verdicts.len() + self.comparison().map_or(0, Session::verdict_count)
     }
 
     /// Whether playing on would add a verdict.
     pub(crate) fn has_lines_to_judge(&self) -> bool {
-        let mut remaining = self.branch().lines.iter().skip(self.branch().reel.frontier().next_entry());
+        let mut remaining = self.branch().lines.iter().skip(self.branch().timeline.frontier().next_entry());
         remaining.any(|line| {
-            !matches!(line.item.what, What::Command(_) | What::Run(_) | What::Caption(_) | What::Comment(_))
-        }) || self.beside().is_some_and(Session::has_lines_to_judge)
+            !matches!(
+                line.item.what,
+                Statement::Command(_) | Statement::Run(_) | Statement::Caption(_) | Statement::Comment(_)
+            )
+        }) || self.comparison().is_some_and(Session::has_lines_to_judge)
     }
 
     /// One step of [`Session::play_out`]. False once every line is done.
     pub(crate) fn simulate_step(&mut self) -> bool {
-        let beside = self.other.as_mut().is_some_and(|other| other.session.simulate_step());
+        let beside = self.comparison.as_mut().is_some_and(|other| other.session.simulate_step());
         let branch = self.branch_mut();
-        (branch.reel.frontier().next_entry() < branch.lines.len() && branch.advance(Moment::END)) || beside
+        (branch.timeline.frontier().next_entry() < branch.lines.len() && branch.advance(Moment::END)) || beside
     }
 }

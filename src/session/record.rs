@@ -1,10 +1,10 @@
 //! Converts a run to and from scenarios, texts and links.
 
-use super::branch::{Branch, Line};
+use super::branch::{Branch, BranchLine};
 use super::{Session, digest_of};
-use crate::scenario::link::{Link, LinkError, decode, encode};
-use crate::scenario::{BranchSection, Item, MAX_ITEMS, MAX_TEXT_BYTES, Scenario, What, format};
-use crate::sim::{CommandError, MANUAL_PACE_TICKS, Moment, Run};
+use crate::scenario::link::{LinkError, RunLink, decode, encode};
+use crate::scenario::{BranchSection, MAX_ITEMS, MAX_TEXT_BYTES, Scenario, ScriptLine, Statement, format};
+use crate::sim::{CommandError, MANUAL_PACE_TICKS, Moment, RunLength};
 use std::rc::Rc;
 
 /// An upper bound on the length of a command line: enough for the longest value with its time, or a partition of 99
@@ -25,7 +25,7 @@ pub struct LinkOptions {
 
 /// A run restored from a link.
 #[derive(Clone, Debug)]
-pub struct Opened {
+pub struct OpenedLink {
     /// The replayed run, with the cursor at the link's moment.
     pub session: Session,
     /// Whether the replay matches the link's digest. If not, the link comes from a version that behaved differently.
@@ -33,15 +33,15 @@ pub struct Opened {
 }
 
 /// Exports a branch's lines, starting at an index.
-type Telling = fn(&Branch, usize) -> Vec<Item>;
+type LineExporter = fn(&Branch, usize) -> Vec<ScriptLine>;
 
 impl Session {
     /// Exports the current branch, or all branches with the first one as the scenario's body.
     pub fn to_scenario(&self, all_branches: bool) -> Scenario {
-        self.tell(all_branches, items)
+        self.export_with(all_branches, items)
     }
 
-    fn tell(&self, all_branches: bool, export: Telling) -> Scenario {
+    fn export_with(&self, all_branches: bool, export: LineExporter) -> Scenario {
         let mut scenario = (*self.scenario).clone();
         scenario.branches = Vec::new();
         scenario.body = export(if all_branches { &self.branches[0] } else { self.branch() }, 0);
@@ -51,7 +51,7 @@ impl Session {
                 let mut body = export(branch, branch.shared);
                 // After undo the frontier may precede the fork, and a section cannot `run to` a moment before its fork.
                 body.pop_if(
-                    |last| matches!(last.what, What::Run(Run::To(moment)) if last.at.is_none() && moment < from),
+                    |last| matches!(last.what, Statement::Run(RunLength::To(moment)) if last.at.is_none() && moment < from),
                 );
                 BranchSection { parent: parent + 1, from, body, line: 0 }
             };
@@ -66,11 +66,11 @@ impl Session {
     }
 
     /// Checks that the text and the link of all branches have room for one more command.
-    pub(super) fn room_in_text(&self) -> Result<(), CommandError> {
+    pub(super) fn check_text_capacity(&self) -> Result<(), CommandError> {
         if self.is_far_from_full() {
             return Ok(());
         }
-        let scenario = self.tell(true, lines);
+        let scenario = self.export_with(true, lines);
         let sections = scenario.branches.iter().map(|section| &section.body);
         // A text ends each branch with a `run to` line for its frontier.
         let frontiers = self.branches.len();
@@ -102,9 +102,9 @@ impl Session {
     /// Fails if the run is too large for a link.
     pub fn link(&self, options: LinkOptions) -> Result<String, LinkError> {
         // A link stores frontiers separately, so it needs no final `run to` lines.
-        let scenario = self.tell(options.all_branches, lines);
+        let scenario = self.export_with(options.all_branches, lines);
         let (branches, branch) = match options.all_branches {
-            true => (&self.branches[..], self.shown),
+            true => (&self.branches[..], self.current_branch),
             false => (std::slice::from_ref(self.branch()), 0),
         };
         let moment = options.here.then(|| self.moment());
@@ -112,32 +112,32 @@ impl Session {
         // The cursor may be past the frontier if time passed without events.
         frontiers[branch] = frontiers[branch].max(moment.unwrap_or_default());
         let bodies = std::iter::once(&scenario.body).chain(scenario.branches.iter().map(|section| &section.body));
-        let own = |(branch, body): (&'_ Branch, &Vec<Item>)| {
+        let own = |(branch, body): (&'_ Branch, &Vec<ScriptLine>)| {
             let from = branch.lines.len() - body.len();
-            branch.lines[from..].iter().map(|line| line.by_hand).collect::<Vec<_>>()
+            branch.lines[from..].iter().map(|line| line.is_manual).collect::<Vec<_>>()
         };
         let by_hand = branches.iter().zip(bodies).flat_map(own).collect();
         let digest = frontier_digest(branches);
-        encode(&Link { scenario, digest, moment, branch, frontiers, by_hand })
+        encode(&RunLink { scenario, digest, moment, branch, frontiers, by_hand })
     }
 
     /// Restores a run from a link.
     ///
     /// # Errors
     /// Fails if the text is not a playground link, or if the link is damaged, too large or from a newer version.
-    pub fn open(link: &str) -> Result<Opened, LinkError> {
+    pub fn open(link: &str) -> Result<OpenedLink, LinkError> {
         let link = decode(link)?;
-        let mut session = Session::with_hands(link.scenario, &link.by_hand);
+        let mut session = Session::with_manual_lines(link.scenario, &link.by_hand);
         for (branch, frontier) in session.branches.iter_mut().zip(&link.frontiers) {
             // Opening a child branch may have played this branch past its recorded frontier.
-            branch.cut_to(*frontier);
+            branch.truncate_to(*frontier);
             branch.play_to(*frontier);
         }
         let faithful = frontier_digest(&session.branches) == link.digest;
-        session.shown = link.branch.min(session.branches.len() - 1);
+        session.current_branch = link.branch.min(session.branches.len() - 1);
         session.seek(link.moment.unwrap_or_default());
-        session.begin_beside();
-        Ok(Opened { session, faithful })
+        session.restart_comparison();
+        Ok(OpenedLink { session, faithful })
     }
 
     /// Creates the scenario's further branches. `by_hand` yields, for each line, whether the user entered it. Sections
@@ -148,15 +148,15 @@ impl Session {
             let Some(parent) = section.parent.checked_sub(1).filter(|parent| *parent < self.branches.len()) else {
                 continue;
             };
-            self.shown = parent;
+            self.current_branch = parent;
             self.seek(section.from);
             let shared = if section.from == Moment::default() { 0 } else { self.cursor.state.next_entry() };
-            self.tell_as_done(parent, shared, section.from);
+            self.clamp_executed_lines(parent, shared, section.from);
             let mut lines = self.branch().lines[..shared].to_vec();
             let mut body = section.body.clone();
             let base = self.cursor.state.entry_base();
-            date_first(&mut body, base, section.from, section.from, scenario.settings.manual);
-            in_order(&mut body, section.from);
+            anchor_first_line(&mut body, base, section.from, section.from, scenario.settings.manual);
+            make_times_monotonic(&mut body, section.from);
             lines.extend(lines_of(&body, by_hand));
             let mut branch = self.branch().clone();
             branch.rewrite(self.cursor.position, self.cursor.moment, shared, lines);
@@ -164,27 +164,27 @@ impl Session {
             branch.shared = shared;
             self.branches.push(branch);
         }
-        self.shown = 0;
+        self.current_branch = 0;
     }
 
     /// Plays the current branch and the comparison run to the end of the script, without moving the cursor. Returns
     /// false if the event limit is reached first.
     pub fn play_out(&mut self) -> bool {
-        let beside = self.other.as_mut().is_none_or(|other| other.session.play_out());
+        let beside = self.comparison.as_mut().is_none_or(|other| other.session.play_out());
         self.branch_mut().play_out() && beside
     }
 }
 
 /// Makes the times of `items` non-decreasing from `reached`, as the parser requires. Undo can leave a line with an
 /// earlier time; such a line moves to right after its predecessor. A `run` line keeps its end time.
-pub(super) fn in_order(items: &mut [Item], mut reached: Moment) {
+pub(super) fn make_times_monotonic(items: &mut [ScriptLine], mut reached: Moment) {
     for item in items {
-        if let (Some(at), What::Run(Run::Ticks(ticks))) = (item.at.filter(|at| *at < reached), &item.what) {
+        if let (Some(at), Statement::Run(RunLength::Ticks(ticks))) = (item.at.filter(|at| *at < reached), &item.what) {
             let end = Moment::at_tick(at.tick.saturating_add(*ticks));
-            (item.at, item.what) = (None, What::Run(Run::To(end)));
+            (item.at, item.what) = (None, Statement::Run(RunLength::To(end)));
         }
         item.at = item.at.map(|at| at.max(reached));
-        if let What::Run(Run::To(moment)) = &mut item.what {
+        if let Statement::Run(RunLength::To(moment)) = &mut item.what {
             *moment = reached.max(*moment);
         }
         reached = item.reaches(reached);
@@ -193,21 +193,21 @@ pub(super) fn in_order(items: &mut [Item], mut reached: Moment) {
 
 /// Gives a branch's first line an explicit time if it has none and the preceding line ended at `base`, before the fork.
 /// Durations count from `start`, and the result is never earlier than `fork`.
-pub(super) fn date_first(items: &mut [Item], base: Moment, start: Moment, fork: Moment, manual: bool) {
-    let first = items.iter_mut().find(|item| !matches!(item.what, What::Comment(_)));
+pub(super) fn anchor_first_line(items: &mut [ScriptLine], base: Moment, start: Moment, fork: Moment, manual: bool) {
+    let first = items.iter_mut().find(|item| !matches!(item.what, Statement::Comment(_)));
     let Some(first) = first.filter(|first| first.at.is_none() && base < fork) else { return };
     let after = |ticks: u64| Moment::at_tick(start.tick.saturating_add(ticks)).max(fork);
     match &mut first.what {
-        What::Run(Run::To(_)) => {}
-        What::Run(Run::Ticks(ticks)) => first.what = What::Run(Run::To(after(*ticks))),
-        What::Command(_) if manual => first.at = Some(after(MANUAL_PACE_TICKS)),
+        Statement::Run(RunLength::To(_)) => {}
+        Statement::Run(RunLength::Ticks(ticks)) => first.what = Statement::Run(RunLength::To(after(*ticks))),
+        Statement::Command(_) if manual => first.at = Some(after(MANUAL_PACE_TICKS)),
         _ => first.at = Some(fork),
     }
 }
 
 /// Pairs each item with the next flag from `by_hand`.
-pub(super) fn lines_of(items: &[Item], by_hand: &mut impl Iterator<Item = bool>) -> Vec<Line> {
-    let line = |item| Line { by_hand: by_hand.next().unwrap_or_default(), ..Line::written(item) };
+pub(super) fn lines_of(items: &[ScriptLine], by_hand: &mut impl Iterator<Item = bool>) -> Vec<BranchLine> {
+    let line = |item| BranchLine { is_manual: by_hand.next().unwrap_or_default(), ..BranchLine::scripted(item) };
     items.iter().map(line).collect()
 }
 
@@ -215,16 +215,16 @@ pub(super) fn lines_of(items: &[Item], by_hand: &mut impl Iterator<Item = bool>)
 fn frontier_digest(branches: &[Branch]) -> u64 {
     match branches {
         [branch] => branch.end_digest(),
-        several => digest_of(several.iter().map(|branch| branch.reel.frontier())),
+        several => digest_of(several.iter().map(|branch| branch.timeline.frontier())),
     }
 }
 
-fn lines(branch: &Branch, first: usize) -> Vec<Item> {
+fn lines(branch: &Branch, first: usize) -> Vec<ScriptLine> {
     branch.lines.iter().skip(first).map(|line| line.item.clone()).collect()
 }
 
 /// Returns the lines from index `first`, plus a final `run to` if the branch was played past its last line.
-fn items(branch: &Branch, first: usize) -> Vec<Item> {
+fn items(branch: &Branch, first: usize) -> Vec<ScriptLine> {
     let mut items = lines(branch, first);
     // A `run to` from an earlier export is redundant if a timed line follows it.
     let timed: Vec<bool> = items.iter().skip(1).map(|next| next.at.is_some()).collect();
@@ -232,14 +232,14 @@ fn items(branch: &Branch, first: usize) -> Vec<Item> {
     items.retain(|item| {
         let followed = timed.get(index).copied().unwrap_or(false);
         index += 1;
-        !(followed && matches!(item.what, What::Run(Run::To(_))))
+        !(followed && matches!(item.what, Statement::Run(RunLength::To(_))))
     });
-    let all_done = branch.reel.frontier().next_entry() >= branch.lines.len();
-    let last_reached = branch.reel.reached().last().map_or(Moment::default(), |reached| reached.moment);
-    let last_line = branch.reel.frontier().entry_base().max(last_reached);
+    let all_done = branch.timeline.frontier().next_entry() >= branch.lines.len();
+    let last_reached = branch.timeline.reached().last().map_or(Moment::default(), |reached| reached.moment);
+    let last_line = branch.timeline.frontier().entry_base().max(last_reached);
     if all_done && branch.frontier() > last_line {
-        items.pop_if(|item| matches!(item.what, What::Run(Run::To(_))));
-        items.push(Item { at: None, what: What::Run(Run::To(branch.frontier())), line: 0 });
+        items.pop_if(|item| matches!(item.what, Statement::Run(RunLength::To(_))));
+        items.push(ScriptLine { at: None, what: Statement::Run(RunLength::To(branch.frontier())), line: 0 });
     }
     items
 }

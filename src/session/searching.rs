@@ -1,28 +1,28 @@
 //! A trait object that hides the protocol type of a search.
 
-use super::reel::State;
-use crate::check::{Allowance, Bounds, Cluster, Coverage, Move, Question, Search, Verdict};
+use super::reel::AnyState;
+use crate::check::{Bounds, Cluster, Coverage, Move, Question, Search, SearchBudget, SearchVerdict};
 use crate::protocol::{NodeId, Value};
-use crate::scenario::{Expectation, Judging, Scenario, Scheduled, Unplayable, with_protocol};
+use crate::scenario::{Expectation, Scenario, ScenarioProtocol, Scheduled, Unplayable, with_protocol};
 use crate::sim::{Command, Simulation};
 use crate::world::{NetworkKind, World};
 
 /// A [`Search`] of any protocol.
-pub(super) trait Searching {
+pub(super) trait AnySearch {
     /// Expands up to `budget` states. Returns true once the verdict is ready.
     fn advance(&mut self, budget: usize) -> bool;
     fn stop(&mut self);
     fn covered(&self) -> Coverage;
     /// Returns the number of states found but not yet expanded.
     fn frontier(&self) -> usize;
-    fn verdict(&self) -> Option<Verdict<Move>>;
+    fn verdict(&self) -> Option<SearchVerdict<Move>>;
     /// Returns a shortest schedule to the goal with this question index, if the goal was reached.
     fn schedule_to(&mut self, goal: usize) -> Option<Vec<Move>>;
     /// Walks up to `steps` steps through the explored states. Returns the moves and an expectation that holds after
     /// them.
-    fn wander(&mut self, steps: u32, pick: &mut dyn FnMut(usize) -> usize) -> (Vec<Move>, Expectation);
+    fn random_walk(&mut self, steps: u32, pick: &mut dyn FnMut(usize) -> usize) -> (Vec<Move>, Expectation);
     /// Builds a scenario that plays `done`, then `script`, and then expects `end`.
-    fn told(
+    fn to_scenario(
         &self,
         scenario: &Scenario,
         done: &[Command],
@@ -30,34 +30,34 @@ pub(super) trait Searching {
         end: Option<Expectation>,
     ) -> Result<Scheduled, Unplayable>;
     /// Restarts the search without state reductions.
-    fn plain(self: Box<Self>, bounds: Bounds) -> Box<dyn Searching>;
+    fn without_reductions(self: Box<Self>, bounds: Bounds) -> Box<dyn AnySearch>;
 }
 
 /// The input of a search. Without a `state`, the search begins at the initial state.
-pub(super) struct Subject<'a> {
+pub(super) struct SearchInput<'a> {
     pub scenario: &'a Scenario,
-    pub state: Option<&'a dyn State>,
+    pub state: Option<&'a dyn AnyState>,
     pub requests: Vec<(NodeId, Value)>,
-    pub allowance: Allowance,
+    pub allowance: SearchBudget,
     pub questions: Vec<Question>,
 }
 
-pub(super) fn searching(subject: Subject<'_>, bounds: Bounds) -> Box<dyn Searching> {
-    with_protocol!(subject.scenario.settings.protocol, P => Box::new(searched::<P>(subject, bounds)))
+pub(super) fn new_search(subject: SearchInput<'_>, bounds: Bounds) -> Box<dyn AnySearch> {
+    with_protocol!(subject.scenario.settings.protocol, P => Box::new(cluster_search::<P>(subject, bounds)))
 }
 
-struct Searched<P: Judging>(Search<Cluster<P>>);
+struct ClusterSearch<P: ScenarioProtocol>(Search<Cluster<P>>);
 
-fn searched<P: Judging>(subject: Subject<'_>, bounds: Bounds) -> Searched<P> {
-    let Subject { scenario, state, requests, allowance, questions } = subject;
+fn cluster_search<P: ScenarioProtocol>(subject: SearchInput<'_>, bounds: Bounds) -> ClusterSearch<P> {
+    let SearchInput { scenario, state, requests, allowance, questions } = subject;
     let config = P::config(&scenario.settings);
     let quorums = P::quorums(&config);
     let here = state.and_then(|state| state.as_any().downcast_ref::<Simulation<P>>());
     let start = here.map_or_else(|| World::new(config, NetworkKind::Set), |state| state.world().clone());
-    Searched(Search::new(Cluster::new(start, requests, quorums, allowance).asked(questions), bounds))
+    ClusterSearch(Search::new(Cluster::new(start, requests, quorums, allowance).with_questions(questions), bounds))
 }
 
-impl<P: Judging> Searching for Searched<P> {
+impl<P: ScenarioProtocol> AnySearch for ClusterSearch<P> {
     fn advance(&mut self, budget: usize) -> bool {
         self.0.advance(budget)
     }
@@ -74,7 +74,7 @@ impl<P: Judging> Searching for Searched<P> {
         self.0.frontier()
     }
 
-    fn verdict(&self) -> Option<Verdict<Move>> {
+    fn verdict(&self) -> Option<SearchVerdict<Move>> {
         self.0.verdict().cloned()
     }
 
@@ -82,12 +82,12 @@ impl<P: Judging> Searching for Searched<P> {
         Some(self.0.schedule_to(goal)?.1)
     }
 
-    fn wander(&mut self, steps: u32, pick: &mut dyn FnMut(usize) -> usize) -> (Vec<Move>, Expectation) {
-        let (script, end) = self.0.wander(steps, pick);
+    fn random_walk(&mut self, steps: u32, pick: &mut dyn FnMut(usize) -> usize) -> (Vec<Move>, Expectation) {
+        let (script, end) = self.0.random_walk(steps, pick);
         (script, P::end_of(&self.0.model().world(&end)))
     }
 
-    fn told(
+    fn to_scenario(
         &self,
         scenario: &Scenario,
         done: &[Command],
@@ -98,7 +98,7 @@ impl<P: Judging> Searching for Searched<P> {
         scenario.of_schedule::<P>(done, &steps, end)
     }
 
-    fn plain(self: Box<Self>, bounds: Bounds) -> Box<dyn Searching> {
+    fn without_reductions(self: Box<Self>, bounds: Bounds) -> Box<dyn AnySearch> {
         let model = self.0.into_model().unreduced().without_symmetry();
         Box::new(Self(Search::new(model, bounds)))
     }

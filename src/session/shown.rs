@@ -1,35 +1,35 @@
 //! The trait that converts a protocol's types to views, and its implementation for Synod.
 
-use super::lost::Losses;
+use super::lost::LossTracker;
 use super::{ClientView, LogView, MemoryView, MessageContent, QuorumView, ReasonView, ServerView, WrittenView};
 use crate::protocol::synod::{Message, Phase, Synod, Write};
 use crate::protocol::{Ballot, NodeId, Vote};
-use crate::scenario::Judging;
-use crate::world::{Place, World};
+use crate::scenario::ScenarioProtocol;
+use crate::world::{NodeHost, World};
 
 /// A protocol that can be displayed.
-pub(super) trait Shown: Judging {
+pub(super) trait Viewable: ScenarioProtocol {
     /// The tracker of lost commands, or `()` for a protocol without a log.
-    type Lost: Losses<Self>;
+    type Lost: LossTracker<Self>;
     /// Returns the voting nodes. If membership can change, these are the voters of the next slot.
     fn voters(world: &World<Self>) -> Vec<NodeId> {
         NodeId::all(world.node_count()).collect()
     }
     /// Describes a node's disk and memory.
-    fn inside(id: NodeId, place: &Place<Self>, config: &Self::Config, voters: &[NodeId]) -> Inside;
+    fn node_details(id: NodeId, place: &NodeHost<Self>, config: &Self::Config, voters: &[NodeId]) -> NodeDetails;
     /// Describes a message's payload.
     fn content(message: &Self::Message) -> MessageContent;
     fn reason(reason: &Self::Reason) -> ReasonView;
     /// Describes a disk write, or returns `None` to hide it.
     fn written(write: &Self::Write) -> Option<WrittenView>;
     /// Returns the quorum behind each current leader.
-    fn led(world: &World<Self>) -> Vec<QuorumView>;
+    fn leader_quorums(world: &World<Self>) -> Vec<QuorumView>;
     fn log(world: &World<Self>) -> Option<LogView>;
 }
 
 /// The protocol-specific fields of a [`NodeView`](super::NodeView).
 #[derive(Default)]
-pub(super) struct Inside {
+pub(super) struct NodeDetails {
     pub disk_promised: Option<Ballot>,
     pub disk_vote: Option<Vote>,
     pub memory: Option<MemoryView>,
@@ -37,15 +37,15 @@ pub(super) struct Inside {
     pub client: Option<ClientView>,
 }
 
-impl Shown for Synod {
+impl Viewable for Synod {
     type Lost = ();
 
-    fn inside(_id: NodeId, place: &Place<Self>, _config: &Self::Config, _voters: &[NodeId]) -> Inside {
-        Inside {
+    fn node_details(_id: NodeId, place: &NodeHost<Self>, _config: &Self::Config, _voters: &[NodeId]) -> NodeDetails {
+        NodeDetails {
             disk_promised: place.disk.promised,
             disk_vote: place.disk.vote.clone(),
             memory: place.running.as_ref().map(|running| memory(&running.node)),
-            ..Inside::default()
+            ..NodeDetails::default()
         }
     }
 
@@ -75,10 +75,10 @@ impl Shown for Synod {
         })
     }
 
-    fn led(world: &World<Self>) -> Vec<QuorumView> {
+    fn leader_quorums(world: &World<Self>) -> Vec<QuorumView> {
         let mut quorums = Vec::new();
         for id in world.ids() {
-            let running = world.place(id).and_then(|place| place.running.as_ref());
+            let running = world.host(id).and_then(|place| place.running.as_ref());
             if let Some(Phase::Proposing { vote, promises }) = running.map(|running| running.node.proposer().phase())
                 // A promise may have been counted twice.
                 && promises.len() >= usize::from(world.config().quorums.phase1)

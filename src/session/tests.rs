@@ -1,7 +1,7 @@
 //! Tests of the cursor, branches and text export, and helpers for the other session tests.
 
-use super::{Happening, Session, View};
-use crate::scenario::{What, parse, parse_line};
+use super::{EventKind, Session, View};
+use crate::scenario::{Statement, parse, parse_line};
 use crate::sim::{Command, Moment};
 
 mod beside;
@@ -30,7 +30,7 @@ fn session_under(protocol: &str, settings: &str, body: &str) -> Session {
 fn command(session: &Session, text: &str) -> Command {
     match parse_line(text, &session.scenario().settings) {
         Ok(Some(item)) => match item.what {
-            What::Command(command) => command,
+            Statement::Command(command) => command,
             other => panic!("{text} is not a command: {other:?}"),
         },
         other => panic!("{text}: {other:?}"),
@@ -49,13 +49,13 @@ fn at(tick: u64, events: u32) -> Moment {
 }
 
 /// Returns the moments of the matching events.
-fn happened(session: &Session, is_match: impl Fn(&Happening) -> bool) -> Vec<Moment> {
+fn happened(session: &Session, is_match: impl Fn(&EventKind) -> bool) -> Vec<Moment> {
     let history = session.history();
     history.events().filter(|event| is_match(&event.what)).map(|event| event.moment).collect()
 }
 
 fn crashes(session: &Session) -> Vec<Moment> {
-    happened(session, |what| matches!(what, Happening::Crashed))
+    happened(session, |what| matches!(what, EventKind::Crashed))
 }
 
 /// Clears `redo`, the only field that may differ after a command is undone.

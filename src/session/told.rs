@@ -1,11 +1,11 @@
 //! An index of the answers, watch events and session states that clients have received.
 
-use super::{EventView, Happening, ReasonView};
+use super::{EventKind, EventView, ReasonView};
 use crate::protocol::{NodeId, Value, zab, zookeeper};
 
 /// Each list is in event order. An entry starts with the event index and the client.
 #[derive(Clone, Default, Debug)]
-pub(super) struct ToldIndex {
+pub(super) struct ResponseIndex {
     answers: Vec<(usize, NodeId, Option<Value>)>,
     /// The second and later answers of one event, such as a lost connection that fails several commands.
     further_answers: Vec<(usize, NodeId, Option<Value>)>,
@@ -19,26 +19,26 @@ fn newest_first<T>(list: &[(usize, NodeId, T)], client: NodeId, index: usize) ->
     before.iter().rev().filter(move |(_, to, _)| *to == client).map(|(at, _, entry)| (*at, entry))
 }
 
-impl ToldIndex {
+impl ResponseIndex {
     pub fn record(&mut self, index: usize, event: &EventView) {
         let Some(client) = event.node.filter(|node| node.is_client()) else { return };
         let mut answers = event.reasons.iter().filter_map(ReasonView::told).map(|text| (index, client, text.clone()));
         self.answers.extend(answers.next());
         self.further_answers.extend(answers);
-        if matches!(event.what, Happening::Proposed(_)) {
+        if matches!(event.what, EventKind::Proposed(_)) {
             self.commands.push((index, client, ()));
         }
         for reason in &event.reasons {
             if let ReasonView::Zab(zab::Reason::ZooKeeper(reason)) = reason
                 && let zookeeper::Reason::IsTold { event, .. } = &**reason
             {
-                self.notifications.push((index, client, Value::of_parts(event)));
+                self.notifications.push((index, client, Value::new_unchecked(event)));
             }
         }
     }
 
     /// Forgets event `index` and all later ones.
-    pub fn cut_back(&mut self, index: usize) {
+    pub fn truncate(&mut self, index: usize) {
         self.answers.retain(|(at, ..)| *at < index);
         self.further_answers.retain(|(at, ..)| *at < index);
         self.notifications.retain(|(at, ..)| *at < index);

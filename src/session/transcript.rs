@@ -1,8 +1,8 @@
 //! Formats a run as text, with one block per event. Tests compare each gallery scenario with its stored transcript, so
 //! that any change in behaviour shows up as a diff.
 
-use super::{EventView, ExpectationView, Happening, History, ReasonView, Session, WrittenView, digest_text};
-use crate::protocol::{Kind, Slot, TimerName, Vote, Wait, zab};
+use super::{EventKind, EventView, ExpectationView, ReasonView, RunHistory, Session, WrittenView, digest_text};
+use crate::protocol::{Kind, Slot, TimerName, TimerPurpose, Vote, zab};
 use crate::scenario::{Expectation, format_command};
 use crate::sim::LossCause;
 use std::fmt::Write;
@@ -63,7 +63,7 @@ impl Session {
             line(&mut text, &format!("{}: {verdict}", expectation.text));
         }
         line(&mut text, &format!("digest {}", digest_text(self.end_digest())));
-        if let (Some(beside), Some(other)) = (self.scenario.settings.beside, self.beside()) {
+        if let (Some(beside), Some(other)) = (self.scenario.settings.beside, self.comparison()) {
             line(&mut text, &format!("\nbeside {}", beside.word()));
             text += &other.transcript_of(most_events, explain, with_pings);
         }
@@ -72,10 +72,10 @@ impl Session {
 }
 
 /// Whether the event only sends, answers or counts pings or heartbeats.
-fn is_ping(history: History<'_>, event: &EventView) -> bool {
+fn is_ping(history: RunHistory<'_>, event: &EventView) -> bool {
     let keeps_alive = |id: &u32| history.message(*id).is_some_and(|trace| trace.name.label.kind.is_keep_alive());
     let is_routine = match &event.what {
-        Happening::Delivered(id) => keeps_alive(id),
+        EventKind::Delivered(id) => keeps_alive(id),
         _ => {
             matches!(event.timer, Some(TimerName::Ping | TimerName::Heartbeat))
                 || matches!(event.reasons[..], [ReasonView::Zab(zab::Reason::HasQuorum { .. })])
@@ -90,7 +90,7 @@ fn line(text: &mut String, content: &str) {
     text.push('\n');
 }
 
-fn describe(text: &mut String, history: History<'_>, event: &EventView, log: bool) {
+fn describe(text: &mut String, history: RunHistory<'_>, event: &EventView, log: bool) {
     let in_slot = |slot: Slot| if log { format!(" in slot {slot}") } else { String::new() };
     let by_hand = if event.commanded { "!" } else { " " };
     let what = history.headline(event);
@@ -152,15 +152,15 @@ fn vote_text(vote: &Vote) -> String {
     format!("{} \"{}\"", vote.ballot, vote.value)
 }
 
-impl History<'_> {
+impl RunHistory<'_> {
     /// Returns a one-line summary of the event, with names in scenario syntax.
     pub fn headline(self, event: &EventView) -> String {
         let name = |id: &u32| self.message(*id).map(|trace| trace.name.to_string()).unwrap_or_default();
         let node = event.node.map_or_else(String::new, |node| node.to_string());
         match &event.what {
-            Happening::Proposed(value) => format!("{node} is asked for \"{value}\""),
-            Happening::Delivered(id) => format!("{} arrives", name(id)),
-            Happening::Lost(id, cause) => {
+            EventKind::Proposed(value) => format!("{node} is asked for \"{value}\""),
+            EventKind::Delivered(id) => format!("{} arrives", name(id)),
+            EventKind::Lost(id, cause) => {
                 let how = match cause {
                     LossCause::ByHand => "dropped",
                     LossCause::Network => "by the network",
@@ -171,40 +171,42 @@ impl History<'_> {
                 };
                 format!("{} is lost: {how}", name(id))
             }
-            Happening::Altered(id) => format!("{} is altered on its way", name(id)),
-            Happening::Duplicated(id, copy) => format!("{} is copied as {}", name(id), name(copy)),
-            Happening::Held(id) => format!("{} is held", name(id)),
-            Happening::Released(id) => format!("{} is released", name(id)),
-            Happening::Fired(Wait::Timeout) => format!("{node} has waited long enough for answers"),
-            Happening::Fired(Wait::BackOff) => format!("{node} has backed off long enough"),
-            Happening::Fired(Wait::Election) => format!("{node} has waited long enough for a leader"),
-            Happening::Fired(Wait::Lease) => format!("{node} has waited as long as a lease lasts"),
-            Happening::Fired(Wait::Grant) => format!("{node} has waited as long as it is bound by a lease"),
-            Happening::Fired(Wait::Work) => format!("{node} has done its work"),
-            Happening::Fired(Wait::Disk) => format!("the disk of {node} has written"),
-            Happening::Fired(Wait::Session) => match event.timer {
+            EventKind::Altered(id) => format!("{} is altered on its way", name(id)),
+            EventKind::Duplicated(id, copy) => format!("{} is copied as {}", name(id), name(copy)),
+            EventKind::Held(id) => format!("{} is held", name(id)),
+            EventKind::Released(id) => format!("{} is released", name(id)),
+            EventKind::Fired(TimerPurpose::Timeout) => format!("{node} has waited long enough for answers"),
+            EventKind::Fired(TimerPurpose::BackOff) => format!("{node} has backed off long enough"),
+            EventKind::Fired(TimerPurpose::Election) => format!("{node} has waited long enough for a leader"),
+            EventKind::Fired(TimerPurpose::Lease) => format!("{node} has waited as long as a lease lasts"),
+            EventKind::Fired(TimerPurpose::Grant) => format!("{node} has waited as long as it is bound by a lease"),
+            EventKind::Fired(TimerPurpose::Work) => format!("{node} has done its work"),
+            EventKind::Fired(TimerPurpose::Disk) => format!("the disk of {node} has written"),
+            EventKind::Fired(TimerPurpose::Session) => match event.timer {
                 Some(TimerName::Session(client)) => {
                     format!("{node} has heard nothing of the session of {client} for too long")
                 }
                 _ => format!("{node} has heard nothing of a session for too long"),
             },
-            Happening::Fired(Wait::Begin) => format!("{node} begins"),
-            Happening::Fired(Wait::SessionPing) => format!("{node} is to be heard again"),
-            Happening::Fired(Wait::SessionSilence) => format!("{node} has heard nothing of its server for too long"),
-            Happening::Fired(Wait::Heartbeat) => match event.timer {
+            EventKind::Fired(TimerPurpose::Begin) => format!("{node} begins"),
+            EventKind::Fired(TimerPurpose::SessionPing) => format!("{node} is to be heard again"),
+            EventKind::Fired(TimerPurpose::SessionSilence) => {
+                format!("{node} has heard nothing of its server for too long")
+            }
+            EventKind::Fired(TimerPurpose::Heartbeat) => match event.timer {
                 Some(TimerName::Notify) => format!("{node} is to tell its vote"),
                 Some(TimerName::Finalize) => format!("{node} has waited long enough for a better vote"),
                 _ => format!("{node} is to be heard again"),
             },
-            Happening::Noticed(peer) => format!("{node} notices that its connection with {peer} is gone"),
-            Happening::Broken(one, other) => format!("the connection of {one} and {other} breaks"),
-            Happening::Paused(until) => format!("{node} stands still until tick {until}"),
-            Happening::Woke => format!("{node} goes on"),
-            Happening::Crashed => format!("{node} crashes"),
-            Happening::Restarted => format!("{node} restarts"),
-            Happening::Wiped => format!("{node} restarts with a wiped disk"),
-            Happening::Rewired { command, .. } | Happening::Set(command) => format_command(command),
-            Happening::Impossible(command, error) => format!("impossible: {}: {error}", format_command(command)),
+            EventKind::Noticed(peer) => format!("{node} notices that its connection with {peer} is gone"),
+            EventKind::Broken(one, other) => format!("the connection of {one} and {other} breaks"),
+            EventKind::Paused(until) => format!("{node} stands still until tick {until}"),
+            EventKind::Woke => format!("{node} goes on"),
+            EventKind::Crashed => format!("{node} crashes"),
+            EventKind::Restarted => format!("{node} restarts"),
+            EventKind::Wiped => format!("{node} restarts with a wiped disk"),
+            EventKind::Rewired { command, .. } | EventKind::Set(command) => format_command(command),
+            EventKind::Impossible(command, error) => format!("impossible: {}: {error}", format_command(command)),
         }
     }
 }

@@ -1,16 +1,16 @@
 //! Undo and redo of commands.
 
 use super::Session;
-use super::branch::{Branch, Line};
-use super::family::Change;
-use crate::scenario::{Item, What};
-use crate::sim::{Command, CommandError, MANUAL_PACE_TICKS, Moment, Run};
+use super::branch::{Branch, BranchLine};
+use super::family::BranchPatch;
+use crate::scenario::{ScriptLine, Statement};
+use crate::sim::{Command, CommandError, MANUAL_PACE_TICKS, Moment, RunLength};
 
 /// An entry of the redo stack.
 #[derive(Clone, Debug)]
 pub(super) enum Undone {
     /// A removed line, with the patches that restore every affected branch.
-    Line { branch: usize, place: usize, changes: Vec<Change>, command: Command, moment: Moment },
+    Line { branch: usize, place: usize, changes: Vec<BranchPatch>, command: Command, moment: Moment },
     /// A closed branch, with the command that opened it.
     Branch { at: usize, branch: Box<Branch>, command: Command, moment: Moment },
 }
@@ -29,34 +29,34 @@ impl Session {
     ///
     /// Returns the command, or `None` if there is none or [`Session::undo_refusal`] objects.
     pub fn undo(&mut self) -> Option<Command> {
-        if self.undo_refusal().is_some() { None } else { self.take_back() }
+        if self.undo_refusal().is_some() { None } else { self.undo_unchecked() }
     }
 
     /// Returns an error if undo would exceed a size limit. Undoing a shared command can grow the text, because each
     /// branch then needs its own copy of the lines that are no longer shared.
     pub fn undo_refusal(&self) -> Option<CommandError> {
         let (place, _) = self.undoable()?;
-        let shares = |branch: &Branch| branch.parent.is_some_and(|(parent, _)| parent == self.shown);
+        let shares = |branch: &Branch| branch.parent.is_some_and(|(parent, _)| parent == self.current_branch);
         let shared = place < self.branch().shared || self.branches.iter().any(shares);
         if !shared || self.is_far_from_full() {
             return None;
         }
         let mut undone = self.clone();
-        undone.take_back();
-        undone.room_in_text().err()
+        undone.undo_unchecked();
+        undone.check_text_capacity().err()
     }
 
-    fn take_back(&mut self) -> Option<Command> {
+    fn undo_unchecked(&mut self) -> Option<Command> {
         let (place, command) = self.undoable().map(|(place, command)| (place, command.clone()))?;
-        let (position, before) = self.carried_out(place)?;
-        let moment = self.branch().reel.moments()[position];
-        if self.makes_the_branch(place) {
+        let (position, before) = self.event_of_line(place)?;
+        let moment = self.branch().timeline.moments()[position];
+        if self.undo_closes_branch(place) {
             self.close_branch(command.clone(), moment);
         } else {
             self.remove_line(place, position, before, command.clone(), moment);
         }
-        debug_assert!(self.is_in_order(), "{}", self.text(true));
-        self.begin_beside();
+        debug_assert!(self.branches_are_consistent(), "{}", self.text(true));
+        self.restart_comparison();
         Some(command)
     }
 
@@ -64,10 +64,10 @@ impl Session {
     pub fn redo(&mut self) -> Option<Command> {
         let given = match self.undone.pop()? {
             Undone::Line { branch, place, changes, command, moment } => {
-                self.shown = branch;
+                self.current_branch = branch;
                 self.seek(Moment { tick: moment.tick, events: moment.events.saturating_sub(1) });
                 let (position, now) = (self.cursor.position, self.cursor.moment);
-                self.change_back(&changes);
+                self.apply_patches(&changes);
                 let lines = self.branch().lines.clone();
                 self.branch_mut().rewrite(position, now, place, lines);
                 self.seek(moment);
@@ -77,86 +77,92 @@ impl Session {
                 let at = at.min(self.branches.len());
                 self.renumber(|parent| if parent >= at { parent + 1 } else { parent });
                 self.branches.insert(at, *branch);
-                self.shown = at;
+                self.current_branch = at;
                 self.seek(moment);
                 command
             }
         };
-        debug_assert!(self.is_in_order(), "{}", self.text(true));
-        self.begin_beside();
+        debug_assert!(self.branches_are_consistent(), "{}", self.text(true));
+        self.restart_comparison();
         Some(given)
     }
 
     /// Returns the last executed command of the current branch, with its line index.
     pub(super) fn undoable(&self) -> Option<(usize, &Command)> {
         let branch = self.branch();
-        let done = branch.reel.frontier().next_entry().min(branch.lines.len());
+        let done = branch.timeline.frontier().next_entry().min(branch.lines.len());
         branch.lines[..done].iter().enumerate().rev().find_map(|(place, line)| match &line.item.what {
-            What::Command(command) => Some((place, command)),
+            Statement::Command(command) => Some((place, command)),
             _ => None,
         })
     }
 
     /// For an executed command line, returns the index of its event and the moment right before that event.
-    pub(super) fn carried_out(&self, place: usize) -> Option<(usize, Moment)> {
+    pub(super) fn event_of_line(&self, place: usize) -> Option<(usize, Moment)> {
         let branch = self.branch();
-        let is_command = |line: &&Line| matches!(line.item.what, What::Command(_));
+        let is_command = |line: &&BranchLine| matches!(line.item.what, Statement::Command(_));
         let earlier = branch.lines[..place].iter().filter(is_command).count();
         let position = branch.history().commanded().nth(earlier)?.place;
-        let moment = branch.reel.moments()[position];
+        let moment = branch.timeline.moments()[position];
         let before = Moment { tick: moment.tick, events: moment.events.saturating_sub(1) };
         Some((position, before))
     }
 
     /// Whether undoing this line should close the branch. That requires that the line is the branch's first own
     /// command, that the other lines match the parent's scripted lines, and that the branch has no children.
-    fn makes_the_branch(&self, place: usize) -> bool {
+    fn undo_closes_branch(&self, place: usize) -> bool {
         let branch = self.branch();
         let Some((parent, _)) = branch.parent.filter(|_| place >= branch.shared) else { return false };
-        let is_command = |line: &Line| matches!(line.item.what, What::Command(_));
+        let is_command = |line: &BranchLine| matches!(line.item.what, Statement::Command(_));
         if branch.lines[branch.shared..place].iter().any(is_command) {
             return false;
         }
         let others = branch.lines.iter().enumerate().skip(branch.shared).filter(|(other, _)| *other != place);
-        let scripted = self.branches[parent].lines.iter().skip(branch.shared).filter(|line| !line.by_hand);
-        let what = |line: &Line| match &line.item.what {
+        let scripted = self.branches[parent].lines.iter().skip(branch.shared).filter(|line| !line.is_manual);
+        let what = |line: &BranchLine| match &line.item.what {
             // An interrupted `run` line was rewritten, so ignore its length.
-            What::Run(_) => None,
+            Statement::Run(_) => None,
             what => Some(what.clone()),
         };
         let has_children =
-            self.branches.iter().any(|other| other.parent.is_some_and(|(parent, _)| parent == self.shown));
+            self.branches.iter().any(|other| other.parent.is_some_and(|(parent, _)| parent == self.current_branch));
         !has_children && others.map(|(_, line)| what(line)).eq(scripted.map(what))
     }
 
     fn close_branch(&mut self, command: Command, moment: Moment) {
-        let at = self.shown;
+        let at = self.current_branch;
         let branch = self.branches.remove(at);
         let (parent, fork) = branch.parent.unwrap_or_default();
         self.renumber(|other| if other > at { other - 1 } else { other });
-        self.shown = if parent > at { parent - 1 } else { parent };
+        self.current_branch = if parent > at { parent - 1 } else { parent };
         self.undone.push(Undone::Branch { at, branch: Box::new(branch), command, moment });
         self.seek(fork);
     }
 
     fn remove_line(&mut self, place: usize, position: usize, before: Moment, command: Command, moment: Moment) {
-        let (shown, cursor, outlines) = (self.shown, self.cursor.moment, self.outlines());
+        let (shown, cursor, outlines) = (self.current_branch, self.cursor.moment, self.outlines());
         if place < self.branch().shared {
-            self.leave_earlier(shown, before, place);
+            self.move_fork_back(shown, before, place);
         }
-        let base = self.branch().reel.state_at(position, before).entry_base();
+        let base = self.branch().timeline.state_at(position, before).entry_base();
         let mut lines = self.branch().lines.clone();
         let line = lines.remove(place);
-        let next =
-            lines[place..].iter_mut().map(|next| &mut next.item).find(|next| !matches!(next.what, What::Comment(_)));
-        match (next, line.displaced) {
-            (Some(next), Some(run)) if next.at.is_none() && matches!(next.what, What::Run(Run::To(_))) => *next = run,
-            (Some(next), _) if !line.by_hand => no_sooner(next, base, before, self.scenario.settings.manual),
+        let next = lines[place..]
+            .iter_mut()
+            .map(|next| &mut next.item)
+            .find(|next| !matches!(next.what, Statement::Comment(_)));
+        match (next, line.interrupted_run) {
+            (Some(next), Some(run)) if next.at.is_none() && matches!(next.what, Statement::Run(RunLength::To(_))) => {
+                *next = run
+            }
+            (Some(next), _) if !line.is_manual => {
+                retime_after_removal(next, base, before, self.scenario.settings.manual)
+            }
             _ => {}
         }
-        let lines = self.in_own_words(shown, lines);
+        let lines = self.retime_own_lines(shown, lines);
         self.branch_mut().rewrite(position, before, place, lines);
-        self.children_leave_earlier(position, before, place);
+        self.move_child_forks_back(position, before, place);
         let changes = self.changes_since(outlines);
         self.undone.push(Undone::Line { branch: shown, place, changes, command, moment });
         // The user entered an untimed command as soon as the previous one had finished.
@@ -175,12 +181,12 @@ impl Session {
 
 /// Retimes `next` so that it runs no earlier than `before`, the moment of the removed line. The line preceding the
 /// removed one finished at `base`.
-fn no_sooner(next: &mut Item, base: Moment, before: Moment, manual: bool) {
+fn retime_after_removal(next: &mut ScriptLine, base: Moment, before: Moment, manual: bool) {
     let start = next.at.unwrap_or(base);
     let paced = || Moment::at_tick(start.tick.saturating_add(MANUAL_PACE_TICKS));
     match &mut next.what {
-        What::Run(Run::To(end)) => *end = before.max(*end),
-        What::Command(_) if manual && next.at.is_none() && paced() >= before => {}
+        Statement::Run(RunLength::To(end)) => *end = before.max(*end),
+        Statement::Command(_) if manual && next.at.is_none() && paced() >= before => {}
         _ if start < before => next.at = Some(before),
         _ => {}
     }

@@ -5,23 +5,23 @@
 
 use super::EventView;
 use super::branch::{Branch, entries};
-use crate::scenario::{Expectation, What};
-use crate::sim::{Act, Entry, Run};
+use crate::scenario::{Expectation, Statement};
+use crate::sim::{RunLength, ScriptAction, ScriptEntry};
 
 impl Branch {
     /// The script, with the end of every `run until` whose end is known.
-    pub fn script(&self) -> Vec<Entry> {
+    pub fn script(&self) -> Vec<ScriptEntry> {
         let mut script = entries(&self.lines);
-        let ended = self.reel.reached().iter().map(|reached| (reached.place, reached.moment));
+        let ended = self.timeline.reached().iter().map(|reached| (reached.place, reached.moment));
         for (place, end) in ended.chain(self.goal_met).filter(|(place, _)| self.goal_at(*place).is_some()) {
-            script[place].act = Act::Run(Run::To(end));
+            script[place].act = ScriptAction::Run(RunLength::To(end));
         }
         script
     }
 
     fn goal_at(&self, place: usize) -> Option<&Expectation> {
         match &self.lines.get(place)?.item.what {
-            What::RunUntil(goal) => Some(goal),
+            Statement::RunUntil(goal) => Some(goal),
             _ => None,
         }
     }
@@ -29,7 +29,7 @@ impl Branch {
     /// Evaluates the goal of the next line, if it has one. Set `after_event` if exactly one event has happened since
     /// the last call.
     pub fn watch_goal(&mut self, after_event: bool) {
-        let state = self.reel.frontier();
+        let state = self.timeline.frontier();
         let place = state.next_entry();
         let Some(goal) = self.goal_at(place) else { return };
         let is_unrelated = || self.history().last_event().is_some_and(|event| !may_meet(&event, goal));
@@ -40,17 +40,17 @@ impl Branch {
         let met = self.meets(goal).then_some((place, start.max(self.frontier())));
         if met != self.goal_met {
             self.goal_met = met;
-            self.reword();
+            self.sync_script();
         }
     }
 
     /// One event can raise a count by more than one, so a count in a goal means "at least".
     pub fn meets(&self, goal: &Expectation) -> bool {
         match goal {
-            Expectation::Applied(node, count) => self.reel.frontier().progress(*node) >= Some(*count),
-            Expectation::Answered(node, count) => self.reel.frontier().progress(*node) >= Some((*count).into()),
+            Expectation::Applied(node, count) => self.timeline.frontier().progress(*node) >= Some(*count),
+            Expectation::Answered(node, count) => self.timeline.frontier().progress(*node) >= Some((*count).into()),
             Expectation::ToldTimes(client, text, count) => {
-                self.chronicle.told.count(*client, text, usize::MAX) >= *count as usize
+                self.event_index.responses.count(*client, text, usize::MAX) >= *count as usize
             }
             other => self.holds(other),
         }

@@ -7,14 +7,15 @@ mod log;
 
 pub use log::*;
 
-use crate::protocol::clients::{Asking, Fixed};
-use crate::protocol::synod::{self, Phase, Told};
-use crate::protocol::zab::{self, Ticket, Zxid};
+use crate::protocol::clients::{ClientReason, FixedMembership};
+use crate::protocol::synod::{self, DecisionSource, Phase};
+use crate::protocol::zab::{self, ElectionVote, Zxid};
 use crate::protocol::{
-    Ballot, Label, NodeId, ProtocolName, Quorums, Slot, TimerName, Value, Variant, Vote, Wait, multipaxos, zookeeper,
+    Ballot, Label, NodeId, ProtocolName, Quorums, Slot, TimerName, TimerPurpose, Value, Variant, Vote, multipaxos,
+    zookeeper,
 };
-use crate::sim::{Command, LossCause, MessageName, Moment, Share, Span};
-use crate::world::{Breach, Property};
+use crate::sim::{Command, LossCause, MessageName, Moment, Percentage, Span};
+use crate::world::{Property, Violation};
 
 /// The state at the cursor.
 #[derive(Clone, PartialEq, Debug)]
@@ -43,7 +44,7 @@ pub struct View {
     /// The sides of a network partition, or empty if there is none. Both the groups and their members are sorted.
     pub groups: Vec<Vec<NodeId>>,
     /// The reason why membership is fixed, or `None` if it can change.
-    pub voters_fixed: Option<Fixed>,
+    pub voters_fixed: Option<FixedMembership>,
     pub log: Option<LogView>,
     /// The chosen values according to the ledger. Two different values in one slot violate agreement. A long log
     /// contributes only its last slots.
@@ -73,7 +74,7 @@ pub struct View {
 impl View {
     /// Looks up a node or a client.
     pub fn node(&self, id: NodeId) -> Option<&NodeView> {
-        self.nodes.get(id.place(self.node_count))
+        self.nodes.get(id.host_index(self.node_count))
     }
 }
 
@@ -128,7 +129,7 @@ pub struct MemoryView {
     /// Proposer: the number of ballots started for the requested value.
     pub attempts: u32,
     /// Learner: the chosen vote and how the node learned it.
-    pub learned: Option<(Vote, Told)>,
+    pub learned: Option<(Vote, DecisionSource)>,
     /// Learner: the votes it has heard of, with the voters.
     pub votes_heard: Vec<(Vote, Vec<NodeId>)>,
 }
@@ -137,7 +138,7 @@ pub struct MemoryView {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct TimerView {
     /// The timer's purpose.
-    pub waits: Wait,
+    pub waits: TimerPurpose,
     /// The timer's name in scenarios, if the node can have several timers.
     pub name: Option<TimerName>,
     pub set_tick: u64,
@@ -170,12 +171,12 @@ pub struct MessageView {
     pub copy: bool,
     /// The ID of the preceding message on the same connection, which must arrive first.
     pub ahead: Option<u32>,
-    pub undeliverable: Option<Obstacle>,
+    pub undeliverable: Option<DeliveryObstacle>,
 }
 
 /// Why a message cannot be delivered now.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Obstacle {
+pub enum DeliveryObstacle {
     LinkCut,
     ReceiverDown,
     /// Earlier messages on the same connection must arrive first.
@@ -196,7 +197,7 @@ pub struct ChosenView {
 pub struct PropertyView {
     pub property: Property,
     /// The evidence of a violation, or `None` if the property holds.
-    pub breach: Option<Breach>,
+    pub breach: Option<Violation>,
 }
 
 /// A quorum that has formed for a ballot.
@@ -217,9 +218,9 @@ pub struct NetworkView {
     /// The seed of all random choices.
     pub seed: u64,
     /// The probability that a message is lost.
-    pub loss: Share,
+    pub loss: Percentage,
     /// The probability that a message is duplicated.
-    pub duplication: Share,
+    pub duplication: Percentage,
     /// The default latency in ticks.
     pub latency: Span,
     /// A pause long enough for other nodes to time out on the paused node.
@@ -244,7 +245,7 @@ pub struct BranchView {
 pub struct EventView {
     /// The moment right after the event.
     pub moment: Moment,
-    pub what: Happening,
+    pub what: EventKind,
     /// The affected node, if any.
     pub node: Option<NodeId>,
     /// Whether a command caused the event, rather than the scheduler.
@@ -294,7 +295,7 @@ pub enum WrittenView {
 
 /// The kind of an event. Every `u32` is a message ID.
 #[derive(Clone, PartialEq, Debug)]
-pub enum Happening {
+pub enum EventKind {
     /// The node received a request for this value.
     Proposed(Value),
     Delivered(u32),
@@ -306,7 +307,7 @@ pub enum Happening {
     Held(u32),
     Released(u32),
     /// A timer fired.
-    Fired(Wait),
+    Fired(TimerPurpose),
     /// The node noticed that its connection to this peer is broken.
     Noticed(NodeId),
     /// The node was paused until this tick.
@@ -352,8 +353,8 @@ impl ReasonView {
     /// Returns the answer that a client received, if this reason reports one.
     pub fn told(&self) -> Option<&Option<Value>> {
         match self {
-            ReasonView::MultiPaxos(multipaxos::Reason::Client(Asking::Answered { answer, .. }))
-            | ReasonView::Zab(zab::Reason::Client(Asking::Answered { answer, .. })) => Some(answer),
+            ReasonView::MultiPaxos(multipaxos::Reason::Client(ClientReason::Answered { answer, .. }))
+            | ReasonView::Zab(zab::Reason::Client(ClientReason::Answered { answer, .. })) => Some(answer),
             ReasonView::Zab(zab::Reason::ZooKeeper(reason)) => match &**reason {
                 zookeeper::Reason::Prints { text } | zookeeper::Reason::Runs { text, .. } => Some(text),
                 _ => None,
@@ -379,7 +380,7 @@ pub struct MessageContent {
     /// The message carries a snapshot of all slots below this one.
     pub snapshot: Option<Slot>,
     /// The sender's state and vote in a Zab election notification.
-    pub vote: Option<(zab::State, Ticket)>,
+    pub vote: Option<(zab::PeerState, ElectionVote)>,
     /// The transaction that a Zab message refers to.
     pub zxid: Option<Zxid>,
     /// The sender's `currentEpoch` in an ACKEPOCH. `Some(None)` means that the acknowledgement must not be counted.

@@ -4,20 +4,20 @@
 //! response. Zxids already order the writes. A read is therefore stale if it misses a change to its znode that some
 //! client had observed, directly or through a dependent change, before the read began. ZooKeeper allows such reads.
 
-use super::{EventView, History, ReasonView};
+use super::{EventView, ReasonView, RunHistory};
 use crate::protocol::zab::{self, Zxid};
 use crate::protocol::zookeeper::Reason;
 use crate::protocol::{NodeId, Set};
 use crate::sim::Moment;
-use crate::tree::{Text, Txn};
+use crate::tree::{Text, TreeTxn};
 use std::collections::BTreeMap;
 
 /// The maximum number of recent events to scan.
-pub const MOST_EVENTS: usize = 2_000;
+pub const MAX_SCANNED_EVENTS: usize = 2_000;
 
 /// A client operation, from request to response.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Asked {
+pub struct ClientOperation {
     pub client: NodeId,
     /// The client's sequence number for the request.
     pub number: u32,
@@ -26,14 +26,14 @@ pub struct Asked {
     pub from: Moment,
     /// The moment of the response or failure.
     pub to: Option<Moment>,
-    pub end: End,
+    pub end: OperationOutcome,
     /// A summary of the response.
     pub answer: Option<Text>,
 }
 
 /// The outcome of a client operation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum End {
+pub enum OperationOutcome {
     /// The response is pending.
     Waits,
     /// The connection was lost, so the outcome is unknown.
@@ -41,12 +41,12 @@ pub enum End {
     /// The response reflects the tree at this zxid. For a write, this is the write's own zxid.
     Answered(Zxid),
     /// The response is a stale read that violates linearizability.
-    Old(Old),
+    Old(StaleReadEvidence),
 }
 
 /// The evidence that a read is stale.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Old {
+pub struct StaleReadEvidence {
     /// The last transaction that the read reflects.
     pub seen: Zxid,
     /// A later transaction that changed the same data.
@@ -59,28 +59,28 @@ pub struct Old {
 
 /// Accumulates the observations of all clients.
 #[derive(Default)]
-struct Witness {
-    asked: Vec<Asked>,
+struct OperationCollector {
+    operations: Vec<ClientOperation>,
     /// The transactions that any server has applied.
-    txns: BTreeMap<Zxid, Txn>,
+    txns: BTreeMap<Zxid, TreeTxn>,
     /// For each observed transaction, the first client to observe it and the moment.
-    known: BTreeMap<Zxid, (NodeId, Moment)>,
+    observed: BTreeMap<Zxid, (NodeId, Moment)>,
 }
 
-/// Returns the client operations in the [`MOST_EVENTS`] events before index `until`, in request order.
-pub fn asked(history: History<'_>, until: usize) -> Vec<Asked> {
+/// Returns the client operations in the [`MAX_SCANNED_EVENTS`] events before index `until`, in request order.
+pub fn client_operations(history: RunHistory<'_>, until: usize) -> Vec<ClientOperation> {
     let until = until.min(history.event_count());
-    let mut witness = Witness::default();
-    for index in until.saturating_sub(MOST_EVENTS)..until {
+    let mut witness = OperationCollector::default();
+    for index in until.saturating_sub(MAX_SCANNED_EVENTS)..until {
         if let Some(event) = history.event(index) {
-            witness.look(&event);
+            witness.record_event(&event);
         }
     }
-    witness.asked
+    witness.operations
 }
 
-impl Witness {
-    fn look(&mut self, event: &EventView) {
+impl OperationCollector {
+    fn record_event(&mut self, event: &EventView) {
         for reason in &event.reasons {
             match reason {
                 ReasonView::Zab(zab::Reason::Delivered { txn, .. }) => {
@@ -90,7 +90,7 @@ impl Witness {
                 }
                 ReasonView::Zab(zab::Reason::ZooKeeper(reason)) => {
                     if let Some(client) = event.node {
-                        self.hear(client, event.moment, reason);
+                        self.record_reason(client, event.moment, reason);
                     }
                 }
                 _ => {}
@@ -98,29 +98,42 @@ impl Witness {
         }
     }
 
-    fn hear(&mut self, client: NodeId, now: Moment, reason: &Reason) {
+    fn record_reason(&mut self, client: NodeId, now: Moment, reason: &Reason) {
         match reason {
             Reason::Asks { request, number, .. } => {
                 let (request, number) = (request.clone(), *number);
-                self.asked.push(Asked { client, number, request, from: now, to: None, end: End::Waits, answer: None });
+                self.operations.push(ClientOperation {
+                    client,
+                    number,
+                    request,
+                    from: now,
+                    to: None,
+                    end: OperationOutcome::Waits,
+                    answer: None,
+                });
             }
             Reason::IsAnswered { number, last, about, answer, shown, .. } => {
-                let index = self.asked.iter().rposition(|asked| (asked.client, asked.number) == (client, *number));
+                let index = self.operations.iter().rposition(|asked| (asked.client, asked.number) == (client, *number));
                 let Some(index) = index else { return };
                 // Skip the client library's internal requests.
                 if shown.is_none() {
-                    self.asked.remove(index);
+                    self.operations.remove(index);
                     return;
                 }
-                let old = about.as_ref().and_then(|about| self.old(about, *last, self.asked[index].from));
-                let asked = &mut self.asked[index];
+                let old =
+                    about.as_ref().and_then(|about| self.find_missed_change(about, *last, self.operations[index].from));
+                let asked = &mut self.operations[index];
                 (asked.to, asked.answer) = (Some(now), Some(answer.clone()));
-                asked.end = old.map_or(End::Answered(*last), End::Old);
-                self.learn(about.as_ref(), *last, client, now);
+                asked.end = old.map_or(OperationOutcome::Answered(*last), OperationOutcome::Old);
+                self.mark_observed(about.as_ref(), *last, client, now);
             }
             Reason::LosesConnection { .. } | Reason::IsOver { .. } => {
-                for asked in self.asked.iter_mut().filter(|asked| asked.client == client && asked.end == End::Waits) {
-                    (asked.to, asked.end) = (Some(now), End::Lost);
+                for asked in self
+                    .operations
+                    .iter_mut()
+                    .filter(|asked| asked.client == client && asked.end == OperationOutcome::Waits)
+                {
+                    (asked.to, asked.end) = (Some(now), OperationOutcome::Lost);
                 }
             }
             _ => {}
@@ -128,16 +141,21 @@ impl Witness {
     }
 
     /// Finds a change that a read at zxid `seen` missed although it was observed before `from`.
-    fn old(&self, (path, children): &(Text, bool), seen: Zxid, from: Moment) -> Option<Old> {
+    fn find_missed_change(
+        &self,
+        (path, children): &(Text, bool),
+        seen: Zxid,
+        from: Moment,
+    ) -> Option<StaleReadEvidence> {
         let is_missed = |zxid: &Zxid| self.txns.get(zxid).is_some_and(|txn| txn.touches(path, *children));
-        let mut later = self.known.iter().rev().take_while(|(zxid, _)| **zxid > seen);
+        let mut later = self.observed.iter().rev().take_while(|(zxid, _)| **zxid > seen);
         let (missed, (told, at)) = later.find(|(zxid, (_, at))| *at < from && is_missed(zxid))?;
-        Some(Old { seen, missed: *missed, told: *told, at: *at })
+        Some(StaleReadEvidence { seen, missed: *missed, told: *told, at: *at })
     }
 
     /// Marks the transactions that a response reveals: the write itself, or all changes to the data read, plus the
     /// earlier transactions that those depend on.
-    fn learn(&mut self, about: Option<&(Text, bool)>, last: Zxid, client: NodeId, now: Moment) {
+    fn mark_observed(&mut self, about: Option<&(Text, bool)>, last: Zxid, client: NodeId, now: Moment) {
         let mut paths: Set<Text> = Set::default();
         for (zxid, txn) in self.txns.range(..=last).rev() {
             let is_revealed = match about {
@@ -145,7 +163,7 @@ impl Witness {
                 None => *zxid == last,
             };
             if is_revealed || txn.paths().any(|path| paths.contains(path)) {
-                self.known.entry(*zxid).or_insert((client, now));
+                self.observed.entry(*zxid).or_insert((client, now));
                 for path in txn.paths() {
                     paths.insert(path.clone());
                 }

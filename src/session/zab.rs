@@ -1,26 +1,26 @@
 //! Builds the views of Zab.
 
-use super::log::{of_command, store};
-use super::lost::{KeepsLog, OfLog};
-use super::reel::{Played, Reel};
-use super::shown::{Inside, Shown};
+use super::log::{entry_from_command, store};
+use super::lost::{KeepsLog, LogLossTracker};
+use super::reel::{AnyTimeline, TrackedTimeline};
+use super::shown::{NodeDetails, Viewable};
 use super::view::first_shown;
 use super::{
     CellView, ClientView, EpochsView, LeadingView, LearningView, LogView, LookingView, MessageContent, QuorumView,
     ReasonView, RoleView, ServerView, SlotView, TreeView, WrittenView,
 };
-use crate::protocol::clients::{Applied, Client};
+use crate::protocol::clients::{Applied, LogClient};
 use crate::protocol::zab::{
-    Config, Durable, KeyValue, Leading, Message, Role, Server, Stage, Talk, Txn, Write, Zab, Zxid,
+    Config, Durable, KeyValue, LeaderPhase, Leading, Message, Server, StoreMessage, Write, Zab, ZabRole, ZabTxn, Zxid,
 };
 use crate::protocol::{Ballot, NodeId, Protocol, Slot, Transaction, Value};
-use crate::scenario::{Judging, Settings, Used};
+use crate::scenario::{ScenarioProtocol, ScenarioService, Settings};
 use crate::sim;
-use crate::world::{Broadcasts, Place, World};
+use crate::world::{Broadcasts, NodeHost, World};
 
 /// A service on top of Zab that can be displayed.
-pub(super) trait Looked: Used {
-    fn held(state: &Self::State, desk: Option<&Self::Desk>) -> Held;
+pub(super) trait ViewableService: ScenarioService {
+    fn service_data(state: &Self::State, desk: Option<&Self::Desk>) -> ServiceData;
     /// `asked` is the client's request count. `client` is `None` while the client is down.
     fn client(asked: u32, client: Option<&Self::Client>) -> ClientView;
     fn content(talk: &Self::Talk) -> MessageContent;
@@ -28,50 +28,55 @@ pub(super) trait Looked: Used {
 
 /// The service-specific fields of a [`ServerView`].
 #[derive(Default)]
-pub(super) struct Held {
+pub(super) struct ServiceData {
     pub store: Vec<(Value, Value)>,
     pub tree: Option<TreeView>,
 }
 
-pub(super) fn zab<S: Looked>(settings: &Settings, script: Vec<sim::Entry>) -> Box<dyn Reel> {
-    Box::new(Played::<Zab<S>>::new(settings.zab(), settings, script))
+pub(super) fn zab<S: ViewableService>(settings: &Settings, script: Vec<sim::ScriptEntry>) -> Box<dyn AnyTimeline> {
+    Box::new(TrackedTimeline::<Zab<S>>::new(settings.zab(), settings, script))
 }
 
-impl Looked for KeyValue {
-    fn held(state: &Applied<KeyValue>, _desk: Option<&()>) -> Held {
-        Held { store: store(state), tree: None }
+impl ViewableService for KeyValue {
+    fn service_data(state: &Applied<KeyValue>, _desk: Option<&()>) -> ServiceData {
+        ServiceData { store: store(state), tree: None }
     }
 
-    fn client(asked: u32, client: Option<&Client>) -> ClientView {
+    fn client(asked: u32, client: Option<&LogClient>) -> ClientView {
         super::log::client(asked, client)
     }
 
-    fn content(talk: &Talk) -> MessageContent {
+    fn content(talk: &StoreMessage) -> MessageContent {
         let value = match talk {
-            Talk::Request { command, .. } => Some(command.operation.clone()),
-            Talk::Reply { answer, .. } => answer.clone(),
+            StoreMessage::Request { command, .. } => Some(command.operation.clone()),
+            StoreMessage::Reply { answer, .. } => answer.clone(),
         };
         MessageContent { value, ..MessageContent::default() }
     }
 }
 
-impl<S: Looked> KeepsLog for Zab<S> {
-    fn first(disk: &Durable<S>) -> Slot {
+impl<S: ViewableService> KeepsLog for Zab<S> {
+    fn first_slot(disk: &Durable<S>) -> Slot {
         disk.first()
     }
 
-    fn put(write: &Write<S>) -> Option<Value> {
+    fn added_command(write: &Write<S>) -> Option<Value> {
         match write {
             Write::Logged(txn) => Some(txn.command.value()),
             _ => None,
         }
     }
 
-    fn takes(write: &Write<S>) -> bool {
+    fn may_remove(write: &Write<S>) -> bool {
         matches!(write, Write::Truncated(_) | Write::Installed(_))
     }
 
-    fn taken(server: NodeId, by: Option<&Write<S>>, _first: Slot, world: &World<Self>) -> Vec<(Slot, Value)> {
+    fn removed_commands(
+        server: NodeId,
+        by: Option<&Write<S>>,
+        _first: Slot,
+        world: &World<Self>,
+    ) -> Vec<(Slot, Value)> {
         let facts = world.ledger().broadcasts();
         // Installing a snapshot can discard transactions of any epoch.
         let behind = match by {
@@ -80,38 +85,38 @@ impl<S: Looked> KeepsLog for Zab<S> {
         };
         let has = |txn: &Transaction| {
             let zxid = Zxid::new(txn.epoch, txn.counter);
-            world.place(server).is_some_and(|place| place.disk.has(zxid))
+            world.host(server).is_some_and(|place| place.disk.has(zxid))
         };
         let logged = facts.logged_above((behind.epoch, behind.counter)).filter(|(_, by)| *by == server);
         let gone = logged.map(|(txn, _)| txn).filter(|txn| facts.done(&txn.value).is_none() && !has(txn));
         gone.filter_map(|txn| Some((facts.place_of(txn)?, txn.value.clone()))).collect()
     }
 
-    fn has(disk: &Durable<S>, slot: Slot, command: &Value) -> bool {
-        let is_it = |txn: &Txn| txn.command.value() == *command;
+    fn contains_command(disk: &Durable<S>, slot: Slot, command: &Value) -> bool {
+        let is_it = |txn: &ZabTxn| txn.command.value() == *command;
         disk.at(slot).is_some_and(is_it) || disk.log().any(is_it)
     }
 }
 
-impl<S: Looked> Shown for Zab<S> {
-    type Lost = OfLog;
+impl<S: ViewableService> Viewable for Zab<S> {
+    type Lost = LogLossTracker;
 
     fn voters(world: &World<Self>) -> Vec<NodeId> {
         NodeId::all(world.node_count()).filter(|id| world.config().is_voter(*id)).collect()
     }
 
-    fn inside(id: NodeId, place: &Place<Self>, config: &Config, _voters: &[NodeId]) -> Inside {
+    fn node_details(id: NodeId, place: &NodeHost<Self>, config: &Config, _voters: &[NodeId]) -> NodeDetails {
         let node = place.running.as_ref().map(|running| &running.node);
-        Inside {
+        NodeDetails {
             server: (!id.is_client()).then(|| server(id, config, &place.disk, node.and_then(Self::server))),
             client: id.is_client().then(|| S::client(place.disk.asked, node.and_then(Self::client))),
-            ..Inside::default()
+            ..NodeDetails::default()
         }
     }
 
     fn content(message: &Message<S>) -> MessageContent {
         let nothing = MessageContent::default();
-        let of_txn = |txn: &Txn| MessageContent {
+        let of_txn = |txn: &ZabTxn| MessageContent {
             value: Some(txn.transaction().value),
             zxid: Some(txn.zxid),
             ..MessageContent::default()
@@ -154,23 +159,28 @@ impl<S: Looked> Shown for Zab<S> {
     }
 
     /// Returns the quorum behind each leader's epoch.
-    fn led(world: &World<Self>) -> Vec<QuorumView> {
+    fn leader_quorums(world: &World<Self>) -> Vec<QuorumView> {
         let led = |id: NodeId| {
-            let server = world.place(id)?.running.as_ref()?.node.server()?;
-            let Role::Leading(leading) = server.role() else { return None };
-            let members = with_it(world.config(), id, leading);
+            let server = world.host(id)?.running.as_ref()?.node.server()?;
+            let ZabRole::Leading(leading) = server.role() else { return None };
+            let members = supporters(world.config(), id, leading);
             let is_quorum = members.len() >= usize::from(world.config().quorum());
             let ballot = Ballot::new(leading.epoch?, id);
             let voter_count = world.config().voters();
-            is_quorum.then_some(QuorumView { ballot, votes: leading.stage == Stage::Broadcast, members, voter_count })
+            is_quorum.then_some(QuorumView {
+                ballot,
+                votes: leading.stage == LeaderPhase::Broadcast,
+                members,
+                voter_count,
+            })
         };
         NodeId::all(world.node_count()).filter_map(led).collect()
     }
 
     fn log(world: &World<Self>) -> Option<LogView> {
         let facts = world.ledger().broadcasts();
-        let servers: Vec<_> = NodeId::all(world.node_count()).filter_map(|id| Some((id, world.place(id)?))).collect();
-        let count = |place: &Place<Self>| {
+        let servers: Vec<_> = NodeId::all(world.node_count()).filter_map(|id| Some((id, world.host(id)?))).collect();
+        let count = |place: &NodeHost<Self>| {
             let server = place.running.as_ref().and_then(|running| running.node.server());
             server.map_or(place.disk.count(), |server| server.disk().count())
         };
@@ -184,7 +194,7 @@ impl<S: Looked> Shown for Zab<S> {
         let slot = |place: Slot| SlotView {
             chosen: Self::chosen_in(place, world.ledger(), Self::quorums(world.config()))
                 .first()
-                .and_then(|chosen| super::log::of_value(&chosen.vote.value)),
+                .and_then(|chosen| super::log::entry_from_value(&chosen.vote.value)),
             servers: servers.iter().map(|(id, server)| cell(server, *id, place, facts)).collect(),
         };
         Some(LogView { from, slots: (from..end).map(slot).collect() })
@@ -192,14 +202,14 @@ impl<S: Looked> Shown for Zab<S> {
 }
 
 /// Returns the voters that support the leader in its current stage, including the leader.
-fn with_it(config: &Config, id: NodeId, leading: &Leading) -> Vec<NodeId> {
+fn supporters(config: &Config, id: NodeId, leading: &Leading) -> Vec<NodeId> {
     match leading.stage {
-        Stage::Discovery if leading.epoch.is_none() => {
+        LeaderPhase::Discovery if leading.epoch.is_none() => {
             leading.infos.keys().copied().filter(|id| config.is_voter(*id)).collect()
         }
-        Stage::Discovery => leading.epoch_acks.iter().copied().collect(),
-        Stage::Synchronization => leading.history_acks.iter().copied().collect(),
-        Stage::Broadcast => {
+        LeaderPhase::Discovery => leading.epoch_acks.iter().copied().collect(),
+        LeaderPhase::Synchronization => leading.history_acks.iter().copied().collect(),
+        LeaderPhase::Broadcast => {
             let in_sync = leading.learners.iter().filter(|(_, learner)| learner.is_in_sync_or_later());
             let mut all: Vec<_> = in_sync.map(|(id, _)| *id).filter(|id| config.is_voter(*id)).collect();
             all.push(id);
@@ -209,7 +219,12 @@ fn with_it(config: &Config, id: NodeId, leading: &Leading) -> Vec<NodeId> {
     }
 }
 
-fn server<S: Looked>(id: NodeId, config: &Config, disk: &Durable<S>, server: Option<&Server<S>>) -> ServerView {
+fn server<S: ViewableService>(
+    id: NodeId,
+    config: &Config,
+    disk: &Durable<S>,
+    server: Option<&Server<S>>,
+) -> ServerView {
     let applied = server.map_or(&disk.snapshot().applied, |server| server.applied());
     let role = server.map(|server| role(id, config, server));
     let leader = role.as_ref().and_then(|role| match role {
@@ -217,7 +232,7 @@ fn server<S: Looked>(id: NodeId, config: &Config, disk: &Durable<S>, server: Opt
         RoleView::Learning(learning) => Some(Ballot::new(learning.epoch?, learning.leader)),
         _ => None,
     });
-    let Held { store, tree } = S::held(applied, server.map(Server::desk));
+    let ServiceData { store, tree } = S::service_data(applied, server.map(Server::desk));
     ServerView {
         role,
         first: disk.first(),
@@ -233,10 +248,10 @@ fn server<S: Looked>(id: NodeId, config: &Config, disk: &Durable<S>, server: Opt
     }
 }
 
-fn role<S: Looked>(id: NodeId, config: &Config, server: &Server<S>) -> RoleView {
+fn role<S: ViewableService>(id: NodeId, config: &Config, server: &Server<S>) -> RoleView {
     let observes = config.is_observer(id);
     match server.role() {
-        Role::Looking(looking) => {
+        ZabRole::Looking(looking) => {
             let agree = looking.received.iter().filter(|(_, vote)| **vote == looking.vote);
             RoleView::Looking(LookingView {
                 round: server.round(),
@@ -245,23 +260,23 @@ fn role<S: Looked>(id: NodeId, config: &Config, server: &Server<S>) -> RoleView 
                 observes,
             })
         }
-        Role::Following(following) => RoleView::Learning(LearningView {
+        ZabRole::Following(following) => RoleView::Learning(LearningView {
             leader: following.leader,
             epoch: following.epoch,
             progress: following.stage,
             observes,
         }),
-        Role::Leading(leading) => RoleView::Leading(LeadingView {
+        ZabRole::Leading(leading) => RoleView::Leading(LeadingView {
             ballot: leading.epoch.map(|epoch| Ballot::new(epoch, id)),
             stage: leading.stage,
-            with_it: with_it(config, id, leading),
+            with_it: supporters(config, id, leading),
             learners: leading.learners.iter().map(|(id, learner)| (*id, *learner)).collect(),
             outstanding: leading.outstanding.len(),
         }),
     }
 }
 
-fn cell<S: Looked>(place: &Place<Zab<S>>, id: NodeId, at: Slot, facts: &Broadcasts) -> CellView {
+fn cell<S: ViewableService>(place: &NodeHost<Zab<S>>, id: NodeId, at: Slot, facts: &Broadcasts) -> CellView {
     let server = place.running.as_ref().and_then(|running| running.node.server());
     let delivered = server.map_or(place.disk.snapshot().count, Server::delivered);
     match place.disk.at(at) {
@@ -269,17 +284,17 @@ fn cell<S: Looked>(place: &Place<Zab<S>>, id: NodeId, at: Slot, facts: &Broadcas
         Some(txn) => CellView::Vote {
             ballot: ballot(&txn.transaction(), facts),
             counter: Some(txn.zxid.counter),
-            entry: of_command(&txn.command),
+            entry: entry_from_command(&txn.command),
             applied: at < delivered,
         },
         None => match server.and_then(|server| server.disk().at(at)) {
             Some(txn) => CellView::Late {
                 ballot: ballot(&txn.transaction(), facts),
                 counter: Some(txn.zxid.counter),
-                entry: of_command(&txn.command),
+                entry: entry_from_command(&txn.command),
                 applied: at < delivered,
             },
-            None => gone(place, id, at, facts).unwrap_or(CellView::Empty),
+            None => removed_cell(place, id, at, facts).unwrap_or(CellView::Empty),
         },
     }
 }
@@ -290,7 +305,12 @@ fn ballot(transaction: &Transaction, facts: &Broadcasts) -> Ballot {
 }
 
 /// Finds a transaction that the server once logged in this slot and no longer has.
-fn gone<S: Looked>(place: &Place<Zab<S>>, id: NodeId, at: Slot, facts: &Broadcasts) -> Option<CellView> {
+fn removed_cell<S: ViewableService>(
+    place: &NodeHost<Zab<S>>,
+    id: NodeId,
+    at: Slot,
+    facts: &Broadcasts,
+) -> Option<CellView> {
     let zxid = |transaction: &Transaction| Zxid::new(transaction.epoch, transaction.counter);
     let is_gone = |one: &&Transaction| facts.has_logged(id, one) && !place.disk.has(zxid(one));
     let transaction = facts.broadcast_at(at).find(is_gone)?;
@@ -298,6 +318,6 @@ fn gone<S: Looked>(place: &Place<Zab<S>>, id: NodeId, at: Slot, facts: &Broadcas
     Some(CellView::Gone {
         ballot: ballot(transaction, facts),
         counter,
-        entry: super::log::of_value(&transaction.value)?,
+        entry: super::log::entry_from_value(&transaction.value)?,
     })
 }

@@ -29,7 +29,7 @@ impl<T> Due<T> {
 
 /// All scheduled events. The events of a paused node are set aside until it resumes.
 #[derive(Clone, Debug)]
-pub(super) struct Agenda<T> {
+pub(super) struct EventQueue<T> {
     queue: ChunkedMap<(u64, Due<T>), ()>,
     paused: Map<NodeId, Paused<T>>,
     /// The tick at which each node last resumed.
@@ -42,13 +42,13 @@ struct Paused<T> {
     due: Set<(u64, Due<T>)>,
 }
 
-impl<T> Default for Agenda<T> {
+impl<T> Default for EventQueue<T> {
     fn default() -> Self {
         Self { queue: ChunkedMap::default(), paused: Map::new_vec(), woke: Map::new_vec() }
     }
 }
 
-impl<T: Copy + Ord> Agenda<T> {
+impl<T: Copy + Ord> EventQueue<T> {
     pub fn insert(&mut self, (tick, due): (u64, Due<T>)) {
         if let Some(paused) = due.node().and_then(|node| self.paused.get_mut(&node)) {
             paused.due.insert((tick, due));
@@ -84,7 +84,7 @@ impl<T: Copy + Ord> Agenda<T> {
     }
 
     /// Whether the node is paused, or last resumed at or after `due_tick`.
-    pub fn missed(&self, node: NodeId, due_tick: u64) -> bool {
+    pub fn delayed_by_pause(&self, node: NodeId, due_tick: u64) -> bool {
         self.paused.contains_key(&node) || self.woke.get(&node).is_some_and(|woke| due_tick <= *woke)
     }
 
@@ -108,7 +108,7 @@ impl<T: Copy + Ord> Agenda<T> {
     }
 }
 
-impl<T> Canonical for Agenda<T> {
+impl<T> Canonical for EventQueue<T> {
     /// Encodes only current and past pauses. Messages, timers and the load encode their own due ticks.
     fn project(&self, out: &mut Projection) {
         for (node, paused) in &self.paused {

@@ -27,9 +27,9 @@ impl fmt::Display for MessageName {
 
 /// A probability in hundredths of a percent, from 0 to 10,000; written `12.5%`.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Share(u16);
+pub struct Percentage(u16);
 
-impl Share {
+impl Percentage {
     /// Creates a probability from hundredths of a percent. Returns `None` above 10,000.
     pub fn from_basis_points(basis_points: u16) -> Option<Self> {
         (basis_points <= 10_000).then_some(Self(basis_points))
@@ -41,7 +41,7 @@ impl Share {
     }
 }
 
-impl fmt::Display for Share {
+impl fmt::Display for Percentage {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (whole, part) = (self.0 / 100, self.0 % 100);
         match part {
@@ -91,14 +91,14 @@ impl fmt::Display for Span {
 
 /// One or both directions of a network link.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Link {
+pub struct NetworkLink {
     pub from: NodeId,
     pub to: NodeId,
     /// Whether the reverse direction is included, written `n1--n2` instead of `n1->n2`.
     pub both_ways: bool,
 }
 
-impl fmt::Display for Link {
+impl fmt::Display for NetworkLink {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let arrow = if self.both_ways { "--" } else { "->" };
         write!(f, "{}{arrow}{}", self.from, self.to)
@@ -139,9 +139,9 @@ pub enum Command {
     /// `pause n1 40`: suspends the node for 40 ticks without notifying it.
     Pause { node: NodeId, ticks: u32 },
     /// `cut n1->n2`, `cut n1--n2`.
-    Cut(Link),
+    Cut(NetworkLink),
     /// `heal n1->n2`, `heal n1--n2`.
-    Heal(Link),
+    Heal(NetworkLink),
     /// `heal`: heals every network link.
     HealAll,
     /// `partition n1 n2 | n3 n4 n5`: heals the network links within each group and cuts all others. Unlisted servers
@@ -153,17 +153,17 @@ pub enum Command {
     /// reconnect.
     Break(NodeId, NodeId),
     /// `set loss 10%`: applies to future messages.
-    SetLoss(Share),
+    SetLoss(Percentage),
     /// `set duplication 5%`: applies to future messages.
-    SetDuplication(Share),
+    SetDuplication(Percentage),
     /// `set latency 5..20`, `set latency n1->n2 30`: applies to future messages.
     SetLatency {
         /// `None` means all network links.
-        link: Option<Link>,
+        link: Option<NetworkLink>,
         latency: Span,
     },
     /// `set loss n1->n2 10%`: applies to future messages on this network link.
-    SetLinkLoss(Link, Share),
+    SetLinkLoss(NetworkLink, Percentage),
     /// `set disk 20..40`, `set disk n3 200`: applies to future writes.
     SetDisk {
         /// `None` means all nodes.

@@ -4,14 +4,14 @@
 //! the timer and the number of times it was armed. Interfering with one message therefore never changes the draws of
 //! another. The function is SipHash-2-4, which gives identical results on every machine.
 
-use super::{Share, Span};
+use super::{Percentage, Span};
 use crate::protocol::Projection;
 use siphasher::sip::SipHasher24;
 use std::hash::Hasher;
 
 /// The purpose of a draw. Draws with the same key and different purposes are independent.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Purpose {
+pub enum DrawPurpose {
     Latency,
     Loss,
     /// The point on its path at which a message is lost.
@@ -31,17 +31,17 @@ pub enum Purpose {
 const DRAWS_VERSION: u64 = 1;
 
 /// Returns 64 uniformly distributed bits.
-pub fn draw(seed: u64, purpose: Purpose, key: &Projection) -> u64 {
+pub fn draw(seed: u64, purpose: DrawPurpose, key: &Projection) -> u64 {
     let mut hasher = SipHasher24::new_with_keys(seed, DRAWS_VERSION);
     hasher.write(&[match purpose {
-        Purpose::Latency => 1,
-        Purpose::Loss => 2,
-        Purpose::LossPoint => 3,
-        Purpose::Duplication => 4,
-        Purpose::BackOff => 5,
-        Purpose::Chaos => 6,
-        Purpose::Notice => 7,
-        Purpose::Drift => 8,
+        DrawPurpose::Latency => 1,
+        DrawPurpose::Loss => 2,
+        DrawPurpose::LossPoint => 3,
+        DrawPurpose::Duplication => 4,
+        DrawPurpose::BackOff => 5,
+        DrawPurpose::Chaos => 6,
+        DrawPurpose::Notice => 7,
+        DrawPurpose::Drift => 8,
     }]);
     hasher.write(key.bytes());
     hasher.finish()
@@ -54,7 +54,7 @@ pub fn ticks_within(bits: u64, span: Span) -> u64 {
 }
 
 /// Maps random bits to `true` with the given probability.
-pub fn happens(bits: u64, share: Share) -> bool {
+pub fn happens(bits: u64, share: Percentage) -> bool {
     scale(bits, 10_000) < u64::from(share.basis_points())
 }
 

@@ -10,7 +10,7 @@ pub struct Event<P: Protocol> {
     /// The moment right after the event.
     pub moment: Moment,
     /// The kind of event.
-    pub what: Occurrence<P>,
+    pub what: SimEventKind<P>,
     /// The affected node, if any.
     pub node: Option<NodeId>,
     /// Whether a command caused the event, rather than the scheduler.
@@ -29,7 +29,7 @@ pub struct Event<P: Protocol> {
 
 /// The kind of an event. Messages are identified by their numbers within the branch.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Occurrence<P: Protocol> {
+pub enum SimEventKind<P: Protocol> {
     /// The node received a request.
     Requested(P::Request),
     /// A message was delivered.

@@ -1,7 +1,7 @@
 //! Messages in flight, and the random draws that decide their latency, loss and duplication.
 
 use super::agenda::Due;
-use super::draw::{self, Purpose};
+use super::draw::{self, DrawPurpose};
 use super::{FaultProfile, MessageName};
 use crate::protocol::{Canonical, Projection};
 use crate::world::Envelope;
@@ -61,7 +61,7 @@ impl<M> Flight<M> {
 
 /// The random draws for one message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Fate {
+pub struct MessageDraws {
     pub latency_ticks: u64,
     /// The time until the message is lost, if it is.
     pub lost_after_ticks: Option<u64>,
@@ -71,7 +71,7 @@ pub struct Fate {
 
 /// Draws the latency, loss and duplication of a message. The result depends only on the arguments. `copy` is 0 for the
 /// original.
-pub fn fate(seed: u64, profile: &FaultProfile, name: &MessageName, send: u32, copy: u32) -> Fate {
+pub fn fate(seed: u64, profile: &FaultProfile, name: &MessageName, send: u32, copy: u32) -> MessageDraws {
     let mut key = Projection::default();
     name.from.project(&mut key);
     name.to.project(&mut key);
@@ -79,13 +79,13 @@ pub fn fate(seed: u64, profile: &FaultProfile, name: &MessageName, send: u32, co
     key.u32(send);
     key.u32(copy);
     let bits = |purpose| draw::draw(seed, purpose, &key);
-    let latency_ticks = draw::ticks_within(bits(Purpose::Latency), profile.latency_of(name.from, name.to));
-    let lost = draw::happens(bits(Purpose::Loss), profile.loss_of(name.from, name.to));
+    let latency_ticks = draw::ticks_within(bits(DrawPurpose::Latency), profile.latency_of(name.from, name.to));
+    let lost = draw::happens(bits(DrawPurpose::Loss), profile.loss_of(name.from, name.to));
     // Lose the message in the middle half of its path, where the user can see it.
     let lost_after = |bits| latency_ticks * (250 + draw::scale(bits, 501)) / 1000;
-    Fate {
+    MessageDraws {
         latency_ticks,
-        lost_after_ticks: lost.then(|| lost_after(bits(Purpose::LossPoint))),
-        duplicated: copy == 0 && draw::happens(bits(Purpose::Duplication), profile.duplication),
+        lost_after_ticks: lost.then(|| lost_after(bits(DrawPurpose::LossPoint))),
+        duplicated: copy == 0 && draw::happens(bits(DrawPurpose::Duplication), profile.duplication),
     }
 }

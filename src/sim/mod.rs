@@ -21,15 +21,15 @@ mod streams;
 mod timeline;
 
 pub use command::*;
-pub use draw::{Purpose, digest_text, draw, scale};
+pub use draw::{DrawPurpose, digest_text, draw, scale};
 pub use error::*;
-pub use event::{Event, Occurrence};
+pub use event::{Event, SimEventKind};
 pub use flight::Flight;
 pub use moment::*;
 pub use profile::{FaultProfile, Load, Setup};
 pub use script::*;
 pub use simulation::{Advance, ArmedTimer, Simulation};
-pub use timeline::{KEYFRAME_EVENTS, MAX_EVENTS, Reached, Step, Timeline, block_before};
+pub use timeline::{KEYFRAME_EVENTS, MAX_EVENTS, Reached, ReplayedStep, Timeline, block_before};
 
 #[cfg(test)]
 mod tests;

@@ -1,6 +1,6 @@
 //! The settings of virtual time and of the network.
 
-use super::{Share, Span};
+use super::{Percentage, Span};
 use crate::protocol::{Canonical, Map, NodeId, Projection};
 
 /// The initial settings of a simulation.
@@ -19,7 +19,7 @@ pub struct Setup {
     /// initial value.
     pub backoff: Span,
     /// The maximum clock drift. Each node's clock runs fast or slow at a fixed random rate within this bound.
-    pub drift: Share,
+    pub drift: Percentage,
     /// Whether only commands cause events.
     pub manual: bool,
     /// Whether messages are signed, so that receivers discard forged ones.
@@ -55,15 +55,15 @@ impl Load {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FaultProfile {
     /// The probability that a message is lost.
-    pub loss: Share,
+    pub loss: Percentage,
     /// The probability that a message is duplicated.
-    pub duplication: Share,
+    pub duplication: Percentage,
     /// The message latency.
     pub latency: Span,
     /// Overrides `latency` for individual directed network links.
     pub link_latency: Map<(NodeId, NodeId), Span>,
     /// Overrides `loss` for individual directed network links.
-    pub link_loss: Map<(NodeId, NodeId), Share>,
+    pub link_loss: Map<(NodeId, NodeId), Percentage>,
     /// The write latency, or `None` if writes are instantaneous.
     pub disk: Option<Span>,
     /// Overrides `disk` for individual nodes.
@@ -74,8 +74,8 @@ impl FaultProfile {
     /// Creates a profile with the given latency, no loss, no duplication and instantaneous writes.
     pub fn steady(latency: Span) -> Self {
         Self {
-            loss: Share::default(),
-            duplication: Share::default(),
+            loss: Percentage::default(),
+            duplication: Percentage::default(),
             latency,
             link_latency: Map::new_vec(),
             link_loss: Map::new_vec(),
@@ -90,7 +90,7 @@ impl FaultProfile {
     }
 
     /// Returns the loss probability of a directed network link.
-    pub fn loss_of(&self, from: NodeId, to: NodeId) -> Share {
+    pub fn loss_of(&self, from: NodeId, to: NodeId) -> Percentage {
         self.link_loss.get(&(from, to)).copied().unwrap_or(self.loss)
     }
 

@@ -4,27 +4,27 @@ use super::{Command, Moment};
 
 /// A line of a script.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Entry {
+pub struct ScriptEntry {
     /// The moment at which the entry runs. `None` means right after the previous entry, or [`MANUAL_PACE_TICKS`] later
     /// for a command in a manual run.
     pub at: Option<Moment>,
-    pub act: Act,
+    pub act: ScriptAction,
 }
 
 /// The action of a script entry. Only commands count as events.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Act {
+pub enum ScriptAction {
     /// Applies a command.
     Command(Command),
     /// Lets time pass.
-    Run(Run),
+    Run(RunLength),
     /// Notifies the caller that the script has reached this point, for a caption or an expectation.
     Mark,
 }
 
 /// The duration of a `run` entry.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Run {
+pub enum RunLength {
     /// `run 30`: this many ticks.
     Ticks(u64),
     /// `run to 58+2`: until this moment.

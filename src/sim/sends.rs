@@ -1,6 +1,6 @@
 //! Send counters, which determine the occurrence number and the random draws of each message.
 
-use crate::protocol::{Ballot, Canonical, Kind, Label, NodeId, Paged, Projection, Slot};
+use crate::protocol::{Ballot, BlockMap, Canonical, Kind, Label, NodeId, Projection, Slot};
 use rpds::RedBlackTreeMapSync;
 
 /// The sender, receiver and label of a message.
@@ -19,7 +19,7 @@ struct Count {
 
 /// The common part of a series of descriptions: everything except the slot, or except the round if there is no slot.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-struct Way {
+struct MessageSeries {
     from: NodeId,
     to: NodeId,
     kind: Kind,
@@ -30,19 +30,19 @@ struct Way {
 /// The counters of all descriptions. Cloning takes constant time, as does counting a send near the latest slot. Each
 /// slot needs only a few bytes.
 #[derive(Clone, Debug)]
-pub(super) struct Sends {
-    counts: Paged<Way, [Count; BLOCK]>,
+pub(super) struct SendCounters {
+    counts: BlockMap<MessageSeries, [Count; BLOCK]>,
     /// The number of duplicates, by description and send number. Sends without duplicates are omitted.
     copies: RedBlackTreeMapSync<(Description, u32), u32>,
 }
 
-impl Default for Sends {
+impl Default for SendCounters {
     fn default() -> Self {
-        Self { counts: Paged::default(), copies: RedBlackTreeMapSync::new_sync() }
+        Self { counts: BlockMap::default(), copies: RedBlackTreeMapSync::new_sync() }
     }
 }
 
-impl Sends {
+impl SendCounters {
     /// Counts an original send and returns its send number, starting at 1.
     pub fn send(&mut self, description: Description) -> u32 {
         self.change(description, |count| {
@@ -59,7 +59,7 @@ impl Sends {
     }
 
     /// Counts an original or a duplicate and returns its occurrence number, starting at 1.
-    pub fn set_out(&mut self, description: Description) -> u32 {
+    pub fn next_occurrence(&mut self, description: Description) -> u32 {
         self.change(description, |count| {
             count.all += 1;
             count.all
@@ -67,7 +67,7 @@ impl Sends {
     }
 
     /// Returns the number of messages sent with this description, including duplicates.
-    pub fn all(&self, description: Description) -> u32 {
+    pub fn occurrences(&self, description: Description) -> u32 {
         let (series, number, index) = locate(description);
         self.counts.get(series, number).map_or(0, |block| block[index].all)
     }
@@ -79,7 +79,7 @@ impl Sends {
 
     /// Every description that was sent, in order.
     fn sorted(&self) -> Vec<(Description, Count)> {
-        let of_block = |(series, number, block): (Way, u64, &[Count; BLOCK])| {
+        let of_block = |(series, number, block): (MessageSeries, u64, &[Count; BLOCK])| {
             let sent = (0..BLOCK).zip(*block).filter(|(_, count)| *count != Count::default());
             sent.map(move |(index, count)| (description(series, number, index), count)).collect::<Vec<_>>()
         };
@@ -90,19 +90,19 @@ impl Sends {
 }
 
 /// Returns the series, block number and index of a description's counters.
-fn locate((from, to, label): Description) -> (Way, u64, usize) {
+fn locate((from, to, label): Description) -> (MessageSeries, u64, usize) {
     let Label { kind, ballot, slot } = label;
     let (ballot, number) = match slot {
         Some(slot) => (ballot, slot),
         None => (Ballot::new(0, ballot.node), ballot.round.into()),
     };
     let (block, index) = (number / BLOCK as Slot, number % BLOCK as Slot);
-    (Way { from, to, kind, ballot, of_slots: slot.is_some() }, block, index as usize)
+    (MessageSeries { from, to, kind, ballot, of_slots: slot.is_some() }, block, index as usize)
 }
 
 /// The inverse of `locate`.
-fn description(series: Way, block: u64, index: usize) -> Description {
-    let Way { from, to, kind, ballot, of_slots } = series;
+fn description(series: MessageSeries, block: u64, index: usize) -> Description {
+    let MessageSeries { from, to, kind, ballot, of_slots } = series;
     let number = block * BLOCK as Slot + index as Slot;
     let label = match of_slots {
         true => Label { kind, ballot, slot: Some(number) },
@@ -112,15 +112,15 @@ fn description(series: Way, block: u64, index: usize) -> Description {
 }
 
 /// Equality ignores which blocks are current.
-impl PartialEq for Sends {
+impl PartialEq for SendCounters {
     fn eq(&self, other: &Self) -> bool {
         self.copies == other.copies && self.sorted() == other.sorted()
     }
 }
 
-impl Eq for Sends {}
+impl Eq for SendCounters {}
 
-impl Canonical for Sends {
+impl Canonical for SendCounters {
     /// Encodes the counters of each description in order. The copy counts are included because they affect future
     /// draws.
     fn project(&self, out: &mut Projection) {
@@ -157,14 +157,14 @@ mod tests {
                 }
             }
         }
-        let mut sends = Sends::default();
+        let mut sends = SendCounters::default();
         for (index, description) in descriptions.iter().enumerate() {
             for send in 1..=index as u32 % 3 + 1 {
-                assert_eq!((sends.send(*description), sends.set_out(*description)), (send, send));
+                assert_eq!((sends.send(*description), sends.next_occurrence(*description)), (send, send));
             }
         }
         descriptions.iter().enumerate().for_each(|(index, description)| {
-            assert_eq!(sends.all(*description), index as u32 % 3 + 1);
+            assert_eq!(sends.occurrences(*description), index as u32 % 3 + 1);
         });
         assert_eq!(
             (sends.copy(descriptions[1], 2), sends.copy(descriptions[1], 2), sends.copy(descriptions[1], 1)),

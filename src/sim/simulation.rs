@@ -2,18 +2,20 @@
 
 mod canonical;
 
-use super::agenda::{Agenda, Due};
-use super::demand::Demands;
-use super::draw::{self, Purpose};
+use super::agenda::{Due, EventQueue};
+use super::demand::LoadGenerator;
+use super::draw::{self, DrawPurpose};
 use super::flight::{self, Flight};
-use super::sends::{Description, Sends};
-use super::streams::Passages;
+use super::sends::{Description, SendCounters};
+use super::streams::StreamQueues;
 use super::{
-    Act, Entry, Event, FaultProfile, LossCause, MANUAL_PACE_TICKS, MessageName, Moment, Occurrence, QUIET_LIMIT_TICKS,
-    Run, Setup, Span,
+    Event, FaultProfile, LossCause, MANUAL_PACE_TICKS, MessageName, Moment, QUIET_LIMIT_TICKS, RunLength, ScriptAction,
+    ScriptEntry, Setup, SimEventKind, Span,
 };
-use crate::protocol::{Canonical, Channel, ChunkedMap, Effect, Label, Map, NodeId, Projection, Protocol, Value, Wait};
-use crate::world::{Action, Envelope, NetworkKind, NotEnabled, Outcome, Performed, Step, World};
+use crate::protocol::{
+    Canonical, Channel, ChunkedMap, Effect, Label, Map, NodeId, Projection, Protocol, TimerPurpose, Value,
+};
+use crate::world::{Action, Envelope, NetworkKind, NotEnabled, Performed, Step, StepOutcome, World};
 use std::sync::{Arc, OnceLock};
 
 /// The number of heartbeats that a leader sends within the shortest election timeout.
@@ -51,12 +53,12 @@ pub struct Simulation<P: Protocol> {
     /// The cached result of [`Simulation::flights`], cleared at the next event.
     flat_flights: OnceLock<Map<u32, SharedFlight<P>>>,
     pub(super) next_flight: u32,
-    sends: Sends,
+    sends: SendCounters,
     pub(super) timers: Map<(NodeId, P::Timer), ArmedTimer>,
     timer_counts: Map<(NodeId, P::Timer), u32>,
-    pub(super) agenda: Agenda<P::Timer>,
-    pub(super) passages: Passages,
-    pub(super) demands: Demands,
+    pub(super) event_queue: EventQueue<P::Timer>,
+    pub(super) stream_queues: StreamQueues,
+    pub(super) load_generator: LoadGenerator,
     /// The index of the next script entry.
     next_entry: usize,
     /// The moment at which the previous script entry completed.
@@ -74,21 +76,21 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
             flights: ChunkedMap::default(),
             flat_flights: OnceLock::new(),
             next_flight: 0,
-            sends: Sends::default(),
+            sends: SendCounters::default(),
             timers: Map::new_vec(),
             timer_counts: Map::new_vec(),
-            agenda: Agenda::default(),
-            passages: Passages::default(),
-            demands: Demands::default(),
+            event_queue: EventQueue::default(),
+            stream_queues: StreamQueues::default(),
+            load_generator: LoadGenerator::default(),
             next_entry: 0,
             entry_base: Moment::default(),
         };
         for id in start.world.ids() {
-            let running = start.world.place(id).and_then(|place| place.running.as_ref());
+            let running = start.world.host(id).and_then(|place| place.running.as_ref());
             let timers: Vec<P::Timer> =
                 running.map(|running| running.timers.iter().copied().collect()).unwrap_or_default();
             timers.into_iter().for_each(|timer| start.arm(id, timer, 1, 0));
-            start.see_to_demand(id, 0);
+            start.schedule_load(id, 0);
         }
         start
     }
@@ -133,16 +135,16 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
 
     /// Returns the tick at which a paused node resumes.
     pub fn paused_until(&self, node: NodeId) -> Option<u64> {
-        self.agenda.paused_until(node)
+        self.event_queue.paused_until(node)
     }
 
     /// Returns the number of messages sent with these endpoints and this label, including duplicates.
     pub fn sent_of(&self, from: NodeId, to: NodeId, label: Label) -> u32 {
-        self.sends.all((from, to, label))
+        self.sends.occurrences((from, to, label))
     }
 
     /// Returns the tick of the next scheduled event or script entry.
-    pub fn next_tick(&self, script: &[Entry]) -> Option<u64> {
+    pub fn next_tick(&self, script: &[ScriptEntry]) -> Option<u64> {
         let entry = self.entry_due(script).map(|moment| moment.tick);
         let timed = self.next_due().map(|(tick, _)| tick);
         match (entry, timed) {
@@ -153,7 +155,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
     }
 
     /// Processes the next event or script entry. Returns `None` if there is none up to and including `until`.
-    pub fn advance(&mut self, script: &[Entry], until: Moment) -> Option<Advance<P>> {
+    pub fn advance(&mut self, script: &[ScriptEntry], until: Moment) -> Option<Advance<P>> {
         let entry = self.entry_due(script);
         let timed = self.next_due();
         match (entry, timed) {
@@ -168,28 +170,28 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
     }
 
     /// Whether the next script entry, which is due at `due`, completes by `until`.
-    fn entry_done_by(&self, script: &[Entry], due: Moment, until: Moment) -> bool {
+    fn entry_done_by(&self, script: &[ScriptEntry], due: Moment, until: Moment) -> bool {
         match script[self.next_entry].act {
-            Act::Command(_) => self.moment_after(due.tick) <= until,
-            Act::Run(_) | Act::Mark => due <= until,
+            ScriptAction::Command(_) => self.moment_after(due.tick) <= until,
+            ScriptAction::Run(_) | ScriptAction::Mark => due <= until,
         }
     }
 
     /// Returns the number of events that have happened in this tick.
-    fn happened(&self, tick: u64) -> u32 {
+    fn events_in_tick(&self, tick: u64) -> u32 {
         if self.now.tick == tick { self.now.events } else { 0 }
     }
 
     /// The moment right after the next event, if it happens at this tick.
     fn moment_after(&self, tick: u64) -> Moment {
         let tick = tick.max(self.now.tick);
-        Moment { tick, events: self.happened(tick).saturating_add(1) }
+        Moment { tick, events: self.events_in_tick(tick).saturating_add(1) }
     }
 
     /// Processes the next script entry if it is a mark or `run` that is due by `until`, and returns its index.
-    pub(super) fn advance_entry(&mut self, script: &[Entry], until: Moment) -> Option<usize> {
+    pub(super) fn advance_entry(&mut self, script: &[ScriptEntry], until: Moment) -> Option<usize> {
         let due = self.entry_due(script).filter(|due| *due <= until)?;
-        if matches!(script[self.next_entry].act, Act::Command(_)) {
+        if matches!(script[self.next_entry].act, ScriptAction::Command(_)) {
             return None;
         }
         match self.take_entry(script, due) {
@@ -205,80 +207,80 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
     }
 
     fn entry_comes_first(&self, entry: Moment, timed_tick: u64) -> bool {
-        entry.tick < timed_tick || (entry.tick == timed_tick && self.happened(entry.tick) >= entry.events)
+        entry.tick < timed_tick || (entry.tick == timed_tick && self.events_in_tick(entry.tick) >= entry.events)
     }
 
     /// Returns the moment at which the next script entry is due. An overdue entry is due now.
-    fn entry_due(&self, script: &[Entry]) -> Option<Moment> {
+    fn entry_due(&self, script: &[ScriptEntry]) -> Option<Moment> {
         let entry = script.get(self.next_entry)?;
         let start = entry.at.unwrap_or(self.entry_base);
         let due = match &entry.act {
-            Act::Command(_) if entry.at.is_none() && self.setup.manual => {
+            ScriptAction::Command(_) if entry.at.is_none() && self.setup.manual => {
                 Moment::at_tick(start.tick.saturating_add(MANUAL_PACE_TICKS))
             }
-            Act::Command(_) | Act::Mark => start,
-            Act::Run(Run::Ticks(ticks)) => Moment::at_tick(start.tick.saturating_add(*ticks)),
-            Act::Run(Run::To(moment)) => *moment,
-            Act::Run(Run::Quiet) if self.next_due().is_none() => start,
-            Act::Run(Run::Quiet) => Moment::at_tick(start.tick.saturating_add(QUIET_LIMIT_TICKS)),
+            ScriptAction::Command(_) | ScriptAction::Mark => start,
+            ScriptAction::Run(RunLength::Ticks(ticks)) => Moment::at_tick(start.tick.saturating_add(*ticks)),
+            ScriptAction::Run(RunLength::To(moment)) => *moment,
+            ScriptAction::Run(RunLength::Quiet) if self.next_due().is_none() => start,
+            ScriptAction::Run(RunLength::Quiet) => Moment::at_tick(start.tick.saturating_add(QUIET_LIMIT_TICKS)),
         };
         let due = due.max(self.now);
         // The moment may name more events than its tick has.
         let over = self.next_due().is_none_or(|(tick, _)| tick > due.tick);
-        Some(if over { Moment { events: due.events.min(self.happened(due.tick)), ..due } } else { due })
+        Some(if over { Moment { events: due.events.min(self.events_in_tick(due.tick)), ..due } } else { due })
     }
 
     fn next_due(&self) -> Option<(u64, Due<P::Timer>)> {
         // An event that waited for a paused node is due now.
-        let first = self.agenda.first().filter(|_| !self.setup.manual);
+        let first = self.event_queue.first().filter(|_| !self.setup.manual);
         first.map(|(tick, due)| (tick.max(self.now.tick), due))
     }
 
-    fn take_entry(&mut self, script: &[Entry], due: Moment) -> Advance<P> {
+    fn take_entry(&mut self, script: &[ScriptEntry], due: Moment) -> Advance<P> {
         let index = self.next_entry;
         self.next_entry += 1;
         match &script[index].act {
-            Act::Command(command) => {
-                let moment = self.tick_on(due.tick);
-                let mut event = self.order(command, moment);
+            ScriptAction::Command(command) => {
+                let moment = self.advance_clock(due.tick);
+                let mut event = self.execute(command, moment);
                 event.wanted = script[index].at.filter(|at| at.tick < moment.tick);
                 self.entry_base = moment;
                 Advance::Event(event)
             }
-            Act::Run(_) | Act::Mark => {
+            ScriptAction::Run(_) | ScriptAction::Mark => {
                 // The moment may name more events than its tick had.
-                self.entry_base = Moment { events: due.events.min(self.happened(due.tick)), ..due };
+                self.entry_base = Moment { events: due.events.min(self.events_in_tick(due.tick)), ..due };
                 Advance::Reached(index)
             }
         }
     }
 
     /// Advances the clock past one event at this tick and returns the new moment.
-    fn tick_on(&mut self, tick: u64) -> Moment {
+    fn advance_clock(&mut self, tick: u64) -> Moment {
         self.flat_flights.take();
         self.now = self.moment_after(tick);
         self.now
     }
 
     fn take_due(&mut self, tick: u64, due: Due<P::Timer>) -> Event<P> {
-        let moment = self.tick_on(tick);
+        let moment = self.advance_clock(tick);
         match due {
             Due::Timer(id, timer) => {
                 let outcome = self.fire(id, timer, None);
-                self.event(moment, Some(id), Occurrence::Fired(timer), outcome)
+                self.event(moment, Some(id), SimEventKind::Fired(timer), outcome)
             }
             Due::Closed(from, to) => {
-                let outcome = self.must(Action::Notice { from, to }, None);
-                self.event(moment, Some(to), Occurrence::Noticed(from), outcome)
+                let outcome = self.apply_enabled_step(Action::Notice { from, to }, None);
+                self.event(moment, Some(to), SimEventKind::Noticed(from), outcome)
             }
             Due::Demand(client) => {
-                let value = self.take_demand(client);
+                let value = self.next_load_request(client);
                 let outcome = self.request(client, value.clone(), None);
-                self.event(moment, Some(client), Occurrence::Requested(value), outcome)
+                self.event(moment, Some(client), SimEventKind::Requested(value), outcome)
             }
             Due::Wake(id) => {
-                self.agenda.wake(id, moment.tick);
-                self.event(moment, Some(id), Occurrence::Woke, Outcome::default())
+                self.event_queue.wake(id, moment.tick);
+                self.event(moment, Some(id), SimEventKind::Woke, StepOutcome::default())
             }
             Due::Flight(number, _) => {
                 let flight = &self.flights[&number];
@@ -288,7 +290,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
                     Some(LossCause::Network)
                 } else if self.world.cuts().contains(&(from, to)) {
                     Some(LossCause::LinkCut)
-                } else if self.world.place(to).is_none_or(|place| place.running.is_none()) {
+                } else if self.world.host(to).is_none_or(|place| place.running.is_none()) {
                     Some(LossCause::ReceiverDown)
                 } else if flight.altered.is_some() && self.setup.signed {
                     Some(LossCause::Forged)
@@ -299,7 +301,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
                     Some(cause) => self.lose(moment, number, cause),
                     None => {
                         let outcome = self.deliver(number, None);
-                        self.event(moment, Some(to), Occurrence::Delivered(number), outcome)
+                        self.event(moment, Some(to), SimEventKind::Delivered(number), outcome)
                     }
                 }
             }
@@ -307,21 +309,21 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
     }
 
     /// Applies a step that the caller knows to be enabled.
-    fn must(&mut self, action: Action<P>, crash_after: Option<u16>) -> Outcome<P> {
+    fn apply_enabled_step(&mut self, action: Action<P>, crash_after: Option<u16>) -> StepOutcome<P> {
         let outcome: Result<_, NotEnabled> = self.world.apply(&Step { action, crash_after });
         debug_assert!(outcome.is_ok(), "the simulation took a step that the world does not allow: {outcome:?}");
         outcome.unwrap_or_default()
     }
 
-    pub(super) fn deliver(&mut self, number: u32, crash_after: Option<u16>) -> Outcome<P> {
-        let Some(flight) = self.take_flight(number) else { return Outcome::default() };
-        self.wake((flight.name.from, flight.name.to), self.now.tick);
+    pub(super) fn deliver(&mut self, number: u32, crash_after: Option<u16>) -> StepOutcome<P> {
+        let Some(flight) = self.take_flight(number) else { return StepOutcome::default() };
+        self.schedule_head((flight.name.from, flight.name.to), self.now.tick);
         let envelope = flight.envelope.clone();
         let action = match &flight.altered {
             Some(altered) => Action::DeliverAltered(envelope, altered.clone()),
             None => Action::Deliver(envelope),
         };
-        self.must(action, crash_after)
+        self.apply_enabled_step(action, crash_after)
     }
 
     pub(super) fn lose(&mut self, moment: Moment, number: u32, cause: LossCause) -> Event<P> {
@@ -332,46 +334,46 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
                 Channel::Datagram => Action::Drop(flight.envelope.clone()),
                 Channel::Stream => Action::Break(flight.name.from, flight.name.to),
             };
-            self.must(action, None);
+            self.apply_enabled_step(action, None);
         }
-        self.event(moment, None, Occurrence::Lost(number, cause, progress), Outcome::default())
+        self.event(moment, None, SimEventKind::Lost(number, cause, progress), StepOutcome::default())
     }
 
-    pub(super) fn fire(&mut self, id: NodeId, timer: P::Timer, crash_after: Option<u16>) -> Outcome<P> {
+    pub(super) fn fire(&mut self, id: NodeId, timer: P::Timer, crash_after: Option<u16>) -> StepOutcome<P> {
         self.disarm(id, timer);
-        self.must(Action::Fire(id, timer), crash_after)
+        self.apply_enabled_step(Action::Fire(id, timer), crash_after)
     }
 
-    pub(super) fn request(&mut self, id: NodeId, value: Value, crash_after: Option<u16>) -> Outcome<P> {
-        self.must(Action::Request(id, value), crash_after)
+    pub(super) fn request(&mut self, id: NodeId, value: Value, crash_after: Option<u16>) -> StepOutcome<P> {
+        self.apply_enabled_step(Action::Request(id, value), crash_after)
     }
 
     pub(super) fn crash(&mut self, id: NodeId) {
-        self.must(Action::Crash(id), None);
+        self.apply_enabled_step(Action::Crash(id), None);
         self.disarm_all(id);
-        self.agenda.wake(id, self.now.tick);
+        self.event_queue.wake(id, self.now.tick);
     }
 
-    pub(super) fn restart(&mut self, id: NodeId, wiped: bool) -> Outcome<P> {
-        self.must(if wiped { Action::RestartWiped(id) } else { Action::Restart(id) }, None)
+    pub(super) fn restart(&mut self, id: NodeId, wiped: bool) -> StepOutcome<P> {
+        self.apply_enabled_step(if wiped { Action::RestartWiped(id) } else { Action::Restart(id) }, None)
     }
 
-    pub(super) fn notice(&mut self, id: NodeId, peer: NodeId, crash_after: Option<u16>) -> Outcome<P> {
-        self.must(Action::Notice { from: peer, to: id }, crash_after)
+    pub(super) fn notice(&mut self, id: NodeId, peer: NodeId, crash_after: Option<u16>) -> StepOutcome<P> {
+        self.apply_enabled_step(Action::Notice { from: peer, to: id }, crash_after)
     }
 
     pub(super) fn break_stream(&mut self, one: NodeId, other: NodeId) {
-        self.must(Action::Break(one, other), None);
+        self.apply_enabled_step(Action::Break(one, other), None);
     }
 
     pub(super) fn rewire(&mut self, from: NodeId, to: NodeId, cut: bool) {
-        self.must(if cut { Action::Cut(from, to) } else { Action::Heal(from, to) }, None);
+        self.apply_enabled_step(if cut { Action::Cut(from, to) } else { Action::Heal(from, to) }, None);
     }
 
     pub(super) fn duplicate(&mut self, number: u32, tick: u64) -> Option<u32> {
         let flight = self.flights.get(&number)?;
         let (envelope, send) = (flight.envelope.clone(), flight.send);
-        self.must(Action::Duplicate(envelope.clone()), None);
+        self.apply_enabled_step(Action::Duplicate(envelope.clone()), None);
         Some(self.launch_copy(envelope, send, tick))
     }
 
@@ -384,7 +386,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
 
     pub(super) fn hold(&mut self, number: u32, tick: u64) {
         if let Some(flight) = self.flights.get_mut(&number) {
-            self.agenda.remove(&flight.due(number));
+            self.event_queue.remove(&flight.due(number));
             Arc::make_mut(flight).held_since_tick = Some(tick);
         }
     }
@@ -398,8 +400,8 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
 
     fn take_flight(&mut self, number: u32) -> Option<Arc<Flight<P::Message>>> {
         let flight = self.flights.remove(&number)?;
-        self.passages.remove((flight.name.from, flight.name.to), number);
-        self.agenda.remove(&flight.due(number));
+        self.stream_queues.remove((flight.name.from, flight.name.to), number);
+        self.event_queue.remove(&flight.due(number));
         Some(flight)
     }
 
@@ -408,8 +410,8 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         &mut self,
         moment: Moment,
         node: Option<NodeId>,
-        what: Occurrence<P>,
-        outcome: Outcome<P>,
+        what: SimEventKind<P>,
+        outcome: StepOutcome<P>,
     ) -> Event<P> {
         let mut sent = Vec::new();
         if let Some(id) = node {
@@ -427,31 +429,31 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
             if outcome.crashed_after.is_some() {
                 self.disarm_all(id);
             }
-            self.see_to_demand(id, moment.tick);
+            self.schedule_load(id, moment.tick);
         }
-        let lost = self.catch_up_on_streams((node, &what, &outcome), moment.tick);
-        let Outcome { performed, crashed_after } = outcome;
+        let lost = self.sync_streams((node, &what, &outcome), moment.tick);
+        let StepOutcome { performed, crashed_after } = outcome;
         Event { moment, what, node, commanded: false, wanted: None, performed, crashed_after, sent, lost }
     }
 
     fn launch(&mut self, envelope: Envelope<P::Message>, tick: u64, sent: &mut Vec<u32>) {
         let send = self.sends.send(description::<P>(&envelope));
-        let (number, duplicated) = self.take_off(envelope.clone(), send, 0, tick);
+        let (number, duplicated) = self.create_flight(envelope.clone(), send, 0, tick);
         sent.push(number);
         if duplicated {
-            self.must(Action::Duplicate(envelope.clone()), None);
+            self.apply_enabled_step(Action::Duplicate(envelope.clone()), None);
             sent.push(self.launch_copy(envelope, send, tick));
         }
     }
 
     fn launch_copy(&mut self, envelope: Envelope<P::Message>, send: u32, tick: u64) -> u32 {
         let copy = self.sends.copy(description::<P>(&envelope), send);
-        self.take_off(envelope, send, copy, tick).0
+        self.create_flight(envelope, send, copy, tick).0
     }
 
-    fn take_off(&mut self, envelope: Envelope<P::Message>, send: u32, copy: u32, tick: u64) -> (u32, bool) {
+    fn create_flight(&mut self, envelope: Envelope<P::Message>, send: u32, copy: u32, tick: u64) -> (u32, bool) {
         let (from, to, label) = description::<P>(&envelope);
-        let name = MessageName { from, to, label, occurrence: self.sends.set_out((from, to, label)) };
+        let name = MessageName { from, to, label, occurrence: self.sends.next_occurrence((from, to, label)) };
         let fate = flight::fate(self.setup.seed, &self.profile, &name, send, copy);
         let flight = Flight {
             envelope,
@@ -469,7 +471,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         let on_stream = P::channel(&flight.envelope.message) == Channel::Stream;
         self.flights.insert(number, Arc::new(flight));
         if on_stream {
-            self.follow(number);
+            self.enqueue_on_stream(number);
         }
         self.schedule(number);
         (number, fate.duplicated && !on_stream)
@@ -485,30 +487,32 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
             id.project(&mut key);
             timer.project(&mut key);
             key.u32(count);
-            draw::ticks_within(draw::draw(self.setup.seed, Purpose::BackOff, &key), span)
+            draw::ticks_within(draw::draw(self.setup.seed, DrawPurpose::BackOff, &key), span)
         };
         let timeout_ticks = self.setup.timeout_ticks;
         let ticks = match P::wait(timer) {
-            Wait::Timeout => u64::from(timeout_ticks),
-            Wait::BackOff => drawn(self.backoff_span(attempt)),
-            Wait::Election => drawn(Span { low_ticks: timeout_ticks, high_ticks: timeout_ticks.saturating_mul(2) }),
-            Wait::Heartbeat => u64::from(timeout_ticks / HEARTBEATS_IN_A_TIMEOUT),
-            Wait::Lease => self.lease_ticks(),
-            Wait::Disk => drawn(self.profile.disk_of(id)),
-            Wait::Work => u64::from(attempt),
-            Wait::Begin => u64::from(timeout_ticks) * 2,
-            Wait::Session => u64::from(self.setup.session_ticks),
-            Wait::SessionPing => u64::from(self.setup.session_ticks / 3),
-            Wait::SessionSilence => self.silence_ticks(id),
+            TimerPurpose::Timeout => u64::from(timeout_ticks),
+            TimerPurpose::BackOff => drawn(self.backoff_span(attempt)),
+            TimerPurpose::Election => {
+                drawn(Span { low_ticks: timeout_ticks, high_ticks: timeout_ticks.saturating_mul(2) })
+            }
+            TimerPurpose::Heartbeat => u64::from(timeout_ticks / HEARTBEATS_IN_A_TIMEOUT),
+            TimerPurpose::Lease => self.lease_ticks(),
+            TimerPurpose::Disk => drawn(self.profile.disk_of(id)),
+            TimerPurpose::Work => u64::from(attempt),
+            TimerPurpose::Begin => u64::from(timeout_ticks) * 2,
+            TimerPurpose::Session => u64::from(self.setup.session_ticks),
+            TimerPurpose::SessionPing => u64::from(self.setup.session_ticks / 3),
+            TimerPurpose::SessionSilence => self.silence_ticks(id),
             // The extra tick makes a grant outlast a lease that starts in the same tick, even without drift.
-            Wait::Grant => u64::from(timeout_ticks) + 1,
+            TimerPurpose::Grant => u64::from(timeout_ticks) + 1,
         };
         // Disk latency ignores clock drift.
-        let ticks = if P::wait(timer) == Wait::Disk { ticks } else { self.by_clock_of(id, ticks) };
+        let ticks = if P::wait(timer) == TimerPurpose::Disk { ticks } else { self.apply_drift(id, ticks) };
         // Wait at least one tick. Otherwise a timer that rearms itself could keep time from advancing.
         let due_tick = tick.saturating_add(ticks.max(1));
         self.timers.insert((id, timer), ArmedTimer { set_tick: tick, due_tick });
-        self.agenda.insert((due_tick, Due::Timer(id, timer)));
+        self.event_queue.insert((due_tick, Due::Timer(id, timer)));
     }
 
     /// How long a client waits for its server (`readTimeout` and `connectTimeout` in ZooKeeper's `ClientCnxn`).
@@ -517,7 +521,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         const HOPS_TO_OPEN_A_SESSION: u64 = 6;
         let session = u64::from(self.setup.session_ticks);
         let connected = session * 2 / 3;
-        let dialing = self.world.place(id).and_then(|place| place.running.as_ref()?.node.dialing());
+        let dialing = self.world.host(id).and_then(|place| place.running.as_ref()?.node.dialing());
         let Some(dialing) = dialing else { return connected };
         let share = session / u64::from(dialing.servers.max(1));
         if !dialing.opens_session {
@@ -541,7 +545,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
     }
 
     /// Converts a duration on the node's drifting clock to ticks of virtual time.
-    fn by_clock_of(&self, id: NodeId, ticks: u64) -> u64 {
+    fn apply_drift(&self, id: NodeId, ticks: u64) -> u64 {
         let max_drift = u64::from(self.setup.drift.basis_points());
         if max_drift == 0 {
             return ticks;
@@ -550,7 +554,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         id.project(&mut key);
         // The rate is uniform in 10,000 ± `max_drift` basis points.
         let rate =
-            10_000 - max_drift + draw::scale(draw::draw(self.setup.seed, Purpose::Drift, &key), 2 * max_drift + 1);
+            10_000 - max_drift + draw::scale(draw::draw(self.setup.seed, DrawPurpose::Drift, &key), 2 * max_drift + 1);
         ticks.saturating_mul(rate) / 10_000
     }
 
@@ -563,7 +567,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
 
     fn disarm(&mut self, id: NodeId, timer: P::Timer) {
         if let Some(armed) = self.timers.remove(&(id, timer)) {
-            self.agenda.remove(&(armed.due_tick, Due::Timer(id, timer)));
+            self.event_queue.remove(&(armed.due_tick, Due::Timer(id, timer)));
         }
     }
 

@@ -1,6 +1,6 @@
 //! Tests of random draws, the scheduler, commands and the timeline.
 
-use super::draw::{self, Purpose};
+use super::draw::{self, DrawPurpose};
 use super::*;
 use crate::protocol::synod::{Config, Synod, Timer};
 use crate::protocol::{Ballot, Canonical, Kind, Label, NodeId, Projection, Value};
@@ -19,8 +19,8 @@ fn value(text: &str) -> Value {
     Value::new(text).expect("a value")
 }
 
-fn share(percent: u16) -> Share {
-    Share::from_basis_points(percent * 100).expect("a share")
+fn share(percent: u16) -> Percentage {
+    Percentage::from_basis_points(percent * 100).expect("a share")
 }
 
 fn span(low_ticks: u32, high_ticks: u32) -> Span {
@@ -34,7 +34,7 @@ fn setup(seed: u64) -> Setup {
         timeout_ticks: 60,
         session_ticks: 120,
         backoff: span(10, 40),
-        drift: Share::default(),
+        drift: Percentage::default(),
         manual: false,
         signed: false,
         load: None,
@@ -46,7 +46,7 @@ fn lossy(seed: u64) -> Setup {
     Setup { profile, ..setup(seed) }
 }
 
-fn timeline(nodes: u8, setup: Setup, script: Vec<Entry>) -> Timeline<Synod> {
+fn timeline(nodes: u8, setup: Setup, script: Vec<ScriptEntry>) -> Timeline<Synod> {
     Timeline::new(Config::majorities(nodes), setup, script)
 }
 
@@ -54,8 +54,8 @@ fn at(tick: u64, events: u32) -> Moment {
     Moment { tick, events }
 }
 
-fn entry(at: impl Into<Option<Moment>>, command: Command) -> Entry {
-    Entry { at: at.into(), act: Act::Command(command) }
+fn entry(at: impl Into<Option<Moment>>, command: Command) -> ScriptEntry {
+    ScriptEntry { at: at.into(), act: ScriptAction::Command(command) }
 }
 
 fn propose(number: u8, text: &str) -> Command {
@@ -85,7 +85,7 @@ fn whole(state: &Sim) -> String {
     format!("{state:?}")
 }
 
-fn events(timeline: &Timeline<Synod>) -> Vec<(Moment, Occurrence<Synod>)> {
+fn events(timeline: &Timeline<Synod>) -> Vec<(Moment, SimEventKind<Synod>)> {
     timeline.events().into_iter().map(|event| (event.moment, event.what)).collect()
 }
 
@@ -105,7 +105,13 @@ fn the_hash_is_siphash_2_4() {
 fn golden_draws() {
     let mut key = Projection::default();
     prepare(1, 2).label.project(&mut key);
-    let purposes = [Purpose::Latency, Purpose::Loss, Purpose::LossPoint, Purpose::Duplication, Purpose::BackOff];
+    let purposes = [
+        DrawPurpose::Latency,
+        DrawPurpose::Loss,
+        DrawPurpose::LossPoint,
+        DrawPurpose::Duplication,
+        DrawPurpose::BackOff,
+    ];
     let drawn = purposes.map(|purpose| draw::draw(42, purpose, &key));
     let golden = [
         0xe4e6_455a_a469_6d31,
@@ -198,7 +204,7 @@ fn back_off_is_drawn_from_a_range_that_doubles_up_to_eightfold() {
         play(&mut timeline, 0);
         let mut state = timeline.frontier().clone();
         for attempt in 1..=6 {
-            let outcome = crate::world::Outcome {
+            let outcome = crate::world::StepOutcome {
                 performed: vec![crate::world::Performed {
                     vanished: false,
                     effect: crate::protocol::Effect::SetTimer { timer: Timer::BackOff, attempt },
@@ -206,7 +212,7 @@ fn back_off_is_drawn_from_a_range_that_doubles_up_to_eightfold() {
                 }],
                 crashed_after: None,
             };
-            state.event(at(0, 9), Some(node(1)), Occurrence::Crashed, outcome);
+            state.event(at(0, 9), Some(node(1)), SimEventKind::Crashed, outcome);
             let due = state.timers()[&(node(1), Timer::BackOff)].due_tick;
             assert!((10..=40 << (attempt - 1).min(3)).contains(&due), "attempt {attempt}: {due}");
             let longest = longest.entry(attempt).or_default();
@@ -235,7 +241,7 @@ fn scheduled_messages_and_timers_match_the_world() {
             world.sort();
             assert_eq!(world, time, "seed {seed} at {}", state.now());
             for id in NodeId::all(4) {
-                let running = state.world().place(id).and_then(|place| place.running.as_ref());
+                let running = state.world().host(id).and_then(|place| place.running.as_ref());
                 let armed: Vec<_> = running.iter().flat_map(|running| running.timers.iter().copied()).collect();
                 let timed: Vec<_> =
                     state.timers().keys().filter(|(of, _)| *of == id).map(|(_, timer)| *timer).collect();
@@ -247,7 +253,7 @@ fn scheduled_messages_and_timers_match_the_world() {
     }
 }
 
-fn busy_script() -> Vec<Entry> {
+fn busy_script() -> Vec<ScriptEntry> {
     vec![
         entry(at(0, 0), propose(1, "a")),
         entry(at(3, 0), propose(2, "b")),
@@ -300,7 +306,7 @@ fn commands_run_on_time_or_immediately_if_overdue() {
     assert_eq!(happened(1), (at(10, 1), Some(node(2))));
     assert_eq!(happened(2), (at(10, 2), Some(node(4))));
     assert_eq!(happened(3), (at(10, 3), Some(node(3))));
-    assert_eq!(timeline.events()[4].what, Occurrence::Lost(2, LossCause::ReceiverDown, 1000));
+    assert_eq!(timeline.events()[4].what, SimEventKind::Lost(2, LossCause::ReceiverDown, 1000));
     assert_eq!(happened(6), (at(10, 6), Some(node(5))), "{:?}", events(&timeline));
     assert_eq!(happened(7), (at(10, 7), Some(node(3))));
 }
@@ -312,9 +318,9 @@ fn messages_come_before_timers_within_a_tick() {
     let mut timeline = timeline(3, setup, vec![entry(at(0, 0), propose(1, "a"))]);
     play(&mut timeline, 60);
     let at_60: Vec<_> = events(&timeline).into_iter().filter(|(moment, _)| moment.tick == 60).collect();
-    assert!(matches!(at_60[0].1, Occurrence::Delivered(_)), "{at_60:?}");
-    assert!(matches!(at_60[1].1, Occurrence::Delivered(_)), "{at_60:?}");
-    assert!(matches!(at_60[2].1, Occurrence::Fired(Timer::Timeout)), "{at_60:?}");
+    assert!(matches!(at_60[0].1, SimEventKind::Delivered(_)), "{at_60:?}");
+    assert!(matches!(at_60[1].1, SimEventKind::Delivered(_)), "{at_60:?}");
+    assert!(matches!(at_60[2].1, SimEventKind::Fired(Timer::Timeout)), "{at_60:?}");
 }
 
 #[test]
@@ -345,7 +351,7 @@ fn a_held_message_arrives_later_by_as_long_as_it_was_held() {
         play(&mut timeline, 0);
         let due = timeline.frontier().flights()[&0].due_tick;
         play(&mut timeline, 200);
-        let delivered = events(&timeline).into_iter().find(|(_, what)| *what == Occurrence::Delivered(0));
+        let delivered = events(&timeline).into_iter().find(|(_, what)| *what == SimEventKind::Delivered(0));
         assert_eq!(delivered.map(|(moment, _)| moment.tick), Some(due + release - hold));
     }
 }
@@ -355,9 +361,9 @@ fn a_held_message_can_be_delivered_dropped_and_duplicated_manually() {
     let base = || vec![entry(at(0, 0), propose(1, "a")), entry(at(1, 0), Command::Hold(prepare(1, 2)))];
     let deliver = Command::Deliver { message: prepare(1, 2), crash_after: None };
     for (command, expected) in [
-        (deliver, Occurrence::Delivered(0)),
-        (Command::Drop(prepare(1, 2)), Occurrence::Lost(0, LossCause::ByHand, 83)),
-        (Command::Duplicate(prepare(1, 2)), Occurrence::Duplicated(0, 2)),
+        (deliver, SimEventKind::Delivered(0)),
+        (Command::Drop(prepare(1, 2)), SimEventKind::Lost(0, LossCause::ByHand, 83)),
+        (Command::Duplicate(prepare(1, 2)), SimEventKind::Duplicated(0, 2)),
     ] {
         let script = [base(), vec![entry(at(5, 0), command)]].concat();
         let mut timeline = timeline(3, setup(1), script);
@@ -380,7 +386,7 @@ fn messages_are_named_by_label_and_occurrence() {
     let mut timeline = timeline(3, setup(1), script);
     play(&mut timeline, 0);
     let gone = CommandError::NoSuchMessage { name: prepare(1, 2), sent: 2, under_way: vec![2] };
-    assert_eq!(timeline.events()[3].what, Occurrence::Impossible(Command::Drop(prepare(1, 2)), gone));
+    assert_eq!(timeline.events()[3].what, SimEventKind::Impossible(Command::Drop(prepare(1, 2)), gone));
     let names: Vec<_> = timeline.frontier().flights().values().map(|flight| flight.name).collect();
     assert_eq!(names, [prepare(1, 3), second, MessageName { occurrence: 3, ..prepare(1, 2) }]);
 }
@@ -397,7 +403,7 @@ fn messages_survive_a_sender_crash_but_not_a_receiver_crash() {
     let first = &timeline.events()[0];
     assert_eq!((first.crashed_after, first.sent.as_slice()), (Some(2), &[0][..]));
     let ends: Vec<_> = events(&timeline).into_iter().map(|(_, what)| what).skip(3).collect();
-    assert_eq!(ends, [Occurrence::Delivered(0), Occurrence::Lost(1, LossCause::ReceiverDown, 1000)]);
+    assert_eq!(ends, [SimEventKind::Delivered(0), SimEventKind::Lost(1, LossCause::ReceiverDown, 1000)]);
     assert!(timeline.frontier().timers().is_empty());
 }
 
@@ -406,7 +412,7 @@ fn a_manual_run_advances_only_by_commands() {
     let script = vec![
         entry(None, propose(1, "a")),
         entry(None, Command::Deliver { message: prepare(1, 2), crash_after: None }),
-        Entry { at: None, act: Act::Run(Run::Ticks(500)) },
+        ScriptEntry { at: None, act: ScriptAction::Run(RunLength::Ticks(500)) },
         entry(None, Command::Crash(node(3))),
         entry(at(600, 0), Command::Crash(node(2))),
     ];
@@ -418,13 +424,13 @@ fn a_manual_run_advances_only_by_commands() {
 
 #[test]
 fn a_run_until_quiet_ends_when_nothing_is_due_or_at_the_limit() {
-    let quiet = || Entry { at: None, act: Act::Run(Run::Quiet) };
+    let quiet = || ScriptEntry { at: None, act: ScriptAction::Run(RunLength::Quiet) };
     let script = vec![entry(at(0, 0), propose(1, "a")), quiet(), entry(None, Command::Crash(node(3)))];
     let mut ends = timeline(3, setup(1), script);
     play(&mut ends, u64::MAX);
     let happened = ends.events();
     let [.., before, last] = &happened[..] else { panic!("{happened:?}") };
-    assert_eq!((&last.what, last.moment.tick), (&Occurrence::Crashed, before.moment.tick));
+    assert_eq!((&last.what, last.moment.tick), (&SimEventKind::Crashed, before.moment.tick));
     let mut script = vec![entry(at(0, 0), Command::Isolate(node(1))), entry(at(0, 0), propose(1, "a"))];
     script.extend([quiet(), entry(None, Command::Crash(node(3)))]);
     let mut never = timeline(3, setup(1), script);
@@ -437,8 +443,8 @@ fn a_run_until_quiet_ends_when_nothing_is_due_or_at_the_limit() {
 #[test]
 fn partition_isolate_and_heal_change_the_expected_network_links() {
     let groups = vec![vec![node(1), node(2)], vec![node(3), node(4)]];
-    let both = |from, to| Link { from: node(from), to: node(to), both_ways: true };
-    let one_way = Link { both_ways: false, ..both(1, 2) };
+    let both = |from, to| NetworkLink { from: node(from), to: node(to), both_ways: true };
+    let one_way = NetworkLink { both_ways: false, ..both(1, 2) };
     let cuts_after = |commands: Vec<Command>| {
         let script = commands.into_iter().map(|command| entry(at(0, 0), command)).collect();
         let mut timeline = timeline(5, setup(1), script);
@@ -470,7 +476,7 @@ fn partition_isolate_and_heal_change_the_expected_network_links() {
 #[test]
 fn seeking_matches_a_replay_from_the_start() {
     for seed in 0..6 {
-        let marks = [0, 1, 30, 61, 95, 200].map(|tick| Entry { at: Some(at(tick, 0)), act: Act::Mark });
+        let marks = [0, 1, 30, 61, 95, 200].map(|tick| ScriptEntry { at: Some(at(tick, 0)), act: ScriptAction::Mark });
         let mut script: Vec<_> = busy_script().into_iter().chain(marks).collect();
         script.sort_by_key(|entry| entry.at);
         let mut full = timeline(4, lossy(seed), script.clone());
@@ -495,7 +501,7 @@ fn seeking_matches_a_replay_from_the_start() {
     }
 }
 
-fn next_event(state: &mut Sim, script: &[Entry]) -> Option<Event<Synod>> {
+fn next_event(state: &mut Sim, script: &[ScriptEntry]) -> Option<Event<Synod>> {
     loop {
         match state.advance(script, Moment::END)? {
             Advance::Event(event) => return Some(event),

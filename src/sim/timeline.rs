@@ -1,6 +1,6 @@
 //! The history of one branch, with random access to every past state.
 
-use super::{Advance, Entry, Event, Moment, Setup, Simulation};
+use super::{Advance, Event, Moment, ScriptEntry, Setup, Simulation};
 use crate::protocol::{Protocol, Value};
 use std::cell::{Ref, RefCell};
 use std::sync::Arc;
@@ -41,25 +41,25 @@ pub struct Reached {
 /// event, and recovers the details by replaying from the preceding keyframe.
 #[derive(Clone, Debug)]
 pub struct Timeline<P: Protocol> {
-    script: Arc<[Entry]>,
+    script: Arc<[ScriptEntry]>,
     /// Saved states, each with the number of the block that it starts.
     keyframes: Vec<(usize, Arc<Simulation<P>>)>,
     /// See [`RECENT_STATES`].
     recent: Vec<(usize, Arc<Simulation<P>>)>,
     /// The state after the most recently replayed block, with the next block's number. Sequential reads resume here.
-    read_to: RefCell<Option<(usize, Simulation<P>)>>,
+    replay_cache: RefCell<Option<(usize, Simulation<P>)>>,
     moments: Vec<Moment>,
     /// The event produced by the last [`Timeline::advance`].
     last: Option<Event<P>>,
     reached: Vec<Reached>,
     frontier: Simulation<P>,
     /// The most recently replayed step. It is cached because callers that seek to a state usually need its step too.
-    step: RefCell<Option<Step<P>>>,
+    step: RefCell<Option<ReplayedStep<P>>>,
 }
 
 /// A replayed event with the states before and after it.
 #[derive(Clone, Debug)]
-pub struct Step<P: Protocol> {
+pub struct ReplayedStep<P: Protocol> {
     /// The index of the event.
     pub place: usize,
     pub event: Event<P>,
@@ -71,13 +71,13 @@ pub struct Step<P: Protocol> {
 
 impl<P: Protocol<Request = Value>> Timeline<P> {
     /// Creates a timeline without events.
-    pub fn new(config: P::Config, setup: Setup, script: Vec<Entry>) -> Self {
+    pub fn new(config: P::Config, setup: Setup, script: Vec<ScriptEntry>) -> Self {
         let start = Simulation::new(config, Arc::new(setup));
         Self {
             script: script.into(),
             keyframes: Vec::new(),
             recent: Vec::new(),
-            read_to: RefCell::default(),
+            replay_cache: RefCell::default(),
             moments: Vec::new(),
             last: None,
             reached: Vec::new(),
@@ -86,7 +86,7 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         }
     }
 
-    pub fn script(&self) -> &[Entry] {
+    pub fn script(&self) -> &[ScriptEntry] {
         &self.script
     }
 
@@ -104,7 +104,7 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
     pub fn events(&self) -> Vec<Event<P>> {
         let mut events = Vec::with_capacity(self.moments.len());
         if let Some(mut state) = self.start_of(0) {
-            self.play_on(&mut state, self.moments.len(), |event, _| events.push(event.clone()));
+            self.replay_events(&mut state, self.moments.len(), |event, _| events.push(event.clone()));
         }
         events
     }
@@ -117,10 +117,10 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         let last = self.keyframes.partition_point(|(kept, _)| *kept <= block).checked_sub(1)?;
         let recent = self.recent.iter().rfind(|(kept, _)| (self.keyframes[last].0..=block).contains(kept));
         let (kept, keyframe) = recent.unwrap_or(&self.keyframes[last]);
-        let read_to = self.read_to.borrow();
+        let read_to = self.replay_cache.borrow();
         let nearer = read_to.as_ref().filter(|(read, _)| (*kept..=block).contains(read));
         let (from, mut state) = nearer.cloned().unwrap_or_else(|| (*kept, Simulation::clone(keyframe)));
-        self.play_on(&mut state, (block - from) * KEYFRAME_EVENTS, |_, _| {});
+        self.replay_events(&mut state, (block - from) * KEYFRAME_EVENTS, |_, _| {});
         Some(state)
     }
 
@@ -128,17 +128,17 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
     pub fn replay_block(&self, block: usize, each: impl FnMut(&Event<P>, &Simulation<P>)) {
         // Move the cached state instead of cloning it. With many messages in flight, a clone costs more than the
         // replay.
-        let read_to = self.read_to.borrow_mut().take_if(|(read, _)| *read == block);
+        let read_to = self.replay_cache.borrow_mut().take_if(|(read, _)| *read == block);
         let Some(mut state) = read_to.map(|(_, state)| state).or_else(|| self.start_of(block)) else { return };
         let left = self.moments.len() - block * KEYFRAME_EVENTS;
-        self.play_on(&mut state, left.min(KEYFRAME_EVENTS), each);
+        self.replay_events(&mut state, left.min(KEYFRAME_EVENTS), each);
         if left >= KEYFRAME_EVENTS {
-            self.read_to.replace(Some((block + 1, state)));
+            self.replay_cache.replace(Some((block + 1, state)));
         }
     }
 
     /// Replays the given number of past events.
-    fn play_on(&self, state: &mut Simulation<P>, events: usize, mut each: impl FnMut(&Event<P>, &Simulation<P>)) {
+    fn replay_events(&self, state: &mut Simulation<P>, events: usize, mut each: impl FnMut(&Event<P>, &Simulation<P>)) {
         let mut left = events;
         while left > 0 {
             match state.advance(&self.script, Moment::END) {
@@ -180,18 +180,18 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         let base_before = self.frontier.entry_base();
         match self.frontier.advance(&self.script, until) {
             None => return false,
-            Some(Advance::Reached(place)) => self.note(place, base_before),
+            Some(Advance::Reached(place)) => self.record_reached(place, base_before),
             Some(Advance::Event(event)) => {
                 self.moments.push(event.moment);
                 self.last = Some(event);
-                self.keep();
+                self.save_keyframe_if_due();
             }
         }
         true
     }
 
     /// Saves the frontier as a keyframe or recent state, if one is due.
-    fn keep(&mut self) {
+    fn save_keyframe_if_due(&mut self) {
         if !self.moments.len().is_multiple_of(KEYFRAME_EVENTS) {
             return;
         }
@@ -219,14 +219,14 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         match self.frontier.advance_entry(&self.script, until) {
             Some(place) => {
                 self.keyframes.extend(start.map(|start| (0, Arc::new(start))));
-                self.note(place, base_before);
+                self.record_reached(place, base_before);
                 true
             }
             None => false,
         }
     }
 
-    fn note(&mut self, place: usize, base_before: Moment) {
+    fn record_reached(&mut self, place: usize, base_before: Moment) {
         let (moment, events_before) = (self.frontier.entry_base(), self.moments.len());
         self.reached.push(Reached { place, moment, events_before, base_before });
     }
@@ -239,12 +239,12 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
     /// Returns the state after `position` events. `moment` must precede the next event, and determines which marks and
     /// `run` entries have been reached.
     pub fn state_at(&self, position: usize, moment: Moment) -> Simulation<P> {
-        self.state_seen(position, moment, |_, _| {})
+        self.state_at_with(position, moment, |_, _| {})
     }
 
     /// Like [`Timeline::state_at`], but calls `each` for the replayed events, starting at the block [`block_before`].
     /// `each` is not called if no replay is needed.
-    pub fn state_seen(
+    pub fn state_at_with(
         &self,
         position: usize,
         moment: Moment,
@@ -278,32 +278,32 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         let block = block_before(position);
         let mut state = self.start_of(block).expect("what has happened has a keyframe before it");
         let Some(place) = position.checked_sub(1) else { return state };
-        self.play_on(&mut state, place - block * KEYFRAME_EVENTS, &mut each);
+        self.replay_events(&mut state, place - block * KEYFRAME_EVENTS, &mut each);
         let before = state.clone();
         let mut last = None;
-        self.play_on(&mut state, 1, |event, after| {
+        self.replay_events(&mut state, 1, |event, after| {
             each(event, after);
             last = Some(event.clone());
         });
-        let step = last.map(|event| Step { place, event, before, after: state.clone() });
+        let step = last.map(|event| ReplayedStep { place, event, before, after: state.clone() });
         self.step.replace(step);
         state
     }
 
     /// Returns the most recently replayed step.
-    pub fn step_again(&self) -> Ref<'_, Option<Step<P>>> {
+    pub fn last_replayed_step(&self) -> Ref<'_, Option<ReplayedStep<P>>> {
         self.step.borrow()
     }
 
     /// Replaces the script with an equivalent one and keeps the history.
-    pub fn reword(&mut self, script: Vec<Entry>) {
-        self.read_to.take();
+    pub fn reword(&mut self, script: Vec<ScriptEntry>) {
+        self.replay_cache.take();
         self.script = script.into();
     }
 
     /// Truncates the history to `position` events and to `moment`, then switches to a new script. At most the first
     /// `entries` entries stay completed, and both scripts must agree on those that do.
-    pub fn rewrite(&mut self, position: usize, moment: Moment, entries: usize, script: Vec<Entry>) {
+    pub fn rewrite(&mut self, position: usize, moment: Moment, entries: usize, script: Vec<ScriptEntry>) {
         let position = position.min(self.moments.len());
         let mut frontier = self.state_at(position, moment);
         if let Some(first) = self.reached.iter().find(|reached| reached.place >= entries)
@@ -314,7 +314,7 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         self.reached.retain(|reached| reached.place < frontier.next_entry());
         self.recent.clear();
         self.keyframes.retain(|(kept, _)| *kept <= position / KEYFRAME_EVENTS);
-        self.read_to.take();
+        self.replay_cache.take();
         self.moments.truncate(position);
         self.last = None;
         self.step.take();

@@ -1,7 +1,7 @@
 //! Access control lists. Follows `ZooKeeperServer.checkACL`, `PrepRequestProcessor.fixupACL` and ZooKeeper's
 //! authentication providers.
 
-use super::{Code, Text, java};
+use super::{ErrorCode, Text, java};
 use data_encoding::BASE64;
 use std::fmt;
 use std::sync::Arc;
@@ -54,13 +54,13 @@ impl fmt::Display for Perms {
 
 /// An identity, as named in an ACL entry or held by a client.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Id {
+pub struct AuthId {
     /// `world`, `auth`, `digest` or `ip`.
     pub scheme: Text,
     pub id: Text,
 }
 
-impl Id {
+impl AuthId {
     pub fn new(scheme: &str, id: &str) -> Self {
         Self { scheme: scheme.into(), id: id.into() }
     }
@@ -76,14 +76,14 @@ impl Id {
             "world" => &*self.id == "anyone",
             // Java's `split` drops trailing empty strings.
             "digest" => self.id.trim_end_matches(':').split(':').count() == 2,
-            "ip" => range(&self.id).is_some(),
+            "ip" => parse_cidr(&self.id).is_some(),
             _ => false,
         }
     }
 
     /// Whether this ID matches a client that is authenticated as `known`.
-    pub fn fits(&self, known: &[Id]) -> bool {
-        let same = |one: &&Id| one.scheme == self.scheme;
+    pub fn fits(&self, known: &[AuthId]) -> bool {
+        let same = |one: &&AuthId| one.scheme == self.scheme;
         match &*self.scheme {
             "world" => true,
             "ip" => known.iter().filter(same).any(|one| is_within(&one.id, &self.id)),
@@ -97,19 +97,19 @@ impl Id {
         let all = [&*self.scheme, &*self.id]
             .into_iter()
             .fold(17_u32, |all, text| all.wrapping_mul(37).wrapping_add(java::hash(text)));
-        java::place(all, 1)
+        java::bucket(all, 1)
     }
 }
 
 /// Returns the ID that `addauth digest user:password` grants. The ID contains only a hash of the password.
-pub fn digest(user_and_password: &str) -> Id {
+pub fn digest(user_and_password: &str) -> AuthId {
     let user = user_and_password.split(':').next().unwrap_or_default();
     let hash = BASE64.encode(&sha1_smol::Sha1::from(user_and_password).digest().bytes());
-    Id::new("digest", &format!("{user}:{hash}"))
+    AuthId::new("digest", &format!("{user}:{hash}"))
 }
 
 /// Parses an IPv4 address and its optional prefix length.
-fn range(text: &str) -> Option<(u32, u32)> {
+fn parse_cidr(text: &str) -> Option<(u32, u32)> {
     let (address, bits) = text.split_once('/').map_or((text, None), |(address, bits)| (address, Some(bits)));
     let parts: Vec<u8> = address.split('.').map(|part| part.parse().ok()).collect::<Option<_>>()?;
     let bits = bits.map_or(Some(32), |bits| bits.parse().ok().filter(|bits| *bits <= 32))?;
@@ -117,77 +117,82 @@ fn range(text: &str) -> Option<(u32, u32)> {
 }
 
 fn is_within(address: &str, expected: &str) -> bool {
-    let (Some((address, _)), Some((expected, bits))) = (range(address), range(expected)) else { return false };
+    let (Some((address, _)), Some((expected, bits))) = (parse_cidr(address), parse_cidr(expected)) else {
+        return false;
+    };
     let mask = u32::MAX.checked_shl(32 - bits).unwrap_or_default();
     address & mask == expected & mask
 }
 
 /// Grants permissions to one identity.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Entry {
+pub struct AclEntry {
     pub perms: Perms,
-    pub id: Id,
+    pub id: AuthId,
 }
 
 /// A znode's access control list. One matching entry is enough to grant access.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Acl(Arc<[Entry]>);
+pub struct Acl(Arc<[AclEntry]>);
 
 impl Acl {
     /// Returns the ACL that grants all permissions to every client.
     pub fn open() -> Self {
-        Self([Entry { perms: Perms::ALL, id: Id::anyone() }].into())
+        Self([AclEntry { perms: Perms::ALL, id: AuthId::anyone() }].into())
     }
 
     /// Returns the ACL that grants only read access, to every client.
     pub(super) fn read_only() -> Self {
-        Self([Entry { perms: Perms::READ, id: Id::anyone() }].into())
+        Self([AclEntry { perms: Perms::READ, id: AuthId::anyone() }].into())
     }
 
     /// Builds the stored ACL from the entries in a request. Drops duplicates and expands `auth` entries to the client's
     /// digest IDs in `known`.
     ///
     /// # Errors
-    /// Returns [`Code::InvalidAcl`] if the list is empty, an ID is invalid, or an `auth` entry expands to nothing.
-    pub fn asked_for(entries: &[Entry], known: &[Id]) -> Result<Self, Code> {
-        let mut kept: Vec<Entry> = Vec::new();
+    /// Returns [`ErrorCode::InvalidAcl`] if the list is empty, an ID is invalid, or an `auth` entry expands to nothing.
+    pub fn from_request(entries: &[AclEntry], known: &[AuthId]) -> Result<Self, ErrorCode> {
+        let mut kept: Vec<AclEntry> = Vec::new();
         for (index, entry) in entries.iter().enumerate() {
             if entries[..index].contains(entry) {
                 continue;
             }
             if &*entry.id.scheme != "auth" {
                 if !entry.id.is_valid() {
-                    return Err(Code::InvalidAcl);
+                    return Err(ErrorCode::InvalidAcl);
                 }
                 kept.push(entry.clone());
                 continue;
             }
-            let mut digest_ids: Vec<&Id> = known.iter().filter(|id| &*id.scheme == "digest").collect();
+            let mut digest_ids: Vec<&AuthId> = known.iter().filter(|id| &*id.scheme == "digest").collect();
             if digest_ids.is_empty() {
-                return Err(Code::InvalidAcl);
+                return Err(ErrorCode::InvalidAcl);
             }
             digest_ids.sort_by_key(|id| id.bucket());
-            kept.extend(digest_ids.into_iter().map(|id| Entry { perms: entry.perms, id: id.clone() }));
+            kept.extend(digest_ids.into_iter().map(|id| AclEntry { perms: entry.perms, id: id.clone() }));
         }
-        if kept.is_empty() { Err(Code::InvalidAcl) } else { Ok(Self(kept.into())) }
+        if kept.is_empty() { Err(ErrorCode::InvalidAcl) } else { Ok(Self(kept.into())) }
     }
 
-    pub fn entries(&self) -> &[Entry] {
+    pub fn entries(&self) -> &[AclEntry] {
         &self.0
     }
 
     /// Whether a client that is authenticated as `known` has at least one of `perms`.
-    pub fn allows(&self, perms: Perms, known: &[Id]) -> bool {
+    pub fn allows(&self, perms: Perms, known: &[AuthId]) -> bool {
         self.0.iter().any(|entry| entry.perms.meets(perms) && entry.id.fits(known))
     }
 
     /// Returns a copy with the password hashes hidden, for a client without the admin permission.
     pub fn masked(&self) -> Self {
-        let masked = |entry: &Entry| {
+        let masked = |entry: &AclEntry| {
             let user = entry.id.id.split(':').next().unwrap_or_default();
-            let id =
-                if &*entry.id.scheme == "digest" { Id::new("digest", &format!("{user}:x")) } else { entry.id.clone() };
-            Entry { id, ..entry.clone() }
+            let id = if &*entry.id.scheme == "digest" {
+                AuthId::new("digest", &format!("{user}:x"))
+            } else {
+                entry.id.clone()
+            };
+            AclEntry { id, ..entry.clone() }
         };
         Self(self.0.iter().map(masked).collect())
     }

@@ -2,7 +2,7 @@
 
 /// The reason why a request failed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Code {
+pub enum ErrorCode {
     /// An earlier operation of the same multi failed.
     RuntimeInconsistency,
     /// The connection was lost. The request may or may not have been executed.
@@ -31,44 +31,44 @@ pub enum Code {
     NoWatcher,
 }
 
-impl Code {
+impl ErrorCode {
     /// Returns ZooKeeper's number for the error.
     pub fn number(self) -> i32 {
         match self {
-            Code::RuntimeInconsistency => -2,
-            Code::ConnectionLoss => -4,
-            Code::BadArguments => -8,
-            Code::NoNode => -101,
-            Code::NoAuth => -102,
-            Code::BadVersion => -103,
-            Code::NoChildrenForEphemerals => -108,
-            Code::NodeExists => -110,
-            Code::NotEmpty => -111,
-            Code::SessionExpired => -112,
-            Code::InvalidAcl => -114,
-            Code::AuthFailed => -115,
-            Code::SessionMoved => -118,
-            Code::NoWatcher => -121,
+            ErrorCode::RuntimeInconsistency => -2,
+            ErrorCode::ConnectionLoss => -4,
+            ErrorCode::BadArguments => -8,
+            ErrorCode::NoNode => -101,
+            ErrorCode::NoAuth => -102,
+            ErrorCode::BadVersion => -103,
+            ErrorCode::NoChildrenForEphemerals => -108,
+            ErrorCode::NodeExists => -110,
+            ErrorCode::NotEmpty => -111,
+            ErrorCode::SessionExpired => -112,
+            ErrorCode::InvalidAcl => -114,
+            ErrorCode::AuthFailed => -115,
+            ErrorCode::SessionMoved => -118,
+            ErrorCode::NoWatcher => -121,
         }
     }
 
     /// Returns the name that the client library prints after `KeeperErrorCode = `.
     pub fn name(self) -> &'static str {
         match self {
-            Code::RuntimeInconsistency => "RuntimeInconsistency",
-            Code::ConnectionLoss => "ConnectionLoss",
-            Code::BadArguments => "BadArguments",
-            Code::NoNode => "NoNode",
-            Code::NoAuth => "NoAuth",
-            Code::BadVersion => "BadVersion",
-            Code::NoChildrenForEphemerals => "NoChildrenForEphemerals",
-            Code::NodeExists => "NodeExists",
-            Code::NotEmpty => "Directory not empty",
-            Code::SessionExpired => "Session expired",
-            Code::InvalidAcl => "InvalidACL",
-            Code::AuthFailed => "AuthFailed",
-            Code::SessionMoved => "Session moved",
-            Code::NoWatcher => "No such watcher",
+            ErrorCode::RuntimeInconsistency => "RuntimeInconsistency",
+            ErrorCode::ConnectionLoss => "ConnectionLoss",
+            ErrorCode::BadArguments => "BadArguments",
+            ErrorCode::NoNode => "NoNode",
+            ErrorCode::NoAuth => "NoAuth",
+            ErrorCode::BadVersion => "BadVersion",
+            ErrorCode::NoChildrenForEphemerals => "NoChildrenForEphemerals",
+            ErrorCode::NodeExists => "NodeExists",
+            ErrorCode::NotEmpty => "Directory not empty",
+            ErrorCode::SessionExpired => "Session expired",
+            ErrorCode::InvalidAcl => "InvalidACL",
+            ErrorCode::AuthFailed => "AuthFailed",
+            ErrorCode::SessionMoved => "Session moved",
+            ErrorCode::NoWatcher => "No such watcher",
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The znode tree and the application of transactions to it (`DataTree.processTxn`).
 
-use super::{Acl, Code, Header, Node, Owner, Stat, Text, Txn, name_of, parent_of};
+use super::{Acl, ErrorCode, Owner, Stat, Text, TreeTxn, TxnHeader, Znode, name_of, parent_of};
 use rpds::RedBlackTreeMapSync;
 use std::hash::{Hash, Hasher};
 
@@ -8,7 +8,7 @@ use std::hash::{Hash, Hasher};
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct DataTree {
     /// All znodes by path. The root's key is the empty string.
-    nodes: RedBlackTreeMapSync<Text, Node>,
+    nodes: RedBlackTreeMapSync<Text, Znode>,
     /// The (session, path) of every ephemeral znode.
     ephemerals: RedBlackTreeMapSync<(u64, Text), ()>,
     /// The zxid of the last applied transaction, including error transactions.
@@ -26,7 +26,7 @@ pub enum ChangeKind {
 
 /// A change to a znode, which may trigger watches.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Change {
+pub struct ZnodeChange {
     pub kind: ChangeKind,
     pub path: Text,
     /// The ACLs of the znode and of its parent. For a data change, both are the znode's ACL.
@@ -35,7 +35,7 @@ pub struct Change {
 
 /// The result of a transaction, which is returned to the client.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Done {
+pub enum TxnResult {
     /// A znode was created at this path.
     Created(Text),
     /// The data or the ACL was set. Holds the new stat.
@@ -43,9 +43,9 @@ pub enum Done {
     /// The transaction succeeded and has no return value.
     Ok,
     /// The operation failed. `None` means that it was rolled back because a later operation of its multi failed.
-    Failed(Option<Code>),
+    Failed(Option<ErrorCode>),
     /// The result of each operation of a multi.
-    Multi(Vec<Done>),
+    Multi(Vec<TxnResult>),
 }
 
 impl Default for DataTree {
@@ -58,7 +58,7 @@ impl Default for DataTree {
             digest: 0,
         };
         for path in ["", "/zookeeper", "/zookeeper/config", "/zookeeper/quota"] {
-            new.put(&path.into(), Node::new(Some("".into()), Acl::open(), Owner::Nobody, (0, 0)));
+            new.put(&path.into(), Znode::new(Some("".into()), Acl::open(), Owner::Nobody, (0, 0)));
             if !path.is_empty() {
                 new.change(parent_of(path), |parent| parent.children.insert_mut(name_of(path).into()));
             }
@@ -70,7 +70,7 @@ impl Default for DataTree {
 }
 
 impl DataTree {
-    pub fn node(&self, path: &str) -> Option<&Node> {
+    pub fn node(&self, path: &str) -> Option<&Znode> {
         self.nodes.get(if path == "/" { "" } else { path })
     }
 
@@ -102,14 +102,14 @@ impl DataTree {
     }
 
     /// Deletes a session's ephemeral znodes without a transaction. A correct server never does this.
-    pub fn clear_up(&mut self, session: u64) {
+    pub fn delete_ephemerals(&mut self, session: u64) {
         let paths: Vec<Text> = self.ephemerals(session).cloned().collect();
-        let header = Header { session, zxid: self.last, time: 0, lax: true };
+        let header = TxnHeader { session, zxid: self.last, time: 0, lax: true };
         paths.iter().for_each(|path| self.delete(&header, path, &mut |_| {}));
     }
 
     /// Iterates over all znodes in path order. The root's path is the empty string.
-    pub fn iter(&self) -> impl Iterator<Item = (&Text, &Node)> {
+    pub fn iter(&self) -> impl Iterator<Item = (&Text, &Znode)> {
         self.nodes.iter()
     }
 
@@ -118,7 +118,7 @@ impl DataTree {
         self.digest
     }
 
-    fn change<R>(&mut self, path: &str, change: impl FnOnce(&mut Node) -> R) -> Option<R> {
+    fn change<R>(&mut self, path: &str, change: impl FnOnce(&mut Znode) -> R) -> Option<R> {
         let path = if path == "/" { "" } else { path };
         let node = self.nodes.get_mut(path)?;
         let before = node.digest(path);
@@ -127,67 +127,69 @@ impl DataTree {
         Some(result)
     }
 
-    fn put(&mut self, path: &Text, node: Node) {
+    fn put(&mut self, path: &Text, node: Znode) {
         self.digest = self.digest.wrapping_add(node.digest(path));
         self.nodes.insert_mut(path.clone(), node);
     }
 
     /// Applies a transaction and passes each change to `on_change`, in order.
-    pub fn apply(&mut self, header: &Header, txn: &Txn, on_change: &mut impl FnMut(Change)) -> Done {
+    pub fn apply(&mut self, header: &TxnHeader, txn: &TreeTxn, on_change: &mut impl FnMut(ZnodeChange)) -> TxnResult {
         debug_assert!(header.zxid > self.last, "transactions must be applied in zxid order");
         self.last = header.zxid;
-        self.do_one(header, txn, on_change)
+        self.apply_part(header, txn, on_change)
     }
 
-    fn do_one(&mut self, header: &Header, txn: &Txn, on_change: &mut impl FnMut(Change)) -> Done {
+    fn apply_part(&mut self, header: &TxnHeader, txn: &TreeTxn, on_change: &mut impl FnMut(ZnodeChange)) -> TxnResult {
         match txn {
-            Txn::Create { path, data, acl, owner, parent_creates } => {
-                let node = Node::new(data.clone(), acl.clone(), *owner, (header.zxid, header.time));
+            TreeTxn::Create { path, data, acl, owner, parent_creates } => {
+                let node = Znode::new(data.clone(), acl.clone(), *owner, (header.zxid, header.time));
                 self.create(header, path, node, *parent_creates, on_change);
-                Done::Created(path.clone())
+                TxnResult::Created(path.clone())
             }
-            Txn::Delete { path } => {
+            TreeTxn::Delete { path } => {
                 self.delete(header, path, on_change);
-                Done::Ok
+                TxnResult::Ok
             }
-            Txn::SetData { path, data, version } => {
-                let set = |node: &mut Node| {
+            TreeTxn::SetData { path, data, version } => {
+                let set = |node: &mut Znode| {
                     (node.data, node.version) = (data.clone(), *version);
                     node.modified = (header.zxid, header.time);
                     (node.stat(), node.acl.clone())
                 };
                 let Some((stat, acl)) = self.change(path, set) else {
                     debug_assert!(header.lax, "a prepared transaction must be applicable");
-                    return Done::Ok;
+                    return TxnResult::Ok;
                 };
                 // A data change triggers no child watch, so the parent's ACL is not needed.
-                on_change(Change { kind: ChangeKind::DataSet, path: path.clone(), acls: [acl.clone(), acl] });
-                Done::Set(stat)
+                on_change(ZnodeChange { kind: ChangeKind::DataSet, path: path.clone(), acls: [acl.clone(), acl] });
+                TxnResult::Set(stat)
             }
-            Txn::SetAcl { path, acl, version } => {
-                let set = |node: &mut Node| {
+            TreeTxn::SetAcl { path, acl, version } => {
+                let set = |node: &mut Znode| {
                     (node.acl, node.aversion) = (acl.clone(), *version);
                     node.stat()
                 };
-                self.change(path, set).map_or(Done::Ok, Done::Set)
+                self.change(path, set).map_or(TxnResult::Ok, TxnResult::Set)
             }
-            Txn::Multi(parts) => Done::Multi(parts.iter().map(|part| self.do_one(header, part, on_change)).collect()),
-            Txn::CloseSession { paths } => {
+            TreeTxn::Multi(parts) => {
+                TxnResult::Multi(parts.iter().map(|part| self.apply_part(header, part, on_change)).collect())
+            }
+            TreeTxn::CloseSession { paths } => {
                 paths.iter().for_each(|path| self.delete(header, path, on_change));
-                Done::Ok
+                TxnResult::Ok
             }
-            Txn::Check | Txn::OpenSession => Done::Ok,
-            Txn::Error(code) => Done::Failed(*code),
+            TreeTxn::Check | TreeTxn::OpenSession => TxnResult::Ok,
+            TreeTxn::Error(code) => TxnResult::Failed(*code),
         }
     }
 
     fn create(
         &mut self,
-        header: &Header,
+        header: &TxnHeader,
         path: &Text,
-        node: Node,
+        node: Znode,
         parent_creates: i32,
-        on_change: &mut impl FnMut(Change),
+        on_change: &mut impl FnMut(ZnodeChange),
     ) {
         let (zxid, owner) = (node.created.0, node.owner);
         let known = self.change(parent_of(path), |parent| {
@@ -209,8 +211,8 @@ impl DataTree {
         self.report_change(ChangeKind::Created, path, on_change);
     }
 
-    fn delete(&mut self, header: &Header, path: &Text, on_change: &mut impl FnMut(Change)) {
-        let change = self.changed(ChangeKind::Deleted, path);
+    fn delete(&mut self, header: &TxnHeader, path: &Text, on_change: &mut impl FnMut(ZnodeChange)) {
+        let change = self.describe_change(ChangeKind::Deleted, path);
         self.change(parent_of(path), |parent| {
             parent.children.remove_mut(name_of(path));
             parent.pzxid = parent.pzxid.max(header.zxid);
@@ -227,13 +229,13 @@ impl DataTree {
         change.into_iter().for_each(on_change);
     }
 
-    fn report_change(&self, kind: ChangeKind, path: &Text, on_change: &mut impl FnMut(Change)) {
-        self.changed(kind, path).into_iter().for_each(on_change);
+    fn report_change(&self, kind: ChangeKind, path: &Text, on_change: &mut impl FnMut(ZnodeChange)) {
+        self.describe_change(kind, path).into_iter().for_each(on_change);
     }
 
-    fn changed(&self, kind: ChangeKind, path: &Text) -> Option<Change> {
+    fn describe_change(&self, kind: ChangeKind, path: &Text) -> Option<ZnodeChange> {
         let acl = |path: &str| self.node(path).map(|node| node.acl.clone());
-        Some(Change { kind, path: path.clone(), acls: [acl(path)?, acl(parent_of(path))?] })
+        Some(ZnodeChange { kind, path: path.clone(), acls: [acl(path)?, acl(parent_of(path))?] })
     }
 }
 

@@ -8,7 +8,7 @@ pub fn hash(text: &str) -> u32 {
 }
 
 /// Returns the bucket of `hash` in a set of `count` elements.
-pub fn place(hash: u32, count: usize) -> u32 {
+pub fn bucket(hash: u32, count: usize) -> u32 {
     // A set starts with 16 buckets and doubles when it is more than three quarters full.
     let mut buckets: u32 = 16;
     while count > buckets as usize * 3 / 4 {
@@ -24,7 +24,7 @@ pub fn order_of_copy(texts: &mut [Text]) {
     let buckets = (count * 4 / 3 + 1).next_power_of_two() as u32;
     texts.sort_by_key(|text| {
         let hash = hash(text);
-        ((hash ^ hash >> 16) & (buckets - 1), place(hash, count))
+        ((hash ^ hash >> 16) & (buckets - 1), bucket(hash, count))
     });
 }
 

@@ -20,7 +20,7 @@ pub enum Owner {
 }
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Node {
+pub struct Znode {
     /// `None` is ZooKeeper's `null`, which differs from empty data.
     pub data: Option<Text>,
     pub acl: Acl,
@@ -42,7 +42,7 @@ pub struct Node {
     pub children: RedBlackTreeSetSync<Text>,
 }
 
-impl Node {
+impl Znode {
     pub(super) fn new(data: Option<Text>, acl: Acl, owner: Owner, (zxid, time): (u64, u64)) -> Self {
         let (created, modified) = ((zxid, time), (zxid, time));
         let children = RedBlackTreeSetSync::new_sync();

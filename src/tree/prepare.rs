@@ -5,21 +5,24 @@
 //! ZooKeeper needs primary order.
 
 use super::node::Owner;
-use super::{Acl, Code, DataTree, Entry, Header, Id, Kind, Op, Perms, Text, Txn, Wish, check_path, parent_of};
+use super::{
+    Acl, AclEntry, AuthId, DataTree, ErrorCode, Perms, Text, TreeTxn, TxnHeader, WriteOp, WriteRequest, ZnodeKind,
+    check_path, parent_of,
+};
 use rpds::RedBlackTreeMapSync;
 
 /// The latest pending change to a znode.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-struct Record {
+struct PendingZnodeChange {
     /// The zxid of the transaction that makes the change.
     zxid: u64,
     /// `None` if the transaction deletes the znode.
-    node: Option<Expected>,
+    node: Option<FutureZnode>,
 }
 
 /// The part of a znode's future state that validation needs.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-struct Expected {
+struct FutureZnode {
     version: i32,
     aversion: i32,
     creates: i32,
@@ -31,41 +34,50 @@ struct Expected {
 
 /// The changes of transactions that are prepared but not yet applied, by path. Cloning takes constant time.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Outstanding(RedBlackTreeMapSync<Text, Record>);
+pub struct OutstandingChanges(RedBlackTreeMapSync<Text, PendingZnodeChange>);
 
 /// The IDs as which a client is authenticated.
-type Client<'a> = &'a [Id];
+type ClientIds<'a> = &'a [AuthId];
 
-impl Default for Outstanding {
+impl Default for OutstandingChanges {
     fn default() -> Self {
         Self(RedBlackTreeMapSync::new_sync())
     }
 }
 
-impl Outstanding {
+impl OutstandingChanges {
     /// Validates a request and returns its transaction. An invalid request becomes an error transaction.
-    pub fn prepare(&mut self, tree: &DataTree, header: &Header, known: Client<'_>, request: &Wish) -> Txn {
+    pub fn prepare(
+        &mut self,
+        tree: &DataTree,
+        header: &TxnHeader,
+        known: ClientIds<'_>,
+        request: &WriteRequest,
+    ) -> TreeTxn {
         debug_assert!(header.zxid > tree.last(), "a new zxid must exceed the last applied zxid");
         match request {
-            Wish::One(op) => self.prepare_one(tree, header, known, op).unwrap_or_else(|code| Txn::Error(Some(code))),
-            Wish::Multi(ops) => self.prepare_all(tree, header, known, ops),
-            Wish::OpenSession => Txn::OpenSession,
-            Wish::CloseSession => self.close(tree, header),
+            WriteRequest::One(op) => {
+                self.prepare_one(tree, header, known, op).unwrap_or_else(|code| TreeTxn::Error(Some(code)))
+            }
+            WriteRequest::Multi(ops) => self.prepare_multi(tree, header, known, ops),
+            WriteRequest::OpenSession => TreeTxn::OpenSession,
+            WriteRequest::CloseSession => self.close(tree, header),
         }
     }
 
     /// Returns the zxid of the newest pending transaction that can affect the result of `request`, because it changes
     /// the same znodes or their parents.
-    pub fn depends_on(&self, request: &Wish) -> Option<u64> {
-        let of_op = |op: &Op| {
+    pub fn depends_on(&self, request: &WriteRequest) -> Option<u64> {
+        let of_op = |op: &WriteOp| {
             let path = op.path();
-            let of_parent = matches!(op, Op::Create { .. } | Op::Delete { .. }).then(|| self.0.get(parent_of(path)));
+            let of_parent =
+                matches!(op, WriteOp::Create { .. } | WriteOp::Delete { .. }).then(|| self.0.get(parent_of(path)));
             self.0.get(path).into_iter().chain(of_parent.flatten()).map(|record| record.zxid).max()
         };
         match request {
-            Wish::One(op) => of_op(op),
-            Wish::Multi(ops) => ops.iter().filter_map(of_op).max(),
-            Wish::OpenSession | Wish::CloseSession => None,
+            WriteRequest::One(op) => of_op(op),
+            WriteRequest::Multi(ops) => ops.iter().filter_map(of_op).max(),
+            WriteRequest::OpenSession | WriteRequest::CloseSession => None,
         }
     }
 
@@ -80,7 +92,7 @@ impl Outstanding {
 
     /// Prepares a multi atomically. Each operation sees the effects of the earlier ones, and a failure rolls back all
     /// of them.
-    fn prepare_all(&mut self, tree: &DataTree, header: &Header, known: Client<'_>, ops: &[Op]) -> Txn {
+    fn prepare_multi(&mut self, tree: &DataTree, header: &TxnHeader, known: ClientIds<'_>, ops: &[WriteOp]) -> TreeTxn {
         let before = self.clone();
         let mut parts = Vec::with_capacity(ops.len());
         for op in ops {
@@ -91,48 +103,54 @@ impl Outstanding {
                     let code_at = |index: usize| match index.cmp(&parts.len()) {
                         std::cmp::Ordering::Less => None,
                         std::cmp::Ordering::Equal => Some(code),
-                        std::cmp::Ordering::Greater => Some(Code::RuntimeInconsistency),
+                        std::cmp::Ordering::Greater => Some(ErrorCode::RuntimeInconsistency),
                     };
-                    return Txn::Multi((0..ops.len()).map(|index| Txn::Error(code_at(index))).collect());
+                    return TreeTxn::Multi((0..ops.len()).map(|index| TreeTxn::Error(code_at(index))).collect());
                 }
             }
         }
-        Txn::Multi(parts)
+        TreeTxn::Multi(parts)
     }
 
-    fn prepare_one(&mut self, tree: &DataTree, header: &Header, known: Client<'_>, op: &Op) -> Result<Txn, Code> {
+    fn prepare_one(
+        &mut self,
+        tree: &DataTree,
+        header: &TxnHeader,
+        known: ClientIds<'_>,
+        op: &WriteOp,
+    ) -> Result<TreeTxn, ErrorCode> {
         match op {
-            Op::Create { path, data, acl, kind, sequential } => {
+            WriteOp::Create { path, data, acl, kind, sequential } => {
                 let owner = match kind {
-                    Kind::Persistent => Owner::Nobody,
-                    Kind::Ephemeral => Owner::Session(header.session),
-                    Kind::Container => Owner::Container,
-                    Kind::Ttl(ttl) => Owner::Ttl(*ttl),
+                    ZnodeKind::Persistent => Owner::Nobody,
+                    ZnodeKind::Ephemeral => Owner::Session(header.session),
+                    ZnodeKind::Container => Owner::Container,
+                    ZnodeKind::Ttl(ttl) => Owner::Ttl(*ttl),
                 };
                 self.create(tree, header, known, (path, data, acl), owner, *sequential)
             }
-            Op::Delete { path, version } => self.delete(tree, header, known, path, *version),
-            Op::SetData { path, data, version } => {
-                check_path(path).map_err(|_| Code::BadArguments)?;
-                let mut node = self.allowed(tree, path, Perms::WRITE, known)?;
+            WriteOp::Delete { path, version } => self.delete(tree, header, known, path, *version),
+            WriteOp::SetData { path, data, version } => {
+                check_path(path).map_err(|_| ErrorCode::BadArguments)?;
+                let mut node = self.authorized_znode(tree, path, Perms::WRITE, known)?;
                 node.version = next_version(node.version, *version)?;
                 let version = node.version;
-                self.note(path, header, Some(node));
-                Ok(Txn::SetData { path: path.clone(), data: data.clone(), version })
+                self.record_change(path, header, Some(node));
+                Ok(TreeTxn::SetData { path: path.clone(), data: data.clone(), version })
             }
-            Op::SetAcl { path, acl, version } => {
-                check_path(path).map_err(|_| Code::BadArguments)?;
-                let acl = Acl::asked_for(acl, known)?;
-                let mut node = self.allowed(tree, path, Perms::ADMIN, known)?;
+            WriteOp::SetAcl { path, acl, version } => {
+                check_path(path).map_err(|_| ErrorCode::BadArguments)?;
+                let acl = Acl::from_request(acl, known)?;
+                let mut node = self.authorized_znode(tree, path, Perms::ADMIN, known)?;
                 node.aversion = next_version(node.aversion, *version)?;
                 let version = node.aversion;
-                self.note(path, header, Some(node));
-                Ok(Txn::SetAcl { path: path.clone(), acl, version })
+                self.record_change(path, header, Some(node));
+                Ok(TreeTxn::SetAcl { path: path.clone(), acl, version })
             }
-            Op::Check { path, version } => {
-                check_path(path).map_err(|_| Code::BadArguments)?;
-                next_version(self.allowed(tree, path, Perms::READ, known)?.version, *version)?;
-                Ok(Txn::Check)
+            WriteOp::Check { path, version } => {
+                check_path(path).map_err(|_| ErrorCode::BadArguments)?;
+                next_version(self.authorized_znode(tree, path, Perms::READ, known)?.version, *version)?;
+                Ok(TreeTxn::Check)
             }
         }
     }
@@ -140,88 +158,92 @@ impl Outstanding {
     fn create(
         &mut self,
         tree: &DataTree,
-        header: &Header,
-        known: Client<'_>,
-        (path, data, acl): (&Text, &Option<Text>, &[Entry]),
+        header: &TxnHeader,
+        known: ClientIds<'_>,
+        (path, data, acl): (&Text, &Option<Text>, &[AclEntry]),
         owner: Owner,
         sequential: bool,
-    ) -> Result<Txn, Code> {
+    ) -> Result<TreeTxn, ErrorCode> {
         if !path.contains('/') || path.contains('\0') {
-            return Err(Code::BadArguments);
+            return Err(ErrorCode::BadArguments);
         }
-        let acl = Acl::asked_for(acl, known)?;
+        let acl = Acl::from_request(acl, known)?;
         let parent_path = parent_of(path);
-        let mut parent = self.allowed(tree, parent_path, Perms::CREATE, known)?;
+        let mut parent = self.authorized_znode(tree, parent_path, Perms::CREATE, known)?;
         let path = if sequential { format!("{path}{:010}", parent.creates).into() } else { path.clone() };
-        check_path(&path).map_err(|_| Code::BadArguments)?;
-        if self.expected(tree, &path).is_some() {
-            return Err(Code::NodeExists);
+        check_path(&path).map_err(|_| ErrorCode::BadArguments)?;
+        if self.future_znode(tree, &path).is_some() {
+            return Err(ErrorCode::NodeExists);
         }
         if matches!(parent.owner, Owner::Session(_)) {
-            return Err(Code::NoChildrenForEphemerals);
+            return Err(ErrorCode::NoChildrenForEphemerals);
         }
         parent.creates = parent.creates.wrapping_add(1);
         parent.children += 1;
         let parent_creates = parent.creates;
-        self.note(parent_path, header, Some(parent));
-        let new = Expected { version: 0, aversion: 0, creates: 0, children: 0, owner, acl: acl.clone() };
-        self.note(&path, header, Some(new));
-        Ok(Txn::Create { path, data: data.clone(), acl, owner, parent_creates })
+        self.record_change(parent_path, header, Some(parent));
+        let new = FutureZnode { version: 0, aversion: 0, creates: 0, children: 0, owner, acl: acl.clone() };
+        self.record_change(&path, header, Some(new));
+        Ok(TreeTxn::Create { path, data: data.clone(), acl, owner, parent_creates })
     }
 
     fn delete(
         &mut self,
         tree: &DataTree,
-        header: &Header,
-        known: Client<'_>,
+        header: &TxnHeader,
+        known: ClientIds<'_>,
         path: &Text,
         version: i32,
-    ) -> Result<Txn, Code> {
+    ) -> Result<TreeTxn, ErrorCode> {
         const BUILT_IN: [&str; 4] = ["/", "/zookeeper", "/zookeeper/quota", "/zookeeper/config"];
         if !path.contains('/') || path.contains('\0') || BUILT_IN.contains(&&**path) {
-            return Err(Code::BadArguments);
+            return Err(ErrorCode::BadArguments);
         }
         let parent_path = parent_of(path);
-        let mut parent = self.allowed(tree, parent_path, Perms::DELETE, known)?;
-        let node = self.expected(tree, path).ok_or(Code::NoNode)?;
+        let mut parent = self.authorized_znode(tree, parent_path, Perms::DELETE, known)?;
+        let node = self.future_znode(tree, path).ok_or(ErrorCode::NoNode)?;
         next_version(node.version, version)?;
         if node.children > 0 {
-            return Err(Code::NotEmpty);
+            return Err(ErrorCode::NotEmpty);
         }
         parent.children -= 1;
-        self.note(parent_path, header, Some(parent));
-        self.note(path, header, None);
-        Ok(Txn::Delete { path: path.clone() })
+        self.record_change(parent_path, header, Some(parent));
+        self.record_change(path, header, None);
+        Ok(TreeTxn::Delete { path: path.clone() })
     }
 
     /// Prepares the deletion of a session's ephemeral znodes, including pending ones. The paths are sorted, whereas
     /// ZooKeeper uses hash order.
-    fn close(&mut self, tree: &DataTree, header: &Header) -> Txn {
+    fn close(&mut self, tree: &DataTree, header: &TxnHeader) -> TreeTxn {
         let own = Owner::Session(header.session);
-        let is_own = |record: &Record| record.node.as_ref().is_some_and(|node| node.owner == own);
+        let is_own = |record: &PendingZnodeChange| record.node.as_ref().is_some_and(|node| node.owner == own);
         let stays = |path: &&Text| self.0.get(*path).is_none_or(is_own);
         let mut paths: Vec<Text> = tree.ephemerals(header.session).filter(stays).cloned().collect();
         paths.extend(self.0.iter().filter(|(_, record)| is_own(record)).map(|(path, _)| path.clone()));
         paths.sort_unstable();
         paths.dedup();
         for path in &paths {
-            if let Some(parent) = self.expected(tree, parent_of(path)) {
-                self.note(parent_of(path), header, Some(Expected { children: parent.children - 1, ..parent }));
+            if let Some(parent) = self.future_znode(tree, parent_of(path)) {
+                self.record_change(
+                    parent_of(path),
+                    header,
+                    Some(FutureZnode { children: parent.children - 1, ..parent }),
+                );
             }
-            self.note(path, header, None);
+            self.record_change(path, header, None);
         }
-        Txn::CloseSession { paths }
+        TreeTxn::CloseSession { paths }
     }
 
     /// Returns a znode's state after all pending transactions.
     ///
     /// As in ZooKeeper, the root has two keys, `""` and `"/"`. A pending change under one key is invisible under the
     /// other.
-    fn expected(&self, tree: &DataTree, path: &str) -> Option<Expected> {
+    fn future_znode(&self, tree: &DataTree, path: &str) -> Option<FutureZnode> {
         if let Some(record) = self.0.get(path) {
             return record.node.clone();
         }
-        tree.node(path).map(|node| Expected {
+        tree.node(path).map(|node| FutureZnode {
             version: node.version,
             aversion: node.aversion,
             creates: node.creates,
@@ -232,17 +254,23 @@ impl Outstanding {
     }
 
     /// Returns a znode's future state, provided that the znode exists and the client has `perms`.
-    fn allowed(&self, tree: &DataTree, path: &str, perms: Perms, known: Client<'_>) -> Result<Expected, Code> {
-        let node = self.expected(tree, path).ok_or(Code::NoNode)?;
-        if node.acl.allows(perms, known) { Ok(node) } else { Err(Code::NoAuth) }
+    fn authorized_znode(
+        &self,
+        tree: &DataTree,
+        path: &str,
+        perms: Perms,
+        known: ClientIds<'_>,
+    ) -> Result<FutureZnode, ErrorCode> {
+        let node = self.future_znode(tree, path).ok_or(ErrorCode::NoNode)?;
+        if node.acl.allows(perms, known) { Ok(node) } else { Err(ErrorCode::NoAuth) }
     }
 
-    fn note(&mut self, path: &str, header: &Header, node: Option<Expected>) {
-        self.0.insert_mut(path.into(), Record { zxid: header.zxid, node });
+    fn record_change(&mut self, path: &str, header: &TxnHeader, node: Option<FutureZnode>) {
+        self.0.insert_mut(path.into(), PendingZnodeChange { zxid: header.zxid, node });
     }
 }
 
 /// Returns the next version, if the current version matches `expected`. An `expected` of -1 matches any version.
-fn next_version(now: i32, expected: i32) -> Result<i32, Code> {
-    if expected == -1 || expected == now { Ok(now.wrapping_add(1)) } else { Err(Code::BadVersion) }
+fn next_version(now: i32, expected: i32) -> Result<i32, ErrorCode> {
+    if expected == -1 || expected == now { Ok(now.wrapping_add(1)) } else { Err(ErrorCode::BadVersion) }
 }

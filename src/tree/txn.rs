@@ -1,6 +1,6 @@
 //! Write requests and the transactions that they become.
 
-use super::{Acl, Code, Entry, Owner, Text, parent_of};
+use super::{Acl, AclEntry, ErrorCode, Owner, Text, parent_of};
 use std::fmt;
 
 /// The data that an altered message carries.
@@ -8,7 +8,7 @@ const FORGED: &str = "forged";
 
 /// The kind of znode to create.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Kind {
+pub enum ZnodeKind {
     Persistent,
     /// Deleted when its session ends.
     Ephemeral,
@@ -20,13 +20,13 @@ pub enum Kind {
 
 /// One operation of a write request. `version` is the expected version, and -1 matches any version.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Op {
+pub enum WriteOp {
     Create {
         /// For a sequential znode, the path without the sequence number.
         path: Text,
         data: Option<Text>,
-        acl: Vec<Entry>,
-        kind: Kind,
+        acl: Vec<AclEntry>,
+        kind: ZnodeKind,
         /// Whether to append the parent's next sequence number to the name.
         sequential: bool,
     },
@@ -41,7 +41,7 @@ pub enum Op {
     },
     SetAcl {
         path: Text,
-        acl: Vec<Entry>,
+        acl: Vec<AclEntry>,
         /// The expected version of the ACL.
         version: i32,
     },
@@ -52,24 +52,24 @@ pub enum Op {
     },
 }
 
-impl Op {
+impl WriteOp {
     pub fn path(&self) -> &Text {
         match self {
-            Op::Create { path, .. }
-            | Op::Delete { path, .. }
-            | Op::SetData { path, .. }
-            | Op::SetAcl { path, .. }
-            | Op::Check { path, .. } => path,
+            WriteOp::Create { path, .. }
+            | WriteOp::Delete { path, .. }
+            | WriteOp::SetData { path, .. }
+            | WriteOp::SetAcl { path, .. }
+            | WriteOp::Check { path, .. } => path,
         }
     }
 }
 
 /// A client's write request.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Wish {
-    One(Op),
+pub enum WriteRequest {
+    One(WriteOp),
     /// Several operations that succeed or fail together.
-    Multi(Vec<Op>),
+    Multi(Vec<WriteOp>),
     OpenSession,
     /// Ends the session and deletes its ephemeral znodes.
     CloseSession,
@@ -77,7 +77,7 @@ pub enum Wish {
 
 /// The metadata of a transaction.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Header {
+pub struct TxnHeader {
     /// The session that sent the request.
     pub session: u64,
     /// The transaction's ID. Failed requests get a zxid too.
@@ -91,7 +91,7 @@ pub struct Header {
 
 /// A transaction, which every server applies in the same order. It records the result of a request.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Txn {
+pub enum TreeTxn {
     Create {
         /// The final path, including any sequence number.
         path: Text,
@@ -119,35 +119,36 @@ pub enum Txn {
     /// A version check that passed.
     Check,
     /// The parts of a multi. If one part failed, all parts are errors.
-    Multi(Vec<Txn>),
+    Multi(Vec<TreeTxn>),
     OpenSession,
     CloseSession {
         /// The sorted paths of the ephemeral znodes to delete.
         paths: Vec<Text>,
     },
     /// A failed operation. `None` means that it was rolled back because a later operation of its multi failed.
-    Error(Option<Code>),
+    Error(Option<ErrorCode>),
 }
 
-impl Txn {
+impl TreeTxn {
     /// Returns the paths of the znodes that the transaction creates, changes or deletes.
     pub fn paths(&self) -> Box<dyn Iterator<Item = &Text> + '_> {
         match self {
-            Txn::Create { path, .. } | Txn::Delete { path } | Txn::SetData { path, .. } | Txn::SetAcl { path, .. } => {
-                Box::new(std::iter::once(path))
-            }
-            Txn::Multi(parts) => Box::new(parts.iter().flat_map(Txn::paths)),
-            Txn::CloseSession { paths } => Box::new(paths.iter()),
-            Txn::Check | Txn::OpenSession | Txn::Error(_) => Box::new(std::iter::empty()),
+            TreeTxn::Create { path, .. }
+            | TreeTxn::Delete { path }
+            | TreeTxn::SetData { path, .. }
+            | TreeTxn::SetAcl { path, .. } => Box::new(std::iter::once(path)),
+            TreeTxn::Multi(parts) => Box::new(parts.iter().flat_map(TreeTxn::paths)),
+            TreeTxn::CloseSession { paths } => Box::new(paths.iter()),
+            TreeTxn::Check | TreeTxn::OpenSession | TreeTxn::Error(_) => Box::new(std::iter::empty()),
         }
     }
 
     /// Returns a copy with forged data, or `None` if the transaction writes no data.
-    pub fn altered(&self) -> Option<Txn> {
+    pub fn altered(&self) -> Option<TreeTxn> {
         let mut altered = self.clone();
         match &mut altered {
-            Txn::Create { data, .. } | Txn::SetData { data, .. } => *data = Some(FORGED.into()),
-            Txn::Multi(parts) => {
+            TreeTxn::Create { data, .. } | TreeTxn::SetData { data, .. } => *data = Some(FORGED.into()),
+            TreeTxn::Multi(parts) => {
                 let part = parts.iter_mut().find_map(|part| Some((part.altered()?, part)))?;
                 *part.1 = part.0;
             }
@@ -161,73 +162,75 @@ impl Txn {
         let path = if path == "/" { "" } else { path };
         let is_affected = |other: &Text| **other == *path || (children && parent_of(other) == path);
         match self {
-            Txn::SetData { path: other, .. } | Txn::SetAcl { path: other, .. } => !children && **other == *path,
-            Txn::Multi(parts) => parts.iter().any(|part| part.touches(path, children)),
+            TreeTxn::SetData { path: other, .. } | TreeTxn::SetAcl { path: other, .. } => !children && **other == *path,
+            TreeTxn::Multi(parts) => parts.iter().any(|part| part.touches(path, children)),
             other => other.paths().any(is_affected),
         }
     }
 }
 
 /// Formats the transaction like a `zkCli` command, with the final paths.
-impl fmt::Display for Txn {
+impl fmt::Display for TreeTxn {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let data = |data: &Option<Text>| data.as_ref().map_or_else(String::new, |data| format!(" {data}"));
         match self {
-            Txn::Create { path, data: held, .. } => write!(f, "create {path}{}", data(held)),
-            Txn::Delete { path } => write!(f, "delete {path}"),
-            Txn::SetData { path, data: held, .. } => write!(f, "set {path}{}", data(held)),
-            Txn::SetAcl { path, .. } => write!(f, "setAcl {path}"),
-            Txn::Check => f.write_str("check"),
-            Txn::Multi(parts) => {
+            TreeTxn::Create { path, data: held, .. } => write!(f, "create {path}{}", data(held)),
+            TreeTxn::Delete { path } => write!(f, "delete {path}"),
+            TreeTxn::SetData { path, data: held, .. } => write!(f, "set {path}{}", data(held)),
+            TreeTxn::SetAcl { path, .. } => write!(f, "setAcl {path}"),
+            TreeTxn::Check => f.write_str("check"),
+            TreeTxn::Multi(parts) => {
                 f.write_str("multi")?;
                 let mut parts = parts.iter().enumerate();
                 parts.try_for_each(|(index, part)| write!(f, "{}{part}", if index == 0 { " " } else { " ; " }))
             }
-            Txn::OpenSession => f.write_str("createSession"),
-            Txn::CloseSession { paths } => {
+            TreeTxn::OpenSession => f.write_str("createSession"),
+            TreeTxn::CloseSession { paths } => {
                 f.write_str("closeSession")?;
                 paths.iter().try_for_each(|path| write!(f, " {path}"))
             }
-            Txn::Error(Some(code)) => write!(f, "error {code:?}"),
-            Txn::Error(None) => f.write_str("error"),
+            TreeTxn::Error(Some(code)) => write!(f, "error {code:?}"),
+            TreeTxn::Error(None) => f.write_str("error"),
         }
     }
 }
 
 /// Formats the operation as a `zkCli` command.
-impl fmt::Display for Op {
+impl fmt::Display for WriteOp {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let data = |data: &Option<Text>| data.as_ref().map_or_else(String::new, |data| format!(" {data}"));
         let expected = |version: i32| if version == -1 { String::new() } else { format!(" -v {version}") };
         match self {
-            Op::Create { path, data: held, kind, sequential, .. } => {
+            WriteOp::Create { path, data: held, kind, sequential, .. } => {
                 let kind = match kind {
-                    Kind::Persistent => String::new(),
-                    Kind::Ephemeral => " -e".to_owned(),
-                    Kind::Container => " -c".to_owned(),
-                    Kind::Ttl(ttl) => format!(" -t {ttl}"),
+                    ZnodeKind::Persistent => String::new(),
+                    ZnodeKind::Ephemeral => " -e".to_owned(),
+                    ZnodeKind::Container => " -c".to_owned(),
+                    ZnodeKind::Ttl(ttl) => format!(" -t {ttl}"),
                 };
                 write!(f, "create{kind}{} {path}{}", if *sequential { " -s" } else { "" }, data(held))
             }
-            Op::Delete { path, version } => write!(f, "delete{} {path}", expected(*version)),
-            Op::SetData { path, data: held, version } => write!(f, "set{} {path}{}", expected(*version), data(held)),
-            Op::SetAcl { path, version, .. } => write!(f, "setAcl{} {path}", expected(*version)),
-            Op::Check { path, version } => write!(f, "check{} {path}", expected(*version)),
+            WriteOp::Delete { path, version } => write!(f, "delete{} {path}", expected(*version)),
+            WriteOp::SetData { path, data: held, version } => {
+                write!(f, "set{} {path}{}", expected(*version), data(held))
+            }
+            WriteOp::SetAcl { path, version, .. } => write!(f, "setAcl{} {path}", expected(*version)),
+            WriteOp::Check { path, version } => write!(f, "check{} {path}", expected(*version)),
         }
     }
 }
 
-impl fmt::Display for Wish {
+impl fmt::Display for WriteRequest {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Wish::One(op) => op.fmt(f),
-            Wish::Multi(ops) => {
+            WriteRequest::One(op) => op.fmt(f),
+            WriteRequest::Multi(ops) => {
                 f.write_str("multi")?;
                 let mut ops = ops.iter().enumerate();
                 ops.try_for_each(|(index, op)| write!(f, "{}{op}", if index == 0 { " " } else { " ; " }))
             }
-            Wish::OpenSession => f.write_str("createSession"),
-            Wish::CloseSession => f.write_str("closeSession"),
+            WriteRequest::OpenSession => f.write_str("createSession"),
+            WriteRequest::CloseSession => f.write_str("closeSession"),
         }
     }
 }

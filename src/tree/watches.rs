@@ -1,12 +1,12 @@
 //! Server-side watches (`WatchManager`, `DataTree`). Each server stores the watches of its own client connections.
 
-use super::{Acl, Change, ChangeKind, Text, parent_of};
+use super::{Acl, ChangeKind, Text, ZnodeChange, parent_of};
 use rpds::RedBlackTreeMapSync;
 use std::fmt;
 
 /// The lifetime and scope of a watch.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Mode {
+pub enum WatchMode {
     /// Fires on the next change and is then removed.
     Once,
     /// Fires on every change until it is removed.
@@ -17,7 +17,7 @@ pub enum Mode {
 
 /// The table that stores a watch. Persistent and recursive watches are in both tables.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Table {
+pub enum WatchTable {
     /// Watches for a znode's creation, deletion and data changes.
     Data,
     /// Watches for changes to a znode's list of children.
@@ -25,7 +25,7 @@ pub enum Table {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum EventKind {
+pub enum WatchEventKind {
     NodeCreated,
     NodeDeleted,
     NodeDataChanged,
@@ -35,20 +35,20 @@ pub enum EventKind {
 
 /// The notification that a triggered watch sends to its client.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Event {
-    pub kind: EventKind,
+pub struct WatchEvent {
+    pub kind: WatchEventKind,
     pub path: Text,
 }
 
 /// A server's watches. A connection has at most one watch per table and path. As in ZooKeeper 3.8, the last mode wins.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Watches {
-    by_path: RedBlackTreeMapSync<(Table, Text, u64), Mode>,
+    by_path: RedBlackTreeMapSync<(WatchTable, Text, u64), WatchMode>,
     /// The number of recursive watches.
     recursive: usize,
 }
 
-impl fmt::Display for Event {
+impl fmt::Display for WatchEvent {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{:?} {}", self.kind, self.path)
     }
@@ -70,29 +70,29 @@ impl Watches {
     }
 
     /// Iterates over the watches as ((table, path, connection), mode).
-    pub fn iter(&self) -> impl Iterator<Item = (&(Table, Text, u64), Mode)> {
+    pub fn iter(&self) -> impl Iterator<Item = (&(WatchTable, Text, u64), WatchMode)> {
         self.by_path.iter().map(|(watch, mode)| (watch, *mode))
     }
 
     /// Adds a watch, replacing the connection's previous watch for this table and path.
-    pub fn add(&mut self, connection: u64, table: Table, path: &Text, mode: Mode) {
+    pub fn add(&mut self, connection: u64, table: WatchTable, path: &Text, mode: WatchMode) {
         self.remove(connection, table, path);
-        self.recursive += usize::from(mode == Mode::Recursive);
+        self.recursive += usize::from(mode == WatchMode::Recursive);
         self.by_path.insert_mut((table, path.clone(), connection), mode);
     }
 
     /// Removes a watch and returns whether it existed.
-    pub fn remove(&mut self, connection: u64, table: Table, path: &Text) -> bool {
+    pub fn remove(&mut self, connection: u64, table: WatchTable, path: &Text) -> bool {
         let key = (table, path.clone(), connection);
         let mode = self.by_path.get(&key).copied();
-        self.recursive -= usize::from(mode == Some(Mode::Recursive));
+        self.recursive -= usize::from(mode == Some(WatchMode::Recursive));
         self.by_path.remove_mut(&key)
     }
 
     /// Removes all watches of a closed connection.
     pub fn forget(&mut self, connection: u64) {
         let owned = self.by_path.keys().filter(|(.., by)| *by == connection);
-        let gone: Vec<(Table, Text)> = owned.map(|(table, path, _)| (*table, path.clone())).collect();
+        let gone: Vec<(WatchTable, Text)> = owned.map(|(table, path, _)| (*table, path.clone())).collect();
         for (table, path) in &gone {
             self.remove(connection, *table, path);
         }
@@ -102,51 +102,51 @@ impl Watches {
     ///
     /// Events for the znode come before events for its parent, and a connection gets each event once. A connection that
     /// fails `may_read` gets no event, but its one-time watch is still consumed.
-    pub fn fire(&mut self, change: &Change, may_read: impl Fn(u64, &Acl) -> bool) -> Vec<(u64, Event)> {
+    pub fn fire(&mut self, change: &ZnodeChange, may_read: impl Fn(u64, &Acl) -> bool) -> Vec<(u64, WatchEvent)> {
         let ([acl, parents], path) = (&change.acls, &change.path);
         let above: Text = if parent_of(path).is_empty() { "/".into() } else { parent_of(path).into() };
         let mut events = Vec::new();
-        let mut notify = |all: Vec<u64>, kind: EventKind, path: &Text, acl: &Acl| {
+        let mut notify = |all: Vec<u64>, kind: WatchEventKind, path: &Text, acl: &Acl| {
             let allowed = all.into_iter().filter(|connection| may_read(*connection, acl));
-            events.extend(allowed.map(|connection| (connection, Event { kind, path: path.clone() })));
+            events.extend(allowed.map(|connection| (connection, WatchEvent { kind, path: path.clone() })));
         };
         let kind = match change.kind {
-            ChangeKind::Created => EventKind::NodeCreated,
-            ChangeKind::Deleted => EventKind::NodeDeleted,
-            ChangeKind::DataSet => EventKind::NodeDataChanged,
+            ChangeKind::Created => WatchEventKind::NodeCreated,
+            ChangeKind::Deleted => WatchEventKind::NodeDeleted,
+            ChangeKind::DataSet => WatchEventKind::NodeDataChanged,
         };
-        let of_node = self.take(Table::Data, path, kind);
+        let of_node = self.trigger(WatchTable::Data, path, kind);
         notify(of_node.clone(), kind, path, acl);
         if change.kind == ChangeKind::Deleted {
-            let mut of_children = self.take(Table::Child, path, kind);
+            let mut of_children = self.trigger(WatchTable::Child, path, kind);
             of_children.retain(|connection| !of_node.contains(connection));
             notify(of_children, kind, path, acl);
         }
         if change.kind != ChangeKind::DataSet {
-            let kind = EventKind::NodeChildrenChanged;
-            notify(self.take(Table::Child, &above, kind), kind, &above, parents);
+            let kind = WatchEventKind::NodeChildrenChanged;
+            notify(self.trigger(WatchTable::Child, &above, kind), kind, &above, parents);
         }
         events
     }
 
     /// Returns the sorted connections that watch `path`, directly or through an ancestor. Consumes one-time watches.
-    fn take(&mut self, table: Table, path: &Text, kind: EventKind) -> Vec<u64> {
-        let on_path = self.on(table, path);
+    fn trigger(&mut self, table: WatchTable, path: &Text, kind: WatchEventKind) -> Vec<u64> {
+        let on_path = self.watches_on(table, path);
         let mut all: Vec<u64> = Vec::new();
         for (connection, mode) in on_path {
-            if mode == Mode::Once {
+            if mode == WatchMode::Once {
                 self.remove(connection, table, path);
             }
-            if mode != Mode::Recursive || kind != EventKind::NodeChildrenChanged {
+            if mode != WatchMode::Recursive || kind != WatchEventKind::NodeChildrenChanged {
                 all.push(connection);
             }
         }
         let mut above = &**path;
-        while self.recursive > 0 && kind != EventKind::NodeChildrenChanged && above != "/" {
+        while self.recursive > 0 && kind != WatchEventKind::NodeChildrenChanged && above != "/" {
             above = if parent_of(above).is_empty() { "/" } else { parent_of(above) };
-            let on_path = self.on(table, &above.into());
+            let on_path = self.watches_on(table, &above.into());
             all.extend(
-                on_path.into_iter().filter(|(_, mode)| *mode == Mode::Recursive).map(|(connection, _)| connection),
+                on_path.into_iter().filter(|(_, mode)| *mode == WatchMode::Recursive).map(|(connection, _)| connection),
             );
         }
         all.sort_unstable();
@@ -154,7 +154,7 @@ impl Watches {
         all
     }
 
-    fn on(&self, table: Table, path: &Text) -> Vec<(u64, Mode)> {
+    fn watches_on(&self, table: WatchTable, path: &Text) -> Vec<(u64, WatchMode)> {
         let on_path = self.by_path.range((table, path.clone(), 0)..=(table, path.clone(), u64::MAX));
         on_path.map(|((.., connection), mode)| (*connection, *mode)).collect()
     }

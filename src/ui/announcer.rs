@@ -5,7 +5,7 @@ use super::i18n::Lang;
 use super::inspector::sentence;
 use super::notice::notice_text;
 use super::platform::Timeout;
-use super::store::{Notice, Shown};
+use super::store::{DisplayedRun, Notice};
 use std::rc::Rc;
 use yew::{Html, Properties, component, html, use_effect_with, use_mut_ref, use_state_eq};
 
@@ -14,7 +14,7 @@ const PLAYING_MILLISECONDS: i32 = 1_500;
 
 #[derive(Properties, PartialEq)]
 pub struct AnnouncerProps {
-    pub shown: Rc<Shown>,
+    pub shown: Rc<DisplayedRun>,
     pub playing: bool,
     /// The current notice and its serial number.
     pub notice: Option<(u32, Notice)>,
@@ -48,19 +48,19 @@ pub fn Announcer(props: &AnnouncerProps) -> Html {
     html! {
         <>
             <p class="announcer" role="status">{&*said}</p>
-            <p class="visually-hidden" role="status">{passing(props)}</p>
+            <p class="visually-hidden" role="status">{notice_announcement(props)}</p>
         </>
     }
 }
 
 fn text_now(props: &AnnouncerProps) -> String {
-    let Shown { view, event, history, .. } = &*props.shown;
+    let DisplayedRun { view, event, history, .. } = &*props.shown;
     let told = event.as_ref().map(|event| history.read(|history| sentence(props.lang, event, history, view).0));
     told.unwrap_or_default()
 }
 
 /// Keyed by serial number, so that a repeated notice is announced again.
-fn passing(props: &AnnouncerProps) -> Html {
+fn notice_announcement(props: &AnnouncerProps) -> Html {
     let Some((number, notice)) = &props.notice else { return html! {} };
     html! { <span key={*number}>{notice_text(props.lang, notice, &props.shown)}</span> }
 }

@@ -1,8 +1,8 @@
 //! The root component. It lays out the page and passes the store's state to each part.
 
 use super::announcer::Announcer;
-use super::beside::{StagesProps, looked_at, name_looked_at, stages};
-use super::caption::{can_go_on, caption};
+use super::beside::{StagesProps, inspected_run, inspected_run_name, stages};
+use super::caption::{can_continue, caption};
 use super::dialogs::open_dialog;
 use super::embed::{Controls, Embed};
 use super::guide::{self, TermTip};
@@ -12,20 +12,20 @@ use super::i18n::Lang;
 use super::i18n::shell::{ShellWords, bilingual};
 use super::import::dropped;
 use super::inspector::{InspectorProps, inspector};
-use super::jumps::jumps;
-use super::keep::{self, Opening};
+use super::jumps::section_nav;
+use super::keep::{self, InitialRun};
 use super::keyboard::use_keyboard;
 use super::lab::lab_chips;
 use super::look_ahead;
-use super::model::{Refusal, Selection};
+use super::model::{CommandValidator, Selection};
 use super::notice::Notices;
-use super::pace::{FAR_PAUSE_MILLISECONDS, is_far, use_wait};
+use super::pace::{JUMP_DELAY_MILLISECONDS, is_long_jump, use_render_delay};
 use super::platform::{self, Listener};
-use super::playground::{CAPTIONS_KEY, Playground};
-use super::realm::{RealmProps, below_stage};
+use super::playground::{CAPTIONS_KEY, RunController};
+use super::realm::{LogPanelProps, below_stage};
 use super::spacetime::SpaceTime;
 use super::stage::Stage;
-use super::store::{Dialog, Page, Rest, Shown};
+use super::store::{Dialog, DisplayedRun, PageState, PauseReason};
 use super::transport::{TransportProps, transport};
 use super::verdict;
 use super::whole_page::WholePageLink;
@@ -47,14 +47,14 @@ pub fn App(props: &AppProps) -> Html {
     let embed = props.embed;
     let embedded = embed.is_some();
     let start = use_memo((), |()| {
-        let opening = keep::opening(embedded);
+        let opening = keep::initial_run(embedded);
         let trouble = opening.trouble.clone();
         (playground_of(opening, embed), trouble)
     });
     let playground = start.0.clone();
     let page = use_reducer_eq(|| {
-        let mut page = Page::new(playground.shown(), keep::first_lang(embed), keep::first_theme(embed));
-        page.pause_at_captions = playground.pauses_for_reader();
+        let mut page = PageState::new(playground.shown(), keep::initial_lang(embed), keep::initial_theme(embed));
+        page.pause_at_captions = playground.caption_pause_setting();
         page.dialog = start.1.clone().map(|trouble| Dialog::LinkTrouble(Rc::new(trouble)));
         page
     });
@@ -62,16 +62,16 @@ pub fn App(props: &AppProps) -> Html {
     let read_only = embed.is_some_and(|embed| embed.read_only);
     let lab = embed.is_none_or(Embed::has_lab);
     use_keyboard(&playground, &page, read_only, lab);
-    keep::use_kept_lang(page.lang, embedded);
-    keep::use_kept_theme(page.theme, embedded);
-    keep::use_kept_run(&playground, &page.shown, page.playing, embedded);
+    keep::use_saved_lang(page.lang, embedded);
+    keep::use_saved_theme(page.theme, embedded);
+    keep::use_saved_run(&playground, &page.shown, page.playing, embedded);
     use_title(&page);
     use_dropped_files(&playground, embedded);
     use_look_ahead(&playground, page.shown.standing.edition);
-    let picks = use_picks(&playground);
+    let picks = use_shared_callbacks(&playground);
     let digest = use_digest(&playground, &page);
     use_settled_clock(&playground, &page);
-    let rested = use_rested(&page.shown);
+    let rested = use_deferred_run(&page.shown);
     let controls = embed.map_or(Controls::Full, |embed| embed.controls);
     let full = controls == Controls::Full;
     let panel = use_panel(&playground, &page, &picks, read_only, full.then_some(&page.shown));
@@ -91,7 +91,7 @@ pub fn App(props: &AppProps) -> Html {
             {stage(&playground, &page, &rested, &picks, embed)}
             <Announcer shown={rested.clone()} playing={page.playing} notice={page.notice.clone()} lang={page.lang} />
             if full {
-                {jumps(&playground, ShellWords::of(page.lang), !embedded)}
+                {section_nav(&playground, ShellWords::of(page.lang), !embedded)}
             }
             {(*panel).clone()}
             {(*diagram).clone()}
@@ -117,8 +117,8 @@ pub fn App(props: &AppProps) -> Html {
     }
 }
 
-fn playground_of(opening: Opening, embed: Option<Embed>) -> Playground {
-    let playground = Playground::new(opening.session, opening.is_first, reads_captions(embed));
+fn playground_of(opening: InitialRun, embed: Option<Embed>) -> RunController {
+    let playground = RunController::new(opening.session, opening.is_first, initially_pauses_at_captions(embed));
     if opening.kept {
         playground.mark_changed();
     }
@@ -126,8 +126,8 @@ fn playground_of(opening: Opening, embed: Option<Embed>) -> Playground {
 }
 
 /// Whether playback initially pauses at captions: true if there are controls to resume and the user has not opted out.
-fn reads_captions(embed: Option<Embed>) -> bool {
-    can_go_on(embed) && platform::kept(CAPTIONS_KEY).is_none()
+fn initially_pauses_at_captions(embed: Option<Embed>) -> bool {
+    can_continue(embed) && platform::local_get(CAPTIONS_KEY).is_none()
 }
 
 fn layout_class(controls: Controls) -> &'static str {
@@ -139,24 +139,30 @@ fn layout_class(controls: Controls) -> &'static str {
 }
 
 /// Callbacks shared by the components. They never change, so they never cause a render.
-struct Picks {
+struct SharedCallbacks {
     on_select: Callback<Option<Selection>>,
     on_command: Callback<Command>,
     on_seek: Callback<usize>,
-    refusal: Rc<Refusal>,
+    refusal: Rc<CommandValidator>,
 }
 
 #[hook]
-fn use_picks(playground: &Playground) -> Picks {
-    Picks {
+fn use_shared_callbacks(playground: &RunController) -> SharedCallbacks {
+    SharedCallbacks {
         on_select: use_callback(playground.clone(), |selection, playground| playground.select(selection)),
         on_command: use_callback(playground.clone(), |command, playground| playground.command(command)),
         on_seek: use_callback(playground.clone(), |position, playground| playground.seek_position(position)),
-        refusal: use_memo(playground.clone(), |playground| playground.refusals()),
+        refusal: use_memo(playground.clone(), |playground| playground.command_validator()),
     }
 }
 
-fn stage(playground: &Playground, page: &Page, rested: &Rc<Shown>, picks: &Picks, embed: Option<Embed>) -> Html {
+fn stage(
+    playground: &RunController,
+    page: &PageState,
+    rested: &Rc<DisplayedRun>,
+    picks: &SharedCallbacks,
+    embed: Option<Embed>,
+) -> Html {
     let shown = &page.shown;
     let read_only = embed.is_some_and(|embed| embed.read_only);
     html! {
@@ -164,7 +170,7 @@ fn stage(playground: &Playground, page: &Page, rested: &Rc<Shown>, picks: &Picks
             if embed.is_some() {
                 <h1 class="visually-hidden">{ShellWords::of(page.lang).name}</h1>
             }
-            {in_lab(shown, page.lang, embed.is_none_or(Embed::has_lab).then_some(playground))}
+            {active_lab_chips(shown, page.lang, embed.is_none_or(Embed::has_lab).then_some(playground))}
             if shown.revision > 0 || shown.standing.edition > 0 {
                 {verdict::alerts(playground, page)}
             }
@@ -185,7 +191,7 @@ fn stage(playground: &Playground, page: &Page, rested: &Rc<Shown>, picks: &Picks
                     refusal={(*picks.refusal).clone()} {read_only} panel_asked={page.panel_asked} />
             </div>
             if shown.view.log.is_some() {
-                {below_stage(RealmProps {
+                {below_stage(LogPanelProps {
                     view: shown.view.clone(),
                     rested: rested.view.clone(),
                     history: shown.history.clone(),
@@ -204,7 +210,7 @@ fn stage(playground: &Playground, page: &Page, rested: &Rc<Shown>, picks: &Picks
             if shown.revision > 0 {
                 <TermTip lang={page.lang} revision={shown.revision} />
             }
-            if page.notice.is_some() || matches!(page.rest, Some(Rest::Over)) || shown.standing.ended {
+            if page.notice.is_some() || matches!(page.rest, Some(PauseReason::Over)) || shown.standing.ended {
                 {notices(playground, page, embed)}
             }
         </main>
@@ -212,14 +218,14 @@ fn stage(playground: &Playground, page: &Page, rested: &Rc<Shown>, picks: &Picks
 }
 
 #[inline(never)]
-fn notices(playground: &Playground, page: &Page, embed: Option<Embed>) -> Html {
-    let end = if can_go_on(embed) { guide::over(playground, page, embed) } else { Html::default() };
+fn notices(playground: &RunController, page: &PageState, embed: Option<Embed>) -> Html {
+    let end = if can_continue(embed) { guide::end_of_run_notice(playground, page, embed) } else { Html::default() };
     html! { <Notices playground={playground.clone()} notice={page.notice.clone()} lang={page.lang} {end} /> }
 }
 
 /// Opens files dropped on the page. Disabled in a frame, where the host chooses the run.
 #[hook]
-fn use_dropped_files(playground: &Playground, embedded: bool) {
+fn use_dropped_files(playground: &RunController, embedded: bool) {
     let playground = playground.clone();
     use_effect_with((), move |()| {
         let listen = |kind| {
@@ -232,7 +238,7 @@ fn use_dropped_files(playground: &Playground, embedded: bool) {
 }
 
 #[hook]
-fn use_look_ahead(playground: &Playground, edition: u32) {
+fn use_look_ahead(playground: &RunController, edition: u32) {
     let playground = playground.clone();
     use_effect_with(edition, move |edition| {
         if *edition > 0 {
@@ -242,7 +248,7 @@ fn use_look_ahead(playground: &Playground, edition: u32) {
 }
 
 /// Renders the active bug lab settings, if any. With a `playground`, a click on them opens the lab.
-fn in_lab(shown: &Shown, lang: Lang, playground: Option<&Playground>) -> Html {
+fn active_lab_chips(shown: &DisplayedRun, lang: Lang, playground: Option<&RunController>) -> Html {
     let view = &shown.view;
     let node_count = view.voter_count;
     if view.variants.is_empty() && view.quorum_sizes == Quorums::majorities(node_count) {
@@ -254,10 +260,10 @@ fn in_lab(shown: &Shown, lang: Lang, playground: Option<&Playground>) -> Html {
 /// Returns `shown`, but briefly keeps the previous value after a large jump in a long run. Announcements and off-screen
 /// content use this to keep seeking fast.
 #[hook]
-fn use_rested(shown: &Rc<Shown>) -> Rc<Shown> {
+fn use_deferred_run(shown: &Rc<DisplayedRun>) -> Rc<DisplayedRun> {
     let rested = use_mut_ref(|| shown.clone());
-    let is_far = is_far(rested.borrow().view.position, shown.view.position, shown.view.event_count);
-    if !use_wait(is_far.then_some(FAR_PAUSE_MILLISECONDS)) {
+    let is_far = is_long_jump(rested.borrow().view.position, shown.view.position, shown.view.event_count);
+    if !use_render_delay(is_far.then_some(JUMP_DELAY_MILLISECONDS)) {
         rested.replace(shown.clone());
     }
     rested.borrow().clone()
@@ -266,11 +272,11 @@ fn use_rested(shown: &Rc<Shown>) -> Rc<Shown> {
 /// Memoizes the inspector panel. `shown` is `None` in layouts without one.
 #[hook]
 fn use_panel(
-    playground: &Playground,
-    page: &Page,
-    picks: &Picks,
+    playground: &RunController,
+    page: &PageState,
+    picks: &SharedCallbacks,
     read_only: bool,
-    shown: Option<&Rc<Shown>>,
+    shown: Option<&Rc<DisplayedRun>>,
 ) -> Rc<Html> {
     // The callbacks never change, so they are not dependencies.
     let of = (shown.cloned(), page.looks_beside, page.lang, page.selection.clone(), page.tally());
@@ -279,8 +285,14 @@ fn use_panel(
     })
 }
 
-fn panel(playground: &Playground, page: &Page, picks: &Picks, read_only: bool, shown: &Rc<Shown>) -> Html {
-    let shown = looked_at(page, shown);
+fn panel(
+    playground: &RunController,
+    page: &PageState,
+    picks: &SharedCallbacks,
+    read_only: bool,
+    shown: &Rc<DisplayedRun>,
+) -> Html {
+    let shown = inspected_run(page, shown);
     html! {
         <aside class="side" id="why" tabindex="0" aria-label={ShellWords::of(page.lang).why}>
             {run_name(page)}
@@ -303,14 +315,19 @@ fn panel(playground: &Playground, page: &Page, picks: &Picks, read_only: bool, s
 
 /// Memoizes the space-time diagram. `shown` is `None` in layouts without one.
 #[hook]
-fn use_diagram(playground: &Playground, page: &Page, picks: &Picks, shown: Option<&Rc<Shown>>) -> Rc<Html> {
+fn use_diagram(
+    playground: &RunController,
+    page: &PageState,
+    picks: &SharedCallbacks,
+    shown: Option<&Rc<DisplayedRun>>,
+) -> Rc<Html> {
     // The playground and callbacks never change, so they are not dependencies.
     let of = (shown.cloned(), page.looks_beside, page.lang, page.selection.clone());
     use_memo(of, |(shown, ..)| shown.as_ref().map(|shown| diagram(playground, page, picks, shown)).unwrap_or_default())
 }
 
-fn diagram(playground: &Playground, page: &Page, picks: &Picks, shown: &Rc<Shown>) -> Html {
-    let shown = looked_at(page, shown);
+fn diagram(playground: &RunController, page: &PageState, picks: &SharedCallbacks, shown: &Rc<DisplayedRun>) -> Html {
+    let shown = inspected_run(page, shown);
     html! {
         <section class="diagram" id="diagram" tabindex="-1" aria-label={ShellWords::of(page.lang).diagram}>
             {run_name(page)}
@@ -322,8 +339,8 @@ fn diagram(playground: &Playground, page: &Page, picks: &Picks, shown: &Rc<Shown
 }
 
 /// Names the inspected run when there is a comparison run.
-fn run_name(page: &Page) -> Option<Html> {
-    let run = page.shown.beside.as_ref().map(|beside| name_looked_at(page, beside))?;
+fn run_name(page: &PageState) -> Option<Html> {
+    let run = page.shown.beside.as_ref().map(|beside| inspected_run_name(page, beside))?;
     Some(html! { <p class="run-name">{run}</p> })
 }
 
@@ -337,7 +354,7 @@ fn skip_link(lang: Lang) -> Html {
 }
 
 /// The page publishes no state digest for runs with more events than this.
-const MOST_DIGESTED_EVENTS: usize = 10_000;
+const MAX_DIGESTED_EVENTS: usize = 10_000;
 
 /// Returns the digest of the current state, which lets programs compare two pages.
 ///
@@ -345,9 +362,9 @@ const MOST_DIGESTED_EVENTS: usize = 10_000;
 /// during playback or for a long run, because hashing the state costs more than rendering it. Links and the Share
 /// dialog always include a digest.
 #[hook]
-fn use_digest(playground: &Playground, page: &Page) -> Option<String> {
+fn use_digest(playground: &RunController, page: &PageState) -> Option<String> {
     let digest = use_memo((page.shown.revision, page.playing), |(_, playing)| {
-        let (begun, long) = (page.shown.view.event_count > 0, page.shown.view.event_count > MOST_DIGESTED_EVENTS);
+        let (begun, long) = (page.shown.view.event_count > 0, page.shown.view.event_count > MAX_DIGESTED_EVENTS);
         (begun && !playing && !long).then(|| digest_text(playground.digest()))
     });
     (*digest).clone()
@@ -355,13 +372,13 @@ fn use_digest(playground: &Playground, page: &Page) -> Option<String> {
 
 /// Runs the clock's painters after everything has rendered, so that the browser computes the layout only once.
 #[hook]
-fn use_settled_clock(playground: &Playground, page: &Page) {
+fn use_settled_clock(playground: &RunController, page: &PageState) {
     let clock = playground.clock();
     use_effect_with(page.shown.revision, move |_| clock.settle());
 }
 
 #[hook]
-fn use_title(page: &UseReducerHandle<Page>) {
+fn use_title(page: &UseReducerHandle<PageState>) {
     let words = ShellWords::of(page.lang);
     let title = bilingual(page.lang, &page.shown.facts.title).map(str::to_owned);
     use_effect_with((title, page.lang), move |(title, _)| match title {

@@ -1,56 +1,56 @@
 //! Shows the main run and its comparison run side by side on one clock, with their first difference.
 
 use super::i18n::Lang;
-use super::i18n::beside::BesideWords;
+use super::i18n::beside::ComparisonWords;
 use super::i18n::fill::fill;
 use super::i18n::lab::variant_name;
 use super::i18n::log::{LogWords, entry_text};
 use super::i18n::zookeeper::ZooKeeperWords;
 use super::inspector::sentences;
-use super::model::{HistoryHandle, HistorySource, Refusal, Selection};
-use super::playground::Playground;
-use super::realm::{RealmProps, below_stage};
+use super::model::{CommandValidator, HistoryHandle, HistorySource, Selection};
+use super::playground::RunController;
+use super::realm::{LogPanelProps, below_stage};
 use super::stage::Stage;
-use super::store::{Action, Page, Shown};
+use super::store::{DisplayedRun, PageAction, PageState};
 use super::verdict;
 use crate::protocol::{ProtocolName, Slot};
-use crate::scenario::Beside;
-use crate::session::{Difference, Differing, EventView, LogView, Session, View};
+use crate::scenario::ComparisonMode;
+use crate::session::{DifferenceKind, EventView, LogView, RunDifference, Session, View};
 use crate::sim::Command;
 use std::rc::Rc;
 use yew::{Callback, Html, MouseEvent, classes, html};
 
 /// The displayed state of the comparison run.
 #[derive(Clone)]
-pub struct ShownBeside {
-    pub shown: Rc<Shown>,
+pub struct DisplayedComparison {
+    pub shown: Rc<DisplayedRun>,
     /// The setting in which it differs from the main run.
-    pub beside: Beside,
+    pub beside: ComparisonMode,
     /// The point at which the runs diverge.
-    pub difference: Option<Difference>,
+    pub difference: Option<RunDifference>,
 }
 
 /// Builds the displayed state of the comparison run, copying shared fields from `run`. `stamp` is the main history's
 /// stamp. `old` is the previous state, if it belongs to the same run.
 #[inline(never)]
-pub fn look_beside(
+pub fn build_comparison(
     session: &Session,
     source: Rc<dyn HistorySource>,
-    run: &Shown,
+    run: &DisplayedRun,
     stamp: u64,
-    old: Option<&ShownBeside>,
-) -> Option<Rc<ShownBeside>> {
-    let (other, beside) = (session.beside()?, session.scenario().settings.beside?);
-    let (view, before, event) = super::playground::look(other, old.map(|old| &old.shown.view));
+    old: Option<&DisplayedComparison>,
+) -> Option<Rc<DisplayedComparison>> {
+    let (other, beside) = (session.comparison()?, session.scenario().settings.beside?);
+    let (view, before, event) = super::playground::views_at_cursor(other, old.map(|old| &old.shown.view));
     // The comparison run can gain events while the main run does not.
     let history = HistoryHandle::new(source, (stamp << 24).wrapping_add(view.event_count as u64));
-    let shown = Rc::new(Shown { view, before, event, history, beside: None, ..run.clone() });
+    let shown = Rc::new(DisplayedRun { view, before, event, history, beside: None, ..run.clone() });
     let difference = session.difference().or_else(|| session.unanswered(&run.view, &shown.view));
-    Some(Rc::new(ShownBeside { shown, beside, difference }))
+    Some(Rc::new(DisplayedComparison { shown, beside, difference }))
 }
 
 /// Returns the run that the inspector and the diagram show.
-pub fn looked_at<'a>(page: &Page, shown: &'a Rc<Shown>) -> &'a Rc<Shown> {
+pub fn inspected_run<'a>(page: &PageState, shown: &'a Rc<DisplayedRun>) -> &'a Rc<DisplayedRun> {
     match &shown.beside {
         Some(beside) if page.looks_beside => &beside.shown,
         _ => shown,
@@ -58,23 +58,23 @@ pub fn looked_at<'a>(page: &Page, shown: &'a Rc<Shown>) -> &'a Rc<Shown> {
 }
 
 pub struct StagesProps<'a> {
-    pub playground: &'a Playground,
-    pub page: &'a Page,
+    pub playground: &'a RunController,
+    pub page: &'a PageState,
     /// The displayed state, briefly delayed after a large jump.
-    pub rested: &'a Shown,
+    pub rested: &'a DisplayedRun,
     /// Executes a command in both runs.
     pub on_command: Callback<Command>,
-    pub refusal: Refusal,
+    pub refusal: CommandValidator,
     pub read_only: bool,
 }
 
 /// Renders both stages, their logs and the first difference.
 #[inline(never)]
-pub fn stages(props: &StagesProps<'_>, beside: &ShownBeside) -> Html {
+pub fn stages(props: &StagesProps<'_>, beside: &DisplayedComparison) -> Html {
     let lang = props.page.lang;
     let shown = &props.page.shown;
     let [name, other] = names(lang, shown.view.protocol, beside);
-    let (here, there) = places(&shown.view, beside);
+    let (here, there) = differing_slots(&shown.view, beside);
     let rested = props.rested.beside.as_ref().map_or(&*beside.shown, |beside| &beside.shown);
     html! {
         <>
@@ -91,22 +91,22 @@ pub fn stages(props: &StagesProps<'_>, beside: &ShownBeside) -> Html {
 
 fn side(
     props: &StagesProps<'_>,
-    [shown, rested]: [&Shown; 2],
+    [shown, rested]: [&DisplayedRun; 2],
     is_beside: bool,
     name: &str,
     different: Option<Slot>,
 ) -> Html {
     let StagesProps { playground, page, on_command, refusal, read_only, .. } = props;
-    let words = BesideWords::of(page.lang);
+    let words = ComparisonWords::of(page.lang);
     let looks = page.looks_beside == is_beside;
     let look = {
         let playground = (*playground).clone();
-        Callback::from(move |_: MouseEvent| playground.dispatch(Action::LookBeside(is_beside)))
+        Callback::from(move |_: MouseEvent| playground.dispatch(PageAction::LookBeside(is_beside)))
     };
     let on_select = {
         let playground = (*playground).clone();
         Callback::from(move |selection: Option<Selection>| {
-            playground.dispatch(Action::LookBeside(is_beside));
+            playground.dispatch(PageAction::LookBeside(is_beside));
             playground.select(selection);
         })
     };
@@ -127,7 +127,7 @@ fn side(
                     read_only={*read_only} paired=true panel_asked={if looks { page.panel_asked } else { 0 }} />
             </div>
             if shown.view.log.is_some() {
-                { below_stage(RealmProps {
+                { below_stage(LogPanelProps {
                     view: shown.view.clone(),
                     rested: rested.view.clone(),
                     history: shown.history.clone(),
@@ -145,15 +145,15 @@ fn side(
 
 /// Returns the label of the run that the inspector and the diagram show.
 #[inline(never)]
-pub fn name_looked_at(page: &Page, beside: &ShownBeside) -> String {
+pub fn inspected_run_name(page: &PageState, beside: &DisplayedComparison) -> String {
     let [name, other] = names(page.lang, page.shown.view.protocol, beside);
     let name = if page.looks_beside { other } else { name };
-    fill(BesideWords::of(page.lang).about, &[("name", &name)])
+    fill(ComparisonWords::of(page.lang).about, &[("name", &name)])
 }
 
 /// Returns the names of the main run and the comparison run.
-pub fn names(lang: Lang, protocol: ProtocolName, beside: &ShownBeside) -> [String; 2] {
-    let words = BesideWords::of(lang);
+pub fn names(lang: Lang, protocol: ProtocolName, beside: &DisplayedComparison) -> [String; 2] {
+    let words = ComparisonWords::of(lang);
     let log = LogWords::of(lang);
     let of = |protocol: ProtocolName| match protocol {
         ProtocolName::Synod => words.synod,
@@ -162,8 +162,8 @@ pub fn names(lang: Lang, protocol: ProtocolName, beside: &ShownBeside) -> [Strin
         ProtocolName::ZooKeeper => ZooKeeperWords::of(lang).name,
     };
     match beside.beside {
-        Beside::Protocol(other) => [of(protocol).to_owned(), of(other).to_owned()],
-        Beside::Variant(variant) => {
+        ComparisonMode::Protocol(other) => [of(protocol).to_owned(), of(other).to_owned()],
+        ComparisonMode::Variant(variant) => {
             let name = variant_name(lang, variant);
             let with = fill(words.with, &[("mistake", &name)]);
             let without = fill(words.without, &[("mistake", &name)]);
@@ -175,22 +175,22 @@ pub fn names(lang: Lang, protocol: ProtocolName, beside: &ShownBeside) -> [Strin
 
 /// Returns the slot to highlight in each run. For runs that differ by a mistake, this is the first visible slot in
 /// which they chose different values.
-fn places(here: &View, beside: &ShownBeside) -> (Option<Slot>, Option<Slot>) {
+fn differing_slots(here: &View, beside: &DisplayedComparison) -> (Option<Slot>, Option<Slot>) {
     match beside.difference.as_ref().map(|difference| &difference.what) {
-        Some(Differing::Command { here, beside, .. }) => (Some(here.0), Some(beside.0)),
-        Some(Differing::Lost { beside: true, done, stood, .. }) => (Some(*done), Some(*stood)),
-        Some(Differing::Lost { done, stood, .. }) => (Some(*stood), Some(*done)),
-        Some(Differing::Unanswered { beside: true, done, .. }) => (Some(*done), None),
-        Some(Differing::Unanswered { done, .. }) => (None, Some(*done)),
-        Some(Differing::Event(..)) => {
-            let slot = chosen_otherwise(here, &beside.shown.view);
+        Some(DifferenceKind::Command { here, beside, .. }) => (Some(here.0), Some(beside.0)),
+        Some(DifferenceKind::Lost { beside: true, done, stood, .. }) => (Some(*done), Some(*stood)),
+        Some(DifferenceKind::Lost { done, stood, .. }) => (Some(*stood), Some(*done)),
+        Some(DifferenceKind::Unanswered { beside: true, done, .. }) => (Some(*done), None),
+        Some(DifferenceKind::Unanswered { done, .. }) => (None, Some(*done)),
+        Some(DifferenceKind::Event(..)) => {
+            let slot = first_conflicting_slot(here, &beside.shown.view);
             (slot, slot)
         }
         None => (None, None),
     }
 }
 
-fn chosen_otherwise(here: &View, beside: &View) -> Option<Slot> {
+fn first_conflicting_slot(here: &View, beside: &View) -> Option<Slot> {
     let (here, beside) = (here.log.as_ref()?, beside.log.as_ref()?);
     let chosen = |log: &LogView, slot: Slot| {
         let place = usize::try_from(slot.checked_sub(log.from)?).ok()?;
@@ -200,15 +200,15 @@ fn chosen_otherwise(here: &View, beside: &View) -> Option<Slot> {
     (here.from..here.from + here.slots.len() as Slot).find(differs)
 }
 
-fn difference_text(page: &Page, beside: &ShownBeside, [name, other]: [&String; 2]) -> String {
-    let words = BesideWords::of(page.lang);
-    let Some(Difference { tick, what }) = &beside.difference else {
+fn difference_text(page: &PageState, beside: &DisplayedComparison, [name, other]: [&String; 2]) -> String {
+    let words = ComparisonWords::of(page.lang);
+    let Some(RunDifference { tick, what }) = &beside.difference else {
         // Runs of different protocols are compared only by their commands.
-        let is_of_commands = matches!(beside.beside, Beside::Protocol(_));
+        let is_of_commands = matches!(beside.beside, ComparisonMode::Protocol(_));
         return if is_of_commands { words.same_commands } else { words.same }.to_owned();
     };
     match what {
-        Differing::Command { number, here, beside } => {
+        DifferenceKind::Command { number, here, beside } => {
             let number = number + 1;
             let (one, two) = (entry_text(&here.1, page.lang), entry_text(&beside.1, page.lang));
             fill(
@@ -216,17 +216,17 @@ fn difference_text(page: &Page, beside: &ShownBeside, [name, other]: [&String; 2
                 &[("tick", tick), ("number", &number), ("name", name), ("one", &one), ("other", other), ("two", &two)],
             )
         }
-        Differing::Lost { beside, entry, .. } => {
+        DifferenceKind::Lost { beside, entry, .. } => {
             let [doing, losing] = if *beside { [name, other] } else { [other, name] };
             let one = entry_text(entry, page.lang);
             fill(words.lost, &[("tick", tick), ("one", &one), ("name", doing), ("other", losing)])
         }
-        Differing::Unanswered { beside, client, entry, .. } => {
+        DifferenceKind::Unanswered { beside, client, entry, .. } => {
             let [told, waiting] = if *beside { [name, other] } else { [other, name] };
             let one = entry_text(entry, page.lang);
             fill(words.unanswered, &[("client", client), ("one", &one), ("name", told), ("other", waiting)])
         }
-        Differing::Event(here, there) => {
+        DifferenceKind::Event(here, there) => {
             let one = event_leads(page.lang, here.as_ref(), &page.shown);
             let two = event_leads(page.lang, there.as_ref(), &beside.shown);
             let (one, two) = (event_text(page.lang, &one, &two), event_text(page.lang, &two, &one));
@@ -236,7 +236,7 @@ fn difference_text(page: &Page, beside: &ShownBeside, [name, other]: [&String; 2
 }
 
 /// Returns the lead sentences that describe an event, most important first.
-fn event_leads(lang: Lang, event: Option<&Rc<EventView>>, shown: &Shown) -> Vec<String> {
+fn event_leads(lang: Lang, event: Option<&Rc<EventView>>, shown: &DisplayedRun) -> Vec<String> {
     let Some(event) = event else { return Vec::new() };
     let told = shown.history.read(|history| sentences(lang, event, history, &shown.view));
     told.into_iter().map(|sentence| sentence.lead).filter(|lead| !lead.is_empty()).collect()
@@ -250,6 +250,6 @@ fn event_text(lang: Lang, leads: &[String], others: &[String]) -> String {
     match (own.is_empty(), leads.first()) {
         (false, _) => own.join(lang.pick(" ", "")),
         (true, Some(first)) => first.clone(),
-        (true, None) => BesideWords::of(lang).nothing.to_owned(),
+        (true, None) => ComparisonWords::of(lang).nothing.to_owned(),
     }
 }

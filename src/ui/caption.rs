@@ -6,19 +6,19 @@ use super::guide;
 use super::i18n::beside::both_runs;
 use super::i18n::guide::GuideWords;
 use super::i18n::shell::{ShellWords, bilingual, words};
-use super::icons::{Sign, icon};
-use super::playground::Playground;
-use super::store::{Departure, Page, Rest, Shown};
+use super::icons::{Icon, icon};
+use super::playground::RunController;
+use super::store::{Departure, DisplayedRun, PageState, PauseReason};
 use yew::{Html, classes, html};
 
 /// Whether the user can resume paused playback. A frame without controls has no button for that.
-pub fn can_go_on(embed: Option<Embed>) -> bool {
+pub fn can_continue(embed: Option<Embed>) -> bool {
     embed.is_none_or(|embed| embed.controls != Controls::None)
 }
 
 /// Renders the current caption, or the scenario's description before the first one.
-pub fn caption(playground: &Playground, page: &Page, embed: Option<Embed>) -> Html {
-    let Shown { view, facts, beside, .. } = &*page.shown;
+pub fn caption(playground: &RunController, page: &PageState, embed: Option<Embed>) -> Html {
+    let DisplayedRun { view, facts, beside, .. } = &*page.shown;
     let about = || bilingual(page.lang, &facts.about);
     let caption = view.caption.as_ref();
     let Some(text) = caption.map(|caption| words(page.lang, &caption.words)).or_else(about) else {
@@ -29,21 +29,21 @@ pub fn caption(playground: &Playground, page: &Page, embed: Option<Embed>) -> Ht
         };
     };
     // The opening caption needs no glossary, whose code loads after the first screen.
-    let told = if view.position > 0 || facts.run > 0 { guide::explained(page.lang, text) } else { text.into() };
+    let told = if view.position > 0 || facts.run > 0 { guide::with_glossary(page.lang, text) } else { text.into() };
     let warning = caption.and_then(|caption| warning(page, caption.run_changed));
-    let waits = page.rest == Some(Rest::Caption) && can_go_on(embed);
+    let waits = page.rest == Some(PauseReason::Caption) && can_continue(embed);
     html! {
         <div class={classes!("caption", warning.map(|_| "is-outdated"))}>
             // Keyed by its text, so that a new caption replays the entry animation.
             <p key={text.to_owned()}>
                 if let Some(warning) = warning {
-                    <strong>{icon(Sign::Warning)}{warning}</strong>{" "}
+                    <strong>{icon(Icon::Warning)}{warning}</strong>{" "}
                 } else if beside.is_some() {
                     <small>{both_runs(page.lang)}</small>
                 }
                 {told}
             </p>
-            if waits { {guide::go_on(playground, page.lang)} }
+            if waits { {guide::continue_button(playground, page.lang)} }
         </div>
     }
 }
@@ -51,7 +51,7 @@ pub fn caption(playground: &Playground, page: &Page, embed: Option<Embed>) -> Ht
 /// Returns the reason why the caption may not match the run. `commanded` is true if the user gave a command before the
 /// cursor.
 #[inline(never)]
-fn warning(page: &Page, commanded: bool) -> Option<&'static str> {
+fn warning(page: &PageState, commanded: bool) -> Option<&'static str> {
     let (words, view) = (GuideWords::of(page.lang), &page.shown.view);
     let departure = page.shown.standing.departure;
     if commanded || departure == Some(Departure::Undone) {

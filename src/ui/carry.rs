@@ -27,9 +27,9 @@ extern "C" {
 }
 
 /// A running animation. Dropping it returns the element to its own `transform`.
-pub struct Carried(Animation);
+pub struct RunningAnimation(Animation);
 
-impl Drop for Carried {
+impl Drop for RunningAnimation {
     fn drop(&mut self) {
         self.0.cancel();
     }
@@ -49,12 +49,12 @@ pub struct Track<'a> {
 
 /// Idle time appended to each animation. The end of an animation needlessly wakes the page, and the next event usually
 /// retransforms it within this time.
-const REST_MILLISECONDS: f64 = 300.0;
+const HOLD_MILLISECONDS: f64 = 300.0;
 
 /// Animates the element along `track` and holds it at the end. Returns `None` if the browser refuses.
-pub fn carry(element: &Element, track: &Track<'_>, flow: &Flow) -> Option<Carried> {
+pub fn animate_along(element: &Element, track: &Track<'_>, flow: &Flow) -> Option<RunningAnimation> {
     let moving = (track.to - track.from) / flow.per_millisecond;
-    let whole = moving + REST_MILLISECONDS;
+    let whole = moving + HOLD_MILLISECONDS;
     let last = track.points.len().saturating_sub(1);
     let (transforms, moments, easings) = (Array::new(), Array::new(), Array::new());
     let put = |point: Point, moment: f64, easing: &str| {
@@ -72,7 +72,7 @@ pub fn carry(element: &Element, track: &Track<'_>, flow: &Flow) -> Option<Carrie
     let options = object(&[("duration", whole.into()), ("fill", "both".into())]);
     let animation = element.unchecked_ref::<Animated>().animate(&frames, &options).ok()?;
     animation.set_start_time(flow.moment_of(track.from));
-    Some(Carried(animation))
+    Some(RunningAnimation(animation))
 }
 
 fn object(entries: &[(&str, JsValue)]) -> Object {

@@ -7,11 +7,11 @@ use super::i18n::Lang;
 use super::i18n::check::CheckWords;
 use super::i18n::fill::fill;
 use super::i18n::naming::property_name;
-use super::playground::Playground;
-use super::store::Action;
-use crate::check::Allowance;
+use super::playground::RunController;
+use super::store::PageAction;
+use crate::check::SearchBudget;
 use crate::protocol::ProtocolName;
-use crate::scenario::{Asked, Bilingual, Checked, MAX_TITLE_CHARS, parse_checked};
+use crate::scenario::{Bilingual, Checked, CheckedQuestion, MAX_TITLE_CHARS, parse_checked};
 use crate::session::{COVERED, CheckFrom, Example, LinkOptions, Session};
 use crate::sim::Moment;
 use crate::world::Property;
@@ -34,12 +34,12 @@ extern "C" {
 
 /// The parameters of an exhaustive search.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Question {
+pub struct SearchParams {
     /// The property to check or the goal to reach.
-    pub asked: Asked,
+    pub asked: CheckedQuestion,
     pub from: CheckFrom,
     /// The ballots and faults allowed in addition to the scenario's commands.
-    pub allow: Allowance,
+    pub allow: SearchBudget,
     pub max_states: u32,
     /// The user's prediction: true if the property holds or the value can be chosen.
     pub guess: Option<bool>,
@@ -48,11 +48,11 @@ pub struct Question {
 }
 
 #[derive(Clone, PartialEq, Debug)]
-pub enum Task {
+pub enum CheckTask {
     /// An exhaustive search of all schedules.
-    Schedules(Question),
+    Schedules(SearchParams),
     /// Random runs with injected faults.
-    Chaos(chaos::Question),
+    Chaos(chaos::ChaosParams),
 }
 
 /// A check that the user started.
@@ -66,7 +66,7 @@ pub struct CheckEntry {
     pub protocol: ProtocolName,
     /// The cursor's moment when the check started.
     pub moment: Moment,
-    pub task: Task,
+    pub task: CheckTask,
     pub state: CheckState,
 }
 
@@ -75,13 +75,13 @@ pub enum CheckState {
     /// The checker has not reported yet.
     Waiting,
     /// An exhaustive search is running.
-    Running(Rc<Far>),
+    Running(Rc<SearchUpdate>),
     /// An exhaustive search has ended, or a chaos search was cancelled before it began.
-    Done(Rc<Told>),
+    Done(Rc<FinishedSearch>),
     /// A chaos search is running.
-    Playing(Rc<chaos::Far>),
+    Playing(Rc<chaos::ChaosUpdate>),
     /// A chaos search has ended.
-    Played(Rc<chaos::Told>),
+    Played(Rc<chaos::FinishedChaos>),
     /// The checker reported this error.
     Failed(String),
     /// The checker failed to load.
@@ -89,8 +89,8 @@ pub enum CheckState {
 }
 
 #[derive(Clone, PartialEq, Debug)]
-pub struct Far {
-    pub covered: Covered,
+pub struct SearchUpdate {
+    pub covered: SearchCounters,
     /// The number of states waiting to be expanded.
     pub frontier: f64,
     /// The used share of the nearest limit, in thousandths.
@@ -99,7 +99,7 @@ pub struct Far {
 }
 
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Covered {
+pub struct SearchCounters {
     /// The number of distinct states.
     pub distinct: f64,
     /// The number of steps to the deepest state.
@@ -112,13 +112,13 @@ pub struct Covered {
 }
 
 #[derive(Clone, PartialEq, Debug)]
-pub struct Told {
-    pub covered: Covered,
+pub struct FinishedSearch {
+    pub covered: SearchCounters,
     /// An upper bound on the probability that two states had the same hash.
     pub collision_chance: f64,
-    pub verdict: Verdict,
+    pub verdict: ReportedVerdict,
     /// A sample of the explored runs, if the search found nothing.
-    pub sample: Vec<Schedule>,
+    pub sample: Vec<ReportedSchedule>,
     /// The summary to save with the scenario.
     pub kept: Option<Checked>,
     /// Features that the scenario uses but the search omitted.
@@ -126,13 +126,13 @@ pub struct Told {
 }
 
 #[derive(Clone, PartialEq, Debug)]
-pub enum Verdict {
-    /// The property holds in every reachable state, apart from the omissions in [`Told::not_searched`].
+pub enum ReportedVerdict {
+    /// The property holds in every reachable state, apart from the omissions in [`FinishedSearch::not_searched`].
     Holds,
     /// The search found nothing before it hit the limit with this name and value.
     HoldsWithin(String, f64),
-    Violated(Schedule),
-    Reached(Schedule),
+    Violated(ReportedSchedule),
+    Reached(ReportedSchedule),
     /// No reachable state meets the goal.
     Unreachable,
     OutOfMemory,
@@ -142,7 +142,7 @@ pub enum Verdict {
 
 /// A counterexample, a path to the goal, or a sampled run.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Schedule {
+pub struct ReportedSchedule {
     /// The violated property, if any.
     pub property: Option<Property>,
     /// Whether this is only a sample of the explored runs.
@@ -158,21 +158,21 @@ pub struct Schedule {
 
 /// A control command for a running check.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Op {
+pub enum CheckControl {
     Pause,
     Resume,
     Cancel,
 }
 
-impl Question {
+impl SearchParams {
     /// Adds the parameters to a message for the checker.
     fn write(&self, message: &JsValue) {
         let (asked, value) = match &self.asked {
-            Asked::Holds(property) => (property.word(), ""),
-            Asked::States => ("states", ""),
-            Asked::CanChoose(value) => ("can-choose", value.as_str()),
+            CheckedQuestion::Holds(property) => (property.word(), ""),
+            CheckedQuestion::States => ("states", ""),
+            CheckedQuestion::CanChoose(value) => ("can-choose", value.as_str()),
         };
-        let Allowance { ballots, crashes, wipes, breaks } = self.allow;
+        let SearchBudget { ballots, crashes, wipes, breaks } = self.allow;
         let allow = [ballots, crashes, wipes, breaks].map(JsValue::from);
         set(message, "search", &"schedules".into());
         set(message, "here", &(self.from == CheckFrom::Here).into());
@@ -189,12 +189,12 @@ thread_local! {
     static ASKED: RefCell<Vec<(u32, u32)>> = const { RefCell::new(Vec::new()) };
 }
 
-impl Playground {
+impl RunController {
     /// Starts a check. The checker receives the run as a link, so this returns false if the run is too large for one.
-    pub fn ask(&self, task: Task) -> bool {
+    pub fn start_check(&self, task: CheckTask) -> bool {
         let example = match &task {
-            Task::Schedules(question) => question.example.map(Example::session),
-            Task::Chaos(_) => None,
+            CheckTask::Schedules(question) => question.example.map(Example::session),
+            CheckTask::Chaos(_) => None,
         };
         let link = match &example {
             Some(session) => session.link(LinkOptions { all_branches: false, here: true }),
@@ -202,12 +202,12 @@ impl Playground {
             None => self.link(true, true),
         };
         let Ok(link) = link else { return false };
-        let (shown, id) = (self.shown(), self.next_check());
+        let (shown, id) = (self.shown(), self.next_check_id());
         let message = message(id, "start");
         set(&message, "link", &link.into());
         match &task {
-            Task::Schedules(question) => question.write(&message),
-            Task::Chaos(question) => question.write(&message),
+            CheckTask::Schedules(question) => question.write(&message),
+            CheckTask::Chaos(question) => question.write(&message),
         }
         // The result of an example is not kept with the run.
         if example.is_none() {
@@ -222,17 +222,17 @@ impl Playground {
             task,
             state: CheckState::Waiting,
         };
-        self.dispatch(Action::Asked(Rc::new(entry)));
+        self.dispatch(PageAction::Asked(Rc::new(entry)));
         self.send(&message);
         true
     }
 
     /// Pauses, resumes or cancels a check.
-    pub fn steer(&self, id: u32, op: Op) {
+    pub fn control_check(&self, id: u32, op: CheckControl) {
         let op = match op {
-            Op::Pause => "pause",
-            Op::Resume => "resume",
-            Op::Cancel => "cancel",
+            CheckControl::Pause => "pause",
+            CheckControl::Resume => "resume",
+            CheckControl::Cancel => "cancel",
         };
         self.send(&message(id, op));
     }
@@ -245,7 +245,7 @@ impl Playground {
         LISTENER.with(|listener| {
             let listener = listener.get_or_init(|| {
                 let playground = self.clone();
-                Closure::new(move |report: JsValue| hear(&playground, &report))
+                Closure::new(move |report: JsValue| handle_report(&playground, &report))
             });
             to_checker(message, listener.as_ref().unchecked_ref());
         });
@@ -285,17 +285,17 @@ fn lines(object: &JsValue, name: &str) -> Vec<String> {
     list(object, name).iter().filter_map(|line| line.as_string()).collect()
 }
 
-fn hear(playground: &Playground, report: &JsValue) {
+fn handle_report(playground: &RunController, report: &JsValue) {
     let state = match text(report, "kind").as_deref() {
-        Some("progress") if chaos::is_of_chaos(report) => CheckState::Playing(Rc::new(chaos::far(report))),
-        Some("result") if chaos::is_of_chaos(report) => CheckState::Played(Rc::new(chaos::told(report))),
-        Some("progress") => CheckState::Running(Rc::new(Far {
+        Some("progress") if chaos::is_chaos_report(report) => CheckState::Playing(Rc::new(chaos::parse_update(report))),
+        Some("result") if chaos::is_chaos_report(report) => CheckState::Played(Rc::new(chaos::parse_result(report))),
+        Some("progress") => CheckState::Running(Rc::new(SearchUpdate {
             covered: covered(report),
             frontier: number(report, "frontier"),
             bound_permille: number(report, "boundPermille"),
             paused: get(report, "paused").is_truthy(),
         })),
-        Some("result") => CheckState::Done(Rc::new(told(report))),
+        Some("result") => CheckState::Done(Rc::new(parse_result(report))),
         Some("unloaded") => CheckState::Unloaded,
         _ => CheckState::Failed(text(report, "message").unwrap_or_default()),
     };
@@ -305,7 +305,7 @@ fn hear(playground: &Playground, report: &JsValue) {
         _ => None,
     };
     let ended = !matches!(state, CheckState::Running(_) | CheckState::Playing(_));
-    playground.dispatch(Action::Heard(id, state));
+    playground.dispatch(PageAction::Heard(id, state));
     if ended {
         let run = ASKED.with_borrow_mut(|asked| {
             let place = asked.iter().position(|(of, _)| *of == id)?;
@@ -314,13 +314,13 @@ fn hear(playground: &Playground, report: &JsValue) {
         if let (Some(run), Some(kept)) = (run, kept)
             && run == playground.shown().facts.run
         {
-            playground.keep_check(kept);
+            playground.save_check(kept);
         }
     }
 }
 
-fn covered(report: &JsValue) -> Covered {
-    Covered {
+fn covered(report: &JsValue) -> SearchCounters {
+    SearchCounters {
         distinct: number(report, "distinct"),
         depth: number(report, "depth"),
         bytes: number(report, "bytes"),
@@ -329,28 +329,28 @@ fn covered(report: &JsValue) -> Covered {
     }
 }
 
-fn told(report: &JsValue) -> Told {
+fn parse_result(report: &JsValue) -> FinishedSearch {
     let verdict = match text(report, "verdict").as_deref() {
-        Some("holds") => Verdict::Holds,
-        Some("holds-within") if list(report, "bound").length() == 0 => Verdict::Holds,
+        Some("holds") => ReportedVerdict::Holds,
+        Some("holds-within") if list(report, "bound").length() == 0 => ReportedVerdict::Holds,
         Some("holds-within") => {
             let bound = list(report, "bound");
-            Verdict::HoldsWithin(
+            ReportedVerdict::HoldsWithin(
                 bound.get(0).as_string().unwrap_or_default(),
                 bound.get(1).as_f64().unwrap_or_default(),
             )
         }
-        Some("violated") => Verdict::Violated(titled(schedule(&get(report, "schedule")))),
-        Some("reached") => Verdict::Reached(titled(schedule(&get(report, "schedule")))),
-        Some("unreachable") => Verdict::Unreachable,
-        Some("out-of-memory") => Verdict::OutOfMemory,
-        _ => Verdict::Stopped,
+        Some("violated") => ReportedVerdict::Violated(titled(schedule(&get(report, "schedule")))),
+        Some("reached") => ReportedVerdict::Reached(titled(schedule(&get(report, "schedule")))),
+        Some("unreachable") => ReportedVerdict::Unreachable,
+        Some("out-of-memory") => ReportedVerdict::OutOfMemory,
+        _ => ReportedVerdict::Stopped,
     };
     let sample = list(report, "sample").iter().map(|run| titled(schedule(&run))).collect();
     let kept = text(report, "kept").and_then(|kept| parse_checked(&kept).ok());
     let omission = |omission: JsValue| Bilingual { en: text(&omission, "text"), zh: text(&omission, "zh") };
     let not_searched = list(report, "notSearched").iter().map(omission).collect();
-    Told {
+    FinishedSearch {
         covered: covered(report),
         collision_chance: number(report, "collisionChance"),
         verdict,
@@ -360,8 +360,8 @@ fn told(report: &JsValue) -> Told {
     }
 }
 
-fn schedule(told: &JsValue) -> Schedule {
-    Schedule {
+fn schedule(told: &JsValue) -> ReportedSchedule {
+    ReportedSchedule {
         property: text(told, "word").and_then(|word| Property::from_word(&word)),
         covered: text(told, "word").as_deref() == Some(COVERED),
         length: number(told, "length"),
@@ -372,13 +372,13 @@ fn schedule(told: &JsValue) -> Schedule {
 }
 
 /// Gives the run in the schedule's link a descriptive title.
-fn titled(schedule: Schedule) -> Schedule {
-    let named = schedule.link.as_deref().and_then(|link| named(link, |lang| name(lang, &schedule)));
+fn titled(schedule: ReportedSchedule) -> ReportedSchedule {
+    let named = schedule.link.as_deref().and_then(|link| open_with_title_suffix(link, |lang| name(lang, &schedule)));
     let link = named.and_then(|session| session.link(LinkOptions::default()).ok());
-    Schedule { link: link.or(schedule.link), ..schedule }
+    ReportedSchedule { link: link.or(schedule.link), ..schedule }
 }
 
-fn name(lang: Lang, schedule: &Schedule) -> String {
+fn name(lang: Lang, schedule: &ReportedSchedule) -> String {
     let words = CheckWords::of(lang);
     let length = schedule.length;
     match (schedule.covered, schedule.property, &schedule.chosen) {
@@ -391,17 +391,17 @@ fn name(lang: Lang, schedule: &Schedule) -> String {
 }
 
 /// Opens `link` and appends `name` to the run's title in each language.
-fn named(link: &str, name: impl Fn(Lang) -> String) -> Option<Session> {
+fn open_with_title_suffix(link: &str, name: impl Fn(Lang) -> String) -> Option<Session> {
     let opened = Session::open(link).ok()?;
     let old = &opened.session.scenario().title;
     let title = Bilingual {
-        en: Some(behind(Lang::En, old.en.as_deref(), name(Lang::En))),
-        zh: Some(behind(Lang::Zh, old.zh.as_deref().or(old.en.as_deref()), name(Lang::Zh))),
+        en: Some(append_to_title(Lang::En, old.en.as_deref(), name(Lang::En))),
+        zh: Some(append_to_title(Lang::Zh, old.zh.as_deref().or(old.en.as_deref()), name(Lang::Zh))),
     };
     Some(opened.session.retitled(title))
 }
 
-fn behind(lang: Lang, of: Option<&str>, name: String) -> String {
+fn append_to_title(lang: Lang, of: Option<&str>, name: String) -> String {
     let between = CheckWords::of(lang).title_behind;
     let room = MAX_TITLE_CHARS.saturating_sub(name.chars().count() + between.chars().count());
     let of: String = of.unwrap_or_default().chars().take(room).collect();

@@ -58,7 +58,7 @@ pub struct Time {
 ///
 /// With reduced motion, the time changes only with the view, so elements jump from event to event.
 #[derive(Clone)]
-pub struct Clock(Rc<ClockState>);
+pub struct DisplayClock(Rc<ClockState>);
 
 type Painter = Rc<RefCell<dyn FnMut(Time)>>;
 
@@ -66,7 +66,7 @@ struct ClockState {
     tick: Cell<f64>,
     flow: Cell<Option<Flow>>,
     /// Whether the painters still have to run for the current time.
-    turning: Cell<bool>,
+    needs_paint: Cell<bool>,
     next_key: Cell<u64>,
     painters: RefCell<Vec<(u64, Painter)>>,
 }
@@ -77,12 +77,12 @@ pub struct Subscription {
     key: u64,
 }
 
-impl Default for Clock {
+impl Default for DisplayClock {
     fn default() -> Self {
         let state = ClockState {
             tick: Cell::new(0.0),
             flow: Cell::new(None),
-            turning: Cell::new(false),
+            needs_paint: Cell::new(false),
             next_key: Cell::new(0),
             painters: RefCell::default(),
         };
@@ -90,13 +90,13 @@ impl Default for Clock {
     }
 }
 
-impl PartialEq for Clock {
+impl PartialEq for DisplayClock {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
 }
 
-impl Clock {
+impl DisplayClock {
     pub fn tick(&self) -> f64 {
         self.time().tick
     }
@@ -112,31 +112,31 @@ impl Clock {
         self.settle();
     }
 
-    /// Sets the time but leaves painting to [`Clock::settle`], so that the new state can render first.
+    /// Sets the time but leaves painting to [`DisplayClock::settle`], so that the new state can render first.
     pub fn turn(&self, tick: f64) {
         let flowed = self.0.flow.take().is_some();
         if self.0.tick.replace(tick).to_bits() != tick.to_bits() || flowed {
-            self.0.turning.set(true);
+            self.0.needs_paint.set(true);
         }
     }
 
-    /// Lets time run at a constant rate. Painters run at the next [`Clock::settle`], and whenever the driver wakes, to
+    /// Lets time run at a constant rate. Painters run at the next [`DisplayClock::settle`], and whenever the driver wakes, to
     /// update whatever the browser cannot animate.
     pub fn flow(&self, flow: Flow) {
         // Keep an equivalent mapping bit for bit, so that running animations need no restart.
         let same = self.0.flow.get().filter(|old| old.continues(&flow));
         self.0.flow.set(Some(same.map_or(flow, |old| Flow { until: flow.until, ..old })));
-        self.0.turning.set(true);
+        self.0.needs_paint.set(true);
     }
 
     /// Whether a repaint is pending.
     pub fn is_turning(&self) -> bool {
-        self.0.turning.get()
+        self.0.needs_paint.get()
     }
 
     /// Calls every painter if a repaint is pending.
     pub fn settle(&self) {
-        if !self.0.turning.take() {
+        if !self.0.needs_paint.take() {
             return;
         }
         let time = self.time();
@@ -173,7 +173,7 @@ mod tests {
 
     #[test]
     fn a_clock_calls_its_painters_until_they_are_dropped() {
-        let clock = Clock::default();
+        let clock = DisplayClock::default();
         let seen = Rc::new(RefCell::new(Vec::new()));
         let subscription = clock.on_frame({
             let seen = Rc::clone(&seen);

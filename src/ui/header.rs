@@ -1,22 +1,22 @@
 //! The page header: the run's title, its verdict, and the buttons that act on the whole run.
 
-use super::guide::explained;
+use super::guide::with_glossary;
 use super::i18n::Lang;
 use super::i18n::fill::fill;
 use super::i18n::naming::command_name;
 use super::i18n::shell::{ShellWords, bilingual};
-use super::icons::{Sign, icon};
-use super::playground::Playground;
+use super::icons::{Icon, icon};
+use super::playground::RunController;
 use super::settings::settings;
-use super::store::{Dialog, Shown, Theme};
+use super::store::{Dialog, DisplayedRun, Theme};
 use super::verdict;
 use std::rc::Rc;
 use yew::{Callback, Html, classes, html};
 
 #[derive(Clone)]
 pub struct HeaderProps {
-    pub playground: Playground,
-    pub shown: Rc<Shown>,
+    pub playground: RunController,
+    pub shown: Rc<DisplayedRun>,
     pub lang: Lang,
     pub theme: Theme,
     pub pause_at_captions: bool,
@@ -34,7 +34,7 @@ pub fn header(props: &HeaderProps) -> Html {
             <h1 class="brand">{words.name}</h1>
             <button type="button" class="button scenario-button" aria-haspopup="dialog" onclick={opens(Dialog::Gallery)}
                 aria-label={fill(words.choose_scenario, &[("title", &title)])}>
-                <span class="ellipsis">{title}</span>{icon(Sign::Down)}
+                <span class="ellipsis">{title}</span>{icon(Icon::Down)}
             </button>
             <span class="chip cluster-chip">{cluster_text(words, props)}</span>
             {verdict_chip(words, props, opens(Dialog::Properties))}
@@ -57,7 +57,7 @@ pub fn header(props: &HeaderProps) -> Html {
 /// Summarizes the cluster. Glossary terms are marked only after the first event.
 fn cluster_text(words: &ShellWords, props: &HeaderProps) -> Html {
     let text = words.cluster_text(&props.shown.view, props.lang);
-    if props.shown.view.position > 0 { explained(props.lang, &text) } else { text.into() }
+    if props.shown.view.position > 0 { with_glossary(props.lang, &text) } else { text.into() }
 }
 
 fn verdict_chip(words: &ShellWords, props: &HeaderProps, onclick: Callback<yew::MouseEvent>) -> Html {
@@ -66,7 +66,7 @@ fn verdict_chip(words: &ShellWords, props: &HeaderProps, onclick: Callback<yew::
         0 => words.verdict(&props.shown.view, props.lang),
         _ => verdict::of_both_runs(&props.shown, props.lang),
     };
-    let (class, sign) = if holds { ("ok", Sign::Check) } else { ("bad", Sign::Cross) };
+    let (class, sign) = if holds { ("ok", Icon::Check) } else { ("bad", Icon::Cross) };
     html! {
         <button type="button" class={classes!("chip", "verdict-chip", class)} aria-haspopup="dialog" {onclick}
             aria-label={fill(words.details, &[("text", &text)])}>
@@ -84,16 +84,16 @@ fn undo_buttons(props: &HeaderProps) -> Html {
         None => plain.to_owned(),
     };
     let (undo, redo) = (name(&view.undo, words.undo_of, words.undo), name(&view.redo, words.redo_of, words.redo));
-    let calls = |call: fn(&Playground)| {
+    let calls = |call: fn(&RunController)| {
         let playground = props.playground.clone();
         Callback::from(move |_| call(&playground))
     };
     html! {
         <span class="button-pair">
             <button type="button" class="button icon-button" title={undo.clone()} aria-label={undo} disabled={view.undo.is_none()}
-                onclick={calls(Playground::undo)}>{icon(Sign::Undo)}</button>
+                onclick={calls(RunController::undo)}>{icon(Icon::Undo)}</button>
             <button type="button" class="button icon-button" title={redo.clone()} aria-label={redo} disabled={view.redo.is_none()}
-                onclick={calls(Playground::redo)}>{icon(Sign::Redo)}</button>
+                onclick={calls(RunController::redo)}>{icon(Icon::Redo)}</button>
         </span>
     }
 }

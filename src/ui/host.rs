@@ -3,9 +3,9 @@
 
 use super::keep::open_link;
 use super::platform::{self, Listener};
-use super::playground::Playground;
-use super::store::{Action, Shown, Theme};
-use super::visible::use_sight;
+use super::playground::RunController;
+use super::store::{DisplayedRun, PageAction, Theme};
+use super::visible::use_pause_when_hidden;
 use crate::i18n::Lang;
 use crate::protocol::Slot;
 use crate::scenario::{parse, parse_moment};
@@ -18,15 +18,15 @@ use web_sys::Event;
 use yew::{Html, Properties, component, use_effect_with, use_mut_ref};
 
 /// The DOM event that carries a host request from `frame.js`.
-const ASKED: &str = "paxos-asked";
+const REQUEST_EVENT: &str = "paxos-asked";
 
 /// After a jump over more events than this, the host gets only the new position.
-const MOST_TOLD: usize = 1_000;
+const MAX_REPORTED_EVENTS: usize = 1_000;
 
 #[derive(Properties, PartialEq)]
 pub struct HostProps {
-    pub playground: Playground,
-    pub shown: Rc<Shown>,
+    pub playground: RunController,
+    pub shown: Rc<DisplayedRun>,
     pub playing: bool,
     /// Whether to start playing as soon as the frame is visible.
     pub autoplay: bool,
@@ -35,53 +35,53 @@ pub struct HostProps {
 /// Executes the host's requests and reports changes to it. Renders nothing.
 #[component]
 pub fn Host(props: &HostProps) -> Html {
-    use_sight(&props.playground, props.autoplay);
+    use_pause_when_hidden(&props.playground, props.autoplay);
     use_effect_with(props.playground.clone(), |playground| {
         let playground = playground.clone();
         let on_request = move |event: Event| {
             let detail = Reflect::get(&event, &"detail".into()).ok().and_then(|detail| detail.as_string());
-            do_asked(&playground, &detail.unwrap_or_default());
+            handle_request(&playground, &detail.unwrap_or_default());
         };
-        let listener = platform::root().map(|root| Listener::new(&root, ASKED, on_request));
-        tell("here", &[]);
+        let listener = platform::root().map(|root| Listener::new(&root, REQUEST_EVENT, on_request));
+        send_to_host("here", &[]);
         move || drop(listener)
     });
     let reported = use_mut_ref(|| (props.shown.facts.run, props.shown.view.position));
     use_effect_with((props.shown.clone(), props.playing), move |(shown, playing)| {
         let before = reported.replace((shown.facts.run, shown.view.position));
-        tell_moved(shown, *playing);
+        report_position(shown, *playing);
         if before.0 == shown.facts.run {
-            tell_happened(shown, before.1);
+            report_events(shown, before.1);
         }
     });
     Html::default()
 }
 
-fn tell(word: &str, rest: &[&dyn Display]) {
+fn send_to_host(word: &str, rest: &[&dyn Display]) {
     let line = rest.iter().fold(word.to_owned(), |line, part| format!("{line}\t{part}"));
     platform::call_boot("paxosTell", &line);
 }
 
-fn tell_moved(shown: &Shown, playing: bool) {
+fn report_position(shown: &DisplayedRun, playing: bool) {
     let view = &shown.view;
     let Moment { tick, .. } = view.moment;
-    tell("moved", &[&view.moment, &tick, &view.position, &view.event_count, &playing]);
+    send_to_host("moved", &[&view.moment, &tick, &view.position, &view.event_count, &playing]);
 }
 
 /// Reports the decisions and violations between position `since` and the cursor.
-fn tell_happened(shown: &Shown, since: usize) {
+fn report_events(shown: &DisplayedRun, since: usize) {
     let now = shown.view.position;
-    if now <= since || now - since > MOST_TOLD {
+    if now <= since || now - since > MAX_REPORTED_EVENTS {
         return;
     }
     let keeps_log = shown.view.log.is_some();
     shown.history.read(|history| {
         for event in (since..now).filter_map(|place| history.event(place)) {
             for (slot, vote) in &event.newly_chosen {
-                tell("decided", &[&slot_text(*slot, keeps_log), &event.moment, &vote.value]);
+                send_to_host("decided", &[&slot_text(*slot, keeps_log), &event.moment, &vote.value]);
             }
             for property in &event.newly_broken {
-                tell("broken", &[&property.word(), &event.moment]);
+                send_to_host("broken", &[&property.word(), &event.moment]);
             }
         }
     });
@@ -92,7 +92,7 @@ fn slot_text(slot: Slot, keeps_log: bool) -> String {
     if keeps_log { slot.to_string() } else { String::new() }
 }
 
-fn do_asked(playground: &Playground, line: &str) {
+fn handle_request(playground: &RunController, line: &str) {
     let (word, rest) = line.split_once('\t').unwrap_or((line, ""));
     match word {
         "play" => playground.play(),
@@ -102,19 +102,19 @@ fn do_asked(playground: &Playground, line: &str) {
         "go" => match parse_moment(rest) {
             Ok(moment) if rest.contains('+') => playground.seek(moment),
             Ok(moment) => playground.seek(Moment::after_tick(moment.tick)),
-            Err(error) => tell("failed", &[&"moment", &"", &"", &error.problem]),
+            Err(error) => send_to_host("failed", &[&"moment", &"", &"", &error.problem]),
         },
-        "theme" => Theme::from_word(rest).into_iter().for_each(|theme| playground.dispatch(Action::Theme(theme))),
-        "language" => Lang::from_tag(rest).into_iter().for_each(|lang| playground.dispatch(Action::Lang(lang))),
+        "theme" => Theme::from_word(rest).into_iter().for_each(|theme| playground.dispatch(PageAction::Theme(theme))),
+        "language" => Lang::from_tag(rest).into_iter().for_each(|lang| playground.dispatch(PageAction::Lang(lang))),
         "scenario" => match parse(rest) {
             Ok(scenario) => playground.show_run(Session::new(scenario)),
-            Err(error) => tell("failed", &[&"scenario", &error.line, &error.column, &error.problem]),
+            Err(error) => send_to_host("failed", &[&"scenario", &error.line, &error.column, &error.problem]),
         },
         "link" => match open_link(rest, false) {
             (Some(session), _) => playground.show_run(session),
             (None, trouble) => {
                 let error = trouble.and_then(|trouble| trouble.error);
-                tell("failed", &[&"link", &"", &"", &error.map(|error| error.to_string()).unwrap_or_default()]);
+                send_to_host("failed", &[&"link", &"", &"", &error.map(|error| error.to_string()).unwrap_or_default()]);
             }
         },
         _ => {}

@@ -3,8 +3,8 @@
 pub mod dropped;
 mod fences;
 
-use super::playground::Playground;
-use super::store::{Dialog, LinkTrouble};
+use super::playground::RunController;
+use super::store::{Dialog, LinkProblem};
 use crate::scenario::link::LinkError;
 use crate::scenario::{Scenario, ScenarioError, parse_all};
 use crate::session::Session;
@@ -14,12 +14,12 @@ use std::rc::Rc;
 pub struct Import {
     session: Session,
     /// Set if the link's replay differs from the run that it recorded.
-    trouble: Option<LinkTrouble>,
+    trouble: Option<LinkProblem>,
 }
 
 /// The reason why a text cannot be opened directly.
 #[derive(Clone, PartialEq, Debug)]
-pub enum Obstacle {
+pub enum ImportError {
     /// Parse errors. Lines and columns refer to the whole pasted text.
     Errors(Vec<ScenarioError>),
     /// The text is a link that cannot be decoded.
@@ -30,33 +30,33 @@ pub enum Obstacle {
 
 impl Import {
     /// Detects the kind of text and parses it.
-    pub fn read(text: &str) -> Result<Self, Obstacle> {
+    pub fn read(text: &str) -> Result<Self, ImportError> {
         let errors = match parse_all(text) {
             Ok(scenario) => return Ok(scenario.into()),
             Err(errors) => errors,
         };
-        let mut scenarios = fences::scenarios(text).map_err(Obstacle::Errors)?;
+        let mut scenarios = fences::scenarios(text).map_err(ImportError::Errors)?;
         if scenarios.len() > 1 {
-            return Err(Obstacle::Several(scenarios));
+            return Err(ImportError::Several(scenarios));
         }
         if let Some((_, scenario)) = scenarios.pop() {
             return Ok(scenario.into());
         }
         // A faulty scenario may quote a link in a comment.
         if fences::begins_as_scenario(&errors) {
-            return Err(Obstacle::Errors(errors));
+            return Err(ImportError::Errors(errors));
         }
         match Session::open(text) {
             Ok(opened) => {
-                let trouble = LinkTrouble { link: text.to_owned(), error: None, kept_run: false };
+                let trouble = LinkProblem { link: text.to_owned(), error: None, kept_run: false };
                 Ok(Self { session: opened.session, trouble: (!opened.faithful).then_some(trouble) })
             }
-            Err(LinkError::Empty | LinkError::NotOurs { .. }) => Err(Obstacle::Errors(errors)),
-            Err(error) => Err(Obstacle::Link(error)),
+            Err(LinkError::Empty | LinkError::NotOurs { .. }) => Err(ImportError::Errors(errors)),
+            Err(error) => Err(ImportError::Link(error)),
         }
     }
 
-    pub fn open(self, playground: &Playground) {
+    pub fn open(self, playground: &RunController) {
         playground.open(self.session);
         // The URL does not contain this run, so it must be saved.
         playground.mark_changed();
@@ -77,7 +77,7 @@ mod tests {
     use super::*;
     use crate::session::LinkOptions;
 
-    fn node_count(text: &str) -> Result<u8, Obstacle> {
+    fn node_count(text: &str) -> Result<u8, ImportError> {
         Import::read(text).map(|import| import.session.scenario().settings.node_count)
     }
 
@@ -110,19 +110,19 @@ mod tests {
     #[test]
     fn errors_point_into_the_pasted_text() {
         let place = |text: &str| match node_count(text) {
-            Err(Obstacle::Errors(errors)) => (errors[0].line, errors[0].column),
+            Err(ImportError::Errors(errors)) => (errors[0].line, errors[0].column),
             other => panic!("{text}: {other:?}"),
         };
         assert_eq!(place("Look:\n\n> ```paxos\n> paxos 1\n> nodes many\n> ```"), (5, 9));
         assert_eq!(place("```paxos\nnodes 3\n```"), (2, 1));
         assert_eq!(place(&format!("paxos 1\nnodes many\n# {}", link())), (2, 7));
         assert_eq!(place("hello"), (1, 1));
-        assert!(matches!(node_count(&link()[..20]), Err(Obstacle::Link(LinkError::Damaged(_)))));
+        assert!(matches!(node_count(&link()[..20]), Err(ImportError::Link(LinkError::Damaged(_)))));
     }
 
     #[test]
     fn several_blocks_leave_the_choice_to_the_user() {
-        let Err(Obstacle::Several(found)) = node_count(&"```paxos\npaxos 1\n```\n".repeat(2)) else {
+        let Err(ImportError::Several(found)) = node_count(&"```paxos\npaxos 1\n```\n".repeat(2)) else {
             panic!("no choice")
         };
         assert_eq!(found.iter().map(|(line, _)| *line).collect::<Vec<_>>(), [1, 4]);

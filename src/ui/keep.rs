@@ -19,51 +19,51 @@ mod tab;
 use super::embed::Embed;
 use super::i18n::Lang;
 use super::platform::{self, Listener, Timeout};
-use super::playground::Playground;
-use super::store::{Dialog, KeepTrouble, LinkTrouble, Notice, Shown, Theme};
+use super::playground::RunController;
+use super::store::{Dialog, DisplayedRun, LinkProblem, Notice, SaveProblem, Theme};
 use crate::scenario::first_scenario;
 use crate::session::Session;
 use std::cell::Cell;
 use std::rc::Rc;
-use tab::{Left, Place};
+use tab::{TabEntry, TabRun};
 use yew::{hook, use_effect_with, use_memo, use_mut_ref};
 
 const LANG_KEY: &str = "paxos-lang";
 const THEME_KEY: &str = "paxos-theme";
 /// The delay before saving: short enough to precede a reload, long enough to combine a series of clicks.
-const KEEP_AFTER_MILLISECONDS: i32 = 400;
+const SAVE_DELAY_MILLISECONDS: i32 = 400;
 
-pub struct Opening {
+pub struct InitialRun {
     pub session: Session,
     /// Whether the run counts as changed and must be saved.
     pub kept: bool,
     /// Whether it is the built-in first scenario.
     pub is_first: bool,
     /// A problem with the link in the URL or with a saved run.
-    pub trouble: Option<LinkTrouble>,
+    pub trouble: Option<LinkProblem>,
 }
 
-pub fn opening(embedded: bool) -> Opening {
-    let entry = Place::now();
-    entry.clone().settle();
+pub fn initial_run(embedded: bool) -> InitialRun {
+    let entry = TabEntry::current();
+    entry.clone().mark_shown();
     let mut trouble = None;
-    if entry != Place::default() || (!embedded && platform::kept(browser::RUN_KEY).is_some()) {
+    if entry != TabEntry::default() || (!embedded && platform::local_get(browser::RUN_KEY).is_some()) {
         platform::load_second();
-        match reopened(entry, embedded) {
-            (Some((session, kept)), trouble) => return Opening { session, kept, is_first: false, trouble },
+        match restore_run(entry, embedded) {
+            (Some((session, kept)), trouble) => return InitialRun { session, kept, is_first: false, trouble },
             (None, found) => trouble = found,
         }
     }
-    Opening { session: Session::new(first_scenario()), kept: false, is_first: true, trouble }
+    InitialRun { session: Session::new(first_scenario()), kept: false, is_first: true, trouble }
 }
 
 /// Opens the tab's run, the linked run or the last saved run, in that order. The flag is true if the user had changed
 /// it.
 #[inline(never)]
-fn reopened(mut entry: Place, embedded: bool) -> (Option<(Session, bool)>, Option<LinkTrouble>) {
-    let left = entry.left().filter(|_| !embedded);
-    let linked = entry.link.clone().map(|link| Left { at: 0, changed: false, link });
-    let last = browser::last().filter(|_| !embedded).map(|last| Left { at: last.at, changed: true, link: last.link });
+fn restore_run(mut entry: TabEntry, embedded: bool) -> (Option<(Session, bool)>, Option<LinkProblem>) {
+    let left = entry.saved_run().filter(|_| !embedded);
+    let linked = entry.link.clone().map(|link| TabRun { at: 0, changed: false, link });
+    let last = browser::last().filter(|_| !embedded).map(|last| TabRun { at: last.at, changed: true, link: last.link });
     let mut trouble = None;
     for (left, kept_run) in [(left, true), (linked, false), (last, true)] {
         let Some(left) = left else { continue };
@@ -73,8 +73,8 @@ fn reopened(mut entry: Place, embedded: bool) -> (Option<(Session, bool)>, Optio
             browser::continue_from(0, left.at);
             if left.changed {
                 // Save a copy for this tab, so that other tabs cannot displace it.
-                let _ = entry.leave(&left);
-                entry.settle();
+                let _ = entry.save_run(&left);
+                entry.mark_shown();
             }
             return (Some((session, left.changed)), trouble);
         }
@@ -83,8 +83,8 @@ fn reopened(mut entry: Place, embedded: bool) -> (Option<(Session, bool)>, Optio
 }
 
 /// Opens a link. Returns both a session and a problem if the replay differs from the recorded run.
-pub fn open_link(link: &str, kept_run: bool) -> (Option<Session>, Option<LinkTrouble>) {
-    let trouble = |error| Some(LinkTrouble { link: link.to_owned(), error, kept_run });
+pub fn open_link(link: &str, kept_run: bool) -> (Option<Session>, Option<LinkProblem>) {
+    let trouble = |error| Some(LinkProblem { link: link.to_owned(), error, kept_run });
     match Session::open(link) {
         Ok(opened) if opened.faithful => (Some(opened.session), None),
         Ok(opened) => (Some(opened.session), trouble(None)),
@@ -93,29 +93,29 @@ pub fn open_link(link: &str, kept_run: bool) -> (Option<Session>, Option<LinkTro
 }
 
 /// Returns the host's language, the saved one or the browser's, in that order of preference.
-pub fn first_lang(embed: Option<Embed>) -> Lang {
+pub fn initial_lang(embed: Option<Embed>) -> Lang {
     let asked = embed.and_then(|embed| embed.lang);
-    let chosen = || platform::kept(LANG_KEY).and_then(|tag| Lang::from_tag(&tag));
+    let chosen = || platform::local_get(LANG_KEY).and_then(|tag| Lang::from_tag(&tag));
     let preferred = || platform::preferred_languages().iter().find_map(|tag| Lang::from_tag(tag));
     asked.or_else(chosen).or_else(preferred).unwrap_or_default()
 }
 
 /// Returns the host's theme in a frame, and the saved theme otherwise.
-pub fn first_theme(embed: Option<Embed>) -> Theme {
+pub fn initial_theme(embed: Option<Embed>) -> Theme {
     match embed {
         Some(embed) => embed.theme,
-        None => platform::kept(THEME_KEY).and_then(|word| Theme::from_word(&word)).unwrap_or_default(),
+        None => platform::local_get(THEME_KEY).and_then(|word| Theme::from_word(&word)).unwrap_or_default(),
     }
 }
 
 /// Applies the language to the document, and saves it when the user changes it.
 #[hook]
-pub fn use_kept_lang(lang: Lang, embedded: bool) {
+pub fn use_saved_lang(lang: Lang, embedded: bool) {
     let began_with = use_mut_ref(|| lang);
     use_effect_with(lang, move |lang| {
         platform::set_page_language(lang.tag());
         if *began_with.borrow() != *lang && !embedded {
-            let _ = platform::keep(LANG_KEY, lang.tag());
+            let _ = platform::local_set(LANG_KEY, lang.tag());
             *began_with.borrow_mut() = *lang;
         }
     });
@@ -123,20 +123,20 @@ pub fn use_kept_lang(lang: Lang, embedded: bool) {
 
 /// Applies the theme to the document and saves it.
 #[hook]
-pub fn use_kept_theme(theme: Theme, embedded: bool) {
+pub fn use_saved_theme(theme: Theme, embedded: bool) {
     use_effect_with(theme, move |theme| {
         platform::set_page_theme((*theme != Theme::Auto).then(|| theme.word()));
         if !embedded {
             match theme {
-                Theme::Auto => platform::forget(THEME_KEY),
-                theme => drop(platform::keep(THEME_KEY, theme.word())),
+                Theme::Auto => platform::local_remove(THEME_KEY),
+                theme => drop(platform::local_set(THEME_KEY, theme.word())),
             }
         }
     });
 }
 
-struct Keeper {
-    playground: Playground,
+struct RunSaver {
+    playground: RunController,
     embedded: bool,
     /// The revision that was saved last.
     revision: Cell<u64>,
@@ -147,9 +147,9 @@ struct Keeper {
 /// Saves the run shortly after each change and when the user leaves the page. Also gives boot.js a copy for crash
 /// recovery, and follows history navigation.
 #[hook]
-pub fn use_kept_run(playground: &Playground, shown: &Rc<Shown>, playing: bool, embedded: bool) {
+pub fn use_saved_run(playground: &RunController, shown: &Rc<DisplayedRun>, playing: bool, embedded: bool) {
     let waiting = use_mut_ref(|| None::<Timeout>);
-    let saver = use_memo(playground.clone(), |playground| Keeper {
+    let saver = use_memo(playground.clone(), |playground| RunSaver {
         playground: playground.clone(),
         embedded,
         revision: Cell::default(),
@@ -160,24 +160,24 @@ pub fn use_kept_run(playground: &Playground, shown: &Rc<Shown>, playing: bool, e
         move |(revision, playing): &(u64, bool)| {
             // During playback, saving waits until playback stops or the user leaves.
             if *revision > 0 && !*playing {
-                waiting.replace(Timeout::new(KEEP_AFTER_MILLISECONDS, move || keep_run(&saver)));
+                waiting.replace(Timeout::new(SAVE_DELAY_MILLISECONDS, move || save_run(&saver)));
             }
         }
     });
     use_effect_with((), move |()| {
         let listeners = platform::window().zip(platform::document()).map(|(window, document)| {
-            let keep = |saver: &Rc<Keeper>| {
+            let keep = |saver: &Rc<RunSaver>| {
                 let saver = saver.clone();
                 // An untouched run needs no saving, and the code for that may not be loaded yet.
                 move |_| {
                     if saver.playground.shown().revision > saver.revision.get() {
-                        keep_run(&saver);
+                        save_run(&saver);
                     }
                 }
             };
-            let go = |saver: &Rc<Keeper>| {
+            let go = |saver: &Rc<RunSaver>| {
                 let saver = saver.clone();
-                move |_| arrive(&saver)
+                move |_| on_navigation(&saver)
             };
             [
                 Listener::new(&window, "pagehide", keep(&saver)),
@@ -191,7 +191,7 @@ pub fn use_kept_run(playground: &Playground, shown: &Rc<Shown>, playing: bool, e
     });
 }
 
-fn keep_run(saver: &Keeper) {
+fn save_run(saver: &RunSaver) {
     let playground = &saver.playground;
     saver.revision.set(playground.shown().revision);
     let link = playground.link(true, true).ok();
@@ -201,14 +201,14 @@ fn keep_run(saver: &Keeper) {
     if saver.embedded {
         return;
     }
-    let kept = match link.filter(|link| link.len() <= browser::MAX_KEPT_CHARS) {
-        Some(link) => keep_link(playground, link),
+    let kept = match link.filter(|link| link.len() <= browser::MAX_SAVED_CHARS) {
+        Some(link) => save_link(playground, link),
         None => {
             // Remove the saved state, so that a reload does not pass off an older version as this run.
-            Place::shown().clear();
-            let mine = browser::mine(playground);
+            TabEntry::shown().clear();
+            let mine = browser::current_timestamp(playground);
             browser::retire(|last| mine != 0 && last.at == mine);
-            if playground.is_changed() { Err(KeepTrouble::TooLarge) } else { Ok(()) }
+            if playground.is_changed() { Err(SaveProblem::TooLarge) } else { Ok(()) }
         }
     };
     let warned = saver.warned.replace(kept.is_err());
@@ -219,32 +219,36 @@ fn keep_run(saver: &Keeper) {
 
 /// Saves the run for this tab and, if the user changed it, for new tabs too.
 #[inline(never)]
-fn keep_link(playground: &Playground, link: String) -> Result<(), KeepTrouble> {
+fn save_link(playground: &RunController, link: String) -> Result<(), SaveProblem> {
     let changed = playground.is_changed();
-    let in_browser = if changed { browser::keep(playground, &link) } else { Ok(()) };
-    let (mut entry, here) = (Place::shown(), Place::now());
-    let in_tab = entry.leave(&Left { at: browser::mine(playground), changed, link });
-    if changed && entry.link.is_some() && here.is(&Place::shown()) && (in_tab.is_ok() || in_browser.is_ok()) {
+    let in_browser = if changed { browser::save(playground, &link) } else { Ok(()) };
+    let (mut entry, here) = (TabEntry::shown(), TabEntry::current());
+    let in_tab = entry.save_run(&TabRun { at: browser::current_timestamp(playground), changed, link });
+    if changed
+        && entry.link.is_some()
+        && here.has_same_run(&TabEntry::shown())
+        && (in_tab.is_ok() || in_browser.is_ok())
+    {
         entry.link = None;
-        entry.stand();
+        entry.write_to_history();
     }
-    entry.settle();
+    entry.mark_shown();
     match in_browser {
-        Err(_) if in_tab.is_ok() => Err(KeepTrouble::OnlyHere),
-        kept => kept.map_err(KeepTrouble::Browser),
+        Err(_) if in_tab.is_ok() => Err(SaveProblem::OnlyHere),
+        kept => kept.map_err(SaveProblem::Browser),
     }
 }
 
 /// Handles a new link in the URL, or Back and Forward. The previous run stays saved with its history entry.
 #[inline(never)]
-fn arrive(saver: &Keeper) {
-    let (entry, playground) = (Place::now(), &saver.playground);
-    if entry.is(&Place::shown()) {
-        return entry.settle();
+fn on_navigation(saver: &RunSaver) {
+    let (entry, playground) = (TabEntry::current(), &saver.playground);
+    if entry.has_same_run(&TabEntry::shown()) {
+        return entry.mark_shown();
     }
-    let left = entry.left().filter(|_| !saver.embedded);
+    let left = entry.saved_run().filter(|_| !saver.embedded);
     let kept_run = left.is_some();
-    let linked = || entry.link.clone().map(|link| Left { at: 0, changed: false, link });
+    let linked = || entry.link.clone().map(|link| TabRun { at: 0, changed: false, link });
     let (session, trouble, left) = match left.or_else(linked) {
         Some(left) => {
             let (session, trouble) = open_link(&left.link, kept_run);
@@ -254,9 +258,9 @@ fn arrive(saver: &Keeper) {
     };
     if let Some(session) = session {
         if playground.shown().revision > saver.revision.get() {
-            keep_run(saver);
+            save_run(saver);
         }
-        entry.settle();
+        entry.mark_shown();
         playground.open(session);
         if let Some(left) = left.filter(|left| left.changed) {
             playground.mark_changed();
@@ -269,7 +273,7 @@ fn arrive(saver: &Keeper) {
 }
 
 /// Discards a link that failed to open, so that a reload does not repeat the error.
-pub fn let_go(playground: &Playground, trouble: &LinkTrouble) {
+pub fn discard_broken_link(playground: &RunController, trouble: &LinkProblem) {
     if trouble.error.is_none() || platform::is_embedded() {
         return;
     }
@@ -278,13 +282,13 @@ pub fn let_go(playground: &Playground, trouble: &LinkTrouble) {
         browser::retire(|last| last.link == trouble.link);
     }
     // Restore the URL of the current run.
-    let mut entry = Place::shown();
-    if entry.left().is_some_and(|left| left.link == trouble.link) {
+    let mut entry = TabEntry::shown();
+    if entry.saved_run().is_some_and(|left| left.link == trouble.link) {
         entry.clear();
     }
     entry.link = entry.link.filter(|link| *link != trouble.link);
-    entry.stand();
-    entry.settle();
+    entry.write_to_history();
+    entry.mark_shown();
     if let Ok(link) = playground.link(true, true) {
         platform::call_boot("paxosKeepLink", &link);
     }

@@ -3,13 +3,13 @@
 
 use super::model::Selection;
 use super::platform::{self, Listener};
-use super::playground::Playground;
+use super::playground::RunController;
 use super::stage::actions::isolate_or_rejoin;
 use super::stage::popover::focus_value;
-use super::store::{Action, Dialog, Page};
+use super::store::{Dialog, PageAction, PageState};
 use crate::protocol::NodeId;
 use crate::session::View;
-use crate::sim::{Command, Link, MessageName};
+use crate::sim::{Command, MessageName, NetworkLink};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -17,7 +17,7 @@ use web_sys::{Element, HtmlElement, KeyboardEvent};
 use yew::{UseReducerHandle, hook, use_effect_with, use_mut_ref};
 
 #[hook]
-pub fn use_keyboard(playground: &Playground, page: &UseReducerHandle<Page>, read_only: bool, lab: bool) {
+pub fn use_keyboard(playground: &RunController, page: &UseReducerHandle<PageState>, read_only: bool, lab: bool) {
     let latest = use_mut_ref(|| page.clone());
     latest.replace(page.clone());
     use_effect_with((playground.clone(), read_only, lab), move |(playground, read_only, lab)| {
@@ -31,7 +31,12 @@ pub fn use_keyboard(playground: &Playground, page: &UseReducerHandle<Page>, read
                     if event.key() == "Tab" {
                         pointed.set(false);
                     }
-                    on_key(&playground, &latest, &Manner { read_only, lab, pointed: pointed.get() }, &event);
+                    on_key(
+                        &playground,
+                        &latest,
+                        &KeyContext { read_only, lab, focused_by_pointer: pointed.get() },
+                        &event,
+                    );
                 }
             });
             (pointer, keys)
@@ -40,15 +45,20 @@ pub fn use_keyboard(playground: &Playground, page: &UseReducerHandle<Page>, read
     });
 }
 
-struct Manner {
+struct KeyContext {
     read_only: bool,
     /// Whether the bug lab is available.
     lab: bool,
     /// Whether focus last moved by mouse or touch instead of Tab.
-    pointed: bool,
+    focused_by_pointer: bool,
 }
 
-fn on_key(playground: &Playground, page: &RefCell<UseReducerHandle<Page>>, context: &Manner, event: &KeyboardEvent) {
+fn on_key(
+    playground: &RunController,
+    page: &RefCell<UseReducerHandle<PageState>>,
+    context: &KeyContext,
+    event: &KeyboardEvent,
+) {
     let read_only = context.read_only;
     let page = page.borrow().clone();
     if page.dialog.is_some() || event.default_prevented() || event.is_composing() {
@@ -60,11 +70,12 @@ fn on_key(playground: &Playground, page: &RefCell<UseReducerHandle<Page>>, conte
     }
     let key = event.key();
     let used = if event.ctrl_key() || event.meta_key() {
-        !read_only && with_control(playground, &key, event.shift_key())
+        !read_only && on_control_key(playground, &key, event.shift_key())
     } else if event.alt_key() {
         false
     } else {
-        let button = under.as_ref().filter(|element| key == " " && context.pointed && is_within(element, "button"));
+        let button =
+            under.as_ref().filter(|element| key == " " && context.focused_by_pointer && is_within(element, "button"));
         if let Some(button) = button.and_then(|button| button.dyn_ref::<HtmlElement>()) {
             // After a mouse click on a button, Space should toggle playback instead of pressing the button again.
             let _ = button.blur();
@@ -72,7 +83,8 @@ fn on_key(playground: &Playground, page: &RefCell<UseReducerHandle<Page>>, conte
             event.prevent_default();
             return;
         }
-        !under.as_ref().is_some_and(|element| uses(element, &key)) && plain(playground, &page, context, &key)
+        !under.as_ref().is_some_and(|element| handles_key(element, &key))
+            && on_plain_key(playground, &page, context, &key)
     };
     if used {
         event.prevent_default();
@@ -89,7 +101,7 @@ fn takes_text(element: &Element) -> bool {
 }
 
 /// Whether the focused element, such as a button or slider, handles this key itself.
-fn uses(element: &Element, key: &str) -> bool {
+fn handles_key(element: &Element, key: &str) -> bool {
     match key {
         " " => is_within(element, "button, summary, a, [role=button], input[type=checkbox], input[type=radio]"),
         "ArrowLeft" | "ArrowRight" | "ArrowUp" | "ArrowDown" | "Home" | "End" => is_within(element, "input"),
@@ -97,7 +109,7 @@ fn uses(element: &Element, key: &str) -> bool {
     }
 }
 
-fn with_control(playground: &Playground, key: &str, shift: bool) -> bool {
+fn on_control_key(playground: &RunController, key: &str, shift: bool) -> bool {
     match (key, shift) {
         ("z", false) => playground.undo(),
         ("z" | "Z", true) | ("y", false) => playground.redo(),
@@ -106,7 +118,7 @@ fn with_control(playground: &Playground, key: &str, shift: bool) -> bool {
     true
 }
 
-fn plain(playground: &Playground, page: &Page, context: &Manner, key: &str) -> bool {
+fn on_plain_key(playground: &RunController, page: &PageState, context: &KeyContext, key: &str) -> bool {
     match key {
         " " => playground.toggle(),
         "ArrowRight" => playground.step(),
@@ -117,32 +129,32 @@ fn plain(playground: &Playground, page: &Page, context: &Manner, key: &str) -> b
         "-" => playground.set_speed(page.speed.saturating_sub(1)),
         "?" => playground.open_dialog(Dialog::Keys),
         "b" if context.lab => playground.open_dialog(Dialog::Lab),
-        "Escape" if page.selection.is_some() => playground.dispatch(Action::Select(None)),
+        "Escape" if page.selection.is_some() => playground.dispatch(PageAction::Select(None)),
         "Escape" => match &page.notice {
-            Some((number, _)) => playground.dispatch(Action::Dismiss(*number)),
+            Some((number, _)) => playground.dispatch(PageAction::Dismiss(*number)),
             None => return false,
         },
-        _ => return select(playground, page, key) || (!context.read_only && act(playground, page, key)),
+        _ => return select(playground, page, key) || (!context.read_only && act_on_selection(playground, page, key)),
     }
     true
 }
 
 /// A digit selects the node with that number, and 0 clears the selection.
-fn select(playground: &Playground, page: &Page, key: &str) -> bool {
+fn select(playground: &RunController, page: &PageState, key: &str) -> bool {
     let Some(number) = key.parse::<u8>().ok().filter(|_| key.len() == 1) else { return false };
     let node = NodeId::new(number).filter(|node| page.shown.view.node(*node).is_some());
     if node.is_some() || number == 0 {
-        playground.dispatch(Action::Select(node.map(Selection::Node)));
+        playground.dispatch(PageAction::Select(node.map(Selection::Node)));
     }
     true
 }
 
 /// Handles the letters that act on the selection.
-fn act(playground: &Playground, page: &Page, key: &str) -> bool {
+fn act_on_selection(playground: &RunController, page: &PageState, key: &str) -> bool {
     let view = &page.shown.view;
     if key == "p" && matches!(page.selection, Some(Selection::Node(_))) {
         if !focus_value() {
-            playground.dispatch(Action::AskPanel);
+            playground.dispatch(PageAction::AskPanel);
         }
         return true;
     }
@@ -196,7 +208,7 @@ fn node_command(view: &View, node: NodeId, key: &str) -> Option<Command> {
 
 fn link_command(view: &View, a: NodeId, b: NodeId, key: &str) -> Option<Command> {
     let cut = view.cuts.contains(&(a, b)) || view.cuts.contains(&(b, a));
-    let link = Link { from: a, to: b, both_ways: true };
+    let link = NetworkLink { from: a, to: b, both_ways: true };
     match key {
         "x" if cut => Some(Command::Heal(link)),
         "x" => Some(Command::Cut(link)),

@@ -4,14 +4,14 @@ use super::i18n::Lang;
 use super::i18n::fill::fill;
 use super::i18n::lab::{LabWords, variant_about, variant_name};
 use super::i18n::why::WhyWords;
-use super::playground::Playground;
+use super::playground::RunController;
 use super::store::Dialog;
 use crate::protocol::{Quorums, Variant};
 use crate::session::View;
 use yew::{Callback, Html, MouseEvent, classes, html};
 
 /// With a `playground`, the chips are buttons that open the bug lab.
-pub fn lab_chips(lang: Lang, view: &View, node_count: u8, playground: Option<&Playground>) -> Html {
+pub fn lab_chips(lang: Lang, view: &View, node_count: u8, playground: Option<&RunController>) -> Html {
     let (variants, quorums) = (&view.variants, view.quorum_sizes);
     let opens = playground.cloned().map(|playground| Callback::from(move |_| playground.open_dialog(Dialog::Lab)));
     html! {
@@ -19,8 +19,8 @@ pub fn lab_chips(lang: Lang, view: &View, node_count: u8, playground: Option<&Pl
             if !variants.is_empty() {
                 { chip(&mistakes_text(lang, variants), &mistakes_about(lang, variants), true, opens.clone()) }
             }
-            if says_sizes(variants, quorums, node_count) {
-                { chip(&quorums_text(lang, quorums), &quorums_about(lang, quorums, node_count), !quorums.meet(node_count), opens) }
+            if shows_quorum_sizes(variants, quorums, node_count) {
+                { chip(&quorums_text(lang, quorums), &quorums_about(lang, quorums, node_count), !quorums.intersect(node_count), opens) }
             }
         </div>
     }
@@ -33,13 +33,13 @@ pub fn lab_sentences(lang: Lang, view: &View) -> Vec<String> {
     let count = view.variants.len();
     let text = if view.variants == [Variant::NoFencing] { words.plain_lock_on } else { words.mistakes_on };
     let mistakes = (count > 0).then(|| fill(text, &[("count", &count)]));
-    let sizes = says_sizes(&view.variants, quorums, node_count)
+    let sizes = shows_quorum_sizes(&view.variants, quorums, node_count)
         .then(|| fill(words.quorums_on, &[("phase1", &quorums.phase1), ("phase2", &quorums.phase2)]));
     mistakes.into_iter().chain(sizes).collect()
 }
 
 /// Whether to show the quorum sizes: only if they are not majorities and no mistake sets them.
-fn says_sizes(variants: &[Variant], quorums: Quorums, node_count: u8) -> bool {
+fn shows_quorum_sizes(variants: &[Variant], quorums: Quorums, node_count: u8) -> bool {
     quorums != Quorums::majorities(node_count) && !variants.contains(&Variant::HalfQuorum)
 }
 
@@ -81,7 +81,7 @@ fn quorums_text(lang: Lang, quorums: Quorums) -> String {
 /// Explains whether quorums of these sizes intersect, and the consequence.
 pub fn quorums_about(lang: Lang, quorums: Quorums, node_count: u8) -> String {
     let words = LabWords::of(lang);
-    let text = if quorums.meet(node_count) { words.quorums_meet } else { words.quorums_apart };
+    let text = if quorums.intersect(node_count) { words.quorums_meet } else { words.quorums_apart };
     fill(text, &[("phase1", &quorums.phase1), ("phase2", &quorums.phase2), ("nodes", &node_count)])
 }
 

@@ -2,8 +2,8 @@
 
 use super::model::Shared;
 use super::platform;
-use super::playground::Playground;
-use super::store::{Action, Forecast, Tally};
+use super::playground::RunController;
+use super::store::{ExpectationCounts, Forecast, PageAction};
 use crate::session::Session;
 
 /// Limits the time and memory that the copy takes. Later expectations are checked when the run reaches them.
@@ -13,7 +13,7 @@ const SLICE_MILLISECONDS: f64 = 10.0;
 
 /// Starts looking ahead, unless the user has changed the run or no expectations are left.
 #[inline(never)]
-pub fn start(playground: &Playground) {
+pub fn start(playground: &RunController) {
     let shown = playground.shown();
     let standing = shown.standing;
     if !standing.is_changed() && playground.read(Session::has_lines_to_judge) && shown.view.event_count < MAX_EVENTS {
@@ -21,7 +21,7 @@ pub fn start(playground: &Playground) {
     }
 }
 
-fn resume_soon(playground: Playground, mut copy: Session, edition: u32) {
+fn resume_soon(playground: RunController, mut copy: Session, edition: u32) {
     platform::soon(move || {
         if playground.shown().standing.edition != edition {
             return;
@@ -32,9 +32,9 @@ fn resume_soon(playground: Playground, mut copy: Session, edition: u32) {
                 return resume_soon(playground, copy, edition);
             }
         }
-        let tally = Tally::of(&copy);
+        let tally = ExpectationCounts::of(&copy);
         if tally.failed > 0 {
-            playground.dispatch(Action::Forecast(Forecast { tally, session: Shared::new(copy) }));
+            playground.dispatch(PageAction::Forecast(Forecast { tally, session: Shared::new(copy) }));
         }
     });
 }

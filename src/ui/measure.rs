@@ -25,7 +25,7 @@ pub fn use_size(element: &NodeRef) -> Option<(f64, f64)> {
                     let setter = setter.clone();
                     // Defer the update. Rendering may resize the element again, which is an error inside an observer's
                     // callback.
-                    platform::when_whole(move || setter.set(now));
+                    platform::when_fully_loaded(move || setter.set(now));
                 }
             })
         };

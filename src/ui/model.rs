@@ -1,10 +1,10 @@
 //! Types that the components share: the selection, and handles that are cheap to compare.
 
-pub use super::clock::Clock;
+pub use super::clock::DisplayClock;
 
 use crate::i18n::Lang;
 use crate::protocol::NodeId;
-use crate::session::History;
+use crate::session::RunHistory;
 use crate::sim::{Command, CommandError};
 use std::ops::Deref;
 use std::rc::Rc;
@@ -70,10 +70,10 @@ impl<T> Deref for Shared<T> {
     }
 }
 
-/// Lends a [`History`] without copying it.
+/// Lends a [`RunHistory`] without copying it.
 pub trait HistorySource {
     /// Calls `with` once with the current history.
-    fn read(&self, with: &mut dyn FnMut(History<'_>));
+    fn read(&self, with: &mut dyn FnMut(RunHistory<'_>));
 }
 
 /// A handle to the history of the current branch. Handles compare by their stamps.
@@ -90,7 +90,7 @@ impl HistoryHandle {
     }
 
     /// Calls `look` with the current history. Returns the default value if the history is unavailable.
-    pub fn read<R: Default>(&self, look: impl FnOnce(History<'_>) -> R) -> R {
+    pub fn read<R: Default>(&self, look: impl FnOnce(RunHistory<'_>) -> R) -> R {
         let mut look = Some(look);
         let mut found = R::default();
         self.source.read(&mut |history| {
@@ -108,13 +108,13 @@ impl PartialEq for HistoryHandle {
     }
 }
 
-type Judge = dyn Fn(&Command) -> Option<CommandError>;
+type ValidateFn = dyn Fn(&Command) -> Option<CommandError>;
 
 /// Checks whether a command is currently possible, so that buttons can be disabled. Compares by identity.
 #[derive(Clone)]
-pub struct Refusal(Rc<Judge>);
+pub struct CommandValidator(Rc<ValidateFn>);
 
-impl Refusal {
+impl CommandValidator {
     pub fn new(judge: impl Fn(&Command) -> Option<CommandError> + 'static) -> Self {
         Self(Rc::new(judge))
     }
@@ -125,7 +125,7 @@ impl Refusal {
     }
 }
 
-impl PartialEq for Refusal {
+impl PartialEq for CommandValidator {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }

@@ -2,17 +2,17 @@
 
 use super::i18n::Lang;
 use super::i18n::fill::fill;
-use super::i18n::keeping::KeepingWords;
+use super::i18n::keeping::StorageWords;
 use super::i18n::naming::{command_name, refusal_text};
 use super::i18n::panels::PanelWords;
 use super::i18n::shell::{ShellWords, bilingual};
-use super::icons::{Sign, icon};
+use super::icons::{Icon, icon};
 use super::import::dropped::MAX_FILE_MEGABYTES;
 use super::lab::lab_sentences;
 use super::measure::use_size;
-use super::platform::{self, KeepError, Timeout};
-use super::playground::Playground;
-use super::store::{Action, Dialog, FileTrouble, KeepTrouble, Notice, Shown};
+use super::platform::{self, StorageError, Timeout};
+use super::playground::RunController;
+use super::store::{Dialog, DisplayedRun, DroppedFileError, Notice, PageAction, SaveProblem};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::{Callback, Html, Properties, component, html, use_effect_with, use_node_ref};
@@ -24,7 +24,7 @@ const ANSWERABLE_MILLISECONDS: i32 = 20_000;
 
 #[derive(Properties, PartialEq)]
 pub struct NoticeProps {
-    pub playground: Playground,
+    pub playground: RunController,
     /// The current notice and its serial number.
     pub notice: Option<(u32, Notice)>,
     pub lang: Lang,
@@ -43,11 +43,11 @@ pub fn Notices(props: &NoticeProps) -> Html {
             let (number, playground) = (*number, playground.clone());
             let long = matches!(notice, Notice::Opened | Notice::Checked | Notice::NotKept(_));
             let milliseconds = if long { ANSWERABLE_MILLISECONDS } else { SHOWN_MILLISECONDS };
-            Timeout::new(milliseconds, move || playground.dispatch(Action::Dismiss(number)))
+            Timeout::new(milliseconds, move || playground.dispatch(PageAction::Dismiss(number)))
         });
         move || drop(timeout)
     });
-    let temporary = props.notice.as_ref().map(|(number, notice)| told(props, *number, notice));
+    let temporary = props.notice.as_ref().map(|(number, notice)| render_notice(props, *number, notice));
     html! { <div class="notices" ref={root}>{props.end.clone()}{temporary}</div> }
 }
 
@@ -58,12 +58,12 @@ fn reserve_height(pixels: f64) {
     }
 }
 
-fn told(props: &NoticeProps, number: u32, notice: &Notice) -> Html {
+fn render_notice(props: &NoticeProps, number: u32, notice: &Notice) -> Html {
     let words = ShellWords::of(props.lang);
     let panels = PanelWords::of(props.lang);
     let dismiss = {
         let (number, playground) = (number, props.playground.clone());
-        Callback::from(move |_| playground.dispatch(Action::Dismiss(number)))
+        Callback::from(move |_| playground.dispatch(PageAction::Dismiss(number)))
     };
     let go_back = {
         let playground = props.playground.clone();
@@ -83,12 +83,12 @@ fn told(props: &NoticeProps, number: u32, notice: &Notice) -> Html {
                 <button type="button" class="button" aria-haspopup="dialog" onclick={see_checks}>{panels.see_checks}</button>
             }
             <button type="button" class="button icon-button quiet" aria-label={words.dismiss} title={words.dismiss}
-                onclick={dismiss}>{icon(Sign::Close)}</button>
+                onclick={dismiss}>{icon(Icon::Close)}</button>
         </div>
     }
 }
 
-pub fn notice_text(lang: Lang, notice: &Notice, shown: &Shown) -> String {
+pub fn notice_text(lang: Lang, notice: &Notice, shown: &DisplayedRun) -> String {
     let words = ShellWords::of(lang);
     let panels = PanelWords::of(lang);
     match notice {
@@ -105,12 +105,14 @@ pub fn notice_text(lang: Lang, notice: &Notice, shown: &Shown) -> String {
             said.extend(lab_sentences(lang, &shown.view));
             said.join(lang.pick(" ", ""))
         }
-        Notice::FileRefused(FileTrouble::Several) => panels.file_several.to_owned(),
-        Notice::FileRefused(FileTrouble::TooLarge) => fill(panels.file_too_large, &[("count", &MAX_FILE_MEGABYTES)]),
-        Notice::FileRefused(FileTrouble::NoText) => panels.file_no_text.to_owned(),
-        Notice::NotKept(KeepTrouble::OnlyHere) => KeepingWords::of(lang).only_here.to_owned(),
-        Notice::NotKept(KeepTrouble::Browser(KeepError::NoStorage)) => panels.not_kept_browser.to_owned(),
-        Notice::NotKept(KeepTrouble::Browser(KeepError::Full)) => panels.not_kept_full.to_owned(),
-        Notice::NotKept(KeepTrouble::TooLarge) => panels.not_kept_large.to_owned(),
+        Notice::FileRefused(DroppedFileError::Several) => panels.file_several.to_owned(),
+        Notice::FileRefused(DroppedFileError::TooLarge) => {
+            fill(panels.file_too_large, &[("count", &MAX_FILE_MEGABYTES)])
+        }
+        Notice::FileRefused(DroppedFileError::NoText) => panels.file_no_text.to_owned(),
+        Notice::NotKept(SaveProblem::OnlyHere) => StorageWords::of(lang).only_here.to_owned(),
+        Notice::NotKept(SaveProblem::Browser(StorageError::NoStorage)) => panels.not_kept_browser.to_owned(),
+        Notice::NotKept(SaveProblem::Browser(StorageError::Full)) => panels.not_kept_full.to_owned(),
+        Notice::NotKept(SaveProblem::TooLarge) => panels.not_kept_large.to_owned(),
     }
 }

@@ -7,31 +7,31 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// Longer runs do not cache the view of every event, so a distant position needs a replay.
-const LONG_EVENTS: usize = 4_000;
+const LONG_RUN_EVENTS: usize = 4_000;
 /// Jumps of up to this many events always render immediately.
-const FAR_EVENTS: usize = 400;
+const LONG_JUMP_EVENTS: usize = 400;
 /// The rendering delay after a longer jump.
-pub const FAR_PAUSE_MILLISECONDS: i32 = 90;
+pub const JUMP_DELAY_MILLISECONDS: i32 = 90;
 
 /// Whether a jump between two positions, in a run of `events` events, should defer rendering.
-pub fn is_far(one: usize, other: usize, events: usize) -> bool {
-    events > LONG_EVENTS && one.abs_diff(other) > FAR_EVENTS
+pub fn is_long_jump(one: usize, other: usize, events: usize) -> bool {
+    events > LONG_RUN_EVENTS && one.abs_diff(other) > LONG_JUMP_EVENTS
 }
 
 /// The timer state that persists between renders.
 #[derive(Default)]
-struct Pace {
-    over: Cell<bool>,
+struct RenderDelay {
+    elapsed: Cell<bool>,
     timeout: RefCell<Option<Timeout>>,
 }
 
 /// Returns whether the caller should keep its previous output. `Some` starts a delay and triggers a render when it
 /// ends. `None` cancels the delay.
 #[hook]
-pub fn use_wait(pause_milliseconds: Option<i32>) -> bool {
-    let delay = use_memo((), |()| Pace::default());
+pub fn use_render_delay(pause_milliseconds: Option<i32>) -> bool {
+    let delay = use_memo((), |()| RenderDelay::default());
     let render = use_force_update();
-    let over = delay.over.take();
+    let over = delay.elapsed.take();
     let Some(pause) = pause_milliseconds.filter(|_| !over) else {
         delay.timeout.take();
         return false;
@@ -40,7 +40,7 @@ pub fn use_wait(pause_milliseconds: Option<i32>) -> bool {
         let then = {
             let delay = Rc::clone(&delay);
             move || {
-                delay.over.set(true);
+                delay.elapsed.set(true);
                 render.force_update();
             }
         };

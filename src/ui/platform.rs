@@ -38,7 +38,7 @@ pub fn now() -> f64 {
 }
 
 /// Returns the Unix time in whole milliseconds.
-pub fn now_whole() -> u64 {
+pub fn now_milliseconds() -> u64 {
     now() as u64
 }
 
@@ -132,74 +132,74 @@ impl Drop for Timeout {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum KeepError {
+pub enum StorageError {
     /// Storage is unavailable because of a sandbox, a private window or a browser setting.
     NoStorage,
     Full,
 }
 
-fn of_browser() -> Option<Storage> {
+fn local_storage() -> Option<Storage> {
     window()?.local_storage().ok().flatten()
 }
 
-fn of_tab() -> Option<Storage> {
+fn session_storage() -> Option<Storage> {
     window()?.session_storage().ok().flatten()
 }
 
-fn keep_in(storage: Option<Storage>, key: &str, text: &str) -> Result<(), KeepError> {
-    storage.ok_or(KeepError::NoStorage)?.set_item(key, text).map_err(|_| KeepError::Full)
+fn store_in(storage: Option<Storage>, key: &str, text: &str) -> Result<(), StorageError> {
+    storage.ok_or(StorageError::NoStorage)?.set_item(key, text).map_err(|_| StorageError::Full)
 }
 
 /// Reads from local storage, which all tabs share.
-pub fn kept(key: &str) -> Option<String> {
-    of_browser()?.get_item(key).ok().flatten()
+pub fn local_get(key: &str) -> Option<String> {
+    local_storage()?.get_item(key).ok().flatten()
 }
 
 /// Writes to local storage, which outlives the tab.
 ///
 /// # Errors
 /// Storage is unavailable or full.
-pub fn keep(key: &str, text: &str) -> Result<(), KeepError> {
-    keep_in(of_browser(), key, text)
+pub fn local_set(key: &str, text: &str) -> Result<(), StorageError> {
+    store_in(local_storage(), key, text)
 }
 
-pub fn forget(key: &str) {
-    if let Some(storage) = of_browser() {
+pub fn local_remove(key: &str) {
+    if let Some(storage) = local_storage() {
         let _ = storage.remove_item(key);
     }
 }
 
 /// Reads from this tab's session storage.
-pub fn kept_in_tab(key: &str) -> Option<String> {
-    of_tab()?.get_item(key).ok().flatten()
+pub fn session_get(key: &str) -> Option<String> {
+    session_storage()?.get_item(key).ok().flatten()
 }
 
 /// Writes to this tab's session storage.
 ///
 /// # Errors
 /// Storage is unavailable or full.
-pub fn keep_in_tab(key: &str, text: &str) -> Result<(), KeepError> {
-    keep_in(of_tab(), key, text)
+pub fn session_set(key: &str, text: &str) -> Result<(), StorageError> {
+    store_in(session_storage(), key, text)
 }
 
-pub fn forget_in_tab(key: &str) {
-    if let Some(storage) = of_tab() {
+pub fn session_remove(key: &str) {
+    if let Some(storage) = session_storage() {
         let _ = storage.remove_item(key);
     }
 }
 
-pub fn keys_in_tab() -> Vec<String> {
-    let Some(storage) = of_tab() else { return Vec::new() };
+pub fn session_keys() -> Vec<String> {
+    let Some(storage) = session_storage() else { return Vec::new() };
     (0..storage.length().unwrap_or_default()).filter_map(|place| storage.key(place).ok().flatten()).collect()
 }
 
 /// Returns `history.state` if it is a string.
-pub fn place() -> Option<String> {
+pub fn history_state() -> Option<String> {
     window()?.history().ok()?.state().ok()?.as_string()
 }
 
 /// Sets or clears the state and URL fragment of the current history entry, without adding an entry.
-pub fn stand_at(place: Option<&str>, hash: Option<&str>) {
+pub fn replace_history_entry(place: Option<&str>, hash: Option<&str>) {
     let Some(window) = window() else { return };
     let location = window.location();
     if let (Ok(history), Ok(path), Ok(query)) = (window.history(), location.pathname(), location.search()) {
@@ -223,7 +223,7 @@ pub fn address_of(page: &str) -> String {
 }
 
 /// Returns the URL of the full playground. This is the directory URL, for which web servers serve the index page.
-pub fn whole_page() -> String {
+pub fn full_page_url() -> String {
     address_of("./")
 }
 
@@ -341,7 +341,7 @@ pub fn field_value(id: &str) -> Option<String> {
 }
 
 /// Calls `then` asynchronously, once the second WebAssembly file is loaded.
-pub fn when_whole(then: impl FnOnce() + 'static) {
+pub fn when_fully_loaded(then: impl FnOnce() + 'static) {
     js_when_whole(&Closure::once_into_js(then));
 }
 

@@ -1,34 +1,36 @@
-//! Owns the run. Each user action is a method that changes the [`Session`], updates the [`Clock`] and sends a fresh
-//! [`Shown`] to the store.
+//! Owns the run. Each user action is a method that changes the [`Session`], updates the [`DisplayClock`] and sends a fresh
+//! [`DisplayedRun`] to the store.
 
 mod looking;
 mod out;
 mod reading;
 mod standing;
 
-pub use looking::look;
+pub use looking::views_at_cursor;
 pub use reading::CAPTIONS_KEY;
 
 use super::guide;
-use super::model::{Clock, HistoryHandle, Refusal, Selection};
+use super::model::{CommandValidator, DisplayClock, HistoryHandle, Selection};
 use super::platform::{self, Timeout};
 use super::running::RunningSession;
-use super::store::{Action, Dialog, FASTEST_SEEN, Notice, Page, Rest, SPEEDS, Shown, Standing};
-use super::transport::{Driver, Stops, Tempo};
-use crate::chaos::Terms;
-use crate::check::Allowance;
+use super::store::{
+    Dialog, DisplayedRun, MAX_ANIMATED_SPEED, Notice, PageAction, PageState, PauseReason, SPEEDS, ScenarioStatus,
+};
+use super::transport::{CaptionTimes, PlaybackDriver, Tempo};
+use crate::chaos::ChaosConfig;
+use crate::check::SearchBudget;
 use crate::protocol::ProtocolName;
 use crate::scenario::{Checked, Scenario};
 use crate::session::{CheckFrom, Session, View};
 use crate::sim::{Command, CommandError, MAX_EVENTS, Moment};
-use looking::{facts_of, with_beside};
-use reading::is_captioned;
+use looking::{metadata_of, with_comparison};
+use reading::has_new_caption;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use yew::UseReducerDispatcher;
 
 /// Fast-forward checks its time budget after this many ticks.
-const RUSH_TICKS: u64 = 100;
+const FAST_FORWARD_TICKS: u64 = 100;
 /// The number of events and sends simulated at a time. One tick of a large cluster can have tens of thousands.
 const SLICE_WORK: usize = 8_000;
 
@@ -37,19 +39,19 @@ const FOCUS_AFTER_MILLISECONDS: i32 = 60;
 
 /// A shared handle to the run.
 #[derive(Clone)]
-pub struct Playground(pub(super) Rc<Inner>);
+pub struct RunController(pub(super) Rc<ControllerState>);
 
-impl PartialEq for Playground {
+impl PartialEq for RunController {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
 }
 
-pub(super) struct Inner {
+pub(super) struct ControllerState {
     session: Rc<RunningSession>,
     /// The previously open run, to which the user can return.
     previous: RefCell<Option<Session>>,
-    shown: RefCell<Rc<Shown>>,
+    shown: RefCell<Rc<DisplayedRun>>,
     runs_opened: Cell<u32>,
     /// Incremented whenever the history changes.
     stamp: Cell<u64>,
@@ -60,21 +62,21 @@ pub(super) struct Inner {
     rate: Cell<f64>,
     pause_at_captions: Cell<bool>,
     /// The timer that will pause playback at a caption.
-    settling: RefCell<Option<Timeout>>,
+    caption_timer: RefCell<Option<Timeout>>,
     /// The cached caption times, with the id of their run.
-    stops: RefCell<Option<(u32, Rc<Stops>)>>,
+    stops: RefCell<Option<(u32, Rc<CaptionTimes>)>>,
     /// Scenario text that the user has typed but not yet played.
     draft: RefCell<Option<String>>,
-    focusing: RefCell<Option<Timeout>>,
-    dispatcher: RefCell<Option<UseReducerDispatcher<Page>>>,
-    checks_asked: Cell<u32>,
-    pub(super) clock: Clock,
-    pub(super) driver: Driver,
+    focus_timer: RefCell<Option<Timeout>>,
+    dispatcher: RefCell<Option<UseReducerDispatcher<PageState>>>,
+    last_check_id: Cell<u32>,
+    pub(super) clock: DisplayClock,
+    pub(super) driver: PlaybackDriver,
 }
 
 /// The reason for a refresh.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Change {
+enum RefreshCause {
     /// The cursor moved. The history is unchanged or longer.
     Moved,
     /// A command was executed at the cursor.
@@ -83,23 +85,32 @@ enum Change {
     Replaced,
 }
 
-impl Playground {
+impl RunController {
     /// `is_first` must be true only for the built-in first scenario.
     pub fn new(session: Session, is_first: bool, pause_at_captions: bool) -> Self {
         let session = Rc::new(RunningSession(RefCell::new(session)));
-        let facts = Rc::new(facts_of(&session.0.borrow(), 0));
-        let (view, before, event) = look(&session.0.borrow(), None);
+        let facts = Rc::new(metadata_of(&session.0.borrow(), 0));
+        let (view, before, event) = views_at_cursor(&session.0.borrow(), None);
         let history = HistoryHandle::new(session.clone(), 0);
         let standing = match is_first {
-            true => Standing::default(),
-            false => standing::after_edit(&session.0.borrow(), None, &view, Standing::default()),
+            true => ScenarioStatus::default(),
+            false => standing::after_edit(&session.0.borrow(), None, &view, ScenarioStatus::default()),
         };
-        let shown =
-            Shown { view, before, event, history, beside: None, facts, standing, tempo: Tempo::EVEN, revision: 0 };
-        let shown = with_beside(&session, shown, 0, None);
-        let clock = Clock::default();
+        let shown = DisplayedRun {
+            view,
+            before,
+            event,
+            history,
+            beside: None,
+            facts,
+            standing,
+            tempo: Tempo::EVEN,
+            revision: 0,
+        };
+        let shown = with_comparison(&session, shown, 0, None);
+        let clock = DisplayClock::default();
         clock.show(tick_of(&shown.view));
-        Self(Rc::new(Inner {
+        Self(Rc::new(ControllerState {
             session,
             previous: RefCell::new(None),
             shown: RefCell::new(Rc::new(shown)),
@@ -109,23 +120,23 @@ impl Playground {
             changed: Cell::new(false),
             rate: Cell::new(1.0),
             pause_at_captions: Cell::new(pause_at_captions),
-            settling: RefCell::new(None),
+            caption_timer: RefCell::new(None),
             stops: RefCell::new(None),
             draft: RefCell::new(None),
-            focusing: RefCell::new(None),
+            focus_timer: RefCell::new(None),
             dispatcher: RefCell::new(None),
-            checks_asked: Cell::new(0),
+            last_check_id: Cell::new(0),
             clock,
-            driver: Driver::default(),
+            driver: PlaybackDriver::default(),
         }))
     }
 
     /// Connects the store that receives every change.
-    pub fn connect(&self, dispatcher: UseReducerDispatcher<Page>) {
+    pub fn connect(&self, dispatcher: UseReducerDispatcher<PageState>) {
         self.0.dispatcher.replace(Some(dispatcher));
     }
 
-    pub fn dispatch(&self, action: Action) {
+    pub fn dispatch(&self, action: PageAction) {
         if let Ok(dispatcher) = self.0.dispatcher.try_borrow()
             && let Some(dispatcher) = dispatcher.as_ref()
         {
@@ -138,30 +149,30 @@ impl Playground {
         if matches!(selection, Some(Selection::Message(_))) {
             self.pause();
         }
-        self.dispatch(Action::Select(selection));
+        self.dispatch(PageAction::Select(selection));
     }
 
     /// Opens a dialog and pauses playback, which the dialog would hide.
     pub fn open_dialog(&self, dialog: Dialog) {
         self.pause();
-        self.dispatch(Action::Dialog(Some(dialog)));
+        self.dispatch(PageAction::Dialog(Some(dialog)));
     }
 
     pub fn notify(&self, notice: Notice) {
-        self.dispatch(Action::Notify(notice));
+        self.dispatch(PageAction::Notify(notice));
     }
 
-    pub fn shown(&self) -> Rc<Shown> {
+    pub fn shown(&self) -> Rc<DisplayedRun> {
         self.0.shown.borrow().clone()
     }
 
-    pub fn clock(&self) -> Clock {
+    pub fn clock(&self) -> DisplayClock {
         self.0.clock.clone()
     }
 
-    pub fn refusals(&self) -> Refusal {
+    pub fn command_validator(&self) -> CommandValidator {
         let session = self.0.session.clone();
-        Refusal::new(move |command| session.0.try_borrow().ok()?.refusal(command))
+        CommandValidator::new(move |command| session.0.try_borrow().ok()?.refusal(command))
     }
 
     /// Whether the run has changes that must be saved.
@@ -181,7 +192,7 @@ impl Playground {
         self.0.driver.complete_glide(self);
         self.pause();
         match self.shown().view.next_tick {
-            None => self.say_nothing_due(),
+            None => self.notify_nothing_due(),
             Some(tick) => {
                 if !self.0.driver.glide(self, tick) {
                     self.step_now();
@@ -193,12 +204,12 @@ impl Playground {
     /// Executes the next event without animation.
     pub(super) fn step_now(&self) {
         if self.session(Session::step) {
-            self.refresh(Change::Moved);
+            self.refresh(RefreshCause::Moved);
             if self.shown().view.next_tick.is_none() && !self.shown().view.manual {
-                self.rest(Rest::Over);
+                self.show_pause_reason(PauseReason::Over);
             }
         } else {
-            self.say_nothing_due();
+            self.notify_nothing_due();
         }
     }
 
@@ -208,14 +219,14 @@ impl Playground {
         self.0.driver.complete_glide(self);
         self.pause();
         if self.session(Session::step_back) {
-            self.refresh(Change::Moved);
+            self.refresh(RefreshCause::Moved);
         }
     }
 
     pub fn to_start(&self) {
         self.pause();
         self.session(|session| session.seek(Moment::default()));
-        self.refresh(Change::Moved);
+        self.refresh(RefreshCause::Moved);
     }
 
     /// Seeks to the furthest simulated moment.
@@ -227,7 +238,7 @@ impl Playground {
     pub fn seek(&self, moment: Moment) {
         self.pause();
         self.session(|session| session.seek(moment));
-        self.refresh(Change::Moved);
+        self.refresh(RefreshCause::Moved);
     }
 
     /// Seeks to the state after `position` events.
@@ -235,7 +246,7 @@ impl Playground {
         self.pause();
         if self.shown().view.position != position {
             self.session(|session| session.seek_position(position));
-            self.refresh(Change::Moved);
+            self.refresh(RefreshCause::Moved);
         }
     }
 
@@ -244,21 +255,21 @@ impl Playground {
         self.pause();
         let tick = tick.min(self.shown().view.frontier.tick);
         self.session(|session| session.play_to(tick));
-        self.refresh(Change::Moved);
+        self.refresh(RefreshCause::Moved);
     }
 
     pub fn play(&self) {
         if self.shown().view.next_tick.is_none() {
-            self.say_nothing_due();
+            self.notify_nothing_due();
             return;
         }
-        self.dispatch(Action::Play(true));
+        self.dispatch(PageAction::Play(true));
         self.0.driver.play(self);
     }
 
     /// Stops playback on a whole tick.
     pub fn pause(&self) {
-        self.0.settling.take();
+        self.0.caption_timer.take();
         if let Some(time) = self.0.driver.stop() {
             let due = self.shown().view.next_tick;
             let next_whole = time.ceil();
@@ -270,7 +281,7 @@ impl Playground {
                 Some(_) => time.floor() as u64,
             };
             self.play_to(whole);
-            self.dispatch(Action::Play(false));
+            self.dispatch(PageAction::Play(false));
         }
     }
 
@@ -287,46 +298,46 @@ impl Playground {
     pub(super) fn play_to(&self, tick: u64) {
         if tick >= self.shown().view.moment.tick {
             self.session(|session| session.play_to(tick));
-            self.refresh(Change::Moved);
+            self.refresh(RefreshCause::Moved);
         }
     }
 
     /// Executes one slice of the events up to `tick`. Returns whether it reached `tick`.
     pub(super) fn play_towards(&self, tick: u64) -> bool {
         let arrived = self.session(|session| session.play_towards(tick.max(session.moment().tick), SLICE_WORK));
-        self.refresh(Change::Moved);
+        self.refresh(RefreshCause::Moved);
         arrived
     }
 
     /// Simulates towards `tick` for about `milliseconds` and shows only the result. Returns whether any events remain
     /// in the run.
-    pub(super) fn rush_to(&self, tick: u64, milliseconds: f64) -> bool {
+    pub(super) fn fast_forward_to(&self, tick: u64, milliseconds: f64) -> bool {
         let until = platform::now() + milliseconds;
         let more = self.session(|session| {
             loop {
                 let now = session.moment().tick;
-                let arrived = session.play_towards(tick.min(now + RUSH_TICKS), SLICE_WORK);
+                let arrived = session.play_towards(tick.min(now + FAST_FORWARD_TICKS), SLICE_WORK);
                 let more = session.is_anything_due();
                 if !more || (arrived && session.moment().tick >= tick) || platform::now() > until {
                     return more;
                 }
             }
         });
-        self.refresh(Change::Moved);
+        self.refresh(RefreshCause::Moved);
         more
     }
 
     /// Stops playback at the end of the run.
     pub(super) fn finish(&self) {
         self.0.driver.stop();
-        self.dispatch(Action::Play(false));
-        self.rest(Rest::Over);
+        self.dispatch(PageAction::Play(false));
+        self.show_pause_reason(PauseReason::Over);
     }
 
-    fn say_nothing_due(&self) {
+    fn notify_nothing_due(&self) {
         let view = &self.shown().view;
         if view.event_count > 0 && view.event_count < MAX_EVENTS && !view.manual {
-            return self.rest(Rest::Over);
+            return self.show_pause_reason(PauseReason::Over);
         }
         self.notify(match view.manual {
             // The run has hit the event limit.
@@ -343,7 +354,7 @@ impl Playground {
         let rate = f64::from(times) / f64::from(over);
         self.0.rate.set(rate);
         self.0.driver.set_speed(rate);
-        self.dispatch(Action::Speed(speed));
+        self.dispatch(PageAction::Speed(speed));
     }
 
     // ----- changing the run
@@ -359,7 +370,7 @@ impl Playground {
         match self.session(|session| session.execute(command)) {
             Ok(()) => {
                 self.0.changed.set(true);
-                self.refresh(Change::Commanded);
+                self.refresh(RefreshCause::Commanded);
                 if self.shown().view.branches.len() > branches {
                     self.notify(Notice::Branched);
                 }
@@ -375,19 +386,19 @@ impl Playground {
     pub fn undo(&self) {
         match self.session(|session| session.undo_refusal()) {
             Some(error) => self.refuse(error),
-            None => self.take_back(Session::undo, Notice::Undone),
+            None => self.undo_or_redo(Session::undo, Notice::Undone),
         }
     }
 
     pub fn redo(&self) {
-        self.take_back(Session::redo, Notice::Redone);
+        self.undo_or_redo(Session::redo, Notice::Redone);
     }
 
-    fn take_back(&self, which: fn(&mut Session) -> Option<Command>, say: fn(Command) -> Notice) {
+    fn undo_or_redo(&self, which: fn(&mut Session) -> Option<Command>, say: fn(Command) -> Notice) {
         self.pause();
         if let Some(command) = self.session(which) {
             self.0.changed.set(true);
-            self.refresh(Change::Replaced);
+            self.refresh(RefreshCause::Replaced);
             self.notify(say(command));
         }
     }
@@ -395,7 +406,7 @@ impl Playground {
     pub fn show_branch(&self, branch: usize) {
         self.pause();
         if self.session(|session| session.show_branch(branch)) {
-            self.refresh(Change::Replaced);
+            self.refresh(RefreshCause::Replaced);
         }
     }
 
@@ -432,7 +443,7 @@ impl Playground {
         let old = self.0.session.0.replace(session);
         self.0.previous.replace(keep_old.then_some(old));
         self.0.runs_opened.set(self.0.runs_opened.get() + 1);
-        self.refresh(Change::Replaced);
+        self.refresh(RefreshCause::Replaced);
     }
 
     fn replace(&self, session: Session) {
@@ -440,7 +451,7 @@ impl Playground {
         self.notify(Notice::Opened);
         // Focus the stage after the closing dialog has restored the focus. Otherwise Space would reopen the dialog
         // instead of playing.
-        self.0.focusing.replace(Timeout::new(FOCUS_AFTER_MILLISECONDS, || platform::focus("stage")));
+        self.0.focus_timer.replace(Timeout::new(FOCUS_AFTER_MILLISECONDS, || platform::focus("stage")));
     }
 
     // ----- scenario, checks and draft
@@ -454,51 +465,51 @@ impl Playground {
     }
 
     /// Returns the ballots and faults that a search may add to the scenario's commands.
-    pub fn allowance(&self) -> Allowance {
+    pub fn allowance(&self) -> SearchBudget {
         self.session(|session| session.scenario().settings.allow)
     }
 
     /// Returns the commands after the start or after the cursor.
-    pub fn to_come(&self, from: CheckFrom) -> Vec<Command> {
-        self.session(|session| session.to_come(from))
+    pub fn upcoming_commands(&self, from: CheckFrom) -> Vec<Command> {
+        self.session(|session| session.remaining_commands(from))
     }
 
     /// Returns the chaos configuration of the run. The form may override its number of wipes.
-    pub fn chaos_terms(&self) -> Terms {
-        self.session(|session| Terms::of(&session.to_scenario(false)))
+    pub fn chaos_config(&self) -> ChaosConfig {
+        self.session(|session| ChaosConfig::of(&session.to_scenario(false)))
     }
 
     /// Returns the digest of the model that a search from `from` would explore.
-    pub fn subject(&self, from: CheckFrom) -> u64 {
-        self.session(|session| session.subject(from))
+    pub fn model_digest(&self, from: CheckFrom) -> u64 {
+        self.session(|session| session.search_digest(from))
     }
 
     /// Returns the check results saved with the scenario.
-    pub fn kept_checks(&self) -> Vec<Checked> {
+    pub fn saved_checks(&self) -> Vec<Checked> {
         self.session(|session| session.scenario().checked.clone())
     }
 
-    pub fn keep_check(&self, checked: Checked) {
+    pub fn save_check(&self, checked: Checked) {
         match self.session(|session| session.keep_check(checked)) {
-            Ok(()) => self.annotated(),
+            Ok(()) => self.metadata_changed(),
             Err(error) => self.refuse(error),
         }
     }
 
     pub fn forget_check(&self, checked: &Checked) {
         self.session(|session| session.forget_check(checked));
-        self.annotated();
+        self.metadata_changed();
     }
 
     /// Refreshes after a change to the scenario that does not affect the simulation.
-    fn annotated(&self) {
+    fn metadata_changed(&self) {
         self.mark_changed();
-        self.refresh(Change::Moved);
+        self.refresh(RefreshCause::Moved);
     }
 
-    pub(super) fn next_check(&self) -> u32 {
-        self.0.checks_asked.set(self.0.checks_asked.get() + 1);
-        self.0.checks_asked.get()
+    pub(super) fn next_check_id(&self) -> u32 {
+        self.0.last_check_id.set(self.0.last_check_id.get() + 1);
+        self.0.last_check_id.get()
     }
 
     /// Returns the scenario text that the user has typed but not yet played.
@@ -517,25 +528,25 @@ impl Playground {
     }
 
     /// Rebuilds the displayed state from the session, sets the clock and updates the store.
-    fn refresh(&self, change: Change) {
+    fn refresh(&self, change: RefreshCause) {
         let old = self.shown();
-        let comparable = (change != Change::Replaced).then_some(&old.view);
-        let (view, before, event) = self.session(|session| look(session, comparable));
+        let comparable = (change != RefreshCause::Replaced).then_some(&old.view);
+        let (view, before, event) = self.session(|session| views_at_cursor(session, comparable));
         let grown = view.event_count != old.view.event_count || view.branch != old.view.branch;
-        if change != Change::Moved || grown {
+        if change != RefreshCause::Moved || grown {
             self.0.stamp.set(self.0.stamp.get() + 1);
         }
         let run = self.0.runs_opened.get();
         let facts = match old.facts.run == run {
             true => old.facts.clone(),
-            false => Rc::new(self.session(|session| facts_of(session, run))),
+            false => Rc::new(self.session(|session| metadata_of(session, run))),
         };
         self.0.revision.set(self.0.revision.get() + 1);
         let history = HistoryHandle::new(self.0.session.clone(), self.0.stamp.get());
         let revision = self.0.revision.get();
         let standing = self.read(|session| match change {
-            Change::Moved => standing::after_move(session, &view, old.standing),
-            Change::Commanded | Change::Replaced => {
+            RefreshCause::Moved => standing::after_move(session, &view, old.standing),
+            RefreshCause::Commanded | RefreshCause::Replaced => {
                 standing::after_edit(session, self.0.previous.borrow().as_ref(), &view, old.standing)
             }
         });
@@ -543,28 +554,29 @@ impl Playground {
         if just_ended {
             guide::finish_lesson(&facts.title);
         }
-        let shown = Shown { view, before, event, history, beside: None, facts, standing, tempo: Tempo::EVEN, revision };
+        let shown =
+            DisplayedRun { view, before, event, history, beside: None, facts, standing, tempo: Tempo::EVEN, revision };
         // Any edit rebuilds the comparison run, so its old view cannot be reused.
-        let comparable = (change == Change::Moved).then_some(&*old);
-        let mut shown = with_beside(&self.0.session, shown, self.0.stamp.get(), comparable);
+        let comparable = (change == RefreshCause::Moved).then_some(&*old);
+        let mut shown = with_comparison(&self.0.session, shown, self.0.stamp.get(), comparable);
         let playing = self.0.driver.is_playing();
         // Fast-forward is too quick to read, so it neither holds events nor stops at captions.
-        let reads = playing && self.0.rate.get() <= FASTEST_SEEN;
+        let reads = playing && self.0.rate.get() <= MAX_ANIMATED_SPEED;
         if reads {
             shown.tempo = self.tempo(&old, &shown);
         }
-        let captioned = is_captioned(&old, &shown);
+        let captioned = has_new_caption(&old, &shown);
         if captioned && self.pauses_at_captions() {
             shown.tempo.hold_milliseconds = 0.0;
         }
         let shown = Rc::new(shown);
         self.0.shown.replace(shown.clone());
-        if !playing || !glides() {
+        if !playing || !animations_enabled() {
             self.0.clock.turn(tick_of(&shown.view));
         }
-        self.dispatch(Action::Show(shown));
+        self.dispatch(PageAction::Show(shown));
         if reads {
-            self.come_to_rest(captioned, just_ended);
+            self.pause_if_needed(captioned, just_ended);
         }
     }
 }
@@ -574,6 +586,6 @@ fn tick_of(view: &View) -> f64 {
 }
 
 /// Whether movement between events is animated.
-pub(super) fn glides() -> bool {
+pub(super) fn animations_enabled() -> bool {
     !platform::is_hidden() && !platform::prefers_reduced_motion()
 }

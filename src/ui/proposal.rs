@@ -1,10 +1,10 @@
 //! Turns the text of a field into a request, for the console and a node's popover.
 
 use super::i18n::Lang;
-use super::i18n::deeds::DeedWords;
+use super::i18n::deeds::ActionLabels;
 use super::i18n::fill::fill;
 use super::i18n::naming::refusal_text;
-use super::model::Refusal;
+use super::model::CommandValidator;
 use crate::protocol::{NodeId, ProtocolName, Value, ValueError};
 use crate::sim::Command;
 
@@ -15,14 +15,14 @@ pub struct ProposalReader {
     pub node: NodeId,
     /// Determines the maximum length of a value.
     pub protocol: ProtocolName,
-    pub refusal: Refusal,
+    pub refusal: CommandValidator,
     pub lang: Lang,
 }
 
 impl ProposalReader {
     /// Returns the command or a localized error message.
     pub fn read(&self, text: &str) -> Result<Command, String> {
-        let words = DeedWords::of(self.lang);
+        let words = ActionLabels::of(self.lang);
         let value = Value::up_to(self.protocol.longest_value(), text).map_err(|error| match error {
             ValueError::Empty => words.value_empty.to_owned(),
             ValueError::TooLong(most) => {

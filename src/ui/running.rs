@@ -1,7 +1,7 @@
 //! Lends the histories of the main and comparison runs to components without copying them.
 
 use super::model::HistorySource;
-use crate::session::{History, Session};
+use crate::session::{RunHistory, Session};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -9,7 +9,7 @@ use std::rc::Rc;
 pub(super) struct RunningSession(pub RefCell<Session>);
 
 impl HistorySource for RunningSession {
-    fn read(&self, with: &mut dyn FnMut(History<'_>)) {
+    fn read(&self, with: &mut dyn FnMut(RunHistory<'_>)) {
         if let Ok(session) = self.0.try_borrow() {
             with(session.history());
         }
@@ -17,12 +17,12 @@ impl HistorySource for RunningSession {
 }
 
 /// Lends the history of the comparison run.
-pub(super) struct BesideHistory(pub Rc<RunningSession>);
+pub(super) struct ComparisonHistory(pub Rc<RunningSession>);
 
-impl HistorySource for BesideHistory {
-    fn read(&self, with: &mut dyn FnMut(History<'_>)) {
+impl HistorySource for ComparisonHistory {
+    fn read(&self, with: &mut dyn FnMut(RunHistory<'_>)) {
         if let Ok(session) = self.0.0.try_borrow()
-            && let Some(beside) = session.beside()
+            && let Some(beside) = session.comparison()
         {
             with(beside.history());
         }

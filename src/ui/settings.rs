@@ -4,9 +4,9 @@ use super::header::HeaderProps;
 use super::i18n::Lang;
 use super::i18n::panels::PanelWords;
 use super::i18n::shell::ShellWords;
-use super::icons::{Sign, icon};
+use super::icons::{Icon, icon};
 use super::menu::{Menu, Panel};
-use super::store::{Action, Dialog, Theme};
+use super::store::{Dialog, PageAction, Theme};
 use yew::{Callback, Event, Html, TargetCast, html};
 
 pub fn settings(props: &HeaderProps) -> Html {
@@ -15,7 +15,7 @@ pub fn settings(props: &HeaderProps) -> Html {
         Panel::new(move || panel(&props))
     };
     html! {
-        <Menu id="settings" name={ShellWords::of(props.lang).settings} face={icon(Sign::Settings)} class="icon-button" panel={inside} />
+        <Menu id="settings" name={ShellWords::of(props.lang).settings} face={icon(Icon::Settings)} class="icon-button" panel={inside} />
     }
 }
 
@@ -42,13 +42,13 @@ fn panel(props: &HeaderProps) -> Html {
             <fieldset class="choices">
                 <legend>{panels.language}</legend>
                 for lang in Lang::ALL {
-                    {choice(props, "language", ShellWords::of(lang).language_name, lang == props.lang, Some(lang.tag()), move || Action::Lang(lang))}
+                    {choice(props, "language", ShellWords::of(lang).language_name, lang == props.lang, Some(lang.tag()), move || PageAction::Lang(lang))}
                 }
             </fieldset>
             <fieldset class="choices">
                 <legend>{panels.theme}</legend>
                 for theme in Theme::ALL {
-                    {choice(props, "theme", theme_text(panels, theme), theme == props.theme, None, move || Action::Theme(theme))}
+                    {choice(props, "theme", theme_text(panels, theme), theme == props.theme, None, move || PageAction::Theme(theme))}
                 }
             </fieldset>
             <label class="check">
@@ -78,7 +78,7 @@ fn choice(
     text: &'static str,
     checked: bool,
     lang: Option<&'static str>,
-    action: impl Fn() -> Action + 'static,
+    action: impl Fn() -> PageAction + 'static,
 ) -> Html {
     let playground = props.playground.clone();
     let onchange = Callback::from(move |_: Event| playground.dispatch(action()));

@@ -1,11 +1,11 @@
 //! The page state and its pure reducer. [`Playground`](super::playground::Playground) owns the run itself and sends a
-//! fresh [`Shown`] after each change.
+//! fresh [`DisplayedRun`] after each change.
 
-use super::beside::ShownBeside;
+use super::beside::DisplayedComparison;
 use super::checks::{CheckEntry, CheckState};
 use super::i18n::Lang;
 use super::model::{HistoryHandle, Selection, Shared};
-use super::platform::KeepError;
+use super::platform::StorageError;
 use super::transport::Tempo;
 use crate::scenario::Bilingual;
 use crate::scenario::link::LinkError;
@@ -16,7 +16,7 @@ use yew::Reducible;
 
 /// A snapshot of the run for rendering.
 #[derive(Clone)]
-pub struct Shown {
+pub struct DisplayedRun {
     /// The state at the cursor.
     pub view: Shared<View>,
     /// The state before the last event, if there was one.
@@ -26,16 +26,16 @@ pub struct Shown {
     /// All events of the current branch.
     pub history: HistoryHandle,
     /// The comparison run, if any.
-    pub beside: Option<Rc<ShownBeside>>,
-    pub facts: Rc<Facts>,
-    pub standing: Standing,
+    pub beside: Option<Rc<DisplayedComparison>>,
+    pub facts: Rc<RunMetadata>,
+    pub standing: ScenarioStatus,
     /// The playback tempo until the next event.
     pub tempo: Tempo,
     /// Incremented with every change. Snapshots compare by this number alone.
     pub revision: u64,
 }
 
-impl PartialEq for Shown {
+impl PartialEq for DisplayedRun {
     fn eq(&self, other: &Self) -> bool {
         self.revision == other.revision
     }
@@ -43,7 +43,7 @@ impl PartialEq for Shown {
 
 /// The properties of a run that do not change during playback.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Facts {
+pub struct RunMetadata {
     /// The run's id, incremented each time the page opens a run.
     pub run: u32,
     pub title: Bilingual,
@@ -55,7 +55,7 @@ pub struct Facts {
 
 /// The state of a run relative to its scenario.
 #[derive(Clone, Copy, Default, Debug)]
-pub struct Standing {
+pub struct ScenarioStatus {
     /// Incremented when the run, the branch or its commands change. It is 0 for the untouched first scenario, which
     /// needs no analysis, so the first screen does not load that code.
     pub edition: u32,
@@ -66,10 +66,10 @@ pub struct Standing {
     /// Any other difference from the run that the captions describe.
     pub departure: Option<Departure>,
     /// The results of the expectations reached so far.
-    pub tally: Tally,
+    pub tally: ExpectationCounts,
 }
 
-impl Standing {
+impl ScenarioStatus {
     /// Whether the user has changed the run, so that a failed expectation says nothing about the scenario.
     pub fn is_changed(&self) -> bool {
         self.commanded || matches!(self.departure, Some(Departure::Undone | Departure::Lab))
@@ -89,7 +89,7 @@ pub enum Departure {
 
 /// Counts of a run's expectations.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub struct Tally {
+pub struct ExpectationCounts {
     pub met: usize,
     pub failed: usize,
     pub total: usize,
@@ -97,7 +97,7 @@ pub struct Tally {
     pub judged: usize,
 }
 
-impl Tally {
+impl ExpectationCounts {
     /// Counts the expectations of the current branch.
     pub fn of(session: &Session) -> Self {
         let all = session.expectations();
@@ -115,7 +115,7 @@ impl Tally {
 #[derive(Clone, PartialEq)]
 pub struct Forecast {
     pub session: Shared<Session>,
-    pub tally: Tally,
+    pub tally: ExpectationCounts,
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -137,12 +137,12 @@ pub enum Dialog {
     CheckMistake,
     /// The bug lab.
     Lab,
-    LinkTrouble(Rc<LinkTrouble>),
+    LinkTrouble(Rc<LinkProblem>),
 }
 
 /// A link that failed to open or replayed differently.
 #[derive(Clone, PartialEq, Debug)]
-pub struct LinkTrouble {
+pub struct LinkProblem {
     pub link: String,
     /// `None` if the link opened but its replay ended in a different state than recorded.
     pub error: Option<LinkError>,
@@ -167,13 +167,13 @@ pub enum Notice {
     /// Another run was opened. The user can return to the previous one.
     Opened,
     /// The run could not be saved.
-    NotKept(KeepTrouble),
+    NotKept(SaveProblem),
     /// A dropped file was not opened.
-    FileRefused(FileTrouble),
+    FileRefused(DroppedFileError),
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum FileTrouble {
+pub enum DroppedFileError {
     Several,
     TooLarge,
     /// It is a folder, is binary, or has an unknown encoding.
@@ -181,18 +181,18 @@ pub enum FileTrouble {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum KeepTrouble {
+pub enum SaveProblem {
     /// The run was saved only for this tab.
     OnlyHere,
     /// The browser's storage failed.
-    Browser(KeepError),
+    Browser(StorageError),
     /// The run exceeds the size limit.
     TooLarge,
 }
 
 /// The reason why playback paused automatically.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Rest {
+pub enum PauseReason {
     /// A new caption appeared.
     Caption,
     /// The run or its scenario has ended.
@@ -226,7 +226,7 @@ impl Theme {
 }
 
 /// The playback speeds as `(numerator, denominator)`, in perceptually even steps. Speed 1 is about nine ticks per
-/// second. Speeds above [`FASTEST_SEEN`] are for long logs.
+/// second. Speeds above [`MAX_ANIMATED_SPEED`] are for long logs.
 pub const SPEEDS: [(u16, u16); 22] = [
     (1, 20),
     (1, 15),
@@ -253,18 +253,18 @@ pub const SPEEDS: [(u16, u16); 22] = [
 ];
 
 /// The highest speed that shows individual events. Higher speeds fast-forward.
-pub const FASTEST_SEEN: f64 = 20.0;
+pub const MAX_ANIMATED_SPEED: f64 = 20.0;
 
 /// The index of speed 1 in [`SPEEDS`].
 pub const NORMAL_SPEED: usize = 9;
 
 #[derive(Clone, PartialEq)]
-pub struct Page {
-    pub shown: Rc<Shown>,
+pub struct PageState {
+    pub shown: Rc<DisplayedRun>,
     forecast: Option<Forecast>,
     pub playing: bool,
     /// Set if playback paused automatically.
-    pub rest: Option<Rest>,
+    pub rest: Option<PauseReason>,
     /// An index into [`SPEEDS`].
     pub speed: usize,
     pub pause_at_captions: bool,
@@ -282,8 +282,8 @@ pub struct Page {
     pub theme: Theme,
 }
 
-impl Page {
-    pub fn new(shown: Rc<Shown>, lang: Lang, theme: Theme) -> Self {
+impl PageState {
+    pub fn new(shown: Rc<DisplayedRun>, lang: Lang, theme: Theme) -> Self {
         Self {
             shown,
             forecast: None,
@@ -308,7 +308,7 @@ impl Page {
     }
 
     /// Returns the expectation counts of the run or the forecast, whichever is further ahead.
-    pub fn tally(&self) -> Tally {
+    pub fn tally(&self) -> ExpectationCounts {
         self.forecast_ahead().map_or(self.shown.standing.tally, |forecast| forecast.tally)
     }
 
@@ -318,15 +318,15 @@ impl Page {
     }
 }
 
-pub enum Action {
+pub enum PageAction {
     /// The run or the cursor changed.
-    Show(Rc<Shown>),
+    Show(Rc<DisplayedRun>),
     /// Looking ahead found a failing expectation.
     Forecast(Forecast),
     /// Playback started or stopped.
     Play(bool),
     /// Playback paused automatically. `None` dismisses the explanation.
-    Rest(Option<Rest>),
+    Rest(Option<PauseReason>),
     Speed(usize),
     PauseAtCaptions(bool),
     /// Sets whether the inspector and the diagram show the comparison run.
@@ -349,39 +349,40 @@ pub enum Action {
     Theme(Theme),
 }
 
-impl Reducible for Page {
-    type Action = Action;
+impl Reducible for PageState {
+    type Action = PageAction;
 
-    fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
+    fn reduce(self: Rc<Self>, action: PageAction) -> Rc<Self> {
         let mut next = (*self).clone();
         match action {
-            Action::Show(shown) => next.show(shown),
-            Action::Forecast(forecast) => next.forecast = Some(forecast),
-            Action::Play(playing) => {
+            PageAction::Show(shown) => next.show(shown),
+            PageAction::Forecast(forecast) => next.forecast = Some(forecast),
+            PageAction::Play(playing) => {
                 next.playing = playing;
                 if playing {
                     next.rest = None;
-                    next.drop_passing_notice();
+                    next.drop_transient_notice();
                 }
             }
-            Action::Rest(rest) => {
+            PageAction::Rest(rest) => {
                 next.rest = rest;
-                // The end-of-run notice has its own navigation, so it replaces `Opened`.
-                next.notice = next.notice.filter(|(_, notice)| rest != Some(Rest::Over) || *notice != Notice::Opened);
+                // The end-of-run notice has its own navigation, so it replaces `OpenedLink`.
+                next.notice =
+                    next.notice.filter(|(_, notice)| rest != Some(PauseReason::Over) || *notice != Notice::Opened);
             }
-            Action::Speed(speed) => next.speed = speed.min(SPEEDS.len() - 1),
-            Action::PauseAtCaptions(pause) => next.pause_at_captions = pause,
-            Action::LookBeside(beside) => {
+            PageAction::Speed(speed) => next.speed = speed.min(SPEEDS.len() - 1),
+            PageAction::PauseAtCaptions(pause) => next.pause_at_captions = pause,
+            PageAction::LookBeside(beside) => {
                 if next.looks_beside != beside {
                     next.looks_beside = beside;
                     next.selection = None;
                 }
             }
-            Action::Select(selection) => next.selection = selection,
-            Action::AskPanel => next.panel_asked = next.panel_asked.wrapping_add(1),
-            Action::Dialog(dialog) => next.dialog = dialog,
-            Action::Asked(entry) => Rc::make_mut(&mut next.checks).push(entry),
-            Action::Heard(id, state) => {
+            PageAction::Select(selection) => next.selection = selection,
+            PageAction::AskPanel => next.panel_asked = next.panel_asked.wrapping_add(1),
+            PageAction::Dialog(dialog) => next.dialog = dialog,
+            PageAction::Asked(entry) => Rc::make_mut(&mut next.checks).push(entry),
+            PageAction::Heard(id, state) => {
                 // Report a finished check unless its dialog is open.
                 if !matches!(next.dialog, Some(Dialog::Check | Dialog::CheckMistake))
                     && matches!(
@@ -396,18 +397,18 @@ impl Reducible for Page {
                     Rc::make_mut(entry).state = state;
                 }
             }
-            Action::Forget(id) => Rc::make_mut(&mut next.checks).retain(|entry| entry.id != id),
-            Action::Notify(notice) => next.notify(notice),
-            Action::Dismiss(number) => next.notice = next.notice.filter(|(shown, _)| *shown != number),
-            Action::Lang(lang) => next.lang = lang,
-            Action::Theme(theme) => next.theme = theme,
+            PageAction::Forget(id) => Rc::make_mut(&mut next.checks).retain(|entry| entry.id != id),
+            PageAction::Notify(notice) => next.notify(notice),
+            PageAction::Dismiss(number) => next.notice = next.notice.filter(|(shown, _)| *shown != number),
+            PageAction::Lang(lang) => next.lang = lang,
+            PageAction::Theme(theme) => next.theme = theme,
         }
         if next == *self { self } else { Rc::new(next) }
     }
 }
 
-impl Page {
-    fn show(&mut self, shown: Rc<Shown>) {
+impl PageState {
+    fn show(&mut self, shown: Rc<DisplayedRun>) {
         let (old, new) = (&self.shown, &shown);
         let another_run = old.facts.run != new.facts.run;
         self.looks_beside &= !another_run;
@@ -420,7 +421,7 @@ impl Page {
         if gone {
             self.selection = None;
         }
-        let place = |shown: &Shown| (shown.view.position, shown.view.event_count, shown.view.branch);
+        let place = |shown: &DisplayedRun| (shown.view.position, shown.view.event_count, shown.view.branch);
         if another_run || place(old) != place(new) {
             self.rest = None;
         }
@@ -431,7 +432,7 @@ impl Page {
             // The user has started the new run, and the explanation needs the space.
             self.notice.take_if(|(_, notice)| *notice == Notice::Opened);
         }
-        self.drop_passing_notice();
+        self.drop_transient_notice();
         self.shown = shown;
     }
 
@@ -441,7 +442,7 @@ impl Page {
     }
 
     /// Drops the notice, which describes the old state, unless it asks for a response.
-    fn drop_passing_notice(&mut self) {
+    fn drop_transient_notice(&mut self) {
         self.notice = self
             .notice
             .take()

@@ -4,23 +4,23 @@ use super::i18n::Lang;
 use super::i18n::fill::fill;
 use super::i18n::shell::ShellWords;
 use super::i18n::verdict::VerdictWords;
-use super::icons::{Sign, icon};
-use super::playground::Playground;
-use super::store::{Dialog, Page, Shown};
-use crate::session::{History, View};
+use super::icons::{Icon, icon};
+use super::playground::RunController;
+use super::store::{Dialog, DisplayedRun, PageState};
+use crate::session::{RunHistory, View};
 use crate::sim::Moment;
 use crate::world::Property;
 use yew::{Callback, Html, MouseEvent, classes, html};
 
 /// Returns the moment of the property's first violation, if that is before the cursor. The violation counts even if a
 /// later state satisfies the property again, as when a value that was learned too early is chosen after all.
-pub fn broken_at(property: Property, view: &View, history: History<'_>) -> Option<Moment> {
+pub fn broken_at(property: Property, view: &View, history: RunHistory<'_>) -> Option<Moment> {
     let (event, ..) = history.broken().iter().find(|(_, broken, _)| *broken == property)?;
     history.moments().get(*event).copied().filter(|_| *event < view.position)
 }
 
 /// Returns the most important property violated up to the cursor.
-pub fn first_broken(shown: &Shown) -> Option<Property> {
+pub fn first_broken(shown: &DisplayedRun) -> Option<Property> {
     let view = &shown.view;
     let was_broken = |property| shown.history.read(|history| broken_at(property, view, history)).is_some();
     let broken = view.properties.iter().find(|judged| judged.breach.is_some() || was_broken(judged.property));
@@ -28,13 +28,13 @@ pub fn first_broken(shown: &Shown) -> Option<Property> {
 }
 
 /// Returns whether every property has held up to the cursor, and the verdict's text.
-pub fn of_run(shown: &Shown, lang: Lang) -> (bool, String) {
+pub fn of_run(shown: &DisplayedRun, lang: Lang) -> (bool, String) {
     ShellWords::of(lang).verdict_on(first_broken(shown), &shown.view, lang)
 }
 
 /// Returns the verdict of the main run if it violated a property, and otherwise that of the comparison run, if any.
 #[inline(never)]
-pub fn of_both_runs(shown: &Shown, lang: Lang) -> (bool, String) {
+pub fn of_both_runs(shown: &DisplayedRun, lang: Lang) -> (bool, String) {
     let beside = shown.beside.as_ref().filter(|_| first_broken(shown).is_none());
     of_run(beside.map_or(shown, |beside| &beside.shown), lang)
 }
@@ -42,13 +42,13 @@ pub fn of_both_runs(shown: &Shown, lang: Lang) -> (bool, String) {
 /// Renders the alerts above the caption. The style sheet shows the one for a violation only if no header shows the
 /// verdict.
 #[inline(never)]
-pub fn alerts(playground: &Playground, page: &Page) -> Html {
+pub fn alerts(playground: &RunController, page: &PageState) -> Html {
     let (words, shown, tally) = (VerdictWords::of(page.lang), &page.shown, page.tally());
     let row = |class, text: String, dialog| {
         html! {
             <div class={classes!("alert", class)} role="status">
                 <button type="button" aria-haspopup="dialog" onclick={opens(playground, dialog)}>
-                    {icon(Sign::Warning)}<span>{text}</span>{" "}<u>{words.details}</u>
+                    {icon(Icon::Warning)}<span>{text}</span>{" "}<u>{words.details}</u>
                 </button>
             </div>
         }
@@ -73,7 +73,7 @@ pub fn alerts(playground: &Playground, page: &Page) -> Html {
 
 /// Renders the button that opens the list of expectations.
 #[inline(never)]
-pub fn tally_button(playground: &Playground, page: &Page) -> Html {
+pub fn tally_button(playground: &RunController, page: &PageState) -> Html {
     let tally = page.tally();
     let text = VerdictWords::of(page.lang).tally;
     html! {
@@ -83,7 +83,7 @@ pub fn tally_button(playground: &Playground, page: &Page) -> Html {
     }
 }
 
-fn opens(playground: &Playground, dialog: Dialog) -> Callback<MouseEvent> {
+fn opens(playground: &RunController, dialog: Dialog) -> Callback<MouseEvent> {
     let playground = playground.clone();
     Callback::from(move |_| playground.open_dialog(dialog.clone()))
 }

@@ -1,18 +1,18 @@
 //! Pauses a frame while it is scrolled out of view or on a hidden slide, and resumes it when it reappears.
 
 use super::platform;
-use super::playground::Playground;
+use super::playground::RunController;
 use js_sys::Array;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{IntersectionObserver, IntersectionObserverEntry};
 use yew::{hook, use_effect_with};
 
-type OnSight = Closure<dyn FnMut(Array)>;
+type VisibilityCallback = Closure<dyn FnMut(Array)>;
 
 /// With `autoplay`, playback also starts when the frame first appears, unless the user prefers reduced motion.
 #[hook]
-pub fn use_sight(playground: &Playground, autoplay: bool) {
+pub fn use_pause_when_hidden(playground: &RunController, autoplay: bool) {
     use_effect_with(playground.clone(), move |playground| {
         let observing = observe(playground.clone(), autoplay && !platform::prefers_reduced_motion());
         move || {
@@ -24,8 +24,11 @@ pub fn use_sight(playground: &Playground, autoplay: bool) {
     });
 }
 
-fn observe(playground: Playground, mut play_when_visible: bool) -> Option<(IntersectionObserver, OnSight)> {
-    let on_change = OnSight::new(move |entries: Array| {
+fn observe(
+    playground: RunController,
+    mut play_when_visible: bool,
+) -> Option<(IntersectionObserver, VisibilityCallback)> {
+    let on_change = VisibilityCallback::new(move |entries: Array| {
         // The entries are in time order, so the last one is current.
         let Ok(entry) = entries.pop().dyn_into::<IntersectionObserverEntry>() else { return };
         if !entry.is_intersecting() {

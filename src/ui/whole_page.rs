@@ -3,13 +3,13 @@
 use super::i18n::Lang;
 use super::i18n::shell::ShellWords;
 use super::platform;
-use super::playground::Playground;
+use super::playground::RunController;
 use web_sys::HtmlAnchorElement;
 use yew::{Callback, Html, NodeRef, Properties, component, html, use_node_ref};
 
 #[derive(Properties, PartialEq)]
 pub struct WholePageProps {
-    pub playground: Playground,
+    pub playground: RunController,
     pub lang: Lang,
 }
 
@@ -18,10 +18,13 @@ pub struct WholePageProps {
 pub fn WholePageLink(props: &WholePageProps) -> Html {
     let words = ShellWords::of(props.lang);
     let link = use_node_ref();
-    let (on_press, on_menu, on_click) =
-        (pointing(&props.playground, &link), pointing(&props.playground, &link), pointing(&props.playground, &link));
+    let (on_press, on_menu, on_click) = (
+        update_href(&props.playground, &link),
+        update_href(&props.playground, &link),
+        update_href(&props.playground, &link),
+    );
     html! {
-        <a ref={link} class="whole-page-link" href={platform::whole_page()} target="_blank" rel="noopener"
+        <a ref={link} class="whole-page-link" href={platform::full_page_url()} target="_blank" rel="noopener"
             onpointerdown={on_press} oncontextmenu={on_menu} onclick={on_click}>
             {words.open_in_playground}<span class="visually-hidden">{" "}{words.opens_new_tab}</span>
         </a>
@@ -30,11 +33,11 @@ pub fn WholePageLink(props: &WholePageProps) -> Html {
 
 /// Returns a handler that updates the `href` on demand, because encoding the run after every event is too slow.
 /// `pointerdown` covers mouse buttons and dragging, `contextmenu` covers copying, and `click` covers the keyboard.
-fn pointing<Event>(playground: &Playground, link: &NodeRef) -> Callback<Event> {
+fn update_href<Event>(playground: &RunController, link: &NodeRef) -> Callback<Event> {
     let (playground, link) = (playground.clone(), link.clone());
     Callback::from(move |_| {
         if let (Some(link), Ok(hash)) = (link.cast::<HtmlAnchorElement>(), playground.link(true, true)) {
-            link.set_href(&format!("{}#{hash}", platform::whole_page()));
+            link.set_href(&format!("{}#{hash}", platform::full_page_url()));
         }
     })
 }

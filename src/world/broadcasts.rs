@@ -1,13 +1,13 @@
 //! The ledger's record of primaries and their transactions.
 
-use super::numbered::{Number, number_of_command};
-use super::{Chosen, Ledger, Numbered, OfSlot, Slotted};
-use crate::protocol::{Ballot, Flaw, NodeId, Renamed, Renaming, Slot, Testimony, Transaction, Value, Vote};
+use super::numbered::{SequenceNumber, number_of_command};
+use super::{Chosen, Ledger, NumberedSet, OfSlot, SlotSet};
+use crate::protocol::{Ballot, NodeId, Observation, Relabeling, Renamed, Slot, StateFlaw, Transaction, Value, Vote};
 use rpds::RedBlackTreeSetSync;
 use std::fmt;
 
 /// An upper bound on the number of servers.
-const MOST_SERVERS: usize = 100;
+const MAX_SERVERS: usize = 100;
 
 /// A transaction that a server delivered, or acknowledged to a client.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -22,7 +22,7 @@ pub struct Delivered {
     /// does not affect it.
     pub state: u64,
     /// An inconsistency within the resulting state.
-    pub flaw: Option<Flaw>,
+    pub flaw: Option<StateFlaw>,
 }
 
 impl fmt::Display for Delivered {
@@ -33,7 +33,7 @@ impl fmt::Display for Delivered {
 
 /// A snapshot that a server installed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct TookOver {
+pub struct InstalledSnapshot {
     /// The number of entries that the snapshot covers.
     pub up_to: Slot,
     pub server: NodeId,
@@ -52,7 +52,7 @@ pub struct Established {
 
 /// An entry that was acknowledged to a client and later lost.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Lost {
+pub struct LostEntry {
     /// The slot of the entry.
     pub place: Slot,
     /// The server that became leader while both it and a quorum lacked the entry. `None` if no disk has the entry.
@@ -73,29 +73,29 @@ pub struct Broadcast {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Broadcasts {
     /// Indexed by epoch and counter.
-    broadcast: Numbered<Broadcast>,
+    broadcast: NumberedSet<Broadcast>,
     /// The servers that ever persisted each transaction, indexed by epoch and counter.
-    logged: Numbered<(Transaction, NodeId)>,
-    delivered: Slotted<Delivered>,
-    answered: Slotted<Delivered>,
+    logged: NumberedSet<(Transaction, NodeId)>,
+    delivered: SlotSet<Delivered>,
+    answered: SlotSet<Delivered>,
     /// The slots in which servers executed each command, indexed by client and sequence number.
-    done: Numbered<(NodeId, Value, u64)>,
-    took_over: RedBlackTreeSetSync<TookOver>,
+    done: NumberedSet<(NodeId, Value, u64)>,
+    snapshots: RedBlackTreeSetSync<InstalledSnapshot>,
     established: RedBlackTreeSetSync<Established>,
     /// Epochs whose primary was established more than once.
     established_again: RedBlackTreeSetSync<(u32, NodeId)>,
-    lost: RedBlackTreeSetSync<Lost>,
+    lost: RedBlackTreeSetSync<LostEntry>,
 }
 
 impl Default for Broadcasts {
     fn default() -> Self {
         Self {
-            broadcast: Numbered::default(),
-            logged: Numbered::default(),
-            delivered: Slotted::default(),
-            answered: Slotted::default(),
-            done: Numbered::default(),
-            took_over: RedBlackTreeSetSync::new_sync(),
+            broadcast: NumberedSet::default(),
+            logged: NumberedSet::default(),
+            delivered: SlotSet::default(),
+            answered: SlotSet::default(),
+            done: NumberedSet::default(),
+            snapshots: RedBlackTreeSetSync::new_sync(),
             established: RedBlackTreeSetSync::new_sync(),
             established_again: RedBlackTreeSetSync::new_sync(),
             lost: RedBlackTreeSetSync::new_sync(),
@@ -120,23 +120,23 @@ impl Broadcasts {
     }
 
     /// The first transactions of every epoch above this one.
-    pub(super) fn firsts_above(&self, epoch: u32) -> impl Iterator<Item = &Broadcast> {
+    pub(super) fn first_broadcasts_after(&self, epoch: u32) -> impl Iterator<Item = &Broadcast> {
         let above = self.broadcast.firsts().filter(move |other| *other > epoch);
         above.flat_map(|epoch| self.broadcast.of((epoch, 1)))
     }
 
     /// Returns the slots in which the server executed the command, in order. A correct run has at most one.
-    pub(super) fn done_at<'a>(&'a self, server: NodeId, value: &'a Value) -> impl Iterator<Item = u64> + 'a {
+    pub(super) fn executed_slots<'a>(&'a self, server: NodeId, value: &'a Value) -> impl Iterator<Item = u64> + 'a {
         let same = move |(other, done, _): &&(NodeId, Value, u64)| (*other, done) == (server, value);
         self.done.of(number_of_command(value)).filter(same).map(|(.., place)| *place)
     }
 
     /// Returns the server's executions of this command number and of the same client's next executed command, each with
     /// its slot.
-    pub(super) fn done_next(&self, server: NodeId, number: Number) -> Vec<(&Value, u64)> {
+    pub(super) fn same_and_next_executions(&self, server: NodeId, number: SequenceNumber) -> Vec<(&Value, u64)> {
         let its = |facts: &(NodeId, Value, u64)| facts.0 == server;
         // Each server executes a command once, or twice with a mistake, which bounds the scan.
-        let next = self.done.above_within(number).take(2 * MOST_SERVERS).find(|fact| its(fact));
+        let next = self.done.above_within(number).take(2 * MAX_SERVERS).find(|fact| its(fact));
         self.done.of(number).filter(|fact| its(fact)).chain(next).map(|(_, value, place)| (value, *place)).collect()
     }
 
@@ -145,7 +145,7 @@ impl Broadcasts {
     pub(super) fn primaries(&self) -> Vec<(u32, NodeId)> {
         let mut primaries: Vec<_> = self.established().map(|one| (one.epoch, one.primary)).collect();
         // Every server that broadcasts in an epoch starts at counter 1.
-        primaries.extend(self.firsts_above(0).map(|first| (first.transaction.epoch, first.primary)));
+        primaries.extend(self.first_broadcasts_after(0).map(|first| (first.transaction.epoch, first.primary)));
         primaries
     }
 
@@ -167,7 +167,7 @@ impl Broadcasts {
     }
 
     /// Returns the persisted transactions with higher numbers, in order, once for each server.
-    pub fn logged_above(&self, number: Number) -> impl Iterator<Item = &(Transaction, NodeId)> {
+    pub fn logged_above(&self, number: SequenceNumber) -> impl Iterator<Item = &(Transaction, NodeId)> {
         self.logged.above(number)
     }
 
@@ -186,36 +186,36 @@ impl Broadcasts {
     }
 
     /// Returns all deliveries, by slot.
-    pub fn delivered(&self) -> &Slotted<Delivered> {
+    pub fn delivered(&self) -> &SlotSet<Delivered> {
         &self.delivered
     }
 
     /// Returns all acknowledgements to clients, by slot, each with the server that replied.
-    pub fn answered(&self) -> &Slotted<Delivered> {
+    pub fn answered(&self) -> &SlotSet<Delivered> {
         &self.answered
     }
 
     /// Whether the server has delivered the previous slot or installed a snapshot that ends there.
-    pub fn has_come_to(&self, server: NodeId, place: u64) -> bool {
+    pub fn has_reached(&self, server: NodeId, place: u64) -> bool {
         let delivered = |before: u64| self.delivered.of(before).any(|delivered| delivered.server == server);
-        let took_over = || self.took_over_at(place).any(|took_over| took_over.server == server);
+        let took_over = || self.snapshots_at(place).any(|took_over| took_over.server == server);
         place.checked_sub(1).is_none_or(delivered) || took_over()
     }
 
     /// Returns the installed snapshots that cover exactly `up_to` entries.
-    fn took_over_at(&self, up_to: Slot) -> impl Iterator<Item = &TookOver> {
-        let all = self.took_over.range(TookOver { up_to, server: NodeId::FIRST, state: 0 }..);
+    fn snapshots_at(&self, up_to: Slot) -> impl Iterator<Item = &InstalledSnapshot> {
+        let all = self.snapshots.range(InstalledSnapshot { up_to, server: NodeId::FIRST, state: 0 }..);
         all.take_while(move |took_over| took_over.up_to == up_to)
     }
 
     /// Returns each server's state digest after this slot.
     pub fn states_at(&self, place: u64) -> impl Iterator<Item = (NodeId, u64)> {
         let delivered = self.delivered.of(place).map(|delivered| (delivered.server, delivered.state));
-        delivered.chain(self.took_over_at(place + 1).map(|took_over| (took_over.server, took_over.state)))
+        delivered.chain(self.snapshots_at(place + 1).map(|took_over| (took_over.server, took_over.state)))
     }
 
     /// Returns two servers whose states differ after this slot but agreed before it. Both may be the same server.
-    pub(super) fn parted(&self, place: u64) -> Option<[NodeId; 2]> {
+    pub(super) fn diverged_at(&self, place: u64) -> Option<[NodeId; 2]> {
         let differ = |place| {
             let mut all = self.states_at(place);
             let (one, state) = all.next()?;
@@ -234,7 +234,7 @@ impl Broadcasts {
 
     /// Returns the execution that an acknowledgement refers to. If the client reused a sequence number, this can be a
     /// different command with the same number.
-    pub(super) fn told_at(&self, value: &Value) -> Option<&Delivered> {
+    pub(super) fn acknowledged_execution(&self, value: &Value) -> Option<&Delivered> {
         let same_number = || self.done.of(number_of_command(value)).find_map(|(_, other, _)| self.done(other));
         self.done(value).or_else(same_number)
     }
@@ -261,12 +261,12 @@ impl Broadcasts {
     }
 
     /// Returns the acknowledged entries that were lost, by slot.
-    pub fn lost(&self) -> impl Iterator<Item = &Lost> {
+    pub fn lost(&self) -> impl Iterator<Item = &LostEntry> {
         self.lost.iter()
     }
 
     /// Records the loss of an acknowledged entry.
-    pub(super) fn lose(&mut self, lost: Lost) {
+    pub(super) fn record_loss(&mut self, lost: LostEntry) {
         self.lost.insert_mut(lost);
     }
 
@@ -275,43 +275,45 @@ impl Broadcasts {
     }
 
     /// Records an observation about transactions and ignores all others.
-    pub(super) fn record(&mut self, server: NodeId, testimony: Testimony) {
+    pub(super) fn record(&mut self, server: NodeId, testimony: Observation) {
         match testimony {
-            Testimony::Broadcast { transaction, delivered } => {
+            Observation::Broadcast { transaction, delivered } => {
                 let number = (transaction.epoch, transaction.counter);
                 self.broadcast.insert(number, Broadcast { transaction, primary: server, delivered });
             }
-            Testimony::Logged(transaction) => self.note_logged(server, transaction),
-            Testimony::LoggedAll(all) => all.into_iter().for_each(|one| self.note_logged(server, one)),
-            Testimony::Delivered { place, transaction, done, state, flaw } => {
+            Observation::Logged(transaction) => self.note_logged(server, transaction),
+            Observation::LoggedAll(all) => all.into_iter().for_each(|one| self.note_logged(server, one)),
+            Observation::Delivered { place, transaction, done, state, flaw } => {
                 if done {
                     let value = transaction.value.clone();
                     self.done.insert(number_of_command(&value), (server, value, place));
                 }
                 self.delivered.insert(Delivered { place, transaction, server, done, state, flaw });
             }
-            Testimony::Answered { place, transaction } => {
+            Observation::Answered { place, transaction } => {
                 self.answered.insert(Delivered { place, transaction, server, done: true, state: 0, flaw: None });
             }
-            Testimony::Told(value) => {
-                if let Some(told) = self.told_at(&value).cloned() {
+            Observation::Told(value) => {
+                if let Some(told) = self.acknowledged_execution(&value).cloned() {
                     let transaction = Transaction { value, ..told.transaction };
                     self.answered.insert(Delivered { server, state: 0, transaction, ..told });
                 }
             }
-            Testimony::TookOver { up_to, state } => self.took_over.insert_mut(TookOver { up_to, server, state }),
-            Testimony::Established { epoch, history } => {
+            Observation::TookOver { up_to, state } => {
+                self.snapshots.insert_mut(InstalledSnapshot { up_to, server, state })
+            }
+            Observation::Established { epoch, history } => {
                 if self.established().any(|before| (before.epoch, before.primary) == (epoch, server)) {
                     self.established_again.insert_mut((epoch, server));
                 }
                 self.established.insert_mut(Established { epoch, primary: server, history });
             }
-            Testimony::Promised(_)
-            | Testimony::Voted(..)
-            | Testimony::Asked(_)
-            | Testimony::AskedToRead(_)
-            | Testimony::Read { .. }
-            | Testimony::Shown(_) => {}
+            Observation::Promised(_)
+            | Observation::Voted(..)
+            | Observation::Asked(_)
+            | Observation::AskedToRead(_)
+            | Observation::Read { .. }
+            | Observation::Shown(_) => {}
         }
     }
 }
@@ -331,13 +333,13 @@ pub fn delivered_in(place: Slot, ledger: &Ledger) -> Vec<Chosen> {
 }
 
 impl Renamed for Delivered {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self { server: self.server.renamed(renaming), ..self.clone() }
     }
 }
 
 impl Renamed for Broadcasts {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         let renamed = |id: &NodeId| id.renamed(renaming);
         Self {
             broadcast: (self.broadcast.iter())
@@ -349,14 +351,16 @@ impl Renamed for Broadcasts {
             done: (self.done.iter())
                 .map(|(number, (by, what, place))| (number, (renamed(by), what.clone(), *place)))
                 .collect(),
-            took_over: (self.took_over.iter())
-                .map(|took_over| TookOver { server: renamed(&took_over.server), ..*took_over })
+            snapshots: (self.snapshots.iter())
+                .map(|took_over| InstalledSnapshot { server: renamed(&took_over.server), ..*took_over })
                 .collect(),
             established: (self.established.iter())
                 .map(|established| Established { primary: renamed(&established.primary), ..*established })
                 .collect(),
             established_again: (self.established_again.iter()).map(|(epoch, by)| (*epoch, renamed(by))).collect(),
-            lost: (self.lost.iter()).map(|lost| Lost { leader: lost.leader.as_ref().map(renamed), ..*lost }).collect(),
+            lost: (self.lost.iter())
+                .map(|lost| LostEntry { leader: lost.leader.as_ref().map(renamed), ..*lost })
+                .collect(),
         }
     }
 }

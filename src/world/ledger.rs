@@ -3,11 +3,11 @@
 //!
 //! Properties are checked on the ledger because a mistake can corrupt the nodes' own state.
 
-use super::numbered::{Number, number_of_command};
-use super::{Broadcasts, Chosen, Lost, Numbered, OfSlot, Read, Reads, Sights, Slotted};
+use super::numbered::{SequenceNumber, number_of_command};
+use super::{Broadcasts, Chosen, LocalRead, LostEntry, NumberedSet, OfSlot, Reads, SessionViews, SlotSet};
 use crate::protocol::{
-    Ballot, Canonical, Change, Effect, Electorates, Map, Membership, NodeId, Projection, Protocol, Quorums, Renamed,
-    Renaming, Set, Slot, Testimony, Value, Vote,
+    Ballot, Canonical, Effect, Map, Membership, MembershipChange, NodeId, Observation, Projection, Protocol, Quorums,
+    Relabeling, Renamed, Set, Slot, Value, Vote, VoterHistory,
 };
 
 /// A vote with the acceptor that cast it.
@@ -20,7 +20,7 @@ pub struct CastVote {
 
 /// A value that a node believed to be chosen.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Learned {
+pub struct LearnedValue {
     pub slot: Slot,
     pub value: Value,
     pub node: NodeId,
@@ -31,32 +31,32 @@ pub struct Learned {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Ledger {
     /// The requested values, indexed by client and sequence number.
-    asked: Numbered<Value>,
-    votes: Slotted<CastVote>,
+    asked: NumberedSet<Value>,
+    votes: SlotSet<CastVote>,
     highest: Map<NodeId, Ballot>,
-    learned: Slotted<Learned>,
+    learned: SlotSet<LearnedValue>,
     broadcasts: Broadcasts,
     reads: Reads,
-    sights: Sights,
+    sights: SessionViews,
     /// The settings for membership changes. They are constant during a run.
     membership: Option<Membership>,
     /// The slots that can affect membership: those with a vote for a change, and earlier ones with a vote for a command
     /// that supersedes a change. This index saves a scan of the log on each lookup of voters.
-    changes: Set<Slot>,
+    membership_slots: Set<Slot>,
 }
 
 impl Default for Ledger {
     fn default() -> Self {
         Self {
-            asked: Numbered::default(),
-            votes: Slotted::default(),
+            asked: NumberedSet::default(),
+            votes: SlotSet::default(),
             highest: Map::new_vec(),
-            learned: Slotted::default(),
+            learned: SlotSet::default(),
             broadcasts: Broadcasts::default(),
             reads: Reads::default(),
-            sights: Sights::default(),
+            sights: SessionViews::default(),
             membership: None,
-            changes: Set::default(),
+            membership_slots: Set::default(),
         }
     }
 }
@@ -100,14 +100,14 @@ impl OfSlot for CastVote {
     }
 }
 
-impl OfSlot for Learned {
+impl OfSlot for LearnedValue {
     fn slot(&self) -> Slot {
         self.slot
     }
 }
 
 /// Whether servers skip a command because they have already executed the command `done`.
-fn is_void((client, sequence): Number, done: Number) -> bool {
+fn is_superseded((client, sequence): SequenceNumber, done: SequenceNumber) -> bool {
     client == done.0 && sequence <= done.1
 }
 
@@ -125,7 +125,7 @@ impl Ledger {
     }
 
     /// Every vote ever cast, by slot, ballot, value and acceptor.
-    pub fn votes(&self) -> &Slotted<CastVote> {
+    pub fn votes(&self) -> &SlotSet<CastVote> {
         &self.votes
     }
 
@@ -135,7 +135,7 @@ impl Ledger {
     }
 
     /// Returns every value that a node has learned.
-    pub fn learned(&self) -> &Slotted<Learned> {
+    pub fn learned(&self) -> &SlotSet<LearnedValue> {
         &self.learned
     }
 
@@ -153,19 +153,19 @@ impl Ledger {
     /// slots count as no change.
     pub fn electorate(&self, slot: Slot, quorums: Quorums) -> Electorate {
         let Some(membership) = self.membership else { return Electorate { quorums, voters: None } };
-        let mut electorates = Electorates::first(membership);
+        let mut electorates = VoterHistory::first(membership);
         let settled = (slot + 1).saturating_sub(membership.alpha.into());
-        let mut done: Vec<Number> = Vec::new();
-        for below in self.changes.iter().copied().take_while(|below| *below < settled) {
+        let mut done: Vec<SequenceNumber> = Vec::new();
+        for below in self.membership_slots.iter().copied().take_while(|below| *below < settled) {
             let here = Electorate::majority_of(electorates.of(below));
             let Some(chosen) = here.chosen(self.votes.of(below)).into_iter().next() else { continue };
             let number = number_of_command(&chosen.vote.value);
             // Servers never execute a command twice, or after a later command of the same client.
-            if done.iter().any(|done| is_void(number, *done)) {
+            if done.iter().any(|done| is_superseded(number, *done)) {
                 continue;
             }
             done.push(number);
-            if let Some(change) = Change::of_command(&chosen.vote.value) {
+            if let Some(change) = MembershipChange::of_command(&chosen.vote.value) {
                 electorates.change(below, membership, change);
             }
         }
@@ -174,28 +174,29 @@ impl Ledger {
 
     /// Whether the value chosen in this slot can affect the voters of later slots.
     pub(super) fn may_change_voters(&self, slot: Slot) -> bool {
-        self.changes.contains(&slot)
+        self.membership_slots.contains(&slot)
     }
 
     /// Updates the index of slots that can affect membership. Call this before recording the vote.
-    fn note_change(&mut self, slot: Slot, value: &Value) {
+    fn index_membership_slots(&mut self, slot: Slot, value: &Value) {
         if self.votes.of(slot).any(|cast| cast.vote.value == *value) {
             return;
         }
         let number = number_of_command(value);
-        if Change::of_command(value).is_some() {
-            self.changes.insert(slot);
+        if MembershipChange::of_command(value).is_some() {
+            self.membership_slots.insert(slot);
             let below = self.votes.iter().take_while(|cast| cast.slot < slot);
-            for cast in below.filter(|cast| is_void(number, number_of_command(&cast.vote.value))) {
-                self.changes.insert(cast.slot);
+            for cast in below.filter(|cast| is_superseded(number, number_of_command(&cast.vote.value))) {
+                self.membership_slots.insert(cast.slot);
             }
         }
         let is_voided = |cast: &CastVote| {
-            Change::of_command(&cast.vote.value).is_some() && is_void(number_of_command(&cast.vote.value), number)
+            MembershipChange::of_command(&cast.vote.value).is_some()
+                && is_superseded(number_of_command(&cast.vote.value), number)
         };
-        let mut above = self.changes.iter().rev().take_while(|above| **above > slot);
+        let mut above = self.membership_slots.iter().rev().take_while(|above| **above > slot);
         if above.any(|above| self.votes.of(*above).any(is_voided)) {
-            self.changes.insert(slot);
+            self.membership_slots.insert(slot);
         }
     }
 
@@ -205,7 +206,7 @@ impl Ledger {
     }
 
     /// Returns the record of replies and watch events that sessions received.
-    pub fn sights(&self) -> &Sights {
+    pub fn sights(&self) -> &SessionViews {
         &self.sights
     }
 
@@ -214,49 +215,51 @@ impl Ledger {
         self.votes.end().max(self.learned.end()).max(self.broadcasts.end()).max(self.reads.answered().end())
     }
 
-    pub(super) fn learn(&mut self, learned: Learned) {
+    pub(super) fn record_learned(&mut self, learned: LearnedValue) {
         self.learned.insert(learned);
     }
 
     /// Records the loss of an acknowledged entry.
-    pub(crate) fn lose(&mut self, lost: Lost) {
-        self.broadcasts.lose(lost);
+    pub(crate) fn record_loss(&mut self, lost: LostEntry) {
+        self.broadcasts.record_loss(lost);
     }
 
     /// Records that a client has requested the value.
-    pub(crate) fn ask(&mut self, value: Value) {
+    pub(crate) fn record_request(&mut self, value: Value) {
         self.asked.insert(number_of_command(&value), value);
     }
 
     /// Whether the ledger records anything for this effect.
-    pub(crate) fn concerns<P: Protocol>(effect: &Effect<P>) -> bool {
+    pub(crate) fn is_affected_by<P: Protocol>(effect: &Effect<P>) -> bool {
         P::testimony(effect).is_some() || matches!(effect, Effect::Decide { .. })
     }
 
     /// Records an effect that the node performed.
-    pub(crate) fn hear<P: Protocol>(&mut self, node: NodeId, effect: &Effect<P>) {
+    pub(crate) fn record_effect<P: Protocol>(&mut self, node: NodeId, effect: &Effect<P>) {
         if let Some(testimony) = P::testimony(effect) {
             self.record(node, testimony);
         }
         if let Effect::Decide { slot, value } = effect {
-            self.learn(Learned { slot: *slot, value: value.clone(), node });
+            self.record_learned(LearnedValue { slot: *slot, value: value.clone(), node });
         }
     }
 
-    pub(super) fn record(&mut self, acceptor: NodeId, testimony: Testimony) {
+    pub(super) fn record(&mut self, acceptor: NodeId, testimony: Observation) {
         let ballot = match testimony {
-            Testimony::Asked(value) => return self.ask(value),
-            Testimony::AskedToRead(value) => {
-                self.reads.ask(value.clone(), &self.broadcasts);
-                return self.ask(value);
+            Observation::Asked(value) => return self.record_request(value),
+            Observation::AskedToRead(value) => {
+                self.reads.record_request(value.clone(), &self.broadcasts);
+                return self.record_request(value);
             }
-            Testimony::Read { value, place } => return self.reads.answer(Read { place, value, server: acceptor }),
-            Testimony::Shown(shown) => return self.sights.record(acceptor, shown),
-            Testimony::Promised(ballot) => ballot,
-            Testimony::Voted(slot, vote) => {
+            Observation::Read { value, place } => {
+                return self.reads.record_reply(LocalRead { place, value, server: acceptor });
+            }
+            Observation::Shown(shown) => return self.sights.record(acceptor, shown),
+            Observation::Promised(ballot) => ballot,
+            Observation::Voted(slot, vote) => {
                 let ballot = vote.ballot;
                 if self.membership.is_some() {
-                    self.note_change(slot, &vote.value);
+                    self.index_membership_slots(slot, &vote.value);
                 }
                 self.votes.insert(CastVote { slot, vote, acceptor });
                 ballot
@@ -269,19 +272,19 @@ impl Ledger {
 }
 
 impl Renamed for CastVote {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self { slot: self.slot, vote: self.vote.renamed(renaming), acceptor: self.acceptor.renamed(renaming) }
     }
 }
 
-impl Renamed for Learned {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+impl Renamed for LearnedValue {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self { slot: self.slot, value: self.value.clone(), node: self.node.renamed(renaming) }
     }
 }
 
 impl Renamed for Ledger {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self {
             asked: self.asked.clone(),
             votes: self.votes.renamed(renaming),
@@ -292,7 +295,7 @@ impl Renamed for Ledger {
             // Relabeling does not affect clients.
             sights: self.sights.clone(),
             membership: self.membership,
-            changes: self.changes.clone(),
+            membership_slots: self.membership_slots.clone(),
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Detects the loss of entries that were acknowledged to clients.
 
-use super::broadcasts::Lost;
+use super::broadcasts::LostEntry;
 use super::ledger::Ledger;
 use crate::protocol::{NodeId, Protocol, Slot};
 
@@ -9,12 +9,12 @@ use crate::protocol::{NodeId, Protocol, Slot};
 /// Without `lead`, an entry is lost if no disk has it. Otherwise `lead` holds a new leader and the length of its log,
 /// and an entry is lost if both the leader and a phase-1 quorum lack it. The leader alone proves nothing, since it may
 /// have won with delayed promises that predate the entry.
-pub fn lost<'a, P: Protocol>(
+pub fn find_lost_entry<'a, P: Protocol>(
     config: &P::Config,
     ledger: &Ledger,
     lead: Option<(NodeId, Slot)>,
     disk: impl Fn(NodeId) -> &'a P::Durable,
-) -> Option<Lost>
+) -> Option<LostEntry>
 where
     P::Durable: 'a,
 {
@@ -31,5 +31,5 @@ where
     let known = lead.map_or(0, |(_, known)| known);
     let place =
         (known..acknowledged.end()).find(|place| acknowledged.of(*place).next().is_some() && is_gone(*place))?;
-    Some(Lost { place, leader: lead.map(|(leader, _)| leader) })
+    Some(LostEntry { place, leader: lead.map(|(leader, _)| leader) })
 }

@@ -21,23 +21,23 @@ mod streams;
 mod touched;
 mod voting;
 
-pub use broadcasts::{Broadcast, Broadcasts, Delivered, Established, Lost, delivered_in};
-pub use ledger::{CastVote, Electorate, Learned, Ledger};
-pub(crate) use lost::lost;
+pub use broadcasts::{Broadcast, Broadcasts, Delivered, Established, LostEntry, delivered_in};
+pub use ledger::{CastVote, Electorate, LearnedValue, Ledger};
+pub(crate) use lost::find_lost_entry;
 pub use network::{Envelope, Network, NetworkKind};
-pub use numbered::{Number, Numbered};
-pub use place::{Place, Running};
-pub use primary_order::{Disorder, PrimaryOrder};
-pub use promises::{Broken, Promise};
-pub use property::{Breach, Chosen, Property, chosen, chosen_in};
-pub use reads::{Read, Reads};
-pub use sights::{Sight, Sights};
-pub use slotted::{OfSlot, Slotted};
-pub use step::{Action, NotEnabled, Outcome, Performed, Step};
-pub use streams::{Item, Streams, Way};
+pub use numbered::{NumberedSet, SequenceNumber};
+pub use place::{NodeHost, VolatileState};
+pub use primary_order::{OrderViolation, PrimaryOrder};
+pub use promises::{SessionGuarantee, SessionViolation};
+pub use property::{Chosen, Property, Violation, chosen, chosen_in};
+pub use reads::{LocalRead, Reads};
+pub use sights::{MisorderedObservation, SessionViews};
+pub use slotted::{OfSlot, SlotSet};
+pub use step::{Action, NotEnabled, Performed, Step, StepOutcome};
+pub use streams::{StreamItem, StreamQueue, Streams};
 pub(crate) use streams::{break_both, can_break, close, crash, send};
 pub use touched::slots_touched;
-pub use voting::{Misvote, VOTING_STEP, misvote};
+pub use voting::{IllegalVote, VOTING_STEP, misvote};
 
 use crate::protocol::{Canonical, Channel, Effect, Input, NodeId, Projection, Protocol, Set, Slot};
 use std::sync::Arc;
@@ -46,47 +46,52 @@ use std::sync::Arc;
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct World<P: Protocol> {
     config: Arc<P::Config>,
-    places: Vec<Arc<Place<P>>>,
+    hosts: Vec<Arc<NodeHost<P>>>,
     network: Arc<Network<P::Message>>,
     cuts: Arc<Set<(NodeId, NodeId)>>,
     ledger: Arc<Ledger>,
     /// Whether a forged message has been delivered. Node invariants are no longer checked after that.
-    deceived: bool,
+    forgery_delivered: bool,
 }
 
 impl<P: Protocol> World<P> {
     /// Creates a cluster with all nodes running, blank disks and an empty network.
     pub fn new(config: P::Config, kind: NetworkKind) -> Self {
-        let boot = |id| Arc::new(Place::first(id, &config));
+        let boot = |id| Arc::new(NodeHost::boot(id, &config));
         let membership = P::membership(&config);
         let nodes = NodeId::all(P::node_count(&config));
         let places = nodes.chain(NodeId::clients(P::client_count(&config))).map(boot).collect();
         Self {
             config: Arc::new(config),
-            places,
+            hosts: places,
             network: Arc::new(Network::new(kind)),
             cuts: Arc::default(),
             ledger: Arc::new(Ledger::of(membership)),
-            deceived: false,
+            forgery_delivered: false,
         }
     }
 
     /// Assembles a world with a [`NetworkKind::Set`] network and no cut network links.
-    pub(crate) fn of(config: P::Config, places: Vec<Place<P>>, sent: &[Envelope<P::Message>], ledger: Ledger) -> Self {
+    pub(crate) fn from_parts(
+        config: P::Config,
+        places: Vec<NodeHost<P>>,
+        sent: &[Envelope<P::Message>],
+        ledger: Ledger,
+    ) -> Self {
         let mut network = Network::new(NetworkKind::Set);
         sent.iter().for_each(|envelope| network.insert(envelope));
         Self {
             config: Arc::new(config),
-            places: places.into_iter().map(Arc::new).collect(),
+            hosts: places.into_iter().map(Arc::new).collect(),
             network: Arc::new(network),
             cuts: Arc::default(),
             ledger: Arc::new(ledger),
-            deceived: false,
+            forgery_delivered: false,
         }
     }
 
     /// Replaces the connections.
-    pub(crate) fn connected(mut self, streams: Streams<P::Message>) -> Self {
+    pub(crate) fn with_streams(mut self, streams: Streams<P::Message>) -> Self {
         Arc::make_mut(&mut self.network).streams = streams;
         self
     }
@@ -106,8 +111,8 @@ impl<P: Protocol> World<P> {
     }
 
     /// Returns the disk and volatile state of a node, or `None` for an unknown id.
-    pub fn place(&self, id: NodeId) -> Option<&Place<P>> {
-        self.places.get(self.place_of(id)).map(|place| &**place)
+    pub fn host(&self, id: NodeId) -> Option<&NodeHost<P>> {
+        self.hosts.get(self.host_index(id)).map(|place| &**place)
     }
 
     pub fn network(&self) -> &Network<P::Message> {
@@ -126,7 +131,7 @@ impl<P: Protocol> World<P> {
     /// Appends the enabled steps to `out`, without their variants that crash midway (see [`Step`]). The order is:
     ///
     /// 1. Deliver each datagram, by sender, receiver and content. In a bag, also drop and duplicate it.
-    /// 2. Fire each armed timer that [`World::may_run_out`] allows, by node and timer.
+    /// 2. Fire each armed timer that [`World::may_fire`] allows, by node and timer.
     /// 3. Submit each of `requests` whose node is up. The caller supplies them because possible requests are unlimited.
     /// 4. By node: crash a running node, or restart a crashed one with and without its disk.
     /// 5. Cut or heal each network link, by sender and receiver.
@@ -144,9 +149,9 @@ impl<P: Protocol> World<P> {
                 out.push(whole(Action::Duplicate(envelope.clone())));
             }
         }
-        for (id, place) in self.ids().zip(&self.places) {
+        for (id, place) in self.ids().zip(&self.hosts) {
             let timers = place.running.iter().flat_map(|running| &running.timers);
-            let may = |timer: &&P::Timer| self.may_run_out(id, **timer);
+            let may = |timer: &&P::Timer| self.may_fire(id, **timer);
             out.extend(timers.filter(may).map(|timer| whole(Action::Fire(id, *timer))));
         }
         for (id, request) in requests {
@@ -154,7 +159,7 @@ impl<P: Protocol> World<P> {
                 out.push(whole(Action::Request(*id, request.clone())));
             }
         }
-        for (id, place) in self.ids().zip(&self.places) {
+        for (id, place) in self.ids().zip(&self.hosts) {
             match place.running {
                 Some(_) => out.push(whole(Action::Crash(id))),
                 None => out.extend([whole(Action::Restart(id)), whole(Action::RestartWiped(id))]),
@@ -170,11 +175,11 @@ impl<P: Protocol> World<P> {
     }
 
     /// Whether the timer can fire now. It cannot if bounded clock drift forces another timer to fire first.
-    pub fn may_run_out(&self, id: NodeId, timer: P::Timer) -> bool {
+    pub fn may_fire(&self, id: NodeId, timer: P::Timer) -> bool {
         if !P::CLOCKS {
             return true;
         }
-        let node = |id: NodeId| self.place(id).and_then(|place| place.running.as_ref()).map(|running| &running.node);
+        let node = |id: NodeId| self.host(id).and_then(|place| place.running.as_ref()).map(|running| &running.node);
         P::may_run_out(&self.config, (id, timer), &node)
     }
 
@@ -183,13 +188,13 @@ impl<P: Protocol> World<P> {
         let streams = self.network.streams();
         for (from, to, way) in streams.iter() {
             match way.head() {
-                Some(Item::Message(message)) => {
+                Some(StreamItem::Message(message)) => {
                     let envelope = Envelope { from, to, message: message.clone() };
                     if self.can_deliver(&envelope).is_ok() {
                         out.push(whole(Action::Deliver(envelope)));
                     }
                 }
-                Some(Item::Closed) => out.push(whole(Action::Notice { from, to })),
+                Some(StreamItem::Closed) => out.push(whole(Action::Notice { from, to })),
                 None => {}
             }
         }
@@ -205,17 +210,17 @@ impl<P: Protocol> World<P> {
     ///
     /// # Errors
     /// The step is not allowed now; nothing has changed.
-    pub fn apply(&mut self, step: &Step<P>) -> Result<Outcome<P>, NotEnabled> {
+    pub fn apply(&mut self, step: &Step<P>) -> Result<StepOutcome<P>, NotEnabled> {
         let crash_after = step.crash_after;
         match &step.action {
             Action::Deliver(envelope) => self.deliver(envelope, envelope.message.clone(), crash_after),
             Action::DeliverAltered(envelope, message) => {
                 self.can_deliver(envelope)?;
-                self.deceived = true;
+                self.forgery_delivered = true;
                 self.deliver(envelope, message.clone(), crash_after)
             }
-            Action::Drop(envelope) => self.in_bag(envelope, Network::remove),
-            Action::Duplicate(envelope) => self.in_bag(envelope, Network::insert),
+            Action::Drop(envelope) => self.change_bag(envelope, Network::remove),
+            Action::Duplicate(envelope) => self.change_bag(envelope, Network::insert),
             Action::Fire(id, timer) => {
                 if !self.running(*id)?.timers.contains(timer) {
                     return Err(NotEnabled::TimerNotArmed);
@@ -225,16 +230,16 @@ impl<P: Protocol> World<P> {
             Action::Request(id, request) => {
                 self.running(*id)?;
                 if let Some(value) = P::asked_value(request) {
-                    Arc::make_mut(&mut self.ledger).ask(value);
+                    Arc::make_mut(&mut self.ledger).record_request(value);
                 }
                 Ok(self.handle(*id, Input::Request(request.clone()), crash_after))
             }
             Action::Crash(id) => {
                 self.running(*id)?;
-                let place = self.place_of(*id);
-                Arc::make_mut(&mut self.places[place]).running = None;
-                self.hang_up(*id);
-                Ok(Outcome::default())
+                let place = self.host_index(*id);
+                Arc::make_mut(&mut self.hosts[place]).running = None;
+                self.close_connections(*id);
+                Ok(StepOutcome::default())
             }
             Action::Restart(id) => self.restart(*id, false),
             Action::RestartWiped(id) => self.restart(*id, true),
@@ -251,12 +256,12 @@ impl<P: Protocol> World<P> {
     }
 
     /// Returns the index of `id` in [`World::ids`]. The index of an unknown id is out of range.
-    pub fn place_of(&self, id: NodeId) -> usize {
-        id.place(self.node_count())
+    pub fn host_index(&self, id: NodeId) -> usize {
+        id.host_index(self.node_count())
     }
 
-    fn running(&self, id: NodeId) -> Result<&Running<P>, NotEnabled> {
-        let place = self.place(id).ok_or(NotEnabled::NoSuchNode(id))?;
+    fn running(&self, id: NodeId) -> Result<&VolatileState<P>, NotEnabled> {
+        let place = self.host(id).ok_or(NotEnabled::NoSuchNode(id))?;
         place.running.as_ref().ok_or(NotEnabled::NodeDown(id))
     }
 
@@ -265,8 +270,8 @@ impl<P: Protocol> World<P> {
             Channel::Datagram => self.network.contains(envelope),
             Channel::Stream => {
                 let way = self.network.streams().way(envelope.from, envelope.to);
-                let next = way.and_then(Way::head);
-                matches!(next, Some(Item::Message(message)) if *message == envelope.message)
+                let next = way.and_then(StreamQueue::head);
+                matches!(next, Some(StreamItem::Message(message)) if *message == envelope.message)
             }
         };
         if !under_way {
@@ -284,7 +289,7 @@ impl<P: Protocol> World<P> {
         envelope: &Envelope<P::Message>,
         message: P::Message,
         crash_after: Option<u16>,
-    ) -> Result<Outcome<P>, NotEnabled> {
+    ) -> Result<StepOutcome<P>, NotEnabled> {
         self.can_deliver(envelope)?;
         let network = Arc::make_mut(&mut self.network);
         match P::channel(&envelope.message) {
@@ -294,37 +299,37 @@ impl<P: Protocol> World<P> {
         Ok(self.handle(envelope.to, Input::Deliver { from: envelope.from, message }, crash_after))
     }
 
-    fn in_bag(
+    fn change_bag(
         &mut self,
         envelope: &Envelope<P::Message>,
         change: impl FnOnce(&mut Network<P::Message>, &Envelope<P::Message>),
-    ) -> Result<Outcome<P>, NotEnabled> {
+    ) -> Result<StepOutcome<P>, NotEnabled> {
         if !self.network.contains(envelope) || self.network.kind() == NetworkKind::Set {
             return Err(NotEnabled::NoSuchMessage);
         }
         change(Arc::make_mut(&mut self.network), envelope);
-        Ok(Outcome::default())
+        Ok(StepOutcome::default())
     }
 
-    fn restart(&mut self, id: NodeId, wiped: bool) -> Result<Outcome<P>, NotEnabled> {
-        let place = self.place(id).ok_or(NotEnabled::NoSuchNode(id))?;
+    fn restart(&mut self, id: NodeId, wiped: bool) -> Result<StepOutcome<P>, NotEnabled> {
+        let place = self.host(id).ok_or(NotEnabled::NoSuchNode(id))?;
         if place.running.is_some() {
             return Err(NotEnabled::NodeUp(id));
         }
-        let place = self.place_of(id);
-        let outcome = Arc::make_mut(&mut self.places[place]).restart(id, &self.config, wiped);
-        if !self.deceived {
-            self.places[place].assert_beliefs(id, &self.config);
+        let place = self.host_index(id);
+        let outcome = Arc::make_mut(&mut self.hosts[place]).restart(id, &self.config, wiped);
+        if !self.forgery_delivered {
+            self.hosts[place].assert_invariants(id, &self.config);
         }
         if wiped && !id.is_client() {
-            self.look_for_lost(None);
+            self.detect_lost_entry(None);
         }
-        Ok(self.tell(id, outcome))
+        Ok(self.publish_effects(id, outcome))
     }
 
-    fn rewire(&mut self, from: NodeId, to: NodeId, cut: bool) -> Result<Outcome<P>, NotEnabled> {
+    fn rewire(&mut self, from: NodeId, to: NodeId, cut: bool) -> Result<StepOutcome<P>, NotEnabled> {
         for id in [from, to] {
-            self.place(id).ok_or(NotEnabled::NoSuchNode(id))?;
+            self.host(id).ok_or(NotEnabled::NoSuchNode(id))?;
         }
         if from == to {
             return Err(NotEnabled::SelfLink(from));
@@ -333,48 +338,48 @@ impl<P: Protocol> World<P> {
         match cut {
             true if !cuts.insert((from, to)) => Err(NotEnabled::LinkCut(from, to)),
             false if !cuts.remove(&(from, to)) => Err(NotEnabled::LinkWhole(from, to)),
-            _ => Ok(Outcome::default()),
+            _ => Ok(StepOutcome::default()),
         }
     }
 
-    fn notice(&mut self, from: NodeId, to: NodeId, crash_after: Option<u16>) -> Result<Outcome<P>, NotEnabled> {
+    fn notice(&mut self, from: NodeId, to: NodeId, crash_after: Option<u16>) -> Result<StepOutcome<P>, NotEnabled> {
         self.running(to)?;
-        if self.network.streams().way(from, to).and_then(Way::head) != Some(&Item::Closed) {
+        if self.network.streams().way(from, to).and_then(StreamQueue::head) != Some(&StreamItem::Closed) {
             return Err(NotEnabled::NothingToNotice(from, to));
         }
         Arc::make_mut(&mut self.network).streams.arrive(from, to);
         Ok(self.handle(to, Input::Closed { peer: from }, crash_after))
     }
 
-    fn break_stream(&mut self, one: NodeId, other: NodeId) -> Result<Outcome<P>, NotEnabled> {
+    fn break_stream(&mut self, one: NodeId, other: NodeId) -> Result<StepOutcome<P>, NotEnabled> {
         if !self.network.streams().can_break(one, other) {
             return Err(NotEnabled::NotConnected(one, other));
         }
         Arc::make_mut(&mut self.network).streams.with_both(one, other, break_both);
-        Ok(Outcome::default())
+        Ok(StepOutcome::default())
     }
 
     /// Closes the connections of a crashed node.
-    fn hang_up(&mut self, id: NodeId) {
+    fn close_connections(&mut self, id: NodeId) {
         if !self.network.streams().is_empty() {
             Arc::make_mut(&mut self.network).streams.crash(id);
         }
     }
 
-    fn handle(&mut self, id: NodeId, input: Input<P>, crash_after: Option<u16>) -> Outcome<P> {
-        let place = self.place_of(id);
-        let outcome = Arc::make_mut(&mut self.places[place]).handle(id, &self.config, input, crash_after);
-        if !self.deceived {
-            self.places[place].assert_beliefs(id, &self.config);
+    fn handle(&mut self, id: NodeId, input: Input<P>, crash_after: Option<u16>) -> StepOutcome<P> {
+        let place = self.host_index(id);
+        let outcome = Arc::make_mut(&mut self.hosts[place]).handle(id, &self.config, input, crash_after);
+        if !self.forgery_delivered {
+            self.hosts[place].assert_invariants(id, &self.config);
         }
-        self.tell(id, outcome)
+        self.publish_effects(id, outcome)
     }
 
     /// Applies a node's effects to the network and the ledger.
-    fn tell(&mut self, id: NodeId, mut outcome: Outcome<P>) -> Outcome<P> {
+    fn publish_effects(&mut self, id: NodeId, mut outcome: StepOutcome<P>) -> StepOutcome<P> {
         for performed in &mut outcome.performed {
-            if Ledger::concerns(&performed.effect) {
-                Arc::make_mut(&mut self.ledger).hear(id, &performed.effect);
+            if Ledger::is_affected_by(&performed.effect) {
+                Arc::make_mut(&mut self.ledger).record_effect(id, &performed.effect);
             }
             if let Effect::Close { peer } = &performed.effect {
                 Arc::make_mut(&mut self.network).streams.with_both(id, *peer, close);
@@ -384,25 +389,25 @@ impl<P: Protocol> World<P> {
             match P::channel(&envelope.message) {
                 Channel::Datagram => network.insert(&envelope),
                 Channel::Stream => {
-                    let sent = |out: &mut Way<_>, back: &mut Way<_>| send(out, back, envelope.message);
+                    let sent = |out: &mut StreamQueue<_>, back: &mut StreamQueue<_>| send(out, back, envelope.message);
                     performed.vanished = !network.streams.with_both(id, envelope.to, sent);
                 }
             }
         }
         if let Some(known) = outcome.performed.iter().find_map(|performed| P::leads_with(&performed.effect)) {
-            self.look_for_lost(Some((id, known)));
+            self.detect_lost_entry(Some((id, known)));
         }
         if outcome.crashed_after.is_some() {
-            self.hang_up(id);
+            self.close_connections(id);
         }
         outcome
     }
 
     /// Records in the ledger if an acknowledged entry has been lost.
-    fn look_for_lost(&mut self, lead: Option<(NodeId, Slot)>) {
-        let disk = |id: NodeId| &self.places[self.place_of(id)].disk;
-        if let Some(lost) = lost::<P>(&self.config, &self.ledger, lead, disk) {
-            Arc::make_mut(&mut self.ledger).lose(lost);
+    fn detect_lost_entry(&mut self, lead: Option<(NodeId, Slot)>) {
+        let disk = |id: NodeId| &self.hosts[self.host_index(id)].disk;
+        if let Some(lost) = find_lost_entry::<P>(&self.config, &self.ledger, lead, disk) {
+            Arc::make_mut(&mut self.ledger).record_loss(lost);
         }
     }
 }
@@ -410,11 +415,11 @@ impl<P: Protocol> World<P> {
 impl<P: Protocol> Canonical for World<P> {
     /// Encodes the hosts in node order, then the network, the cut network links and the ledger.
     fn project(&self, out: &mut Projection) {
-        out.all(self.places.iter().map(|place| &**place));
+        out.all(self.hosts.iter().map(|place| &**place));
         self.network.project(out);
         out.all(self.cuts.iter().copied());
         self.ledger.project(out);
-        if self.deceived {
+        if self.forgery_delivered {
             out.u8(1);
         }
     }

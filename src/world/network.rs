@@ -1,7 +1,7 @@
 //! The messages in flight between nodes.
 
 use super::Streams;
-use crate::protocol::{Canonical, ChunkedMap, NodeId, Projection, Renamed, Renaming};
+use crate::protocol::{Canonical, ChunkedMap, NodeId, Projection, Relabeling, Renamed};
 
 /// A message with its sender and receiver.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -12,7 +12,7 @@ pub struct Envelope<M> {
 }
 
 impl<M: Renamed> Renamed for Envelope<M> {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self {
             from: self.from.renamed(renaming),
             to: self.to.renamed(renaming),
@@ -22,7 +22,7 @@ impl<M: Renamed> Renamed for Envelope<M> {
 }
 
 impl<M: Renamed + Ord + Clone> Renamed for Network<M> {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         let copies = self.copies.iter().map(|(envelope, count)| (envelope.renamed(renaming), *count));
         Self { kind: self.kind, copies: copies.collect(), streams: self.streams.renamed(renaming) }
     }

@@ -1,29 +1,29 @@
 //! One node and its disk. The result of an input depends only on this state, which lets the checker cache it.
 
-use super::{Outcome, Performed};
-use crate::protocol::{Canonical, Effect, Effects, Input, NodeId, Projection, Protocol, Renamed, Renaming, Set};
+use super::{Performed, StepOutcome};
+use crate::protocol::{Canonical, Effect, Effects, Input, NodeId, Projection, Protocol, Relabeling, Renamed, Set};
 
 /// The machine that runs a node: its disk and, while the node is up, its memory and timers.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Place<P: Protocol> {
+pub struct NodeHost<P: Protocol> {
     /// The state that survives a crash.
     pub disk: P::Durable,
     /// The volatile state, or `None` while the node is down.
-    pub running: Option<Running<P>>,
+    pub running: Option<VolatileState<P>>,
 }
 
 /// The state that a node loses in a crash.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Running<P: Protocol> {
+pub struct VolatileState<P: Protocol> {
     /// The node's memory.
     pub node: P,
     /// The armed timers.
     pub timers: Set<P::Timer>,
 }
 
-impl<P: Protocol> Place<P> {
+impl<P: Protocol> NodeHost<P> {
     /// Boots a node for the first time. The only effect allowed here is setting a timer.
-    pub fn first(id: NodeId, config: &P::Config) -> Self {
+    pub fn boot(id: NodeId, config: &P::Config) -> Self {
         let (disk, mut out) = (P::Durable::default(), Effects::default());
         let node = P::boot(id, config, &disk, &mut out);
         let mut timers = Set::default();
@@ -35,17 +35,17 @@ impl<P: Protocol> Place<P> {
                 other => debug_assert!(false, "the first boot may only set timers: {other:?}"),
             }
         }
-        Self { disk, running: Some(Running { node, timers }) }
+        Self { disk, running: Some(VolatileState { node, timers }) }
     }
 
     /// Restarts a node that is down. If `wiped` is set, the node starts with a blank disk.
-    pub fn restart(&mut self, id: NodeId, config: &P::Config, wiped: bool) -> Outcome<P> {
+    pub fn restart(&mut self, id: NodeId, config: &P::Config, wiped: bool) -> StepOutcome<P> {
         if wiped {
             self.disk = P::Durable::default();
         }
         let mut out = Effects::default();
         let node = P::boot(id, config, &self.disk, &mut out);
-        self.running = Some(Running { node, timers: Set::default() });
+        self.running = Some(VolatileState { node, timers: Set::default() });
         self.perform(id, config, out, None)
     }
 
@@ -53,8 +53,14 @@ impl<P: Protocol> Place<P> {
     ///
     /// With `crash_after`, the node crashes after that number of writes and sends to other nodes. Other effects do not
     /// count because they leave no trace after a crash.
-    pub fn handle(&mut self, id: NodeId, config: &P::Config, input: Input<P>, crash_after: Option<u16>) -> Outcome<P> {
-        let Some(running) = &mut self.running else { return Outcome::default() };
+    pub fn handle(
+        &mut self,
+        id: NodeId,
+        config: &P::Config,
+        input: Input<P>,
+        crash_after: Option<u16>,
+    ) -> StepOutcome<P> {
+        let Some(running) = &mut self.running else { return StepOutcome::default() };
         if let Input::Fire(timer) = &input {
             running.timers.remove(timer);
         }
@@ -65,11 +71,17 @@ impl<P: Protocol> Place<P> {
 
     /// Performs effects in order. The node handles a message to itself immediately, and the resulting effects run
     /// before the remaining ones.
-    fn perform(&mut self, id: NodeId, config: &P::Config, effects: Effects<P>, crash_after: Option<u16>) -> Outcome<P> {
+    fn perform(
+        &mut self,
+        id: NodeId,
+        config: &P::Config,
+        effects: Effects<P>,
+        crash_after: Option<u16>,
+    ) -> StepOutcome<P> {
         // A stack, with the next effect on top.
         let mut pending = effects.into_vec();
         pending.reverse();
-        let mut outcome = Outcome { performed: Vec::with_capacity(pending.len()), crashed_after: None };
+        let mut outcome = StepOutcome { performed: Vec::with_capacity(pending.len()), crashed_after: None };
         let mut lasting = 0;
         while let Some(effect) = pending.pop() {
             let to_itself = matches!(&effect, Effect::Send { to, .. } if *to == id);
@@ -90,7 +102,7 @@ impl<P: Protocol> Place<P> {
     }
 
     /// Checks the node's invariants if debug assertions are enabled.
-    pub fn assert_beliefs(&self, id: NodeId, config: &P::Config) {
+    pub fn assert_invariants(&self, id: NodeId, config: &P::Config) {
         if let Some(running) = &self.running {
             debug_assert_eq!(running.node.doubt(config), None, "{id} violates an invariant: {:?}", running.node);
         }
@@ -117,18 +129,18 @@ impl<P: Protocol> Place<P> {
     }
 }
 
-impl<P: Protocol> Renamed for Place<P> {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+impl<P: Protocol> Renamed for NodeHost<P> {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         let running = self.running.as_ref();
         Self {
             disk: self.disk.renamed(renaming),
             running: running
-                .map(|running| Running { node: running.node.renamed(renaming), timers: running.timers.clone() }),
+                .map(|running| VolatileState { node: running.node.renamed(renaming), timers: running.timers.clone() }),
         }
     }
 }
 
-impl<P: Protocol> Canonical for Place<P> {
+impl<P: Protocol> Canonical for NodeHost<P> {
     fn project(&self, out: &mut Projection) {
         self.disk.project(out);
         out.u8(u8::from(self.running.is_some()));

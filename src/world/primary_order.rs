@@ -71,19 +71,19 @@ impl PrimaryOrder {
     }
 
     /// Checks the property in all slots and returns the first violation.
-    pub fn judge(self, facts: &Broadcasts, voters: u8) -> Option<Disorder> {
-        (0..facts.end().max(1)).find_map(|slot| self.judge_at(slot, facts, voters))
+    pub fn check(self, facts: &Broadcasts, voters: u8) -> Option<OrderViolation> {
+        (0..facts.end().max(1)).find_map(|slot| self.check_slot(slot, facts, voters))
     }
 
     /// Checks the property in one slot. Properties of whole epochs are checked in slot 0.
-    pub fn judge_at(self, slot: u64, facts: &Broadcasts, voters: u8) -> Option<Disorder> {
+    pub fn check_slot(self, slot: u64, facts: &Broadcasts, voters: u8) -> Option<OrderViolation> {
         match self {
             PrimaryOrder::Integrity => integrity(slot, facts),
             PrimaryOrder::TotalOrder => {
-                two_at_a_place(slot, facts).filter(|disorder| matches!(disorder, Disorder::Reordered(..)))
+                conflict_in_slot(slot, facts).filter(|disorder| matches!(disorder, OrderViolation::Reordered(..)))
             }
             PrimaryOrder::Agreement => {
-                two_at_a_place(slot, facts).filter(|disorder| matches!(disorder, Disorder::Diverged(..)))
+                conflict_in_slot(slot, facts).filter(|disorder| matches!(disorder, OrderViolation::Diverged(..)))
             }
             PrimaryOrder::LocalPrimaryOrder => local_primary_order(slot, facts),
             PrimaryOrder::GlobalPrimaryOrder => global_primary_order(slot, facts),
@@ -98,7 +98,7 @@ impl PrimaryOrder {
 
 /// Evidence that an atomic broadcast property is violated.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Disorder {
+pub enum OrderViolation {
     /// The transaction was delivered but never broadcast.
     NeverBroadcast(Delivered),
     /// Two transactions share a slot, and one of the servers delivers the other transaction in a different slot.
@@ -133,52 +133,52 @@ pub enum Disorder {
 }
 
 /// English text for programs and tests. The page uses its own translations.
-impl fmt::Display for Disorder {
+impl fmt::Display for OrderViolation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Disorder::NeverBroadcast(one) => write!(f, "{one}, which was never broadcast"),
-            Disorder::Reordered(one, other) => write!(f, "{one}, and {other}: in two orders"),
-            Disorder::Diverged(one, other) => write!(f, "{one}, and {other}"),
-            Disorder::WithoutPredecessor(one, missed) => write!(f, "{one}, and not {missed} before it"),
-            Disorder::EpochsReversed(one, other) => write!(f, "{one}, and then {other}"),
-            Disorder::NotDelivered { broadcast, primary, delivered, missed } => {
+            OrderViolation::NeverBroadcast(one) => write!(f, "{one}, which was never broadcast"),
+            OrderViolation::Reordered(one, other) => write!(f, "{one}, and {other}: in two orders"),
+            OrderViolation::Diverged(one, other) => write!(f, "{one}, and {other}"),
+            OrderViolation::WithoutPredecessor(one, missed) => write!(f, "{one}, and not {missed} before it"),
+            OrderViolation::EpochsReversed(one, other) => write!(f, "{one}, and then {other}"),
+            OrderViolation::NotDelivered { broadcast, primary, delivered, missed } => {
                 write!(f, "{primary} broadcast {broadcast} having delivered {delivered}, while {missed}")
             }
-            Disorder::TwoPrimaries(epoch, one, other) if one == other => {
+            OrderViolation::TwoPrimaries(epoch, one, other) if one == other => {
                 write!(f, "{one} became the primary of epoch {epoch} twice")
             }
-            Disorder::TwoPrimaries(epoch, one, other) => {
+            OrderViolation::TwoPrimaries(epoch, one, other) => {
                 write!(f, "{one} and {other} both are the primary of epoch {epoch}")
             }
-            Disorder::NoQuorum(one, servers) => write!(f, "{one}, which only {} of them have", servers.len()),
-            Disorder::DoneTwice(one, other) => write!(f, "{one}, and {other}: twice the same"),
-            Disorder::Overwritten(one, other) => write!(f, "{one} and tells its client, but {other}"),
-            Disorder::Forgotten(one, later) => write!(
+            OrderViolation::NoQuorum(one, servers) => write!(f, "{one}, which only {} of them have", servers.len()),
+            OrderViolation::DoneTwice(one, other) => write!(f, "{one}, and {other}: twice the same"),
+            OrderViolation::Overwritten(one, other) => write!(f, "{one} and tells its client, but {other}"),
+            OrderViolation::Forgotten(one, later) => write!(
                 f,
                 "{one} and tells its client, but {} became the primary of epoch {} with {} transactions",
                 later.primary, later.epoch, later.history
             ),
-            Disorder::Lost(one, Some(leader)) => {
+            OrderViolation::Lost(one, Some(leader)) => {
                 write!(f, "{one} and tells its client, but {leader} leads a quorum without it")
             }
-            Disorder::Lost(one, None) => write!(f, "{one} and tells its client, but no disk has it any more"),
+            OrderViolation::Lost(one, None) => write!(f, "{one} and tells its client, but no disk has it any more"),
         }
     }
 }
 
 /// Returns the server's recorded deliveries in a slot.
-fn at(facts: &Broadcasts, server: NodeId, slot: Option<u64>) -> impl Iterator<Item = &Delivered> {
+fn deliveries_at(facts: &Broadcasts, server: NodeId, slot: Option<u64>) -> impl Iterator<Item = &Delivered> {
     let here = slot.into_iter().flat_map(|slot| facts.delivered().of(slot));
     here.filter(move |delivered| delivered.server == server)
 }
 
-fn integrity(slot: u64, facts: &Broadcasts) -> Option<Disorder> {
+fn integrity(slot: u64, facts: &Broadcasts) -> Option<OrderViolation> {
     let mut here = facts.delivered().of(slot);
-    here.find(|delivered| !facts.is_broadcast(&delivered.transaction)).cloned().map(Disorder::NeverBroadcast)
+    here.find(|delivered| !facts.is_broadcast(&delivered.transaction)).cloned().map(OrderViolation::NeverBroadcast)
 }
 
 /// Finds two different transactions in one slot and classifies them as reordered or diverged.
-fn two_at_a_place(slot: u64, facts: &Broadcasts) -> Option<Disorder> {
+fn conflict_in_slot(slot: u64, facts: &Broadcasts) -> Option<OrderViolation> {
     let one = facts.delivered().of(slot).next()?;
     let other = facts.delivered().of(slot).find(|other| other.transaction != one.transaction)?;
     let delivers = |server: NodeId, what: &Delivered| {
@@ -186,90 +186,90 @@ fn two_at_a_place(slot: u64, facts: &Broadcasts) -> Option<Disorder> {
         all.any(|delivered| delivered.server == server && delivered.transaction == what.transaction)
     };
     let reordered = one.server != other.server && (delivers(one.server, other) || delivers(other.server, one));
-    let disorder = if reordered { Disorder::Reordered } else { Disorder::Diverged };
+    let disorder = if reordered { OrderViolation::Reordered } else { OrderViolation::Diverged };
     Some(disorder(one.clone(), other.clone()))
 }
 
-fn local_primary_order(slot: u64, facts: &Broadcasts) -> Option<Disorder> {
+fn local_primary_order(slot: u64, facts: &Broadcasts) -> Option<OrderViolation> {
     for delivered in facts.delivered().of(slot).filter(|delivered| delivered.transaction.counter > 1) {
         // Search backwards for the predecessor, stopping at a gap in the server's deliveries.
         let mut slot = delivered.place.checked_sub(1);
         let (epoch, before) = (delivered.transaction.epoch, delivered.transaction.counter - 1);
         let is_predecessor =
             |other: &Delivered| (other.transaction.epoch, other.transaction.counter) == (epoch, before);
-        while at(facts, delivered.server, slot).next().is_some()
-            && !at(facts, delivered.server, slot).any(is_predecessor)
+        while deliveries_at(facts, delivered.server, slot).next().is_some()
+            && !deliveries_at(facts, delivered.server, slot).any(is_predecessor)
         {
             slot = slot.and_then(|slot| slot.checked_sub(1));
         }
         if slot.is_none()
             && let Some(missed) = facts.broadcast_as(epoch, before).next()
         {
-            return Some(Disorder::WithoutPredecessor(delivered.clone(), missed.clone()));
+            return Some(OrderViolation::WithoutPredecessor(delivered.clone(), missed.clone()));
         }
     }
     None
 }
 
-fn global_primary_order(slot: u64, facts: &Broadcasts) -> Option<Disorder> {
+fn global_primary_order(slot: u64, facts: &Broadcasts) -> Option<OrderViolation> {
     facts.delivered().of(slot).find_map(|delivered| {
-        let mut before = at(facts, delivered.server, slot.checked_sub(1));
+        let mut before = deliveries_at(facts, delivered.server, slot.checked_sub(1));
         let above = before.find(|before| before.transaction.epoch > delivered.transaction.epoch)?;
-        Some(Disorder::EpochsReversed(above.clone(), delivered.clone()))
+        Some(OrderViolation::EpochsReversed(above.clone(), delivered.clone()))
     })
 }
 
 /// Only each primary's first broadcast needs checking, because its delivered count is lowest then.
-fn primary_integrity(slot: u64, facts: &Broadcasts) -> Option<Disorder> {
+fn primary_integrity(slot: u64, facts: &Broadcasts) -> Option<OrderViolation> {
     facts.delivered().of(slot).find_map(|missed| {
-        let mut above = facts.firsts_above(missed.transaction.epoch);
+        let mut above = facts.first_broadcasts_after(missed.transaction.epoch);
         let Broadcast { transaction, primary, delivered } = above.find(|first| first.delivered <= slot)?.clone();
-        Some(Disorder::NotDelivered { broadcast: transaction, primary, delivered, missed: missed.clone() })
+        Some(OrderViolation::NotDelivered { broadcast: transaction, primary, delivered, missed: missed.clone() })
     })
 }
 
-fn one_primary(facts: &Broadcasts) -> Option<Disorder> {
+fn one_primary(facts: &Broadcasts) -> Option<OrderViolation> {
     if let Some((epoch, primary)) = facts.established_again().next() {
-        return Some(Disorder::TwoPrimaries(*epoch, *primary, *primary));
+        return Some(OrderViolation::TwoPrimaries(*epoch, *primary, *primary));
     }
     let mut primaries = facts.primaries();
     primaries.sort_unstable();
     primaries.dedup();
     let pair = primaries.windows(2).find(|pair| pair[0].0 == pair[1].0)?;
-    Some(Disorder::TwoPrimaries(pair[0].0, pair[0].1, pair[1].1))
+    Some(OrderViolation::TwoPrimaries(pair[0].0, pair[0].1, pair[1].1))
 }
 
-fn quorum_logged(slot: u64, facts: &Broadcasts, voters: u8) -> Option<Disorder> {
+fn quorum_logged(slot: u64, facts: &Broadcasts, voters: u8) -> Option<OrderViolation> {
     facts.delivered().of(slot).find_map(|delivered| {
         let mut logged = facts.logged_by(&delivered.transaction);
         logged.retain(|server| !server.is_client() && server.number() <= voters);
         let too_few = logged.len() < usize::from(majority(voters));
-        too_few.then(|| Disorder::NoQuorum(delivered.clone(), logged))
+        too_few.then(|| OrderViolation::NoQuorum(delivered.clone(), logged))
     })
 }
 
-fn done_once(slot: u64, facts: &Broadcasts) -> Option<Disorder> {
+fn done_once(slot: u64, facts: &Broadcasts) -> Option<OrderViolation> {
     facts.delivered().of(slot).filter(|delivered| delivered.done).find_map(|delivered| {
         let value = &delivered.transaction.value;
-        let first = facts.done_at(delivered.server, value).find(|other| *other != slot)?;
+        let first = facts.executed_slots(delivered.server, value).find(|other| *other != slot)?;
         let is_same = |other: &&Delivered| other.done && other.transaction.value == *value;
-        let other = at(facts, delivered.server, Some(first)).find(is_same)?;
+        let other = deliveries_at(facts, delivered.server, Some(first)).find(is_same)?;
         let (one, two) = if first < slot { (other, delivered) } else { (delivered, other) };
-        Some(Disorder::DoneTwice(one.clone(), two.clone()))
+        Some(OrderViolation::DoneTwice(one.clone(), two.clone()))
     })
 }
 
-fn answered_kept(slot: u64, facts: &Broadcasts) -> Option<Disorder> {
+fn answered_kept(slot: u64, facts: &Broadcasts) -> Option<OrderViolation> {
     facts.answered().of(slot).find_map(|answered| {
         let other = facts.delivered().of(slot).find(|other| other.transaction != answered.transaction);
         if let Some(other) = other {
-            return Some(Disorder::Overwritten(answered.clone(), other.clone()));
+            return Some(OrderViolation::Overwritten(answered.clone(), other.clone()));
         }
         let shorter = |later: &&Established| later.epoch > answered.transaction.epoch && later.history <= slot;
         if let Some(later) = facts.established().find(shorter) {
-            return Some(Disorder::Forgotten(answered.clone(), *later));
+            return Some(OrderViolation::Forgotten(answered.clone(), *later));
         }
         let lost = facts.lost().find(|lost| lost.place == slot)?;
-        Some(Disorder::Lost(answered.clone(), lost.leader))
+        Some(OrderViolation::Lost(answered.clone(), lost.leader))
     })
 }

@@ -1,7 +1,10 @@
 //! The safety properties, checked on the ledger. Properties of votes follow Lamport's `Voting.tla` in the TLA+
-//! Examples. [`PrimaryOrder`] follows the Zab paper, and [`Promise`] covers ZooKeeper's session guarantees.
+//! Examples. [`PrimaryOrder`] follows the Zab paper, and [`SessionGuarantee`] covers ZooKeeper's session guarantees.
 
-use super::{Broken, CastVote, Delivered, Disorder, Electorate, Learned, Ledger, PrimaryOrder, Promise, Read};
+use super::{
+    CastVote, Delivered, Electorate, LearnedValue, Ledger, LocalRead, OrderViolation, PrimaryOrder, SessionGuarantee,
+    SessionViolation,
+};
 use crate::protocol::{Ballot, Map, NodeId, ProtocolName, Quorums, Slot, Vote};
 
 /// An invariant that must hold in every state.
@@ -33,7 +36,7 @@ pub enum Property {
     /// and incorrect snapshots.
     EqualStates,
     /// A ZooKeeper session guarantee.
-    Session(Promise),
+    Session(SessionGuarantee),
 }
 
 impl Property {
@@ -90,8 +93,11 @@ impl Property {
         let mut index = 0;
         while index < all.len() {
             let of_zab = Self::ZAB.len();
-            all[index] =
-                if index < of_zab { Self::ZAB[index] } else { Property::Session(Promise::ALL[index - of_zab]) };
+            all[index] = if index < of_zab {
+                Self::ZAB[index]
+            } else {
+                Property::Session(SessionGuarantee::ALL[index - of_zab])
+            };
             index += 1;
         }
         all
@@ -110,7 +116,7 @@ impl Property {
     pub fn all() -> impl Iterator<Item = Property> + Clone {
         let of_logs =
             Self::LOG.into_iter().filter(|property| !Self::VOTES.contains(property) && !Self::ORDER.contains(property));
-        let of_sessions = Promise::ALL.into_iter().map(Property::Session);
+        let of_sessions = SessionGuarantee::ALL.into_iter().map(Property::Session);
         Self::VOTES.into_iter().chain(Self::ORDER).chain(of_logs).chain(of_sessions)
     }
 
@@ -136,35 +142,35 @@ impl Property {
     }
 
     /// Checks the property in all slots and returns the first violation.
-    pub fn judge(self, ledger: &Ledger, quorums: Quorums, acceptor_count: u8) -> Option<Breach> {
+    pub fn check(self, ledger: &Ledger, quorums: Quorums, acceptor_count: u8) -> Option<Violation> {
         // Always check slot 0, which also covers the properties that have no slot.
-        (0..ledger.end().max(1)).find_map(|slot| self.judge_slot(slot, ledger, quorums, acceptor_count))
+        (0..ledger.end().max(1)).find_map(|slot| self.check_slot(slot, ledger, quorums, acceptor_count))
     }
 
     /// Checks the property in one slot. Properties of votes treat each slot separately. A property of deliveries that
     /// spans several slots is checked in each of them.
-    pub fn judge_slot(self, slot: Slot, ledger: &Ledger, quorums: Quorums, acceptor_count: u8) -> Option<Breach> {
+    pub fn check_slot(self, slot: Slot, ledger: &Ledger, quorums: Quorums, acceptor_count: u8) -> Option<Violation> {
         match self {
             Property::Agreement => agreement(slot, ledger, quorums),
             Property::Validity => validity(slot, ledger, quorums),
             Property::OneValuePerBallot => one_value_per_ballot(slot, ledger),
             Property::VotesSafe => votes_safe(slot, ledger, quorums, acceptor_count),
             Property::LearnedChosen => learned_chosen(slot, ledger, quorums),
-            Property::Order(order) => order.judge_at(slot, ledger.broadcasts(), acceptor_count).map(Breach::Order),
+            Property::Order(order) => order.check_slot(slot, ledger.broadcasts(), acceptor_count).map(Violation::Order),
             Property::NothingSkipped => nothing_skipped(slot, ledger),
             Property::FreshReads => fresh_reads(slot, ledger),
             Property::EqualStates => {
-                let servers = ledger.broadcasts().parted(slot)?;
-                Some(Breach::TwoStates { place: slot, servers })
+                let servers = ledger.broadcasts().diverged_at(slot)?;
+                Some(Violation::TwoStates { place: slot, servers })
             }
-            Property::Session(promise) => promise.judge_at(slot, ledger).map(Breach::Promise),
+            Property::Session(promise) => promise.check_slot(slot, ledger).map(Violation::Promise),
         }
     }
 }
 
 /// Evidence that a property is violated.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Breach {
+pub enum Violation {
     /// Two different values are chosen in one slot.
     TwoChosen(Chosen, Chosen),
     /// A value is chosen that no client requested.
@@ -183,22 +189,22 @@ pub enum Breach {
     },
     /// A node has learned a value that is not chosen.
     NotChosen {
-        learned: Learned,
+        learned: LearnedValue,
         /// All votes for the value. They form no quorum in any single ballot.
         votes: Vec<CastVote>,
     },
     /// A property of atomic broadcast is violated.
-    Order(Disorder),
+    Order(OrderViolation),
     /// The server executed this entry without the previous one.
     Skipped(Delivered),
     /// A read returned an outdated state.
     Stale {
-        read: Read,
+        read: LocalRead,
         /// The number of entries that the read had to reflect, given the replies sent before it was requested.
         told: Slot,
     },
     /// A session guarantee is violated.
-    Promise(Broken),
+    Promise(SessionViolation),
     /// The states of two servers diverge in this slot. Both may be the same server, if it replayed its log.
     TwoStates {
         /// The slot in which the states diverge.
@@ -226,50 +232,50 @@ pub fn chosen_in(slot: Slot, ledger: &Ledger, quorums: Quorums) -> Vec<Chosen> {
     ledger.electorate(slot, quorums).chosen(ledger.votes().of(slot))
 }
 
-fn agreement(slot: Slot, ledger: &Ledger, quorums: Quorums) -> Option<Breach> {
+fn agreement(slot: Slot, ledger: &Ledger, quorums: Quorums) -> Option<Violation> {
     let all = chosen_in(slot, ledger, quorums);
     all.windows(2)
         .find(|pair| pair[0].vote.value != pair[1].vote.value)
-        .map(|pair| Breach::TwoChosen(pair[0].clone(), pair[1].clone()))
+        .map(|pair| Violation::TwoChosen(pair[0].clone(), pair[1].clone()))
 }
 
-fn validity(slot: Slot, ledger: &Ledger, quorums: Quorums) -> Option<Breach> {
+fn validity(slot: Slot, ledger: &Ledger, quorums: Quorums) -> Option<Violation> {
     let all = chosen_in(slot, ledger, quorums);
-    all.into_iter().find(|chosen| !ledger.is_asked(&chosen.vote.value)).map(Breach::NeverAsked)
+    all.into_iter().find(|chosen| !ledger.is_asked(&chosen.vote.value)).map(Violation::NeverAsked)
 }
 
-fn one_value_per_ballot(slot: Slot, ledger: &Ledger) -> Option<Breach> {
+fn one_value_per_ballot(slot: Slot, ledger: &Ledger) -> Option<Violation> {
     let votes = ledger.votes().of(slot);
     let differ = |(one, other): &(&CastVote, &CastVote)| {
         one.vote.ballot == other.vote.ballot && one.vote.value != other.vote.value
     };
     let (one, other) = votes.clone().zip(votes.skip(1)).find(differ)?;
-    Some(Breach::TwoValues(one.clone(), other.clone()))
+    Some(Violation::TwoValues(one.clone(), other.clone()))
 }
 
-fn learned_chosen(slot: Slot, ledger: &Ledger, quorums: Quorums) -> Option<Breach> {
+fn learned_chosen(slot: Slot, ledger: &Ledger, quorums: Quorums) -> Option<Violation> {
     let all = chosen_in(slot, ledger, quorums);
-    let is_chosen = |learned: &Learned| all.iter().any(|one| one.vote.value == learned.value);
+    let is_chosen = |learned: &LearnedValue| all.iter().any(|one| one.vote.value == learned.value);
     let learned = ledger.learned().of(slot).find(|learned| !is_chosen(learned))?;
     let votes = ledger.votes().of(slot).filter(|cast| cast.vote.value == learned.value);
-    Some(Breach::NotChosen { learned: learned.clone(), votes: votes.cloned().collect() })
+    Some(Violation::NotChosen { learned: learned.clone(), votes: votes.cloned().collect() })
 }
 
-fn nothing_skipped(slot: Slot, ledger: &Ledger) -> Option<Breach> {
+fn nothing_skipped(slot: Slot, ledger: &Ledger) -> Option<Violation> {
     let facts = ledger.broadcasts();
     let mut here = facts.delivered().of(slot);
-    here.find(|delivered| !facts.has_come_to(delivered.server, slot)).cloned().map(Breach::Skipped)
+    here.find(|delivered| !facts.has_reached(delivered.server, slot)).cloned().map(Violation::Skipped)
 }
 
-fn fresh_reads(slot: Slot, ledger: &Ledger) -> Option<Breach> {
+fn fresh_reads(slot: Slot, ledger: &Ledger) -> Option<Violation> {
     let read = ledger.reads().stale(slot, ledger.broadcasts())?;
-    Some(Breach::Stale { told: ledger.reads().has_to_know(&read.value), read })
+    Some(Violation::Stale { told: ledger.reads().required_entries(&read.value), read })
 }
 
 /// Checks that every vote is `SafeAt` its ballot, which requires `NoneOtherChoosableAt` for every lower ballot `c`.
 /// That holds if each member of some quorum either voted for the same value in `c`, or promised a higher ballot without
 /// voting in `c`.
-fn votes_safe(slot: Slot, ledger: &Ledger, quorums: Quorums, acceptor_count: u8) -> Option<Breach> {
+fn votes_safe(slot: Slot, ledger: &Ledger, quorums: Quorums, acceptor_count: u8) -> Option<Violation> {
     let mut by_ballot = ByBallot::new_vec();
     let electorate = ledger.electorate(slot, quorums);
     for cast in ledger.votes().of(slot) {
@@ -281,7 +287,7 @@ fn votes_safe(slot: Slot, ledger: &Ledger, quorums: Quorums, acceptor_count: u8)
             continue;
         }
         judged = Some(&cast.vote);
-        for below in ballots_to_judge(&by_ballot, cast, acceptor_count) {
+        for below in ballots_to_check(&by_ballot, cast, acceptor_count) {
             let there = by_ballot.get(&below).map_or(&[][..], Vec::as_slice);
             if let Some(breach) = other_choosable(ledger, &electorate, acceptor_count, cast, below, there) {
                 return Some(breach);
@@ -296,7 +302,7 @@ type ByBallot<'a> = Map<Ballot, Vec<&'a CastVote>>;
 
 /// Returns the lower ballots to check: all that have votes, and the highest without votes. A ballot without votes only
 /// requires that a quorum has promised a higher one, so the highest covers the rest.
-fn ballots_to_judge(by_ballot: &ByBallot<'_>, cast: &CastVote, acceptor_count: u8) -> Vec<Ballot> {
+fn ballots_to_check(by_ballot: &ByBallot<'_>, cast: &CastVote, acceptor_count: u8) -> Vec<Ballot> {
     let mut ballots: Vec<_> = by_ballot.keys().filter(|ballot| **ballot < cast.vote.ballot).copied().collect();
     let mut unvoted = cast.vote.ballot.below(acceptor_count);
     while let Some(ballot) = unvoted.filter(|ballot| by_ballot.contains_key(ballot)) {
@@ -313,7 +319,7 @@ fn other_choosable(
     cast: &CastVote,
     below: Ballot,
     there: &[&CastVote],
-) -> Option<Breach> {
+) -> Option<Violation> {
     let mut blocked = 0_u8;
     let mut undecided = Vec::new();
     for acceptor in NodeId::all(node_count).filter(|acceptor| electorate.has(*acceptor)) {
@@ -332,5 +338,10 @@ fn other_choosable(
         return None;
     }
     let others = there.iter().filter(|vote| vote.vote.value != cast.vote.value);
-    Some(Breach::Unsafe { vote: cast.clone(), below, others: others.map(|vote| (*vote).clone()).collect(), undecided })
+    Some(Violation::Unsafe {
+        vote: cast.clone(),
+        below,
+        others: others.map(|vote| (*vote).clone()).collect(),
+        undecided,
+    })
 }

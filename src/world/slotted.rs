@@ -1,6 +1,6 @@
 //! A set of facts indexed by slot.
 
-use crate::protocol::{Growing, Renamed, Renaming, Set, Slot};
+use crate::protocol::{PersistentVec, Relabeling, Renamed, Set, Slot};
 use std::sync::Arc;
 
 /// A fact about a slot.
@@ -10,18 +10,18 @@ pub trait OfSlot {
 
 /// A sorted, grow-only set of facts. Cloning, and access to recent slots, take constant time.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Slotted<T> {
-    slots: Growing<Arc<Set<T>>>,
+pub struct SlotSet<T> {
+    slots: PersistentVec<Arc<Set<T>>>,
     len: usize,
 }
 
-impl<T> Default for Slotted<T> {
+impl<T> Default for SlotSet<T> {
     fn default() -> Self {
-        Self { slots: Growing::default(), len: 0 }
+        Self { slots: PersistentVec::default(), len: 0 }
     }
 }
 
-impl<T: OfSlot + Ord + Clone> Slotted<T> {
+impl<T: OfSlot + Ord + Clone> SlotSet<T> {
     pub fn insert(&mut self, fact: T) {
         let index = index_of(fact.slot());
         while self.slots.len() <= index {
@@ -74,8 +74,8 @@ fn index_of(slot: Slot) -> usize {
     usize::try_from(slot).unwrap_or(usize::MAX)
 }
 
-impl<T: OfSlot + Ord + Clone + Renamed> Renamed for Slotted<T> {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+impl<T: OfSlot + Ord + Clone + Renamed> Renamed for SlotSet<T> {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         let mut renamed = Self::default();
         self.iter().for_each(|fact| renamed.insert(fact.renamed(renaming)));
         renamed

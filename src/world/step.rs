@@ -1,7 +1,7 @@
 //! The steps of a world and their outcomes.
 
 use super::Envelope;
-use crate::protocol::{Effect, NodeId, Protocol, Renamed, Renaming};
+use crate::protocol::{Effect, NodeId, Protocol, Relabeling, Renamed};
 
 /// An action, optionally interrupted by a crash of the node that handles it.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -52,7 +52,7 @@ pub enum Action<P: Protocol> {
 
 /// The result of a step.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Outcome<P: Protocol> {
+pub struct StepOutcome<P: Protocol> {
     /// The performed effects, in order. The effects of a message to the node itself directly follow its send.
     pub performed: Vec<Performed<P>>,
     /// If the node crashed during the step, the number of writes and sends that it completed.
@@ -91,7 +91,7 @@ impl<P: Protocol> Action<P> {
 }
 
 impl<P: Protocol> Renamed for Action<P> {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         let node = |node: &NodeId| node.renamed(renaming);
         match self {
             Action::Deliver(envelope) => Action::Deliver(envelope.renamed(renaming)),
@@ -114,7 +114,7 @@ impl<P: Protocol> Renamed for Action<P> {
 }
 
 impl<P: Protocol> Renamed for Step<P> {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self { action: self.action.renamed(renaming), crash_after: self.crash_after }
     }
 }
@@ -137,7 +137,7 @@ impl<P: Protocol> Performed<P> {
     }
 }
 
-impl<P: Protocol> Default for Outcome<P> {
+impl<P: Protocol> Default for StepOutcome<P> {
     fn default() -> Self {
         Self { performed: Vec::new(), crashed_after: None }
     }

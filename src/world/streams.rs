@@ -1,8 +1,8 @@
 //! TCP-like connections between pairs of nodes.
 //!
 //! A [`Stream`](crate::protocol::Channel::Stream) message uses the connection between its sender and receiver. Each
-//! direction is a queue, a [`Way`], that delivers in order and at most once. Only a *suffix* of the messages can be
-//! lost, and both ends find out: an [`Item::Closed`] is queued like a message and notifies the receiver when it reaches
+//! direction is a queue, a [`StreamQueue`], that delivers in order and at most once. Only a *suffix* of the messages can be
+//! lost, and both ends find out: an [`StreamItem::Closed`] is queued like a message and notifies the receiver when it reaches
 //! the head.
 //!
 //! - **Send:** the message is appended. If the sender has a pending `Closed`, the message is discarded instead.
@@ -20,13 +20,13 @@
 //! A break always loses the whole queue. This still covers every suffix, because a schedule can deliver any prefix
 //! before the break.
 
-use crate::protocol::{Canonical, Map, NodeId, Projection, Renamed, Renaming};
+use crate::protocol::{Canonical, Map, NodeId, Projection, Relabeling, Renamed};
 use rpds::QueueSync;
 use std::hash::Hash;
 
 /// An item in a connection's queue.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub enum Item<M> {
+pub enum StreamItem<M> {
     Message(M),
     /// A pending notification that the connection has closed.
     Closed,
@@ -34,8 +34,8 @@ pub enum Item<M> {
 
 /// One direction of a connection. Cloning takes constant time.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Way<M> {
-    items: QueueSync<Item<M>>,
+pub struct StreamQueue<M> {
+    items: QueueSync<StreamItem<M>>,
     /// The number of `Closed` items.
     closed: u32,
     /// Whether the last item is `Closed`.
@@ -44,15 +44,15 @@ pub struct Way<M> {
     open: bool,
 }
 
-impl<M> Default for Way<M> {
+impl<M> Default for StreamQueue<M> {
     fn default() -> Self {
         Self { items: QueueSync::new_sync(), closed: 0, ends_closed: false, open: false }
     }
 }
 
-impl<M: Clone> Way<M> {
+impl<M: Clone> StreamQueue<M> {
     /// Returns the queued items in delivery order.
-    pub fn items(&self) -> impl Iterator<Item = &Item<M>> {
+    pub fn items(&self) -> impl Iterator<Item = &StreamItem<M>> {
         self.items.iter()
     }
 
@@ -60,7 +60,7 @@ impl<M: Clone> Way<M> {
         self.items.len()
     }
 
-    pub fn head(&self) -> Option<&Item<M>> {
+    pub fn head(&self) -> Option<&StreamItem<M>> {
         self.items.peek()
     }
 
@@ -80,13 +80,13 @@ impl<M: Clone> Way<M> {
     }
 
     /// Returns a copy with each message converted.
-    pub(crate) fn map<N>(&self, mut message: impl FnMut(&M) -> N) -> Way<N> {
-        let item = |item: &Item<M>| match item {
-            Item::Message(here) => Item::Message(message(here)),
-            Item::Closed => Item::Closed,
+    pub(crate) fn map<N>(&self, mut message: impl FnMut(&M) -> N) -> StreamQueue<N> {
+        let item = |item: &StreamItem<M>| match item {
+            StreamItem::Message(here) => StreamItem::Message(message(here)),
+            StreamItem::Closed => StreamItem::Closed,
         };
         let items = self.items.iter().map(item).collect();
-        Way { items, closed: self.closed, ends_closed: self.ends_closed, open: self.open }
+        StreamQueue { items, closed: self.closed, ends_closed: self.ends_closed, open: self.open }
     }
 
     fn has_messages(&self) -> bool {
@@ -98,17 +98,17 @@ impl<M: Clone> Way<M> {
         if self.items.is_empty() { self.open } else { !self.ends_closed }
     }
 
-    fn push(&mut self, item: Item<M>) {
-        self.ends_closed = matches!(item, Item::Closed);
+    fn push(&mut self, item: StreamItem<M>) {
+        self.ends_closed = matches!(item, StreamItem::Closed);
         self.closed += u32::from(self.ends_closed);
         self.items.enqueue_mut(item);
     }
 
     /// Removes and returns the head.
-    fn pop(&mut self) -> Option<Item<M>> {
+    fn pop(&mut self) -> Option<StreamItem<M>> {
         let head = self.items.peek().cloned()?;
         self.items.dequeue_mut();
-        self.closed -= u32::from(matches!(head, Item::Closed));
+        self.closed -= u32::from(matches!(head, StreamItem::Closed));
         self.ends_closed &= !self.items.is_empty();
         Some(head)
     }
@@ -120,12 +120,12 @@ impl<M: Clone> Way<M> {
     /// Delivers the head. A message opens the receiver's end, and a `Closed` closes it.
     pub(crate) fn arrive(&mut self) {
         let head = self.pop();
-        self.open = matches!(head, Some(Item::Message(_)));
+        self.open = matches!(head, Some(StreamItem::Message(_)));
     }
 
-    fn close_behind(&mut self) {
+    fn queue_close(&mut self) {
         if self.stays_open() {
-            self.push(Item::Closed);
+            self.push(StreamItem::Closed);
         }
     }
 
@@ -133,49 +133,49 @@ impl<M: Clone> Way<M> {
     fn lose(&mut self) {
         self.clear();
         if self.open {
-            self.push(Item::Closed);
+            self.push(StreamItem::Closed);
         }
     }
 }
 
 /// Queues a message. `out` is the sender's outgoing queue and `back` its incoming queue. Returns `false` and discards
 /// the message if the sender has a pending close notification.
-pub(crate) fn send<M: Clone>(out: &mut Way<M>, back: &mut Way<M>, message: M) -> bool {
+pub(crate) fn send<M: Clone>(out: &mut StreamQueue<M>, back: &mut StreamQueue<M>, message: M) -> bool {
     if back.is_closing() {
         return false;
     }
     back.open = true;
-    out.push(Item::Message(message));
+    out.push(StreamItem::Message(message));
     true
 }
 
 /// Closes a node's end if it is open. Incoming items after a pending `Closed` belong to a newer connection and stay.
-pub(crate) fn close<M: Clone>(out: &mut Way<M>, back: &mut Way<M>) {
+pub(crate) fn close<M: Clone>(out: &mut StreamQueue<M>, back: &mut StreamQueue<M>) {
     if !back.open {
         return;
     }
     back.open = false;
     if back.is_closing() {
-        while matches!(back.pop(), Some(Item::Message(_))) {}
+        while matches!(back.pop(), Some(StreamItem::Message(_))) {}
     } else {
         back.clear();
-        out.close_behind();
+        out.queue_close();
     }
 }
 
 /// Closes the end of a crashed node.
-pub(crate) fn crash<M: Clone>(out: &mut Way<M>, back: &mut Way<M>) {
-    *back = Way::default();
-    out.close_behind();
+pub(crate) fn crash<M: Clone>(out: &mut StreamQueue<M>, back: &mut StreamQueue<M>) {
+    *back = StreamQueue::default();
+    out.queue_close();
 }
 
 /// Whether breaking the connection would change anything.
-pub(crate) fn can_break<M: Clone>(one: &Way<M>, other: &Way<M>) -> bool {
+pub(crate) fn can_break<M: Clone>(one: &StreamQueue<M>, other: &StreamQueue<M>) -> bool {
     [one, other].iter().any(|way| way.has_messages() || (way.open && !way.is_closing()))
 }
 
 /// Breaks the connection in both directions.
-pub(crate) fn break_both<M: Clone>(one: &mut Way<M>, other: &mut Way<M>) {
+pub(crate) fn break_both<M: Clone>(one: &mut StreamQueue<M>, other: &mut StreamQueue<M>) {
     one.lose();
     other.lose();
 }
@@ -184,47 +184,47 @@ pub(crate) fn break_both<M: Clone>(one: &mut Way<M>, other: &mut Way<M>) {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Streams<M> {
     /// Keyed by sender and receiver. Unused queues are omitted.
-    ways: Map<(NodeId, NodeId), Way<M>>,
+    queues: Map<(NodeId, NodeId), StreamQueue<M>>,
 }
 
 impl<M> Default for Streams<M> {
     fn default() -> Self {
-        Self { ways: Map::new_vec() }
+        Self { queues: Map::new_vec() }
     }
 }
 
 impl<M: Clone> Streams<M> {
     /// Returns the queues in use, sorted by sender and receiver.
-    pub fn iter(&self) -> impl Iterator<Item = (NodeId, NodeId, &Way<M>)> {
-        self.ways.iter().map(|((from, to), way)| (*from, *to, way))
+    pub fn iter(&self) -> impl Iterator<Item = (NodeId, NodeId, &StreamQueue<M>)> {
+        self.queues.iter().map(|((from, to), way)| (*from, *to, way))
     }
 
     /// Returns the queue of one direction, if it is in use.
-    pub fn way(&self, from: NodeId, to: NodeId) -> Option<&Way<M>> {
-        self.ways.get(&(from, to))
+    pub fn way(&self, from: NodeId, to: NodeId) -> Option<&StreamQueue<M>> {
+        self.queues.get(&(from, to))
     }
 
     pub fn is_empty(&self) -> bool {
-        self.ways.is_empty()
+        self.queues.is_empty()
     }
 
     /// Whether breaking the connection between these nodes would change anything.
     pub fn can_break(&self, one: NodeId, other: NodeId) -> bool {
-        let way = |from, to| self.ways.get(&(from, to)).cloned().unwrap_or_default();
+        let way = |from, to| self.queues.get(&(from, to)).cloned().unwrap_or_default();
         can_break(&way(one, other), &way(other, one))
     }
 
     /// Replaces the queue of one direction.
-    pub(crate) fn put(&mut self, from: NodeId, to: NodeId, way: Way<M>) {
+    pub(crate) fn put(&mut self, from: NodeId, to: NodeId, way: StreamQueue<M>) {
         match way.is_blank() {
-            true => self.ways.remove(&(from, to)),
-            false => self.ways.insert((from, to), way),
+            true => self.queues.remove(&(from, to)),
+            false => self.queues.insert((from, to), way),
         };
     }
 
     /// Delivers the head of one queue.
     pub(super) fn arrive(&mut self, from: NodeId, to: NodeId) {
-        let mut way = self.ways.remove(&(from, to)).unwrap_or_default();
+        let mut way = self.queues.remove(&(from, to)).unwrap_or_default();
         way.arrive();
         self.put(from, to, way);
     }
@@ -234,10 +234,10 @@ impl<M: Clone> Streams<M> {
         &mut self,
         node: NodeId,
         peer: NodeId,
-        change: impl FnOnce(&mut Way<M>, &mut Way<M>) -> T,
+        change: impl FnOnce(&mut StreamQueue<M>, &mut StreamQueue<M>) -> T,
     ) -> T {
-        let mut out = self.ways.remove(&(node, peer)).unwrap_or_default();
-        let mut back = self.ways.remove(&(peer, node)).unwrap_or_default();
+        let mut out = self.queues.remove(&(node, peer)).unwrap_or_default();
+        let mut back = self.queues.remove(&(peer, node)).unwrap_or_default();
         let result = change(&mut out, &mut back);
         self.put(node, peer, out);
         self.put(peer, node, back);
@@ -247,13 +247,13 @@ impl<M: Clone> Streams<M> {
     /// Closes all connections of a crashed node.
     pub(super) fn crash(&mut self, node: NodeId) {
         let peers: Vec<NodeId> =
-            self.ways.keys().flat_map(|(from, to)| [*from, *to]).filter(|id| *id != node).collect();
+            self.queues.keys().flat_map(|(from, to)| [*from, *to]).filter(|id| *id != node).collect();
         peers.into_iter().for_each(|peer| self.with_both(node, peer, crash));
     }
 }
 
 impl<M: Clone + Renamed> Renamed for Streams<M> {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         let mut renamed = Self::default();
         for (from, to, way) in self.iter() {
             let way = way.map(|message| message.renamed(renaming));
@@ -263,10 +263,10 @@ impl<M: Clone + Renamed> Renamed for Streams<M> {
     }
 }
 
-impl<M: Canonical> Canonical for Item<M> {
+impl<M: Canonical> Canonical for StreamItem<M> {
     fn project(&self, out: &mut Projection) {
-        out.u8(u8::from(matches!(self, Item::Closed)));
-        if let Item::Message(message) = self {
+        out.u8(u8::from(matches!(self, StreamItem::Closed)));
+        if let StreamItem::Message(message) = self {
             message.project(out);
         }
     }
@@ -275,8 +275,8 @@ impl<M: Canonical> Canonical for Item<M> {
 impl<M: Canonical> Canonical for Streams<M> {
     /// Encodes each queue's endpoints, open flag and items. The other fields are derived from the items.
     fn project(&self, out: &mut Projection) {
-        out.u32(u32::try_from(self.ways.len()).unwrap_or(u32::MAX));
-        for (ends, way) in &self.ways {
+        out.u32(u32::try_from(self.queues.len()).unwrap_or(u32::MAX));
+        for (ends, way) in &self.queues {
             ends.project(out);
             out.u8(u8::from(way.open));
             out.u32(u32::try_from(way.items.len()).unwrap_or(u32::MAX));

@@ -14,12 +14,12 @@ use crate::protocol::{Ballot, Effect, Quorums, Value, Vote};
 use std::collections::{BTreeMap, BTreeSet};
 use voting::{holds, is_voting_step, safe_at};
 
-type Cluster = World<Synod>;
+type SynodWorld = World<Synod>;
 
 /// A SplitMix64 generator, so that a seed reproduces a walk.
-struct Dice(u64);
+struct WalkRng(u64);
 
-impl Dice {
+impl WalkRng {
     fn throw(&mut self) -> u64 {
         self.0 = self.0.wrapping_add(0x9E37_79B9_7F4A_7C15);
         let mut bits = self.0;
@@ -49,7 +49,7 @@ fn value(text: &str) -> Value {
     Value::new(text).expect("a value")
 }
 
-fn cluster(nodes: u8, learning: Learning, kind: NetworkKind) -> Cluster {
+fn cluster(nodes: u8, learning: Learning, kind: NetworkKind) -> SynodWorld {
     World::new(Config { learning, ..Config::majorities(nodes) }, kind)
 }
 
@@ -57,13 +57,13 @@ fn whole(action: Action<Synod>) -> Step<Synod> {
     Step { action, crash_after: None }
 }
 
-fn bytes(world: &Cluster) -> Vec<u8> {
+fn bytes(world: &SynodWorld) -> Vec<u8> {
     let mut projection = Projection::default();
     world.project(&mut projection);
     projection.bytes().to_vec()
 }
 
-fn enabled(world: &Cluster, requests: &[(NodeId, Value)]) -> Vec<Step<Synod>> {
+fn enabled(world: &SynodWorld, requests: &[(NodeId, Value)]) -> Vec<Step<Synod>> {
     let mut steps = Vec::new();
     world.enabled(requests, &mut steps);
     steps
@@ -71,7 +71,7 @@ fn enabled(world: &Cluster, requests: &[(NodeId, Value)]) -> Vec<Step<Synod>> {
 
 /// A walk in progress, with the history that the checks need.
 struct Walk {
-    world: Cluster,
+    world: SynodWorld,
     steps: Vec<Step<Synod>>,
     began: BTreeSet<Ballot>,
     asked_for_votes: BTreeMap<Ballot, Value>,
@@ -79,7 +79,7 @@ struct Walk {
 }
 
 impl Walk {
-    fn new(world: Cluster) -> Self {
+    fn new(world: SynodWorld) -> Self {
         Self { world, steps: Vec::new(), began: BTreeSet::new(), asked_for_votes: BTreeMap::new(), wiped: false }
     }
 
@@ -116,7 +116,7 @@ impl Walk {
     fn check_always(&self) {
         let (world, ledger) = (&self.world, self.world.ledger());
         for id in NodeId::all(world.node_count()) {
-            let place = world.place(id).expect("the node exists");
+            let place = world.host(id).expect("the node exists");
             let Some(running) = &place.running else { continue };
             let remembered = (running.node.acceptor().promised(), running.node.acceptor().vote());
             assert_eq!(remembered, (place.disk.promised, place.disk.vote.as_ref()), "{id}\n{}", self.script());
@@ -134,7 +134,7 @@ impl Walk {
     }
 
     /// Checks that `misvote` agrees with the Voting specification, and that only wipes and mistakes violate it.
-    fn check_step(&self, before: &Cluster) {
+    fn check_step(&self, before: &SynodWorld) {
         let (quorums, nodes) = (before.config().quorums, before.node_count());
         let misvote = misvote(before.ledger(), self.world.ledger(), quorums, nodes);
         assert_eq!(misvote.is_none(), is_voting_step(before, &self.world), "{misvote:?}\n{}", self.script());
@@ -145,7 +145,7 @@ impl Walk {
     fn check_judgements(&self) {
         let (world, ledger) = (&self.world, self.world.ledger());
         for property in Property::VOTES {
-            let breach = property.judge(ledger, world.config().quorums, world.node_count());
+            let breach = property.check(ledger, world.config().quorums, world.node_count());
             assert_eq!(breach.is_none(), holds(property, world), "{property:?}, {breach:?}\n{}", self.script());
             breach.iter().for_each(|breach| self.check_breach(breach));
         }
@@ -187,7 +187,7 @@ impl Walk {
     }
 
     /// Checks that the votes cited by a violation are in the ledger and prove it.
-    fn check_breach(&self, breach: &Breach) {
+    fn check_breach(&self, breach: &Violation) {
         let (ledger, quorums) = (self.world.ledger(), self.world.config().quorums);
         let is_cast = |cast: &CastVote| ledger.votes().contains(cast);
         let is_chosen = |chosen: &Chosen| {
@@ -197,15 +197,15 @@ impl Walk {
             different.len() >= usize::from(quorums.phase2) && chosen.voters.iter().map(cast).all(|cast| is_cast(&cast))
         };
         let proven = match breach {
-            Breach::TwoChosen(one, other) => {
+            Violation::TwoChosen(one, other) => {
                 is_chosen(one) && is_chosen(other) && one.slot == other.slot && one.vote.value != other.vote.value
             }
-            Breach::NeverAsked(chosen) => is_chosen(chosen) && !ledger.is_asked(&chosen.vote.value),
-            Breach::TwoValues(one, other) => {
+            Violation::NeverAsked(chosen) => is_chosen(chosen) && !ledger.is_asked(&chosen.vote.value),
+            Violation::TwoValues(one, other) => {
                 let same_ballot = one.slot == other.slot && one.vote.ballot == other.vote.ballot;
                 is_cast(one) && is_cast(other) && same_ballot && one.vote.value != other.vote.value
             }
-            Breach::Unsafe { vote, below, others, undecided } => {
+            Violation::Unsafe { vote, below, others, undecided } => {
                 let other =
                     |cast: &CastVote| is_cast(cast) && cast.vote.ballot == *below && cast.vote.value != vote.vote.value;
                 let open = |id: &NodeId| {
@@ -222,14 +222,14 @@ impl Walk {
                     && undecided.iter().all(open)
                     && out_of_the_way < usize::from(quorums.phase1)
             }
-            Breach::NotChosen { learned, votes } => {
+            Violation::NotChosen { learned, votes } => {
                 let of_it = |cast: &CastVote| is_cast(cast) && cast.vote.value == learned.value;
                 let chosen_too = chosen(ledger, quorums).iter().any(|chosen| chosen.vote.value == learned.value);
                 ledger.learned().contains(learned) && votes.iter().all(of_it) && !chosen_too
             }
             // Votes cannot violate these properties.
-            Breach::Order(_) | Breach::Promise(_) => false,
-            Breach::Skipped(_) | Breach::Stale { .. } | Breach::TwoStates { .. } => false,
+            Violation::Order(_) | Violation::Promise(_) => false,
+            Violation::Skipped(_) | Violation::Stale { .. } | Violation::TwoStates { .. } => false,
         };
         assert!(proven, "{breach:?} proves nothing\n{}", self.script());
     }
@@ -238,8 +238,8 @@ impl Walk {
 // ----- walks
 
 /// Takes random steps, mostly deliveries, and checks every state.
-fn walk(seed: u64, mut world: Cluster, steps: usize, wipes: bool) -> Walk {
-    let mut dice = Dice(seed);
+fn walk(seed: u64, mut world: SynodWorld, steps: usize, wipes: bool) -> Walk {
+    let mut dice = WalkRng(seed);
     let nodes = world.node_count();
     // Some walks start with cut network links. Fewer quorums can form then, which exposes more failures.
     for _ in 0..dice.below(3) {
@@ -336,7 +336,7 @@ fn wipes_can_violate_agreement_with_valid_evidence() {
 #[test]
 fn a_crash_after_every_prefix_of_every_step_keeps_every_property() {
     for seed in 0..times(8) {
-        let mut dice = Dice(seed);
+        let mut dice = WalkRng(seed);
         let learning = if seed % 2 == 0 { Learning::Notification } else { Learning::Votes };
         let mut walk = Walk::new(cluster(3, learning, NetworkKind::Bag));
         for _ in 0..40 {
@@ -355,7 +355,7 @@ fn a_crash_after_every_prefix_of_every_step_keeps_every_property() {
     }
 }
 
-fn check_prefixes(before: &Cluster, step: &Step<Synod>) {
+fn check_prefixes(before: &SynodWorld, step: &Step<Synod>) {
     let mut uncut = before.clone();
     let all = uncut.apply(step).expect("an enabled step");
     let lasts = |performed: &Performed<Synod>| match performed.effect {
@@ -378,18 +378,18 @@ fn check_prefixes(before: &Cluster, step: &Step<Synod>) {
             Action::Fire(id, _) | Action::Request(id, _) => *id,
             other => panic!("{other:?} is not handled by a node"),
         };
-        let mut disk = before.place(id).expect("the node exists").disk.clone();
+        let mut disk = before.host(id).expect("the node exists").disk.clone();
         for performed in &done {
             if let Effect::Persist(write) = &performed.effect {
                 Synod::fold(&mut disk, write);
             }
         }
-        assert_eq!(world.place(id), Some(&Place { disk: disk.clone(), running: None }), "{}", explain());
+        assert_eq!(world.host(id), Some(&NodeHost { disk: disk.clone(), running: None }), "{}", explain());
         for other in NodeId::all(3).filter(|other| *other != id) {
-            assert_eq!(world.place(other), before.place(other), "{}", explain());
+            assert_eq!(world.host(other), before.host(other), "{}", explain());
         }
         world.apply(&whole(Action::Restart(id))).expect("a restart");
-        let running = world.place(id).and_then(|place| place.running.as_ref()).expect("the node is up");
+        let running = world.host(id).and_then(|place| place.running.as_ref()).expect("the node is up");
         assert_eq!(running.node.acceptor().promised(), disk.promised);
         assert!(running.timers.is_empty());
         let mut walk = Walk::new(world);
@@ -423,7 +423,7 @@ fn every_state_of_a_small_cluster_keeps_every_property() {
             continue;
         }
         for property in Property::VOTES {
-            let breach = property.judge(world.ledger(), world.config().quorums, world.node_count());
+            let breach = property.check(world.ledger(), world.config().quorums, world.node_count());
             assert_eq!(breach, None, "in {world:?}");
         }
         decided += u32::from(!chosen(world.ledger(), world.config().quorums).is_empty());
@@ -473,16 +473,16 @@ fn enabled_steps_succeed_and_disabled_steps_change_nothing() {
 
 #[test]
 fn equal_projections_mean_equal_states() {
-    let mut seen: BTreeMap<Vec<u8>, Cluster> = BTreeMap::new();
+    let mut seen: BTreeMap<Vec<u8>, SynodWorld> = BTreeMap::new();
     for seed in 0..times(150) {
         let walk = walk(seed, cluster(3, Learning::Notification, NetworkKind::Bag), 25, true);
         let known = seen.entry(bytes(&walk.world)).or_insert_with(|| walk.world.clone());
         // The projection omits the ledger's learned values, which only property checks read.
-        let parts = |world: &Cluster| {
+        let parts = |world: &SynodWorld| {
             let asked: Vec<_> = world.ledger.asked().into_iter().cloned().collect();
             let ledger = (asked, world.ledger.votes().clone());
             let highest: Vec<_> = NodeId::all(3).map(|id| world.ledger.highest(id)).collect();
-            (world.places.clone(), world.network.clone(), world.cuts.clone(), ledger, highest)
+            (world.hosts.clone(), world.network.clone(), world.cuts.clone(), ledger, highest)
         };
         assert_eq!(parts(known), parts(&walk.world));
     }
@@ -565,7 +565,7 @@ fn a_cluster_of_one_decides_in_one_step() {
     world.apply(&whole(Action::Request(node(1), value("a")))).expect("n1 is up");
     let chosen = chosen(world.ledger(), Quorums::majorities(1));
     assert_eq!(chosen.len(), 1);
-    let running = world.place(node(1)).and_then(|place| place.running.as_ref()).expect("the node is up");
+    let running = world.host(node(1)).and_then(|place| place.running.as_ref()).expect("the node is up");
     assert!(running.timers.is_empty(), "nothing is left to wait for");
     assert!(running.node.learner().learned().is_some());
 }

@@ -1,7 +1,7 @@
 //! Finds the slots whose properties must be rechecked after an event.
 
 use super::{Ledger, Performed};
-use crate::protocol::{Effect, Protocol, Slot, Testimony};
+use crate::protocol::{Effect, Observation, Protocol, Slot};
 
 /// Returns the slots in which these effects may have violated a property, in order. The ledger must already include the
 /// effects.
@@ -15,7 +15,7 @@ pub fn slots_touched<P: Protocol>(performed: &[Performed<P>], ledger: &Ledger) -
         match &performed.effect {
             Effect::Decide { slot, .. } => slots.push(*slot),
             effect => match P::testimony(effect) {
-                Some(Testimony::Voted(slot, _)) => {
+                Some(Observation::Voted(slot, _)) => {
                     slots.push(slot);
                     // A membership change affects which values are chosen in later slots.
                     if ledger.may_change_voters(slot) {
@@ -23,30 +23,32 @@ pub fn slots_touched<P: Protocol>(performed: &[Performed<P>], ledger: &Ledger) -
                     }
                 }
                 // The next slot may hold a transaction from a lower epoch.
-                Some(Testimony::Delivered { place, .. }) => slots.extend([place, place + 1]),
-                Some(Testimony::Answered { place, .. }) => slots.push(place),
+                Some(Observation::Delivered { place, .. }) => slots.extend([place, place + 1]),
+                Some(Observation::Answered { place, .. }) => slots.push(place),
                 // Recheck the slots that the primary has not delivered. Slot 0 covers the uniqueness of primaries.
-                Some(Testimony::Broadcast { delivered, .. }) => {
+                Some(Observation::Broadcast { delivered, .. }) => {
                     slots.push(0);
                     slots.extend(delivered..facts.delivered().end());
                 }
-                Some(Testimony::Established { history, .. }) => {
+                Some(Observation::Established { history, .. }) => {
                     slots.push(0);
                     slots.extend(history..facts.answered().end());
                 }
-                Some(Testimony::Told(value)) => slots.extend(facts.told_at(&value).map(|told| told.place)),
-                Some(Testimony::Read { place, .. }) => slots.push(place),
+                Some(Observation::Told(value)) => {
+                    slots.extend(facts.acknowledged_execution(&value).map(|told| told.place))
+                }
+                Some(Observation::Read { place, .. }) => slots.push(place),
                 // The order of replies and watch events is checked in slot 0.
-                Some(Testimony::Shown(_)) if ledger.sights().is_disordered() => slots.push(0),
+                Some(Observation::Shown(_)) if ledger.sights().is_disordered() => slots.push(0),
                 // A snapshot adds a state to its last slot, which also affects the divergence check of the next slot.
-                Some(Testimony::TookOver { up_to, .. }) => slots.extend(up_to.saturating_sub(1)..=up_to),
+                Some(Observation::TookOver { up_to, .. }) => slots.extend(up_to.saturating_sub(1)..=up_to),
                 Some(
-                    Testimony::Promised(_)
-                    | Testimony::Asked(_)
-                    | Testimony::AskedToRead(_)
-                    | Testimony::Shown(_)
-                    | Testimony::Logged(_)
-                    | Testimony::LoggedAll(_),
+                    Observation::Promised(_)
+                    | Observation::Asked(_)
+                    | Observation::AskedToRead(_)
+                    | Observation::Shown(_)
+                    | Observation::Logged(_)
+                    | Observation::LoggedAll(_),
                 )
                 | None => {}
             },

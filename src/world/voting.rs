@@ -14,14 +14,14 @@
 //!   all votes in `b` are for `v`, and that a phase-1 quorum shows `v` safe at `b` (`ShowsSafeAt`).
 
 use super::{CastVote, Electorate, Ledger};
-use crate::protocol::{Ballot, NodeId, Quorums, Set, Testimony};
+use crate::protocol::{Ballot, NodeId, Observation, Quorums, Set};
 
 /// The name of this property in scenarios and on the command line.
 pub const VOTING_STEP: &str = "voting-step";
 
 /// A vote that Voting does not allow.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Misvote {
+pub enum IllegalVote {
     /// The acceptor had promised a higher ballot, or voted in one.
     BelowPromise {
         vote: CastVote,
@@ -39,30 +39,30 @@ pub enum Misvote {
 /// One world step can contain several Voting steps of the same acceptor. For example, with a phase-1 quorum of one, a
 /// proposer promises and votes in a single step. Votes are checked in ballot order. Promises need no check, because the
 /// ledger's highest ballots never decrease.
-pub fn misvote(before: &Ledger, after: &Ledger, quorums: Quorums, node_count: u8) -> Option<Misvote> {
+pub fn misvote(before: &Ledger, after: &Ledger, quorums: Quorums, node_count: u8) -> Option<IllegalVote> {
     let mut now = before.clone();
     for cast in after.votes().since(before.votes()) {
         let misvote = vote_for(&now, cast, quorums, node_count);
         if misvote.is_some() {
             return misvote;
         }
-        now.record(cast.acceptor, Testimony::Voted(cast.slot, cast.vote.clone()));
+        now.record(cast.acceptor, Observation::Voted(cast.slot, cast.vote.clone()));
     }
     None
 }
 
 /// Returns the violated precondition of `VoteFor`. An `IncreaseMaxBal` to the same ballot may precede the vote.
-fn vote_for(ledger: &Ledger, cast: &CastVote, quorums: Quorums, node_count: u8) -> Option<Misvote> {
+fn vote_for(ledger: &Ledger, cast: &CastVote, quorums: Quorums, node_count: u8) -> Option<IllegalVote> {
     let vote = cast.clone();
     if let Some(promised) = ledger.highest(cast.acceptor).filter(|promised| *promised > cast.vote.ballot) {
-        return Some(Misvote::BelowPromise { vote, promised });
+        return Some(IllegalVote::BelowPromise { vote, promised });
     }
     let contradicts = |other: &&CastVote| other.vote.ballot == cast.vote.ballot && other.vote.value != cast.vote.value;
     if let Some(other) = ledger.votes().of(cast.slot).find(contradicts) {
-        return Some(Misvote::OtherValue { vote, other: other.clone() });
+        return Some(IllegalVote::OtherValue { vote, other: other.clone() });
     }
     let electorate = ledger.electorate(cast.slot, quorums);
-    (!is_shown_safe(ledger, cast, &electorate, node_count)).then_some(Misvote::NotShownSafe { vote })
+    (!is_shown_safe(ledger, cast, &electorate, node_count)).then_some(IllegalVote::NotShownSafe { vote })
 }
 
 /// Whether `ShowsSafeAt(Q, b, v)` holds for some phase-1 quorum Q. Every member must have reached ballot b. If any

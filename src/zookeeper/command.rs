@@ -1,7 +1,7 @@
 //! Parses command lines with the same syntax and error messages as `zkCli`.
 
-use super::options::{Known, Parsed, words};
-use crate::tree::{Acl, Entry, Id, Kind, Mode, Op, Perms, Text};
+use super::options::{OptionSpec, ParsedOptions, words};
+use crate::tree::{Acl, AclEntry, AuthId, Perms, Text, WatchMode, WriteOp, ZnodeKind};
 
 /// The sorted names of the supported commands.
 pub const COMMANDS: [&str; 21] = [
@@ -30,10 +30,10 @@ pub const COMMANDS: [&str; 21] = [
 
 /// A parsed `zkCli` command.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub enum Command {
+pub enum ZkCommand {
     /// `create`, `set`, `setAcl` or `delete`.
     Write {
-        op: Op,
+        op: WriteOp,
         /// Whether to print the znode's stat too (`-s`).
         stat: bool,
     },
@@ -62,7 +62,7 @@ pub enum Command {
     SetAclBelow {
         /// The root of the subtree.
         path: Text,
-        acl: Vec<Entry>,
+        acl: Vec<AclEntry>,
         /// The expected version of each ACL.
         version: i32,
     },
@@ -81,7 +81,7 @@ pub enum Command {
     AddWatch {
         path: Text,
         /// `-m`. If it is absent, the previous mode applies.
-        mode: Option<Mode>,
+        mode: Option<WatchMode>,
     },
     RemoveWatches {
         path: Text,
@@ -105,14 +105,14 @@ pub enum Command {
     /// `redo`, with an index into the history.
     Redo(usize),
     /// `multi`, an extension to `zkCli` that executes semicolon-separated operations atomically.
-    Multi(Vec<Op>),
+    Multi(Vec<WriteOp>),
     /// `connect HOSTS`, with the connection string.
     ConnectTo(Text),
 }
 
 /// The reason why a line was rejected.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Refused {
+pub enum ZkCommandError {
     /// The line is invalid. Holds the error lines that `zkCli` prints.
     Said(Vec<String>),
     /// The named command or option exists in `zkCli` but is not supported here.
@@ -120,12 +120,12 @@ pub enum Refused {
 }
 
 /// Warnings to print before a command runs, such as deprecation notices.
-pub(super) type Remarks = Vec<String>;
+pub(super) type Warnings = Vec<String>;
 
-type Read<T> = Result<T, Refused>;
+type ZkParseResult<T> = Result<T, ZkCommandError>;
 
 /// The unsupported `zkCli` commands. They deal with quotas, reconfiguration and the shell itself.
-const ELSEWHERE: [&str; 10] =
+const UNSUPPORTED: [&str; 10] =
     ["config", "delquota", "listquota", "printwatches", "quit", "reconfig", "setquota", "version", "whoami", "exit"];
 
 /// Options that `zkCli` gained after 3.8.0, by command.
@@ -139,75 +139,79 @@ fn newer_option(name: &str, words: &[String]) -> Option<char> {
     options.filter(|letters| letters.len() <= 2).flat_map(str::chars).find(|letter| newer.contains(*letter))
 }
 
-fn said(text: impl Into<String>) -> Refused {
-    Refused::Said(vec![text.into()])
+fn invalid(text: impl Into<String>) -> ZkCommandError {
+    ZkCommandError::Said(vec![text.into()])
 }
 
-impl Command {
+impl ZkCommand {
     /// Parses a line into a command and its warnings.
     ///
     /// # Errors
     /// Fails if the command is invalid or unsupported.
-    pub fn read(line: &str) -> Read<(Self, Remarks)> {
+    pub fn read(line: &str) -> ZkParseResult<(Self, Warnings)> {
         let mut words = words(line);
         let name = words.first().cloned().unwrap_or_default();
         if let Some(letter) = newer_option(&name, &words) {
-            return Err(Refused::LeftOut(format!("{name} -{letter}")));
+            return Err(ZkCommandError::LeftOut(format!("{name} -{letter}")));
         }
         let mut warnings = deprecated(&name, &mut words);
         let command = Self::of_words(&name, &words, &mut warnings)?;
         Ok((command, warnings))
     }
 
-    fn of_words(name: &str, words: &[String], warnings: &mut Remarks) -> Read<Self> {
+    fn of_words(name: &str, words: &[String], warnings: &mut Warnings) -> ZkParseResult<Self> {
         match name {
             "create" | "set" | "delete" | "setAcl" => write(name, words, warnings),
             "multi" => {
-                let words = apart(&words[1..]);
+                let words = split_semicolons(&words[1..]);
                 let ops = words.split(|word| word == ";");
-                Ok(Command::Multi(ops.map(|words| op_of(words, warnings)).collect::<Read<_>>()?))
+                Ok(ZkCommand::Multi(ops.map(|words| parse_op(words, warnings)).collect::<ZkParseResult<_>>()?))
             }
             "get" | "stat" | "ls" | "getAcl" => read(name, words),
             "addWatch" | "removewatches" => watch(name, words),
             "deleteall" => {
-                let line = Line::of(words, "deleteall path [-b batch size]", &[('b', true)], 2)?;
+                let line = ZkArguments::of(words, "deleteall path [-b batch size]", &[('b', true)], 2)?;
                 let batch = line.parsed.value('b').map_or(Ok(1_000), str::parse);
-                let batch = batch.map_err(|_| said("-b argument must be an int value"))?;
-                Ok(Command::DeleteAll { path: line.path(), batch })
+                let batch = batch.map_err(|_| invalid("-b argument must be an int value"))?;
+                Ok(ZkCommand::DeleteAll { path: line.path(), batch })
             }
-            "sync" => Ok(Command::Sync(Line::of(words, "sync path", &[], 2)?.path())),
+            "sync" => Ok(ZkCommand::Sync(ZkArguments::of(words, "sync path", &[], 2)?.path())),
             "getAllChildrenNumber" => {
-                Ok(Command::CountBelow(Line::of(words, "getAllChildrenNumber path", &[], 2)?.path()))
+                Ok(ZkCommand::CountBelow(ZkArguments::of(words, "getAllChildrenNumber path", &[], 2)?.path()))
             }
-            "getEphemerals" => Ok(Command::GetEphemerals(Line::of(words, "", &[], 1)?.argument(1).map(Into::into))),
+            "getEphemerals" => {
+                Ok(ZkCommand::GetEphemerals(ZkArguments::of(words, "", &[], 1)?.argument(1).map(Into::into)))
+            }
             "addauth" => {
-                let line = Line::of(words, "addauth scheme auth", &[], 2)?;
+                let line = ZkArguments::of(words, "addauth scheme auth", &[], 2)?;
                 let word = |at: usize| line.argument(at).unwrap_or_default().to_owned();
-                Ok(Command::AddAuth { scheme: word(1), auth: word(2) })
+                Ok(ZkCommand::AddAuth { scheme: word(1), auth: word(2) })
             }
-            "close" => Ok(Command::Close),
-            "connect" => Ok(words.get(1).map_or(Command::Connect, |hosts| Command::ConnectTo(hosts.as_str().into()))),
-            "history" => Ok(Command::History),
+            "close" => Ok(ZkCommand::Close),
+            "connect" => {
+                Ok(words.get(1).map_or(ZkCommand::Connect, |hosts| ZkCommand::ConnectTo(hosts.as_str().into())))
+            }
+            "history" => Ok(ZkCommand::History),
             "redo" => {
                 let number = words.get(1).and_then(|word| word.parse().ok());
-                number.map(Command::Redo).ok_or_else(|| said("Command index out of range"))
+                number.map(ZkCommand::Redo).ok_or_else(|| invalid("Command index out of range"))
             }
-            "" => Err(said("No command entered")),
-            _ if ELSEWHERE.contains(&name) => Err(Refused::LeftOut(name.to_owned())),
-            _ => Err(said(format!("Command not found {name}"))),
+            "" => Err(invalid("No command entered")),
+            _ if UNSUPPORTED.contains(&name) => Err(ZkCommandError::LeftOut(name.to_owned())),
+            _ => Err(invalid(format!("Command not found {name}"))),
         }
     }
 }
 
-struct Line {
-    parsed: Parsed,
+struct ZkArguments {
+    parsed: ParsedOptions,
 }
 
-impl Line {
+impl ZkArguments {
     /// Parses the words. Fails with `usage` if there are fewer than `least` arguments, counting the command's name.
-    fn of(words: &[String], usage: &str, known: &[Known], least: usize) -> Read<Self> {
-        let parsed = Parsed::new(known, words).map_err(said)?;
-        if parsed.arguments.len() < least { Err(said(usage)) } else { Ok(Self { parsed }) }
+    fn of(words: &[String], usage: &str, known: &[OptionSpec], least: usize) -> ZkParseResult<Self> {
+        let parsed = ParsedOptions::new(known, words).map_err(invalid)?;
+        if parsed.arguments.len() < least { Err(invalid(usage)) } else { Ok(Self { parsed }) }
     }
 
     fn argument(&self, at: usize) -> Option<&str> {
@@ -223,14 +227,14 @@ impl Line {
     }
 
     /// Returns the expected version from `-v`, or -1 to match any version.
-    fn version(&self) -> Read<i32> {
-        let version = |text: &str| text.parse().map_err(|_| said(format!("For input string: \"{text}\"")));
+    fn version(&self) -> ZkParseResult<i32> {
+        let version = |text: &str| text.parse().map_err(|_| invalid(format!("For input string: \"{text}\"")));
         self.parsed.value('v').map_or(Ok(-1), version)
     }
 }
 
 /// Returns the options of a read command or of `delete`.
-fn options_of(name: &str) -> &'static [Known] {
+fn options_of(name: &str) -> &'static [OptionSpec] {
     match name {
         "get" => &[('s', false), ('w', false)],
         "ls" => &[('?', false), ('s', false), ('w', false), ('R', false)],
@@ -241,7 +245,7 @@ fn options_of(name: &str) -> &'static [Known] {
 }
 
 /// Rewrites deprecated syntax and returns its warning. `get /a true` becomes `get /a -w`, whatever the third word is.
-fn deprecated(name: &str, words: &mut [String]) -> Remarks {
+fn deprecated(name: &str, words: &mut [String]) -> Warnings {
     let usage = match name {
         "get" => "'get path [watch]' has been deprecated. Please use 'get [-s] [-w] path' instead.",
         "ls" => "'ls path [watch]' has been deprecated. Please use 'ls [-w] path' instead.",
@@ -249,7 +253,7 @@ fn deprecated(name: &str, words: &mut [String]) -> Remarks {
         "delete" => "'delete path [version]' has been deprecated. Please use 'delete [-v version] path' instead.",
         _ => return Vec::new(),
     };
-    if !Parsed::new(options_of(name), words).is_ok_and(|parsed| parsed.arguments.len() > 2) {
+    if !ParsedOptions::new(options_of(name), words).is_ok_and(|parsed| parsed.arguments.len() > 2) {
         return Vec::new();
     }
     if name != "delete" {
@@ -258,95 +262,97 @@ fn deprecated(name: &str, words: &mut [String]) -> Remarks {
     vec![usage.to_owned()]
 }
 
-fn write(name: &str, words: &[String], warnings: &mut Remarks) -> Read<Command> {
+fn write(name: &str, words: &[String], warnings: &mut Warnings) -> ZkParseResult<ZkCommand> {
     let versioned = &[('s', false), ('v', true), ('R', false)];
     match name {
         "create" => create(words, warnings),
         "set" => {
-            let line = Line::of(words, "set [-s] [-v version] path data", &versioned[..2], 3)?;
+            let line = ZkArguments::of(words, "set [-s] [-v version] path data", &versioned[..2], 3)?;
             let (path, data, version) = (line.path(), line.argument(2).map(Into::into), line.version()?);
-            Ok(Command::Write { op: Op::SetData { path, data, version }, stat: line.has('s') })
+            Ok(ZkCommand::Write { op: WriteOp::SetData { path, data, version }, stat: line.has('s') })
         }
         "delete" => {
-            let line = Line::of(words, "delete [-v version] path", options_of(name), 2)?;
-            Ok(Command::Write { op: Op::Delete { path: line.path(), version: line.version()? }, stat: false })
+            let line = ZkArguments::of(words, "delete [-v version] path", options_of(name), 2)?;
+            Ok(ZkCommand::Write { op: WriteOp::Delete { path: line.path(), version: line.version()? }, stat: false })
         }
         _ => {
-            let line = Line::of(words, "setAcl [-s] [-v version] [-R] path acl", versioned, 3)?;
-            let (path, acl) = (line.path(), entries(line.argument(2).unwrap_or_default(), warnings));
+            let line = ZkArguments::of(words, "setAcl [-s] [-v version] [-R] path acl", versioned, 3)?;
+            let (path, acl) = (line.path(), parse_acl(line.argument(2).unwrap_or_default(), warnings));
             let version = line.version()?;
             Ok(match line.has('R') {
-                true => Command::SetAclBelow { path, acl, version },
-                false => Command::Write { op: Op::SetAcl { path, acl, version }, stat: line.has('s') },
+                true => ZkCommand::SetAclBelow { path, acl, version },
+                false => ZkCommand::Write { op: WriteOp::SetAcl { path, acl, version }, stat: line.has('s') },
             })
         }
     }
 }
 
-fn create(words: &[String], warnings: &mut Remarks) -> Read<Command> {
+fn create(words: &[String], warnings: &mut Warnings) -> ZkParseResult<ZkCommand> {
     const USAGE: &str = "create [-s] [-e] [-c] [-t ttl] path [data] [acl]";
     /// ZooKeeper stores the TTL, in milliseconds, in 40 bits of the ephemeral owner field.
     const MAX_TTL: u64 = (1 << 40) - 1;
-    let line = Line::of(words, USAGE, &[('e', false), ('s', false), ('c', false), ('t', true)], 2)?;
+    let line = ZkArguments::of(words, USAGE, &[('e', false), ('s', false), ('c', false), ('t', true)], 2)?;
     let [ephemeral, sequential, container] = ['e', 's', 'c'].map(|letter| line.has(letter));
     if container && (ephemeral || sequential) {
-        return Err(said("-c cannot be combined with -s or -e. Containers cannot be ephemeral or sequential."));
+        return Err(invalid("-c cannot be combined with -s or -e. Containers cannot be ephemeral or sequential."));
     }
     let ttl = line.parsed.value('t').map(str::parse::<i64>).transpose();
-    let ttl = ttl.map_err(|_| said("-t argument must be a long value"))?;
+    let ttl = ttl.map_err(|_| invalid("-t argument must be a long value"))?;
     let kind = match ttl {
-        Some(_) if ephemeral => return Err(said("TTLs cannot be used with Ephemeral znodes")),
-        Some(_) if container => return Err(said("TTLs cannot be used with Container znodes")),
+        Some(_) if ephemeral => return Err(invalid("TTLs cannot be used with Ephemeral znodes")),
+        Some(_) if container => return Err(invalid("TTLs cannot be used with Container znodes")),
         Some(ttl) => {
             let ttl = u64::try_from(ttl).ok().filter(|ttl| (1..=MAX_TTL).contains(ttl));
-            Kind::Ttl(ttl.ok_or_else(|| said(format!("ttl must be positive and cannot be larger than: {MAX_TTL}")))?)
+            ZnodeKind::Ttl(
+                ttl.ok_or_else(|| invalid(format!("ttl must be positive and cannot be larger than: {MAX_TTL}")))?,
+            )
         }
-        None if ephemeral => Kind::Ephemeral,
-        None if container => Kind::Container,
-        None => Kind::Persistent,
+        None if ephemeral => ZnodeKind::Ephemeral,
+        None if container => ZnodeKind::Container,
+        None => ZnodeKind::Persistent,
     };
-    let acl = line.argument(3).map_or_else(open, |text| entries(text, warnings));
+    let acl = line.argument(3).map_or_else(open, |text| parse_acl(text, warnings));
     let (path, data) = (line.path(), line.argument(2).map(Into::into));
-    Ok(Command::Write { op: Op::Create { path, data, acl, kind, sequential }, stat: false })
+    Ok(ZkCommand::Write { op: WriteOp::Create { path, data, acl, kind, sequential }, stat: false })
 }
 
-fn read(name: &str, words: &[String]) -> Read<Command> {
+fn read(name: &str, words: &[String]) -> ZkParseResult<ZkCommand> {
     let usage = match name {
         "get" => "get [-s] [-w] path",
         "stat" => "stat [-w] path",
         "ls" => "ls [-s] [-w] [-R] path",
         _ => "getAcl [-s] path",
     };
-    let line = Line::of(words, usage, options_of(name), 2)?;
+    let line = ZkArguments::of(words, usage, options_of(name), 2)?;
     let (path, watch, stat) = (line.path(), line.has('w'), line.has('s'));
     Ok(match name {
-        "get" => Command::Get { path, watch, stat },
-        "stat" => Command::Stat { path, watch },
-        "ls" => Command::Ls { path, watch, stat, below: line.has('R') },
-        _ => Command::GetAcl { path, stat },
+        "get" => ZkCommand::Get { path, watch, stat },
+        "stat" => ZkCommand::Stat { path, watch },
+        "ls" => ZkCommand::Ls { path, watch, stat, below: line.has('R') },
+        _ => ZkCommand::GetAcl { path, stat },
     })
 }
 
-fn watch(name: &str, words: &[String]) -> Read<Command> {
+fn watch(name: &str, words: &[String]) -> ZkParseResult<ZkCommand> {
     if name == "removewatches" {
         let known = ['c', 'd', 'a', 'l'].map(|letter| (letter, false));
-        let line = Line::of(words, "removewatches path [-c|-d|-a] [-l]", &known, 2)?;
+        let line = ZkArguments::of(words, "removewatches path [-c|-d|-a] [-l]", &known, 2)?;
         let only = ['c', 'd'].into_iter().find(|letter| line.has(*letter));
-        return Ok(Command::RemoveWatches { path: line.path(), only, local: line.has('l') });
+        return Ok(ZkCommand::RemoveWatches { path: line.path(), only, local: line.has('l') });
     }
     const USAGE: &str = "addWatch [-m mode] path # optional mode is one of [PERSISTENT, PERSISTENT_RECURSIVE] - default is PERSISTENT_RECURSIVE";
-    let line = Line::of(words, USAGE, &[('m', true)], 2)?;
+    let line = ZkArguments::of(words, USAGE, &[('m', true)], 2)?;
     let mode = match line.parsed.value('m').map(str::to_uppercase).as_deref() {
         None => None,
-        Some("PERSISTENT") => Some(Mode::Persistent),
-        Some("PERSISTENT_RECURSIVE") => Some(Mode::Recursive),
-        Some(_) => return Err(said(USAGE)),
+        Some("PERSISTENT") => Some(WatchMode::Persistent),
+        Some("PERSISTENT_RECURSIVE") => Some(WatchMode::Recursive),
+        Some(_) => return Err(invalid(USAGE)),
     };
-    if line.argument(2).is_some() { Err(said(USAGE)) } else { Ok(Command::AddWatch { path: line.path(), mode }) }
+    if line.argument(2).is_some() { Err(invalid(USAGE)) } else { Ok(ZkCommand::AddWatch { path: line.path(), mode }) }
 }
 
 /// Splits a trailing semicolon off a word if the next word starts another operation.
-fn apart(words: &[String]) -> Vec<String> {
+fn split_semicolons(words: &[String]) -> Vec<String> {
     const OPS: [&str; 4] = ["create", "set", "delete", "check"];
     let mut all = Vec::with_capacity(words.len());
     for (index, word) in words.iter().enumerate() {
@@ -360,26 +366,26 @@ fn apart(words: &[String]) -> Vec<String> {
 }
 
 /// Parses one operation of a multi: `create`, `set`, `delete` or `check`.
-fn op_of(words: &[String], warnings: &mut Remarks) -> Read<Op> {
+fn parse_op(words: &[String], warnings: &mut Warnings) -> ZkParseResult<WriteOp> {
     match words.first().map(String::as_str) {
         Some("check") => {
-            let line = Line::of(words, "check -v version path", &[('v', true)], 2)?;
-            Ok(Op::Check { path: line.path(), version: line.version()? })
+            let line = ZkArguments::of(words, "check -v version path", &[('v', true)], 2)?;
+            Ok(WriteOp::Check { path: line.path(), version: line.version()? })
         }
         Some(name @ ("create" | "set" | "delete")) => match write(name, words, warnings)? {
-            Command::Write { op, .. } => Ok(op),
-            _ => Err(said(name)),
+            ZkCommand::Write { op, .. } => Ok(op),
+            _ => Err(invalid(name)),
         },
-        _ => Err(said(format!("a multi has create, set, delete and check, and not “{}”", words.join(" ")))),
+        _ => Err(invalid(format!("a multi has create, set, delete and check, and not “{}”", words.join(" ")))),
     }
 }
 
-fn open() -> Vec<Entry> {
+fn open() -> Vec<AclEntry> {
     Acl::open().entries().to_vec()
 }
 
 /// Parses a comma-separated list of `scheme:id:perms`. Malformed entries are skipped with a warning.
-fn entries(text: &str, warnings: &mut Remarks) -> Vec<Entry> {
+fn parse_acl(text: &str, warnings: &mut Warnings) -> Vec<AclEntry> {
     let mut entry = |text: &str| {
         let parts = text.rsplit_once(':').and_then(|(rest, perms)| Some((rest.split_once(':')?, perms)));
         let Some(((scheme, id), letters)) = parts else {
@@ -393,7 +399,7 @@ fn entries(text: &str, warnings: &mut Remarks) -> Vec<Entry> {
                 None => warnings.push(format!("Unknown perm type: {letter}")),
             }
         }
-        Some(Entry { perms, id: Id::new(scheme, id) })
+        Some(AclEntry { perms, id: AuthId::new(scheme, id) })
     };
     text.split(',').filter_map(&mut entry).collect()
 }

@@ -1,11 +1,14 @@
 //! An idealized ensemble. Each request completes everywhere before the next one starts, so one tree represents all
 //! servers.
 
-use super::console::{Console, Printed, Typed};
-use super::library::{Handle, known};
-use super::task::Next;
-use super::{Answer, Request, Visitor};
-use crate::tree::{Code, DataTree, Done, Event, Header, Id, Outstanding, Perms, Txn, Watches, Wish};
+use super::console::{Console, ConsoleAction, ConsoleOutput};
+use super::library::{ClientHandle, auth_ids};
+use super::task::TaskAction;
+use super::{Requester, ZkReply, ZkRequest};
+use crate::tree::{
+    AuthId, DataTree, ErrorCode, OutstandingChanges, Perms, TreeTxn, TxnHeader, TxnResult, WatchEvent, Watches,
+    WriteRequest,
+};
 
 /// The IP address of every client.
 const ADDRESS: &str = "127.0.0.1";
@@ -14,16 +17,16 @@ const ADDRESS: &str = "127.0.0.1";
 #[derive(Clone, Debug)]
 pub struct Ensemble {
     tree: DataTree,
-    outstanding: Outstanding,
+    outstanding: OutstandingChanges,
     watches: Watches,
-    clients: Vec<Client>,
+    clients: Vec<EnsembleClient>,
     /// The counter for session and connection IDs.
-    opened: u64,
-    told: Vec<(usize, String)>,
+    id_counter: u64,
+    notifications: Vec<(usize, String)>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Link {
+enum EnsembleConnection {
     /// Connected, with this connection ID.
     Up(u64),
     /// Disconnected, but the session can resume.
@@ -33,21 +36,24 @@ enum Link {
 }
 
 #[derive(Clone, Debug)]
-struct Client {
-    handle: Handle,
-    link: Link,
+struct EnsembleClient {
+    handle: ClientHandle,
+    link: EnsembleConnection,
     console: Console,
 }
 
 impl Ensemble {
     /// Creates a new tree and `clients` clients. Their initial sessions use no transactions.
     pub fn new(clients: usize) -> Self {
-        let client =
-            |number| Client { handle: Handle::new(number), link: Link::Up(number), console: Console::default() };
-        let clients: Vec<Client> = (1..).take(clients.max(1)).map(client).collect();
+        let client = |number| EnsembleClient {
+            handle: ClientHandle::new(number),
+            link: EnsembleConnection::Up(number),
+            console: Console::default(),
+        };
+        let clients: Vec<EnsembleClient> = (1..).take(clients.max(1)).map(client).collect();
         let opened = clients.len() as u64;
-        let (tree, outstanding, watches) = (DataTree::default(), Outstanding::default(), Watches::default());
-        Self { tree, outstanding, watches, clients, opened, told: Vec::new() }
+        let (tree, outstanding, watches) = (DataTree::default(), OutstandingChanges::default(), Watches::default());
+        Self { tree, outstanding, watches, clients, id_counter: opened, notifications: Vec::new() }
     }
 
     /// Returns the zxid of the last transaction.
@@ -62,94 +68,94 @@ impl Ensemble {
     }
 
     /// Returns the watch events and session state changes since the last call, in order, each with its client's index.
-    pub fn take_told(&mut self) -> Vec<(usize, String)> {
-        std::mem::take(&mut self.told)
+    pub fn take_notifications(&mut self) -> Vec<(usize, String)> {
+        std::mem::take(&mut self.notifications)
     }
 
     /// Runs a command line on a client and returns the output.
     ///
     /// # Errors
     /// Returns the command's name if it is an unsupported `zkCli` command.
-    pub fn type_line(&mut self, index: usize, line: &str) -> Result<Printed, String> {
+    pub fn type_line(&mut self, index: usize, line: &str) -> Result<ConsoleOutput, String> {
         let client = &mut self.clients[index];
-        match client.console.type_line(line, client.link == Link::Dead) {
-            Typed::Printed(printed) => return Ok(printed),
-            Typed::LeftOut(name) => return Err(name),
-            Typed::Begun(mut task, mut next) => loop {
+        match client.console.type_line(line, client.link == EnsembleConnection::Dead) {
+            ConsoleAction::Printed(printed) => return Ok(printed),
+            ConsoleAction::LeftOut(name) => return Err(name),
+            ConsoleAction::Begun(mut task, mut next) => loop {
                 match next {
-                    Next::Ask(request) => next = task.answered(self.ask(index, &request)),
-                    Next::Print(printed) => return Ok(printed),
+                    TaskAction::Ask(request) => next = task.answered(self.send(index, &request)),
+                    TaskAction::Print(printed) => return Ok(printed),
                 }
             },
-            Typed::Show(auth) => client.handle.shown.push(auth),
-            Typed::ShowUnknown => self.refuse_auth(index),
-            Typed::Close(printed) => {
+            ConsoleAction::Show(auth) => client.handle.shown.push(auth),
+            ConsoleAction::ShowUnknown => self.refuse_auth(index),
+            ConsoleAction::Close(printed) => {
                 self.close(index);
                 return Ok(printed);
             }
-            Typed::Connect | Typed::ConnectTo(_) => self.connect(index),
+            ConsoleAction::Connect | ConsoleAction::ConnectTo(_) => self.connect(index),
         }
-        Ok(Printed::default())
+        Ok(ConsoleOutput::default())
     }
 
-    fn tell(&mut self, index: usize, what: &str) {
-        self.told.push((index, what.to_owned()));
+    fn push_notification(&mut self, index: usize, what: &str) {
+        self.notifications.push((index, what.to_owned()));
     }
 
     fn connection(&self, index: usize) -> Option<u64> {
         match self.clients[index].link {
-            Link::Up(connection) => Some(connection),
-            Link::Lost | Link::Dead => None,
+            EnsembleConnection::Up(connection) => Some(connection),
+            EnsembleConnection::Lost | EnsembleConnection::Dead => None,
         }
     }
 
     /// Returns a client's authenticated IDs, which always include its IP address.
-    fn known(&self, index: usize) -> Vec<Id> {
-        known(ADDRESS, &self.clients[index].handle.shown)
+    fn client_ids(&self, index: usize) -> Vec<AuthId> {
+        auth_ids(ADDRESS, &self.clients[index].handle.shown)
     }
 
     /// Sends a request and passes the reply through the client library.
-    fn ask(&mut self, index: usize, request: &Request) -> Answer {
+    fn send(&mut self, index: usize, request: &ZkRequest) -> ZkReply {
         let answer = match self.connection(index) {
             Some(connection) => self.serve(index, connection, request),
-            None => Answer::Failed(Code::ConnectionLoss),
+            None => ZkReply::Failed(ErrorCode::ConnectionLoss),
         };
         let (last, mut told) = (self.tree.last(), Vec::new());
         let handle = &mut self.clients[index].handle;
         let answer = handle.answered(request, answer, last, &mut |what| told.push(what));
-        told.iter().for_each(|what| self.tell(index, what));
+        told.iter().for_each(|what| self.push_notification(index, what));
         answer
     }
 
-    fn serve(&mut self, index: usize, connection: u64, request: &Request) -> Answer {
-        let (known, session) = (self.known(index), self.clients[index].handle.session);
-        let visitor = Visitor { connection, session, known: &known };
+    fn serve(&mut self, index: usize, connection: u64, request: &ZkRequest) -> ZkReply {
+        let (known, session) = (self.client_ids(index), self.clients[index].handle.session);
+        let visitor = Requester { connection, session, known: &known };
         match request {
-            Request::Write(request) => Answer::Done(self.write(index, request)),
-            Request::Read(read) => visitor.read(&self.tree, &mut self.watches, read),
-            Request::WatchAgain(watched, last) => {
+            ZkRequest::Write(request) => ZkReply::Done(self.write(index, request)),
+            ZkRequest::Read(read) => visitor.read(&self.tree, &mut self.watches, read),
+            ZkRequest::WatchAgain(watched, last) => {
                 let missed = visitor.watch_again(&self.tree, &mut self.watches, watched, *last);
                 missed.iter().for_each(|event| self.notify(connection, event));
-                Answer::Ok
+                ZkReply::Ok
             }
-            Request::Sync(_) | Request::Show(_) => Answer::Ok,
+            ZkRequest::Sync(_) | ZkRequest::Show(_) => ZkReply::Ok,
         }
     }
 
     /// Prepares and applies a write. Watch events are delivered before the reply.
-    fn write(&mut self, index: usize, request: &Wish) -> Done {
+    fn write(&mut self, index: usize, request: &WriteRequest) -> TxnResult {
         let (session, zxid) = (self.clients[index].handle.session, self.tree.last() + 1);
-        let header = Header { session, zxid, time: zxid, lax: false };
-        let txn = self.outstanding.prepare(&self.tree, &header, &self.known(index), request);
+        let header = TxnHeader { session, zxid, time: zxid, lax: false };
+        let txn = self.outstanding.prepare(&self.tree, &header, &self.client_ids(index), request);
         self.apply(&header, &txn)
     }
 
-    fn apply(&mut self, header: &Header, txn: &Txn) -> Done {
+    fn apply(&mut self, header: &TxnHeader, txn: &TreeTxn) -> TxnResult {
         let mut changes = Vec::new();
         let done = self.tree.apply(header, txn, &mut |change| changes.push(change));
         self.outstanding.applied(header.zxid);
-        let known: Vec<(Option<u64>, Vec<Id>)> =
-            (0..self.clients.len()).map(|index| (self.connection(index), self.known(index))).collect();
+        let known: Vec<(Option<u64>, Vec<AuthId>)> =
+            (0..self.clients.len()).map(|index| (self.connection(index), self.client_ids(index))).collect();
         for change in changes {
             let told = self.watches.fire(&change, |connection, acl| {
                 let ids = known.iter().find(|(other, _)| *other == Some(connection)).map(|(_, ids)| ids);
@@ -161,12 +167,12 @@ impl Ensemble {
     }
 
     /// Delivers a watch event, provided that the client library has a matching watch.
-    fn notify(&mut self, connection: u64, event: &Event) {
+    fn notify(&mut self, connection: u64, event: &WatchEvent) {
         let Some(index) = (0..self.clients.len()).find(|index| self.connection(*index) == Some(connection)) else {
             return;
         };
         if self.clients[index].handle.watched.take(event) {
-            self.tell(index, &event.to_string());
+            self.push_notification(index, &event.to_string());
         }
     }
 
@@ -176,8 +182,8 @@ impl Ensemble {
     pub fn cut(&mut self, index: usize) -> bool {
         let Some(connection) = self.connection(index) else { return false };
         self.watches.forget(connection);
-        self.clients[index].link = Link::Lost;
-        self.tell(index, "Disconnected");
+        self.clients[index].link = EnsembleConnection::Lost;
+        self.push_notification(index, "Disconnected");
         true
     }
 
@@ -185,14 +191,14 @@ impl Ensemble {
     ///
     /// The client authenticates and sets its watches again. It gets events for missed changes that are still visible in
     /// the tree.
-    pub fn come_back(&mut self, index: usize) -> bool {
-        if self.clients[index].link != Link::Lost {
+    pub fn reconnect(&mut self, index: usize) -> bool {
+        if self.clients[index].link != EnsembleConnection::Lost {
             return false;
         }
-        self.clients[index].link = Link::Up(self.next_number(index));
-        self.tell(index, "SyncConnected");
-        for request in self.clients[index].handle.again() {
-            self.ask(index, &request);
+        self.clients[index].link = EnsembleConnection::Up(self.next_id(index));
+        self.push_notification(index, "SyncConnected");
+        for request in self.clients[index].handle.reconnect_requests() {
+            self.send(index, &request);
         }
         true
     }
@@ -201,10 +207,10 @@ impl Ensemble {
     /// ended.
     pub fn expire(&mut self, index: usize) -> bool {
         self.cut(index);
-        if self.clients[index].link != Link::Lost {
+        if self.clients[index].link != EnsembleConnection::Lost {
             return false;
         }
-        self.write(index, &Wish::CloseSession);
+        self.write(index, &WriteRequest::CloseSession);
         self.end(index, "Expired");
         true
     }
@@ -212,7 +218,7 @@ impl Ensemble {
     /// Closes a client's session. A disconnected client can only leave its session to expire.
     fn close(&mut self, index: usize) {
         if self.connection(index).is_some() {
-            self.write(index, &Wish::CloseSession);
+            self.write(index, &WriteRequest::CloseSession);
         }
         self.end(index, "Closed");
     }
@@ -226,25 +232,26 @@ impl Ensemble {
         if let Some(connection) = self.connection(index) {
             self.watches.forget(connection);
         }
-        self.clients[index].link = Link::Dead;
-        self.tell(index, why);
+        self.clients[index].link = EnsembleConnection::Dead;
+        self.push_notification(index, why);
     }
 
     /// Closes the client's current session and opens a new one.
     fn connect(&mut self, index: usize) {
-        if self.clients[index].link != Link::Dead {
+        if self.clients[index].link != EnsembleConnection::Dead {
             self.close(index);
         }
-        let number = self.next_number(index);
-        (self.clients[index].handle, self.clients[index].link) = (Handle::new(number), Link::Up(number));
-        self.write(index, &Wish::OpenSession);
-        self.tell(index, "SyncConnected");
+        let number = self.next_id(index);
+        (self.clients[index].handle, self.clients[index].link) =
+            (ClientHandle::new(number), EnsembleConnection::Up(number));
+        self.write(index, &WriteRequest::OpenSession);
+        self.push_notification(index, "SyncConnected");
     }
 
     /// Allocates a session or connection ID for a client.
-    fn next_number(&mut self, index: usize) -> u64 {
+    fn next_id(&mut self, index: usize) -> u64 {
         let clients = self.clients.len() as u64;
-        self.opened += clients;
-        self.opened + index as u64 + 1
+        self.id_counter += clients;
+        self.id_counter + index as u64 + 1
     }
 }

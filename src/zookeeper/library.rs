@@ -1,8 +1,8 @@
 //! The state of the client library (`ClientCnxn`, `ZKWatchManager`). It survives reconnection and ends with the
 //! session.
 
-use super::{Answer, Read, Request};
-use crate::tree::{Code, Event, EventKind, Id, Mode, Text, digest, parent_of};
+use super::{ReadRequest, ZkReply, ZkRequest};
+use crate::tree::{AuthId, ErrorCode, Text, WatchEvent, WatchEventKind, WatchMode, digest, parent_of};
 use std::collections::BTreeSet;
 
 /// The paths that a client watches, by kind of watch.
@@ -24,7 +24,7 @@ pub struct Watched {
 
 /// The client library's state for one session.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Handle {
+pub struct ClientHandle {
     pub session: u64,
     /// The credentials from `addauth`, which are sent again on each new connection.
     pub shown: Vec<Text>,
@@ -34,15 +34,15 @@ pub struct Handle {
     pub last: u64,
 }
 
-impl Handle {
+impl ClientHandle {
     pub fn new(session: u64) -> Self {
         Self { session, shown: Vec::new(), watched: Watched::default(), last: 0 }
     }
 
     /// Returns the requests that restore the credentials and watches. They must be sent first on a new connection.
-    pub fn again(&self) -> Vec<Request> {
-        let mut requests: Vec<Request> = self.shown.iter().cloned().map(Request::Show).collect();
-        requests.extend((!self.watched.is_empty()).then(|| Request::WatchAgain(self.watched.clone(), self.last)));
+    pub fn reconnect_requests(&self) -> Vec<ZkRequest> {
+        let mut requests: Vec<ZkRequest> = self.shown.iter().cloned().map(ZkRequest::Show).collect();
+        requests.extend((!self.watched.is_empty()).then(|| ZkRequest::WatchAgain(self.watched.clone(), self.last)));
         requests
     }
 
@@ -50,30 +50,30 @@ impl Handle {
     /// watches and reports each removal to `notify`.
     pub fn answered(
         &mut self,
-        request: &Request,
-        answer: Answer,
+        request: &ZkRequest,
+        answer: ZkReply,
         last: u64,
         notify: &mut impl FnMut(String),
-    ) -> Answer {
+    ) -> ZkReply {
         // A failure without a server has no zxid and must not lower `self.last`.
         self.last = self.last.max(last);
-        let Request::Read(read) = request else { return answer };
+        let ZkRequest::Read(read) = request else { return answer };
         match (read, &answer) {
-            (Read::Data { path, watch: true }, Answer::Data(..))
-            | (Read::Exists { path, watch: true }, Answer::Exists(_)) => {
+            (ReadRequest::Data { path, watch: true }, ZkReply::Data(..))
+            | (ReadRequest::Exists { path, watch: true }, ZkReply::Exists(_)) => {
                 self.watched.data.insert(path.clone());
             }
-            (Read::Exists { path, watch: true }, Answer::Failed(Code::NoNode)) => {
+            (ReadRequest::Exists { path, watch: true }, ZkReply::Failed(ErrorCode::NoNode)) => {
                 self.watched.exist.insert(path.clone());
             }
-            (Read::Children { path, watch: true }, Answer::Children(..)) => {
+            (ReadRequest::Children { path, watch: true }, ZkReply::Children(..)) => {
                 self.watched.child.insert(path.clone());
             }
-            (Read::AddWatch { path, mode }, Answer::Ok) => self.watched.add(path, *mode),
-            (Read::RemoveWatches { path, only, local }, answer) if *local || *answer == Answer::Ok => {
+            (ReadRequest::AddWatch { path, mode }, ZkReply::Ok) => self.watched.add(path, *mode),
+            (ReadRequest::RemoveWatches { path, only, local }, answer) if *local || *answer == ZkReply::Ok => {
                 let removed = self.watched.remove(path, *only);
                 removed.iter().for_each(|what| notify(format!("{what} {path}")));
-                return if removed.is_empty() { Answer::Failed(Code::NoWatcher) } else { Answer::Ok };
+                return if removed.is_empty() { ZkReply::Failed(ErrorCode::NoWatcher) } else { ZkReply::Ok };
             }
             _ => {}
         }
@@ -82,8 +82,8 @@ impl Handle {
 }
 
 /// Returns the IDs of a connection from `address` that has sent the digest credentials in `shown`.
-pub fn known(address: &str, shown: &[Text]) -> Vec<Id> {
-    let mut known = vec![Id::new("ip", address)];
+pub fn auth_ids(address: &str, shown: &[Text]) -> Vec<AuthId> {
+    let mut known = vec![AuthId::new("ip", address)];
     for id in shown.iter().map(|auth| digest(auth)) {
         if !known.contains(&id) {
             known.push(id);
@@ -94,12 +94,14 @@ pub fn known(address: &str, shown: &[Text]) -> Vec<Id> {
 
 impl Watched {
     /// Consumes the one-time watches that match an event. Returns whether any watch matched.
-    pub fn take(&mut self, event: &Event) -> bool {
+    pub fn take(&mut self, event: &WatchEvent) -> bool {
         let path = &event.path;
         let once = match event.kind {
-            EventKind::NodeDataChanged | EventKind::NodeCreated => self.data.remove(path) | self.exist.remove(path),
-            EventKind::NodeChildrenChanged => self.child.remove(path),
-            EventKind::NodeDeleted => self.data.remove(path) | self.exist.remove(path) | self.child.remove(path),
+            WatchEventKind::NodeDataChanged | WatchEventKind::NodeCreated => {
+                self.data.remove(path) | self.exist.remove(path)
+            }
+            WatchEventKind::NodeChildrenChanged => self.child.remove(path),
+            WatchEventKind::NodeDeleted => self.data.remove(path) | self.exist.remove(path) | self.child.remove(path),
         };
         let mut above = Some(&**path);
         let mut is_below = false;
@@ -131,8 +133,8 @@ impl Watched {
     }
 
     /// Adds a persistent or recursive watch.
-    fn add(&mut self, path: &Text, mode: Mode) {
-        let list = if mode == Mode::Recursive { &mut self.recursive } else { &mut self.persistent };
+    fn add(&mut self, path: &Text, mode: WatchMode) {
+        let list = if mode == WatchMode::Recursive { &mut self.recursive } else { &mut self.persistent };
         list.insert(path.clone());
     }
 

@@ -28,22 +28,22 @@ pub(super) fn words(line: &str) -> Vec<String> {
 }
 
 /// An option's letter, and whether the option takes a value.
-pub(super) type Known = (char, bool);
+pub(super) type OptionSpec = (char, bool);
 
 #[derive(Debug)]
-pub(super) struct Parsed {
+pub(super) struct ParsedOptions {
     /// The positional arguments, starting with the command's name.
     pub arguments: Vec<String>,
     options: Vec<(char, String)>,
 }
 
-impl Parsed {
+impl ParsedOptions {
     /// Separates options from arguments. Options may appear anywhere, share a dash (`-se`) or have an attached value
     /// (`-t5`).
     ///
     /// # Errors
     /// Returns `zkCli`'s message for an unknown option or a missing value.
-    pub fn new(known: &[Known], words: &[String]) -> Result<Self, String> {
+    pub fn new(known: &[OptionSpec], words: &[String]) -> Result<Self, String> {
         let mut parsed = Self { arguments: Vec::new(), options: Vec::new() };
         let mut words = words.iter();
         while let Some(word) = words.next() {
@@ -52,15 +52,15 @@ impl Parsed {
             } else if word == "-" || !word.starts_with('-') {
                 parsed.arguments.push(word.clone());
             } else {
-                parsed.take(known, word, &mut words)?;
+                parsed.parse_option(known, word, &mut words)?;
             }
         }
         Ok(parsed)
     }
 
-    fn take<'a>(
+    fn parse_option<'a>(
         &mut self,
-        known: &[Known],
+        known: &[OptionSpec],
         word: &str,
         rest: &mut impl Iterator<Item = &'a String>,
     ) -> Result<(), String> {
@@ -96,7 +96,7 @@ impl Parsed {
 }
 
 /// Whether the word is an option rather than a value. Negative numbers are values.
-fn is_option(known: &[Known], word: &str) -> bool {
+fn is_option(known: &[OptionSpec], word: &str) -> bool {
     let first = word.strip_prefix('-').and_then(|rest| rest.chars().next());
     word.parse::<f64>().is_err() && first.is_some_and(|first| known.iter().any(|(letter, _)| *letter == first))
 }

@@ -10,8 +10,8 @@
 //! When its session expires, a program restarts with a new session. It still retries a write that was in flight, as
 //! retrying client libraries do. Fencing makes that retry fail, because each write checks that the lock's znode exists.
 
-use super::{Answer, Read, Request, Says};
-use crate::tree::{Acl, Code, Done, Event, Kind, Op, Text, Wish, check_path};
+use super::{ReadRequest, RecipeReport, ZkReply, ZkRequest};
+use crate::tree::{Acl, ErrorCode, Text, TxnResult, WatchEvent, WriteOp, WriteRequest, ZnodeKind, check_path};
 
 /// The usage line of each recipe.
 pub const RECIPES: [&str; 4] =
@@ -57,9 +57,9 @@ pub struct Habits {
 
 /// The next action of a program.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Deed {
+pub enum RecipeAction {
     /// Send this request.
-    Ask(Request),
+    Ask(ZkRequest),
     /// Work for this number of ticks.
     Work(u32),
     /// Do nothing until the next input, such as a watch event.
@@ -69,7 +69,7 @@ pub enum Deed {
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-enum Stage {
+enum RecipeState {
     /// Creating the required persistent znodes. Holds the remaining paths.
     Prepares(Vec<Text>),
     /// Creating the program's own znode.
@@ -126,7 +126,7 @@ pub struct Program {
     own: Option<Text>,
     /// Whether a create request got no reply, so that a duplicate znode may exist.
     may_have_two: bool,
-    stage: Stage,
+    stage: RecipeState,
 }
 
 impl Recipe {
@@ -178,33 +178,34 @@ impl Recipe {
     }
 }
 
-fn create(path: Text, kind: Kind, sequential: bool) -> Request {
+fn create(path: Text, kind: ZnodeKind, sequential: bool) -> ZkRequest {
     let acl = Acl::open().entries().to_vec();
-    Request::Write(Wish::One(Op::Create { path, data: None, acl, kind, sequential }))
+    ZkRequest::Write(WriteRequest::One(WriteOp::Create { path, data: None, acl, kind, sequential }))
 }
 
-fn delete(path: Text) -> Request {
-    Request::Write(Wish::One(Op::Delete { path, version: -1 }))
+fn delete(path: Text) -> ZkRequest {
+    ZkRequest::Write(WriteRequest::One(WriteOp::Delete { path, version: -1 }))
 }
 
 /// Returns the number of clients that have arrived at a barrier.
-fn come(names: &[Text]) -> usize {
+fn arrived_count(names: &[Text]) -> usize {
     names.iter().filter(|name| &***name != READY).count()
 }
 
 /// Returns the sequence number at the end of a name, which orders a queue.
-fn number(name: &str) -> &str {
+fn sequence_number(name: &str) -> &str {
     name.get(name.len().saturating_sub(10)..).unwrap_or(name)
 }
 
 impl Program {
     /// Starts a program and returns its first action. `mark` is a znode name prefix that no other program may use.
-    pub fn begin(recipe: Recipe, habits: Habits, mark: Text) -> (Self, Deed) {
+    pub fn begin(recipe: Recipe, habits: Habits, mark: Text) -> (Self, RecipeAction) {
         let mut needed: Vec<Text> = vec![recipe.path().clone()];
         if let Recipe::Lock { resource, .. } = &recipe {
             needed.extend(resource.clone());
         }
-        let mut program = Self { recipe, habits, mark, own: None, may_have_two: false, stage: Stage::Prepares(needed) };
+        let mut program =
+            Self { recipe, habits, mark, own: None, may_have_two: false, stage: RecipeState::Prepares(needed) };
         let first = program.prepare();
         (program, first)
     }
@@ -214,7 +215,7 @@ impl Program {
     }
 
     /// Whether this program created the sequential znode `name`.
-    fn is_marked(&self, name: &str) -> bool {
+    fn has_own_prefix(&self, name: &str) -> bool {
         name.strip_prefix(&*self.mark).is_some_and(|rest| rest.starts_with('-'))
     }
 
@@ -224,351 +225,382 @@ impl Program {
 
     /// Whether the client believes that it holds the lock, leads, or is inside the barrier.
     pub fn holds(&self) -> bool {
-        matches!(self.stage, Stage::Works | Stage::Writes)
+        matches!(self.stage, RecipeState::Works | RecipeState::Writes)
     }
 
-    fn turn(&mut self, stage: Stage, request: Request) -> Deed {
+    fn transition(&mut self, stage: RecipeState, request: ZkRequest) -> RecipeAction {
         self.stage = stage;
-        Deed::Ask(request)
+        RecipeAction::Ask(request)
     }
 
-    fn prepare(&mut self) -> Deed {
-        let Stage::Prepares(needed) = &self.stage else { return Deed::End };
+    fn prepare(&mut self) -> RecipeAction {
+        let RecipeState::Prepares(needed) = &self.stage else { return RecipeAction::End };
         match needed.first().cloned() {
-            Some(path) => Deed::Ask(create(path, Kind::Persistent, false)),
+            Some(path) => RecipeAction::Ask(create(path, ZnodeKind::Persistent, false)),
             None => self.join(),
         }
     }
 
-    fn join(&mut self) -> Deed {
+    fn join(&mut self) -> RecipeAction {
         let path = self.recipe.path();
         match &self.recipe {
-            Recipe::Queue { .. } => self.look(),
+            Recipe::Queue { .. } => self.poll(),
             Recipe::Barrier { .. } => {
                 let own: Text = format!("{path}/{}", self.mark).into();
                 self.own = Some(own.clone());
-                self.turn(Stage::Joins, create(own, Kind::Ephemeral, false))
+                self.transition(RecipeState::Joins, create(own, ZnodeKind::Ephemeral, false))
             }
             Recipe::Lock { .. } | Recipe::Election { .. } => {
                 let own = format!("{path}/{}-", self.mark).into();
-                self.turn(Stage::Joins, create(own, Kind::Ephemeral, true))
+                self.transition(RecipeState::Joins, create(own, ZnodeKind::Ephemeral, true))
             }
         }
     }
 
     /// Checks whether the program can proceed. A barrier watches its `ready` znode. A queue consumer, or a contender
     /// with the herd mistake, watches all children.
-    fn look(&mut self) -> Deed {
+    fn poll(&mut self) -> RecipeAction {
         match self.recipe {
             Recipe::Barrier { .. } => {
-                let path = self.ready();
-                self.turn(Stage::Asks, Request::Read(Read::Exists { path, watch: true }))
+                let path = self.ready_path();
+                self.transition(RecipeState::Asks, ZkRequest::Read(ReadRequest::Exists { path, watch: true }))
             }
-            Recipe::Queue { .. } => self.list(Stage::Looks, true),
-            Recipe::Lock { .. } | Recipe::Election { .. } => self.list(Stage::Looks, self.habits.herd),
+            Recipe::Queue { .. } => self.list(RecipeState::Looks, true),
+            Recipe::Lock { .. } | Recipe::Election { .. } => self.list(RecipeState::Looks, self.habits.herd),
         }
     }
 
     /// Returns the path of the znode that marks the barrier as open. If clients only counted the children, a slow
     /// client could miss the moment when all were present.
-    fn ready(&self) -> Text {
+    fn ready_path(&self) -> Text {
         format!("{}/{READY}", self.recipe.path()).into()
     }
 
-    fn enter(&mut self, report: &mut impl FnMut(Says)) -> Deed {
-        report(Says::Enters);
-        self.stage = Stage::Works;
-        Deed::Work(WORK_TICKS)
+    fn enter(&mut self, report: &mut impl FnMut(RecipeReport)) -> RecipeAction {
+        report(RecipeReport::Enters);
+        self.stage = RecipeState::Works;
+        RecipeAction::Work(WORK_TICKS)
     }
 
-    fn list(&mut self, stage: Stage, watch: bool) -> Deed {
+    fn list(&mut self, stage: RecipeState, watch: bool) -> RecipeAction {
         let path = self.recipe.path().clone();
-        self.turn(stage, Request::Read(Read::Children { path, watch }))
+        self.transition(stage, ZkRequest::Read(ReadRequest::Children { path, watch }))
     }
 
     /// Handles the reply to the program's last request.
-    pub fn answered(&mut self, answer: Answer, report: &mut impl FnMut(Says)) -> Deed {
+    pub fn answered(&mut self, answer: ZkReply, report: &mut impl FnMut(RecipeReport)) -> RecipeAction {
         let error = match &answer {
-            Answer::Failed(code) | Answer::Done(Done::Failed(Some(code))) => Some(*code),
+            ZkReply::Failed(code) | ZkReply::Done(TxnResult::Failed(Some(code))) => Some(*code),
             _ => None,
         };
         match error {
-            Some(Code::ConnectionLoss) => self.ask_again(),
+            Some(ErrorCode::ConnectionLoss) => self.retry(),
             // The client restarts the program with a new session.
-            Some(Code::SessionExpired) => Deed::Rest,
-            _ => self.go_on(answer, error, report),
+            Some(ErrorCode::SessionExpired) => RecipeAction::Rest,
+            _ => self.advance(answer, error, report),
         }
     }
 
     /// Retries after a connection loss. Every request is safe to repeat except a sequential create, which would make a
     /// second znode.
-    fn ask_again(&mut self) -> Deed {
+    fn retry(&mut self) -> RecipeAction {
         match self.stage.clone() {
-            Stage::Prepares(_) => self.prepare(),
-            Stage::Joins => {
+            RecipeState::Prepares(_) => self.prepare(),
+            RecipeState::Joins => {
                 self.may_have_two = true;
-                self.list(Stage::Searches, false)
+                self.list(RecipeState::Searches, false)
             }
-            Stage::Searches => self.list(Stage::Searches, false),
-            Stage::Writes => self.write(),
-            Stage::Goes => self.leave(),
-            Stage::SeesOff | Stage::Watches => self.list(Stage::SeesOff, false),
-            Stage::Checks => self.list(Stage::Checks, false),
-            Stage::Takes(path, data) | Stage::TakesAgain(path, data) => self.take(Stage::TakesAgain(path, data)),
-            Stage::Looks | Stage::Asks | Stage::Confirms | Stage::Opens | Stage::Tidies | Stage::Reads(_) => {
-                self.look()
+            RecipeState::Searches => self.list(RecipeState::Searches, false),
+            RecipeState::Writes => self.write(),
+            RecipeState::Goes => self.leave(),
+            RecipeState::SeesOff | RecipeState::Watches => self.list(RecipeState::SeesOff, false),
+            RecipeState::Checks => self.list(RecipeState::Checks, false),
+            RecipeState::Takes(path, data) | RecipeState::TakesAgain(path, data) => {
+                self.take(RecipeState::TakesAgain(path, data))
             }
-            Stage::Rests | Stage::Works | Stage::Lingers => Deed::Rest,
-            Stage::Closes => Deed::End,
+            RecipeState::Looks
+            | RecipeState::Asks
+            | RecipeState::Confirms
+            | RecipeState::Opens
+            | RecipeState::Tidies
+            | RecipeState::Reads(_) => self.poll(),
+            RecipeState::Rests | RecipeState::Works | RecipeState::Lingers => RecipeAction::Rest,
+            RecipeState::Closes => RecipeAction::End,
         }
     }
 
-    fn go_on(&mut self, answer: Answer, error: Option<Code>, report: &mut impl FnMut(Says)) -> Deed {
+    fn advance(
+        &mut self,
+        answer: ZkReply,
+        error: Option<ErrorCode>,
+        report: &mut impl FnMut(RecipeReport),
+    ) -> RecipeAction {
         let stage = self.stage.clone();
         match (stage, answer) {
-            (Stage::Prepares(needed), _) if matches!(error, None | Some(Code::NodeExists)) => {
-                self.stage = Stage::Prepares(needed[1..].to_vec());
+            (RecipeState::Prepares(needed), _) if matches!(error, None | Some(ErrorCode::NodeExists)) => {
+                self.stage = RecipeState::Prepares(needed[1..].to_vec());
                 self.prepare()
             }
-            (Stage::Joins, Answer::Done(Done::Created(path))) => self.joined(path, report),
+            (RecipeState::Joins, ZkReply::Done(TxnResult::Created(path))) => self.joined(path, report),
             // The name is unique, so an earlier attempt of this program created the znode.
-            (Stage::Joins, _) if error == Some(Code::NodeExists) => self.look(),
-            (Stage::Searches, Answer::Children(names, _)) => match names.iter().find(|name| self.is_marked(name)) {
-                Some(name) => self.joined(format!("{}/{name}", self.recipe.path()).into(), report),
-                None => self.join(),
-            },
-            (Stage::Looks, Answer::Children(names, _)) => self.looked(names, report),
-            (Stage::Asks | Stage::Confirms, Answer::Exists(_)) if self.is_barrier() => self.enter(report),
-            (Stage::Asks, _) if error == Some(Code::NoNode) && self.is_barrier() => self.list(Stage::Looks, false),
-            (Stage::Opens, _) if matches!(error, None | Some(Code::NodeExists)) => self.enter(report),
-            (Stage::Asks, Answer::Exists(_)) => {
-                self.stage = Stage::Rests;
-                Deed::Rest
+            (RecipeState::Joins, _) if error == Some(ErrorCode::NodeExists) => self.poll(),
+            (RecipeState::Searches, ZkReply::Children(names, _)) => {
+                match names.iter().find(|name| self.has_own_prefix(name)) {
+                    Some(name) => self.joined(format!("{}/{name}", self.recipe.path()).into(), report),
+                    None => self.join(),
+                }
+            }
+            (RecipeState::Looks, ZkReply::Children(names, _)) => self.on_children(names, report),
+            (RecipeState::Asks | RecipeState::Confirms, ZkReply::Exists(_)) if self.is_barrier() => self.enter(report),
+            (RecipeState::Asks, _) if error == Some(ErrorCode::NoNode) && self.is_barrier() => {
+                self.list(RecipeState::Looks, false)
+            }
+            (RecipeState::Opens, _) if matches!(error, None | Some(ErrorCode::NodeExists)) => self.enter(report),
+            (RecipeState::Asks, ZkReply::Exists(_)) => {
+                self.stage = RecipeState::Rests;
+                RecipeAction::Rest
             }
             // The znode was deleted in the meantime.
-            (Stage::Asks | Stage::Confirms, _) if error == Some(Code::NoNode) => self.look(),
-            (Stage::Writes, answer) => self.wrote(&answer, report),
-            (Stage::Tidies, _) => self.look(),
-            (Stage::Goes, _) if !self.is_barrier() || matches!(error, None | Some(Code::NoNode)) => self.left(report),
-            (Stage::Checks, Answer::Children(names, _)) => self.checked(&names, report),
-            (Stage::SeesOff, Answer::Children(names, _)) => self.see_off(names, report),
-            (Stage::Watches, Answer::Data(..)) => {
-                self.stage = Stage::Lingers;
-                Deed::Rest
+            (RecipeState::Asks | RecipeState::Confirms, _) if error == Some(ErrorCode::NoNode) => self.poll(),
+            (RecipeState::Writes, answer) => self.wrote(&answer, report),
+            (RecipeState::Tidies, _) => self.poll(),
+            (RecipeState::Goes, _) if !self.is_barrier() || matches!(error, None | Some(ErrorCode::NoNode)) => {
+                self.on_own_znode_deleted(report)
             }
-            (Stage::Watches, _) if error == Some(Code::NoNode) => self.list(Stage::SeesOff, false),
-            (Stage::Closes, _) => Deed::End,
-            (Stage::Reads(path), Answer::Data(data, _)) => self.take(Stage::Takes(path, data.unwrap_or_default())),
-            (Stage::Takes(_, data) | Stage::TakesAgain(_, data), Answer::Done(Done::Ok)) => {
-                report(Says::Took(data));
-                self.look()
+            (RecipeState::Checks, ZkReply::Children(names, _)) => self.remove_duplicate(&names, report),
+            (RecipeState::SeesOff, ZkReply::Children(names, _)) => self.leave_barrier(names, report),
+            (RecipeState::Watches, ZkReply::Data(..)) => {
+                self.stage = RecipeState::Lingers;
+                RecipeAction::Rest
+            }
+            (RecipeState::Watches, _) if error == Some(ErrorCode::NoNode) => self.list(RecipeState::SeesOff, false),
+            (RecipeState::Closes, _) => RecipeAction::End,
+            (RecipeState::Reads(path), ZkReply::Data(data, _)) => {
+                self.take(RecipeState::Takes(path, data.unwrap_or_default()))
+            }
+            (RecipeState::Takes(_, data) | RecipeState::TakesAgain(_, data), ZkReply::Done(TxnResult::Ok)) => {
+                report(RecipeReport::Took(data));
+                self.poll()
             }
             // Either the unanswered first attempt or another client deleted the item.
-            (Stage::TakesAgain(_, data), _) if error == Some(Code::NoNode) => {
-                report(Says::MayHaveTaken(data));
-                self.look()
+            (RecipeState::TakesAgain(_, data), _) if error == Some(ErrorCode::NoNode) => {
+                report(RecipeReport::MayHaveTaken(data));
+                self.poll()
             }
             // Another client took the item first.
-            (Stage::Reads(_) | Stage::Takes(..), _) if error == Some(Code::NoNode) => self.look(),
+            (RecipeState::Reads(_) | RecipeState::Takes(..), _) if error == Some(ErrorCode::NoNode) => self.poll(),
             _ => {
-                report(Says::GivesUp(error.unwrap_or(Code::RuntimeInconsistency)));
-                Deed::End
+                report(RecipeReport::GivesUp(error.unwrap_or(ErrorCode::RuntimeInconsistency)));
+                RecipeAction::End
             }
         }
     }
 
     /// Leaves a double barrier. The lowest node stays to the end: its owner watches the highest node, and all other
     /// clients watch the lowest. So only the last deletion wakes more than one client.
-    fn see_off(&mut self, mut names: Vec<Text>, report: &mut impl FnMut(Says)) -> Deed {
+    fn leave_barrier(&mut self, mut names: Vec<Text>, report: &mut impl FnMut(RecipeReport)) -> RecipeAction {
         debug_assert!(names.is_sorted(), "all clients must agree on the lowest node");
         names.retain(|name| &**name != READY);
         let (watched, others) = match names.as_slice() {
             [] => {
-                report(Says::Leaves);
-                return self.turn(Stage::Closes, delete(self.ready()));
+                report(RecipeReport::Leaves);
+                return self.transition(RecipeState::Closes, delete(self.ready_path()));
             }
             [lowest, .., highest] if *lowest == self.mark => (highest, names.len() - 1),
             _ if names.contains(&self.mark) => return self.leave(),
             [lowest, ..] => (lowest, names.len()),
         };
-        report(Says::SeesOff(others));
+        report(RecipeReport::SeesOff(others));
         let path = format!("{}/{watched}", self.recipe.path()).into();
-        self.turn(Stage::Watches, Request::Read(Read::Data { path, watch: true }))
+        self.transition(RecipeState::Watches, ZkRequest::Read(ReadRequest::Data { path, watch: true }))
     }
 
-    fn take(&mut self, stage: Stage) -> Deed {
-        let (Stage::Takes(path, _) | Stage::TakesAgain(path, _)) = &stage else { return self.look() };
+    fn take(&mut self, stage: RecipeState) -> RecipeAction {
+        let (RecipeState::Takes(path, _) | RecipeState::TakesAgain(path, _)) = &stage else { return self.poll() };
         let delete = delete(path.clone());
-        self.turn(stage, delete)
+        self.transition(stage, delete)
     }
 
-    fn joined(&mut self, own: Text, report: &mut impl FnMut(Says)) -> Deed {
-        report(if self.is_barrier() { Says::Comes(own.clone()) } else { Says::Queues(own.clone()) });
+    fn joined(&mut self, own: Text, report: &mut impl FnMut(RecipeReport)) -> RecipeAction {
+        report(if self.is_barrier() { RecipeReport::Comes(own.clone()) } else { RecipeReport::Queues(own.clone()) });
         self.own = Some(own);
-        self.look()
+        self.poll()
     }
 
-    fn looked(&mut self, mut names: Vec<Text>, report: &mut impl FnMut(Says)) -> Deed {
+    fn on_children(&mut self, mut names: Vec<Text>, report: &mut impl FnMut(RecipeReport)) -> RecipeAction {
         let path = self.recipe.path().clone();
-        names.sort_unstable_by(|one, other| number(one).cmp(number(other)));
+        names.sort_unstable_by(|one, other| sequence_number(one).cmp(sequence_number(other)));
         match &self.recipe {
-            Recipe::Barrier { count, .. } if come(&names) >= *count => {
-                let ready = create(self.ready(), Kind::Persistent, false);
-                self.turn(Stage::Opens, ready)
+            Recipe::Barrier { count, .. } if arrived_count(&names) >= *count => {
+                let ready = create(self.ready_path(), ZnodeKind::Persistent, false);
+                self.transition(RecipeState::Opens, ready)
             }
             Recipe::Barrier { .. } => {
-                report(Says::Counts(come(&names)));
-                self.stage = Stage::Rests;
-                Deed::Rest
+                report(RecipeReport::Counts(arrived_count(&names)));
+                self.stage = RecipeState::Rests;
+                RecipeAction::Rest
             }
             Recipe::Queue { .. } => match names.first() {
                 Some(first) => {
                     let first: Text = format!("{path}/{first}").into();
-                    self.turn(Stage::Reads(first.clone()), Request::Read(Read::Data { path: first, watch: false }))
+                    self.transition(
+                        RecipeState::Reads(first.clone()),
+                        ZkRequest::Read(ReadRequest::Data { path: first, watch: false }),
+                    )
                 }
                 None => {
-                    report(Says::Empty);
-                    self.stage = Stage::Rests;
-                    Deed::Rest
+                    report(RecipeReport::Empty);
+                    self.stage = RecipeState::Rests;
+                    RecipeAction::Rest
                 }
             },
-            Recipe::Lock { .. } | Recipe::Election { .. } => self.found(&path, &names, report),
+            Recipe::Lock { .. } | Recipe::Election { .. } => self.acquire_or_wait(&path, &names, report),
         }
     }
 
     /// Acquires the lock or the leadership if the program is first in the queue. Otherwise watches the predecessor, so
     /// that a deletion wakes only one client.
-    fn found(&mut self, path: &Text, names: &[Text], report: &mut impl FnMut(Says)) -> Deed {
+    fn acquire_or_wait(&mut self, path: &Text, names: &[Text], report: &mut impl FnMut(RecipeReport)) -> RecipeAction {
         let is_own = |name: &Text| self.own.as_deref() == Some(&*format!("{path}/{name}"));
         let Some(place) = names.iter().position(is_own) else { return self.join() };
-        if let Some(other) = names.iter().find(|name| self.is_marked(name) && !is_own(name)) {
+        if let Some(other) = names.iter().find(|name| self.has_own_prefix(name) && !is_own(name)) {
             let other: Text = format!("{path}/{other}").into();
-            report(Says::HasTwo(other.clone()));
-            return self.turn(Stage::Tidies, delete(other));
+            report(RecipeReport::HasTwo(other.clone()));
+            return self.transition(RecipeState::Tidies, delete(other));
         }
         let Some(before) = place.checked_sub(1).and_then(|before| names.get(before)) else {
-            report(Says::Has(path.clone()));
-            self.stage = Stage::Works;
+            report(RecipeReport::Has(path.clone()));
+            self.stage = RecipeState::Works;
             return match &self.recipe {
-                Recipe::Lock { ticks, .. } => Deed::Work(*ticks),
-                _ => Deed::Rest,
+                Recipe::Lock { ticks, .. } => RecipeAction::Work(*ticks),
+                _ => RecipeAction::Rest,
             };
         };
         let before: Text = format!("{path}/{before}").into();
         if self.habits.herd {
-            report(Says::WaitsForAny(path.clone()));
-            self.stage = Stage::Rests;
-            return Deed::Rest;
+            report(RecipeReport::WaitsForAny(path.clone()));
+            self.stage = RecipeState::Rests;
+            return RecipeAction::Rest;
         }
-        report(Says::Waits(before.clone()));
-        self.turn(Stage::Asks, Request::Read(Read::Exists { path: before, watch: true }))
+        report(RecipeReport::Waits(before.clone()));
+        self.transition(RecipeState::Asks, ZkRequest::Read(ReadRequest::Exists { path: before, watch: true }))
     }
 
     /// Continues the program after its work has finished.
-    pub fn worked(&mut self) -> Deed {
+    pub fn worked(&mut self) -> RecipeAction {
         match &self.recipe {
             // The session expired during the work.
-            _ if self.stage != Stage::Works => Deed::Rest,
+            _ if self.stage != RecipeState::Works => RecipeAction::Rest,
             Recipe::Lock { resource: Some(_), .. } => self.write(),
-            Recipe::Barrier { .. } => self.list(Stage::SeesOff, false),
+            Recipe::Barrier { .. } => self.list(RecipeState::SeesOff, false),
             _ => self.leave(),
         }
     }
 
     /// Writes to the protected znode. The same transaction checks that the lock's znode still exists.
-    fn write(&mut self) -> Deed {
+    fn write(&mut self) -> RecipeAction {
         let (Recipe::Lock { resource: Some(path), .. }, Some(own)) = (&self.recipe, &self.own) else {
             return self.leave();
         };
-        let set = Op::SetData { path: path.clone(), data: self.mark.split('.').next().map(Into::into), version: -1 };
+        let set =
+            WriteOp::SetData { path: path.clone(), data: self.mark.split('.').next().map(Into::into), version: -1 };
         let request = match self.habits.unfenced {
-            true => Wish::One(set),
-            false => Wish::Multi(vec![Op::Check { path: own.clone(), version: -1 }, set]),
+            true => WriteRequest::One(set),
+            false => WriteRequest::Multi(vec![WriteOp::Check { path: own.clone(), version: -1 }, set]),
         };
-        self.turn(Stage::Writes, Request::Write(request))
+        self.transition(RecipeState::Writes, ZkRequest::Write(request))
     }
 
-    fn wrote(&mut self, answer: &Answer, report: &mut impl FnMut(Says)) -> Deed {
-        let Recipe::Lock { resource: Some(path), .. } = &self.recipe else { return Deed::End };
+    fn wrote(&mut self, answer: &ZkReply, report: &mut impl FnMut(RecipeReport)) -> RecipeAction {
+        let Recipe::Lock { resource: Some(path), .. } = &self.recipe else { return RecipeAction::End };
         let failure = match answer {
             // The first operation is the fencing check.
-            Answer::Done(Done::Multi(parts)) => match parts.as_slice() {
-                [Done::Failed(Some(Code::NoNode)), _] => Some(Says::Fenced(path.clone())),
-                [Done::Failed(Some(code)), _] | [_, Done::Failed(Some(code))] => Some(Says::GivesUp(*code)),
+            ZkReply::Done(TxnResult::Multi(parts)) => match parts.as_slice() {
+                [TxnResult::Failed(Some(ErrorCode::NoNode)), _] => Some(RecipeReport::Fenced(path.clone())),
+                [TxnResult::Failed(Some(code)), _] | [_, TxnResult::Failed(Some(code))] => {
+                    Some(RecipeReport::GivesUp(*code))
+                }
                 _ => None,
             },
-            Answer::Failed(code) | Answer::Done(Done::Failed(Some(code))) => Some(Says::GivesUp(*code)),
+            ZkReply::Failed(code) | ZkReply::Done(TxnResult::Failed(Some(code))) => Some(RecipeReport::GivesUp(*code)),
             _ => None,
         };
         if let Some(failure) = failure {
             report(failure);
-            return Deed::End;
+            return RecipeAction::End;
         }
-        report(if self.habits.unfenced { Says::WroteUnfenced(path.clone()) } else { Says::Wrote(path.clone()) });
+        report(if self.habits.unfenced {
+            RecipeReport::WroteUnfenced(path.clone())
+        } else {
+            RecipeReport::Wrote(path.clone())
+        });
         self.leave()
     }
 
-    fn leave(&mut self) -> Deed {
-        let Some(path) = self.own.clone() else { return Deed::End };
-        self.turn(Stage::Goes, delete(path))
+    fn leave(&mut self) -> RecipeAction {
+        let Some(path) = self.own.clone() else { return RecipeAction::End };
+        self.transition(RecipeState::Goes, delete(path))
     }
 
-    fn left(&mut self, report: &mut impl FnMut(Says)) -> Deed {
+    fn on_own_znode_deleted(&mut self, report: &mut impl FnMut(RecipeReport)) -> RecipeAction {
         if self.is_barrier() {
-            return self.list(Stage::SeesOff, false);
+            return self.list(RecipeState::SeesOff, false);
         }
         if self.may_have_two {
-            return self.list(Stage::Checks, false);
+            return self.list(RecipeState::Checks, false);
         }
-        report(Says::LetsGo(self.recipe.path().clone()));
-        Deed::End
+        report(RecipeReport::LetsGo(self.recipe.path().clone()));
+        RecipeAction::End
     }
 
     /// Deletes a remaining duplicate znode, if there is one. All earlier requests have completed by now, so no further
     /// duplicate can appear.
-    fn checked(&mut self, names: &[Text], report: &mut impl FnMut(Says)) -> Deed {
+    fn remove_duplicate(&mut self, names: &[Text], report: &mut impl FnMut(RecipeReport)) -> RecipeAction {
         self.may_have_two = false;
-        let other = names.iter().find(|name| self.is_marked(name));
+        let other = names.iter().find(|name| self.has_own_prefix(name));
         let Some(other) = other.map(|name| Text::from(format!("{}/{name}", self.recipe.path()))) else {
-            return self.left(report);
+            return self.on_own_znode_deleted(report);
         };
-        report(Says::HasTwo(other.clone()));
-        self.turn(Stage::Goes, delete(other))
+        report(RecipeReport::HasTwo(other.clone()));
+        self.transition(RecipeState::Goes, delete(other))
     }
 
     /// Handles a watch event. A waiting program checks again whether it can proceed.
-    pub fn notified(&mut self, event: &Event) -> Deed {
+    pub fn notified(&mut self, event: &WatchEvent) -> RecipeAction {
         let path = self.recipe.path();
         let concerns = event.path == *path || event.path.starts_with(&format!("{path}/"));
         match self.stage {
-            Stage::Rests if concerns && self.is_barrier() => {
-                self.turn(Stage::Confirms, Request::Read(Read::Exists { path: self.ready(), watch: false }))
-            }
-            Stage::Rests if concerns => self.look(),
-            Stage::Lingers if concerns => self.list(Stage::SeesOff, false),
-            _ => Deed::Rest,
+            RecipeState::Rests if concerns && self.is_barrier() => self.transition(
+                RecipeState::Confirms,
+                ZkRequest::Read(ReadRequest::Exists { path: self.ready_path(), watch: false }),
+            ),
+            RecipeState::Rests if concerns => self.poll(),
+            RecipeState::Lingers if concerns => self.list(RecipeState::SeesOff, false),
+            _ => RecipeAction::Rest,
         }
     }
 
     /// The connection is lost. An elected client stops leading at once, because its session may expire unnoticed. It
     /// checks the queue again once it has reconnected.
-    pub(crate) fn suspended(&mut self, report: &mut impl FnMut(Says)) -> Deed {
+    pub(crate) fn suspended(&mut self, report: &mut impl FnMut(RecipeReport)) -> RecipeAction {
         match &self.recipe {
             Recipe::Election { path } if self.holds() => {
-                report(Says::StepsDown(path.clone()));
-                self.look()
+                report(RecipeReport::StepsDown(path.clone()));
+                self.poll()
             }
-            _ => Deed::Rest,
+            _ => RecipeAction::Rest,
         }
     }
 
     /// Restarts the program in a new session. A write or a dequeue that was in flight is retried instead.
-    pub fn ended(&mut self, report: &mut impl FnMut(Says)) -> Deed {
-        report(Says::BeginsAnew);
+    pub fn ended(&mut self, report: &mut impl FnMut(RecipeReport)) -> RecipeAction {
+        report(RecipeReport::BeginsAnew);
         match self.stage.clone() {
-            Stage::Prepares(_) => self.prepare(),
-            Stage::Writes => self.write(),
-            Stage::Takes(path, data) | Stage::TakesAgain(path, data) => self.take(Stage::TakesAgain(path, data)),
+            RecipeState::Prepares(_) => self.prepare(),
+            RecipeState::Writes => self.write(),
+            RecipeState::Takes(path, data) | RecipeState::TakesAgain(path, data) => {
+                self.take(RecipeState::TakesAgain(path, data))
+            }
             _ => {
                 (self.own, self.may_have_two) = (None, false);
                 self.join()

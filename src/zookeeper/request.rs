@@ -2,15 +2,16 @@
 
 use super::library::Watched;
 use crate::tree::{
-    Acl, Code, DataTree, Done, Event, EventKind, Id, Mode, Node, Perms, Stat, Table, Text, Watches, Wish, java,
+    Acl, AuthId, DataTree, ErrorCode, Perms, Stat, Text, TxnResult, WatchEvent, WatchEventKind, WatchMode, WatchTable,
+    Watches, WriteRequest, Znode, java,
 };
 use std::fmt;
 
 /// A request from the client library to a server.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Request {
-    Write(Wish),
-    Read(Read),
+pub enum ZkRequest {
+    Write(WriteRequest),
+    Read(ReadRequest),
     /// Waits until the server has caught up with its leader.
     Sync(Text),
     /// Authenticates with `user:password` credentials.
@@ -21,7 +22,7 @@ pub enum Request {
 
 /// A request that a server answers from its local tree. A `watch` flag also sets a one-time watch.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Read {
+pub enum ReadRequest {
     Data {
         path: Text,
         watch: bool,
@@ -42,7 +43,7 @@ pub enum Read {
     /// Adds a persistent or recursive watch.
     AddWatch {
         path: Text,
-        mode: Mode,
+        mode: WatchMode,
     },
     RemoveWatches {
         path: Text,
@@ -53,11 +54,11 @@ pub enum Read {
     },
 }
 
-/// The reply to a [`Request`].
+/// The reply to a [`ZkRequest`].
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Answer {
+pub enum ZkReply {
     /// The result of a write.
-    Done(Done),
+    Done(TxnResult),
     Data(Option<Text>, Stat),
     Exists(Stat),
     /// The sorted names of a znode's children.
@@ -71,77 +72,77 @@ pub enum Answer {
     /// The request succeeded and has no return value.
     Ok,
     /// The request failed or, after a connection loss, has an unknown outcome.
-    Failed(Code),
+    Failed(ErrorCode),
 }
 
 /// The sender of a request, as the server sees it.
 #[derive(Clone, Copy, Debug)]
-pub struct Visitor<'a> {
+pub struct Requester<'a> {
     pub connection: u64,
     pub session: u64,
     /// The IDs as which the connection is authenticated.
-    pub known: &'a [Id],
+    pub known: &'a [AuthId],
 }
 
-impl Visitor<'_> {
+impl Requester<'_> {
     /// Answers a read from `tree` and updates `watches` as requested.
-    pub fn read(&self, tree: &DataTree, watches: &mut Watches, read: &Read) -> Answer {
-        self.answer(tree, watches, read).unwrap_or_else(Answer::Failed)
+    pub fn read(&self, tree: &DataTree, watches: &mut Watches, read: &ReadRequest) -> ZkReply {
+        self.answer(tree, watches, read).unwrap_or_else(ZkReply::Failed)
     }
 
-    fn answer(&self, tree: &DataTree, watches: &mut Watches, read: &Read) -> Result<Answer, Code> {
-        let mut watch = |requested: bool, table: Table, path: &Text| {
+    fn answer(&self, tree: &DataTree, watches: &mut Watches, read: &ReadRequest) -> Result<ZkReply, ErrorCode> {
+        let mut watch = |requested: bool, table: WatchTable, path: &Text| {
             if requested {
-                watches.add(self.connection, table, path, Mode::Once);
+                watches.add(self.connection, table, path, WatchMode::Once);
             }
         };
         match read {
-            Read::Data { path, watch: requested } => {
+            ReadRequest::Data { path, watch: requested } => {
                 let node = self.node(tree, path, Perms::READ)?;
-                watch(*requested, Table::Data, path);
-                Ok(Answer::Data(node.data.clone(), node.stat()))
+                watch(*requested, WatchTable::Data, path);
+                Ok(ZkReply::Data(node.data.clone(), node.stat()))
             }
             // Before ZooKeeper 3.8.4, `exists` needs no permission. A missing znode can be watched too.
-            Read::Exists { path, watch: requested } => {
-                watch(*requested, Table::Data, path);
-                tree.node(path).map(|node| Answer::Exists(node.stat())).ok_or(Code::NoNode)
+            ReadRequest::Exists { path, watch: requested } => {
+                watch(*requested, WatchTable::Data, path);
+                tree.node(path).map(|node| ZkReply::Exists(node.stat())).ok_or(ErrorCode::NoNode)
             }
-            Read::Children { path, watch: requested } => {
+            ReadRequest::Children { path, watch: requested } => {
                 let node = self.node(tree, path, Perms::READ)?;
-                watch(*requested, Table::Child, path);
-                Ok(Answer::Children(node.children.iter().cloned().collect(), node.stat()))
+                watch(*requested, WatchTable::Child, path);
+                Ok(ZkReply::Children(node.children.iter().cloned().collect(), node.stat()))
             }
-            Read::Acl(path) => {
+            ReadRequest::Acl(path) => {
                 let node = self.node(tree, path, Perms::READ.and(Perms::ADMIN))?;
                 let may_change = node.acl.allows(Perms::ADMIN, self.known);
-                Ok(Answer::Acl(if may_change { node.acl.clone() } else { node.acl.masked() }, node.stat()))
+                Ok(ZkReply::Acl(if may_change { node.acl.clone() } else { node.acl.masked() }, node.stat()))
             }
-            Read::Ephemerals(prefix) => {
+            ReadRequest::Ephemerals(prefix) => {
                 let mut own: Vec<Text> = tree.ephemerals(self.session).cloned().collect();
                 java::order_of_copy(&mut own);
                 own.retain(|path| path.starts_with(&**prefix));
-                Ok(Answer::Paths(own))
+                Ok(ZkReply::Paths(own))
             }
-            Read::CountBelow(path) => {
+            ReadRequest::CountBelow(path) => {
                 self.node(tree, path, Perms::READ)?;
-                Ok(Answer::Count(tree.count_below(path)))
+                Ok(ZkReply::Count(tree.count_below(path)))
             }
-            Read::AddWatch { path, mode } => {
-                watch_on(watches, self.connection, path, *mode);
-                Ok(Answer::Ok)
+            ReadRequest::AddWatch { path, mode } => {
+                add_persistent_watch(watches, self.connection, path, *mode);
+                Ok(ZkReply::Ok)
             }
-            Read::RemoveWatches { path, only, .. } => {
-                let tables = [(Table::Child, 'd'), (Table::Data, 'c')].into_iter();
+            ReadRequest::RemoveWatches { path, only, .. } => {
+                let tables = [(WatchTable::Child, 'd'), (WatchTable::Data, 'c')].into_iter();
                 let tables = tables.filter(|(_, other)| *only != Some(*other));
                 let removed = tables.map(|(table, _)| watches.remove(self.connection, table, path));
-                if removed.fold(false, |all, one| all | one) { Ok(Answer::Ok) } else { Err(Code::NoWatcher) }
+                if removed.fold(false, |all, one| all | one) { Ok(ZkReply::Ok) } else { Err(ErrorCode::NoWatcher) }
             }
         }
     }
 
-    fn node<'t>(&self, tree: &'t DataTree, path: &str, perms: Perms) -> Result<&'t Node, Code> {
-        let node = tree.node(path).ok_or(Code::NoNode)?;
-        if node.acl.allows(perms, self.known) { Ok(node) } else { Err(Code::NoAuth) }
+    fn node<'t>(&self, tree: &'t DataTree, path: &str, perms: Perms) -> Result<&'t Znode, ErrorCode> {
+        let node = tree.node(path).ok_or(ErrorCode::NoNode)?;
+        if node.acl.allows(perms, self.known) { Ok(node) } else { Err(ErrorCode::NoAuth) }
     }
 
     /// Restores the watches of an earlier connection and returns the events missed since the zxid `last`
@@ -149,97 +150,100 @@ impl Visitor<'_> {
     ///
     /// The events are inferred from the current tree, so a znode that was created and deleted in between triggers
     /// nothing.
-    pub fn watch_again(&self, tree: &DataTree, watches: &mut Watches, watched: &Watched, last: u64) -> Vec<Event> {
+    pub fn watch_again(&self, tree: &DataTree, watches: &mut Watches, watched: &Watched, last: u64) -> Vec<WatchEvent> {
         let mut missed = Vec::new();
-        let mut again = |table: Table, path: &Text, changed: Option<EventKind>| match changed {
-            Some(kind) => missed.push(Event { kind, path: path.clone() }),
-            None => watches.add(self.connection, table, path, Mode::Once),
+        let mut again = |table: WatchTable, path: &Text, changed: Option<WatchEventKind>| match changed {
+            Some(kind) => missed.push(WatchEvent { kind, path: path.clone() }),
+            None => watches.add(self.connection, table, path, WatchMode::Once),
         };
         for path in &watched.data {
             let changed = match tree.node(path) {
-                None => Some(EventKind::NodeDeleted),
-                Some(node) => (node.modified.0 > last).then_some(EventKind::NodeDataChanged),
+                None => Some(WatchEventKind::NodeDeleted),
+                Some(node) => (node.modified.0 > last).then_some(WatchEventKind::NodeDataChanged),
             };
-            again(Table::Data, path, changed);
+            again(WatchTable::Data, path, changed);
         }
         for path in &watched.exist {
-            again(Table::Data, path, tree.node(path).map(|_| EventKind::NodeCreated));
+            again(WatchTable::Data, path, tree.node(path).map(|_| WatchEventKind::NodeCreated));
         }
         for path in &watched.child {
             let changed = match tree.node(path) {
-                None => Some(EventKind::NodeDeleted),
-                Some(node) => (node.pzxid > last).then_some(EventKind::NodeChildrenChanged),
+                None => Some(WatchEventKind::NodeDeleted),
+                Some(node) => (node.pzxid > last).then_some(WatchEventKind::NodeChildrenChanged),
             };
-            again(Table::Child, path, changed);
+            again(WatchTable::Child, path, changed);
         }
-        for (paths, mode) in [(&watched.persistent, Mode::Persistent), (&watched.recursive, Mode::Recursive)] {
-            paths.iter().for_each(|path| watch_on(watches, self.connection, path, mode));
+        for (paths, mode) in [(&watched.persistent, WatchMode::Persistent), (&watched.recursive, WatchMode::Recursive)]
+        {
+            paths.iter().for_each(|path| add_persistent_watch(watches, self.connection, path, mode));
         }
         missed
     }
 }
 
 /// Adds a persistent or recursive watch to both tables.
-fn watch_on(watches: &mut Watches, connection: u64, path: &Text, mode: Mode) {
-    [Table::Data, Table::Child].into_iter().for_each(|table| watches.add(connection, table, path, mode));
+fn add_persistent_watch(watches: &mut Watches, connection: u64, path: &Text, mode: WatchMode) {
+    [WatchTable::Data, WatchTable::Child].into_iter().for_each(|table| watches.add(connection, table, path, mode));
 }
 
-impl Request {
+impl ZkRequest {
     /// For a read of one znode, returns its path and whether the request lists its children.
     pub fn about(&self) -> Option<(Text, bool)> {
         match self {
-            Request::Read(Read::Data { path, .. } | Read::Exists { path, .. } | Read::Acl(path)) => {
-                Some((path.clone(), false))
-            }
-            Request::Read(Read::Children { path, .. }) => Some((path.clone(), true)),
+            ZkRequest::Read(
+                ReadRequest::Data { path, .. } | ReadRequest::Exists { path, .. } | ReadRequest::Acl(path),
+            ) => Some((path.clone(), false)),
+            ZkRequest::Read(ReadRequest::Children { path, .. }) => Some((path.clone(), true)),
             _ => None,
         }
     }
 }
 
-impl fmt::Display for Request {
+impl fmt::Display for ZkRequest {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Request::Write(request) => request.fmt(f),
-            Request::Read(read) => read.fmt(f),
-            Request::Sync(path) => write!(f, "sync {path}"),
-            Request::Show(_) => f.write_str("addauth"),
-            Request::WatchAgain(..) => f.write_str("setWatches"),
+            ZkRequest::Write(request) => request.fmt(f),
+            ZkRequest::Read(read) => read.fmt(f),
+            ZkRequest::Sync(path) => write!(f, "sync {path}"),
+            ZkRequest::Show(_) => f.write_str("addauth"),
+            ZkRequest::WatchAgain(..) => f.write_str("setWatches"),
         }
     }
 }
 
-impl fmt::Display for Read {
+impl fmt::Display for ReadRequest {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let watched = |watch: &bool| if *watch { " -w" } else { "" };
         match self {
-            Read::Data { path, watch } => write!(f, "get{} {path}", watched(watch)),
-            Read::Exists { path, watch } => write!(f, "stat{} {path}", watched(watch)),
-            Read::Children { path, watch } => write!(f, "ls{} {path}", watched(watch)),
-            Read::Acl(path) => write!(f, "getAcl {path}"),
-            Read::Ephemerals(path) => write!(f, "getEphemerals {path}"),
-            Read::CountBelow(path) => write!(f, "getAllChildrenNumber {path}"),
-            Read::AddWatch { path, .. } => write!(f, "addWatch {path}"),
-            Read::RemoveWatches { path, .. } => write!(f, "removewatches {path}"),
+            ReadRequest::Data { path, watch } => write!(f, "get{} {path}", watched(watch)),
+            ReadRequest::Exists { path, watch } => write!(f, "stat{} {path}", watched(watch)),
+            ReadRequest::Children { path, watch } => write!(f, "ls{} {path}", watched(watch)),
+            ReadRequest::Acl(path) => write!(f, "getAcl {path}"),
+            ReadRequest::Ephemerals(path) => write!(f, "getEphemerals {path}"),
+            ReadRequest::CountBelow(path) => write!(f, "getAllChildrenNumber {path}"),
+            ReadRequest::AddWatch { path, .. } => write!(f, "addWatch {path}"),
+            ReadRequest::RemoveWatches { path, .. } => write!(f, "removewatches {path}"),
         }
     }
 }
 
 /// Formats a short summary of the reply.
-impl fmt::Display for Answer {
+impl fmt::Display for ZkReply {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Answer::Failed(code) | Answer::Done(Done::Failed(Some(code))) => f.write_str(code.name()),
-            Answer::Done(Done::Created(path)) => f.write_str(path),
-            Answer::Done(Done::Multi(parts)) => match parts.iter().any(|part| matches!(part, Done::Failed(_))) {
-                true => f.write_str("all or nothing: nothing"),
-                false => f.write_str("OK"),
-            },
-            Answer::Data(data, _) => f.write_str(data.as_deref().unwrap_or("null")),
-            Answer::Exists(stat) => write!(f, "version {}", stat.version),
-            Answer::Children(names, _) | Answer::Paths(names) => write!(f, "[{}]", names.join(", ")),
-            Answer::Count(count) => count.fmt(f),
-            Answer::Done(_) | Answer::Acl(..) | Answer::Ok => f.write_str("OK"),
+            ZkReply::Failed(code) | ZkReply::Done(TxnResult::Failed(Some(code))) => f.write_str(code.name()),
+            ZkReply::Done(TxnResult::Created(path)) => f.write_str(path),
+            ZkReply::Done(TxnResult::Multi(parts)) => {
+                match parts.iter().any(|part| matches!(part, TxnResult::Failed(_))) {
+                    true => f.write_str("all or nothing: nothing"),
+                    false => f.write_str("OK"),
+                }
+            }
+            ZkReply::Data(data, _) => f.write_str(data.as_deref().unwrap_or("null")),
+            ZkReply::Exists(stat) => write!(f, "version {}", stat.version),
+            ZkReply::Children(names, _) | ZkReply::Paths(names) => write!(f, "[{}]", names.join(", ")),
+            ZkReply::Count(count) => count.fmt(f),
+            ZkReply::Done(_) | ZkReply::Acl(..) | ZkReply::Ok => f.write_str("OK"),
         }
     }
 }

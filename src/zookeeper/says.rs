@@ -1,11 +1,11 @@
 //! The progress reports of recipes.
 
-use crate::tree::{Code, Text};
+use crate::tree::{ErrorCode, Text};
 use std::fmt;
 
 /// A progress report from a client that runs a recipe.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub enum Says {
+pub enum RecipeReport {
     /// The recipe started on this path.
     Begins(Text),
     /// The client joined the queue with this znode.
@@ -45,35 +45,35 @@ pub enum Says {
     /// The session expired, so the recipe restarts with a new session.
     BeginsAnew,
     /// The recipe stopped because of this error.
-    GivesUp(Code),
+    GivesUp(ErrorCode),
     /// The elected client has lost its connection, and stops leading.
     StepsDown(Text),
 }
 
 /// Formats the report for the client's console.
-impl fmt::Display for Says {
+impl fmt::Display for RecipeReport {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Says::Begins(path) => write!(f, "begins at {path}"),
-            Says::Queues(own) => write!(f, "queues as {own}"),
-            Says::Comes(own) => write!(f, "has come, as {own}"),
-            Says::HasTwo(other) => write!(f, "deletes {other}, which is its own too"),
-            Says::Waits(before) => write!(f, "waits for {before}"),
-            Says::WaitsForAny(path) => write!(f, "waits for any change of {path}"),
-            Says::Has(path) => write!(f, "has {path}"),
-            Says::Wrote(path) | Says::WroteUnfenced(path) => write!(f, "has written to {path}"),
-            Says::Fenced(path) => write!(f, "may not write to {path}: the lock is gone"),
-            Says::LetsGo(path) => write!(f, "lets go of {path}"),
-            Says::Counts(count) => write!(f, "{count} are there"),
-            Says::SeesOff(count) => write!(f, "{count} are there still"),
-            Says::StepsDown(path) => write!(f, "stops leading {path}"),
-            Says::Enters => f.write_str("enters"),
-            Says::Leaves => f.write_str("leaves"),
-            Says::Took(data) => write!(f, "has taken {data}"),
-            Says::MayHaveTaken(data) => write!(f, "may have taken {data}"),
-            Says::Empty => f.write_str("finds nothing to take"),
-            Says::BeginsAnew => f.write_str("begins anew"),
-            Says::GivesUp(code) => write!(f, "gives up: {}", code.name()),
+            RecipeReport::Begins(path) => write!(f, "begins at {path}"),
+            RecipeReport::Queues(own) => write!(f, "queues as {own}"),
+            RecipeReport::Comes(own) => write!(f, "has come, as {own}"),
+            RecipeReport::HasTwo(other) => write!(f, "deletes {other}, which is its own too"),
+            RecipeReport::Waits(before) => write!(f, "waits for {before}"),
+            RecipeReport::WaitsForAny(path) => write!(f, "waits for any change of {path}"),
+            RecipeReport::Has(path) => write!(f, "has {path}"),
+            RecipeReport::Wrote(path) | RecipeReport::WroteUnfenced(path) => write!(f, "has written to {path}"),
+            RecipeReport::Fenced(path) => write!(f, "may not write to {path}: the lock is gone"),
+            RecipeReport::LetsGo(path) => write!(f, "lets go of {path}"),
+            RecipeReport::Counts(count) => write!(f, "{count} are there"),
+            RecipeReport::SeesOff(count) => write!(f, "{count} are there still"),
+            RecipeReport::StepsDown(path) => write!(f, "stops leading {path}"),
+            RecipeReport::Enters => f.write_str("enters"),
+            RecipeReport::Leaves => f.write_str("leaves"),
+            RecipeReport::Took(data) => write!(f, "has taken {data}"),
+            RecipeReport::MayHaveTaken(data) => write!(f, "may have taken {data}"),
+            RecipeReport::Empty => f.write_str("finds nothing to take"),
+            RecipeReport::BeginsAnew => f.write_str("begins anew"),
+            RecipeReport::GivesUp(code) => write!(f, "gives up: {}", code.name()),
         }
     }
 }

@@ -16,13 +16,13 @@ fn run_script(script: &str) -> Ensemble {
         let index = client[1..].parse::<usize>().expect("a client number") - 1;
         let printed = match typed {
             "@cut" => ensemble.cut(index).then(String::new),
-            "@back" => ensemble.come_back(index).then(String::new),
+            "@back" => ensemble.reconnect(index).then(String::new),
             "@expire" => ensemble.expire(index).then(String::new),
             _ => ensemble.type_line(index, typed).ok().map(|printed| printed.text.replace('\n', "; ")),
         };
         assert_eq!(printed.as_deref(), Some(prints), "{line}");
         let all: Vec<String> =
-            ensemble.take_told().into_iter().map(|(index, event)| format!("c{} {event}", index + 1)).collect();
+            ensemble.take_notifications().into_iter().map(|(index, event)| format!("c{} {event}", index + 1)).collect();
         assert_eq!(all.join(", "), notifications, "{line}");
     }
     ensemble

@@ -2,19 +2,19 @@
 //!
 //! To keep the comparison independent, the adapter derives `Hash` and `Clone` and uses none of our search code.
 
-use paxos_playground::check::{Allowance, Cluster, Question};
+use paxos_playground::check::{Cluster, Question, SearchBudget};
 use paxos_playground::protocol::synod::{Config, Synod};
 use paxos_playground::protocol::{NodeId, Protocol, Value};
 use paxos_playground::scenario::Scenario;
-use paxos_playground::world::{self, Action, NetworkKind, Outcome, Step, World};
+use paxos_playground::world::{self, Action, NetworkKind, Step, StepOutcome, World};
 use stateright::{Expectation, Model, Property};
 
 /// A Synod cluster in which each request can be submitted once.
 #[derive(Clone)]
-pub struct Plain {
+pub struct StaterightModel {
     config: Config,
     requests: Vec<(NodeId, Value)>,
-    allowance: Allowance,
+    allowance: SearchBudget,
 }
 
 /// A world, the remaining requests, and the used part of the allowance.
@@ -27,7 +27,7 @@ pub struct State {
     begun: Vec<u8>,
 }
 
-impl Plain {
+impl StaterightModel {
     pub fn of(scenario: &Scenario) -> Self {
         let (config, allowance) = (scenario.settings.config(), scenario.allowance());
         Self { config, requests: scenario.requests(), allowance }
@@ -36,7 +36,7 @@ impl Plain {
     /// Returns the equivalent model for our checker.
     pub fn cluster(&self) -> Cluster<Synod> {
         let cluster = Cluster::new(self.start(), self.requests.clone(), self.config.quorums, self.allowance);
-        cluster.asked(Question::states()).unreduced().without_symmetry()
+        cluster.with_questions(Question::states()).unreduced().without_symmetry()
     }
 
     fn start(&self) -> World<Synod> {
@@ -45,16 +45,16 @@ impl Plain {
 }
 
 /// Returns the number of writes and sends in the step. A crash can occur between any two of them.
-fn cuts(state: &State, step: &Step<Synod>) -> u16 {
+fn lasting_effect_count(state: &State, step: &Step<Synod>) -> u16 {
     let outcome = state.world.clone().apply(step).expect("the step is enabled");
     outcome.performed.iter().filter(|performed| performed.lasts()).count() as u16
 }
 
-fn ballots(outcome: &Outcome<Synod>) -> u8 {
+fn ballots(outcome: &StepOutcome<Synod>) -> u8 {
     outcome.performed.iter().filter(|performed| Synod::begun(&performed.effect).is_some()).count() as u8
 }
 
-impl Model for Plain {
+impl Model for StaterightModel {
     type State = State;
     type Action = Step<Synod>;
 
@@ -68,7 +68,8 @@ impl Model for Plain {
         state.world.enabled(&state.requests, &mut enabled);
         for step in enabled {
             let handled = matches!(step.action, Action::Deliver(_) | Action::Fire(..) | Action::Request(..));
-            let cuts = if handled && state.crashes < self.allowance.crashes { cuts(state, &step) } else { 0 };
+            let cuts =
+                if handled && state.crashes < self.allowance.crashes { lasting_effect_count(state, &step) } else { 0 };
             let cut = |after| Step { action: step.action.clone(), crash_after: Some(after) };
             let cut: Vec<_> = (1..cuts).map(cut).collect();
             actions.push(step);
@@ -94,7 +95,7 @@ impl Model for Plain {
     }
 
     fn within_boundary(&self, state: &State) -> bool {
-        let Allowance { ballots, crashes, wipes, .. } = self.allowance;
+        let SearchBudget { ballots, crashes, wipes, .. } = self.allowance;
         state.crashes <= crashes && state.wipes <= wipes && state.begun.iter().all(|begun| *begun <= ballots)
     }
 
@@ -104,7 +105,7 @@ impl Model for Plain {
         let all_hold = |_: &Self, state: &State| {
             let (ledger, quorums) = (state.world.ledger(), state.world.config().quorums);
             let holds =
-                |property: &world::Property| property.judge(ledger, quorums, state.world.node_count()).is_none();
+                |property: &world::Property| property.check(ledger, quorums, state.world.node_count()).is_none();
             world::Property::VOTES.iter().all(holds)
         };
         vec![

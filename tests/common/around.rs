@@ -2,15 +2,15 @@
 //! search from the initial state.
 
 use super::golden::Dice;
-use super::tlc::{Came, came, exported, in_tla, tlc_with};
+use super::tlc::{SearchOutcome, exported, parse_tlc_output, tla_name, tlc_with};
 use paxos_playground::check::{Cluster, Fingerprint, Model, Question};
 use paxos_playground::protocol::Channel;
-use paxos_playground::scenario::{Judging, parse};
+use paxos_playground::scenario::{ScenarioProtocol, parse};
 use paxos_playground::world::{Action, Envelope, Step};
 use std::collections::BTreeSet;
 
 /// A schedule through a model.
-pub struct Walk<P: Judging> {
+pub struct Walk<P: ScenarioProtocol> {
     /// The steps, in the notation of the TLA+ module.
     pub lines: Vec<String>,
     /// Each sent message, with the index of the step that sent it.
@@ -19,7 +19,7 @@ pub struct Walk<P: Judging> {
     pub broken: Option<String>,
 }
 
-impl<P: Judging> Walk<P> {
+impl<P: ScenarioProtocol> Walk<P> {
     /// Formats `step` as the module would after the first `prefix_len` steps of this walk.
     fn line(&self, prefix_len: usize, step: &Step<P>) -> String {
         let line = match &step.action {
@@ -51,16 +51,16 @@ impl<P: Judging> Walk<P> {
     }
 }
 
-fn model<P: Judging>(scenario: &str, questions: Vec<Question>) -> Cluster<P> {
+fn model<P: ScenarioProtocol>(scenario: &str, questions: Vec<Question>) -> Cluster<P> {
     let model = parse(scenario).expect("a scenario").model_of::<P>().expect("the scenario uses this protocol");
-    model.without_symmetry().asked(questions)
+    model.without_symmetry().with_questions(questions)
 }
 
 type State<P> = <Cluster<P> as Model>::State;
 type Move<P> = <Cluster<P> as Model>::Step;
 
 /// Returns the steps that change the state, each with its successor state.
-fn steps<P: Judging>(model: &mut Cluster<P>, state: &State<P>) -> Vec<(Move<P>, State<P>)> {
+fn steps<P: ScenarioProtocol>(model: &mut Cluster<P>, state: &State<P>) -> Vec<(Move<P>, State<P>)> {
     let mut moves = Vec::new();
     model.steps(state, &mut moves);
     let here = model.fingerprint(state);
@@ -69,7 +69,7 @@ fn steps<P: Judging>(model: &mut Cluster<P>, state: &State<P>) -> Vec<(Move<P>, 
 }
 
 /// Whether a step tends to make progress, unlike timeouts, faults and competing elections.
-fn leads_on(line: &str) -> bool {
+fn makes_progress(line: &str) -> bool {
     let ends = ["silence", "quorum", "session", "ping", "crashing", "lease", "grant", "crash", "break"];
     let gives_up = line.starts_with("fire n") && line.split(' ').count() == 2;
     let is_other = (line.contains("naming") && !line.ends_with("naming n1"))
@@ -78,20 +78,20 @@ fn leads_on(line: &str) -> bool {
 }
 
 /// Takes `length` random steps, preferring those that make progress. Stops early at a violation.
-pub fn walk<P: Judging>(scenario: &str, seed: u64, length: usize) -> Walk<P> {
+pub fn walk<P: ScenarioProtocol>(scenario: &str, seed: u64, length: usize) -> Walk<P> {
     let mut dice = Dice(seed);
     let one_in = if seed.is_multiple_of(2) { 20 } else { 6 };
-    go(scenario, length, |lines: &[String], _| {
+    build_walk(scenario, length, |lines: &[String], _| {
         let all: Vec<usize> = (0..lines.len()).collect();
-        let leading: Vec<usize> = all.iter().copied().filter(|place| leads_on(&lines[*place])).collect();
+        let leading: Vec<usize> = all.iter().copied().filter(|place| makes_progress(&lines[*place])).collect();
         let some = if leading.is_empty() || dice.below(one_in) == 0 { &all } else { &leading };
         dice.pick(some).copied()
     })
 }
 
 /// Follows a schedule in which each step is given by a prefix of its line.
-pub fn follow<P: Judging>(scenario: &str, way: &[&str]) -> Walk<P> {
-    go(scenario, way.len(), |lines: &[String], prefix_len| {
+pub fn follow<P: ScenarioProtocol>(scenario: &str, way: &[&str]) -> Walk<P> {
+    build_walk(scenario, way.len(), |lines: &[String], prefix_len| {
         let wanted = way[prefix_len];
         let exact = lines.iter().position(|line| line == wanted);
         let found = exact.or_else(|| lines.iter().position(|line| line.starts_with(wanted)));
@@ -100,7 +100,11 @@ pub fn follow<P: Judging>(scenario: &str, way: &[&str]) -> Walk<P> {
 }
 
 /// Builds a walk. `choose` gets the lines of the enabled steps and the number of steps so far, and returns an index.
-fn go<P: Judging>(scenario: &str, length: usize, mut choose: impl FnMut(&[String], usize) -> Option<usize>) -> Walk<P> {
+fn build_walk<P: ScenarioProtocol>(
+    scenario: &str,
+    length: usize,
+    mut choose: impl FnMut(&[String], usize) -> Option<usize>,
+) -> Walk<P> {
     let questions = Question::all_of(P::NAME);
     let mut model = model::<P>(scenario, questions.clone());
     let mut state = model.initial_states().remove(0);
@@ -120,14 +124,18 @@ fn go<P: Judging>(scenario: &str, length: usize, mut choose: impl FnMut(&[String
             Question::VotingStep => !model.step_holds(*place, &state, &taken, &next),
             _ => !model.holds(*place, &next),
         };
-        walk.broken = (0..questions.len()).find(fails).map(|place| in_tla(questions[place].word()));
+        walk.broken = (0..questions.len()).find(fails).map(|place| tla_name(questions[place].word()));
         state = next;
     }
     walk
 }
 
 /// Returns the states within `away` steps of the schedule, as (state, steps along the schedule, steps off it).
-pub fn states_around<P: Judging>(scenario: &str, way: &Walk<P>, away: usize) -> BTreeSet<(Fingerprint, usize, usize)> {
+pub fn states_around<P: ScenarioProtocol>(
+    scenario: &str,
+    way: &Walk<P>,
+    away: usize,
+) -> BTreeSet<(Fingerprint, usize, usize)> {
     let mut model = model::<P>(scenario, Vec::new());
     let first = model.initial_states().remove(0);
     let mut seen = BTreeSet::from([(model.fingerprint(&first), 0, 0)]);
@@ -145,19 +153,19 @@ pub fn states_around<P: Judging>(scenario: &str, way: &Walk<P>, away: usize) -> 
 }
 
 /// Asserts that both checkers count the same number of states near the schedule. Properties are not checked.
-pub fn agree_around<P: Judging>(scenario: &str, way: &Walk<P>, away: usize) {
+pub fn agree_around<P: ScenarioProtocol>(scenario: &str, way: &Walk<P>, away: usize) {
     let ours = states_around::<P>(scenario, way, away).len() as u64;
     println!("{ours} states around {} steps of {}", way.lines.len(), scenario.replace('\n', "; "));
-    let tlc_output = along(scenario, &way.lines, away, false);
-    let theirs = match came(&tlc_output) {
-        Some(Came::Through { states, .. }) => Some(states),
+    let tlc_output = run_tlc_near(scenario, &way.lines, away, false);
+    let theirs = match parse_tlc_output(&tlc_output) {
+        Some(Came::Complete { states, .. }) => Some(states),
         _ => None,
     };
     assert_eq!(theirs, Some(ours), "{scenario}\n{}\n{tlc_output}", way.lines.join("\n"));
 }
 
 /// Runs [`agree_around`] on `seeds` random walks per scenario. The walks must violate no property.
-pub fn agree_around_walks<P: Judging>(scenarios: &[String], seeds: u64, length: usize) {
+pub fn agree_around_walks<P: ScenarioProtocol>(scenarios: &[String], seeds: u64, length: usize) {
     for (seed, scenario) in (0..seeds).flat_map(|seed| scenarios.iter().map(move |scenario| (seed, scenario))) {
         let walk = walk::<P>(scenario, seed, length);
         assert_eq!(walk.broken, None, "{scenario}");
@@ -166,20 +174,20 @@ pub fn agree_around_walks<P: Judging>(scenarios: &[String], seeds: u64, length: 
 }
 
 /// Asserts that TLC finds the walk's violation at the same step.
-pub fn is_broken_along<P: Judging>(scenario: &str, way: &Walk<P>) {
+pub fn assert_tlc_finds_violation<P: ScenarioProtocol>(scenario: &str, way: &Walk<P>) {
     let (property, steps) = (way.broken.clone().expect("expected a violation"), way.lines.len() as u32);
     println!("{property} after {steps} steps of {}", scenario.replace('\n', "; "));
-    let tlc_output = along(scenario, &way.lines, 0, true);
+    let tlc_output = run_tlc_near(scenario, &way.lines, 0, true);
     assert_eq!(
-        came(&tlc_output),
-        Some(Came::Broken { property, steps }),
+        parse_tlc_output(&tlc_output),
+        Some(SearchOutcome::Broken { property, steps }),
         "{scenario}\n{}\n{tlc_output}",
         way.lines.join("\n")
     );
 }
 
 /// Runs TLC on the states within `away` steps of a schedule and returns its output.
-fn along(scenario: &str, way: &[String], away: usize, check_properties: bool) -> String {
+fn run_tlc_near(scenario: &str, way: &[String], away: usize, check_properties: bool) -> String {
     let way: Vec<String> = way.iter().map(|line| format!("\"{}\"", line.replace('"', "\\\""))).collect();
     let module = exported(scenario, "tla").expect("a module");
     let name = module.split_whitespace().nth(2).expect("its name");

@@ -1,10 +1,11 @@
 //! Runs a replicated log in virtual time under seeded random faults, then heals the cluster.
 
 use super::golden::Dice;
-use paxos_playground::protocol::clients::Served;
+use paxos_playground::protocol::clients::ClientProtocol;
 use paxos_playground::protocol::{NodeId, Value};
 use paxos_playground::sim::{
-    Act, Advance, Command, Entry, Event, FaultProfile, Link, Moment, Setup, Share, Simulation, Span,
+    Advance, Command, Event, FaultProfile, Moment, NetworkLink, Percentage, ScriptAction, ScriptEntry, Setup,
+    Simulation, Span,
 };
 use std::sync::Arc;
 
@@ -30,24 +31,24 @@ const DISTURBED_TICKS: u64 = 4_000;
 
 const TIMEOUT_TICKS: u32 = 200;
 
-fn share(percent: u64) -> Share {
-    Share::from_basis_points(percent as u16 * 100).expect("a share")
+fn share(percent: u64) -> Percentage {
+    Percentage::from_basis_points(percent as u16 * 100).expect("a share")
 }
 
 /// Returns the number of applied entries for each running server.
-pub fn done<P: Served>(state: &Simulation<P>) -> impl Iterator<Item = u64> {
-    let running = |id| state.world().place(id).and_then(|place| place.running.as_ref());
+pub fn applied_counts<P: ClientProtocol>(state: &Simulation<P>) -> impl Iterator<Item = u64> {
+    let running = |id| state.world().host(id).and_then(|place| place.running.as_ref());
     let done = move |id| running(id)?.node.done().map(|(count, _)| count);
     NodeId::all(P::servers(state.world().config())).filter_map(done)
 }
 
 /// Whether every client has its answer, and all servers are up and have applied the same number of entries.
-fn all_is_done<P: Served>(state: &Simulation<P>) -> bool {
+fn has_recovered<P: ClientProtocol>(state: &Simulation<P>) -> bool {
     let world = state.world();
     let idle = |id| {
-        world.place(id).is_some_and(|place| place.running.as_ref().is_some_and(|running| running.node.is_idle_client()))
+        world.host(id).is_some_and(|place| place.running.as_ref().is_some_and(|running| running.node.is_idle_client()))
     };
-    let counts: Vec<u64> = done(state).collect();
+    let counts: Vec<u64> = applied_counts(state).collect();
     counts.len() == usize::from(P::servers(world.config()))
         && counts.windows(2).all(|pair| pair[0] == pair[1])
         && NodeId::clients(P::client_count(world.config())).all(idle)
@@ -55,7 +56,7 @@ fn all_is_done<P: Served>(state: &Simulation<P>) -> bool {
 
 impl Faults {
     /// Plays the seed's faults and waits for recovery. Returns the final state and the ticks from healing to recovery.
-    pub fn play<P: Served>(
+    pub fn play<P: ClientProtocol>(
         &self,
         seed: u64,
         config: &P::Config,
@@ -71,12 +72,12 @@ impl Faults {
             if let Advance::Event(event) = advance {
                 note(&event);
             }
-            if state.next_entry() == script.len() && all_is_done(&state) {
+            if state.next_entry() == script.len() && has_recovered(&state) {
                 let ticks = state.now().tick - healed;
                 return (state, ticks);
             }
         }
-        let counts: Vec<u64> = done(&state).collect();
+        let counts: Vec<u64> = applied_counts(&state).collect();
         panic!("seed {seed}: no recovery within {patience_ticks} ticks after healing: {counts:?}");
     }
 
@@ -92,7 +93,7 @@ impl Faults {
             timeout_ticks: TIMEOUT_TICKS,
             session_ticks: 120,
             backoff: Span::new(1, 1).expect("a span"),
-            drift: Share::default(),
+            drift: Percentage::default(),
             manual: false,
             signed: false,
             load: None,
@@ -100,10 +101,13 @@ impl Faults {
     }
 
     /// Generates timed faults and requests, followed by commands that heal the cluster.
-    fn script(&self, dice: &mut Dice) -> Vec<Entry> {
+    fn script(&self, dice: &mut Dice) -> Vec<ScriptEntry> {
         let mut entries = Vec::new();
         let mut tick = 0;
-        let entry = |tick: u64, command: Command| Entry { at: Some(Moment::at_tick(tick)), act: Act::Command(command) };
+        let entry = |tick: u64, command: Command| ScriptEntry {
+            at: Some(Moment::at_tick(tick)),
+            act: ScriptAction::Command(command),
+        };
         while tick < DISTURBED_TICKS {
             tick += dice.below(self.pace_ticks);
             entries.extend(self.command(dice).map(|command| entry(tick, command)));
@@ -151,7 +155,7 @@ impl Faults {
                 if server == to {
                     return None;
                 }
-                Command::Cut(Link { from: server, to, both_ways: dice.below(2) == 0 })
+                Command::Cut(NetworkLink { from: server, to, both_ways: dice.below(2) == 0 })
             }
             7 => Command::HealAll,
             _ => Command::SetLoss(share(dice.below(self.loss_percent.1))),

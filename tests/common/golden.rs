@@ -2,9 +2,9 @@
 //!
 //! A value may change only with a new version of the random draws or the projection. Such a change breaks links.
 
-use paxos_playground::chaos::{self, Chaos, Terms, Verdict};
+use paxos_playground::chaos::{self, ChaosConfig, ChaosSearch, ChaosVerdict};
 use paxos_playground::protocol::{Projection, ProtocolName};
-use paxos_playground::scenario::{What, format, parse, parse_line};
+use paxos_playground::scenario::{Statement, format, parse, parse_line};
 use paxos_playground::session::{LinkOptions, Session, View, digest_text};
 use paxos_playground::sim::{Command, Moment};
 
@@ -126,7 +126,7 @@ pub fn command(dice: &mut Dice, view: &View) -> String {
     let Some(message) = dice.pick(&view.messages).filter(|_| dice.throw().is_multiple_of(2)) else {
         let text = command_without_messages(dice, nodes, 2);
         let text = if view.log.is_some() { by_client(&text, dice) } else { text };
-        return if view.protocol == ProtocolName::Zab { breaking(&text) } else { text };
+        return if view.protocol == ProtocolName::Zab { cuts_to_breaks(&text) } else { text };
     };
     let name = message.name;
     match dice.below(6) {
@@ -173,13 +173,13 @@ pub fn log_scenario(seed: u64) -> String {
 
 /// Like [`log_scenario`], for Zab.
 pub fn zab_scenario(seed: u64) -> String {
-    let text = breaking(&log_scenario(seed).replacen("multipaxos", "zab", 1));
+    let text = cuts_to_breaks(&log_scenario(seed).replacen("multipaxos", "zab", 1));
     // With every third seed, the last server is an observer.
     if seed.is_multiple_of(3) { text.replacen("\nseed", "\nobservers 1\nseed", 1) } else { text }
 }
 
 /// Replaces each two-way `cut` with a `break` of the connection.
-fn breaking(text: &str) -> String {
+fn cuts_to_breaks(text: &str) -> String {
     let line = |line: &str| match line.split_once("cut n") {
         Some((time, ends)) if ends.contains("--") => format!("{time}break n{ends}"),
         _ => line.to_owned(),
@@ -189,10 +189,10 @@ fn breaking(text: &str) -> String {
 }
 
 /// Parses one line as a command.
-pub fn read(session: &Session, text: &str) -> Command {
+pub fn parse_command(session: &Session, text: &str) -> Command {
     match parse_line(text, &session.scenario().settings) {
         Ok(Some(item)) => match item.what {
-            What::Command(command) => command,
+            Statement::Command(command) => command,
             other => panic!("{text} is not a command: {other:?}"),
         },
         other => panic!("{text}: {other:?}"),
@@ -210,7 +210,7 @@ pub fn run(seed: u64) -> Session {
     for _ in 0..12 {
         session.play_to(session.moment().tick + dice.below(25));
         let text = command(&mut dice, &session.view());
-        let command = read(&session, &text);
+        let command = parse_command(&session, &text);
         // An impossible command is refused and has no effect.
         let _ = session.execute(command);
     }
@@ -298,7 +298,7 @@ pub fn check_chaos() {
         projection.text(text);
         projection.digest()
     };
-    let terms = Terms::of(&parsed("paxos 1\nnodes 5\nallow wipes 1\nvariant accept-unchecked\n"));
+    let terms = ChaosConfig::of(&parsed("paxos 1\nnodes 5\nallow wipes 1\nvariant accept-unchecked\n"));
     let mut folded = 0_u64;
     for seed in 0..100 {
         let run = chaos::run(&terms, seed);
@@ -313,9 +313,9 @@ pub fn check_chaos() {
 /// Returns the number of runs that chaos needs for [`MISTAKEN`], and the counterexample's text.
 fn chaos_finds() -> (u64, String) {
     let scenario = parse(MISTAKEN).unwrap_or_else(|error| panic!("{error:?}"));
-    let mut search = Chaos::new(&scenario, 1, 1_000);
+    let mut search = ChaosSearch::new(&scenario, 1, 1_000);
     while !search.advance(100) {}
-    let Some(Verdict::Found(found)) = search.verdict() else { panic!("nothing was found") };
+    let Some(ChaosVerdict::Found(found)) = search.verdict() else { panic!("nothing was found") };
     (search.progress().runs, format(&found.scenario))
 }
 

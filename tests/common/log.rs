@@ -29,14 +29,14 @@ pub fn acknowledged(performed: &[Performed<Node>]) -> impl Iterator<Item = Strin
 }
 
 /// Opens a scenario without playing it.
-pub fn played(text: &str) -> Session {
+pub fn open_scenario(text: &str) -> Session {
     Session::new(parse(text).unwrap_or_else(|error| panic!("{error}\n{text}")))
 }
 
 /// Plays the scenario to its end and asserts that all its expectations hold.
 #[track_caller]
-pub fn goes_as_expected(text: &str) {
-    let mut session = played(text);
+pub fn assert_expectations(text: &str) {
+    let mut session = open_scenario(text);
     assert!(session.play_out());
     let failed: Vec<_> = session.expectations().into_iter().filter(|expected| expected.held != Some(true)).collect();
     assert!(failed.is_empty(), "{failed:?}\n{text}");

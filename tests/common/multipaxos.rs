@@ -1,42 +1,42 @@
 //! A manually driven Multi-Paxos cluster.
 
 use super::log::{Node, client, node, value};
-use paxos_playground::protocol::multipaxos::Role;
+use paxos_playground::protocol::multipaxos::MultiPaxosRole;
 use paxos_playground::protocol::multipaxos::{Config, KeyValue, Message, Server, Timer};
 use paxos_playground::protocol::{Kind, NodeId, Protocol, ProtocolName};
-use paxos_playground::world::{Action, Breach, Envelope, NetworkKind, Outcome, Property, Step, World};
+use paxos_playground::world::{Action, Envelope, NetworkKind, Property, Step, StepOutcome, Violation, World};
 
 /// Returns the first violated property.
-pub fn broken(world: &Cluster) -> Option<(Property, Breach)> {
+pub fn broken(world: &Cluster) -> Option<(Property, Violation)> {
     let (config, ledger) = (world.config(), world.ledger());
-    let breach = |property: Property| Some((property, property.judge(ledger, config.quorums, config.servers)?));
+    let breach = |property: Property| Some((property, property.check(ledger, config.quorums, config.servers)?));
     Property::of(ProtocolName::MultiPaxos).iter().copied().find_map(breach)
 }
 
 pub type Cluster = World<Node>;
 
 #[derive(Clone)]
-pub struct Play {
+pub struct MultiPaxosHarness {
     pub world: Cluster,
     /// Whether every property is checked after every step.
-    pub judged: bool,
+    pub checks_properties: bool,
 }
 
-impl Play {
+impl MultiPaxosHarness {
     pub fn new(config: Config) -> Self {
-        Self { world: World::new(config, NetworkKind::Bag), judged: true }
+        Self { world: World::new(config, NetworkKind::Bag), checks_properties: true }
     }
 
     /// Creates a cluster that does not check properties. Its network is a set, so a message can arrive repeatedly.
-    pub fn unjudged(config: Config) -> Self {
-        Self { world: World::new(config, NetworkKind::Set), judged: false }
+    pub fn unchecked(config: Config) -> Self {
+        Self { world: World::new(config, NetworkKind::Set), checks_properties: false }
     }
 
     #[track_caller]
-    pub fn take(&mut self, action: Action<Node>) -> Outcome<Node> {
+    pub fn take(&mut self, action: Action<Node>) -> StepOutcome<Node> {
         let step = Step { action, crash_after: None };
         let outcome = self.world.apply(&step);
-        if self.judged {
+        if self.checks_properties {
             self.check();
         }
         outcome.unwrap_or_else(|error| panic!("{error:?}: {step:?}"))
@@ -48,7 +48,7 @@ impl Play {
     }
 
     pub fn server(&self, number: u8) -> &Server<KeyValue> {
-        let place = self.world.place(node(number)).and_then(|place| place.running.as_ref());
+        let place = self.world.host(node(number)).and_then(|place| place.running.as_ref());
         place.and_then(|running| running.node.server()).expect("a running server")
     }
 
@@ -72,12 +72,12 @@ impl Play {
 
     /// Delivers the highest-ballot message of this kind from `from` to `to`, without checking properties.
     #[track_caller]
-    pub fn pass(&mut self, from: u8, to: u8, kind: Kind) {
-        self.pass_from(node(from), to, kind);
+    pub fn deliver(&mut self, from: u8, to: u8, kind: Kind) {
+        self.deliver_from(node(from), to, kind);
     }
 
     #[track_caller]
-    pub fn pass_from(&mut self, from: NodeId, to: u8, kind: Kind) {
+    pub fn deliver_from(&mut self, from: NodeId, to: u8, kind: Kind) {
         let is_match = |envelope: &&Envelope<Message<KeyValue>>| {
             (envelope.from, envelope.to) == (from, node(to))
                 && Node::label(from, envelope.to, &envelope.message).kind == kind
@@ -89,7 +89,7 @@ impl Play {
     }
 
     /// Returns the first in-flight message that matches `wanted`.
-    pub fn under_way(
+    pub fn find_in_flight(
         &self,
         wanted: impl Fn(&Envelope<Message<KeyValue>>) -> bool,
     ) -> Option<Envelope<Message<KeyValue>>> {
@@ -98,8 +98,8 @@ impl Play {
 
     /// Delivers messages until none is left. Drops those that match `lost` or go to a crashed node.
     pub fn settle_without(&mut self, lost: impl Fn(&Envelope<Message<KeyValue>>) -> bool) {
-        while let Some(envelope) = self.under_way(|_| true) {
-            let down = self.world.place(envelope.to).is_none_or(|place| place.running.is_none());
+        while let Some(envelope) = self.find_in_flight(|_| true) {
+            let down = self.world.host(envelope.to).is_none_or(|place| place.running.is_none());
             let action = if down || lost(&envelope) { Action::Drop(envelope) } else { Action::Deliver(envelope) };
             self.take(action);
         }
@@ -113,18 +113,18 @@ impl Play {
     pub fn elect(&mut self, number: u8, others: &[u8]) {
         self.fire(number, Timer::Election);
         for other in others {
-            self.pass(number, *other, Kind::Prepare);
-            self.pass(*other, number, Kind::Promise);
+            self.deliver(number, *other, Kind::Prepare);
+            self.deliver(*other, number, Kind::Promise);
         }
-        others.iter().for_each(|other| self.pass(number, *other, Kind::Heartbeat));
-        assert!(matches!(self.server(number).role(), Role::Leader(_)), "n{number} leads");
+        others.iter().for_each(|other| self.deliver(number, *other, Kind::Heartbeat));
+        assert!(matches!(self.server(number).role(), MultiPaxosRole::Leader(_)), "n{number} leads");
     }
 
     /// Makes the server leader and delivers all messages.
     pub fn lead(&mut self, number: u8) {
         self.fire(number, Timer::Election);
         self.settle();
-        assert!(matches!(self.server(number).role(), Role::Leader(_)), "n{number} leads");
+        assert!(matches!(self.server(number).role(), MultiPaxosRole::Leader(_)), "n{number} leads");
     }
 
     /// Returns the entries that the server knows to be chosen, from the start of its log.
@@ -134,7 +134,7 @@ impl Play {
         known.map(|(_, vote)| vote.entry.to_string()).collect()
     }
 
-    pub fn holds(&self, number: u8, key: &str) -> Option<String> {
+    pub fn stored_value(&self, number: u8, key: &str) -> Option<String> {
         self.server(number).applied().machine().get(&value(key)).map(ToString::to_string)
     }
 }

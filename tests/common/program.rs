@@ -9,14 +9,14 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 
 /// Exit status for success.
-pub const FINE: i32 = 0;
+pub const SUCCESS: i32 = 0;
 /// Exit status for a failed expectation.
 pub const EXPECTATION_FAILED: i32 = 1;
 /// Exit status for invalid arguments or input.
 pub const BAD_INPUT: i32 = 2;
 
 #[derive(PartialEq, Eq, Debug)]
-pub struct Ran {
+pub struct CliOutput {
     pub status: Option<i32>,
     pub stdout: String,
     pub stderr: String,
@@ -28,17 +28,17 @@ pub fn program() -> Command {
     command
 }
 
-pub fn ran_with(arguments: &[&str], stdin: &[u8]) -> Ran {
+pub fn run_cli_with(arguments: &[&str], stdin: &[u8]) -> CliOutput {
     let mut child = program().args(arguments).spawn().expect("the program starts");
     // The program may exit without reading its input.
     let _ = child.stdin.take().expect("a pipe").write_all(stdin);
     let output = child.wait_with_output().expect("the program ends");
     let text = |bytes| String::from_utf8(bytes).expect("UTF-8");
-    Ran { status: output.status.code(), stdout: text(output.stdout), stderr: text(output.stderr) }
+    CliOutput { status: output.status.code(), stdout: text(output.stdout), stderr: text(output.stderr) }
 }
 
-pub fn ran(arguments: &[&str]) -> Ran {
-    ran_with(arguments, b"")
+pub fn run_cli(arguments: &[&str]) -> CliOutput {
+    run_cli_with(arguments, b"")
 }
 
 /// Writes a temporary file and returns its path.
@@ -65,8 +65,8 @@ pub fn one_object(stdout: &str) -> Value {
 
 /// Asserts exit status 2, an empty stdout, and `expected` as the only line on stderr.
 #[track_caller]
-pub fn check_error(ran: &Ran, expected: &str) {
-    let expected = Ran { status: Some(BAD_INPUT), stdout: String::new(), stderr: format!("{expected}\n") };
+pub fn check_error(ran: &CliOutput, expected: &str) {
+    let expected = CliOutput { status: Some(BAD_INPUT), stdout: String::new(), stderr: format!("{expected}\n") };
     assert_eq!(*ran, expected);
 }
 
@@ -84,7 +84,7 @@ pub fn folder(name: &str, files: &[(&str, &str)]) -> String {
 }
 
 /// Markdown with two scenarios. The second one fails.
-pub const TWO: &str = "\
+pub const TWO_SCENARIOS: &str = "\
 # Two scenarios
 
 1. é
@@ -116,7 +116,7 @@ no scenario
 /// Plays a scenario whose commands must all be possible and whose expectations must hold. Returns its transcript.
 #[track_caller]
 pub fn passing_transcript(text: &str) -> String {
-    let ran = ran_with(&["run", "-", "--strict", "--no-pings"], text.as_bytes());
-    assert_eq!(ran.status, Some(FINE), "{text}\n{}", ran.stderr);
+    let ran = run_cli_with(&["run", "-", "--strict", "--no-pings"], text.as_bytes());
+    assert_eq!(ran.status, Some(SUCCESS), "{text}\n{}", ran.stderr);
     ran.stdout
 }

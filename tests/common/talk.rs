@@ -1,8 +1,8 @@
 //! A minimal protocol for testing channels. Nodes send the text they are given and record the text they receive.
 
 use paxos_playground::protocol::{
-    Ballot, Canonical, Channel, Effect, Effects, Input, Kind, Label, NodeId, Projection, Protocol, Renamed, Renaming,
-    Testimony, Value, Wait,
+    Ballot, Canonical, Channel, Effect, Effects, Input, Kind, Label, NodeId, Observation, Projection, Protocol,
+    Relabeling, Renamed, TimerPurpose, Value,
 };
 
 pub fn node(number: u8) -> NodeId {
@@ -18,21 +18,21 @@ pub fn value(text: &str) -> Value {
 /// - `n2 ~text` sends a datagram.
 /// - `n2 close` closes the connection.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Talk {
+pub struct TextProtocol {
     pub heard: Vec<(NodeId, String)>,
 }
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Words(pub Value);
+pub struct TextMessage(pub Value);
 
-impl Canonical for Words {
+impl Canonical for TextMessage {
     fn project(&self, out: &mut Projection) {
         self.0.project(out);
     }
 }
 
-impl Renamed for Words {
-    fn renamed(&self, _: &Renaming) -> Self {
+impl Renamed for TextMessage {
+    fn renamed(&self, _: &Relabeling) -> Self {
         self.clone()
     }
 }
@@ -52,12 +52,12 @@ impl Canonical for NoDisk {
 }
 
 impl Renamed for NoDisk {
-    fn renamed(&self, _: &Renaming) -> Self {
+    fn renamed(&self, _: &Relabeling) -> Self {
         Self
     }
 }
 
-impl Canonical for Talk {
+impl Canonical for TextProtocol {
     fn project(&self, out: &mut Projection) {
         for (from, text) in &self.heard {
             from.project(out);
@@ -66,16 +66,16 @@ impl Canonical for Talk {
     }
 }
 
-impl Renamed for Talk {
-    fn renamed(&self, _: &Renaming) -> Self {
+impl Renamed for TextProtocol {
+    fn renamed(&self, _: &Relabeling) -> Self {
         self.clone()
     }
 }
 
-impl Protocol for Talk {
+impl Protocol for TextProtocol {
     /// The number of nodes.
     type Config = u8;
-    type Message = Words;
+    type Message = TextMessage;
     type Request = Value;
     type Timer = NoTimer;
     type Durable = NoDisk;
@@ -99,7 +99,7 @@ impl Protocol for Talk {
                 for text in text.split(',') {
                     match text {
                         "close" => out.close(to),
-                        text => out.send(to, Words(value(text))),
+                        text => out.send(to, TextMessage(value(text))),
                     }
                 }
             }
@@ -112,19 +112,19 @@ impl Protocol for Talk {
 
     fn fold(_: &mut NoDisk, (): &()) {}
 
-    fn channel(message: &Words) -> Channel {
+    fn channel(message: &TextMessage) -> Channel {
         if message.0.as_str().starts_with('~') { Channel::Datagram } else { Channel::Stream }
     }
 
-    fn label(_from: NodeId, _to: NodeId, _: &Words) -> Label {
+    fn label(_from: NodeId, _to: NodeId, _: &TextMessage) -> Label {
         Label::of_ballot(Kind::Request, Ballot::new(1, NodeId::FIRST))
     }
 
-    fn wait(NoTimer: NoTimer) -> Wait {
-        Wait::Timeout
+    fn wait(NoTimer: NoTimer) -> TimerPurpose {
+        TimerPurpose::Timeout
     }
 
-    fn testimony(_: &Effect<Self>) -> Option<Testimony> {
+    fn testimony(_: &Effect<Self>) -> Option<Observation> {
         None
     }
 

@@ -1,9 +1,9 @@
 //! Runs TLC on exported modules, and runs our own search for comparison.
 
-use paxos_playground::check::{Bounds, Question, Search, Verdict};
-use paxos_playground::export::{Format, Wish};
-use paxos_playground::scenario::{Judging, parse};
-use paxos_playground::session::{Happening, Session};
+use paxos_playground::check::{Bounds, Question, Search, SearchVerdict};
+use paxos_playground::export::{ExportOptions, Format};
+use paxos_playground::scenario::{ScenarioProtocol, parse};
+use paxos_playground::session::{EventKind, Session};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -15,14 +15,14 @@ const JAR: &str = "TLA2TOOLS";
 pub fn exported(scenario: &str, word: &str) -> Result<String, String> {
     let session = Session::new(parse(scenario).expect("a scenario"));
     let format = Format::of(word).expect("a format");
-    format.write(&session, &Wish::up_to_here(&session)).map_err(|error| error.to_string())
+    format.write(&session, &ExportOptions::up_to_here(&session)).map_err(|error| error.to_string())
 }
 
 /// The result of a search, in a form that both checkers can report.
 #[derive(PartialEq, Eq, Debug)]
-pub enum Came {
+pub enum SearchOutcome {
     /// The search found no violation. `depth` is the number of steps to the furthest state.
-    Through {
+    Complete {
         states: u64,
         depth: u32,
     },
@@ -74,14 +74,14 @@ fn folder(name: &str) -> PathBuf {
 }
 
 /// Parses TLC's output. Returns `None` if TLC did not finish.
-pub fn came(tlc_output: &str) -> Option<Came> {
+pub fn parse_tlc_output(tlc_output: &str) -> Option<SearchOutcome> {
     let broken = tlc_output.lines().find_map(|line| {
         let about = line.strip_prefix("Error: ")?.strip_suffix(" is violated.")?;
         Some(about.strip_prefix("Invariant ").unwrap_or("VotingStep").to_owned())
     });
     if let Some(property) = broken {
         let states = tlc_output.lines().filter(|line| line.starts_with("State ")).count();
-        return Some(Came::Broken { property, steps: u32::try_from(states).ok()?.checked_sub(1)? });
+        return Some(SearchOutcome::Broken { property, steps: u32::try_from(states).ok()?.checked_sub(1)? });
     }
     tlc_output.contains("Model checking completed. No error has been found.").then_some(())?;
     let numbers = |ending: &str| -> Vec<u64> {
@@ -91,26 +91,33 @@ pub fn came(tlc_output: &str) -> Option<Came> {
     };
     let (states, depth) = (*numbers("states left on queue").get(1)?, *numbers("depth of the complete").first()?);
     // TLC measures depth in states. We measure it in steps.
-    Some(Came::Through { states, depth: u32::try_from(depth).ok()? - 1 })
+    Some(Came::Complete { states, depth: u32::try_from(depth).ok()? - 1 })
 }
 
 /// Runs our own search without symmetry. Returns `None` if it exceeds `max_states`.
-pub fn check<P: Judging>(scenario: &str, reduced: bool, questions: Vec<Question>, max_states: u32) -> Option<Came> {
+pub fn check<P: ScenarioProtocol>(
+    scenario: &str,
+    reduced: bool,
+    questions: Vec<Question>,
+    max_states: u32,
+) -> Option<SearchOutcome> {
     let model = parse(scenario).expect("a scenario").model_of::<P>().expect("the scenario uses this protocol");
-    let model = model.without_symmetry().asked(questions.clone());
+    let model = model.without_symmetry().with_questions(questions.clone());
     let bounds = Bounds { max_states, ..Bounds::default() };
     let mut search = Search::new(if reduced { model } else { model.unreduced() }, bounds);
     match search.run().clone() {
-        Verdict::Holds => Some(Came::Through { states: search.covered().distinct, depth: search.covered().depth }),
-        Verdict::Violated { property, script, .. } => {
-            Some(Came::Broken { property: in_tla(questions[property].word()), steps: script.len() as u32 })
+        SearchVerdict::Holds => {
+            Some(Came::Complete { states: search.covered().distinct, depth: search.covered().depth })
+        }
+        SearchVerdict::Violated { property, script, .. } => {
+            Some(SearchOutcome::Broken { property: tla_name(questions[property].word()), steps: script.len() as u32 })
         }
         _ => None,
     }
 }
 
 /// Converts a property's name to its TLA+ form: `votes-safe` becomes `VotesSafe`.
-pub fn in_tla(word: &str) -> String {
+pub fn tla_name(word: &str) -> String {
     word.split('-').map(|part| part[..1].to_uppercase() + &part[1..]).collect()
 }
 
@@ -121,7 +128,7 @@ pub fn schedule(tlc_output: &str) -> Vec<String> {
 }
 
 /// Replays the schedule on the scenario's cluster and returns the TLA+ names of the violated properties.
-pub fn played(scenario: &str, schedule: &[String]) -> Vec<String> {
+pub fn replay_schedule(scenario: &str, schedule: &[String]) -> Vec<String> {
     let head = scenario.lines().filter(|line| !line.starts_with("at "));
     let mut text = head.map(|line| format!("{line}\n")).collect::<String>() + "manual\n\n";
     let delivered = |line: &String| {
@@ -144,6 +151,6 @@ pub fn played(scenario: &str, schedule: &[String]) -> Vec<String> {
     session.play_out();
     session.seek_position(usize::MAX);
     let events = || session.history().events();
-    assert!(!events().any(|event| matches!(event.what, Happening::Impossible(..))), "{text}{}", session.transcript());
-    events().flat_map(|event| event.newly_broken.clone()).map(|property| in_tla(property.word())).collect()
+    assert!(!events().any(|event| matches!(event.what, EventKind::Impossible(..))), "{text}{}", session.transcript());
+    events().flat_map(|event| event.newly_broken.clone()).map(|property| tla_name(property.word())).collect()
 }

@@ -1,13 +1,13 @@
 //! Random walks through a replicated log.
 
 use super::golden::Dice;
-use paxos_playground::protocol::clients::{Applied, Served};
+use paxos_playground::protocol::clients::{Applied, ClientProtocol};
 use paxos_playground::protocol::{NodeId, Value};
 use paxos_playground::world::{Action, Step, World};
 use std::collections::BTreeMap;
 
 /// Picks an enabled step at random, by weight. A crash interrupts one in `crash_in` of the steps that run a handler.
-pub fn drawn<P: Served>(
+pub fn weighted_step<P: ClientProtocol>(
     world: &World<P>,
     requests: &[(NodeId, Value)],
     dice: &mut Dice,
@@ -32,18 +32,18 @@ pub fn drawn<P: Served>(
 }
 
 /// Checks that all servers have the same state after applying the same number of entries.
-pub struct States<P: Served>(BTreeMap<u64, Applied<P::Machine>>);
+pub struct States<P: ClientProtocol>(BTreeMap<u64, Applied<P::Machine>>);
 
-impl<P: Served> Default for States<P> {
+impl<P: ClientProtocol> Default for States<P> {
     fn default() -> Self {
         Self(BTreeMap::new())
     }
 }
 
-impl<P: Served> States<P> {
-    pub fn look(&mut self, world: &World<P>) {
+impl<P: ClientProtocol> States<P> {
+    pub fn observe(&mut self, world: &World<P>) {
         for server in NodeId::all(P::servers(world.config())) {
-            let running = world.place(server).and_then(|place| place.running.as_ref());
+            let running = world.host(server).and_then(|place| place.running.as_ref());
             let Some((count, state)) = running.and_then(|running| running.node.done()) else { continue };
             let same = self.0.entry(count).or_insert_with(|| state.clone());
             assert_eq!(same, state, "two states after {count} entries");
@@ -57,7 +57,7 @@ impl<P: Served> States<P> {
     }
 
     /// Returns the highest number of entries that any server has applied.
-    pub fn most(&self) -> u64 {
+    pub fn max_applied(&self) -> u64 {
         self.0.keys().last().copied().unwrap_or_default()
     }
 }

@@ -1,10 +1,13 @@
 //! A manually driven Zab cluster that checks every property after every step.
 
 use paxos_playground::protocol::zab::{
-    Client, Config, Election, Following, KeyValue, Leading, Message, Reason, Role, Server, Talk, Timer, Zab, Zxid,
+    Config, Election, Following, KeyValue, Leading, LogClient, Message, Reason, Server, StoreMessage, Timer, Zab,
+    ZabRole, Zxid,
 };
 use paxos_playground::protocol::{Channel, Effect, NodeId, Protocol, Value, Variant, Variants};
-use paxos_playground::world::{Action, Disorder, Envelope, Item, NetworkKind, Outcome, PrimaryOrder, Step, World};
+use paxos_playground::world::{
+    Action, Envelope, NetworkKind, OrderViolation, PrimaryOrder, Step, StepOutcome, StreamItem, World,
+};
 
 pub type Node = Zab<KeyValue>;
 pub type Cluster = World<Node>;
@@ -26,12 +29,12 @@ pub fn zxid(epoch: u32, counter: u32) -> Zxid {
 }
 
 /// Returns the first violated property.
-pub fn broken(world: &Cluster) -> Option<(PrimaryOrder, Disorder)> {
+pub fn broken(world: &Cluster) -> Option<(PrimaryOrder, OrderViolation)> {
     let (facts, voters) = (world.ledger().broadcasts(), world.config().voters());
-    PrimaryOrder::ALL.into_iter().find_map(|property| Some((property, property.judge(facts, voters)?)))
+    PrimaryOrder::ALL.into_iter().find_map(|property| Some((property, property.check(facts, voters)?)))
 }
 
-pub fn with(config: Config, variant: Variant) -> Config {
+pub fn with_mistake(config: Config, variant: Variant) -> Config {
     Config { variants: Variants::default().with(variant), ..config }
 }
 
@@ -40,7 +43,7 @@ pub fn oracle(servers: u8, clients: u8) -> Config {
 }
 
 /// Formats a message with ZooKeeper's packet names.
-pub fn says(message: &Message<KeyValue>) -> String {
+pub fn packet_name(message: &Message<KeyValue>) -> String {
     match message {
         Message::Notification { round, state, vote } => format!("notification({round} {state:?} {})", vote.leader),
         Message::FollowerInfo { accepted } => format!("FOLLOWERINFO({accepted})"),
@@ -57,44 +60,44 @@ pub fn says(message: &Message<KeyValue>) -> String {
         Message::Commit { zxid } => format!("COMMIT({zxid})"),
         Message::Inform { txn } => format!("INFORM({})", txn.zxid),
         Message::Ping => "ping".to_owned(),
-        Message::Talk(Talk::Request { .. }) => "request".to_owned(),
-        Message::Talk(Talk::Reply { .. }) => "reply".to_owned(),
+        Message::Talk(StoreMessage::Request { .. }) => "request".to_owned(),
+        Message::Talk(StoreMessage::Reply { .. }) => "reply".to_owned(),
     }
 }
 
 /// A manually driven cluster.
 #[derive(Clone)]
-pub struct Play {
+pub struct ZabHarness {
     pub world: Cluster,
     /// Whether every property is checked after every step.
-    pub judged: bool,
+    pub checks_properties: bool,
     /// Every delivered message, for example `n2->n1 FOLLOWERINFO(0)`.
     pub arrived: Vec<String>,
 }
 
-impl Play {
+impl ZabHarness {
     pub fn new(config: Config) -> Self {
-        Self { world: World::new(config, NetworkKind::Bag), judged: true, arrived: Vec::new() }
+        Self { world: World::new(config, NetworkKind::Bag), checks_properties: true, arrived: Vec::new() }
     }
 
     /// Creates a cluster that does not check properties.
-    pub fn unjudged(config: Config) -> Self {
-        Self { judged: false, ..Self::new(config) }
+    pub fn unchecked(config: Config) -> Self {
+        Self { checks_properties: false, ..Self::new(config) }
     }
 
     #[track_caller]
-    pub fn take(&mut self, action: Action<Node>) -> Outcome<Node> {
-        self.crash_in(action, None)
+    pub fn take(&mut self, action: Action<Node>) -> StepOutcome<Node> {
+        self.take_with_crash(action, None)
     }
 
     #[track_caller]
-    pub fn crash_in(&mut self, action: Action<Node>, crash_after: Option<u16>) -> Outcome<Node> {
+    pub fn take_with_crash(&mut self, action: Action<Node>, crash_after: Option<u16>) -> StepOutcome<Node> {
         if let Action::Deliver(envelope) = &action {
-            self.arrived.push(format!("{}->{} {}", envelope.from, envelope.to, says(&envelope.message)));
+            self.arrived.push(format!("{}->{} {}", envelope.from, envelope.to, packet_name(&envelope.message)));
         }
         let step = Step { action, crash_after };
         let outcome = self.world.apply(&step).unwrap_or_else(|error| panic!("{error:?}: {step:?}"));
-        if self.judged {
+        if self.checks_properties {
             assert_eq!(broken(&self.world), None, "{step:?}");
         }
         let is_step = !matches!(step.action, Action::Drop(_) | Action::Duplicate(_));
@@ -105,7 +108,7 @@ impl Play {
     }
 
     pub fn running(&self, number: u8) -> Option<&Node> {
-        Some(&self.world.place(node(number))?.running.as_ref()?.node)
+        Some(&self.world.host(node(number))?.running.as_ref()?.node)
     }
 
     #[track_caller]
@@ -113,15 +116,15 @@ impl Play {
         self.running(number).and_then(Zab::server).expect("a running server")
     }
 
-    pub fn client(&self, number: u8) -> &Client {
-        let place = self.world.place(client(number)).and_then(|place| place.running.as_ref());
+    pub fn client(&self, number: u8) -> &LogClient {
+        let place = self.world.host(client(number)).and_then(|place| place.running.as_ref());
         place.and_then(|running| running.node.client()).expect("a running client")
     }
 
     #[track_caller]
     pub fn leading(&self, number: u8) -> &Leading {
         match self.server(number).role() {
-            Role::Leading(leading) => leading,
+            ZabRole::Leading(leading) => leading,
             role => panic!("n{number} does not lead: {role:?}"),
         }
     }
@@ -129,24 +132,24 @@ impl Play {
     #[track_caller]
     pub fn following(&self, number: u8) -> &Following {
         match self.server(number).role() {
-            Role::Following(following) => following,
+            ZabRole::Following(following) => following,
             role => panic!("n{number} does not follow: {role:?}"),
         }
     }
 
     pub fn is_looking(&self, number: u8) -> bool {
-        matches!(self.server(number).role(), Role::Looking(_))
+        matches!(self.server(number).role(), ZabRole::Looking(_))
     }
 
     #[track_caller]
-    pub fn fire(&mut self, number: u8, timer: Timer) -> Outcome<Node> {
+    pub fn fire(&mut self, number: u8, timer: Timer) -> StepOutcome<Node> {
         let of = if timer == Timer::Retry { client(number) } else { node(number) };
         self.take(Action::Fire(of, timer))
     }
 
     /// Makes the election oracle tell server `number` that `leader` leads.
     #[track_caller]
-    pub fn name(&mut self, number: u8, leader: u8) {
+    pub fn name_leader(&mut self, number: u8, leader: u8) {
         self.fire(number, Timer::Oracle(node(leader)));
     }
 
@@ -164,21 +167,21 @@ impl Play {
 
     /// Delivers the next item on the connection: a message or the close notification.
     #[track_caller]
-    pub fn next(&mut self, from: u8, to: u8) -> Outcome<Node> {
+    pub fn deliver_next(&mut self, from: u8, to: u8) -> StepOutcome<Node> {
         let (from, to) = (node(from), node(to));
         let head = self.world.network().streams().way(from, to).and_then(|way| way.head().cloned());
         match head.unwrap_or_else(|| panic!("nothing is under way from {from} to {to}")) {
-            Item::Message(message) => self.take(Action::Deliver(Envelope { from, to, message })),
-            Item::Closed => self.take(Action::Notice { from, to }),
+            StreamItem::Message(message) => self.take(Action::Deliver(Envelope { from, to, message })),
+            StreamItem::Closed => self.take(Action::Notice { from, to }),
         }
     }
 
     /// Returns the items queued on the connection from `from` to `to`, in order.
-    pub fn on_way(&self, from: u8, to: u8) -> Vec<String> {
+    pub fn queued(&self, from: u8, to: u8) -> Vec<String> {
         let way = self.world.network().streams().way(node(from), node(to));
-        let text = |item: &Item<Message<KeyValue>>| match item {
-            Item::Message(message) => says(message),
-            Item::Closed => "closed".to_owned(),
+        let text = |item: &StreamItem<Message<KeyValue>>| match item {
+            StreamItem::Message(message) => packet_name(message),
+            StreamItem::Closed => "closed".to_owned(),
         };
         way.map(|way| way.items().map(text).collect()).unwrap_or_default()
     }
@@ -189,7 +192,7 @@ impl Play {
         loop {
             let datagram = self.world.network().distinct().next().cloned();
             if let Some(envelope) = datagram {
-                let down = self.world.place(envelope.to).is_none_or(|place| place.running.is_none());
+                let down = self.world.host(envelope.to).is_none_or(|place| place.running.is_none());
                 let lost = down || without(envelope.from, envelope.to, Some(&envelope.message));
                 self.take(if lost { Action::Drop(envelope) } else { Action::Deliver(envelope) });
                 continue;
@@ -215,7 +218,7 @@ impl Play {
 
     fn fire_everywhere(&mut self, timer: Timer) {
         for number in 1..=self.world.config().servers {
-            let running = self.world.place(node(number)).and_then(|place| place.running.as_ref());
+            let running = self.world.host(node(number)).and_then(|place| place.running.as_ref());
             if running.is_some_and(|running| running.timers.contains(&timer)) {
                 self.fire(number, timer);
             }
@@ -233,25 +236,25 @@ impl Play {
     /// Elects `leader` through the oracle and synchronizes `followers` with it.
     #[track_caller]
     pub fn lead(&mut self, leader: u8, followers: &[u8]) {
-        self.name(leader, leader);
-        followers.iter().for_each(|follower| self.name(*follower, leader));
+        self.name_leader(leader, leader);
+        followers.iter().for_each(|follower| self.name_leader(*follower, leader));
         self.settle();
     }
 
     /// Returns the zxids in a server's log.
     #[track_caller]
     pub fn log(&self, number: u8) -> Vec<String> {
-        let place = self.world.place(node(number)).expect("the node exists");
+        let place = self.world.host(node(number)).expect("the node exists");
         place.disk.log().map(|txn| txn.zxid.to_string()).collect()
     }
 
-    pub fn holds(&self, number: u8, key: &str) -> Option<String> {
+    pub fn stored_value(&self, number: u8, key: &str) -> Option<String> {
         self.server(number).applied().machine().get(&value(key)).map(ToString::to_string)
     }
 }
 
 /// Returns the explanations that the node gave for a step.
-pub fn reasons(outcome: &Outcome<Node>) -> Vec<Reason> {
+pub fn reasons(outcome: &StepOutcome<Node>) -> Vec<Reason> {
     let reason = |effect: &Effect<Node>| match effect {
         Effect::Explain(reason) => Some(reason.clone()),
         _ => None,
@@ -260,16 +263,16 @@ pub fn reasons(outcome: &Outcome<Node>) -> Vec<Reason> {
 }
 
 /// Three servers and two clients, with an election oracle.
-pub fn three() -> Play {
-    Play::new(oracle(3, 2))
+pub fn three() -> ZabHarness {
+    ZabHarness::new(oracle(3, 2))
 }
 
-pub fn has(outcome: &Outcome<Node>, wanted: impl Fn(&Reason) -> bool) -> bool {
+pub fn has_reason(outcome: &StepOutcome<Node>, wanted: impl Fn(&Reason) -> bool) -> bool {
     reasons(outcome).iter().any(wanted)
 }
 
 /// Submits a request and retries until the client has an answer.
-pub fn done(play: &mut Play, client: u8, operation: &str) {
+pub fn complete_request(play: &mut ZabHarness, client: u8, operation: &str) {
     play.ask(client, operation);
     play.settle();
     for _ in 0..5 {
@@ -282,26 +285,26 @@ pub fn done(play: &mut Play, client: u8, operation: &str) {
 }
 
 /// Submits a request and delivers it to the leader. No other message is delivered.
-pub fn asked(play: &mut Play, client: u8, operation: &str) {
+pub fn submit_to_leader(play: &mut ZabHarness, client: u8, operation: &str) {
     play.ask(client, operation);
-    play.settle_without(|_, _, message| !matches!(message, Some(Message::Talk(Talk::Request { .. }))));
+    play.settle_without(|_, _, message| !matches!(message, Some(Message::Talk(StoreMessage::Request { .. }))));
 }
 
 /// Returns a cluster led by n1, in which n3 applied one transaction, disconnected and missed `count` more.
-pub fn behind(config: Config, count: u32) -> Play {
-    let mut play = Play::new(config);
+pub fn with_lagging_follower(config: Config, count: u32) -> ZabHarness {
+    let mut play = ZabHarness::new(config);
     play.lead(1, &[2, 3]);
-    done(&mut play, 1, "all=1");
+    complete_request(&mut play, 1, "all=1");
     play.fire(3, Timer::Silence);
     play.settle();
-    (0..count).for_each(|number| done(&mut play, 1, &format!("k{number}=1")));
+    (0..count).for_each(|number| complete_request(&mut play, 1, &format!("k{number}=1")));
     play
 }
 
 /// Returns a cluster in which n1 and its follower n2 applied `count` transactions. The other servers are empty.
-pub fn missed(config: Config, count: u32) -> Play {
-    let mut play = Play::new(config);
+pub fn with_blank_servers(config: Config, count: u32) -> ZabHarness {
+    let mut play = ZabHarness::new(config);
     play.lead(1, &[2]);
-    (0..count).for_each(|number| done(&mut play, 1, &format!("k{number}=1")));
+    (0..count).for_each(|number| complete_request(&mut play, 1, &format!("k{number}=1")));
     play
 }

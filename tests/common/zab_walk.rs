@@ -1,7 +1,7 @@
 //! Random walks through Zab.
 
 use super::golden::Dice;
-use super::walk::drawn;
+use super::walk::weighted_step;
 use super::zab::{Cluster, Node, value};
 use paxos_playground::protocol::NodeId;
 use paxos_playground::protocol::zab::Timer;
@@ -12,7 +12,7 @@ pub fn random_step(world: &Cluster, dice: &mut Dice, crash_in: u64) -> Option<St
     let clients = NodeId::clients(world.config().clients);
     let requests: Vec<_> =
         clients.map(|client| (client, value(&format!("k{}={}", dice.below(3), dice.below(9))))).collect();
-    drawn(world, &requests, dice, crash_in, |action| match action {
+    weighted_step(world, &requests, dice, crash_in, |action| match action {
         Action::Deliver(_) => 40,
         Action::Notice { .. } => 20,
         Action::Request(..) => 12,

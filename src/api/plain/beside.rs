@@ -1,59 +1,62 @@
 //! The difference between a run and its comparison run, as plain objects.
 
-use super::log::Entry;
-use super::{name, ticks};
+use super::log::EntryObject;
+use super::{js_number, name};
 use crate::export::RunEvent;
-use crate::session::{self, Differing, Session};
+use crate::session::{self, DifferenceKind, Session};
 use serde::Serialize;
 
 /// See `DifferenceView` in `paxos.d.ts`.
 #[derive(Serialize)]
-pub(super) struct Difference {
+pub(super) struct DifferenceObject {
     tick: f64,
-    what: What,
+    what: DifferenceKindObject,
 }
 
 #[derive(Serialize)]
 #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
-enum What {
-    Command { number: usize, here: Done, beside: Done },
-    Lost { in_beside: bool, entry: Entry, done_slot: f64, lost_slot: f64 },
-    Unanswered { in_beside: bool, client: String, entry: Entry, done_slot: f64 },
+enum DifferenceKindObject {
+    Command { number: usize, here: AppliedEntryObject, beside: AppliedEntryObject },
+    Lost { in_beside: bool, entry: EntryObject, done_slot: f64, lost_slot: f64 },
+    Unanswered { in_beside: bool, client: String, entry: EntryObject, done_slot: f64 },
     Event { here: Option<Box<RunEvent>>, beside: Option<Box<RunEvent>> },
 }
 
 /// An applied log entry and its slot.
 #[derive(Serialize)]
-struct Done {
+struct AppliedEntryObject {
     slot: f64,
-    entry: Entry,
+    entry: EntryObject,
 }
 
-impl Difference {
-    pub(super) fn of(difference: &session::Difference, here: &Session, beside: &Session) -> Self {
-        let done = |(slot, entry): &(u64, session::EntryView)| Done { slot: ticks(*slot), entry: entry.into() };
+impl DifferenceObject {
+    pub(super) fn of(difference: &session::RunDifference, here: &Session, beside: &Session) -> Self {
+        let done = |(slot, entry): &(u64, session::EntryView)| AppliedEntryObject {
+            slot: js_number(*slot),
+            entry: entry.into(),
+        };
         let plain_event = |event: &session::EventView, of: &Session| Box::new(RunEvent::of_session(event, of));
         let what = match &difference.what {
-            Differing::Command { number, here, beside } => {
-                What::Command { number: *number, here: done(here), beside: done(beside) }
+            DifferenceKind::Command { number, here, beside } => {
+                DifferenceKindObject::Command { number: *number, here: done(here), beside: done(beside) }
             }
-            Differing::Lost { beside, entry, done, stood } => What::Lost {
+            DifferenceKind::Lost { beside, entry, done, stood } => DifferenceKindObject::Lost {
                 in_beside: *beside,
                 entry: entry.into(),
-                done_slot: ticks(*done),
-                lost_slot: ticks(*stood),
+                done_slot: js_number(*done),
+                lost_slot: js_number(*stood),
             },
-            Differing::Unanswered { beside, client, entry, done } => What::Unanswered {
+            DifferenceKind::Unanswered { beside, client, entry, done } => DifferenceKindObject::Unanswered {
                 in_beside: *beside,
                 client: name(*client),
                 entry: entry.into(),
-                done_slot: ticks(*done),
+                done_slot: js_number(*done),
             },
-            Differing::Event(one, other) => What::Event {
+            DifferenceKind::Event(one, other) => DifferenceKindObject::Event {
                 here: one.as_ref().map(|event| plain_event(event, here)),
                 beside: other.as_ref().map(|event| plain_event(event, beside)),
             },
         };
-        Self { tick: ticks(difference.tick), what }
+        Self { tick: js_number(difference.tick), what }
     }
 }

@@ -90,7 +90,7 @@ fn declared(name: &str) -> Type {
     let begin = tokens.windows(2).position(is_match).unwrap_or_else(|| panic!("{name} is not declared"));
     // A `type` declaration has an equals sign after its name.
     let at = begin + if tokens[begin] == "type" { 3 } else { 2 };
-    Reading { tokens, at }.any()
+    TypeParser { tokens, at }.parse_type()
 }
 
 /// Splits the source into words, quoted strings and punctuation, and skips comments.
@@ -113,12 +113,12 @@ fn tokens(source: &str) -> Vec<String> {
     tokens
 }
 
-struct Reading<'a> {
+struct TypeParser<'a> {
     tokens: &'a [String],
     at: usize,
 }
 
-impl Reading<'_> {
+impl TypeParser<'_> {
     fn peek(&self) -> &str {
         self.tokens.get(self.at).map_or("", String::as_str)
     }
@@ -128,17 +128,17 @@ impl Reading<'_> {
         self.tokens[self.at - 1].clone()
     }
 
-    fn takes(&mut self, sign: &str) -> bool {
+    fn consume(&mut self, sign: &str) -> bool {
         let is_match = self.peek() == sign;
         self.at += usize::from(is_match);
         is_match
     }
 
     /// Parses a union or a single type.
-    fn any(&mut self) -> Type {
-        self.takes("|");
+    fn parse_type(&mut self) -> Type {
+        self.consume("|");
         let mut all = vec![self.member()];
-        while self.takes("|") {
+        while self.consume("|") {
             all.push(self.member());
         }
         match all.len() {
@@ -156,11 +156,11 @@ impl Reading<'_> {
                 name => Type::Name(name),
             },
         };
-        while self.takes("[") {
+        while self.consume("[") {
             one = match (one, self.next()) {
                 (one, end) if end == "]" => Type::List(Box::new(one)),
                 (Type::Name(name), field) => {
-                    self.takes("]");
+                    self.consume("]");
                     Type::Field(name, field.trim_matches('"').to_owned())
                 }
                 _ => panic!("indexed access requires a named type"),
@@ -171,22 +171,22 @@ impl Reading<'_> {
 
     fn object(&mut self) -> Type {
         let mut fields = Vec::new();
-        self.takes("{");
-        while !self.takes("}") {
+        self.consume("{");
+        while !self.consume("}") {
             let name = self.next();
-            assert!(self.takes(":"), "expected a type after {name}");
-            fields.push((name, self.any()));
-            self.takes(";");
+            assert!(self.consume(":"), "expected a type after {name}");
+            fields.push((name, self.parse_type()));
+            self.consume(";");
         }
         Type::Object(fields)
     }
 
     fn tuple(&mut self) -> Type {
         let mut types = Vec::new();
-        self.takes("[");
-        while !self.takes("]") {
-            types.push(self.any());
-            self.takes(",");
+        self.consume("[");
+        while !self.consume("]") {
+            types.push(self.parse_type());
+            self.consume(",");
         }
         Type::Tuple(types)
     }

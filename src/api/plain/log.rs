@@ -1,38 +1,38 @@
 //! Servers, clients and the log as plain objects. The `kind` field identifies an enum's variant.
 
-use super::{name, names, ticks};
-use crate::protocol::zab::{Learner as CoreLearner, Progress, Stage, Ticket, Zxid};
-use crate::protocol::zookeeper::Line;
+use super::{js_number, name, names};
+use crate::protocol::zab::{ElectionVote, FollowerPhase, LeaderPhase, LearnerProgress as CoreLearner, Zxid};
+use crate::protocol::zookeeper::ConsoleLine;
 use crate::protocol::{Ballot, NodeId, Slot as CoreSlot, Value};
 use crate::session::{CellView, ClientView, EntryView, LeaseView, LogView, RoleView, ServerView, SlotView};
-use crate::tree::{Node, Text};
+use crate::tree::{Text, Znode};
 use serde::Serialize;
 
 /// The maximum number of znodes in a server's `store`.
-const MOST_NODES: usize = 1_000;
+const MAX_ZNODES: usize = 1_000;
 
 /// See `ServerView` in `paxos.d.ts`.
 #[derive(Serialize)]
-pub(super) struct Server {
-    role: Option<Role>,
+pub(super) struct ServerObject {
+    role: Option<RoleObject>,
     leader: Option<String>,
     first: f64,
     end: f64,
     commit: f64,
-    store: Vec<Held>,
-    epochs: Option<Epochs>,
-    voters: Vec<Voters>,
-    lease: Option<Lease>,
+    store: Vec<KeyValueObject>,
+    epochs: Option<EpochsObject>,
+    voters: Vec<VotersObject>,
+    lease: Option<LeaseObject>,
 }
 
 #[derive(Serialize)]
-struct Held {
+struct KeyValueObject {
     key: String,
     value: String,
 }
 
 #[derive(Serialize)]
-struct Epochs {
+struct EpochsObject {
     accepted: u32,
     current: u32,
     last: String,
@@ -40,14 +40,14 @@ struct Epochs {
 
 /// The set of voters that applies from the slot `from`.
 #[derive(Serialize)]
-struct Voters {
+struct VotersObject {
     from: f64,
     voters: Vec<String>,
 }
 
 #[derive(Serialize)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
-enum Lease {
+enum LeaseObject {
     Held,
     Asked,
     Granted { ballot: Option<String> },
@@ -56,7 +56,7 @@ enum Lease {
 /// See `RoleView` in `paxos.d.ts`.
 #[derive(Serialize)]
 #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
-enum Role {
+enum RoleObject {
     Follower,
     Candidate {
         ballot: String,
@@ -68,7 +68,7 @@ enum Role {
     },
     Looking {
         round: u32,
-        vote: ElectionVote,
+        vote: ElectionVoteObject,
         agreeing: Vec<String>,
         observes: bool,
     },
@@ -82,13 +82,13 @@ enum Role {
         ballot: Option<String>,
         stage: &'static str,
         with_it: Vec<String>,
-        learners: Vec<Learner>,
+        learners: Vec<LearnerObject>,
         outstanding: usize,
     },
 }
 
 #[derive(Serialize)]
-struct ElectionVote {
+struct ElectionVoteObject {
     leader: String,
     epoch: u32,
     zxid: String,
@@ -96,7 +96,7 @@ struct ElectionVote {
 
 /// A leader's record of one follower or observer.
 #[derive(Serialize)]
-struct Learner {
+struct LearnerObject {
     node: String,
     progress: &'static str,
     zxid: Option<String>,
@@ -105,85 +105,86 @@ struct Learner {
 /// See `ClientView` in `paxos.d.ts`.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct Client {
+pub(super) struct ClientObject {
     asked: u32,
-    waits_for: Option<Awaited>,
+    waits_for: Option<PendingRequestObject>,
     server: Option<String>,
     #[serde(flatten)]
-    zookeeper: Option<Program>,
+    zookeeper: Option<ZooKeeperClientObject>,
 }
 
 /// The extra fields of a ZooKeeper client. See `ZooKeeperClientView` in `paxos.d.ts`.
 #[derive(Serialize)]
-struct Program {
+struct ZooKeeperClientObject {
     session: Option<String>,
     console: Vec<String>,
 }
 
 /// A request that has no reply yet.
 #[derive(Serialize)]
-struct Awaited {
+struct PendingRequestObject {
     sequence: u32,
     operation: String,
 }
 
 /// See `LogView` in `paxos.d.ts`.
 #[derive(Serialize)]
-pub(super) struct Log {
+pub(super) struct LogObject {
     from: f64,
-    slots: Vec<Slot>,
+    slots: Vec<SlotObject>,
 }
 
 #[derive(Serialize)]
-struct Slot {
+struct SlotObject {
     slot: f64,
-    chosen: Option<Entry>,
-    servers: Vec<Cell>,
+    chosen: Option<EntryObject>,
+    servers: Vec<CellObject>,
 }
 
 #[derive(Serialize)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
-pub(super) enum Entry {
+pub(super) enum EntryObject {
     NoOp,
     Command { client: String, sequence: u32, operation: String },
 }
 
 #[derive(Serialize)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
-enum Cell {
+enum CellObject {
     Empty,
     Snapshot,
-    Vote { ballot: String, counter: Option<u32>, entry: Entry, applied: bool },
-    Late { ballot: String, counter: Option<u32>, entry: Entry, applied: bool },
-    Gone { ballot: String, counter: Option<u32>, entry: Entry },
+    Vote { ballot: String, counter: Option<u32>, entry: EntryObject, applied: bool },
+    Late { ballot: String, counter: Option<u32>, entry: EntryObject, applied: bool },
+    Gone { ballot: String, counter: Option<u32>, entry: EntryObject },
 }
 
-impl From<&ServerView> for Server {
+impl From<&ServerView> for ServerObject {
     fn from(server: &ServerView) -> Self {
-        let held = |(key, value): &(Value, Value)| Held { key: key.to_string(), value: value.to_string() };
-        let voters = |(from, voters): &(CoreSlot, Vec<NodeId>)| Voters { from: ticks(*from), voters: names(voters) };
+        let held = |(key, value): &(Value, Value)| KeyValueObject { key: key.to_string(), value: value.to_string() };
+        let voters =
+            |(from, voters): &(CoreSlot, Vec<NodeId>)| VotersObject { from: js_number(*from), voters: names(voters) };
         Self {
-            role: server.role.as_ref().map(Role::from),
+            role: server.role.as_ref().map(RoleObject::from),
             leader: text(server.leader),
-            first: ticks(server.first),
-            end: ticks(server.end),
-            commit: ticks(server.commit),
+            first: js_number(server.first),
+            end: js_number(server.end),
+            commit: js_number(server.commit),
             store: match &server.tree {
                 Some(held) => {
-                    held.tree.iter().filter(|(path, _)| !path.is_empty()).take(MOST_NODES).map(of_tree).collect()
+                    held.tree.iter().filter(|(path, _)| !path.is_empty()).take(MAX_ZNODES).map(znode_entry).collect()
                 }
                 None => server.store.iter().map(held).collect(),
             },
-            epochs: server.epochs.map(|epochs| Epochs {
+            epochs: server.epochs.map(|epochs| EpochsObject {
                 accepted: epochs.accepted,
                 current: epochs.current,
                 last: epochs.last.to_string(),
             }),
             voters: server.voters.iter().map(voters).collect(),
             lease: server.lease.map(|lease| match lease {
-                LeaseView::Held => Lease::Held,
-                LeaseView::Asked => Lease::Asked,
-                LeaseView::Granted(ballot) => Lease::Granted { ballot: text(ballot) },
+                LeaseView::Held => LeaseObject::Held,
+                LeaseView::Asked => LeaseObject::Asked,
+                LeaseView::Granted(ballot) => LeaseObject::Granted { ballot: text(ballot) },
             }),
         }
     }
@@ -193,44 +194,44 @@ fn text(ballot: Option<Ballot>) -> Option<String> {
     ballot.map(|ballot| ballot.to_string())
 }
 
-impl From<&RoleView> for Role {
+impl From<&RoleView> for RoleObject {
     fn from(role: &RoleView) -> Self {
         match role {
-            RoleView::Follower => Role::Follower,
+            RoleView::Follower => RoleObject::Follower,
             RoleView::Candidate(candidate) => {
-                Role::Candidate { ballot: candidate.ballot.to_string(), promises: names(&candidate.promises) }
+                RoleObject::Candidate { ballot: candidate.ballot.to_string(), promises: names(&candidate.promises) }
             }
-            RoleView::Leader(ballot, waiting) => Role::Leader { ballot: ballot.to_string(), waiting: *waiting },
-            RoleView::Looking(looking) => Role::Looking {
+            RoleView::Leader(ballot, waiting) => RoleObject::Leader { ballot: ballot.to_string(), waiting: *waiting },
+            RoleView::Looking(looking) => RoleObject::Looking {
                 round: looking.round,
                 vote: looking.vote.into(),
                 agreeing: names(&looking.agreeing),
                 observes: looking.observes,
             },
-            RoleView::Learning(learning) => Role::Learning {
+            RoleView::Learning(learning) => RoleObject::Learning {
                 leader: name(learning.leader),
                 epoch: learning.epoch,
                 progress: progress_word(learning.progress),
                 observes: learning.observes,
             },
-            RoleView::Leading(leading) => Role::Leading {
+            RoleView::Leading(leading) => RoleObject::Leading {
                 ballot: text(leading.ballot),
                 stage: stage_word(leading.stage),
                 with_it: names(&leading.with_it),
-                learners: leading.learners.iter().map(|(node, learner)| Learner::of(*node, *learner)).collect(),
+                learners: leading.learners.iter().map(|(node, learner)| LearnerObject::of(*node, *learner)).collect(),
                 outstanding: leading.outstanding,
             },
         }
     }
 }
 
-impl From<Ticket> for ElectionVote {
-    fn from(vote: Ticket) -> Self {
+impl From<ElectionVote> for ElectionVoteObject {
+    fn from(vote: ElectionVote) -> Self {
         Self { leader: name(vote.leader), epoch: vote.epoch, zxid: vote.zxid.to_string() }
     }
 }
 
-impl Learner {
+impl LearnerObject {
     fn of(node: NodeId, learner: CoreLearner) -> Self {
         let (progress, last) = match learner {
             CoreLearner::Connected => ("connected", None),
@@ -244,40 +245,42 @@ impl Learner {
     }
 }
 
-fn progress_word(progress: Progress) -> &'static str {
+fn progress_word(progress: FollowerPhase) -> &'static str {
     match progress {
-        Progress::Discovery => "discovery",
-        Progress::Synchronization => "synchronization",
-        Progress::Synchronized => "synchronized",
-        Progress::UpToDate => "up-to-date",
+        FollowerPhase::Discovery => "discovery",
+        FollowerPhase::Synchronization => "synchronization",
+        FollowerPhase::Synchronized => "synchronized",
+        FollowerPhase::UpToDate => "up-to-date",
     }
 }
 
-fn stage_word(stage: Stage) -> &'static str {
+fn stage_word(stage: LeaderPhase) -> &'static str {
     match stage {
-        Stage::Discovery => "discovery",
-        Stage::Synchronization => "synchronization",
-        Stage::Broadcast => "broadcast",
+        LeaderPhase::Discovery => "discovery",
+        LeaderPhase::Synchronization => "synchronization",
+        LeaderPhase::Broadcast => "broadcast",
     }
 }
 
 /// Converts a znode to a key-value pair.
-fn of_tree((path, node): (&Text, &Node)) -> Held {
-    Held { key: path.to_string(), value: node.data.as_deref().unwrap_or_default().to_owned() }
+fn znode_entry((path, node): (&Text, &Znode)) -> KeyValueObject {
+    KeyValueObject { key: path.to_string(), value: node.data.as_deref().unwrap_or_default().to_owned() }
 }
 
-impl From<&ClientView> for Client {
+impl From<&ClientView> for ClientObject {
     fn from(client: &ClientView) -> Self {
-        let line = |line: &Line| match line {
-            Line::Typed(text) | Line::Printed(text) | Line::Event(text) => text.to_string(),
+        let line = |line: &ConsoleLine| match line {
+            ConsoleLine::Typed(text) | ConsoleLine::Printed(text) | ConsoleLine::Event(text) => text.to_string(),
         };
-        let awaited =
-            |(sequence, operation): &(u32, Value)| Awaited { sequence: *sequence, operation: operation.to_string() };
+        let awaited = |(sequence, operation): &(u32, Value)| PendingRequestObject {
+            sequence: *sequence,
+            operation: operation.to_string(),
+        };
         Self {
             asked: client.asked,
             waits_for: client.waits_for.as_ref().map(awaited),
             server: client.server.map(name),
-            zookeeper: client.program.as_ref().map(|program| Program {
+            zookeeper: client.program.as_ref().map(|program| ZooKeeperClientObject {
                 session: program.session.map(|session| session.to_string()),
                 console: program.lines.iter().map(line).collect(),
             }),
@@ -285,41 +288,47 @@ impl From<&ClientView> for Client {
     }
 }
 
-impl From<&LogView> for Log {
+impl From<&LogView> for LogObject {
     fn from(log: &LogView) -> Self {
-        let slot = |(slot, view): (CoreSlot, &SlotView)| Slot {
-            slot: ticks(slot),
-            chosen: view.chosen.as_ref().map(Entry::from),
-            servers: view.servers.iter().map(Cell::from).collect(),
+        let slot = |(slot, view): (CoreSlot, &SlotView)| SlotObject {
+            slot: js_number(slot),
+            chosen: view.chosen.as_ref().map(EntryObject::from),
+            servers: view.servers.iter().map(CellObject::from).collect(),
         };
-        Self { from: ticks(log.from), slots: (log.from..).zip(&log.slots).map(slot).collect() }
+        Self { from: js_number(log.from), slots: (log.from..).zip(&log.slots).map(slot).collect() }
     }
 }
 
-impl From<&EntryView> for Entry {
+impl From<&EntryView> for EntryObject {
     fn from(entry: &EntryView) -> Self {
         match entry {
-            EntryView::NoOp => Entry::NoOp,
+            EntryView::NoOp => EntryObject::NoOp,
             EntryView::Command { client, sequence, operation } => {
-                Entry::Command { client: name(*client), sequence: *sequence, operation: operation.to_string() }
+                EntryObject::Command { client: name(*client), sequence: *sequence, operation: operation.to_string() }
             }
         }
     }
 }
 
-impl From<&CellView> for Cell {
+impl From<&CellView> for CellObject {
     fn from(cell: &CellView) -> Self {
         match cell {
-            CellView::Empty => Cell::Empty,
-            CellView::Snapshot => Cell::Snapshot,
-            CellView::Vote { ballot, counter, entry, applied } => {
-                Cell::Vote { ballot: ballot.to_string(), counter: *counter, entry: entry.into(), applied: *applied }
-            }
-            CellView::Late { ballot, counter, entry, applied } => {
-                Cell::Late { ballot: ballot.to_string(), counter: *counter, entry: entry.into(), applied: *applied }
-            }
+            CellView::Empty => CellObject::Empty,
+            CellView::Snapshot => CellObject::Snapshot,
+            CellView::Vote { ballot, counter, entry, applied } => CellObject::Vote {
+                ballot: ballot.to_string(),
+                counter: *counter,
+                entry: entry.into(),
+                applied: *applied,
+            },
+            CellView::Late { ballot, counter, entry, applied } => CellObject::Late {
+                ballot: ballot.to_string(),
+                counter: *counter,
+                entry: entry.into(),
+                applied: *applied,
+            },
             CellView::Gone { ballot, counter, entry } => {
-                Cell::Gone { ballot: ballot.to_string(), counter: *counter, entry: entry.into() }
+                CellObject::Gone { ballot: ballot.to_string(), counter: *counter, entry: entry.into() }
             }
         }
     }

@@ -1,12 +1,14 @@
 //! The evidence for a property violation, as plain objects.
 
-use super::{name, names, slot, ticks};
+use super::{js_number, name, names, slot};
 use crate::protocol::{NodeId, Transaction as CoreTransaction, Vote as CoreVote};
-use crate::world::{Breach, Broken, CastVote as CoreCast, Chosen, Delivered, Disorder, Sight};
+use crate::world::{
+    CastVote as CoreCast, Chosen, Delivered, MisorderedObservation, OrderViolation, SessionViolation, Violation,
+};
 use serde::Serialize;
 
 #[derive(Serialize)]
-pub(super) struct CastVote {
+pub(super) struct CastVoteObject {
     acceptor: String,
     slot: Option<f64>,
     ballot: String,
@@ -16,37 +18,37 @@ pub(super) struct CastVote {
 /// See `ProofView` in `paxos.d.ts`.
 #[derive(Serialize)]
 #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
-pub(super) enum Proof {
+pub(super) enum ProofObject {
     TwoChosen,
     NeverAsked,
     TwoValues,
     Unsafe { below: String, undecided: Vec<String> },
     NotChosen { node: String, slot: Option<f64>, value: String },
-    NeverBroadcast { delivery: Delivery },
-    Reordered { deliveries: [Delivery; 2] },
-    Diverged { deliveries: [Delivery; 2] },
-    WithoutPredecessor { delivery: Delivery, missed: Transaction },
-    EpochsReversed { deliveries: [Delivery; 2] },
-    NotDelivered { primary: String, broadcast: Transaction, delivered_count: f64, missed: Delivery },
+    NeverBroadcast { delivery: DeliveryObject },
+    Reordered { deliveries: [DeliveryObject; 2] },
+    Diverged { deliveries: [DeliveryObject; 2] },
+    WithoutPredecessor { delivery: DeliveryObject, missed: TransactionObject },
+    EpochsReversed { deliveries: [DeliveryObject; 2] },
+    NotDelivered { primary: String, broadcast: TransactionObject, delivered_count: f64, missed: DeliveryObject },
     TwoPrimaries { epoch: u32, primaries: [String; 2] },
-    NoQuorum { delivery: Delivery, logged_by: Vec<String> },
-    DoneTwice { deliveries: [Delivery; 2] },
-    Overwritten { answered: Delivery, delivery: Delivery },
-    Forgotten { answered: Delivery, primary: String, epoch: u32, history_count: f64 },
-    Lost { answered: Delivery, leader: Option<String> },
-    Skipped { delivery: Delivery },
+    NoQuorum { delivery: DeliveryObject, logged_by: Vec<String> },
+    DoneTwice { deliveries: [DeliveryObject; 2] },
+    Overwritten { answered: DeliveryObject, delivery: DeliveryObject },
+    Forgotten { answered: DeliveryObject, primary: String, epoch: u32, history_count: f64 },
+    Lost { answered: DeliveryObject, leader: Option<String> },
+    Skipped { delivery: DeliveryObject },
     Stale { server: String, value: String, place: f64, told_count: f64 },
     TwoStates { servers: [String; 2], place: f64 },
-    OutOfOrder { deliveries: [Delivery; 2] },
+    OutOfOrder { deliveries: [DeliveryObject; 2] },
     Older { client: String, shown: String, before: String },
     LateEvent { client: String, change: String, before: String },
-    Torn { delivery: Delivery },
-    Outlives { delivery: Delivery },
+    Torn { delivery: DeliveryObject },
+    Outlives { delivery: DeliveryObject },
 }
 
 /// See `DeliveryView` in `paxos.d.ts`.
 #[derive(Serialize)]
-pub(super) struct Delivery {
+pub(super) struct DeliveryObject {
     server: String,
     place: f64,
     zxid: Option<String>,
@@ -54,103 +56,109 @@ pub(super) struct Delivery {
 }
 
 #[derive(Serialize)]
-pub(super) struct Transaction {
+pub(super) struct TransactionObject {
     zxid: Option<String>,
     value: String,
 }
 
-impl Proof {
+impl ProofObject {
     /// Converts all the evidence except the votes. Slots are included only if the protocol has a log.
-    pub(super) fn of(breach: &Breach, keeps_log: bool) -> Self {
+    pub(super) fn of(breach: &Violation, keeps_log: bool) -> Self {
         match breach {
-            Breach::TwoChosen(..) => Proof::TwoChosen,
-            Breach::NeverAsked(_) => Proof::NeverAsked,
-            Breach::TwoValues(..) => Proof::TwoValues,
-            Breach::Unsafe { below, undecided, .. } => {
-                Proof::Unsafe { below: below.to_string(), undecided: names(undecided) }
+            Violation::TwoChosen(..) => ProofObject::TwoChosen,
+            Violation::NeverAsked(_) => ProofObject::NeverAsked,
+            Violation::TwoValues(..) => ProofObject::TwoValues,
+            Violation::Unsafe { below, undecided, .. } => {
+                ProofObject::Unsafe { below: below.to_string(), undecided: names(undecided) }
             }
-            Breach::NotChosen { learned, .. } => Proof::NotChosen {
+            Violation::NotChosen { learned, .. } => ProofObject::NotChosen {
                 node: name(learned.node),
                 slot: slot(learned.slot, keeps_log),
                 value: learned.value.to_string(),
             },
-            Breach::Order(disorder) => disorder.into(),
-            Breach::Promise(broken) => broken.into(),
-            Breach::Skipped(done) => Proof::Skipped { delivery: done.into() },
-            Breach::Stale { read, told } => Proof::Stale {
+            Violation::Order(disorder) => disorder.into(),
+            Violation::Promise(broken) => broken.into(),
+            Violation::Skipped(done) => ProofObject::Skipped { delivery: done.into() },
+            Violation::Stale { read, told } => ProofObject::Stale {
                 server: name(read.server),
                 value: read.value.to_string(),
-                place: ticks(read.place),
-                told_count: ticks(*told),
+                place: js_number(read.place),
+                told_count: js_number(*told),
             },
-            Breach::TwoStates { place, servers } => {
-                Proof::TwoStates { servers: servers.map(name), place: ticks(*place) }
+            Violation::TwoStates { place, servers } => {
+                ProofObject::TwoStates { servers: servers.map(name), place: js_number(*place) }
             }
         }
     }
 }
 
-impl From<&Disorder> for Proof {
-    fn from(disorder: &Disorder) -> Self {
+impl From<&OrderViolation> for ProofObject {
+    fn from(disorder: &OrderViolation) -> Self {
         let both = |one: &Delivered, other: &Delivered| [one.into(), other.into()];
         match disorder {
-            Disorder::NeverBroadcast(one) => Proof::NeverBroadcast { delivery: one.into() },
-            Disorder::Reordered(one, other) => Proof::Reordered { deliveries: both(one, other) },
-            Disorder::Diverged(one, other) => Proof::Diverged { deliveries: both(one, other) },
-            Disorder::WithoutPredecessor(one, missed) => {
-                Proof::WithoutPredecessor { delivery: one.into(), missed: missed.into() }
+            OrderViolation::NeverBroadcast(one) => ProofObject::NeverBroadcast { delivery: one.into() },
+            OrderViolation::Reordered(one, other) => ProofObject::Reordered { deliveries: both(one, other) },
+            OrderViolation::Diverged(one, other) => ProofObject::Diverged { deliveries: both(one, other) },
+            OrderViolation::WithoutPredecessor(one, missed) => {
+                ProofObject::WithoutPredecessor { delivery: one.into(), missed: missed.into() }
             }
-            Disorder::EpochsReversed(one, other) => Proof::EpochsReversed { deliveries: both(one, other) },
-            Disorder::NotDelivered { broadcast, primary, delivered, missed } => Proof::NotDelivered {
+            OrderViolation::EpochsReversed(one, other) => ProofObject::EpochsReversed { deliveries: both(one, other) },
+            OrderViolation::NotDelivered { broadcast, primary, delivered, missed } => ProofObject::NotDelivered {
                 primary: name(*primary),
                 broadcast: broadcast.into(),
-                delivered_count: ticks(*delivered),
+                delivered_count: js_number(*delivered),
                 missed: missed.into(),
             },
-            Disorder::TwoPrimaries(epoch, one, other) => {
-                Proof::TwoPrimaries { epoch: *epoch, primaries: [name(*one), name(*other)] }
+            OrderViolation::TwoPrimaries(epoch, one, other) => {
+                ProofObject::TwoPrimaries { epoch: *epoch, primaries: [name(*one), name(*other)] }
             }
-            Disorder::NoQuorum(one, servers) => Proof::NoQuorum { delivery: one.into(), logged_by: names(servers) },
-            Disorder::DoneTwice(one, other) => Proof::DoneTwice { deliveries: both(one, other) },
-            Disorder::Overwritten(answered, other) => {
-                Proof::Overwritten { answered: answered.into(), delivery: other.into() }
+            OrderViolation::NoQuorum(one, servers) => {
+                ProofObject::NoQuorum { delivery: one.into(), logged_by: names(servers) }
             }
-            Disorder::Forgotten(answered, later) => Proof::Forgotten {
+            OrderViolation::DoneTwice(one, other) => ProofObject::DoneTwice { deliveries: both(one, other) },
+            OrderViolation::Overwritten(answered, other) => {
+                ProofObject::Overwritten { answered: answered.into(), delivery: other.into() }
+            }
+            OrderViolation::Forgotten(answered, later) => ProofObject::Forgotten {
                 answered: answered.into(),
                 primary: name(later.primary),
                 epoch: later.epoch,
-                history_count: ticks(later.history),
+                history_count: js_number(later.history),
             },
-            Disorder::Lost(answered, leader) => Proof::Lost { answered: answered.into(), leader: leader.map(name) },
+            OrderViolation::Lost(answered, leader) => {
+                ProofObject::Lost { answered: answered.into(), leader: leader.map(name) }
+            }
         }
     }
 }
 
-impl From<&Broken> for Proof {
-    fn from(broken: &Broken) -> Self {
+impl From<&SessionViolation> for ProofObject {
+    fn from(broken: &SessionViolation) -> Self {
         let number = |(epoch, counter): (u32, u32)| format!("{epoch}:{counter}");
         match broken {
-            Broken::OutOfOrder(one, other) => Proof::OutOfOrder { deliveries: [one.into(), other.into()] },
-            Broken::Older(Sight { shown, client, before }) => {
-                Proof::Older { client: name(*client), shown: number(shown.last), before: number(*before) }
+            SessionViolation::OutOfOrder(one, other) => {
+                ProofObject::OutOfOrder { deliveries: [one.into(), other.into()] }
             }
-            Broken::Late(Sight { shown, client, before }) => {
-                Proof::LateEvent { client: name(*client), change: number(shown.last), before: number(*before) }
+            SessionViolation::Older(MisorderedObservation { shown, client, before }) => {
+                ProofObject::Older { client: name(*client), shown: number(shown.last), before: number(*before) }
             }
-            Broken::Torn(done) => Proof::Torn { delivery: done.into() },
-            Broken::Outlives(done) => Proof::Outlives { delivery: done.into() },
+            SessionViolation::Late(MisorderedObservation { shown, client, before }) => {
+                ProofObject::LateEvent { client: name(*client), change: number(shown.last), before: number(*before) }
+            }
+            SessionViolation::Torn(done) => ProofObject::Torn { delivery: done.into() },
+            SessionViolation::Outlives(done) => ProofObject::Outlives { delivery: done.into() },
         }
     }
 }
 
-impl From<&Delivered> for Delivery {
+impl From<&Delivered> for DeliveryObject {
     fn from(delivered: &Delivered) -> Self {
-        let Transaction { zxid, value } = (&delivered.transaction).into();
-        Self { server: name(delivered.server), place: ticks(delivered.place), zxid, value }
+        let TransactionObject { zxid, value } = (&delivered.transaction).into();
+        Self { server: name(delivered.server), place: js_number(delivered.place), zxid, value }
     }
 }
 
-impl From<&CoreTransaction> for Transaction {
+impl From<&CoreTransaction> for TransactionObject {
     fn from(transaction: &CoreTransaction) -> Self {
         let CoreTransaction { epoch, counter, value } = transaction;
         // Multi-Paxos entries have no epoch, and therefore no zxid.
@@ -159,8 +167,8 @@ impl From<&CoreTransaction> for Transaction {
 }
 
 /// Returns the votes that prove a violation. The list is empty if the evidence is of another kind.
-pub(super) fn votes(breach: &Breach, keeps_log: bool) -> Vec<CastVote> {
-    let vote = |acceptor: NodeId, at: u64, vote: &CoreVote| CastVote {
+pub(super) fn votes(breach: &Violation, keeps_log: bool) -> Vec<CastVoteObject> {
+    let vote = |acceptor: NodeId, at: u64, vote: &CoreVote| CastVoteObject {
         acceptor: name(acceptor),
         slot: slot(at, keeps_log),
         ballot: vote.ballot.to_string(),
@@ -172,15 +180,15 @@ pub(super) fn votes(breach: &Breach, keeps_log: bool) -> Vec<CastVote> {
         voters.map(|acceptor| vote(*acceptor, chosen.slot, &chosen.vote)).collect::<Vec<_>>()
     };
     match breach {
-        Breach::TwoChosen(one, other) => all(one).into_iter().chain(all(other)).collect(),
-        Breach::NeverAsked(chosen) => all(chosen),
-        Breach::TwoValues(one, other) => vec![cast(one), cast(other)],
-        Breach::Unsafe { vote, others, .. } => [vote].into_iter().chain(others).map(cast).collect(),
-        Breach::NotChosen { votes, .. } => votes.iter().map(cast).collect(),
-        Breach::Order(_)
-        | Breach::Promise(_)
-        | Breach::Skipped(_)
-        | Breach::Stale { .. }
-        | Breach::TwoStates { .. } => Vec::new(),
+        Violation::TwoChosen(one, other) => all(one).into_iter().chain(all(other)).collect(),
+        Violation::NeverAsked(chosen) => all(chosen),
+        Violation::TwoValues(one, other) => vec![cast(one), cast(other)],
+        Violation::Unsafe { vote, others, .. } => [vote].into_iter().chain(others).map(cast).collect(),
+        Violation::NotChosen { votes, .. } => votes.iter().map(cast).collect(),
+        Violation::Order(_)
+        | Violation::Promise(_)
+        | Violation::Skipped(_)
+        | Violation::Stale { .. }
+        | Violation::TwoStates { .. } => Vec::new(),
     }
 }

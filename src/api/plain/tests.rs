@@ -1,13 +1,14 @@
 //! Checks that the API's objects match `paxos.d.ts` and describe the run correctly.
 
 use super::declared::{mismatch, texts};
-use super::{Expectation, View};
+use super::{ExpectationObject, ViewObject};
 use crate::export::{FORMATS, RunEvent};
-use crate::protocol::{Ballot, NodeId, Shown, Transaction, Value as CoreValue, Vote};
+use crate::protocol::{Ballot, NodeId, SessionObservation, Transaction, Value as CoreValue, Vote};
 use crate::scenario::{gallery, parse};
 use crate::session::{PropertyView, Session};
 use crate::world::{
-    Breach, Broken, CastVote, Chosen, Delivered, Disorder, Established, Learned, Property, Read, Sight,
+    CastVote, Chosen, Delivered, Established, LearnedValue, LocalRead, MisorderedObservation, OrderViolation, Property,
+    SessionViolation, Violation,
 };
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -24,7 +25,7 @@ fn plain(plain: impl serde::Serialize) -> Value {
 fn played(text: &str, tick: u64) -> Value {
     let mut session = session(text);
     session.play_to(tick);
-    plain(View::of(&session))
+    plain(ViewObject::of(&session))
 }
 
 /// Finds a node or a client in a view.
@@ -42,7 +43,7 @@ fn every_view_is_of_the_declared_type() {
         let mut session = session(one.text);
         let mut is_due = true;
         while is_due && session.view().position < MOST_EVENTS {
-            let view = plain(View::of(&session));
+            let view = plain(ViewObject::of(&session));
             assert_eq!(mismatch(&view, "View"), None, "{} at {}", one.name, session.moment());
             for _ in 0..25 {
                 is_due = session.step();
@@ -52,7 +53,7 @@ fn every_view_is_of_the_declared_type() {
             assert_eq!(mismatch(&plain(event), "RunEvent"), None, "{}", one.name);
         }
         for expectation in session.expectations() {
-            assert_eq!(mismatch(&plain(Expectation::from(&expectation)), "Expectation"), None, "{}", one.name);
+            assert_eq!(mismatch(&plain(ExpectationObject::from(&expectation)), "Expectation"), None, "{}", one.name);
         }
     }
 }
@@ -84,19 +85,19 @@ fn view_includes_the_comparison_run_and_its_difference() {
     let mut kinds = BTreeSet::new();
     for text in gallery().iter().map(|one| one.text).chain([REORDERED]) {
         let mut session = session(text);
-        if session.beside().is_none() {
+        if session.comparison().is_none() {
             continue;
         }
         for tick in (0..2_500).step_by(100) {
             session.play_to(tick);
-            let view = plain(View::of(&session));
+            let view = plain(ViewObject::of(&session));
             assert_eq!(mismatch(&view, "View"), None, "at {tick}: {text}");
             assert_eq!((&view["beside"]["tick"], &view["beside"]["beside"]), (&view["tick"], &Value::Null));
             if !view["difference"].is_null() {
                 kinds.insert(view["difference"]["what"]["kind"].to_string());
             }
         }
-        let expected = session.expectations().into_iter().map(|one| plain(Expectation::from(&one)));
+        let expected = session.expectations().into_iter().map(|one| plain(ExpectationObject::from(&one)));
         for one in expected {
             assert_eq!(
                 one["beside"],
@@ -170,7 +171,7 @@ fn view_includes_epochs_and_connections() {
 }
 
 /// Returns one violation of each kind.
-fn breaches() -> Vec<Breach> {
+fn breaches() -> Vec<Violation> {
     let [n1, n2] = [1, 2].map(|number| NodeId::new(number).expect("a node"));
     let value = CoreValue::new("x=1").expect("a value");
     let vote = Vote { ballot: Ballot::new(2, n1), value: value.clone() };
@@ -178,44 +179,44 @@ fn breaches() -> Vec<Breach> {
     let chosen = Chosen { slot: 3, vote, voters: vec![n1, n2] };
     let transaction = Transaction { epoch: 2, counter: 1, value: value.clone() };
     let one = Delivered { place: 3, transaction: transaction.clone(), server: n1, done: true, state: 0, flaw: None };
-    let both = |disorder: fn(Delivered, Delivered) -> Disorder| disorder(one.clone(), one.clone());
+    let both = |disorder: fn(Delivered, Delivered) -> OrderViolation| disorder(one.clone(), one.clone());
     let later = Established { epoch: 3, primary: n2, history: 1 };
     let not_delivered =
-        Disorder::NotDelivered { broadcast: transaction.clone(), primary: n2, delivered: 1, missed: one.clone() };
+        OrderViolation::NotDelivered { broadcast: transaction.clone(), primary: n2, delivered: 1, missed: one.clone() };
     let disorders = [
-        Disorder::NeverBroadcast(one.clone()),
-        both(Disorder::Reordered),
-        both(Disorder::Diverged),
-        Disorder::WithoutPredecessor(one.clone(), transaction),
-        both(Disorder::EpochsReversed),
+        OrderViolation::NeverBroadcast(one.clone()),
+        both(OrderViolation::Reordered),
+        both(OrderViolation::Diverged),
+        OrderViolation::WithoutPredecessor(one.clone(), transaction),
+        both(OrderViolation::EpochsReversed),
         not_delivered,
-        Disorder::TwoPrimaries(2, n1, n2),
-        Disorder::NoQuorum(one.clone(), vec![n1]),
-        both(Disorder::DoneTwice),
-        both(Disorder::Overwritten),
-        Disorder::Lost(one.clone(), Some(n2)),
-        Disorder::Forgotten(one.clone(), later),
+        OrderViolation::TwoPrimaries(2, n1, n2),
+        OrderViolation::NoQuorum(one.clone(), vec![n1]),
+        both(OrderViolation::DoneTwice),
+        both(OrderViolation::Overwritten),
+        OrderViolation::Lost(one.clone(), Some(n2)),
+        OrderViolation::Forgotten(one.clone(), later),
     ];
     let of_votes = [
-        Breach::TwoChosen(chosen.clone(), chosen.clone()),
-        Breach::NeverAsked(chosen),
-        Breach::TwoValues(cast.clone(), cast.clone()),
-        Breach::Unsafe { vote: cast.clone(), below: Ballot::new(1, n2), others: vec![cast], undecided: vec![n2] },
-        Breach::NotChosen { learned: Learned { slot: 3, value: value.clone(), node: n1 }, votes: Vec::new() },
-        Breach::Skipped(one.clone()),
-        Breach::Stale { read: Read { place: 1, value, server: n1 }, told: 3 },
-        Breach::TwoStates { place: 3, servers: [n1, n2] },
+        Violation::TwoChosen(chosen.clone(), chosen.clone()),
+        Violation::NeverAsked(chosen),
+        Violation::TwoValues(cast.clone(), cast.clone()),
+        Violation::Unsafe { vote: cast.clone(), below: Ballot::new(1, n2), others: vec![cast], undecided: vec![n2] },
+        Violation::NotChosen { learned: LearnedValue { slot: 3, value: value.clone(), node: n1 }, votes: Vec::new() },
+        Violation::Skipped(one.clone()),
+        Violation::Stale { read: LocalRead { place: 1, value, server: n1 }, told: 3 },
+        Violation::TwoStates { place: 3, servers: [n1, n2] },
     ];
-    let shown = Shown { session: 1, last: (1, 2), is_event: false };
-    let sight = Sight { shown, client: n1, before: (1, 3) };
+    let shown = SessionObservation { session: 1, last: (1, 2), is_event: false };
+    let sight = MisorderedObservation { shown, client: n1, before: (1, 3) };
     let promises = [
-        Broken::OutOfOrder(one.clone(), one.clone()),
-        Broken::Older(sight),
-        Broken::Late(sight),
-        Broken::Torn(one.clone()),
-        Broken::Outlives(one.clone()),
+        SessionViolation::OutOfOrder(one.clone(), one.clone()),
+        SessionViolation::Older(sight),
+        SessionViolation::Late(sight),
+        SessionViolation::Torn(one.clone()),
+        SessionViolation::Outlives(one.clone()),
     ];
-    of_votes.into_iter().chain(disorders.map(Breach::Order)).chain(promises.map(Breach::Promise)).collect()
+    of_votes.into_iter().chain(disorders.map(Violation::Order)).chain(promises.map(Violation::Promise)).collect()
 }
 
 #[test]
@@ -223,7 +224,7 @@ fn every_kind_of_proof_is_declared() {
     let mut kinds = BTreeSet::new();
     for breach in breaches() {
         let property = PropertyView { property: Property::Agreement, breach: Some(breach) };
-        let told = plain(super::Property::of(&property, true));
+        let told = plain(super::PropertyObject::of(&property, true));
         assert_eq!(mismatch(&told, "PropertyView"), None, "{told}");
         kinds.insert(told["proof"]["kind"].to_string());
     }
@@ -234,7 +235,7 @@ fn every_kind_of_proof_is_declared() {
 fn proofs_include_their_votes_and_deliveries() {
     let mut told = breaches().into_iter().map(|breach| {
         let property = PropertyView { property: Property::Agreement, breach: Some(breach) };
-        plain(super::Property::of(&property, true))
+        plain(super::PropertyObject::of(&property, true))
     });
     let two = told.next().expect("two values");
     let vote = json!({"acceptor": "n1", "slot": 3.0, "ballot": "2.n1", "value": "x=1"});

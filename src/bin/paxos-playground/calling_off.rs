@@ -5,24 +5,24 @@ use std::sync::Once;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 /// The exit status after Ctrl-C. By shell convention, it is 128 + SIGINT.
-pub const CALLED_OFF: u8 = 130;
+pub const EXIT_CANCELLED: u8 = 130;
 
-static IS_CALLED_OFF: AtomicBool = AtomicBool::new(false);
+static IS_CANCELLED: AtomicBool = AtomicBool::new(false);
 static LISTENING: Once = Once::new();
 
-/// Installs the handler behind [`is_called_off`].
+/// Installs the handler behind [`is_cancelled`].
 pub fn listen() {
     // If that fails, Ctrl-C keeps its default effect and ends the process.
-    LISTENING.call_once(|| drop(ctrlc::set_handler(call_off)));
+    LISTENING.call_once(|| drop(ctrlc::set_handler(cancel)));
 }
 
-fn call_off() {
-    if IS_CALLED_OFF.swap(true, Ordering::Relaxed) {
-        process::exit(CALLED_OFF.into());
+fn cancel() {
+    if IS_CANCELLED.swap(true, Ordering::Relaxed) {
+        process::exit(EXIT_CANCELLED.into());
     }
 }
 
 /// Whether the user has pressed Ctrl-C.
-pub fn is_called_off() -> bool {
-    IS_CALLED_OFF.load(Ordering::Relaxed)
+pub fn is_cancelled() -> bool {
+    IS_CANCELLED.load(Ordering::Relaxed)
 }

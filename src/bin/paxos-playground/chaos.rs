@@ -1,16 +1,16 @@
 //! `chaos FILE --seeds N` plays runs with random faults until one fails.
 
-use super::calling_off::{self, is_called_off};
-use super::input::{self, Placed};
+use super::calling_off::{self, is_cancelled};
+use super::input::{self, LocatedScenario};
 use super::link;
-use super::output::{self, Failure, Outcome};
-use super::report::{PlacedReport, counted, print_json};
-use super::searching::SILENCE;
+use super::output::{self, CliError, CliOutcome};
+use super::report::{LocatedReport, counted, print_json};
+use super::searching::PROGRESS_INTERVAL;
 use super::verb::Verb;
 use lexopt::Arg::{Long, Short, Value};
 use lexopt::Parser;
 use paxos_playground::chaos::MAX_EVENTS;
-use paxos_playground::chaos::{self, Chaos, Finding, MAX_TRIALS, Progress, Verdict};
+use paxos_playground::chaos::{self, ChaosFinding, ChaosProgress, ChaosSearch, ChaosVerdict, MAX_TRIALS};
 use paxos_playground::scenario::format;
 use serde::Serialize;
 use std::time::Instant;
@@ -52,14 +52,14 @@ played (a second Ctrl-C ends it at once).
 ";
 
 /// The number of runs between checks for Ctrl-C and progress messages.
-const BUDGET_RUNS: u32 = 200;
+const RUNS_PER_BATCH: u32 = 200;
 
-struct Asked {
+struct ChaosArgs {
     first_seed: u64,
     seeds: u64,
 }
 
-fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
+fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
     let (mut file, mut seeds, mut first_seed, mut json) = (None, None, 1, false);
     while let Some(argument) = VERB.next(arguments)? {
         match argument {
@@ -72,18 +72,18 @@ fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
         }
     }
     let file = file.ok_or_else(|| VERB.missing("FILE"))?;
-    let asked = asked(first_seed, seeds.ok_or_else(|| VERB.missing("--seeds N"))?)?;
+    let asked = validate_seeds(first_seed, seeds.ok_or_else(|| VERB.missing("--seeds N"))?)?;
     let input = input::read(&file)?;
-    let mut outcome = Outcome::Fine;
+    let mut outcome = Outcome::Success;
     let mut reports = Vec::new();
     for placed in &input.scenarios {
-        let report = played(&asked, placed, &input.place(placed))?;
+        let report = play_seeds(&asked, placed, &input.location(placed))?;
         outcome = outcome.and(report.outcome());
         if !json {
-            output::print(&report.for_people(&input.place(placed), asked.first_seed))?;
+            output::print(&report.to_text(&input.location(placed), asked.first_seed))?;
         }
-        reports.push(PlacedReport { line: placed.line, report });
-        if is_called_off() {
+        reports.push(LocatedReport { line: placed.line, report });
+        if is_cancelled() {
             break;
         }
     }
@@ -93,36 +93,36 @@ fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
     Ok(outcome)
 }
 
-fn asked(first_seed: u64, seeds: u64) -> Result<Asked, Failure> {
+fn validate_seeds(first_seed: u64, seeds: u64) -> Result<ChaosArgs, CliError> {
     match seeds.checked_sub(1).map(|more| first_seed.checked_add(more)) {
         None => Err(VERB.failure("--seeds is 1 at least, not 0.")),
         Some(None) => {
             Err(VERB.failure(&format!("there are no {seeds} seeds from {first_seed} on: the highest is {}.", u64::MAX)))
         }
-        Some(Some(_)) => Ok(Asked { first_seed, seeds }),
+        Some(Some(_)) => Ok(ChaosArgs { first_seed, seeds }),
     }
 }
 
 /// Plays one run per seed and reports progress on stderr.
-fn played(asked: &Asked, placed: &Placed, place: &str) -> Result<Report, Failure> {
+fn play_seeds(asked: &ChaosArgs, placed: &LocatedScenario, place: &str) -> Result<CliChaosReport, CliError> {
     let started = Instant::now();
     let mut last_progress = started;
-    let mut chaos = Chaos::new(&placed.scenario, asked.first_seed, asked.seeds);
+    let mut chaos = ChaosSearch::new(&placed.scenario, asked.first_seed, asked.seeds);
     calling_off::listen();
-    while !chaos.advance(BUDGET_RUNS) {
-        if is_called_off() {
+    while !chaos.advance(RUNS_PER_BATCH) {
+        if is_cancelled() {
             chaos.stop();
         }
-        if last_progress.elapsed() >= SILENCE {
+        if last_progress.elapsed() >= PROGRESS_INTERVAL {
             last_progress = Instant::now();
-            output::tell(&format!("{place}: {}", so_far(&chaos.progress(), started)));
+            output::print_stderr(&format!("{place}: {}", progress_text(&chaos.progress(), started)));
         }
     }
-    Report::new(&chaos, place, started.elapsed().as_secs_f64())
+    CliChaosReport::new(&chaos, place, started.elapsed().as_secs_f64())
 }
 
-fn so_far(progress: &Progress, started: Instant) -> String {
-    let Progress { runs, trials, .. } = *progress;
+fn progress_text(progress: &ChaosProgress, started: Instant) -> String {
+    let ChaosProgress { runs, trials, .. } = *progress;
     if trials > 0 {
         return format!("a run failed, and {trials} were played to shrink it");
     }
@@ -131,25 +131,25 @@ fn so_far(progress: &Progress, started: Instant) -> String {
 
 /// The result for one scenario, as `--json` prints it.
 #[derive(Serialize)]
-struct Report {
+struct CliChaosReport {
     runs: u64,
     events: u64,
     decided: u64,
     cut_short: u64,
     decision_within_ticks: u64,
     seconds: f64,
-    found: Option<Found>,
+    found: Option<FailedRunReport>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     not_tried: Vec<String>,
     #[serde(skip)]
-    called_off: bool,
+    cancelled: bool,
     /// Names the progress that must follow healing, if any is required.
     #[serde(skip)]
     demanded: Option<&'static str>,
 }
 
 #[derive(Serialize)]
-struct Found {
+struct FailedRunReport {
     property: &'static str,
     seed: u64,
     moment: String,
@@ -160,20 +160,20 @@ struct Found {
     link: String,
 }
 
-impl Report {
-    fn new(chaos: &Chaos, place: &str, seconds: f64) -> Result<Self, Failure> {
+impl CliChaosReport {
+    fn new(chaos: &ChaosSearch, place: &str, seconds: f64) -> Result<Self, CliError> {
         let found = match chaos.verdict() {
-            Some(Verdict::Found(finding)) => Some(Found::new(finding, place)?),
-            Some(Verdict::FoundNothing | Verdict::Stopped) | None => None,
+            Some(ChaosVerdict::Found(finding)) => Some(FailedRunReport::new(finding, place)?),
+            Some(ChaosVerdict::FoundNothing | ChaosVerdict::Stopped) | None => None,
         };
-        let Progress { runs, events, decided, cut_short, .. } = chaos.progress();
+        let ChaosProgress { runs, events, decided, cut_short, .. } = chaos.progress();
         let decision_within_ticks = chaos.terms().patience_ticks();
         let demanded = match (chaos.terms().demands_progress(), chaos.terms().settings().protocol.keeps_log()) {
             (false, _) => None,
             (true, true) => Some("answers were"),
             (true, false) => Some("a decision was"),
         };
-        let called_off = is_called_off();
+        let called_off = is_cancelled();
         let not_tried = chaos.terms().not_tried().to_vec();
         Ok(Self {
             runs,
@@ -184,23 +184,23 @@ impl Report {
             seconds,
             found,
             not_tried,
-            called_off,
+            cancelled: called_off,
             demanded,
         })
     }
 
-    fn outcome(&self) -> Outcome {
+    fn outcome(&self) -> CliOutcome {
         match self.found {
-            Some(_) => Outcome::Refuted,
-            None if self.called_off => Outcome::CalledOff,
-            None => Outcome::Fine,
+            Some(_) => CliOutcome::Refuted,
+            None if self.cancelled => Outcome::Cancelled,
+            None => Outcome::Success,
         }
     }
 
-    fn for_people(&self, place: &str, first_seed: u64) -> String {
+    fn to_text(&self, place: &str, first_seed: u64) -> String {
         let Self { runs, events, cut_short, decision_within_ticks: within, seconds, found, demanded, .. } = self;
         let runs_of = if *runs == 1 { "1 run".to_owned() } else { format!("{runs} runs") };
-        let called_off = if self.called_off { "called off: " } else { "" };
+        let called_off = if self.cancelled { "called off: " } else { "" };
         let cut = match cut_short {
             0 => String::new(),
             cut => format!(
@@ -221,14 +221,14 @@ impl Report {
         };
         match found {
             None => format!("{place}: {called_off}found nothing in {runs_of}{not_tried}.\n{played}"),
-            Some(found) => format!("{place}: {}{played}", found.for_people(*within, self.called_off)),
+            Some(found) => format!("{place}: {}{played}", found.to_text(*within, self.cancelled)),
         }
     }
 }
 
-impl Found {
-    fn new(finding: &Finding, place: &str) -> Result<Self, Failure> {
-        let Finding { seed, failed, commands_before, commands, minimal, scenario } = finding;
+impl FailedRunReport {
+    fn new(finding: &ChaosFinding, place: &str) -> Result<Self, CliError> {
+        let ChaosFinding { seed, failed, commands_before, commands, minimal, scenario } = finding;
         Ok(Self {
             property: failed.failure.word(),
             seed: *seed,
@@ -237,18 +237,18 @@ impl Found {
             commands: *commands,
             minimal: *minimal,
             scenario: format(scenario),
-            link: link::unplayed(scenario, place)?,
+            link: link::link_to_start(scenario, place)?,
         })
     }
 
-    fn for_people(&self, within_ticks: u64, called_off: bool) -> String {
+    fn to_text(&self, within_ticks: u64, called_off: bool) -> String {
         let Self { property, seed, moment, commands_before, commands, scenario, link, .. } = self;
-        let is = |failure: chaos::Failure| *property == failure.word();
+        let is = |failure: chaos::ChaosFailure| *property == failure.word();
         let what = match () {
-            () if is(chaos::Failure::NoDecision) => {
+            () if is(chaos::ChaosFailure::NoDecision) => {
                 format!("no decision within {within_ticks} ticks after everything healed")
             }
-            () if is(chaos::Failure::NoAnswer) => {
+            () if is(chaos::ChaosFailure::NoAnswer) => {
                 format!("no answer within {within_ticks} ticks after everything healed")
             }
             () => format!("{property} is broken"),

@@ -1,15 +1,15 @@
 //! `check FILE` searches every schedule of a scenario's cluster.
 
-use super::calling_off::is_called_off;
-use super::input::{self, Input, Placed};
-use super::output::{self, Failure, Outcome};
-use super::report::{PlacedReport, print_json};
-use super::searching::{Found, Told, bound, no_bounds, search};
+use super::calling_off::is_cancelled;
+use super::input::{self, InputFile, LocatedScenario};
+use super::output::{self, CliError, CliOutcome};
+use super::report::{LocatedReport, print_json};
+use super::searching::{CliSearchReport, ScheduleText, bound, default_bounds, search};
 use super::verb::Verb;
 use super::words;
 use lexopt::Arg::{Long, Short, Value};
 use lexopt::Parser;
-use paxos_playground::check::{Allowance, Bounds, Cluster, Lasso, MAX_REQUESTS, Question, duel};
+use paxos_playground::check::{Bounds, Cluster, Lasso, MAX_REQUESTS, Question, SearchBudget, duel};
 use paxos_playground::i18n::omission::Wording;
 use paxos_playground::protocol::clients::KeyValue;
 use paxos_playground::protocol::multipaxos::MultiPaxos;
@@ -18,7 +18,7 @@ use paxos_playground::protocol::zab::Zab;
 use paxos_playground::protocol::zookeeper::ZooKeeper;
 use paxos_playground::protocol::{self, MAX_VALUE_CHARS, ProtocolName};
 use paxos_playground::scenario::{
-    Bilingual, Expectation, Item, Judging, Scenario, Scheduled, What, closest, format, quoted,
+    Bilingual, Expectation, Scenario, ScenarioProtocol, Scheduled, ScriptLine, Statement, closest, format, quoted,
 };
 use paxos_playground::session::{CheckFrom, Session};
 use paxos_playground::world::{NetworkKind, Step, World};
@@ -91,7 +91,7 @@ had seen (a second Ctrl-C ends it at once).
 ";
 
 #[derive(Default)]
-struct Asked {
+struct CheckArgs {
     bounds: Bounds,
     file: Option<OsString>,
     /// The values of `--property`.
@@ -104,20 +104,20 @@ struct Asked {
 }
 
 /// The work that remains for a scenario after validation.
-enum Task {
+enum PlannedCheck {
     /// Search the model to answer these questions.
     Search(Vec<Question>),
     /// The result is already known, because `--duel` needs no search.
-    Done(Found),
+    Done(CliSearchReport),
 }
 
-fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
-    let mut asked = Asked { bounds: no_bounds(), ..Asked::default() };
+fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
+    let mut asked = CheckArgs { bounds: default_bounds(), ..CheckArgs::default() };
     while let Some(argument) = VERB.next(arguments)? {
         match argument {
             Short('h') | Long("help") => return VERB.print_help(),
             Long("json") => asked.json = true,
-            Long("property") => asked.questions.push(known(VERB.text("--property", arguments)?)?),
+            Long("property") => asked.questions.push(validate_property(VERB.text("--property", arguments)?)?),
             Long("can-choose") => asked.goal = Some(VERB.text("--can-choose", arguments)?),
             Long(option @ ("max-states" | "max-depth" | "max-memory")) => {
                 let option = format!("--{option}");
@@ -131,20 +131,20 @@ fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
         }
     }
     let input = input::read(asked.file.as_ref().ok_or_else(|| VERB.missing("FILE"))?)?;
-    asked.at_odds()?;
+    asked.validate()?;
     // Validate every scenario before printing any result.
     let tasks: Vec<_> = input.scenarios.iter().map(|placed| asked.task(placed, &input)).collect::<Result<_, _>>()?;
-    let mut outcome = Outcome::Fine;
+    let mut outcome = Outcome::Success;
     let mut reports = Vec::new();
     for (placed, task) in input.scenarios.iter().zip(tasks) {
-        let found = asked.found(placed, task);
+        let found = asked.run(placed, task);
         outcome = outcome.and(found.outcome());
         if !asked.json {
-            let place = if input.is_markdown { format!("{}:\n", input.place(placed)) } else { String::new() };
-            output::print(&format!("{place}{}", found.for_people()))?;
+            let place = if input.is_markdown { format!("{}:\n", input.location(placed)) } else { String::new() };
+            output::print(&format!("{place}{}", found.to_text()))?;
         }
-        reports.push(PlacedReport { line: placed.line, report: found });
-        if is_called_off() {
+        reports.push(LocatedReport { line: placed.line, report: found });
+        if is_cancelled() {
             break;
         }
     }
@@ -154,57 +154,57 @@ fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
     Ok(outcome)
 }
 
-impl Asked {
+impl CheckArgs {
     /// Validates the options against a scenario and plans its check.
-    fn task(&self, placed: &Placed, input: &Input) -> Result<Task, Failure> {
-        let (place, protocol) = (input.place(placed), placed.scenario.settings.protocol);
-        let questions = self.questions(protocol).map_err(|Failure(why)| Failure(format!("{place}: {why}")))?;
+    fn task(&self, placed: &LocatedScenario, input: &InputFile) -> Result<PlannedCheck, CliError> {
+        let (place, protocol) = (input.location(placed), placed.scenario.settings.protocol);
+        let questions = self.questions(protocol).map_err(|CliError(why)| CliError(format!("{place}: {why}")))?;
         if self.duel {
-            return never_decides(&placed.scenario).map(Task::Done);
+            return never_decides(&placed.scenario).map(PlannedCheck::Done);
         }
         match placed.scenario.requests().len() > MAX_REQUESTS {
-            true => Err(Failure(format!("{place}: more than {MAX_REQUESTS} values are proposed."))),
-            false => Ok(Task::Search(questions)),
+            true => Err(CliError(format!("{place}: more than {MAX_REQUESTS} values are proposed."))),
+            false => Ok(PlannedCheck::Search(questions)),
         }
     }
 
     /// Carries out the task with the scenario's protocol.
-    fn found(&self, placed: &Placed, task: Task) -> Found {
+    fn run(&self, placed: &LocatedScenario, task: PlannedCheck) -> CliSearchReport {
         let questions = match task {
-            Task::Search(questions) => questions,
-            Task::Done(found) => return found,
+            PlannedCheck::Search(questions) => questions,
+            PlannedCheck::Done(found) => return found,
         };
         match placed.scenario.settings.protocol {
-            ProtocolName::Synod => self.searched::<Synod>(placed, &questions),
-            ProtocolName::MultiPaxos => self.searched::<MultiPaxos<KeyValue>>(placed, &questions),
-            ProtocolName::Zab => self.searched::<Zab<KeyValue>>(placed, &questions),
-            ProtocolName::ZooKeeper => self.searched::<ZooKeeper>(placed, &questions),
+            ProtocolName::Synod => self.run_search::<Synod>(placed, &questions),
+            ProtocolName::MultiPaxos => self.run_search::<MultiPaxos<KeyValue>>(placed, &questions),
+            ProtocolName::Zab => self.run_search::<Zab<KeyValue>>(placed, &questions),
+            ProtocolName::ZooKeeper => self.run_search::<ZooKeeper>(placed, &questions),
         }
     }
 
-    fn searched<P: Judging>(&self, placed: &Placed, questions: &[Question]) -> Found {
+    fn run_search<P: ScenarioProtocol>(&self, placed: &LocatedScenario, questions: &[Question]) -> CliSearchReport {
         let model = placed.scenario.model_of::<P>().expect("the protocol and the request count were validated");
-        let model = self.search(model.asked(questions.to_vec()));
+        let model = self.configure(model.with_questions(questions.to_vec()));
         let order = model.symmetry_order();
         let found = search(model, self.bounds, |model, property, script| {
             let steps: Vec<_> = script.iter().map(|a_move| model.step(*a_move)).collect();
-            let question = answered(questions, property);
+            let question = find_question(questions, property);
             let end = question.and_then(Expectation::answering);
-            told(&placed.scenario, &steps, end, question.and_then(words::beyond_states))
+            describe_schedule(&placed.scenario, &steps, end, question.and_then(words::closing_caption))
         });
         let allow = placed.scenario.settings.allow;
         let omissions = || Session::new(placed.scenario.clone()).omissions(CheckFrom::Start, questions, allow);
-        let found = found.qualified(Wording::with_keywords(P::NAME), omissions);
-        found.remarking(&symmetry(order)).remarking(&allowed(&placed.scenario))
+        let found = found.with_omissions(Wording::with_keywords(P::NAME), omissions);
+        found.with_remark(&symmetry(order)).with_remark(&allowed(&placed.scenario))
     }
 
     /// Translates the options into questions about this protocol.
-    fn questions(&self, protocol: ProtocolName) -> Result<Vec<Question>, Failure> {
+    fn questions(&self, protocol: ProtocolName) -> Result<Vec<Question>, CliError> {
         let of_decisions = self.duel || self.goal.is_some();
         if of_decisions && protocol.keeps_log() {
             let option = if self.duel { "--duel" } else { "--can-choose" };
             let of = protocol.word();
-            return Err(Failure(format!("{option} asks about single decisions, and this scenario is of “{of}”.")));
+            return Err(CliError(format!("{option} asks about single decisions, and this scenario is of “{of}”.")));
         }
         match (&self.goal, &self.questions[..]) {
             (None, []) => Ok(Question::all_of(protocol)),
@@ -215,7 +215,7 @@ impl Asked {
     }
 
     /// Rejects conflicting options and an invalid `--can-choose` value.
-    fn at_odds(&self) -> Result<(), Failure> {
+    fn validate(&self) -> Result<(), CliError> {
         match (self.duel, &self.goal, self.questions.is_empty()) {
             (true, Some(_), _) | (true, _, false) => {
                 Err(VERB.failure("--duel is a question of its own; ask one at a time."))
@@ -227,19 +227,19 @@ impl Asked {
     }
 
     /// Applies `--no-symmetry` and `--no-reduction`.
-    fn search<P: Judging>(&self, model: Cluster<P>) -> Cluster<P> {
+    fn configure<P: ScenarioProtocol>(&self, model: Cluster<P>) -> Cluster<P> {
         let model = if self.without_symmetry { model.without_symmetry() } else { model };
         if self.unreduced { model.unreduced() } else { model }
     }
 }
 
 /// Finds the question with this keyword.
-fn answered<'a>(questions: &'a [Question], word: &str) -> Option<&'a Question> {
+fn find_question<'a>(questions: &'a [Question], word: &str) -> Option<&'a Question> {
     questions.iter().find(|question| question.word() == word)
 }
 
 /// Builds a livelock between the first two nodes that receive requests.
-fn never_decides(scenario: &Scenario) -> Result<Found, Failure> {
+fn never_decides(scenario: &Scenario) -> Result<CliSearchReport, CliError> {
     let started = Instant::now();
     let requests = scenario.requests();
     let first = requests.first();
@@ -251,21 +251,21 @@ fn never_decides(scenario: &Scenario) -> Result<Found, Failure> {
     let none = || VERB.failure("these two decide something, or do not come to repeat themselves.");
     let Lasso { prefix, cycle, rounds_later } = duel(&start, [first.clone(), rival.clone()]).ok_or_else(none)?;
     let steps: Vec<_> = prefix.iter().chain(&cycle).cloned().collect();
-    let schedule = told(scenario, &steps, Some(Expectation::NothingChosen), None);
-    Ok(Found::never_decides(schedule, cycle.len(), rounds_later, started.elapsed()))
+    let schedule = describe_schedule(scenario, &steps, Some(Expectation::NothingChosen), None);
+    Ok(CliSearchReport::never_decides(schedule, cycle.len(), rounds_later, started.elapsed()))
 }
 
 const TWO_QUESTIONS: &str = "--can-choose and --property are two questions; ask one at a time.";
 
-fn value_of(text: &str) -> Result<protocol::Value, Failure> {
+fn value_of(text: &str) -> Result<protocol::Value, CliError> {
     let no_value = |_| VERB.failure(&format!("“{text}” is no value: 1 to {MAX_VALUE_CHARS} characters."));
     protocol::Value::new(text).map_err(no_value)
 }
 
 /// Returns `word` if it names a property of any protocol.
-fn known(word: String) -> Result<String, Failure> {
+fn validate_property(word: String) -> Result<String, CliError> {
     let mut words: Vec<&str> = Vec::new();
-    for question in ProtocolName::ALL.into_iter().flat_map(Question::worded) {
+    for question in ProtocolName::ALL.into_iter().flat_map(Question::without_argument) {
         if !words.contains(&question.word()) {
             words.push(question.word());
         }
@@ -279,11 +279,11 @@ fn known(word: String) -> Result<String, Failure> {
     }))
 }
 
-fn question(protocol: ProtocolName, word: &str) -> Result<Question, Failure> {
+fn question(protocol: ProtocolName, word: &str) -> Result<Question, CliError> {
     Question::from_word(protocol, word).ok_or_else(|| {
-        let words: Vec<_> = Question::worded(protocol).iter().map(Question::word).collect();
+        let words: Vec<_> = Question::without_argument(protocol).iter().map(Question::word).collect();
         let of = protocol.word();
-        Failure(format!("“{word}” is no property of the protocol “{of}”. There are: {}.", words.join(", ")))
+        CliError(format!("“{word}” is no property of the protocol “{of}”. There are: {}.", words.join(", ")))
     })
 }
 
@@ -301,7 +301,7 @@ const ELECTED: &str = "An oracle elects: at any time it may name any leader to a
 
 /// Describes the requests and faults that the search allowed.
 fn allowed(scenario: &Scenario) -> String {
-    let Allowance { ballots, crashes, wipes, breaks } = scenario.allowance();
+    let SearchBudget { ballots, crashes, wipes, breaks } = scenario.allowance();
     let is_connected = scenario.settings.protocol.broadcasts();
     let network = match is_connected {
         false => "any loss, delay and duplication".to_owned(),
@@ -322,19 +322,19 @@ fn allowed(scenario: &Scenario) -> String {
 }
 
 /// Formats a schedule as a list of steps, and as a scenario that ends with the expectation `end` and `caption`.
-fn told<P: Judging>(
+fn describe_schedule<P: ScenarioProtocol>(
     scenario: &Scenario,
     steps: &[Step<P>],
     end: Option<Expectation>,
     caption: Option<Bilingual>,
-) -> Told {
+) -> ScheduleText {
     match scenario.of_schedule(&[], steps, end) {
         Ok(Scheduled { mut scenario, places }) => {
-            let said = caption.map(|words| Item { at: None, what: What::Caption(words), line: 0 });
+            let said = caption.map(|words| ScriptLine { at: None, what: Statement::Caption(words), line: 0 });
             scenario.body.extend(said);
             let text = format(&scenario);
-            Told { lines: Scheduled { scenario, places }.lines(), scenario: Some(text) }
+            ScheduleText { lines: Scheduled { scenario, places }.lines(), scenario: Some(text) }
         }
-        Err(unplayable) => Told { lines: vec![unplayable.to_string()], scenario: None },
+        Err(unplayable) => ScheduleText { lines: vec![unplayable.to_string()], scenario: None },
     }
 }

@@ -1,12 +1,12 @@
 //! `export FILE --as FORMAT` writes a run in a format for other tools.
 
-use super::input::{self, Input, Placed};
-use super::output::{self, Failure, Outcome};
+use super::input::{self, InputFile, LocatedScenario};
+use super::output::{self, CliError, CliOutcome};
 use super::png;
 use super::verb::Verb;
 use lexopt::Arg::{Long, Short, Value};
 use lexopt::Parser;
-use paxos_playground::export::{FORMATS, Format, Part, Wish};
+use paxos_playground::export::{ExportOptions, ExportScope, FORMATS, Format};
 use paxos_playground::scenario::parse_moment;
 use paxos_playground::session::Session;
 use paxos_playground::sim::Moment;
@@ -52,7 +52,7 @@ The run ends with the last line of its text.
 ";
 
 #[derive(Default)]
-struct Asked {
+struct ExportArgs {
     file: Option<OsString>,
     format: Option<&'static Format>,
     from: Option<Moment>,
@@ -67,17 +67,19 @@ struct Asked {
     output: Option<PathBuf>,
 }
 
-fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
-    let Some(asked) = Asked::read(arguments)? else { return VERB.print_help_with(&formats()) };
+fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
+    let Some(asked) = ExportArgs::read(arguments)? else { return VERB.print_help_with(&formats()) };
     let file = asked.file.as_ref().ok_or_else(|| VERB.missing("FILE"))?;
     let format = asked.format.ok_or_else(|| VERB.missing("--as FORMAT"))?;
     if asked.png && format.media != "image/svg+xml" {
         return Err(VERB.failure(&format!("{} is no picture, so there is no PNG of it.", format.word)));
     }
     let needless = match format.shows {
-        Part::Stretch => None,
-        Part::Moment => asked.from.map(|_| "shows one moment, which --to names, so there is nothing for --from to say"),
-        Part::Cluster => asked.from.or(asked.to).map(|_| "shows no moment: leave out --from and --to"),
+        ExportScope::Stretch => None,
+        ExportScope::Moment => {
+            asked.from.map(|_| "shows one moment, which --to names, so there is nothing for --from to say")
+        }
+        ExportScope::Cluster => asked.from.or(asked.to).map(|_| "shows no moment: leave out --from and --to"),
     };
     if let Some(why) = needless {
         return Err(VERB.failure(&format!("{} {why}.", format.word)));
@@ -91,8 +93,8 @@ fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
         return Err(VERB.failure("-o would overwrite the scenario: choose another file."));
     }
     let input = input::read(file)?;
-    let run = asked.run(chosen(&input, asked.line)?)?;
-    let options = Wish {
+    let run = asked.run(select_scenario(&input, asked.line)?)?;
+    let options = ExportOptions {
         from: asked.from.unwrap_or_default(),
         to: asked.to.unwrap_or(Moment::END),
         dark: asked.dark,
@@ -106,13 +108,13 @@ fn is_same_file(one: &Path, other: &Path) -> bool {
     matches!((one.canonicalize(), other.canonicalize()), (Ok(one), Ok(other)) if one == other)
 }
 
-impl Asked {
-    fn read(arguments: &mut Parser) -> Result<Option<Self>, Failure> {
+impl ExportArgs {
+    fn read(arguments: &mut Parser) -> Result<Option<Self>, CliError> {
         let mut asked = Self::default();
         while let Some(argument) = VERB.next(arguments)? {
             match argument {
                 Short('h') | Long("help") => return Ok(None),
-                Long("as") => asked.format = Some(named(&VERB.text("--as", arguments)?)?),
+                Long("as") => asked.format = Some(parse_format(&VERB.text("--as", arguments)?)?),
                 Long("from") => asked.from = Some(moment("--from", arguments)?.0),
                 Long("to") => asked.to = Some(moment("--to", arguments)?.1),
                 Long("line") => asked.line = Some(VERB.count("--line", arguments)?),
@@ -136,7 +138,7 @@ impl Asked {
     }
 
     /// Writes the export to its file or to stdout. The file is opened last, so a failed export leaves it as it was.
-    fn write(&self, text: String) -> Result<Outcome, Failure> {
+    fn write(&self, text: String) -> Result<CliOutcome, CliError> {
         if self.png && self.output.is_none() && std::io::stdout().is_terminal() {
             return Err(VERB.failure("a terminal cannot show a PNG: write it to a file with -o picture.png."));
         }
@@ -144,18 +146,18 @@ impl Asked {
             if self.png { png::render(&text).map_err(|error| VERB.failure(&error))? } else { text.into_bytes() };
         let Some(path) = &self.output else { return output::write(&bytes) };
         fs::write(path, bytes).map_err(|error| VERB.failure(&format!("cannot write {}: {error}.", path.display())))?;
-        Ok(Outcome::Fine)
+        Ok(Outcome::Success)
     }
 
     /// Plays the selected branch to its last line. Returns that run, or its comparison run with `--beside`.
-    fn run(&self, placed: &Placed) -> Result<Session, Failure> {
+    fn run(&self, placed: &LocatedScenario) -> Result<Session, CliError> {
         let mut session = Session::new(placed.scenario.clone());
         let (branch, last) = (self.branch.unwrap_or(1), placed.scenario.branches.len() + 1);
         if !session.show_branch(branch - 1) {
             return Err(VERB.failure(&format!("there is no branch {branch}: the body is 1, and the last is {last}.")));
         }
         session.play_out();
-        match (self.beside, session.beside()) {
+        match (self.beside, session.comparison()) {
             (false, _) => Ok(session),
             (true, Some(beside)) => Ok(beside.clone().retitled(placed.scenario.title.clone())),
             (true, None) => Err(VERB.failure("this scenario has no run beside: it has no line “beside”.")),
@@ -164,7 +166,7 @@ impl Asked {
 }
 
 /// Returns the scenario that `--line` selects, or the file's only scenario.
-fn chosen(input: &Input, line: Option<u32>) -> Result<&Placed, Failure> {
+fn select_scenario(input: &InputFile, line: Option<u32>) -> Result<&LocatedScenario, CliError> {
     let found = match (line, input.scenarios.as_slice()) {
         (None, [only]) => Some(only),
         (None, _) => None,
@@ -187,7 +189,7 @@ fn formats() -> String {
     format!("\nFormats:\n{}", lines.collect::<String>())
 }
 
-fn named(word: &str) -> Result<&'static Format, Failure> {
+fn parse_format(word: &str) -> Result<&'static Format, CliError> {
     Format::of(word).ok_or_else(|| {
         let words: Vec<&str> = FORMATS.iter().map(|format| format.word).collect();
         VERB.failure(&format!("there is no format “{word}”. There are: {}.", words.join(", ")))
@@ -196,7 +198,7 @@ fn named(word: &str) -> Result<&'static Format, Failure> {
 
 /// Reads an option's value as a moment, both as the start and as the end of a range. A bare tick includes all events of
 /// that tick.
-fn moment(option: &str, arguments: &mut Parser) -> Result<(Moment, Moment), Failure> {
+fn moment(option: &str, arguments: &mut Parser) -> Result<(Moment, Moment), CliError> {
     let text = VERB.text(option, arguments)?;
     let moment = parse_moment(&text).map_err(|error| VERB.failure(&format!("{option}: {}", error.problem)))?;
     let is_tick = text.bytes().all(|byte| byte.is_ascii_digit());

@@ -1,16 +1,16 @@
 //! Reads several FILE arguments and expands folders.
 
-use super::input::{self, Input, STDIN};
-use super::output::Failure;
+use super::input::{self, InputFile, STDIN};
+use super::output::CliError;
 use std::ffi::{OsStr, OsString};
 use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The maximum number of files to read from one folder argument.
-const MOST_FILES: usize = 10_000;
+const MAX_FILES: usize = 10_000;
 
 /// The maximum nesting depth of folders.
-const DEEPEST: usize = 64;
+const MAX_DEPTH: usize = 64;
 
 pub fn is_folder(file: &OsStr) -> bool {
     file != STDIN && Path::new(file).is_dir()
@@ -20,11 +20,11 @@ pub fn is_folder(file: &OsStr) -> bool {
 ///
 /// # Errors
 /// Returns the errors of all files in one message.
-pub fn read(files: &[OsString]) -> Result<Vec<Input>, Failure> {
+pub fn read(files: &[OsString]) -> Result<Vec<InputFile>, CliError> {
     let (mut inputs, mut errors) = (Vec::new(), Vec::new());
-    let mut take = |read: Result<Option<Input>, Failure>| match read {
+    let mut take = |read: Result<Option<InputFile>, CliError>| match read {
         Ok(input) => inputs.extend(input),
-        Err(Failure(message)) => errors.push(message),
+        Err(CliError(message)) => errors.push(message),
     };
     for file in files {
         if !is_folder(file) {
@@ -32,30 +32,30 @@ pub fn read(files: &[OsString]) -> Result<Vec<Input>, Failure> {
             continue;
         }
         let mut found = Vec::new();
-        let found = find(Path::new(file), DEEPEST, &mut found).map(|()| found);
+        let found = find(Path::new(file), MAX_DEPTH, &mut found).map(|()| found);
         match found {
-            Ok(found) if found.is_empty() => take(Err(nothing_in(file))),
+            Ok(found) if found.is_empty() => take(Err(no_scenarios_error(file))),
             Ok(found) => found.iter().for_each(|path| take(input::read_if_any(path.as_os_str()))),
             Err(failure) => take(Err(failure)),
         }
     }
     match (errors.is_empty(), inputs.is_empty()) {
-        (false, _) => Err(Failure(errors.join("\n"))),
-        (true, true) => Err(nothing_in(files.first().map_or(OsStr::new(""), |file| file))),
+        (false, _) => Err(CliError(errors.join("\n"))),
+        (true, true) => Err(no_scenarios_error(files.first().map_or(OsStr::new(""), |file| file))),
         (true, false) => Ok(inputs),
     }
 }
 
-fn nothing_in(folder: &OsStr) -> Failure {
-    Failure(format!(
+fn no_scenarios_error(folder: &OsStr) -> CliError {
+    CliError(format!(
         "{}: there is no scenario in this folder: no file that ends in .paxos, and none in Markdown.",
         folder.to_string_lossy()
     ))
 }
 
 /// Recursively collects scenario and Markdown files, sorted by name. Skips hidden entries and symbolic links.
-fn find(folder: &Path, depth_left: usize, found: &mut Vec<PathBuf>) -> Result<(), Failure> {
-    let failure = |words: &str| Failure(format!("{}: {words}", folder.display()));
+fn find(folder: &Path, depth_left: usize, found: &mut Vec<PathBuf>) -> Result<(), CliError> {
+    let failure = |words: &str| CliError(format!("{}: {words}", folder.display()));
     let entries = fs::read_dir(folder).map_err(|error| failure(&error.to_string()))?;
     let mut entries: Vec<_> = entries.filter_map(Result::ok).collect();
     entries.sort_by_key(fs::DirEntry::file_name);
@@ -68,8 +68,8 @@ fn find(folder: &Path, depth_left: usize, found: &mut Vec<PathBuf>) -> Result<()
             Ok(kind) if kind.is_file() && input::may_hold_scenarios(path.as_os_str()) => found.push(path),
             _ => {}
         }
-        if found.len() > MOST_FILES {
-            return Err(failure(&format!("there are too many files in it: {MOST_FILES} are read at most.")));
+        if found.len() > MAX_FILES {
+            return Err(failure(&format!("there are too many files in it: {MAX_FILES} are read at most.")));
         }
     }
     Ok(())

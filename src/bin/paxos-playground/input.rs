@@ -1,7 +1,7 @@
 //! Reads the FILE argument, which is a scenario, a Markdown document or a link.
 
-use super::markdown::{self, Block};
-use super::output::{self, Failure};
+use super::markdown::{self, FencedBlock};
+use super::output::{self, CliError};
 use paxos_playground::scenario::{Bilingual, Problem, Scenario, ScenarioError, parse_all};
 use paxos_playground::session::Session;
 use std::ffi::OsStr;
@@ -22,25 +22,25 @@ is a scenario, and every line number is the file's. - is what comes on stdin.
 ";
 
 /// A file whose scenarios all parsed.
-pub struct Input {
+pub struct InputFile {
     /// The file's name in messages.
     pub name: String,
     /// Only Markdown can contain several scenarios.
     pub is_markdown: bool,
     /// Never empty. Line numbers refer to the whole file.
-    pub scenarios: Vec<Placed>,
+    pub scenarios: Vec<LocatedScenario>,
 }
 
 /// A scenario and its position in the file.
-pub struct Placed {
+pub struct LocatedScenario {
     pub scenario: Scenario,
     /// The first line, starting at 1. In Markdown, this is the line of the opening fence.
     pub line: u32,
 }
 
-impl Input {
+impl InputFile {
     /// Returns the prefix for messages about a scenario: `FILE`, or `FILE:LINE` in Markdown.
-    pub fn place(&self, placed: &Placed) -> String {
+    pub fn location(&self, placed: &LocatedScenario) -> String {
         if self.is_markdown { format!("{}:{}", self.name, placed.line) } else { self.name.clone() }
     }
 }
@@ -54,21 +54,21 @@ pub fn in_english(words: &Bilingual) -> Option<&str> {
 ///
 /// # Errors
 /// Fails if the file is unreadable, has no scenario or has syntax errors. The message lists every syntax error.
-pub fn read(file: &OsStr) -> Result<Input, Failure> {
+pub fn read(file: &OsStr) -> Result<InputFile, CliError> {
     let none = || {
         let name = file.to_string_lossy();
         let message = "there is no scenario in it. In Markdown, the fenced blocks marked “paxos” are scenarios.";
-        Failure(format!("{}: {message}", if file == STDIN { "stdin" } else { &name }))
+        CliError(format!("{}: {message}", if file == STDIN { "stdin" } else { &name }))
     };
     read_if_any(file)?.ok_or_else(none)
 }
 
 /// Like [`read`], but returns `None` for Markdown without scenarios.
-pub fn read_if_any(file: &OsStr) -> Result<Option<Input>, Failure> {
+pub fn read_if_any(file: &OsStr) -> Result<Option<InputFile>, CliError> {
     if let Some(link) =
         file.to_str().filter(|name| is_link(name) && !may_hold_scenarios(file) && !Path::new(file).exists())
     {
-        return of_link("link".to_owned(), link).map(Some);
+        return read_link("link".to_owned(), link).map(Some);
     }
     let (name, text) = text(file)?;
     // An editor's byte order mark would hide a fence in the first line.
@@ -77,11 +77,14 @@ pub fn read_if_any(file: &OsStr) -> Result<Option<Input>, Failure> {
     let is_markdown = is_named_markdown(file) || !blocks.is_empty();
     let scenarios = match (is_markdown, blocks.as_slice()) {
         (true, []) => return Ok(None),
-        (true, blocks) => in_blocks(blocks, &name)?,
-        (false, _) if is_link(text) => return of_link(name, text).map(Some),
-        (false, _) => vec![Placed { scenario: parse_all(text).map_err(|errors| at(&name, &errors))?, line: 1 }],
+        (true, blocks) => parse_blocks(blocks, &name)?,
+        (false, _) if is_link(text) => return read_link(name, text).map(Some),
+        (false, _) => vec![LocatedScenario {
+            scenario: parse_all(text).map_err(|errors| syntax_errors(&name, &errors))?,
+            line: 1,
+        }],
     };
-    Ok(Some(Input { name, is_markdown, scenarios }))
+    Ok(Some(InputFile { name, is_markdown, scenarios }))
 }
 
 /// Whether the text is a link, possibly a damaged one. A scenario that mentions a link in a comment does not count.
@@ -92,24 +95,24 @@ fn is_link(text: &str) -> bool {
 }
 
 /// Reads a link's run with all its branches. Line numbers match the output of `text LINK --all-branches`.
-fn of_link(name: String, link: &str) -> Result<Input, Failure> {
-    let opened = Session::open(link).map_err(|error| Failure(format!("{name}: {error}")))?;
+fn read_link(name: String, link: &str) -> Result<InputFile, CliError> {
+    let opened = Session::open(link).map_err(|error| CliError(format!("{name}: {error}")))?;
     if !opened.faithful {
-        output::tell(&format!("{name}: note: the link was made by a version that plays differently."));
+        output::print_stderr(&format!("{name}: note: the link was made by a version that plays differently."));
     }
-    let scenario = parse_all(&opened.session.text(true)).map_err(|errors| at(&name, &errors))?;
-    Ok(Input { name, is_markdown: false, scenarios: vec![Placed { scenario, line: 1 }] })
+    let scenario = parse_all(&opened.session.text(true)).map_err(|errors| syntax_errors(&name, &errors))?;
+    Ok(InputFile { name, is_markdown: false, scenarios: vec![LocatedScenario { scenario, line: 1 }] })
 }
 
 /// Returns the file's name for messages, and its contents.
 ///
 /// # Errors
 /// Fails if the file is unreadable, too large, or neither UTF-8 nor UTF-16.
-pub fn text(file: &OsStr) -> Result<(String, String), Failure> {
+pub fn text(file: &OsStr) -> Result<(String, String), CliError> {
     let name = if file == STDIN { "stdin".into() } else { file.to_string_lossy() }.into_owned();
-    let bytes = bytes(file).map_err(|error| Failure(format!("{name}: {}", in_words(&error))))?;
+    let bytes = bytes(file).map_err(|error| CliError(format!("{name}: {}", describe_io_error(&error))))?;
     if bytes.len() > MAX_FILE_BYTES {
-        return Err(Failure(format!("{name}: the file is too large: it may have {MAX_FILE_BYTES} bytes.")));
+        return Err(CliError(format!("{name}: the file is too large: it may have {MAX_FILE_BYTES} bytes.")));
     }
     let text = match utf16(&bytes) {
         Some(text) => text,
@@ -133,7 +136,7 @@ fn bytes(file: &OsStr) -> io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
-fn in_words(error: &io::Error) -> String {
+fn describe_io_error(error: &io::Error) -> String {
     match error.kind() {
         ErrorKind::NotFound => "there is no such file.".to_owned(),
         ErrorKind::IsADirectory => "this is a folder, and not a file.".to_owned(),
@@ -153,58 +156,58 @@ fn utf16(bytes: &[u8]) -> Option<String> {
     Some(char::decode_utf16(units).map(|unit| unit.unwrap_or(char::REPLACEMENT_CHARACTER)).collect())
 }
 
-fn utf8(bytes: Vec<u8>, name: &str) -> Result<String, Failure> {
+fn utf8(bytes: Vec<u8>, name: &str) -> Result<String, CliError> {
     String::from_utf8(bytes).map_err(|error| {
         let valid = error.utf8_error().valid_up_to();
         let before = String::from_utf8_lossy(&error.as_bytes()[..valid]);
         let line = before.matches('\n').count() + 1;
         let column = before.rsplit('\n').next().map_or(0, |line| line.chars().count()) + 1;
         let byte = error.as_bytes()[valid];
-        Failure(format!("{name}:{line}:{column}: the byte {byte:#04x} is no UTF-8 here. Save the file as UTF-8."))
+        CliError(format!("{name}:{line}:{column}: the byte {byte:#04x} is no UTF-8 here. Save the file as UTF-8."))
     })
 }
 
 fn is_named_markdown(file: &OsStr) -> bool {
-    ends_in(file, &["md", "markdown"])
+    has_extension(file, &["md", "markdown"])
 }
 
 /// Whether the file has the extension of a scenario or of Markdown.
 pub fn may_hold_scenarios(file: &OsStr) -> bool {
-    ends_in(file, &["paxos"]) || is_named_markdown(file)
+    has_extension(file, &["paxos"]) || is_named_markdown(file)
 }
 
-fn ends_in(file: &OsStr, endings: &[&str]) -> bool {
+fn has_extension(file: &OsStr, endings: &[&str]) -> bool {
     let ending = Path::new(file).extension();
     ending.is_some_and(|ending| endings.iter().any(|known| ending.eq_ignore_ascii_case(known)))
 }
 
 /// Parses every block and collects the errors of all of them.
-fn in_blocks(blocks: &[Block], name: &str) -> Result<Vec<Placed>, Failure> {
+fn parse_blocks(blocks: &[FencedBlock], name: &str) -> Result<Vec<LocatedScenario>, CliError> {
     let (mut scenarios, mut errors) = (Vec::new(), Vec::new());
     for block in blocks {
-        match in_block(block, name) {
+        match parse_block(block, name) {
             Ok(placed) => scenarios.push(placed),
-            Err(Failure(message)) => errors.push(message),
+            Err(CliError(message)) => errors.push(message),
         }
     }
-    if errors.is_empty() { Ok(scenarios) } else { Err(Failure(errors.join("\n"))) }
+    if errors.is_empty() { Ok(scenarios) } else { Err(CliError(errors.join("\n"))) }
 }
 
 /// Parses a block and maps its line numbers to the Markdown document.
-fn in_block(block: &Block, name: &str) -> Result<Placed, Failure> {
+fn parse_block(block: &FencedBlock, name: &str) -> Result<LocatedScenario, CliError> {
     let mut scenario = parse_all(&block.text).map_err(|mut errors| {
         let is_fragment = matches!(errors.as_slice(), [ScenarioError { problem: Problem::NoVersion { .. }, .. }]);
         for error in &mut errors {
             error.column = block.column_of(error.line, error.column);
             error.lines_mut().for_each(|line| *line = block.line_of(*line));
         }
-        let Failure(message) = at(name, &errors);
+        let CliError(message) = syntax_errors(name, &errors);
         let hint = if is_fragment {
             " A block that is only a part of a scenario is marked as “text” instead."
         } else {
             ""
         };
-        Failure(message + hint)
+        CliError(message + hint)
     })?;
     let sections = scenario.branches.iter_mut();
     let bodies = sections.map(|section| {
@@ -214,11 +217,11 @@ fn in_block(block: &Block, name: &str) -> Result<Placed, Failure> {
     for item in bodies.chain([&mut scenario.body]).flatten() {
         item.line = block.line_of(item.line);
     }
-    Ok(Placed { scenario, line: block.line })
+    Ok(LocatedScenario { scenario, line: block.line })
 }
 
 /// Formats each error as a `FILE:LINE:COLUMN: problem` line.
-fn at(name: &str, errors: &[ScenarioError]) -> Failure {
+fn syntax_errors(name: &str, errors: &[ScenarioError]) -> CliError {
     let lines = errors.iter().map(|error| format!("{name}:{}:{}: {}", error.line, error.column, error.problem));
-    Failure(lines.collect::<Vec<_>>().join("\n"))
+    CliError(lines.collect::<Vec<_>>().join("\n"))
 }

@@ -1,7 +1,7 @@
 //! `link FILE` encodes a scenario as a link.
 
 use super::input;
-use super::output::{self, Failure, Outcome};
+use super::output::{self, CliError, CliOutcome};
 use super::verb::Verb;
 use lexopt::Arg::{Long, Short, Value};
 use lexopt::Parser;
@@ -23,7 +23,7 @@ The link opens the scenario at its start, with nothing played. Of Markdown, a li
 opening fence, a colon, and the link.
 ";
 
-fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
+fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
     let (mut file, mut base) = (None, String::new());
     while let Some(argument) = VERB.next(arguments)? {
         match argument {
@@ -41,7 +41,7 @@ fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
     let page = base.split('#').next().unwrap_or_default();
     let mut links = String::new();
     for placed in &input.scenarios {
-        let link = unplayed(&placed.scenario, &input.place(placed))?;
+        let link = link_to_start(&placed.scenario, &input.location(placed))?;
         let line = if input.is_markdown { format!("{}: ", placed.line) } else { String::new() };
         links += &format!("{line}{page}{link}\n");
     }
@@ -49,8 +49,8 @@ fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
 }
 
 /// Returns the URL fragment, including `#`, that opens the scenario at its start.
-pub fn unplayed(scenario: &Scenario, place: &str) -> Result<String, Failure> {
+pub fn link_to_start(scenario: &Scenario, place: &str) -> Result<String, CliError> {
     let options = LinkOptions { all_branches: true, here: false };
     let link = Session::new(scenario.clone()).link(options);
-    link.map(|link| format!("#{link}")).map_err(|error| Failure(format!("{place}: {error}")))
+    link.map(|link| format!("#{link}")).map_err(|error| CliError(format!("{place}: {error}")))
 }

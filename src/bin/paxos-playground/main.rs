@@ -28,7 +28,7 @@ mod zookeeper;
 
 use lexopt::Arg::{Long, Short, Value};
 use lexopt::Parser;
-use output::{Failure, Outcome};
+use output::{CliError, CliOutcome};
 use paxos_playground::scenario::closest;
 use std::process::ExitCode;
 use verb::Verb;
@@ -38,26 +38,26 @@ const VERBS: [&Verb; 8] =
     [&run::VERB, &check::VERB, &chaos::VERB, &spec::VERB, &link::VERB, &text::VERB, &export::VERB, &zookeeper::VERB];
 
 /// The exit status for a failed expectation or a violated property.
-const REFUTED: u8 = 1;
+const EXIT_REFUTED: u8 = 1;
 /// The exit status for invalid input or arguments.
-const BAD_INPUT: u8 = 2;
+const EXIT_BAD_INPUT: u8 = 2;
 
 fn main() -> ExitCode {
-    match begin(&mut Parser::from_env()) {
-        Ok(Outcome::Fine) => ExitCode::SUCCESS,
-        Ok(Outcome::Refuted) => ExitCode::from(REFUTED),
-        Ok(Outcome::CalledOff) => ExitCode::from(calling_off::CALLED_OFF),
-        Err(Failure(message)) => {
-            output::tell(&message);
-            ExitCode::from(BAD_INPUT)
+    match dispatch(&mut Parser::from_env()) {
+        Ok(Outcome::Success) => ExitCode::SUCCESS,
+        Ok(CliOutcome::Refuted) => ExitCode::from(EXIT_REFUTED),
+        Ok(Outcome::Cancelled) => ExitCode::from(calling_off::EXIT_CANCELLED),
+        Err(CliError(message)) => {
+            output::print_stderr(&message);
+            ExitCode::from(EXIT_BAD_INPUT)
         }
     }
 }
 
-fn begin(arguments: &mut Parser) -> Result<Outcome, Failure> {
-    let failure = |message: String| Failure(format!("paxos-playground: {message}"));
+fn dispatch(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
+    let failure = |message: String| CliError(format!("paxos-playground: {message}"));
     match arguments.next().map_err(|error| failure(format!("{error}.")))? {
-        None => Err(Failure(help().trim_end().to_owned())),
+        None => Err(CliError(help().trim_end().to_owned())),
         Some(Short('h') | Long("help")) => output::print(&help()),
         Some(Short('V') | Long("version")) => {
             output::print(concat!("paxos-playground ", env!("CARGO_PKG_VERSION"), "\n"))
@@ -75,11 +75,11 @@ fn begin(arguments: &mut Parser) -> Result<Outcome, Failure> {
 }
 
 /// Handles `help` and `help VERB`.
-fn help_with(arguments: &mut Parser) -> Result<Outcome, Failure> {
+fn help_with(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
     match arguments.next() {
         Ok(Some(Value(name))) => match VERBS.into_iter().find(|verb| name == verb.name) {
             Some(verb) => (verb.main)(&mut Parser::from_args(["--help"])),
-            None => Err(Failure(format!("paxos-playground: {}", unknown_verb(&name.to_string_lossy())))),
+            None => Err(CliError(format!("paxos-playground: {}", unknown_verb(&name.to_string_lossy())))),
         },
         _ => output::print(&help()),
     }

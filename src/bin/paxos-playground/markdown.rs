@@ -5,25 +5,25 @@ use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
 const MARK: &str = "paxos";
 
 #[derive(PartialEq, Eq, Debug)]
-pub struct Block {
+pub struct FencedBlock {
     /// The line of the opening fence, starting at 1.
     pub line: u32,
     /// The contents, without list indentation or quote markers.
     pub text: String,
     /// The position of each line of `text`.
-    places: Vec<Place>,
+    places: Vec<LinePosition>,
 }
 
 /// The position of a block's line in the document.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-struct Place {
+struct LinePosition {
     /// Starts at 1.
     line: u32,
     /// The number of characters stripped from the start of the line.
     indent: u32,
 }
 
-impl Block {
+impl FencedBlock {
     /// Maps a line of the block to a line of the document, both starting at 1. Lines past the end map to the closing
     /// fence.
     pub fn line_of(&self, line: u32) -> u32 {
@@ -35,15 +35,15 @@ impl Block {
         column.saturating_add(self.place(line).indent)
     }
 
-    fn place(&self, line: u32) -> Place {
+    fn place(&self, line: u32) -> LinePosition {
         let known = usize::try_from(line).ok().and_then(|line| self.places.get(line.checked_sub(1)?));
         let last = self.places.last().map_or(self.line, |place| place.line);
-        known.copied().unwrap_or(Place { line: last.saturating_add(1), indent: 0 })
+        known.copied().unwrap_or(LinePosition { line: last.saturating_add(1), indent: 0 })
     }
 }
 
 /// Returns every block marked `paxos`, in order.
-pub fn blocks(markdown: &str) -> Vec<Block> {
+pub fn blocks(markdown: &str) -> Vec<FencedBlock> {
     let starts: Vec<usize> = std::iter::once(0).chain(markdown.match_indices('\n').map(|(at, _)| at + 1)).collect();
     let place = |at: usize| {
         let line = starts.partition_point(|start| *start <= at);
@@ -51,14 +51,14 @@ pub fn blocks(markdown: &str) -> Vec<Block> {
             .checked_sub(1)
             .and_then(|line| markdown.get(starts[line]..at))
             .map_or(0, |before| before.chars().count());
-        Place { line: small(line), indent: small(indent) }
+        LinePosition { line: saturating_u32(line), indent: saturating_u32(indent) }
     };
     let mut blocks = Vec::new();
-    let mut open: Option<Block> = None;
+    let mut open: Option<FencedBlock> = None;
     for (event, range) in Parser::new(markdown).into_offset_iter() {
         match (event, &mut open) {
             (Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))), _) if is_marked(&info) => {
-                open = Some(Block { line: place(range.start).line, text: String::new(), places: Vec::new() });
+                open = Some(FencedBlock { line: place(range.start).line, text: String::new(), places: Vec::new() });
             }
             (Event::Text(text), Some(block)) => {
                 let mut at = range.start;
@@ -87,7 +87,7 @@ fn is_marked(info: &str) -> bool {
     first.is_some_and(|word| word.eq_ignore_ascii_case(MARK))
 }
 
-fn small(number: usize) -> u32 {
+fn saturating_u32(number: usize) -> u32 {
     u32::try_from(number).unwrap_or(u32::MAX)
 }
 
@@ -103,7 +103,7 @@ mod tests {
         let found: Vec<_> = found
             .iter()
             .map(|block| {
-                let lines = 1..=small(block.text.lines().count());
+                let lines = 1..=saturating_u32(block.text.lines().count());
                 let places: Vec<_> = lines.map(|line| (block.line_of(line), block.column_of(line, 1))).collect();
                 (block.line, block.text.as_str(), places)
             })

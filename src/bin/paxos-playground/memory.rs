@@ -6,13 +6,13 @@ use std::fs::read_to_string;
 const RESERVE: usize = 64 << 20;
 
 /// Returns the resident set size in bytes, or 0 if it is unknown.
-pub fn taken() -> usize {
-    read_to_string("/proc/self/status").ok().and_then(|text| kilobytes(&text, "VmRSS:")).unwrap_or_default()
+pub fn resident_bytes() -> usize {
+    read_to_string("/proc/self/status").ok().and_then(|text| parse_size(&text, "VmRSS:")).unwrap_or_default()
 }
 
 /// Whether the machine, the container and the process limit all leave [`RESERVE`] bytes free.
-pub fn is_left() -> bool {
-    let machine = read_to_string("/proc/meminfo").ok().and_then(|text| kilobytes(&text, "MemAvailable:"));
+pub fn has_headroom() -> bool {
+    let machine = read_to_string("/proc/meminfo").ok().and_then(|text| parse_size(&text, "MemAvailable:"));
     let number = |name: &str| read_to_string(format!("/sys/fs/cgroup/{name}")).ok()?.trim().parse::<usize>().ok();
     let container = number("memory.max").zip(number("memory.current")).map(|(most, now)| most.saturating_sub(now));
     // A trial allocation detects `ulimit`.
@@ -21,7 +21,7 @@ pub fn is_left() -> bool {
 }
 
 /// Finds the line `NAME 123 kB` and returns its value in bytes.
-fn kilobytes(text: &str, name: &str) -> Option<usize> {
+fn parse_size(text: &str, name: &str) -> Option<usize> {
     let line = text.lines().find_map(|line| line.strip_prefix(name))?;
     Some(line.trim().strip_suffix("kB")?.trim().parse::<usize>().ok()? << 10)
 }

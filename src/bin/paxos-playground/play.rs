@@ -1,20 +1,20 @@
 //! Plays every branch of a scenario to its last line and collects the results.
 
 use super::words;
-use paxos_playground::protocol::clients::{Fixed, Misread};
-use paxos_playground::scenario::{Expectation, Item, Scenario, What, format_command};
-use paxos_playground::session::{ExpectationView, Happening, Session, View, digest_text};
-use paxos_playground::sim::{Command, CommandError, MAX_EVENTS, Moment, QUIET_LIMIT_TICKS, Run};
+use paxos_playground::protocol::clients::{FixedMembership, Misread};
+use paxos_playground::scenario::{Expectation, Scenario, ScriptLine, Statement, format_command};
+use paxos_playground::session::{EventKind, ExpectationView, Session, View, digest_text};
+use paxos_playground::sim::{Command, CommandError, MAX_EVENTS, Moment, QUIET_LIMIT_TICKS, RunLength};
 use paxos_playground::ui::i18n::Lang;
 use paxos_playground::ui::inspector::sentences;
 use paxos_playground::world::Property;
 use std::collections::BTreeSet;
 
 /// The maximum number of events in a transcript.
-const MOST_TOLD: usize = 10_000;
+const MAX_TRANSCRIPT_EVENTS: usize = 10_000;
 
 /// Limits the messages in the view behind each explanation. A large election has far more than an explanation needs.
-const MOST_MESSAGES: usize = 500;
+const MAX_VIEW_MESSAGES: usize = 500;
 
 /// Which steps to print.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -26,19 +26,19 @@ pub enum Transcript {
 }
 
 /// The results of playing a scenario.
-pub struct Played {
+pub struct PlayedScenario {
     /// The end of the body, then the end of each branch section.
-    pub ends: Vec<End>,
+    pub ends: Vec<BranchEnd>,
     /// In line order. An expectation that several branches share appears once.
-    pub expectations: Vec<Judged>,
+    pub expectations: Vec<CheckedExpectation>,
     /// Warnings for the scenario's author, in branch order.
-    pub notes: Vec<Note>,
+    pub notes: Vec<RunWarning>,
     /// A console refused a line, such as `connect nowhere`. That is an error in the scenario, whatever its timing.
     pub has_refused_line: bool,
 }
 
 /// The end of a branch.
-pub struct End {
+pub struct BranchEnd {
     /// The first line of the branch section, or `None` for the body.
     pub line: Option<u32>,
     /// Present only if a transcript was requested.
@@ -50,10 +50,10 @@ pub struct End {
     /// When each of the view's chosen votes became chosen.
     pub chosen_at: Vec<Option<Moment>>,
     /// The comparison run's protocol or mistake, its final state, and that state's digest.
-    pub beside: Option<(&'static str, View, String)>,
+    pub comparison: Option<(&'static str, View, String)>,
 }
 
-impl End {
+impl BranchEnd {
     /// Returns the properties that the final state violates.
     pub fn broken(&self) -> impl Iterator<Item = Property> {
         self.view.properties.iter().filter(|judged| judged.breach.is_some()).map(|judged| judged.property)
@@ -61,17 +61,17 @@ impl End {
 }
 
 /// An expectation and its result.
-pub struct Judged {
+pub struct CheckedExpectation {
     pub line: u32,
     pub text: String,
     /// Why the expectation failed, or `None` if it held.
     pub failure: Option<String>,
     /// Whether the line expects a property to be broken.
-    pub of_breach: bool,
+    pub expects_violation: bool,
 }
 
 /// A warning about something that the author probably did not intend.
-pub struct Note {
+pub struct RunWarning {
     pub line: Option<u32>,
     pub text: String,
     /// Whether the warning is about a command that could not be carried out.
@@ -79,67 +79,70 @@ pub struct Note {
 }
 
 /// Plays a scenario. Each branch stops at the event limit at the latest.
-pub fn play(scenario: Scenario, detail: Transcript) -> Played {
-    play_by(scenario, detail, Session::play_out)
+pub fn play(scenario: Scenario, detail: Transcript) -> PlayedScenario {
+    play_with(scenario, detail, Session::play_out)
 }
 
 /// Like [`play`], but `play_out` plays the current branch and returns whether it reached the last line.
-fn play_by(scenario: Scenario, detail: Transcript, play_out: impl Fn(&mut Session) -> bool) -> Played {
+fn play_with(scenario: Scenario, detail: Transcript, play_out: impl Fn(&mut Session) -> bool) -> PlayedScenario {
     let mut session = Session::new(scenario);
-    let mut played = Played { ends: Vec::new(), expectations: Vec::new(), notes: Vec::new(), has_refused_line: false };
+    let mut played =
+        PlayedScenario { ends: Vec::new(), expectations: Vec::new(), notes: Vec::new(), has_refused_line: false };
     let sections: Vec<u32> = session.scenario().branches.iter().map(|section| section.line).collect();
     // A branch shares its parent's lines up to the fork. Report each line only once.
     let (mut noted, mut seen) = (BTreeSet::new(), BTreeSet::new());
     for (branch, line) in std::iter::once(None).chain(sections.into_iter().map(Some)).enumerate() {
         session.show_branch(branch);
         let all_done = play_out(&mut session);
-        let end = End { transcript: step_by_step(&session, detail), ..end(&session, line) };
+        let end = BranchEnd { transcript: explained_transcript(&session, detail), ..end(&session, line) };
         let notes = impossible(&session)
             .into_iter()
-            .chain(late(&session))
-            .chain(misread(&session))
-            .chain(endless(&session, &end, all_done));
+            .chain(late_line_warnings(&session))
+            .chain(misread_request_warnings(&session))
+            .chain(cut_short_warning(&session, &end, all_done));
         played.notes.extend(notes.filter(|note| noted.insert(note.line)));
-        played.expectations.extend(judged(&session).into_iter().filter(|judged| seen.insert(judged.line)));
+        played.expectations.extend(check_expectations(&session).into_iter().filter(|judged| seen.insert(judged.line)));
         played.has_refused_line |= session
             .history()
             .impossible()
-            .any(|(_, event)| matches!(event.what, Happening::Impossible(_, CommandError::Refused(_))));
+            .any(|(_, event)| matches!(event.what, EventKind::Impossible(_, CommandError::Refused(_))));
         played.ends.push(end);
     }
     played
 }
 
-fn end(session: &Session, line: Option<u32>) -> End {
+fn end(session: &Session, line: Option<u32>) -> BranchEnd {
     let history = session.history();
     let view = session.view_at(usize::MAX);
-    End {
+    BranchEnd {
         line,
         transcript: None,
         digest: digest_text(session.end_digest()),
         chosen_at: view.chosen.iter().map(|chosen| history.chosen_at(chosen.slot, &chosen.vote)).collect(),
         view,
-        beside: session
+        comparison: session
             .scenario()
             .settings
             .beside
-            .zip(session.beside())
+            .zip(session.comparison())
             .map(|(beside, other)| (beside.word(), other.view_at(usize::MAX), digest_text(other.end_digest()))),
     }
 }
 
 /// Warns if a limit on events or ticks cut the current branch short.
-fn endless(session: &Session, end: &End, all_done: bool) -> Option<Note> {
+fn cut_short_warning(session: &Session, end: &BranchEnd, all_done: bool) -> Option<RunWarning> {
     if !all_done {
         let text = format!(
             "the run has come to {MAX_EVENTS} events, the most that it may have: what its lines say after that was not played"
         );
-        return Some(Note { line: end.line, text, impossible: false });
+        return Some(RunWarning { line: end.line, text, impossible: false });
     }
     let lines = session.to_scenario(false).body;
-    let last = lines.iter().rfind(|item| matches!(item.what, What::Run(_) | What::Command(_) | What::RunUntil(_)))?;
-    let restless = last.what == What::Run(Run::Quiet) && !session.is_at_rest();
-    restless.then(|| Note {
+    let last = lines
+        .iter()
+        .rfind(|item| matches!(item.what, Statement::Run(_) | Statement::Command(_) | Statement::RunUntil(_)))?;
+    let restless = last.what == Statement::Run(RunLength::Quiet) && !session.is_at_rest();
+    restless.then(|| RunWarning {
         line: Some(last.line),
         text: format!(
             "this “run” does not come to rest: it waits {QUIET_LIMIT_TICKS} ticks, and something is due after that"
@@ -149,15 +152,15 @@ fn endless(session: &Session, end: &End, all_done: bool) -> Option<Note> {
 }
 
 /// Warns about commands in the current branch that could not be carried out.
-fn impossible(session: &Session) -> Vec<Note> {
+fn impossible(session: &Session) -> Vec<RunWarning> {
     let history = session.history();
     let lines = session.to_scenario(false).body;
     // Every command produces an event, even if it fails.
-    let commands = lines.iter().filter(|item| matches!(item.what, What::Command(_)));
-    let note = |line: u32, event: &Happening, moment: Moment| match event {
-        Happening::Impossible(command, error) => {
+    let commands = lines.iter().filter(|item| matches!(item.what, Statement::Command(_)));
+    let note = |line: u32, event: &EventKind, moment: Moment| match event {
+        EventKind::Impossible(command, error) => {
             let text = format!("“{}” was not possible at {moment}: {error}", format_command(command));
-            Some(Note { line: Some(line), text, impossible: true })
+            Some(RunWarning { line: Some(line), text, impossible: true })
         }
         _ => None,
     };
@@ -168,14 +171,14 @@ fn impossible(session: &Session) -> Vec<Note> {
 }
 
 /// Returns the transcript of the current branch, with an explanation of each step.
-fn step_by_step(session: &Session, detail: Transcript) -> Option<String> {
+fn explained_transcript(session: &Session, detail: Transcript) -> Option<String> {
     let transcript = match detail {
         Transcript::None => return None,
         Transcript::All => Session::transcript_with,
         Transcript::WithoutPings => Session::transcript_without_pings,
     };
-    Some(transcript(session, MOST_TOLD, |session, position, event| {
-        let view = session.sampled_view(Some(position + 1), MOST_MESSAGES);
+    Some(transcript(session, MAX_TRANSCRIPT_EVENTS, |session, position, event| {
+        let view = session.sampled_view(Some(position + 1), MAX_VIEW_MESSAGES);
         let reasons = sentences(Lang::En, event, session.history(), &view).into_iter();
         reasons.map(|sentence| format!("why: {} {}", sentence.lead, sentence.why)).collect()
     }))
@@ -183,19 +186,19 @@ fn step_by_step(session: &Session, detail: Transcript) -> Option<String> {
 
 /// Warns about lines whose time had already passed when the run reached them. The parser cannot detect this, because it
 /// does not know how long a bare `run` takes.
-fn late(session: &Session) -> Vec<Note> {
+fn late_line_warnings(session: &Session) -> Vec<RunWarning> {
     let lines = session.to_scenario(false).body;
-    let commands = lines.iter().filter(|item| matches!(item.what, What::Command(_)));
+    let commands = lines.iter().filter(|item| matches!(item.what, Statement::Command(_)));
     let history = session.history();
     let commanded = history.commanded().map(|noted| history.moments().get(noted.place).copied());
     let judged = session.expectations().into_iter().filter_map(|expected| {
-        let item = lines.iter().find(|item| item.line == expected.line && matches!(item.what, What::Expect(_)))?;
+        let item = lines.iter().find(|item| item.line == expected.line && matches!(item.what, Statement::Expect(_)))?;
         Some((item, expected.judged_at.map(|(_, moment)| moment)))
     });
-    let note = |(item, done): (&Item, Option<Moment>)| {
+    let note = |(item, done): (&ScriptLine, Option<Moment>)| {
         let done = done?;
         let at = item.at.filter(|at| at.tick < done.tick)?;
-        Some(Note {
+        Some(RunWarning {
             line: Some(item.line),
             text: format!("{at} was over: the run had come to {done}, and this line counts from there"),
             impossible: false,
@@ -205,36 +208,40 @@ fn late(session: &Session) -> Vec<Note> {
 }
 
 /// Warns about client requests that the store would mistake for a key name.
-fn misread(session: &Session) -> Vec<Note> {
+fn misread_request_warnings(session: &Session) -> Vec<RunWarning> {
     let scenario = session.to_scenario(false);
     if !scenario.settings.protocol.keeps_store() {
         return Vec::new();
     }
-    let note = |item: &Item| {
-        let What::Command(Command::Propose { value, .. }) = &item.what else { return None };
+    let note = |item: &ScriptLine| {
+        let Statement::Command(Command::Propose { value, .. }) = &item.what else { return None };
         let why = match Misread::of(value, scenario.settings.voters_fixed())? {
             Misread::NoCommand => {
                 "the store knows “key=value”, “key=” and “key?”, and takes this for the name of a key"
             }
-            Misread::NoMember(Fixed::ByProtocol) => {
+            Misread::NoMember(FixedMembership::ByProtocol) => {
                 "who votes never changes under this protocol: the store takes this for the name of a key"
             }
-            Misread::NoMember(Fixed::ByScenario) => {
+            Misread::NoMember(FixedMembership::ByScenario) => {
                 "who votes changes only with the setting “alpha”: the store takes this for the name of a key"
             }
         };
-        Some(Note { line: Some(item.line), text: format!("\"{value}\" changes nothing: {why}"), impossible: false })
+        Some(RunWarning {
+            line: Some(item.line),
+            text: format!("\"{value}\" changes nothing: {why}"),
+            impossible: false,
+        })
     };
     scenario.body.iter().filter_map(note).collect()
 }
 
 /// Returns the results of the current branch's expectations.
-fn judged(session: &Session) -> Vec<Judged> {
+fn check_expectations(session: &Session) -> Vec<CheckedExpectation> {
     let judged = |expected: ExpectationView| {
         let failure = match (expected.held, expected.judged_at) {
             (Some(true), _) => None,
             (Some(false), Some((position, moment))) => {
-                let found = words::found(&expected.expectation, session, position);
+                let found = words::actual(&expected.expectation, session, position);
                 // Lines without a time happen immediately, so the author may have forgotten a `run`.
                 let is_early = moment.tick == 0 && takes_time(&expected.expectation);
                 let still = if is_early { ". No time has passed yet: a line “run” lets it" } else { "" };
@@ -243,7 +250,7 @@ fn judged(session: &Session) -> Vec<Judged> {
             _ => Some(format!("was not reached: the run has come to {MAX_EVENTS} events, the most that it may have")),
         };
         let of_breach = matches!(expected.expectation, Expectation::Property(_, false));
-        Judged { line: expected.line, text: expected.text, failure, of_breach }
+        CheckedExpectation { line: expected.line, text: expected.text, failure, expects_violation: of_breach }
     };
     session.expectations().into_iter().map(judged).collect()
 }
@@ -277,7 +284,7 @@ mod tests {
             while session.history().event_count() < 10 && session.step() {}
             false
         };
-        let played = play_by(parse(text).expect("a scenario"), Transcript::None, stops);
+        let played = play_with(parse(text).expect("a scenario"), Transcript::None, stops);
         let notes: Vec<_> = played.notes.iter().map(|note| (note.line, note.text.as_str())).collect();
         let cut = "the run has come to 1500000 events, the most that it may have: what its lines say after that was not played";
         assert_eq!(notes, [(None, cut)]);

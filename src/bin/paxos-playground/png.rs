@@ -7,15 +7,15 @@ use resvg::usvg::{FontdbResolver, Options, Resolvers, Tree};
 use std::fmt::Display;
 
 /// PNG pixels per SVG pixel. Keeps text sharp on large screens.
-const SHARP: f32 = 2.0;
+const SCALE: f32 = 2.0;
 /// The maximum width and height in pixels. Larger pictures use a smaller scale.
-const LONGEST: f32 = 16_000.0;
+const MAX_SIDE_PIXELS: f32 = 16_000.0;
 
 const NO_FONT: &str = "no font was found on this system, so a picture would have no letters. Install one (on Debian or Ubuntu: \
     fonts-noto-core, and fonts-noto-cjk for Chinese), or write the SVG, without --png.";
 
 /// Substrings that identify Simplified Chinese font families.
-const CHINESE: [&str; 4] = ["CJK SC", "Sans SC", "YaHei", "PingFang SC"];
+const CHINESE_FONT_NAMES: [&str; 4] = ["CJK SC", "Sans SC", "YaHei", "PingFang SC"];
 
 /// Returns the encoded PNG.
 ///
@@ -28,7 +28,7 @@ pub fn render(svg: &str) -> Result<Vec<u8>, String> {
     let cannot = |error: &dyn Display| format!("the picture cannot be rendered: {error}.");
     let tree = Tree::from_str(svg, &Options::default(), &resolvers).map_err(|error| cannot(&error))?;
     let (width, height) = (tree.size().width(), tree.size().height());
-    let scale = SHARP.min(LONGEST / width.max(height));
+    let scale = SCALE.min(MAX_SIDE_PIXELS / width.max(height));
     let size = format!("{} by {} pixels are too many", px(f64::from(width * scale)), px(f64::from(height * scale)));
     let mut pixels =
         Pixmap::new((width * scale).ceil() as u32, (height * scale).ceil() as u32).ok_or_else(|| cannot(&size))?;
@@ -44,7 +44,7 @@ fn fonts() -> Option<Database> {
     let named = |face: &FaceInfo, part: &str| face.families.iter().any(|(name, _)| name.contains(part));
     let rank = |face: &FaceInfo| match () {
         () if named(face, "Serif") || named(face, "Mono") => 2,
-        () if CHINESE.iter().any(|part| named(face, part)) => 0,
+        () if CHINESE_FONT_NAMES.iter().any(|part| named(face, part)) => 0,
         () => 1,
     };
     let mut faces: Vec<FaceInfo> = found.faces().cloned().collect();

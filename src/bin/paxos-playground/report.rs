@@ -1,8 +1,8 @@
 //! Formats the results of a scenario as text and as JSON.
 
-use super::input::Input;
-use super::output::{self, Failure, Outcome};
-use super::play::{End, Played};
+use super::input::InputFile;
+use super::output::{self, CliError, CliOutcome};
+use super::play::{BranchEnd, PlayedScenario};
 use super::words;
 use paxos_playground::protocol::{NodeId, Slot};
 use paxos_playground::session::{ChosenView, View};
@@ -13,33 +13,33 @@ use std::collections::BTreeMap;
 /// The result for one scenario, as `--json` prints it. `expectations` covers all branches. The other fields describe
 /// only the body.
 #[derive(Serialize)]
-pub struct Report {
+pub struct RunReport {
     /// The digest of the final state.
     digest: String,
     ticks: u64,
     events: usize,
     /// The values chosen at the end. A slot has several if agreement is broken.
-    chosen: Vec<Chosen>,
+    chosen: Vec<ChosenReport>,
     /// Whether each property holds at the end.
     properties: BTreeMap<&'static str, bool>,
     expectations: Expectations,
     #[serde(skip_serializing_if = "Option::is_none")]
-    beside: Option<BesideReport>,
+    beside: Option<ComparisonReport>,
 }
 
 /// The result of the comparison run.
 #[derive(Serialize)]
-struct BesideReport {
+struct ComparisonReport {
     /// The protocol or mistake that the comparison run uses.
     with: &'static str,
     digest: String,
-    chosen: Vec<Chosen>,
+    chosen: Vec<ChosenReport>,
     properties: BTreeMap<&'static str, bool>,
 }
 
 /// A scenario's report and its position in the file.
 #[derive(Serialize)]
-pub struct PlacedReport<R> {
+pub struct LocatedReport<R> {
     /// The scenario's first line.
     pub line: u32,
     #[serde(flatten)]
@@ -49,19 +49,19 @@ pub struct PlacedReport<R> {
 /// The `--json` output for one file.
 #[derive(Serialize)]
 #[serde(untagged)]
-pub enum OfFile<R> {
+pub enum FileReport<R> {
     Scenario(R),
-    Markdown { scenarios: Vec<PlacedReport<R>> },
+    Markdown { scenarios: Vec<LocatedReport<R>> },
 }
 
-impl<R> OfFile<R> {
+impl<R> FileReport<R> {
     /// Keeps the line numbers only for Markdown, which can contain several scenarios.
-    pub fn new(input: &Input, mut reports: Vec<PlacedReport<R>>) -> Self {
+    pub fn new(input: &InputFile, mut reports: Vec<LocatedReport<R>>) -> Self {
         match reports.pop() {
-            Some(only) if !input.is_markdown => OfFile::Scenario(only.report),
+            Some(only) if !input.is_markdown => FileReport::Scenario(only.report),
             last => {
                 reports.extend(last);
-                OfFile::Markdown { scenarios: reports }
+                FileReport::Markdown { scenarios: reports }
             }
         }
     }
@@ -72,7 +72,7 @@ impl<R> OfFile<R> {
 pub struct NamedReport<R> {
     pub file: String,
     #[serde(flatten)]
-    pub report: OfFile<R>,
+    pub report: FileReport<R>,
 }
 
 /// The `--json` output for several files or a folder.
@@ -82,12 +82,12 @@ pub struct FilesReport<R> {
 }
 
 /// Prints the reports of a file's scenarios as one JSON object.
-pub fn print_json<R: Serialize>(input: &Input, reports: Vec<PlacedReport<R>>) -> Result<Outcome, Failure> {
-    output::print_object(&OfFile::new(input, reports))
+pub fn print_json<R: Serialize>(input: &InputFile, reports: Vec<LocatedReport<R>>) -> Result<CliOutcome, CliError> {
+    output::print_object(&FileReport::new(input, reports))
 }
 
 #[derive(Serialize)]
-struct Chosen {
+struct ChosenReport {
     /// Present only for protocols with a log.
     #[serde(skip_serializing_if = "Option::is_none")]
     slot: Option<Slot>,
@@ -102,9 +102,9 @@ struct Expectations {
     failed: usize,
 }
 
-impl From<&Played> for Report {
-    fn from(played: &Played) -> Self {
-        let End { view, digest, beside, .. } = &played.ends[0];
+impl From<&PlayedScenario> for RunReport {
+    fn from(played: &PlayedScenario) -> Self {
+        let BranchEnd { view, digest, comparison: beside, .. } = &played.ends[0];
         Self {
             digest: digest.clone(),
             ticks: view.frontier.tick,
@@ -112,7 +112,7 @@ impl From<&Played> for Report {
             chosen: chosen(view),
             properties: properties(view),
             expectations: Expectations { passed: passed(played), failed: played.expectations.len() - passed(played) },
-            beside: beside.as_ref().map(|(with, view, digest)| BesideReport {
+            beside: beside.as_ref().map(|(with, view, digest)| ComparisonReport {
                 with,
                 digest: digest.clone(),
                 chosen: chosen(view),
@@ -122,8 +122,8 @@ impl From<&Played> for Report {
     }
 }
 
-fn chosen(view: &View) -> Vec<Chosen> {
-    let chosen = |chosen: &ChosenView| Chosen {
+fn chosen(view: &View) -> Vec<ChosenReport> {
+    let chosen = |chosen: &ChosenView| ChosenReport {
         slot: view.log.is_some().then_some(chosen.slot),
         ballot: chosen.vote.ballot.to_string(),
         value: chosen.vote.value.to_string(),
@@ -136,12 +136,12 @@ fn properties(view: &View) -> BTreeMap<&'static str, bool> {
     view.properties.iter().map(|judged| (judged.property.word(), judged.breach.is_none())).collect()
 }
 
-fn passed(played: &Played) -> usize {
+fn passed(played: &PlayedScenario) -> usize {
     played.expectations.iter().filter(|judged| judged.failure.is_none()).count()
 }
 
 /// Formats the results for stdout. Warnings and failed expectations go to stderr separately.
-pub fn for_people(heading: &str, played: &Played) -> String {
+pub fn to_text(heading: &str, played: &PlayedScenario) -> String {
     let mut lines = vec![heading.to_owned()];
     for (number, end) in (1..).zip(&played.ends) {
         lines.extend(end.line.map(|line| format!("  branch {number}, of line {line}")));
@@ -149,7 +149,7 @@ pub fn for_people(heading: &str, played: &Played) -> String {
         let transcript = end.transcript.iter().flat_map(|text| text.lines());
         lines.extend(transcript.map(|line| format!("{indent}{line}").trim_end().to_owned()));
         lines.extend(facts(end).into_iter().map(|fact| format!("{indent}{fact}")));
-        if let Some((with, view, digest)) = &end.beside {
+        if let Some((with, view, digest)) = &end.comparison {
             lines.push(format!("{indent}beside {with}: digest {digest}"));
             lines.extend(outcome(view, &[]).into_iter().map(|fact| format!("{indent}  {fact}")));
         }
@@ -161,7 +161,7 @@ pub fn for_people(heading: &str, played: &Played) -> String {
     lines.join("\n") + "\n"
 }
 
-fn facts(end: &End) -> Vec<String> {
+fn facts(end: &BranchEnd) -> Vec<String> {
     let view = &end.view;
     let mut facts = vec![format!(
         "{} up to tick {}, digest {}",

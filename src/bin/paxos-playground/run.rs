@@ -1,10 +1,10 @@
 //! `run FILE` plays a scenario and checks its expectations.
 
 use super::files;
-use super::input::{self, Input, Placed};
-use super::output::{self, Failure, Outcome};
-use super::play::{Played, Transcript, play};
-use super::report::{FilesReport, NamedReport, OfFile, PlacedReport, Report, for_people};
+use super::input::{self, InputFile, LocatedScenario};
+use super::output::{self, CliError, CliOutcome};
+use super::play::{PlayedScenario, Transcript, play};
+use super::report::{FileReport, FilesReport, LocatedReport, NamedReport, RunReport, to_text};
 use super::verb::Verb;
 use lexopt::Arg::{Long, Short, Value};
 use lexopt::Parser;
@@ -45,15 +45,15 @@ Exit status: 0 all is well; 1 an expectation or a “run until” failed, a cons
 ";
 
 #[derive(Default)]
-struct Asked {
+struct RunArgs {
     files: Vec<OsString>,
     json: bool,
     transcript: Transcript,
     strict: bool,
 }
 
-impl Asked {
-    fn read(arguments: &mut Parser) -> Result<Option<Self>, Failure> {
+impl RunArgs {
+    fn read(arguments: &mut Parser) -> Result<Option<Self>, CliError> {
         let mut asked = Self::default();
         while let Some(argument) = VERB.next(arguments)? {
             match argument {
@@ -76,35 +76,37 @@ impl Asked {
     }
 }
 
-fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
-    let Some(asked) = Asked::read(arguments)? else { return VERB.print_help() };
+fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
+    let Some(asked) = RunArgs::read(arguments)? else { return VERB.print_help() };
     let inputs = files::read(&asked.files)?;
     let count: usize = inputs.iter().map(|input| input.scenarios.len()).sum();
-    let mut outcome = Outcome::Fine;
+    let mut outcome = Outcome::Success;
     let (mut number, mut reports) = (0, Vec::new());
     for input in &inputs {
         let mut of_file = Vec::new();
         for placed in &input.scenarios {
-            let place = input.place(placed);
+            let place = input.location(placed);
             number += 1;
             if count > 1 {
-                output::tell(&format!("{place}: playing {number} of {count}"));
+                output::print_stderr(&format!("{place}: playing {number} of {count}"));
             }
             let played = play(placed.scenario.clone(), asked.transcript);
             if asked.json {
-                of_file.push(PlacedReport { line: placed.line, report: Report::from(&played) });
+                of_file.push(LocatedReport { line: placed.line, report: RunReport::from(&played) });
             } else {
-                output::print(&for_people(&heading(&place, placed), &played))?;
+                output::print(&to_text(&heading(&place, placed), &played))?;
             }
-            if tell_what_went_wrong(input, &place, &played) {
-                outcome = Outcome::Refuted;
+            if report_failures(input, &place, &played) {
+                outcome = CliOutcome::Refuted;
             }
             if asked.strict && played.notes.iter().any(|note| note.impossible) {
-                output::tell(&format!("{place}: a command was not possible, and --strict demands that all are."));
-                outcome = Outcome::Refuted;
+                output::print_stderr(&format!(
+                    "{place}: a command was not possible, and --strict demands that all are."
+                ));
+                outcome = CliOutcome::Refuted;
             }
         }
-        reports.push(NamedReport { file: input.name.clone(), report: OfFile::new(input, of_file) });
+        reports.push(NamedReport { file: input.name.clone(), report: FileReport::new(input, of_file) });
     }
     if asked.json {
         // The JSON's shape depends only on the arguments, so a folder with one file still produces a list.
@@ -118,7 +120,7 @@ fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
     Ok(outcome)
 }
 
-fn heading(place: &str, placed: &Placed) -> String {
+fn heading(place: &str, placed: &LocatedScenario) -> String {
     match input::in_english(&placed.scenario.title) {
         Some(title) => format!("{place}: {title}"),
         None => place.to_owned(),
@@ -126,21 +128,21 @@ fn heading(place: &str, placed: &Placed) -> String {
 }
 
 /// Prints warnings, failed expectations and unexpected violations to stderr. Returns whether the run failed.
-fn tell_what_went_wrong(input: &Input, place: &str, played: &Played) -> bool {
+fn report_failures(input: &InputFile, place: &str, played: &PlayedScenario) -> bool {
     let at = |line: Option<u32>| line.map_or_else(|| place.to_owned(), |line| format!("{}:{line}", input.name));
     for note in &played.notes {
-        output::tell(&format!("{}: note: {}.", at(note.line), note.text));
+        output::print_stderr(&format!("{}: note: {}.", at(note.line), note.text));
     }
     let mut failed = played.has_refused_line;
     for judged in &played.expectations {
         if let Some(failure) = &judged.failure {
             failed = true;
             let message = reveal_blanks(&format!("expectation “{}” {failure}", judged.text));
-            output::tell(&format!("{}: {message}.", at(Some(judged.line))));
+            output::print_stderr(&format!("{}: {message}.", at(Some(judged.line))));
         }
     }
     // One violation often causes others, so a scenario that expects one does not have to list them all.
-    if played.expectations.iter().any(|judged| judged.of_breach) {
+    if played.expectations.iter().any(|judged| judged.expects_violation) {
         return failed;
     }
     for end in &played.ends {
@@ -148,7 +150,10 @@ fn tell_what_went_wrong(input: &Input, place: &str, played: &Played) -> bool {
         if !broken.is_empty() {
             failed = true;
             let (words, are) = (broken.join(", "), if broken.len() == 1 { "is" } else { "are" });
-            output::tell(&format!("{}: {words} {are} broken at the end, and no line expects that.", at(end.line)));
+            output::print_stderr(&format!(
+                "{}: {words} {are} broken at the end, and no line expects that.",
+                at(end.line)
+            ));
         }
     }
     failed

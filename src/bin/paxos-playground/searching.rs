@@ -1,27 +1,27 @@
 //! Runs a search and reports its verdict, for both `spec` and `check`.
 
-use super::calling_off::{self, is_called_off};
+use super::calling_off::{self, is_cancelled};
 use super::memory;
-use super::output::{self, Failure, Outcome};
+use super::output::{self, CliError, CliOutcome};
 use super::report::counted;
 use super::verb::Verb;
 use lexopt::Parser;
-use paxos_playground::check::{Bound, Bounds, Claim, Coverage, Model, Search, Verdict, collision_chance};
+use paxos_playground::check::{Bound, Bounds, Claim, Coverage, Model, Search, SearchVerdict, collision_chance};
 use paxos_playground::i18n::omission::Wording;
 use paxos_playground::session::Omission;
 use serde::Serialize;
 use std::time::{Duration, Instant};
 
 /// The number of states to expand between checks of time and memory.
-const BUDGET: usize = 4_000;
+const STATES_PER_BATCH: usize = 4_000;
 /// The time between progress messages.
-pub const SILENCE: Duration = Duration::from_secs(2);
+pub const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
 /// The default for `--max-memory`.
 const MAX_MEGABYTES: usize = 8 << 10;
 
 /// The result of a search, as `--json` prints it.
 #[derive(Serialize)]
-pub struct Found {
+pub struct CliSearchReport {
     verdict: &'static str,
     property: Option<&'static str>,
     distinct: u64,
@@ -40,12 +40,12 @@ pub struct Found {
     cycle: Option<usize>,
     /// Features of the scenario that the search left out. Empty if the search found a schedule.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    not_searched: Vec<NotSearched>,
+    not_searched: Vec<OmissionReport>,
     #[serde(skip)]
     bound: Option<Bound>,
     /// Whether the user pressed Ctrl-C.
     #[serde(skip)]
-    called_off: bool,
+    cancelled: bool,
     /// The number of terminal states, and how many of those have nothing chosen.
     #[serde(skip)]
     ends: (u64, u64),
@@ -55,13 +55,13 @@ pub struct Found {
 }
 
 #[derive(Serialize)]
-struct NotSearched {
+struct OmissionReport {
     kind: &'static str,
     text: String,
 }
 
 /// A schedule formatted for output.
-pub struct Told {
+pub struct ScheduleText {
     /// One line per step.
     pub lines: Vec<String>,
     /// A scenario that replays the schedule.
@@ -69,12 +69,12 @@ pub struct Told {
 }
 
 /// Returns the bounds that apply without any `--max-*` option.
-pub fn no_bounds() -> Bounds {
+pub fn default_bounds() -> Bounds {
     Bounds { max_bytes: MAX_MEGABYTES << 20, ..Bounds::default() }
 }
 
 /// Parses the value of `--max-states`, `--max-depth` or `--max-memory` into `bounds`.
-pub fn bound(bounds: &mut Bounds, option: &str, verb: &Verb, arguments: &mut Parser) -> Result<(), Failure> {
+pub fn bound(bounds: &mut Bounds, option: &str, verb: &Verb, arguments: &mut Parser) -> Result<(), CliError> {
     match option {
         "--max-states" => bounds.max_states = verb.count(option, arguments)?,
         "--max-depth" => bounds.max_depth = verb.number(option, arguments)?,
@@ -84,61 +84,72 @@ pub fn bound(bounds: &mut Bounds, option: &str, verb: &Verb, arguments: &mut Par
 }
 
 /// Runs the search and reports progress on stderr. `describe` formats the schedule, if one is found.
-pub fn search<M: Model>(model: M, bounds: Bounds, describe: impl Fn(&M, &str, &[M::Step]) -> Told) -> Found {
+pub fn search<M: Model>(
+    model: M,
+    bounds: Bounds,
+    describe: impl Fn(&M, &str, &[M::Step]) -> ScheduleText,
+) -> CliSearchReport {
     let started = Instant::now();
     let mut search = Search::new(model, bounds);
     let mut last_progress = started;
     calling_off::listen();
-    let before = memory::taken();
-    while !search.advance(BUDGET) {
-        if is_called_off() {
+    let before = memory::resident_bytes();
+    while !search.advance(STATES_PER_BATCH) {
+        if is_cancelled() {
             search.stop();
         }
-        if memory::taken().saturating_sub(before) > bounds.max_bytes {
-            search.takes_all_it_may();
+        if memory::resident_bytes().saturating_sub(before) > bounds.max_bytes {
+            search.stop_at_memory_bound();
         }
-        if !memory::is_left() {
-            search.machine_is_full();
+        if !memory::has_headroom() {
+            search.stop_out_of_memory();
         }
-        if last_progress.elapsed() >= SILENCE {
+        if last_progress.elapsed() >= PROGRESS_INTERVAL {
             last_progress = Instant::now();
             let rate = search.covered().distinct as f64 / started.elapsed().as_secs_f64();
-            output::tell(&format!("{}; {rate:.0} states a second", covered(&search.covered(), search.frontier())));
+            output::print_stderr(&format!(
+                "{}; {rate:.0} states a second",
+                progress_text(&search.covered(), search.frontier())
+            ));
         }
     }
-    found(search, started.elapsed(), describe)
+    build_report(search, started.elapsed(), describe)
 }
 
 /// Builds the report of a finished search.
-fn found<M: Model>(mut search: Search<M>, elapsed: Duration, describe: impl Fn(&M, &str, &[M::Step]) -> Told) -> Found {
+fn build_report<M: Model>(
+    mut search: Search<M>,
+    elapsed: Duration,
+    describe: impl Fn(&M, &str, &[M::Step]) -> ScheduleText,
+) -> CliSearchReport {
     let Coverage { distinct, generated, depth, terminal, dead_ends, .. } = search.covered();
     let properties = search.model().properties().to_vec();
     let goal = properties.iter().position(|property| property.claim == Claim::Sometimes);
     let (mut bound, mut property, mut script) = (None, goal, None);
     let verdict = match search.verdict().cloned() {
-        Some(Verdict::Holds) => {
+        Some(SearchVerdict::Holds) => {
             script = goal.and_then(|goal| search.schedule_to(goal));
             "holds"
         }
-        Some(Verdict::HoldsWithin(within)) => {
+        Some(SearchVerdict::HoldsWithin(within)) => {
             bound = Some(within);
             // A goal that was not reached within the bounds may still be reachable.
             if goal.is_some() { "stopped" } else { "holds-within" }
         }
-        Some(Verdict::Unreachable { property: unreached }) => {
+        Some(SearchVerdict::Unreachable { property: unreached }) => {
             property = Some(unreached);
             "violated"
         }
-        Some(Verdict::Violated { property: broken, initial, script: schedule }) => {
+        Some(SearchVerdict::Violated { property: broken, initial, script: schedule }) => {
             (property, script) = (Some(broken), Some((initial, schedule)));
             "violated"
         }
-        Some(Verdict::OutOfMemory | Verdict::Stopped) | None => "stopped",
+        Some(SearchVerdict::OutOfMemory | SearchVerdict::Stopped) | None => "stopped",
     };
     let property = property.and_then(|index| properties.get(index)).map(|property| property.name);
     let script = script.map(|(_, steps)| steps);
     let described = script.as_ref().map(|steps| describe(search.model(), property.unwrap_or_default(), steps));
-    Found {
+    CliSearchReport {
         verdict,
         property,
         distinct,
@@ -151,21 +162,21 @@ fn found<M: Model>(mut search: Search<M>, elapsed: Duration, describe: impl Fn(&
         cycle: None,
         not_searched: Vec::new(),
         bound,
-        called_off: matches!(search.verdict(), Some(Verdict::Stopped)),
+        cancelled: matches!(search.verdict(), Some(SearchVerdict::Stopped)),
         ends: (terminal, dead_ends),
         remarks: String::new(),
     }
 }
 
-fn covered(covered: &Coverage, frontier: usize) -> String {
+fn progress_text(covered: &Coverage, frontier: usize) -> String {
     let Coverage { distinct, depth, bytes, .. } = covered;
     format!("{distinct} states, {depth} steps deep, {frontier} still to be expanded, {} MB", bytes >> 20)
 }
 
-impl Found {
+impl CliSearchReport {
     /// Reports a livelock: the last `cycle` steps can repeat forever without a decision.
-    pub fn never_decides(described: Told, cycle: usize, rounds_later: u32, elapsed: Duration) -> Self {
-        let Told { lines: script, scenario } = described;
+    pub fn never_decides(described: ScheduleText, cycle: usize, rounds_later: u32, elapsed: Duration) -> Self {
+        let ScheduleText { lines: script, scenario } = described;
         let states = script.len() as u64 + 1;
         Self {
             verdict: "violated",
@@ -180,7 +191,7 @@ impl Found {
             cycle: Some(cycle),
             not_searched: Vec::new(),
             bound: None,
-            called_off: false,
+            cancelled: false,
             ends: (0, 0),
             remarks: format!(
                 "The last {cycle} steps lead to the same state in ballots {rounds_later} rounds later, and so on for ever.\n"
@@ -189,12 +200,12 @@ impl Found {
     }
 
     /// Appends a remark to the text output.
-    pub fn remarking(self, remark: &str) -> Self {
+    pub fn with_remark(self, remark: &str) -> Self {
         Self { remarks: self.remarks + remark, ..self }
     }
 
     /// Records the features that the search left out. A schedule that was found is valid regardless of them.
-    pub fn qualified(mut self, wording: Wording, omissions: impl FnOnce() -> Vec<Omission>) -> Self {
+    pub fn with_omissions(mut self, wording: Wording, omissions: impl FnOnce() -> Vec<Omission>) -> Self {
         // Finding omissions replays the run. Skip that if the search was cancelled or ran out of memory.
         if self.script.is_some() || (self.verdict == "stopped" && self.bound.is_none()) {
             return self;
@@ -203,29 +214,29 @@ impl Found {
             if self.verdict == "holds" && omission.refutes() {
                 self.verdict = "holds-within";
             }
-            self.not_searched.push(NotSearched { kind: omission.word(), text: wording.text(&omission) });
+            self.not_searched.push(OmissionReport { kind: omission.word(), text: wording.text(&omission) });
         }
         self
     }
 
-    pub fn print(&self, json: bool) -> Result<Outcome, Failure> {
+    pub fn print(&self, json: bool) -> Result<CliOutcome, CliError> {
         match json {
             true => output::print_object(self)?,
-            false => output::print(&self.for_people())?,
+            false => output::print(&self.to_text())?,
         };
         Ok(self.outcome())
     }
 
-    pub fn outcome(&self) -> Outcome {
+    pub fn outcome(&self) -> CliOutcome {
         match self.verdict {
-            "violated" => Outcome::Refuted,
-            _ if self.called_off => Outcome::CalledOff,
-            _ => Outcome::Fine,
+            "violated" => CliOutcome::Refuted,
+            _ if self.cancelled => Outcome::Cancelled,
+            _ => Outcome::Success,
         }
     }
 
     /// Formats the report as text.
-    pub fn for_people(&self) -> String {
+    pub fn to_text(&self) -> String {
         let property = self.property.unwrap_or_default();
         let after = |script: &[String]| {
             let steps = (1..).zip(script).map(|(number, step)| format!("{number:>4}  {step}\n")).collect::<String>();
@@ -233,7 +244,7 @@ impl Found {
         };
         if let (Some(_), Some(script)) = (self.cycle, &self.script) {
             let steps = (1..).zip(script).map(|(number, step)| format!("{number:>4}  {step}\n")).collect::<String>();
-            return format!("{property} is violated, by this schedule:\n{steps}{}{}", self.remarks, self.played());
+            return format!("{property} is violated, by this schedule:\n{steps}{}{}", self.remarks, self.replay_text());
         }
         let verdict = match (self.verdict, &self.script) {
             ("violated", Some(script)) => format!("{property} is violated, {}", after(script)),
@@ -244,12 +255,12 @@ impl Found {
                 format!("{}; not searched: {}.\n", self.nothing_found(), texts.join("; "))
             }
         };
-        verdict + &self.seen() + &self.remarks + &self.played()
+        verdict + &self.coverage_text() + &self.remarks + &self.replay_text()
     }
 
     /// The verdict of a search that found no schedule, without its full stop.
     fn nothing_found(&self) -> String {
-        let (property, within) = (self.property.unwrap_or_default(), self.within());
+        let (property, within) = (self.property.unwrap_or_default(), self.bound_text());
         let is_complete = self.not_searched.is_empty();
         match (self.verdict, self.bound) {
             ("violated", _) if is_complete => {
@@ -260,16 +271,16 @@ impl Found {
             ("holds" | "holds-within", None) => "Found nothing within these bounds".to_owned(),
             ("holds-within", _) => format!("Found nothing within {within}; the rest was not seen"),
             (_, Some(_)) => format!("{property}: it was not reached within {within}; the rest was not seen"),
-            _ if self.called_off => "Called off: nothing was found until then; the rest was not seen".to_owned(),
+            _ if self.cancelled => "Called off: nothing was found until then; the rest was not seen".to_owned(),
             _ => "Stopped: there was no more memory, and nothing was found until then".to_owned(),
         }
     }
 
-    fn played(&self) -> String {
+    fn replay_text(&self) -> String {
         self.scenario.as_ref().map_or_else(String::new, |text| format!("\nTo be played:\n\n{text}"))
     }
 
-    fn within(&self) -> String {
+    fn bound_text(&self) -> String {
         match self.bound {
             Some(Bound::States(states)) => counted(states as usize, "state"),
             Some(Bound::Depth(steps)) => counted(steps as usize, "step"),
@@ -278,8 +289,8 @@ impl Found {
         }
     }
 
-    fn seen(&self) -> String {
-        let Found { distinct, generated, depth, seconds, ends: (terminal, dead_ends), .. } = self;
+    fn coverage_text(&self) -> String {
+        let CliSearchReport { distinct, generated, depth, seconds, ends: (terminal, dead_ends), .. } = self;
         format!(
             "{distinct} different states seen (come to {generated} times), {} steps deep, in {seconds:.2} s; two of them may have been taken for one with \
              a chance of at most {:.0e}\nFrom {terminal} of them no step leads on; in {dead_ends} of these nothing is chosen.\n",

@@ -1,12 +1,14 @@
 //! `spec paxos` searches Lamport's specification, so that the checker can be compared with TLC.
 
-use super::output::{Failure, Outcome};
-use super::searching::{Told, bound, no_bounds, search};
+use super::output::{CliError, CliOutcome};
+use super::searching::{ScheduleText, bound, default_bounds, search};
 use super::verb::Verb;
 use lexopt::Arg::{Long, Short, Value};
 use lexopt::Parser;
 use paxos_playground::check::Bounds;
-use paxos_playground::check::spec::paxos::{Constants, ConstantsError, MAX_ACCEPTORS, Mutation, Paxos, Question};
+use paxos_playground::check::spec::paxos::{
+    Constants, ConstantsError, MAX_ACCEPTORS, Paxos, SpecMistake, SpecQuestion,
+};
 use paxos_playground::protocol::Quorums;
 use paxos_playground::scenario::closest;
 
@@ -60,22 +62,22 @@ seen (a second Ctrl-C ends it at once).
 ";
 
 #[derive(Default)]
-struct Asked {
+struct SpecArgs {
     acceptors: Option<u8>,
     values: Option<u8>,
     ballots: Option<u8>,
     quorum: Option<u8>,
     phase1: Option<u8>,
     phase2: Option<u8>,
-    mutation: Option<Mutation>,
-    question: Question,
+    mutation: Option<SpecMistake>,
+    question: SpecQuestion,
     symmetry: bool,
     bounds: Bounds,
     json: bool,
 }
 
-fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
-    let mut asked = Asked { bounds: no_bounds(), ..Asked::default() };
+fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
+    let mut asked = SpecArgs { bounds: default_bounds(), ..SpecArgs::default() };
     let mut named = false;
     while let Some(argument) = VERB.next(arguments)? {
         match argument {
@@ -95,15 +97,15 @@ fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
     if !named {
         return Err(VERB.missing("The specification (paxos)"));
     }
-    let found = search(asked.model()?, asked.bounds, |_, _, steps: &[_]| Told {
+    let found = search(asked.model()?, asked.bounds, |_, _, steps: &[_]| ScheduleText {
         lines: steps.iter().map(ToString::to_string).collect(),
         scenario: None,
     });
     found.print(asked.json)
 }
 
-impl Asked {
-    fn read(&mut self, option: &str, arguments: &mut Parser) -> Result<(), Failure> {
+impl SpecArgs {
+    fn read(&mut self, option: &str, arguments: &mut Parser) -> Result<(), CliError> {
         match option {
             "--acceptors" => self.acceptors = Some(VERB.number(option, arguments)?),
             "--values" => self.values = Some(VERB.number(option, arguments)?),
@@ -120,7 +122,7 @@ impl Asked {
         Ok(())
     }
 
-    fn model(&self) -> Result<Paxos, Failure> {
+    fn model(&self) -> Result<Paxos, CliError> {
         let given = |number: Option<u8>, option: &str| number.ok_or_else(|| VERB.missing(option));
         let acceptors = given(self.acceptors, "--acceptors N")?;
         let quorums = match (self.quorum, self.phase1, self.phase2) {
@@ -153,9 +155,9 @@ fn refusal(error: ConstantsError) -> String {
     }
 }
 
-fn mutation(name: &str) -> Result<Mutation, Failure> {
-    Mutation::from_name(name).ok_or_else(|| {
-        let names = Mutation::ALL.map(Mutation::name);
+fn mutation(name: &str) -> Result<SpecMistake, CliError> {
+    SpecMistake::from_name(name).ok_or_else(|| {
+        let names = SpecMistake::ALL.map(SpecMistake::name);
         VERB.failure(&match closest(name, &names) {
             Some(meant) => format!("there is no mutation “{name}”. Did you mean “{meant}”?"),
             None => format!("there is no mutation “{name}”. There are: {}.", names.join(", ")),
@@ -163,9 +165,9 @@ fn mutation(name: &str) -> Result<Mutation, Failure> {
     })
 }
 
-fn question(name: &str) -> Result<Question, Failure> {
-    Question::ALL.into_iter().find(|question| question.name() == name).ok_or_else(|| {
-        let names = Question::ALL.map(Question::name).join(", ");
+fn question(name: &str) -> Result<SpecQuestion, CliError> {
+    SpecQuestion::ALL.into_iter().find(|question| question.name() == name).ok_or_else(|| {
+        let names = SpecQuestion::ALL.map(SpecQuestion::name).join(", ");
         VERB.failure(&format!("there is no property “{name}”. There are: {names}."))
     })
 }

@@ -1,7 +1,7 @@
 //! `text LINK` prints the scenario that a link encodes.
 
 use super::input;
-use super::output::{self, Failure, Outcome};
+use super::output::{self, CliError, CliOutcome};
 use super::verb::Verb;
 use lexopt::Arg::{Long, Short, Value};
 use lexopt::Parser;
@@ -22,7 +22,7 @@ LINK is a whole address, what stands in it from the # on (in quotes: to a shell,
 - is what comes on stdin, for links that are too long for a command line.
 ";
 
-fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
+fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
     let (mut link, mut all_branches) = (None, false);
     while let Some(argument) = VERB.next(arguments)? {
         match argument {
@@ -37,7 +37,7 @@ fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
     let opened = Session::open(&link).map_err(|error| VERB.failure(&error.to_string()))?;
     let printed = output::print(&opened.session.text(all_branches))?;
     if !opened.faithful {
-        output::tell(
+        output::print_stderr(
             "note: the link was made by a version that plays differently: the text plays otherwise than it did there.",
         );
     }

@@ -1,6 +1,6 @@
 //! The description of a subcommand, and shared argument parsing.
 
-use super::output::{self, Failure, Outcome};
+use super::output::{self, CliError, CliOutcome};
 use lexopt::{Arg, Parser};
 use paxos_playground::scenario::closest;
 use std::str::FromStr;
@@ -17,16 +17,16 @@ pub struct Verb {
     /// The long options, including their dashes.
     pub options: &'static [&'static str],
     /// Runs the subcommand with the arguments after its name.
-    pub main: fn(&mut Parser) -> Result<Outcome, Failure>,
+    pub main: fn(&mut Parser) -> Result<CliOutcome, CliError>,
 }
 
 impl Verb {
-    pub fn print_help(&self) -> Result<Outcome, Failure> {
+    pub fn print_help(&self) -> Result<CliOutcome, CliError> {
         self.print_help_with("")
     }
 
     /// Prints the help followed by `more`, which is text computed at run time.
-    pub fn print_help_with(&self, more: &str) -> Result<Outcome, Failure> {
+    pub fn print_help_with(&self, more: &str) -> Result<CliOutcome, CliError> {
         output::print(&format!(
             "{}\n\nUsage: paxos-playground {}\n\n{}{more}",
             self.summary,
@@ -35,12 +35,12 @@ impl Verb {
         ))
     }
 
-    pub fn next<'a>(&self, arguments: &'a mut Parser) -> Result<Option<Arg<'a>>, Failure> {
+    pub fn next<'a>(&self, arguments: &'a mut Parser) -> Result<Option<Arg<'a>>, CliError> {
         arguments.next().map_err(|error| self.failure(&format!("{error}. {}", self.see_help())))
     }
 
     /// Returns the error for an unknown option or an extra argument.
-    pub fn unexpected(&self, argument: &Arg<'_>) -> Failure {
+    pub fn unexpected(&self, argument: &Arg<'_>) -> CliError {
         match argument {
             Arg::Value(value) => {
                 let value = value.to_string_lossy();
@@ -51,24 +51,24 @@ impl Verb {
     }
 
     /// Returns the error for a missing argument.
-    pub fn missing(&self, what: &str) -> Failure {
+    pub fn missing(&self, what: &str) -> CliError {
         self.failure(&format!("{what} is missing. {}", self.see_help()))
     }
 
     /// Reads an option's value.
-    pub fn text(&self, option: &str, arguments: &mut Parser) -> Result<String, Failure> {
+    pub fn text(&self, option: &str, arguments: &mut Parser) -> Result<String, CliError> {
         let value = arguments.value().map_err(|_| self.missing(&format!("The value of {option}")))?;
         value.into_string().map_err(|_| self.failure(&format!("the value of {option} is no UTF-8.")))
     }
 
     /// Reads an option's value as a number.
-    pub fn number<T: FromStr>(&self, option: &str, arguments: &mut Parser) -> Result<T, Failure> {
+    pub fn number<T: FromStr>(&self, option: &str, arguments: &mut Parser) -> Result<T, CliError> {
         let text = self.text(option, arguments)?;
         text.parse().map_err(|_| self.failure(&format!("{option} is a whole number, and not so large, not “{text}”.")))
     }
 
     /// Reads an option's value as a number of at least 1.
-    pub fn count<T: FromStr + Default + PartialEq>(&self, option: &str, arguments: &mut Parser) -> Result<T, Failure> {
+    pub fn count<T: FromStr + Default + PartialEq>(&self, option: &str, arguments: &mut Parser) -> Result<T, CliError> {
         match self.number(option, arguments)? {
             none if none == T::default() => Err(self.failure(&format!("{option} is 1 at least, not 0."))),
             count => Ok(count),
@@ -76,8 +76,8 @@ impl Verb {
     }
 
     /// Returns an error prefixed with the subcommand's name.
-    pub fn failure(&self, message: &str) -> Failure {
-        Failure(format!("paxos-playground {}: {message}", self.name))
+    pub fn failure(&self, message: &str) -> CliError {
+        CliError(format!("paxos-playground {}: {message}", self.name))
     }
 
     fn see_help(&self) -> String {

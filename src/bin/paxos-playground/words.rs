@@ -3,14 +3,14 @@
 use super::report::counted;
 use paxos_playground::check::Question;
 use paxos_playground::protocol::synod::Phase;
-use paxos_playground::protocol::zab::Stage;
+use paxos_playground::protocol::zab::LeaderPhase;
 use paxos_playground::protocol::{Ballot, NodeId, Slot, Value, Vote};
 use paxos_playground::scenario::{Bilingual, Expectation, quoted};
 use paxos_playground::session::{ChosenView, NodeView, RoleView, ServerView, Session, View};
-use paxos_playground::world::{Breach, CastVote, Property};
+use paxos_playground::world::{CastVote, Property, Violation};
 
 /// Describes a client's last answer and its recent events.
-fn told(client: NodeId, run: &Session, position: usize) -> String {
+fn client_answers(client: NodeId, run: &Session, position: usize) -> String {
     const MOST_EVENTS: usize = 5;
     let answer = match run.history().last_told(client, position) {
         None => format!("{client} has no answer"),
@@ -23,10 +23,10 @@ fn told(client: NodeId, run: &Session, position: usize) -> String {
 }
 
 /// Describes the actual state after `position` events, for the message about a failed expectation.
-pub fn found(expectation: &Expectation, run: &Session, position: usize) -> String {
-    match (expectation, run.beside()) {
+pub fn actual(expectation: &Expectation, run: &Session, position: usize) -> String {
+    match (expectation, run.comparison()) {
         (Expectation::Beside(of_beside), Some(beside)) => found(of_beside, beside, position),
-        (Expectation::Told(client, _), _) => told(*client, run, position),
+        (Expectation::Told(client, _), _) => client_answers(*client, run, position),
         (Expectation::ToldTimes(client, text, _), _) => {
             format!("{client} was told that {}", counted(run.history().times_told(*client, text, position), "time"))
         }
@@ -34,11 +34,11 @@ pub fn found(expectation: &Expectation, run: &Session, position: usize) -> Strin
             Some((answered, taken)) => format!("{client} has answers to {answered} of {taken} commands"),
             None => format!("{client} is down"),
         },
-        (of_state, _) => found_in(of_state, &run.view_at(position)),
+        (of_state, _) => actual_in_view(of_state, &run.view_at(position)),
     }
 }
 
-fn found_in(expectation: &Expectation, view: &View) -> String {
+fn actual_in_view(expectation: &Expectation, view: &View) -> String {
     let node = |id: &NodeId| view.nodes.iter().find(|node| node.id == *id);
     match expectation {
         Expectation::Chosen(_) | Expectation::NothingChosen => chosen(view),
@@ -131,35 +131,35 @@ pub fn property(asked: Property, view: &View) -> String {
     }
 }
 
-fn breach(breach: &Breach) -> String {
+fn breach(breach: &Violation) -> String {
     match breach {
-        Breach::TwoChosen(one, other) => {
+        Violation::TwoChosen(one, other) => {
             format!("{}, and {}", by_voters(&one.vote, &one.voters), by_voters(&other.vote, &other.voters))
         }
-        Breach::NeverAsked(chosen) => {
+        Violation::NeverAsked(chosen) => {
             format!("{}, and no client asked for it", by_voters(&chosen.vote, &chosen.voters))
         }
-        Breach::TwoValues(one, other) => format!("{}, and {}", cast(one), cast(other)),
-        Breach::Unsafe { vote, below, others, .. } => {
+        Violation::TwoValues(one, other) => format!("{}, and {}", cast(one), cast(other)),
+        Violation::Unsafe { vote, below, others, .. } => {
             let others: Vec<String> = others.iter().map(cast).collect();
             let because = if others.is_empty() { String::new() } else { format!(": {}", others.join(", ")) };
             format!("{}, while in {below} another value is chosen or still could be{because}", cast(vote))
         }
-        Breach::Order(disorder) => disorder.to_string(),
-        Breach::Promise(broken) => broken.to_string(),
-        Breach::NotChosen { learned, votes } => {
+        Violation::Order(disorder) => disorder.to_string(),
+        Violation::Promise(broken) => broken.to_string(),
+        Violation::NotChosen { learned, votes } => {
             let votes: Vec<String> = votes.iter().map(cast).collect();
             let because = if votes.is_empty() { "nobody voted for it".to_owned() } else { votes.join(", ") };
             format!("{} has learned {}, which is not chosen: {because}", learned.node, value(&learned.value))
         }
-        Breach::Stale { read, told } => {
+        Violation::Stale { read, told } => {
             let (server, read_by, place) = (read.server, value(&read.value), read.place);
             format!(
                 "{server} has answered {read_by} from the first {place} slots, when a client had been told of slot {}",
                 told - 1
             )
         }
-        Breach::TwoStates { place, servers: [one, other] } => {
+        Violation::TwoStates { place, servers: [one, other] } => {
             let entries = if *place == 0 { "entry".to_owned() } else { format!("{} entries", place + 1) };
             match one == other {
                 true => format!(
@@ -170,7 +170,7 @@ fn breach(breach: &Breach) -> String {
                 }
             }
         }
-        Breach::Skipped(done) => {
+        Violation::Skipped(done) => {
             let (server, entry) = (done.server, value(&done.transaction.value));
             format!("{server} has done {entry} in slot {} without what stands in the slot below", done.place)
         }
@@ -195,7 +195,7 @@ fn leads(node: &NodeView) -> String {
     if let Some(server) = &node.server {
         let ballot = match &server.role {
             Some(RoleView::Leader(ballot, _)) => Some(ballot.to_string()),
-            Some(RoleView::Leading(leading)) if leading.stage == Stage::Broadcast => {
+            Some(RoleView::Leading(leading)) if leading.stage == LeaderPhase::Broadcast => {
                 leading.ballot.map(|ballot| ballot.to_string())
             }
             _ => None,
@@ -226,7 +226,7 @@ fn or_nothing(what: Option<String>) -> String {
 }
 
 /// Returns a closing caption for a counterexample whose violation is not visible in any single state.
-pub fn beyond_states(question: &Question) -> Option<Bilingual> {
+pub fn closing_caption(question: &Question) -> Option<Bilingual> {
     let said = |en: &str, zh: &str| Some(Bilingual { en: Some(en.to_owned()), zh: Some(zh.to_owned()) });
     match question {
         Question::Holds(_) | Question::CanChoose(_) => None,
@@ -245,7 +245,7 @@ pub fn beyond_states(question: &Question) -> Option<Bilingual> {
 mod tests {
     use super::*;
     use paxos_playground::protocol::synod::ONLY_SLOT;
-    use paxos_playground::world::{Chosen, Learned};
+    use paxos_playground::world::{Chosen, LearnedValue};
 
     /// Builds the violations directly, because a correct run never reaches them.
     #[test]
@@ -258,16 +258,16 @@ mod tests {
         let cast = |acceptor, value| CastVote { slot: ONLY_SLOT, vote: vote(value), acceptor: node(acceptor) };
         let chosen = Chosen { slot: ONLY_SLOT, vote: vote("blue"), voters: vec![node(1), node(2)] };
         for (proof, expected) in [
-            (Breach::NeverAsked(chosen), "\"blue\" is chosen in 1.n1 by n1 n2, and no client asked for it"),
+            (Violation::NeverAsked(chosen), "\"blue\" is chosen in 1.n1 by n1 n2, and no client asked for it"),
             (
-                Breach::NotChosen {
-                    learned: Learned { slot: ONLY_SLOT, value: vote("blue").value, node: node(3) },
+                Violation::NotChosen {
+                    learned: LearnedValue { slot: ONLY_SLOT, value: vote("blue").value, node: node(3) },
                     votes: vec![cast(1, "blue")],
                 },
                 "n3 has learned \"blue\", which is not chosen: n1 voted for \"blue\" in 1.n1",
             ),
             (
-                Breach::TwoValues(cast(1, "blue"), cast(2, "green")),
+                Violation::TwoValues(cast(1, "blue"), cast(2, "green")),
                 "n1 voted for \"blue\" in 1.n1, and n2 voted for \"green\" in 1.n1",
             ),
         ] {

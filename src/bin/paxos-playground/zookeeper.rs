@@ -1,12 +1,12 @@
 //! `zookeeper FILE.jsonl` replays sessions recorded from a real ZooKeeper and compares the answers.
 
 use super::input;
-use super::output::{self, Failure, Outcome};
+use super::output::{self, CliError, CliOutcome};
 use super::verb::Verb;
 use lexopt::Arg::{Long, Short, Value};
 use lexopt::Parser;
 use paxos_playground::tree;
-use paxos_playground::zookeeper::{Ensemble, Printed};
+use paxos_playground::zookeeper::{ConsoleOutput, Ensemble};
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -36,15 +36,15 @@ Of each case that differs the first difference is printed. The exit status is 1 
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Case {
+struct RecordedCase {
     name: String,
-    steps: Vec<Step>,
+    steps: Vec<RecordedStep>,
 }
 
 /// A recorded step. Missing fields are not compared, except that missing `events` means no events.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Step {
+struct RecordedStep {
     client: String,
     #[serde(rename = "do")]
     line: String,
@@ -55,7 +55,7 @@ struct Step {
     zxid_delta: Option<u64>,
 }
 
-fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
+fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
     let mut file = None;
     while let Some(argument) = VERB.next(arguments)? {
         match argument {
@@ -74,21 +74,21 @@ fn main(arguments: &mut Parser) -> Result<Outcome, Failure> {
         }
     }
     output::print(&format!("{printed}{alike} of {} cases alike\n", cases.len()))?;
-    Ok(if alike == cases.len() { Outcome::Fine } else { Outcome::Refuted })
+    Ok(if alike == cases.len() { Outcome::Success } else { CliOutcome::Refuted })
 }
 
-fn read(name: &str, text: &str) -> Result<Vec<Case>, Failure> {
+fn read(name: &str, text: &str) -> Result<Vec<RecordedCase>, CliError> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
-    let cases: Result<Vec<Case>, _> = match text.trim_start().starts_with('[') {
+    let cases: Result<Vec<RecordedCase>, _> = match text.trim_start().starts_with('[') {
         true => serde_json::from_str(text),
         false => serde_json::Deserializer::from_str(text).into_iter().collect(),
     };
-    let cases = cases.map_err(|error| Failure(format!("{name}:{}: this is no case: {error}", error.line())))?;
-    if cases.is_empty() { Err(Failure(format!("{name}: there is no case in it."))) } else { Ok(cases) }
+    let cases = cases.map_err(|error| CliError(format!("{name}:{}: this is no case: {error}", error.line())))?;
+    if cases.is_empty() { Err(CliError(format!("{name}: there is no case in it."))) } else { Ok(cases) }
 }
 
 /// Describes the first step at which the model differs from the recording.
-fn first_difference(case: &Case) -> Option<String> {
+fn first_difference(case: &RecordedCase) -> Option<String> {
     let clients: BTreeSet<&str> = case.steps.iter().map(|step| step.client.as_str()).collect();
     let clients: Vec<&str> = clients.into_iter().collect();
     let mut ensemble = Ensemble::new(clients.len());
@@ -99,7 +99,7 @@ fn first_difference(case: &Case) -> Option<String> {
             Err(left_out) => Some(left_out),
             Ok(printed) => {
                 let used = ensemble.last() - before;
-                let told = told(&mut ensemble, &clients, &step.line);
+                let told = take_events(&mut ensemble, &clients, &step.line);
                 compare(step, &printed, &told, used, |session| {
                     ensemble.client_of(session).map_or("0x0", |index| clients[index])
                 })
@@ -110,24 +110,24 @@ fn first_difference(case: &Case) -> Option<String> {
 }
 
 /// Runs a zkCli command, or applies `@cut`, `@back` or `@expire` to the client's connection.
-fn play(ensemble: &mut Ensemble, index: usize, line: &str) -> Result<Printed, String> {
+fn play(ensemble: &mut Ensemble, index: usize, line: &str) -> Result<ConsoleOutput, String> {
     let happened = match line.trim() {
         "@cut" => ensemble.cut(index),
-        "@back" => ensemble.come_back(index),
+        "@back" => ensemble.reconnect(index),
         "@expire" => ensemble.expire(index),
         _ => {
             let left_out = |name: String| format!("“{name}” is a command of zkCli that is left out here");
             return ensemble.type_line(index, line).map_err(left_out);
         }
     };
-    if happened { Ok(Printed::default()) } else { Err("its connection is in no state for that".to_owned()) }
+    if happened { Ok(ConsoleOutput::default()) } else { Err("its connection is in no state for that".to_owned()) }
 }
 
 /// Takes the events that clients received, grouped by client. Sorts consecutive znode events after commands for which a
 /// real server's order is arbitrary.
-fn told(ensemble: &mut Ensemble, clients: &[&str], line: &str) -> Vec<String> {
+fn take_events(ensemble: &mut Ensemble, clients: &[&str], line: &str) -> Vec<String> {
     const BY_CHANCE: [&str; 6] = ["close", "connect", "@expire", "@back", "removewatches", "deleteall"];
-    let mut told = ensemble.take_told();
+    let mut told = ensemble.take_notifications();
     told.sort_by_key(|(index, _)| *index);
     let is_by_chance = line.split_whitespace().next().is_some_and(|word| BY_CHANCE.contains(&word));
     let mut told: Vec<String> = told.into_iter().map(|(index, event)| format!("{} {event}", clients[index])).collect();
@@ -141,8 +141,8 @@ fn told(ensemble: &mut Ensemble, clients: &[&str], line: &str) -> Vec<String> {
 }
 
 fn compare<'a>(
-    step: &Step,
-    printed: &Printed,
+    step: &RecordedStep,
+    printed: &ConsoleOutput,
     told: &[String],
     used: u64,
     owner: impl Fn(u64) -> &'a str,

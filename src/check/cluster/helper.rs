@@ -20,17 +20,17 @@ const MAX_BALLOTS: u32 = 4;
 
 /// The probe's tables and cached results.
 #[derive(Clone, Debug)]
-pub(super) struct Helper<P: Protocol> {
+pub(super) struct LivenessProbe<P: Protocol> {
     tables: Tables<P>,
     /// Maps the search's host state ids to the probe's.
-    known_as: Vec<u32>,
+    host_ids: Vec<u32>,
     /// The results, keyed by the combined hash of the host states.
     answers: HashTable<(u64, bool)>,
 }
 
-impl<P: Protocol> Helper<P> {
+impl<P: Protocol> LivenessProbe<P> {
     pub fn new(node_count: u8) -> Self {
-        Self { tables: Tables::new(node_count), known_as: Vec::new(), answers: HashTable::new() }
+        Self { tables: Tables::new(node_count), host_ids: Vec::new(), answers: HashTable::new() }
     }
 
     /// Whether any node with a request can lead these hosts to a decision.
@@ -41,17 +41,17 @@ impl<P: Protocol> Helper<P> {
         places: &[u32],
         tables: &Tables<P>,
     ) -> bool {
-        let sum = mix(places.iter().fold(0, |sum, place| sum.wrapping_add(tables.places.hash(*place))));
+        let sum = mix(places.iter().fold(0, |sum, place| sum.wrapping_add(tables.hosts.hash(*place))));
         if let Some((_, answer)) = self.answers.find(sum, |(known, _)| *known == sum) {
             return *answer;
         }
-        for number in self.known_as.len()..tables.places.len() {
-            let place = self.tables.places.number(tables.places.thing(number as u32).clone());
-            self.known_as.push(place);
+        for number in self.host_ids.len()..tables.hosts.len() {
+            let place = self.tables.hosts.intern(tables.hosts.get(number as u32).clone());
+            self.host_ids.push(place);
         }
-        let mut places: Vec<u32> = places.iter().map(|place| self.known_as[*place as usize]).collect();
+        let mut places: Vec<u32> = places.iter().map(|place| self.host_ids[*place as usize]).collect();
         for (at, node) in NodeId::all(P::node_count(config)).enumerate() {
-            if self.tables.places.thing(places[at]).1.running.is_none() {
+            if self.tables.hosts.get(places[at]).1.running.is_none() {
                 self.take(config, &mut places, Action::Restart(node), &mut Vec::new());
             }
         }
@@ -69,7 +69,7 @@ impl<P: Protocol> Helper<P> {
     ) -> bool {
         (0..MAX_BALLOTS).any(|_| {
             let running =
-                self.tables.places.thing(places[usize::from(self.tables.place_of(*leader))]).1.running.as_ref();
+                self.tables.hosts.get(places[usize::from(self.tables.host_index(*leader))]).1.running.as_ref();
             let timer = running.and_then(|running| running.timers.first().copied());
             let begin =
                 timer.map_or_else(|| Action::Request(*leader, request.clone()), |timer| Action::Fire(*leader, timer));
@@ -88,26 +88,26 @@ impl<P: Protocol> Helper<P> {
             }
             for message in sent {
                 let kind = {
-                    let Envelope { from, to, message } = self.tables.messages.thing(message);
+                    let Envelope { from, to, message } = self.tables.messages.get(message);
                     P::label(*from, *to, message).kind
                 };
                 if kind == Kind::Refuse { refusals.push_back(message) } else { waiting.push_back(message) }
             }
             let message = waiting.pop_front().or_else(|| refusals.pop_front());
-            next = message.map(|message| Action::Deliver(self.tables.messages.thing(message).clone()));
+            next = message.map(|message| Action::Deliver(self.tables.messages.get(message).clone()));
         }
         false
     }
 
     /// Applies one action and appends its messages to `sent`. Returns whether the node learned a value.
     fn take(&mut self, config: &P::Config, places: &mut [u32], action: Action<P>, sent: &mut Vec<u32>) -> bool {
-        let at = usize::from(self.tables.place_of(action.node()));
-        let action = self.tables.actions.number(action);
+        let at = usize::from(self.tables.host_index(action.node()));
+        let action = self.tables.actions.intern(action);
         let local = self.tables.local(config, (places[at], action, 0));
         let local = self.tables.get(local);
-        places[at] = local.place;
+        places[at] = local.host;
         sent.extend_from_slice(&local.sent);
-        local.heard.iter().any(|effect| matches!(effect, Effect::Decide { .. }))
+        local.ledger_effects.iter().any(|effect| matches!(effect, Effect::Decide { .. }))
     }
 
     /// Returns the approximate memory use in bytes.

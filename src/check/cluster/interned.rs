@@ -6,20 +6,20 @@ use std::hash::Hash;
 
 /// Distinct values, numbered in insertion order.
 #[derive(Clone, Debug)]
-pub(super) struct Interned<T> {
+pub(super) struct Interner<T> {
     values: Vec<(u64, T)>,
     numbers: HashTable<u32>,
 }
 
-impl<T> Default for Interned<T> {
+impl<T> Default for Interner<T> {
     fn default() -> Self {
         Self { values: Vec::new(), numbers: HashTable::new() }
     }
 }
 
-impl<T: Eq + Hash> Interned<T> {
+impl<T: Eq + Hash> Interner<T> {
     /// Returns the value's id, inserting the value if it is new.
-    pub fn number(&mut self, value: T) -> u32 {
+    pub fn intern(&mut self, value: T) -> u32 {
         let sum = hash(&value);
         let values = &self.values;
         let same = |number: &u32| values[*number as usize].1 == value;
@@ -33,7 +33,7 @@ impl<T: Eq + Hash> Interned<T> {
     }
 
     /// Returns the value with this id.
-    pub fn thing(&self, number: u32) -> &T {
+    pub fn get(&self, number: u32) -> &T {
         &self.values[number as usize].1
     }
 

@@ -1,6 +1,6 @@
 //! Cached property checks. Each ledger and each transition between ledgers is checked only once.
 
-use super::interned::Interned;
+use super::interned::Interner;
 use super::{Question, mix};
 use crate::protocol::Quorums;
 use crate::world::{Ledger, chosen, misvote};
@@ -11,27 +11,27 @@ pub const MAX_QUESTIONS: usize = 32;
 
 /// The questions and their cached results.
 #[derive(Clone, Debug)]
-pub(super) struct Judge {
+pub(super) struct PropertyCache {
     questions: Vec<Question>,
     of_nodes: bool,
     of_learning: bool,
     quorums: Quorums,
     node_count: u8,
-    ledgers: Vec<Judged>,
+    ledgers: Vec<LedgerResults>,
     /// Whether each transition between two ledgers refines Voting.
     steps: HashTable<((u32, u32), bool)>,
 }
 
 /// The results for one ledger.
 #[derive(Clone, Copy, Debug)]
-struct Judged {
+struct LedgerResults {
     /// The bit set of questions that the ledger does not satisfy.
     unmet: u32,
     /// Whether any value is chosen or delivered.
     decided: bool,
 }
 
-impl Judge {
+impl PropertyCache {
     pub fn new(questions: Vec<Question>, quorums: Quorums, node_count: u8) -> Self {
         let questions: Vec<_> = questions.into_iter().take(MAX_QUESTIONS).collect();
         let of_nodes = questions.contains(&Question::CanDecide);
@@ -41,7 +41,7 @@ impl Judge {
     }
 
     /// Replaces the questions and clears the cache.
-    pub fn asking(self, questions: Vec<Question>) -> Self {
+    pub fn with_questions(self, questions: Vec<Question>) -> Self {
         Self::new(questions, self.quorums, self.node_count)
     }
 
@@ -50,34 +50,34 @@ impl Judge {
     }
 
     /// Whether any question depends on node state as well as the ledger.
-    pub fn asks_of_nodes(&self) -> bool {
+    pub fn depends_on_nodes(&self) -> bool {
         self.of_nodes
     }
 
     /// Whether any question depends on learned values.
-    pub fn asks_of_learning(&self) -> bool {
+    pub fn depends_on_learning(&self) -> bool {
         self.of_learning
     }
 
     /// Checks the newly interned ledgers.
-    pub fn catch_up(&mut self, ledgers: &Interned<Ledger>) {
+    pub fn catch_up(&mut self, ledgers: &Interner<Ledger>) {
         for number in self.ledgers.len()..ledgers.len() {
-            let judged = self.judge(ledgers.thing(number as u32));
+            let judged = self.check_ledger(ledgers.get(number as u32));
             self.ledgers.push(judged);
         }
     }
 
-    fn judge(&self, ledger: &Ledger) -> Judged {
+    fn check_ledger(&self, ledger: &Ledger) -> LedgerResults {
         let chosen = chosen(ledger, self.quorums);
         let is_met = |question: &Question| match question {
-            Question::Holds(property) => property.judge(ledger, self.quorums, self.node_count).is_none(),
+            Question::Holds(property) => property.check(ledger, self.quorums, self.node_count).is_none(),
             Question::CanChoose(value) => chosen.iter().any(|chosen| chosen.vote.value == *value),
             // If no node has learned a value yet, the caller runs the liveness probe.
             Question::CanDecide => !ledger.learned().is_empty(),
             Question::VotingStep => true,
         };
         let unmet_questions = self.questions.iter().enumerate().filter(|(_, question)| !is_met(question));
-        Judged {
+        LedgerResults {
             unmet: unmet_questions.fold(0, |all, (index, _)| all | 1 << index),
             decided: !chosen.is_empty() || !ledger.broadcasts().delivered().is_empty(),
         }
@@ -94,7 +94,7 @@ impl Judge {
     }
 
     /// Whether the transition between two ledgers refines Voting.
-    pub fn step_holds(&mut self, before: u32, after: u32, ledgers: &Interned<Ledger>) -> bool {
+    pub fn step_holds(&mut self, before: u32, after: u32, ledgers: &Interner<Ledger>) -> bool {
         if before == after {
             return true;
         }
@@ -103,13 +103,13 @@ impl Judge {
         if let Some((_, holds)) = self.steps.find(sum(pair), |(known, _)| *known == pair) {
             return *holds;
         }
-        let holds = misvote(ledgers.thing(before), ledgers.thing(after), self.quorums, self.node_count).is_none();
+        let holds = misvote(ledgers.get(before), ledgers.get(after), self.quorums, self.node_count).is_none();
         self.steps.insert_unique(sum(pair), (pair, holds), |(pair, _)| sum(*pair));
         holds
     }
 
     /// Returns the memory use in bytes.
     pub fn bytes(&self) -> usize {
-        self.ledgers.len() * size_of::<Judged>() + self.steps.allocation_size()
+        self.ledgers.len() * size_of::<LedgerResults>() + self.steps.allocation_size()
     }
 }

@@ -1,6 +1,6 @@
 //! The properties that a search can check on a cluster.
 
-use super::super::{Claim, Property};
+use super::super::{Claim, ModelProperty};
 use crate::protocol::{ProtocolName, Value};
 use crate::world::{self, VOTING_STEP};
 
@@ -33,7 +33,7 @@ impl Question {
 
     /// Parses the keyword of a question that takes no argument.
     pub fn from_word(protocol: ProtocolName, word: &str) -> Option<Question> {
-        Self::worded(protocol).into_iter().find(|question| question.word() == word)
+        Self::without_argument(protocol).into_iter().find(|question| question.word() == word)
     }
 
     /// Whether the question applies to this protocol.
@@ -61,7 +61,7 @@ impl Question {
     }
 
     /// Returns all questions for this protocol that take no argument.
-    pub fn worded(protocol: ProtocolName) -> Vec<Question> {
+    pub fn without_argument(protocol: ProtocolName) -> Vec<Question> {
         let mut worded = Self::all_of(protocol);
         // Chaos runs check the liveness of log protocols instead.
         worded.extend((!protocol.keeps_log()).then_some(Question::CanDecide));
@@ -83,13 +83,13 @@ impl Question {
         all
     }
 
-    pub(super) fn property(&self) -> Property {
+    pub(super) fn property(&self) -> ModelProperty {
         let claim = match self {
             Question::Holds(_) | Question::CanDecide => Claim::Always,
             Question::VotingStep => Claim::EachStep,
             Question::CanChoose(_) => Claim::Sometimes,
         };
-        Property { name: self.word(), claim }
+        ModelProperty { name: self.word(), claim }
     }
 }
 
@@ -100,7 +100,7 @@ mod tests {
     #[test]
     fn question_keywords_round_trip() {
         for protocol in ProtocolName::ALL {
-            for question in Question::worded(protocol) {
+            for question in Question::without_argument(protocol) {
                 assert_eq!(Question::from_word(protocol, question.word()), Some(question));
             }
             assert_eq!(Question::from_word(protocol, "can-choose"), None, "needs a value");

@@ -1,13 +1,13 @@
 //! The packed representation of a cluster state.
 
 use super::local::Tables;
-use super::{Allowance, Kind, Move, mix};
+use super::{Move, MoveKind, SearchBudget, mix};
 use crate::protocol::Protocol;
 
 /// A cluster state, packed as ids that are valid within one model. It holds the host states, the ledger, the remaining
 /// budget and the sent messages, with an incrementally updated hash of their contents.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Row {
+pub struct PackedState {
     /// The wrapping sum of the hashes of all parts.
     pub(super) sum: u64,
     /// In order:
@@ -32,7 +32,7 @@ const fn requests_at(nodes: usize) -> usize {
     nodes + 1
 }
 
-const fn left_at(nodes: usize) -> usize {
+const fn budget_at(nodes: usize) -> usize {
     nodes + 2
 }
 
@@ -44,12 +44,12 @@ const fn messages_at(nodes: usize) -> usize {
     begun_at(nodes) + nodes.div_ceil(4)
 }
 
-impl Row {
+impl PackedState {
     pub(super) fn new<P: Protocol>(
         places: &[u32],
         ledger: u32,
         requests: usize,
-        allowance: Allowance,
+        allowance: SearchBudget,
         messages: &[u32],
         tables: &Tables<P>,
     ) -> Self {
@@ -58,21 +58,21 @@ impl Row {
         words[..nodes].copy_from_slice(places);
         words[ledger_at(nodes)] = ledger;
         words[requests_at(nodes)] = ((1_u64 << requests) - 1) as u32;
-        words[left_at(nodes)] = u32::from(allowance.crashes) | u32::from(allowance.wipes) << 8;
-        let mut change = Change { before: u64::MAX, sum: 0, nodes, words, ways: Vec::new() };
-        change.sum = change.sum.wrapping_add(change.left_hash());
-        change.sum = places.iter().fold(change.sum, |sum, place| sum.wrapping_add(tables.places.hash(*place)));
+        words[budget_at(nodes)] = u32::from(allowance.crashes) | u32::from(allowance.wipes) << 8;
+        let mut change = StateBuilder { before: u64::MAX, sum: 0, nodes, words, ways: Vec::new() };
+        change.sum = change.sum.wrapping_add(change.budget_hash());
+        change.sum = places.iter().fold(change.sum, |sum, place| sum.wrapping_add(tables.hosts.hash(*place)));
         change.sum = change.sum.wrapping_add(mix(tables.ledgers.hash(ledger)));
-        messages.iter().for_each(|message| change.message(*message, tables.messages.hash(*message)));
+        messages.iter().for_each(|message| change.add_message(*message, tables.messages.hash(*message)));
         Self { sum: change.sum, words: change.words.into(), ways: Box::default() }
     }
 
     /// Returns the hash of the remaining budget and requests.
-    pub(super) fn left_hash(&self, nodes: usize) -> u64 {
-        left_hash(&self.words, nodes)
+    pub(super) fn budget_hash(&self, nodes: usize) -> u64 {
+        budget_hash(&self.words, nodes)
     }
 
-    pub(super) fn places(&self, nodes: usize) -> &[u32] {
+    pub(super) fn hosts(&self, nodes: usize) -> &[u32] {
         &self.words[..nodes]
     }
 
@@ -85,15 +85,15 @@ impl Row {
     }
 
     pub(super) fn crashes(&self, nodes: usize) -> u8 {
-        self.words[left_at(nodes)] as u8
+        self.words[budget_at(nodes)] as u8
     }
 
     pub(super) fn wipes(&self, nodes: usize) -> u8 {
-        (self.words[left_at(nodes)] >> 8) as u8
+        (self.words[budget_at(nodes)] >> 8) as u8
     }
 
     pub(super) fn breaks(&self, nodes: usize) -> u8 {
-        (self.words[left_at(nodes)] >> 16) as u8
+        (self.words[budget_at(nodes)] >> 16) as u8
     }
 
     pub(super) fn ways(&self) -> &[u32] {
@@ -110,8 +110,8 @@ impl Row {
     }
 
     /// Returns a mutable copy from which to build a successor.
-    pub(super) fn change(&self, nodes: usize) -> Change {
-        Change { before: self.sum, sum: self.sum, nodes, words: self.words.to_vec(), ways: self.ways.to_vec() }
+    pub(super) fn change(&self, nodes: usize) -> StateBuilder {
+        StateBuilder { before: self.sum, sum: self.sum, nodes, words: self.words.to_vec(), ways: self.ways.to_vec() }
     }
 
     pub(super) fn bytes(&self) -> usize {
@@ -119,7 +119,7 @@ impl Row {
     }
 }
 
-fn left_hash(words: &[u32], nodes: usize) -> u64 {
+fn budget_hash(words: &[u32], nodes: usize) -> u64 {
     let left = &words[requests_at(nodes)..messages_at(nodes)];
     left.iter().fold(1, |sum, word| mix(sum ^ u64::from(*word)).wrapping_add(1))
 }
@@ -140,7 +140,7 @@ fn members_of(words: impl Iterator<Item = u32>) -> impl Iterator<Item = u32> {
 }
 
 /// A successor state under construction.
-pub(super) struct Change {
+pub(super) struct StateBuilder {
     before: u64,
     sum: u64,
     nodes: usize,
@@ -148,38 +148,38 @@ pub(super) struct Change {
     ways: Vec<u32>,
 }
 
-impl Change {
+impl StateBuilder {
     /// Sets the initial queues and the budget of breaks.
     pub fn connect(&mut self, ways: Vec<u32>, breaks: u8) {
-        let old = self.left_hash();
-        self.words[left_at(self.nodes)] |= u32::from(breaks) << 16;
-        self.sum = self.sum.wrapping_sub(old).wrapping_add(self.left_hash());
+        let old = self.budget_hash();
+        self.words[budget_at(self.nodes)] |= u32::from(breaks) << 16;
+        self.sum = self.sum.wrapping_sub(old).wrapping_add(self.budget_hash());
         self.ways = ways;
     }
 
     /// Returns the index of a direction's queue.
-    pub fn way_at(&self, from: u8, to: u8) -> usize {
+    pub fn queue_index(&self, from: u8, to: u8) -> usize {
         usize::from(from) * self.nodes + usize::from(to)
     }
 
-    pub fn way(&self, place: usize) -> u32 {
+    pub fn queue(&self, place: usize) -> u32 {
         self.ways[place]
     }
 
     /// Replaces a queue. `old` and `new` are its contributions to the hash before and after.
-    pub fn set_way(&mut self, place: usize, way: u32, old: u64, new: u64) {
+    pub fn set_queue(&mut self, place: usize, way: u32, old: u64, new: u64) {
         self.ways[place] = way;
         self.sum = self.sum.wrapping_sub(old).wrapping_add(new);
     }
 
-    pub fn place<P: Protocol>(&mut self, node: u8, place: u32, tables: &Tables<P>) {
+    pub fn set_host<P: Protocol>(&mut self, node: u8, place: u32, tables: &Tables<P>) {
         let word = &mut self.words[usize::from(node)];
-        let (old, new) = (tables.places.hash(*word), tables.places.hash(place));
+        let (old, new) = (tables.hosts.hash(*word), tables.hosts.hash(place));
         *word = place;
         self.sum = self.sum.wrapping_sub(old).wrapping_add(new);
     }
 
-    pub fn ledger<P: Protocol>(&mut self, ledger: u32, tables: &Tables<P>) {
+    pub fn set_ledger<P: Protocol>(&mut self, ledger: u32, tables: &Tables<P>) {
         let word = &mut self.words[ledger_at(self.nodes)];
         if *word != ledger {
             let (old, new) = (mix(tables.ledgers.hash(*word)), mix(tables.ledgers.hash(ledger)));
@@ -190,19 +190,19 @@ impl Change {
 
     /// Charges a move and its new ballots to the budget.
     pub fn pay(&mut self, a_move: &Move, begun: u8) {
-        let old = self.left_hash();
-        let left = &mut self.words[left_at(self.nodes)];
-        *left -= u32::from(a_move.kind == Kind::Crash || a_move.crash_after > 0);
-        *left -= u32::from(a_move.kind == Kind::Wipe) << 8;
-        *left -= u32::from(matches!(a_move.kind, Kind::Break(_))) << 16;
-        if let Kind::Request(request) = a_move.kind {
+        let old = self.budget_hash();
+        let left = &mut self.words[budget_at(self.nodes)];
+        *left -= u32::from(a_move.kind == MoveKind::Crash || a_move.crash_after > 0);
+        *left -= u32::from(a_move.kind == MoveKind::Wipe) << 8;
+        *left -= u32::from(matches!(a_move.kind, MoveKind::Break(_))) << 16;
+        if let MoveKind::Request(request) = a_move.kind {
             self.words[requests_at(self.nodes)] &= !(1 << request);
         }
         self.words[begun_at(self.nodes) + usize::from(a_move.node / 4)] += u32::from(begun) << (8 * (a_move.node % 4));
-        self.sum = self.sum.wrapping_sub(old).wrapping_add(self.left_hash());
+        self.sum = self.sum.wrapping_sub(old).wrapping_add(self.budget_hash());
     }
 
-    pub fn message(&mut self, message: u32, hash: u64) {
+    pub fn add_message(&mut self, message: u32, hash: u64) {
         let at = messages_at(self.nodes) + (message / 32) as usize;
         if self.words.len() <= at {
             self.words.resize(at + 1, 0);
@@ -214,7 +214,7 @@ impl Change {
         }
     }
 
-    pub fn forget(&mut self, message: u32, hash: u64) {
+    pub fn remove_message(&mut self, message: u32, hash: u64) {
         let word = &mut self.words[messages_at(self.nodes) + (message / 32) as usize];
         *word &= !(1 << (message % 32));
         self.sum = self.sum.wrapping_sub(mix(hash));
@@ -234,7 +234,7 @@ impl Change {
         word.is_some_and(|word| word & 1 << (message % 32) != 0)
     }
 
-    pub fn place_of(&self, node: u8) -> u32 {
+    pub fn host(&self, node: u8) -> u32 {
         self.words[usize::from(node)]
     }
 
@@ -243,27 +243,27 @@ impl Change {
     }
 
     pub fn crashes(&self) -> u8 {
-        self.words[left_at(self.nodes)] as u8
+        self.words[budget_at(self.nodes)] as u8
     }
 
     pub fn wipes(&self) -> u8 {
-        (self.words[left_at(self.nodes)] >> 8) as u8
+        (self.words[budget_at(self.nodes)] >> 8) as u8
     }
 
     pub fn begun(&self, node: u8) -> u8 {
         (self.words[begun_at(self.nodes) + usize::from(node / 4)] >> (8 * (node % 4))) as u8
     }
 
-    fn left_hash(&self) -> u64 {
-        left_hash(&self.words, self.nodes)
+    fn budget_hash(&self) -> u64 {
+        budget_hash(&self.words, self.nodes)
     }
 
-    pub fn row(self) -> Row {
-        Row { sum: self.sum, words: self.words.into(), ways: self.ways.into() }
+    pub fn build(self) -> PackedState {
+        PackedState { sum: self.sum, words: self.words.into(), ways: self.ways.into() }
     }
 
     /// Returns the new state, or `None` if nothing changed.
-    pub fn done(self) -> Option<Row> {
-        (self.sum != self.before).then(|| self.row())
+    pub fn build_if_changed(self) -> Option<PackedState> {
+        (self.sum != self.before).then(|| self.build())
     }
 }

@@ -11,21 +11,21 @@
 //! Crashes break the symmetry, because a node broadcasts in id order and can crash between two sends. States are
 //! therefore merged only once the budget of crashes is used up.
 
-use super::interned::Interned;
+use super::interned::Interner;
 use super::local::Tables;
-use super::row::Row;
+use super::row::PackedState;
 use super::{hash, mix};
-use crate::protocol::{NodeId, Protocol, Renamed, Renaming};
+use crate::protocol::{NodeId, Protocol, Relabeling, Renamed};
 use std::hash::Hash;
 
 /// The maximum number of nodes to permute, which gives 24 permutations. Any further nodes keep their ids.
-const MAX_ALIKE: usize = 4;
+const MAX_SYMMETRIC_NODES: usize = 4;
 
 /// The permutations of the symmetric nodes, and the hash of every interned value under each permutation.
 #[derive(Clone, Default, Debug)]
 pub(super) struct Symmetry {
     /// All permutations except the identity.
-    orders: Vec<Renaming>,
+    permutations: Vec<Relabeling>,
     places: Vec<u64>,
     messages: Vec<u64>,
     ledgers: Vec<u64>,
@@ -34,48 +34,49 @@ pub(super) struct Symmetry {
 impl Symmetry {
     /// Creates the reduction for the symmetric nodes in `alike`.
     pub fn of(node_count: u8, alike: &[NodeId]) -> Self {
-        let alike = &alike[..alike.len().min(MAX_ALIKE)];
+        let alike = &alike[..alike.len().min(MAX_SYMMETRIC_NODES)];
         let renaming = |order: Vec<NodeId>| {
             let mut names: Vec<NodeId> = NodeId::all(node_count).collect();
             alike.iter().zip(order).for_each(|(node, name)| names[node.index()] = name);
-            Renaming::of_nodes(names)
+            Relabeling::of_nodes(names)
         };
-        let changing = orders(alike).into_iter().filter(|order| order != alike);
-        Self { orders: changing.map(renaming).collect(), ..Self::default() }
+        let changing = permutations_of(alike).into_iter().filter(|order| order != alike);
+        Self { permutations: changing.map(renaming).collect(), ..Self::default() }
     }
 
     /// Returns the number of permutations, including the identity.
     pub fn order(&self) -> usize {
-        self.orders.len() + 1
+        self.permutations.len() + 1
     }
 
     /// Computes the hashes of newly interned values.
     pub fn catch_up<P: Protocol>(&mut self, tables: &Tables<P>) {
-        let Self { orders, places, messages, ledgers } = self;
+        let Self { permutations: orders, places, messages, ledgers } = self;
         if orders.is_empty() {
             return;
         }
-        extend(places, &tables.places, orders, |(index, place), renaming| {
-            let node =
-                NodeId::at_place(*index, tables.node_count).expect("every host belongs to a node").renamed(renaming);
-            hash(&(tables.place_of(node), place.renamed(renaming)))
+        extend(places, &tables.hosts, orders, |(index, place), renaming| {
+            let node = NodeId::from_host_index(*index, tables.node_count)
+                .expect("every host belongs to a node")
+                .renamed(renaming);
+            hash(&(tables.host_index(node), place.renamed(renaming)))
         });
         extend(messages, &tables.messages, orders, |message, renaming| mix(hash(&message.renamed(renaming))));
         extend(ledgers, &tables.ledgers, orders, |ledger, renaming| mix(hash(&ledger.renamed(renaming))));
     }
 
     /// Returns the smallest hash sum over all permutations of the state.
-    pub fn least_sum(&self, row: &Row, nodes: usize) -> u64 {
-        let count = self.orders.len();
+    pub fn least_sum(&self, row: &PackedState, nodes: usize) -> u64 {
+        let count = self.permutations.len();
         if count == 0 || row.crashes(nodes) > 0 {
             return row.sum;
         }
-        let mut sums = [row.left_hash(nodes); 23];
+        let mut sums = [row.budget_hash(nodes); 23];
         let mut add = |hashes: &[u64], number: u32| {
             let hashes = &hashes[number as usize * count..][..count];
             sums.iter_mut().zip(hashes).for_each(|(sum, hash)| *sum = sum.wrapping_add(*hash));
         };
-        row.places(nodes).iter().for_each(|place| add(&self.places, *place));
+        row.hosts(nodes).iter().for_each(|place| add(&self.places, *place));
         row.messages(nodes).for_each(|message| add(&self.messages, message));
         add(&self.ledgers, row.ledger(nodes));
         sums[..count].iter().fold(row.sum, |least, sum| least.min(*sum))
@@ -90,20 +91,20 @@ impl Symmetry {
 /// Appends the hashes of each new value under every permutation.
 fn extend<T: Eq + Hash>(
     hashes: &mut Vec<u64>,
-    values: &Interned<T>,
-    orders: &[Renaming],
-    of: impl Fn(&T, &Renaming) -> u64,
+    values: &Interner<T>,
+    orders: &[Relabeling],
+    of: impl Fn(&T, &Relabeling) -> u64,
 ) {
     for number in hashes.len() / orders.len()..values.len() {
-        hashes.extend(orders.iter().map(|renaming| of(values.thing(number as u32), renaming)));
+        hashes.extend(orders.iter().map(|renaming| of(values.get(number as u32), renaming)));
     }
 }
 
 /// Returns all permutations.
-fn orders(of: &[NodeId]) -> Vec<Vec<NodeId>> {
+fn permutations_of(of: &[NodeId]) -> Vec<Vec<NodeId>> {
     let Some((first, rest)) = of.split_first() else { return vec![Vec::new()] };
     let put_in = |order: Vec<NodeId>| {
         (0..=order.len()).map(move |at| [&order[..at], &[*first], &order[at..]].concat()).collect::<Vec<_>>()
     };
-    orders(rest).into_iter().flat_map(put_in).collect()
+    permutations(rest).into_iter().flat_map(put_in).collect()
 }

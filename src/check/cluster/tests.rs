@@ -1,7 +1,7 @@
-use super::super::{Bounds, Coverage, Search, Verdict};
+use super::super::{Bounds, Coverage, Search, SearchVerdict};
 use super::*;
 use crate::protocol::synod::{Config, Synod};
-use crate::protocol::{Renamed, Renaming, Value, Variant};
+use crate::protocol::{Relabeling, Renamed, Value, Variant};
 use crate::world::{self, NetworkKind};
 use std::collections::{BTreeMap, BTreeSet};
 use symmetry::renamings;
@@ -14,7 +14,7 @@ fn node(number: u8) -> NodeId {
 }
 
 /// Builds a cluster with majority quorums in which each proposer receives a different value.
-fn cluster(node_count: u8, proposers: &[u8], allowance: Allowance) -> Cluster<Synod> {
+fn cluster(node_count: u8, proposers: &[u8], allowance: SearchBudget) -> Cluster<Synod> {
     let config = Config::majorities(node_count);
     let quorums = config.quorums;
     let value = |number: u8| Value::new(&format!("v{number}")).expect("a value");
@@ -30,16 +30,16 @@ fn with_mistake(model: Cluster<Synod>, variant: Variant) -> Cluster<Synod> {
     Cluster::new(World::new(config, NetworkKind::Set), requests, quorums, allowance)
 }
 
-fn search(model: Cluster<Synod>) -> (Verdict<Move>, Coverage) {
+fn search(model: Cluster<Synod>) -> (SearchVerdict<Move>, Coverage) {
     let mut search = Search::new(model, Bounds::default());
     let verdict = search.run().clone();
     (verdict, search.covered())
 }
 
-const ONE_BALLOT: Allowance = Allowance { ballots: 1, crashes: 0, wipes: 0, breaks: 0 };
+const ONE_BALLOT: SearchBudget = SearchBudget { ballots: 1, crashes: 0, wipes: 0, breaks: 0 };
 
 /// Walks through the model. Each choice selects one of the current state's successors.
-fn walk(model: &mut Cluster<Synod>, choices: impl IntoIterator<Item = usize>) -> Vec<Row> {
+fn walk(model: &mut Cluster<Synod>, choices: impl IntoIterator<Item = usize>) -> Vec<PackedState> {
     let mut states = model.initial_states();
     for choice in choices {
         let state = states.last().expect("there is an initial state").clone();
@@ -55,23 +55,23 @@ fn walk(model: &mut Cluster<Synod>, choices: impl IntoIterator<Item = usize>) ->
 #[test]
 fn the_search_exhausts_the_budget() {
     let (verdict, covered) = search(cluster(3, &[1], ONE_BALLOT).unreduced().without_symmetry());
-    assert_eq!((verdict, covered.distinct), (Verdict::Holds, 81));
+    assert_eq!((verdict, covered.distinct), (SearchVerdict::Holds, 81));
     let (verdict, covered) = search(cluster(3, &[1, 2], ONE_BALLOT).unreduced());
-    assert_eq!((verdict, covered.distinct), (Verdict::Holds, 53_883));
+    assert_eq!((verdict, covered.distinct), (SearchVerdict::Holds, 53_883));
 }
 
 #[test]
 fn a_wipe_violates_votes_safe() {
-    let model = cluster(3, &[1, 2], Allowance { crashes: 1, wipes: 1, ..ONE_BALLOT });
-    let mut model = model.asked(Question::states());
+    let model = cluster(3, &[1, 2], SearchBudget { crashes: 1, wipes: 1, ..ONE_BALLOT });
+    let mut model = model.with_questions(Question::states());
     let mut search = Search::new(model.clone(), Bounds::default());
-    let Verdict::Violated { property, script, .. } = search.run().clone() else { panic!("no counterexample") };
+    let SearchVerdict::Violated { property, script, .. } = search.run().clone() else { panic!("no counterexample") };
     assert_eq!(world::Property::VOTES[property], world::Property::VotesSafe);
     // Replayed on a real world, the counterexample must violate the property only at its last step.
     let start = model.initial_states().remove(0);
     let mut world = model.world(&start);
     let holds = |world: &World<Synod>| {
-        world::Property::VotesSafe.judge(world.ledger(), world.config().quorums, world.node_count()).is_none()
+        world::Property::VotesSafe.check(world.ledger(), world.config().quorums, world.node_count()).is_none()
     };
     for a_move in &script {
         assert!(holds(&world), "violated before {a_move:?}");
@@ -82,7 +82,7 @@ fn a_wipe_violates_votes_safe() {
 
 #[test]
 fn a_node_can_crash_between_any_two_writes_and_sends() {
-    let mut model = cluster(3, &[1], Allowance { crashes: 1, ..ONE_BALLOT });
+    let mut model = cluster(3, &[1], SearchBudget { crashes: 1, ..ONE_BALLOT });
     let start = model.initial_states().remove(0);
     let mut steps = Vec::new();
     model.steps(&start, &mut steps);
@@ -94,12 +94,15 @@ fn a_node_can_crash_between_any_two_writes_and_sends() {
     assert_eq!(model.world(&crashed).network().distinct().count(), 1, "one of the two prepares went out");
     let mut after = Vec::new();
     model.steps(&crashed, &mut after);
-    assert!(!after.iter().any(|step| step.crash_after > 0 || step.kind == Kind::Crash), "the only crash has happened");
+    assert!(
+        !after.iter().any(|step| step.crash_after > 0 || step.kind == MoveKind::Crash),
+        "the only crash has happened"
+    );
 }
 
 #[test]
 fn each_request_is_made_once_and_ballots_are_counted() {
-    let mut model = cluster(3, &[1], Allowance { ballots: 2, ..ONE_BALLOT });
+    let mut model = cluster(3, &[1], SearchBudget { ballots: 2, ..ONE_BALLOT });
     let mut most = 0;
     for seed in 0..20 {
         for state in walk(&mut model, (0..60).map(|turn| mix(seed << 32 | turn) as usize >> 8)) {
@@ -117,7 +120,7 @@ fn each_request_is_made_once_and_ballots_are_counted() {
 /// Cached transitions must match the world's own, and the incremental hash must match a full recomputation.
 #[test]
 fn packed_states_match_the_world() {
-    let allowance = Allowance { ballots: 2, crashes: 2, wipes: 1, breaks: 0 };
+    let allowance = SearchBudget { ballots: 2, crashes: 2, wipes: 1, breaks: 0 };
     let mut model = cluster(3, &[1, 3], allowance).unreduced();
     for seed in 0..40_u64 {
         let mut state = model.initial_states().remove(0);
@@ -137,18 +140,18 @@ fn packed_states_match_the_world() {
 }
 
 /// Recomputes the hash of a state from its parts.
-fn recomputed_sum(model: &Cluster<Synod>, state: &Row) -> u64 {
+fn recomputed_sum(model: &Cluster<Synod>, state: &PackedState) -> u64 {
     let count = model.node_count();
     let messages: Vec<u32> = state.messages(count).collect();
-    let row = Row::new(state.places(count), state.ledger(count), 0, model.allowance, &messages, &model.tables);
+    let row = PackedState::new(state.hosts(count), state.ledger(count), 0, model.allowance, &messages, &model.tables);
     // A new state starts with the full budget, so substitute the remaining one.
-    row.sum.wrapping_sub(row.left_hash(count)).wrapping_add(state.left_hash(count))
+    row.sum.wrapping_sub(row.budget_hash(count)).wrapping_add(state.budget_hash(count))
 }
 
 /// Returns the smallest pair of hashes of two ledgers over all permutations of the symmetric nodes.
 fn pair(model: &Cluster<Synod>, before: u32, after: u32, alike: &[NodeId]) -> (u64, u64) {
     let renamings = renamings(model.start.node_count(), alike);
-    let by = |number, renaming: &Renaming| hash(&model.tables.ledgers.thing(number).renamed(renaming));
+    let by = |number, renaming: &Relabeling| hash(&model.tables.ledgers.get(number).renamed(renaming));
     renamings
         .iter()
         .map(|renaming| (by(before, renaming), by(after, renaming)))
@@ -190,9 +193,9 @@ fn ledgers(mut model: Cluster<Synod>, alike: &[NodeId]) -> (BTreeMap<(u64, u64),
 fn the_reduction_changes_nothing_that_a_property_can_see() {
     let allowances = [
         (&[1][..], ONE_BALLOT),
-        (&[1], Allowance { ballots: 2, crashes: 1, wipes: 0, breaks: 0 }),
+        (&[1], SearchBudget { ballots: 2, crashes: 1, wipes: 0, breaks: 0 }),
         (&[1, 2], ONE_BALLOT),
-        (&[1], Allowance { ballots: 2, crashes: 1, wipes: 1, breaks: 0 }),
+        (&[1], SearchBudget { ballots: 2, crashes: 1, wipes: 1, breaks: 0 }),
     ];
     for (proposers, allowance) in allowances {
         let model = || cluster(3, proposers, allowance).without_symmetry();
@@ -214,7 +217,7 @@ fn votes(mut model: Cluster<Synod>) -> (BTreeMap<u64, u32>, usize) {
         }
         let mut next = Vec::new();
         for state in &level {
-            let ledger = model.tables.ledgers.thing(state.ledger(model.node_count()));
+            let ledger = model.tables.ledgers.get(state.ledger(model.node_count()));
             let highest: Vec<_> = NodeId::all(model.start.node_count()).map(|id| ledger.highest(id)).collect();
             found.entry(hash(&(ledger.votes(), highest))).or_insert(depth);
             let mut steps = Vec::new();
@@ -232,14 +235,14 @@ fn skipping_learning_messages_preserves_all_votes() {
     for variant in without {
         for allowance in [
             ONE_BALLOT,
-            Allowance { crashes: 1, ..ONE_BALLOT },
-            Allowance { wipes: 1, crashes: 1, ballots: 1, breaks: 0 },
+            SearchBudget { crashes: 1, ..ONE_BALLOT },
+            SearchBudget { wipes: 1, crashes: 1, ballots: 1, breaks: 0 },
         ] {
             let model = || cluster(3, &[1], allowance);
             let model = || variant.map_or_else(model, |variant| with_mistake(model(), variant)).without_symmetry();
             let (plain, plain_states) = votes(model().unreduced());
             let (taught, taught_states) = votes(model());
-            let (found, states) = votes(model().asked(vec![Question::VotingStep]));
+            let (found, states) = votes(model().with_questions(vec![Question::VotingStep]));
             assert_eq!((&found, &taught), (&plain, &plain), "{variant:?} {allowance:?}");
             let fewer = states < taught_states && taught_states < plain_states;
             assert!(fewer, "{variant:?} {allowance:?}: {states}, {taught_states}, {plain_states}");
@@ -254,8 +257,8 @@ fn the_reduction_changes_nothing_with_mistakes_either() {
         // If promises can decrease, a second ballot produces too many states.
         let lowers_promises = [Variant::AcceptUnchecked, Variant::PromiseUnchecked].contains(&variant);
         for allowance in [
-            Allowance { ballots: if lowers_promises { 1 } else { 2 }, crashes: 0, wipes: 0, breaks: 0 },
-            Allowance { ballots: 1, crashes: 1, wipes: 1, breaks: 0 },
+            SearchBudget { ballots: if lowers_promises { 1 } else { 2 }, crashes: 0, wipes: 0, breaks: 0 },
+            SearchBudget { ballots: 1, crashes: 1, wipes: 1, breaks: 0 },
         ] {
             let model = || with_mistake(cluster(3, &[1], allowance), variant).without_symmetry();
             let (plain, plain_states) = ledgers(model().unreduced(), &[]);

@@ -1,10 +1,10 @@
-use super::super::{Fingerprint, Property, mix};
+use super::super::{Fingerprint, ModelProperty, mix};
 use super::*;
 
 /// A model of two counters that can each be incremented up to a limit, with configurable properties.
 struct Counters {
     limit: u8,
-    properties: Vec<Property>,
+    properties: Vec<ModelProperty>,
     holds: fn(usize, (u8, u8)) -> bool,
     goal: fn((u8, u8)) -> bool,
     step_holds: fn((u8, u8), (u8, u8)) -> bool,
@@ -13,7 +13,7 @@ struct Counters {
 fn counters(limit: u8, claim: Claim, holds: fn(usize, (u8, u8)) -> bool) -> Counters {
     Counters {
         limit,
-        properties: vec![Property { name: "claimed", claim }],
+        properties: vec![ModelProperty { name: "claimed", claim }],
         holds,
         goal: |_| true,
         step_holds: |_, _| true,
@@ -45,7 +45,7 @@ impl Model for Counters {
         mix(u64::from(state.0) << 8 | u64::from(state.1))
     }
 
-    fn properties(&self) -> &[Property] {
+    fn properties(&self) -> &[ModelProperty] {
         &self.properties
     }
 
@@ -68,7 +68,7 @@ impl Model for Counters {
 #[test]
 fn visits_every_state() {
     let mut search = Search::new(counters(3, Claim::Always, |_, _| true), Bounds::default());
-    assert_eq!(search.run(), &Verdict::Holds);
+    assert_eq!(search.run(), &SearchVerdict::Holds);
     let covered = search.covered();
     // The grid has 4 x 4 states and 12 increments per counter. The only terminal state, (3, 3), is at depth 6.
     assert_eq!((covered.distinct, covered.generated, covered.expanded), (16, 25, 16));
@@ -79,14 +79,14 @@ fn visits_every_state() {
 #[test]
 fn a_violation_comes_with_the_shortest_schedule() {
     let mut search = Search::new(counters(9, Claim::Always, |_, (l, r)| l + r < 4 || r != 1), Bounds::default());
-    assert_eq!(search.run(), &Verdict::Violated { property: 0, initial: 0, script: vec!['l', 'l', 'l', 'r'] });
+    assert_eq!(search.run(), &SearchVerdict::Violated { property: 0, initial: 0, script: vec!['l', 'l', 'l', 'r'] });
     assert_eq!(search.covered().depth, 3, "the depth of the violating state's parent");
 }
 
 #[test]
 fn an_initial_state_may_be_the_violation() {
     let mut search = Search::new(counters(9, Claim::Always, |_, state| state != (0, 0)), Bounds::default());
-    assert_eq!(search.run(), &Verdict::Violated { property: 0, initial: 0, script: vec![] });
+    assert_eq!(search.run(), &SearchVerdict::Violated { property: 0, initial: 0, script: vec![] });
 }
 
 #[test]
@@ -95,11 +95,11 @@ fn a_step_into_a_visited_state_is_still_checked() {
     // The search first reaches (1, 1) from (1, 0). The forbidden step is the other way in.
     model.step_holds = |before, after| (before, after) != ((0, 1), (1, 1));
     let mut search = Search::new(model, Bounds::default());
-    assert_eq!(search.run(), &Verdict::Violated { property: 0, initial: 0, script: vec!['r', 'l'] });
+    assert_eq!(search.run(), &SearchVerdict::Violated { property: 0, initial: 0, script: vec!['r', 'l'] });
 }
 
 /// Searches for a goal and returns the verdict, the schedule and the number of visited states.
-fn can_reach(goal: fn((u8, u8)) -> bool, bounds: Bounds) -> (Verdict<char>, Option<String>, u64) {
+fn can_reach(goal: fn((u8, u8)) -> bool, bounds: Bounds) -> (SearchVerdict<char>, Option<String>, u64) {
     let mut model = counters(3, Claim::Sometimes, |_, _| true);
     model.goal = goal;
     let mut search = Search::new(model, bounds);
@@ -112,24 +112,27 @@ fn can_reach(goal: fn((u8, u8)) -> bool, bounds: Bounds) -> (Verdict<char>, Opti
 #[test]
 fn stops_at_the_shortest_schedule_to_a_goal() {
     let (verdict, schedule, seen) = can_reach(|state| state == (1, 1), Bounds::default());
-    assert_eq!((verdict, schedule.as_deref(), seen), (Verdict::Holds, Some("lr"), 5));
+    assert_eq!((verdict, schedule.as_deref(), seen), (SearchVerdict::Holds, Some("lr"), 5));
     let (verdict, schedule, seen) = can_reach(|state| state == (0, 0), Bounds::default());
-    assert_eq!((verdict, schedule.as_deref(), seen), (Verdict::Holds, Some(""), 1));
+    assert_eq!((verdict, schedule.as_deref(), seen), (SearchVerdict::Holds, Some(""), 1));
 }
 
 #[test]
 fn distinguishes_unreachable_goals_from_goals_beyond_the_bound() {
-    assert_eq!(can_reach(|state| state.0 == 4, Bounds::default()), (Verdict::Unreachable { property: 0 }, None, 16));
+    assert_eq!(
+        can_reach(|state| state.0 == 4, Bounds::default()),
+        (SearchVerdict::Unreachable { property: 0 }, None, 16)
+    );
     let bounds = Bounds { max_depth: 2, ..Bounds::default() };
-    assert_eq!(can_reach(|state| state == (2, 1), bounds), (Verdict::HoldsWithin(Bound::Depth(2)), None, 6));
+    assert_eq!(can_reach(|state| state == (2, 1), bounds), (SearchVerdict::HoldsWithin(Bound::Depth(2)), None, 6));
 }
 
 #[test]
 fn continues_after_a_goal_if_invariants_remain() {
     let mut model = counters(3, Claim::Always, |_, _| true);
-    model.properties.push(Property { name: "reached", claim: Claim::Sometimes });
+    model.properties.push(ModelProperty { name: "reached", claim: Claim::Sometimes });
     let mut search = Search::new(model, Bounds::default());
-    assert_eq!((search.run().clone(), search.covered().distinct), (Verdict::Holds, 16));
+    assert_eq!((search.run().clone(), search.covered().distinct), (SearchVerdict::Holds, 16));
     assert_eq!(search.schedule_to(1), Some((0, vec![])));
 }
 
@@ -148,10 +151,14 @@ fn counts_terminal_states_and_dead_ends() {
 fn reports_the_first_property_that_a_step_violates() {
     for (first, second) in [(Claim::Always, Claim::EachStep), (Claim::EachStep, Claim::Always)] {
         let mut model = counters(9, first, |_, state| state != (1, 1));
-        model.properties.push(Property { name: "claimed too", claim: second });
+        model.properties.push(ModelProperty { name: "claimed too", claim: second });
         model.step_holds = |_, after| after != (1, 1);
         let mut search = Search::new(model, Bounds::default());
-        assert_eq!(search.run(), &Verdict::Violated { property: 0, initial: 0, script: vec!['l', 'r'] }, "{first:?}");
+        assert_eq!(
+            search.run(),
+            &SearchVerdict::Violated { property: 0, initial: 0, script: vec!['l', 'r'] },
+            "{first:?}"
+        );
     }
 }
 
@@ -162,15 +169,15 @@ fn reports_a_bound_only_if_it_excludes_states() {
         (search.run().clone(), search.covered().distinct)
     };
     let states = |max_states| search(Bounds { max_states, ..Bounds::default() });
-    assert_eq!(states(15), (Verdict::HoldsWithin(Bound::States(15)), 15));
-    assert_eq!(states(16), (Verdict::Holds, 16));
+    assert_eq!(states(15), (SearchVerdict::HoldsWithin(Bound::States(15)), 15));
+    assert_eq!(states(16), (SearchVerdict::Holds, 16));
     let depth = |max_depth| search(Bounds { max_depth, ..Bounds::default() });
-    assert_eq!(depth(0), (Verdict::HoldsWithin(Bound::Depth(0)), 1));
-    assert_eq!(depth(2), (Verdict::HoldsWithin(Bound::Depth(2)), 6));
-    assert_eq!(depth(5), (Verdict::HoldsWithin(Bound::Depth(5)), 15));
-    assert_eq!(depth(6), (Verdict::Holds, 16));
+    assert_eq!(depth(0), (SearchVerdict::HoldsWithin(Bound::Depth(0)), 1));
+    assert_eq!(depth(2), (SearchVerdict::HoldsWithin(Bound::Depth(2)), 6));
+    assert_eq!(depth(5), (SearchVerdict::HoldsWithin(Bound::Depth(5)), 15));
+    assert_eq!(depth(6), (SearchVerdict::Holds, 16));
     let (verdict, seen) = search(Bounds { max_bytes: 1000, ..Bounds::default() });
-    assert_eq!((verdict, seen), (Verdict::HoldsWithin(Bound::Bytes(1000)), 1));
+    assert_eq!((verdict, seen), (SearchVerdict::HoldsWithin(Bound::Bytes(1000)), 1));
 }
 
 #[test]
@@ -190,7 +197,7 @@ fn can_be_cancelled() {
     let mut search = Search::new(counters(9, Claim::Always, |_, _| true), Bounds::default());
     assert!(!search.advance(5));
     search.stop();
-    assert_eq!(search.run(), &Verdict::Stopped);
+    assert_eq!(search.run(), &SearchVerdict::Stopped);
     assert_eq!(search.covered().expanded, 5);
 }
 
@@ -199,9 +206,9 @@ fn a_random_walk_stays_within_the_visited_states() {
     let bounds = Bounds { max_depth: 2, ..Bounds::default() };
     let mut cut = Search::new(counters(3, Claim::Always, |_, _| true), bounds);
     cut.run();
-    assert_eq!(cut.wander(10, |among| among - 1), (vec!['r', 'r'], (0, 2)));
+    assert_eq!(cut.random_walk(10, |among| among - 1), (vec!['r', 'r'], (0, 2)));
     let mut whole = Search::new(counters(3, Claim::Always, |_, _| true), Bounds::default());
     whole.run();
-    assert_eq!(whole.wander(100, |_| 0), (vec!['l', 'l', 'l', 'r', 'r', 'r'], (3, 3)));
-    assert_eq!(whole.wander(4, |_| 0).0.len(), 4);
+    assert_eq!(whole.random_walk(100, |_| 0), (vec!['l', 'l', 'l', 'r', 'r', 'r'], (3, 3)));
+    assert_eq!(whole.random_walk(4, |_| 0).0.len(), 4);
 }

@@ -10,7 +10,7 @@ use crate::i18n::naming::{group_list, link_list, property_name, shortened, vote_
 use crate::i18n::spacetime::SpaceTimeWords;
 use crate::protocol::NodeId;
 use crate::protocol::synod::Reason;
-use crate::session::{EventView, Happening, ReasonView};
+use crate::session::{EventKind, EventView, ReasonView};
 use crate::sim::Command;
 
 /// The font size of labels, in pixels.
@@ -30,21 +30,21 @@ pub enum Tone {
 }
 
 #[derive(Clone, PartialEq, Debug)]
-pub struct Label {
+pub struct EventLabel {
     pub text: String,
     pub tone: Tone,
     /// The priority. Labels with a lower rank are placed first.
     pub rank: u8,
 }
 
-fn label(text: String, tone: Tone, rank: u8) -> Option<Label> {
-    Some(Label { text, tone, rank })
+fn label(text: String, tone: Tone, rank: u8) -> Option<EventLabel> {
+    Some(EventLabel { text, tone, rank })
 }
 
-const CELLS: usize = 14;
+const MAX_VALUE_WIDTH: usize = 14;
 
 /// Returns the most important label for an event, if it has any.
-pub fn label_of(event: &EventView, lang: Lang) -> Option<Label> {
+pub fn label_of(event: &EventView, lang: Lang) -> Option<EventLabel> {
     let words = SpaceTimeWords::of(lang);
     if let Some(property) = event.newly_broken.first() {
         let text = fill(words.broken, &[("property", &property_name(lang, *property))]);
@@ -56,16 +56,20 @@ pub fn label_of(event: &EventView, lang: Lang) -> Option<Label> {
         return Some(label);
     }
     if let Some((_, vote)) = event.newly_chosen.first() {
-        return label(fill(words.chosen, &[("value", &shortened(vote.value.as_str(), CELLS))]), Tone::Good, 0);
+        return label(
+            fill(words.chosen, &[("value", &shortened(vote.value.as_str(), MAX_VALUE_WIDTH))]),
+            Tone::Good,
+            0,
+        );
     }
     match &event.what {
-        Happening::Paused(_) => return label(FaultWords::of(lang).mark_paused.to_owned(), Tone::Bad, 1),
-        Happening::Woke => return label(FaultWords::of(lang).mark_woke.to_owned(), Tone::Dim, 2),
-        Happening::Crashed => return label(words.crashes.to_owned(), Tone::Bad, 1),
-        Happening::Restarted => return label(words.restarts.to_owned(), Tone::Dim, 2),
-        Happening::Wiped => return label(words.wiped.to_owned(), Tone::Bad, 1),
-        Happening::Rewired { command, cut, healed } => return rewired(words, lang, command, cut, healed),
-        Happening::Broken(one, other) => return zab::broken_label(*one, *other, lang),
+        EventKind::Paused(_) => return label(FaultWords::of(lang).mark_paused.to_owned(), Tone::Bad, 1),
+        EventKind::Woke => return label(FaultWords::of(lang).mark_woke.to_owned(), Tone::Dim, 2),
+        EventKind::Crashed => return label(words.crashes.to_owned(), Tone::Bad, 1),
+        EventKind::Restarted => return label(words.restarts.to_owned(), Tone::Dim, 2),
+        EventKind::Wiped => return label(words.wiped.to_owned(), Tone::Bad, 1),
+        EventKind::Rewired { command, cut, healed } => return network_change_label(words, lang, command, cut, healed),
+        EventKind::Broken(one, other) => return zab::broken_label(*one, *other, lang),
         _ => {}
     }
     let of = |reason: &ReasonView| match reason {
@@ -76,13 +80,13 @@ pub fn label_of(event: &EventView, lang: Lang) -> Option<Label> {
     event.reasons.iter().filter_map(of).min_by_key(|label| label.rank)
 }
 
-fn rewired(
+fn network_change_label(
     words: &SpaceTimeWords,
     lang: Lang,
     command: &Command,
     cut: &[(NodeId, NodeId)],
     healed: &[(NodeId, NodeId)],
-) -> Option<Label> {
+) -> Option<EventLabel> {
     match command {
         Command::Partition(groups) => {
             label(fill(words.partition, &[("groups", &shortened(&group_list(groups), 30))]), Tone::Bad, 1)
@@ -92,9 +96,9 @@ fn rewired(
     }
 }
 
-fn reason_label(reason: &Reason, lang: Lang) -> Option<Label> {
+fn reason_label(reason: &Reason, lang: Lang) -> Option<EventLabel> {
     let words = SpaceTimeWords::of(lang);
-    let short = |value: &crate::protocol::Value| shortened(value.as_str(), CELLS);
+    let short = |value: &crate::protocol::Value| shortened(value.as_str(), MAX_VALUE_WIDTH);
     match reason {
         Reason::Began { ballot, .. } => label(fill(words.begins, &[("ballot", ballot)]), Tone::Owner(ballot.node), 3),
         Reason::Promised { ballot, vote, .. } => {
@@ -131,7 +135,7 @@ fn reason_label(reason: &Reason, lang: Lang) -> Option<Label> {
 }
 
 #[derive(Clone, Copy, PartialEq, Debug)]
-struct Taken {
+struct LabelBox {
     left: f64,
     right: f64,
     top: f64,
@@ -140,15 +144,15 @@ struct Taken {
 
 /// Tracks occupied rectangles so that labels do not overlap.
 #[derive(Default, Debug)]
-pub struct Room(Vec<Taken>);
+pub struct LabelPlacer(Vec<LabelBox>);
 
-impl Room {
+impl LabelPlacer {
     /// Marks a rectangle as occupied.
     pub fn take(&mut self, left: f64, right: f64, top: f64, bottom: f64) {
-        self.0.push(Taken { left, right, top, bottom });
+        self.0.push(LabelBox { left, right, top, bottom });
     }
 
-    fn free(&self, wanted: Taken) -> bool {
+    fn is_free(&self, wanted: LabelBox) -> bool {
         !self.0.iter().any(|taken| {
             wanted.left < taken.right
                 && taken.left < wanted.right
@@ -161,14 +165,14 @@ impl Room {
     /// end of the text's baseline.
     pub fn place(&mut self, text: &str, points: &[Point]) -> Option<Point> {
         let width = text_width(text, LABEL_SIZE);
-        let found = points.iter().copied().find(|at| self.free(text_box(*at, width)))?;
+        let found = points.iter().copied().find(|at| self.is_free(text_box(*at, width)))?;
         self.0.push(text_box(found, width));
         Some(found)
     }
 }
 
-fn text_box(at: Point, width: f64) -> Taken {
-    Taken { left: at.x - 2.0, right: at.x + width + 4.0, top: at.y - LABEL_SIZE + 1.0, bottom: at.y + 3.0 }
+fn text_box(at: Point, width: f64) -> LabelBox {
+    LabelBox { left: at.x - 2.0, right: at.x + width + 4.0, top: at.y - LABEL_SIZE + 1.0, bottom: at.y + 3.0 }
 }
 
 #[cfg(test)]
@@ -177,7 +181,7 @@ mod tests {
 
     #[test]
     fn labels_never_overlap() {
-        let mut room = Room::default();
+        let mut room = LabelPlacer::default();
         let points = [Point::new(10.0, 20.0), Point::new(10.0, 40.0)];
         assert_eq!(room.place("prepare 1.n1", &points), Some(points[0]));
         assert_eq!(room.place("promises 1.n1", &points), Some(points[1]));

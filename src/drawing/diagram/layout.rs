@@ -1,6 +1,6 @@
 //! Lays out the space-time diagram as a list of paths and texts, which both the page and the SVG exports draw.
 
-use super::labels::{LABEL_SIZE, Room, Tone, label_of};
+use super::labels::{LABEL_SIZE, LabelPlacer, Tone, label_of};
 use super::time::{LEFT, TimeScale};
 use super::{log, zab};
 use crate::drawing::draw::{path, px};
@@ -8,11 +8,11 @@ use crate::drawing::stage::geometry::{Point, Segment};
 use crate::drawing::stage::shapes::is_light;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
-use crate::i18n::naming::{grouped, loss_word};
+use crate::i18n::naming::{loss_word, with_thousands_separators};
 use crate::i18n::spacetime::SpaceTimeWords;
 use crate::protocol::synod::Reason;
 use crate::protocol::{Kind, NodeId};
-use crate::session::{EventView, Happening, History, ReasonView, Sample, TraceView};
+use crate::session::{EventKind, EventView, ReasonView, RunHistory, Sample, TraceView};
 use std::rc::Rc;
 
 /// The style of a diagram item.
@@ -70,7 +70,7 @@ pub enum Shape {
 
 /// One path or text of the diagram, with its style.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Item {
+pub struct DiagramItem {
     pub shape: Shape,
     pub ink: Ink,
     /// The owner of the related ballot, which determines the colour.
@@ -82,7 +82,7 @@ pub struct Item {
 }
 
 #[derive(Clone, PartialEq, Debug)]
-pub struct Options {
+pub struct DiagramOptions {
     pub lang: Lang,
     /// The number of lifelines. Nodes come first, then clients.
     pub nodes: usize,
@@ -105,61 +105,61 @@ pub struct Options {
 /// The space above the first lifeline, for the axis and labels.
 pub const TOP: f64 = 34.0;
 /// The minimum length of a held message's horizontal line, in pixels.
-const HELD_ROOM: f64 = 14.0;
+const MIN_HELD_LENGTH: f64 = 14.0;
 /// The number of messages from before a cropped range that are checked for arrival inside it.
-const MOST_EARLIER: usize = 500;
+const MAX_EARLIER_MESSAGES: usize = 500;
 /// If more messages are visible, the page draws a sample. Exports draw every message.
-const MOST_LINES: usize = 1_500;
+const MAX_MESSAGE_LINES: usize = 1_500;
 /// The space below the last lifeline.
 pub const BOTTOM: f64 = 22.0;
 
 /// Returns the y coordinate of a node's lifeline.
-pub fn line_y(options: &Options, node: NodeId) -> f64 {
-    TOP + options.row * node.place(options.node_count) as f64
+pub fn line_y(options: &DiagramOptions, node: NodeId) -> f64 {
+    TOP + options.row * node.host_index(options.node_count) as f64
 }
 
 /// Returns the height of the diagram in pixels.
-pub fn height(options: &Options) -> f64 {
+pub fn height(options: &DiagramOptions) -> f64 {
     TOP + options.row * options.nodes.saturating_sub(1) as f64 + BOTTOM
 }
 
 /// Returns all items of the diagram, from back to front.
-pub fn layout(history: History<'_>, scale: &TimeScale, options: &Options) -> Vec<Item> {
-    let mut sketch = Sketch { history, scale, options, items: Vec::new(), room: Room::default() };
+pub fn layout(history: RunHistory<'_>, scale: &TimeScale, options: &DiagramOptions) -> Vec<DiagramItem> {
+    let mut sketch = DiagramBuilder { history, scale, options, items: Vec::new(), placer: LabelPlacer::default() };
     if !history.is_empty() {
         sketch.reserve();
     }
     sketch.axis();
-    sketch.ends();
-    sketch.lives();
+    sketch.omitted_counts();
+    sketch.lifelines();
     if !history.is_empty() {
-        sketch.happenings();
+        sketch.draw_events();
     }
     sketch.items
 }
 
 /// An event marker's shape, style, owner and x coordinate.
-type Mark = (Shape, Ink, Option<NodeId>, f64);
+type EventMarker = (Shape, Ink, Option<NodeId>, f64);
 
-struct Sketch<'a> {
-    history: History<'a>,
+struct DiagramBuilder<'a> {
+    history: RunHistory<'a>,
     scale: &'a TimeScale,
-    options: &'a Options,
-    items: Vec<Item>,
-    room: Room,
+    options: &'a DiagramOptions,
+    items: Vec<DiagramItem>,
+    placer: LabelPlacer,
 }
 
-impl Sketch<'_> {
+impl DiagramBuilder<'_> {
     fn y(&self, node: NodeId) -> f64 {
         line_y(self.options, node)
     }
 
-    fn seen(&self, from: f64, to: f64) -> bool {
+    fn is_visible(&self, from: f64, to: f64) -> bool {
         from <= self.options.window.1 && to >= self.options.window.0
     }
 
     fn put(&mut self, shape: Shape, ink: Ink, owner: Option<NodeId>, x: f64) {
-        self.items.push(Item { shape, ink, owner, x, message: None });
+        self.items.push(DiagramItem { shape, ink, owner, x, message: None });
     }
 
     /// Returns the visible events with their indices.
@@ -177,7 +177,7 @@ impl Sketch<'_> {
     }
 
     #[inline(never)]
-    fn happenings(&mut self) {
+    fn draw_events(&mut self) {
         self.messages();
         self.marks();
         self.labels();
@@ -195,21 +195,26 @@ impl Sketch<'_> {
     }
 
     /// Labels each end of a long run with the number of events omitted there.
-    fn ends(&mut self) {
+    fn omitted_counts(&mut self) {
         let words = SpaceTimeWords::of(self.options.lang);
         let (stretch, all) = (self.scale.stretch(), self.history.event_count());
         let last = self.scale.event(stretch.end.saturating_sub(1)) + 90.0;
         let later = all.min(self.options.until).saturating_sub(stretch.end);
         for (count, text, x) in [(stretch.start, words.earlier, LEFT + 4.0), (later, words.later, last)] {
-            if count > 0 && self.seen(x, x + 160.0) && !self.scale.is_cut_out() {
+            if count > 0 && self.is_visible(x, x + 160.0) && !self.scale.is_cut_out() {
                 let at = Point::new(x, TOP + self.options.row * 0.5 + 4.0);
-                self.put(Shape::Text(at, fill(text, &[("count", &grouped(count as f64))])), Ink::Dim, None, x);
+                self.put(
+                    Shape::Text(at, fill(text, &[("count", &with_thousands_separators(count as f64))])),
+                    Ink::Dim,
+                    None,
+                    x,
+                );
             }
         }
     }
 
     /// Draws the lifelines, which change style while a node is down.
-    fn lives(&mut self) {
+    fn lifelines(&mut self) {
         let (low, high) = (self.options.window.0.max(LEFT - 8.0), self.options.window.1);
         let mut down_since: Vec<Option<f64>> = vec![None; self.options.nodes];
         let mut up_since: Vec<f64> = vec![LEFT - 8.0; self.options.nodes];
@@ -217,7 +222,7 @@ impl Sketch<'_> {
         let end = self.scale.stretch().end.min(self.options.until);
         let noted = self.history.noted().iter().take_while(|noted| noted.place < end);
         for (index, (node, up)) in noted.filter_map(|noted| Some((noted.place, noted.turned?))) {
-            let node = node.place(self.options.node_count);
+            let node = node.host_index(self.options.node_count);
             if node >= self.options.nodes {
                 continue;
             }
@@ -238,7 +243,7 @@ impl Sketch<'_> {
             stretches.push((node, since, f64::INFINITY, ink));
         }
         for (node, from, to, ink) in stretches {
-            if self.seen(from, to) {
+            if self.is_visible(from, to) {
                 let y = TOP + self.options.row * node as f64;
                 let line = path(&[Point::new(from.max(low), y), Point::new(to.min(high), y)], false);
                 self.put(Shape::Path(line), ink, None, from);
@@ -247,23 +252,23 @@ impl Sketch<'_> {
     }
 
     fn messages(&mut self) {
-        for id in self.meeting(self.options.window) {
+        for id in self.messages_within(self.options.window) {
             let Some(trace) = self.history.message(id) else { continue };
-            let way = self.way(&trace);
-            let held_until = self.held(&trace).map(|held| held.end);
-            if self.seen(way.start.x, held_until.unwrap_or(way.end).x + 60.0) {
+            let way = self.message_line(&trace);
+            let held_until = self.held_line(&trace).map(|held| held.end);
+            if self.is_visible(way.start.x, held_until.unwrap_or(way.end).x + 60.0) {
                 self.message(id, &trace, way, held_until);
             }
         }
     }
 
     /// Returns the IDs of the messages that may intersect this x range, without loading their traces.
-    fn meeting(&self, (low, high): (f64, f64)) -> Vec<u32> {
+    fn messages_within(&self, (low, high): (f64, f64)) -> Vec<u32> {
         let stretch = self.scale.stretch();
         // IDs follow the order of sending, so messages sent after the range can be skipped.
         let last = self.scale.position(high).min(self.options.until).min(self.options.most);
         let first = self.history.sent_before(stretch.start);
-        let earlier = if self.scale.is_cut_out() { first.saturating_sub(MOST_EARLIER) } else { first };
+        let earlier = if self.scale.is_cut_out() { first.saturating_sub(MAX_EARLIER_MESSAGES) } else { first };
         let ids = earlier..self.history.sent_before(last);
         let ends_before = |id: u32| {
             let end = self.history.ended_by(id).filter(|end| *end < self.options.until);
@@ -274,31 +279,31 @@ impl Sketch<'_> {
         let mut meeting: Vec<u32> =
             (ids.start as u32..ids.end as u32).filter(|id| !ends_before(*id) && comes_in(*id)).collect();
         let is_live = self.options.until == usize::MAX;
-        let sample = Sample::new(meeting.len(), if is_live { MOST_LINES } else { usize::MAX });
+        let sample = Sample::new(meeting.len(), if is_live { MAX_MESSAGE_LINES } else { usize::MAX });
         meeting.retain(|id| sample.has(*id));
         meeting
     }
 
     /// Returns a message's line. A message sent before the first displayed event starts at the left edge.
-    fn way(&self, trace: &TraceView) -> Segment {
+    fn message_line(&self, trace: &TraceView) -> Segment {
         let y = self.y(trace.name.from);
         if trace.sent_by >= self.scale.stretch().start {
-            return self.way_from(trace, Point::new(self.scale.event(trace.sent_by), y));
+            return self.message_line_from(trace, Point::new(self.scale.event(trace.sent_by), y));
         }
-        let whole = self.way_from(trace, Point::new(self.scale.before(trace.sent.tick), y));
+        let whole = self.message_line_from(trace, Point::new(self.scale.before(trace.sent.tick), y));
         let part = (LEFT - 8.0 - whole.start.x) / (whole.end.x - whole.start.x).max(1.0);
         Segment { start: whole.at(part.clamp(0.0, 1.0)), end: whole.end }
     }
 
-    fn way_from(&self, trace: &TraceView, start: Point) -> Segment {
+    fn message_line_from(&self, trace: &TraceView, start: Point) -> Segment {
         let goal = self.y(trace.name.to);
-        if let Some(held) = self.held(trace) {
+        if let Some(held) = self.held_line(trace) {
             return Segment { start, end: held.start };
         }
         match trace.end.as_ref().filter(|end| end.event < self.options.until) {
             Some(end) => {
                 let x = self.scale.event(end.event);
-                let part = if end.lost.is_none() { 1.0 } else { self.lost_part(end.progress_permille) };
+                let part = if end.lost.is_none() { 1.0 } else { self.drawn_fraction(end.progress_permille) };
                 Segment { start, end: Point::new(x.max(start.x + 2.0), start.y + (goal - start.y) * part) }
             }
             None if self.options.manual => Segment {
@@ -320,17 +325,17 @@ impl Sketch<'_> {
 
     /// Returns the horizontal line of a held message. It extends to the latest event, because the message has no due
     /// time.
-    fn held(&self, trace: &TraceView) -> Option<Segment> {
+    fn held_line(&self, trace: &TraceView) -> Option<Segment> {
         let hold = trace.held.as_ref().filter(|hold| hold.event < self.options.until)?;
         let (from, goal) = (self.y(trace.name.from), self.y(trace.name.to));
         let x = self.scale.event(hold.event).max(self.scale.event(trace.sent_by) + 2.0);
-        let y = from + (goal - from) * self.lost_part(hold.progress_permille);
+        let y = from + (goal - from) * self.drawn_fraction(hold.progress_permille);
         let happened = self.history.event_count().min(self.options.until);
-        let last = self.scale.event(happened.saturating_sub(1)).max(x + HELD_ROOM);
+        let last = self.scale.event(happened.saturating_sub(1)).max(x + MIN_HELD_LENGTH);
         Some(Segment { start: Point::new(x, y), end: Point::new(last, y) })
     }
 
-    fn lost_part(&self, permille: u16) -> f64 {
+    fn drawn_fraction(&self, permille: u16) -> f64 {
         if self.options.manual { 0.5 } else { (f64::from(permille) / 1000.0).clamp(0.12, 0.92) }
     }
 
@@ -338,7 +343,7 @@ impl Sketch<'_> {
     fn message(&mut self, id: u32, trace: &TraceView, way: Segment, held_until: Option<Point>) {
         let label = trace.name.label;
         let mut item = |shape: Shape, ink: Ink| {
-            self.items.push(Item {
+            self.items.push(DiagramItem {
                 shape,
                 ink,
                 owner: (label.kind != Kind::Ping).then_some(label.ballot.node),
@@ -357,7 +362,7 @@ impl Sketch<'_> {
                     let word = loss_word(self.options.lang, cause);
                     let (x, y) = (way.end.x + 9.0, way.end.y + 4.0);
                     let at =
-                        self.room.place(word, &[Point::new(x, y), Point::new(x, y + 10.0), Point::new(x, y - 10.0)]);
+                        self.placer.place(word, &[Point::new(x, y), Point::new(x, y + 10.0), Point::new(x, y - 10.0)]);
                     if let Some(at) = at {
                         self.put(Shape::Text(at, word.to_owned()), Ink::Bad, None, way.end.x);
                     }
@@ -380,9 +385,9 @@ impl Sketch<'_> {
         }
     }
 
-    fn marks_of(&self, index: usize, event: &EventView, found: &mut Vec<Mark>) {
+    fn marks_of(&self, index: usize, event: &EventView, found: &mut Vec<EventMarker>) {
         let x = self.scale.event(index);
-        if let Happening::Rewired { .. } | Happening::Set(_) = event.what {
+        if let EventKind::Rewired { .. } | EventKind::Set(_) = event.what {
             let bottom = height(self.options) - BOTTOM + 8.0;
             let line = path(&[Point::new(x, 16.0), Point::new(x, bottom)], false);
             found.push((Shape::Path(line), Ink::Fault, None, x));
@@ -390,13 +395,13 @@ impl Sketch<'_> {
         let Some(node) = event.node else { return };
         let at = Point::new(x, self.y(node));
         match event.what {
-            Happening::Crashed => found.push((Shape::Path(cross(at, 6.0)), Ink::Crash, None, x)),
-            Happening::Restarted => found.push((Shape::Path(disc(at, 4.5)), Ink::Start, None, x)),
-            Happening::Wiped => {
+            EventKind::Crashed => found.push((Shape::Path(cross(at, 6.0)), Ink::Crash, None, x)),
+            EventKind::Restarted => found.push((Shape::Path(disc(at, 4.5)), Ink::Start, None, x)),
+            EventKind::Wiped => {
                 found.push((Shape::Path(disc(at, 4.5)), Ink::Start, None, x));
                 found.push((Shape::Path(cross(at, 6.0)), Ink::Crash, None, x));
             }
-            Happening::Fired(_) | Happening::Proposed(_) => {
+            EventKind::Fired(_) | EventKind::Proposed(_) => {
                 let tip = path(
                     &[
                         Point::new(at.x - 4.5, at.y - 11.0),
@@ -427,7 +432,7 @@ impl Sketch<'_> {
 
     /// Returns the leader of the Zab epoch, if the event delivers a message between a leader and a learner.
     fn epoch_owner(&self, event: &EventView) -> Option<NodeId> {
-        let Happening::Delivered(id) = event.what else { return None };
+        let EventKind::Delivered(id) = event.what else { return None };
         let label = self.history.message(id)?.name.label;
         let is_of_epoch = !matches!(label.kind, Kind::Notification | Kind::Request | Kind::Reply);
         is_of_epoch.then_some(label.ballot.node)
@@ -443,7 +448,7 @@ impl Sketch<'_> {
             }
         }
         for (x, y) in taken {
-            self.room.take(x - 5.0, x + 5.0, y - 5.0, y + 5.0);
+            self.placer.take(x - 5.0, x + 5.0, y - 5.0, y + 5.0);
         }
     }
 
@@ -459,12 +464,13 @@ impl Sketch<'_> {
         for (index, node, label) in wanted {
             let x = self.scale.event(index);
             let points = match node {
-                Some(node) => {
-                    beside(Point::new(x, self.y(node)), (node.place(self.options.node_count) as f64) < upper - 0.5)
-                }
+                Some(node) => label_positions(
+                    Point::new(x, self.y(node)),
+                    (node.host_index(self.options.node_count) as f64) < upper - 0.5,
+                ),
                 None => vec![Point::new(x + 4.0, TOP - 11.0), Point::new(x + 4.0, height(self.options) - 4.0)],
             };
-            if let Some(at) = self.room.place(&label.text, &points) {
+            if let Some(at) = self.placer.place(&label.text, &points) {
                 let (ink, owner) = match label.tone {
                     Tone::Owner(owner) => (Ink::Label, Some(owner)),
                     Tone::Good => (Ink::Good, None),
@@ -478,7 +484,7 @@ impl Sketch<'_> {
 }
 
 /// Returns the candidate positions for an event's label. Callers prefer the outer side, which has fewer messages.
-fn beside(at: Point, above_first: bool) -> Vec<Point> {
+fn label_positions(at: Point, above_first: bool) -> Vec<Point> {
     let above = Point::new(at.x + 3.0, at.y - 8.5);
     let below = Point::new(at.x + 3.0, at.y + LABEL_SIZE + 5.0);
     if above_first { vec![above, below] } else { vec![below, above] }
@@ -550,11 +556,11 @@ fn star(at: Point) -> String {
 }
 
 /// The maximum distance at which a click hits a message's line, in pixels.
-const NEAR: f64 = 7.0;
+const CLICK_TOLERANCE: f64 = 7.0;
 
 /// Returns the distance from a point to a line, or `None` if the point is near or beyond the line's ends.
 fn distance(way: Segment, at: Point) -> Option<f64> {
-    if way.start.x > at.x + NEAR || way.end.x < at.x - NEAR {
+    if way.start.x > at.x + CLICK_TOLERANCE || way.end.x < at.x - CLICK_TOLERANCE {
         return None;
     }
     let length = way.length().max(1.0);
@@ -565,13 +571,13 @@ fn distance(way: Segment, at: Point) -> Option<f64> {
 }
 
 /// Returns the ID of the closest message within clicking distance of `at`.
-pub fn message_at(history: History<'_>, scale: &TimeScale, options: &Options, at: Point) -> Option<u32> {
-    let sketch = Sketch { history, scale, options, items: Vec::new(), room: Room::default() };
+pub fn message_at(history: RunHistory<'_>, scale: &TimeScale, options: &DiagramOptions, at: Point) -> Option<u32> {
+    let sketch = DiagramBuilder { history, scale, options, items: Vec::new(), placer: LabelPlacer::default() };
     let mut best: Option<(f64, u32)> = None;
-    for id in sketch.meeting((at.x - NEAR, at.x + NEAR)) {
+    for id in sketch.messages_within((at.x - CLICK_TOLERANCE, at.x + CLICK_TOLERANCE)) {
         let Some(trace) = history.message(id) else { continue };
-        for way in [Some(sketch.way(&trace)), sketch.held(&trace)].into_iter().flatten() {
-            let distance = distance(way, at).filter(|distance| *distance < NEAR);
+        for way in [Some(sketch.message_line(&trace)), sketch.held_line(&trace)].into_iter().flatten() {
+            let distance = distance(way, at).filter(|distance| *distance < CLICK_TOLERANCE);
             if let Some(distance) = distance.filter(|distance| best.is_none_or(|(nearest, _)| *distance < nearest)) {
                 best = Some((distance, id));
             }

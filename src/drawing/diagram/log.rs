@@ -1,6 +1,6 @@
 //! Diagram labels and markers for the events of a replicated log.
 
-use super::labels::{Label, Tone};
+use super::labels::{EventLabel, Tone};
 use super::layout::Ink;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
@@ -9,26 +9,26 @@ use crate::i18n::naming::{entry_name, shortened};
 use crate::i18n::spacetime::SpaceTimeWords;
 use crate::i18n::zab::{ZabWords, delivered_at};
 use crate::protocol::NodeId;
-use crate::protocol::clients::Asking;
-use crate::protocol::multipaxos::{Entry, Reason};
+use crate::protocol::clients::ClientReason;
+use crate::protocol::multipaxos::{LogEntry, Reason};
 use crate::session::EventView;
 
-const CELLS: usize = 14;
+const MAX_VALUE_WIDTH: usize = 14;
 
 /// Returns the label for the first entry that the event chose, if any.
-pub fn chosen_label(event: &EventView, lang: Lang) -> Option<Label> {
+pub fn chosen_label(event: &EventView, lang: Lang) -> Option<EventLabel> {
     let (slot, vote) = event.newly_chosen.first()?;
-    let value = shortened(&entry_name(lang, &vote.value), CELLS);
+    let value = shortened(&entry_name(lang, &vote.value), MAX_VALUE_WIDTH);
     let text = match delivered_at(event, *slot) {
         Some(zxid) => fill(ZabWords::of(lang).label_committed, &[("zxid", &zxid), ("value", &value)]),
         None => fill(LogWords::of(lang).label_chosen, &[("slot", slot), ("value", &value)]),
     };
-    Some(Label { text, tone: Tone::Good, rank: 0 })
+    Some(EventLabel { text, tone: Tone::Good, rank: 0 })
 }
 
-pub fn reason_label(reason: &Reason, lang: Lang) -> Option<Label> {
+pub fn reason_label(reason: &Reason, lang: Lang) -> Option<EventLabel> {
     let (words, log) = (SpaceTimeWords::of(lang), LogWords::of(lang));
-    let label = |text: String, tone: Tone, rank: u8| Some(Label { text, tone, rank });
+    let label = |text: String, tone: Tone, rank: u8| Some(EventLabel { text, tone, rank });
     match reason {
         Reason::Began { ballot, .. } => label(fill(words.begins, &[("ballot", ballot)]), Tone::Owner(ballot.node), 3),
         Reason::Leads { ballot, .. } => {
@@ -46,19 +46,19 @@ pub fn reason_label(reason: &Reason, lang: Lang) -> Option<Label> {
         Reason::FillsGap { slot } => label(fill(log.label_fills, &[("slot", slot)]), Tone::Dim, 4),
         Reason::Applied { entry, .. } => {
             let entry = match entry {
-                Entry::NoOp => log.no_op.to_owned(),
-                Entry::Command(command) => shortened(command.operation.as_str(), CELLS),
+                LogEntry::NoOp => log.no_op.to_owned(),
+                LogEntry::Command(command) => shortened(command.operation.as_str(), MAX_VALUE_WIDTH),
             };
             label(fill(log.label_applied, &[("entry", &entry)]), Tone::Good, 5)
         }
         Reason::InstalledSnapshot { up_to, .. } | Reason::TookSnapshot { up_to } => {
             label(fill(log.label_snapshot, &[("slot", up_to)]), Tone::Dim, 4)
         }
-        Reason::Client(Asking::Asks { command, .. }) => {
-            let operation = shortened(command.operation.as_str(), CELLS);
+        Reason::Client(ClientReason::Asks { command, .. }) => {
+            let operation = shortened(command.operation.as_str(), MAX_VALUE_WIDTH);
             label(fill(log.label_asks, &[("operation", &operation)]), Tone::Dim, 5)
         }
-        Reason::Client(Asking::Answered { .. }) => label(log.label_answered.to_owned(), Tone::Good, 4),
+        Reason::Client(ClientReason::Answered { .. }) => label(log.label_answered.to_owned(), Tone::Good, 4),
         _ => None,
     }
 }

@@ -13,7 +13,7 @@ mod zookeeper;
 use crate::session::View;
 
 /// Returns the gap between events of the same tick, in pixels.
-pub fn between(view: &View) -> f64 {
+pub fn event_gap(view: &View) -> f64 {
     match view.nodes.len() {
         _ if view.manual => 46.0,
         0..=5 => 5.0,

@@ -1,7 +1,7 @@
 //! Tests of the diagram layout, mostly on the gallery's scenarios.
 
-use super::between;
-use super::layout::{Item, Options, Shape, layout, message_at};
+use super::event_gap;
+use super::layout::{DiagramItem, DiagramOptions, Shape, layout, message_at};
 use super::time::TimeScale;
 use crate::drawing::draw::text_width;
 use crate::drawing::stage::geometry::Point;
@@ -18,18 +18,18 @@ fn played() -> impl Iterator<Item = Session> {
     })
 }
 
-fn drawing(session: &Session, lang: Lang) -> Vec<Item> {
+fn drawing(session: &Session, lang: Lang) -> Vec<DiagramItem> {
     layout(session.history(), &scale(session), &options(session, lang))
 }
 
 fn scale(session: &Session) -> TimeScale {
     let history = session.history();
-    TimeScale::new(history.moments(), 0..history.event_count(), 6.0, between(&session.view()))
+    TimeScale::new(history.moments(), 0..history.event_count(), 6.0, event_gap(&session.view()))
 }
 
-fn options(session: &Session, lang: Lang) -> Options {
+fn options(session: &Session, lang: Lang) -> DiagramOptions {
     let view = session.view();
-    Options {
+    DiagramOptions {
         lang,
         nodes: view.nodes.len(),
         node_count: view.node_count,

@@ -19,21 +19,21 @@ pub struct TimeScale {
 
 /// The x coordinate of tick 0.
 pub const LEFT: f64 = 16.0;
-/// Idle time beyond this number of ticks is compressed by the factor [`IDLE_PART`].
+/// Idle time beyond this number of ticks is compressed by the factor [`IDLE_SCALE`].
 const IDLE_TICKS: f64 = 60.0;
-const IDLE_PART: f64 = 0.12;
+const IDLE_SCALE: f64 = 0.12;
 /// A range starts at an event index that is a multiple of this number.
 const STRIDE: usize = 4096;
 /// The maximum number of events in a range.
-pub const MOST_EVENTS: usize = 3 * STRIDE;
+pub const MAX_DISPLAYED_EVENTS: usize = 3 * STRIDE;
 /// The width reserved for the label that counts the events before the range.
-const BEFORE: f64 = 180.0;
+const EARLIER_LABEL_WIDTH: f64 = 180.0;
 
 /// Returns the indices of the events to display when the cursor is at `position` in a run of `events` events. A short
 /// run is displayed in full.
 pub fn stretch(position: usize, events: usize) -> Range<usize> {
     let first = (position / STRIDE).saturating_sub(1) * STRIDE;
-    first.min(events)..events.min(first + MOST_EVENTS)
+    first.min(events)..events.min(first + MAX_DISPLAYED_EVENTS)
 }
 
 impl TimeScale {
@@ -44,12 +44,12 @@ impl TimeScale {
         let start_tick = first.checked_sub(1).map_or(0, |before| moments[before].tick);
         let mut xs = Vec::with_capacity(stretch.len());
         let mut ticks: Vec<u64> = Vec::with_capacity(stretch.len());
-        let left = if first > 0 { LEFT + BEFORE } else { LEFT };
+        let left = if first > 0 { LEFT + EARLIER_LABEL_WIDTH } else { LEFT };
         let (mut x, mut tick) = (left, start_tick);
         for moment in &moments[stretch] {
             let now = moment.tick;
             if now > tick {
-                x += advance((now - tick) as f64, per_tick);
+                x += duration_width((now - tick) as f64, per_tick);
             } else if !xs.is_empty() {
                 x += between;
             }
@@ -76,7 +76,7 @@ impl TimeScale {
 
     /// Returns the x coordinate of a tick before the range.
     pub fn before(&self, tick: u64) -> f64 {
-        self.left - advance(self.start_tick.saturating_sub(tick) as f64, self.per_tick)
+        self.left - duration_width(self.start_tick.saturating_sub(tick) as f64, self.per_tick)
     }
 
     /// Returns the indices of the events that the scale covers.
@@ -102,7 +102,7 @@ impl TimeScale {
             Some(last) => (self.ticks[last] as f64, self.xs[last]),
             None => (self.start_tick as f64, self.left),
         };
-        x + advance((tick - from).max(0.0), self.per_tick)
+        x + duration_width((tick - from).max(0.0), self.per_tick)
     }
 
     /// Returns the x coordinate of the cursor after `position` events, at the time `tick`.
@@ -156,9 +156,9 @@ impl TimeScale {
     }
 }
 
-fn advance(ticks: f64, per_tick: f64) -> f64 {
+fn duration_width(ticks: f64, per_tick: f64) -> f64 {
     let idle = (ticks - IDLE_TICKS).max(0.0);
-    ((ticks - idle) + idle * IDLE_PART) * per_tick
+    ((ticks - idle) + idle * IDLE_SCALE) * per_tick
 }
 
 #[cfg(test)]
@@ -176,7 +176,7 @@ mod tests {
         assert_eq!((stretch(8192, 900_000), stretch(899_999, 900_000)), (4096..16_384, 892_928..900_000));
         let moments: Vec<_> = (0..100).map(|tick| Moment { tick: tick * 10, events: 1 }).collect();
         let scale = TimeScale::new(&moments, 40..60, 5.0, 4.0);
-        let left = LEFT + BEFORE;
+        let left = LEFT + EARLIER_LABEL_WIDTH;
         assert_eq!([40, 41, 59].map(|index| scale.event(index) - left), [50.0, 100.0, 1000.0]);
         assert_eq!((scale.stretch(), scale.last_tick(), scale.tick(405.0) - left), (40..60, 590, 75.0));
         assert_eq!([0.0, left + 50.0, 5000.0].map(|x| scale.position(x)), [40, 41, 60]);

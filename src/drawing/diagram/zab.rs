@@ -1,6 +1,6 @@
 //! Diagram labels and markers for Zab events.
 
-use super::labels::{Label, Tone};
+use super::labels::{EventLabel, Tone};
 use super::layout::Ink;
 use super::zookeeper;
 use crate::i18n::Lang;
@@ -9,15 +9,15 @@ use crate::i18n::log::LogWords;
 use crate::i18n::naming::shortened;
 use crate::i18n::zab::ZabWords;
 use crate::protocol::NodeId;
-use crate::protocol::clients::Asking;
+use crate::protocol::clients::ClientReason;
 use crate::protocol::zab::Reason;
 
-const CELLS: usize = 14;
+const MAX_VALUE_WIDTH: usize = 14;
 
-pub fn reason_label(reason: &Reason, node: Option<NodeId>, lang: Lang) -> Option<Label> {
+pub fn reason_label(reason: &Reason, node: Option<NodeId>, lang: Lang) -> Option<EventLabel> {
     let (words, log) = (ZabWords::of(lang), LogWords::of(lang));
     let own = node.map_or(Tone::Dim, Tone::Owner);
-    let label = |text: String, tone: Tone, rank: u8| Some(Label { text, tone, rank });
+    let label = |text: String, tone: Tone, rank: u8| Some(EventLabel { text, tone, rank });
     match reason {
         Reason::Established { epoch, .. } => label(fill(words.label_leads, &[("epoch", epoch)]), own, 1),
         Reason::Looks { round, .. } => label(fill(words.label_looks, &[("round", round)]), Tone::Dim, 3),
@@ -33,14 +33,14 @@ pub fn reason_label(reason: &Reason, node: Option<NodeId>, lang: Lang) -> Option
         Reason::TookSnapshot { count } => label(fill(words.label_compacts, &[("count", count)]), Tone::Dim, 4),
         Reason::IsUpToDate { .. } => label(words.label_serves.to_owned(), Tone::Good, 4),
         Reason::Delivered { txn, .. } => {
-            let entry = shortened(txn.command.operation.as_str(), CELLS);
+            let entry = shortened(txn.command.operation.as_str(), MAX_VALUE_WIDTH);
             label(fill(words.label_delivers, &[("entry", &entry)]), Tone::Good, 5)
         }
-        Reason::Client(Asking::Asks { command, .. }) => {
-            let operation = shortened(command.operation.as_str(), CELLS);
+        Reason::Client(ClientReason::Asks { command, .. }) => {
+            let operation = shortened(command.operation.as_str(), MAX_VALUE_WIDTH);
             label(fill(log.label_asks, &[("operation", &operation)]), Tone::Dim, 5)
         }
-        Reason::Client(Asking::Answered { .. }) => label(log.label_answered.to_owned(), Tone::Good, 4),
+        Reason::Client(ClientReason::Answered { .. }) => label(log.label_answered.to_owned(), Tone::Good, 4),
         Reason::ZooKeeper(reason) => zookeeper::reason_label(reason, lang),
         _ => None,
     }
@@ -61,7 +61,7 @@ pub fn reason_mark(reason: &Reason) -> Option<(u8, Ink)> {
 }
 
 /// Returns the label for a broken connection.
-pub fn broken_label(one: NodeId, other: NodeId, lang: Lang) -> Option<Label> {
+pub fn broken_label(one: NodeId, other: NodeId, lang: Lang) -> Option<EventLabel> {
     let text = fill(ZabWords::of(lang).label_broken, &[("one", &one), ("other", &other)]);
-    Some(Label { text, tone: Tone::Bad, rank: 1 })
+    Some(EventLabel { text, tone: Tone::Bad, rank: 1 })
 }

@@ -1,34 +1,34 @@
 //! Sizes and positions the caption that shows a node's current role.
 
-use super::face::Role;
-use super::geometry::{Detail, Point, Ring, Site};
+use super::face::RoleCaption;
+use super::geometry::{Detail, NodePlacement, Point, Ring};
 use super::room::Area;
 use crate::drawing::draw::text_width;
 
 /// The minimum distance between a caption and the edge of the stage.
-const EDGE: f64 = 5.0;
+const EDGE_MARGIN: f64 = 5.0;
 /// The width of the rings around a node.
-const RINGS: f64 = 10.0;
+const RINGS_WIDTH: f64 = 10.0;
 
 /// Returns the maximum width at which captions above or below their nodes overlap neither each other nor a node.
-pub fn room(ring: &Ring) -> f64 {
+pub fn max_width(ring: &Ring) -> f64 {
     let half_height = height(ring.detail) / 2.0;
     let lines: Vec<(Point, f64)> = (ring.places.iter().enumerate())
         .map(|(place, at)| (*at, at.y + ring.caption_way(place).y * (ring.radius + gap(ring.detail) + half_height)))
         .collect();
-    let mut room = ring.width - 2.0 * EDGE;
+    let mut room = ring.width - 2.0 * EDGE_MARGIN;
     for (place, (one, line)) in lines.iter().enumerate() {
         for (_, (other, other_line)) in lines.iter().enumerate().filter(|(index, _)| *index != place) {
             let aside = (one.x - other.x).abs();
             // A caption may extend by `reach` towards the other node. On the far side, the stage's edge pushes it
             // inwards.
-            let away = if other.x > one.x { one.x } else { ring.width - one.x } - EDGE;
+            let away = if other.x > one.x { one.x } else { ring.width - one.x } - EDGE_MARGIN;
             let mut reaches = |reach: f64| room = room.min(reach + reach.min(away));
             if (line - other_line).abs() < 2.0 * half_height {
                 reaches(aside / 2.0);
             }
-            if (line - other.y).abs() < ring.radius + RINGS + half_height {
-                reaches(aside - ring.radius - RINGS);
+            if (line - other.y).abs() < ring.radius + RINGS_WIDTH + half_height {
+                reaches(aside - ring.radius - RINGS_WIDTH);
             }
         }
     }
@@ -36,8 +36,8 @@ pub fn room(ring: &Ring) -> f64 {
 }
 
 /// Returns the longest form of the caption that fits, and its bounding box.
-pub fn caption_area<'a>(role: &'a Role, site: &Site) -> (&'a str, Area) {
-    let Site { at, radius, detail, caption_way: way, .. } = *site;
+pub fn caption_area<'a>(role: &'a RoleCaption, site: &NodePlacement) -> (&'a str, Area) {
+    let NodePlacement { at, radius, detail, caption_way: way, .. } = *site;
     let (font_size, gap) = (caption_size(detail), gap(detail));
     // A lone symbol gets less padding.
     let half = |text: &str| text_width(text, font_size) / 2.0 + if text == role.sign { 4.0 } else { 8.0 };
@@ -47,7 +47,7 @@ pub fn caption_area<'a>(role: &'a Role, site: &Site) -> (&'a str, Area) {
     let (half, height) = (half(text), height(detail));
     // Stay outside the node's rings. On a diagonal, a corner of the caption may come closer.
     let away = |way: f64, half: f64| way * (radius + gap) + (way * 1.4).clamp(-1.0, 1.0) * (half - 4.0);
-    let x = (at.x + away(way.x, half)).min(site.stage_width - half - EDGE).max(half + EDGE);
+    let x = (at.x + away(way.x, half)).min(site.stage_width - half - EDGE_MARGIN).max(half + EDGE_MARGIN);
     let y = at.y + way.y * (radius + gap + height / 2.0);
     (text, Area::new(Point::new(x, y), half, height / 2.0))
 }
@@ -70,8 +70,8 @@ fn gap(detail: Detail) -> f64 {
 mod tests {
     use super::*;
 
-    fn role(text: &str) -> Role {
-        Role {
+    fn role(text: &str) -> RoleCaption {
+        RoleCaption {
             text: format!("follows 1.n1{text}"),
             short: "follows 1.n1".to_owned(),
             sign: "↑".to_owned(),

@@ -8,12 +8,12 @@ use crate::i18n::fill::fill;
 use crate::i18n::naming::{kind_sign, shortened};
 use crate::i18n::stage::StageWords;
 use crate::protocol::synod::Phase;
-use crate::protocol::{Ballot, Kind, NodeId, Vote, Wait};
+use crate::protocol::{Ballot, Kind, NodeId, TimerPurpose, Vote};
 use crate::session::{MemoryView, NodeView, ServerView};
 
 /// The caption that describes a node's current role, in three lengths.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Role {
+pub struct RoleCaption {
     pub text: String,
     /// A shorter form of `text`.
     pub short: String,
@@ -30,18 +30,18 @@ pub const TIMERS_SHOWN: usize = 2;
 
 /// The part of a node's state that the stage displays.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Face {
+pub struct NodeFace {
     pub id: NodeId,
     pub up: bool,
     /// The promise on disk.
     pub promised: Option<Ballot>,
     /// The vote on disk.
     pub vote: Option<Vote>,
-    pub role: Option<Role>,
+    pub role: Option<RoleCaption>,
     /// The ballot that the node leads.
     pub leads: Option<Ballot>,
     /// The timers that expire first, at most [`TIMERS_SHOWN`].
-    pub timers: Vec<Wait>,
+    pub timers: Vec<TimerPurpose>,
     /// A summary of the server's progress through its log.
     pub progress: Option<String>,
     /// Whether the node cannot vote, because it is an observer or not a member.
@@ -52,18 +52,18 @@ pub struct Face {
     pub owns: bool,
 }
 
-impl Face {
+impl NodeFace {
     /// Returns the displayed state of a node. `need` is the size of a phase-1 quorum.
-    pub fn of(node: &NodeView, lang: Lang, need: u8) -> Face {
+    pub fn of(node: &NodeView, lang: Lang, need: u8) -> NodeFace {
         let memory = node.memory.as_ref();
         let epochs = node.server.as_ref().and_then(|server| server.epochs);
-        Face {
+        NodeFace {
             id: node.id,
             up: node.up,
             promised: node.disk_promised.or_else(|| node.server.as_ref().filter(|_| epochs.is_some())?.leader),
             vote: node.disk_vote.clone(),
             role: role(node, lang, need),
-            leads: memory.and_then(led).or_else(|| node.server.as_ref().and_then(ServerView::leads)),
+            leads: memory.and_then(ballot_led).or_else(|| node.server.as_ref().and_then(ServerView::leads)),
             progress: node.server.as_ref().map(|server| log::progress(server, lang)),
             outside: node.server.as_ref().is_some_and(|server| !server.votes),
             epochs: epochs.map(|epochs| zab::epochs(&epochs, lang)),
@@ -73,16 +73,16 @@ impl Face {
     }
 }
 
-/// Like [`Face::of`], but omits a client's caption if the clients are crowded.
-pub fn face_of(node: &NodeView, lang: Lang, need: u8, ring: &Ring) -> Face {
-    let mut face = Face::of(node, lang, need);
+/// Like [`NodeFace::of`], but omits a client's caption if the clients are crowded.
+pub fn face_of(node: &NodeView, lang: Lang, need: u8, ring: &Ring) -> NodeFace {
+    let mut face = NodeFace::of(node, lang, need);
     if node.id.is_client() && ring.crowded_clients {
         face.role = None;
     }
     face
 }
 
-fn led(memory: &MemoryView) -> Option<Ballot> {
+fn ballot_led(memory: &MemoryView) -> Option<Ballot> {
     match &memory.phase {
         Phase::Preparing { ballot, .. } => Some(*ballot),
         Phase::Proposing { vote, .. } => Some(vote.ballot),
@@ -90,7 +90,7 @@ fn led(memory: &MemoryView) -> Option<Ballot> {
     }
 }
 
-fn role(node: &NodeView, lang: Lang, need: u8) -> Option<Role> {
+fn role(node: &NodeView, lang: Lang, need: u8) -> Option<RoleCaption> {
     if node.paused_until.is_some() {
         return Some(log::paused_role(lang));
     }
@@ -103,12 +103,12 @@ fn role(node: &NodeView, lang: Lang, need: u8) -> Option<Role> {
     let words = StageWords::of(lang);
     let Some(memory) = &node.memory else {
         let text = words.down.to_owned();
-        return Some(Role { short: text.clone(), sign: text.clone(), text, owner: None, class: "role-down" });
+        return Some(RoleCaption { short: text.clone(), sign: text.clone(), text, owner: None, class: "role-down" });
     };
     if let Some((vote, _)) = &memory.learned {
         let text = fill(words.knows, &[("value", &shortened(vote.value.as_str(), 14))]);
         let short = format!("✓ {}", shortened(vote.value.as_str(), 6));
-        return Some(Role { text, short, sign: "✓".to_owned(), owner: None, class: "role-knows" });
+        return Some(RoleCaption { text, short, sign: "✓".to_owned(), owner: None, class: "role-knows" });
     }
     let (text, short, sign, ballot) = match &memory.phase {
         Phase::Idle => return None,
@@ -123,7 +123,7 @@ fn role(node: &NodeView, lang: Lang, need: u8) -> Option<Role> {
         }
         Phase::BackingOff { ballot, .. } => (words.backing_off.to_owned(), "…".to_owned(), "…".to_owned(), ballot),
     };
-    Some(Role { text, short, sign, owner: Some(ballot.node), class: "role-leads" })
+    Some(RoleCaption { text, short, sign, owner: Some(ballot.node), class: "role-leads" })
 }
 /// Path data for the disk icon, a small cylinder.
 pub const DISK: &str =
@@ -131,7 +131,7 @@ pub const DISK: &str =
 
 /// Returns path data for the background of a node's disk contents. The shape is the part of a circle below a chord at
 /// `chord` radii from the centre.
-pub fn plate(radius: f64, chord: f64) -> String {
+pub fn disk_background(radius: f64, chord: f64) -> String {
     let half = radius * (1.0 - chord * chord).sqrt();
     let (half, y, r) = (px(half), px(radius * chord), px(radius));
     format!("M-{half} {y}A{r} {r} 0 1 0 {half} {y}Z")

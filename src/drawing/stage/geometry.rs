@@ -1,6 +1,6 @@
 //! Positions nodes, clients and message routes on the stage. Units are pixels, and y increases downwards.
 
-pub use super::points::{Point, Segment, Way};
+pub use super::points::{MessageRoute, Point, Segment};
 
 use super::caption;
 use crate::protocol::NodeId;
@@ -38,7 +38,7 @@ pub struct Ring {
 
 /// The position and size of one node or client.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Site {
+pub struct NodePlacement {
     /// The centre.
     pub at: Point,
     pub radius: f64,
@@ -56,7 +56,7 @@ pub struct Site {
 const CLIENTS_WIDTH: f64 = 92.0;
 const CLIENTS_HEIGHT: f64 = 94.0;
 /// The minimum distance between clients, within a row and between rows.
-const CLIENT_ROOM: f64 = 26.0;
+const CLIENT_SPACING: f64 = 26.0;
 /// The height of a client's caption, including the gap above it.
 const CAPTION_HEIGHT: f64 = 44.0;
 /// The drawn length of a client's cut network link.
@@ -68,11 +68,11 @@ const LARGEST_RADIUS: f64 = 54.0;
 const LOW_RADIUS: f64 = 40.0;
 const SMALLEST_RADIUS: f64 = 9.0;
 /// In larger clusters, the nodes alternate between two rings.
-const ONE_RING: usize = 25;
+const MAX_SINGLE_RING: usize = 25;
 /// The radius of the inner ring as a fraction of the outer radius.
 const INNER_RING: f64 = 0.8;
 /// Up to this number of nodes, captions go above or below the nodes. In larger clusters they point outwards.
-const ROOMY: usize = 6;
+const MAX_SMALL_CLUSTER: usize = 6;
 /// The distance from a network link's centre line to its first lane. Messages keep to the right.
 pub const LANE_OFFSET: f64 = 10.0;
 /// Narrower stages get fewer labels and narrower lanes.
@@ -101,15 +101,19 @@ impl Ring {
                     caption_room: apart.min(beside - 8.0),
                     crowded_clients: false,
                 }
-                .with_room();
+                .with_widest_captions();
             }
             radius = (radius - 1.0).max(SMALLEST_RADIUS);
         }
     }
 
     /// Widens the captions as far as possible in a small cluster.
-    fn with_room(self) -> Ring {
-        if self.places.len() <= ROOMY { Ring { caption_room: caption::room(&self), ..self } } else { self }
+    fn with_widest_captions(self) -> Ring {
+        if self.places.len() <= MAX_SMALL_CLUSTER {
+            Ring { caption_room: caption::max_width(&self), ..self }
+        } else {
+            self
+        }
     }
 
     /// Like [`Ring::new`], with clients to the left of the ring on a wide stage and above it otherwise.
@@ -119,15 +123,15 @@ impl Ring {
         let mut ring = Ring::new(width - strip_x, height - strip_y, nodes.into());
         (ring.width, ring.height) = (width, height);
         ring.places.iter_mut().for_each(|place| *place = Point::new(place.x + strip_x, place.y + strip_y));
-        ring = ring.with_room();
+        ring = ring.with_widest_captions();
         let room = if beside { height - 24.0 } else { width } / clients.max(1) as f64;
         // If one row would be too crowded, the clients alternate between two or three rows.
-        let rows = (1_u8..3).find(|rows| room * f64::from(*rows) >= CLIENT_ROOM).unwrap_or(3);
+        let rows = (1_u8..3).find(|rows| room * f64::from(*rows) >= CLIENT_SPACING).unwrap_or(3);
         let largest = if rows > 1 { (room / 2.0).max(8.0) } else { 22.0 };
         ring.client_radius = (room * f64::from(rows) * 0.3).clamp(8.0, largest).min(ring.radius);
         ring.crowded_clients = room < if beside { 2.0 * ring.client_radius + CAPTION_HEIGHT } else { CLIENTS_WIDTH };
         let along = |place: usize| (place as f64 + 0.5) * room;
-        let across = |place: usize| (place % usize::from(rows)) as f64 * CLIENT_ROOM;
+        let across = |place: usize| (place % usize::from(rows)) as f64 * CLIENT_SPACING;
         let first = (CLIENTS_WIDTH - across(usize::from(rows) - 1)) / 2.0;
         let place = |place: usize| match beside {
             true => Point::new(first + across(place), 4.0 + along(place)),
@@ -139,19 +143,19 @@ impl Ring {
 
     /// Returns the centre of a node or a client.
     pub fn at(&self, id: NodeId) -> Point {
-        self.place(id.place(self.nodes))
+        self.place(id.host_index(self.nodes))
     }
 
     /// Returns the position and size of the node or client with this index.
-    pub fn site(&self, place: usize) -> Site {
+    pub fn site(&self, place: usize) -> NodePlacement {
         let is_client = place >= usize::from(self.nodes);
-        Site {
+        NodePlacement {
             at: self.place(place),
             radius: if is_client { self.client_radius } else { self.radius },
             detail: self.detail,
             caption_way: self.caption_way(place),
             caption_room: if is_client { f64::INFINITY } else { self.caption_room },
-            wordy: self.detail == Detail::Full || !is_client && usize::from(self.nodes) <= ROOMY,
+            wordy: self.detail == Detail::Full || !is_client && usize::from(self.nodes) <= MAX_SMALL_CLUSTER,
             stage_width: self.width,
         }
     }
@@ -191,7 +195,7 @@ impl Ring {
 
     /// Returns the route of a message from the edge of `from` to the edge of `to`. Lanes are numbered from the centre
     /// line to the right.
-    pub fn lane(&self, from: NodeId, to: NodeId, lane: u8) -> Way {
+    pub fn lane(&self, from: NodeId, to: NodeId, lane: u8) -> MessageRoute {
         let (start, end) = (self.at(from), self.at(to));
         let length = start.distance(end).max(1.0);
         // Keep the message's token off the text inside the node.
@@ -206,15 +210,15 @@ impl Ring {
         let way = Segment { start: start.towards(end, margin(from)), end: start.towards(end, 1.0 - margin(to)) };
         let line = way.shifted(offset + f64::from(lane) * width);
         // Servers form a ring, so no server lies between two others.
-        let straight = Way { line, bend: 0.0, peak: 0.5 };
-        if from.is_client() == to.is_client() { straight } else { self.bent(straight, [from, to]) }
+        let straight = MessageRoute { line, bend: 0.0, peak: 0.5 };
+        if from.is_client() == to.is_client() { straight } else { self.bend_around_servers(straight, [from, to]) }
     }
 
     /// Bends the route between a client and a server around the other servers.
     ///
     /// Prefers the smallest sufficient bend towards the ring's centre. If no bend is sufficient, returns the route with
     /// the most clearance.
-    pub(super) fn bent(&self, straight: Way, ends: [NodeId; 2]) -> Way {
+    pub(super) fn bend_around_servers(&self, straight: MessageRoute, ends: [NodeId; 2]) -> MessageRoute {
         let others = NodeId::all(self.nodes).filter(|node| !ends.contains(node)).map(|node| self.at(node));
         let others: Vec<Point> = others.collect();
         let nearest = |at: Point| others.iter().map(|other| other.distance(at)).fold(f64::MAX, f64::min);
@@ -222,7 +226,7 @@ impl Ring {
         let parts = (1..BEND_STEPS).map(|step| f64::from(step) / f64::from(BEND_STEPS));
         let clear = self.radius + if self.detail == Detail::Full { 22.0 } else { 12.0 };
         // The largest shortfall in clearance, and the fraction of the route at which it occurs.
-        let worst = |way: &Way| {
+        let worst = |way: &MessageRoute| {
             let points = parts.clone().map(|part| (part, way.at(part)));
             let missing = points.map(|(part, at)| (if inside(at) { clear - nearest(at) } else { clear }, part));
             missing.fold((0.0, 0.5), |worst, other| if other.0 > worst.0 { other } else { worst })
@@ -236,7 +240,7 @@ impl Ring {
         let turn = (end.x - start.x) * (middle.y - end.y) - (end.y - start.y) * (middle.x - end.x);
         let inwards = 0.025 * straight.length().copysign(turn);
         let bends = (1..=BEND_STEPS).map(|step| f64::from(step) * inwards);
-        let ways = bends.clone().chain(bends.map(|bend| -bend)).map(|bend| Way { bend, peak, ..straight });
+        let ways = bends.clone().chain(bends.map(|bend| -bend)).map(|bend| MessageRoute { bend, peak, ..straight });
         ways.min_by(|one, other| worst(one).0.total_cmp(&worst(other).0)).unwrap_or(straight)
     }
 
@@ -247,7 +251,7 @@ impl Ring {
         if index >= usize::from(self.nodes) {
             return Point::new(0.0, 1.0);
         }
-        if self.nodes as usize <= ROOMY {
+        if self.nodes as usize <= MAX_SMALL_CLUSTER {
             let above = at.y < middle.y - self.radius * 0.6;
             return Point::new(0.0, if above { -1.0 } else { 1.0 });
         }
@@ -295,7 +299,7 @@ fn places(width: f64, height: f64, count: usize, radius: f64) -> Vec<Point> {
     }
     let beside = match detail(radius) {
         Detail::Full => 26.0,
-        Detail::Brief if count > ROOMY => 18.0,
+        Detail::Brief if count > MAX_SMALL_CLUSTER => 18.0,
         Detail::Brief | Detail::Dot => 14.0,
     };
     let room_x = (width / 2.0 - radius - beside).max(10.0);
@@ -311,7 +315,7 @@ fn places(width: f64, height: f64, count: usize, radius: f64) -> Vec<Point> {
         return two_rows(middle, room_x.min(radius * 6.5), room_y).to_vec();
     }
     let mut ring = even_ellipse(half_x, half_y, count);
-    if count > ONE_RING {
+    if count > MAX_SINGLE_RING {
         for (index, point) in ring.iter_mut().enumerate() {
             // With an odd count, the last node goes between the rings so that it does not touch the first.
             let between = index > 0 && index + 1 == count && index % 2 == 0;

@@ -118,14 +118,14 @@ fn reach(ring: &Ring, of: &Hull) -> f64 {
 }
 
 /// Returns the boxes of all captions and hull labels, which message labels must avoid.
-pub fn written(ring: &Ring, view: &View, lang: Lang) -> Vec<Area> {
+pub fn text_areas(ring: &Ring, view: &View, lang: Lang) -> Vec<Area> {
     let mut taken = captions(ring, view, lang);
-    spots(ring, &hulls(view, lang), &mut taken);
+    place_labels(ring, &hulls(view, lang), &mut taken);
     taken
 }
 
 /// Positions the hull labels that fit, and adds their boxes to `taken`.
-pub fn spots<'a>(ring: &Ring, hulls: &'a [Hull], taken: &mut Vec<Area>) -> Vec<(&'a Hull, Area)> {
+pub fn place_labels<'a>(ring: &Ring, hulls: &'a [Hull], taken: &mut Vec<Area>) -> Vec<(&'a Hull, Area)> {
     let spot = |of: &'a Hull| {
         let area = label_spot(ring, of, taken)?;
         taken.push(area);
@@ -157,8 +157,12 @@ const LABEL_MARGIN: f64 = 4.0;
 fn label_spot(ring: &Ring, of: &Hull, taken: &[Area]) -> Option<Area> {
     let places: Vec<Point> = of.members.iter().map(|node| ring.at(*node)).collect();
     let half_width = text_width(&of.label, 12.0) / 2.0 + LABEL_MARGIN;
-    let wanted = if of.class == "side" { beyond(ring, &places, half_width) } else { below(ring, &places) };
-    let mut spots = along(&places, reach(ring, of), half_width);
+    let wanted = if of.class == "side" {
+        side_label_position(ring, &places, half_width)
+    } else {
+        quorum_label_position(ring, &places)
+    };
+    let mut spots = positions_along_outline(&places, reach(ring, of), half_width);
     spots.push(wanted);
     let areas = spots.into_iter().map(|at| Area::new(at, half_width, HALF_HEIGHT));
     areas
@@ -167,7 +171,7 @@ fn label_spot(ring: &Ring, of: &Hull, taken: &[Area]) -> Option<Area> {
 }
 
 /// Returns the preferred position of a partition side's label, next to the caption of its outermost node.
-fn beyond(ring: &Ring, places: &[Point], half_width: f64) -> Point {
+fn side_label_position(ring: &Ring, places: &[Point], half_width: f64) -> Point {
     let middle = places.iter().map(|place| place.y).sum::<f64>() / places.len().max(1) as f64;
     let away = if middle < ring.height / 2.0 { -1.0 } else { 1.0 };
     let outermost = places.iter().copied().max_by(|one, other| (one.y * away).total_cmp(&(other.y * away)));
@@ -178,7 +182,7 @@ fn beyond(ring: &Ring, places: &[Point], half_width: f64) -> Point {
 
 /// Returns the preferred position of a quorum's label, at the bottom edge of the hull. That position is below the
 /// messages and above the node captions.
-fn below(ring: &Ring, places: &[Point]) -> Point {
+fn quorum_label_position(ring: &Ring, places: &[Point]) -> Point {
     let lowest = places.iter().map(|place| place.y).fold(f64::MIN, f64::max);
     let edge: Vec<&Point> = places.iter().filter(|place| lowest - place.y < ring.radius).collect();
     let x = edge.iter().map(|place| place.x).sum::<f64>() / edge.len().max(1) as f64;
@@ -186,7 +190,7 @@ fn below(ring: &Ring, places: &[Point]) -> Point {
 }
 
 /// Returns candidate label centres just inside and outside the outline around `places`.
-fn along(places: &[Point], reach: f64, half_width: f64) -> Vec<Point> {
+fn positions_along_outline(places: &[Point], reach: f64, half_width: f64) -> Vec<Point> {
     let corners = hull(places);
     let mut spots = Vec::new();
     for (place, start) in corners.iter().enumerate() {

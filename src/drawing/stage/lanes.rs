@@ -8,9 +8,9 @@ use std::collections::BTreeMap;
 /// Maps message IDs to lanes. Lane 0 is next to the network link's centre line.
 pub type Lanes = BTreeMap<u32, u8>;
 
-const MOST_LANES: u8 = 4;
+const MAX_LANES: u8 = 4;
 /// The distance between consecutive messages of a queue, in pixels.
-const FILE_GAP: f64 = 33.0;
+const QUEUE_GAP: f64 = 33.0;
 
 /// Returns the fraction of its route that a message has covered at `tick`. In manual mode, messages wait near the
 /// middle, and repeated messages are staggered.
@@ -25,7 +25,7 @@ pub fn progress(message: &MessageView, tick: f64, manual: bool) -> f64 {
 
 /// The queues that messages form on ordered connections.
 #[derive(Default)]
-pub struct Files {
+pub struct MessageQueues {
     /// For each message, the index of its predecessor and the gap between them as a fraction of the route. Empty if no
     /// message has a predecessor.
     behind: Vec<Option<(usize, f64)>>,
@@ -33,7 +33,7 @@ pub struct Files {
 
 /// Returns each message's predecessor and gap. A long queue gets smaller gaps.
 #[inline(never)]
-fn lined_up(messages: &[MessageView], ring: &Ring) -> Vec<Option<(usize, f64)>> {
+fn predecessors(messages: &[MessageView], ring: &Ring) -> Vec<Option<(usize, f64)>> {
     let mut ahead: Vec<Option<usize>> = Vec::with_capacity(messages.len());
     let mut longest: Vec<usize> = Vec::with_capacity(messages.len());
     for (index, message) in messages.iter().enumerate() {
@@ -53,15 +53,15 @@ fn lined_up(messages: &[MessageView], ring: &Ring) -> Vec<Option<(usize, f64)>> 
     }
     let gap = |index: usize| {
         let length = ring.lane(messages[index].name.from, messages[index].name.to, 0).length().max(1.0);
-        (FILE_GAP / length).min(0.95 / longest[index].max(1) as f64)
+        (QUEUE_GAP / length).min(0.95 / longest[index].max(1) as f64)
     };
     ahead.iter().enumerate().map(|(index, found)| found.map(|at| (at, gap(index)))).collect()
 }
 
-impl Files {
-    pub fn of(messages: &[MessageView], ring: &Ring) -> Files {
+impl MessageQueues {
+    pub fn of(messages: &[MessageView], ring: &Ring) -> MessageQueues {
         let any = messages.iter().any(|message| message.ahead.is_some());
-        Files { behind: if any { lined_up(messages, ring) } else { Vec::new() } }
+        MessageQueues { behind: if any { predecessors(messages, ring) } else { Vec::new() } }
     }
 
     /// Returns the index of a message's predecessor and the gap between them.
@@ -78,7 +78,7 @@ impl Files {
     /// message does not fit behind its predecessor yet.
     pub fn progress(&self, messages: &[MessageView], tick: f64, manual: bool) -> Vec<f64> {
         let mut all: Vec<f64> = Vec::with_capacity(messages.len());
-        let room = if manual { self.room_behind() } else { Vec::new() };
+        let room = if manual { self.space_for_successors() } else { Vec::new() };
         for (index, message) in messages.iter().enumerate() {
             let own = progress(message, tick, manual);
             all.push(match self.behind(index) {
@@ -92,7 +92,7 @@ impl Files {
 
     /// Returns the fraction of the route that each message must leave for its successors, so that the whole queue is
     /// visible in manual mode.
-    fn room_behind(&self) -> Vec<f64> {
+    fn space_for_successors(&self) -> Vec<f64> {
         let mut room = vec![0.0_f64; self.behind.len()];
         for index in (0..room.len()).rev() {
             if let Some((ahead, gap)) = self.behind(index) {
@@ -106,7 +106,7 @@ impl Files {
 /// Assigns lanes to a view's messages. Also keeps the lanes of recent messages, because a lost message leaves a mark in
 /// its lane.
 #[inline(never)]
-pub fn renewed(before: &Lanes, view: &View, ring: &Ring) -> Lanes {
+pub fn updated_lanes(before: &Lanes, view: &View, ring: &Ring) -> Lanes {
     let mut lanes = assign(before, &view.messages, view.moment.tick as f64, view.manual, ring);
     for (id, lane) in before.iter().rev().take(64) {
         lanes.entry(*id).or_insert(*lane);
@@ -137,14 +137,15 @@ fn first_free(
     let (from, to) = (message.name.from, message.name.to);
     let length = ring.lane(from, to, 0).length();
     let near = |other: &&MessageView| {
-        (other.name.from, other.name.to) == (from, to) && meet(other, message, tick, manual, LANE_WIDTH / length)
+        (other.name.from, other.name.to) == (from, to)
+            && will_overlap(other, message, tick, manual, LANE_WIDTH / length)
     };
     let taken: Vec<u8> = earlier.iter().filter(near).filter_map(|other| lanes.get(&other.id).copied()).collect();
-    (0..MOST_LANES).find(|lane| !taken.contains(lane)).unwrap_or((message.id % u32::from(MOST_LANES)) as u8)
+    (0..MAX_LANES).find(|lane| !taken.contains(lane)).unwrap_or((message.id % u32::from(MAX_LANES)) as u8)
 }
 
 /// Whether two messages come closer than `gap`, a fraction of the route, before the first of them arrives.
-fn meet(one: &MessageView, other: &MessageView, tick: f64, manual: bool, gap: f64) -> bool {
+fn will_overlap(one: &MessageView, other: &MessageView, tick: f64, manual: bool, gap: f64) -> bool {
     let apart = |at: f64| progress(one, at, manual) - progress(other, at, manual);
     let until = (one.due_tick.min(other.due_tick) as f64).max(tick);
     let (now, then) = (apart(tick), apart(until));
@@ -208,13 +209,13 @@ mod tests {
         queue.extend([behind(3, 10), behind(4, 30)]);
         let lanes = assign(&Lanes::new(), &queue, 0.0, false, &ring);
         assert!(queue.iter().all(|message| lanes[&message.id] == 0));
-        let queues = Files::of(&queue, &ring);
+        let queues = MessageQueues::of(&queue, &ring);
         let length = ring.lane(queue[0].name.from, queue[0].name.to, 0).length();
         for tick in [4.0, 7.0, 10.0] {
             let all = queues.progress(&queue, tick, false);
             for (one, next) in [(0, 2), (2, 3), (3, 4)] {
                 let apart = (all[one] - all[next]) * length;
-                assert!(apart > FILE_GAP - 0.01, "{tick}: {apart}");
+                assert!(apart > QUEUE_GAP - 0.01, "{tick}: {apart}");
             }
             // A slow message keeps its own pace.
             assert!(all[4] <= tick / 30.0 + 1e-9);
@@ -229,9 +230,9 @@ mod tests {
         let ring = Ring::new(360.0, 420.0, 5);
         let mut queue = vec![message(0, 2, 0, 10)];
         queue.extend((1..40).map(|id| MessageView { ahead: Some(id - 1), ..message(id, 2, 0, 10) }));
-        let all = Files::of(&queue, &ring).progress(&queue, 10.0, false);
+        let all = MessageQueues::of(&queue, &ring).progress(&queue, 10.0, false);
         assert!(all.windows(2).all(|pair| pair[0] > pair[1] && pair[1] > 0.0));
-        let all = Files::of(&queue, &ring).progress(&queue, 0.0, true);
+        let all = MessageQueues::of(&queue, &ring).progress(&queue, 0.0, true);
         assert!(all.windows(2).all(|pair| pair[0] > pair[1] && pair[1] > -1e-9) && all[0] < 1.0);
     }
 

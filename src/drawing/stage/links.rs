@@ -17,11 +17,11 @@ pub fn pairs(count: u8) -> Vec<(NodeId, NodeId)> {
 }
 
 /// In larger clusters, intact network links are not drawn.
-pub const MOST_NODES_DRAWN: usize = 30;
+pub const MAX_NODES_WITH_LINKS: usize = 30;
 
 /// SVG path data for the network links.
 #[derive(Default, Debug)]
-pub struct Lines {
+pub struct LinkLines {
     /// The intact links.
     pub whole: String,
     /// The cut links.
@@ -31,9 +31,9 @@ pub struct Lines {
 }
 
 /// Returns the lines of all cut links, and of the intact links that `wanted` accepts. `cuts` must be sorted.
-pub fn lines(ring: &Ring, cuts: &[(NodeId, NodeId)], wanted: impl Fn(NodeId, NodeId) -> bool) -> Lines {
+pub fn lines(ring: &Ring, cuts: &[(NodeId, NodeId)], wanted: impl Fn(NodeId, NodeId) -> bool) -> LinkLines {
     let is_cut = |from: NodeId, to: NodeId| cuts.binary_search(&(from, to)).is_ok();
-    let mut lines = Lines::default();
+    let mut lines = LinkLines::default();
     for (from, to) in pairs(ring.nodes) {
         match (is_cut(from, to), is_cut(to, from)) {
             (false, false) if wanted(from, to) => lines.whole.push_str(&path(&[ring.at(from), ring.at(to)], false)),
@@ -42,7 +42,7 @@ pub fn lines(ring: &Ring, cuts: &[(NodeId, NodeId)], wanted: impl Fn(NodeId, Nod
                 for (is_cut, a, b) in [(there, from, to), (back, to, from)] {
                     let way = side(ring, a, b);
                     if is_cut {
-                        lines.cut_through(way);
+                        lines.add_cut(way);
                     } else {
                         lines.whole.push_str(&path(&[way.start, way.end], false));
                     }
@@ -51,13 +51,13 @@ pub fn lines(ring: &Ring, cuts: &[(NodeId, NodeId)], wanted: impl Fn(NodeId, Nod
         }
     }
     for way in if cuts.is_empty() { Vec::new() } else { ring.client_stubs(cuts) } {
-        lines.cut_through(way);
+        lines.add_cut(way);
     }
     lines
 }
 
-impl Lines {
-    fn cut_through(&mut self, way: Segment) {
+impl LinkLines {
+    fn add_cut(&mut self, way: Segment) {
         self.cut.push_str(&path(&[way.start, way.end], false));
         self.bars.push_str(&bar(way));
     }

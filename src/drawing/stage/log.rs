@@ -2,7 +2,7 @@
 //!
 //! Some functions are never inlined, so that their code can load after the first screen, which does not need them.
 
-use super::face::Role;
+use super::face::RoleCaption;
 use super::zab;
 use crate::i18n::Lang;
 use crate::i18n::faults::FaultWords;
@@ -11,14 +11,14 @@ use crate::i18n::log::LogWords;
 use crate::i18n::naming::shortened;
 use crate::i18n::stage::StageWords;
 use crate::i18n::zab::ZabWords;
-use crate::i18n::zookeeper::{connection_text, runs_text};
+use crate::i18n::zookeeper::{connection_text, recipe_status_text};
 use crate::protocol::NodeId;
-use crate::protocol::multipaxos::Entry;
+use crate::protocol::multipaxos::LogEntry;
 use crate::protocol::zookeeper::Connection;
-use crate::session::{CandidateView, ClientView, LeaseView, MessageContent, ProgramView, RoleView, ServerView};
+use crate::session::{CandidateView, ClientView, LeaseView, MessageContent, RoleView, ServerView, ZooKeeperClientView};
 
 /// Returns a server's caption, including the state of its lease. `need` is the size of a phase-1 quorum.
-pub fn server_role(server: &ServerView, lang: Lang, need: u8) -> Role {
+pub fn server_role(server: &ServerView, lang: Lang, need: u8) -> RoleCaption {
     if let Some(role) = server.role.as_ref().and_then(|role| zab::server_role(role, lang, need)) {
         return role;
     }
@@ -39,14 +39,14 @@ pub fn server_role(server: &ServerView, lang: Lang, need: u8) -> Role {
     role
 }
 
-fn log_role(server: &ServerView, lang: Lang) -> Role {
+fn log_role(server: &ServerView, lang: Lang) -> RoleCaption {
     let words = LogWords::of(lang);
     match &server.role {
         None => {
             let text = StageWords::of(lang).down.to_owned();
-            Role { short: text.clone(), sign: text.clone(), text, owner: None, class: "role-down" }
+            RoleCaption { short: text.clone(), sign: text.clone(), text, owner: None, class: "role-down" }
         }
-        Some(RoleView::Leader(ballot, _)) => Role {
+        Some(RoleView::Leader(ballot, _)) => RoleCaption {
             text: fill(words.leads, &[("ballot", ballot)]),
             short: format!("♛ {ballot}"),
             sign: "♛".to_owned(),
@@ -56,10 +56,10 @@ fn log_role(server: &ServerView, lang: Lang) -> Role {
         Some(RoleView::Candidate(CandidateView { ballot, have, need, .. })) => {
             let short = format!("? {have}/{need}");
             let text = fill(words.candidate, &[("ballot", ballot), ("have", have), ("need", need)]);
-            Role { text, sign: short.clone(), short, owner: Some(ballot.node), class: "role-candidate" }
+            RoleCaption { text, sign: short.clone(), short, owner: Some(ballot.node), class: "role-candidate" }
         }
         _ => match server.leader {
-            Some(ballot) => Role {
+            Some(ballot) => RoleCaption {
                 text: fill(words.follows, &[("ballot", &ballot)]),
                 short: format!("→ {ballot}"),
                 sign: "→".to_owned(),
@@ -68,7 +68,9 @@ fn log_role(server: &ServerView, lang: Lang) -> Role {
             },
             None => {
                 let text = words.follower.to_owned();
-                Role { text, short: "→ –".to_owned(), sign: "–".to_owned(), owner: None, class: "role-follows" }
+                RoleCaption {
+                    text, short: "→ –".to_owned(), sign: "–".to_owned(), owner: None, class: "role-follows"
+                }
             }
         },
     }
@@ -76,18 +78,18 @@ fn log_role(server: &ServerView, lang: Lang) -> Role {
 
 /// Returns the caption of a paused node.
 #[inline(never)]
-pub fn paused_role(lang: Lang) -> Role {
+pub fn paused_role(lang: Lang) -> RoleCaption {
     let text = FaultWords::of(lang).role.to_owned();
-    Role { short: text.clone(), text, sign: "‖".to_owned(), owner: None, class: "role-down" }
+    RoleCaption { short: text.clone(), text, sign: "‖".to_owned(), owner: None, class: "role-down" }
 }
 
 /// Returns a client's caption, or `None` for an idle client that has never sent a request.
 #[inline(never)]
-pub fn client_role(client: &ClientView, up: bool, lang: Lang) -> Option<Role> {
+pub fn client_role(client: &ClientView, up: bool, lang: Lang) -> Option<RoleCaption> {
     let words = LogWords::of(lang);
     if !up {
         let text = StageWords::of(lang).down.to_owned();
-        return Some(Role { short: text.clone(), sign: text.clone(), text, owner: None, class: "role-down" });
+        return Some(RoleCaption { short: text.clone(), sign: text.clone(), text, owner: None, class: "role-down" });
     }
     if let Some(program) = &client.program
         && let Some(role) = program_role(program, client.server, lang)
@@ -102,17 +104,23 @@ pub fn client_role(client: &ClientView, up: bool, lang: Lang) -> Option<Role> {
         None if client.asked > 0 => ("✓".to_owned(), "✓".to_owned(), "role-knows"),
         None => return None,
     };
-    Some(Role { short: shortened(&text, 12), text, sign, owner: None, class })
+    Some(RoleCaption { short: shortened(&text, 12), text, sign, owner: None, class })
 }
 
 /// Returns a caption with a ZooKeeper client's recipe state or, if the client is idle, its connection state.
 #[inline(never)]
-fn program_role(program: &ProgramView, server: Option<NodeId>, lang: Lang) -> Option<Role> {
+fn program_role(program: &ZooKeeperClientView, server: Option<NodeId>, lang: Lang) -> Option<RoleCaption> {
     let (connection, is_idle) = (program.connection, program.waiting.is_empty());
     if let Some(runs) = program.runs.as_ref().filter(|runs| runs.holds || (is_idle && connection == Connection::Up)) {
         let (sign, class) = if runs.holds { ("✓", "role-leads") } else { ("…", "role-candidate") };
         let short = shortened(&format!("{sign} {}", runs.path), 12);
-        return Some(Role { text: runs_text(runs, lang), short, sign: sign.to_owned(), owner: None, class });
+        return Some(RoleCaption {
+            text: recipe_status_text(runs, lang),
+            short,
+            sign: sign.to_owned(),
+            owner: None,
+            class,
+        });
     }
     if !is_idle {
         return None;
@@ -126,7 +134,7 @@ fn program_role(program: &ProgramView, server: Option<NodeId>, lang: Lang) -> Op
     let text = connection_text(connection, server, lang);
     let served = server.filter(|_| connection == Connection::Up);
     let short = served.map_or_else(|| sign.to_owned(), |server| format!("{sign} {server}"));
-    Some(Role { text, short, sign: sign.to_owned(), owner: served, class })
+    Some(RoleCaption { text, short, sign: sign.to_owned(), owner: served, class })
 }
 
 /// Returns the summary of a server's log that appears below its promise.
@@ -149,16 +157,16 @@ pub fn progress(server: &ServerView, lang: Lang) -> String {
 /// Returns the label of a message about a slot. The ballot is omitted because the message's colour and name show it.
 pub fn message_label(slot: u64, content: &MessageContent) -> String {
     if let Some(zxid) = content.zxid {
-        return match content.value.as_ref().map(Entry::of_value) {
-            Some(Some(Entry::Command(command))) => {
+        return match content.value.as_ref().map(LogEntry::of_value) {
+            Some(Some(LogEntry::Command(command))) => {
                 format!("{zxid} “{}”", shortened(command.operation.as_str(), 10))
             }
             _ => zxid.to_string(),
         };
     }
-    match content.value.as_ref().map(Entry::of_value) {
-        Some(Some(Entry::Command(command))) => format!("@{slot} “{}”", shortened(command.operation.as_str(), 10)),
-        Some(Some(Entry::NoOp)) => format!("@{slot} ∅"),
+    match content.value.as_ref().map(LogEntry::of_value) {
+        Some(Some(LogEntry::Command(command))) => format!("@{slot} “{}”", shortened(command.operation.as_str(), 10)),
+        Some(Some(LogEntry::NoOp)) => format!("@{slot} ∅"),
         _ => format!("@{slot}"),
     }
 }
@@ -169,7 +177,7 @@ mod tests {
 
     #[test]
     fn the_caption_of_a_connecting_client_names_its_server() {
-        let program = ProgramView {
+        let program = ZooKeeperClientView {
             session: None,
             connection: Connection::Connecting,
             waiting: Vec::new(),

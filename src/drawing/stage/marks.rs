@@ -8,15 +8,15 @@ use crate::drawing::draw::text_width;
 use crate::i18n::Lang;
 use crate::i18n::naming::{kind_sign, loss_word};
 use crate::protocol::NodeId;
-use crate::session::{Happening, History, View};
+use crate::session::{EventKind, RunHistory, View};
 use crate::sim::LossCause;
 
 /// The lifetime of a mark, in ticks.
 const SHOWN_TICKS: u64 = 36;
-const MOST_MARKS: usize = 12;
+const MAX_MARKS: usize = 12;
 
 #[derive(Clone, PartialEq, Debug)]
-pub struct Mark {
+pub struct LossMark {
     /// The index of the event.
     pub event: usize,
     /// The ID of the lost message, or `None` for a broken connection.
@@ -34,7 +34,7 @@ pub struct Mark {
 
 /// Returns the marks that are visible at the cursor.
 #[inline(never)]
-pub fn marks(history: History<'_>, view: &View) -> Vec<Mark> {
+pub fn marks(history: RunHistory<'_>, view: &View) -> Vec<LossMark> {
     let now = view.moment.tick;
     let mut found = Vec::new();
     let noted = history.noted();
@@ -42,15 +42,15 @@ pub fn marks(history: History<'_>, view: &View) -> Vec<Mark> {
     for noted in noted[..until].iter().rev() {
         let place = noted.place;
         let age = now.saturating_sub(history.moments()[place].tick);
-        if age > SHOWN_TICKS || found.len() == MOST_MARKS {
+        if age > SHOWN_TICKS || found.len() == MAX_MARKS {
             break;
         }
         let Some(event) = noted.loss.then(|| history.event(place)).flatten() else { continue };
         let age = (age * 3 / (SHOWN_TICKS + 1)) as u8;
         match &event.what {
-            Happening::Lost(message, cause) => {
+            EventKind::Lost(message, cause) => {
                 let Some(trace) = history.message(*message) else { continue };
-                found.push(Mark {
+                found.push(LossMark {
                     event: place,
                     message: Some(*message),
                     from: trace.name.from,
@@ -62,7 +62,7 @@ pub fn marks(history: History<'_>, view: &View) -> Vec<Mark> {
                     age,
                 });
             }
-            Happening::Broken(one, other) => found.push(Mark {
+            EventKind::Broken(one, other) => found.push(LossMark {
                 event: place,
                 message: None,
                 from: *one,
@@ -80,10 +80,10 @@ pub fn marks(history: History<'_>, view: &View) -> Vec<Mark> {
     found
 }
 
-/// The input of [`spots`].
+/// The input of [`place_marks`].
 pub struct MarksProps<'a> {
     pub ring: &'a Ring,
-    pub marks: &'a [Mark],
+    pub marks: &'a [LossMark],
     pub lanes: &'a Lanes,
     /// Whether the run is in manual mode.
     pub manual: bool,
@@ -91,8 +91,8 @@ pub struct MarksProps<'a> {
 }
 
 /// Returns the boxes of the marks and their labels, which message labels must avoid.
-pub fn taken(props: &MarksProps<'_>) -> Vec<Area> {
-    spots(props)
+pub fn occupied_areas(props: &MarksProps<'_>) -> Vec<Area> {
+    place_marks(props)
         .iter()
         .flat_map(|spot| [Some(cross(spot.at)), spot.word.as_ref().map(|word| word.1)])
         .flatten()
@@ -100,8 +100,8 @@ pub fn taken(props: &MarksProps<'_>) -> Vec<Area> {
 }
 
 /// A mark with its position.
-pub struct Spot<'a> {
-    pub mark: &'a Mark,
+pub struct PlacedMark<'a> {
+    pub mark: &'a LossMark,
     /// The centre of the cross.
     pub at: Point,
     /// The label and its box, if the label fits.
@@ -109,42 +109,42 @@ pub struct Spot<'a> {
 }
 
 /// The distance from the centre of a cross to a label beside it.
-const FROM_CROSS: f64 = 13.0;
+const LABEL_OFFSET: f64 = 13.0;
 
-impl Spot<'_> {
+impl PlacedMark<'_> {
     /// Returns the label's offset from the cross and its SVG `text-anchor`. A label beside the cross is anchored at its
     /// near end, so the gap does not depend on the rendered width.
     pub fn anchor(&self, area: &Area) -> (Point, &'static str) {
         let (right, y) = (area.middle.x - self.at.x, area.middle.y - self.at.y + 4.0);
         match () {
-            () if right > 1.0 => (Point::new(FROM_CROSS, y), "start"),
-            () if right < -1.0 => (Point::new(-FROM_CROSS, y), "end"),
+            () if right > 1.0 => (Point::new(LABEL_OFFSET, y), "start"),
+            () if right < -1.0 => (Point::new(-LABEL_OFFSET, y), "end"),
             () => (Point::new(0.0, y), "middle"),
         }
     }
 }
 
 /// Positions the marks, newest first.
-pub fn spots<'a>(props: &MarksProps<'a>) -> Vec<Spot<'a>> {
+pub fn place_marks<'a>(props: &MarksProps<'a>) -> Vec<PlacedMark<'a>> {
     let marks = || props.marks.iter().rev().map(|mark| (mark, place(props, mark)));
     let mut taken: Vec<Area> = marks().map(|(_, at)| cross(at)).collect();
-    let spot = |(mark, at): (&'a Mark, Point)| {
-        let word = room_for_word(props, mark, at, &taken);
+    let spot = |(mark, at): (&'a LossMark, Point)| {
+        let word = place_label(props, mark, at, &taken);
         taken.extend(word.as_ref().map(|(_, area)| *area));
-        Spot { mark, at, word }
+        PlacedMark { mark, at, word }
     };
     marks().map(spot).collect()
 }
 
 /// Finds a free position for a mark's label beside, below or above its cross. If the full label does not fit, tries the
 /// message's symbol alone.
-fn room_for_word(props: &MarksProps<'_>, mark: &Mark, at: Point, taken: &[Area]) -> Option<(String, Area)> {
+fn place_label(props: &MarksProps<'_>, mark: &LossMark, at: Point, taken: &[Area]) -> Option<(String, Area)> {
     // Try the sender's side first, because the receiver is often close on the other side.
     let side = if props.ring.at(mark.to).x > props.ring.at(mark.from).x { -1.0 } else { 1.0 };
     [word(props, mark), mark.sign.to_owned()].into_iter().filter(|word| !word.is_empty()).find_map(|word| {
         let half = text_width(&word, 12.0) / 2.0;
         let at = |right: f64, down: f64| {
-            Area::new(Point::new(at.x + right * (half + FROM_CROSS), at.y + down * 18.0), half, 7.0)
+            Area::new(Point::new(at.x + right * (half + LABEL_OFFSET), at.y + down * 18.0), half, 7.0)
         };
         let places = [at(side, 0.0), at(-side, 0.0), at(0.0, 1.0), at(0.0, -1.0)];
         let area = places.into_iter().find(|area| area.is_free(props.ring, taken))?;
@@ -152,7 +152,7 @@ fn room_for_word(props: &MarksProps<'_>, mark: &Mark, at: Point, taken: &[Area])
     })
 }
 
-fn place(props: &MarksProps<'_>, mark: &Mark) -> Point {
+fn place(props: &MarksProps<'_>, mark: &LossMark) -> Point {
     let lane = mark.message.and_then(|message| props.lanes.get(&message).copied()).unwrap_or(0);
     let part = if props.manual { 0.42 } else { f64::from(mark.permille) / 1000.0 };
     props.ring.lane(mark.from, mark.to, lane).at(part.clamp(0.08, 0.9))
@@ -164,7 +164,7 @@ fn cross(at: Point) -> Area {
 
 /// Returns a label with the message's symbol and the cause of the loss. A small stage omits the cause for a cut network
 /// link, which is already visible.
-fn word(props: &MarksProps<'_>, mark: &Mark) -> String {
+fn word(props: &MarksProps<'_>, mark: &LossMark) -> String {
     if props.ring.width < SMALL_STAGE && mark.cause == LossCause::LinkCut {
         return mark.sign.to_owned();
     }
@@ -188,7 +188,7 @@ mod tests {
                 .flat_map(|(from, to)| [0, 300, 600, 1000].map(|permille| (from, to, permille)))
                 .collect();
             let is_written = |(from, to, permille): &(NodeId, NodeId, u16)| {
-                let mark = Mark {
+                let mark = LossMark {
                     event: 0,
                     message: Some(0),
                     from: *from,
@@ -200,7 +200,7 @@ mod tests {
                     age: 0,
                 };
                 let props = MarksProps { ring: &ring, marks: &[mark], lanes: &lanes, manual: false, lang: Lang::En };
-                let spot = &spots(&props)[0];
+                let spot = &place_marks(&props)[0];
                 spot.word.as_ref().is_some_and(|(_, area)| {
                     assert!(area.is_free(&ring, &[cross(spot.at)]), "{from} to {to} at {permille}, {width} wide");
                     true

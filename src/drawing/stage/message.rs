@@ -19,7 +19,7 @@ pub fn label(message: &MessageView, lang: Lang) -> String {
     if message.name.label.kind == Kind::Notification {
         return message.name.label.ballot.node.to_string();
     }
-    if let Some(place) = zab::place_text(lang, &message.name.label) {
+    if let Some(place) = zab::subject_text(lang, &message.name.label) {
         return place;
     }
     let ballot = message.name.label.ballot;

@@ -14,7 +14,7 @@ pub struct Segment {
 
 /// The route of a message, which is straight or bends gently around another server.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Way {
+pub struct MessageRoute {
     /// The straight line between the route's ends.
     pub line: Segment,
     /// The largest offset from `line`. Positive values are to the right of the direction of travel.
@@ -64,7 +64,7 @@ impl Segment {
     }
 }
 
-impl Way {
+impl MessageRoute {
     /// Returns the point at the fraction `part` of the route.
     pub fn at(self, part: f64) -> Point {
         let near = (part / self.peak).min((1.0 - part) / (1.0 - self.peak));

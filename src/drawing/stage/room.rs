@@ -11,7 +11,7 @@ pub struct Area {
 }
 
 /// The vertical distance between the centres of a message's token and its label.
-const TO_LABEL: f64 = 22.5;
+const LABEL_OFFSET: f64 = 22.5;
 /// Half the height of a label, and half the size of a token's box. The box is slightly larger than the token, so that a
 /// label does not appear to belong to a neighbouring token.
 const HALF_LABEL: f64 = 5.0;
@@ -60,12 +60,12 @@ fn discs(ring: &Ring) -> impl Iterator<Item = (Point, f64)> + '_ {
 /// The label may move above the token, or sideways to avoid a node. It always stays close to its own token.
 pub fn label_shift(ring: &Ring, token: Point, half_width: f64, taken: &[Area]) -> Option<Point> {
     [1.0, -1.0].into_iter().find_map(|side| {
-        let mut area = Area::new(Point::new(token.x, token.y + TO_LABEL * side), half_width, HALF_LABEL);
-        area.middle.x += discs(ring).map(|disc| aside(&area, disc)).fold(0.0, farther);
+        let mut area = Area::new(Point::new(token.x, token.y + LABEL_OFFSET * side), half_width, HALF_LABEL);
+        area.middle.x += discs(ring).map(|disc| shift_to_clear(&area, disc)).fold(0.0, farther);
         let edge = half_width + STAGE_MARGIN;
         area.middle.x = area.middle.x.min(ring.width - edge).max(edge);
         let is_near = (area.middle.x - token.x).abs() <= half_width + HALF_TOKEN / 2.0;
-        let shift = Point::new(area.middle.x - token.x, area.middle.y - token.y - TO_LABEL);
+        let shift = Point::new(area.middle.x - token.x, area.middle.y - token.y - LABEL_OFFSET);
         (is_near && area.is_free(ring, taken)).then_some(shift)
     })
 }
@@ -77,11 +77,11 @@ pub fn token(at: Point) -> Area {
 
 /// Returns the box of a label that is offset by `shift` from its default position below the token.
 pub fn label(token: Point, half_width: f64, shift: Point) -> Area {
-    Area::new(Point::new(token.x + shift.x, token.y + shift.y + TO_LABEL), half_width, HALF_LABEL)
+    Area::new(Point::new(token.x + shift.x, token.y + shift.y + LABEL_OFFSET), half_width, HALF_LABEL)
 }
 
 /// Returns the horizontal offset that moves a box clear of a circle.
-fn aside(area: &Area, (at, reach): (Point, f64)) -> f64 {
+fn shift_to_clear(area: &Area, (at, reach): (Point, f64)) -> f64 {
     let height = ((area.middle.y - at.y).abs() - area.half_height).max(0.0);
     let away = area.middle.x - at.x;
     let missing = (reach * reach - height * height).max(0.0).sqrt() + area.half_width - away.abs();

@@ -1,13 +1,13 @@
 //! Captions, connection lines and election arrows for Zab.
 
-use super::face::Role;
-use super::geometry::{Point, Ring, Segment, Way};
+use super::face::RoleCaption;
+use super::geometry::{MessageRoute, Point, Ring, Segment};
 use crate::drawing::draw::path;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::zab::ZabWords;
 use crate::protocol::NodeId;
-use crate::protocol::zab::{Progress, Stage};
+use crate::protocol::zab::{FollowerPhase, LeaderPhase};
 use crate::session::{EpochsView, LeadingView, LearningView, LookingView, QuorumView, RoleView};
 
 /// Returns path data for the open connections.
@@ -20,11 +20,12 @@ pub fn connections(ring: &Ring, open: &[(NodeId, NodeId)]) -> String {
     let is_crowded = ring.places.len() > usize::from(ring.nodes) + FEW;
     let mut data = String::new();
     for (one, other) in open {
-        let straight = Way { line: Segment { start: ring.at(*one), end: ring.at(*other) }, bend: 0.0, peak: 0.5 };
+        let straight =
+            MessageRoute { line: Segment { start: ring.at(*one), end: ring.at(*other) }, bend: 0.0, peak: 0.5 };
         let way = if is_crowded || one.is_client() == other.is_client() {
             straight
         } else {
-            ring.bent(straight, [*one, *other])
+            ring.bend_around_servers(straight, [*one, *other])
         };
         let points = (0..=PARTS).map(|part| way.at(f64::from(part) / f64::from(PARTS)));
         data += &if way.bend == 0.0 {
@@ -37,7 +38,7 @@ pub fn connections(ring: &Ring, open: &[(NodeId, NodeId)]) -> String {
 }
 
 /// Returns a server's caption, or `None` if the role is not a Zab role. `need` is the size of a quorum.
-pub fn server_role(role: &RoleView, lang: Lang, need: u8) -> Option<Role> {
+pub fn server_role(role: &RoleView, lang: Lang, need: u8) -> Option<RoleCaption> {
     match role {
         RoleView::Looking(looking) => Some(looking_role(looking, lang, need)),
         RoleView::Learning(learning) => Some(learning_role(learning, lang)),
@@ -46,14 +47,20 @@ pub fn server_role(role: &RoleView, lang: Lang, need: u8) -> Option<Role> {
     }
 }
 
-fn looking_role(looking: &LookingView, lang: Lang, need: u8) -> Role {
+fn looking_role(looking: &LookingView, lang: Lang, need: u8) -> RoleCaption {
     let words = ZabWords::of(lang);
     let (leader, have) = (looking.vote.leader, looking.agreeing.len());
     if looking.observes {
         let text = words.looking_observer.to_owned();
-        return Role { text, short: "◇ ?".to_owned(), sign: "?".to_owned(), owner: None, class: "role-candidate" };
+        return RoleCaption {
+            text,
+            short: "◇ ?".to_owned(),
+            sign: "?".to_owned(),
+            owner: None,
+            class: "role-candidate",
+        };
     }
-    Role {
+    RoleCaption {
         text: fill(words.looking, &[("leader", &leader), ("have", &have), ("need", &need)]),
         short: format!("? {leader} {have}/{need}"),
         sign: format!("{have}/{need}"),
@@ -62,16 +69,16 @@ fn looking_role(looking: &LookingView, lang: Lang, need: u8) -> Role {
     }
 }
 
-fn learning_role(learning: &LearningView, lang: Lang) -> Role {
+fn learning_role(learning: &LearningView, lang: Lang) -> RoleCaption {
     let words = ZabWords::of(lang);
     let leader = learning.leader;
     let (text, sign) = match (learning.progress, learning.observes) {
-        (Progress::UpToDate, false) => (words.follows, "→"),
-        (Progress::UpToDate, true) => (words.observes, "◇"),
-        (Progress::Discovery, _) => (words.joins, "…"),
-        (Progress::Synchronization | Progress::Synchronized, _) => (words.synchronizes, "⇅"),
+        (FollowerPhase::UpToDate, false) => (words.follows, "→"),
+        (FollowerPhase::UpToDate, true) => (words.observes, "◇"),
+        (FollowerPhase::Discovery, _) => (words.joins, "…"),
+        (FollowerPhase::Synchronization | FollowerPhase::Synchronized, _) => (words.synchronizes, "⇅"),
     };
-    Role {
+    RoleCaption {
         text: fill(text, &[("leader", &leader)]),
         short: format!("{sign} {leader}"),
         sign: sign.to_owned(),
@@ -80,20 +87,20 @@ fn learning_role(learning: &LearningView, lang: Lang) -> Role {
     }
 }
 
-fn leading_role(leading: &LeadingView, lang: Lang, need: u8) -> Role {
+fn leading_role(leading: &LeadingView, lang: Lang, need: u8) -> RoleCaption {
     let words = ZabWords::of(lang);
     let (have, epoch) = (leading.with_it.len(), leading.ballot.map_or(0, |ballot| ballot.round));
     let owner = leading.ballot.map(|ballot| ballot.node);
     let counted = |text: &str| fill(text, &[("epoch", &epoch), ("have", &have), ("need", &need)]);
     let (text, sign, class) = match leading.stage {
-        Stage::Broadcast => (counted(words.leads), format!("♛ {epoch}"), "role-leads"),
-        Stage::Synchronization => (counted(words.synchronization), format!("{have}/{need}"), "role-candidate"),
-        Stage::Discovery if leading.ballot.is_some() => {
+        LeaderPhase::Broadcast => (counted(words.leads), format!("♛ {epoch}"), "role-leads"),
+        LeaderPhase::Synchronization => (counted(words.synchronization), format!("{have}/{need}"), "role-candidate"),
+        LeaderPhase::Discovery if leading.ballot.is_some() => {
             (counted(words.discovery), format!("{have}/{need}"), "role-candidate")
         }
-        Stage::Discovery => (counted(words.elected), format!("{have}/{need}"), "role-candidate"),
+        LeaderPhase::Discovery => (counted(words.elected), format!("{have}/{need}"), "role-candidate"),
     };
-    Role { text, short: sign.clone(), sign, owner, class }
+    RoleCaption { text, short: sign.clone(), sign, owner, class }
 }
 
 /// Formats the epochs on a server's disk. Never inlined, so that the code can load after the first screen.

@@ -1,19 +1,19 @@
 //! The `animation` format, which exports a range of events as one looping SVG.
 
 use super::diagram::stretch;
-use super::film::{Film, NOWHERE, Stock};
-use super::log::Table;
-use super::message::{self, Token};
-use super::moment::arranged;
+use super::film::{CssAnimation, OFF_SCREEN, SharedFragments};
+use super::log::LogTableLayout;
+use super::message::{self, MessageToken};
+use super::moment::slide_layout;
 use super::pen::Pen;
-use super::slide::{HEIGHT, Heading, WIDTH, framed};
-use super::stage::Stage;
+use super::slide::{HEIGHT, Heading, WIDTH, finish_slide};
+use super::stage::StagePicture;
 use crate::drawing::diagram::time::{LEFT, TimeScale};
 use crate::drawing::draw::{px, text_width, translate};
 use crate::drawing::stage::geometry::Point;
-use crate::drawing::stage::lanes::{Files, Lanes, renewed};
+use crate::drawing::stage::lanes::{Lanes, MessageQueues, updated_lanes};
 use crate::drawing::stage::marks::marks;
-use crate::export::{ExportError, Format, Part, Wish};
+use crate::export::{ExportError, ExportOptions, ExportScope, Format};
 use crate::session::{Session, View};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -24,27 +24,27 @@ pub const FORMAT: Format = Format {
     ending: "svg",
     media: "image/svg+xml",
     summary: "a stretch of the run as a picture that plays by itself",
-    shows: Part::Stretch,
+    shows: ExportScope::Stretch,
     write,
 };
 
 /// The maximum number of events in an animation.
-pub const MOST_EVENTS: usize = 400;
+pub const MAX_EVENTS: usize = 400;
 
 /// The maximum file size.
-pub const MOST_KILOBYTES: usize = 1000;
+pub const MAX_KILOBYTES: usize = 1000;
 
 /// The duration of a tick, in seconds.
-const TICK: f64 = 0.045;
+const TICK_SECONDS: f64 = 0.045;
 /// The duration of an event in manual mode, in seconds.
-const STEP: f64 = 1.0;
+const STEP_SECONDS: f64 = 1.0;
 /// The pause on the last frame, in seconds.
-const END: f64 = 3.0;
+const END_SECONDS: f64 = 3.0;
 /// The pause for reading a new caption, as (seconds per em, minimum seconds, maximum seconds).
 const READING: (f64, f64, f64) = (0.09, 1.5, 7.0);
 
 /// The state of the run after one event.
-struct Shot {
+struct AnimationFrame {
     view: View,
     heading: Heading,
     /// The frame appears at `from`, pauses for its caption until `moves`, and ends at `until`. All are in seconds.
@@ -57,21 +57,21 @@ struct Shot {
 
 /// Maps an element's (layer, index) to its successive SVG fragments, each with a start and end in seconds. The key
 /// order is the drawing order.
-type Parts = BTreeMap<(u8, usize), Vec<(Rc<str>, f64, f64)>>;
+type TimedFragments = BTreeMap<(u8, usize), Vec<(Rc<str>, f64, f64)>>;
 
-fn write(session: &Session, wish: &Wish) -> Result<String, ExportError> {
-    let stretch = stretch(session, wish, MOST_EVENTS)?;
+fn write(session: &Session, wish: &ExportOptions) -> Result<String, ExportError> {
+    let stretch = stretch(session, wish, MAX_EVENTS)?;
     let mut pen = Pen::new(wish);
     let last = session.view_at(stretch.end);
-    let shots = shots(&pen, session, stretch);
+    let shots = timed_frames(&pen, session, stretch);
     let lines = shots.iter().map(|shot| shot.heading.caption.len()).max().unwrap_or_default();
-    let (stage, table) = arranged(&last, Heading::height(lines));
-    let (parts, movers) = filmed(&mut pen, session, &shots, &stage, table.as_ref());
-    let end = shots.last().map_or(END, |shot| shot.until);
-    let mut screen = Screen { film: Film::new(end), stock: Stock::default(), end };
+    let (stage, table) = slide_layout(&last, Heading::height(lines));
+    let (parts, movers) = render_frames(&mut pen, session, &shots, &stage, table.as_ref());
+    let end = shots.last().map_or(END_SECONDS, |shot| shot.until);
+    let mut screen = AnimationWriter { film: CssAnimation::new(end), stock: SharedFragments::default(), end };
     let heading = Heading::new(&pen, session, &last, format!("t = {}", last.moment.tick), WIDTH);
     heading.draw_title(&mut pen);
-    let (on_stage, around): (Vec<_>, Vec<_>) = parts.iter().partition(|((layer, _), _)| *layer >= STAGE);
+    let (on_stage, around): (Vec<_>, Vec<_>) = parts.iter().partition(|((layer, _), _)| *layer >= STAGE_LAYER);
     around.iter().for_each(|(_, part)| screen.put(&mut pen, part));
     stage.open(&mut pen);
     on_stage.iter().for_each(|(_, part)| screen.put(&mut pen, part));
@@ -82,11 +82,9 @@ fn write(session: &Session, wish: &Wish) -> Result<String, ExportError> {
     pen.svg.element("style", &[], Some(&screen.film.styles()));
     screen.stock.write(&mut pen.svg);
     pen.svg.put(&drawn);
-    let svg = framed(&mut pen, (WIDTH, HEIGHT), &heading);
+    let svg = finish_slide(&mut pen, (WIDTH, HEIGHT), &heading);
     match svg.len() / 1000 {
-        count if count > MOST_KILOBYTES => {
-            Err(ExportError::TooLong { count, most: MOST_KILOBYTES, things: "kilobytes" })
-        }
+        count if count > MAX_KILOBYTES => Err(ExportError::TooLong { count, most: MAX_KILOBYTES, things: "kilobytes" }),
         _ => Ok(svg),
     }
 }
@@ -100,17 +98,17 @@ fn progress(pen: &mut Pen) {
 }
 
 /// Returns one timed frame for the initial state and one for each event in the range.
-fn shots(pen: &Pen, session: &Session, stretch: Range<usize>) -> Vec<Shot> {
+fn timed_frames(pen: &Pen, session: &Session, stretch: Range<usize>) -> Vec<AnimationFrame> {
     let moments = session.history().moments();
     // Compress idle time in the same way as the diagram.
     let scale = TimeScale::new(moments, stretch.clone(), 1.0, 0.0).cut_out();
-    let mut shots: Vec<Shot> = Vec::with_capacity(stretch.len() + 1);
+    let mut shots: Vec<AnimationFrame> = Vec::with_capacity(stretch.len() + 1);
     let (mut now, mut passed) = (0.0, LEFT);
     for position in stretch.start..=stretch.end {
         let view = session.view_at(position);
         if position > stretch.start {
             let x = scale.event(position - 1);
-            now += if view.manual { STEP } else { (x - passed).max(0.0) * TICK };
+            now += if view.manual { STEP_SECONDS } else { (x - passed).max(0.0) * TICK_SECONDS };
             passed = x;
         }
         let heading = Heading::new(pen, session, &view, format!("t = {}", view.moment.tick), WIDTH);
@@ -122,27 +120,34 @@ fn shots(pen: &Pen, session: &Session, stretch: Range<usize>) -> Vec<Shot> {
             (before.until, before.next_tick) = (now, view.moment.tick);
         }
         let next_tick = view.moment.tick;
-        shots.push(Shot { view, heading, from: now, moves: now + reads, until: now + reads + END, next_tick });
+        shots.push(AnimationFrame {
+            view,
+            heading,
+            from: now,
+            moves: now + reads,
+            until: now + reads + END_SECONDS,
+            next_tick,
+        });
         now += reads;
     }
     shots
 }
 
 /// The lowest layer that belongs to the stage. Lower layers are drawn first.
-const STAGE: u8 = 10;
+const STAGE_LAYER: u8 = 10;
 
 /// Renders every frame. Returns the stationary elements and the moving messages.
-fn filmed(
+fn render_frames(
     pen: &mut Pen,
     session: &Session,
-    shots: &[Shot],
-    stage: &Stage,
-    table: Option<&Table>,
-) -> (Parts, BTreeMap<u32, Mover>) {
-    let (mut parts, mut movers, mut lanes) = (Parts::new(), BTreeMap::new(), Lanes::new());
+    shots: &[AnimationFrame],
+    stage: &StagePicture,
+    table: Option<&LogTableLayout>,
+) -> (TimedFragments, BTreeMap<u32, MessageTrack>) {
+    let (mut parts, mut movers, mut lanes) = (TimedFragments::new(), BTreeMap::new(), Lanes::new());
     for shot in shots.iter().filter(|shot| shot.until > shot.from) {
         let view = &shot.view;
-        lanes = renewed(&lanes, view, &stage.ring);
+        lanes = updated_lanes(&lanes, view, &stage.ring);
         let mut part = |pen: &mut Pen, layer: u8, index: usize, draw: &dyn Fn(&mut Pen)| {
             draw(pen);
             let drawn = pen.svg.take();
@@ -161,31 +166,31 @@ fn filmed(
                 part(pen, 2, index, &|pen| table.cell(pen, view, cell));
             }
         }
-        part(pen, STAGE, 0, &|pen| stage.ground(pen, view));
+        part(pen, STAGE_LAYER, 0, &|pen| stage.background(pen, view));
         for index in 0..view.nodes.len() {
-            part(pen, STAGE + 1, index, &|pen| stage.node(pen, view, index));
+            part(pen, STAGE_LAYER + 1, index, &|pen| stage.node(pen, view, index));
         }
         let marks = marks(session.history(), view);
-        part(pen, STAGE + 2, 0, &|pen| stage.above(pen, view, (&marks, &lanes), &[]));
-        follow(pen, &mut movers, shot, stage, &lanes);
+        part(pen, STAGE_LAYER + 2, 0, &|pen| stage.overlays(pen, view, (&marks, &lanes), &[]));
+        track_messages(pen, &mut movers, shot, stage, &lanes);
     }
     (parts, movers)
 }
 
 /// A message's SVG fragment and its positions over time.
-struct Mover {
+struct MessageTrack {
     drawn: Rc<str>,
     places: Vec<(f64, Point)>,
 }
 
 /// Writes animated elements and collects their styles and shared definitions.
-struct Screen {
-    film: Film,
-    stock: Stock,
+struct AnimationWriter {
+    film: CssAnimation,
+    stock: SharedFragments,
     end: f64,
 }
 
-impl Screen {
+impl AnimationWriter {
     /// Writes an element's successive fragments, each visible during its own interval.
     fn put(&mut self, pen: &mut Pen, part: &[(Rc<str>, f64, f64)]) {
         for (drawn, from, until) in part.iter().filter(|(drawn, ..)| !drawn.is_empty()) {
@@ -203,9 +208,9 @@ impl Screen {
         }
     }
 
-    fn move_along(&mut self, pen: &mut Pen, mover: &Mover) {
+    fn move_along(&mut self, pen: &mut Pen, mover: &MessageTrack) {
         let Some(class) = self.film.moving(&mover.places) else { return };
-        let last = mover.places.last().filter(|(second, _)| *second >= self.end).map_or(NOWHERE, |(_, at)| *at);
+        let last = mover.places.last().filter(|(second, _)| *second >= self.end).map_or(OFF_SCREEN, |(_, at)| *at);
         pen.svg.open("g", &[("class", &class), ("transform", &translate(last))]);
         self.stock.put(&mut pen.svg, &mover.drawn);
         pen.svg.close("g");
@@ -213,18 +218,24 @@ impl Screen {
 }
 
 /// Records each message's positions during a frame. Messages wait during the caption's pause and then move.
-fn follow(pen: &mut Pen, movers: &mut BTreeMap<u32, Mover>, shot: &Shot, stage: &Stage, lanes: &Lanes) {
+fn track_messages(
+    pen: &mut Pen,
+    movers: &mut BTreeMap<u32, MessageTrack>,
+    shot: &AnimationFrame,
+    stage: &StagePicture,
+    lanes: &Lanes,
+) {
     let messages = &shot.view.messages;
-    let files = Files::of(messages, &stage.ring);
+    let files = MessageQueues::of(messages, &stage.ring);
     let progress = |tick: u64| files.progress(messages, tick as f64, shot.view.manual);
     let (now, then) = (progress(shot.view.moment.tick), progress(shot.next_tick));
     for (index, message) in messages.iter().enumerate().filter(|(index, _)| then[*index] >= 0.0) {
-        let way = stage.way(message, lanes);
+        let way = stage.route(message, lanes);
         let (now, then) = (way.at(now[index].max(0.0)), way.at(then[index]));
         let small = stage.is_small(messages.len());
         let mover = movers.entry(message.id).or_insert_with(|| {
-            message::token(pen, &Token::of(message, small), stage.heading(message));
-            Mover { drawn: pen.svg.take().into(), places: Vec::new() }
+            message::token(pen, &MessageToken::of(message, small), stage.direction(message));
+            MessageTrack { drawn: pen.svg.take().into(), places: Vec::new() }
         });
         mover.places.extend([(shot.from, now), (shot.moves, now), (shot.until, then)]);
     }

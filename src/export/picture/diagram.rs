@@ -1,15 +1,15 @@
 //! The `diagram` format, which exports part of the space-time diagram as a slide.
 
-use super::pen::{Letters, Pen, enlarged};
-use super::slide::{HEIGHT, Heading, MARGIN, WIDTH, framed};
+use super::pen::{Pen, TextStyle, zoom_transform};
+use super::slide::{HEIGHT, Heading, MARGIN, WIDTH, finish_slide};
 use super::strip::write_item;
-use crate::drawing::diagram::between;
+use crate::drawing::diagram::event_gap;
 use crate::drawing::diagram::labels::LABEL_SIZE;
-use crate::drawing::diagram::layout::{BOTTOM, Item, Options, Shape, TOP, height, layout, line_y};
+use crate::drawing::diagram::layout::{BOTTOM, DiagramItem, DiagramOptions, Shape, TOP, height, layout, line_y};
 use crate::drawing::diagram::time::TimeScale;
 use crate::drawing::draw::{px, text_width, translate};
 use crate::drawing::stage::geometry::Point;
-use crate::export::{ExportError, Format, Part, Wish};
+use crate::export::{ExportError, ExportOptions, ExportScope, Format};
 use crate::session::{Session, View};
 use crate::sim::Moment;
 use std::ops::Range;
@@ -19,35 +19,35 @@ pub const FORMAT: Format = Format {
     ending: "svg",
     media: "image/svg+xml",
     summary: "a stretch of the space-time diagram as a picture for a slide",
-    shows: Part::Stretch,
+    shows: ExportScope::Stretch,
     write,
 };
 
 /// The maximum number of events in a diagram.
-pub const MOST_EVENTS: usize = 1000;
+pub const MAX_EVENTS: usize = 1000;
 
 /// The width of the column of node names.
-const NAMES: f64 = 40.0;
+const NAMES_WIDTH: f64 = 40.0;
 /// The space after the last event, for its label.
-const BEHIND: f64 = 110.0;
+const TRAILING_SPACE: f64 = 110.0;
 /// The minimum distance between lifelines.
-const ROW: f64 = 24.0;
+const MIN_ROW_HEIGHT: f64 = 24.0;
 /// The zoom factors to try, relative to the page.
 const ZOOMS: [f64; 7] = [1.6, 1.5, 1.4, 1.3, 1.2, 1.1, 1.0];
 /// The pixels per tick that leave enough space for labels. The zoom is reduced first to reach this value.
-const GOOD_TICK: f64 = 3.2;
+const PREFERRED_TICK_WIDTH: f64 = 3.2;
 /// Below this number of pixels per tick, the picture grows wider than a slide.
-const LEAST_TICK: f64 = 2.2;
+const MIN_TICK_WIDTH: f64 = 2.2;
 /// The maximum width of the picture.
-const MOST_WIDTH: f64 = 8.0 * WIDTH;
+const MAX_WIDTH: f64 = 8.0 * WIDTH;
 /// A picture that is too wide by less than this factor is scaled down to fit a slide.
-const MOST_BEYOND: f64 = 1.12;
+const MAX_OVERFLOW: f64 = 1.12;
 
 /// Returns the indices of the events to export.
 ///
 /// # Errors
 /// Fails if the range has more than `most` events.
-pub fn stretch(session: &Session, wish: &Wish, most: usize) -> Result<Range<usize>, ExportError> {
+pub fn stretch(session: &Session, wish: &ExportOptions, most: usize) -> Result<Range<usize>, ExportError> {
     let moments = session.history().moments();
     let until = |moment: Moment| moments.partition_point(|other| *other <= moment);
     let end = until(wish.to);
@@ -58,15 +58,15 @@ pub fn stretch(session: &Session, wish: &Wish, most: usize) -> Result<Range<usiz
     }
 }
 
-fn write(session: &Session, wish: &Wish) -> Result<String, ExportError> {
-    let stretch = stretch(session, wish, MOST_EVENTS)?;
+fn write(session: &Session, wish: &ExportOptions) -> Result<String, ExportError> {
+    let stretch = stretch(session, wish, MAX_EVENTS)?;
     let view = session.view_at(stretch.end);
     let now = wish.to.min(view.frontier).tick.max(view.moment.tick);
     let mut pen = Pen::new(wish);
     let heading = Heading::new(&pen, session, &view, format!("t = {}–{now}", wish.from.tick), WIDTH);
     let top = Heading::height(heading.caption.len()) + 12.0;
     let room = (WIDTH - 2.0 * MARGIN, HEIGHT - top - MARGIN * 0.7);
-    let (plan, items, reach) = fitting(&pen, session, (&view, stretch, now), room);
+    let (plan, items, reach) = fit_to_slide(&pen, session, (&view, stretch, now), room);
     let width = (reach * plan.zoom).max(room.0);
     let high = (plan.height(&pen, &view, now) * plan.zoom).max(room.1);
     let whole = (width + 2.0 * MARGIN, top + high + MARGIN * 0.7);
@@ -75,33 +75,34 @@ fn write(session: &Session, wish: &Wish) -> Result<String, ExportError> {
     heading.draw_moment(&mut pen);
     heading.draw_caption(&mut pen);
     card(&mut pen, Point::new(MARGIN * 0.5, top), width + MARGIN, high);
-    let transform = enlarged(Point::new(MARGIN, top), plan.zoom);
+    let transform = zoom_transform(Point::new(MARGIN, top), plan.zoom);
     pen.svg.open("g", &[("transform", &transform)]);
     draw(&mut pen, &view, &items, &plan, now);
     pen.svg.close("g");
-    Ok(framed(&mut pen, whole, &heading))
+    Ok(finish_slide(&mut pen, whole, &heading))
 }
 
 /// Fits the diagram to the given size. Returns its scale, its items and its right edge.
-fn fitting(
+fn fit_to_slide(
     pen: &Pen,
     session: &Session,
     (view, stretch, now): (&View, Range<usize>, u64),
     (width, height): (f64, f64),
-) -> (Plan, Vec<Item>, f64) {
+) -> (DiagramSizing, Vec<DiagramItem>, f64) {
     let planned = |behind: f64| {
-        let plan = Plan::new(session, view, (stretch.clone(), now), (width, height, behind));
+        let plan = DiagramSizing::new(session, view, (stretch.clone(), now), (width, height, behind));
         let items = layout(session.history(), &plan.scale, &plan.options(pen, view, now));
         // The last label may extend beyond all lines.
-        let reach = items.iter().map(right_edge).fold(plan.scale.tick(now as f64) + BEHIND, f64::max) + NAMES;
+        let reach =
+            items.iter().map(right_edge).fold(plan.scale.tick(now as f64) + TRAILING_SPACE, f64::max) + NAMES_WIDTH;
         (plan, items, reach)
     };
-    let (mut plan, items, reach) = match planned(BEHIND) {
-        (plan, _, reach) if reach * plan.zoom > width => planned(BEHIND + reach - width / plan.zoom),
+    let (mut plan, items, reach) = match planned(TRAILING_SPACE) {
+        (plan, _, reach) if reach * plan.zoom > width => planned(TRAILING_SPACE + reach - width / plan.zoom),
         planned => planned,
     };
     // The tighter layout may include different labels, which can overflow slightly again.
-    if reach * plan.zoom < width * MOST_BEYOND {
+    if reach * plan.zoom < width * MAX_OVERFLOW {
         plan.zoom = plan.zoom.min(width / reach);
     }
     (plan, items, reach)
@@ -122,27 +123,27 @@ fn card(pen: &mut Pen, at: Point, width: f64, height: f64) {
     pen.svg.element("rect", &attributes, None);
 }
 
-fn draw(pen: &mut Pen, view: &View, items: &[Item], plan: &Plan, now: u64) {
-    pen.svg.open("g", &[("transform", &translate(Point::new(NAMES, 0.0)))]);
+fn draw(pen: &mut Pen, view: &View, items: &[DiagramItem], plan: &DiagramSizing, now: u64) {
+    pen.svg.open("g", &[("transform", &translate(Point::new(NAMES_WIDTH, 0.0)))]);
     for item in items {
         write_item(&mut pen.svg, item, pen.palette);
     }
     pen.svg.close("g");
     let options = plan.options(pen, view, now);
     for node in &view.nodes {
-        let letters = Letters::plain(13.0, pen.palette.ink).anchored("start").bold();
+        let letters = TextStyle::plain(13.0, pen.palette.ink).anchored("start").bold();
         pen.text(Point::new(2.0, line_y(&options, node.id) + 4.5), &node.id.to_string(), letters);
     }
 }
 
 /// The time scale, zoom and row height of a diagram.
-struct Plan {
+struct DiagramSizing {
     scale: TimeScale,
     zoom: f64,
     row: f64,
 }
 
-impl Plan {
+impl DiagramSizing {
     /// Picks the largest zoom that fits and leaves `behind` pixels after the last event. If ticks would be too narrow,
     /// the diagram exceeds `width`.
     fn new(
@@ -154,27 +155,27 @@ impl Plan {
         let moments = session.history().moments();
         let rows = view.nodes.len().saturating_sub(1).max(1) as f64;
         let row = |zoom: f64| (height / zoom - TOP - BOTTOM) / rows;
-        let scale = |per_tick: f64| TimeScale::new(moments, stretch.clone(), per_tick, between(view)).cut_out();
+        let scale = |per_tick: f64| TimeScale::new(moments, stretch.clone(), per_tick, event_gap(view)).cut_out();
         // The x coordinates are linear in `per_tick`, so two samples are enough to solve for it.
         let last = |per_tick: f64| scale(per_tick).tick(now as f64);
         let (none, one) = (last(0.0), last(1.0));
-        let tick = |width: f64| (width - NAMES - behind - none) / (one - none).max(1.0);
-        let good = |zoom: &f64| tick(width / zoom) >= GOOD_TICK && row(*zoom) >= 2.0 * ROW;
+        let tick = |width: f64| (width - NAMES_WIDTH - behind - none) / (one - none).max(1.0);
+        let good = |zoom: &f64| tick(width / zoom) >= PREFERRED_TICK_WIDTH && row(*zoom) >= 2.0 * MIN_ROW_HEIGHT;
         let zoom = ZOOMS.into_iter().find(good).unwrap_or(1.0);
-        let per_tick = tick(width / zoom).max(LEAST_TICK.min(tick(MOST_WIDTH))).clamp(0.05, 40.0);
-        Self { scale: scale(per_tick), zoom, row: row(zoom).max(ROW) }
+        let per_tick = tick(width / zoom).max(MIN_TICK_WIDTH.min(tick(MAX_WIDTH))).clamp(0.05, 40.0);
+        Self { scale: scale(per_tick), zoom, row: row(zoom).max(MIN_ROW_HEIGHT) }
     }
 
-    fn options(&self, pen: &Pen, view: &View, now: u64) -> Options {
+    fn options(&self, pen: &Pen, view: &View, now: u64) -> DiagramOptions {
         let now = self.scale.tick(now as f64);
-        Options {
+        DiagramOptions {
             lang: pen.lang,
             nodes: view.nodes.len(),
             node_count: view.node_count,
             row: self.row,
             until: self.scale.stretch().end,
             now,
-            window: (0.0, now + BEHIND * 0.8),
+            window: (0.0, now + TRAILING_SPACE * 0.8),
             most: usize::MAX,
             manual: view.manual,
         }
@@ -186,7 +187,7 @@ impl Plan {
 }
 
 /// Returns the right edge of a text, including its halo and a margin. Returns 0 for a path.
-pub fn right_edge(item: &Item) -> f64 {
+pub fn right_edge(item: &DiagramItem) -> f64 {
     match &item.shape {
         Shape::Text(at, text) => at.x + text_width(text, LABEL_SIZE) + 8.0,
         Shape::Path(_) => 0.0,

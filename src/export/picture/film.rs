@@ -11,10 +11,10 @@ use std::fmt::Write;
 use std::rc::Rc;
 
 /// A position outside the picture.
-pub const NOWHERE: Point = Point { x: -999.0, y: 0.0 };
+pub const OFF_SCREEN: Point = Point { x: -999.0, y: 0.0 };
 
 /// Collects the keyframes of an animation with a fixed duration.
-pub struct Film {
+pub struct CssAnimation {
     seconds: f64,
     /// Maps visibility intervals, in hundredths of a percent, to class numbers.
     shown: BTreeMap<(u32, u32), usize>,
@@ -22,7 +22,7 @@ pub struct Film {
     movers: usize,
 }
 
-impl Film {
+impl CssAnimation {
     pub fn new(seconds: f64) -> Self {
         Self { seconds, shown: BTreeMap::new(), styles: String::new(), movers: 0 }
     }
@@ -45,7 +45,7 @@ impl Film {
     /// Returns a class that moves an element linearly through (second, position) keyframes. Before the first and after
     /// the last keyframe, the element is outside the picture.
     pub fn moving(&mut self, places: &[(f64, Point)]) -> Option<String> {
-        let places = straightened(places);
+        let places = simplify_keyframes(places);
         let (first, last) = (places.first()?, places.last()?);
         let (begin, end) = (self.part(first.0), self.part(last.0));
         if begin >= end {
@@ -57,18 +57,18 @@ impl Film {
         let mut at = |percent: &str, place: Point| {
             // Writing to a string cannot fail.
             let _ = match place {
-                NOWHERE => write!(frames, "{percent}{{transform:translate(-999px)}}"),
+                OFF_SCREEN => write!(frames, "{percent}{{transform:translate(-999px)}}"),
                 _ => write!(frames, "{percent}{{transform:translate({}px,{}px)}}", px(place.x), px(place.y)),
             };
         };
         if begin > 0 {
-            at(&format!("0%,{}", percent(begin - 1)), NOWHERE);
+            at(&format!("0%,{}", percent(begin - 1)), OFF_SCREEN);
         }
         for (second, place) in &places {
             at(&percent(self.part(*second)), *place);
         }
         if end < 10_000 {
-            at(&format!("{},to", percent(end + 1)), NOWHERE);
+            at(&format!("{},to", percent(end + 1)), OFF_SCREEN);
         }
         frames.push('}');
         let _ = write!(self.styles, "{frames}.{class}{{animation-name:{class}}}");
@@ -102,15 +102,15 @@ impl Film {
 
 /// Deduplicates SVG fragments with `<defs>` and `<use>`.
 #[derive(Default)]
-pub struct Stock(BTreeMap<Rc<str>, usize>);
+pub struct SharedFragments(BTreeMap<Rc<str>, usize>);
 
 /// Fragments with fewer bytes are written inline.
-const SHORT: usize = 100;
+const MIN_SHARED_BYTES: usize = 100;
 
-impl Stock {
+impl SharedFragments {
     /// Writes a reference to a fragment, or the fragment itself if it is short.
     pub fn put(&mut self, svg: &mut Svg, drawn: &Rc<str>) {
-        if drawn.len() < SHORT {
+        if drawn.len() < MIN_SHARED_BYTES {
             return svg.put(drawn);
         }
         let next = self.0.len();
@@ -140,7 +140,7 @@ fn percent(hundredths: u32) -> String {
 }
 
 /// Removes the keyframes that linear interpolation between their neighbours already reproduces.
-fn straightened(places: &[(f64, Point)]) -> Vec<(f64, Point)> {
+fn simplify_keyframes(places: &[(f64, Point)]) -> Vec<(f64, Point)> {
     let mut kept: Vec<(f64, Point)> = Vec::with_capacity(places.len());
     let mut since = 0;
     for (place, next) in places.iter().enumerate() {
@@ -171,13 +171,13 @@ mod tests {
         let at = |second: f64, x: f64| (second, Point::new(x, 0.0));
         let places = [at(0.0, 0.0), at(1.0, 10.0), at(2.0, 20.0), at(3.0, 20.0), at(4.0, 20.0), at(5.0, 30.0)];
         let expected = [at(0.0, 0.0), at(2.0, 20.0), at(4.0, 20.0), at(5.0, 30.0)];
-        assert_eq!(straightened(&places), expected);
-        assert_eq!(straightened(&places[..1]), places[..1]);
+        assert_eq!(simplify_keyframes(&places), expected);
+        assert_eq!(simplify_keyframes(&places[..1]), places[..1]);
     }
 
     #[test]
     fn only_temporarily_visible_elements_get_a_class() {
-        let mut film = Film::new(10.0);
+        let mut film = CssAnimation::new(10.0);
         assert_eq!(film.shown(0.0, 10.0), Some(String::new()));
         assert_eq!(film.shown(3.0, 3.0), None);
         assert_eq!(film.shown(1.0, 2.5), Some("s0".to_owned()));

@@ -1,6 +1,6 @@
 //! Draws the last slots of a log as a table, with a row for the chosen entries and a row per server.
 
-use super::pen::{Letters, Pen, fitted};
+use super::pen::{Pen, TextStyle, truncated};
 use crate::drawing::draw::px;
 use crate::drawing::stage::geometry::Point;
 use crate::i18n::log::LogWords;
@@ -10,15 +10,15 @@ use crate::protocol::zab::Zxid;
 use crate::protocol::{Ballot, Slot};
 use crate::session::{CellView, EntryView, LogView, ServerView, View};
 
-const ROW: f64 = 29.0;
+const ROW_HEIGHT: f64 = 29.0;
 /// The width of the column of row headers.
-const NAMES: f64 = 128.0;
-const COLUMN: f64 = 118.0;
+const NAMES_WIDTH: f64 = 128.0;
+const MIN_COLUMN_WIDTH: f64 = 118.0;
 /// Larger clusters get no server rows. The nodes on the stage still show each server's progress.
-const MOST_SERVERS: usize = 5;
+const MAX_SERVER_ROWS: usize = 5;
 
 /// The position of the table and the slots that it covers.
-pub struct Table {
+pub struct LogTableLayout {
     top: f64,
     width: f64,
     left: f64,
@@ -27,14 +27,14 @@ pub struct Table {
     servers: usize,
 }
 
-impl Table {
+impl LogTableLayout {
     /// Lays out a table that ends at `bottom`, with as many of the last slots as fit in `width`.
     pub fn at_the_bottom(view: &View, log: &LogView, left: f64, width: f64, bottom: f64) -> Self {
-        let most = ((width - NAMES) / COLUMN) as usize;
+        let most = ((width - NAMES_WIDTH) / MIN_COLUMN_WIDTH) as usize;
         let columns = log.slots.len().min(most);
-        let servers = if usize::from(view.node_count) > MOST_SERVERS { 0 } else { usize::from(view.node_count) };
+        let servers = if usize::from(view.node_count) > MAX_SERVER_ROWS { 0 } else { usize::from(view.node_count) };
         let first = log.from + (log.slots.len() - columns) as Slot;
-        Self { top: bottom - ROW * (servers + 2) as f64, width, left, first, columns, servers }
+        Self { top: bottom - ROW_HEIGHT * (servers + 2) as f64, width, left, first, columns, servers }
     }
 
     pub fn top(&self) -> f64 {
@@ -57,7 +57,7 @@ impl Table {
     fn name(&self, pen: &mut Pen, view: &View, row: usize) {
         let (log, zab) = (LogWords::of(pen.lang), ZabWords::of(pen.lang));
         let broadcasts = view.protocol.broadcasts();
-        let dim = Letters::plain(14.0, pen.palette.dim).anchored("end");
+        let dim = TextStyle::plain(14.0, pen.palette.dim).anchored("end");
         let (text, letters) = match row {
             0 => (if broadcasts { zab.place } else { log.slot }.to_owned(), dim),
             1 => (if broadcasts { zab.strip_committed } else { log.strip_chosen }.to_owned(), dim),
@@ -66,29 +66,29 @@ impl Table {
                 let leads = node.server.as_ref().is_some_and(leads_now);
                 let text = if leads { format!("♛ {}", node.id) } else { node.id.to_string() };
                 let color = if node.up { pen.palette.ink } else { pen.palette.dim };
-                (text, Letters::plain(15.0, color).anchored("end").bold())
+                (text, TextStyle::plain(15.0, color).anchored("end").bold())
             }
         };
-        pen.text(Point::new(self.left + NAMES - 12.0, self.y(row) + 19.0), &text, letters);
+        pen.text(Point::new(self.left + NAMES_WIDTH - 12.0, self.y(row) + 19.0), &text, letters);
     }
 
     fn y(&self, row: usize) -> f64 {
-        self.top + ROW * row as f64
+        self.top + ROW_HEIGHT * row as f64
     }
 
     fn slot(&self, pen: &mut Pen, view: &View, row: usize, column: usize) {
         let Some(log) = &view.log else { return };
         let slot = self.first + column as Slot;
         let seen = slot.checked_sub(log.from).and_then(|index| log.slots.get(usize::try_from(index).ok()?));
-        let width = ((self.width - NAMES) / self.columns.max(1) as f64).min(COLUMN * 1.5);
-        let at = Point::new(self.left + NAMES + width * column as f64, self.y(row));
+        let width = ((self.width - NAMES_WIDTH) / self.columns.max(1) as f64).min(MIN_COLUMN_WIDTH * 1.5);
+        let at = Point::new(self.left + NAMES_WIDTH + width * column as f64, self.y(row));
         let middle = Point::new(at.x + width / 2.0, at.y + 19.0);
         match row {
-            0 => pen.text(middle, &slot.to_string(), Letters::plain(14.0, pen.palette.dim)),
+            0 => pen.text(middle, &slot.to_string(), TextStyle::plain(14.0, pen.palette.dim)),
             1 => {
                 if let Some(entry) = seen.and_then(|seen| seen.chosen.as_ref()) {
-                    let text = fitted(&short(pen, entry), 15.0, width - 8.0);
-                    pen.text(middle, &text, Letters::plain(15.0, pen.palette.ok).bold());
+                    let text = truncated(&entry_text(pen, entry), 15.0, width - 8.0);
+                    pen.text(middle, &text, TextStyle::plain(15.0, pen.palette.ok).bold());
                 }
             }
             _ => {
@@ -100,10 +100,10 @@ impl Table {
 }
 
 fn leads_now(server: &ServerView) -> bool {
-    use crate::protocol::zab::Stage;
+    use crate::protocol::zab::LeaderPhase;
     use crate::session::RoleView::{Leader, Leading};
     matches!(&server.role, Some(Leader(..)))
-        || matches!(&server.role, Some(Leading(leading)) if leading.stage == Stage::Broadcast)
+        || matches!(&server.role, Some(Leading(leading)) if leading.stage == LeaderPhase::Broadcast)
 }
 
 /// Draws a server's entry in a slot. The cell is filled if the entry is applied, dashed if it is not, and struck out if
@@ -113,10 +113,10 @@ fn server_cell(pen: &mut Pen, cell: &CellView, at: Point, width: f64) {
         CellView::Vote { ballot, counter, entry, applied } | CellView::Late { ballot, counter, entry, applied } => {
             (ballot, counter, entry, *applied)
         }
-        CellView::Gone { ballot, counter, entry } => return gone(pen, (*ballot, *counter, entry), at, width),
+        CellView::Gone { ballot, counter, entry } => return removed_cell(pen, (*ballot, *counter, entry), at, width),
         CellView::Snapshot => {
             frame(pen, at, width, [pen.palette.dim, ".18", pen.palette.dim, ""]);
-            return pen.text(middle(at, width), "▤", Letters::plain(13.0, pen.palette.dim));
+            return pen.text(middle(at, width), "▤", TextStyle::plain(13.0, pen.palette.dim));
         }
         CellView::Empty => return frame(pen, at, width, ["none", "", pen.palette.line, ""]),
     };
@@ -128,14 +128,14 @@ fn server_cell(pen: &mut Pen, cell: &CellView, at: Point, width: f64) {
         () => "5 3",
     };
     frame(pen, at, width, [color, if applied { ".2" } else { "0" }, color, dash]);
-    let text = fitted(&called(pen, *ballot, *counter, entry), 14.0, width - 6.0);
-    pen.text(middle(at, width), &text, Letters::plain(14.0, pen.palette.ink));
+    let text = truncated(&cell_text(pen, *ballot, *counter, entry), 14.0, width - 6.0);
+    pen.text(middle(at, width), &text, TextStyle::plain(14.0, pen.palette.ink));
 }
 
-fn gone(pen: &mut Pen, (ballot, counter, entry): (Ballot, Option<u32>, &EntryView), at: Point, width: f64) {
+fn removed_cell(pen: &mut Pen, (ballot, counter, entry): (Ballot, Option<u32>, &EntryView), at: Point, width: f64) {
     frame(pen, at, width, ["none", "", pen.palette.bad, "1 3"]);
-    let text = fitted(&called(pen, ballot, counter, entry), 14.0, width - 6.0);
-    pen.text(middle(at, width), &text, Letters::plain(14.0, pen.palette.dim));
+    let text = truncated(&cell_text(pen, ballot, counter, entry), 14.0, width - 6.0);
+    pen.text(middle(at, width), &text, TextStyle::plain(14.0, pen.palette.dim));
     let half = crate::drawing::draw::text_width(&text, 14.0) / 2.0;
     let line = format!("M{} {}h{}", px(at.x + width / 2.0 - half), px(at.y + 14.0), px(half * 2.0));
     pen.path(&line, &[("stroke", pen.palette.bad), ("stroke-width", "1.5")]);
@@ -147,7 +147,7 @@ fn middle(at: Point, width: f64) -> Point {
 
 /// Draws the background and border of a cell.
 fn frame(pen: &mut Pen, at: Point, width: f64, [fill, opacity, stroke, dash]: [&str; 4]) {
-    let (x, y, width, height) = (px(at.x), px(at.y + 2.0), px(width), px(ROW - 5.0));
+    let (x, y, width, height) = (px(at.x), px(at.y + 2.0), px(width), px(ROW_HEIGHT - 5.0));
     let attributes = [
         ("x", x.as_str()),
         ("y", &y),
@@ -164,12 +164,12 @@ fn frame(pen: &mut Pen, at: Point, width: f64, [fill, opacity, stroke, dash]: [&
 }
 
 /// Returns the text of a cell. A transaction is prefixed with its zxid.
-fn called(pen: &Pen, ballot: Ballot, counter: Option<u32>, entry: &EntryView) -> String {
-    let text = short(pen, entry);
+fn cell_text(pen: &Pen, ballot: Ballot, counter: Option<u32>, entry: &EntryView) -> String {
+    let text = entry_text(pen, entry);
     counter.map_or(text.clone(), |counter| format!("{} {text}", Zxid::new(ballot.round, counter)))
 }
 
-fn short(pen: &Pen, entry: &EntryView) -> String {
+fn entry_text(pen: &Pen, entry: &EntryView) -> String {
     match entry {
         EntryView::NoOp => LogWords::of(pen.lang).no_op.to_owned(),
         EntryView::Command { operation, .. } => shortened(operation.as_str(), 20),

@@ -1,6 +1,6 @@
 //! Draws a message. As on the page, its kind determines the shape and its ballot's owner the colour.
 
-use super::pen::{Letters, Pen};
+use super::pen::{Pen, TextStyle};
 use crate::drawing::draw::px;
 use crate::drawing::stage::geometry::Point;
 use crate::drawing::stage::shapes::{kind_class, outline, overlay};
@@ -9,7 +9,7 @@ use crate::protocol::{Kind, NodeId};
 use crate::sim::MessageName;
 
 /// The attributes that determine how a message is drawn.
-pub struct Token {
+pub struct MessageToken {
     pub name: MessageName,
     pub held: bool,
     /// Whether the message is a duplicate.
@@ -25,7 +25,7 @@ pub fn owner(name: &MessageName) -> Option<NodeId> {
 }
 
 /// Draws a message at the origin, with an arrowhead that points in `direction`.
-pub fn token(pen: &mut Pen, token: &Token, direction: Point) {
+pub fn token(pen: &mut Pen, token: &MessageToken, direction: Point) {
     let kind = token.name.label.kind;
     let (color, panel) = (pen.owner(owner(&token.name)), pen.palette.panel);
     let filled = is_filled(kind);
@@ -36,7 +36,7 @@ pub fn token(pen: &mut Pen, token: &Token, direction: Point) {
         pen.circle(19.0, &ring);
         pen.path("M11-18V-9M16-18V-9", &[("stroke", pen.palette.ink), ("stroke-width", "3")]);
     } else {
-        pen.path(&head(direction), &[("fill", color)]);
+        pen.path(&arrowhead(direction), &[("fill", color)]);
     }
     let shape = [
         ("fill", if filled { color } else { panel }),
@@ -49,7 +49,7 @@ pub fn token(pen: &mut Pen, token: &Token, direction: Point) {
         pen.path(over, &[("fill", "none"), ("stroke", color), ("stroke-width", "2.5"), ("stroke-linecap", "round")]);
     }
     if !matches!(kind, Kind::Refuse | Kind::Chosen) {
-        let letters = Letters::plain(11.5, if filled { panel } else { color }).bold();
+        let letters = TextStyle::plain(11.5, if filled { panel } else { color }).bold();
         pen.text(Point::new(0.0, 4.0), kind_sign(kind), letters);
     }
     pen.svg.close("g");
@@ -61,7 +61,7 @@ fn is_filled(kind: Kind) -> bool {
 }
 
 /// Returns path data for a small arrowhead in front of the token.
-fn head(direction: Point) -> String {
+fn arrowhead(direction: Point) -> String {
     let length = direction.distance(Point::new(0.0, 0.0)).max(1e-9);
     let (dx, dy) = (direction.x / length, direction.y / length);
     let corner = |along: f64, aside: f64| {

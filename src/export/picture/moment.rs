@@ -1,13 +1,13 @@
 //! The `stage` format, which exports one moment of a run as a slide.
 
-use super::log::Table;
+use super::log::LogTableLayout;
 use super::pen::Pen;
-use super::slide::{HEIGHT, Heading, MARGIN, WIDTH, framed};
-use super::stage::Stage;
+use super::slide::{HEIGHT, Heading, MARGIN, WIDTH, finish_slide};
+use super::stage::StagePicture;
 use crate::drawing::stage::geometry::Point;
-use crate::drawing::stage::lanes::{Lanes, renewed};
+use crate::drawing::stage::lanes::{Lanes, updated_lanes};
 use crate::drawing::stage::marks::marks;
-use crate::export::{ExportError, Format, Part, Wish};
+use crate::export::{ExportError, ExportOptions, ExportScope, Format};
 use crate::session::{Session, View};
 
 pub const FORMAT: Format = Format {
@@ -15,11 +15,11 @@ pub const FORMAT: Format = Format {
     ending: "svg",
     media: "image/svg+xml",
     summary: "a moment of the run as a picture for a slide",
-    shows: Part::Moment,
+    shows: ExportScope::Moment,
     write,
 };
 
-fn write(session: &Session, wish: &Wish) -> Result<String, ExportError> {
+fn write(session: &Session, wish: &ExportOptions) -> Result<String, ExportError> {
     let mut session = session.clone();
     // An export must not play any new events.
     session.seek(wish.to.min(session.view().frontier));
@@ -29,23 +29,23 @@ fn write(session: &Session, wish: &Wish) -> Result<String, ExportError> {
     heading.draw_title(&mut pen);
     heading.draw_moment(&mut pen);
     heading.draw_caption(&mut pen);
-    let (stage, table) = arranged(&view, Heading::height(heading.caption.len()));
+    let (stage, table) = slide_layout(&view, Heading::height(heading.caption.len()));
     if let Some(table) = table {
         for cell in table.cells() {
             table.cell(&mut pen, &view, cell);
         }
     }
-    let lanes = renewed(&Lanes::new(), &view, &stage.ring);
+    let lanes = updated_lanes(&Lanes::new(), &view, &stage.ring);
     stage.draw(&mut pen, &view, &marks(session.history(), &view), &lanes);
-    Ok(framed(&mut pen, (WIDTH, HEIGHT), &heading))
+    Ok(finish_slide(&mut pen, (WIDTH, HEIGHT), &heading))
 }
 
 /// Lays out the stage below `top`, and the log table below the stage if the log has entries.
-pub fn arranged(view: &View, top: f64) -> (Stage, Option<Table>) {
+pub fn slide_layout(view: &View, top: f64) -> (StagePicture, Option<LogTableLayout>) {
     let width = WIDTH - 2.0 * MARGIN;
     let log = view.log.as_ref().filter(|log| !log.slots.is_empty());
-    let table = log.map(|log| Table::at_the_bottom(view, log, MARGIN, width, HEIGHT - MARGIN * 0.7));
+    let table = log.map(|log| LogTableLayout::at_the_bottom(view, log, MARGIN, width, HEIGHT - MARGIN * 0.7));
     let bottom = table.as_ref().map_or(HEIGHT - MARGIN * 0.5, |table| table.top() - 8.0);
     let top = top + 8.0;
-    (Stage::new(view, Point::new(MARGIN * 0.5, top), WIDTH - MARGIN, bottom - top), table)
+    (StagePicture::new(view, Point::new(MARGIN * 0.5, top), WIDTH - MARGIN, bottom - top), table)
 }

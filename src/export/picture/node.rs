@@ -1,19 +1,19 @@
 //! Draws a node or a client as it appears on the page's stage.
 
-use super::pen::{Letters, Pen};
+use super::pen::{Pen, TextStyle};
 use crate::drawing::draw::{px, text_width, translate};
 use crate::drawing::stage::caption::{caption_area, caption_size};
-use crate::drawing::stage::face::{DISK, Face, Role, TIMERS_SHOWN, plate, vote_line_text};
-use crate::drawing::stage::geometry::{Detail, Point, Site};
+use crate::drawing::stage::face::{DISK, NodeFace, RoleCaption, TIMERS_SHOWN, disk_background, vote_line_text};
+use crate::drawing::stage::geometry::{Detail, NodePlacement, Point};
 use crate::i18n::fill::fill;
 use crate::i18n::naming::shortened;
 use crate::i18n::stage::StageWords;
-use crate::protocol::Wait;
+use crate::protocol::TimerPurpose;
 use crate::session::TimerView;
 
 /// Draws a node's circle, contents, leader ring and caption.
-pub fn node(pen: &mut Pen, face: &Face, site: &Site) {
-    let Site { at, radius, detail, .. } = *site;
+pub fn node(pen: &mut Pen, face: &NodeFace, site: &NodePlacement) {
+    let NodePlacement { at, radius, detail, .. } = *site;
     pen.svg.open("g", &[("transform", &translate(at))]);
     let crown = if detail == Detail::Full { 12.0 } else { 7.5 };
     body(pen, face, site);
@@ -22,14 +22,14 @@ pub fn node(pen: &mut Pen, face: &Face, site: &Site) {
         let dotted = [("stroke-width", "2.2"), ("stroke-dasharray", ".1 6"), ("stroke-linecap", "round")];
         ring(pen, radius + crown, color, &dotted);
     }
-    inside(pen, face, radius, detail);
+    contents(pen, face, radius, detail);
     if let Some(role) = face.role.as_ref().filter(|_| detail != Detail::Dot) {
         caption(pen, role, site);
     }
     pen.svg.close("g");
 }
 
-fn body(pen: &mut Pen, face: &Face, Site { radius, detail, .. }: &Site) {
+fn body(pen: &mut Pen, face: &NodeFace, NodePlacement { radius, detail, .. }: &NodePlacement) {
     let edge = match face.promised {
         _ if !face.up => pen.palette.dim,
         Some(ballot) => pen.owner(Some(ballot.node)),
@@ -58,7 +58,7 @@ fn ring(pen: &mut Pen, radius: f64, color: &str, more: &[(&str, &str)]) {
 }
 
 /// Draws each timer as an arc around the node that shows the time remaining at `tick`.
-pub fn timers(pen: &mut Pen, timers: &[TimerView], site: &Site, tick: u64) {
+pub fn timers(pen: &mut Pen, timers: &[TimerView], site: &NodePlacement, tick: u64) {
     if timers.is_empty() {
         return;
     }
@@ -72,8 +72,8 @@ pub fn timers(pen: &mut Pen, timers: &[TimerView], site: &Site, tick: u64) {
         let round = std::f64::consts::TAU * radius;
         let dash = format!("{} {}", px(round * left), px(round + 1.0));
         let color = match timer.waits {
-            Wait::BackOff => pen.palette.accent,
-            Wait::Lease | Wait::Grant => pen.palette.ok,
+            TimerPurpose::BackOff => pen.palette.accent,
+            TimerPurpose::Lease | TimerPurpose::Grant => pen.palette.ok,
             _ => pen.palette.dim,
         };
         if left > 0.0 {
@@ -83,8 +83,8 @@ pub fn timers(pen: &mut Pen, timers: &[TimerView], site: &Site, tick: u64) {
     pen.svg.close("g");
 }
 
-fn inside(pen: &mut Pen, face: &Face, radius: f64, detail: Detail) {
-    let name = |size| Letters::plain(size, if face.up { pen.palette.ink } else { pen.palette.dim }).bold();
+fn contents(pen: &mut Pen, face: &NodeFace, radius: f64, detail: Detail) {
+    let name = |size| TextStyle::plain(size, if face.up { pen.palette.ink } else { pen.palette.dim }).bold();
     let line = |part: f64| Point::new(0.0, radius * part + 4.0);
     if face.id.is_client() {
         let letters = name((radius * 0.75).clamp(8.0, 15.0));
@@ -97,13 +97,13 @@ fn inside(pen: &mut Pen, face: &Face, radius: f64, detail: Detail) {
         }
         Detail::Brief => {
             let letters = name((radius * 0.42).clamp(10.0, 13.0));
-            ground(pen, radius - 1.5, -0.2);
+            shade_disk(pen, radius - 1.5, -0.2);
             pen.text(line(-0.5), &face.id.to_string(), letters);
             brief(pen, face, radius);
         }
         Detail::Full => {
             let letters = name((radius * 0.27).clamp(11.0, 15.0));
-            ground(pen, radius - 2.2, -0.28);
+            shade_disk(pen, radius - 2.2, -0.28);
             pen.text(line(-0.56), &face.id.to_string(), letters);
             full(pen, face, radius);
             let disk = format!("translate(0 {})", px(radius * 0.73));
@@ -116,31 +116,31 @@ fn inside(pen: &mut Pen, face: &Face, radius: f64, detail: Detail) {
 }
 
 /// Draws the shaded background of the node's disk contents.
-fn ground(pen: &mut Pen, radius: f64, chord: f64) {
-    pen.path(&plate(radius, chord), &[("fill", pen.palette.ink), ("fill-opacity", ".06")]);
+fn shade_disk(pen: &mut Pen, radius: f64, chord: f64) {
+    pen.path(&disk_background(radius, chord), &[("fill", pen.palette.ink), ("fill-opacity", ".06")]);
 }
 
-fn brief(pen: &mut Pen, face: &Face, radius: f64) {
+fn brief(pen: &mut Pen, face: &NodeFace, radius: f64) {
     let room = radius * 1.9;
     if let Some(held) = face.epochs.clone().or_else(|| face.promised.map(|ballot| ballot.to_string())) {
         let size = (radius * if face.epochs.is_some() { 0.29 } else { 0.36 }).clamp(7.0, 11.0);
         let color = pen.owner(face.promised.map(|ballot| ballot.node));
-        line_of(pen, Point::new(0.0, radius * 0.08 + 4.0), &held, room, Letters::plain(size, color));
+        fitted_line(pen, Point::new(0.0, radius * 0.08 + 4.0), &held, room, TextStyle::plain(size, color));
     }
     if let Some(vote) = &face.vote {
-        let letters = Letters::plain((radius * 0.34).clamp(7.0, 11.0), pen.owner(Some(vote.ballot.node)));
+        let letters = TextStyle::plain((radius * 0.34).clamp(7.0, 11.0), pen.owner(Some(vote.ballot.node)));
         let value = shortened(vote.value.as_str(), 6);
-        line_of(pen, Point::new(0.0, radius * 0.5 + 4.0), &value, room * 0.85, letters);
+        fitted_line(pen, Point::new(0.0, radius * 0.5 + 4.0), &value, room * 0.85, letters);
     }
 }
 
 /// Draws a line of text, shrinking the font by up to a quarter to fit `room` pixels.
-fn line_of(pen: &mut Pen, at: Point, text: &str, room: f64, letters: Letters) {
+fn fitted_line(pen: &mut Pen, at: Point, text: &str, room: f64, letters: TextStyle) {
     let fits = room / text_width(text, letters.size).max(1.0);
-    pen.text(at, text, Letters { size: letters.size * fits.clamp(0.75, 1.0), ..letters });
+    pen.text(at, text, TextStyle { size: letters.size * fits.clamp(0.75, 1.0), ..letters });
 }
 
-fn full(pen: &mut Pen, face: &Face, radius: f64) {
+fn full(pen: &mut Pen, face: &NodeFace, radius: f64) {
     let words = StageWords::of(pen.lang);
     let size = (radius * 0.235).clamp(9.0, 12.5);
     let promised = match (&face.epochs, face.promised) {
@@ -149,12 +149,12 @@ fn full(pen: &mut Pen, face: &Face, radius: f64) {
         (None, None) => words.promised_none.to_owned(),
     };
     let color = pen.owner(face.promised.map(|ballot| ballot.node));
-    line_of(pen, Point::new(0.0, radius * -0.06 + 4.0), &promised, radius * 1.9, Letters::plain(size, color));
+    fitted_line(pen, Point::new(0.0, radius * -0.06 + 4.0), &promised, radius * 1.9, TextStyle::plain(size, color));
     let at = Point::new(0.0, radius * 0.32 + 4.0);
     let room = radius * 1.87 - 14.0;
-    let (ink, dim) = (Letters::plain(size, pen.palette.ink), Letters::plain(size, pen.palette.dim));
+    let (ink, dim) = (TextStyle::plain(size, pen.palette.ink), TextStyle::plain(size, pen.palette.dim));
     if let Some(progress) = &face.progress {
-        return line_of(pen, at, progress, room, ink);
+        return fitted_line(pen, at, progress, room, ink);
     }
     let Some(vote) = &face.vote else { return pen.text(at, words.accepted_none, dim) };
     let text = vote_line_text(vote, room, size, pen.lang);
@@ -167,7 +167,7 @@ fn full(pen: &mut Pen, face: &Face, radius: f64) {
 }
 
 /// Draws the role caption, relative to the node's centre.
-fn caption(pen: &mut Pen, role: &Role, site: &Site) {
+fn caption(pen: &mut Pen, role: &RoleCaption, site: &NodePlacement) {
     let (text, area) = caption_area(role, site);
     let size = caption_size(site.detail);
     let (x, y) = (area.middle.x - site.at.x, area.middle.y - site.at.y);
@@ -191,5 +191,5 @@ fn caption(pen: &mut Pen, role: &Role, site: &Site) {
         ("stroke-dasharray", if role.class == "role-down" { "" } else { "3 2.5" }),
     ];
     pen.svg.element("rect", &attributes, None);
-    pen.text(Point::new(x, y + size * 0.35), text, Letters::plain(size, color));
+    pen.text(Point::new(x, y + size * 0.35), text, TextStyle::plain(size, color));
 }

@@ -2,9 +2,9 @@
 
 use super::svg::Svg;
 use crate::drawing::draw::{px, text_width, translate};
-use crate::drawing::palette::{DARK, LIGHT, Palette, client_place, owner_place};
+use crate::drawing::palette::{DARK, LIGHT, Palette, client_color_index, owner_color_index};
 use crate::drawing::stage::geometry::Point;
-use crate::export::Wish;
+use crate::export::ExportOptions;
 use crate::i18n::Lang;
 use crate::protocol::NodeId;
 
@@ -16,7 +16,7 @@ pub struct Pen {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub struct Letters {
+pub struct TextStyle {
     pub size: f64,
     pub color: &'static str,
     /// The SVG `text-anchor`: `start`, `middle` or `end`.
@@ -26,7 +26,7 @@ pub struct Letters {
     pub halo: Option<&'static str>,
 }
 
-impl Letters {
+impl TextStyle {
     /// Returns a centred style of regular weight.
     pub fn plain(size: f64, color: &'static str) -> Self {
         Self { size, color, anchor: "middle", bold: false, halo: None }
@@ -43,13 +43,13 @@ impl Letters {
     }
 
     #[must_use]
-    pub fn over(self, ground: &'static str) -> Self {
+    pub fn with_halo(self, ground: &'static str) -> Self {
         Self { halo: Some(ground), ..self }
     }
 }
 
 impl Pen {
-    pub fn new(wish: &Wish) -> Self {
+    pub fn new(wish: &ExportOptions) -> Self {
         Self {
             svg: Svg::default(),
             palette: if wish.dark { &DARK } else { &LIGHT },
@@ -59,15 +59,15 @@ impl Pen {
 
     /// Returns the colour of a ballot's owner, or a neutral colour if there is no owner.
     pub fn owner(&self, node: Option<NodeId>) -> &'static str {
-        node.and_then(owner_place).map_or(self.palette.dim, |index| self.palette.owners[index])
+        node.and_then(owner_color_index).map_or(self.palette.dim, |index| self.palette.owners[index])
     }
 
     pub fn client(&self, client: NodeId) -> &'static str {
-        self.palette.owners[client_place(client)]
+        self.palette.owners[client_color_index(client)]
     }
 
     /// Draws a text whose baseline passes through `at`.
-    pub fn text(&mut self, at: Point, text: &str, letters: Letters) {
+    pub fn text(&mut self, at: Point, text: &str, letters: TextStyle) {
         let (x, y, size) = (px(at.x), px(at.y), px(letters.size));
         let attributes = [
             ("x", x.as_str()),
@@ -101,12 +101,12 @@ impl Pen {
 }
 
 /// Returns the SVG transform that scales by `zoom` and moves the origin to `at`.
-pub fn enlarged(at: Point, zoom: f64) -> String {
+pub fn zoom_transform(at: Point, zoom: f64) -> String {
     format!("{} scale({zoom:.3})", translate(at))
 }
 
 /// Truncates a text with an ellipsis to fit `max_width` pixels.
-pub fn fitted(text: &str, size: f64, max_width: f64) -> String {
+pub fn truncated(text: &str, size: f64, max_width: f64) -> String {
     if text_width(text, size) <= max_width {
         return text.to_owned();
     }
@@ -131,7 +131,7 @@ pub fn wrapped(text: &str, size: f64, max_width: f64, max_lines: usize) -> Vec<S
     let mut rest = text.trim();
     while !rest.is_empty() {
         if lines.len() + 1 == max_lines || text_width(rest, size) <= max_width {
-            lines.push(fitted(rest, size, max_width));
+            lines.push(truncated(rest, size, max_width));
             break;
         }
         let end = line_end(rest, size, max_width);
@@ -166,8 +166,8 @@ mod tests {
 
     #[test]
     fn long_texts_are_truncated_or_wrapped() {
-        assert_eq!(fitted("blue", 10.0, 100.0), "blue");
-        let short = fitted(&"W".repeat(500), 10.0, 100.0);
+        assert_eq!(truncated("blue", 10.0, 100.0), "blue");
+        let short = truncated(&"W".repeat(500), 10.0, 100.0);
         assert!(short.ends_with('…') && text_width(&short, 10.0) <= 100.0);
         let lines = wrapped("one two three four five six seven", 10.0, 60.0, 9);
         assert_eq!(lines.join(" "), "one two three four five six seven");

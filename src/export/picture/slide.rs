@@ -1,6 +1,6 @@
 //! The elements that all slides share: the background, the scenario's title, the current caption and the time.
 
-use super::pen::{Letters, Pen, fitted, wrapped};
+use super::pen::{Pen, TextStyle, truncated, wrapped};
 use super::svg::Svg;
 use crate::drawing::draw::{px, text_width};
 use crate::drawing::stage::geometry::Point;
@@ -13,12 +13,12 @@ pub const HEIGHT: f64 = 720.0;
 pub const MARGIN: f64 = 36.0;
 
 /// Font families that have Chinese characters.
-const CHINESE: &str = "'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', 'Noto Sans SC', sans-serif";
+const CHINESE_FONTS: &str = "'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', 'Noto Sans SC', sans-serif";
 
 const TITLE: f64 = 28.0;
 const CAPTION: f64 = 19.0;
 const LEADING: f64 = 26.0;
-const MOST_LINES: usize = 3;
+const MAX_CAPTION_LINES: usize = 3;
 
 /// The text above a drawing.
 pub struct Heading {
@@ -45,9 +45,9 @@ impl Heading {
         let title = bilingual(pen.lang, &scenario.title).unwrap_or_default();
         let beside = text_width(&moment, 17.0) + 24.0;
         Self {
-            title: fitted(title, TITLE, room - beside),
+            title: truncated(title, TITLE, room - beside),
             moment,
-            caption: wrapped(caption.unwrap_or_default(), CAPTION, room, MOST_LINES),
+            caption: wrapped(caption.unwrap_or_default(), CAPTION, room, MAX_CAPTION_LINES),
             width,
         }
     }
@@ -58,28 +58,28 @@ impl Heading {
     }
 
     pub fn draw_title(&self, pen: &mut Pen) {
-        let letters = Letters::plain(TITLE, pen.palette.ink).anchored("start").bold();
+        let letters = TextStyle::plain(TITLE, pen.palette.ink).anchored("start").bold();
         // Some renderers do not apply bold to characters from a fallback font.
-        pen.svg.open("g", &[("font-family", pen.lang.pick("", CHINESE))]);
+        pen.svg.open("g", &[("font-family", pen.lang.pick("", CHINESE_FONTS))]);
         pen.text(Point::new(MARGIN, MARGIN + TITLE * 0.75), &self.title, letters);
         pen.svg.close("g");
     }
 
     pub fn draw_moment(&self, pen: &mut Pen) {
-        let letters = Letters::plain(17.0, pen.palette.dim).anchored("end");
+        let letters = TextStyle::plain(17.0, pen.palette.dim).anchored("end");
         pen.text(Point::new(self.width - MARGIN, MARGIN + TITLE * 0.75), &self.moment, letters);
     }
 
     pub fn draw_caption(&self, pen: &mut Pen) {
         for (index, line) in self.caption.iter().enumerate() {
             let at = Point::new(MARGIN, MARGIN + TITLE + 8.0 + LEADING * (index as f64 + 0.72));
-            pen.text(at, line, Letters::plain(CAPTION, pen.palette.ink).anchored("start"));
+            pen.text(at, line, TextStyle::plain(CAPTION, pen.palette.ink).anchored("start"));
         }
     }
 }
 
 /// Takes the pen's output and returns a complete SVG document with a background.
-pub fn framed(pen: &mut Pen, (width, height): (f64, f64), heading: &Heading) -> String {
+pub fn finish_slide(pen: &mut Pen, (width, height): (f64, f64), heading: &Heading) -> String {
     let drawn = pen.svg.take();
     let title = format!("{} · {}", heading.title, heading.moment);
     let mut svg = Svg::begin(width, height, title.trim_start_matches(" · "));

@@ -2,18 +2,18 @@
 
 use super::diagram::right_edge;
 use super::svg::Svg;
-use crate::drawing::diagram::between;
+use crate::drawing::diagram::event_gap;
 use crate::drawing::diagram::labels::LABEL_SIZE;
-use crate::drawing::diagram::layout::{Ink, Item, Options, Shape, height, layout, line_y};
+use crate::drawing::diagram::layout::{DiagramItem, DiagramOptions, Ink, Shape, height, layout, line_y};
 use crate::drawing::diagram::time::{TimeScale, stretch};
 use crate::drawing::draw::{push_px, px, translate};
-use crate::drawing::palette::{DARK, LIGHT, Palette, owner_place};
+use crate::drawing::palette::{DARK, LIGHT, Palette, owner_color_index};
 use crate::drawing::stage::geometry::Point;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::spacetime::SpaceTimeWords;
 use crate::protocol::NodeId;
-use crate::session::{History, View};
+use crate::session::{RunHistory, View};
 
 /// The options of [`spacetime_svg`].
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -25,22 +25,22 @@ pub struct SvgOptions {
     pub per_tick: f64,
 }
 
-const ROW: f64 = 52.0;
+const ROW_HEIGHT: f64 = 52.0;
 /// The width of the column of node names.
-const NAMES: f64 = 44.0;
+const NAMES_WIDTH: f64 = 44.0;
 
 /// Returns the diagram up to the cursor as a standalone SVG.
-pub fn spacetime_svg(history: History<'_>, view: &View, options: &SvgOptions) -> String {
+pub fn spacetime_svg(history: RunHistory<'_>, view: &View, options: &SvgOptions) -> String {
     let palette = if options.dark { &DARK } else { &LIGHT };
     let stretch = stretch(view.position, history.event_count());
-    let scale = TimeScale::new(history.moments(), stretch, options.per_tick, between(view));
+    let scale = TimeScale::new(history.moments(), stretch, options.per_tick, event_gap(view));
     let now = scale.cursor(view.position, view.moment.tick as f64);
     let width = now + 120.0;
-    let layout_options = Options {
+    let layout_options = DiagramOptions {
         lang: options.lang,
         nodes: view.nodes.len(),
         node_count: view.node_count,
-        row: ROW,
+        row: ROW_HEIGHT,
         until: view.position,
         now,
         window: (0.0, width),
@@ -51,11 +51,11 @@ pub fn spacetime_svg(history: History<'_>, view: &View, options: &SvgOptions) ->
     let words = SpaceTimeWords::of(options.lang);
     // The last label may extend beyond all lines.
     let width = items.iter().map(right_edge).fold(width, f64::max);
-    let (whole, high) = (px(width + NAMES), px(height(&layout_options) + 8.0));
+    let (whole, high) = (px(width + NAMES_WIDTH), px(height(&layout_options) + 8.0));
     let title = fill(words.title, &[("title", &words.diagram), ("tick", &view.moment.tick)]);
-    let mut svg = Svg::begin(width + NAMES, height(&layout_options) + 8.0, &title);
+    let mut svg = Svg::begin(width + NAMES_WIDTH, height(&layout_options) + 8.0, &title);
     svg.element("rect", &[("width", &whole), ("height", &high), ("fill", palette.panel)], None);
-    svg.open("g", &[("transform", &translate(Point::new(NAMES, 0.0)))]);
+    svg.open("g", &[("transform", &translate(Point::new(NAMES_WIDTH, 0.0)))]);
     for item in &items {
         write_item(&mut svg, item, palette);
     }
@@ -76,8 +76,8 @@ fn name(svg: &mut Svg, node: NodeId, y: f64, palette: &Palette) {
 }
 
 /// Writes one path or text of the diagram.
-pub fn write_item(svg: &mut Svg, item: &Item, palette: &Palette) {
-    let owner = item.owner.and_then(owner_place).map_or(palette.dim, |index| palette.owners[index]);
+pub fn write_item(svg: &mut Svg, item: &DiagramItem, palette: &Palette) {
+    let owner = item.owner.and_then(owner_color_index).map_or(palette.dim, |index| palette.owners[index]);
     match &item.shape {
         Shape::Text(at, text) => {
             let (x, y) = (px(at.x), px(at.y));
@@ -88,7 +88,7 @@ pub fn write_item(svg: &mut Svg, item: &Item, palette: &Palette) {
             svg.text(&attributes, text_color(item.ink, owner, palette), text);
         }
         Shape::Path(data) => {
-            let look = look(item.ink, owner, palette);
+            let look = path_style(item.ink, owner, palette);
             let mut attributes = vec![
                 ("d", data.as_str()),
                 ("fill", look.fill),
@@ -114,7 +114,7 @@ fn text_color(ink: Ink, owner: &'static str, palette: &Palette) -> &'static str 
     }
 }
 
-struct Look {
+struct PathStyle {
     stroke: &'static str,
     fill: &'static str,
     width: &'static str,
@@ -122,9 +122,9 @@ struct Look {
 }
 
 /// Returns the style of a path. Keep the values in sync with `spacetime.css`.
-fn look(ink: Ink, owner: &'static str, palette: &Palette) -> Look {
-    let line = |stroke, width, dash| Look { stroke, fill: "none", width, dash };
-    let body = |stroke, fill, width| Look { stroke, fill, width, dash: "" };
+fn path_style(ink: Ink, owner: &'static str, palette: &Palette) -> PathStyle {
+    let line = |stroke, width, dash| PathStyle { stroke, fill: "none", width, dash };
+    let body = |stroke, fill, width| PathStyle { stroke, fill, width, dash: "" };
     match ink {
         Ink::Life => line(palette.dim, "1", ""),
         Ink::Down => line(palette.bad, "1", "1 6"),

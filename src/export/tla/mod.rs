@@ -12,8 +12,8 @@ mod text;
 mod zab;
 mod zookeeper;
 
-use super::{ExportError, Format, Part, Wish};
-use crate::check::{Allowance, Question};
+use super::{ExportError, ExportOptions, ExportScope, Format};
+use crate::check::{Question, SearchBudget};
 use crate::i18n::omission::Wording;
 use crate::protocol::{ProtocolName, Variant};
 use crate::scenario::{Settings, allowance_of};
@@ -26,7 +26,7 @@ pub(super) const MODULE: Format = Format {
     ending: "tla",
     media: "text/plain",
     summary: "the cluster as a TLA+ module, for TLC to search: save it under the module's name",
-    shows: Part::Cluster,
+    shows: ExportScope::Cluster,
     write: write_module,
 };
 
@@ -36,12 +36,12 @@ pub(super) const CONFIGURATION: Format = Format {
     ending: "cfg",
     media: "text/plain",
     summary: "the bounds and the properties for that: save them under the same name",
-    shows: Part::Cluster,
+    shows: ExportScope::Cluster,
     write: write_configuration,
 };
 
 /// The TLA+ export of one protocol.
-struct Module {
+struct TlaModule {
     name: &'static str,
     /// The module's text, with conditional sections for every mistake. See [`template`].
     template: &'static str,
@@ -50,10 +50,10 @@ struct Module {
     /// Returns the text for an `insert` directive.
     insert: fn(&Session, &str) -> String,
     /// Returns the constants of the configuration, including the bounds of the search.
-    constants: fn(&Settings, Allowance) -> Vec<(&'static str, usize)>,
+    constants: fn(&Settings, SearchBudget) -> Vec<(&'static str, usize)>,
 }
 
-fn module_of(session: &Session) -> &'static Module {
+fn module_of(session: &Session) -> &'static TlaModule {
     match session.scenario().settings.protocol {
         ProtocolName::Synod => &synod::MODULE,
         ProtocolName::MultiPaxos => &multipaxos::MODULE,
@@ -62,7 +62,7 @@ fn module_of(session: &Session) -> &'static Module {
     }
 }
 
-fn write_module(session: &Session, wish: &Wish) -> Result<String, ExportError> {
+fn write_module(session: &Session, wish: &ExportOptions) -> Result<String, ExportError> {
     let module = module_of(session);
     let title = &session.scenario().title;
     let title = if wish.chinese { title.zh.as_ref().or(title.en.as_ref()) } else { title.en.as_ref() };
@@ -79,11 +79,11 @@ fn write_module(session: &Session, wish: &Wish) -> Result<String, ExportError> {
     Ok(template::fill(module.template, holds, insert))
 }
 
-fn write_configuration(session: &Session, wish: &Wish) -> Result<String, ExportError> {
+fn write_configuration(session: &Session, wish: &ExportOptions) -> Result<String, ExportError> {
     let module = module_of(session);
     let definitions = write_module(session, wish)?;
     let settings = &session.scenario().settings;
-    let allowance = allowance_of(settings.allow, &session.to_come(CheckFrom::Start));
+    let allowance = allowance_of(settings.allow, &session.remaining_commands(CheckFrom::Start));
     let mut text = format!("\\* For {}.tla, which says what each of these is.\n", module.name);
     let mut omissions = session.omissions(CheckFrom::Start, &Question::all_of(settings.protocol), settings.allow);
     // These two omissions apply only if the search finds nothing, which is unknown until TLC has run.
@@ -98,7 +98,7 @@ fn write_configuration(session: &Session, wish: &Wish) -> Result<String, ExportE
     text += "SPECIFICATION Spec\nVIEW View\n";
     for question in Question::all_of(settings.protocol) {
         let kind = if question == Question::VotingStep { "PROPERTY" } else { "INVARIANT" };
-        let name = in_tla(question.word());
+        let name = tla_name(question.word());
         // A module does not define the properties of features that the scenario does not use.
         if definitions.contains(&format!("\n{name} ==")) {
             let _ = writeln!(text, "{kind} {name}");
@@ -108,7 +108,7 @@ fn write_configuration(session: &Session, wish: &Wish) -> Result<String, ExportE
 }
 
 /// Converts a property name to its TLA+ form, such as `votes-safe` to `VotesSafe`.
-fn in_tla(word: &str) -> String {
+fn tla_name(word: &str) -> String {
     let capitalized = |part: &str| part[..1].to_uppercase() + &part[1..];
     word.split('-').map(capitalized).collect()
 }

@@ -1,12 +1,12 @@
 //! Fills in the TLA+ template for Multi-Paxos.
 
 use super::requests::{self, operation};
-use super::{Module, text};
-use crate::protocol::{Change, NodeId, Value};
+use super::{TlaModule, text};
+use crate::protocol::{MembershipChange, NodeId, Value};
 use crate::session::Session;
-use crate::sim::Share;
+use crate::sim::Percentage;
 
-pub(super) const MODULE: Module = Module {
+pub(super) const MODULE: TlaModule = TlaModule {
     name: "MultiPaxos",
     template: include_str!("multipaxos.tla"),
     holds: |session, word| {
@@ -16,7 +16,7 @@ pub(super) const MODULE: Module = Module {
             "snapshot-every" => settings.snapshot_every.is_some(),
             "alpha" => settings.membership.is_some(),
             "lease" => settings.lease,
-            "drift" => settings.drift != Share::default(),
+            "drift" => settings.drift != Percentage::default(),
             _ => false,
         }
     },
@@ -24,7 +24,7 @@ pub(super) const MODULE: Module = Module {
         "multipaxos/leases" => include_str!("multipaxos/leases.tla").to_owned(),
         "multipaxos/leading" => include_str!("multipaxos/leading.tla").to_owned(),
         "multipaxos/properties" => include_str!("multipaxos/properties.tla").to_owned(),
-        _ => asked_for(session),
+        _ => requests_definition(session),
     },
     constants: |settings, allowance| {
         let quorums = settings.effective_quorums();
@@ -47,7 +47,7 @@ pub(super) const MODULE: Module = Module {
 };
 
 /// Defines `Requests`. If membership can change, each request also states its effect on the voters.
-fn asked_for(session: &Session) -> String {
+fn requests_definition(session: &Session) -> String {
     let may_change = session.scenario().settings.membership.is_some();
     requests::lines(session, |client, command| {
         fields(client, command) + &if may_change { change(command) } else { String::new() }
@@ -56,9 +56,9 @@ fn asked_for(session: &Session) -> String {
 
 /// Returns the record fields for a command's membership change.
 fn change(command: &Value) -> String {
-    let (adds, removes) = match Change::of(command) {
-        Some(Change::Add(node)) => (node.number(), 0),
-        Some(Change::Remove(node)) => (0, node.number()),
+    let (adds, removes) = match MembershipChange::of(command) {
+        Some(MembershipChange::Add(node)) => (node.number(), 0),
+        Some(MembershipChange::Remove(node)) => (0, node.number()),
         None => (0, 0),
     };
     format!(", adds |-> {adds}, removes |-> {removes}")
@@ -69,5 +69,5 @@ fn fields(client: NodeId, command: &Value) -> String {
     let (key, set) = operation(command.as_str());
     let (key, reads, value) = (text::string(key), set.is_none(), text::string(set.unwrap_or_default()));
     let reads = if reads { "TRUE" } else { "FALSE" };
-    format!("{}, key |-> {key}, reads |-> {reads}, value |-> {value}", requests::asked(client, command))
+    format!("{}, key |-> {key}, reads |-> {reads}, value |-> {value}", requests::common_fields(client, command))
 }

@@ -8,7 +8,7 @@ use std::fmt::Write;
 
 /// Returns all requests of the scenario.
 pub(super) fn all(session: &Session) -> Vec<(NodeId, Value)> {
-    requests_of(&session.to_come(CheckFrom::Start))
+    requests_of(&session.remaining_commands(CheckFrom::Start))
 }
 
 /// Defines `Requests` as a sequence of records. `fields` writes the contents of each record.
@@ -26,7 +26,7 @@ pub(super) fn lines(session: &Session, fields: impl Fn(NodeId, &Value) -> String
 }
 
 /// Returns the `client` and `text` fields of a request.
-pub(super) fn asked(client: NodeId, value: &Value) -> String {
+pub(super) fn common_fields(client: NodeId, value: &Value) -> String {
     format!("client |-> {}, text |-> {}", 100 + u32::from(client.number()), text::string(value.as_str()))
 }
 

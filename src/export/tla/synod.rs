@@ -1,10 +1,10 @@
 //! Fills in the TLA+ template for the Synod protocol.
 
-use super::{Module, requests, text};
+use super::{TlaModule, requests, text};
 use crate::protocol::synod::Learning;
 use crate::protocol::{NodeId, Value};
 
-pub(super) const MODULE: Module = Module {
+pub(super) const MODULE: TlaModule = TlaModule {
     name: "Synod",
     template: include_str!("synod.tla"),
     holds: |session, word| word == "learning-votes" && session.scenario().settings.learning == Learning::Votes,

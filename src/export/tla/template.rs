@@ -1,4 +1,4 @@
-//! A line-based template language. A line that starts with [`MARK`] is a directive and is not copied to the output.
+//! A line-based template language. A line that starts with [`DIRECTIVE_PREFIX`] is a directive and is not copied to the output.
 //!
 //! | directive | effect |
 //! | --- | --- |
@@ -8,21 +8,21 @@
 //! | `insert title` | Inserts generated text. |
 
 /// The prefix of a directive. TLA+ treats it as a comment.
-const MARK: &str = "\\*: ";
+const DIRECTIVE_PREFIX: &str = "\\*: ";
 
 /// The state of an open `if` block.
-struct Choice {
+struct Conditional {
     /// Whether any branch has been taken.
-    is_made: bool,
+    branch_taken: bool,
     /// Whether the current branch is included in the output.
     writes: bool,
 }
 
-impl Choice {
+impl Conditional {
     /// Starts an `else` or `else if` branch.
-    fn turn(&mut self, holds: bool) {
-        self.writes = holds && !self.is_made;
-        self.is_made |= holds;
+    fn next_branch(&mut self, holds: bool) {
+        self.writes = holds && !self.branch_taken;
+        self.branch_taken |= holds;
     }
 }
 
@@ -34,16 +34,16 @@ pub(super) fn fill(template: &str, holds: impl Fn(&str) -> bool, insert: impl Fn
             None => holds(word),
         })
     };
-    let (mut choices, mut text): (Vec<Choice>, String) = (Vec::new(), String::new());
+    let (mut choices, mut text): (Vec<Conditional>, String) = (Vec::new(), String::new());
     for line in template.lines() {
-        let directive = line.strip_prefix(MARK);
+        let directive = line.strip_prefix(DIRECTIVE_PREFIX);
         if let Some(condition) = directive.and_then(|directive| directive.strip_prefix("if ")) {
             let holds = all_hold(condition);
-            choices.push(Choice { is_made: holds, writes: holds });
+            choices.push(Conditional { branch_taken: holds, writes: holds });
         } else if let (Some(directive), Some(choice)) =
             (directive.filter(|directive| directive.starts_with("else")), choices.last_mut())
         {
-            choice.turn(directive.strip_prefix("else if ").is_none_or(all_hold));
+            choice.next_branch(directive.strip_prefix("else if ").is_none_or(all_hold));
         } else if directive == Some("end") {
             choices.pop();
         } else if choices.iter().all(|choice| choice.writes) {

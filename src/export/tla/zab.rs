@@ -1,17 +1,19 @@
 //! Fills in the TLA+ template for Zab. ZooKeeper's template shares the `broadcast` fragments.
 
-use super::{Module, requests, text};
-use crate::check::Allowance;
+use super::{TlaModule, requests, text};
+use crate::check::SearchBudget;
 use crate::protocol::Value;
 use crate::scenario::Settings;
 use crate::session::Session;
 
-pub(super) const MODULE: Module = Module {
+pub(super) const MODULE: TlaModule = TlaModule {
     name: "Zab",
     template: include_str!("zab.tla"),
     holds,
     insert: |session, word| match word {
-        "requests" => requests::lines(session, |client, value| requests::asked(client, value) + ", " + &fields(value)),
+        "requests" => {
+            requests::lines(session, |client, value| requests::common_fields(client, value) + ", " + &fields(value))
+        }
         piece => broadcast(piece),
     },
     constants,
@@ -41,7 +43,7 @@ pub(super) fn holds(session: &Session, word: &str) -> bool {
     }
 }
 
-pub(super) fn constants(settings: &Settings, allowance: Allowance) -> Vec<(&'static str, usize)> {
+pub(super) fn constants(settings: &Settings, allowance: SearchBudget) -> Vec<(&'static str, usize)> {
     let mut constants = vec![
         ("Servers", usize::from(settings.node_count)),
         ("Observers", usize::from(settings.observer_count)),

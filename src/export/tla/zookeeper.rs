@@ -2,26 +2,26 @@
 
 mod wish;
 
-use super::{Module, requests, zab};
+use super::{TlaModule, requests, zab};
 
-pub(super) const MODULE: Module = Module {
+pub(super) const MODULE: TlaModule = TlaModule {
     name: "ZooKeeper",
     template: include_str!("zookeeper.tla"),
     holds: |session, word| match word {
         "sessions" => true,
         "programs" => wish::has_programs(&requests::all(session)),
-        "rights" => wish::is_about_rights(&requests::all(session)),
-        "errands" => wish::has_errands(&requests::all(session)),
+        "rights" => wish::needs_acls(&requests::all(session)),
+        "errands" => wish::has_recursive_commands(&requests::all(session)),
         "redo" => wish::has_redo(&requests::all(session)),
-        "texts" => wish::is_about_texts(&requests::all(session)),
+        "texts" => wish::needs_name_spelling(&requests::all(session)),
         word => zab::holds(session, word),
     },
     insert: |session, word| match word {
         "requests" => {
-            let about_rights = wish::is_about_rights(&requests::all(session));
+            let about_rights = wish::needs_acls(&requests::all(session));
             requests::lines(session, |client, line| {
-                let wish = wish::of(client, line, about_rights, session.scenario().settings.node_count);
-                format!("{}, wish |-> {wish}", requests::asked(client, line))
+                let wish = wish::record(client, line, about_rights, session.scenario().settings.node_count);
+                format!("{}, wish |-> {wish}", requests::common_fields(client, line))
             })
         }
         "addresses" => wish::addresses(&requests::all(session), session.scenario().settings.client_count),

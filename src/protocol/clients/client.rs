@@ -1,10 +1,10 @@
 //! A client that sends one command at a time and retries at the next server after a timeout.
 
-use super::super::{Canonical, Effects, NodeId, Projection, Protocol, Renamed, Renaming, Value};
-use super::{Applied, Command, StateMachine};
+use super::super::{Canonical, Effects, NodeId, Projection, Protocol, Relabeling, Renamed, Value};
+use super::{Applied, ClientCommand, StateMachine};
 
-/// A protocol that serves a [`Client`]. Maps the client's actions to the protocol's own types.
-pub trait Served: Protocol<Request = Value> {
+/// A protocol that serves a [`LogClient`]. Maps the client's actions to the protocol's own types.
+pub trait ClientProtocol: Protocol<Request = Value> {
     /// The replicated state machine.
     type Machine: StateMachine;
 
@@ -18,40 +18,40 @@ pub trait Served: Protocol<Request = Value> {
     fn retry() -> Self::Timer;
 
     /// Returns the message that submits `command`.
-    fn ask(command: Command) -> Self::Message;
+    fn ask(command: ClientCommand) -> Self::Message;
 
     /// Returns the write that persists a client's latest sequence number.
     fn asked(sequence: u32) -> Self::Write;
 
     /// Wraps a client's reason in the protocol's reason type.
-    fn explain(why: Asking) -> Self::Reason;
+    fn explain(why: ClientReason) -> Self::Reason;
 }
 
 /// The explanation of a client's step.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Asking {
+pub enum ClientReason {
     /// The client sends a command. Attempts are numbered from 1.
-    Asks { command: Command, server: NodeId, attempt: u32 },
+    Asks { command: ClientCommand, server: NodeId, attempt: u32 },
     /// The client receives the answer to its command.
-    Answered { command: Command, answer: Option<Value> },
+    Answered { command: ClientCommand, answer: Option<Value> },
     /// The client rejects the operation `asked` because the command `waits_for` is pending.
-    Busy { asked: Value, waits_for: Command },
+    Busy { asked: Value, waits_for: ClientCommand },
     /// The client ignores a reply to an earlier command.
     Stale { from: NodeId },
 }
 
 /// A client's in-memory state. The sequence number is also persisted, so that a restart never reuses one.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Client {
+pub struct LogClient {
     id: NodeId,
     sequence: u32,
     /// The server for the next request. A reply sets it to the sender, and a timeout advances it.
     server: NodeId,
-    waits_for: Option<Command>,
+    waits_for: Option<ClientCommand>,
     attempts: u32,
 }
 
-impl Client {
+impl LogClient {
     /// Starts a client whose last used sequence number is `sequence`.
     pub(in super::super) fn boot(id: NodeId, servers: u8, sequence: u32) -> Self {
         // Spread the clients across the servers.
@@ -60,7 +60,7 @@ impl Client {
     }
 
     /// Returns the pending command.
-    pub fn waits_for(&self) -> Option<&Command> {
+    pub fn waits_for(&self) -> Option<&ClientCommand> {
         self.waits_for.as_ref()
     }
 
@@ -75,38 +75,42 @@ impl Client {
     }
 
     /// Submits an operation unless a command is pending.
-    pub(in super::super) fn request<P: Served>(&mut self, operation: Value, out: &mut Effects<P>) {
+    pub(in super::super) fn request<P: ClientProtocol>(&mut self, operation: Value, out: &mut Effects<P>) {
         if let Some(waits_for) = &self.waits_for {
-            return out.explain(P::explain(Asking::Busy { asked: operation, waits_for: waits_for.clone() }));
+            return out.explain(P::explain(ClientReason::Busy { asked: operation, waits_for: waits_for.clone() }));
         }
         self.sequence = self.sequence.saturating_add(1);
         out.persist(P::asked(self.sequence));
-        let command = Command::new(self.id, self.sequence, operation);
+        let command = ClientCommand::new(self.id, self.sequence, operation);
         self.attempts = 0;
-        self.ask(command, out);
+        self.send_command(command, out);
     }
 
     /// Resends the pending command to the next server.
-    pub(in super::super) fn retry<P: Served>(&mut self, config: &P::Config, out: &mut Effects<P>) {
+    pub(in super::super) fn retry<P: ClientProtocol>(&mut self, config: &P::Config, out: &mut Effects<P>) {
         let Some(command) = self.waits_for.take() else { return };
         self.server = NodeId::new(self.server.number() % P::servers(config) + 1).unwrap_or(self.server);
-        self.ask(command, out);
+        self.send_command(command, out);
     }
 
-    fn ask<P: Served>(&mut self, command: Command, out: &mut Effects<P>) {
+    fn send_command<P: ClientProtocol>(&mut self, command: ClientCommand, out: &mut Effects<P>) {
         self.attempts = self.attempts.saturating_add(1);
         self.waits_for = Some(command.clone());
-        out.explain(P::explain(Asking::Asks { command: command.clone(), server: self.server, attempt: self.attempts }));
+        out.explain(P::explain(ClientReason::Asks {
+            command: command.clone(),
+            server: self.server,
+            attempt: self.attempts,
+        }));
         out.set_timer(P::retry(), self.attempts);
         out.send(self.server, P::ask(command));
     }
 
     /// Resets the attempt counter, which only affects timer durations.
-    pub(in super::super) fn settle(&mut self) {
+    pub(in super::super) fn normalize(&mut self) {
         self.attempts = 0;
     }
 
-    pub(in super::super) fn reply<P: Served>(
+    pub(in super::super) fn on_reply<P: ClientProtocol>(
         &mut self,
         from: NodeId,
         sequence: u32,
@@ -114,16 +118,16 @@ impl Client {
         out: &mut Effects<P>,
     ) {
         let Some(command) = self.waits_for.take_if(|command| command.sequence == sequence) else {
-            return out.explain(P::explain(Asking::Stale { from }));
+            return out.explain(P::explain(ClientReason::Stale { from }));
         };
         self.server = from;
         out.cancel_timer(P::retry());
-        out.explain(P::explain(Asking::Answered { command, answer }));
+        out.explain(P::explain(ClientReason::Answered { command, answer }));
     }
 }
 
-impl Renamed for Client {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+impl Renamed for LogClient {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self {
             id: self.id.renamed(renaming),
             sequence: self.sequence,
@@ -134,7 +138,7 @@ impl Renamed for Client {
     }
 }
 
-impl Canonical for Client {
+impl Canonical for LogClient {
     fn project(&self, out: &mut Projection) {
         self.id.project(out);
         out.u32(self.sequence);

@@ -1,13 +1,13 @@
 //! Client commands.
 
-use super::super::{Canonical, NodeId, Projection, Renamed, Renaming, Value};
+use super::super::{Canonical, NodeId, Projection, Relabeling, Renamed, Value};
 use crate::tree;
 use std::fmt;
 use std::sync::Arc;
 
 /// An operation to be applied exactly once. The client and sequence number identify duplicates.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Command {
+pub struct ClientCommand {
     pub client: NodeId,
     /// The client's sequence number, starting at 1.
     pub sequence: u32,
@@ -23,23 +23,23 @@ pub struct Command {
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Prepared {
     pub session: u64,
-    pub txn: tree::Txn,
+    pub txn: tree::TreeTxn,
 }
 
-impl Command {
+impl ClientCommand {
     pub fn new(client: NodeId, sequence: u32, operation: Value) -> Self {
-        let value = Value::of_parts(&format!("{operation} #{client}.{sequence}"));
+        let value = Value::new_unchecked(&format!("{operation} #{client}.{sequence}"));
         Self { client, sequence, operation, value, prepared: None }
     }
 
     /// Returns a command that carries a prepared transaction.
     pub fn of_prepared(client: NodeId, sequence: u32, prepared: Prepared) -> Self {
-        let operation = Value::of_parts(&prepared.txn.to_string());
+        let operation = Value::new_unchecked(&prepared.txn.to_string());
         Self { prepared: Some(Arc::new(prepared)), ..Self::new(client, sequence, operation) }
     }
 
     /// Returns the command with a forged value, or `None` if it writes no value.
-    pub fn altered(&self) -> Option<Command> {
+    pub fn altered(&self) -> Option<ClientCommand> {
         let other = match &self.prepared {
             Some(prepared) => {
                 let txn = prepared.txn.altered()?;
@@ -51,7 +51,7 @@ impl Command {
             }
             None => self.operation.as_str().split_once('=').map(|(key, _)| format!("{key}={}", Value::FORGED))?,
         };
-        Some(Self::new(self.client, self.sequence, Value::of_parts(&other)))
+        Some(Self::new(self.client, self.sequence, Value::new_unchecked(&other)))
     }
 
     pub fn prepared(&self) -> Option<&Prepared> {
@@ -71,14 +71,14 @@ impl Command {
     }
 }
 
-impl fmt::Display for Command {
+impl fmt::Display for ClientCommand {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.value.fmt(f)
     }
 }
 
-impl Renamed for Command {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+impl Renamed for ClientCommand {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         let client = self.client.renamed(renaming);
         // Clients are normally not relabeled, so the cached value can be reused.
         if client == self.client {
@@ -88,7 +88,7 @@ impl Renamed for Command {
     }
 }
 
-impl Canonical for Command {
+impl Canonical for ClientCommand {
     fn project(&self, out: &mut Projection) {
         self.client.project(out);
         out.u32(self.sequence);

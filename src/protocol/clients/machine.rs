@@ -1,8 +1,8 @@
 //! The replicated state machine. All servers apply the same commands in the same order and so reach the same state
 //! (Paxos Made Simple, section 3).
 
-use super::super::{Canonical, Change, Map, NodeId, Projection, Renamed, Renaming, Value};
-use super::Command;
+use super::super::{Canonical, Map, MembershipChange, NodeId, Projection, Relabeling, Renamed, Value};
+use super::ClientCommand;
 use std::fmt::Debug;
 use std::hash::Hash;
 
@@ -39,31 +39,31 @@ impl KeyValue {
 }
 
 /// A parsed key-value operation.
-enum Asked {
+enum KeyValueOp {
     Set(Value, Value),
     Remove(Value),
     Read(Value),
 }
 
-impl Asked {
-    fn of(operation: &Value) -> Asked {
+impl KeyValueOp {
+    fn parse(operation: &Value) -> KeyValueOp {
         let text = operation.as_str().trim();
         let set = text.split_once('=').and_then(|(key, value)| Some((Value::new(key.trim()).ok()?, value.trim())));
         if let Some((key, value)) = set {
             // An empty value removes the key.
-            return Value::new(value).map_or(Asked::Remove(key.clone()), |value| Asked::Set(key, value));
+            return Value::new(value).map_or(KeyValueOp::Remove(key.clone()), |value| KeyValueOp::Set(key, value));
         }
         let key = text.strip_suffix('?').and_then(|key| Value::new(key.trim()).ok());
-        Asked::Read(key.or_else(|| Value::new(text).ok()).unwrap_or_else(|| operation.clone()))
+        KeyValueOp::Read(key.or_else(|| Value::new(text).ok()).unwrap_or_else(|| operation.clone()))
     }
 }
 
 impl StateMachine for KeyValue {
     fn apply(&mut self, operation: &Value) -> Option<Value> {
-        match Asked::of(operation) {
-            Asked::Set(key, value) => self.0.insert(key, value),
-            Asked::Remove(key) => self.0.remove(&key),
-            Asked::Read(key) => self.0.get(&key).cloned(),
+        match KeyValueOp::parse(operation) {
+            KeyValueOp::Set(key, value) => self.0.insert(key, value),
+            KeyValueOp::Remove(key) => self.0.remove(&key),
+            KeyValueOp::Read(key) => self.0.get(&key).cloned(),
         }
     }
 
@@ -72,7 +72,7 @@ impl StateMachine for KeyValue {
     }
 
     fn only_reads(operation: &Value) -> bool {
-        matches!(Asked::of(operation), Asked::Read(_))
+        matches!(KeyValueOp::parse(operation), KeyValueOp::Read(_))
     }
 }
 
@@ -82,12 +82,12 @@ pub enum Misread {
     /// The operation looks like a command that the store lacks, such as `incr x`.
     NoCommand,
     /// The operation is a membership change, such as `+n4`, but the voters are fixed.
-    NoMember(Fixed),
+    NoMember(FixedMembership),
 }
 
 /// The reason why the voters cannot change.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Fixed {
+pub enum FixedMembership {
     /// The scenario does not set `alpha`.
     ByScenario,
     /// The protocol does not support reconfiguration.
@@ -96,14 +96,14 @@ pub enum Fixed {
 
 impl Misread {
     /// Returns the likely user error in `operation`, if any. `fixed` is `None` if the voters can change.
-    pub fn of(operation: &Value, fixed: Option<Fixed>) -> Option<Misread> {
-        match Asked::of(operation) {
-            _ if Change::of(operation).is_some() => fixed.map(Misread::NoMember),
-            Asked::Read(key) => {
+    pub fn of(operation: &Value, fixed: Option<FixedMembership>) -> Option<Misread> {
+        match KeyValueOp::parse(operation) {
+            _ if MembershipChange::of(operation).is_some() => fixed.map(Misread::NoMember),
+            KeyValueOp::Read(key) => {
                 let is_explicit_read = operation.as_str().trim_end().ends_with('?');
                 (!is_explicit_read && key.as_str().contains(char::is_whitespace)).then_some(Misread::NoCommand)
             }
-            Asked::Set(..) | Asked::Remove(_) => None,
+            KeyValueOp::Set(..) | KeyValueOp::Remove(_) => None,
         }
     }
 }
@@ -112,21 +112,21 @@ impl Misread {
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Applied<S> {
     machine: S,
-    sessions: Sessions,
+    sessions: LastAnswers,
 }
 
 /// The last answer for each client.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-struct Sessions(Map<NodeId, Answered>);
+struct LastAnswers(Map<NodeId, LastAnswer>);
 
 /// The sequence number and result of an applied command.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Answered {
+pub struct LastAnswer {
     pub sequence: u32,
     pub answer: Option<Value>,
 }
 
-impl Default for Sessions {
+impl Default for LastAnswers {
     fn default() -> Self {
         Self(Map::new_vec())
     }
@@ -138,12 +138,12 @@ impl<S: StateMachine> Applied<S> {
     }
 
     /// Returns the client's last answer.
-    pub fn answered(&self, client: NodeId) -> Option<&Answered> {
+    pub fn answered(&self, client: NodeId) -> Option<&LastAnswer> {
         self.sessions.0.get(&client)
     }
 
     /// Returns the answer to `command` if it is the client's latest applied command.
-    pub fn last_answer(&self, command: &Command) -> Option<&Answered> {
+    pub fn last_answer(&self, command: &ClientCommand) -> Option<&LastAnswer> {
         self.answered(command.client).filter(|answered| answered.sequence == command.sequence)
     }
 
@@ -155,30 +155,30 @@ impl<S: StateMachine> Applied<S> {
     }
 
     /// Returns whether this command or a later one from the same client has been applied.
-    pub fn has_done(&self, command: &Command) -> bool {
+    pub fn has_done(&self, command: &ClientCommand) -> bool {
         self.answered(command.client).is_some_and(|answered| answered.sequence >= command.sequence)
     }
 
     /// Applies a command without checking for duplicates.
-    pub(in super::super) fn apply_again(&mut self, command: &Command) {
+    pub(in super::super) fn apply_unchecked(&mut self, command: &ClientCommand) {
         let answer = self.machine.apply(&command.operation);
-        self.sessions.0.insert(command.client, Answered { sequence: command.sequence, answer });
+        self.sessions.0.insert(command.client, LastAnswer { sequence: command.sequence, answer });
     }
 
     /// Applies a command unless it is a duplicate. Returns whether it was applied.
-    pub fn apply(&mut self, command: &Command) -> bool {
+    pub fn apply(&mut self, command: &ClientCommand) -> bool {
         if self.has_done(command) {
             return false;
         }
-        self.apply_again(command);
+        self.apply_unchecked(command);
         true
     }
 }
 
 impl<S: StateMachine> Renamed for Applied<S> {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         let sessions = self.sessions.0.iter().map(|(client, answered)| (client.renamed(renaming), answered.clone()));
-        Self { machine: self.machine.clone(), sessions: Sessions(sessions.collect()) }
+        Self { machine: self.machine.clone(), sessions: LastAnswers(sessions.collect()) }
     }
 }
 
@@ -188,7 +188,7 @@ impl Canonical for KeyValue {
     }
 }
 
-impl Canonical for Answered {
+impl Canonical for LastAnswer {
     fn project(&self, out: &mut Projection) {
         out.u32(self.sequence);
         self.answer.project(out);
@@ -210,8 +210,8 @@ mod tests {
         Value::new(text).expect("a value")
     }
 
-    fn command(client: u8, sequence: u32, operation: &str) -> Command {
-        Command::new(NodeId::new(client).expect("a node"), sequence, value(operation))
+    fn command(client: u8, sequence: u32, operation: &str) -> ClientCommand {
+        ClientCommand::new(NodeId::new(client).expect("a node"), sequence, value(operation))
     }
 
     #[test]
@@ -261,9 +261,9 @@ mod tests {
             ("incr x", Some(Misread::NoCommand)),
             ("get x", Some(Misread::NoCommand)),
             ("new york?", None),
-            ("+n4", Some(Misread::NoMember(Fixed::ByProtocol))),
+            ("+n4", Some(Misread::NoMember(FixedMembership::ByProtocol))),
         ] {
-            assert_eq!(Misread::of(&value(operation), Some(Fixed::ByProtocol)), misread, "{operation}");
+            assert_eq!(Misread::of(&value(operation), Some(FixedMembership::ByProtocol)), misread, "{operation}");
         }
         assert_eq!(Misread::of(&value("+n4"), None), None);
     }
@@ -277,7 +277,7 @@ mod tests {
         assert_eq!(applied.machine().get(&value("x")), Some(&value("2")));
         assert!(applied.apply(&command(4, 2, "x")));
         assert!(!applied.apply(&command(4, 1, "x=1")), "a later command was applied");
-        let answered = Answered { sequence: 2, answer: Some(value("2")) };
+        let answered = LastAnswer { sequence: 2, answer: Some(value("2")) };
         assert_eq!(applied.answered(NodeId::new(4).expect("a node")), Some(&answered));
     }
 }

@@ -7,6 +7,6 @@ mod client;
 mod command;
 mod machine;
 
-pub use client::{Asking, Client, Served};
-pub use command::{Command, Prepared};
-pub use machine::{Answered, Applied, Fixed, KeyValue, Misread, StateMachine};
+pub use client::{ClientProtocol, ClientReason, LogClient};
+pub use command::{ClientCommand, Prepared};
+pub use machine::{Applied, FixedMembership, KeyValue, LastAnswer, Misread, StateMachine};

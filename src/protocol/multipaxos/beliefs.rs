@@ -1,29 +1,29 @@
 //! The local invariants of a Multi-Paxos server.
 
 use super::super::Slot;
-use super::super::beliefs::doubt;
-use super::server::{Role, Server};
+use super::super::beliefs::first_violated;
+use super::server::{MultiPaxosRole, Server};
 use super::{Config, Leader, StateMachine};
 
 impl<S: StateMachine> Server<S> {
     /// Returns the first violated invariant.
-    pub(super) fn doubt(&self, config: &Config) -> Option<&'static str> {
+    pub(super) fn violated_invariant(&self, config: &Config) -> Option<&'static str> {
         let ballot = self.role.ballot();
-        doubt(&[
+        first_violated(&[
             (self.commit >= self.disk.first(), "every slot in the snapshot is applied"),
             (ballot.is_none_or(|ballot| ballot.node == self.id), "a server leads only its own ballots"),
             (ballot.is_none_or(|ballot| self.disk.promised <= Some(ballot)), "the ballot is not below the promise"),
             (ballot.is_none_or(|ballot| ballot.round <= self.highest_round), "the highest round covers the ballot"),
         ])
         .or_else(|| match &self.role {
-            Role::Leader(leader) => self.doubt_of_leader(leader, config),
-            Role::Follower | Role::Candidate(_) => None,
+            MultiPaxosRole::Leader(leader) => self.violated_leader_invariant(leader, config),
+            MultiPaxosRole::Follower | MultiPaxosRole::Candidate(_) => None,
         })
     }
 
-    fn doubt_of_leader(&self, leader: &Leader, config: &Config) -> Option<&'static str> {
+    fn violated_leader_invariant(&self, leader: &Leader, config: &Config) -> Option<&'static str> {
         let (first, last) = (leader.open.first().map(|(slot, _)| *slot), leader.open.last().map(|(slot, _)| *slot));
-        doubt(&[
+        first_violated(&[
             (self.leader == Some(leader.ballot), "a leader records itself as the leader"),
             (self.commit <= leader.next, "the next slot is not below the commit index"),
             (leader.next <= self.commit + Slot::from(config.window), "proposals stay within the window"),

@@ -1,7 +1,7 @@
 //! Log entries and the votes for them.
 
-use super::super::clients::Command;
-use super::super::{Ballot, Canonical, Projection, Renamed, Renaming, Value, Vote};
+use super::super::clients::ClientCommand;
+use super::super::{Ballot, Canonical, Projection, Relabeling, Renamed, Value, Vote};
 use std::fmt;
 
 /// The ledger value of a no-op.
@@ -9,43 +9,43 @@ const NO_OP: &str = "no-op";
 
 /// The content of a log slot.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Entry {
+pub enum LogEntry {
     /// Fills a gap without changing the state, so that later slots can be applied (Paxos Made Simple, section 3).
     NoOp,
-    Command(Command),
+    Command(ClientCommand),
 }
 
 /// An acceptor's vote in a slot.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct SlotVote {
     pub ballot: Ballot,
-    pub entry: Entry,
+    pub entry: LogEntry,
 }
 
-impl Entry {
+impl LogEntry {
     /// Returns the entry's ledger value. Two entries are equal exactly if their values are.
     pub fn value(&self) -> Value {
         match self {
-            Entry::NoOp => Value::of_parts(NO_OP),
-            Entry::Command(command) => command.value(),
+            LogEntry::NoOp => Value::new_unchecked(NO_OP),
+            LogEntry::Command(command) => command.value(),
         }
     }
 }
 
-impl Entry {
+impl LogEntry {
     /// Returns whether `value` is the ledger value of a no-op.
     pub fn is_no_op(value: &Value) -> bool {
         value.as_str() == NO_OP
     }
 
     /// Parses a ledger value back into its entry.
-    pub fn of_value(value: &Value) -> Option<Entry> {
+    pub fn of_value(value: &Value) -> Option<LogEntry> {
         let Some((operation, _)) = value.as_str().rsplit_once(" #") else {
-            return Self::is_no_op(value).then_some(Entry::NoOp);
+            return Self::is_no_op(value).then_some(LogEntry::NoOp);
         };
-        let (client, sequence) = Command::number_of(value)?;
+        let (client, sequence) = ClientCommand::number_of(value)?;
         let operation = Value::new(operation).ok()?;
-        Some(Entry::Command(Command::new(client, sequence, operation)))
+        Some(LogEntry::Command(ClientCommand::new(client, sequence, operation)))
     }
 }
 
@@ -56,35 +56,35 @@ impl SlotVote {
     }
 }
 
-impl fmt::Display for Entry {
+impl fmt::Display for LogEntry {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Entry::NoOp => f.write_str(NO_OP),
-            Entry::Command(command) => command.fmt(f),
+            LogEntry::NoOp => f.write_str(NO_OP),
+            LogEntry::Command(command) => command.fmt(f),
         }
     }
 }
 
-impl Renamed for Entry {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+impl Renamed for LogEntry {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         match self {
-            Entry::NoOp => Entry::NoOp,
-            Entry::Command(command) => Entry::Command(command.renamed(renaming)),
+            LogEntry::NoOp => LogEntry::NoOp,
+            LogEntry::Command(command) => LogEntry::Command(command.renamed(renaming)),
         }
     }
 }
 
 impl Renamed for SlotVote {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self { ballot: self.ballot.renamed(renaming), entry: self.entry.renamed(renaming) }
     }
 }
 
-impl Canonical for Entry {
+impl Canonical for LogEntry {
     fn project(&self, out: &mut Projection) {
         match self {
-            Entry::NoOp => out.u8(0),
-            Entry::Command(command) => {
+            LogEntry::NoOp => out.u8(0),
+            LogEntry::Command(command) => {
                 out.u8(1);
                 command.project(out);
             }
@@ -108,11 +108,11 @@ mod tests {
     fn an_entry_round_trips_through_its_ledger_value() {
         let operation = |text| Value::new(text).expect("a value");
         let of = |client, sequence, text| {
-            Entry::Command(Command::new(NodeId::client(client).expect("a client"), sequence, operation(text)))
+            LogEntry::Command(ClientCommand::new(NodeId::client(client).expect("a client"), sequence, operation(text)))
         };
-        for entry in [Entry::NoOp, of(1, 1, "x=1"), of(20, 4_000_000_000, "no-op"), of(2, 7, "a #c1.1")] {
-            assert_eq!(Entry::of_value(&entry.value()), Some(entry));
+        for entry in [LogEntry::NoOp, of(1, 1, "x=1"), of(20, 4_000_000_000, "no-op"), of(2, 7, "a #c1.1")] {
+            assert_eq!(LogEntry::of_value(&entry.value()), Some(entry));
         }
-        assert_eq!(Entry::of_value(&operation("x=1")), None);
+        assert_eq!(LogEntry::of_value(&operation("x=1")), None);
     }
 }

@@ -1,11 +1,11 @@
 //! The candidate and leader roles: running phase 1, proposing entries, and answering clients.
 
 use super::super::{
-    Ballot, Canonical, Effects, Map, NodeId, Projection, Renamed, Renaming, Set, Slot, Variant, majority,
+    Ballot, Canonical, Effects, Map, NodeId, Projection, Relabeling, Renamed, Set, Slot, Variant, majority,
 };
 use super::lease::Lease;
-use super::server::{Role, Server};
-use super::{Command, Config, Entry, Message, MultiPaxos, Reason, SlotVote, Snapshot, StateMachine, Timer};
+use super::server::{MultiPaxosRole, Server};
+use super::{ClientCommand, Config, LogEntry, LogSnapshot, Message, MultiPaxos, Reason, SlotVote, StateMachine, Timer};
 use std::sync::Arc;
 
 /// The maximum number of commands waiting for a slot.
@@ -34,9 +34,9 @@ pub struct Leader {
     /// One past the last slot with a reported vote.
     pub reported_end: Slot,
     /// The proposals that are not applied yet.
-    pub open: Map<Slot, Open>,
+    pub open: Map<Slot, OpenSlot>,
     /// The commands waiting for a slot, oldest first.
-    pub waiting: Vec<Command>,
+    pub waiting: Vec<ClientCommand>,
     pub lease: Lease,
     /// The servers that have promised. Kept only with reconfiguration, because later slots may have other voters.
     pub promises: Set<NodeId>,
@@ -44,8 +44,8 @@ pub struct Leader {
 
 /// A proposal that is not applied yet.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Open {
-    pub entry: Entry,
+pub struct OpenSlot {
+    pub entry: LogEntry,
     /// The servers that have voted for the entry.
     pub voters: Set<NodeId>,
     /// Whether the slot was open at the last heartbeat. If so, the next heartbeat requests the missing votes again.
@@ -58,16 +58,16 @@ impl<S: StateMachine> Server<S> {
     /// Phase 1a: starts a ballot for all slots from the commit index on, after an election timeout.
     ///
     /// This is safe at any time because the ballot is unused and a prepare proposes nothing.
-    pub(super) fn begin(&mut self, config: &Config, out: &mut Effects<MultiPaxos<S>>) {
-        if matches!(self.role, Role::Leader(_)) {
+    pub(super) fn start_ballot(&mut self, config: &Config, out: &mut Effects<MultiPaxos<S>>) {
+        if matches!(self.role, MultiPaxosRole::Leader(_)) {
             return;
         }
         if !self.votes_in(self.commit, self.id) {
             out.explain(Reason::IsNoMember { slot: self.commit });
-            self.ask_around(config, out);
+            self.fetch_from_all(config, out);
             return out.set_timer(Timer::Election, self.attempts.max(1));
         }
-        if self.is_bound_against(self.id) {
+        if self.lease_blocks(self.id) {
             out.explain(Reason::WaitsForGrant);
             return out.set_timer(Timer::Election, self.attempts.max(1));
         }
@@ -77,22 +77,22 @@ impl<S: StateMachine> Server<S> {
         out.explain(Reason::Began { ballot, from: self.commit, missed: self.leader, again: self.attempts > 0 });
         self.attempts = self.attempts.saturating_add(1);
         self.leader = None;
-        self.role = Role::Candidate(Candidate { ballot, promises: Set::default(), reported: Map::new_vec() });
+        self.role = MultiPaxosRole::Candidate(Candidate { ballot, promises: Set::default(), reported: Map::new_vec() });
         out.set_timer(Timer::Election, self.attempts);
         self.send_prepares(config, ballot, &Set::default(), out);
     }
 
     /// Counts a promise, and becomes the leader once a quorum has promised.
-    pub(super) fn promise(
+    pub(super) fn on_promise(
         &mut self,
         config: &Config,
         from: NodeId,
         ballot: Ballot,
-        snapshot: Option<Arc<Snapshot<S>>>,
+        snapshot: Option<Arc<LogSnapshot<S>>>,
         votes: Vec<(Slot, SlotVote)>,
         out: &mut Effects<MultiPaxos<S>>,
     ) {
-        let leads = matches!(self.role, Role::Leader(_));
+        let leads = matches!(self.role, MultiPaxosRole::Leader(_));
         if self.role.ballot() != Some(ballot) {
             return out.explain(Reason::Stale { from });
         }
@@ -101,12 +101,12 @@ impl<S: StateMachine> Server<S> {
         }
         let learned = snapshot.is_some_and(|snapshot| self.install(config, &snapshot, out));
         if learned && leads {
-            self.installed(config, out);
+            self.resume_after_snapshot(config, out);
         }
         if leads {
-            return self.promised_later(config, from, votes, out);
+            return self.on_late_promise(config, from, votes, out);
         }
-        let Role::Candidate(candidate) = &mut self.role else { return };
+        let MultiPaxosRole::Candidate(candidate) = &mut self.role else { return };
         let is_new = candidate.promises.insert(from);
         for (slot, vote) in votes {
             let highest = candidate.reported.get(&slot).is_none_or(|other| other.ballot < vote.ballot);
@@ -130,12 +130,12 @@ impl<S: StateMachine> Server<S> {
             out.explain(Reason::Mistake(Variant::IgnorePromises));
             reported = Map::new_vec();
         }
-        self.lead(config, ballot, promises, reported, out);
+        self.become_leader(config, ballot, promises, reported, out);
     }
 
     /// Becomes the leader, proposes the reported entries again, and fills the gaps between them with no-ops (Paxos Made
     /// Simple, section 3).
-    fn lead(
+    fn become_leader(
         &mut self,
         config: &Config,
         ballot: Ballot,
@@ -148,7 +148,7 @@ impl<S: StateMachine> Server<S> {
         out.explain(Reason::Leads { ballot, promised_by, open: (self.commit, end) });
         self.leader = Some(ballot);
         self.attempts = 0;
-        self.role = Role::Leader(Leader {
+        self.role = MultiPaxosRole::Leader(Leader {
             ballot,
             next: self.commit,
             reported,
@@ -159,8 +159,8 @@ impl<S: StateMachine> Server<S> {
             promises: if config.alpha.is_some() { promises } else { Set::default() },
         });
         out.cancel_timer(Timer::Election);
-        self.beat(config, false, out);
-        self.fill(config, out);
+        self.send_heartbeats(config, false, out);
+        self.fill_window(config, out);
     }
 
     /// Sends heartbeats, and resends accepts that have been unanswered since the previous heartbeat.
@@ -168,15 +168,15 @@ impl<S: StateMachine> Server<S> {
     /// Heartbeats hold off elections even if no reply reaches the leader. Paxos leaves leader election open (Paxos Made
     /// Simple, section 2.4), and this implementation detects a failed leader only by its silence. A Zab leader, by
     /// contrast, must hear from a quorum.
-    pub(super) fn beat(&mut self, config: &Config, is_quorum_heard: bool, out: &mut Effects<MultiPaxos<S>>) {
+    pub(super) fn send_heartbeats(&mut self, config: &Config, is_quorum_heard: bool, out: &mut Effects<MultiPaxos<S>>) {
         let lease = self.ask_for_lease(config, is_quorum_heard, out);
-        let Role::Leader(leader) = &mut self.role else { return };
+        let MultiPaxosRole::Leader(leader) = &mut self.role else { return };
         let (ballot, commit) = (leader.ballot, self.commit);
         out.set_timer(Timer::Heartbeat, 1);
         let mut missing = None;
         for to in NodeId::all(config.servers).filter(|to| *to != self.id) {
             out.send(to, Message::Heartbeat { ballot, commit, lease });
-            for (slot, open) in leader.open.iter().filter(|(_, open)| open.overdue && open.misses(to)) {
+            for (slot, open) in leader.open.iter().filter(|(_, open)| open.overdue && open.awaits_vote_from(to)) {
                 out.send(to, Message::Accept { ballot, slot: *slot, entry: open.entry.clone(), commit });
                 missing = Some(missing.map_or(*slot, |first: Slot| first.min(*slot)));
             }
@@ -189,10 +189,10 @@ impl<S: StateMachine> Server<S> {
     }
 
     /// Phase 2a: proposes in as many slots as the window allows. Slots left by earlier ballots come first.
-    pub(super) fn fill(&mut self, config: &Config, out: &mut Effects<MultiPaxos<S>>) {
+    pub(super) fn fill_window(&mut self, config: &Config, out: &mut Effects<MultiPaxos<S>>) {
         let commit = self.commit;
         while self.may_propose(config, out)
-            && let Role::Leader(leader) = &mut self.role
+            && let MultiPaxosRole::Leader(leader) = &mut self.role
         {
             let slot = leader.next;
             let entry = if slot < leader.reported_end {
@@ -208,7 +208,7 @@ impl<S: StateMachine> Server<S> {
                     }
                     None => {
                         out.explain(Reason::FillsGap { slot });
-                        Entry::NoOp
+                        LogEntry::NoOp
                     }
                 }
             } else if leader.waiting.is_empty() {
@@ -216,18 +216,18 @@ impl<S: StateMachine> Server<S> {
             } else {
                 let command = leader.waiting.remove(0);
                 out.explain(Reason::Proposes { slot, command: command.clone() });
-                Entry::Command(command)
+                LogEntry::Command(command)
             };
             leader.next += 1;
             let electorate = self.voters.of(slot).to_vec();
             let message = Message::Accept { ballot: leader.ballot, slot, entry: entry.clone(), commit };
-            leader.open.insert(slot, Open { entry, voters: Set::default(), overdue: false, electorate });
+            leader.open.insert(slot, OpenSlot { entry, voters: Set::default(), overdue: false, electorate });
             self.send_to_voters(config, slot, &message, out);
         }
     }
 
     /// Counts a vote, then applies any entries that have become ready.
-    pub(super) fn accepted(
+    pub(super) fn on_accepted(
         &mut self,
         config: &Config,
         from: NodeId,
@@ -236,17 +236,17 @@ impl<S: StateMachine> Server<S> {
         out: &mut Effects<MultiPaxos<S>>,
     ) {
         let commit = self.commit;
-        let Role::Leader(leader) = &mut self.role else { return out.explain(Reason::Stale { from }) };
+        let MultiPaxosRole::Leader(leader) = &mut self.role else { return out.explain(Reason::Stale { from }) };
         let mistaken = leader.ballot != ballot && config.variants.has(Variant::VotesAcrossBallots);
         let Some(open) = leader.open.get_mut(&slot).filter(|_| leader.ballot == ballot || mistaken) else {
             let is_chosen = leader.ballot == ballot && slot < commit;
             return out.explain(if is_chosen { Reason::VoteNotNeeded { from, slot } } else { Reason::Stale { from } });
         };
-        if !open.misses(from) {
+        if !open.awaits_vote_from(from) {
             return out.explain(Reason::Stale { from });
         }
         open.voters.insert(from);
-        let need = open.needs(config);
+        let need = open.quorum_size(config);
         if mistaken {
             out.explain(Reason::Mistake(Variant::VotesAcrossBallots));
         }
@@ -255,7 +255,7 @@ impl<S: StateMachine> Server<S> {
             have if have == need => {
                 out.explain(Reason::Chosen { slot, entry: open.entry.clone(), waits: slot > commit });
                 if leader.lease.has_failed() {
-                    self.beat(config, true, out);
+                    self.send_heartbeats(config, true, out);
                 }
             }
             _ => out.explain(Reason::VoteNotNeeded { from, slot }),
@@ -265,26 +265,26 @@ impl<S: StateMachine> Server<S> {
 
     /// Applies chosen entries in slot order, then refills the window.
     fn advance(&mut self, config: &Config, out: &mut Effects<MultiPaxos<S>>) {
-        while let Role::Leader(leader) = &mut self.role {
+        while let MultiPaxosRole::Leader(leader) = &mut self.role {
             match leader.open.get(&self.commit) {
-                Some(open) if open.voters.len() >= usize::from(open.needs(config)) => {
+                Some(open) if open.voters.len() >= usize::from(open.quorum_size(config)) => {
                     let entry = open.entry.clone();
                     leader.open.remove(&self.commit);
                     self.learn(config, entry, out);
                 }
                 // The mistake left this slot empty and went on to later slots.
-                None if self.commit < leader.next && config.variants.has(Variant::SkipGap) => self.pass_over(out),
+                None if self.commit < leader.next && config.variants.has(Variant::SkipGap) => self.skip_slot(out),
                 _ => break,
             }
         }
-        self.fill(config, out);
+        self.fill_window(config, out);
     }
 
     /// Handles a lagging server's request for the entries chosen from `first` on.
     ///
     /// The leader proposes them again in its own ballot, which P2c allows. It sends a snapshot instead if the log no
     /// longer has them, or if reconfiguration is enabled.
-    pub(super) fn fetch(
+    pub(super) fn on_fetch(
         &mut self,
         config: &Config,
         from: NodeId,
@@ -293,7 +293,7 @@ impl<S: StateMachine> Server<S> {
         out: &mut Effects<MultiPaxos<S>>,
     ) {
         if config.alpha.is_some() && first > self.commit {
-            return self.ask_back(from, first, out);
+            return self.fetch_from(from, first, out);
         }
         if first >= self.commit {
             return out.explain(Reason::KnowsNoMore { from });
@@ -301,11 +301,11 @@ impl<S: StateMachine> Server<S> {
         if config.alpha.is_some() {
             return self.send_state(from, ballot, first, out);
         }
-        if !matches!(&self.role, Role::Leader(leader) if leader.ballot == ballot) {
+        if !matches!(&self.role, MultiPaxosRole::Leader(leader) if leader.ballot == ballot) {
             return out.explain(Reason::Stale { from });
         }
         if first < self.disk.first() {
-            return self.install_at(from, ballot, first, out);
+            return self.send_snapshot(from, ballot, first, out);
         }
         out.explain(Reason::CatchesUp { to: from, from: first, snapshot: false });
         for slot in first..self.commit.min(first.saturating_add(CATCH_UP_SLOTS)) {
@@ -321,9 +321,9 @@ impl<S: StateMachine> Server<S> {
     }
 
     /// Drops the proposals that an installed snapshot covers, then continues applying and proposing.
-    pub(super) fn installed(&mut self, config: &Config, out: &mut Effects<MultiPaxos<S>>) {
+    pub(super) fn resume_after_snapshot(&mut self, config: &Config, out: &mut Effects<MultiPaxos<S>>) {
         let commit = self.commit;
-        if let Role::Leader(leader) = &mut self.role {
+        if let MultiPaxosRole::Leader(leader) = &mut self.role {
             let open = leader.open.iter().filter(|(slot, _)| **slot >= commit);
             leader.open = open.map(|(slot, open)| (*slot, open.clone())).collect();
             leader.next = leader.next.max(commit);
@@ -332,7 +332,7 @@ impl<S: StateMachine> Server<S> {
     }
 
     /// Steps down if an acceptor has refused the current ballot.
-    pub(super) fn refused(&mut self, from: NodeId, ballot: Ballot, higher: Ballot, out: &mut Effects<MultiPaxos<S>>) {
+    pub(super) fn on_refuse(&mut self, from: NodeId, ballot: Ballot, higher: Ballot, out: &mut Effects<MultiPaxos<S>>) {
         self.highest_round = self.highest_round.max(higher.round);
         if self.role.ballot() != Some(ballot) {
             return out.explain(Reason::Stale { from });
@@ -343,16 +343,16 @@ impl<S: StateMachine> Server<S> {
     }
 
     /// Handles a client's command, which another server may have forwarded.
-    pub(super) fn request(
+    pub(super) fn on_request(
         &mut self,
         config: &Config,
-        command: Command,
+        command: ClientCommand,
         forwarded: bool,
         out: &mut Effects<MultiPaxos<S>>,
     ) {
         let forward_to = self.leader.filter(|ballot| ballot.node != self.id && !forwarded);
         match (&self.role, forward_to) {
-            (Role::Leader(_), _) => self.propose_once(config, command, out),
+            (MultiPaxosRole::Leader(_), _) => self.propose_once(config, command, out),
             (_, Some(ballot)) => {
                 out.explain(Reason::Forwards { command: command.clone(), to: ballot.node });
                 out.send(ballot.node, Message::Request { command, forwarded: true });
@@ -362,9 +362,9 @@ impl<S: StateMachine> Server<S> {
     }
 
     /// Queues a command unless it is a duplicate or a read under a lease. An applied command is answered again.
-    fn propose_once(&mut self, config: &Config, command: Command, out: &mut Effects<MultiPaxos<S>>) {
-        let Role::Leader(leader) = &mut self.role else { return };
-        let (done, under_way) = (self.applied.has_done(&command), leader.has_under_way(&command));
+    fn propose_once(&mut self, config: &Config, command: ClientCommand, out: &mut Effects<MultiPaxos<S>>) {
+        let MultiPaxosRole::Leader(leader) = &mut self.role else { return };
+        let (done, under_way) = (self.applied.has_done(&command), leader.is_pending(&command));
         if (done || under_way) && config.variants.has(Variant::ApplyTwice) {
             out.explain(Reason::Mistake(Variant::ApplyTwice));
         } else if done {
@@ -377,17 +377,17 @@ impl<S: StateMachine> Server<S> {
         } else if under_way {
             return out.explain(Reason::UnderWay { command });
         }
-        if self.reads_now(config, &command) {
+        if self.may_read_locally(config, &command) {
             return self.read(command, out);
         }
-        let Role::Leader(leader) = &mut self.role else { return };
+        let MultiPaxosRole::Leader(leader) = &mut self.role else { return };
         if leader.waiting.len() >= MAX_WAITING {
             return out.explain(Reason::TooManyWait { command });
         }
         leader.waiting.push(command.clone());
         out.explain(Reason::Queued { command });
-        self.fill(config, out);
-        if let Role::Leader(leader) = &self.role
+        self.fill_window(config, out);
+        if let MultiPaxosRole::Leader(leader) = &self.role
             && !leader.waiting.is_empty()
         {
             let is_full = leader.next >= self.commit + Slot::from(config.window);
@@ -396,7 +396,7 @@ impl<S: StateMachine> Server<S> {
     }
 
     /// Sends the stored answer if `command` is the client's latest applied command.
-    pub(super) fn reply(&self, command: &Command, out: &mut Effects<MultiPaxos<S>>) {
+    pub(super) fn reply(&self, command: &ClientCommand, out: &mut Effects<MultiPaxos<S>>) {
         if let Some(answered) = self.applied.last_answer(command) {
             let (sequence, answer) = (answered.sequence, answered.answer.clone());
             out.send(command.client, Message::Reply { sequence, answer });
@@ -405,14 +405,14 @@ impl<S: StateMachine> Server<S> {
     }
 }
 
-impl Open {
+impl OpenSlot {
     /// Returns whether `voter` may vote in this slot and has not voted yet.
-    fn misses(&self, voter: NodeId) -> bool {
+    fn awaits_vote_from(&self, voter: NodeId) -> bool {
         (self.electorate.is_empty() || self.electorate.contains(&voter)) && !self.voters.contains(&voter)
     }
 
     /// Returns the quorum size for this slot.
-    fn needs(&self, config: &Config) -> u8 {
+    fn quorum_size(&self, config: &Config) -> u8 {
         match self.electorate.is_empty() {
             true => config.quorums.phase2,
             false => majority(self.electorate.len() as u8),
@@ -423,8 +423,8 @@ impl Open {
 impl Leader {
     /// Returns whether `command` is queued, proposed, or due to be proposed because of a reported vote. Reports below
     /// `next` do not count, because a snapshot has superseded them.
-    fn has_under_way(&self, command: &Command) -> bool {
-        let is_same = |entry: &Entry| matches!(entry, Entry::Command(other) if other == command);
+    fn is_pending(&self, command: &ClientCommand) -> bool {
+        let is_same = |entry: &LogEntry| matches!(entry, LogEntry::Command(other) if other == command);
         self.waiting.contains(command)
             || self.open.values().any(|open| is_same(&open.entry))
             || self.reported.iter().any(|(slot, vote)| *slot >= self.next && is_same(&vote.entry))
@@ -432,7 +432,7 @@ impl Leader {
 }
 
 impl Renamed for Candidate {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         let reported = self.reported.iter().map(|(slot, vote)| (*slot, vote.renamed(renaming)));
         Self {
             ballot: self.ballot.renamed(renaming),
@@ -443,7 +443,7 @@ impl Renamed for Candidate {
 }
 
 impl Renamed for Leader {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         let reported = self.reported.iter().map(|(slot, vote)| (*slot, vote.renamed(renaming)));
         let open = self.open.iter().map(|(slot, open)| (*slot, open.renamed(renaming)));
         Self {
@@ -459,8 +459,8 @@ impl Renamed for Leader {
     }
 }
 
-impl Renamed for Open {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+impl Renamed for OpenSlot {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self {
             entry: self.entry.renamed(renaming),
             voters: self.voters.renamed(renaming),

@@ -11,10 +11,10 @@
 //! If a round expires without a quorum, the leader requests no more rounds until a quorum votes for one of its
 //! proposals. Further rounds would keep the few servers it reaches from helping to elect a new leader.
 
-use super::super::{Ballot, Canonical, Effects, NodeId, Projection, Renamed, Renaming, Set, Variant};
+use super::super::{Ballot, Canonical, Effects, NodeId, Projection, Relabeling, Renamed, Set, Variant};
 use super::leader::Leader;
-use super::server::{Role, Server};
-use super::{Command, Config, Message, MultiPaxos, Reason, StateMachine, Timer};
+use super::server::{MultiPaxosRole, Server};
+use super::{ClientCommand, Config, Message, MultiPaxos, Reason, StateMachine, Timer};
 
 /// A leader's lease.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
@@ -41,12 +41,12 @@ pub struct Grant {
 impl Lease {
     /// Returns whether the timer of `round` or an earlier round is running. An overdue lease does not count.
     fn runs_up_to(&self, round: u32) -> bool {
-        (self.is_asking() && self.asked <= round) || (!self.overdue && self.held.is_some_and(|held| held <= round))
+        (self.is_pending() && self.asked <= round) || (!self.overdue && self.held.is_some_and(|held| held <= round))
     }
 
     /// Returns whether the lease relies, or may come to rely, on a grant from `server`.
-    fn needs(&self, server: NodeId) -> bool {
-        self.is_asking() || (!self.overdue && self.held.is_some() && self.granted_by.contains(&server))
+    fn relies_on(&self, server: NodeId) -> bool {
+        self.is_pending() || (!self.overdue && self.held.is_some() && self.granted_by.contains(&server))
     }
 
     /// Returns whether the last round has expired and no lease is held.
@@ -55,7 +55,7 @@ impl Lease {
     }
 
     /// Returns whether a round is still waiting for a quorum.
-    fn is_asking(&self) -> bool {
+    fn is_pending(&self) -> bool {
         !self.granted_by.is_empty() && self.held != Some(self.asked)
     }
 }
@@ -78,10 +78,10 @@ pub(super) fn may_run_out<'a, S: StateMachine + 'a>(
     let server = |id: NodeId| node(id).and_then(MultiPaxos::server);
     let Some(grant) = server(id).and_then(|server| server.grant) else { return true };
     let counts = |leader: NodeId| match server(leader).map(Server::role) {
-        Some(Role::Leader(leader)) => match grant.ballot {
+        Some(MultiPaxosRole::Leader(leader)) => match grant.ballot {
             Some(ballot) => leader.ballot == ballot && leader.lease.runs_up_to(grant.round),
             // After a restart, only the leader's state shows which rounds the server granted.
-            None => leader.lease.needs(id),
+            None => leader.lease.relies_on(id),
         },
         _ => false,
     };
@@ -103,12 +103,12 @@ impl<S: StateMachine> Server<S> {
 
     /// Returns whether a lease forbids a promise to `candidate`. A leader's own lease also does, because the leader
     /// counts itself in the granting quorum.
-    pub(super) fn is_bound_against(&self, candidate: NodeId) -> bool {
+    pub(super) fn lease_blocks(&self, candidate: NodeId) -> bool {
         self.holds_lease() || self.grant.is_some_and(|grant| grant.ballot.is_none_or(|ballot| ballot.node != candidate))
     }
 
     pub(super) fn holds_lease(&self) -> bool {
-        matches!(&self.role, Role::Leader(leader) if leader.lease.held.is_some())
+        matches!(&self.role, MultiPaxosRole::Leader(leader) if leader.lease.held.is_some())
     }
 
     /// Returns the round to send with a heartbeat, and starts a new round if none is pending. After a failed round,
@@ -119,19 +119,19 @@ impl<S: StateMachine> Server<S> {
         is_quorum_heard: bool,
         out: &mut Effects<MultiPaxos<S>>,
     ) -> Option<u32> {
-        let Role::Leader(leader) = &mut self.role else { return None };
+        let MultiPaxosRole::Leader(leader) = &mut self.role else { return None };
         // Reconfiguration disables leases, because the grants would have to form a quorum of the changing voters.
         if !config.lease || config.alpha.is_some() || (leader.lease.has_failed() && !is_quorum_heard) {
             return None;
         }
-        if !leader.lease.is_asking() {
+        if !leader.lease.is_pending() {
             leader.lease.asked = leader.lease.asked.saturating_add(1);
             leader.lease.granted_by = Set::default();
             out.explain(Reason::AsksForLease { ballot: leader.ballot, round: leader.lease.asked });
             out.set_timer(timer_of(leader.lease.asked), 1);
             self.count_grant(config, self.id, out);
         }
-        let Role::Leader(leader) = &self.role else { return None };
+        let MultiPaxosRole::Leader(leader) = &self.role else { return None };
         Some(leader.lease.asked)
     }
 
@@ -158,13 +158,13 @@ impl<S: StateMachine> Server<S> {
     }
 
     /// Handles the expiry of the grant, after which the server may promise any candidate.
-    pub(super) fn grant_over(&mut self, out: &mut Effects<MultiPaxos<S>>) {
+    pub(super) fn on_grant_expired(&mut self, out: &mut Effects<MultiPaxos<S>>) {
         self.grant = None;
         out.explain(Reason::GrantOver);
     }
 
     /// Handles a `Granted` message.
-    pub(super) fn granted(
+    pub(super) fn on_granted(
         &mut self,
         config: &Config,
         from: NodeId,
@@ -175,7 +175,7 @@ impl<S: StateMachine> Server<S> {
             leader.ballot == ballot && leader.lease.asked == round && !leader.lease.granted_by.is_empty()
         };
         match &self.role {
-            Role::Leader(leader) if asks(leader) && !leader.lease.granted_by.contains(&from) => {
+            MultiPaxosRole::Leader(leader) if asks(leader) && !leader.lease.granted_by.contains(&from) => {
                 self.count_grant(config, from, out);
             }
             _ => out.explain(Reason::Stale { from }),
@@ -183,7 +183,7 @@ impl<S: StateMachine> Server<S> {
     }
 
     fn count_grant(&mut self, config: &Config, from: NodeId, out: &mut Effects<MultiPaxos<S>>) {
-        let Role::Leader(leader) = &mut self.role else { return };
+        let MultiPaxosRole::Leader(leader) = &mut self.role else { return };
         let lease = &mut leader.lease;
         lease.granted_by.insert(from);
         let (have, need) = (lease.granted_by.len() as u8, config.quorums.phase2);
@@ -202,8 +202,8 @@ impl<S: StateMachine> Server<S> {
     }
 
     /// Handles the expiry of a round at the leader.
-    pub(super) fn lease_over(&mut self, config: &Config, timer: Timer, out: &mut Effects<MultiPaxos<S>>) {
-        let Role::Leader(leader) = &mut self.role else { return };
+    pub(super) fn on_lease_expired(&mut self, config: &Config, timer: Timer, out: &mut Effects<MultiPaxos<S>>) {
+        let MultiPaxosRole::Leader(leader) = &mut self.role else { return };
         let lease = &mut leader.lease;
         let is_held = lease.held.is_some_and(|held| timer_of(held) == timer);
         if is_held && !lease.overdue && config.variants.has(Variant::LongLease) {
@@ -230,13 +230,15 @@ impl<S: StateMachine> Server<S> {
     ///
     /// The command must be read-only, and the leader must hold a lease and have applied every slot reported in phase 1.
     /// Its state then includes every acknowledged write.
-    pub(super) fn reads_now(&self, config: &Config, command: &Command) -> bool {
+    pub(super) fn may_read_locally(&self, config: &Config, command: &ClientCommand) -> bool {
         let holds = |leader: &Leader| leader.lease.held.is_some() && self.commit >= leader.reported_end;
-        config.lease && S::only_reads(&command.operation) && matches!(&self.role, Role::Leader(leader) if holds(leader))
+        config.lease
+            && S::only_reads(&command.operation)
+            && matches!(&self.role, MultiPaxosRole::Leader(leader) if holds(leader))
     }
 
     /// Answers a read from the local state.
-    pub(super) fn read(&self, command: Command, out: &mut Effects<MultiPaxos<S>>) {
+    pub(super) fn read(&self, command: ClientCommand, out: &mut Effects<MultiPaxos<S>>) {
         let answer = self.applied.machine().clone().apply(&command.operation);
         out.send(command.client, Message::Reply { sequence: command.sequence, answer });
         out.explain(Reason::Reads { command, commit: self.commit });
@@ -244,7 +246,7 @@ impl<S: StateMachine> Server<S> {
 
     /// Cancels the lease timers when the leader steps down.
     pub(super) fn drop_lease(&self, out: &mut Effects<MultiPaxos<S>>) {
-        let Role::Leader(leader) = &self.role else { return };
+        let MultiPaxosRole::Leader(leader) = &self.role else { return };
         if leader.lease.asked > 0 {
             out.cancel_timer(Timer::OddLease);
             out.cancel_timer(Timer::EvenLease);
@@ -253,13 +255,13 @@ impl<S: StateMachine> Server<S> {
 }
 
 impl Renamed for Lease {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self { granted_by: self.granted_by.renamed(renaming), ..self.clone() }
     }
 }
 
 impl Renamed for Grant {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self { ballot: self.ballot.renamed(renaming), ..*self }
     }
 }

@@ -1,17 +1,17 @@
 //! A server's durable log: a snapshot, followed by the votes in later slots.
 
-use super::super::{Ballot, Canonical, Electorates, Growing, Projection, Renamed, Renaming, Slot};
+use super::super::{Ballot, Canonical, PersistentVec, Projection, Relabeling, Renamed, Slot, VoterHistory};
 use super::{Applied, SlotVote, StateMachine};
 use std::hash::Hash;
 use std::sync::Arc;
 
 /// The state after applying all slots below `up_to`.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Snapshot<S> {
+pub struct LogSnapshot<S> {
     pub up_to: Slot,
     pub applied: Applied<S>,
     /// The voters as determined by these slots. Empty without reconfiguration.
-    pub voters: Electorates,
+    pub voters: VoterHistory,
 }
 
 /// The state on a node's disk. Clones share structure, so cloning is cheap even for a long log.
@@ -21,9 +21,9 @@ pub struct Durable<S: StateMachine> {
     pub promised: Option<Ballot>,
     /// Clients only: the sequence number of the last command.
     pub asked: u32,
-    snapshot: Arc<Snapshot<S>>,
+    snapshot: Arc<LogSnapshot<S>>,
     /// The highest vote in each slot after the snapshot.
-    votes: Growing<Option<SlotVote>>,
+    votes: PersistentVec<Option<SlotVote>>,
 }
 
 /// A write to the disk.
@@ -33,19 +33,19 @@ pub enum Write<S: StateMachine> {
     /// Stores a vote and raises the promise to its ballot.
     Voted(Slot, SlotVote),
     /// Stores a snapshot and discards the votes that it covers.
-    Snapshot(Arc<Snapshot<S>>),
+    Snapshot(Arc<LogSnapshot<S>>),
     /// Clients only: stores the sequence number of the command about to be sent.
     Asked(u32),
 }
 
 impl<S: StateMachine> Default for Durable<S> {
     fn default() -> Self {
-        Self { promised: None, asked: 0, snapshot: Arc::default(), votes: Growing::default() }
+        Self { promised: None, asked: 0, snapshot: Arc::default(), votes: PersistentVec::default() }
     }
 }
 
 impl<S: StateMachine> Durable<S> {
-    pub fn snapshot(&self) -> &Arc<Snapshot<S>> {
+    pub fn snapshot(&self) -> &Arc<LogSnapshot<S>> {
         &self.snapshot
     }
 
@@ -61,7 +61,7 @@ impl<S: StateMachine> Durable<S> {
 
     /// Returns the highest vote in `slot`, or `None` if there is none or the snapshot covers the slot.
     pub fn vote(&self, slot: Slot) -> Option<&SlotVote> {
-        self.votes.get(self.place(slot)?)?.as_ref()
+        self.votes.get(self.index_of(slot)?)?.as_ref()
     }
 
     /// Returns the votes from `slot` on, in order.
@@ -78,17 +78,17 @@ impl<S: StateMachine> Durable<S> {
                 self.promised = self.promised.max(Some(vote.ballot));
                 self.put(*slot, vote.clone());
             }
-            Write::Snapshot(snapshot) => self.begin_after(Arc::clone(snapshot)),
+            Write::Snapshot(snapshot) => self.compact(Arc::clone(snapshot)),
             Write::Asked(sequence) => self.asked = *sequence,
         }
     }
 
-    fn place(&self, slot: Slot) -> Option<usize> {
+    fn index_of(&self, slot: Slot) -> Option<usize> {
         usize::try_from(slot.checked_sub(self.first())?).ok()
     }
 
     fn put(&mut self, slot: Slot, vote: SlotVote) {
-        let Some(index) = self.place(slot) else { return };
+        let Some(index) = self.index_of(slot) else { return };
         while self.votes.len() <= index {
             self.votes.push(None);
         }
@@ -97,21 +97,21 @@ impl<S: StateMachine> Durable<S> {
         }
     }
 
-    fn begin_after(&mut self, snapshot: Arc<Snapshot<S>>) {
+    fn compact(&mut self, snapshot: Arc<LogSnapshot<S>>) {
         let covered = usize::try_from(snapshot.up_to.saturating_sub(self.first())).unwrap_or(usize::MAX);
         self.votes = self.votes.iter().skip(covered).cloned().collect();
         self.snapshot = snapshot;
     }
 }
 
-impl<S: StateMachine> Renamed for Snapshot<S> {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+impl<S: StateMachine> Renamed for LogSnapshot<S> {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self { up_to: self.up_to, applied: self.applied.renamed(renaming), voters: self.voters.renamed(renaming) }
     }
 }
 
 impl<S: StateMachine> Renamed for Durable<S> {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self {
             promised: self.promised.renamed(renaming),
             asked: self.asked,
@@ -121,7 +121,7 @@ impl<S: StateMachine> Renamed for Durable<S> {
     }
 }
 
-impl<S: StateMachine> Canonical for Snapshot<S> {
+impl<S: StateMachine> Canonical for LogSnapshot<S> {
     fn project(&self, out: &mut Projection) {
         out.u64(self.up_to);
         self.applied.project(out);
@@ -142,13 +142,13 @@ impl<S: StateMachine> Canonical for Durable<S> {
 #[cfg(test)]
 mod tests {
     use super::super::super::{NodeId, Value};
-    use super::super::{Command, Entry, KeyValue};
+    use super::super::{ClientCommand, KeyValue, LogEntry};
     use super::*;
 
     fn vote(round: u32, operation: &str) -> SlotVote {
         let node = NodeId::new(1).expect("a node");
         let operation = Value::new(operation).expect("a value");
-        let entry = Entry::Command(Command::new(node, round, operation));
+        let entry = LogEntry::Command(ClientCommand::new(node, round, operation));
         SlotVote { ballot: Ballot::new(round, node), entry }
     }
 
@@ -167,14 +167,14 @@ mod tests {
     fn a_snapshot_replaces_the_votes_that_it_covers() {
         let mut disk = Durable::<KeyValue>::default();
         (0..5).for_each(|slot| disk.fold(&Write::Voted(slot, vote(1, "a"))));
-        let snapshot = Arc::new(Snapshot { up_to: 3, ..Snapshot::default() });
+        let snapshot = Arc::new(LogSnapshot { up_to: 3, ..LogSnapshot::default() });
         disk.fold(&Write::Snapshot(Arc::clone(&snapshot)));
         assert_eq!((disk.first(), disk.end(), disk.vote(2)), (3, 5, None));
         assert_eq!(disk.vote(3), Some(&vote(1, "a")));
         // A vote in a slot that the snapshot covers is discarded.
         disk.fold(&Write::Voted(1, vote(2, "z")));
         assert_eq!((disk.first(), disk.end(), disk.vote(1)), (3, 5, None));
-        let beyond = Arc::new(Snapshot { up_to: 9, ..Snapshot::default() });
+        let beyond = Arc::new(LogSnapshot { up_to: 9, ..LogSnapshot::default() });
         disk.fold(&Write::Snapshot(beyond));
         assert_eq!((disk.first(), disk.end()), (9, 9));
     }

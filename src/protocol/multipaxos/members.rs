@@ -8,9 +8,9 @@
 //! of old slots may be gone. A server that hears no leader and believes that it is not a voter asks all other servers
 //! for their state, because a removed leader may be the only server that knows the current voters.
 
-use super::super::{Ballot, Change, Effects, Electorates, Membership, NodeId, Set, Slot, Variant, majority};
-use super::server::{Role, Server};
-use super::{Config, Entry, Message, MultiPaxos, Reason, SlotVote, Snapshot, StateMachine, Timer};
+use super::super::{Ballot, Effects, Membership, MembershipChange, NodeId, Set, Slot, Variant, VoterHistory, majority};
+use super::server::{MultiPaxosRole, Server};
+use super::{Config, LogEntry, LogSnapshot, Message, MultiPaxos, Reason, SlotVote, StateMachine, Timer};
 use std::sync::Arc;
 
 impl Config {
@@ -22,7 +22,7 @@ impl Config {
 
 impl<S: StateMachine> Server<S> {
     /// Returns the voters as determined by the applied slots.
-    pub fn voters(&self) -> &Electorates {
+    pub fn voters(&self) -> &VoterHistory {
         &self.voters
     }
 
@@ -36,7 +36,7 @@ impl<S: StateMachine> Server<S> {
     }
 
     /// Returns the first slot whose voters are not determined yet.
-    fn settled_end(&self, config: &Config) -> Slot {
+    fn known_voters_end(&self, config: &Config) -> Slot {
         self.commit.saturating_add(config.alpha.map_or(Slot::MAX, Slot::from))
     }
 
@@ -45,11 +45,11 @@ impl<S: StateMachine> Server<S> {
         &mut self,
         config: &Config,
         slot: Slot,
-        entry: &Entry,
+        entry: &LogEntry,
         out: &mut Effects<MultiPaxos<S>>,
     ) {
-        let (Some(membership), Entry::Command(command)) = (config.membership(), entry) else { return };
-        let Some(change) = Change::of(&command.operation) else { return };
+        let (Some(membership), LogEntry::Command(command)) = (config.membership(), entry) else { return };
+        let Some(change) = MembershipChange::of(&command.operation) else { return };
         if self.voters.change(slot, membership, change) {
             let from = slot + Slot::from(membership.alpha);
             out.explain(Reason::VotersChange { from, voters: self.voters.of(from).to_vec() });
@@ -58,8 +58,8 @@ impl<S: StateMachine> Server<S> {
         }
     }
 
-    pub(super) fn snapshot_now(&self) -> Snapshot<S> {
-        Snapshot { up_to: self.commit, applied: self.applied.clone(), voters: self.voters.clone() }
+    pub(super) fn snapshot_now(&self) -> LogSnapshot<S> {
+        LogSnapshot { up_to: self.commit, applied: self.applied.clone(), voters: self.voters.clone() }
     }
 
     /// Sends the current state to a lagging server. Any server may do this, because its applied entries were all chosen
@@ -74,7 +74,7 @@ impl<S: StateMachine> Server<S> {
     ///
     /// A snapshot is needed if the log starts after `first`. With reconfiguration, every lagging candidate receives the
     /// current state, because its list of voters may be outdated.
-    pub(super) fn state_for(&self, config: &Config, first: Slot) -> Option<Arc<Snapshot<S>>> {
+    pub(super) fn snapshot_for_promise(&self, config: &Config, first: Slot) -> Option<Arc<LogSnapshot<S>>> {
         if config.alpha.is_some() && first < self.commit {
             return Some(Arc::new(self.snapshot_now()));
         }
@@ -85,7 +85,7 @@ impl<S: StateMachine> Server<S> {
     ///
     /// If this server holds a vote in the leader's ballot at slot `commit`, the heartbeat was only delayed. The voters
     /// cannot have changed since that slot, because a change replaces the log with a snapshot.
-    pub(super) fn tell_leader(
+    pub(super) fn update_lagging_leader(
         &self,
         config: &Config,
         leader: NodeId,
@@ -101,7 +101,7 @@ impl<S: StateMachine> Server<S> {
 
     /// Asks all other servers for newer state. A non-voter that hears no leader does this because it may have become a
     /// voter, and the old voters, once removed, would never start a ballot.
-    pub(super) fn ask_around(&self, config: &Config, out: &mut Effects<MultiPaxos<S>>) {
+    pub(super) fn fetch_from_all(&self, config: &Config, out: &mut Effects<MultiPaxos<S>>) {
         out.explain(Reason::AsksAround { from: self.commit });
         let ballot = self.disk.promised.unwrap_or(Ballot::new(0, self.id));
         let message = Message::Fetch { ballot, from: self.commit };
@@ -110,7 +110,7 @@ impl<S: StateMachine> Server<S> {
 
     /// Fetches from a server whose own fetch shows that it is further ahead. That server may be a non-voter waiting for
     /// this one to lead.
-    pub(super) fn ask_back(&self, of: NodeId, slot: Slot, out: &mut Effects<MultiPaxos<S>>) {
+    pub(super) fn fetch_from(&self, of: NodeId, slot: Slot, out: &mut Effects<MultiPaxos<S>>) {
         out.explain(Reason::AsksBack { of, slot });
         let ballot = self.disk.promised.unwrap_or(Ballot::new(0, self.id));
         out.send(of, Message::Fetch { ballot, from: self.commit });
@@ -122,7 +122,9 @@ impl<S: StateMachine> Server<S> {
             let (have, need) = (promises.len() as u8, config.quorums.phase1);
             return (have < need).then_some((have, need));
         }
-        self.voters.within(self.commit, self.settled_end(config)).find_map(|voters| lacking_of(voters, promises))
+        self.voters
+            .within(self.commit, self.known_voters_end(config))
+            .find_map(|voters| quorum_shortfall(voters, promises))
     }
 
     /// Sends a prepare to the known voters of all upcoming slots, except those that have promised.
@@ -137,8 +139,9 @@ impl<S: StateMachine> Server<S> {
         if self.voters.is_empty() {
             return out.broadcast(self.id, config.servers, &message);
         }
-        let is_asked =
-            |id: &NodeId| self.voters.within(self.commit, self.settled_end(config)).any(|voters| voters.contains(id));
+        let is_asked = |id: &NodeId| {
+            self.voters.within(self.commit, self.known_voters_end(config)).any(|voters| voters.contains(id))
+        };
         let others = NodeId::all(config.servers).filter(|id| *id != self.id && is_asked(id));
         let missing = [self.id].into_iter().chain(others).filter(|id| !promised.contains(id));
         missing.for_each(|to| out.send(to, message.clone()));
@@ -165,7 +168,7 @@ impl<S: StateMachine> Server<S> {
     /// The slot must be within the window, and its voters must be determined. They must include the leader, and a
     /// quorum of them must have promised.
     pub(super) fn may_propose(&self, config: &Config, out: &mut Effects<MultiPaxos<S>>) -> bool {
-        let Role::Leader(leader) = &self.role else { return false };
+        let MultiPaxosRole::Leader(leader) = &self.role else { return false };
         let (next, has_work) = (leader.next, leader.next < leader.reported_end || !leader.waiting.is_empty());
         if next >= self.commit + Slot::from(config.window) || !has_work {
             return false;
@@ -173,8 +176,9 @@ impl<S: StateMachine> Server<S> {
         if self.voters.is_empty() {
             return true;
         }
-        let settled = next < self.settled_end(config);
-        let promised = lacking_of(self.voters.of(next), &leader.promises).is_none() && self.votes_in(next, self.id);
+        let settled = next < self.known_voters_end(config);
+        let promised =
+            quorum_shortfall(self.voters.of(next), &leader.promises).is_none() && self.votes_in(next, self.id);
         if promised && !settled && config.variants.has(Variant::WideWindow) {
             out.explain(Reason::Mistake(Variant::WideWindow));
             return true;
@@ -184,16 +188,16 @@ impl<S: StateMachine> Server<S> {
 
     fn resign(&mut self, out: &mut Effects<MultiPaxos<S>>) {
         out.cancel_timer(Timer::Heartbeat);
-        (self.role, self.leader) = (Role::Follower, None);
+        (self.role, self.leader) = (MultiPaxosRole::Follower, None);
         out.set_timer(Timer::Election, 1);
     }
 
     /// Requests missing promises if the next slot's voters lack a quorum. A leader that is not among those voters
     /// resigns once its open proposals are applied.
     pub(super) fn ask_new_voters(&mut self, config: &Config, out: &mut Effects<MultiPaxos<S>>) {
-        let Role::Leader(leader) = &self.role else { return };
+        let MultiPaxosRole::Leader(leader) = &self.role else { return };
         let (ballot, next) = (leader.ballot, leader.next);
-        if self.voters.is_empty() || next >= self.settled_end(config) {
+        if self.voters.is_empty() || next >= self.known_voters_end(config) {
             return;
         }
         if !self.votes_in(next, self.id) {
@@ -204,7 +208,7 @@ impl<S: StateMachine> Server<S> {
             return;
         }
         let voters = self.voters.of(next);
-        if lacking_of(voters, &leader.promises).is_some() {
+        if quorum_shortfall(voters, &leader.promises).is_some() {
             out.explain(Reason::AsksNewVoters { ballot, slot: next });
             let message = Message::Prepare { ballot, from: self.commit };
             let missing = voters.iter().filter(|voter| !leader.promises.contains(voter));
@@ -213,14 +217,14 @@ impl<S: StateMachine> Server<S> {
     }
 
     /// Handles a promise that arrives while leading. Its reported votes constrain the slots not yet proposed in.
-    pub(super) fn promised_later(
+    pub(super) fn on_late_promise(
         &mut self,
         config: &Config,
         from: NodeId,
         votes: Vec<(Slot, SlotVote)>,
         out: &mut Effects<MultiPaxos<S>>,
     ) {
-        let Role::Leader(leader) = &mut self.role else { return };
+        let MultiPaxosRole::Leader(leader) = &mut self.role else { return };
         if !leader.promises.insert(from) {
             return out.explain(Reason::Stale { from });
         }
@@ -231,12 +235,12 @@ impl<S: StateMachine> Server<S> {
             leader.reported_end = leader.reported_end.max(slot + 1);
         }
         out.explain(Reason::PromisedLater { from });
-        self.installed(config, out);
+        self.resume_after_snapshot(config, out);
     }
 }
 
 /// Returns `(have, need)` if fewer than a majority of `voters` have promised.
-fn lacking_of(voters: &[NodeId], promises: &Set<NodeId>) -> Option<(u8, u8)> {
+fn quorum_shortfall(voters: &[NodeId], promises: &Set<NodeId>) -> Option<(u8, u8)> {
     let have = voters.iter().filter(|voter| promises.contains(voter)).count() as u8;
     let need = majority(voters.len() as u8);
     (have < need).then_some((have, need))

@@ -1,7 +1,7 @@
 //! The messages of Multi-Paxos. The table in [`multipaxos`](super) lists their senders and receivers.
 
-use super::super::{Ballot, Canonical, Projection, Renamed, Renaming, Slot, Value};
-use super::{Command, Entry, SlotVote, Snapshot, StateMachine};
+use super::super::{Ballot, Canonical, Projection, Relabeling, Renamed, Slot, Value};
+use super::{ClientCommand, LogEntry, LogSnapshot, SlotVote, StateMachine};
 use std::sync::Arc;
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -12,16 +12,16 @@ pub enum Message<S: StateMachine> {
     Promise {
         ballot: Ballot,
         /// Covers requested slots that are no longer in the log or, with reconfiguration, are already applied.
-        snapshot: Option<Arc<Snapshot<S>>>,
+        snapshot: Option<Arc<LogSnapshot<S>>>,
         /// The highest vote in each requested slot that has one.
         votes: Vec<(Slot, SlotVote)>,
     },
     /// Rejects `ballot` because the sender has promised the higher ballot `promised`.
     Refuse { ballot: Ballot, promised: Ballot },
     /// Phase 2a: asks for a vote for `entry` in `slot`. All slots below `commit` are chosen.
-    Accept { ballot: Ballot, slot: Slot, entry: Entry, commit: Slot },
+    Accept { ballot: Ballot, slot: Slot, entry: LogEntry, commit: Slot },
     /// Phase 2b: reports a vote.
-    Accepted { ballot: Ballot, slot: Slot, entry: Entry },
+    Accepted { ballot: Ballot, slot: Slot, entry: LogEntry },
     /// Shows that the leader is alive. All slots below `commit` are chosen.
     Heartbeat {
         ballot: Ballot,
@@ -34,10 +34,10 @@ pub enum Message<S: StateMachine> {
     /// Asks for the entries chosen in slot `from` and later.
     Fetch { ballot: Ballot, from: Slot },
     /// Transfers a snapshot to a lagging server.
-    Install { ballot: Ballot, snapshot: Arc<Snapshot<S>> },
+    Install { ballot: Ballot, snapshot: Arc<LogSnapshot<S>> },
     /// Asks a server to execute a command.
     Request {
-        command: Command,
+        command: ClientCommand,
         /// Whether a server forwarded the request. A request is forwarded at most once.
         forwarded: bool,
     },
@@ -50,8 +50,8 @@ impl<S: StateMachine> Message<S> {
     pub(super) fn altered(&self) -> Option<Message<S>> {
         let mut altered = self.clone();
         match &mut altered {
-            Message::Accept { entry: Entry::Command(command), .. }
-            | Message::Accepted { entry: Entry::Command(command), .. }
+            Message::Accept { entry: LogEntry::Command(command), .. }
+            | Message::Accepted { entry: LogEntry::Command(command), .. }
             | Message::Request { command, .. } => *command = command.altered()?,
             _ => return None,
         }
@@ -60,7 +60,7 @@ impl<S: StateMachine> Message<S> {
 }
 
 impl<S: StateMachine> Renamed for Message<S> {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         let mut message = self.clone();
         match &mut message {
             Message::Prepare { ballot, .. }

@@ -42,19 +42,19 @@ mod message;
 mod reason;
 mod server;
 
-pub use super::clients::{Answered, Applied, Client, Command, KeyValue, StateMachine};
-pub use entry::{Entry, SlotVote};
-pub use leader::{Candidate, Leader, MAX_WAITING, Open};
+pub use super::clients::{Applied, ClientCommand, KeyValue, LastAnswer, LogClient, StateMachine};
+pub use entry::{LogEntry, SlotVote};
+pub use leader::{Candidate, Leader, MAX_WAITING, OpenSlot};
 pub use lease::{Grant, Lease};
-pub use log::{Durable, Snapshot, Write};
+pub use log::{Durable, LogSnapshot, Write};
 pub use message::Message;
 pub use reason::Reason;
-pub use server::{Role, Server};
+pub use server::{MultiPaxosRole, Server};
 
-use super::clients::{Asking, Served};
+use super::clients::{ClientProtocol, ClientReason};
 use super::{
-    Ballot, Canonical, Effect, Effects, Input, Kind, Label, Membership, NodeId, Projection, Protocol, Quorums, Renamed,
-    Renaming, Set, Slot, Testimony, TimerName, Transaction, Value, Variant, Variants, Wait,
+    Ballot, Canonical, Effect, Effects, Input, Kind, Label, Membership, NodeId, Observation, Projection, Protocol,
+    Quorums, Relabeling, Renamed, Set, Slot, TimerName, TimerPurpose, Transaction, Value, Variant, Variants,
 };
 
 /// The configuration shared by all nodes.
@@ -105,7 +105,7 @@ impl Config {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum MultiPaxos<S: StateMachine> {
     Server(Box<Server<S>>),
-    Client(Client),
+    Client(LogClient),
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -132,7 +132,7 @@ impl<S: StateMachine> MultiPaxos<S> {
         }
     }
 
-    pub fn client(&self) -> Option<&Client> {
+    pub fn client(&self) -> Option<&LogClient> {
         match self {
             MultiPaxos::Server(_) => None,
             MultiPaxos::Client(client) => Some(client),
@@ -143,20 +143,20 @@ impl<S: StateMachine> MultiPaxos<S> {
 impl<S: StateMachine> Server<S> {
     fn deliver(&mut self, config: &Config, from: NodeId, message: Message<S>, out: &mut Effects<MultiPaxos<S>>) {
         match message {
-            Message::Prepare { ballot, from: first } => self.prepare(config, from, ballot, first, out),
-            Message::Promise { ballot, snapshot, votes } => self.promise(config, from, ballot, snapshot, votes, out),
-            Message::Refuse { ballot, promised } => self.refused(from, ballot, promised, out),
+            Message::Prepare { ballot, from: first } => self.on_prepare(config, from, ballot, first, out),
+            Message::Promise { ballot, snapshot, votes } => self.on_promise(config, from, ballot, snapshot, votes, out),
+            Message::Refuse { ballot, promised } => self.on_refuse(from, ballot, promised, out),
             Message::Accept { ballot, slot, entry, commit } => {
-                self.accept(config, from, (slot, SlotVote { ballot, entry }), commit, out);
+                self.on_accept(config, from, (slot, SlotVote { ballot, entry }), commit, out);
             }
-            Message::Accepted { ballot, slot, .. } => self.accepted(config, from, ballot, slot, out),
+            Message::Accepted { ballot, slot, .. } => self.on_accepted(config, from, ballot, slot, out),
             Message::Heartbeat { ballot, commit, lease } => {
-                self.heartbeat(config, from, ballot, (commit, lease), out);
+                self.on_heartbeat(config, from, ballot, (commit, lease), out);
             }
-            Message::Granted { ballot, round } => self.granted(config, from, (ballot, round), out),
-            Message::Fetch { ballot, from: first } => self.fetch(config, from, ballot, first, out),
+            Message::Granted { ballot, round } => self.on_granted(config, from, (ballot, round), out),
+            Message::Fetch { ballot, from: first } => self.on_fetch(config, from, ballot, first, out),
             Message::Install { ballot, snapshot } => self.receive_snapshot(config, from, ballot, &snapshot, out),
-            Message::Request { command, forwarded } => self.request(config, command, forwarded, out),
+            Message::Request { command, forwarded } => self.on_request(config, command, forwarded, out),
             Message::Reply { .. } => out.explain(Reason::Stale { from }),
         }
     }
@@ -173,7 +173,7 @@ impl<S: StateMachine> Protocol for MultiPaxos<S> {
 
     fn boot(id: NodeId, config: &Config, disk: &Durable<S>, out: &mut Effects<Self>) -> Self {
         match id.is_client() {
-            true => MultiPaxos::Client(Client::boot(id, config.servers, disk.asked)),
+            true => MultiPaxos::Client(LogClient::boot(id, config.servers, disk.asked)),
             false => MultiPaxos::Server(Box::new(Server::boot(id, config, disk, out))),
         }
     }
@@ -185,16 +185,16 @@ impl<S: StateMachine> Protocol for MultiPaxos<S> {
             }
             // Multi-Paxos uses no connections.
             (_, Input::Closed { .. }) => {}
-            (MultiPaxos::Server(server), Input::Fire(Timer::Heartbeat)) => server.beat(config, false, out),
-            (MultiPaxos::Server(server), Input::Fire(Timer::Grant)) => server.grant_over(out),
+            (MultiPaxos::Server(server), Input::Fire(Timer::Heartbeat)) => server.send_heartbeats(config, false, out),
+            (MultiPaxos::Server(server), Input::Fire(Timer::Grant)) => server.on_grant_expired(out),
             (MultiPaxos::Server(server), Input::Fire(timer @ (Timer::OddLease | Timer::EvenLease))) => {
-                server.lease_over(config, timer, out);
+                server.on_lease_expired(config, timer, out);
             }
-            (MultiPaxos::Server(server), Input::Fire(_)) => server.begin(config, out),
+            (MultiPaxos::Server(server), Input::Fire(_)) => server.start_ballot(config, out),
             // Servers ignore direct requests.
             (MultiPaxos::Server(_), Input::Request(_)) => {}
             (MultiPaxos::Client(client), Input::Deliver { from, message: Message::Reply { sequence, answer } }) => {
-                client.reply(from, sequence, answer, out);
+                client.on_reply(from, sequence, answer, out);
             }
             (MultiPaxos::Client(_), Input::Deliver { from, .. }) => out.explain(Reason::Stale { from }),
             (MultiPaxos::Client(client), Input::Fire(_)) => client.retry(config, out),
@@ -203,7 +203,7 @@ impl<S: StateMachine> Protocol for MultiPaxos<S> {
     }
 
     fn doubt(&self, config: &Config) -> Option<&'static str> {
-        self.server().filter(|_| config.variants.is_empty()).and_then(|server| server.doubt(config))
+        self.server().filter(|_| config.variants.is_empty()).and_then(|server| server.violated_invariant(config))
     }
 
     fn fold(disk: &mut Durable<S>, write: &Write<S>) {
@@ -239,13 +239,13 @@ impl<S: StateMachine> Protocol for MultiPaxos<S> {
         Label { kind, ballot, slot }
     }
 
-    fn wait(timer: Timer) -> Wait {
+    fn wait(timer: Timer) -> TimerPurpose {
         match timer {
-            Timer::Election => Wait::Election,
-            Timer::Heartbeat => Wait::Heartbeat,
-            Timer::Retry => Wait::Timeout,
-            Timer::OddLease | Timer::EvenLease => Wait::Lease,
-            Timer::Grant => Wait::Grant,
+            Timer::Election => TimerPurpose::Election,
+            Timer::Heartbeat => TimerPurpose::Heartbeat,
+            Timer::Retry => TimerPurpose::Timeout,
+            Timer::OddLease | Timer::EvenLease => TimerPurpose::Lease,
+            Timer::Grant => TimerPurpose::Grant,
         }
     }
 
@@ -260,34 +260,35 @@ impl<S: StateMachine> Protocol for MultiPaxos<S> {
         }
     }
 
-    fn testimony(effect: &Effect<Self>) -> Option<Testimony> {
+    fn testimony(effect: &Effect<Self>) -> Option<Observation> {
         match effect {
-            Effect::Persist(Write::Promised(ballot)) => Some(Testimony::Promised(*ballot)),
-            Effect::Persist(Write::Voted(slot, vote)) => Some(Testimony::Voted(*slot, vote.vote())),
-            Effect::Send { message: Message::Promise { ballot, .. }, .. } => Some(Testimony::Promised(*ballot)),
+            Effect::Persist(Write::Promised(ballot)) => Some(Observation::Promised(*ballot)),
+            Effect::Persist(Write::Voted(slot, vote)) => Some(Observation::Voted(*slot, vote.vote())),
+            Effect::Send { message: Message::Promise { ballot, .. }, .. } => Some(Observation::Promised(*ballot)),
             Effect::Send { message: Message::Accepted { ballot, slot, entry }, .. } => {
-                Some(Testimony::Voted(*slot, SlotVote { ballot: *ballot, entry: entry.clone() }.vote()))
+                Some(Observation::Voted(*slot, SlotVote { ballot: *ballot, entry: entry.clone() }.vote()))
             }
-            Effect::Explain(Reason::Client(Asking::Asks { command, .. })) => {
-                let value = Entry::Command(command.clone()).value();
-                let asked = if S::only_reads(&command.operation) { Testimony::AskedToRead } else { Testimony::Asked };
+            Effect::Explain(Reason::Client(ClientReason::Asks { command, .. })) => {
+                let value = LogEntry::Command(command.clone()).value();
+                let asked =
+                    if S::only_reads(&command.operation) { Observation::AskedToRead } else { Observation::Asked };
                 Some(asked(value))
             }
             Effect::Explain(Reason::Reads { command, commit }) => {
-                Some(Testimony::Read { value: Entry::Command(command.clone()).value(), place: *commit })
+                Some(Observation::Read { value: LogEntry::Command(command.clone()).value(), place: *commit })
             }
             Effect::Explain(Reason::Applied { slot, entry, idle, state }) => {
                 let transaction = Transaction::in_slot(entry.value());
-                Some(Testimony::Delivered { place: *slot, transaction, done: !idle, state: *state, flaw: None })
+                Some(Observation::Delivered { place: *slot, transaction, done: !idle, state: *state, flaw: None })
             }
             Effect::Explain(Reason::Answers { command }) => {
-                Some(Testimony::Told(Entry::Command(command.clone()).value()))
+                Some(Observation::Told(LogEntry::Command(command.clone()).value()))
             }
             Effect::Explain(Reason::InstalledSnapshot { up_to, state }) => {
-                Some(Testimony::TookOver { up_to: *up_to, state: *state })
+                Some(Observation::TookOver { up_to: *up_to, state: *state })
             }
             // A no-op may be chosen wherever there is a gap.
-            Effect::Explain(Reason::FillsGap { .. }) => Some(Testimony::Asked(Entry::NoOp.value())),
+            Effect::Explain(Reason::FillsGap { .. }) => Some(Observation::Asked(LogEntry::NoOp.value())),
             _ => None,
         }
     }
@@ -354,8 +355,8 @@ impl<S: StateMachine> Protocol for MultiPaxos<S> {
     /// that may start no more ballots needs no election timer.
     fn settle(&mut self, _config: &Config, timers: &mut Set<Timer>, spent: bool) {
         match self {
-            MultiPaxos::Server(server) => (server.attempts, server.fetched) = (0, None),
-            MultiPaxos::Client(client) => client.settle(),
+            MultiPaxos::Server(server) => (server.attempts, server.fetch_end) = (0, None),
+            MultiPaxos::Client(client) => client.normalize(),
         }
         if spent {
             timers.remove(&Timer::Election);
@@ -363,7 +364,7 @@ impl<S: StateMachine> Protocol for MultiPaxos<S> {
     }
 }
 
-impl<S: StateMachine> Served for MultiPaxos<S> {
+impl<S: StateMachine> ClientProtocol for MultiPaxos<S> {
     type Machine = S;
 
     fn done(&self) -> Option<(u64, &Applied<S>)> {
@@ -378,7 +379,7 @@ impl<S: StateMachine> Served for MultiPaxos<S> {
         Timer::Retry
     }
 
-    fn ask(command: Command) -> Message<S> {
+    fn ask(command: ClientCommand) -> Message<S> {
         Message::Request { command, forwarded: false }
     }
 
@@ -386,13 +387,13 @@ impl<S: StateMachine> Served for MultiPaxos<S> {
         Write::Asked(sequence)
     }
 
-    fn explain(why: Asking) -> Reason {
+    fn explain(why: ClientReason) -> Reason {
         Reason::Client(why)
     }
 }
 
 impl<S: StateMachine> Renamed for MultiPaxos<S> {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         match self {
             MultiPaxos::Server(server) => MultiPaxos::Server(Box::new(server.renamed(renaming))),
             MultiPaxos::Client(client) => MultiPaxos::Client(client.renamed(renaming)),

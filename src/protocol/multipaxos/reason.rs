@@ -1,8 +1,8 @@
 //! Structured explanations of a node's steps, from which captions are generated.
 
-use super::super::clients::Asking;
-use super::super::{Ballot, Change, NodeId, Slot, Variant};
-use super::{Command, Entry, SlotVote};
+use super::super::clients::ClientReason;
+use super::super::{Ballot, MembershipChange, NodeId, Slot, Variant};
+use super::{ClientCommand, LogEntry, SlotVote};
 
 /// An action of a node and the facts that led to it.
 ///
@@ -81,7 +81,7 @@ pub enum Reason {
     /// The leader proposes a client's command.
     Proposes {
         slot: Slot,
-        command: Command,
+        command: ClientCommand,
     },
     /// The server votes. `before` is its previous vote in the slot.
     Voted {
@@ -99,7 +99,7 @@ pub enum Reason {
     /// A quorum has voted for the entry.
     Chosen {
         slot: Slot,
-        entry: Entry,
+        entry: LogEntry,
         /// Whether the entry must wait for an earlier slot before it is applied.
         waits: bool,
     },
@@ -107,7 +107,7 @@ pub enum Reason {
     /// slot is below the leader's commit index and holds a vote in the leader's ballot.
     Applied {
         slot: Slot,
-        entry: Entry,
+        entry: LogEntry,
         /// Whether the entry was a no-op or a duplicate command.
         idle: bool,
         /// The digest of the resulting state.
@@ -119,7 +119,7 @@ pub enum Reason {
     },
     /// The leader sends the command's result to the client.
     Answers {
-        command: Command,
+        command: ClientCommand,
     },
     /// The leader requests a new lease round with its heartbeats.
     AsksForLease {
@@ -162,7 +162,7 @@ pub enum Reason {
     AssumesGranted,
     /// The lease holder answers a read from its local state, which covers the slots below `commit`.
     Reads {
-        command: Command,
+        command: ClientCommand,
         commit: Slot,
     },
     /// The applied entry changes the voters of slot `from` and later.
@@ -172,7 +172,7 @@ pub enum Reason {
     },
     /// The applied membership change has no effect.
     VotersStay {
-        change: Change,
+        change: MembershipChange,
     },
     /// The server asks the new voters of `slot` for their promises.
     AsksNewVoters {
@@ -251,31 +251,31 @@ pub enum Reason {
     },
     /// The leader queues a command for a slot.
     Queued {
-        command: Command,
+        command: ClientCommand,
     },
     /// The server forwards a command to the presumed leader.
     Forwards {
-        command: Command,
+        command: ClientCommand,
         to: NodeId,
     },
     /// The server drops a command because it knows no leader or the command was already forwarded. The client will
     /// retry elsewhere.
     KnowsNoLeader {
-        command: Command,
+        command: ClientCommand,
     },
     /// The leader ignores a duplicate of a pending command.
     UnderWay {
-        command: Command,
+        command: ClientCommand,
     },
     /// The leader resends the answer to an applied command.
     AnsweredBefore {
-        command: Command,
+        command: ClientCommand,
     },
     /// The leader drops a command because its queue is full. The client will retry.
     TooManyWait {
-        command: Command,
+        command: ClientCommand,
     },
-    Client(Asking),
+    Client(ClientReason),
     /// An enabled mistake changed the server's behaviour.
     Mistake(Variant),
     /// The node ignores an outdated message.

@@ -1,11 +1,11 @@
 //! The behaviour common to all servers: promising, voting, and applying chosen entries in order.
 
-use super::super::{Ballot, Canonical, Effects, Electorates, NodeId, Projection, Renamed, Renaming, Slot, Variant};
+use super::super::{Ballot, Canonical, Effects, NodeId, Projection, Relabeling, Renamed, Slot, Variant, VoterHistory};
 use super::leader::{CATCH_UP_SLOTS, Candidate, Leader};
 use super::lease::Grant;
 use super::{
-    Applied, Command, Config, Durable, Entry, Message, MultiPaxos, Reason, SlotVote, Snapshot, StateMachine, Timer,
-    Write,
+    Applied, ClientCommand, Config, Durable, LogEntry, LogSnapshot, Message, MultiPaxos, Reason, SlotVote,
+    StateMachine, Timer, Write,
 };
 use std::sync::Arc;
 
@@ -17,22 +17,22 @@ pub struct Server<S: StateMachine> {
     /// The commit index. All earlier slots are chosen and applied.
     pub(super) commit: Slot,
     pub(super) applied: Applied<S>,
-    pub(super) role: Role,
+    pub(super) role: MultiPaxosRole,
     /// The ballot of the last known leader.
     pub(super) leader: Option<Ballot>,
     pub(super) highest_round: u32,
     /// The number of ballots started since the server last heard from a leader.
     pub(super) attempts: u32,
     /// The end of the batch being fetched. Reaching it triggers the next fetch.
-    pub(super) fetched: Option<Slot>,
+    pub(super) fetch_end: Option<Slot>,
     pub(super) grant: Option<Grant>,
     /// The voters as determined by the applied slots. Empty without reconfiguration.
-    pub(super) voters: Electorates,
+    pub(super) voters: VoterHistory,
 }
 
 /// A server's role. Servers act as acceptors in every role.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub enum Role {
+pub enum MultiPaxosRole {
     Follower,
     /// Running phase 1.
     Candidate(Candidate),
@@ -47,9 +47,9 @@ impl<S: StateMachine> Server<S> {
             out.explain(Reason::Recovered { promised: disk.promised, log: (disk.first(), disk.end()) });
         }
         out.set_timer(Timer::Election, 1);
-        let Snapshot { up_to, applied, voters } = (**disk.snapshot()).clone();
+        let LogSnapshot { up_to, applied, voters } = (**disk.snapshot()).clone();
         let voters = match config.membership() {
-            Some(membership) if voters.is_empty() => Electorates::first(membership),
+            Some(membership) if voters.is_empty() => VoterHistory::first(membership),
             _ => voters,
         };
         let mut server = Self {
@@ -57,11 +57,11 @@ impl<S: StateMachine> Server<S> {
             disk: disk.clone(),
             commit: up_to,
             applied,
-            role: Role::Follower,
+            role: MultiPaxosRole::Follower,
             leader: None,
             highest_round: 0,
             attempts: 0,
-            fetched: None,
+            fetch_end: None,
             grant: None,
             voters,
         };
@@ -85,7 +85,7 @@ impl<S: StateMachine> Server<S> {
         &self.applied
     }
 
-    pub fn role(&self) -> &Role {
+    pub fn role(&self) -> &MultiPaxosRole {
         &self.role
     }
 
@@ -112,7 +112,7 @@ impl<S: StateMachine> Server<S> {
     ///
     /// The Synod safety argument applies to each slot. Slots that are no longer in the log are chosen, and are reported
     /// as a snapshot.
-    pub(super) fn prepare(
+    pub(super) fn on_prepare(
         &mut self,
         config: &Config,
         from: NodeId,
@@ -126,7 +126,7 @@ impl<S: StateMachine> Server<S> {
             Some(promised) if promised == ballot && config.alpha.is_none() => {
                 return out.explain(Reason::AlreadyPromised { ballot });
             }
-            _ if self.is_bound_against(from) => {
+            _ if self.lease_blocks(from) => {
                 return out.explain(Reason::Bound { from, ballot, leads: self.holds_lease() });
             }
             _ => {}
@@ -139,7 +139,7 @@ impl<S: StateMachine> Server<S> {
         }
         let votes: Vec<(Slot, SlotVote)> =
             self.disk.votes_from(first).map(|(slot, vote)| (slot, vote.clone())).collect();
-        let snapshot = self.state_for(config, first);
+        let snapshot = self.snapshot_for_promise(config, first);
         out.explain(Reason::Promised {
             from,
             ballot,
@@ -154,7 +154,7 @@ impl<S: StateMachine> Server<S> {
     }
 
     /// Phase 2b: votes in one slot unless a higher ballot was promised, as in the Synod protocol.
-    pub(super) fn accept(
+    pub(super) fn on_accept(
         &mut self,
         config: &Config,
         from: NodeId,
@@ -169,7 +169,7 @@ impl<S: StateMachine> Server<S> {
         self.hear_leader(from, ballot, out);
         if slot < self.disk.first() {
             // The leader does not know that this slot is already chosen.
-            return self.install_at(from, ballot, slot, out);
+            return self.send_snapshot(from, ballot, slot, out);
         }
         let before = self.disk.vote(slot).cloned();
         out.explain(Reason::Voted { slot, vote: vote.clone(), before: before.clone() });
@@ -180,13 +180,13 @@ impl<S: StateMachine> Server<S> {
         out.send(from, Message::Accepted { ballot, slot, entry });
         self.raise_commit(config, ballot, commit, out);
         // This also clears `fetched` once the server has caught up.
-        if self.fetched.is_some_and(|end| self.commit >= end.min(commit)) {
+        if self.fetch_end.is_some_and(|end| self.commit >= end.min(commit)) {
             self.fetch_missing(from, ballot, commit, out);
         }
     }
 
     /// Handles a heartbeat by granting any requested lease and catching up to the leader's commit index.
-    pub(super) fn heartbeat(
+    pub(super) fn on_heartbeat(
         &mut self,
         config: &Config,
         from: NodeId,
@@ -203,13 +203,13 @@ impl<S: StateMachine> Server<S> {
         }
         self.raise_commit(config, ballot, commit, out);
         self.fetch_missing(from, ballot, commit, out);
-        self.tell_leader(config, from, ballot, commit, out);
+        self.update_lagging_leader(config, from, ballot, commit, out);
     }
 
     /// Asks the leader for any missing entries below its commit index.
     fn fetch_missing(&mut self, from: NodeId, ballot: Ballot, commit: Slot, out: &mut Effects<MultiPaxos<S>>) {
-        self.fetched = (self.commit < commit).then_some(self.commit.saturating_add(CATCH_UP_SLOTS));
-        if self.fetched.is_some() {
+        self.fetch_end = (self.commit < commit).then_some(self.commit.saturating_add(CATCH_UP_SLOTS));
+        if self.fetch_end.is_some() {
             out.explain(Reason::LagsBehind { from: self.commit, commit });
             out.send(from, Message::Fetch { ballot, from: self.commit });
         }
@@ -227,7 +227,7 @@ impl<S: StateMachine> Server<S> {
         self.step_down(ballot, out);
         if self.leader != Some(ballot) {
             self.leader = Some(ballot);
-            self.fetched = None;
+            self.fetch_end = None;
             out.explain(Reason::Follows { ballot });
         }
         self.attempts = 0;
@@ -239,13 +239,13 @@ impl<S: StateMachine> Server<S> {
     /// Becomes a follower if `higher` exceeds this server's ballot. Queued commands are dropped; their clients retry.
     pub(super) fn step_down(&mut self, higher: Ballot, out: &mut Effects<MultiPaxos<S>>) {
         let Some(ballot) = self.role.ballot().filter(|ballot| *ballot < higher) else { return };
-        let led = matches!(self.role, Role::Leader(_));
+        let led = matches!(self.role, MultiPaxosRole::Leader(_));
         out.explain(Reason::GivesUp { ballot, higher, led });
         if led {
             out.cancel_timer(Timer::Heartbeat);
             self.drop_lease(out);
         }
-        self.role = Role::Follower;
+        self.role = MultiPaxosRole::Follower;
     }
 
     /// Applies slots below the leader's commit index, as long as each holds a vote in the leader's `ballot`.
@@ -260,7 +260,7 @@ impl<S: StateMachine> Server<S> {
                     let entry = vote.entry.clone();
                     self.learn(config, entry, out);
                 }
-                None if self.takes_for_empty(config, ballot, commit) => self.pass_over(out),
+                None if self.skips_gap(config, ballot, commit) => self.skip_slot(out),
                 None => return,
             }
         }
@@ -268,33 +268,33 @@ impl<S: StateMachine> Server<S> {
 
     /// Returns whether the mistake [`Variant::SkipGap`] skips the next slot. It does if that slot has no vote and a
     /// later committed slot has one in `ballot`.
-    fn takes_for_empty(&self, config: &Config, ballot: Ballot, commit: Slot) -> bool {
+    fn skips_gap(&self, config: &Config, ballot: Ballot, commit: Slot) -> bool {
         let mut later = self.disk.votes_from(self.commit).take_while(|(slot, _)| *slot < commit);
         config.variants.has(Variant::SkipGap)
             && self.disk.vote(self.commit).is_none()
             && later.any(|(_, vote)| vote.ballot == ballot)
     }
 
-    pub(super) fn pass_over(&mut self, out: &mut Effects<MultiPaxos<S>>) {
+    pub(super) fn skip_slot(&mut self, out: &mut Effects<MultiPaxos<S>>) {
         out.explain(Reason::Mistake(Variant::SkipGap));
         out.explain(Reason::PassesOver { slot: self.commit });
         self.commit += 1;
     }
 
     /// Applies `entry`, which is chosen in the slot at the commit index.
-    pub(super) fn learn(&mut self, config: &Config, entry: Entry, out: &mut Effects<MultiPaxos<S>>) {
+    pub(super) fn learn(&mut self, config: &Config, entry: LogEntry, out: &mut Effects<MultiPaxos<S>>) {
         let slot = self.commit;
         self.commit += 1;
         out.decide(slot, entry.value());
         let done = match &entry {
-            Entry::NoOp => false,
-            Entry::Command(command) => self.apply(config, command, out),
+            LogEntry::NoOp => false,
+            LogEntry::Command(command) => self.apply(config, command, out),
         };
         if done {
             self.change_voters(config, slot, &entry, out);
         }
         out.explain(Reason::Applied { slot, entry: entry.clone(), idle: !done, state: self.applied.digest() });
-        if let (Role::Leader(_), Entry::Command(command)) = (&self.role, &entry) {
+        if let (MultiPaxosRole::Leader(_), LogEntry::Command(command)) = (&self.role, &entry) {
             self.reply(command, out);
         }
         let length = self.commit - self.disk.first();
@@ -309,18 +309,18 @@ impl<S: StateMachine> Server<S> {
     }
 
     /// Applies a command unless it is a duplicate. Returns whether it was applied.
-    fn apply(&mut self, config: &Config, command: &Command, out: &mut Effects<MultiPaxos<S>>) -> bool {
+    fn apply(&mut self, config: &Config, command: &ClientCommand, out: &mut Effects<MultiPaxos<S>>) -> bool {
         let done = self.applied.apply(command);
         let again = !done && config.variants.has(Variant::ApplyTwice);
         if again {
             out.explain(Reason::Mistake(Variant::ApplyTwice));
-            self.applied.apply_again(command);
+            self.applied.apply_unchecked(command);
         }
         done || again
     }
 
     /// Sends the snapshot in place of slots that are no longer in the log.
-    pub(super) fn install_at(&self, to: NodeId, ballot: Ballot, from: Slot, out: &mut Effects<MultiPaxos<S>>) {
+    pub(super) fn send_snapshot(&self, to: NodeId, ballot: Ballot, from: Slot, out: &mut Effects<MultiPaxos<S>>) {
         out.explain(Reason::CatchesUp { to, from, snapshot: true });
         out.send(to, Message::Install { ballot, snapshot: Arc::clone(self.disk.snapshot()) });
     }
@@ -334,7 +334,7 @@ impl<S: StateMachine> Server<S> {
         config: &Config,
         from: NodeId,
         ballot: Ballot,
-        snapshot: &Arc<Snapshot<S>>,
+        snapshot: &Arc<LogSnapshot<S>>,
         out: &mut Effects<MultiPaxos<S>>,
     ) {
         if let Some(promised) = self.disk.promised.filter(|promised| *promised > ballot) {
@@ -351,7 +351,7 @@ impl<S: StateMachine> Server<S> {
             self.write(config, Write::Promised(ballot), out);
         }
         match self.install(config, snapshot, out) {
-            true => self.installed(config, out),
+            true => self.resume_after_snapshot(config, out),
             false => out.explain(Reason::KnowsAll { from }),
         }
     }
@@ -360,14 +360,14 @@ impl<S: StateMachine> Server<S> {
     pub(super) fn install(
         &mut self,
         config: &Config,
-        snapshot: &Arc<Snapshot<S>>,
+        snapshot: &Arc<LogSnapshot<S>>,
         out: &mut Effects<MultiPaxos<S>>,
     ) -> bool {
         if snapshot.up_to <= self.commit {
             return false;
         }
         out.explain(Reason::InstalledSnapshot { up_to: snapshot.up_to, state: snapshot.applied.digest() });
-        (self.commit, self.fetched) = (snapshot.up_to, None);
+        (self.commit, self.fetch_end) = (snapshot.up_to, None);
         self.applied = snapshot.applied.clone();
         self.voters = snapshot.voters.clone();
         self.write(config, Write::Snapshot(Arc::clone(snapshot)), out);
@@ -375,29 +375,29 @@ impl<S: StateMachine> Server<S> {
     }
 }
 
-impl Role {
+impl MultiPaxosRole {
     /// Returns the ballot of a candidate or leader.
     pub fn ballot(&self) -> Option<Ballot> {
         match self {
-            Role::Follower => None,
-            Role::Candidate(candidate) => Some(candidate.ballot),
-            Role::Leader(leader) => Some(leader.ballot),
+            MultiPaxosRole::Follower => None,
+            MultiPaxosRole::Candidate(candidate) => Some(candidate.ballot),
+            MultiPaxosRole::Leader(leader) => Some(leader.ballot),
         }
     }
 }
 
-impl Renamed for Role {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+impl Renamed for MultiPaxosRole {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         match self {
-            Role::Follower => Role::Follower,
-            Role::Candidate(candidate) => Role::Candidate(candidate.renamed(renaming)),
-            Role::Leader(leader) => Role::Leader(leader.renamed(renaming)),
+            MultiPaxosRole::Follower => MultiPaxosRole::Follower,
+            MultiPaxosRole::Candidate(candidate) => MultiPaxosRole::Candidate(candidate.renamed(renaming)),
+            MultiPaxosRole::Leader(leader) => MultiPaxosRole::Leader(leader.renamed(renaming)),
         }
     }
 }
 
 impl<S: StateMachine> Renamed for Server<S> {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self {
             id: self.id.renamed(renaming),
             disk: self.disk.renamed(renaming),
@@ -407,7 +407,7 @@ impl<S: StateMachine> Renamed for Server<S> {
             leader: self.leader.renamed(renaming),
             highest_round: renaming.round(self.highest_round),
             attempts: renaming.attempts(self.attempts),
-            fetched: self.fetched,
+            fetch_end: self.fetch_end,
             grant: self.grant.renamed(renaming),
             voters: self.voters.renamed(renaming),
         }
@@ -421,12 +421,12 @@ impl<S: StateMachine> Canonical for Server<S> {
         out.u64(self.commit);
         self.applied.project(out);
         match &self.role {
-            Role::Follower => out.u8(0),
-            Role::Candidate(candidate) => {
+            MultiPaxosRole::Follower => out.u8(0),
+            MultiPaxosRole::Candidate(candidate) => {
                 out.u8(1);
                 candidate.project(out);
             }
-            Role::Leader(leader) => {
+            MultiPaxosRole::Leader(leader) => {
                 out.u8(2);
                 leader.project(out);
             }
@@ -435,7 +435,7 @@ impl<S: StateMachine> Canonical for Server<S> {
         out.u32(self.highest_round);
         out.u32(self.attempts);
         // Absent values add no bytes, which keeps existing digests stable.
-        self.fetched.iter().for_each(|end| out.u64(*end));
+        self.fetch_end.iter().for_each(|end| out.u64(*end));
         self.grant.iter().for_each(|grant| grant.project(out));
         self.voters.project(out);
     }

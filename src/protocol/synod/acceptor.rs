@@ -1,6 +1,8 @@
 //! The acceptor promises and votes. It persists each promise and vote before it replies, unless a mistake is enabled.
 
-use super::super::{Ballot, Canonical, Effects, NodeId, Projection, Renamed, Renaming, Value, Variant, Variants, Vote};
+use super::super::{
+    Ballot, Canonical, Effects, NodeId, Projection, Relabeling, Renamed, Value, Variant, Variants, Vote,
+};
 use super::{Config, Learning, Message, Mistake, Reason, Synod};
 
 /// An acceptor's in-memory state. It equals the state on disk unless a mistake skips a write.
@@ -126,13 +128,13 @@ fn write_vote(variants: Variants, moved: bool, vote: Vote, out: &mut Effects<Syn
 }
 
 impl Renamed for Acceptor {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self { memory: self.memory.renamed(renaming) }
     }
 }
 
 impl Renamed for Durable {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self { promised: self.promised.renamed(renaming), vote: self.vote.renamed(renaming) }
     }
 }

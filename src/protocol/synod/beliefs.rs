@@ -1,11 +1,11 @@
 //! The local invariants of a Synod node.
 
-use super::super::beliefs::doubt;
+use super::super::beliefs::first_violated;
 use super::{Config, Phase, Synod};
 
 impl Synod {
     /// Returns the first violated invariant.
-    pub(super) fn first_doubt(&self, config: &Config) -> Option<&'static str> {
+    pub(super) fn check_invariants(&self, config: &Config) -> Option<&'static str> {
         let (promised, vote) = (self.acceptor.promised(), self.acceptor.vote());
         let need = usize::from(config.quorums.phase1);
         let (ballot, has_quorum) = match self.proposer.phase() {
@@ -13,7 +13,7 @@ impl Synod {
             Phase::Proposing { vote, promises } => (Some(vote.ballot), promises.len() >= need),
             Phase::Idle | Phase::BackingOff { .. } => (None, true),
         };
-        doubt(&[
+        first_violated(&[
             (vote.is_none_or(|vote| Some(vote.ballot) <= promised), "a vote raises the promise"),
             (ballot.is_none_or(|ballot| ballot.node == self.id), "a proposer leads only its own ballots"),
             (ballot <= promised, "a node has promised the ballot that it leads"),

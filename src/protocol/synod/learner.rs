@@ -1,6 +1,6 @@
 //! The learner counts votes. It learns a value once a quorum has voted for it in one ballot.
 
-use super::super::{Canonical, Effects, Map, NodeId, Projection, Renamed, Renaming, Set, Variant, Variants, Vote};
+use super::super::{Canonical, Effects, Map, NodeId, Projection, Relabeling, Renamed, Set, Variant, Variants, Vote};
 use super::{Config, Learning, Message, Mistake, ONLY_SLOT, Reason, Synod};
 
 /// A learner's state. None of it survives a crash.
@@ -9,21 +9,21 @@ pub struct Learner {
     votes: Map<Vote, Set<NodeId>>,
     /// The number of duplicates counted per vote, up to a quorum. Used only by the mistake [`Variant::DuplicateVote`].
     repeats: Map<Vote, u8>,
-    learned: Option<Learned>,
+    learned: Option<LearnedDecision>,
 }
 
 /// The decision that a learner knows.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Learned {
+pub struct LearnedDecision {
     /// The value and the ballot in which it was chosen.
     pub vote: Vote,
     /// How the learner found out.
-    pub told: Told,
+    pub told: DecisionSource,
 }
 
 /// How a learner found out about the decision.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Told {
+pub enum DecisionSource {
     /// The learner counted a quorum of votes.
     ByVotes,
     /// The given node sent a `Chosen` message.
@@ -31,7 +31,7 @@ pub enum Told {
 }
 
 impl Learner {
-    pub fn learned(&self) -> Option<&Learned> {
+    pub fn learned(&self) -> Option<&LearnedDecision> {
         self.learned.as_ref()
     }
 
@@ -53,7 +53,7 @@ impl Learner {
     ) -> bool {
         let need = config.quorums.phase2;
         let counted_before = !self.votes.entry(vote.clone()).or_default().insert(from);
-        let again = counted_before && config.variants.has(Variant::DuplicateVote) && self.count_again(&vote, need);
+        let again = counted_before && config.variants.has(Variant::DuplicateVote) && self.count_duplicate(&vote, need);
         let (voters, have) = self.tally(config.variants, &vote);
         if let Some(known) = self.learned.as_ref().filter(|known| have >= need && known.vote.value != vote.value) {
             out.explain(Reason::Contradicted { from, vote, known: known.vote.clone() });
@@ -74,7 +74,7 @@ impl Learner {
         }
         mistake.into_iter().for_each(|mistake| out.explain(Reason::Mistake(mistake)));
         out.explain(Reason::LearnedByVotes { vote: vote.clone(), voters });
-        self.learn(vote.clone(), Told::ByVotes, out);
+        self.learn(vote.clone(), DecisionSource::ByVotes, out);
         if config.learning == Learning::Notification && vote.ballot.node == id {
             let Vote { ballot, value } = vote;
             out.send_to_others(id, config.node_count, &Message::Chosen { ballot, value });
@@ -83,7 +83,7 @@ impl Learner {
     }
 
     /// Counts a duplicate vote unless the count has reached `need`. Returns whether it was counted.
-    fn count_again(&mut self, vote: &Vote, need: u8) -> bool {
+    fn count_duplicate(&mut self, vote: &Vote, need: u8) -> bool {
         let voters = self.votes.get(vote).map_or(0, Set::len);
         let repeats = self.repeats.get(vote).copied().unwrap_or_default();
         let counts = voters + usize::from(repeats) < usize::from(need);
@@ -121,7 +121,7 @@ impl Learner {
             }
             None => {
                 out.explain(Reason::LearnedByNotification { from, vote: vote.clone() });
-                self.learn(vote, Told::By(from), out);
+                self.learn(vote, DecisionSource::By(from), out);
                 true
             }
         }
@@ -131,18 +131,18 @@ impl Learner {
         self.votes = Map::new_vec();
         self.repeats = Map::new_vec();
         if let Some(learned) = &mut self.learned {
-            learned.told = Told::ByVotes;
+            learned.told = DecisionSource::ByVotes;
         }
     }
 
-    fn learn(&mut self, vote: Vote, told: Told, out: &mut Effects<Synod>) {
+    fn learn(&mut self, vote: Vote, told: DecisionSource, out: &mut Effects<Synod>) {
         out.decide(ONLY_SLOT, vote.value.clone());
-        self.learned = Some(Learned { vote, told });
+        self.learned = Some(LearnedDecision { vote, told });
     }
 }
 
 impl Renamed for Learner {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self {
             votes: self.votes.renamed(renaming),
             repeats: self.repeats.renamed(renaming),
@@ -151,11 +151,11 @@ impl Renamed for Learner {
     }
 }
 
-impl Renamed for Learned {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+impl Renamed for LearnedDecision {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         let told = match self.told {
-            Told::ByVotes => Told::ByVotes,
-            Told::By(node) => Told::By(node.renamed(renaming)),
+            DecisionSource::ByVotes => DecisionSource::ByVotes,
+            DecisionSource::By(node) => DecisionSource::By(node.renamed(renaming)),
         };
         Self { vote: self.vote.renamed(renaming), told }
     }
@@ -181,12 +181,12 @@ impl Canonical for Learner {
     }
 }
 
-impl Canonical for Learned {
+impl Canonical for LearnedDecision {
     fn project(&self, out: &mut Projection) {
         self.vote.project(out);
         match self.told {
-            Told::ByVotes => out.u8(0),
-            Told::By(node) => node.project(out),
+            DecisionSource::ByVotes => out.u8(0),
+            DecisionSource::By(node) => node.project(out),
         }
     }
 }
@@ -264,7 +264,7 @@ mod tests {
         let quorum = vec![Received::Vote(3, blue.clone()), Received::Vote(1, blue.clone())];
         let expected = [learned(&blue, &[1, 3]), vec![chosen(2, &blue), chosen(3, &blue)]].concat();
         let learner = check(Learning::Notification, quorum, true, expected);
-        assert_eq!(learner.learned(), Some(&Learned { vote: blue, told: Told::ByVotes }));
+        assert_eq!(learner.learned(), Some(&LearnedDecision { vote: blue, told: DecisionSource::ByVotes }));
     }
 
     #[test]
@@ -297,7 +297,7 @@ mod tests {
         let told = Effect::Explain(Reason::LearnedByNotification { from: node(2), vote: blue.clone() });
         let once = vec![Received::Chosen(2, blue.clone())];
         let learner = check(Learning::Notification, once, true, vec![told, decide]);
-        assert_eq!(learner.learned(), Some(&Learned { vote: blue.clone(), told: Told::By(node(2)) }));
+        assert_eq!(learner.learned(), Some(&LearnedDecision { vote: blue.clone(), told: DecisionSource::By(node(2)) }));
         let again = Effect::Explain(Reason::KnownAlready { from: node(3), vote: blue.clone() });
         let twice = vec![Received::Chosen(2, blue.clone()), Received::Chosen(3, blue)];
         check(Learning::Notification, twice, false, vec![again]);

@@ -1,6 +1,6 @@
 //! The messages of the Synod protocol. The table in [`synod`](super) lists their senders and receivers.
 
-use super::super::{Ballot, Canonical, Projection, Renamed, Renaming, Value, Vote};
+use super::super::{Ballot, Canonical, Projection, Relabeling, Renamed, Value, Vote};
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Message {
@@ -24,7 +24,7 @@ pub enum Message {
 impl Message {
     /// Returns the message with a forged value, or `None` if it carries no value.
     pub(super) fn altered(&self) -> Option<Message> {
-        let forged = || Value::of_parts(Value::FORGED);
+        let forged = || Value::new_unchecked(Value::FORGED);
         let mut altered = self.clone();
         match &mut altered {
             Message::Prepare { .. } | Message::Refuse { .. } | Message::Promise { vote: None, .. } => return None,
@@ -51,7 +51,7 @@ impl Message {
 }
 
 impl Renamed for Message {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         let mut message = self.clone();
         match &mut message {
             Message::Prepare { ballot }

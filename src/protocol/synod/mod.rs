@@ -36,15 +36,15 @@ mod reason;
 mod settled;
 
 pub use acceptor::{Acceptor, Durable, Write};
-pub use learner::{Learned, Learner, Told};
+pub use learner::{DecisionSource, LearnedDecision, Learner};
 pub use message::Message;
 pub use mistake::Mistake;
 pub use proposer::{Phase, Promises, Proposer, Timer};
 pub use reason::{BallotCause, Reason};
 
 use super::{
-    Ballot, Canonical, Effect, Effects, Input, Kind, Label, NodeId, Outlook, Projection, Protocol, Quorums, Renamed,
-    Renaming, Set, Testimony, Value, Variant, Variants, Vote, Wait,
+    Ballot, Canonical, Effect, Effects, Input, Kind, Label, NodeId, Observation, Projection, Protocol, PruningContext,
+    Quorums, Relabeling, Renamed, Set, TimerPurpose, Value, Variant, Variants, Vote,
 };
 
 /// The slot under which the single decision is recorded.
@@ -159,7 +159,7 @@ impl Protocol for Synod {
     }
 
     fn doubt(&self, config: &Config) -> Option<&'static str> {
-        if config.variants.is_empty() { self.first_doubt(config) } else { None }
+        if config.variants.is_empty() { self.check_invariants(config) } else { None }
     }
 
     fn fold(disk: &mut Durable, write: &Write) {
@@ -189,23 +189,23 @@ impl Protocol for Synod {
         Label::of_ballot(kind, *ballot)
     }
 
-    fn wait(timer: Timer) -> Wait {
+    fn wait(timer: Timer) -> TimerPurpose {
         match timer {
-            Timer::Timeout => Wait::Timeout,
-            Timer::BackOff => Wait::BackOff,
+            Timer::Timeout => TimerPurpose::Timeout,
+            Timer::BackOff => TimerPurpose::BackOff,
         }
     }
 
-    fn testimony(effect: &Effect<Self>) -> Option<Testimony> {
+    fn testimony(effect: &Effect<Self>) -> Option<Observation> {
         match effect {
-            Effect::Persist(Write::Promised(ballot)) => Some(Testimony::Promised(*ballot)),
+            Effect::Persist(Write::Promised(ballot)) => Some(Observation::Promised(*ballot)),
             Effect::Persist(Write::Voted(vote) | Write::VoteAlone(vote)) => {
-                Some(Testimony::Voted(ONLY_SLOT, vote.clone()))
+                Some(Observation::Voted(ONLY_SLOT, vote.clone()))
             }
             Effect::Send { message, .. } => match message {
-                Message::Promise { ballot, .. } => Some(Testimony::Promised(*ballot)),
+                Message::Promise { ballot, .. } => Some(Observation::Promised(*ballot)),
                 Message::Accepted { ballot, value } => {
-                    Some(Testimony::Voted(ONLY_SLOT, Vote { ballot: *ballot, value: value.clone() }))
+                    Some(Observation::Voted(ONLY_SLOT, Vote { ballot: *ballot, value: value.clone() }))
                 }
                 _ => None,
             },
@@ -252,10 +252,10 @@ impl Protocol for Synod {
     }
 
     fn settle(&mut self, _config: &Config, timers: &mut Set<Timer>, spent: bool) {
-        self.learner.settle();
+        self.learner.normalize();
         if spent {
             *timers = Set::default();
-            self.proposer.settle();
+            self.proposer.normalize();
         }
     }
 
@@ -263,17 +263,17 @@ impl Protocol for Synod {
         config: &Config,
         to: NodeId,
         message: &Message,
-        outlook: &dyn Fn(NodeId) -> Outlook<'a, Self>,
+        outlook: &dyn Fn(NodeId) -> PruningContext<'a, Self>,
     ) -> bool
     where
         Self: 'a,
     {
-        settled::is_futile(config, to, message, outlook)
+        settled::is_irrelevant(config, to, message, outlook)
     }
 }
 
 impl Renamed for Synod {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self {
             id: self.id.renamed(renaming),
             proposer: self.proposer.renamed(renaming),

@@ -1,7 +1,7 @@
 //! The proposer starts ballots, selects the value to propose, and retries.
 
 use super::super::{
-    Ballot, Canonical, Effects, Map, NodeId, Projection, Renamed, Renaming, Value, Variant, Variants, Vote,
+    Ballot, Canonical, Effects, Map, NodeId, Projection, Relabeling, Renamed, Value, Variant, Variants, Vote,
 };
 use super::{BallotCause, Config, Message, Mistake, Reason, Synod, next_ballot};
 
@@ -77,7 +77,7 @@ impl Proposer {
             return out.explain(Reason::Busy { asked: value, wants: wants.clone() });
         }
         self.wants = Some(value.clone());
-        self.begin(id, config, promised, BallotCause::Asked(value), out);
+        self.start_ballot(id, config, promised, BallotCause::Asked(value), out);
     }
 
     /// Handles an expired timer by starting the next ballot.
@@ -100,14 +100,14 @@ impl Proposer {
             }
             _ => return out.explain(Reason::NothingToRetry),
         };
-        self.begin(id, config, promised, cause, out);
+        self.start_ballot(id, config, promised, cause, out);
     }
 
     /// Phase 1a: starts a ballot.
     ///
     /// This is safe at any time because a prepare proposes nothing. The ballot is unused because it is above the
     /// promise of this node's acceptor, which immediately promises each ballot that the node starts.
-    fn begin(
+    fn start_ballot(
         &mut self,
         id: NodeId,
         config: &Config,
@@ -185,9 +185,9 @@ impl Proposer {
         };
         let promised_by = promises.keys().copied().collect();
         let (right, reported) = choose_value(&promises, wants.clone());
-        let wrong = choose_wrongly(config.variants, &promises, &wants).filter(|wrong| wrong.value != right);
+        let wrong = choose_by_mistake(config.variants, &promises, &wants).filter(|wrong| wrong.value != right);
         let value = match (wrong, reported) {
-            (Some(Wrong { variant, value, used }), Some(forced)) => {
+            (Some(MistakenChoice { variant, value, used }), Some(forced)) => {
                 let vote = Vote { ballot, value: value.clone() };
                 out.explain(Reason::Mistake(Mistake::Proposes { variant, vote, used, forced, promised_by }));
                 value
@@ -220,7 +220,7 @@ impl Proposer {
     }
 
     /// Returns a copy without the counters that only a later ballot needs.
-    pub(super) fn without_future(&self) -> Self {
+    pub(super) fn without_retry_state(&self) -> Self {
         Self { wants: self.wants.clone(), phase: self.phase.clone(), ..Self::default() }
     }
 
@@ -256,14 +256,14 @@ fn choose_value(promises: &Promises, wants: Value) -> (Value, Option<(NodeId, Vo
 }
 
 /// A value selected by a mistake, and the reported vote that it came from.
-struct Wrong {
+struct MistakenChoice {
     variant: Variant,
     value: Value,
     used: Option<(NodeId, Vote)>,
 }
 
 /// Selects a value according to the first enabled mistake that affects value selection.
-fn choose_wrongly(variants: Variants, promises: &Promises, wants: &Value) -> Option<Wrong> {
+fn choose_by_mistake(variants: Variants, promises: &Promises, wants: &Value) -> Option<MistakenChoice> {
     const RULES: [Variant; 4] =
         [Variant::IgnorePromises, Variant::AnyValue, Variant::LowestBallotValue, Variant::GreatestValue];
     let variant = RULES.into_iter().find(|rule| variants.has(*rule))?;
@@ -275,11 +275,11 @@ fn choose_wrongly(variants: Variants, promises: &Promises, wants: &Value) -> Opt
         _ => None,
     };
     let value = used.as_ref().map_or_else(|| wants.clone(), |(_, vote)| vote.value.clone());
-    Some(Wrong { variant, value, used })
+    Some(MistakenChoice { variant, value, used })
 }
 
 impl Renamed for Proposer {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self {
             wants: self.wants.clone(),
             highest_round: renaming.round(self.highest_round),
@@ -290,7 +290,7 @@ impl Renamed for Proposer {
 }
 
 impl Renamed for Phase {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         match self {
             Phase::Idle => Phase::Idle,
             Phase::Preparing { ballot, promises, repeats } => Phase::Preparing {

@@ -2,12 +2,12 @@
 //!
 //! Each rule states why it is sound. Tests also compare the results with searches that do not use the rules.
 
-use super::super::{Ballot, NodeId, Outlook, Variant};
+use super::super::{Ballot, NodeId, PruningContext, Variant};
 use super::{Config, Durable, Learner, Message, Phase, Proposer, Synod};
 
 impl Learner {
     /// Discards the votes and the source of the decision once it is learned, since neither affects later steps.
-    pub(super) fn settle(&mut self) {
+    pub(super) fn normalize(&mut self) {
         if self.learned().is_some() {
             self.forget_votes();
         }
@@ -17,9 +17,9 @@ impl Learner {
 impl Proposer {
     /// Discards state of a proposer that will start no more ballots. Only an unfinished phase 1 still matters, because
     /// the learner counts the votes of phase 2.
-    pub(super) fn settle(&mut self) {
+    pub(super) fn normalize(&mut self) {
         *self = match self.phase() {
-            Phase::Preparing { .. } => self.without_future(),
+            Phase::Preparing { .. } => self.without_retry_state(),
             _ => Proposer::default(),
         };
     }
@@ -35,11 +35,11 @@ impl Proposer {
 /// - `ballot-reuse`: the rules keep the messages of every proposer that can still start a ballot.
 /// - The other mistakes change how a message is handled, but not which messages matter. A learner ignores votes after
 ///   the decision, however it counts them.
-pub(super) fn is_futile<'a>(
+pub(super) fn is_irrelevant<'a>(
     config: &Config,
     to: NodeId,
     message: &Message,
-    outlook: &dyn Fn(NodeId) -> Outlook<'a, Synod>,
+    outlook: &dyn Fn(NodeId) -> PruningContext<'a, Synod>,
 ) -> bool {
     let has = |variant| config.variants.has(variant);
     let receiver = outlook(to);

@@ -1,18 +1,18 @@
 //! The local invariants of a Zab server.
 
-use super::super::beliefs::doubt;
-use super::follower::{Following, Progress};
-use super::leader::{Leading, Stage};
-use super::server::{Role, Server};
+use super::super::beliefs::first_violated;
+use super::follower::{FollowerPhase, Following};
+use super::leader::{LeaderPhase, Leading};
+use super::server::{Server, ZabRole};
 use super::service::Service;
 use super::{Config, Zxid};
 
 impl<S: Service> Server<S> {
     /// Returns the first violated invariant.
-    pub(super) fn doubt(&self, config: &Config) -> Option<&'static str> {
+    pub(super) fn violated_invariant(&self, config: &Config) -> Option<&'static str> {
         let (disk, count) = (&self.disk, self.disk.count());
         let before_last = if count > 1 { disk.last_of(count - 1) } else { Zxid::ZERO };
-        doubt(&[
+        first_violated(&[
             (self.delivered >= disk.snapshot().count, "every transaction in the snapshot is delivered"),
             (self.delivered <= count, "every delivered transaction is in the history"),
             (disk.current_epoch <= disk.accepted_epoch, "the current epoch is at most the accepted epoch"),
@@ -20,40 +20,40 @@ impl<S: Service> Server<S> {
             (count == disk.snapshot().count || before_last < disk.last(), "the history is in zxid order"),
         ])
         .or_else(|| match &self.role {
-            Role::Looking(_) => None,
-            Role::Following(following) => self.doubt_of_follower(following),
-            Role::Leading(leading) => self.doubt_of_leader(leading, config),
+            ZabRole::Looking(_) => None,
+            ZabRole::Following(following) => self.violated_follower_invariant(following),
+            ZabRole::Leading(leading) => self.violated_leader_invariant(leading, config),
         })
     }
 
-    fn doubt_of_follower(&self, following: &Following) -> Option<&'static str> {
+    fn violated_follower_invariant(&self, following: &Following) -> Option<&'static str> {
         let (disk, epoch) = (&self.disk, following.epoch.unwrap_or_default());
         let committed = following.committed.min(disk.last());
-        doubt(&[
+        first_violated(&[
             (following.leader != self.id, "a follower does not follow itself"),
             (epoch <= disk.accepted_epoch, "a follower has accepted its leader's epoch"),
             (
-                following.stage < Progress::Synchronized || epoch == disk.current_epoch,
+                following.stage < FollowerPhase::Synchronized || epoch == disk.current_epoch,
                 "a synchronized follower's current epoch is its leader's",
             ),
             (
-                following.stage < Progress::UpToDate || committed <= self.committed(),
+                following.stage < FollowerPhase::UpToDate || committed <= self.committed(),
                 "an up-to-date follower has delivered every commit",
             ),
         ])
     }
 
-    fn doubt_of_leader(&self, leading: &Leading, config: &Config) -> Option<&'static str> {
+    fn violated_leader_invariant(&self, leading: &Leading, config: &Config) -> Option<&'static str> {
         let (disk, epoch, need) = (&self.disk, leading.epoch, usize::from(config.quorum()));
         let outstanding = &leading.outstanding;
-        let is_primary = leading.stage == Stage::Broadcast;
+        let is_primary = leading.stage == LeaderPhase::Broadcast;
         let all = self.delivered + outstanding.len() as u64;
         let last = outstanding.last().map(|last| last.txn.zxid);
-        doubt(&[
+        first_violated(&[
             (!leading.learners.contains_key(&self.id), "a leader is not its own learner"),
             (epoch.is_none_or(|epoch| epoch == disk.accepted_epoch), "a leader has accepted its own epoch"),
             (
-                leading.stage == Stage::Discovery || epoch == Some(disk.current_epoch),
+                leading.stage == LeaderPhase::Discovery || epoch == Some(disk.current_epoch),
                 "after discovery, the leader's epoch is its current epoch",
             ),
             (!is_primary || leading.history_acks.len() >= need, "a quorum has the history of a primary"),

@@ -3,12 +3,12 @@
 //! A transaction commits once a quorum has persisted it and all earlier transactions have committed (Zab, section IV,
 //! phase 3).
 
-use super::super::clients::Command;
+use super::super::clients::ClientCommand;
 use super::super::{Effects, NodeId, Set, Variant};
-use super::leader::{Learner, Outstanding};
-use super::server::{Role, Server};
+use super::leader::{LearnerProgress, OutstandingProposal};
+use super::server::{Server, ZabRole};
 use super::service::Service;
-use super::{Config, Message, Progress, Reason, Txn, Zab, Zxid};
+use super::{Config, FollowerPhase, Message, Reason, Zab, ZabTxn, Zxid};
 
 /// The maximum number of uncommitted proposals.
 pub const MAX_OUTSTANDING: usize = 1_000;
@@ -16,13 +16,13 @@ pub const MAX_OUTSTANDING: usize = 1_000;
 impl<S: Service> Server<S> {
     /// Returns the zxid for the next proposal, if this server leads an epoch.
     pub(in super::super) fn next_zxid(&self) -> Option<Zxid> {
-        let Role::Leading(leading) = &self.role else { return None };
+        let ZabRole::Leading(leading) = &self.role else { return None };
         Some(Zxid::new(leading.epoch?, leading.counter.saturating_add(1)))
     }
 
     /// Returns the zxid of the last uncommitted proposal.
     pub(in super::super) fn last_outstanding(&self) -> Option<Zxid> {
-        let Role::Leading(leading) = &self.role else { return None };
+        let ZabRole::Leading(leading) = &self.role else { return None };
         leading.outstanding.last().map(|last| last.txn.zxid)
     }
 
@@ -30,21 +30,21 @@ impl<S: Service> Server<S> {
     ///
     /// The leader writes its own log in parallel, so after a crash a follower may have a transaction that the leader
     /// lacks.
-    pub(in super::super) fn propose(&mut self, config: &Config, command: Command, out: &mut Effects<Zab<S>>) {
+    pub(in super::super) fn propose(&mut self, config: &Config, command: ClientCommand, out: &mut Effects<Zab<S>>) {
         let delivered = self.delivered;
-        let Role::Leading(leading) = &mut self.role else { return };
+        let ZabRole::Leading(leading) = &mut self.role else { return };
         let Some(epoch) = leading.epoch else { return };
         leading.counter = leading.counter.saturating_add(1);
-        let txn = Txn { zxid: Zxid::new(epoch, leading.counter), command };
+        let txn = ZabTxn { zxid: Zxid::new(epoch, leading.counter), command };
         out.explain(Reason::Proposes { txn: txn.clone(), delivered });
         let mut acks = Set::default();
         if !config.late_disks {
             acks.insert(self.id);
         }
-        leading.outstanding.push(Outstanding { txn: txn.clone(), acks });
+        leading.outstanding.push(OutstandingProposal { txn: txn.clone(), acks });
         let mut followers = Vec::new();
         for (id, learner) in leading.learners.iter().filter(|(id, _)| config.is_voter(**id)) {
-            let forgets = *learner == Learner::Syncing && config.variants.has(Variant::ForgetLateJoiner);
+            let forgets = *learner == LearnerProgress::Syncing && config.variants.has(Variant::ForgetLateJoiner);
             if forgets {
                 out.explain(Reason::Mistake(Variant::ForgetLateJoiner));
             } else if learner.is_in_sync_or_later() {
@@ -57,12 +57,12 @@ impl<S: Service> Server<S> {
     }
 
     /// Handles an ACK of a proposal, or of NEWLEADER if the counter is 0.
-    pub(super) fn acked(&mut self, config: &Config, from: NodeId, zxid: Zxid, out: &mut Effects<Zab<S>>) {
-        self.hear(from);
+    pub(super) fn on_ack(&mut self, config: &Config, from: NodeId, zxid: Zxid, out: &mut Effects<Zab<S>>) {
+        self.mark_alive(from);
         let need = config.quorum();
-        let Role::Leading(leading) = &mut self.role else { return out.explain(Reason::Stale { from }) };
+        let ZabRole::Leading(leading) = &mut self.role else { return out.explain(Reason::Stale { from }) };
         if leading.epoch == Some(zxid.epoch) && zxid.counter == 0 {
-            return self.new_leader_acked(config, from, out);
+            return self.on_new_leader_ack(config, from, out);
         }
         let known = leading.learners.get(&from).is_some_and(|learner| learner.is_in_sync_or_later());
         let known = known && config.is_voter(from);
@@ -88,7 +88,7 @@ impl<S: Service> Server<S> {
 
     /// Commits proposals in zxid order, up to the first one that lacks a quorum.
     pub(super) fn commit_in_order(&mut self, config: &Config, out: &mut Effects<Zab<S>>) {
-        while let Role::Leading(leading) = &mut self.role
+        while let ZabRole::Leading(leading) = &mut self.role
             && let Some(first) = leading.outstanding.first()
         {
             if first.acks.len() < usize::from(config.quorum()) {
@@ -97,7 +97,7 @@ impl<S: Service> Server<S> {
                 }
                 out.explain(Reason::Mistake(Variant::CommitWithoutQuorum));
             }
-            let Outstanding { txn, acks } = leading.outstanding.remove(0);
+            let OutstandingProposal { txn, acks } = leading.outstanding.remove(0);
             let by = acks.iter().copied().collect();
             out.explain(Reason::Commits { zxid: txn.zxid, by });
             for (id, _) in leading.learners.iter().filter(|(_, learner)| learner.is_in_sync_or_later()) {
@@ -116,11 +116,11 @@ impl<S: Service> Server<S> {
     // ----- the learner's side
 
     /// Logs and acknowledges a PROPOSAL. A duplicate is acknowledged again.
-    pub(super) fn proposed(
+    pub(super) fn on_proposal(
         &mut self,
         config: &Config,
         (from, epoch): (NodeId, Option<u32>),
-        txn: Txn,
+        txn: ZabTxn,
         out: &mut Effects<Zab<S>>,
     ) {
         let zxid = txn.zxid;
@@ -146,19 +146,19 @@ impl<S: Service> Server<S> {
     }
 
     /// Records a commit. Delivery waits until the learner is up to date.
-    pub(super) fn committed_at(&mut self, config: &Config, zxid: Zxid, out: &mut Effects<Zab<S>>) {
-        let Role::Following(following) = &mut self.role else { return };
+    pub(super) fn on_commit(&mut self, config: &Config, zxid: Zxid, out: &mut Effects<Zab<S>>) {
+        let ZabRole::Following(following) = &mut self.role else { return };
         following.committed = following.committed.max(zxid);
         match following.stage {
-            Progress::UpToDate => self.deliver_up_to(config, zxid, out),
+            FollowerPhase::UpToDate => self.deliver_up_to(config, zxid, out),
             _ => out.explain(Reason::NotesCommit { zxid }),
         }
     }
 
     /// Handles INFORM at an observer by logging and committing the transaction.
-    pub(super) fn informed(&mut self, config: &Config, txn: Txn, out: &mut Effects<Zab<S>>) {
+    pub(super) fn on_inform(&mut self, config: &Config, txn: ZabTxn, out: &mut Effects<Zab<S>>) {
         let zxid = txn.zxid;
-        self.take(config, txn, |txn| Reason::TakesInformed { txn }, out);
-        self.committed_at(config, zxid, out);
+        self.log_without_ack(config, txn, |txn| Reason::TakesInformed { txn }, out);
+        self.on_commit(config, zxid, out);
     }
 }

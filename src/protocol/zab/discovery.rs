@@ -6,23 +6,23 @@
 //! history than its own.
 
 use super::super::{Effects, Map, NodeId, Variant};
-use super::leader::{Learner, Stage};
-use super::reason::{Cause, NotCounted};
-use super::server::{Role, Server};
+use super::leader::{LeaderPhase, LearnerProgress};
+use super::reason::{ElectionCause, NotCounted};
+use super::server::{Server, ZabRole};
 use super::service::Service;
 use super::{Config, Message, Reason, Write, Zab, Zxid};
 
 impl<S: Service> Server<S> {
     /// Handles FOLLOWERINFO. A server that is still electing keeps the message in case it wins.
-    pub(super) fn follower_info(&mut self, config: &Config, from: NodeId, accepted: u32, out: &mut Effects<Zab<S>>) {
+    pub(super) fn on_follower_info(&mut self, config: &Config, from: NodeId, accepted: u32, out: &mut Effects<Zab<S>>) {
         match &mut self.role {
-            Role::Looking(looking) => {
+            ZabRole::Looking(looking) => {
                 looking.early.insert(from, accepted);
                 out.explain(Reason::KeepsForLater { from });
             }
-            Role::Following(_) => self.hang_up(from, out),
-            Role::Leading(_) => {
-                self.let_in(config, from, accepted, out);
+            ZabRole::Following(_) => self.hang_up(from, out),
+            ZabRole::Leading(_) => {
+                self.register_learner(config, from, accepted, out);
                 self.choose_epoch(config, out);
             }
         }
@@ -30,16 +30,16 @@ impl<S: Service> Server<S> {
 
     /// Registers a learner, and sends it the epoch if that is chosen. As in ZooKeeper, the leader goes on even if the
     /// learner has accepted a higher epoch: that learner refuses, and stays out until the next election.
-    pub(super) fn let_in(&mut self, config: &Config, from: NodeId, accepted: u32, out: &mut Effects<Zab<S>>) {
+    pub(super) fn register_learner(&mut self, config: &Config, from: NodeId, accepted: u32, out: &mut Effects<Zab<S>>) {
         let need = config.quorum();
-        let Role::Leading(leading) = &mut self.role else { return };
-        leading.learners.insert(from, Learner::Connected);
+        let ZabRole::Leading(leading) = &mut self.role else { return };
+        leading.learners.insert(from, LearnerProgress::Connected);
         // A learner that must refuse the epoch adds nothing to the leader's quorum.
         if leading.epoch.is_none_or(|epoch| accepted <= epoch) {
             leading.heard.insert(from);
         }
         if let Some(epoch) = leading.epoch {
-            leading.learners.insert(from, Learner::Informed);
+            leading.learners.insert(from, LearnerProgress::Informed);
             out.explain(Reason::TellsEpoch { to: from, epoch });
             return out.send(from, Message::LeaderInfo { epoch });
         }
@@ -52,7 +52,7 @@ impl<S: Service> Server<S> {
     /// The epoch is one above the highest reported by any server, including observers. The leader persists it before
     /// announcing it.
     pub(super) fn choose_epoch(&mut self, config: &Config, out: &mut Effects<Zab<S>>) {
-        let Role::Leading(leading) = &mut self.role else { return };
+        let ZabRole::Leading(leading) = &mut self.role else { return };
         if leading.epoch.is_some() || leading.informants(config) < config.quorum() {
             return;
         }
@@ -61,23 +61,23 @@ impl<S: Service> Server<S> {
         leading.epoch = Some(epoch);
         leading.epoch_acks.insert(self.id);
         let learners: Vec<NodeId> = leading.learners.keys().copied().collect();
-        leading.learners = learners.iter().map(|learner| (*learner, Learner::Informed)).collect::<Map<_, _>>();
+        leading.learners = learners.iter().map(|learner| (*learner, LearnerProgress::Informed)).collect::<Map<_, _>>();
         out.explain(Reason::NewEpoch { epoch, accepted });
         self.write(Write::AcceptedEpoch(epoch), out);
         learners.into_iter().for_each(|learner| out.send(learner, Message::LeaderInfo { epoch }));
-        self.take_epoch(config, out);
+        self.finish_discovery(config, out);
     }
 
     /// Handles LEADERINFO at a learner.
     ///
     /// The learner persists a newer epoch before acknowledging it, and refuses an older one. It acknowledges an equal
     /// epoch in a way that does not count, because it may have accepted that epoch from another leader.
-    pub(super) fn leader_info(&mut self, config: &Config, leader: NodeId, epoch: u32, out: &mut Effects<Zab<S>>) {
+    pub(super) fn on_leader_info(&mut self, config: &Config, leader: NodeId, epoch: u32, out: &mut Effects<Zab<S>>) {
         let accepted = self.disk.accepted_epoch;
         if epoch < accepted {
-            return self.look(config, Cause::OldEpoch { leader, epoch, accepted }, out);
+            return self.start_election(config, ElectionCause::OldEpoch { leader, epoch, accepted }, out);
         }
-        let Role::Following(following) = &mut self.role else { return };
+        let ZabRole::Following(following) = &mut self.role else { return };
         following.epoch = Some(epoch);
         let (current, last) = self.recency();
         if epoch == accepted {
@@ -97,7 +97,7 @@ impl<S: Service> Server<S> {
     }
 
     /// Handles ACKEPOCH. During discovery, the leader steps down if the follower's history is more recent.
-    pub(super) fn epoch_acked(
+    pub(super) fn on_ack_epoch(
         &mut self,
         config: &Config,
         from: NodeId,
@@ -105,17 +105,21 @@ impl<S: Service> Server<S> {
         last: Zxid,
         out: &mut Effects<Zab<S>>,
     ) {
-        self.hear(from);
+        self.mark_alive(from);
         let (ours, need) = (self.recency(), config.quorum());
-        let Role::Leading(leading) = &mut self.role else { return out.explain(Reason::Stale { from }) };
-        if leading.learners.get(&from) != Some(&Learner::Informed) {
+        let ZabRole::Leading(leading) = &mut self.role else { return out.explain(Reason::Stale { from }) };
+        if leading.learners.get(&from) != Some(&LearnerProgress::Informed) {
             return out.explain(Reason::Stale { from });
         }
-        let in_discovery = leading.stage == Stage::Discovery;
+        let in_discovery = leading.stage == LeaderPhase::Discovery;
         match current.filter(|_| config.is_voter(from) && in_discovery) {
             Some(current) if (current, last) > ours => {
                 let theirs = (current, last);
-                return self.look(config, Cause::FollowerMoreRecent { follower: from, theirs, ours }, out);
+                return self.start_election(
+                    config,
+                    ElectionCause::FollowerMoreRecent { follower: from, theirs, ours },
+                    out,
+                );
             }
             Some(_) => {
                 leading.epoch_acks.insert(from);
@@ -130,20 +134,20 @@ impl<S: Service> Server<S> {
                 out.explain(Reason::EpochAckNotCounted { from, because });
             }
         }
-        leading.learners.insert(from, Learner::InEpoch(last));
+        leading.learners.insert(from, LearnerProgress::InEpoch(last));
         match in_discovery {
-            true => self.take_epoch(config, out),
+            true => self.finish_discovery(config, out),
             false => self.synchronize(config, from, out),
         }
     }
 
     /// Starts phase 2 once a quorum has accepted the epoch. The leader's history becomes the epoch's initial history.
-    fn take_epoch(&mut self, config: &Config, out: &mut Effects<Zab<S>>) {
-        let Role::Leading(leading) = &mut self.role else { return };
+    fn finish_discovery(&mut self, config: &Config, out: &mut Effects<Zab<S>>) {
+        let ZabRole::Leading(leading) = &mut self.role else { return };
         let Some(epoch) = leading.epoch.filter(|_| leading.epoch_acks.len() >= usize::from(config.quorum())) else {
             return;
         };
-        leading.stage = Stage::Synchronization;
+        leading.stage = LeaderPhase::Synchronization;
         leading.history_acks.insert(self.id);
         let learners: Vec<NodeId> = leading.learners.keys().copied().collect();
         out.explain(Reason::TakesEpoch { epoch, history: self.disk.count() });

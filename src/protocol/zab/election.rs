@@ -4,18 +4,18 @@
 //! election provides liveness: its winner has the most recent history in the voting quorum, so that history can start
 //! the new epoch unchanged.
 
-use super::super::{Canonical, Effects, Map, NodeId, Projection, Renamed, Renaming, majority};
-use super::server::{Role, Server};
+use super::super::{Canonical, Effects, Map, NodeId, Projection, Relabeling, Renamed, majority};
+use super::server::{Server, ZabRole};
 use super::service::Service;
-use super::{Config, Election, Message, Reason, State, Ticket, Timer, Zab, Zxid};
+use super::{Config, Election, ElectionVote, Message, PeerState, Reason, Timer, Zab, Zxid};
 
 /// The state of a server during an election.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Looking {
     /// This server's current vote.
-    pub vote: Ticket,
+    pub vote: ElectionVote,
     /// The votes of this round by voter, including this server's if it is a voter.
-    pub received: Map<NodeId, Ticket>,
+    pub received: Map<NodeId, ElectionVote>,
     /// For each server that has finished the election: its leader, whether it is leading, and its round.
     pub settled: Map<NodeId, (NodeId, bool, u32)>,
     /// The servers that sent FOLLOWERINFO before this election ended, with their accepted epochs.
@@ -26,7 +26,7 @@ pub struct Looking {
 
 impl Default for Looking {
     fn default() -> Self {
-        let vote = Ticket { epoch: 0, zxid: Zxid::ZERO, leader: NodeId::FIRST };
+        let vote = ElectionVote { epoch: 0, zxid: Zxid::ZERO, leader: NodeId::FIRST };
         let (received, settled, early) = (Map::new_vec(), Map::new_vec(), Map::new_vec());
         Self { vote, received, settled, early, finalizing: false }
     }
@@ -34,7 +34,7 @@ impl Default for Looking {
 
 impl Looking {
     /// Starts a round with the server's vote for itself.
-    pub(super) fn of(config: &Config, own: Ticket) -> Self {
+    pub(super) fn new(config: &Config, own: ElectionVote) -> Self {
         let mut looking = Self { vote: own, ..Self::default() };
         looking.count_own(config, own.leader);
         looking
@@ -53,7 +53,7 @@ impl Looking {
 }
 
 /// Returns whether `one` is the better vote. A vote for an observer has weight 0 and loses to any vote for a voter.
-fn beats(config: &Config, one: Ticket, other: Ticket) -> bool {
+fn beats(config: &Config, one: ElectionVote, other: ElectionVote) -> bool {
     (config.is_voter(one.leader), one) > (config.is_voter(other.leader), other)
 }
 
@@ -67,7 +67,7 @@ impl<S: Service> Server<S> {
     }
 
     /// Sends this server's vote to the other voters.
-    pub(super) fn tell_vote(&self, config: &Config, out: &mut Effects<Zab<S>>) {
+    pub(super) fn broadcast_vote(&self, config: &Config, out: &mut Effects<Zab<S>>) {
         if config.election == Election::Fast {
             let message = self.notification();
             for voter in config.all_voters().filter(|voter| *voter != self.id) {
@@ -82,40 +82,40 @@ impl<S: Service> Server<S> {
 
     /// Periodically resends the vote while the election is undecided.
     pub(super) fn notify_again(&mut self, config: &Config, out: &mut Effects<Zab<S>>) {
-        if !matches!(self.role, Role::Looking(_)) {
+        if !matches!(self.role, ZabRole::Looking(_)) {
             return;
         }
         out.explain(Reason::TellsVote { round: self.round, vote: self.vote() });
-        self.tell_vote(config, out);
+        self.broadcast_vote(config, out);
         out.set_timer(Timer::Notify, 1);
         self.check_agreement(config, out);
     }
 
-    pub(super) fn notified(
+    pub(super) fn on_notification(
         &mut self,
         config: &Config,
         from: NodeId,
-        (round, state, vote): (u32, State, Ticket),
+        (round, state, vote): (u32, PeerState, ElectionVote),
         out: &mut Effects<Zab<S>>,
     ) {
-        let looking = matches!(self.role, Role::Looking(_));
+        let looking = matches!(self.role, ZabRole::Looking(_));
         match (looking, state) {
-            (true, State::Looking) if !config.is_voter(from) => self.tell_state(from, out),
-            (true, State::Looking) => self.vote_heard(config, from, round, vote, out),
-            (true, settled) => self.settled_heard(config, from, (round, settled, vote), out),
-            (false, State::Looking) => self.tell_state(from, out),
+            (true, PeerState::Looking) if !config.is_voter(from) => self.send_notification(from, out),
+            (true, PeerState::Looking) => self.on_vote(config, from, round, vote, out),
+            (true, settled) => self.on_final_vote(config, from, (round, settled, vote), out),
+            (false, PeerState::Looking) => self.send_notification(from, out),
             (false, _) => out.explain(Reason::Stale { from }),
         }
     }
 
-    fn tell_state(&self, to: NodeId, out: &mut Effects<Zab<S>>) {
+    fn send_notification(&self, to: NodeId, out: &mut Effects<Zab<S>>) {
         out.explain(Reason::TellsState { to });
         out.send(to, self.notification());
     }
 
     /// Handles a vote from another server that is still electing.
-    fn vote_heard(&mut self, config: &Config, from: NodeId, round: u32, vote: Ticket, out: &mut Effects<Zab<S>>) {
-        let own = self.own_ticket();
+    fn on_vote(&mut self, config: &Config, from: NodeId, round: u32, vote: ElectionVote, out: &mut Effects<Zab<S>>) {
+        let own = self.own_vote();
         let (id, need) = (self.id, config.quorum());
         if round < self.round {
             out.explain(Reason::OldRound { from, round });
@@ -130,7 +130,7 @@ impl<S: Service> Server<S> {
             self.round = round;
             out.explain(Reason::JoinsRound { from, round });
         }
-        let Role::Looking(looking) = &mut self.role else { return };
+        let ZabRole::Looking(looking) = &mut self.role else { return };
         if joins {
             looking.received = Map::new_vec();
             looking.vote = own;
@@ -152,14 +152,14 @@ impl<S: Service> Server<S> {
             out.cancel_timer(Timer::Finalize);
         }
         if takes || joins {
-            self.tell_vote(config, out);
+            self.broadcast_vote(config, out);
         }
         self.check_agreement(config, out);
     }
 
     /// Starts the finalization timer if a quorum shares this server's vote.
     fn check_agreement(&mut self, config: &Config, out: &mut Effects<Zab<S>>) {
-        let Role::Looking(looking) = &mut self.role else { return };
+        let ZabRole::Looking(looking) = &mut self.role else { return };
         let (have, need) = (looking.agreeing(), config.quorum());
         if have >= need && !looking.finalizing && config.is_voter(looking.vote.leader) {
             looking.finalizing = true;
@@ -170,11 +170,11 @@ impl<S: Service> Server<S> {
 
     /// Ends the election if the quorum still agrees when the finalization timer fires.
     pub(super) fn finalize(&mut self, config: &Config, out: &mut Effects<Zab<S>>) {
-        let Role::Looking(looking) = &mut self.role else { return };
+        let ZabRole::Looking(looking) = &mut self.role else { return };
         looking.finalizing = false;
         if looking.agreeing() >= config.quorum() {
             let vote = looking.vote;
-            return self.settle_on(config, vote, out);
+            return self.finish_election(config, vote, out);
         }
         self.check_agreement(config, out);
     }
@@ -183,20 +183,20 @@ impl<S: Service> Server<S> {
     ///
     /// Its vote counts if it is from the current round. Regardless of the round, this server joins a leader that a
     /// quorum follows and that itself confirms that it leads.
-    fn settled_heard(
+    fn on_final_vote(
         &mut self,
         config: &Config,
         from: NodeId,
-        (round, state, vote): (u32, State, Ticket),
+        (round, state, vote): (u32, PeerState, ElectionVote),
         out: &mut Effects<Zab<S>>,
     ) {
         let (id, own_round, need) = (self.id, self.round, config.quorum());
-        let Role::Looking(looking) = &mut self.role else { return };
+        let ZabRole::Looking(looking) = &mut self.role else { return };
         if !config.is_voter(from) {
             return out.explain(Reason::Stale { from });
         }
         let leader = vote.leader;
-        looking.settled.insert(from, (leader, state == State::Leading, round));
+        looking.settled.insert(from, (leader, state == PeerState::Leading, round));
         if round == own_round {
             looking.received.insert(from, vote);
         }
@@ -208,18 +208,18 @@ impl<S: Service> Server<S> {
         out.explain(Reason::CountsSettled { from, leader, have, need, confirmed });
         if have >= need && confirmed {
             self.round = round;
-            self.settle_on(config, vote, out);
+            self.finish_election(config, vote, out);
         }
     }
 
     /// Adopts the leader that the oracle names.
-    pub(super) fn oracle(&mut self, config: &Config, leader: NodeId, out: &mut Effects<Zab<S>>) {
-        let vote = Ticket { leader, ..self.own_ticket() };
-        self.settle_on(config, vote, out);
+    pub(super) fn on_oracle(&mut self, config: &Config, leader: NodeId, out: &mut Effects<Zab<S>>) {
+        let vote = ElectionVote { leader, ..self.own_vote() };
+        self.finish_election(config, vote, out);
     }
 
-    fn settle_on(&mut self, config: &Config, vote: Ticket, out: &mut Effects<Zab<S>>) {
-        let Role::Looking(looking) = &self.role else { return };
+    fn finish_election(&mut self, config: &Config, vote: ElectionVote, out: &mut Effects<Zab<S>>) {
+        let ZabRole::Looking(looking) = &self.role else { return };
         let early = looking.early.clone();
         match config.election {
             Election::Fast => {
@@ -229,7 +229,7 @@ impl<S: Service> Server<S> {
             Election::Oracle => config.all_voters().for_each(|voter| out.cancel_timer(Timer::Oracle(voter))),
         }
         if vote.leader == self.id {
-            return self.lead(config, vote, early, out);
+            return self.become_leader(config, vote, early, out);
         }
         for other in early.keys().filter(|other| **other != vote.leader) {
             self.hang_up(*other, out);
@@ -243,7 +243,7 @@ impl Config {
     ///
     /// With an oracle this is always 0. The oracle ignores zxids, so a leader that was behind only by this marker would
     /// step down needlessly.
-    pub(super) fn told_apart(&self, epoch: u32) -> u32 {
+    pub(super) fn reported_epoch_start(&self, epoch: u32) -> u32 {
         if self.election == Election::Fast { epoch } else { 0 }
     }
 
@@ -254,7 +254,7 @@ impl Config {
 }
 
 impl Renamed for Looking {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         let settled = self.settled.iter();
         let early = self.early.iter();
         Self {

@@ -1,18 +1,18 @@
 //! The learner role, shared by followers and by observers, which do not vote.
 
-use super::super::{Canonical, Effects, NodeId, Projection, Renamed, Renaming, Variant};
-use super::reason::Cause;
-use super::server::{Role, Server};
+use super::super::{Canonical, Effects, NodeId, Projection, Relabeling, Renamed, Variant};
+use super::reason::ElectionCause;
+use super::server::{Server, ZabRole};
 use super::service::Service;
-use super::{Config, Election, Message, Reason, Ticket, Timer, Zab, Zxid};
+use super::{Config, Election, ElectionVote, Message, Reason, Timer, Zab, Zxid};
 
 /// The state of a follower or observer.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Following {
     /// The vote that ended the election.
-    pub vote: Ticket,
+    pub vote: ElectionVote,
     pub leader: NodeId,
-    pub stage: Progress,
+    pub stage: FollowerPhase,
     /// The leader's epoch, once LEADERINFO has arrived.
     pub epoch: Option<u32>,
     /// The highest zxid announced by COMMIT or INFORM, or zero.
@@ -21,7 +21,7 @@ pub struct Following {
 
 /// A learner's own view of its progress.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Progress {
+pub enum FollowerPhase {
     /// Phase 1: agreeing on the epoch.
     Discovery,
     /// Phase 2: receiving the leader's history.
@@ -34,28 +34,34 @@ pub enum Progress {
 
 impl<S: Service> Server<S> {
     /// Starts following the elected leader by sending FOLLOWERINFO.
-    pub(super) fn follow(&mut self, config: &Config, vote: Ticket, out: &mut Effects<Zab<S>>) {
+    pub(super) fn follow(&mut self, config: &Config, vote: ElectionVote, out: &mut Effects<Zab<S>>) {
         let (leader, accepted) = (vote.leader, self.disk.accepted_epoch);
         out.explain(Reason::Follows { leader, accepted, named: config.election == Election::Oracle });
-        let stage = Progress::Discovery;
-        self.role = Role::Following(Following { vote, leader, stage, epoch: None, committed: Zxid::ZERO });
+        let stage = FollowerPhase::Discovery;
+        self.role = ZabRole::Following(Following { vote, leader, stage, epoch: None, committed: Zxid::ZERO });
         out.set_timer(Timer::Silence, 1);
         out.send(leader, Message::FollowerInfo { accepted });
     }
 
     /// Starts a new election after the leader has been silent for too long.
-    pub(super) fn missed_leader(&mut self, config: &Config, out: &mut Effects<Zab<S>>) {
-        let Role::Following(following) = &self.role else { return };
-        self.look(config, Cause::LeaderSilent(following.leader), out);
+    pub(super) fn on_leader_timeout(&mut self, config: &Config, out: &mut Effects<Zab<S>>) {
+        let ZabRole::Following(following) = &self.role else { return };
+        self.start_election(config, ElectionCause::LeaderSilent(following.leader), out);
     }
 
     /// Dispatches a leader's message according to the learner's progress.
-    pub(super) fn of_leader(&mut self, config: &Config, from: NodeId, message: Message<S>, out: &mut Effects<Zab<S>>) {
+    pub(super) fn on_leader_message(
+        &mut self,
+        config: &Config,
+        from: NodeId,
+        message: Message<S>,
+        out: &mut Effects<Zab<S>>,
+    ) {
         let followed = match &self.role {
-            Role::Following(following) if following.leader == from => Some(following.clone()),
+            ZabRole::Following(following) if following.leader == from => Some(following.clone()),
             _ => None,
         };
-        let Some(following) = followed else { return self.of_stranger(config, from, message, out) };
+        let Some(following) = followed else { return self.reject_other_leader(config, from, message, out) };
         out.set_timer(Timer::Silence, 1);
         match (following.stage, message) {
             (_, Message::Ping) => {
@@ -63,36 +69,40 @@ impl<S: Service> Server<S> {
                 let pong = S::pong(self);
                 out.send(from, pong);
             }
-            (Progress::Discovery, Message::LeaderInfo { epoch }) => self.leader_info(config, from, epoch, out),
-            (Progress::Discovery, Message::Diff { to }) => {
+            (FollowerPhase::Discovery, Message::LeaderInfo { epoch }) => self.on_leader_info(config, from, epoch, out),
+            (FollowerPhase::Discovery, Message::Diff { to }) => {
                 self.begin_sync(config, out);
                 out.explain(Reason::IsBroughtTo { to });
             }
-            (Progress::Discovery, Message::Trunc { to }) => {
+            (FollowerPhase::Discovery, Message::Trunc { to }) => {
                 self.begin_sync(config, out);
                 self.truncate(config, to, out);
             }
-            (Progress::Discovery, Message::Snap { history, to }) => {
+            (FollowerPhase::Discovery, Message::Snap { history, to }) => {
                 self.begin_sync(config, out);
                 self.install(config, history, to, out);
             }
-            (Progress::Synchronization, Message::Proposal { txn }) => self.take_history(config, txn, out),
-            (Progress::Synchronization, Message::NewLeader { epoch }) => self.take_new_leader(from, epoch, out),
-            (Progress::Synchronized | Progress::UpToDate, Message::Proposal { txn }) => {
-                self.proposed(config, (from, following.epoch), txn, out);
+            (FollowerPhase::Synchronization, Message::Proposal { txn }) => self.on_sync_proposal(config, txn, out),
+            (FollowerPhase::Synchronization, Message::NewLeader { epoch }) => self.on_new_leader(from, epoch, out),
+            (FollowerPhase::Synchronized | FollowerPhase::UpToDate, Message::Proposal { txn }) => {
+                self.on_proposal(config, (from, following.epoch), txn, out);
             }
-            (Progress::Synchronized, Message::UpToDate { committed }) => self.up_to_date(config, committed, out),
-            (Progress::Synchronized | Progress::UpToDate, Message::Commit { zxid }) => {
-                self.committed_at(config, zxid, out);
+            (FollowerPhase::Synchronized, Message::UpToDate { committed }) => {
+                self.on_up_to_date(config, committed, out)
             }
-            (Progress::Synchronized | Progress::UpToDate, Message::Inform { txn }) => self.informed(config, txn, out),
+            (FollowerPhase::Synchronized | FollowerPhase::UpToDate, Message::Commit { zxid }) => {
+                self.on_commit(config, zxid, out);
+            }
+            (FollowerPhase::Synchronized | FollowerPhase::UpToDate, Message::Inform { txn }) => {
+                self.on_inform(config, txn, out)
+            }
             _ => out.explain(Reason::Stale { from }),
         }
     }
 
     fn begin_sync(&mut self, config: &Config, out: &mut Effects<Zab<S>>) {
-        let Role::Following(following) = &mut self.role else { return };
-        following.stage = Progress::Synchronization;
+        let ZabRole::Following(following) = &mut self.role else { return };
+        following.stage = FollowerPhase::Synchronization;
         if let Some(epoch) = following.epoch.filter(|_| config.variants.has(Variant::EpochFirst)) {
             out.explain(Reason::Mistake(Variant::EpochFirst));
             self.write(super::Write::CurrentEpoch(epoch), out);
@@ -100,15 +110,15 @@ impl<S: Service> Server<S> {
     }
 
     /// Rejects a message from a leader that this server does not follow, and closes the connection.
-    fn of_stranger(&mut self, config: &Config, from: NodeId, message: Message<S>, out: &mut Effects<Zab<S>>) {
+    fn reject_other_leader(&mut self, config: &Config, from: NodeId, message: Message<S>, out: &mut Effects<Zab<S>>) {
         match message {
             Message::Proposal { txn } if config.variants.has(Variant::OldEpochProposal) => {
                 out.explain(Reason::Mistake(Variant::OldEpochProposal));
-                self.proposed(config, (from, None), txn, out);
+                self.on_proposal(config, (from, None), txn, out);
             }
             Message::Proposal { txn } => {
                 let epoch = match &self.role {
-                    Role::Following(following) => following.epoch,
+                    ZabRole::Following(following) => following.epoch,
                     _ => None,
                 };
                 out.explain(Reason::NotOfEpoch { from, zxid: txn.zxid, epoch, hangs_up: true });
@@ -121,7 +131,7 @@ impl<S: Service> Server<S> {
 }
 
 impl Renamed for Following {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self { vote: self.vote.renamed(renaming), leader: self.leader.renamed(renaming), ..self.clone() }
     }
 }

@@ -3,16 +3,16 @@
 //! The disk writes one batch at a time, containing every transaction queued when the write starts. A server uses a
 //! transaction in memory immediately but acknowledges it only after the write. A crash loses unwritten transactions.
 
-use super::super::{Canonical, Effects, Projection, Renamed, Renaming, Variant};
-use super::server::{Role, Server};
+use super::super::{Canonical, Effects, Projection, Relabeling, Renamed, Variant};
+use super::server::{Server, ZabRole};
 use super::service::Service;
-use super::{Config, Message, Progress, Reason, Timer, Txn, Write, Zab, Zxid};
+use super::{Config, FollowerPhase, Message, Reason, Timer, Write, Zab, ZabTxn, Zxid};
 
 /// The transactions that are in a server's in-memory log but not yet on disk.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
 pub struct Journal {
     /// The unwritten transactions, oldest first.
-    waiting: Vec<Txn>,
+    waiting: Vec<ZabTxn>,
     /// The number of transactions at the front of `waiting` that are being written.
     writing: usize,
 }
@@ -34,7 +34,7 @@ impl Journal {
 
 impl<S: Service> Server<S> {
     /// Appends a transaction to the log. Returns whether it was persisted immediately.
-    pub(super) fn log(&mut self, config: &Config, txn: Txn, out: &mut Effects<Zab<S>>) -> bool {
+    pub(super) fn log(&mut self, config: &Config, txn: ZabTxn, out: &mut Effects<Zab<S>>) -> bool {
         if !config.late_disks {
             self.write(Write::Logged(txn), out);
             return true;
@@ -55,30 +55,32 @@ impl<S: Service> Server<S> {
     }
 
     /// Handles a completed write. A follower acknowledges the batch, and a leader counts its own acknowledgement.
-    pub(super) fn written(&mut self, config: &Config, out: &mut Effects<Zab<S>>) {
+    pub(super) fn on_disk_written(&mut self, config: &Config, out: &mut Effects<Zab<S>>) {
         let count = std::mem::take(&mut self.journal.writing);
-        let done: Vec<Txn> = self.journal.waiting.drain(..count).collect();
+        let done: Vec<ZabTxn> = self.journal.waiting.drain(..count).collect();
         let Some(last) = done.last().map(|txn| txn.zxid) else { return };
         out.explain(Reason::OnDisk { count, last });
         done.iter().for_each(|txn| out.persist(Write::Logged(txn.clone())));
         match &self.role {
             // Before synchronization ends, the ACK of NEWLEADER covers all transactions.
-            Role::Following(following) if following.stage >= Progress::Synchronized && config.is_voter(self.id) => {
+            ZabRole::Following(following)
+                if following.stage >= FollowerPhase::Synchronized && config.is_voter(self.id) =>
+            {
                 let early = config.variants.has(Variant::AckUnwritten);
                 for txn in done.iter().filter(|_| !early) {
                     out.send(following.leader, Message::Ack { zxid: txn.zxid });
                 }
             }
-            Role::Leading(_) => self.counts_itself(config, &done, out),
+            ZabRole::Leading(_) => self.count_own_acks(config, &done, out),
             _ => {}
         }
         self.save_if_due(config, out);
         self.begin_write(out);
     }
 
-    fn counts_itself(&mut self, config: &Config, done: &[Txn], out: &mut Effects<Zab<S>>) {
+    fn count_own_acks(&mut self, config: &Config, done: &[ZabTxn], out: &mut Effects<Zab<S>>) {
         let (from, need) = (self.id, config.quorum());
-        let Role::Leading(leading) = &mut self.role else { return };
+        let ZabRole::Leading(leading) = &mut self.role else { return };
         for outstanding in &mut leading.outstanding {
             let zxid = outstanding.txn.zxid;
             if done.iter().any(|txn| txn.zxid == zxid) {
@@ -101,7 +103,7 @@ impl<S: Service> Server<S> {
 }
 
 impl Renamed for Journal {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self { waiting: self.waiting.iter().map(|txn| txn.renamed(renaming)).collect(), writing: self.writing }
     }
 }

@@ -1,20 +1,20 @@
 //! The leader's state and its liveness checks.
 
-use super::super::{Canonical, Effects, Map, NodeId, Projection, Renamed, Renaming, Set};
-use super::reason::Cause;
-use super::server::{Role, Server};
+use super::super::{Canonical, Effects, Map, NodeId, Projection, Relabeling, Renamed, Set};
+use super::reason::ElectionCause;
+use super::server::{Server, ZabRole};
 use super::service::Service;
-use super::{Config, Election, Message, Reason, Ticket, Timer, Txn, Zab, Zxid};
+use super::{Config, Election, ElectionVote, Message, Reason, Timer, Zab, ZabTxn, Zxid};
 
 /// The number of quorum checks after which a leader that is not yet established steps down.
-const PATIENCE: u8 = 3;
+const MAX_ESTABLISH_CHECKS: u8 = 3;
 
 /// The state of an elected leader.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Leading {
     /// The vote that ended the election.
-    pub vote: Ticket,
-    pub stage: Stage,
+    pub vote: ElectionVote,
+    pub stage: LeaderPhase,
     /// The new epoch, once a quorum has reported its accepted epochs.
     pub epoch: Option<u32>,
     /// The accepted epochs reported by FOLLOWERINFO, plus the leader's own.
@@ -24,11 +24,11 @@ pub struct Leading {
     /// The voters that have acknowledged NEWLEADER, including the leader.
     pub history_acks: Set<NodeId>,
     /// The progress of each connected follower and observer.
-    pub learners: Map<NodeId, Learner>,
+    pub learners: Map<NodeId, LearnerProgress>,
     /// The number of transactions proposed in this epoch.
     pub counter: u32,
     /// The uncommitted proposals, in zxid order.
-    pub outstanding: Vec<Outstanding>,
+    pub outstanding: Vec<OutstandingProposal>,
     /// The learners heard from since the last quorum check.
     pub heard: Set<NodeId>,
     /// The number of quorum checks at which the leader was not yet established.
@@ -37,7 +37,7 @@ pub struct Leading {
 
 /// The phase that a leader is in.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Stage {
+pub enum LeaderPhase {
     /// Phase 1: getting a quorum to accept a new epoch.
     Discovery,
     /// Phase 2: copying the leader's history to a quorum.
@@ -48,7 +48,7 @@ pub enum Stage {
 
 /// The leader's view of a learner's progress.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Learner {
+pub enum LearnerProgress {
     /// FOLLOWERINFO has arrived.
     Connected,
     /// LEADERINFO has been sent.
@@ -65,24 +65,24 @@ pub enum Learner {
 
 /// A proposal that is not committed yet.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Outstanding {
-    pub txn: Txn,
+pub struct OutstandingProposal {
+    pub txn: ZabTxn,
     /// The voters that have persisted the transaction.
     pub acks: Set<NodeId>,
 }
 
-impl Learner {
+impl LearnerProgress {
     /// Returns whether the learner receives proposals and commits.
     pub fn is_in_sync_or_later(self) -> bool {
-        self >= Learner::Syncing
+        self >= LearnerProgress::Syncing
     }
 }
 
 impl Leading {
-    fn new(vote: Ticket) -> Self {
+    fn new(vote: ElectionVote) -> Self {
         Self {
             vote,
-            stage: Stage::Discovery,
+            stage: LeaderPhase::Discovery,
             epoch: None,
             infos: Map::new_vec(),
             epoch_acks: Set::default(),
@@ -112,43 +112,43 @@ impl Leading {
 
 impl<S: Service> Server<S> {
     /// Becomes the leader and registers the learners that connected during the election.
-    pub(super) fn lead(
+    pub(super) fn become_leader(
         &mut self,
         config: &Config,
-        vote: Ticket,
+        vote: ElectionVote,
         early: super::super::Map<NodeId, u32>,
         out: &mut Effects<Zab<S>>,
     ) {
         out.explain(Reason::Leads { round: self.round, named: config.election == Election::Oracle });
         let mut leading = Leading::new(vote);
         leading.infos.insert(self.id, self.disk.accepted_epoch);
-        self.role = Role::Leading(Box::new(leading));
+        self.role = ZabRole::Leading(Box::new(leading));
         if config.election == Election::Fast {
             out.set_timer(Timer::Ping, 1);
         }
         out.set_timer(Timer::Quorum, 1);
         for (from, accepted) in &early {
-            self.let_in(config, *from, *accepted, out);
+            self.register_learner(config, *from, *accepted, out);
         }
         self.choose_epoch(config, out);
     }
 
     pub(super) fn ping(&mut self, out: &mut Effects<Zab<S>>) {
-        let Role::Leading(leading) = &self.role else { return };
+        let ZabRole::Leading(leading) = &self.role else { return };
         out.explain(Reason::Pings);
         leading.learners.keys().for_each(|learner| out.send(*learner, Message::Ping));
         out.set_timer(Timer::Ping, 1);
     }
 
     /// Handles a learner's reply to a ping.
-    pub(in super::super) fn ponged(&mut self, from: NodeId, out: &mut Effects<Zab<S>>) {
-        self.hear(from);
+    pub(in super::super) fn on_pong(&mut self, from: NodeId, out: &mut Effects<Zab<S>>) {
+        self.mark_alive(from);
         out.explain(Reason::Heard { from });
     }
 
     /// Marks a learner as alive for the next quorum check.
-    pub(super) fn hear(&mut self, from: NodeId) {
-        if let Role::Leading(leading) = &mut self.role
+    pub(super) fn mark_alive(&mut self, from: NodeId) {
+        if let ZabRole::Leading(leading) = &mut self.role
             && leading.learners.contains_key(&from)
         {
             leading.heard.insert(from);
@@ -159,34 +159,34 @@ impl<S: Service> Server<S> {
     /// oracle, this timer always makes the leader step down.
     pub(super) fn check_quorum(&mut self, config: &Config, out: &mut Effects<Zab<S>>) {
         let need = config.quorum();
-        let Role::Leading(leading) = &mut self.role else { return };
+        let ZabRole::Leading(leading) = &mut self.role else { return };
         let have = 1 + leading.heard.iter().filter(|learner| config.is_voter(**learner)).count() as u8;
         leading.heard = Set::default();
-        if leading.stage != Stage::Broadcast {
+        if leading.stage != LeaderPhase::Broadcast {
             leading.waited += 1;
         }
-        let timed_out = leading.stage != Stage::Broadcast && leading.waited >= PATIENCE;
+        let timed_out = leading.stage != LeaderPhase::Broadcast && leading.waited >= MAX_ESTABLISH_CHECKS;
         let cause = match config.election {
-            Election::Oracle => Some(Cause::Oracle),
-            Election::Fast if have < need => Some(Cause::NoQuorum { have, need }),
-            Election::Fast => timed_out.then_some(Cause::NotEstablished),
+            Election::Oracle => Some(ElectionCause::Oracle),
+            Election::Fast if have < need => Some(ElectionCause::NoQuorum { have, need }),
+            Election::Fast => timed_out.then_some(ElectionCause::NotEstablished),
         };
         if let Some(cause) = cause {
-            return self.look(config, cause, out);
+            return self.start_election(config, cause, out);
         }
         out.explain(Reason::HasQuorum { have, need });
         out.set_timer(Timer::Quorum, 1);
     }
 }
 
-impl Renamed for Outstanding {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+impl Renamed for OutstandingProposal {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self { txn: self.txn.renamed(renaming), acks: self.acks.renamed(renaming) }
     }
 }
 
 impl Renamed for Leading {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self {
             vote: self.vote.renamed(renaming),
             infos: self.infos.iter().map(|(id, accepted)| (id.renamed(renaming), *accepted)).collect(),
@@ -200,15 +200,15 @@ impl Renamed for Leading {
     }
 }
 
-impl Canonical for Learner {
+impl Canonical for LearnerProgress {
     fn project(&self, out: &mut Projection) {
         let (tag, last) = match self {
-            Learner::Connected => (0, Zxid::ZERO),
-            Learner::Informed => (1, Zxid::ZERO),
-            Learner::InEpoch(last) => (2, *last),
-            Learner::Syncing => (3, Zxid::ZERO),
-            Learner::Synced => (4, Zxid::ZERO),
-            Learner::UpToDate => (5, Zxid::ZERO),
+            LearnerProgress::Connected => (0, Zxid::ZERO),
+            LearnerProgress::Informed => (1, Zxid::ZERO),
+            LearnerProgress::InEpoch(last) => (2, *last),
+            LearnerProgress::Syncing => (3, Zxid::ZERO),
+            LearnerProgress::Synced => (4, Zxid::ZERO),
+            LearnerProgress::UpToDate => (5, Zxid::ZERO),
         };
         out.u8(tag);
         last.project(out);

@@ -3,8 +3,8 @@
 //! Taking a snapshot does not shorten the log, so the server can still send old transactions to lagging learners.
 //! Installing a leader's snapshot replaces the log.
 
-use super::super::clients::Command;
-use super::super::{Canonical, Growing, Projection, Renamed, Renaming, Transaction};
+use super::super::clients::ClientCommand;
+use super::super::{Canonical, PersistentVec, Projection, Relabeling, Renamed, Transaction};
 use super::Zxid;
 use super::service::Service;
 use std::fmt;
@@ -13,12 +13,12 @@ use std::sync::Arc;
 
 /// A command with the zxid under which the primary broadcast it.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Txn {
+pub struct ZabTxn {
     pub zxid: Zxid,
-    pub command: Command,
+    pub command: ClientCommand,
 }
 
-impl Txn {
+impl ZabTxn {
     /// Returns the transaction in the form that the ledger records.
     pub fn transaction(&self) -> Transaction {
         let Zxid { epoch, counter } = self.zxid;
@@ -26,7 +26,7 @@ impl Txn {
     }
 }
 
-impl fmt::Display for Txn {
+impl fmt::Display for ZabTxn {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}", self.zxid, self.command)
     }
@@ -34,7 +34,7 @@ impl fmt::Display for Txn {
 
 /// The state after applying the first `count` transactions.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Snapshot<S: Service> {
+pub struct ZabSnapshot<S: Service> {
     pub count: u64,
     /// The zxid of the last transaction included.
     pub last: Zxid,
@@ -43,14 +43,14 @@ pub struct Snapshot<S: Service> {
 
 /// The history that a leader transfers in a SNAP message.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct History<S: Service> {
+pub struct SnapPayload<S: Service> {
     /// The leader's applied state.
-    pub snapshot: Snapshot<S>,
+    pub snapshot: ZabSnapshot<S>,
     /// The transactions after the snapshot, which are not known to be committed.
-    pub log: Vec<Txn>,
+    pub log: Vec<ZabTxn>,
 }
 
-impl<S: Service> History<S> {
+impl<S: Service> SnapPayload<S> {
     /// Returns the number of transactions, including those in the snapshot.
     pub fn count(&self) -> u64 {
         self.snapshot.count + self.log.len() as u64
@@ -66,10 +66,10 @@ pub struct Durable<S: Service> {
     pub current_epoch: u32,
     /// Clients only: the sequence number of the last command.
     pub asked: u32,
-    snapshot: Arc<Snapshot<S>>,
+    snapshot: Arc<ZabSnapshot<S>>,
     /// The number of transactions before the log, and the zxid of the last one.
     before: (u64, Zxid),
-    log: Growing<Txn>,
+    log: PersistentVec<ZabTxn>,
 }
 
 /// A write to the disk.
@@ -78,13 +78,13 @@ pub enum Write<S: Service> {
     AcceptedEpoch(u32),
     CurrentEpoch(u32),
     /// Appends a transaction to the log.
-    Logged(Txn),
+    Logged(ZabTxn),
     /// Removes all transactions after this zxid.
     Truncated(Zxid),
     /// Stores the server's own snapshot and keeps the log.
-    Saved(Arc<Snapshot<S>>),
+    Saved(Arc<ZabSnapshot<S>>),
     /// Replaces the snapshot and log with the leader's.
-    Installed(Arc<History<S>>),
+    Installed(Arc<SnapPayload<S>>),
     /// Clients only: stores the sequence number of the command about to be sent.
     Asked(u32),
 }
@@ -97,13 +97,13 @@ impl<S: Service> Default for Durable<S> {
             asked: 0,
             snapshot: Arc::default(),
             before: (0, Zxid::ZERO),
-            log: Growing::default(),
+            log: PersistentVec::default(),
         }
     }
 }
 
 impl<S: Service> Durable<S> {
-    pub fn snapshot(&self) -> &Arc<Snapshot<S>> {
+    pub fn snapshot(&self) -> &Arc<ZabSnapshot<S>> {
         &self.snapshot
     }
 
@@ -112,7 +112,7 @@ impl<S: Service> Durable<S> {
         self.before.0
     }
 
-    pub fn log(&self) -> impl Iterator<Item = &Txn> {
+    pub fn log(&self) -> impl Iterator<Item = &ZabTxn> {
         self.log.iter()
     }
 
@@ -133,7 +133,7 @@ impl<S: Service> Durable<S> {
     }
 
     /// Returns the transaction in `slot`, if the log has it.
-    pub fn at(&self, slot: u64) -> Option<&Txn> {
+    pub fn at(&self, slot: u64) -> Option<&ZabTxn> {
         self.log.get(usize::try_from(slot.checked_sub(self.first())?).ok()?)
     }
 
@@ -173,27 +173,27 @@ impl<S: Service> Durable<S> {
     }
 }
 
-impl Renamed for Txn {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+impl Renamed for ZabTxn {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self { zxid: self.zxid, command: self.command.renamed(renaming) }
     }
 }
 
-impl<S: Service> Renamed for Snapshot<S> {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+impl<S: Service> Renamed for ZabSnapshot<S> {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self { applied: self.applied.renamed(renaming), ..self.clone() }
     }
 }
 
-impl<S: Service> Renamed for History<S> {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+impl<S: Service> Renamed for SnapPayload<S> {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         let log = self.log.iter().map(|txn| txn.renamed(renaming)).collect();
         Self { snapshot: self.snapshot.renamed(renaming), log }
     }
 }
 
 impl<S: Service> Renamed for Durable<S> {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self {
             snapshot: Arc::new(self.snapshot.renamed(renaming)),
             log: self.log.iter().map(|txn| txn.renamed(renaming)).collect(),
@@ -202,14 +202,14 @@ impl<S: Service> Renamed for Durable<S> {
     }
 }
 
-impl Canonical for Txn {
+impl Canonical for ZabTxn {
     fn project(&self, out: &mut Projection) {
         self.zxid.project(out);
         self.command.project(out);
     }
 }
 
-impl<S: Service> Canonical for Snapshot<S> {
+impl<S: Service> Canonical for ZabSnapshot<S> {
     fn project(&self, out: &mut Projection) {
         out.u64(self.count);
         self.last.project(out);
@@ -217,7 +217,7 @@ impl<S: Service> Canonical for Snapshot<S> {
     }
 }
 
-impl<S: Service> Canonical for History<S> {
+impl<S: Service> Canonical for SnapPayload<S> {
     fn project(&self, out: &mut Projection) {
         self.snapshot.project(out);
         out.u32(u32::try_from(self.log.len()).unwrap_or(u32::MAX));

@@ -1,13 +1,13 @@
 //! The messages of Zab. The table in [`zab`](super) lists their senders and receivers.
 
-use super::super::{Canonical, NodeId, Projection, Renamed, Renaming};
+use super::super::{Canonical, NodeId, Projection, Relabeling, Renamed};
 use super::service::Service;
-use super::{History, Txn, Zxid};
+use super::{SnapPayload, ZabTxn, Zxid};
 use std::sync::Arc;
 
 /// A vote in a leader election. Votes are ordered by epoch, then by zxid, then by server id.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Ticket {
+pub struct ElectionVote {
     /// The candidate's current epoch.
     pub epoch: u32,
     /// The candidate's last zxid.
@@ -18,7 +18,7 @@ pub struct Ticket {
 
 /// The role that a server reports in election notifications.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum State {
+pub enum PeerState {
     Looking,
     /// Following or observing a leader.
     Following,
@@ -28,7 +28,7 @@ pub enum State {
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Message<S: Service> {
     /// Election: reports the sender's round, role and vote.
-    Notification { round: u32, state: State, vote: Ticket },
+    Notification { round: u32, state: PeerState, vote: ElectionVote },
     /// Discovery (CEPOCH in the paper): a learner connects and reports its `acceptedEpoch`.
     FollowerInfo { accepted: u32 },
     /// Discovery (NEWEPOCH in the paper): the leader announces its epoch.
@@ -46,7 +46,7 @@ pub enum Message<S: Service> {
     Trunc { to: Zxid },
     /// Synchronization: replaces the learner's history.
     Snap {
-        history: Arc<History<S>>,
+        history: Arc<SnapPayload<S>>,
         /// The last zxid in the history, or `epoch:0` if the epoch has no transactions yet.
         to: Zxid,
     },
@@ -57,11 +57,11 @@ pub enum Message<S: Service> {
     /// Ends synchronization (COMMIT-LD in the paper): all transactions up to `committed` are committed.
     UpToDate { committed: Zxid },
     /// Broadcast: proposes a transaction. Before NEWLEADER, it carries part of the leader's history instead.
-    Proposal { txn: Txn },
+    Proposal { txn: ZabTxn },
     /// Broadcast: a quorum has persisted the transaction.
     Commit { zxid: Zxid },
     /// Broadcast: a combined proposal and commit for an observer.
-    Inform { txn: Txn },
+    Inform { txn: ZabTxn },
     /// A leader's heartbeat, or a learner's reply to it.
     Ping,
     /// A message of the [`Service`], sent to, by or on behalf of a client.
@@ -80,14 +80,14 @@ impl<S: Service> Message<S> {
     }
 }
 
-impl Renamed for Ticket {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+impl Renamed for ElectionVote {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self { leader: self.leader.renamed(renaming), ..*self }
     }
 }
 
 impl<S: Service> Renamed for Message<S> {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         let mut message = self.clone();
         match &mut message {
             Message::Notification { vote, .. } => *vote = vote.renamed(renaming),
@@ -100,7 +100,7 @@ impl<S: Service> Renamed for Message<S> {
     }
 }
 
-impl Canonical for Ticket {
+impl Canonical for ElectionVote {
     fn project(&self, out: &mut Projection) {
         out.u32(self.epoch);
         self.zxid.project(out);
@@ -108,7 +108,7 @@ impl Canonical for Ticket {
     }
 }
 
-impl Canonical for State {
+impl Canonical for PeerState {
     fn project(&self, out: &mut Projection) {
         out.u8(*self as u8);
     }

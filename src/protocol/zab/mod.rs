@@ -67,25 +67,25 @@ mod store;
 mod sync;
 mod zxid;
 
-pub use super::clients::{Answered, Applied, Client, Command, KeyValue, StateMachine};
+pub use super::clients::{Applied, ClientCommand, KeyValue, LastAnswer, LogClient, StateMachine};
 pub use broadcast::MAX_OUTSTANDING;
 pub use election::Looking;
-pub use follower::{Following, Progress};
+pub use follower::{FollowerPhase, Following};
 pub use journal::Journal;
-pub use leader::{Leading, Learner, Outstanding, Stage};
-pub use log::{Durable, History, Snapshot, Txn, Write};
-pub use message::{Message, State, Ticket};
-pub use reason::{Beyond, Cause, NotCounted, Reason, SyncBy};
-pub use server::{Role, Server};
-pub use service::{Service, State as Reached};
-pub use store::Talk;
+pub use leader::{LeaderPhase, Leading, LearnerProgress, OutstandingProposal};
+pub use log::{Durable, SnapPayload, Write, ZabSnapshot, ZabTxn};
+pub use message::{ElectionVote, Message, PeerState};
+pub use reason::{ElectionCause, NotCounted, Reason, SnapshotCause, SyncMethod};
+pub use server::{Server, ZabRole};
+pub use service::{Service, ServiceState};
+pub use store::StoreMessage;
 pub use zxid::Zxid;
 
-use super::clients::{Asking, Served};
-use super::zookeeper::Session;
+use super::clients::{ClientProtocol, ClientReason};
+use super::zookeeper::SessionId;
 use super::{
-    Ballot, Canonical, Channel, Dialing, Effect, Effects, Input, Kind, Label, NodeId, Projection, Protocol, Renamed,
-    Renaming, Set, Slot, Testimony, TimerName, Value, Variants, Wait,
+    Ballot, Canonical, Channel, Dialing, Effect, Effects, Input, Kind, Label, NodeId, Observation, Projection,
+    Protocol, Relabeling, Renamed, Set, Slot, TimerName, TimerPurpose, Value, Variants,
 };
 
 /// How servers select a leader.
@@ -177,7 +177,7 @@ pub enum Timer {
     /// A client's request has timed out.
     Retry,
     /// The leader has not heard from the session in time.
-    Session(Session),
+    Session(SessionId),
     /// A ZooKeeper client connects for the first time.
     Begin,
     /// A ZooKeeper client tries the next server.
@@ -211,11 +211,11 @@ impl<S: Service> Server<S> {
         match timer {
             Timer::Notify => self.notify_again(config, out),
             Timer::Finalize => self.finalize(config, out),
-            Timer::Oracle(leader) => self.oracle(config, leader, out),
+            Timer::Oracle(leader) => self.on_oracle(config, leader, out),
             Timer::Ping => self.ping(out),
             Timer::Quorum => self.check_quorum(config, out),
-            Timer::Silence => self.missed_leader(config, out),
-            Timer::Disk => self.written(config, out),
+            Timer::Silence => self.on_leader_timeout(config, out),
+            Timer::Disk => self.on_disk_written(config, out),
             service => S::fire(self, config, service, out),
         }
     }
@@ -243,7 +243,7 @@ impl<S: Service> Protocol for Zab<S> {
         match (self, input) {
             (Zab::Server(server), Input::Deliver { from, message }) => server.deliver(config, from, message, out),
             (Zab::Server(server), Input::Fire(timer)) => server.fire(config, timer, out),
-            (Zab::Server(server), Input::Closed { peer }) => server.closed(config, peer, out),
+            (Zab::Server(server), Input::Closed { peer }) => server.on_closed(config, peer, out),
             // Servers ignore direct requests.
             (Zab::Server(_), Input::Request(_)) => {}
             (Zab::Client(client), input) => S::handle(client, config, input, out),
@@ -251,7 +251,7 @@ impl<S: Service> Protocol for Zab<S> {
     }
 
     fn doubt(&self, config: &Config) -> Option<&'static str> {
-        self.server().filter(|_| config.variants.is_empty()).and_then(|server| server.doubt(config))
+        self.server().filter(|_| config.variants.is_empty()).and_then(|server| server.violated_invariant(config))
     }
 
     fn fold(disk: &mut Durable<S>, write: &Write<S>) {
@@ -294,18 +294,18 @@ impl<S: Service> Protocol for Zab<S> {
         label(from, to, message)
     }
 
-    fn wait(timer: Timer) -> Wait {
+    fn wait(timer: Timer) -> TimerPurpose {
         match timer {
-            Timer::Oracle(_) => Wait::Election,
-            Timer::Notify | Timer::Finalize | Timer::Ping => Wait::Heartbeat,
-            Timer::Quorum | Timer::Silence | Timer::Retry => Wait::Timeout,
-            Timer::Session(_) => Wait::Session,
-            Timer::Begin => Wait::Begin,
-            Timer::Connect => Wait::BackOff,
-            Timer::Alive => Wait::SessionPing,
-            Timer::Hush => Wait::SessionSilence,
-            Timer::Work => Wait::Work,
-            Timer::Disk => Wait::Disk,
+            Timer::Oracle(_) => TimerPurpose::Election,
+            Timer::Notify | Timer::Finalize | Timer::Ping => TimerPurpose::Heartbeat,
+            Timer::Quorum | Timer::Silence | Timer::Retry => TimerPurpose::Timeout,
+            Timer::Session(_) => TimerPurpose::Session,
+            Timer::Begin => TimerPurpose::Begin,
+            Timer::Connect => TimerPurpose::BackOff,
+            Timer::Alive => TimerPurpose::SessionPing,
+            Timer::Hush => TimerPurpose::SessionSilence,
+            Timer::Work => TimerPurpose::Work,
+            Timer::Disk => TimerPurpose::Disk,
         }
     }
 
@@ -323,31 +323,33 @@ impl<S: Service> Protocol for Zab<S> {
         }
     }
 
-    fn testimony(effect: &Effect<Self>) -> Option<Testimony> {
+    fn testimony(effect: &Effect<Self>) -> Option<Observation> {
         match effect {
-            Effect::Persist(Write::Logged(txn)) => Some(Testimony::Logged(txn.transaction())),
+            Effect::Persist(Write::Logged(txn)) => Some(Observation::Logged(txn.transaction())),
             Effect::Persist(Write::Installed(history)) if !history.log.is_empty() => {
-                Some(Testimony::LoggedAll(history.log.iter().map(Txn::transaction).collect()))
+                Some(Observation::LoggedAll(history.log.iter().map(ZabTxn::transaction).collect()))
             }
-            Effect::Explain(Reason::Client(Asking::Asks { command, .. })) => Some(Testimony::Asked(command.value())),
+            Effect::Explain(Reason::Client(ClientReason::Asks { command, .. })) => {
+                Some(Observation::Asked(command.value()))
+            }
             Effect::Explain(Reason::Proposes { txn, delivered }) => {
-                Some(Testimony::Broadcast { transaction: txn.transaction(), delivered: *delivered })
+                Some(Observation::Broadcast { transaction: txn.transaction(), delivered: *delivered })
             }
             Effect::Explain(Reason::InstallsSnapshot { count, state, .. }) => {
-                Some(Testimony::TookOver { up_to: *count, state: *state })
+                Some(Observation::TookOver { up_to: *count, state: *state })
             }
             Effect::Explain(Reason::Delivered { place, txn, done, state, flaw }) => {
                 let transaction = txn.transaction();
-                Some(Testimony::Delivered { place: *place, transaction, done: *done, state: *state, flaw: *flaw })
+                Some(Observation::Delivered { place: *place, transaction, done: *done, state: *state, flaw: *flaw })
             }
             Effect::Explain(Reason::Answers { place, txn }) => {
-                Some(Testimony::Answered { place: *place, transaction: txn.transaction() })
+                Some(Observation::Answered { place: *place, transaction: txn.transaction() })
             }
-            Effect::Explain(Reason::AnsweredBefore { command }) => Some(Testimony::Told(command.value())),
+            Effect::Explain(Reason::AnsweredBefore { command }) => Some(Observation::Told(command.value())),
             Effect::Explain(Reason::Established { epoch, history }) => {
-                Some(Testimony::Established { epoch: *epoch, history: *history })
+                Some(Observation::Established { epoch: *epoch, history: *history })
             }
-            Effect::Explain(Reason::ZooKeeper(reason)) => reason.shown().map(Testimony::Shown),
+            Effect::Explain(Reason::ZooKeeper(reason)) => reason.shown().map(Observation::Shown),
             _ => None,
         }
     }
@@ -426,7 +428,7 @@ fn label<S: Service>(from: NodeId, to: NodeId, message: &Message<S>) -> Label {
     }
 }
 
-impl<S: StateMachine> Served for Zab<S> {
+impl<S: StateMachine> ClientProtocol for Zab<S> {
     type Machine = S;
 
     fn done(&self) -> Option<(u64, &Applied<S>)> {
@@ -441,21 +443,21 @@ impl<S: StateMachine> Served for Zab<S> {
         Timer::Retry
     }
 
-    fn ask(command: Command) -> Message<S> {
-        Message::Talk(Talk::Request { command, forwarded: false })
+    fn ask(command: ClientCommand) -> Message<S> {
+        Message::Talk(StoreMessage::Request { command, forwarded: false })
     }
 
     fn asked(sequence: u32) -> Write<S> {
         Write::Asked(sequence)
     }
 
-    fn explain(why: Asking) -> Reason {
+    fn explain(why: ClientReason) -> Reason {
         Reason::Client(why)
     }
 }
 
 impl<S: Service> Renamed for Zab<S> {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         match self {
             Zab::Server(server) => Zab::Server(Box::new(server.renamed(renaming))),
             Zab::Client(client) => Zab::Client(client.renamed(renaming)),

@@ -1,12 +1,12 @@
 //! Structured explanations of a node's steps, from which captions are generated. Every step has one.
 
-use super::super::clients::{Asking, Command};
-use super::super::{Flaw, NodeId, Variant, zookeeper};
-use super::{Ticket, Txn, Zxid};
+use super::super::clients::{ClientCommand, ClientReason};
+use super::super::{NodeId, StateFlaw, Variant, zookeeper};
+use super::{ElectionVote, ZabTxn, Zxid};
 
 /// Why a server starts a new election.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Cause {
+pub enum ElectionCause {
     /// The connection to the leader closed.
     LeaderGone(NodeId),
     /// The leader was silent for too long.
@@ -39,7 +39,7 @@ pub enum NotCounted {
 
 /// How the leader synchronizes a learner.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum SyncBy {
+pub enum SyncMethod {
     /// An empty DIFF, because the histories match.
     Nothing,
     /// TRUNC, because the learner has transactions that the leader lacks.
@@ -51,12 +51,12 @@ pub enum SyncBy {
     /// A DIFF from the log on disk, which reaches further back than the cache.
     TransactionLog,
     /// SNAP, for the given reason.
-    Snapshot(Beyond),
+    Snapshot(SnapshotCause),
 }
 
 /// Why a learner receives a snapshot instead of transactions.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Beyond {
+pub enum SnapshotCause {
     /// The leader's or the learner's history is empty.
     Nothing,
     /// The log does not reach back far enough, or the missing transactions exceed a third of the snapshot's size.
@@ -84,25 +84,25 @@ pub enum Reason {
     /// The server starts an election round and votes for itself.
     Looks {
         round: u32,
-        cause: Cause,
+        cause: ElectionCause,
         /// Whether an oracle elects, in which case no votes are sent.
         by_oracle: bool,
     },
     /// The server resends its vote because the election is undecided.
     TellsVote {
         round: u32,
-        vote: Ticket,
+        vote: ElectionVote,
     },
     /// The server replaces its vote `before` with a better one.
     TakesVote {
         from: NodeId,
-        vote: Ticket,
-        before: Ticket,
+        vote: ElectionVote,
+        before: ElectionVote,
     },
     /// The server records a vote that is no better than its own. `have` counts the votes that match its own.
     CountsVote {
         from: NodeId,
-        vote: Ticket,
+        vote: ElectionVote,
         have: u8,
         need: u8,
     },
@@ -122,7 +122,7 @@ pub enum Reason {
     },
     /// A quorum shares the server's vote, so it waits briefly for a better one.
     QuorumAgrees {
-        vote: Ticket,
+        vote: ElectionVote,
         have: u8,
         need: u8,
     },
@@ -207,7 +207,7 @@ pub enum Reason {
     /// The leader synchronizes a learner from zxid `last` to zxid `to`.
     Synchronizes {
         learner: NodeId,
-        by: SyncBy,
+        by: SyncMethod,
         last: Zxid,
         to: Zxid,
     },
@@ -236,11 +236,11 @@ pub enum Reason {
     },
     /// The observer logs a transaction from INFORM.
     TakesInformed {
-        txn: Txn,
+        txn: ZabTxn,
     },
     /// The learner logs a transaction during synchronization.
     TakesHistory {
-        txn: Txn,
+        txn: ZabTxn,
     },
     /// The learner receives NEWLEADER and persists `epoch` as its current epoch.
     TakesNewLeader {
@@ -271,13 +271,13 @@ pub enum Reason {
     // ----- broadcast
     /// The leader proposes a transaction.
     Proposes {
-        txn: Txn,
+        txn: ZabTxn,
         /// The number of transactions that the leader has delivered so far.
         delivered: u64,
     },
     /// The follower logs a proposal in order to acknowledge it.
     Logs {
-        txn: Txn,
+        txn: ZabTxn,
     },
     /// The transaction is queued for an asynchronous write.
     NotOnDisk {
@@ -326,18 +326,18 @@ pub enum Reason {
     Delivered {
         /// The transaction's slot, starting at 0.
         place: u64,
-        txn: Txn,
+        txn: ZabTxn,
         /// Whether the command was applied rather than skipped as a duplicate.
         done: bool,
         /// The digest of the resulting state.
         state: u64,
         /// An invariant that the resulting state violates, if any.
-        flaw: Option<Flaw>,
+        flaw: Option<StateFlaw>,
     },
     /// The server answers the client of the transaction in slot `place`.
     Answers {
         place: u64,
-        txn: Txn,
+        txn: ZabTxn,
     },
     /// The server saves a snapshot of its first `count` transactions.
     TookSnapshot {
@@ -366,26 +366,26 @@ pub enum Reason {
     // ----- clients
     /// The learner forwards a command to its leader.
     Forwards {
-        command: Command,
+        command: ClientCommand,
         to: NodeId,
     },
     /// The server drops a command because it knows no established leader. The client will retry elsewhere.
     KnowsNoLeader {
-        command: Command,
+        command: ClientCommand,
     },
     /// The leader ignores a duplicate of an outstanding command.
     UnderWay {
-        command: Command,
+        command: ClientCommand,
     },
     /// The leader resends the answer to an applied command.
     AnsweredBefore {
-        command: Command,
+        command: ClientCommand,
     },
     /// The leader drops a command because too many proposals are outstanding. The client will retry.
     TooManyWait {
-        command: Command,
+        command: ClientCommand,
     },
-    Client(Asking),
+    Client(ClientReason),
     /// An action of the ZooKeeper service.
     ZooKeeper(Box<zookeeper::Reason>),
     /// An enabled mistake changed the node's behaviour.

@@ -1,13 +1,15 @@
 //! The behaviour common to all roles: recovery, disk writes, delivery, and returning to the election.
 
-use super::super::{Canonical, Effects, NodeId, Projection, Renamed, Renaming, Variant};
+use super::super::{Canonical, Effects, NodeId, Projection, Relabeling, Renamed, Variant};
 use super::election::Looking;
 use super::follower::Following;
 use super::journal::Journal;
 use super::leader::Leading;
-use super::reason::Cause;
+use super::reason::ElectionCause;
 use super::service::Service;
-use super::{Config, Durable, Election, Message, Reason, Snapshot, State, Ticket, Timer, Write, Zab, Zxid};
+use super::{
+    Config, Durable, Election, ElectionVote, Message, PeerState, Reason, Timer, Write, Zab, ZabSnapshot, Zxid,
+};
 use std::sync::Arc;
 
 /// A server's in-memory state, including a copy of its disk.
@@ -23,14 +25,14 @@ pub struct Server<S: Service> {
     /// The service's in-memory state about clients.
     pub(in super::super) desk: S::Desk,
     /// The last epoch that this server established, or received by SNAP before its first transaction. Not persisted.
-    pub(super) begun: u32,
+    pub(super) begun_epoch: u32,
     /// The election round.
     pub(super) round: u32,
-    pub(in super::super) role: Role,
+    pub(in super::super) role: ZabRole,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub enum Role {
+pub enum ZabRole {
     /// Electing a leader.
     Looking(Looking),
     /// Following or observing a leader.
@@ -45,8 +47,8 @@ impl<S: Service> Server<S> {
             let (accepted, current) = (disk.accepted_epoch, disk.current_epoch);
             out.explain(Reason::Recovered { accepted, current, last: disk.last() });
         }
-        let Snapshot { count, applied, .. } = (**disk.snapshot()).clone();
-        let role = Role::Looking(Looking::default());
+        let ZabSnapshot { count, applied, .. } = (**disk.snapshot()).clone();
+        let role = ZabRole::Looking(Looking::default());
         let mut server = Self {
             id,
             disk: disk.clone(),
@@ -54,11 +56,11 @@ impl<S: Service> Server<S> {
             delivered: count,
             applied,
             desk: S::Desk::default(),
-            begun: 0,
+            begun_epoch: 0,
             round: 1,
             role,
         };
-        server.role = Role::Looking(Looking::of(config, server.own_ticket()));
+        server.role = ZabRole::Looking(Looking::new(config, server.own_vote()));
         server.wait_for_leader(config, out);
         server
     }
@@ -98,36 +100,36 @@ impl<S: Service> Server<S> {
         self.round
     }
 
-    pub fn role(&self) -> &Role {
+    pub fn role(&self) -> &ZabRole {
         &self.role
     }
 
     /// Returns the current vote, or the vote that ended the election.
-    pub fn vote(&self) -> Ticket {
+    pub fn vote(&self) -> ElectionVote {
         match &self.role {
-            Role::Looking(looking) => looking.vote,
-            Role::Following(following) => following.vote,
-            Role::Leading(leading) => leading.vote,
+            ZabRole::Looking(looking) => looking.vote,
+            ZabRole::Following(following) => following.vote,
+            ZabRole::Leading(leading) => leading.vote,
         }
     }
 
     /// Returns the last zxid that the server reports: its last transaction, or `epoch:0` if it began a later epoch. The
     /// previous leader therefore wins again if it broadcast nothing.
     pub fn last(&self) -> Zxid {
-        self.disk.last().max(Zxid::new(self.begun, 0))
+        self.disk.last().max(Zxid::new(self.begun_epoch, 0))
     }
 
     /// Returns this server's vote for itself.
-    pub(super) fn own_ticket(&self) -> Ticket {
-        Ticket { epoch: self.disk.current_epoch, zxid: self.last(), leader: self.id }
+    pub(super) fn own_vote(&self) -> ElectionVote {
+        ElectionVote { epoch: self.disk.current_epoch, zxid: self.last(), leader: self.id }
     }
 
     /// Returns the role reported in election notifications.
-    pub fn state(&self) -> State {
+    pub fn state(&self) -> PeerState {
         match self.role {
-            Role::Looking(_) => State::Looking,
-            Role::Following(_) => State::Following,
-            Role::Leading(_) => State::Leading,
+            ZabRole::Looking(_) => PeerState::Looking,
+            ZabRole::Following(_) => PeerState::Following,
+            ZabRole::Leading(_) => PeerState::Leading,
         }
     }
 
@@ -146,13 +148,13 @@ impl<S: Service> Server<S> {
     }
 
     /// Leaves the current role, closes its connections, and starts a new election round.
-    pub(super) fn look(&mut self, config: &Config, cause: Cause, out: &mut Effects<Zab<S>>) {
+    pub(super) fn start_election(&mut self, config: &Config, cause: ElectionCause, out: &mut Effects<Zab<S>>) {
         self.flush(out);
         self.round = self.round.saturating_add(1);
         out.explain(Reason::Looks { round: self.round, cause, by_oracle: config.election == Election::Oracle });
         match &self.role {
-            Role::Looking(_) => {}
-            Role::Following(following) => {
+            ZabRole::Looking(_) => {}
+            ZabRole::Following(following) => {
                 out.cancel_timer(Timer::Silence);
                 if config.variants.has(Variant::OldEpochProposal) {
                     out.explain(Reason::Mistake(Variant::OldEpochProposal));
@@ -160,16 +162,16 @@ impl<S: Service> Server<S> {
                     out.close(following.leader);
                 }
             }
-            Role::Leading(leading) => {
+            ZabRole::Leading(leading) => {
                 out.cancel_timer(Timer::Ping);
                 out.cancel_timer(Timer::Quorum);
                 leading.learners.keys().for_each(|learner| out.close(*learner));
             }
         }
         S::shut(self, out);
-        self.role = Role::Looking(Looking::of(config, self.own_ticket()));
+        self.role = ZabRole::Looking(Looking::new(config, self.own_vote()));
         self.wait_for_leader(config, out);
-        self.tell_vote(config, out);
+        self.broadcast_vote(config, out);
     }
 
     /// Delivers the transactions up to and including `zxid`, in order.
@@ -194,33 +196,33 @@ impl<S: Service> Server<S> {
         if is_on_disk && config.snapshot_every.is_some_and(|interval| length >= u64::from(interval)) {
             let (count, last) = (self.delivered, self.committed());
             out.explain(Reason::TookSnapshot { count });
-            self.write(Write::Saved(Arc::new(Snapshot { count, last, applied: self.applied.clone() })), out);
+            self.write(Write::Saved(Arc::new(ZabSnapshot { count, last, applied: self.applied.clone() })), out);
         }
     }
 
     /// Reverts to the snapshot if a truncation removed delivered transactions. Only a mistake can cause that.
-    pub(super) fn rebuild(&mut self) {
+    pub(super) fn revert_if_truncated(&mut self) {
         if self.delivered > self.disk.count() {
-            let Snapshot { count, applied, .. } = (**self.disk.snapshot()).clone();
+            let ZabSnapshot { count, applied, .. } = (**self.disk.snapshot()).clone();
             (self.delivered, self.applied) = (count, applied);
         }
     }
 
     /// Handles a closed connection.
-    pub(super) fn closed(&mut self, config: &Config, peer: NodeId, out: &mut Effects<Zab<S>>) {
+    pub(super) fn on_closed(&mut self, config: &Config, peer: NodeId, out: &mut Effects<Zab<S>>) {
         if peer.is_client() {
             return S::hung_up(self, peer, out);
         }
         match &mut self.role {
-            Role::Looking(looking) => {
+            ZabRole::Looking(looking) => {
                 looking.early.remove(&peer);
                 out.explain(Reason::LearnerGone { learner: peer });
             }
-            Role::Following(following) if following.leader == peer => {
-                self.look(config, Cause::LeaderGone(peer), out);
+            ZabRole::Following(following) if following.leader == peer => {
+                self.start_election(config, ElectionCause::LeaderGone(peer), out);
             }
-            Role::Following(_) => out.explain(Reason::Stale { from: peer }),
-            Role::Leading(leading) => {
+            ZabRole::Following(_) => out.explain(Reason::Stale { from: peer }),
+            ZabRole::Leading(leading) => {
                 leading.forget(peer);
                 out.explain(Reason::LearnerGone { learner: peer });
             }
@@ -235,29 +237,31 @@ impl<S: Service> Server<S> {
 
     pub(super) fn deliver(&mut self, config: &Config, from: NodeId, message: Message<S>, out: &mut Effects<Zab<S>>) {
         match message {
-            Message::Notification { round, state, vote } => self.notified(config, from, (round, state, vote), out),
+            Message::Notification { round, state, vote } => {
+                self.on_notification(config, from, (round, state, vote), out)
+            }
             Message::Talk(talk) => S::hear(self, config, from, talk, out),
-            Message::FollowerInfo { accepted } => self.follower_info(config, from, accepted, out),
-            Message::AckEpoch { current, last } => self.epoch_acked(config, from, current, last, out),
-            Message::Ack { zxid } => self.acked(config, from, zxid, out),
-            Message::Ping if matches!(self.role, Role::Leading(_)) => self.ponged(from, out),
-            message => self.of_leader(config, from, message, out),
+            Message::FollowerInfo { accepted } => self.on_follower_info(config, from, accepted, out),
+            Message::AckEpoch { current, last } => self.on_ack_epoch(config, from, current, last, out),
+            Message::Ack { zxid } => self.on_ack(config, from, zxid, out),
+            Message::Ping if matches!(self.role, ZabRole::Leading(_)) => self.on_pong(from, out),
+            message => self.on_leader_message(config, from, message, out),
         }
     }
 }
 
-impl Renamed for Role {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+impl Renamed for ZabRole {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         match self {
-            Role::Looking(looking) => Role::Looking(looking.renamed(renaming)),
-            Role::Following(following) => Role::Following(following.renamed(renaming)),
-            Role::Leading(leading) => Role::Leading(Box::new(leading.renamed(renaming))),
+            ZabRole::Looking(looking) => ZabRole::Looking(looking.renamed(renaming)),
+            ZabRole::Following(following) => ZabRole::Following(following.renamed(renaming)),
+            ZabRole::Leading(leading) => ZabRole::Leading(Box::new(leading.renamed(renaming))),
         }
     }
 }
 
 impl<S: Service> Renamed for Server<S> {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         Self {
             id: self.id.renamed(renaming),
             disk: self.disk.renamed(renaming),
@@ -265,7 +269,7 @@ impl<S: Service> Renamed for Server<S> {
             delivered: self.delivered,
             applied: self.applied.renamed(renaming),
             desk: self.desk.renamed(renaming),
-            begun: self.begun,
+            begun_epoch: self.begun_epoch,
             round: self.round,
             role: self.role.renamed(renaming),
         }
@@ -281,18 +285,18 @@ impl<S: Service> Canonical for Server<S> {
         self.desk.project(out);
         out.u32(self.round);
         // `begun` matters only if it is later than the last transaction.
-        let begun = if self.last() > self.disk.last() { self.begun } else { 0 };
+        let begun = if self.last() > self.disk.last() { self.begun_epoch } else { 0 };
         let role_tag = |role: u8| role | u8::from(begun > 0) << 7 | u8::from(!self.journal.is_empty()) << 6;
         match &self.role {
-            Role::Looking(looking) => {
+            ZabRole::Looking(looking) => {
                 out.u8(role_tag(0));
                 looking.project(out);
             }
-            Role::Following(following) => {
+            ZabRole::Following(following) => {
                 out.u8(role_tag(1));
                 following.project(out);
             }
-            Role::Leading(leading) => {
+            ZabRole::Leading(leading) => {
                 out.u8(role_tag(2));
                 leading.project(out);
             }

@@ -3,12 +3,12 @@
 
 use super::super::clients::{Applied, StateMachine};
 use super::super::{Canonical, Channel, Dialing, Effects, Input, Label, NodeId, Projection, Renamed, Value};
-use super::{Config, Message, Server, Timer, Txn, Zab};
+use super::{Config, Message, Server, Timer, Zab, ZabTxn};
 use std::fmt::Debug;
 use std::hash::Hash;
 
 /// The replicated state. It is equal on all servers that have applied the same transactions.
-pub trait State: Clone + Default + Ord + Hash + Debug + Canonical + Renamed {
+pub trait ServiceState: Clone + Default + Ord + Hash + Debug + Canonical + Renamed {
     /// Returns the number of stored items. This is the size of a snapshot, in units of one transaction.
     fn size(&self) -> u64;
 
@@ -20,7 +20,7 @@ pub trait State: Clone + Default + Ord + Hash + Debug + Canonical + Renamed {
     }
 }
 
-impl<S: StateMachine> State for Applied<S> {
+impl<S: StateMachine> ServiceState for Applied<S> {
     fn size(&self) -> u64 {
         self.machine().size()
     }
@@ -29,7 +29,7 @@ impl<S: StateMachine> State for Applied<S> {
 /// An application replicated by Zab, including its clients.
 pub trait Service: Clone + Default + Ord + Hash + Debug {
     /// The replicated state.
-    type State: State;
+    type State: ServiceState;
     /// A server's in-memory state about its clients.
     type Desk: Clone + Default + Eq + Hash + Debug + Canonical + Renamed;
     /// A client's in-memory state.
@@ -79,7 +79,7 @@ pub trait Service: Clone + Default + Ord + Hash + Debug {
     fn hear(server: &mut Server<Self>, config: &Config, from: NodeId, talk: Self::Talk, out: &mut Effects<Zab<Self>>);
 
     /// Applies the committed transaction in slot `place`.
-    fn deliver(server: &mut Server<Self>, config: &Config, place: u64, txn: Txn, out: &mut Effects<Zab<Self>>);
+    fn deliver(server: &mut Server<Self>, config: &Config, place: u64, txn: ZabTxn, out: &mut Effects<Zab<Self>>);
 
     /// Called when a server starts serving, as the primary or as a learner.
     fn open(_server: &mut Server<Self>, _out: &mut Effects<Zab<Self>>) {}

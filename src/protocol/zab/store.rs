@@ -1,20 +1,20 @@
 //! The [`Service`] for a plain state machine. A client sends one command at a time and retries at another server after
 //! a timeout. The leader answers.
 
-use super::super::clients::{Answered, Applied, Client, Command, StateMachine};
+use super::super::clients::{Applied, ClientCommand, LastAnswer, LogClient, StateMachine};
 use super::super::{
-    Ballot, Canonical, Channel, Effects, Input, Kind, Label, NodeId, Projection, Renamed, Renaming, Value, Variant,
+    Ballot, Canonical, Channel, Effects, Input, Kind, Label, NodeId, Projection, Relabeling, Renamed, Value, Variant,
 };
-use super::leader::{Outstanding, Stage};
-use super::server::{Role, Server};
+use super::leader::{LeaderPhase, OutstandingProposal};
+use super::server::{Server, ZabRole};
 use super::service::Service;
-use super::{Config, MAX_OUTSTANDING, Message, Progress, Reason, Txn, Zab};
+use super::{Config, FollowerPhase, MAX_OUTSTANDING, Message, Reason, Zab, ZabTxn};
 
 /// A datagram between a client and the servers.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Talk {
+pub enum StoreMessage {
     /// Asks a server to execute a command. `forwarded` is set when a learner relays it to the leader.
-    Request { command: Command, forwarded: bool },
+    Request { command: ClientCommand, forwarded: bool },
     /// Answers the client's command with this sequence number.
     Reply { sequence: u32, answer: Option<Value> },
 }
@@ -22,29 +22,29 @@ pub enum Talk {
 impl<M: StateMachine> Service for M {
     type State = Applied<M>;
     type Desk = ();
-    type Client = Client;
-    type Talk = Talk;
+    type Client = LogClient;
+    type Talk = StoreMessage;
 
-    fn channel(_talk: &Talk) -> Channel {
+    fn channel(_talk: &StoreMessage) -> Channel {
         Channel::Datagram
     }
 
-    fn label(_from: NodeId, to: NodeId, talk: &Talk) -> Label {
+    fn label(_from: NodeId, to: NodeId, talk: &StoreMessage) -> Label {
         let (kind, ballot) = match talk {
-            Talk::Request { command, .. } => (Kind::Request, Ballot::new(command.sequence, command.client)),
-            Talk::Reply { sequence, .. } => (Kind::Reply, Ballot::new(*sequence, to)),
+            StoreMessage::Request { command, .. } => (Kind::Request, Ballot::new(command.sequence, command.client)),
+            StoreMessage::Reply { sequence, .. } => (Kind::Reply, Ballot::new(*sequence, to)),
         };
         Label::of_ballot(kind, ballot)
     }
 
-    fn boot(id: NodeId, config: &Config, asked: u32, _out: &mut Effects<Zab<M>>) -> Client {
-        Client::boot(id, config.servers, asked)
+    fn boot(id: NodeId, config: &Config, asked: u32, _out: &mut Effects<Zab<M>>) -> LogClient {
+        LogClient::boot(id, config.servers, asked)
     }
 
-    fn handle(client: &mut Client, config: &Config, input: Input<Zab<M>>, out: &mut Effects<Zab<M>>) {
+    fn handle(client: &mut LogClient, config: &Config, input: Input<Zab<M>>, out: &mut Effects<Zab<M>>) {
         match input {
-            Input::Deliver { from, message: Message::Talk(Talk::Reply { sequence, answer }) } => {
-                client.reply(from, sequence, answer, out);
+            Input::Deliver { from, message: Message::Talk(StoreMessage::Reply { sequence, answer }) } => {
+                client.on_reply(from, sequence, answer, out);
             }
             Input::Deliver { from, .. } | Input::Closed { peer: from } => out.explain(Reason::Stale { from }),
             Input::Fire(_) => client.retry(config, out),
@@ -52,31 +52,31 @@ impl<M: StateMachine> Service for M {
         }
     }
 
-    fn is_idle(client: &Client) -> bool {
+    fn is_idle(client: &LogClient) -> bool {
         client.waits_for().is_none()
     }
 
-    fn settle(client: &mut Client) {
-        client.settle();
+    fn settle(client: &mut LogClient) {
+        client.normalize();
     }
 
-    fn hear(server: &mut Server<M>, config: &Config, from: NodeId, talk: Talk, out: &mut Effects<Zab<M>>) {
+    fn hear(server: &mut Server<M>, config: &Config, from: NodeId, talk: StoreMessage, out: &mut Effects<Zab<M>>) {
         match talk {
-            Talk::Request { command, forwarded } => server.request(config, command, forwarded, out),
-            Talk::Reply { .. } => out.explain(Reason::Stale { from }),
+            StoreMessage::Request { command, forwarded } => server.request(config, command, forwarded, out),
+            StoreMessage::Reply { .. } => out.explain(Reason::Stale { from }),
         }
     }
 
-    fn deliver(server: &mut Server<M>, config: &Config, place: u64, txn: Txn, out: &mut Effects<Zab<M>>) {
+    fn deliver(server: &mut Server<M>, config: &Config, place: u64, txn: ZabTxn, out: &mut Effects<Zab<M>>) {
         let mut done = server.applied.apply(&txn.command);
         if !done && config.variants.has(Variant::ApplyTwice) {
             out.explain(Reason::Mistake(Variant::ApplyTwice));
-            server.applied.apply_again(&txn.command);
+            server.applied.apply_unchecked(&txn.command);
             done = true;
         }
         out.explain(Reason::Delivered { place, txn: txn.clone(), done, state: server.applied.digest(), flaw: None });
         out.decide(place, txn.transaction().value);
-        if matches!(server.role, Role::Leading(_)) && server.applied.last_answer(&txn.command).is_some() {
+        if matches!(server.role, ZabRole::Leading(_)) && server.applied.last_answer(&txn.command).is_some() {
             server.reply(&txn.command, out);
             out.explain(Reason::Answers { place, txn });
         }
@@ -85,22 +85,24 @@ impl<M: StateMachine> Service for M {
 
 impl<M: StateMachine> Server<M> {
     /// Handles a client's command. The primary proposes it, and a learner forwards it.
-    fn request(&mut self, config: &Config, command: Command, forwarded: bool, out: &mut Effects<Zab<M>>) {
+    fn request(&mut self, config: &Config, command: ClientCommand, forwarded: bool, out: &mut Effects<Zab<M>>) {
         match &self.role {
-            Role::Leading(leading) if leading.stage == Stage::Broadcast => self.propose_once(config, command, out),
-            Role::Following(following) if following.stage == Progress::UpToDate && !forwarded => {
+            ZabRole::Leading(leading) if leading.stage == LeaderPhase::Broadcast => {
+                self.propose_once(config, command, out)
+            }
+            ZabRole::Following(following) if following.stage == FollowerPhase::UpToDate && !forwarded => {
                 let to = following.leader;
                 out.explain(Reason::Forwards { command: command.clone(), to });
-                out.send(to, Message::Talk(Talk::Request { command, forwarded: true }));
+                out.send(to, Message::Talk(StoreMessage::Request { command, forwarded: true }));
             }
             _ => out.explain(Reason::KnowsNoLeader { command }),
         }
     }
 
     /// Proposes a command unless it is a duplicate. An applied command is answered again.
-    fn propose_once(&mut self, config: &Config, command: Command, out: &mut Effects<Zab<M>>) {
-        let Role::Leading(leading) = &self.role else { return };
-        let is_same = |outstanding: &Outstanding| outstanding.txn.command == command;
+    fn propose_once(&mut self, config: &Config, command: ClientCommand, out: &mut Effects<Zab<M>>) {
+        let ZabRole::Leading(leading) = &self.role else { return };
+        let is_same = |outstanding: &OutstandingProposal| outstanding.txn.command == command;
         let under_way = leading.outstanding.iter().any(is_same);
         let done = self.applied.has_done(&command);
         if (done || under_way) && config.variants.has(Variant::ApplyTwice) {
@@ -122,24 +124,24 @@ impl<M: StateMachine> Server<M> {
     }
 
     /// Sends the stored answer if `command` is the client's latest applied command.
-    fn reply(&self, command: &Command, out: &mut Effects<Zab<M>>) {
-        if let Some(Answered { sequence, answer }) = self.applied.last_answer(command).cloned() {
-            out.send(command.client, Message::Talk(Talk::Reply { sequence, answer }));
+    fn reply(&self, command: &ClientCommand, out: &mut Effects<Zab<M>>) {
+        if let Some(LastAnswer { sequence, answer }) = self.applied.last_answer(command).cloned() {
+            out.send(command.client, Message::Talk(StoreMessage::Reply { sequence, answer }));
         }
     }
 }
 
 impl Renamed for () {
-    fn renamed(&self, _: &Renaming) -> Self {}
+    fn renamed(&self, _: &Relabeling) -> Self {}
 }
 
-impl Renamed for Talk {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+impl Renamed for StoreMessage {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         match self {
-            Talk::Request { command, forwarded } => {
-                Talk::Request { command: command.renamed(renaming), forwarded: *forwarded }
+            StoreMessage::Request { command, forwarded } => {
+                StoreMessage::Request { command: command.renamed(renaming), forwarded: *forwarded }
             }
-            reply @ Talk::Reply { .. } => reply.clone(),
+            reply @ StoreMessage::Reply { .. } => reply.clone(),
         }
     }
 }
@@ -148,15 +150,15 @@ impl Canonical for () {
     fn project(&self, _: &mut Projection) {}
 }
 
-impl Canonical for Talk {
+impl Canonical for StoreMessage {
     fn project(&self, out: &mut Projection) {
         match self {
-            Talk::Request { command, forwarded } => {
+            StoreMessage::Request { command, forwarded } => {
                 out.u8(15);
                 command.project(out);
                 out.u8(u8::from(*forwarded));
             }
-            Talk::Reply { sequence, answer } => {
+            StoreMessage::Reply { sequence, answer } => {
                 out.u8(16);
                 out.u32(*sequence);
                 answer.project(out);

@@ -5,17 +5,19 @@
 //! times out, and meanwhile the library tries other servers.
 
 use super::super::zab::{self, Config, Message, Timer, Write, Zxid};
-use super::super::{Canonical, Dialing, NodeId, Projection, Renamed, Renaming, Shown, Value, Variant};
-use super::{Left, Out, Reason, Session, Talk, because, resolve_hosts};
-use crate::tree::{Code, Event, Text, Wish};
-use crate::zookeeper::{Answer, Console, Handle, Next, Printed, Program, Recipe, Request, Task, Typed};
+use super::super::{Canonical, Dialing, NodeId, Projection, Relabeling, Renamed, SessionObservation, Value, Variant};
+use super::{DisconnectCause, Out, Reason, SessionId, ZooKeeperMessage, because, resolve_hosts};
+use crate::tree::{ErrorCode, Text, WatchEvent, WriteRequest};
+use crate::zookeeper::{
+    ClientHandle, Console, ConsoleAction, ConsoleOutput, ConsoleTask, Program, Recipe, TaskAction, ZkReply, ZkRequest,
+};
 use rpds::QueueSync;
 
 /// The maximum number of pending requests.
 pub const MAX_UNDER_WAY: usize = 100;
 
 /// The maximum number of console lines kept.
-const LINES: usize = 200;
+const MAX_CONSOLE_LINES: usize = 200;
 
 /// The state of a client's connection.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -32,7 +34,7 @@ pub enum Connection {
 
 /// A line in a client's console.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub enum Line {
+pub enum ConsoleLine {
     /// The user's input.
     Typed(Text),
     /// The output of a command or recipe.
@@ -43,19 +45,19 @@ pub enum Line {
 
 /// A request that has not been answered yet.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Waiting {
+pub struct PendingRequest {
     /// The client's sequence number.
     pub number: u32,
-    pub request: Request,
+    pub request: ZkRequest,
     pub sent: bool,
-    purpose: Purpose,
+    purpose: RequestOrigin,
 }
 
 /// The origin of a request, which receives its answer.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub(super) enum Purpose {
+pub(super) enum RequestOrigin {
     /// A console command.
-    Command(Box<Task>),
+    Command(Box<ConsoleTask>),
     /// The client library itself.
     Library,
     /// The running recipe.
@@ -66,7 +68,7 @@ pub(super) enum Purpose {
 
 /// A client's in-memory state.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Client {
+pub struct ZooKeeperClient {
     id: NodeId,
     servers: u8,
     /// The servers that the last `connect HOSTS` named. Empty means all servers.
@@ -79,15 +81,15 @@ pub struct Client {
     server: NodeId,
     connection: Connection,
     /// The library's state. Its session id is 0 until a session opens.
-    handle: Handle,
+    handle: ClientHandle,
     console: Console,
-    waiting: Vec<Waiting>,
-    lines: QueueSync<Line>,
+    waiting: Vec<PendingRequest>,
+    lines: QueueSync<ConsoleLine>,
     /// The running recipe, if any.
     pub(super) program: Option<Box<Program>>,
 }
 
-impl Client {
+impl ZooKeeperClient {
     /// Starts a client whose last used sequence number is `number`. It leaves time for an election before connecting.
     pub(super) fn boot(id: NodeId, servers: u8, number: u32, out: &mut Out) -> Self {
         out.set_timer(Timer::Begin, 1);
@@ -100,7 +102,7 @@ impl Client {
             // Spread the clients across the servers.
             server: NodeId::all(servers).cycle().nth(id.index()).unwrap_or(id),
             connection: Connection::Resting,
-            handle: Handle::new(0),
+            handle: ClientHandle::new(0),
             console: Console::default(),
             waiting: Vec::new(),
             lines: QueueSync::new_sync(),
@@ -108,8 +110,8 @@ impl Client {
         }
     }
 
-    pub fn session(&self) -> Option<Session> {
-        (self.handle.session != 0).then_some(Session(self.handle.session))
+    pub fn session(&self) -> Option<SessionId> {
+        (self.handle.session != 0).then_some(SessionId(self.handle.session))
     }
 
     /// Returns the current server, or the next one to try.
@@ -118,7 +120,7 @@ impl Client {
     }
 
     /// Returns a unique prefix for the names of the znodes that a recipe creates.
-    pub(super) fn mark(&self) -> Text {
+    pub(super) fn znode_prefix(&self) -> Text {
         format!("{}.{}", self.id, self.number.saturating_add(1)).into()
     }
 
@@ -127,17 +129,17 @@ impl Client {
     }
 
     /// Returns the pending requests, oldest first.
-    pub fn waiting(&self) -> &[Waiting] {
+    pub fn waiting(&self) -> &[PendingRequest] {
         &self.waiting
     }
 
     /// Returns the client library's state.
-    pub fn handle(&self) -> &Handle {
+    pub fn handle(&self) -> &ClientHandle {
         &self.handle
     }
 
     /// Returns the most recent console lines.
-    pub fn lines(&self) -> &QueueSync<Line> {
+    pub fn lines(&self) -> &QueueSync<ConsoleLine> {
         &self.lines
     }
 
@@ -148,7 +150,9 @@ impl Client {
 
     /// The number of typed commands that have finished. Requests from the library or a recipe do not count.
     pub(crate) fn commands_answered(&self) -> u32 {
-        let is_command = |waiting: &&Waiting| matches!(waiting.purpose, Purpose::Command(_) | Purpose::Close { .. });
+        let is_command = |waiting: &&PendingRequest| {
+            matches!(waiting.purpose, RequestOrigin::Command(_) | RequestOrigin::Close { .. })
+        };
         self.typed.saturating_sub(self.waiting.iter().filter(is_command).count() as u32)
     }
 
@@ -159,31 +163,31 @@ impl Client {
     }
 
     /// Discards the console history, which cannot affect later steps.
-    pub(super) fn settle(&mut self) {
+    pub(super) fn normalize(&mut self) {
         self.lines = QueueSync::new_sync();
         self.typed = 0;
     }
 
-    pub(super) fn note(&mut self, line: Line) {
+    pub(super) fn push_line(&mut self, line: ConsoleLine) {
         self.lines.enqueue_mut(line);
-        if self.lines.len() > LINES {
+        if self.lines.len() > MAX_CONSOLE_LINES {
             self.lines.dequeue_mut();
         }
     }
 
     /// Reports a session event or watch event on the console.
-    fn tell(&mut self, event: &str, out: &mut Out) {
-        self.tell_of(event, None, out);
+    fn report_event(&mut self, event: &str, out: &mut Out) {
+        self.report_observed_event(event, None, out);
     }
 
-    fn tell_of(&mut self, event: &str, shown: Option<Shown>, out: &mut Out) {
-        self.note(Line::Event(event.into()));
+    fn report_observed_event(&mut self, event: &str, shown: Option<SessionObservation>, out: &mut Out) {
+        self.push_line(ConsoleLine::Event(event.into()));
         out.explain(because(Reason::IsTold { event: event.into(), shown }));
     }
 
     /// Returns the ledger's record that this session has seen zxid `last` in a reply or event.
-    fn shown(&self, last: Zxid, is_event: bool) -> Shown {
-        Shown { session: self.handle.session, last: (last.epoch, last.counter), is_event }
+    fn observation(&self, last: Zxid, is_event: bool) -> SessionObservation {
+        SessionObservation { session: self.handle.session, last: (last.epoch, last.counter), is_event }
     }
 
     // ----- commands
@@ -194,38 +198,38 @@ impl Client {
             return out.explain(because(Reason::TooMany { line: line.clone() }));
         }
         self.typed = self.typed.saturating_add(1);
-        self.note(Line::Typed(line.as_str().into()));
+        self.push_line(ConsoleLine::Typed(line.as_str().into()));
         out.explain(because(Reason::Types { line: line.clone() }));
         if let Some(recipe) = Recipe::read(line.as_str()) {
-            return self.run(config, recipe, out);
+            return self.start_recipe(config, recipe, out);
         }
         match self.console.type_line(line.as_str(), self.connection == Connection::Over) {
-            Typed::Printed(printed) => self.shows(&printed, out),
-            Typed::Begun(task, next) => self.go_on(task, next, out),
-            Typed::LeftOut(name) => self.shows(&Printed::text(format!("{name} is left out here")), out),
-            Typed::Show(auth) => {
+            ConsoleAction::Printed(printed) => self.print(&printed, out),
+            ConsoleAction::Begun(task, next) => self.advance_command(task, next, out),
+            ConsoleAction::LeftOut(name) => self.print(&ConsoleOutput::text(format!("{name} is left out here")), out),
+            ConsoleAction::Show(auth) => {
                 self.handle.shown.push(auth.clone());
                 if self.connection == Connection::Up {
-                    self.ask(Request::Show(auth), Purpose::Library, out);
+                    self.submit(ZkRequest::Show(auth), RequestOrigin::Library, out);
                 }
             }
-            Typed::ShowUnknown => {
+            ConsoleAction::ShowUnknown => {
                 self.program = None;
-                self.end("AuthFailed", Code::AuthFailed, out);
+                self.end_session("AuthFailed", ErrorCode::AuthFailed, out);
             }
-            Typed::Close(printed) => {
+            ConsoleAction::Close(printed) => {
                 if !printed.text.is_empty() {
-                    self.shows(&printed, out);
+                    self.print(&printed, out);
                 }
                 self.close(false, out);
             }
-            Typed::Connect => self.close(true, out),
-            Typed::ConnectTo(hosts) => match resolve_hosts(&hosts, self.servers) {
+            ConsoleAction::Connect => self.close(true, out),
+            ConsoleAction::ConnectTo(hosts) => match resolve_hosts(&hosts, self.servers) {
                 Ok(hosts) => {
                     self.hosts = hosts;
                     self.close(true, out);
                 }
-                Err(message) => self.shows(&Printed::text(message), out),
+                Err(message) => self.print(&ConsoleOutput::text(message), out),
             },
         }
     }
@@ -234,56 +238,58 @@ impl Client {
     fn close(&mut self, again: bool, out: &mut Out) {
         self.program = None;
         match self.connection {
-            Connection::Up => self.ask(Request::Write(Wish::CloseSession), Purpose::Close { again }, out),
-            _ => self.finish_closing(again, Code::SessionExpired, out),
+            Connection::Up => {
+                self.submit(ZkRequest::Write(WriteRequest::CloseSession), RequestOrigin::Close { again }, out)
+            }
+            _ => self.finish_closing(again, ErrorCode::SessionExpired, out),
         }
     }
 
     /// Returns whether the last pending `close` or `connect` wants a new session, or `None` if neither is pending.
     fn closing(&self) -> Option<bool> {
         self.waiting.iter().rev().find_map(|waiting| match waiting.purpose {
-            Purpose::Close { again } => Some(again),
+            RequestOrigin::Close { again } => Some(again),
             _ => None,
         })
     }
 
     /// Ends the session and fails the pending requests with `code`.
-    fn finish_closing(&mut self, again: bool, code: Code, out: &mut Out) {
+    fn finish_closing(&mut self, again: bool, code: ErrorCode, out: &mut Out) {
         self.program = None;
         if self.connection != Connection::Over {
-            self.end("Closed", code, out);
+            self.end_session("Closed", code, out);
         }
         if again {
-            self.begin_anew(out);
+            self.start_new_session(out);
         }
     }
 
-    fn go_on(&mut self, task: Box<Task>, next: Next, out: &mut Out) {
+    fn advance_command(&mut self, task: Box<ConsoleTask>, next: TaskAction, out: &mut Out) {
         match next {
-            Next::Ask(request) => self.ask(request, Purpose::Command(task), out),
-            Next::Print(printed) => self.shows(&printed, out),
+            TaskAction::Ask(request) => self.submit(request, RequestOrigin::Command(task), out),
+            TaskAction::Print(printed) => self.print(&printed, out),
         }
     }
 
-    pub(super) fn shows(&mut self, printed: &Printed, out: &mut Out) {
+    pub(super) fn print(&mut self, printed: &ConsoleOutput, out: &mut Out) {
         let lines = printed.lines();
         // An expectation on `get -s` compares only the data, although the console also shows the Stat.
         let text = if printed.text.is_empty() { lines.join("; ") } else { printed.text.replace('\n', "; ") };
-        lines.into_iter().for_each(|line| self.note(Line::Printed(line.into())));
-        out.explain(because(Reason::Prints { text: (!text.is_empty()).then(|| Value::of_parts(&text)) }));
+        lines.into_iter().for_each(|line| self.push_line(ConsoleLine::Printed(line.into())));
+        out.explain(because(Reason::Prints { text: (!text.is_empty()).then(|| Value::new_unchecked(&text)) }));
     }
 
     // ----- requests
 
     /// Sends a request, or queues it until the client is connected.
-    pub(super) fn ask(&mut self, request: Request, purpose: Purpose, out: &mut Out) {
+    pub(super) fn submit(&mut self, request: ZkRequest, purpose: RequestOrigin, out: &mut Out) {
         self.number = self.number.saturating_add(1);
         out.persist(Write::Asked(self.number));
         let is_up = self.connection == Connection::Up;
         if !is_up {
             out.explain(because(Reason::Keeps { request: request.to_string().into() }));
         }
-        self.waiting.push(Waiting { number: self.number, request, sent: false, purpose });
+        self.waiting.push(PendingRequest { number: self.number, request, sent: false, purpose });
         if is_up {
             self.send_all(out);
         }
@@ -295,34 +301,34 @@ impl Client {
             waiting.sent = true;
             let (number, request) = (waiting.number, waiting.request.clone());
             out.explain(because(Reason::Asks { number, request: request.to_string().into(), server: self.server }));
-            out.send(self.server, Message::Talk(Talk::Request { number, request }));
+            out.send(self.server, Message::Talk(ZooKeeperMessage::Request { number, request }));
         }
         out.set_timer(Timer::Alive, 1);
     }
 
-    pub(super) fn hear(&mut self, _config: &Config, from: NodeId, talk: Talk, out: &mut Out) {
+    pub(super) fn on_message(&mut self, _config: &Config, from: NodeId, talk: ZooKeeperMessage, out: &mut Out) {
         if from != self.server || !matches!(self.connection, Connection::Connecting | Connection::Up) {
             return out.explain(zab::Reason::Stale { from });
         }
         out.set_timer(Timer::Hush, 1);
         match talk {
-            Talk::Connected { session, .. } => self.connected(session, out),
-            Talk::Reply { number, answer, last } => self.answered(number, answer, last, out),
-            Talk::Event { event, zxid } => self.notified(&event, zxid, out),
-            Talk::Ping => out.explain(because(Reason::HearsServer { server: from })),
+            ZooKeeperMessage::Connected { session, .. } => self.on_connected(session, out),
+            ZooKeeperMessage::Reply { number, answer, last } => self.on_reply(number, answer, last, out),
+            ZooKeeperMessage::Event { event, zxid } => self.on_event(&event, zxid, out),
+            ZooKeeperMessage::Ping => out.explain(because(Reason::HearsServer { server: from })),
             _ => out.explain(zab::Reason::Stale { from }),
         }
     }
 
-    fn answered(&mut self, number: u32, answer: Answer, last: Zxid, out: &mut Out) {
+    fn on_reply(&mut self, number: u32, answer: ZkReply, last: Zxid, out: &mut Out) {
         if self.waiting.first().is_none_or(|first| first.number != number) {
             return out.explain(zab::Reason::Stale { from: self.server });
         }
-        let Waiting { request, purpose, .. } = self.waiting.remove(0);
+        let PendingRequest { request, purpose, .. } = self.waiting.remove(0);
         let mut events = Vec::new();
         let answer = self.handle.answered(&request, answer, last.into(), &mut |event| events.push(event));
         let summary = answer.to_string().into();
-        let shown = (purpose != Purpose::Library).then(|| self.shown(last, false));
+        let shown = (purpose != RequestOrigin::Library).then(|| self.observation(last, false));
         let (about, request) = (request.about(), request.to_string().into());
         out.explain(because(Reason::IsAnswered {
             number,
@@ -333,28 +339,30 @@ impl Client {
             last,
             shown,
         }));
-        events.iter().for_each(|event| self.tell(event, out));
-        self.serve(purpose, answer, out);
+        events.iter().for_each(|event| self.report_event(event, out));
+        self.dispatch_answer(purpose, answer, out);
     }
 
     /// Passes an answer to the origin of the request.
-    fn serve(&mut self, purpose: Purpose, answer: Answer, out: &mut Out) {
+    fn dispatch_answer(&mut self, purpose: RequestOrigin, answer: ZkReply, out: &mut Out) {
         match purpose {
-            Purpose::Command(mut task) => {
+            RequestOrigin::Command(mut task) => {
                 let next = task.answered(answer);
-                self.go_on(task, next, out);
+                self.advance_command(task, next, out);
             }
-            Purpose::Library => {}
-            Purpose::Program => self.program_answered(answer, out),
-            Purpose::Close { again } => self.finish_closing(self.closing().unwrap_or(again), Code::SessionExpired, out),
+            RequestOrigin::Library => {}
+            RequestOrigin::Program => self.program_answered(answer, out),
+            RequestOrigin::Close { again } => {
+                self.finish_closing(self.closing().unwrap_or(again), ErrorCode::SessionExpired, out)
+            }
         }
     }
 
     /// Delivers an event if a matching watch is registered.
-    fn notified(&mut self, event: &Event, zxid: Zxid, out: &mut Out) {
+    fn on_event(&mut self, event: &WatchEvent, zxid: Zxid, out: &mut Out) {
         match self.handle.watched.take(event) {
             true => {
-                self.tell_of(&event.to_string(), Some(self.shown(zxid, true)), out);
+                self.report_observed_event(&event.to_string(), Some(self.observation(zxid, true)), out);
                 self.program_notified(event, out);
             }
             false => out.explain(because(Reason::NobodyWatches { event: event.clone() })),
@@ -367,12 +375,12 @@ impl Client {
         match timer {
             Timer::Alive => {
                 out.explain(because(Reason::TellsServer { server: self.server }));
-                out.send(self.server, Message::Talk(Talk::Ping));
+                out.send(self.server, Message::Talk(ZooKeeperMessage::Ping));
                 out.set_timer(Timer::Alive, 1);
             }
             Timer::Hush => {
                 out.close(self.server);
-                self.lose(config, Left::Silent, out);
+                self.on_connection_lost(config, DisconnectCause::Silent, out);
             }
             Timer::Work => self.program_worked(out),
             _ => self.connect(out),
@@ -390,59 +398,62 @@ impl Client {
         }
         out.explain(because(Reason::Connects { server: self.server, session }));
         let (number, last) = (self.number, self.handle.last.into());
-        out.send(self.server, Message::Talk(Talk::Connect { session, number, last }));
+        out.send(self.server, Message::Talk(ZooKeeperMessage::Connect { session, number, last }));
         out.set_timer(Timer::Hush, 1);
     }
 
     /// Handles the reply to a connect request; `None` means that the session has expired. The library restores its
     /// credentials and watches before it sends queued requests.
-    fn connected(&mut self, session: Option<Session>, out: &mut Out) {
+    fn on_connected(&mut self, session: Option<SessionId>, out: &mut Out) {
         let Some(session) = session else {
             out.explain(because(Reason::IsOver { session: self.session() }));
-            self.end("Expired", Code::SessionExpired, out);
-            return self.program_ended(out);
+            self.end_session("Expired", ErrorCode::SessionExpired, out);
+            return self.program_session_expired(out);
         };
         self.connection = Connection::Up;
         self.handle.session = session.0;
-        self.tell("SyncConnected", out);
+        self.report_event("SyncConnected", out);
         let queued = std::mem::take(&mut self.waiting);
-        self.handle.again().into_iter().for_each(|request| self.ask(request, Purpose::Library, out));
+        self.handle
+            .reconnect_requests()
+            .into_iter()
+            .for_each(|request| self.submit(request, RequestOrigin::Library, out));
         self.waiting.extend(queued);
         self.send_all(out);
     }
 
     /// Handles a closed connection.
-    pub(super) fn closed(&mut self, config: &Config, peer: NodeId, out: &mut Out) {
+    pub(super) fn on_closed(&mut self, config: &Config, peer: NodeId, out: &mut Out) {
         match self.connection {
             Connection::Connecting | Connection::Up if peer == self.server => {
-                self.lose(config, Left::Closed, out);
+                self.on_connection_lost(config, DisconnectCause::Closed, out);
             }
             _ => out.explain(zab::Reason::Stale { from: peer }),
         }
     }
 
     /// Fails all pending requests, then reports the disconnect. The client tries the next server after a back-off.
-    fn lose(&mut self, config: &Config, left: Left, out: &mut Out) {
+    fn on_connection_lost(&mut self, config: &Config, left: DisconnectCause, out: &mut Out) {
         let was_up = self.connection == Connection::Up;
         let server = self.server;
         self.connection = Connection::Resting;
         self.server = self.next_server();
         if let Some(again) = self.closing() {
             out.explain(because(Reason::ClosesUnanswered { server }));
-            return self.finish_closing(again, Code::ConnectionLoss, out);
+            return self.finish_closing(again, ErrorCode::ConnectionLoss, out);
         }
-        let mut again = self.retried(config, out);
+        let mut again = self.take_retries(config, out);
         let failed = self.waiting.len();
         out.explain(because(Reason::LosesConnection { server, left, was_up, failed }));
         out.cancel_timer(Timer::Alive);
         out.cancel_timer(Timer::Hush);
         out.set_timer(Timer::Connect, 1);
-        self.fail_all(Code::ConnectionLoss, out);
+        self.fail_all(ErrorCode::ConnectionLoss, out);
         // Requests that the recipe has just issued go after the retried ones.
         again.append(&mut self.waiting);
         self.waiting = again;
         if was_up {
-            self.tell("Disconnected", out);
+            self.report_event("Disconnected", out);
             self.program_suspended(out);
         }
     }
@@ -453,11 +464,12 @@ impl Client {
     }
 
     /// Removes and returns the pending requests that the mistake [`Variant::RetryLost`] resends.
-    fn retried(&mut self, config: &Config, out: &mut Out) -> Vec<Waiting> {
+    fn take_retries(&mut self, config: &Config, out: &mut Out) -> Vec<PendingRequest> {
         if !config.variants.has(Variant::RetryLost) {
             return Vec::new();
         }
-        let is_command = |waiting: &Waiting| matches!(waiting.purpose, Purpose::Command(_) | Purpose::Program);
+        let is_command =
+            |waiting: &PendingRequest| matches!(waiting.purpose, RequestOrigin::Command(_) | RequestOrigin::Program);
         let (mut again, left): (Vec<_>, Vec<_>) = std::mem::take(&mut self.waiting).into_iter().partition(is_command);
         self.waiting = left;
         if !again.is_empty() {
@@ -467,20 +479,20 @@ impl Client {
         again
     }
 
-    fn fail_all(&mut self, code: Code, out: &mut Out) {
-        for Waiting { request, purpose, .. } in std::mem::take(&mut self.waiting) {
+    fn fail_all(&mut self, code: ErrorCode, out: &mut Out) {
+        for PendingRequest { request, purpose, .. } in std::mem::take(&mut self.waiting) {
             let mut events = Vec::new();
-            let answer = Answer::Failed(code);
+            let answer = ZkReply::Failed(code);
             let answer = self.handle.answered(&request, answer, 0, &mut |event| events.push(event));
-            events.iter().for_each(|event| self.tell(event, out));
-            if !matches!(purpose, Purpose::Close { .. }) {
-                self.serve(purpose, answer, out);
+            events.iter().for_each(|event| self.report_event(event, out));
+            if !matches!(purpose, RequestOrigin::Close { .. }) {
+                self.dispatch_answer(purpose, answer, out);
             }
         }
     }
 
     /// Ends the session locally, fails the pending requests with `code`, and reports `event`.
-    fn end(&mut self, event: &str, code: Code, out: &mut Out) {
+    fn end_session(&mut self, event: &str, code: ErrorCode, out: &mut Out) {
         let is_connected = matches!(self.connection, Connection::Connecting | Connection::Up);
         self.connection = Connection::Over;
         for timer in [Timer::Begin, Timer::Connect, Timer::Alive, Timer::Hush] {
@@ -490,26 +502,26 @@ impl Client {
             out.close(self.server);
         }
         self.fail_all(code, out);
-        self.tell(event, out);
+        self.report_event(event, out);
     }
 
     /// Creates a new handle and connects with a new session.
-    pub(super) fn begin_anew(&mut self, out: &mut Out) {
+    pub(super) fn start_new_session(&mut self, out: &mut Out) {
         debug_assert_eq!(self.connection, Connection::Over);
         self.server = self.hosts.first().copied().unwrap_or(self.server);
-        self.handle = Handle::new(0);
+        self.handle = ClientHandle::new(0);
         self.connect(out);
     }
 }
 
-impl Renamed for Client {
-    fn renamed(&self, renaming: &Renaming) -> Self {
+impl Renamed for ZooKeeperClient {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
         let hosts = self.hosts.iter().map(|host| host.renamed(renaming)).collect();
         Self { server: self.server.renamed(renaming), hosts, ..self.clone() }
     }
 }
 
-impl Canonical for Client {
+impl Canonical for ZooKeeperClient {
     /// Omits the console history, which cannot affect later steps.
     fn project(&self, out: &mut Projection) {
         self.id.project(out);

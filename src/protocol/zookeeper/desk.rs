@@ -4,65 +4,69 @@
 //! waits only for the session's earlier requests. Watch events are sent before any reply that reflects the change.
 
 use super::super::clients::Prepared;
-use super::super::zab::{Config, Message, Progress, Reached, Role, Server, Stage, Timer, Txn, Zxid};
-use super::super::{Canonical, Map, NodeId, Projection, Renamed, Renaming, Set, Variant};
-use super::talk::Passed;
-use super::{Out, Reason, Refusal, Session, Talk, Tracked, Tree, because};
-use crate::tree::{Change, Code, Done, Header, Outstanding, Perms, Text, Watches, Wish};
-use crate::zookeeper::{Answer, Request, Visitor, known};
+use super::super::zab::{
+    Config, FollowerPhase, LeaderPhase, Message, Server, ServiceState, Timer, ZabRole, ZabTxn, Zxid,
+};
+use super::super::{Canonical, Map, NodeId, Projection, Relabeling, Renamed, Set, Variant};
+use super::talk::ForwardedWrite;
+use super::{ConnectRefusal, Out, Reason, SessionId, TrackedSession, ZooKeeperMessage, ZooKeeperService, because};
+use crate::tree::{
+    ErrorCode, OutstandingChanges, Perms, Text, TxnHeader, TxnResult, Watches, WriteRequest, ZnodeChange,
+};
+use crate::zookeeper::{Requester, ZkReply, ZkRequest, auth_ids};
 
 /// A server's in-memory state about its clients and, on the leader, about all sessions.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Desk {
+pub struct ServerSessions {
     /// The connected clients.
-    pub(super) visits: Map<NodeId, Visit>,
+    pub(super) visits: Map<NodeId, ConnectedClient>,
     /// The watches, keyed by client number.
     pub(super) watches: Watches,
     /// The sessions heard from since the last report to the leader.
-    pub(super) heard: Set<Session>,
+    pub(super) heard: Set<SessionId>,
     /// Leader only: the changes that are prepared but not applied yet.
-    pub(super) outstanding: Outstanding,
+    pub(super) outstanding: OutstandingChanges,
     /// Leader only: all live sessions.
-    pub(super) tracked: Map<Session, Tracked>,
+    pub(super) tracked: Map<SessionId, TrackedSession>,
     /// Leader only: the pending syncs, as `(zxid to wait for, learner, (client, sequence number))`.
     pub(super) syncs: Vec<(Zxid, NodeId, (NodeId, u32))>,
 }
 
 /// A server's state for one connected client.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Visit {
-    pub session: Session,
+pub struct ConnectedClient {
+    pub session: SessionId,
     /// Whether the session has been opened or revalidated on this connection.
     pub is_in: bool,
     /// The credentials that the client has sent with `addauth`.
     pub shown: Vec<Text>,
     /// The unanswered requests, oldest first.
-    pub queue: Vec<Queued>,
+    pub queue: Vec<QueuedRequest>,
 }
 
 /// An unanswered request with the client's sequence number.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Queued {
+pub struct QueuedRequest {
     pub number: u32,
-    pub request: Request,
+    pub request: ZkRequest,
 }
 
-impl Default for Desk {
+impl Default for ServerSessions {
     fn default() -> Self {
         Self {
             visits: Map::new_vec(),
             watches: Watches::default(),
             heard: Set::default(),
-            outstanding: Outstanding::default(),
+            outstanding: OutstandingChanges::default(),
             tracked: Map::new_vec(),
             syncs: Vec::new(),
         }
     }
 }
 
-impl Desk {
+impl ServerSessions {
     /// Returns the connected clients.
-    pub fn visits(&self) -> &Map<NodeId, Visit> {
+    pub fn visits(&self) -> &Map<NodeId, ConnectedClient> {
         &self.visits
     }
 
@@ -72,20 +76,20 @@ impl Desk {
     }
 
     /// Returns the sessions that the leader tracks. Empty on other servers.
-    pub fn tracked(&self) -> &Map<Session, Tracked> {
+    pub fn tracked(&self) -> &Map<SessionId, TrackedSession> {
         &self.tracked
     }
 }
 
-impl Queued {
+impl QueuedRequest {
     /// Returns whether the request involves the leader.
-    fn waits(&self) -> bool {
-        matches!(self.request, Request::Write(_) | Request::Sync(_))
+    fn needs_leader(&self) -> bool {
+        matches!(self.request, ZkRequest::Write(_) | ZkRequest::Sync(_))
     }
 }
 
 /// Returns the connection id under which a client's watches are registered.
-fn connection(client: NodeId) -> u64 {
+fn connection_id(client: NodeId) -> u64 {
     client.number().into()
 }
 
@@ -94,46 +98,55 @@ pub fn address(client: NodeId) -> String {
     format!("10.0.0.{}", client.number())
 }
 
-impl Server<Tree> {
+impl Server<ZooKeeperService> {
     pub(super) fn last_applied(&self) -> Zxid {
         self.applied().tree().last().into()
     }
 
     /// Returns the leader, which may be this server, or `None` if this server is not serving.
-    pub(super) fn serves_under(&self) -> Option<NodeId> {
+    pub(super) fn serving_leader(&self) -> Option<NodeId> {
         match self.role() {
-            Role::Leading(leading) if leading.stage == Stage::Broadcast => Some(self.id),
-            Role::Following(following) if following.stage == Progress::UpToDate => Some(following.leader),
+            ZabRole::Leading(leading) if leading.stage == LeaderPhase::Broadcast => Some(self.id),
+            ZabRole::Following(following) if following.stage == FollowerPhase::UpToDate => Some(following.leader),
             _ => None,
         }
     }
 
     pub(super) fn leads(&self) -> bool {
-        self.serves_under() == Some(self.id)
+        self.serving_leader() == Some(self.id)
     }
 
-    pub(super) fn talk(&mut self, config: &Config, from: NodeId, talk: Talk, out: &mut Out) {
+    pub(super) fn on_service_message(&mut self, config: &Config, from: NodeId, talk: ZooKeeperMessage, out: &mut Out) {
         match talk {
-            Talk::Connect { session, number, last } => self.connect(config, from, session, (number, last), out),
-            Talk::Request { number, request } => self.asked(config, from, Queued { number, request }, out),
-            Talk::Ping if self.desk.visits.contains_key(&from) => {
+            ZooKeeperMessage::Connect { session, number, last } => {
+                self.connect(config, from, session, (number, last), out)
+            }
+            ZooKeeperMessage::Request { number, request } => {
+                self.on_client_request(config, from, QueuedRequest { number, request }, out)
+            }
+            ZooKeeperMessage::Ping if self.desk.visits.contains_key(&from) => {
                 self.touch(config, from, out);
                 out.explain(because(Reason::AnswersPing { client: from }));
-                out.send(from, Message::Talk(Talk::Ping));
+                out.send(from, Message::Talk(ZooKeeperMessage::Ping));
             }
-            Talk::Synced { client, number } => {
-                let is_same = |queued: &Queued| queued.number == number;
+            ZooKeeperMessage::Synced { client, number } => {
+                let is_same = |queued: &QueuedRequest| queued.number == number;
                 match self.desk.visits.get(&client).and_then(|visit| visit.queue.first()).is_some_and(is_same) {
                     true => {
                         out.explain(because(Reason::CompletesSync { client }));
-                        self.answer_first(config, client, Answer::Ok, out);
+                        self.answer_first(config, client, ZkReply::Ok, out);
                     }
                     false => out.explain(super::zab::Reason::Stale { from }),
                 }
             }
-            Talk::Revalidated { session, number, lives } => self.revalidated(config, session, number, lives, out),
-            message @ (Talk::Pass(_) | Talk::AskSync { .. } | Talk::Revalidate { .. } | Talk::Alive(_)) => {
-                self.of_learner(config, from, message, out);
+            ZooKeeperMessage::Revalidated { session, number, lives } => {
+                self.revalidated(config, session, number, lives, out)
+            }
+            message @ (ZooKeeperMessage::Pass(_)
+            | ZooKeeperMessage::AskSync { .. }
+            | ZooKeeperMessage::Revalidate { .. }
+            | ZooKeeperMessage::Alive(_)) => {
+                self.on_learner_message(config, from, message, out);
             }
             _ => out.explain(super::zab::Reason::Stale { from }),
         }
@@ -147,78 +160,83 @@ impl Server<Tree> {
         &mut self,
         config: &Config,
         client: NodeId,
-        session: Option<Session>,
+        session: Option<SessionId>,
         (number, last): (u32, Zxid),
         out: &mut Out,
     ) {
         let own = self.last_applied();
-        let refusal = match self.serves_under() {
-            None => Some(Refusal::ServesNobody),
+        let refusal = match self.serving_leader() {
+            None => Some(ConnectRefusal::ServesNobody),
             Some(_) if last > own && config.variants.has(Variant::AdmitBehind) => {
                 out.explain(super::zab::Reason::Mistake(Variant::AdmitBehind));
                 None
             }
-            Some(_) if last > own => Some(Refusal::Behind { last, own }),
+            Some(_) if last > own => Some(ConnectRefusal::Behind { last, own }),
             Some(_) => None,
         };
         if let Some(refusal) = refusal {
             out.explain(because(Reason::Refuses { client, refusal }));
             return out.close(client);
         }
-        let session_now = session.unwrap_or_else(|| Session::new(self.id, client, number));
-        let opening = Queued { number, request: Request::Write(Wish::OpenSession) };
+        let session_now = session.unwrap_or_else(|| SessionId::new(self.id, client, number));
+        let opening = QueuedRequest { number, request: ZkRequest::Write(WriteRequest::OpenSession) };
         let queue = if session.is_none() { vec![opening] } else { Vec::new() };
-        self.desk.visits.insert(client, Visit { session: session_now, is_in: false, shown: Vec::new(), queue });
+        self.desk
+            .visits
+            .insert(client, ConnectedClient { session: session_now, is_in: false, shown: Vec::new(), queue });
         out.explain(because(Reason::Receives { client, session }));
         match session {
-            None => self.pass_on(config, client, number, Wish::OpenSession, out),
+            None => self.forward_write(config, client, number, WriteRequest::OpenSession, out),
             Some(session) if self.leads() => {
                 let lives = self.move_session(session, self.id, out);
                 self.revalidated(config, session, number, lives, out);
             }
             Some(session) => {
-                out.send(self.serves_under().unwrap_or(self.id), Message::Talk(Talk::Revalidate { session, number }));
+                out.send(
+                    self.serving_leader().unwrap_or(self.id),
+                    Message::Talk(ZooKeeperMessage::Revalidate { session, number }),
+                );
             }
         }
     }
 
     /// Admits or rejects a reconnecting client, depending on whether its session is alive.
-    fn revalidated(&mut self, _config: &Config, session: Session, number: u32, lives: bool, out: &mut Out) {
+    fn revalidated(&mut self, _config: &Config, session: SessionId, number: u32, lives: bool, out: &mut Out) {
         let Some(client) = session.client().filter(|client| {
             self.desk.visits.get(client).is_some_and(|visit| visit.session == session && !visit.is_in)
         }) else {
             return out.explain(because(Reason::NobodyWaits { session }));
         };
         match lives {
-            true => self.let_client_in(client, number, out),
+            true => self.admit_client(client, number, out),
             false => {
                 out.explain(because(Reason::TellsOver { client, session }));
-                out.send(client, Message::Talk(Talk::Connected { session: None, number }));
-                self.hang_up_on(client, out);
+                out.send(client, Message::Talk(ZooKeeperMessage::Connected { session: None, number }));
+                self.disconnect_client(client, out);
             }
         }
     }
 
-    fn let_client_in(&mut self, client: NodeId, number: u32, out: &mut Out) {
+    fn admit_client(&mut self, client: NodeId, number: u32, out: &mut Out) {
         let Some(visit) = self.desk.visits.get_mut(&client) else { return };
         visit.is_in = true;
         let session = visit.session;
         out.explain(because(Reason::LetsIn { client, session }));
-        out.send(client, Message::Talk(Talk::Connected { session: Some(session), number }));
+        out.send(client, Message::Talk(ZooKeeperMessage::Connected { session: Some(session), number }));
     }
 
     /// Closes a client's connection. Its pending requests stay unanswered.
-    pub(super) fn hang_up_on(&mut self, client: NodeId, out: &mut Out) {
+    pub(super) fn disconnect_client(&mut self, client: NodeId, out: &mut Out) {
         self.desk.visits.remove(&client);
-        self.desk.watches.forget(connection(client));
+        self.desk.watches.forget(connection_id(client));
         out.close(client);
     }
 
     /// Handles a closed client connection. The session stays alive.
-    pub(super) fn forget(&mut self, client: NodeId, out: &mut Out) {
-        self.desk.watches.forget(connection(client));
+    pub(super) fn on_client_closed(&mut self, client: NodeId, out: &mut Out) {
+        self.desk.watches.forget(connection_id(client));
         match self.desk.visits.remove(&client) {
-            Some(Visit { session, .. }) => out.explain(because(Reason::ClientGone { client, session })),
+            Some(ConnectedClient { session, .. }) => out.explain(because(Reason::ClientGone { client, session })),
             None => out.explain(super::zab::Reason::Stale { from: client }),
         }
     }
@@ -230,8 +248,8 @@ impl Server<Tree> {
             out.explain(because(Reason::ClosesAll { clients: clients.clone() }));
         }
         clients.into_iter().for_each(|client| out.close(client));
-        self.track_no_more(out);
-        self.desk = Desk::default();
+        self.cancel_session_timers(out);
+        self.desk = ServerSessions::default();
     }
 
     /// Renews the client's session. A learner records it for the next report to the leader.
@@ -249,16 +267,16 @@ impl Server<Tree> {
     }
 
     /// Returns the reply to the leader's ping, listing the sessions heard from since the last reply.
-    pub(super) fn touched(&mut self) -> Message<Tree> {
+    pub(super) fn ping_reply(&mut self) -> Message<ZooKeeperService> {
         match std::mem::take(&mut self.desk.heard) {
             heard if heard.is_empty() => Message::Ping,
-            heard => Message::Talk(Talk::Alive(heard.iter().copied().collect())),
+            heard => Message::Talk(ZooKeeperMessage::Alive(heard.iter().copied().collect())),
         }
     }
 
     // ----- requests
 
-    fn asked(&mut self, config: &Config, client: NodeId, queued: Queued, out: &mut Out) {
+    fn on_client_request(&mut self, config: &Config, client: NodeId, queued: QueuedRequest, out: &mut Out) {
         self.touch(config, client, out);
         let Some(visit) = self.desk.visits.get_mut(&client).filter(|visit| visit.is_in) else {
             return out.explain(super::zab::Reason::Stale { from: client });
@@ -267,15 +285,15 @@ impl Server<Tree> {
         let is_first = visit.queue.is_empty();
         let behind = visit.queue.last().map(|last| last.number);
         visit.queue.push(queued);
-        let leader = self.serves_under().unwrap_or(self.id);
+        let leader = self.serving_leader().unwrap_or(self.id);
         match request {
-            Request::Write(wish) => self.pass_on(config, client, number, wish, out),
+            ZkRequest::Write(wish) => self.forward_write(config, client, number, wish, out),
             // The leader treats its own clients' syncs like reads.
-            Request::Sync(_) if leader != self.id && !config.variants.has(Variant::SkipSync) => {
+            ZkRequest::Sync(_) if leader != self.id && !config.variants.has(Variant::SkipSync) => {
                 out.explain(because(Reason::AsksSync { client, leader }));
-                out.send(leader, Message::Talk(Talk::AskSync { client, number }));
+                out.send(leader, Message::Talk(ZooKeeperMessage::AskSync { client, number }));
             }
-            _ if is_first => self.go_on(config, client, out),
+            _ if is_first => self.answer_ready_requests(config, client, out),
             request => {
                 let behind = behind.unwrap_or_default();
                 out.explain(because(Reason::Waits { client, request: request.to_string().into(), behind }));
@@ -284,42 +302,42 @@ impl Server<Tree> {
     }
 
     /// Forwards a write to the leader, or prepares it if this server is the leader.
-    fn pass_on(&mut self, config: &Config, client: NodeId, number: u32, wish: Wish, out: &mut Out) {
+    fn forward_write(&mut self, config: &Config, client: NodeId, number: u32, wish: WriteRequest, out: &mut Out) {
         let Some(visit) = self.desk.visits.get(&client) else { return };
-        let known = known(&address(client), &visit.shown);
-        let passed = Passed { client, number, session: visit.session, known, wish };
-        match self.serves_under() {
+        let known = auth_ids(&address(client), &visit.shown);
+        let passed = ForwardedWrite { client, number, session: visit.session, known, wish };
+        match self.serving_leader() {
             Some(leader) if leader != self.id => {
                 out.explain(because(Reason::Passes { client, wish: passed.wish.to_string().into(), leader }));
-                out.send(leader, Message::Talk(Talk::Pass(passed)));
+                out.send(leader, Message::Talk(ZooKeeperMessage::Pass(passed)));
             }
             _ => self.prepare(config, self.id, passed, out),
         }
     }
 
     /// Answers the first request in a client's queue, then the requests that were waiting only for it.
-    fn answer_first(&mut self, config: &Config, client: NodeId, answer: Answer, out: &mut Out) {
+    fn answer_first(&mut self, config: &Config, client: NodeId, answer: ZkReply, out: &mut Out) {
         let last = self.last_applied();
         let Some(visit) = self.desk.visits.get_mut(&client).filter(|visit| !visit.queue.is_empty()) else { return };
-        let Queued { number, .. } = visit.queue.remove(0);
-        out.send(client, Message::Talk(Talk::Reply { number, answer, last }));
-        self.go_on(config, client, out);
+        let QueuedRequest { number, .. } = visit.queue.remove(0);
+        out.send(client, Message::Talk(ZooKeeperMessage::Reply { number, answer, last }));
+        self.answer_ready_requests(config, client, out);
     }
 
-    fn go_on(&mut self, config: &Config, client: NodeId, out: &mut Out) {
+    fn answer_ready_requests(&mut self, config: &Config, client: NodeId, out: &mut Out) {
         let syncs_locally = self.leads() || config.variants.has(Variant::SkipSync);
         while let Some(visit) = self.desk.visits.get(&client)
             && let Some(next) = visit.queue.first()
-            && (!next.waits() || (matches!(next.request, Request::Sync(_)) && syncs_locally))
+            && (!next.needs_leader() || (matches!(next.request, ZkRequest::Sync(_)) && syncs_locally))
         {
-            let (Queued { number, request }, session) = (next.clone(), visit.session);
-            let answer = self.serve(client, session, &request, out);
+            let (QueuedRequest { number, request }, session) = (next.clone(), visit.session);
+            let answer = self.execute_locally(client, session, &request, out);
             let (last, place) = (self.last_applied(), self.delivered());
-            if matches!(request, Request::Read(_) | Request::Sync(_)) {
+            if matches!(request, ZkRequest::Read(_) | ZkRequest::Sync(_)) {
                 let request = request.to_string().into();
                 out.explain(because(Reason::Reads { client, request, last, place }));
             }
-            out.send(client, Message::Talk(Talk::Reply { number, answer, last }));
+            out.send(client, Message::Talk(ZooKeeperMessage::Reply { number, answer, last }));
             if let Some(visit) = self.desk.visits.get_mut(&client) {
                 visit.queue.remove(0);
             }
@@ -327,19 +345,19 @@ impl Server<Tree> {
     }
 
     /// Executes a request that needs no other server.
-    fn serve(&mut self, client: NodeId, session: Session, request: &Request, out: &mut Out) -> Answer {
-        let Some(visit) = self.desk.visits.get_mut(&client) else { return Answer::Failed(Code::ConnectionLoss) };
-        if let Request::Show(auth) = request {
+    fn execute_locally(&mut self, client: NodeId, session: SessionId, request: &ZkRequest, out: &mut Out) -> ZkReply {
+        let Some(visit) = self.desk.visits.get_mut(&client) else { return ZkReply::Failed(ErrorCode::ConnectionLoss) };
+        if let ZkRequest::Show(auth) = request {
             visit.shown.push(auth.clone());
             // Leave out the password, which follows the colon.
             let name = auth.split(':').next().unwrap_or_default().into();
             out.explain(because(Reason::HearsName { client, name }));
         }
-        let known = known(&address(client), &visit.shown);
-        let visitor = Visitor { connection: connection(client), session: session.0, known: &known };
+        let known = auth_ids(&address(client), &visit.shown);
+        let visitor = Requester { connection: connection_id(client), session: session.0, known: &known };
         match request {
-            Request::Read(read) => visitor.read(self.applied.tree(), &mut self.desk.watches, read),
-            Request::WatchAgain(watched, last) => {
+            ZkRequest::Read(read) => visitor.read(self.applied.tree(), &mut self.desk.watches, read),
+            ZkRequest::WatchAgain(watched, last) => {
                 let missed = visitor.watch_again(self.applied.tree(), &mut self.desk.watches, watched, *last);
                 let zxid = self.last_applied();
                 let persistent = || watched.persistent.iter().chain(&watched.recursive);
@@ -353,19 +371,21 @@ impl Server<Tree> {
                     let changed = persistent().find(is_newer).cloned();
                     out.explain(because(Reason::RestoresPersistentWatches { client, changed }));
                 }
-                missed.into_iter().for_each(|event| out.send(client, Message::Talk(Talk::Event { event, zxid })));
-                Answer::Ok
+                missed
+                    .into_iter()
+                    .for_each(|event| out.send(client, Message::Talk(ZooKeeperMessage::Event { event, zxid })));
+                ZkReply::Ok
             }
-            _ => Answer::Ok,
+            _ => ZkReply::Ok,
         }
     }
 
     // ----- what is committed
 
     /// Applies a committed transaction, fires its watches, and then answers its client.
-    pub(super) fn apply(&mut self, config: &Config, place: u64, txn: &Txn, out: &mut Out) {
+    pub(super) fn apply(&mut self, config: &Config, place: u64, txn: &ZabTxn, out: &mut Out) {
         let Some(Prepared { session, txn: prepared }) = txn.command.prepared().cloned() else { return };
-        let header = Header { session, zxid: txn.zxid.into(), time: 0, lax: !config.variants.is_empty() };
+        let header = TxnHeader { session, zxid: txn.zxid.into(), time: 0, lax: !config.variants.is_empty() };
         let mut changes = Vec::new();
         let done = self.applied.apply(&header, &prepared, &mut |change| changes.push(change));
         self.desk.outstanding.applied(header.zxid);
@@ -378,75 +398,75 @@ impl Server<Tree> {
             out.explain(super::zab::Reason::Mistake(Variant::LateEvent));
             self.answer_writer(config, place, txn, done.clone(), out);
         }
-        changes.iter().for_each(|change| self.tell_watchers(change, txn.zxid, out));
+        changes.iter().for_each(|change| self.fire_watches(change, txn.zxid, out));
         if !is_late {
             self.answer_writer(config, place, txn, done, out);
         }
         match prepared {
             // Learners report the new session, so its timeout runs from the commit rather than from the request.
-            crate::tree::Txn::OpenSession if !self.leads() => {
-                self.desk.heard.insert(Session(session));
+            crate::tree::TreeTxn::OpenSession if !self.leads() => {
+                self.desk.heard.insert(SessionId(session));
             }
-            crate::tree::Txn::CloseSession { .. } => self.end_session(Session(session), out),
+            crate::tree::TreeTxn::CloseSession { .. } => self.end_session(SessionId(session), out),
             _ => {}
         }
         if self.leads() {
-            self.tell_synced(txn.zxid, out);
+            self.answer_syncs(txn.zxid, out);
         }
     }
 
-    fn tell_watchers(&mut self, change: &Change, zxid: Zxid, out: &mut Out) {
+    fn fire_watches(&mut self, change: &ZnodeChange, zxid: Zxid, out: &mut Out) {
         let visits = &self.desk.visits;
         let fired = self.desk.watches.fire(change, |number, acl| {
-            let visit = visits.iter().find(|(client, _)| connection(**client) == number);
-            visit.is_some_and(|(client, visit)| acl.allows(Perms::READ, &known(&address(*client), &visit.shown)))
+            let visit = visits.iter().find(|(client, _)| connection_id(**client) == number);
+            visit.is_some_and(|(client, visit)| acl.allows(Perms::READ, &auth_ids(&address(*client), &visit.shown)))
         });
         for (number, event) in fired {
             let Some(client) = NodeId::client(number as u8) else { continue };
             out.explain(because(Reason::TellsWatcher { client, event: event.clone() }));
-            out.send(client, Message::Talk(Talk::Event { event, zxid }));
+            out.send(client, Message::Talk(ZooKeeperMessage::Event { event, zxid }));
         }
     }
 
     /// Answers the transaction's client if it is connected to this server.
-    fn answer_writer(&mut self, config: &Config, place: u64, txn: &Txn, done: Done, out: &mut Out) {
+    fn answer_writer(&mut self, config: &Config, place: u64, txn: &ZabTxn, done: TxnResult, out: &mut Out) {
         let (client, number) = (txn.command.client, txn.command.sequence);
-        let session = txn.command.prepared().map(|prepared| Session(prepared.session));
-        let is_first = |visit: &&Visit| {
+        let session = txn.command.prepared().map(|prepared| SessionId(prepared.session));
+        let is_first = |visit: &&ConnectedClient| {
             Some(visit.session) == session && visit.queue.first().is_some_and(|first| first.number == number)
         };
         let Some(visit) = self.desk.visits.get(&client).filter(is_first) else { return };
-        if matches!(done, Done::Failed(Some(Code::SessionMoved))) {
-            return self.hang_up_on(client, out);
+        if matches!(done, TxnResult::Failed(Some(ErrorCode::SessionMoved))) {
+            return self.disconnect_client(client, out);
         }
         out.explain(super::zab::Reason::Answers { place, txn: txn.clone() });
         if visit.is_in {
-            return self.answer_first(config, client, Answer::Done(done), out);
+            return self.answer_first(config, client, ZkReply::Done(done), out);
         }
         if let Some(visit) = self.desk.visits.get_mut(&client) {
             visit.queue.clear();
         }
-        self.let_client_in(client, number, out);
+        self.admit_client(client, number, out);
     }
 
     /// Stops tracking a closed session and disconnects its client.
-    fn end_session(&mut self, session: Session, out: &mut Out) {
-        self.no_longer_tracked(session, out);
+    fn end_session(&mut self, session: SessionId, out: &mut Out) {
+        self.untrack_session(session, out);
         let Some(client) = session.client() else { return };
         if self.desk.visits.get(&client).is_some_and(|visit| visit.session == session) {
-            self.hang_up_on(client, out);
+            self.disconnect_client(client, out);
         }
     }
 }
 
-impl Renamed for Desk {
+impl Renamed for ServerSessions {
     /// Clients are never relabeled. Neither are Zab servers, because they are not symmetric.
-    fn renamed(&self, _: &Renaming) -> Self {
+    fn renamed(&self, _: &Relabeling) -> Self {
         self.clone()
     }
 }
 
-impl Canonical for Desk {
+impl Canonical for ServerSessions {
     /// Omits `outstanding`, which follows from the uncommitted proposals.
     fn project(&self, out: &mut Projection) {
         let count = |count: usize, out: &mut Projection| out.u32(u32::try_from(count).unwrap_or(u32::MAX));

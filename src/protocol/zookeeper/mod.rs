@@ -36,51 +36,51 @@ mod reason;
 mod session;
 mod talk;
 
-pub use client::{Client, Connection, Line, MAX_UNDER_WAY, Waiting};
-pub use desk::{Desk, Queued, Visit, address};
+pub use client::{Connection, ConsoleLine, MAX_UNDER_WAY, PendingRequest, ZooKeeperClient};
+pub use desk::{ConnectedClient, QueuedRequest, ServerSessions, address};
 pub(crate) use hosts::resolve_hosts;
-pub use leader::Tracked;
-pub use realm::Realm;
-pub use reason::{Left, Reason, Refusal};
-pub use session::Session;
-pub use talk::{Passed, Talk};
+pub use leader::TrackedSession;
+pub use realm::ReplicatedState;
+pub use reason::{ConnectRefusal, DisconnectCause, Reason};
+pub use session::SessionId;
+pub use talk::{ForwardedWrite, ZooKeeperMessage};
 
-use super::zab::{self, Config, Message, Server, Service, Timer, Txn, Zab};
+use super::zab::{self, Config, Message, Server, Service, Timer, Zab, ZabTxn};
 use super::{Channel, Dialing, Effects, Input, Label, NodeId, Value};
-use crate::zookeeper::{Command, Refused, check_line};
+use crate::zookeeper::{ZkCommand, ZkCommandError, check_line};
 
 /// The Zab [`Service`] that implements ZooKeeper.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Tree;
+pub struct ZooKeeperService;
 
 /// A ZooKeeper server or client.
-pub type ZooKeeper = Zab<Tree>;
+pub type ZooKeeper = Zab<ZooKeeperService>;
 
 type Out = Effects<ZooKeeper>;
 
-impl Service for Tree {
-    type State = Realm;
-    type Desk = Desk;
-    type Client = Client;
-    type Talk = Talk;
+impl Service for ZooKeeperService {
+    type State = ReplicatedState;
+    type Desk = ServerSessions;
+    type Client = ZooKeeperClient;
+    type Talk = ZooKeeperMessage;
 
-    fn channel(_talk: &Talk) -> Channel {
+    fn channel(_talk: &ZooKeeperMessage) -> Channel {
         Channel::Stream
     }
 
-    fn label(from: NodeId, to: NodeId, talk: &Talk) -> Label {
+    fn label(from: NodeId, to: NodeId, talk: &ZooKeeperMessage) -> Label {
         talk.label(from, to)
     }
 
-    fn boot(id: NodeId, config: &Config, asked: u32, out: &mut Out) -> Client {
-        Client::boot(id, config.servers, asked, out)
+    fn boot(id: NodeId, config: &Config, asked: u32, out: &mut Out) -> ZooKeeperClient {
+        ZooKeeperClient::boot(id, config.servers, asked, out)
     }
 
-    fn handle(client: &mut Client, config: &Config, input: Input<ZooKeeper>, out: &mut Out) {
+    fn handle(client: &mut ZooKeeperClient, config: &Config, input: Input<ZooKeeper>, out: &mut Out) {
         match input {
-            Input::Deliver { from, message: Message::Talk(talk) } => client.hear(config, from, talk, out),
+            Input::Deliver { from, message: Message::Talk(talk) } => client.on_message(config, from, talk, out),
             Input::Deliver { from, .. } => out.explain(zab::Reason::Stale { from }),
-            Input::Closed { peer } => client.closed(config, peer, out),
+            Input::Closed { peer } => client.on_closed(config, peer, out),
             Input::Fire(timer) => client.fire(config, timer, out),
             Input::Request(line) => client.type_line(config, &line, out),
         }
@@ -88,24 +88,24 @@ impl Service for Tree {
 
     fn refuses(line: &Value) -> Option<String> {
         match check_line(line.as_str()).err()? {
-            Refused::Said(lines) => Some(lines.join("; ")),
-            Refused::LeftOut(name) => Some(format!("{name} is left out here")),
+            ZkCommandError::Said(lines) => Some(lines.join("; ")),
+            ZkCommandError::LeftOut(name) => Some(format!("{name} is left out here")),
         }
     }
 
     /// The parser accepts any host, so that stored runs that name an unknown one still open.
     fn refuses_in(config: &Config, line: &Value) -> Option<String> {
-        match Command::read(line.as_str()) {
-            Ok((Command::ConnectTo(hosts), _)) => resolve_hosts(&hosts, config.servers).err(),
+        match ZkCommand::read(line.as_str()) {
+            Ok((ZkCommand::ConnectTo(hosts), _)) => resolve_hosts(&hosts, config.servers).err(),
             _ => Self::refuses(line),
         }
     }
 
-    fn dialing(client: &Client) -> Option<Dialing> {
+    fn dialing(client: &ZooKeeperClient) -> Option<Dialing> {
         client.dialing()
     }
 
-    fn is_idle(client: &Client) -> bool {
+    fn is_idle(client: &ZooKeeperClient) -> bool {
         client.waiting().is_empty() && client.connection() == Connection::Up
     }
 
@@ -115,38 +115,44 @@ impl Service for Tree {
         format!("{command} /{client}-{about} {asked}")
     }
 
-    fn settle(client: &mut Client) {
-        client.settle();
+    fn settle(client: &mut ZooKeeperClient) {
+        client.normalize();
     }
 
-    fn hear(server: &mut Server<Tree>, config: &Config, from: NodeId, talk: Talk, out: &mut Out) {
-        server.talk(config, from, talk, out);
+    fn hear(
+        server: &mut Server<ZooKeeperService>,
+        config: &Config,
+        from: NodeId,
+        talk: ZooKeeperMessage,
+        out: &mut Out,
+    ) {
+        server.on_service_message(config, from, talk, out);
     }
 
-    fn deliver(server: &mut Server<Tree>, config: &Config, place: u64, txn: Txn, out: &mut Out) {
+    fn deliver(server: &mut Server<ZooKeeperService>, config: &Config, place: u64, txn: ZabTxn, out: &mut Out) {
         server.apply(config, place, &txn, out);
     }
 
-    fn open(server: &mut Server<Tree>, out: &mut Out) {
-        server.begin_to_lead(out);
+    fn open(server: &mut Server<ZooKeeperService>, out: &mut Out) {
+        server.start_session_tracking(out);
     }
 
-    fn shut(server: &mut Server<Tree>, out: &mut Out) {
+    fn shut(server: &mut Server<ZooKeeperService>, out: &mut Out) {
         server.close_all(out);
     }
 
-    fn hung_up(server: &mut Server<Tree>, client: NodeId, out: &mut Out) {
-        server.forget(client, out);
+    fn hung_up(server: &mut Server<ZooKeeperService>, client: NodeId, out: &mut Out) {
+        server.on_client_closed(client, out);
     }
 
-    fn fire(server: &mut Server<Tree>, config: &Config, timer: Timer, out: &mut Out) {
+    fn fire(server: &mut Server<ZooKeeperService>, config: &Config, timer: Timer, out: &mut Out) {
         if let Timer::Session(session) = timer {
             server.expire(config, session, out);
         }
     }
 
-    fn pong(server: &mut Server<Tree>) -> Message<Tree> {
-        server.touched()
+    fn pong(server: &mut Server<ZooKeeperService>) -> Message<ZooKeeperService> {
+        server.ping_reply()
     }
 }
 

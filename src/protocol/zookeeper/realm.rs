@@ -1,34 +1,39 @@
 //! ZooKeeper's replicated state.
 
-use super::super::zab::Reached;
-use super::super::{Canonical, Flaw, Projection, Renamed, Renaming, Set};
-use super::Session;
-use crate::tree::{Change, DataTree, Done, Header, Txn};
+use super::super::zab::ServiceState;
+use super::super::{Canonical, Projection, Relabeling, Renamed, Set, StateFlaw};
+use super::SessionId;
+use crate::tree::{DataTree, TreeTxn, TxnHeader, TxnResult, ZnodeChange};
 
 /// The data tree and the open sessions, which together form a snapshot.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
-pub struct Realm {
+pub struct ReplicatedState {
     tree: DataTree,
-    sessions: Set<Session>,
+    sessions: Set<SessionId>,
 }
 
-impl Realm {
+impl ReplicatedState {
     pub fn tree(&self) -> &DataTree {
         &self.tree
     }
 
-    pub fn sessions(&self) -> &Set<Session> {
+    pub fn sessions(&self) -> &Set<SessionId> {
         &self.sessions
     }
 
     /// Applies a transaction and calls `on_change` for each change.
-    pub(super) fn apply(&mut self, header: &Header, txn: &Txn, on_change: &mut impl FnMut(Change)) -> Done {
-        let session = Session(header.session);
+    pub(super) fn apply(
+        &mut self,
+        header: &TxnHeader,
+        txn: &TreeTxn,
+        on_change: &mut impl FnMut(ZnodeChange),
+    ) -> TxnResult {
+        let session = SessionId(header.session);
         match txn {
-            Txn::OpenSession => {
+            TreeTxn::OpenSession => {
                 self.sessions.insert(session);
             }
-            Txn::CloseSession { .. } => {
+            TreeTxn::CloseSession { .. } => {
                 self.sessions.remove(&session);
             }
             _ => {}
@@ -37,51 +42,53 @@ impl Realm {
     }
 }
 
-impl Realm {
+impl ReplicatedState {
     /// Returns the invariant that applying `txn` violated, if any: a multi was applied in part, or an ephemeral znode
     /// outlived its session.
-    pub(super) fn flaw(&self, header: &Header, txn: &Txn, done: &Done) -> Option<Flaw> {
-        let failed = |part: &Done| matches!(part, Done::Failed(_));
+    pub(super) fn flaw(&self, header: &TxnHeader, txn: &TreeTxn, done: &TxnResult) -> Option<StateFlaw> {
+        let failed = |part: &TxnResult| matches!(part, TxnResult::Failed(_));
         match (txn, done) {
-            (_, Done::Multi(parts)) if parts.iter().any(failed) && !parts.iter().all(failed) => Some(Flaw::Torn),
-            (Txn::CloseSession { .. }, _) => {
-                self.tree.ephemerals(header.session).next().is_some().then_some(Flaw::Outlives)
+            (_, TxnResult::Multi(parts)) if parts.iter().any(failed) && !parts.iter().all(failed) => {
+                Some(StateFlaw::Torn)
+            }
+            (TreeTxn::CloseSession { .. }, _) => {
+                self.tree.ephemerals(header.session).next().is_some().then_some(StateFlaw::Outlives)
             }
             _ => None,
         }
     }
 
     /// Deletes a session's ephemeral znodes without a transaction. Used only by a mistake.
-    pub(super) fn end_alone(&mut self, session: Session) {
-        self.tree.clear_up(session.0);
+    pub(super) fn expire_locally(&mut self, session: SessionId) {
+        self.tree.delete_ephemerals(session.0);
     }
 }
 
-impl Reached for Realm {
+impl ServiceState for ReplicatedState {
     fn size(&self) -> u64 {
         self.tree.len() as u64
     }
 }
 
-impl Renamed for Realm {
-    fn renamed(&self, _: &Renaming) -> Self {
+impl Renamed for ReplicatedState {
+    fn renamed(&self, _: &Relabeling) -> Self {
         self.clone()
     }
 }
 
-impl PartialOrd for Realm {
+impl PartialOrd for ReplicatedState {
     fn partial_cmp(&self, other: &Self) -> Option<std::cmp::Ordering> {
         Some(self.cmp(other))
     }
 }
 
-impl Ord for Realm {
+impl Ord for ReplicatedState {
     fn cmp(&self, other: &Self) -> std::cmp::Ordering {
         self.tree.cmp(&other.tree).then_with(|| self.sessions.iter().cmp(other.sessions.iter()))
     }
 }
 
-impl Canonical for Realm {
+impl Canonical for ReplicatedState {
     /// Encodes the tree by its digest, so that the cost does not depend on its size.
     fn project(&self, out: &mut Projection) {
         out.u64(self.tree.last());

@@ -1,14 +1,14 @@
 //! Structured explanations of the steps that ZooKeeper adds to Zab.
 
 use super::super::zab::Zxid;
-use super::super::{NodeId, Shown, Value};
-use super::Session;
-use crate::tree::{Code, Event, Text};
-use crate::zookeeper::Says;
+use super::super::{NodeId, SessionObservation, Value};
+use super::SessionId;
+use crate::tree::{ErrorCode, Text, WatchEvent};
+use crate::zookeeper::RecipeReport;
 
 /// Why a server refuses a client's connection.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Refusal {
+pub enum ConnectRefusal {
     /// The server is neither an established leader nor an up-to-date learner.
     ServesNobody,
     /// The client has seen zxid `last`, but the server has applied only up to `own`.
@@ -17,7 +17,7 @@ pub enum Refusal {
 
 /// Why a client lost its connection.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Left {
+pub enum DisconnectCause {
     /// The connection was closed or broke.
     Closed,
     /// The server was silent for too long.
@@ -35,7 +35,7 @@ pub enum Reason {
     /// A command finishes with this output.
     Prints { text: Option<Value> },
     /// The running recipe reports `says`, which is printed as `text`.
-    Runs { says: Says, text: Option<Value> },
+    Runs { says: RecipeReport, text: Option<Value> },
     /// The client queues a request until it is connected.
     Keeps { request: Text },
     /// The client sends the request with this sequence number.
@@ -52,25 +52,25 @@ pub enum Reason {
         /// The last zxid that the server had applied.
         last: Zxid,
         /// The ledger's record of the reply. `None` for the library's own requests.
-        shown: Option<Shown>,
+        shown: Option<SessionObservation>,
     },
     /// The client reports a session event or watch event.
     IsTold {
         event: Text,
         /// The ledger's record of a watch event.
-        shown: Option<Shown>,
+        shown: Option<SessionObservation>,
     },
     /// The client ignores an event that matches no registered watch.
-    NobodyWatches { event: Event },
+    NobodyWatches { event: WatchEvent },
     /// The client connects, resuming `session` if it has one.
-    Connects { server: NodeId, session: Option<Session> },
+    Connects { server: NodeId, session: Option<SessionId> },
     /// The client learns that its session has expired.
-    IsOver { session: Option<Session> },
+    IsOver { session: Option<SessionId> },
     /// The client loses its connection.
     LosesConnection {
         server: NodeId,
         /// The cause of the loss.
-        left: Left,
+        left: DisconnectCause,
         /// Whether the server had admitted the client.
         was_up: bool,
         /// The number of requests that fail.
@@ -85,17 +85,17 @@ pub enum Reason {
 
     // ----- servers and their clients
     /// The server starts to open a session for a client, or to resume `session`.
-    Receives { client: NodeId, session: Option<Session> },
+    Receives { client: NodeId, session: Option<SessionId> },
     /// The server refuses a client and closes the connection. The session is unaffected.
-    Refuses { client: NodeId, refusal: Refusal },
+    Refuses { client: NodeId, refusal: ConnectRefusal },
     /// The server admits a client.
-    LetsIn { client: NodeId, session: Session },
+    LetsIn { client: NodeId, session: SessionId },
     /// The server tells a client that its session has expired.
-    TellsOver { client: NodeId, session: Session },
+    TellsOver { client: NodeId, session: SessionId },
     /// A revalidation result arrives for a client that is no longer waiting.
-    NobodyWaits { session: Session },
+    NobodyWaits { session: SessionId },
     /// A client's connection closed. Its session stays alive.
-    ClientGone { client: NodeId, session: Session },
+    ClientGone { client: NodeId, session: SessionId },
     /// The server stops serving and disconnects all clients.
     ClosesAll { clients: Vec<NodeId> },
     /// The server answers a client's ping.
@@ -118,7 +118,7 @@ pub enum Reason {
     /// The leader has answered a sync, and the server answers its client.
     CompletesSync { client: NodeId },
     /// The server sends a watch event, before any reply that reflects the change.
-    TellsWatcher { client: NodeId, event: Event },
+    TellsWatcher { client: NodeId, event: WatchEvent },
     /// A client authenticates as `name`.
     HearsName { client: NodeId, name: Text },
     /// A reconnected client restores its watches. `missed` counts the changes that the server can still detect.
@@ -137,13 +137,13 @@ pub enum Reason {
         wish: Text,
         zxid: Zxid,
         /// The error code if the write fails.
-        error: Option<Code>,
+        error: Option<ErrorCode>,
         /// An uncommitted transaction that the result depends on, if any.
         depends_on: Option<Zxid>,
     },
     /// The leader checks the session of a client that has reconnected to `server`.
     Revalidates {
-        session: Session,
+        session: SessionId,
         server: NodeId,
         /// Whether the session is alive.
         lives: bool,
@@ -151,9 +151,9 @@ pub enum Reason {
         before: Option<NodeId>,
     },
     /// The leader renews the sessions that a learner has heard from.
-    HearsOf { sessions: Vec<Session> },
+    HearsOf { sessions: Vec<SessionId> },
     /// The leader expires a session that has timed out.
-    Expires { session: Session },
+    Expires { session: SessionId },
     /// The leader receives a sync from a learner.
     SyncAsked {
         learner: NodeId,
@@ -167,7 +167,7 @@ pub enum Reason {
 
 impl Reason {
     /// Returns the ledger's record of the reply or event that the client saw, if any.
-    pub fn shown(&self) -> Option<Shown> {
+    pub fn shown(&self) -> Option<SessionObservation> {
         match self {
             Reason::IsAnswered { shown, .. } | Reason::IsTold { shown, .. } => *shown,
             _ => None,

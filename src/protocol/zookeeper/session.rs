@@ -1,14 +1,14 @@
 //! Session ids.
 
-use super::super::{NodeId, Renamed, Renaming};
+use super::super::{NodeId, Relabeling, Renamed};
 use std::fmt;
 
 /// A session id. The top byte is the issuing server, as in `SessionTrackerImpl`. Bits 32 to 39 are the client, and the
 /// low 32 bits are the sequence number of its connect request.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Session(pub u64);
+pub struct SessionId(pub u64);
 
-impl Session {
+impl SessionId {
     pub fn new(server: NodeId, client: NodeId, number: u32) -> Self {
         Self(u64::from(server.number()) << 56 | u64::from(client.number()) << 32 | u64::from(number))
     }
@@ -23,15 +23,15 @@ impl Session {
     }
 }
 
-impl fmt::Display for Session {
+impl fmt::Display for SessionId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{:#x}", self.0)
     }
 }
 
 /// A session id never changes once it is issued.
-impl Renamed for Session {
-    fn renamed(&self, _: &Renaming) -> Self {
+impl Renamed for SessionId {
+    fn renamed(&self, _: &Relabeling) -> Self {
         *self
     }
 }

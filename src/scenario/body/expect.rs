@@ -2,15 +2,15 @@
 
 use super::BodyReader;
 use crate::protocol::{NodeId, ProtocolName, Value};
-use crate::scenario::cursor::{Cursor, Fault, Read};
-use crate::scenario::{Expectation, Expected, MAX_SLOT, Problem, Quantity, SlotContent};
+use crate::scenario::cursor::{ColumnError, ParseResult, TokenCursor};
+use crate::scenario::{Expectation, ExpectedInput, MAX_SLOT, Problem, Quantity, SlotContent};
 use crate::world::Property;
 use crate::zookeeper::check_path;
 
 impl BodyReader<'_> {
     /// Parses the rest of `expect …`.
-    pub(super) fn expectation(self, rest: &mut Cursor<'_>) -> Read<Expectation> {
-        if let Some(settings) = self.settings.of_beside().filter(|_| rest.accept("beside")) {
+    pub(super) fn expectation(self, rest: &mut TokenCursor<'_>) -> ParseResult<Expectation> {
+        if let Some(settings) = self.settings.comparison_settings().filter(|_| rest.accept("beside")) {
             let of_beside = BodyReader { settings: &settings, reached: self.reached };
             return Ok(Expectation::Beside(Box::new(of_beside.expectation(rest)?)));
         }
@@ -18,7 +18,7 @@ impl BodyReader<'_> {
     }
 
     /// Parses an expectation without `beside`.
-    pub(super) fn own_expectation(self, rest: &mut Cursor<'_>) -> Read<Expectation> {
+    pub(super) fn own_expectation(self, rest: &mut TokenCursor<'_>) -> ParseResult<Expectation> {
         let subject_words = match self.settings.protocol {
             ProtocolName::Synod => SUBJECT,
             ProtocolName::MultiPaxos => MULTIPAXOS_SUBJECT,
@@ -26,28 +26,29 @@ impl BodyReader<'_> {
             ProtocolName::ZooKeeper => ZOOKEEPER_SUBJECT,
         };
         if rest.accept("chosen") {
-            return Ok(Expectation::Chosen(self.value(rest, &[Expected::Text])?));
+            return Ok(Expectation::Chosen(self.value(rest, &[ExpectedInput::Text])?));
         }
         if rest.accept("nothing") {
-            rest.require("chosen", &[Expected::Word("chosen")])?;
+            rest.require("chosen", &[ExpectedInput::Word("chosen")])?;
             return Ok(Expectation::NothingChosen);
         }
         let column = rest.column();
         if rest.accept("slot") {
-            self.of_log("slot", column)?;
+            self.require_log("slot", column)?;
             return self.expected_slot(rest);
         }
         let subject = rest.peek_word().ok_or_else(|| rest.unexpected(subject_words))?;
         if let Some(property) = Property::from_word(subject.text) {
             if !Property::of(self.settings.protocol).contains(&property) {
-                return Err(self.strange(property.word(), column));
+                return Err(self.unsupported(property.word(), column));
             }
             rest.word(subject_words)?;
-            let holds = rest.choice(&[Expected::Word("holds"), Expected::Word("broken")], |word| match word {
-                "holds" => Some(true),
-                "broken" => Some(false),
-                _ => None,
-            })?;
+            let holds =
+                rest.choice(&[ExpectedInput::Word("holds"), ExpectedInput::Word("broken")], |word| match word {
+                    "holds" => Some(true),
+                    "broken" => Some(false),
+                    _ => None,
+                })?;
             return Ok(Expectation::Property(property, holds));
         }
         let node = subject.named_node(subject_words)?.within(self.nodes())?;
@@ -56,10 +57,11 @@ impl BodyReader<'_> {
     }
 
     /// Parses the rest of `expect slot …`.
-    fn expected_slot(self, rest: &mut Cursor<'_>) -> Read<Expectation> {
-        const CONTENT: &[Expected] = &[Expected::Text, Expected::Word("no-op"), Expected::Word("nothing")];
-        let slot = rest.word(&[Expected::Number])?.number(Quantity::Slot, 0, MAX_SLOT)?;
-        rest.require("chosen", &[Expected::Word("chosen")])?;
+    fn expected_slot(self, rest: &mut TokenCursor<'_>) -> ParseResult<Expectation> {
+        const CONTENT: &[ExpectedInput] =
+            &[ExpectedInput::Text, ExpectedInput::Word("no-op"), ExpectedInput::Word("nothing")];
+        let slot = rest.word(&[ExpectedInput::Number])?.number(Quantity::Slot, 0, MAX_SLOT)?;
+        rest.require("chosen", &[ExpectedInput::Word("chosen")])?;
         let content = if rest.accept("no-op") {
             SlotContent::NoOp
         } else if rest.accept("nothing") {
@@ -70,83 +72,92 @@ impl BodyReader<'_> {
         Ok(Expectation::Slot(slot, content))
     }
 
-    fn of_protocol(self, synod: &'static [Expected], log: &'static [Expected]) -> &'static [Expected] {
+    fn synod_or_log(self, synod: &'static [ExpectedInput], log: &'static [ExpectedInput]) -> &'static [ExpectedInput] {
         if self.settings.protocol.keeps_log() { log } else { synod }
     }
 
     /// Rejects `word` unless the protocol keeps a log.
-    fn of_log(self, word: &'static str, column: u32) -> Read<()> {
-        if self.settings.protocol.keeps_log() { Ok(()) } else { Err(self.strange(word, column)) }
+    fn require_log(self, word: &'static str, column: u32) -> ParseResult<()> {
+        if self.settings.protocol.keeps_log() { Ok(()) } else { Err(self.unsupported(word, column)) }
     }
 
     /// Parses the arguments of a log-only verb such as `applied`, `store`, `answered` or `told`.
-    fn expectation_of_log(self, id: NodeId, verb: &str, column: u32, rest: &mut Cursor<'_>) -> Read<Expectation> {
+    fn expectation_of_log(
+        self,
+        id: NodeId,
+        verb: &str,
+        column: u32,
+        rest: &mut TokenCursor<'_>,
+    ) -> ParseResult<Expectation> {
         let of_client = matches!(verb, "answered" | "told");
         if id.is_client() != of_client {
             let suggestion = if of_client { NodeId::clients(1).next() } else { Some(NodeId::FIRST) };
             let problem = Problem::WrongRole { found: id, suggestion: suggestion.unwrap_or(id) };
-            return Err(Fault { column, problem });
+            return Err(ColumnError { column, problem });
         }
         Ok(match verb {
-            "applied" => Expectation::Applied(id, rest.word(&[Expected::Number])?.number(Quantity::Slot, 0, MAX_SLOT)?),
-            "store" => Expectation::Store(id, self.value(rest, &[Expected::Text])?),
+            "applied" => {
+                Expectation::Applied(id, rest.word(&[ExpectedInput::Number])?.number(Quantity::Slot, 0, MAX_SLOT)?)
+            }
+            "store" => Expectation::Store(id, self.value(rest, &[ExpectedInput::Text])?),
             "told" if rest.accept("nothing") || rest.accept_empty_text() => Expectation::Told(id, None),
             "told" => self.expected_told(id, rest)?,
             "exists" | "absent" => Expectation::Exists(id, self.path(rest)?, verb == "exists"),
             _ => {
-                let word = rest.word(&[Expected::Number])?;
+                let word = rest.word(&[ExpectedInput::Number])?;
                 Expectation::Answered(id, word.small_number(Quantity::Commands, 0, u32::MAX)?)
             }
         })
     }
 
     /// Parses the rest of `expect c1 told "…"`, with or without `2 times`.
-    fn expected_told(self, client: NodeId, rest: &mut Cursor<'_>) -> Read<Expectation> {
-        const COUNT: &[Expected] = &[Expected::Number, Expected::EndOfLine];
-        let text = self.value(rest, &[Expected::Text, Expected::Word("nothing")])?;
+    fn expected_told(self, client: NodeId, rest: &mut TokenCursor<'_>) -> ParseResult<Expectation> {
+        const COUNT: &[ExpectedInput] = &[ExpectedInput::Number, ExpectedInput::EndOfLine];
+        let text = self.value(rest, &[ExpectedInput::Text, ExpectedInput::Word("nothing")])?;
         if rest.is_at_end() {
             return Ok(Expectation::Told(client, Some(text)));
         }
         let count = rest.word(COUNT)?.small_number(Quantity::Occurrence, 0, u32::MAX)?;
         if !rest.accept("time") {
-            rest.require("times", &[Expected::Word("times")])?;
+            rest.require("times", &[ExpectedInput::Word("times")])?;
         }
         Ok(Expectation::ToldTimes(client, text, count))
     }
 
     /// A quoted path. An invalid path is an error, because `absent` would always hold for it.
-    fn path(self, rest: &mut Cursor<'_>) -> Read<Value> {
+    fn path(self, rest: &mut TokenCursor<'_>) -> ParseResult<Value> {
         let column = rest.column();
-        let path = self.value(rest, &[Expected::Text])?;
-        check_path(path.as_str()).map_err(|reason| Fault { column, problem: Problem::InvalidPath(reason) })?;
+        let path = self.value(rest, &[ExpectedInput::Text])?;
+        check_path(path.as_str()).map_err(|reason| ColumnError { column, problem: Problem::InvalidPath(reason) })?;
         Ok(path)
     }
 
     /// Parses the rest of `expect n2 …`.
-    fn expectation_of(self, node: NodeId, rest: &mut Cursor<'_>) -> Read<Expectation> {
+    fn expectation_of(self, node: NodeId, rest: &mut TokenCursor<'_>) -> ParseResult<Expectation> {
         let column = rest.column();
         let verb = |word: &str| VERBS.iter().chain(TREE_VERBS).flat_map(|verb| verb.words()).find(|verb| *verb == word);
         let has_tree = self.settings.protocol == ProtocolName::ZooKeeper;
-        let verb = rest.choice(if has_tree { TREE_VERBS } else { self.of_protocol(VERBS, LOG_VERBS) }, verb)?;
+        let verb = rest.choice(if has_tree { TREE_VERBS } else { self.synod_or_log(VERBS, LOG_VERBS) }, verb)?;
         Ok(match verb {
             "up" => Expectation::Up(node, true),
             "down" => Expectation::Up(node, false),
-            "exists" | "absent" if !has_tree => return Err(self.strange(verb, column)),
+            "exists" | "absent" if !has_tree => return Err(self.unsupported(verb, column)),
             "applied" | "store" | "exists" | "absent" | "answered" | "told" => {
-                self.of_log(verb, column)?;
+                self.require_log(verb, column)?;
                 self.expectation_of_log(node, verb, column, rest)?
             }
             "learned" | "accepted" if self.settings.protocol.keeps_log() => {
-                return Err(self.strange(verb, column));
+                return Err(self.unsupported(verb, column));
             }
             "learned" if rest.accept("nothing") => Expectation::Learned(node, None),
-            "learned" => {
-                Expectation::Learned(node, Some(self.value(rest, &[Expected::Text, Expected::Word("nothing")])?))
-            }
+            "learned" => Expectation::Learned(
+                node,
+                Some(self.value(rest, &[ExpectedInput::Text, ExpectedInput::Word("nothing")])?),
+            ),
             "accepted" if rest.accept("nothing") => Expectation::Accepted(node, None),
             "accepted" => {
                 let ballot = rest.ballot(self.nodes(), BALLOT_OR_NOTHING)?;
-                Expectation::Accepted(node, Some((ballot, self.value(rest, &[Expected::Text])?)))
+                Expectation::Accepted(node, Some((ballot, self.value(rest, &[ExpectedInput::Text])?)))
             }
             verb => {
                 let ballot = match rest.accept("nothing") {
@@ -159,48 +170,52 @@ impl BodyReader<'_> {
     }
 }
 
-const SUBJECT: &[Expected] =
-    &[Expected::Word("chosen"), Expected::Word("nothing"), Expected::Node, Expected::Property(ProtocolName::Synod)];
-const MULTIPAXOS_SUBJECT: &[Expected] = &[
-    Expected::Word("chosen"),
-    Expected::Word("nothing"),
-    Expected::Word("slot"),
-    Expected::Node,
-    Expected::Property(ProtocolName::MultiPaxos),
+const SUBJECT: &[ExpectedInput] = &[
+    ExpectedInput::Word("chosen"),
+    ExpectedInput::Word("nothing"),
+    ExpectedInput::Node,
+    ExpectedInput::Property(ProtocolName::Synod),
 ];
-const ZAB_SUBJECT: &[Expected] = &[
-    Expected::Word("chosen"),
-    Expected::Word("nothing"),
-    Expected::Word("slot"),
-    Expected::Node,
-    Expected::Property(ProtocolName::Zab),
+const MULTIPAXOS_SUBJECT: &[ExpectedInput] = &[
+    ExpectedInput::Word("chosen"),
+    ExpectedInput::Word("nothing"),
+    ExpectedInput::Word("slot"),
+    ExpectedInput::Node,
+    ExpectedInput::Property(ProtocolName::MultiPaxos),
 ];
-const ZOOKEEPER_SUBJECT: &[Expected] = &[
-    Expected::Word("chosen"),
-    Expected::Word("nothing"),
-    Expected::Word("slot"),
-    Expected::Node,
-    Expected::Property(ProtocolName::ZooKeeper),
+const ZAB_SUBJECT: &[ExpectedInput] = &[
+    ExpectedInput::Word("chosen"),
+    ExpectedInput::Word("nothing"),
+    ExpectedInput::Word("slot"),
+    ExpectedInput::Node,
+    ExpectedInput::Property(ProtocolName::Zab),
 ];
-const VERBS: &[Expected] = &[
-    Expected::Word("learned"),
-    Expected::Word("promised"),
-    Expected::Word("accepted"),
-    Expected::Word("leads"),
-    Expected::Word("up"),
-    Expected::Word("down"),
+const ZOOKEEPER_SUBJECT: &[ExpectedInput] = &[
+    ExpectedInput::Word("chosen"),
+    ExpectedInput::Word("nothing"),
+    ExpectedInput::Word("slot"),
+    ExpectedInput::Node,
+    ExpectedInput::Property(ProtocolName::ZooKeeper),
 ];
-const LOG_VERBS: &[Expected] = TREE_VERBS.split_at(2).1;
-const TREE_VERBS: &[Expected] = &[
-    Expected::Word("exists"),
-    Expected::Word("absent"),
-    Expected::Word("applied"),
-    Expected::Word("store"),
-    Expected::Word("answered"),
-    Expected::Word("told"),
-    Expected::Word("promised"),
-    Expected::Word("leads"),
-    Expected::Word("up"),
-    Expected::Word("down"),
+const VERBS: &[ExpectedInput] = &[
+    ExpectedInput::Word("learned"),
+    ExpectedInput::Word("promised"),
+    ExpectedInput::Word("accepted"),
+    ExpectedInput::Word("leads"),
+    ExpectedInput::Word("up"),
+    ExpectedInput::Word("down"),
 ];
-const BALLOT_OR_NOTHING: &[Expected] = &[Expected::Ballot, Expected::Word("nothing")];
+const LOG_VERBS: &[ExpectedInput] = TREE_VERBS.split_at(2).1;
+const TREE_VERBS: &[ExpectedInput] = &[
+    ExpectedInput::Word("exists"),
+    ExpectedInput::Word("absent"),
+    ExpectedInput::Word("applied"),
+    ExpectedInput::Word("store"),
+    ExpectedInput::Word("answered"),
+    ExpectedInput::Word("told"),
+    ExpectedInput::Word("promised"),
+    ExpectedInput::Word("leads"),
+    ExpectedInput::Word("up"),
+    ExpectedInput::Word("down"),
+];
+const BALLOT_OR_NOTHING: &[ExpectedInput] = &[ExpectedInput::Ballot, ExpectedInput::Word("nothing")];

@@ -9,7 +9,7 @@ const TRAILING_PUNCTUATION: [char; 2] = ['_', '-'];
 const MAX_RESTORED_CHARS: usize = 4;
 
 /// Extracts the fragment, removing the URL, percent escapes, line wrapping and surrounding punctuation.
-pub(super) fn bare(pasted: &str) -> String {
+pub(super) fn extract_fragment(pasted: &str) -> String {
     // Twice, because a redirect escapes an escaped address again.
     let pasted = unescape(&unescape(pasted));
     let link = pasted.rsplit('#').next().unwrap_or_default();

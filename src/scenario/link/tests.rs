@@ -1,7 +1,7 @@
 //! Tests of golden, damaged and random links.
 
 use super::*;
-use crate::scenario::{Found, Problem};
+use crate::scenario::{FoundInput, Problem};
 use miniz_oxide::deflate::compress_to_vec;
 
 /// A published link that must always open. The tests also check that encoding is deterministic. A compressor upgrade
@@ -19,11 +19,11 @@ struct Golden {
 }
 
 impl Golden {
-    fn link(&self) -> Link {
-        let mut link = Link::unplayed(scenario(self.text), self.digest);
+    fn link(&self) -> RunLink {
+        let mut link = RunLink::unplayed(scenario(self.text), self.digest);
         link.frontiers[..self.frontiers.len()].copy_from_slice(self.frontiers);
         self.by_hand.iter().for_each(|line| link.by_hand[*line] = true);
-        Link { moment: self.moment, branch: self.branch, ..link }
+        RunLink { moment: self.moment, branch: self.branch, ..link }
     }
 }
 
@@ -85,8 +85,8 @@ fn scenario(text: &str) -> Scenario {
     parse(text).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
-fn link(text: &str) -> Link {
-    Link::unplayed(scenario(text), 7)
+fn link(text: &str) -> RunLink {
+    RunLink::unplayed(scenario(text), 7)
 }
 
 const fn at(tick: u64, events: u32) -> Moment {
@@ -184,7 +184,7 @@ fn punctuation_lost_at_the_end_is_restored() {
     let packed = packing::deflate(&format(&plain.scenario));
     // The last character depends on the checksum and on the length, which the frontier varies.
     let links = (0..100_000).map(|digest| {
-        let varied = Link { digest, frontiers: vec![at(1 << (digest % 3 * 7), 0)], ..plain.clone() };
+        let varied = RunLink { digest, frontiers: vec![at(1 << (digest % 3 * 7), 0)], ..plain.clone() };
         format!("p1.{}", BASE64URL_NOPAD.encode(&seal(&varied, &packed)))
     });
     for end in ["_", "-", "__", "-_"] {
@@ -279,12 +279,12 @@ fn inconsistent_links_are_rejected() {
     assert!(encode(&good()).and_then(|link| decode(&link)).is_ok());
     let moment = Some(at(0, 1));
     let wrong = [
-        ("a branch that is not there", Link { branch: 2, ..good() }),
-        ("a moment that was not played", Link { moment, ..good() }),
-        ("a moment of another branch", Link { moment, frontiers: vec![at(9, 0), at(0, 0)], branch: 1, ..good() }),
-        ("a frontier too few", Link { frontiers: vec![at(9, 0)], ..good() }),
-        ("a frontier too many", Link { frontiers: vec![at(9, 0); 3], ..good() }),
-        ("a line too many", Link { by_hand: vec![true; 3], ..good() }),
+        ("a branch that is not there", RunLink { branch: 2, ..good() }),
+        ("a moment that was not played", RunLink { moment, ..good() }),
+        ("a moment of another branch", RunLink { moment, frontiers: vec![at(9, 0), at(0, 0)], branch: 1, ..good() }),
+        ("a frontier too few", RunLink { frontiers: vec![at(9, 0)], ..good() }),
+        ("a frontier too many", RunLink { frontiers: vec![at(9, 0); 3], ..good() }),
+        ("a line too many", RunLink { by_hand: vec![true; 3], ..good() }),
     ];
     for (what, link) in wrong {
         let invalid_content = LinkError::Damaged(Damage::Content);
@@ -296,8 +296,8 @@ fn inconsistent_links_are_rejected() {
 
 #[test]
 fn headers_out_of_bounds_are_rejected() {
-    let tick = |tick: u64| Link { frontiers: vec![at(tick, 0)], ..link("paxos 1") };
-    let head = |bytes: &[u8]| Head::read_from(&mut Reader { rest: bytes }).is_some();
+    let tick = |tick: u64| RunLink { frontiers: vec![at(tick, 0)], ..link("paxos 1") };
+    let head = |bytes: &[u8]| LinkHeader::read_from(&mut Reader { rest: bytes }).is_some();
     let digest = [0; DIGEST_BYTES];
     assert!(head(&[&[HAS_FRONTIERS, 0, 1, 58, 2], &digest[..]].concat()));
     assert!(!head(&[&[FLAGS + 1, 0], &digest[..]].concat()), "an unknown flag");
@@ -314,7 +314,7 @@ fn headers_out_of_bounds_are_rejected() {
 
 #[test]
 fn manual_lines_are_run_length_encoded() {
-    let lengths = |lines: &str| runs(&lines.chars().map(|line| line == 'h').collect::<Vec<_>>());
+    let lengths = |lines: &str| run_lengths(&lines.chars().map(|line| line == 'h').collect::<Vec<_>>());
     assert_eq!(lengths(""), [0; 0]);
     assert_eq!(lengths("..."), [0; 0]);
     assert_eq!(lengths("h"), [0, 1]);
@@ -345,7 +345,7 @@ fn invalid_scenarios_are_neither_encoded_nor_decoded() {
     let Err(LinkError::Scenario(error)) = decode(&around(&compress_to_vec(b"", 6))) else {
         panic!("an empty text is not a scenario");
     };
-    assert_eq!(error.problem, Problem::NoVersion { found: Found::EndOfText });
+    assert_eq!(error.problem, Problem::NoVersion { found: FoundInput::EndOfText });
 }
 
 #[cfg(not(target_arch = "wasm32"))]
@@ -358,12 +358,12 @@ mod properties {
         (0..=MAX_TICK, 0..=MAX_EVENTS).prop_map(|(tick, events)| Moment { tick, events })
     }
 
-    fn any_link() -> impl Strategy<Value = Link> {
+    fn any_link() -> impl Strategy<Value = RunLink> {
         let played = (prop::option::of(any_moment()), prop::option::of(any_moment()));
         let by_hand = prop::collection::vec(any::<bool>(), 0..100);
         (scenario(), any::<u64>(), played, any::<prop::sample::Index>(), by_hand).prop_map(
             |(scenario, digest, (frontier, moment), branch, by_hand)| {
-                let mut link = Link::unplayed(scenario, digest);
+                let mut link = RunLink::unplayed(scenario, digest);
                 link.branch = branch.index(link.frontiers.len());
                 if let Some(frontier) = frontier {
                     link.frontiers.fill(frontier);

@@ -1,10 +1,10 @@
 //! Arbitrary scenarios, for property tests.
 
-use crate::check::Allowance;
+use crate::check::SearchBudget;
 use crate::protocol::synod::Learning;
 use crate::protocol::{Ballot, Kind, Label, MAX_VALUE_CHARS, NodeId, Quorums, Value, Variant, Variants};
 use crate::scenario::*;
-use crate::sim::{Command, Link, MessageName, Moment, Run, Share, Span};
+use crate::sim::{Command, MessageName, Moment, NetworkLink, Percentage, RunLength, Span};
 use crate::world::Property;
 use proptest::collection::{btree_set, vec};
 use proptest::option;
@@ -42,31 +42,36 @@ pub fn scenario() -> impl Strategy<Value = Scenario> {
 
 fn checked() -> impl Strategy<Value = Checked> {
     let property = || proptest::sample::select(Property::VOTES.to_vec());
-    let asked =
-        prop_oneof![property().prop_map(Asked::Holds), Just(Asked::States), value().prop_map(Asked::CanChoose),];
+    let asked = prop_oneof![
+        property().prop_map(CheckedQuestion::Holds),
+        Just(CheckedQuestion::States),
+        value().prop_map(CheckedQuestion::CanChoose),
+    ];
     let limit = proptest::sample::select(Limit::ALL.to_vec());
     let outcome = prop_oneof![
-        Just(Outcome::Holds),
-        (limit, any::<u64>()).prop_map(|(limit, most)| Outcome::Within(limit, most)),
-        (property(), any::<u32>()).prop_map(|(property, steps)| Outcome::Broken(property, steps)),
-        any::<u32>().prop_map(Outcome::Chosen),
-        Just(Outcome::NeverChosen),
+        Just(CheckedOutcome::Holds),
+        (limit, any::<u64>()).prop_map(|(limit, most)| CheckedOutcome::Within(limit, most)),
+        (property(), any::<u32>()).prop_map(|(property, steps)| CheckedOutcome::Broken(property, steps)),
+        any::<u32>().prop_map(CheckedOutcome::Chosen),
+        Just(CheckedOutcome::NeverChosen),
     ];
     (asked, option::of(moment()), allowance(), any::<u64>(), any::<u64>(), outcome)
         .prop_map(|(asked, from, allow, of, seen, outcome)| Checked { asked, from, allow, of, seen, outcome })
 }
 
 /// A line with an optional delay, in ticks and events, after the previous line.
-pub type ArbitraryStep = (Option<(u64, u32)>, What);
+pub type ArbitraryStep = (Option<(u64, u32)>, Statement);
 
 /// Converts delays to non-decreasing times.
-pub fn timed(from: Moment, steps: Vec<ArbitraryStep>) -> Vec<Item> {
+pub fn timed(from: Moment, steps: Vec<ArbitraryStep>) -> Vec<ScriptLine> {
     let mut reached = from;
     let item = |(later, what): ArbitraryStep| {
-        let is_comment = matches!(what, What::Comment(_));
+        let is_comment = matches!(what, Statement::Comment(_));
         let what = match what {
             // The generated moment is an offset from the current time.
-            What::Run(Run::To(later)) => What::Run(Run::To(Moment { tick: reached.tick + 3 + later.tick, ..later })),
+            Statement::Run(RunLength::To(later)) => {
+                Statement::Run(RunLength::To(Moment { tick: reached.tick + 3 + later.tick, ..later }))
+            }
             what => what,
         };
         let at = later.filter(|_| !is_comment).map(|(ticks, events)| Moment {
@@ -75,32 +80,32 @@ pub fn timed(from: Moment, steps: Vec<ArbitraryStep>) -> Vec<Item> {
         });
         reached = at.unwrap_or(reached);
         match what {
-            What::Run(Run::Ticks(ticks @ 1..)) => reached = Moment::at_tick(reached.tick + ticks),
-            What::Run(Run::To(moment)) => reached = moment,
+            Statement::Run(RunLength::Ticks(ticks @ 1..)) => reached = Moment::at_tick(reached.tick + ticks),
+            Statement::Run(RunLength::To(moment)) => reached = moment,
             _ => {}
         }
-        Item { at, what, line: 0 }
+        ScriptLine { at, what, line: 0 }
     };
     steps.into_iter().map(item).collect()
 }
 
 fn step(nodes: u8, learning: Learning) -> impl Strategy<Value = ArbitraryStep> {
     let what = prop_oneof![
-            8 => command(nodes, learning).prop_map(What::Command),
-            2 => run().prop_map(What::Run),
-            2 => bilingual().prop_map(|words| What::Caption(words.unwrap_or_else(empty_caption))),
-    1 => expectation(nodes).prop_map(What::RunUntil),
-            4 => expectation(nodes).prop_map(What::Expect),
-            1 => comment().prop_map(What::Comment),
+            8 => command(nodes, learning).prop_map(Statement::Command),
+            2 => run().prop_map(Statement::Run),
+            2 => bilingual().prop_map(|words| Statement::Caption(words.unwrap_or_else(empty_caption))),
+    1 => expectation(nodes).prop_map(Statement::RunUntil),
+            4 => expectation(nodes).prop_map(Statement::Expect),
+            1 => comment().prop_map(Statement::Comment),
         ];
     (option::of((0..3u64, 0..3u32)), what)
 }
 
-fn run() -> impl Strategy<Value = Run> {
+fn run() -> impl Strategy<Value = RunLength> {
     prop_oneof![
-        Just(Run::Quiet),
-        (0..=1_000_000u64).prop_map(Run::Ticks),
-        (0..1_000u64, 0..3u32).prop_map(|(tick, events)| Run::To(Moment { tick, events })),
+        Just(RunLength::Quiet),
+        (0..=1_000_000u64).prop_map(RunLength::Ticks),
+        (0..1_000u64, 0..3u32).prop_map(|(tick, events)| RunLength::To(Moment { tick, events })),
     ]
 }
 
@@ -145,8 +150,8 @@ fn ballot(nodes: u8) -> impl Strategy<Value = Ballot> {
     (1..=1_000_000_000u32, node(nodes)).prop_map(|(round, owner)| Ballot::new(round, owner))
 }
 
-fn share() -> impl Strategy<Value = Share> {
-    (0..=10_000u16).prop_filter_map("a share", Share::from_basis_points)
+fn share() -> impl Strategy<Value = Percentage> {
+    (0..=10_000u16).prop_filter_map("a share", Percentage::from_basis_points)
 }
 
 pub fn span() -> impl Strategy<Value = Span> {
@@ -178,10 +183,10 @@ fn settings() -> impl Strategy<Value = Settings> {
     )
 }
 
-fn allowance() -> impl Strategy<Value = Allowance> {
-    let number = || 0..=Allowance::MAX;
+fn allowance() -> impl Strategy<Value = SearchBudget> {
+    let number = || 0..=SearchBudget::MAX;
     let breaks = 0;
-    (number(), number(), number()).prop_map(move |(ballots, crashes, wipes)| Allowance {
+    (number(), number(), number()).prop_map(move |(ballots, crashes, wipes)| SearchBudget {
         ballots,
         crashes,
         wipes,
@@ -193,10 +198,10 @@ fn variants() -> impl Strategy<Value = Variants> {
     btree_set(prop::sample::select(Variant::SYNOD.to_vec()), 0..4).prop_map(|all| all.into_iter().collect())
 }
 
-fn link(nodes: u8) -> impl Strategy<Value = Link> {
+fn link(nodes: u8) -> impl Strategy<Value = NetworkLink> {
     (node(nodes), 1..nodes, any::<bool>()).prop_filter_map("two nodes", move |(from, further, both_ways)| {
         let to = NodeId::new((from.number() - 1 + further) % nodes + 1)?;
-        Some(Link { from, to, both_ways })
+        Some(NetworkLink { from, to, both_ways })
     })
 }
 

@@ -5,7 +5,7 @@ use crate::protocol::{
     Ballot, Kind, Label, Membership, NodeId, ProtocolName, Roster, Slot, TimerName, Value, Variant, Variants,
 };
 use crate::scenario::*;
-use crate::sim::{Command, Link, Load, MessageName, Moment, Share};
+use crate::sim::{Command, Load, MessageName, Moment, NetworkLink, Percentage};
 use crate::world::Property;
 use crate::zookeeper::check_line;
 use proptest::collection::vec;
@@ -18,8 +18,8 @@ pub fn scenario() -> impl Strategy<Value = Scenario> {
     prop::sample::select(logs).prop_flat_map(settings).prop_flat_map(|settings| {
         let (roster, protocol) = (settings.roster(), settings.protocol);
         let line = prop_oneof![
-            3 => command(protocol, roster).prop_map(What::Command),
-            2 => expectation(protocol, roster).prop_map(What::Expect),
+            3 => command(protocol, roster).prop_map(Statement::Command),
+            2 => expectation(protocol, roster).prop_map(Statement::Expect),
         ];
         let steps = vec((option::of((0..3u64, 0..3u32)), line), 0..20);
         (Just(settings), bilingual(), steps).prop_map(|(settings, title, steps)| Scenario {
@@ -59,7 +59,7 @@ fn settings(protocol: ProtocolName) -> impl Strategy<Value = Settings> {
                 session_ticks: if protocol == ProtocolName::ZooKeeper { drawn.into() } else { 240 },
                 lease: lease && protocol == ProtocolName::MultiPaxos && alpha.is_none(),
                 membership: alpha,
-                drift: Share::from_basis_points(drift).unwrap_or_default(),
+                drift: Percentage::from_basis_points(drift).unwrap_or_default(),
                 observer_count: if protocol.broadcasts() { drawn % nodes } else { 0 },
                 snapshot_every,
                 load: load.map(|(commands, pause_ticks)| Load {
@@ -88,9 +88,9 @@ fn any_node(roster: Roster) -> impl Strategy<Value = NodeId> {
     prop::sample::select(roster.ids().collect::<Vec<_>>())
 }
 
-fn link(roster: Roster) -> impl Strategy<Value = Link> {
+fn link(roster: Roster) -> impl Strategy<Value = NetworkLink> {
     let two = prop::sample::subsequence(roster.ids().collect::<Vec<_>>(), 2);
-    (two, any::<bool>()).prop_map(|(two, both_ways)| Link { from: two[0], to: two[1], both_ways })
+    (two, any::<bool>()).prop_map(|(two, both_ways)| NetworkLink { from: two[0], to: two[1], both_ways })
 }
 
 fn slot() -> impl Strategy<Value = Slot> {

@@ -1,8 +1,8 @@
 //! Tests of parsing and of the canonical form.
 
 use crate::protocol::{Quorums, Variant};
-use crate::scenario::{Expectation, Scenario, What, format, format_item, parse, parse_line};
-use crate::sim::Run;
+use crate::scenario::{Expectation, Scenario, Statement, format, format_item, parse, parse_line};
+use crate::sim::RunLength;
 
 /// A Synod scenario in canonical form that uses most of the syntax.
 const EVERYTHING: &str = r#"paxos 1
@@ -218,7 +218,7 @@ fn typographic_symbols_and_loose_spacing_are_accepted() {
 fn lines_are_numbered() {
     let scenario = parsed("paxos 1\n\nrun # why\n\nbranch from 1 at 3\n\ncrash n1");
     assert_eq!(scenario.body.iter().map(|item| item.line).collect::<Vec<_>>(), [3, 3]);
-    assert_eq!(scenario.body[1].what, What::Run(Run::Quiet));
+    assert_eq!(scenario.body[1].what, Statement::Run(RunLength::Quiet));
     assert_eq!((scenario.branches[0].line, scenario.branches[0].body[0].line), (5, 7));
 }
 
@@ -226,7 +226,7 @@ fn lines_are_numbered() {
 fn the_keyword_nothing_differs_from_the_string_nothing() {
     let scenario = parsed("paxos 1\nexpect n1 learned \"nothing\"\nexpect n1 learned nothing");
     let learned = |item: usize| match &scenario.body[item].what {
-        What::Expect(Expectation::Learned(_, value)) => value.as_ref().map(|value| value.to_string()),
+        Statement::Expect(Expectation::Learned(_, value)) => value.as_ref().map(|value| value.to_string()),
         other => panic!("{other:?}"),
     };
     assert_eq!((learned(0).as_deref(), learned(1)), (Some("nothing"), None));

@@ -1,15 +1,15 @@
 //! The example of each mistake.
 
-use super::{Example, Requests};
+use super::{Example, ExampleRequests};
 use crate::protocol::ProtocolName::{self, MultiPaxos, Synod, Zab, ZooKeeper};
 use crate::protocol::Variant;
 use crate::world::PrimaryOrder::{AnsweredKept, DoneOnce, LocalPrimaryOrder, OnePrimary, QuorumLogged, TotalOrder};
-use crate::world::Promise::{EventFirst, MultiWhole, NeverOlder, NothingOutlives, SessionOrder};
 use crate::world::Property::{self, Agreement, EqualStates, FreshReads, LearnedChosen, NothingSkipped, Order, Session};
+use crate::world::SessionGuarantee::{EventFirst, MultiWhole, NeverOlder, NothingOutlives, SessionOrder};
 
-const RIVALS: Requests = &[("n1", "red"), ("n2", "blue")];
-const ONE_WRITE: Requests = &[("c1", "x=1")];
-const TWO_WRITES: Requests = &[("c1", "x=1"), ("c2", "x=2")];
+const RIVALS: ExampleRequests = &[("n1", "red"), ("n2", "blue")];
+const ONE_WRITE: ExampleRequests = &[("c1", "x=1")];
+const TWO_WRITES: ExampleRequests = &[("c1", "x=1"), ("c2", "x=2")];
 
 /// Zab: n1 leads epoch 1, and n2 follows.
 const N1_IS_PRIMARY: &str = "fire n1 naming n1
@@ -275,7 +275,7 @@ const fn example(
     variant: Variant,
     property: Property,
     head: &'static str,
-    requests: Requests,
+    requests: ExampleRequests,
 ) -> Example {
     Example { protocol, variant, property, head, opening: &[], requests }
 }

@@ -2,8 +2,8 @@
 
 use super::{MAX_EVENTS, Omission, OwnRun, Scope};
 use crate::protocol::{Channel, NodeId, Value};
-use crate::scenario::Judging;
-use crate::sim::{Advance, Event, LossCause, Moment, Occurrence, QUIET_LIMIT_TICKS, Simulation};
+use crate::scenario::ScenarioProtocol;
+use crate::sim::{Advance, Event, LossCause, Moment, QUIET_LIMIT_TICKS, SimEventKind, Simulation};
 use crate::world::{Property, World, slots_touched};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -27,7 +27,7 @@ impl Findings {
     }
 }
 
-pub(super) fn replay<P: Judging>(scope: &Scope) -> Findings {
+pub(super) fn replay<P: ScenarioProtocol>(scope: &Scope) -> Findings {
     let settings = &scope.scenario.settings;
     let here = scope.state.as_ref().and_then(|state| state.as_any().downcast_ref::<Simulation<P>>());
     let start = here.cloned().unwrap_or_else(|| Simulation::new(P::config(settings), Arc::new(settings.setup())));
@@ -54,14 +54,14 @@ struct Usage {
     on_streams: BTreeSet<u32>,
 }
 
-struct Replay<'a, P: Judging> {
+struct Replay<'a, P: ScenarioProtocol> {
     scope: &'a Scope,
     state: Simulation<P>,
     usage: Usage,
     findings: &'a mut Findings,
 }
 
-impl<P: Judging> Replay<'_, P> {
+impl<P: ScenarioProtocol> Replay<'_, P> {
     fn play(mut self, run: &OwnRun) {
         let world = self.state.world();
         self.usage.down = world.ids().filter(|node| is_down(world, *node)).collect();
@@ -90,10 +90,10 @@ impl<P: Judging> Replay<'_, P> {
 
     /// Executes the next due event or line. Returns whether it was an event, or `None` if nothing was due.
     fn advance(&mut self, run: &OwnRun, until: Moment) -> Option<bool> {
-        let is_early = |(node, timer): &(NodeId, P::Timer)| !self.state.world().may_run_out(*node, *timer);
+        let is_early = |(node, timer): &(NodeId, P::Timer)| !self.state.world().may_fire(*node, *timer);
         let early: Vec<_> = self.state.timers().keys().copied().filter(is_early).collect();
         let Advance::Event(event) = self.state.advance(&run.script, until)? else { return Some(false) };
-        if let (Some(node), Occurrence::Fired(timer)) = (event.node, &event.what) {
+        if let (Some(node), SimEventKind::Fired(timer)) = (event.node, &event.what) {
             self.findings.note_if(early.contains(&(node, *timer)), Omission::Clocks);
         }
         self.count(&event);
@@ -105,21 +105,21 @@ impl<P: Judging> Replay<'_, P> {
     fn count(&mut self, event: &Event<P>) {
         let Self { scope, state, usage, findings } = self;
         match &event.what {
-            Occurrence::Altered(_) => findings.note_if(!scope.scenario.settings.signed, Omission::Alter),
-            Occurrence::Requested(value) if event.commanded => {
+            SimEventKind::Altered(_) => findings.note_if(!scope.scenario.settings.signed, Omission::Alter),
+            SimEventKind::Requested(value) if event.commanded => {
                 let is_it = |(node, asked): &(NodeId, Value)| Some(*node) == event.node && asked == value;
                 let searched = usage.requests_left.iter().position(is_it).map(|at| usage.requests_left.remove(at));
                 findings.note_if(searched.is_none(), Omission::Branch);
             }
-            Occurrence::Crashed => usage.crashes += 1,
-            Occurrence::Wiped => {
+            SimEventKind::Crashed => usage.crashes += 1,
+            SimEventKind::Wiped => {
                 usage.wipes += 1;
                 usage.crashes += usize::from(event.node.is_some_and(|node| !usage.down.contains(&node)));
             }
-            Occurrence::Broken(..) => usage.breaks += 1,
+            SimEventKind::Broken(..) => usage.breaks += 1,
             // This loss follows from a crash, which is counted already.
-            Occurrence::Lost(_, LossCause::ReceiverDown, _) => {}
-            Occurrence::Lost(message, ..) => usage.breaks += usize::from(usage.on_streams.contains(message)),
+            SimEventKind::Lost(_, LossCause::ReceiverDown, _) => {}
+            SimEventKind::Lost(message, ..) => usage.breaks += usize::from(usage.on_streams.contains(message)),
             _ => {}
         }
         usage.crashes += usize::from(event.crashed_after.is_some());
@@ -152,7 +152,7 @@ impl<P: Judging> Replay<'_, P> {
         let (ledger, quorums, acceptors) = (world.ledger(), P::quorums(world.config()), world.acceptor_count());
         let slots = slots_touched(&event.performed, ledger);
         for property in Property::of(P::NAME) {
-            let mut breaches = slots.iter().filter_map(|slot| property.judge_slot(*slot, ledger, quorums, acceptors));
+            let mut breaches = slots.iter().filter_map(|slot| property.check_slot(*slot, ledger, quorums, acceptors));
             if !self.findings.broken.contains(property) && breaches.next().is_some() {
                 self.findings.broken.insert(*property);
             }
@@ -160,6 +160,6 @@ impl<P: Judging> Replay<'_, P> {
     }
 }
 
-fn is_down<P: Judging>(world: &World<P>, node: NodeId) -> bool {
-    world.place(node).is_some_and(|place| place.running.is_none())
+fn is_down<P: ScenarioProtocol>(world: &World<P>, node: NodeId) -> bool {
+    world.host(node).is_some_and(|place| place.running.is_none())
 }

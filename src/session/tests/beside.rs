@@ -1,6 +1,6 @@
 //! Tests of the comparison run.
 
-use super::super::{Differing, EntryView, LinkOptions, Session, View};
+use super::super::{DifferenceKind, EntryView, LinkOptions, Session, View};
 use crate::scenario::{format, gallery, parse};
 use crate::sim::{Command, CommandError, Moment};
 
@@ -27,17 +27,17 @@ fn session(text: &str) -> Session {
 #[test]
 fn the_comparison_run_follows_the_cursor() {
     let mut session = session(PAIR);
-    assert_eq!(session.beside().expect("a comparison run").moment(), Moment::default());
+    assert_eq!(session.comparison().expect("a comparison run").moment(), Moment::default());
     for tick in [55, 300, 620, 40, 0, 700] {
         session.play_to(tick);
-        let beside = session.beside().expect("a comparison run");
+        let beside = session.comparison().expect("a comparison run");
         assert_eq!(beside.moment().tick, tick);
         let mut alone = Session::new(beside.to_scenario(false));
         alone.play_to(tick);
         assert_eq!(beside.digest(), alone.digest(), "at {tick}");
     }
     session.seek_position(0);
-    assert_eq!(session.beside().expect("a comparison run").moment(), Moment::default());
+    assert_eq!(session.comparison().expect("a comparison run").moment(), Moment::default());
 }
 
 #[test]
@@ -77,7 +77,7 @@ fn two_protocols_diverge_at_the_first_differing_command() {
     let mut session = session(ANOTHER);
     session.play_to(900);
     let difference = session.difference().expect("a retry reorders the commands");
-    let Differing::Command { number, here, beside } = &difference.what else { panic!("{difference:?}") };
+    let DifferenceKind::Command { number, here, beside } = &difference.what else { panic!("{difference:?}") };
     assert_eq!((*number, here.0, beside.0), (0, 0, 0));
     assert_eq!((operation(&here.1), operation(&beside.1)), ("y=1".to_owned(), "x=1".to_owned()));
     session.play_to(difference.tick - 1);
@@ -94,7 +94,9 @@ fn two_protocols_diverge_when_one_loses_a_command_that_the_other_chose() {
     assert_eq!(session.difference(), None, "one run is only ahead of the other");
     session.play_to(1_407);
     let difference = session.difference().expect("b=a+1 is cut off");
-    let Differing::Lost { beside: true, entry, done: 1, stood: 1 } = &difference.what else { panic!("{difference:?}") };
+    let DifferenceKind::Lost { beside: true, entry, done: 1, stood: 1 } = &difference.what else {
+        panic!("{difference:?}")
+    };
     assert_eq!((difference.tick, operation(entry)), (1_407, "b=a+1".to_owned()));
     for tick in [1_820, 1_407, 2_000] {
         session.play_to(tick);
@@ -109,14 +111,15 @@ fn two_protocols_diverge_when_one_loses_a_command_that_the_other_chose() {
 fn a_client_answered_in_only_one_run_is_a_difference() {
     let entry = gallery().iter().find(|entry| entry.name == "log-deaf-leader").expect("a scenario");
     let mut session = session(entry.text);
-    let now =
-        |session: &Session| session.unanswered(&session.view(), &session.beside().expect("a comparison run").view());
+    let now = |session: &Session| {
+        session.unanswered(&session.view(), &session.comparison().expect("a comparison run").view())
+    };
     session.play_to(300);
     assert_eq!(now(&session), None, "both wait");
     session.play_to(800);
     assert_eq!(session.difference(), None, "the logs agree so far");
     let difference = now(&session).expect("only Zab has answered c3");
-    let Differing::Unanswered { beside: false, client, entry, done: 0 } = &difference.what else {
+    let DifferenceKind::Unanswered { beside: false, client, entry, done: 0 } = &difference.what else {
         panic!("{difference:?}")
     };
     assert_eq!((client.to_string(), operation(entry)), ("c3".to_owned(), "x=1".to_owned()));
@@ -129,7 +132,7 @@ fn a_client_answered_in_only_one_run_is_a_difference() {
 fn a_client_that_waits_in_both_runs_is_no_difference_whatever_its_numbers() {
     let mut session = session(DRIFTED);
     session.play_to(2_300);
-    let beside = session.beside().expect("a comparison run");
+    let beside = session.comparison().expect("a comparison run");
     let waits_for = |view: &View| view.nodes[5].client.as_ref().and_then(|client| client.waits_for.clone());
     let [here, there] = [session.view(), beside.view()].map(|view| waits_for(&view).expect("it waits"));
     assert_eq!((here.0, there.0, here.1 == there.1), (2, 3, true));
@@ -140,11 +143,11 @@ fn a_client_that_waits_in_both_runs_is_no_difference_whatever_its_numbers() {
 fn every_comparison_in_the_gallery_diverges() {
     for entry in gallery() {
         let mut session = session(entry.text);
-        if session.beside().is_none() {
+        if session.comparison().is_none() {
             continue;
         }
         let differs = |session: &Session| {
-            let beside = session.beside().expect("a comparison run");
+            let beside = session.comparison().expect("a comparison run");
             session.difference().is_some() || session.unanswered(&session.view(), &beside.view()).is_some()
         };
         let differs_by = |count: u64| {
@@ -162,7 +165,7 @@ fn a_toggled_mistake_diverges_at_the_first_differing_event() {
     assert_eq!(session.difference(), None);
     session.play_to(900);
     let difference = session.difference().expect("one of them is answered");
-    let Differing::Event(Some(here), Some(beside)) = &difference.what else { panic!("{difference:?}") };
+    let DifferenceKind::Event(Some(here), Some(beside)) = &difference.what else { panic!("{difference:?}") };
     assert!((430..=440).contains(&difference.tick), "the runs diverge when n3 receives the request: {difference:?}");
     assert_eq!((here.moment, here.node), (beside.moment, beside.node));
     assert!(here.reasons.len() < beside.reasons.len());
@@ -177,9 +180,9 @@ fn commands_and_undo_apply_to_both_runs() {
     let n1 = crate::protocol::NodeId::FIRST;
     let up = |session: &Session| session.view().node(n1).is_some_and(|node| node.up);
     session.execute(Command::Crash(n1)).expect("n1 is up");
-    assert!(!up(&session) && !up(session.beside().expect("a comparison run")));
+    assert!(!up(&session) && !up(session.comparison().expect("a comparison run")));
     session.undo();
-    assert!(up(&session) && up(session.beside().expect("a comparison run")));
+    assert!(up(&session) && up(session.comparison().expect("a comparison run")));
     session.play_to(505);
     let name = session.view().messages[0].name;
     assert_eq!(session.execute(Command::Drop(name)), Err(CommandError::MessageOfTwo));
@@ -212,7 +215,7 @@ fn a_link_restores_both_runs() {
     let opened = Session::open(&link).expect("a link");
     assert!(opened.faithful);
     let (beside, again) =
-        (session.beside().expect("a comparison run"), opened.session.beside().expect("a comparison run"));
+        (session.comparison().expect("a comparison run"), opened.session.comparison().expect("a comparison run"));
     assert_eq!((beside.moment(), beside.digest()), (again.moment(), again.digest()));
     assert_eq!(format(opened.session.scenario()), format(session.scenario()));
 }

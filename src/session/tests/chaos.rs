@@ -1,15 +1,15 @@
 //! Tests of chaos runs started from a session.
 
 use super::{give, session_of};
-use crate::chaos::{Chaos, Failure, Finding, Verdict};
+use crate::chaos::{ChaosFailure, ChaosFinding, ChaosSearch, ChaosVerdict};
 use crate::scenario::format;
 use crate::session::{LinkOptions, Session};
 use crate::world::Property;
 
-fn found(mut chaos: Chaos) -> Option<Finding> {
+fn found(mut chaos: ChaosSearch) -> Option<ChaosFinding> {
     while !chaos.advance(100) {}
     match chaos.verdict() {
-        Some(Verdict::Found(finding)) => Some((**finding).clone()),
+        Some(ChaosVerdict::Found(finding)) => Some((**finding).clone()),
         _ => None,
     }
 }
@@ -32,7 +32,7 @@ fn the_wipes_argument_overrides_the_scenario() {
     assert_eq!(session.chaos(0, 1, 1).terms().wipes(), 0);
     assert_eq!(found(session.chaos(0, 1, 300)), None);
     let finding = found(session.chaos(1, 1, 10_000)).expect("a run in which a wiped disk does harm");
-    assert!(matches!(finding.failed.failure, Failure::Broken(Property::Agreement | Property::VotesSafe)));
+    assert!(matches!(finding.failed.failure, ChaosFailure::Broken(Property::Agreement | Property::VotesSafe)));
     assert!(format(&finding.scenario).contains(" wipe n"), "{}", format(&finding.scenario));
 }
 

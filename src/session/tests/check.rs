@@ -3,9 +3,9 @@
 use super::{at, give, session_of, session_under};
 use crate::check::{Bounds, Question};
 use crate::protocol::{ProtocolName, Value};
-use crate::scenario::{Asked, Checked, Limit, MAX_CHECKED, Outcome, Scheduled, format, parse};
+use crate::scenario::{Checked, CheckedOutcome, CheckedQuestion, Limit, MAX_CHECKED, Scheduled, format, parse};
 use crate::session::{
-    COVERED, CheckFrom, CheckRefusal, CheckResult, CheckSchedule, CheckVerdict, Happening, LinkOptions, SAMPLE_RUNS,
+    COVERED, CheckFrom, CheckRefusal, CheckResult, CheckSchedule, CheckVerdict, EventKind, LinkOptions, SAMPLE_RUNS,
     Session,
 };
 use crate::world::Property;
@@ -36,7 +36,7 @@ fn play(breach: &CheckSchedule) -> Session {
     session.play_out();
     session.seek_position(usize::MAX);
     let history = session.history();
-    assert!(!history.events().any(|event| matches!(event.what, Happening::Impossible(..))), "{text}");
+    assert!(!history.events().any(|event| matches!(event.what, EventKind::Impossible(..))), "{text}");
     assert!(session.expectations().iter().all(|expected| expected.held == Some(true)), "{text}");
     session
 }
@@ -161,7 +161,7 @@ fn the_digest_of_the_search_input_is_stable() {
     let mut session =
         session_of("nodes 3\nvariant no-raise", "at 0 propose n1 \"a\"\nat 0 propose n2 \"b\"\nat 40 crash n3");
     session.play_to(12);
-    let digests = [CheckFrom::Start, CheckFrom::Here].map(|from| crate::sim::digest_text(session.subject(from)));
+    let digests = [CheckFrom::Start, CheckFrom::Here].map(|from| crate::sim::digest_text(session.search_digest(from)));
     assert_eq!(digests, ["2302ba852b575110", "c098d26e639a33b1"]);
 }
 
@@ -171,9 +171,12 @@ fn results_are_saved_in_the_scenario_and_its_link() {
     session.play_to(12);
     let kept = |session: &Session, from| checked(session, from).kept.expect("an answer");
     let (start, here) = (kept(&session, CheckFrom::Start), kept(&session, CheckFrom::Here));
-    assert_eq!((start.asked.clone(), start.from, start.outcome), (Asked::States, None, Outcome::Holds));
-    assert_eq!((here.from, here.outcome), (Some(session.moment()), Outcome::Holds));
-    assert!(start.of == session.subject(CheckFrom::Start) && here.of == session.subject(CheckFrom::Here));
+    assert_eq!(
+        (start.asked.clone(), start.from, start.outcome),
+        (CheckedQuestion::States, None, CheckedOutcome::Holds)
+    );
+    assert_eq!((here.from, here.outcome), (Some(session.moment()), CheckedOutcome::Holds));
+    assert!(start.of == session.search_digest(CheckFrom::Start) && here.of == session.search_digest(CheckFrom::Here));
     assert_ne!(start.of, here.of);
     for checked in [&start, &here, &start] {
         assert_eq!(session.keep_check(checked.clone()), Ok(()));
@@ -183,9 +186,9 @@ fn results_are_saved_in_the_scenario_and_its_link() {
     let link = session.link(LinkOptions { all_branches: true, here: true }).expect("small enough");
     let mut again = Session::open(&link).expect("a valid link").session;
     assert_eq!(again.scenario().checked, session.scenario().checked);
-    assert!(start.of == again.subject(CheckFrom::Start) && here.of == again.subject(CheckFrom::Here));
+    assert!(start.of == again.search_digest(CheckFrom::Start) && here.of == again.search_digest(CheckFrom::Here));
     give(&mut again, "propose n3 \"c\"");
-    assert_ne!(again.subject(CheckFrom::Start), start.of, "a new request changes the digest");
+    assert_ne!(again.search_digest(CheckFrom::Start), start.of, "a new request changes the digest");
     again.forget_check(&start);
     assert_eq!(again.scenario().checked, [here]);
 
@@ -208,10 +211,10 @@ fn only_results_that_a_checked_line_can_express_are_saved() {
     let outcome = |session: &Session, questions: Vec<Question>| {
         asked(session, CheckFrom::Start, questions).kept.map(|checked| checked.outcome)
     };
-    assert_eq!(outcome(&broken, agreement.clone()), Some(Outcome::Broken(Property::Agreement, 8)));
+    assert_eq!(outcome(&broken, agreement.clone()), Some(CheckedOutcome::Broken(Property::Agreement, 8)));
     let value = |text| vec![Question::CanChoose(Value::new(text).expect("a value"))];
-    assert_eq!(outcome(&broken, value("a")), Some(Outcome::Chosen(4)));
-    assert_eq!(outcome(&broken, value("c")), Some(Outcome::NeverChosen));
+    assert_eq!(outcome(&broken, value("a")), Some(CheckedOutcome::Chosen(4)));
+    assert_eq!(outcome(&broken, value("c")), Some(CheckedOutcome::NeverChosen));
     assert_eq!(outcome(&broken, vec![Question::CanDecide]), None, "the question has no syntax");
 
     let large = session_of("nodes 3", "at 0 propose n1 \"a\"\nat 0 propose n2 \"b\"");
@@ -220,7 +223,7 @@ fn only_results_that_a_checked_line_can_express_are_saved() {
     let mut check = large.check(CheckFrom::Start, agreement, allow, bounds).expect("few proposals");
     assert!(check.advance(1000));
     let kept = check.result().expect("a result").kept.expect("an answer");
-    assert_eq!((kept.seen, kept.outcome), (100, Outcome::Within(Limit::States, 100)));
+    assert_eq!((kept.seen, kept.outcome), (100, CheckedOutcome::Within(Limit::States, 100)));
 }
 
 fn log_session(protocol: &str, settings: &str, body: &str) -> Session {
@@ -246,7 +249,7 @@ fn log_protocols_pass_and_yield_playable_sample_runs() {
         let kept = result.kept.expect("an answer");
         assert_eq!(
             (kept.asked.clone(), kept.outcome, kept.of),
-            (Asked::States, Outcome::Holds, session.subject(CheckFrom::Start))
+            (CheckedQuestion::States, CheckedOutcome::Holds, session.search_digest(CheckFrom::Start))
         );
         let text = format!("paxos 1\nprotocol {protocol}\nchecked {kept}\n");
         assert_eq!(parse(&text).map(|scenario| scenario.checked), Ok(vec![kept]), "{text}");

@@ -14,7 +14,7 @@ fn all_views(session: &Session) -> (Vec<Rc<EventView>>, Vec<Rc<TraceView>>) {
 fn assert_replay_matches(session: &Session) {
     assert!(session.history().event_count() <= 64 * KEYFRAME_EVENTS, "the whole run fits in the cache");
     let kept = all_views(session);
-    session.branch().chronicle.forget_blocks();
+    session.branch().event_index.forget_blocks();
     let (events, messages) = all_views(session);
     for (place, (again, kept)) in events.iter().zip(&kept.0).enumerate() {
         assert_eq!(again, kept, "event {place}");
@@ -31,7 +31,7 @@ fn assert_seeks_match(session: &mut Session) {
     // Evict the first step from the replay cache. The loop skips the frontier, which is never replayed.
     session.seek_position(3);
     for position in if events.len() > 3 { 1..events.len() } else { 0..0 } {
-        session.branch().chronicle.forget_blocks();
+        session.branch().event_index.forget_blocks();
         session.seek_position(position);
         let (history, event) = (session.history(), &events[position - 1]);
         // The seek cached the events since the keyframe.
@@ -42,14 +42,14 @@ fn assert_seeks_match(session: &mut Session) {
         let again: Vec<_> = sent.clone().filter_map(|id| history.message(id as u32)).collect();
         assert!(again == messages[sent], "messages of events {passed:?}");
         // The last event is available even without that cache.
-        session.branch().chronicle.forget_blocks();
+        session.branch().event_index.forget_blocks();
         assert_eq!(history.event(position - 1).as_ref(), Some(event), "event {}", position - 1);
         // Comparing two runs reads their histories, which fills the cache.
         let compared = session.scenario().settings.beside.is_some();
-        assert!(compared || session.branch().chronicle.has_no_blocks(), "event {}", position - 1);
+        assert!(compared || session.branch().event_index.has_no_blocks(), "event {}", position - 1);
         let under_way = session.view().messages.into_iter().map(|message| message.id);
         let ended = match event.what {
-            Happening::Delivered(id) => Some(id),
+            EventKind::Delivered(id) => Some(id),
             _ => None,
         };
         for id in under_way.chain(ended) {
@@ -115,7 +115,7 @@ fn replay_rebuilds_blocks_without_keyframes() {
     assert_replay_matches(&session);
     let events = all_views(&session).0;
     for position in [1, 700, 701, events.len() / 2, 300] {
-        session.branch().chronicle.forget_blocks();
+        session.branch().event_index.forget_blocks();
         session.seek_position(position);
         assert_eq!(session.history().event(position - 1).as_ref(), Some(&events[position - 1]), "event {position}");
     }
@@ -157,7 +157,7 @@ fn clients_send_their_whole_load() {
         session.play_to(5_000);
         let asks = |client: &str, commanded: bool| {
             let of_client = |event: &Rc<EventView>| event.node.is_some_and(|node| node.to_string() == client);
-            let asks = |event: &Rc<EventView>| matches!(event.what, Happening::Proposed(_));
+            let asks = |event: &Rc<EventView>| matches!(event.what, EventKind::Proposed(_));
             let events = session.history().events().filter(|event| event.commanded == commanded);
             events.filter(|event| of_client(event) && asks(event)).count()
         };

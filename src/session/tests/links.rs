@@ -1,7 +1,7 @@
 //! Tests of exporting a run as a link and opening it.
 
 use super::{at, crashes, give, session};
-use crate::scenario::link::{Link, decode, encode};
+use crate::scenario::link::{RunLink, decode, encode};
 use crate::scenario::{gallery, parse};
 use crate::session::{LinkOptions, Session};
 use crate::sim::Moment;
@@ -98,7 +98,7 @@ fn a_replay_that_reaches_a_different_state_is_not_faithful() {
     let mut session = session("at 0 propose n1 \"blue\"");
     session.play_to(40);
     let link = session.link(HERE).and_then(|link| decode(&link)).expect("a link");
-    let changed = |change: &dyn Fn(&mut Link)| {
+    let changed = |change: &dyn Fn(&mut RunLink)| {
         let mut link = link.clone();
         change(&mut link);
         encode(&link).and_then(|link| Session::open(&link)).expect("a link").faithful
@@ -111,7 +111,7 @@ fn a_replay_that_reaches_a_different_state_is_not_faithful() {
 
 #[test]
 fn a_far_frontier_is_played_only_to_the_last_event() {
-    let mut link = Link::unplayed(parse("paxos 1\nat 0 propose n1 \"blue\"").expect("a scenario"), 0);
+    let mut link = RunLink::unplayed(parse("paxos 1\nat 0 propose n1 \"blue\"").expect("a scenario"), 0);
     link.frontiers = vec![at(crate::scenario::MAX_TICK, 7)];
     let opened = encode(&link).and_then(|link| Session::open(&link)).expect("a link");
     let view = opened.session.view();

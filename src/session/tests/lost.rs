@@ -1,7 +1,7 @@
 //! Compares the tracked lost commands with the actual disk contents after each tick.
 
 use super::give;
-use crate::chaos::{Terms, run};
+use crate::chaos::{ChaosConfig, run};
 use crate::protocol::Value;
 use crate::scenario::{Scenario, gallery, parse};
 use crate::session::{CellView, EntryView, Session, View};
@@ -91,7 +91,7 @@ fn tracked_losses_match_the_disks_in_the_gallery() {
 fn tracked_losses_match_the_disks_under_random_faults() {
     for head in ["protocol multipaxos\nsnapshots 2", "protocol zab\nsnapshots 2"] {
         let text = format!("paxos 1\n{head}\nnodes 3\nclients 3\nseed 1\nlatency 5..30\ntimeout 200\nallow wipes 1\n");
-        let terms = Terms::of(&scenario(&text));
+        let terms = ChaosConfig::of(&scenario(&text));
         let lost: usize =
             (0..150).map(|seed| check_against_disks(run(&terms, seed).script.to_scenario(None), 3_000).len()).sum();
         assert!(lost > 0, "{head}: {lost}");

@@ -363,7 +363,7 @@ fn a_link_with_a_fork_beyond_the_parents_frontier_opens_unchanged() {
     session.seek(at(30, 0));
     give(&mut session, "crash n3");
     let record = shown(&mut session, 1);
-    session.branches[0].cut_to(at(20, 0));
+    session.branches[0].truncate_to(at(20, 0));
     session.show_branch(0);
     let mut again = opened(&session);
     let (frontier, fork) = frontier_and_fork(&again);

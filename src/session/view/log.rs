@@ -1,7 +1,7 @@
 //! Views of the servers, clients and entries of a replicated log.
 
-use crate::protocol::zab::{Learner, Progress, Stage, Ticket, Zxid};
-use crate::protocol::zookeeper::{Connection, Line, Session};
+use crate::protocol::zab::{ElectionVote, FollowerPhase, LeaderPhase, LearnerProgress, Zxid};
+use crate::protocol::zookeeper::{Connection, ConsoleLine, SessionId};
 use crate::protocol::{Ballot, NodeId, Slot, Value};
 use crate::tree::{DataTree, Text, Watches};
 use rpds::QueueSync;
@@ -53,22 +53,22 @@ impl Eq for TreeView {}
 
 /// A ZooKeeper client.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ProgramView {
-    pub session: Option<Session>,
+pub struct ZooKeeperClientView {
+    pub session: Option<SessionId>,
     pub connection: Connection,
     /// The unanswered requests, in order.
     pub waiting: Vec<Text>,
     /// The number of active watches.
     pub watches: usize,
     /// The last lines of the client's console.
-    pub lines: QueueSync<Line>,
+    pub lines: QueueSync<ConsoleLine>,
     /// The running recipe, if any.
-    pub runs: Option<RunsView>,
+    pub runs: Option<RecipeView>,
 }
 
 /// A recipe that a client runs.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct RunsView {
+pub struct RecipeView {
     /// The znode through which the recipe's clients coordinate.
     pub path: Text,
     /// Whether the client holds the lock or the leadership.
@@ -143,7 +143,7 @@ pub struct CandidateView {
 pub struct LookingView {
     /// The round of the election.
     pub round: u32,
-    pub vote: Ticket,
+    pub vote: ElectionVote,
     /// The servers with the same vote in this round, including this one.
     pub agreeing: Vec<NodeId>,
     /// Whether the server is a non-voting observer.
@@ -156,7 +156,7 @@ pub struct LearningView {
     pub leader: NodeId,
     /// The leader's epoch, once known.
     pub epoch: Option<u32>,
-    pub progress: Progress,
+    pub progress: FollowerPhase,
     /// Whether the server is a non-voting observer.
     pub observes: bool,
 }
@@ -166,11 +166,11 @@ pub struct LearningView {
 pub struct LeadingView {
     /// The epoch and the leader's ID, once the epoch is determined.
     pub ballot: Option<Ballot>,
-    pub stage: Stage,
+    pub stage: LeaderPhase,
     /// The voters that support the leader in this stage, including the leader.
     pub with_it: Vec<NodeId>,
     /// The progress of each follower and observer.
-    pub learners: Vec<(NodeId, Learner)>,
+    pub learners: Vec<(NodeId, LearnerProgress)>,
     /// The number of transactions proposed but not yet committed.
     pub outstanding: usize,
 }
@@ -186,7 +186,7 @@ pub struct ClientView {
     /// Whether the pending request has timed out and been retried.
     pub asks_again: bool,
     /// ZooKeeper only.
-    pub program: Option<ProgramView>,
+    pub program: Option<ZooKeeperClientView>,
 }
 
 /// The maximum number of slots in a view, counted from the end of the log.

@@ -36,13 +36,13 @@ impl<P: Protocol> Canonical for Simulation<P> {
             timer.project(out);
             out.u32(*count);
         }
-        if !self.passages.is_blank() {
-            self.passages.project(out);
+        if !self.stream_queues.is_blank() {
+            self.stream_queues.project(out);
         }
-        if !self.demands.is_blank() {
-            self.demands.project(out);
+        if !self.load_generator.is_blank() {
+            self.load_generator.project(out);
         }
-        self.agenda.project(out);
+        self.event_queue.project(out);
     }
 }
 

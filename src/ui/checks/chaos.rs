@@ -1,7 +1,7 @@
 //! The parameters, progress and result of a chaos search, as exchanged with the checker.
 
-use super::{get, lines, named, number, set, text};
-use crate::chaos::Failure;
+use super::{get, lines, number, open_with_title_suffix, set, text};
+use crate::chaos::ChaosFailure;
 use crate::session::LinkOptions;
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::chaos::ChaosWords;
@@ -11,7 +11,7 @@ use crate::world::Property;
 use wasm_bindgen::JsValue;
 
 #[derive(Clone, PartialEq, Debug)]
-pub struct Question {
+pub struct ChaosParams {
     /// The maximum number of runs.
     pub runs: u32,
     pub first_seed: u64,
@@ -24,7 +24,7 @@ pub struct Question {
 }
 
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Played {
+pub struct ChaosCounters {
     /// Completed runs, including a failing one.
     pub runs: f64,
     /// Events in all runs.
@@ -42,31 +42,31 @@ pub struct Played {
 }
 
 #[derive(Clone, PartialEq, Debug)]
-pub struct Far {
-    pub played: Played,
+pub struct ChaosUpdate {
+    pub played: ChaosCounters,
     pub paused: bool,
 }
 
 #[derive(Clone, PartialEq, Debug)]
-pub struct Told {
-    pub played: Played,
-    pub verdict: Verdict,
+pub struct FinishedChaos {
+    pub played: ChaosCounters,
+    pub verdict: ReportedChaosVerdict,
     /// Features that the scenario uses but chaos does not exercise.
     pub not_tried: Vec<String>,
 }
 
 #[derive(Clone, PartialEq, Debug)]
-pub enum Verdict {
+pub enum ReportedChaosVerdict {
     FoundNothing,
-    Found(Finding),
+    Found(ReportedFinding),
     /// The search was cancelled before any run failed.
     Stopped,
 }
 
 /// A failing run after shrinking.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Finding {
-    pub failure: Failure,
+pub struct ReportedFinding {
+    pub failure: ChaosFailure,
     pub seed: String,
     /// The number of commands before shrinking.
     pub commands_before: f64,
@@ -82,7 +82,7 @@ pub struct Finding {
     pub link: Option<String>,
 }
 
-impl Question {
+impl ChaosParams {
     /// Adds the parameters to a message for the checker.
     pub(super) fn write(&self, message: &JsValue) {
         set(message, "search", &"chaos".into());
@@ -92,25 +92,25 @@ impl Question {
     }
 }
 
-pub(super) fn is_of_chaos(report: &JsValue) -> bool {
+pub(super) fn is_chaos_report(report: &JsValue) -> bool {
     !get(report, "runs").is_undefined()
 }
 
-pub(super) fn far(report: &JsValue) -> Far {
-    Far { played: played(report), paused: get(report, "paused").is_truthy() }
+pub(super) fn parse_update(report: &JsValue) -> ChaosUpdate {
+    ChaosUpdate { played: parse_counters(report), paused: get(report, "paused").is_truthy() }
 }
 
-pub(super) fn told(report: &JsValue) -> Told {
+pub(super) fn parse_result(report: &JsValue) -> FinishedChaos {
     let verdict = match text(report, "verdict").as_deref() {
-        Some("found-nothing") => Verdict::FoundNothing,
-        Some("found") => Verdict::Found(titled(finding(&get(report, "found")))),
-        _ => Verdict::Stopped,
+        Some("found-nothing") => ReportedChaosVerdict::FoundNothing,
+        Some("found") => ReportedChaosVerdict::Found(titled(finding(&get(report, "found")))),
+        _ => ReportedChaosVerdict::Stopped,
     };
-    Told { played: played(report), verdict, not_tried: lines(report, "notTried") }
+    FinishedChaos { played: parse_counters(report), verdict, not_tried: lines(report, "notTried") }
 }
 
-fn played(report: &JsValue) -> Played {
-    Played {
+fn parse_counters(report: &JsValue) -> ChaosCounters {
+    ChaosCounters {
         runs: number(report, "runs"),
         events: number(report, "events"),
         decided: number(report, "decided"),
@@ -122,8 +122,8 @@ fn played(report: &JsValue) -> Played {
     }
 }
 
-fn finding(told: &JsValue) -> Finding {
-    Finding {
+fn finding(told: &JsValue) -> ReportedFinding {
+    ReportedFinding {
         failure: failure(&text(told, "word").unwrap_or_default()),
         seed: text(told, "seed").unwrap_or_default(),
         commands_before: number(told, "commandsBefore"),
@@ -135,28 +135,29 @@ fn finding(told: &JsValue) -> Finding {
     }
 }
 
-/// The inverse of [`Failure::word`].
-fn failure(word: &str) -> Failure {
-    let others = [Failure::NoAnswer, Failure::NoDecision];
-    let broken = Property::from_word(word).map(Failure::Broken);
-    broken.or_else(|| others.into_iter().find(|other| other.word() == word)).unwrap_or(Failure::NoDecision)
+/// The inverse of [`ChaosFailure::word`].
+fn failure(word: &str) -> ChaosFailure {
+    let others = [ChaosFailure::NoAnswer, ChaosFailure::NoDecision];
+    let broken = Property::from_word(word).map(ChaosFailure::Broken);
+    broken.or_else(|| others.into_iter().find(|other| other.word() == word)).unwrap_or(ChaosFailure::NoDecision)
 }
 
 /// Gives the run in the finding's text and link a descriptive title.
-fn titled(found: Finding) -> Finding {
-    let Some(session) = found.link.as_deref().and_then(|link| named(link, |lang| name(lang, &found))) else {
+fn titled(found: ReportedFinding) -> ReportedFinding {
+    let Some(session) = found.link.as_deref().and_then(|link| open_with_title_suffix(link, |lang| name(lang, &found)))
+    else {
         return found;
     };
     let link = session.link(LinkOptions::default()).ok();
-    Finding { text: session.text(false), link: link.or(found.link), ..found }
+    ReportedFinding { text: session.text(false), link: link.or(found.link), ..found }
 }
 
-fn name(lang: Lang, found: &Finding) -> String {
+fn name(lang: Lang, found: &ReportedFinding) -> String {
     let words = ChaosWords::of(lang);
     let (name, property) = match found.failure {
-        Failure::Broken(property) => (words.title_broken, property_name(lang, property)),
-        Failure::NoAnswer => (words.title_no_answer, ""),
-        Failure::NoDecision => (words.title_no_decision, ""),
+        ChaosFailure::Broken(property) => (words.title_broken, property_name(lang, property)),
+        ChaosFailure::NoAnswer => (words.title_no_answer, ""),
+        ChaosFailure::NoDecision => (words.title_no_decision, ""),
     };
     fill(name, &[("property", &property), ("seed", &found.seed)])
 }

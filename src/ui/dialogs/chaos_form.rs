@@ -1,21 +1,21 @@
 //! The form for a chaos search: number of runs, first seed and number of wipes.
 
-use super::check::{choices, most, number};
-use crate::check::Allowance;
-use crate::ui::checks::chaos::Question;
+use super::check::{choices, limit_select, parse_count};
+use crate::check::SearchBudget;
+use crate::ui::checks::chaos::ChaosParams;
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::chaos::ChaosWords;
 use crate::ui::i18n::check::CheckWords;
 use crate::ui::i18n::dialogs::DialogWords;
 use crate::ui::i18n::fill::fill;
-use crate::ui::i18n::naming::grouped;
-use crate::ui::icons::{Sign, icon};
+use crate::ui::i18n::naming::with_thousands_separators;
+use crate::ui::icons::{Icon, icon};
 use crate::ui::platform;
-use crate::ui::playground::Playground;
+use crate::ui::playground::RunController;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, TargetCast, UseStateHandle, html};
 
-const MOST_RUNS: [u32; 4] = [1_000, 10_000, 100_000, 1_000_000];
+const RUN_LIMITS: [u32; 4] = [1_000, 10_000, 100_000, 1_000_000];
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct ChaosForm {
@@ -28,22 +28,22 @@ pub struct ChaosForm {
 
 impl ChaosForm {
     /// Starts with the scenario's wipe limit and a random seed.
-    pub fn new(playground: &Playground) -> Self {
+    pub fn new(playground: &RunController) -> Self {
         let wipes = playground.allowance().wipes.to_string();
         let of_log = playground.keeps_log();
-        Self { runs: MOST_RUNS[1], seed: platform::random_seed().to_string(), wipes, guess: None, of_log }
+        Self { runs: RUN_LIMITS[1], seed: platform::random_seed().to_string(), wipes, guess: None, of_log }
     }
 
     /// Returns the parameters if every field is valid.
-    pub fn question(&self) -> Option<Question> {
-        let (first_seed, wipes) = (self.seed.trim().parse().ok()?, number(&self.wipes)?);
-        Some(Question { runs: self.runs, first_seed, wipes, guess: self.guess, of_log: self.of_log })
+    pub fn question(&self) -> Option<ChaosParams> {
+        let (first_seed, wipes) = (self.seed.trim().parse().ok()?, parse_count(&self.wipes)?);
+        Some(ChaosParams { runs: self.runs, first_seed, wipes, guess: self.guess, of_log: self.of_log })
     }
 }
 
-pub fn chaos_form(playground: &Playground, lang: Lang, form: &UseStateHandle<ChaosForm>) -> Html {
+pub fn chaos_form(playground: &RunController, lang: Lang, form: &UseStateHandle<ChaosForm>) -> Html {
     let (words, common) = (ChaosWords::of(lang), CheckWords::of(lang));
-    let terms = playground.chaos_terms();
+    let terms = playground.chaos_config();
     let within = match (form.of_log, terms.demands_progress()) {
         (true, true) => words.within_log,
         (true, false) => words.within_oracle,
@@ -51,9 +51,9 @@ pub fn chaos_form(playground: &Playground, lang: Lang, form: &UseStateHandle<Cha
     };
     html! {
         <>
-            <p>{fill(within, &[("ticks", &grouped(terms.patience_ticks() as f64))])}</p>
+            <p>{fill(within, &[("ticks", &with_thousands_separators(terms.patience_ticks() as f64))])}</p>
             <div class="check-numbers">
-                {most_runs(words, form)}
+                {run_limit_field(words, form)}
                 {first_seed(lang, form)}
                 {wipes(lang, form, terms.wipes() - playground.allowance().wipes)}
             </div>
@@ -66,10 +66,12 @@ pub fn chaos_form(playground: &Playground, lang: Lang, form: &UseStateHandle<Cha
     }
 }
 
-fn most_runs(words: &ChaosWords, form: &UseStateHandle<ChaosForm>) -> Html {
+fn run_limit_field(words: &ChaosWords, form: &UseStateHandle<ChaosForm>) -> Html {
     let chosen = form.runs;
     let form = form.clone();
-    most("chaos-runs", words.runs, &MOST_RUNS, chosen, move |runs| form.set(ChaosForm { runs, ..(*form).clone() }))
+    limit_select("chaos-runs", words.runs, &RUN_LIMITS, chosen, move |runs| {
+        form.set(ChaosForm { runs, ..(*form).clone() })
+    })
 }
 
 fn first_seed(lang: Lang, form: &UseStateHandle<ChaosForm>) -> Html {
@@ -86,8 +88,8 @@ fn first_seed(lang: Lang, form: &UseStateHandle<ChaosForm>) -> Html {
             <label for="chaos-seed">{words.first_seed}</label>
             <div class="field-row">
                 <input id="chaos-seed" type="text" inputmode="numeric" autocomplete="off" value={form.seed.clone()}
-                    oninput={typed(form, |form, seed| ChaosForm { seed, ..form })} aria-invalid={wrong.then_some("true")} aria-describedby="chaos-seed-note" />
-                <button type="button" class="button icon-button" aria-label={common.new_draw} title={common.new_draw} onclick={draw}>{icon(Sign::Dice)}</button>
+                    oninput={on_input(form, |form, seed| ChaosForm { seed, ..form })} aria-invalid={wrong.then_some("true")} aria-describedby="chaos-seed-note" />
+                <button type="button" class="button icon-button" aria-label={common.new_draw} title={common.new_draw} onclick={draw}>{icon(Icon::Dice)}</button>
             </div>
             <p id="chaos-seed-note" class={if wrong { "wrong" } else { "dim" }}>{if wrong { common.new_wrong_seed } else { words.first_seed_hint }}</p>
         </div>
@@ -97,16 +99,16 @@ fn first_seed(lang: Lang, form: &UseStateHandle<ChaosForm>) -> Html {
 /// `own` is the number of wipes in the run's commands, which are allowed in addition.
 fn wipes(lang: Lang, form: &UseStateHandle<ChaosForm>, own: u8) -> Html {
     let (words, common) = (ChaosWords::of(lang), CheckWords::of(lang));
-    let wrong = number(&form.wipes).is_none();
+    let wrong = parse_count(&form.wipes).is_none();
     let note = match wrong {
-        true => Some(fill(common.wrong_count, &[("most", &Allowance::MAX)])),
+        true => Some(fill(common.wrong_count, &[("most", &SearchBudget::MAX)])),
         false => (own > 0).then(|| fill(words.more_wipes, &[("wipes", &own)])),
     };
     html! {
         <div class="field">
             <label for="chaos-wipes">{words.wipes}</label>
             <input id="chaos-wipes" type="text" inputmode="numeric" autocomplete="off" value={form.wipes.clone()}
-                oninput={typed(form, |form, wipes| ChaosForm { wipes, ..form })} aria-invalid={wrong.then_some("true")}
+                oninput={on_input(form, |form, wipes| ChaosForm { wipes, ..form })} aria-invalid={wrong.then_some("true")}
                 aria-describedby={note.is_some().then_some("chaos-wipes-note")} />
             if let Some(note) = note {
                 <p id="chaos-wipes-note" class={if wrong { "wrong" } else { "dim" }}>{note}</p>
@@ -116,7 +118,7 @@ fn wipes(lang: Lang, form: &UseStateHandle<ChaosForm>, own: u8) -> Html {
 }
 
 /// Returns an input handler that updates the form through `with`.
-fn typed(form: &UseStateHandle<ChaosForm>, with: fn(ChaosForm, String) -> ChaosForm) -> Callback<InputEvent> {
+fn on_input(form: &UseStateHandle<ChaosForm>, with: fn(ChaosForm, String) -> ChaosForm) -> Callback<InputEvent> {
     let form = form.clone();
     Callback::from(move |event: InputEvent| {
         form.set(with((*form).clone(), event.target_unchecked_into::<HtmlInputElement>().value()));
@@ -137,7 +139,7 @@ mod tests {
             of_log: false,
         };
         let highest = u64::MAX.to_string();
-        let question = Question { runs: 1_000, first_seed: u64::MAX, wipes: 1, guess: Some(true), of_log: false };
+        let question = ChaosParams { runs: 1_000, first_seed: u64::MAX, wipes: 1, guess: Some(true), of_log: false };
         assert_eq!(form(&format!(" {highest}"), "1").question(), Some(question));
         for (seed, wipes) in
             [("", "0"), ("-1", "0"), ("x", "0"), ("18446744073709551616", "0"), ("1", ""), ("1", "100")]

@@ -2,23 +2,25 @@
 
 use super::chaos_form::{ChaosForm, chaos_form};
 use super::check_entry::{asked_text, check_entry};
-use super::check_example::{about_example, cluster_field, examples, first_asked, of_mistake, of_run};
+use super::check_example::{
+    about_example, cluster_field, default_question, examples, params_for_mistake, params_for_run,
+};
 use super::kept_checks::kept_checks;
 use super::{DialogProps, Modal};
-use crate::check::Allowance;
+use crate::check::SearchBudget;
 use crate::protocol::Value;
 use crate::protocol::zab::Election;
-use crate::scenario::{Asked, Scenario, allowance_of, quoted, requests_of};
+use crate::scenario::{CheckedQuestion, Scenario, allowance_of, quoted, requests_of};
 use crate::session::{CheckFrom, Example};
 use crate::sim::Command;
-use crate::ui::checks::{CheckEntry, Question, Task};
+use crate::ui::checks::{CheckEntry, CheckTask, SearchParams};
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::chaos::ChaosWords;
 use crate::ui::i18n::check::CheckWords;
 use crate::ui::i18n::fill::fill;
 use crate::ui::i18n::lab::LabDialogWords;
-use crate::ui::i18n::naming::grouped;
-use crate::ui::playground::Playground;
+use crate::ui::i18n::naming::with_thousands_separators;
+use crate::ui::playground::RunController;
 use crate::ui::store::Dialog;
 use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -26,9 +28,9 @@ use yew::{
     Callback, Event, Html, InputEvent, Properties, TargetCast, UseStateHandle, component, html, use_memo, use_state,
 };
 
-const MOST_STATES: [u32; 5] = [100_000, 1_000_000, 5_000_000, 20_000_000, 50_000_000];
+const STATE_LIMITS: [u32; 5] = [100_000, 1_000_000, 5_000_000, 20_000_000, 50_000_000];
 
-const MOST_CHECKS: usize = 20;
+const MAX_LISTED_CHECKS: usize = 20;
 
 #[derive(Properties, PartialEq)]
 pub struct CheckDialogProps {
@@ -47,8 +49,8 @@ pub fn CheckDialog(props: &CheckDialogProps) -> Html {
     let chaos = use_state(|| ChaosForm::new(playground));
     let run = use_memo(props.dialog.shown.revision, |_| playground.scenario());
     let question = use_state(|| {
-        let offered = props.for_mistake.then(|| of_mistake(&run, MOST_STATES[1])).flatten();
-        offered.unwrap_or_else(|| of_run(&run, MOST_STATES[1]))
+        let offered = props.for_mistake.then(|| params_for_mistake(&run, STATE_LIMITS[1])).flatten();
+        offered.unwrap_or_else(|| params_for_run(&run, STATE_LIMITS[1]))
     });
     let typed = use_state(|| typed(question.allow));
     let too_large = use_state(|| false);
@@ -56,16 +58,18 @@ pub fn CheckDialog(props: &CheckDialogProps) -> Html {
     let task = {
         let (with_chaos, chaos, question, typed) = (with_chaos.clone(), chaos.clone(), question.clone(), typed.clone());
         move || match *with_chaos {
-            true => chaos.question().map(Task::Chaos),
-            false => read(&typed).map(|allow| Task::Schedules(Question { allow, ..(*question).clone() })),
+            true => chaos.question().map(CheckTask::Chaos),
+            false => {
+                parse_allowance(&typed).map(|allow| CheckTask::Schedules(SearchParams { allow, ..(*question).clone() }))
+            }
         }
     };
-    let full = props.checks.len() >= MOST_CHECKS;
+    let full = props.checks.len() >= MAX_LISTED_CHECKS;
     let disabled = full || task().is_none();
     // A plain button, because a sandboxed frame without `allow-forms` cannot submit a form.
     let ask = {
         let (playground, too_large) = (playground.clone(), too_large.clone());
-        Callback::from(move |task: Task| too_large.set(!playground.ask(task)))
+        Callback::from(move |task: CheckTask| too_large.set(!playground.start_check(task)))
     };
     let on_check = {
         let ask = ask.clone();
@@ -90,12 +94,12 @@ pub fn CheckDialog(props: &CheckDialogProps) -> Html {
                     {schedules_form(&props.dialog, &run, &question, &typed)}
                 }
                 if full {
-                    <p class="warning" role="note">{fill(words.too_many, &[("most", &MOST_CHECKS)])}</p>
+                    <p class="warning" role="note">{fill(words.too_many, &[("most", &MAX_LISTED_CHECKS)])}</p>
                 }
                 if *too_large {
                     <p class="wrong" role="alert">{words.too_large}</p>
                 }
-                <div class="modal-buttons">{to_lab(playground, *lang)}<button type="button" class="button primary" data-first="" {disabled} onclick={on_check}>{words.start}</button></div>
+                <div class="modal-buttons">{lab_button(playground, *lang)}<button type="button" class="button primary" data-first="" {disabled} onclick={on_check}>{words.start}</button></div>
             </div>
             if !props.checks.is_empty() {
                 <h3>{words.checks}</h3>
@@ -111,9 +115,12 @@ pub fn CheckDialog(props: &CheckDialogProps) -> Html {
 }
 
 /// Replaces the whole form.
-fn replace(question: &UseStateHandle<Question>, fields: &UseStateHandle<Typed>) -> Callback<Question> {
+fn replace(
+    question: &UseStateHandle<SearchParams>,
+    fields: &UseStateHandle<AllowanceFields>,
+) -> Callback<SearchParams> {
     let (question, fields) = (question.clone(), fields.clone());
-    Callback::from(move |new: Question| {
+    Callback::from(move |new: SearchParams| {
         fields.set(typed(new.allow));
         question.set(new);
     })
@@ -132,37 +139,38 @@ fn about(lang: Lang, with_chaos: bool, of_log: bool) -> &'static str {
 fn schedules_form(
     props: &DialogProps,
     run: &Scenario,
-    question: &UseStateHandle<Question>,
-    typed: &UseStateHandle<Typed>,
+    question: &UseStateHandle<SearchParams>,
+    typed: &UseStateHandle<AllowanceFields>,
 ) -> Html {
     let words = CheckWords::of(props.lang);
     let example = question.example.map(Example::session);
     let (searched, to_come) = match &example {
-        Some(session) => (session.scenario(), session.to_come(question.from)),
-        None => (run, props.playground.to_come(question.from)),
+        Some(session) => (session.scenario(), session.remaining_commands(question.from)),
+        None => (run, props.playground.upcoming_commands(question.from)),
     };
     let protocol = searched.settings.protocol;
     let by_oracle = question.from == CheckFrom::Start || searched.settings.election == Election::Oracle;
-    let proposals = if example.is_some() { to_come.clone() } else { props.playground.to_come(CheckFrom::Start) };
+    let proposals =
+        if example.is_some() { to_come.clone() } else { props.playground.upcoming_commands(CheckFrom::Start) };
     let is_connected = protocol.broadcasts();
     let legend = match question.from {
         CheckFrom::Start => words.allowed_legend,
         CheckFrom::Here => words.allowed_legend_here,
     };
     let guesses = match question.asked {
-        Asked::Holds(_) | Asked::States => [words.guess_safe, words.guess_unsafe],
-        Asked::CanChoose(_) => [words.guess_can, words.guess_cannot],
+        CheckedQuestion::Holds(_) | CheckedQuestion::States => [words.guess_safe, words.guess_unsafe],
+        CheckedQuestion::CanChoose(_) => [words.guess_can, words.guess_cannot],
     };
     let here = fill(words.from_here, &[("moment", &props.shown.view.moment)]);
     html! {
         <>
-            {what_is_asked(props.lang, question, askable(searched, &proposals), props.playground.keeps_log())}
+            {question_field(props.lang, question, askable(searched, &proposals), props.playground.keeps_log())}
             if let Some(example) = question.example {
                 {about_example(props.lang, example)}
             } else {
                 {choices(question, "check-from", words.from, vec![
-                    (words.from_start.to_owned(), question.from == CheckFrom::Start, |question| Question { from: CheckFrom::Start, ..question }),
-                    (here, question.from == CheckFrom::Here, |question| Question { from: CheckFrom::Here, ..question }),
+                    (words.from_start.to_owned(), question.from == CheckFrom::Start, |question| SearchParams { from: CheckFrom::Start, ..question }),
+                    (here, question.from == CheckFrom::Here, |question| SearchParams { from: CheckFrom::Here, ..question }),
                 ])}
                 <p>{proposed(words, &to_come, protocol.keeps_log())}</p>
             }
@@ -171,24 +179,24 @@ fn schedules_form(
             }
             <fieldset class="check-numbers">
                 <legend>{legend}</legend>
-                {count(words, typed, 0, if is_connected { words.given_up } else { words.ballots }, None)}
-                {count(words, typed, 1, words.crashes, more_crashes(words, &to_come))}
-                {count(words, typed, 2, words.wipes, Some(words.wipe_crashes.to_owned()))}
+                {allowance_field(words, typed, 0, if is_connected { words.given_up } else { words.ballots }, None)}
+                {allowance_field(words, typed, 1, words.crashes, more_crashes(words, &to_come))}
+                {allowance_field(words, typed, 2, words.wipes, Some(words.wipe_crashes.to_owned()))}
                 if is_connected {
-                    {count(words, typed, 3, words.breaks, None)}
+                    {allowance_field(words, typed, 3, words.breaks, None)}
                 }
-                {most_states(words, question)}
+                {state_limit_field(words, question)}
             </fieldset>
             {choices(question, "check-guess", words.guess, vec![
-                (guesses[0].to_owned(), question.guess == Some(true), |question| Question { guess: Some(true), ..question }),
-                (guesses[1].to_owned(), question.guess == Some(false), |question| Question { guess: Some(false), ..question }),
-                (words.guess_none.to_owned(), question.guess.is_none(), |question| Question { guess: None, ..question }),
+                (guesses[0].to_owned(), question.guess == Some(true), |question| SearchParams { guess: Some(true), ..question }),
+                (guesses[1].to_owned(), question.guess == Some(false), |question| SearchParams { guess: Some(false), ..question }),
+                (words.guess_none.to_owned(), question.guess.is_none(), |question| SearchParams { guess: None, ..question }),
             ])}
         </>
     }
 }
 
-fn to_lab(playground: &Playground, lang: Lang) -> Html {
+fn lab_button(playground: &RunController, lang: Lang) -> Html {
     let playground = playground.clone();
     let onclick = Callback::from(move |_| playground.open_dialog(Dialog::Lab));
     html! {
@@ -201,28 +209,33 @@ fn to_lab(playground: &Playground, lang: Lang) -> Html {
 
 /// Returns the questions on offer: the main safety property, all properties, the property that each enabled mistake
 /// violates, and whether each proposed value can be chosen.
-fn askable(searched: &Scenario, commands: &[Command]) -> Vec<Asked> {
+fn askable(searched: &Scenario, commands: &[Command]) -> Vec<CheckedQuestion> {
     let mut values: Vec<Value> = Vec::new();
     for (_, value) in requests_of(commands) {
         if !values.contains(&value) {
             values.push(value);
         }
     }
-    let mut askable = vec![first_asked(&searched.settings), Asked::States];
-    for asked in examples(&searched.settings).iter().map(|example| Asked::Holds(example.property())) {
+    let mut askable = vec![default_question(&searched.settings), CheckedQuestion::States];
+    for asked in examples(&searched.settings).iter().map(|example| CheckedQuestion::Holds(example.property())) {
         if !askable.contains(&asked) {
             askable.push(asked);
         }
     }
     if !searched.settings.protocol.keeps_log() {
-        askable.extend(values.into_iter().map(Asked::CanChoose));
+        askable.extend(values.into_iter().map(CheckedQuestion::CanChoose));
     }
     askable
 }
 
-fn what_is_asked(lang: Lang, question: &UseStateHandle<Question>, askable: Vec<Asked>, of_log: bool) -> Html {
+fn question_field(
+    lang: Lang,
+    question: &UseStateHandle<SearchParams>,
+    askable: Vec<CheckedQuestion>,
+    of_log: bool,
+) -> Html {
     let words = CheckWords::of(lang);
-    let text = |asked: &Asked| (asked_text(lang, asked, of_log), *asked == question.asked);
+    let text = |asked: &CheckedQuestion| (asked_text(lang, asked, of_log), *asked == question.asked);
     let texts: Vec<_> = askable.iter().map(text).collect();
     let onchange = {
         let question = question.clone();
@@ -231,7 +244,7 @@ fn what_is_asked(lang: Lang, question: &UseStateHandle<Question>, askable: Vec<A
             let asked = usize::try_from(chosen).ok().and_then(|place| askable.get(place)).cloned();
             if let Some(asked) = asked {
                 // The old guess does not apply to the new question.
-                question.set(Question { asked, guess: None, ..(*question).clone() });
+                question.set(SearchParams { asked, guess: None, ..(*question).clone() });
             }
         })
     };
@@ -288,33 +301,33 @@ fn proposed(words: &CheckWords, to_come: &[Command], of_log: bool) -> String {
 
 /// Returns a note that the crashes in the upcoming commands are allowed in addition.
 fn more_crashes(words: &CheckWords, to_come: &[Command]) -> Option<String> {
-    let crashes = allowance_of(Allowance::NOTHING, to_come).crashes;
+    let crashes = allowance_of(SearchBudget::NOTHING, to_come).crashes;
     (crashes > 0).then(|| fill(words.more_crashes, &[("crashes", &crashes)]))
 }
 
-/// The text of the allowance fields, in the order of [`Allowance::WORDS`].
-type Typed = [String; 4];
+/// The text of the allowance fields, in the order of [`SearchBudget::WORDS`].
+type AllowanceFields = [String; 4];
 
-fn typed(mut allow: Allowance) -> Typed {
-    Allowance::WORDS.map(|word| allow.of_mut(word).copied().unwrap_or_default().to_string())
+fn typed(mut allow: SearchBudget) -> AllowanceFields {
+    SearchBudget::WORDS.map(|word| allow.of_mut(word).copied().unwrap_or_default().to_string())
 }
 
 /// Returns `None` if any field is invalid.
-fn read(typed: &Typed) -> Option<Allowance> {
-    let mut allow = Allowance::DEFAULT;
-    for (word, text) in Allowance::WORDS.into_iter().zip(typed) {
-        *allow.of_mut(word)? = number(text)?;
+fn parse_allowance(typed: &AllowanceFields) -> Option<SearchBudget> {
+    let mut allow = SearchBudget::DEFAULT;
+    for (word, text) in SearchBudget::WORDS.into_iter().zip(typed) {
+        *allow.of_mut(word)? = parse_count(text)?;
     }
     Some(allow)
 }
 
-pub(super) fn number(text: &str) -> Option<u8> {
-    text.trim().parse().ok().filter(|number| *number <= Allowance::MAX)
+pub(super) fn parse_count(text: &str) -> Option<u8> {
+    text.trim().parse().ok().filter(|number| *number <= SearchBudget::MAX)
 }
 
-fn count(
+fn allowance_field(
     words: &CheckWords,
-    typed: &UseStateHandle<Typed>,
+    typed: &UseStateHandle<AllowanceFields>,
     index: usize,
     name: &'static str,
     note: Option<String>,
@@ -328,9 +341,9 @@ fn count(
             typed.set(now);
         })
     };
-    let wrong = number(&value).is_none();
-    let note = if wrong { Some(fill(words.wrong_count, &[("most", &Allowance::MAX)])) } else { note };
-    let id = format!("check-{}", Allowance::WORDS[index]);
+    let wrong = parse_count(&value).is_none();
+    let note = if wrong { Some(fill(words.wrong_count, &[("most", &SearchBudget::MAX)])) } else { note };
+    let id = format!("check-{}", SearchBudget::WORDS[index]);
     let note_id = note.is_some().then(|| format!("{id}-note"));
     html! {
         <div class="field">
@@ -344,15 +357,15 @@ fn count(
     }
 }
 
-fn most_states(words: &CheckWords, question: &UseStateHandle<Question>) -> Html {
+fn state_limit_field(words: &CheckWords, question: &UseStateHandle<SearchParams>) -> Html {
     let chosen = question.max_states;
     let question = question.clone();
-    let choose = move |max_states| question.set(Question { max_states, ..(*question).clone() });
-    most("check-states", words.most_states, &MOST_STATES, chosen, choose)
+    let choose = move |max_states| question.set(SearchParams { max_states, ..(*question).clone() });
+    limit_select("check-states", words.most_states, &STATE_LIMITS, chosen, choose)
 }
 
 /// Renders a drop-down list of numbers.
-pub(super) fn most(
+pub(super) fn limit_select(
     id: &'static str,
     name: &'static str,
     numbers: &'static [u32],
@@ -370,7 +383,7 @@ pub(super) fn most(
             <label for={id}>{name}</label>
             <select {id} {onchange}>
                 for number in numbers {
-                    <option key={*number} value={number.to_string()} selected={*number == chosen}>{grouped(f64::from(*number))}</option>
+                    <option key={*number} value={number.to_string()} selected={*number == chosen}>{with_thousands_separators(f64::from(*number))}</option>
                 }
             </select>
         </div>
@@ -383,10 +396,10 @@ mod tests {
 
     #[test]
     fn an_allowance_is_read_only_where_every_field_holds_a_number() {
-        let allow = Allowance { ballots: 2, crashes: 0, wipes: 99, breaks: 0 };
-        assert_eq!(read(&typed(allow)), Some(allow));
+        let allow = SearchBudget { ballots: 2, crashes: 0, wipes: 99, breaks: 0 };
+        assert_eq!(parse_allowance(&typed(allow)), Some(allow));
         for wrong in ["", "x", "-1", "100", "1.5"] {
-            assert_eq!(read(&["1".to_owned(), wrong.to_owned(), "0".to_owned(), "0".to_owned()]), None);
+            assert_eq!(parse_allowance(&["1".to_owned(), wrong.to_owned(), "0".to_owned(), "0".to_owned()]), None);
         }
     }
 }

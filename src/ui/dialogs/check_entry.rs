@@ -1,25 +1,28 @@
 //! Renders one entry in the list of checks: its parameters, progress, result and buttons.
 
 use super::DialogProps;
-use super::chaos_entry::{chaos_asked, played, playing};
+use super::chaos_entry::{chaos_progress, chaos_result, describe_chaos_params};
 use super::check_example::example_name;
 use super::copy_field::CopyField;
-use crate::check::Allowance;
+use crate::check::SearchBudget;
 use crate::protocol::ProtocolName;
-use crate::scenario::Asked;
+use crate::scenario::CheckedQuestion;
 use crate::session::CheckFrom;
 use crate::sim::Moment;
-use crate::ui::checks::{CheckEntry, CheckState, Covered, Far, Op, Question, Schedule, Task, Told, Verdict};
+use crate::ui::checks::{
+    CheckControl, CheckEntry, CheckState, CheckTask, FinishedSearch, ReportedSchedule, ReportedVerdict, SearchCounters,
+    SearchParams, SearchUpdate,
+};
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::check::CheckWords;
 use crate::ui::i18n::fill::fill;
-use crate::ui::i18n::keeping::KeepingWords;
-use crate::ui::i18n::naming::{grouped, property_name};
+use crate::ui::i18n::keeping::StorageWords;
+use crate::ui::i18n::naming::{property_name, with_thousands_separators};
 use crate::ui::i18n::shell::{ShellWords, bilingual};
-use crate::ui::icons::{Sign, icon};
+use crate::ui::icons::{Icon, icon};
 use crate::ui::keep;
 use crate::ui::platform;
-use crate::ui::store::Action;
+use crate::ui::store::PageAction;
 use crate::world::Property;
 use std::rc::Rc;
 use yew::{Callback, Html, html};
@@ -33,8 +36,8 @@ pub fn check_entry(props: &DialogProps, entry: &Rc<CheckEntry>) -> Html {
                 CheckState::Waiting => waiting(props, words, entry.id),
                 CheckState::Running(far) => running(props, words, entry.id, far),
                 CheckState::Done(told) => done(props, words, entry, told),
-                CheckState::Playing(far) => playing(props, words, entry, far),
-                CheckState::Played(told) => played(props, words, entry, told),
+                CheckState::Playing(far) => chaos_progress(props, words, entry, far),
+                CheckState::Played(told) => chaos_result(props, words, entry, told),
                 CheckState::Failed(problem) => failed(props, words, entry.id, problem),
                 CheckState::Unloaded => unloaded(props, words, entry),
             }}
@@ -44,8 +47,8 @@ pub fn check_entry(props: &DialogProps, entry: &Rc<CheckEntry>) -> Html {
 
 fn asked(props: &DialogProps, words: &CheckWords, entry: &CheckEntry) -> String {
     let mut parts = match &entry.task {
-        Task::Schedules(question) => schedules_asked(props.lang, entry, question),
-        Task::Chaos(question) => chaos_asked(props.lang, question),
+        CheckTask::Schedules(question) => describe_search_params(props.lang, entry, question),
+        CheckTask::Chaos(question) => describe_chaos_params(props.lang, question),
     };
     if entry.run != props.shown.facts.run {
         let title = bilingual(props.lang, &entry.title).unwrap_or(ShellWords::of(props.lang).untitled);
@@ -54,7 +57,7 @@ fn asked(props: &DialogProps, words: &CheckWords, entry: &CheckEntry) -> String 
     parts.join(" · ")
 }
 
-fn schedules_asked(lang: Lang, entry: &CheckEntry, question: &Question) -> Vec<String> {
+fn describe_search_params(lang: Lang, entry: &CheckEntry, question: &SearchParams) -> Vec<String> {
     let (words, protocol) = (CheckWords::of(lang), entry.protocol);
     let from = (question.from == CheckFrom::Here).then_some(entry.moment);
     let asked = asked_text(lang, &question.asked, protocol.keeps_log());
@@ -68,22 +71,24 @@ pub(super) fn from_text(words: &CheckWords, from: Option<Moment>) -> String {
 }
 
 /// Describes the ballots and faults allowed in addition to the commands.
-pub(super) fn allowed_text(words: &CheckWords, allow: Allowance, protocol: ProtocolName) -> String {
-    let Allowance { ballots, crashes, wipes, breaks } = allow;
+pub(super) fn allowed_text(words: &CheckWords, allow: SearchBudget, protocol: ProtocolName) -> String {
+    let SearchBudget { ballots, crashes, wipes, breaks } = allow;
     let text = if protocol.broadcasts() { words.allowed_zab } else { words.allowed };
     let allowed = fill(text, &[("ballots", &ballots), ("crashes", &crashes), ("wipes", &wipes)]);
     // Most protocols have no connections, so omit a count of zero.
     if breaks > 0 { allowed + &fill(words.allowed_breaks, &[("breaks", &breaks)]) } else { allowed }
 }
 
-pub fn asked_text(lang: Lang, asked: &Asked, of_log: bool) -> String {
+pub fn asked_text(lang: Lang, asked: &CheckedQuestion, of_log: bool) -> String {
     let words = CheckWords::of(lang);
     match asked {
-        Asked::Holds(Property::Agreement) if of_log => words.asked_agreement_in_slots.to_owned(),
-        Asked::Holds(Property::Agreement) => words.asked_agreement.to_owned(),
-        Asked::Holds(property) => fill(words.asked_property, &[("property", &property_name(lang, *property))]),
-        Asked::States => words.asked_everything.to_owned(),
-        Asked::CanChoose(value) => fill(words.asked_value, &[("value", &value.as_str())]),
+        CheckedQuestion::Holds(Property::Agreement) if of_log => words.asked_agreement_in_slots.to_owned(),
+        CheckedQuestion::Holds(Property::Agreement) => words.asked_agreement.to_owned(),
+        CheckedQuestion::Holds(property) => {
+            fill(words.asked_property, &[("property", &property_name(lang, *property))])
+        }
+        CheckedQuestion::States => words.asked_everything.to_owned(),
+        CheckedQuestion::CanChoose(value) => fill(words.asked_value, &[("value", &value.as_str())]),
     }
 }
 
@@ -91,55 +96,61 @@ fn waiting(props: &DialogProps, words: &CheckWords, id: u32) -> Html {
     html! {
         <>
             <p>{words.waiting}</p>
-            <div class="check-buttons">{steer(props, id, Op::Cancel, words.cancel)}</div>
+            <div class="check-buttons">{control_button(props, id, CheckControl::Cancel, words.cancel)}</div>
         </>
     }
 }
 
-fn running(props: &DialogProps, words: &CheckWords, id: u32, far: &Far) -> Html {
-    let Covered { distinct, depth, bytes, seconds, .. } = far.covered;
+fn running(props: &DialogProps, words: &CheckWords, id: u32, far: &SearchUpdate) -> Html {
+    let SearchCounters { distinct, depth, bytes, seconds, .. } = far.covered;
     let rate = if seconds > 0.0 { distinct / seconds } else { 0.0 };
     let values: [(&str, &dyn std::fmt::Display); 5] = [
-        ("distinct", &grouped(distinct)),
+        ("distinct", &with_thousands_separators(distinct)),
         ("depth", &depth),
-        ("frontier", &grouped(far.frontier)),
-        ("rate", &grouped(rate)),
+        ("frontier", &with_thousands_separators(far.frontier)),
+        ("rate", &with_thousands_separators(rate)),
         ("megabytes", &megabytes(bytes)),
     ];
     html! {
         <>
             <progress max="1000" value={far.bound_permille.to_string()} aria-label={words.progress_name}></progress>
-            {under_way(props, words, id, far.paused, fill(words.progress, &values))}
+            {running_controls(props, words, id, far.paused, fill(words.progress, &values))}
         </>
     }
 }
 
 /// Renders the counters and buttons of a running check.
-pub(super) fn under_way(props: &DialogProps, words: &CheckWords, id: u32, paused: bool, numbers: String) -> Html {
+pub(super) fn running_controls(
+    props: &DialogProps,
+    words: &CheckWords,
+    id: u32,
+    paused: bool,
+    numbers: String,
+) -> Html {
     html! {
         <>
             <p class="check-numbers-text">{if paused { format!("{} ", words.paused) } else { String::new() }}{numbers}</p>
             <div class="check-buttons">
                 if paused {
-                    {steer(props, id, Op::Resume, words.resume)}
+                    {control_button(props, id, CheckControl::Resume, words.resume)}
                 } else {
-                    {steer(props, id, Op::Pause, words.pause)}
+                    {control_button(props, id, CheckControl::Pause, words.pause)}
                 }
-                {steer(props, id, Op::Cancel, words.cancel)}
+                {control_button(props, id, CheckControl::Cancel, words.cancel)}
             </div>
         </>
     }
 }
 
-fn steer(props: &DialogProps, id: u32, op: Op, name: &'static str) -> Html {
+fn control_button(props: &DialogProps, id: u32, op: CheckControl, name: &'static str) -> Html {
     let playground = props.playground.clone();
-    let onclick = Callback::from(move |_| playground.steer(id, op));
+    let onclick = Callback::from(move |_| playground.control_check(id, op));
     html! { <button type="button" class="button" {onclick}>{name}</button> }
 }
 
-pub(super) fn forget(props: &DialogProps, words: &CheckWords, id: u32) -> Html {
+pub(super) fn remove_button(props: &DialogProps, words: &CheckWords, id: u32) -> Html {
     let playground = props.playground.clone();
-    let onclick = Callback::from(move |_| playground.dispatch(Action::Forget(id)));
+    let onclick = Callback::from(move |_| playground.dispatch(PageAction::Forget(id)));
     html! { <button type="button" class="button quiet" {onclick}>{words.forget}</button> }
 }
 
@@ -147,19 +158,19 @@ fn failed(props: &DialogProps, words: &CheckWords, id: u32, problem: &str) -> Ht
     html! {
         <>
             <p class="wrong" role="status">{fill(words.failed, &[("problem", &problem)])}</p>
-            <div class="check-buttons">{forget(props, words, id)}</div>
+            <div class="check-buttons">{remove_button(props, words, id)}</div>
         </>
     }
 }
 
 /// Reports that the checker failed to load. Offers a retry if the same run and moment are still shown.
 fn unloaded(props: &DialogProps, words: &CheckWords, entry: &CheckEntry) -> Html {
-    let keeping = KeepingWords::of(props.lang);
+    let keeping = StorageWords::of(props.lang);
     let again = {
         let (playground, task, id) = (props.playground.clone(), entry.task.clone(), entry.id);
         Callback::from(move |_| {
-            playground.dispatch(Action::Forget(id));
-            playground.ask(task.clone());
+            playground.dispatch(PageAction::Forget(id));
+            playground.start_check(task.clone());
         })
     };
     let is_here = entry.run == props.shown.facts.run && entry.moment == props.shown.view.moment;
@@ -170,55 +181,55 @@ fn unloaded(props: &DialogProps, words: &CheckWords, entry: &CheckEntry) -> Html
                 if is_here {
                     <button type="button" class="button" onclick={again}>{keeping.again}</button>
                 }
-                {forget(props, words, entry.id)}
+                {remove_button(props, words, entry.id)}
             </div>
         </>
     }
 }
 
-fn done(props: &DialogProps, words: &CheckWords, entry: &CheckEntry, told: &Told) -> Html {
+fn done(props: &DialogProps, words: &CheckWords, entry: &CheckEntry, told: &FinishedSearch) -> Html {
     let (sign, lead, about) = verdict(props.lang, words, told);
     let is_complete = told.not_searched.is_empty();
     let (sign, lead) = if is_complete { (sign, lead) } else { (None, qualified(props.lang, words, told)) };
     let guess = match &entry.task {
-        Task::Schedules(question) => question.guess,
-        Task::Chaos(question) => question.guess,
+        CheckTask::Schedules(question) => question.guess,
+        CheckTask::Chaos(question) => question.guess,
     };
     let chance = format!("{:.0e}", told.collision_chance);
     let seconds = format!("{:.1}", told.covered.seconds);
     html! {
         <>
-            {lead_of(sign, lead, guessed(words, guess, holds(&told.verdict).filter(|_| is_complete)))}
+            {headline(sign, lead, guess_feedback(words, guess, holds(&told.verdict).filter(|_| is_complete)))}
             // A search that was cancelled before it began has no statistics.
             if told.covered.distinct > 0.0 {
                 <p>{about}</p>
                 if told.covered.dead_ends > 0.0 {
-                    <p>{fill(words.dead_ends, &[("count", &grouped(told.covered.dead_ends))])}</p>
+                    <p>{fill(words.dead_ends, &[("count", &with_thousands_separators(told.covered.dead_ends))])}</p>
                 }
                 <p class="dim">{fill(words.chance, &[("chance", &chance), ("seconds", &seconds)])}</p>
             }
-            if let Verdict::Violated(found) | Verdict::Reached(found) = &told.verdict {
+            if let ReportedVerdict::Violated(found) | ReportedVerdict::Reached(found) = &told.verdict {
                 {schedule(props, words, found)}
-            } else if told.verdict == Verdict::Holds && is_complete {
+            } else if told.verdict == ReportedVerdict::Holds && is_complete {
                 <p class="dim">{if entry.protocol.broadcasts() { words.next_zab } else { words.next }}</p>
             }
             {sample(props, words, &told.sample)}
             <div class="check-buttons">
-                if let Verdict::Violated(found) | Verdict::Reached(found) = &told.verdict {
+                if let ReportedVerdict::Violated(found) | ReportedVerdict::Reached(found) = &told.verdict {
                     if let Some(link) = &found.link {
-                        {play(props, words, link, "primary", None)}
+                        {play_button(props, words, link, "primary", None)}
                     }
                 }
-                {forget(props, words, entry.id)}
+                {remove_button(props, words, entry.id)}
             </div>
         </>
     }
 }
 
 /// Renders the headline of a result and the feedback on the user's guess.
-pub(super) fn lead_of(sign: Option<Sign>, lead: String, answer: Option<&'static str>) -> Html {
+pub(super) fn headline(sign: Option<Icon>, lead: String, answer: Option<&'static str>) -> Html {
     let class = match sign {
-        Some(Sign::Check) => Some("ok"),
+        Some(Icon::Check) => Some("ok"),
         Some(_) => Some("bad"),
         None => None,
     };
@@ -233,37 +244,39 @@ pub(super) fn lead_of(sign: Option<Sign>, lead: String, answer: Option<&'static 
 }
 
 /// Returns the icon, headline and details of the verdict. Only a conclusive verdict has an icon.
-fn verdict(lang: Lang, words: &CheckWords, told: &Told) -> (Option<Sign>, String, String) {
+fn verdict(lang: Lang, words: &CheckWords, told: &FinishedSearch) -> (Option<Icon>, String, String) {
     let values: [(&str, &dyn std::fmt::Display); 2] =
-        [("distinct", &grouped(told.covered.distinct)), ("depth", &told.covered.depth)];
+        [("distinct", &with_thousands_separators(told.covered.distinct)), ("depth", &told.covered.depth)];
     let with = |text: &str| fill(text, &values);
     match &told.verdict {
-        Verdict::Holds => (Some(Sign::Check), words.holds.to_owned(), with(words.holds_about)),
-        Verdict::HoldsWithin(kind, most) => {
+        ReportedVerdict::Holds => (Some(Icon::Check), words.holds.to_owned(), with(words.holds_about)),
+        ReportedVerdict::HoldsWithin(kind, most) => {
             let bound = bound_text(words, kind, *most);
             (None, fill(words.within, &[("bound", &bound)]), with(words.within_about))
         }
-        Verdict::Reached(found) => {
+        ReportedVerdict::Reached(found) => {
             let text = if found.length > 0.0 { words.reached } else { words.reached_already };
-            (Some(Sign::Check), fill(text, &[("length", &found.length)]), with(words.violated_about))
+            (Some(Icon::Check), fill(text, &[("length", &found.length)]), with(words.violated_about))
         }
-        Verdict::Unreachable => (Some(Sign::Cross), words.unreachable.to_owned(), with(words.unreachable_about)),
-        Verdict::Violated(found) => {
+        ReportedVerdict::Unreachable => {
+            (Some(Icon::Cross), words.unreachable.to_owned(), with(words.unreachable_about))
+        }
+        ReportedVerdict::Violated(found) => {
             let property = found.property.map_or("", |property| property_name(lang, property));
             let text = if found.length > 0.0 { words.violated } else { words.broken_already };
             let lead = fill(text, &[("property", &property), ("length", &found.length)]);
-            (Some(Sign::Cross), lead, with(words.violated_about))
+            (Some(Icon::Cross), lead, with(words.violated_about))
         }
-        Verdict::OutOfMemory => (None, words.no_memory.to_owned(), with(words.cut_short)),
-        Verdict::Stopped => (None, words.stopped.to_owned(), with(words.cut_short)),
+        ReportedVerdict::OutOfMemory => (None, words.no_memory.to_owned(), with(words.cut_short)),
+        ReportedVerdict::Stopped => (None, words.stopped.to_owned(), with(words.cut_short)),
     }
 }
 
 /// Returns the headline for a search that found nothing but omitted features of the scenario.
-fn qualified(lang: Lang, words: &CheckWords, told: &Told) -> String {
+fn qualified(lang: Lang, words: &CheckWords, told: &FinishedSearch) -> String {
     let (text, bound) = match &told.verdict {
-        Verdict::HoldsWithin(kind, most) => (words.within_but, bound_text(words, kind, *most)),
-        Verdict::Unreachable => (words.unreachable_but, String::new()),
+        ReportedVerdict::HoldsWithin(kind, most) => (words.within_but, bound_text(words, kind, *most)),
+        ReportedVerdict::Unreachable => (words.unreachable_but, String::new()),
         _ => (words.within_but, words.these_bounds.to_owned()),
     };
     let list: Vec<_> = told.not_searched.iter().filter_map(|omission| bilingual(lang, omission)).collect();
@@ -272,22 +285,22 @@ fn qualified(lang: Lang, words: &CheckWords, told: &Told) -> String {
 
 pub(super) fn bound_text(words: &CheckWords, kind: &str, most: f64) -> String {
     match kind {
-        "states" => fill(words.bound_states, &[("count", &grouped(most))]),
-        "steps" => fill(words.bound_depth, &[("count", &grouped(most))]),
+        "states" => fill(words.bound_states, &[("count", &with_thousands_separators(most))]),
+        "steps" => fill(words.bound_depth, &[("count", &with_thousands_separators(most))]),
         _ => fill(words.bound_bytes, &[("count", &megabytes(most))]),
     }
 }
 
 /// Returns the yes-or-no answer, or `None` if the verdict is inconclusive.
-fn holds(verdict: &Verdict) -> Option<bool> {
+fn holds(verdict: &ReportedVerdict) -> Option<bool> {
     match verdict {
-        Verdict::Holds | Verdict::Reached(_) => Some(true),
-        Verdict::Violated(_) | Verdict::Unreachable => Some(false),
+        ReportedVerdict::Holds | ReportedVerdict::Reached(_) => Some(true),
+        ReportedVerdict::Violated(_) | ReportedVerdict::Unreachable => Some(false),
         _ => None,
     }
 }
 
-pub(super) fn guessed(words: &CheckWords, guess: Option<bool>, safe: Option<bool>) -> Option<&'static str> {
+pub(super) fn guess_feedback(words: &CheckWords, guess: Option<bool>, safe: Option<bool>) -> Option<&'static str> {
     let guess = guess?;
     Some(match safe {
         Some(safe) if safe == guess => words.guessed_right,
@@ -297,7 +310,7 @@ pub(super) fn guessed(words: &CheckWords, guess: Option<bool>, safe: Option<bool
 }
 
 /// Renders a schedule's steps, the reason why it is the shortest, and its link.
-fn schedule(props: &DialogProps, words: &CheckWords, found: &Schedule) -> Html {
+fn schedule(props: &DialogProps, words: &CheckWords, found: &ReportedSchedule) -> Html {
     let fewer = (found.length - 1.0).max(0.0);
     html! {
         <>
@@ -312,7 +325,7 @@ fn schedule(props: &DialogProps, words: &CheckWords, found: &Schedule) -> Html {
                 </details>
             }
             if let Some(link) = &found.link {
-                <CopyField name={words.link} text={format!("{}#{link}", platform::whole_page())} lang={props.lang} />
+                <CopyField name={words.link} text={format!("{}#{link}", platform::full_page_url())} lang={props.lang} />
             } else {
                 <p class="warning" role="note">{words.untold}</p>
             }
@@ -331,15 +344,15 @@ pub(super) fn steps(lines: &[String]) -> Html {
 }
 
 /// Renders the sampled runs, each with a play button.
-fn sample(props: &DialogProps, words: &CheckWords, runs: &[Schedule]) -> Html {
-    let run = |(number, run): (usize, &Schedule)| {
+fn sample(props: &DialogProps, words: &CheckWords, runs: &[ReportedSchedule]) -> Html {
+    let run = |(number, run): (usize, &ReportedSchedule)| {
         let end = match &run.chosen {
             Some(value) => fill(words.sample_chosen, &[("value", value)]),
             None => words.sample_nothing.to_owned(),
         };
         let text = fill(words.sample_run, &[("number", &number), ("length", &run.length), ("end", &end)]);
         html! {
-            <li>{text.clone()}{for run.link.as_ref().map(|link| play(props, words, link, "quiet", Some(&text)))}</li>
+            <li>{text.clone()}{for run.link.as_ref().map(|link| play_button(props, words, link, "quiet", Some(&text)))}</li>
         }
     };
     html! {
@@ -354,7 +367,7 @@ fn sample(props: &DialogProps, words: &CheckWords, runs: &[Schedule]) -> Html {
 }
 
 /// Renders a button that opens and plays `link`. The user can return to the previous run.
-pub(super) fn play(
+pub(super) fn play_button(
     props: &DialogProps,
     words: &CheckWords,
     link: &str,
@@ -375,7 +388,7 @@ pub(super) fn play(
 }
 
 fn megabytes(bytes: f64) -> String {
-    grouped((bytes / f64::from(1 << 20)).ceil())
+    with_thousands_separators((bytes / f64::from(1 << 20)).ceil())
 }
 
 #[cfg(test)]
@@ -386,11 +399,11 @@ mod tests {
     #[test]
     fn only_a_conclusive_verdict_settles_a_guess() {
         let words = CheckWords::of(Lang::En);
-        let guessed = |guess, verdict| guessed(words, guess, holds(verdict));
-        assert_eq!(guessed(Some(true), &Verdict::Holds), Some(words.guessed_right));
-        assert_eq!(guessed(Some(false), &Verdict::Holds), Some(words.guessed_wrong));
-        assert_eq!(guessed(Some(false), &Verdict::Stopped), Some(words.guessed_open));
-        assert_eq!(guessed(None, &Verdict::Holds), None);
+        let guessed = |guess, verdict| guess_feedback(words, guess, holds(verdict));
+        assert_eq!(guessed(Some(true), &ReportedVerdict::Holds), Some(words.guessed_right));
+        assert_eq!(guessed(Some(false), &ReportedVerdict::Holds), Some(words.guessed_wrong));
+        assert_eq!(guessed(Some(false), &ReportedVerdict::Stopped), Some(words.guessed_open));
+        assert_eq!(guessed(None, &ReportedVerdict::Holds), None);
     }
 
     #[test]

@@ -1,10 +1,10 @@
 //! Suggests the bounds or the example with which a search exposes an enabled mistake.
 
 use super::check_entry::steps;
-use crate::check::Allowance;
-use crate::scenario::{Asked, Scenario, Settings, format};
+use crate::check::SearchBudget;
+use crate::scenario::{CheckedQuestion, Scenario, Settings, format};
 use crate::session::{CheckFrom, Example};
-use crate::ui::checks::Question;
+use crate::ui::checks::SearchParams;
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::check::CheckWords;
 use crate::ui::i18n::fill::fill;
@@ -19,30 +19,33 @@ pub fn examples(settings: &Settings) -> Vec<&'static Example> {
 }
 
 /// Returns the default question, which checks the protocol's main property.
-pub fn first_asked(settings: &Settings) -> Asked {
-    Property::of(settings.protocol).first().map_or(Asked::States, |property| Asked::Holds(*property))
+pub fn default_question(settings: &Settings) -> CheckedQuestion {
+    Property::of(settings.protocol)
+        .first()
+        .map_or(CheckedQuestion::States, |property| CheckedQuestion::Holds(*property))
 }
 
 /// Returns a search of the run within its own bounds.
-pub fn of_run(run: &Scenario, max_states: u32) -> Question {
-    let (asked, allow) = (first_asked(&run.settings), run.settings.allow);
-    Question { asked, from: CheckFrom::Start, allow, max_states, guess: None, example: None }
+pub fn params_for_run(run: &Scenario, max_states: u32) -> SearchParams {
+    let (asked, allow) = (default_question(&run.settings), run.settings.allow);
+    SearchParams { asked, from: CheckFrom::Start, allow, max_states, guess: None, example: None }
 }
 
-fn of_example(example: &'static Example, max_states: u32) -> Question {
-    let (asked, allow) = (Asked::Holds(example.property()), example.scenario().settings.allow);
-    Question { asked, from: example.from(), allow, max_states, guess: None, example: Some(example) }
+fn params_for_example(example: &'static Example, max_states: u32) -> SearchParams {
+    let (asked, allow) = (CheckedQuestion::Holds(example.property()), example.scenario().settings.allow);
+    SearchParams { asked, from: example.from(), allow, max_states, guess: None, example: Some(example) }
 }
 
 /// Returns a search that exposes the first mistake. It uses the run if larger bounds are enough, and the mistake's
 /// example otherwise.
-pub fn of_mistake(run: &Scenario, max_states: u32) -> Option<Question> {
+pub fn params_for_mistake(run: &Scenario, max_states: u32) -> Option<SearchParams> {
     let example = *examples(&run.settings).first()?;
-    let question = of_example(example, max_states);
+    let question = params_for_example(example, max_states);
     let Some(needed) = example.allow_for(run) else { return Some(question) };
     let own = run.settings.allow;
-    let allow = Allowance { ballots: own.ballots.max(needed.ballots), crashes: own.crashes.max(needed.crashes), ..own };
-    Some(Question { allow, example: None, ..question })
+    let allow =
+        SearchBudget { ballots: own.ballots.max(needed.ballots), crashes: own.crashes.max(needed.crashes), ..own };
+    Some(SearchParams { allow, example: None, ..question })
 }
 
 pub fn example_name(lang: Lang, example: &Example) -> String {
@@ -50,13 +53,13 @@ pub fn example_name(lang: Lang, example: &Example) -> String {
 }
 
 /// Renders the choice between the run and the examples of its mistakes.
-pub fn cluster_field(lang: Lang, run: &Scenario, current: &Question, choose: Callback<Question>) -> Html {
+pub fn cluster_field(lang: Lang, run: &Scenario, current: &SearchParams, choose: Callback<SearchParams>) -> Html {
     let (words, examples) = (CheckWords::of(lang), examples(&run.settings));
     if examples.is_empty() {
         return html! {};
     }
-    let mut questions = vec![of_run(run, current.max_states)];
-    questions.extend(examples.iter().map(|example| of_example(example, current.max_states)));
+    let mut questions = vec![params_for_run(run, current.max_states)];
+    questions.extend(examples.iter().map(|example| params_for_example(example, current.max_states)));
     let onchange = Callback::from(move |event: Event| {
         let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
         if let Some(question) = usize::try_from(index).ok().and_then(|index| questions.get(index)) {
@@ -99,7 +102,7 @@ mod tests {
     fn a_mistake_brings_its_bounds_or_its_example() {
         let offered = |lines: &str| {
             let run = parse(&format!("paxos 1\n{lines}\npropose n1 \"a\"")).expect("a scenario");
-            of_mistake(&run, 1).map(|offer| (offer.allow.ballots, offer.allow.crashes, offer.example.is_some()))
+            params_for_mistake(&run, 1).map(|offer| (offer.allow.ballots, offer.allow.crashes, offer.example.is_some()))
         };
         assert_eq!(offered("variant lowest-ballot-value\npropose n3 \"b\""), Some((2, 0, false)));
         assert_eq!(offered("variant lowest-ballot-value"), Some((2, 0, true)));

@@ -7,7 +7,7 @@ use web_sys::HtmlTextAreaElement;
 use yew::{AttrValue, Callback, FocusEvent, Html, Properties, TargetCast, component, html, use_effect_with, use_state};
 
 /// The time for which the button shows the result of copying.
-const ANSWER_MILLISECONDS: i32 = 2_500;
+const FEEDBACK_MILLISECONDS: i32 = 2_500;
 
 #[derive(Properties, PartialEq)]
 pub struct CopyFieldProps {
@@ -32,7 +32,7 @@ pub fn CopyField(props: &CopyFieldProps) -> Html {
     use_effect_with(*answer, {
         let answer = answer.clone();
         move |answered| {
-            let timeout = answered.and_then(|_| Timeout::new(ANSWER_MILLISECONDS, move || answer.set(None)));
+            let timeout = answered.and_then(|_| Timeout::new(FEEDBACK_MILLISECONDS, move || answer.set(None)));
             move || drop(timeout)
         }
     });

@@ -7,11 +7,11 @@ use crate::sim::Moment;
 use crate::ui::i18n::dialogs::DialogWords;
 use crate::ui::i18n::fill::fill;
 use crate::ui::i18n::verdict::VerdictWords;
-use crate::ui::icons::{Sign, icon};
-use crate::ui::store::Page;
+use crate::ui::icons::{Icon, icon};
+use crate::ui::store::PageState;
 use yew::{Callback, Html, classes, html};
 
-pub fn expectations_dialog(props: &DialogProps, page: &Page) -> Html {
+pub fn expectations_dialog(props: &DialogProps, page: &PageState) -> Html {
     let (title, words) = (DialogWords::of(props.lang).expectations, VerdictWords::of(props.lang));
     html! {
         <Modal key="expectations" {title} lang={props.lang} on_close={props.on_close.clone()} class="modal-wide">
@@ -25,7 +25,7 @@ pub fn expectations_dialog(props: &DialogProps, page: &Page) -> Html {
 }
 
 /// Renders all expectations, failed ones first.
-pub fn expectation_list(props: &DialogProps, page: &Page) -> Html {
+pub fn expectation_list(props: &DialogProps, page: &PageState) -> Html {
     let list = |session: &Session| {
         let mut all = session.expectations();
         all.sort_by_key(|expected| expected.held != Some(false));
@@ -40,11 +40,11 @@ pub fn expectation_list(props: &DialogProps, page: &Page) -> Html {
 fn row(props: &DialogProps, session: &Session, expected: &ExpectationView) -> Html {
     let words = DialogWords::of(props.lang);
     let (class, sign, verdict) = match expected.held {
-        Some(true) => ("ok", Some(Sign::Check), words.expectation_met),
-        Some(false) => ("bad", Some(Sign::Cross), words.expectation_failed),
+        Some(true) => ("ok", Some(Icon::Check), words.expectation_met),
+        Some(false) => ("bad", Some(Icon::Cross), words.expectation_failed),
         None => ("dim", None, words.expectation_waiting),
     };
-    let found = session.found(expected);
+    let found = session.actual_values(expected);
     let found: Vec<_> = found.iter().map(|found| format_expectation(found).replacen("expect ", "", 1)).collect();
     html! {
         <li class="expectation">

@@ -3,15 +3,15 @@
 use super::DialogProps;
 use super::choice::choice;
 use super::copy_field::CopyField;
-use crate::export::{FORMATS, Format, Wish};
+use crate::export::{ExportOptions, FORMATS, Format};
 use crate::i18n::Lang;
 use crate::i18n::dialogs::DialogWords;
 use crate::i18n::fill::fill;
-use crate::i18n::taking::TakingWords;
+use crate::i18n::taking::SharingWords;
 use crate::ui::platform;
 use yew::{Callback, Html, UseStateHandle, component, html, use_state};
 
-fn called(format: &Format, words: &TakingWords) -> &'static str {
+fn format_label(format: &Format, words: &SharingWords) -> &'static str {
     match format.word {
         "stage" => words.format_stage,
         "diagram" => words.format_diagram,
@@ -29,11 +29,11 @@ fn called(format: &Format, words: &TakingWords) -> &'static str {
 /// Exports only on a click, because exporting a long run is slow.
 #[component]
 pub fn Formats(props: &DialogProps) -> Html {
-    let (words, taking) = (DialogWords::of(props.lang), TakingWords::of(props.lang));
+    let (words, taking) = (DialogWords::of(props.lang), SharingWords::of(props.lang));
     let chosen = use_state(|| FORMATS[0].word);
     let written = use_state(|| None::<Result<String, String>>);
     let format = Format::of(*chosen).unwrap_or(FORMATS[0]);
-    let options: Vec<_> = FORMATS.iter().map(|format| (format.word, called(format, taking))).collect();
+    let options: Vec<_> = FORMATS.iter().map(|format| (format.word, format_label(format, taking))).collect();
     let choose = {
         let (chosen, written) = (chosen.setter(), written.setter());
         move |word| {
@@ -44,7 +44,8 @@ pub fn Formats(props: &DialogProps) -> Html {
     let write = {
         let (playground, lang, written) = (props.playground.clone(), props.lang, written.setter());
         Callback::from(move |_| {
-            let wish = |wish: Wish| Wish { dark: platform::is_dark(), chinese: lang == Lang::Zh, ..wish };
+            let wish =
+                |wish: ExportOptions| ExportOptions { dark: platform::is_dark(), chinese: lang == Lang::Zh, ..wish };
             written.set(Some(playground.export(format, wish).map_err(|error| error.to_string())));
         })
     };
@@ -59,7 +60,7 @@ pub fn Formats(props: &DialogProps) -> Html {
                 <p class="warning" role="alert" lang="en">{error.clone()}</p>
             }
             if let Some(Ok(text)) = &*written {
-                <CopyField name={called(format, taking)} text={text.clone()} rows={5} lang={props.lang}>
+                <CopyField name={format_label(format, taking)} text={text.clone()} rows={5} lang={props.lang}>
                     {save_button(words, format, text)}
                     if matches!(format.word, "stage" | "diagram") {
                         {png_button(taking, text, &written)}
@@ -79,7 +80,7 @@ fn save_button(words: &DialogWords, format: &'static Format, text: &str) -> Html
 }
 
 /// Offers a PNG for programs that do not accept SVG.
-fn png_button(words: &TakingWords, svg: &str, written: &UseStateHandle<Option<Result<String, String>>>) -> Html {
+fn png_button(words: &SharingWords, svg: &str, written: &UseStateHandle<Option<Result<String, String>>>) -> Html {
     let (svg, written) = (svg.to_owned(), written.setter());
     let onclick = Callback::from(move |_| {
         let written = written.clone();

@@ -5,7 +5,7 @@ use super::copy_field::CopyField;
 use crate::i18n::Lang;
 use crate::i18n::dialogs::DialogWords;
 use crate::i18n::panels::PanelWords;
-use crate::i18n::taking::TakingWords;
+use crate::i18n::taking::SharingWords;
 use crate::ui::platform::{self, Listener};
 use js_sys::{Object, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
@@ -16,12 +16,12 @@ use yew::{
 };
 
 /// The key that marks messages between frame and host. Key and version must match `frame.js`.
-const MESSAGES: &str = "paxos-playground";
+const MESSAGE_KEY: &str = "paxos-playground";
 const VERSION: f64 = 1.0;
 
 /// The height in pixels until the frame reports its own.
-const FIRST_HEIGHT: u32 = 480;
-const MOST_HEIGHT: u32 = 4_000;
+const INITIAL_HEIGHT: u32 = 480;
+const MAX_HEIGHT: u32 = 4_000;
 
 /// The browser's default border would make the frame wider than its column.
 const BORDER: &str = "box-sizing: border-box; border: 1px solid #8886; border-radius: 8px";
@@ -35,7 +35,7 @@ pub struct FrameCodeProps {
 
 /// The frame's options. An empty string omits the parameter, so the default applies.
 #[derive(Clone, Copy, PartialEq, Default)]
-struct Wanted {
+struct FrameOptions {
     theme: &'static str,
     lang: &'static str,
     controls: &'static str,
@@ -44,7 +44,7 @@ struct Wanted {
     sandbox: bool,
 }
 
-impl Wanted {
+impl FrameOptions {
     fn address(&self, page: &str, link: &str) -> String {
         let all = [("theme", self.theme), ("lang", self.lang), ("controls", self.controls)];
         let asked: Vec<String> =
@@ -66,10 +66,10 @@ impl Wanted {
 
 #[component]
 pub fn FrameCode(props: &FrameCodeProps) -> Html {
-    let (words, taking) = (DialogWords::of(props.lang), TakingWords::of(props.lang));
-    let wanted = use_state(Wanted::default);
+    let (words, taking) = (DialogWords::of(props.lang), SharingWords::of(props.lang));
+    let wanted = use_state(FrameOptions::default);
     let frame = use_node_ref();
-    let asked = use_asked_height(&frame);
+    let asked = use_reported_height(&frame);
     let height = wanted.height.unwrap_or(asked);
     let page = platform::address_of("embed.html");
     let code = wanted.code(&page, &props.link, words.share_embed_title, height);
@@ -91,9 +91,9 @@ pub fn FrameCode(props: &FrameCodeProps) -> Html {
     }
 }
 
-fn choices(lang: Lang, wanted: &UseStateHandle<Wanted>) -> Html {
-    let (taking, settings) = (TakingWords::of(lang), PanelWords::of(lang));
-    let set = |change: fn(&mut Wanted, &'static str)| {
+fn choices(lang: Lang, wanted: &UseStateHandle<FrameOptions>) -> Html {
+    let (taking, settings) = (SharingWords::of(lang), PanelWords::of(lang));
+    let set = |change: fn(&mut FrameOptions, &'static str)| {
         let wanted = wanted.clone();
         move |value| {
             let mut next = *wanted;
@@ -113,24 +113,24 @@ fn choices(lang: Lang, wanted: &UseStateHandle<Wanted>) -> Html {
     }
 }
 
-fn height_field(taking: &TakingWords, wanted: &UseStateHandle<Wanted>, height: u32) -> Html {
+fn height_field(taking: &SharingWords, wanted: &UseStateHandle<FrameOptions>, height: u32) -> Html {
     let wanted = wanted.clone();
     let oninput = Callback::from(move |event: InputEvent| {
         let typed = event.target_unchecked_into::<HtmlInputElement>().value();
-        let height = typed.parse().ok().map(|height: u32| height.clamp(1, MOST_HEIGHT));
-        wanted.set(Wanted { height, ..*wanted });
+        let height = typed.parse().ok().map(|height: u32| height.clamp(1, MAX_HEIGHT));
+        wanted.set(FrameOptions { height, ..*wanted });
     });
     html! {
         <div class="field">
             <label for="frame-height">{taking.height}</label>
-            <input id="frame-height" type="number" min="1" max={MOST_HEIGHT.to_string()} step="10" value={height.to_string()} {oninput} />
+            <input id="frame-height" type="number" min="1" max={MAX_HEIGHT.to_string()} step="10" value={height.to_string()} {oninput} />
         </div>
     }
 }
 
-fn sandbox_box(taking: &TakingWords, wanted: &UseStateHandle<Wanted>) -> Html {
+fn sandbox_box(taking: &SharingWords, wanted: &UseStateHandle<FrameOptions>) -> Html {
     let (setter, now) = (wanted.setter(), **wanted);
-    let onchange = Callback::from(move |_: Event| setter.set(Wanted { sandbox: !now.sandbox, ..now }));
+    let onchange = Callback::from(move |_: Event| setter.set(FrameOptions { sandbox: !now.sandbox, ..now }));
     html! { <label class="frame-sandbox"><input type="checkbox" checked={now.sandbox} {onchange} />{" "}{taking.sandbox}</label> }
 }
 
@@ -138,7 +138,7 @@ fn sandbox_box(taking: &TakingWords, wanted: &UseStateHandle<Wanted>) -> Html {
 fn greet(frame: NodeRef) -> Callback<Event> {
     Callback::from(move |_| {
         let hello = Object::new();
-        let _ = Reflect::set(&hello, &MESSAGES.into(), &VERSION.into());
+        let _ = Reflect::set(&hello, &MESSAGE_KEY.into(), &VERSION.into());
         let _ = Reflect::set(&hello, &"type".into(), &"hello".into());
         let here = platform::window().and_then(|window| window.location().origin().ok());
         if let (Some(window), Some(here)) = (window_of(&frame), here) {
@@ -155,8 +155,8 @@ fn window_of(frame: &NodeRef) -> Option<Window> {
 
 /// Returns the height that the frame reports.
 #[hook]
-fn use_asked_height(frame: &NodeRef) -> u32 {
-    let height = use_state(|| FIRST_HEIGHT);
+fn use_reported_height(frame: &NodeRef) -> u32 {
+    let height = use_state(|| INITIAL_HEIGHT);
     use_effect_with(frame.clone(), {
         let height = height.setter();
         move |frame| {
@@ -167,7 +167,7 @@ fn use_asked_height(frame: &NodeRef) -> u32 {
                     window_of(&frame).is_some_and(|window| get(&event, "source") == JsValue::from(window));
                 let asked = get(&get(&event, "data"), "height").as_f64();
                 if let Some(asked) = asked.filter(|asked| is_from_frame && *asked >= 1.0) {
-                    height.set((asked as u32).min(MOST_HEIGHT));
+                    height.set((asked as u32).min(MAX_HEIGHT));
                 }
             };
             let listener = platform::window().map(|window| Listener::new(&window, "message", on_message));
@@ -183,12 +183,12 @@ mod tests {
 
     #[test]
     fn the_code_contains_only_the_chosen_options() {
-        let plain = Wanted::default().code("https://example.org/embed.html", "p1.x", "Run", 480);
+        let plain = FrameOptions::default().code("https://example.org/embed.html", "p1.x", "Run", 480);
         assert_eq!(
             plain,
             "<iframe src=\"https://example.org/embed.html#p1.x\" title=\"Run\" width=\"100%\" height=\"480\" style=\"box-sizing: border-box; border: 1px solid #8886; border-radius: 8px\" loading=\"lazy\" allow=\"clipboard-write\"></iframe>"
         );
-        let wanted = Wanted { theme: "dark", controls: "min", sandbox: true, ..Wanted::default() };
+        let wanted = FrameOptions { theme: "dark", controls: "min", sandbox: true, ..FrameOptions::default() };
         let code = wanted.code("embed.html", "p1.x", "Run", 300);
         assert!(code.contains("src=\"embed.html?theme=dark&amp;controls=min#p1.x\""), "{code}");
         assert!(code.contains("sandbox=\"allow-scripts allow-popups allow-popups-to-escape-sandbox\""), "{code}");

@@ -1,17 +1,17 @@
 //! The gallery: the learning path with the user's progress, followed by all other built-in scenarios.
 
-use super::kept_runs::{kept_runs, kept_runs_jump};
+use super::kept_runs::{saved_runs, saved_runs_jump};
 use super::{DialogProps, Modal};
 use crate::protocol::ProtocolName;
 use crate::scenario::{PATH, Scenario, gallery_of, parse};
-use crate::ui::guide::{finished, question};
+use crate::ui::guide::{completed_lessons, question};
 use crate::ui::i18n::dialogs::DialogWords;
 use crate::ui::i18n::fill::fill;
 use crate::ui::i18n::guide::GuideWords;
 use crate::ui::i18n::shell::bilingual;
-use crate::ui::icons::{Sign, icon};
+use crate::ui::icons::{Icon, icon};
 use crate::ui::platform;
-use crate::ui::store::{Action, Dialog};
+use crate::ui::store::{Dialog, PageAction};
 use yew::{Callback, Html, html};
 
 pub fn gallery_dialog(props: &DialogProps) -> Html {
@@ -24,9 +24,9 @@ pub fn gallery_dialog(props: &DialogProps) -> Html {
     };
     let new_run = {
         let playground = props.playground.clone();
-        Callback::from(move |_| playground.dispatch(Action::Dialog(Some(Dialog::NewRun))))
+        Callback::from(move |_| playground.dispatch(PageAction::Dialog(Some(Dialog::NewRun))))
     };
-    let yours = kept_runs(props);
+    let yours = saved_runs(props);
     let shelves = [
         (ProtocolName::Synod, words.gallery_single),
         (ProtocolName::MultiPaxos, words.gallery_multipaxos),
@@ -42,7 +42,7 @@ pub fn gallery_dialog(props: &DialogProps) -> Html {
                     {jump(heading, heading_id(protocol))}
                 }
                 if yours.is_some() {
-                    {kept_runs_jump(props.lang)}
+                    {saved_runs_jump(props.lang)}
                 }
             </nav>
             {path(props)}
@@ -78,7 +78,7 @@ fn heading_id(protocol: ProtocolName) -> &'static str {
 /// Renders the learning path and marks the completed scenarios.
 fn path(props: &DialogProps) -> Html {
     let words = GuideWords::of(props.lang);
-    let done = finished();
+    let done = completed_lessons();
     let steps = PATH.iter().filter_map(|step| Some((step, parse(step.entry()?.text).ok()?)));
     html! {
         <>
@@ -115,7 +115,7 @@ fn entry(props: &DialogProps, name: &'static str, scenario: &Scenario, step: Opt
                 <span class="tag">{words.gallery_current}</span>
             }
             if step.is_some_and(|(_, done)| done) {
-                <span class="tag done">{icon(Sign::Check)}{GuideWords::of(props.lang).step_done}</span>
+                <span class="tag done">{icon(Icon::Check)}{GuideWords::of(props.lang).step_done}</span>
             }
             <span class="dim">{step.map_or(about, |(question, _)| question).to_owned()}</span>
         </button>

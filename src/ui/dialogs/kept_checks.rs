@@ -2,13 +2,13 @@
 
 use super::DialogProps;
 use super::check_entry::{allowed_text, asked_text, bound_text, from_text};
-use crate::scenario::{Checked, Outcome};
+use crate::scenario::{Checked, CheckedOutcome};
 use crate::session::CheckFrom;
-use crate::ui::checks::{CheckEntry, CheckState, Question, Task};
+use crate::ui::checks::{CheckEntry, CheckState, CheckTask, SearchParams};
 use crate::ui::i18n::check::CheckWords;
 use crate::ui::i18n::fill::fill;
-use crate::ui::i18n::naming::{grouped, property_name};
-use crate::ui::icons::{Sign, icon};
+use crate::ui::i18n::naming::{property_name, with_thousands_separators};
+use crate::ui::icons::{Icon, icon};
 use std::rc::Rc;
 use yew::{Callback, Html, classes, html};
 
@@ -17,7 +17,7 @@ pub fn kept_checks(
     props: &DialogProps,
     checks: &[Rc<CheckEntry>],
     max_states: u32,
-    ask: Option<&Callback<Task>>,
+    ask: Option<&Callback<CheckTask>>,
 ) -> Html {
     let words = CheckWords::of(props.lang);
     let told = |kept: &Checked| {
@@ -26,7 +26,7 @@ pub fn kept_checks(
             .filter(|entry| entry.run == props.shown.facts.run)
             .any(|entry| matches!(&entry.state, CheckState::Done(told) if told.kept.as_ref() == Some(kept)))
     };
-    let kept: Vec<Checked> = props.playground.kept_checks().into_iter().filter(|kept| !told(kept)).rev().collect();
+    let kept: Vec<Checked> = props.playground.saved_checks().into_iter().filter(|kept| !told(kept)).rev().collect();
     html! {
         if !kept.is_empty() {
             <h3>{words.kept}</h3>
@@ -44,10 +44,10 @@ fn kept_check(
     words: &CheckWords,
     checked: Checked,
     max_states: u32,
-    ask: Option<&Callback<Task>>,
+    ask: Option<&Callback<CheckTask>>,
 ) -> Html {
     let (sign, lead) = verdict(props, words, &checked);
-    let class = sign.map(|sign| if sign == Sign::Check { "ok" } else { "bad" });
+    let class = sign.map(|sign| if sign == Icon::Check { "ok" } else { "bad" });
     let protocol = props.shown.view.protocol;
     let asked = [
         asked_text(props.lang, &checked.asked, protocol.keeps_log()),
@@ -59,7 +59,7 @@ fn kept_check(
         None => CheckFrom::Start,
         Some(_) => CheckFrom::Here,
     };
-    let applies = props.playground.subject(from) == checked.of;
+    let applies = props.playground.model_digest(from) == checked.of;
     let about = match (applies, checked.from) {
         (true, _) => words.kept_about,
         (false, None) => words.kept_changed,
@@ -69,48 +69,56 @@ fn kept_check(
         <article class="check-entry">
             <p class="check-asked dim">{asked.join(" · ")}</p>
             <p class="check-verdict"><span class={classes!("verdict", class)}>{for sign.map(icon)}{lead}</span></p>
-            <p class="dim">{fill(about, &[("count", &grouped(checked.seen as f64))])}</p>
+            <p class="dim">{fill(about, &[("count", &with_thousands_separators(checked.seen as f64))])}</p>
             <div class="check-buttons">
                 if let (true, Some(ask)) = (applies, ask) {
-                    {again(words, &checked, from, max_states, ask)}
+                    {rerun_button(words, &checked, from, max_states, ask)}
                 }
-                {take_off(props, words, checked)}
+                {remove_button(props, words, checked)}
             </div>
         </article>
     }
 }
 
 /// Returns the icon and headline. Only a conclusive result has an icon.
-fn verdict(props: &DialogProps, words: &CheckWords, checked: &Checked) -> (Option<Sign>, String) {
+fn verdict(props: &DialogProps, words: &CheckWords, checked: &Checked) -> (Option<Icon>, String) {
     match checked.outcome {
         // The line may come from a version that needed an allowed crash for each wipe.
-        Outcome::Holds | Outcome::NeverChosen if checked.allow.wipes > 0 => (None, words.kept_wipes.to_owned()),
+        CheckedOutcome::Holds | CheckedOutcome::NeverChosen if checked.allow.wipes > 0 => {
+            (None, words.kept_wipes.to_owned())
+        }
         // The line does not say what the search left out, and its digest ignores commands such as `alter`.
-        Outcome::Holds => (None, fill(words.within, &[("bound", &words.these_bounds)])),
-        Outcome::Within(limit, most) => {
+        CheckedOutcome::Holds => (None, fill(words.within, &[("bound", &words.these_bounds)])),
+        CheckedOutcome::Within(limit, most) => {
             (None, fill(words.within, &[("bound", &bound_text(words, limit.word(), most as f64))]))
         }
-        Outcome::Broken(property, length) => {
+        CheckedOutcome::Broken(property, length) => {
             let property = property_name(props.lang, property);
             let text = if length > 0 { words.violated } else { words.broken_already };
-            (Some(Sign::Cross), fill(text, &[("property", &property), ("length", &length)]))
+            (Some(Icon::Cross), fill(text, &[("property", &property), ("length", &length)]))
         }
-        Outcome::Chosen(length) => {
+        CheckedOutcome::Chosen(length) => {
             let text = if length > 0 { words.reached } else { words.reached_already };
-            (Some(Sign::Check), fill(text, &[("length", &length)]))
+            (Some(Icon::Check), fill(text, &[("length", &length)]))
         }
-        Outcome::NeverChosen => (None, words.kept_unreachable.to_owned()),
+        CheckedOutcome::NeverChosen => (None, words.kept_unreachable.to_owned()),
     }
 }
 
-fn again(words: &CheckWords, checked: &Checked, from: CheckFrom, max_states: u32, ask: &Callback<Task>) -> Html {
+fn rerun_button(
+    words: &CheckWords,
+    checked: &Checked,
+    from: CheckFrom,
+    max_states: u32,
+    ask: &Callback<CheckTask>,
+) -> Html {
     let Checked { asked, allow, .. } = checked.clone();
-    let task = Task::Schedules(Question { asked, from, allow, max_states, guess: None, example: None });
+    let task = CheckTask::Schedules(SearchParams { asked, from, allow, max_states, guess: None, example: None });
     let onclick = ask.reform(move |_| task.clone());
     html! { <button type="button" class="button" {onclick}>{words.again}</button> }
 }
 
-fn take_off(props: &DialogProps, words: &CheckWords, checked: Checked) -> Html {
+fn remove_button(props: &DialogProps, words: &CheckWords, checked: Checked) -> Html {
     let playground = props.playground.clone();
     let onclick = Callback::from(move |_| playground.forget_check(&checked));
     html! { <button type="button" class="button quiet" {onclick}>{words.forget}</button> }

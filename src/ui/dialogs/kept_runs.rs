@@ -4,9 +4,9 @@ use super::DialogProps;
 use crate::scenario::link;
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::fill::fill;
-use crate::ui::i18n::keeping::KeepingWords;
+use crate::ui::i18n::keeping::StorageWords;
 use crate::ui::i18n::shell::{ShellWords, bilingual};
-use crate::ui::keep::browser::{self, Kept};
+use crate::ui::keep::browser::{self, SavedRun};
 use crate::ui::keep::open_link;
 use crate::ui::platform;
 use crate::ui::store::Dialog;
@@ -16,11 +16,11 @@ use yew::{Callback, Html, html};
 const HEADING: &str = "gallery-yours";
 
 /// Returns `None` in a frame, or if no run other than the current one is saved.
-pub fn kept_runs(props: &DialogProps) -> Option<Html> {
+pub fn saved_runs(props: &DialogProps) -> Option<Html> {
     if platform::is_embedded() {
         return None;
     }
-    let words = KeepingWords::of(props.lang);
+    let words = StorageWords::of(props.lang);
     let runs = browser::others(&props.playground);
     (!runs.is_empty()).then(|| {
         html! {
@@ -38,13 +38,13 @@ pub fn kept_runs(props: &DialogProps) -> Option<Html> {
 }
 
 /// Renders a button that scrolls to the list.
-pub fn kept_runs_jump(lang: Lang) -> Html {
+pub fn saved_runs_jump(lang: Lang) -> Html {
     let onclick = |_| platform::bring_into_view(HEADING);
-    html! { <button type="button" key={HEADING} class="chip" {onclick}>{KeepingWords::of(lang).heading}</button> }
+    html! { <button type="button" key={HEADING} class="chip" {onclick}>{StorageWords::of(lang).heading}</button> }
 }
 
-fn entry(props: &DialogProps, run: Kept) -> Html {
-    let words = KeepingWords::of(props.lang);
+fn entry(props: &DialogProps, run: SavedRun) -> Html {
+    let words = StorageWords::of(props.lang);
     let title = match link::decode(&run.link) {
         Ok(link) => {
             bilingual(props.lang, &link.scenario.title).unwrap_or(ShellWords::of(props.lang).untitled).to_owned()

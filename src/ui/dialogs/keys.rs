@@ -29,9 +29,9 @@ pub fn keys_dialog(props: &DialogProps) -> Html {
 }
 
 /// The keys, separated by `|`, and their description.
-type Row = (&'static str, &'static str);
+type ShortcutRow = (&'static str, &'static str);
 
-fn groups(words: &DialogWords) -> Vec<(&'static str, Vec<Row>)> {
+fn groups(words: &DialogWords) -> Vec<(&'static str, Vec<ShortcutRow>)> {
     vec![
         (
             words.keys_time,

@@ -1,7 +1,7 @@
 //! The bug lab, where the user enables mistakes and sets quorum sizes. It does not reveal which mistakes are harmful,
 //! so that the user can guess and then check.
 
-use super::switches::{Switches, Wrong, rivals};
+use super::switches::{LabForm, LabFormError, rivals};
 use super::{DialogProps, Modal};
 use crate::protocol::{NodeId, Quorums, Value, Variant, majority};
 use crate::scenario::{Scenario, Settings};
@@ -22,10 +22,10 @@ pub fn LabDialog(props: &DialogProps) -> Html {
     let DialogProps { playground, shown, lang, on_close } = props;
     let words = LabDialogWords::of(*lang);
     let run = use_memo(shown.revision, |_| playground.scenario());
-    let switches = use_state(|| Switches::of(&run.settings));
+    let switches = use_state(|| LabForm::of(&run.settings));
     let changed = switches.scenario(&run);
     // The captions were written for a run without mistakes and with majority quorums.
-    let unaware = shown.facts.captioned && Switches::of(&run.settings) == Switches::none(run.settings.node_count);
+    let unaware = shown.facts.captioned && LabForm::of(&run.settings) == LabForm::none(run.settings.node_count);
     let makes = |variant: &Variant| is_offered(&run.settings, *variant);
     html! {
         <Modal title={ShellWords::of(*lang).lab} lang={*lang} on_close={on_close.clone()} class="modal-wide" foot={buttons(props, &switches, &run, &changed)}>
@@ -42,7 +42,7 @@ pub fn LabDialog(props: &DialogProps) -> Html {
                     }
                 </fieldset>
             }
-            if let Err(Wrong::Text(error)) = &changed {
+            if let Err(LabFormError::Text(error)) = &changed {
                 <p class="wrong" role="alert">{problem_text(*lang, error)}</p>
             }
         </Modal>
@@ -56,13 +56,13 @@ fn is_offered(settings: &Settings, variant: Variant) -> bool {
 
 fn buttons(
     props: &DialogProps,
-    switches: &UseStateHandle<Switches>,
+    switches: &UseStateHandle<LabForm>,
     run: &Scenario,
-    changed: &Result<Scenario, Wrong>,
+    changed: &Result<Scenario, LabFormError>,
 ) -> Html {
     let words = LabDialogWords::of(props.lang);
     let node_count = run.settings.node_count;
-    let none = Switches::none(node_count);
+    let none = LabForm::none(node_count);
     let off = {
         let (switches, none) = (switches.clone(), none.clone());
         Callback::from(move |_: MouseEvent| switches.set(none.clone()))
@@ -74,8 +74,8 @@ fn buttons(
                 <button type="button" class="button" onclick={off}>{words.none}</button>
             }
             <span class="grow"></span>
-            <button type="button" class="button" aria-haspopup="dialog" {disabled} onclick={goes(props, run, switches, true)}>{words.check}</button>
-            <button type="button" class="button primary" {disabled} onclick={goes(props, run, switches, false)}>
+            <button type="button" class="button" aria-haspopup="dialog" {disabled} onclick={on_apply(props, run, switches, true)}>{words.check}</button>
+            <button type="button" class="button primary" {disabled} onclick={on_apply(props, run, switches, false)}>
                 {run_text(words, switches, node_count)}
             </button>
         </>
@@ -113,7 +113,7 @@ fn switch(id: &str, on: bool, onchange: Callback<Event>, name: Html, about: &str
     }
 }
 
-fn mistake(lang: Lang, switches: &UseStateHandle<Switches>, variant: Variant) -> Html {
+fn mistake(lang: Lang, switches: &UseStateHandle<LabForm>, variant: Variant) -> Html {
     let on = switches.variants.has(variant);
     let onchange = on_checked(switches, move |switches, on| switches.with(variant, on));
     let name = html! { <b>{variant_name(lang, variant)}</b> };
@@ -121,25 +121,30 @@ fn mistake(lang: Lang, switches: &UseStateHandle<Switches>, variant: Variant) ->
 }
 
 /// Offers competing proposals, because a run with fewer than two values cannot disagree.
-fn more_proposals(lang: Lang, switches: &UseStateHandle<Switches>, run: &Scenario) -> Html {
+fn more_proposals(lang: Lang, switches: &UseStateHandle<LabForm>, run: &Scenario) -> Html {
     let words = LabDialogWords::of(lang);
     let said = |(node, value): &(NodeId, Value)| fill(words.rival, &[("node", node), ("value", value)]);
     let list: Vec<String> = rivals(run).iter().map(said).collect();
     if list.is_empty() || run.settings.protocol.keeps_log() {
         return html! {};
     }
-    let onchange = on_checked(switches, |switches, on| Switches { rivals: on, ..switches });
+    let onchange = on_checked(switches, |switches, on| LabForm { rivals: on, ..switches });
     let list = list.join(WhyWords::of(lang).comma);
     let name = html! { <b>{fill(words.rivals, &[("list", &list)])}</b> };
     html! { <div class="warning">{switch("rivals", switches.rivals, onchange, name, words.rivals_about)}</div> }
 }
 
 /// Renders the quorum size fields and says whether the quorums intersect.
-fn sizes(lang: Lang, switches: &UseStateHandle<Switches>, changed: &Result<Scenario, Wrong>, node_count: u8) -> Html {
+fn sizes(
+    lang: Lang,
+    switches: &UseStateHandle<LabForm>,
+    changed: &Result<Scenario, LabFormError>,
+    node_count: u8,
+) -> Html {
     let words = LabDialogWords::of(lang);
     let (class, message) = sizes_text(lang, switches, changed, node_count);
     let field = |index: usize, id: &'static str, name: &'static str| {
-        let wrong = switches.read(node_count)[index].is_none() || *changed == Err(Wrong::SizesTwice);
+        let wrong = switches.parse_sizes(node_count)[index].is_none() || *changed == Err(LabFormError::SizesTwice);
         let oninput = {
             let switches = switches.clone();
             Callback::from(move |event: InputEvent| {
@@ -167,8 +172,8 @@ fn sizes(lang: Lang, switches: &UseStateHandle<Switches>, changed: &Result<Scena
 
 fn sizes_text(
     lang: Lang,
-    switches: &Switches,
-    changed: &Result<Scenario, Wrong>,
+    switches: &LabForm,
+    changed: &Result<Scenario, LabFormError>,
     node_count: u8,
 ) -> (&'static str, String) {
     let words = LabDialogWords::of(lang);
@@ -176,16 +181,16 @@ fn sizes_text(
     let Some(quorums) = switches.quorums(node_count) else {
         return ("wrong", fill(words.wrong_size, &[("nodes", &node_count)]));
     };
-    if *changed == Err(Wrong::SizesTwice) {
+    if *changed == Err(LabFormError::SizesTwice) {
         return ("wrong", fill(words.half_says_already, &[("half", &half), ("majority", &majority(node_count))]));
     }
     if switches.variants.has(Variant::HalfQuorum) {
         return ("dim", fill(words.half_says, &[("half", &half)]));
     }
-    (if quorums.meet(node_count) { "dim" } else { "warning" }, quorums_about(lang, quorums, node_count))
+    (if quorums.intersect(node_count) { "dim" } else { "warning" }, quorums_about(lang, quorums, node_count))
 }
 
-fn run_text(words: &LabDialogWords, switches: &Switches, node_count: u8) -> &'static str {
+fn run_text(words: &LabDialogWords, switches: &LabForm, node_count: u8) -> &'static str {
     let majorities = switches.quorums(node_count) == Some(Quorums::majorities(node_count));
     match switches.variants.iter().count() {
         0 if majorities => words.run_plain,
@@ -197,8 +202,8 @@ fn run_text(words: &LabDialogWords, switches: &Switches, node_count: u8) -> &'st
 }
 
 fn on_checked(
-    switches: &UseStateHandle<Switches>,
-    change: impl Fn(Switches, bool) -> Switches + 'static,
+    switches: &UseStateHandle<LabForm>,
+    change: impl Fn(LabForm, bool) -> LabForm + 'static,
 ) -> Callback<Event> {
     let switches = switches.clone();
     Callback::from(move |event: Event| {
@@ -209,10 +214,10 @@ fn on_checked(
 
 /// Returns a handler that restarts the run with the chosen settings. With `to_check`, it also opens the Check dialog
 /// and does not restart an unchanged run.
-fn goes(
+fn on_apply(
     props: &DialogProps,
     run: &Scenario,
-    switches: &UseStateHandle<Switches>,
+    switches: &UseStateHandle<LabForm>,
     to_check: bool,
 ) -> Callback<MouseEvent> {
     let (playground, on_close) = (props.playground.clone(), props.on_close.clone());
@@ -260,7 +265,7 @@ mod tests {
         let run = crate::scenario::parse("paxos 1\nnodes 5").expect("a scenario");
         let message = |sizes: [&str; 2], variants: &[Variant]| {
             let variants = variants.iter().copied().collect();
-            let switches = Switches { variants, sizes: sizes.map(str::to_owned), rivals: false };
+            let switches = LabForm { variants, sizes: sizes.map(str::to_owned), rivals: false };
             sizes_text(Lang::En, &switches, &switches.scenario(&run), 5)
         };
         let half = &[Variant::HalfQuorum];
@@ -274,13 +279,13 @@ mod tests {
     #[test]
     fn the_button_says_what_is_run() {
         let words = LabDialogWords::of(Lang::En);
-        let none = Switches::none(3);
+        let none = LabForm::none(3);
         assert_eq!(run_text(words, &none, 3), "Run without mistakes");
         assert_eq!(run_text(words, &none.clone().with(Variant::NoFencing, true), 3), "Run with a plain lock");
         let one = none.clone().with(Variant::NoRaise, true);
         assert_eq!(run_text(words, &one, 3), "Run with this mistake");
         assert_eq!(run_text(words, &one.with(Variant::AnyValue, true), 3), "Run with these mistakes");
-        let sizes = Switches { sizes: ["3", "1"].map(str::to_owned), ..none };
+        let sizes = LabForm { sizes: ["3", "1"].map(str::to_owned), ..none };
         assert_eq!(run_text(words, &sizes, 3), "Run with these quorums");
     }
 }

@@ -27,30 +27,30 @@ use modal::Modal;
 
 use super::i18n::Lang;
 use super::keep;
-use super::playground::Playground;
-use super::store::{Action, Dialog, Page, Shown};
+use super::playground::RunController;
+use super::store::{Dialog, DisplayedRun, PageAction, PageState};
 use std::rc::Rc;
 use yew::{Callback, Html, Properties, html};
 
 /// The properties common to all dialogs.
 #[derive(Properties, PartialEq)]
 pub struct DialogProps {
-    pub playground: Playground,
-    pub shown: Rc<Shown>,
+    pub playground: RunController,
+    pub shown: Rc<DisplayedRun>,
     pub lang: Lang,
     pub on_close: Callback<()>,
 }
 
 /// Renders the open dialog, if any.
-pub fn open_dialog(playground: &Playground, page: &Page) -> Html {
+pub fn open_dialog(playground: &RunController, page: &PageState) -> Html {
     let Some(dialog) = &page.dialog else { return html! {} };
     let on_close = {
         let (playground, dialog) = (playground.clone(), dialog.clone());
         Callback::from(move |()| {
             if let Dialog::LinkTrouble(trouble) = &dialog {
-                keep::let_go(&playground, trouble);
+                keep::discard_broken_link(&playground, trouble);
             }
-            playground.dispatch(Action::Dialog(None));
+            playground.dispatch(PageAction::Dialog(None));
         })
     };
     let props = DialogProps { playground: playground.clone(), shown: page.shown.clone(), lang: page.lang, on_close };
@@ -64,10 +64,10 @@ pub fn open_dialog(playground: &Playground, page: &Page) -> Html {
             html! { <check::CheckDialog checks={page.checks.clone()} {for_mistake} dialog={props} /> }
         }
         Dialog::Lab => html! { <lab::LabDialog ..props /> },
-        Dialog::Share => html! { <share::Share ..props /> },
+        Dialog::Share => html! { <share::ShareDialog ..props /> },
         Dialog::Keys => keys::keys_dialog(&props),
         Dialog::Properties => properties::properties_dialog(&props, page),
         Dialog::Expectations => expectations::expectations_dialog(&props, page),
-        Dialog::LinkTrouble(trouble) => trouble::trouble_dialog(&props, trouble),
+        Dialog::LinkTrouble(trouble) => trouble::link_problem_dialog(&props, trouble),
     }
 }

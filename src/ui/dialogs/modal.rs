@@ -4,7 +4,7 @@
 
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::dialogs::DialogWords;
-use crate::ui::icons::{Sign, icon};
+use crate::ui::icons::{Icon, icon};
 use crate::ui::platform;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlDialogElement, HtmlElement};
@@ -89,7 +89,7 @@ pub fn Modal(props: &ModalProps) -> Html {
                 <div class="modal-head">
                     <h2 id="modal-title" tabindex="-1">{props.title.clone()}</h2>
                     <button type="button" class="button icon-button quiet" aria-label={words.close} title={words.close} onclick={close}>
-                        {icon(Sign::Close)}
+                        {icon(Icon::Close)}
                     </button>
                 </div>
                 <div class="modal-body" tabindex="0" role="group" aria-labelledby="modal-title">{props.children.clone()}</div>

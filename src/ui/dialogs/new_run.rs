@@ -3,12 +3,12 @@
 use super::check::choices;
 use super::{DialogProps, Modal};
 use crate::protocol::{MAX_CLIENTS, MAX_NODES, NodeId, ProtocolName, Value, majority};
-use crate::scenario::{Bilingual, Item, Scenario, Settings, What};
+use crate::scenario::{Bilingual, Scenario, ScriptLine, Settings, Statement};
 use crate::sim::{Command, Moment};
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::dialogs::DialogWords;
 use crate::ui::i18n::fill::fill;
-use crate::ui::icons::{Sign, icon};
+use crate::ui::icons::{Icon, icon};
 use crate::ui::platform;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, SubmitEvent, TargetCast, UseStateHandle, component, html, use_state};
@@ -21,13 +21,13 @@ pub fn NewRun(props: &DialogProps) -> Html {
     let proposers = use_state(|| "1".to_owned());
     let clients = use_state(|| "2".to_owned());
     let seed = use_state(|| platform::random_seed().to_string());
-    let form = Wish::read(*protocol, &nodes, if protocol.keeps_log() { &clients } else { &proposers }, &seed);
+    let form = NewRunForm::read(*protocol, &nodes, if protocol.keeps_log() { &clients } else { &proposers }, &seed);
     let on_submit = {
         let protocol = protocol.clone();
         let (playground, on_close) = (props.playground.clone(), props.on_close.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            if let Some(scenario) = Wish::in_fields(*protocol).scenario() {
+            if let Some(scenario) = NewRunForm::from_dom(*protocol).scenario() {
                 on_close.emit(());
                 playground.open_scenario(scenario);
             }
@@ -62,7 +62,7 @@ pub fn NewRun(props: &DialogProps) -> Html {
                 }
                 {field("new-seed", words.new_seed, &seed, words.new_seed_hint, form.seed.is_none().then_some(words.new_wrong_seed), html! {
                     <button type="button" class="button icon-button" aria-label={words.new_draw} title={words.new_draw} onclick={draw}>
-                        {icon(Sign::Dice)}
+                        {icon(Icon::Dice)}
                     </button>
                 })}
                 <div class="modal-buttons">
@@ -103,7 +103,7 @@ const LOG_TIMEOUT_TICKS: u32 = 120;
 
 /// The parsed form. Invalid fields are `None`.
 #[derive(Clone, PartialEq, Debug)]
-struct Wish {
+struct NewRunForm {
     protocol: ProtocolName,
     nodes: Option<u8>,
     /// The number of initial proposers or, for a log, of clients.
@@ -111,9 +111,9 @@ struct Wish {
     seed: Option<u64>,
 }
 
-impl Wish {
+impl NewRunForm {
     /// Reads the DOM directly, because Enter may come before the last digit is rendered.
-    fn in_fields(protocol: ProtocolName) -> Self {
+    fn from_dom(protocol: ProtocolName) -> Self {
         let asked = if protocol.keeps_log() { "new-clients" } else { "new-proposers" };
         let [nodes, asked, seed] =
             ["new-nodes", asked, "new-seed"].map(|id| platform::field_value(id).unwrap_or_default());
@@ -141,8 +141,8 @@ impl Wish {
         scenario.title = Bilingual { en: Some(title(Lang::En)), zh: Some(title(Lang::Zh)) };
         for node in NodeId::all(asked).filter(|_| !self.protocol.keeps_log()) {
             let value = Value::new(&format!("value{}", node.number())).ok()?;
-            let what = What::Command(Command::Propose { node, value, crash_after: None });
-            scenario.body.push(Item { at: Some(Moment::at_tick(0)), what, line: 0 });
+            let what = Statement::Command(Command::Propose { node, value, crash_after: None });
+            scenario.body.push(ScriptLine { at: Some(Moment::at_tick(0)), what, line: 0 });
         }
         Some(scenario)
     }
@@ -155,24 +155,24 @@ mod tests {
 
     #[test]
     fn every_field_must_be_valid() {
-        let form = Wish::read(ProtocolName::Synod, " 5", "2", "42");
+        let form = NewRunForm::read(ProtocolName::Synod, " 5", "2", "42");
         let scenario = form.scenario().expect("a scenario");
         assert_eq!((scenario.settings.node_count, scenario.settings.seed, scenario.body.len()), (5, 42, 2));
-        assert_eq!(Wish::read(ProtocolName::Synod, "0", "0", "1").scenario(), None);
-        assert_eq!(Wish::read(ProtocolName::Synod, "100", "0", "1").nodes, None);
-        assert_eq!(Wish::read(ProtocolName::Synod, "3", "4", "1").asked, None);
-        assert_eq!(Wish::read(ProtocolName::Synod, "3", "1", "x").seed, None);
-        assert!(Wish::read(ProtocolName::Synod, "99", "99", "18446744073709551615").scenario().is_some());
+        assert_eq!(NewRunForm::read(ProtocolName::Synod, "0", "0", "1").scenario(), None);
+        assert_eq!(NewRunForm::read(ProtocolName::Synod, "100", "0", "1").nodes, None);
+        assert_eq!(NewRunForm::read(ProtocolName::Synod, "3", "4", "1").asked, None);
+        assert_eq!(NewRunForm::read(ProtocolName::Synod, "3", "1", "x").seed, None);
+        assert!(NewRunForm::read(ProtocolName::Synod, "99", "99", "18446744073709551615").scenario().is_some());
     }
 
     #[test]
     fn a_log_starts_with_clients_and_no_requests() {
-        let scenario = Wish::read(ProtocolName::MultiPaxos, "3", "2", "7").scenario().expect("a scenario");
+        let scenario = NewRunForm::read(ProtocolName::MultiPaxos, "3", "2", "7").scenario().expect("a scenario");
         assert_eq!((scenario.settings.client_count, scenario.body.len()), (2, 0));
         assert_eq!(scenario, parse(&format(&scenario)).expect("its text").without_lines());
-        let zab = Wish::read(ProtocolName::Zab, "5", "1", "7").scenario().expect("a scenario");
+        let zab = NewRunForm::read(ProtocolName::Zab, "5", "1", "7").scenario().expect("a scenario");
         assert_eq!(zab, parse(&format(&zab)).expect("its text").without_lines());
-        assert_eq!(Wish::read(ProtocolName::MultiPaxos, "3", "0", "7").asked, None);
-        assert_eq!(Wish::read(ProtocolName::MultiPaxos, "3", "21", "7").asked, None);
+        assert_eq!(NewRunForm::read(ProtocolName::MultiPaxos, "3", "0", "7").asked, None);
+        assert_eq!(NewRunForm::read(ProtocolName::MultiPaxos, "3", "21", "7").asked, None);
     }
 }

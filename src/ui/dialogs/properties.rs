@@ -10,14 +10,14 @@ use crate::ui::i18n::log::log_property;
 use crate::ui::i18n::naming::{node_list, vote_text};
 use crate::ui::i18n::verdict::VerdictWords;
 use crate::ui::i18n::zab::order_name;
-use crate::ui::icons::{Sign, icon};
+use crate::ui::icons::{Icon, icon};
 use crate::ui::inspector::breach_text;
-use crate::ui::store::{Page, Shown};
+use crate::ui::store::{DisplayedRun, PageState};
 use crate::ui::verdict::{broken_at, first_broken};
 use crate::world::Property;
 use yew::{Html, classes, html};
 
-pub fn properties_dialog(props: &DialogProps, page: &Page) -> Html {
+pub fn properties_dialog(props: &DialogProps, page: &PageState) -> Html {
     let words = DialogWords::of(props.lang);
     let expectations = props.playground.read(|session| session.expectations());
     html! {
@@ -36,7 +36,7 @@ pub fn properties_dialog(props: &DialogProps, page: &Page) -> Html {
 
 /// Returns the main run and any comparison run, named if there are two. The run whose verdict is in the header comes
 /// first.
-fn runs(props: &DialogProps) -> Vec<(Option<String>, &Shown)> {
+fn runs(props: &DialogProps) -> Vec<(Option<String>, &DisplayedRun)> {
     let own = &*props.shown;
     let Some(beside) = &props.shown.beside else { return vec![(None, own)] };
     let [own_name, other_name] = names(props.lang, own.view.protocol, beside);
@@ -47,7 +47,7 @@ fn runs(props: &DialogProps) -> Vec<(Option<String>, &Shown)> {
     runs
 }
 
-fn run(props: &DialogProps, name: Option<String>, shown: &Shown) -> Html {
+fn run(props: &DialogProps, name: Option<String>, shown: &DisplayedRun) -> Html {
     let (lang, view) = (props.lang, &shown.view);
     let words = DialogWords::of(lang);
     let chosen = view.chosen.iter().map(|chosen| {
@@ -77,7 +77,7 @@ fn run(props: &DialogProps, name: Option<String>, shown: &Shown) -> Html {
     }
 }
 
-fn property(props: &DialogProps, shown: &Shown, judged: &PropertyView) -> Html {
+fn property(props: &DialogProps, shown: &DisplayedRun, judged: &PropertyView) -> Html {
     let (lang, words) = (props.lang, DialogWords::of(props.lang));
     let (name, about) = match judged.property {
         Property::Agreement => (words.agreement, words.agreement_about),
@@ -93,8 +93,8 @@ fn property(props: &DialogProps, shown: &Shown, judged: &PropertyView) -> Html {
     let broken_at = shown.history.read(|history| broken_at(judged.property, &shown.view, history));
     let holds = judged.breach.is_none() && broken_at.is_none();
     let (class, sign, verdict) = match holds {
-        true => ("ok", Sign::Check, words.holds),
-        false => ("bad", Sign::Cross, words.fails),
+        true => ("ok", Icon::Check, words.holds),
+        false => ("bad", Icon::Cross, words.fails),
     };
     html! {
         <>

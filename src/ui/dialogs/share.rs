@@ -16,7 +16,7 @@ const FILE_NAME: &str = "run.paxos";
 const FILE_KIND: &str = "text/plain;charset=utf-8";
 
 #[component]
-pub fn Share(props: &DialogProps) -> Html {
+pub fn ShareDialog(props: &DialogProps) -> Html {
     let words = DialogWords::of(props.lang);
     let several = props.shown.view.branches.len() > 1;
     let all_branches = use_state(|| several);
@@ -29,7 +29,7 @@ pub fn Share(props: &DialogProps) -> Html {
         }
     });
     let (link, text, end) = &*taken;
-    let address = link.as_ref().map(|link| format!("{}#{link}", platform::whole_page()));
+    let address = link.as_ref().map(|link| format!("{}#{link}", platform::full_page_url()));
     let too_long = address.as_ref().is_none_or(|address| address.len() > SAFE_LINK_CHARS);
     let length = address.as_ref().map(|address| fill(words.share_length, &[("count", &address.len())]));
     html! {
@@ -37,9 +37,9 @@ pub fn Share(props: &DialogProps) -> Html {
             <p class="dim">{words.share_about}</p>
             <div class="share-options">
                 if several {
-                    {pair("share-what", words.share_what, words.share_this_branch, words.share_all_branches, *all_branches, &all_branches)}
+                    {radio_pair("share-what", words.share_what, words.share_this_branch, words.share_all_branches, *all_branches, &all_branches)}
                 }
-                {pair("share-moment", words.share_moment, words.share_from_start,
+                {radio_pair("share-moment", words.share_moment, words.share_from_start,
                     &fill(words.share_here, &[("moment", &props.shown.view.moment)]), *here, &here)}
             </div>
             if let Some(address) = address {
@@ -64,7 +64,7 @@ fn end_state(words: &DialogWords, digest: &str) -> Html {
 }
 
 /// Renders two radio buttons for a boolean. The second one means true.
-fn pair(
+fn radio_pair(
     name: &'static str,
     legend: &'static str,
     first: &str,

@@ -1,14 +1,14 @@
 //! The state of the bug lab's form, and its effect on a scenario.
 
 use crate::protocol::{NodeId, Quorums, Value, Variant, Variants};
-use crate::scenario::{Item, Problem, Scenario, ScenarioError, Settings, What, format, parse};
+use crate::scenario::{Problem, Scenario, ScenarioError, ScriptLine, Settings, Statement, format, parse};
 use crate::sim::{Command, Moment};
 
 /// Nodes can disagree only if at least this many values are proposed.
 const ENOUGH_VALUES: usize = 2;
 
 #[derive(Clone, PartialEq, Debug)]
-pub struct Switches {
+pub struct LabForm {
     /// The enabled mistakes.
     pub variants: Variants,
     /// The quorum sizes for phases 1 and 2, as typed.
@@ -18,7 +18,7 @@ pub struct Switches {
 }
 
 #[derive(Clone, PartialEq, Debug)]
-pub enum Wrong {
+pub enum LabFormError {
     /// A quorum size is not a valid number.
     Size,
     /// Both a mistake and the size fields set the quorum size.
@@ -27,7 +27,7 @@ pub enum Wrong {
     Text(ScenarioError),
 }
 
-impl Switches {
+impl LabForm {
     pub fn of(settings: &Settings) -> Self {
         let Quorums { phase1, phase2 } = settings.quorums;
         Self { variants: settings.variants, sizes: [phase1, phase2].map(|size| size.to_string()), rivals: false }
@@ -45,14 +45,14 @@ impl Switches {
     }
 
     /// Parses both quorum sizes. A size outside `1..=node_count` is `None`.
-    pub fn read(&self, node_count: u8) -> [Option<u8>; 2] {
+    pub fn parse_sizes(&self, node_count: u8) -> [Option<u8>; 2] {
         let size = |text: &String| text.trim().parse().ok().filter(|size| (1..=node_count).contains(size));
         [size(&self.sizes[0]), size(&self.sizes[1])]
     }
 
     /// Returns `None` if either size is invalid.
     pub fn quorums(&self, node_count: u8) -> Option<Quorums> {
-        let [phase1, phase2] = self.read(node_count);
+        let [phase1, phase2] = self.parse_sizes(node_count);
         Some(Quorums { phase1: phase1?, phase2: phase2? })
     }
 
@@ -60,16 +60,16 @@ impl Switches {
     ///
     /// # Errors
     /// A size is invalid, or the parser rejects the result.
-    pub fn scenario(&self, run: &Scenario) -> Result<Scenario, Wrong> {
+    pub fn scenario(&self, run: &Scenario) -> Result<Scenario, LabFormError> {
         let mut scenario = run.clone();
         scenario.settings.variants = self.variants;
-        scenario.settings.quorums = self.quorums(run.settings.node_count).ok_or(Wrong::Size)?;
+        scenario.settings.quorums = self.quorums(run.settings.node_count).ok_or(LabFormError::Size)?;
         if self.rivals {
-            add(&mut scenario, rivals(run));
+            add_requests(&mut scenario, rivals(run));
         }
         parse(&format(&scenario)).map_err(|error| match error.problem {
-            Problem::QuorumsTwice { .. } => Wrong::SizesTwice,
-            _ => Wrong::Text(error),
+            Problem::QuorumsTwice { .. } => LabFormError::SizesTwice,
+            _ => LabFormError::Text(error),
         })
     }
 }
@@ -93,7 +93,7 @@ pub fn rivals(run: &Scenario) -> Vec<(NodeId, Value)> {
 }
 
 /// Inserts the requests at the start, after any other commands at that moment.
-fn add(scenario: &mut Scenario, rivals: Vec<(NodeId, Value)>) {
+fn add_requests(scenario: &mut Scenario, rivals: Vec<(NodeId, Value)>) {
     let at = Some(Moment::default());
     for (node, value) in rivals {
         let proposers = &mut scenario.settings.proposers;
@@ -101,8 +101,8 @@ fn add(scenario: &mut Scenario, rivals: Vec<(NodeId, Value)>) {
         proposers.sort_unstable();
         proposers.dedup();
         let index = scenario.body.iter().take_while(|item| item.at == at).count();
-        let what = What::Command(Command::Propose { node, value, crash_after: None });
-        scenario.body.insert(index, Item { at, what, line: 0 });
+        let what = Statement::Command(Command::Propose { node, value, crash_after: None });
+        scenario.body.insert(index, ScriptLine { at, what, line: 0 });
     }
 }
 
@@ -117,9 +117,9 @@ mod tests {
         parse(text).unwrap_or_else(|error| panic!("{error}\n{text}"))
     }
 
-    fn switches(run: &Scenario, words: &[&str], sizes: [&str; 2]) -> Switches {
+    fn switches(run: &Scenario, words: &[&str], sizes: [&str; 2]) -> LabForm {
         let variants = words.iter().filter_map(|word| Variant::from_word(word)).collect();
-        Switches { variants, sizes: sizes.map(str::to_owned), ..Switches::of(&run.settings) }
+        LabForm { variants, sizes: sizes.map(str::to_owned), ..LabForm::of(&run.settings) }
     }
 
     #[test]
@@ -131,8 +131,8 @@ mod tests {
             "paxos 1\ntitle \"Mine\"\nprotocol synod\nnodes 4\nquorums 2 3\nseed 7\nvariant no-raise\nvariant duplicate-vote\n\n\
              at 0 propose n1 \"red\"\nat 3 crash n2\nrun to 20\n\nbranch from 1 at 5\npropose n2 \"blue\"\n"
         );
-        assert_eq!(Switches::of(&changed.settings), switches(&run, &["no-raise", "duplicate-vote"], ["2", "3"]));
-        let back = Switches::none(4).scenario(&changed).expect("a scenario");
+        assert_eq!(LabForm::of(&changed.settings), switches(&run, &["no-raise", "duplicate-vote"], ["2", "3"]));
+        let back = LabForm::none(4).scenario(&changed).expect("a scenario");
         assert_eq!(format(&back), format(&run));
     }
 
@@ -140,11 +140,11 @@ mod tests {
     fn every_mistake_can_be_switched_on_and_off() {
         let run = run(RUN);
         for variant in Variant::SYNOD {
-            let on = Switches::none(4).with(variant, true);
+            let on = LabForm::none(4).with(variant, true);
             let text = format(&on.scenario(&run).expect("a scenario"));
             assert_eq!(text.matches("variant ").count(), 1);
             assert!(text.contains(&format!("variant {}\n", variant.word())), "{text}");
-            assert_eq!(on.with(variant, false), Switches::none(4));
+            assert_eq!(on.with(variant, false), LabForm::none(4));
         }
     }
 
@@ -153,10 +153,10 @@ mod tests {
         let run = run(RUN);
         let refused = |words: &[&str], sizes| switches(&run, words, sizes).scenario(&run).err();
         for wrong in ["", "0", "5", "two", "1 2", "-1"] {
-            assert_eq!(refused(&[], [wrong, "3"]), Some(Wrong::Size), "{wrong:?}");
-            assert_eq!(refused(&[], ["3", wrong]), Some(Wrong::Size), "{wrong:?}");
+            assert_eq!(refused(&[], [wrong, "3"]), Some(LabFormError::Size), "{wrong:?}");
+            assert_eq!(refused(&[], ["3", wrong]), Some(LabFormError::Size), "{wrong:?}");
         }
-        assert_eq!(refused(&["half-quorum"], ["4", "1"]), Some(Wrong::SizesTwice));
+        assert_eq!(refused(&["half-quorum"], ["4", "1"]), Some(LabFormError::SizesTwice));
         assert_eq!(refused(&["half-quorum"], ["3", "3"]), None);
     }
 
@@ -166,7 +166,7 @@ mod tests {
             let run = run(text);
             let actual: Vec<String> = rivals(&run).iter().map(|(node, value)| format!("{node} {value}")).collect();
             assert_eq!(actual, expected, "{text}");
-            let on = Switches { rivals: true, ..Switches::of(&run.settings) };
+            let on = LabForm { rivals: true, ..LabForm::of(&run.settings) };
             on.scenario(&run).expect("a scenario")
         };
         check("paxos 1\npropose n1 \"a\"\npropose n2 \"b\"", &[]);

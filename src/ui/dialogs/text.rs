@@ -7,7 +7,7 @@ use crate::ui::i18n::dialogs::DialogWords;
 use crate::ui::i18n::fill::fill;
 use crate::ui::i18n::problems::{link_problem_text, problem_text};
 use crate::ui::i18n::shell::{ShellWords, bilingual};
-use crate::ui::import::{Import, Obstacle};
+use crate::ui::import::{Import, ImportError};
 use std::rc::Rc;
 use web_sys::HtmlTextAreaElement;
 use yew::{
@@ -45,10 +45,10 @@ pub fn TextDialog(TextProps { dialog: props, dropped }: &TextProps) -> Html {
         }
     });
     use_effect_with(((*obstacle).clone(), field.clone()), |(obstacle, field)| {
-        if let (Some(Obstacle::Errors(errors)), Some(field)) = (obstacle, field.cast::<HtmlTextAreaElement>())
+        if let (Some(ImportError::Errors(errors)), Some(field)) = (obstacle, field.cast::<HtmlTextAreaElement>())
             && let Some(error) = errors.first()
         {
-            show_place(&field, error);
+            select_error(&field, error);
         }
     });
     let set_draft = {
@@ -62,7 +62,7 @@ pub fn TextDialog(TextProps { dialog: props, dropped }: &TextProps) -> Html {
         let (set_draft, obstacle) = (set_draft.clone(), obstacle.clone());
         Callback::from(move |event: InputEvent| {
             // The choices would open the text as it was before this edit.
-            if matches!(*obstacle, Some(Obstacle::Several(_))) {
+            if matches!(*obstacle, Some(ImportError::Several(_))) {
                 obstacle.set(None);
             }
             set_draft.emit(Some(event.target_unchecked_into::<HtmlTextAreaElement>().value()));
@@ -101,7 +101,7 @@ pub fn TextDialog(TextProps { dialog: props, dropped }: &TextProps) -> Html {
         })
     };
     let value = draft.as_ref().unwrap_or(&recorded).clone();
-    let invalid = matches!(*obstacle, Some(Obstacle::Errors(_) | Obstacle::Link(_)));
+    let invalid = matches!(*obstacle, Some(ImportError::Errors(_) | ImportError::Link(_)));
     html! {
         <Modal title={words.text} lang={props.lang} on_close={props.on_close.clone()} class="modal-wide modal-tall">
             <p class="dim">{*intro}</p>
@@ -125,14 +125,14 @@ pub fn TextDialog(TextProps { dialog: props, dropped }: &TextProps) -> Html {
 }
 
 /// Renders the errors in the text, or a choice among its scenarios.
-fn explain(lang: Lang, obstacle: &Obstacle, open: &Callback<Import>) -> Html {
+fn explain(lang: Lang, obstacle: &ImportError, open: &Callback<Import>) -> Html {
     let words = DialogWords::of(lang);
     let scenarios = match obstacle {
-        Obstacle::Errors(errors) => {
+        ImportError::Errors(errors) => {
             return errors.iter().map(|error| html! { <p>{problem_text(lang, error)}</p> }).collect();
         }
-        Obstacle::Link(error) => return html! { <p>{link_problem_text(lang, error)}</p> },
-        Obstacle::Several(scenarios) => scenarios,
+        ImportError::Link(error) => return html! { <p>{link_problem_text(lang, error)}</p> },
+        ImportError::Several(scenarios) => scenarios,
     };
     let choices = scenarios.iter().cloned().map(|(line, scenario)| {
         let title = bilingual(lang, &scenario.title).unwrap_or(ShellWords::of(lang).untitled);
@@ -144,7 +144,7 @@ fn explain(lang: Lang, obstacle: &Obstacle, open: &Callback<Import>) -> Html {
 }
 
 /// Selects the word where the error is.
-fn show_place(field: &HtmlTextAreaElement, error: &ScenarioError) {
+fn select_error(field: &HtmlTextAreaElement, error: &ScenarioError) {
     let (start, end) = word_at(&field.value(), error.line, error.column);
     let _ = field.focus();
     let _ = field.set_selection_range(start, end);

@@ -3,16 +3,16 @@
 use super::copy_field::CopyField;
 use super::{DialogProps, Modal};
 use crate::ui::i18n::dialogs::DialogWords;
-use crate::ui::i18n::keeping::KeepingWords;
+use crate::ui::i18n::keeping::StorageWords;
 use crate::ui::i18n::problems::link_problem_text;
-use crate::ui::store::LinkTrouble;
+use crate::ui::store::LinkProblem;
 use yew::{Html, html};
 
-pub fn trouble_dialog(props: &DialogProps, trouble: &LinkTrouble) -> Html {
+pub fn link_problem_dialog(props: &DialogProps, trouble: &LinkProblem) -> Html {
     let words = DialogWords::of(props.lang);
-    let LinkTrouble { link, error, kept_run, .. } = trouble;
+    let LinkProblem { link, error, kept_run, .. } = trouble;
     let (safe, then) = match kept_run {
-        true => (words.trouble_kept_safe, KeepingWords::of(props.lang).aside),
+        true => (words.trouble_kept_safe, StorageWords::of(props.lang).aside),
         false => (words.trouble_safe, words.trouble_copy),
     };
     let title = match (error, kept_run) {

@@ -3,46 +3,46 @@
 mod progress;
 mod terms;
 
-pub use progress::finished;
-pub use terms::{Marks, TermTip, explained, first_meaning};
+pub use progress::completed_lessons;
+pub use terms::{GlossaryMarker, TermTip, first_meaning, with_glossary};
 
 use super::embed::Embed;
 use super::i18n::Lang;
 use super::i18n::fill::fill;
 use super::i18n::guide::GuideWords;
 use super::i18n::shell::{ShellWords, bilingual};
-use super::icons::{Sign, icon};
+use super::icons::{Icon, icon};
 use super::platform;
-use super::playground::Playground;
-use super::store::{Action, Departure, Dialog, Page, Rest, Shown};
+use super::playground::RunController;
+use super::store::{Departure, Dialog, DisplayedRun, PageAction, PageState, PauseReason};
 use crate::scenario::{Bilingual, PATH, PathStep, Scenario, next_step, parse};
 use crate::session::View;
 use std::sync::LazyLock;
 use yew::{Callback, Html, html};
 
-pub fn go_on(playground: &Playground, lang: Lang) -> Html {
+pub fn continue_button(playground: &RunController, lang: Lang) -> Html {
     let words = GuideWords::of(lang);
     let onclick = {
         let playground = playground.clone();
         Callback::from(move |_| playground.play())
     };
     html! {
-        <button type="button" class="button primary go-on" title={words.go_on_title} {onclick}>{words.go_on}{icon(Sign::Play)}</button>
+        <button type="button" class="button primary go-on" title={words.go_on_title} {onclick}>{words.go_on}{icon(Icon::Play)}</button>
     }
 }
 
 /// Renders the notice at the end of a run. A finished lesson keeps offering the next one, even if the user changes the
 /// run afterwards.
-pub fn over(playground: &Playground, page: &Page, embed: Option<Embed>) -> Html {
+pub fn end_of_run_notice(playground: &RunController, page: &PageState, embed: Option<Embed>) -> Html {
     let (words, shown) = (GuideWords::of(page.lang), &page.shown);
     let lesson = (shown.standing.ended && embed.is_none()).then(|| lesson_of(&shown.facts.title)).flatten();
-    if lesson.is_none() && page.rest != Some(Rest::Over) {
+    if lesson.is_none() && page.rest != Some(PauseReason::Over) {
         return Html::default();
     }
-    let next = lesson.and_then(|lesson| next_step(PATH[lesson].name, &finished()));
+    let next = lesson.and_then(|lesson| next_step(PATH[lesson].name, &completed_lessons()));
     let checks = did_no_harm(shown) && embed.is_none_or(Embed::has_lab);
     let said = if shown.view.next_tick.is_none() { words.over } else { words.told };
-    let calls = |call: fn(&Playground)| {
+    let calls = |call: fn(&RunController)| {
         let playground = playground.clone();
         Callback::from(move |_| call(&playground))
     };
@@ -69,9 +69,9 @@ pub fn over(playground: &Playground, page: &Page, embed: Option<Embed>) -> Html 
                 if let Some(next) = next {
                     {next_button(playground, page.lang, next, main(!checks))}
                     <button type="button" class="button icon-button" aria-label={words.again} title={words.again}
-                        onclick={calls(Playground::play_again)}>{icon(Sign::Replay)}</button>
+                        onclick={calls(RunController::play_again)}>{icon(Icon::Replay)}</button>
                 } else {
-                    <button type="button" class="button" onclick={calls(Playground::play_again)}>{words.again}</button>
+                    <button type="button" class="button" onclick={calls(RunController::play_again)}>{words.again}</button>
                 }
                 if embed.is_none() && next.is_none() {
                     <button type="button" class="button over-all" aria-haspopup="dialog" onclick={calls(|playground| playground.open_dialog(Dialog::Gallery))}>{words.scenarios}</button>
@@ -79,13 +79,13 @@ pub fn over(playground: &Playground, page: &Page, embed: Option<Embed>) -> Html 
             </div>
             if lesson.is_none() {
                 <button type="button" class="button icon-button quiet" aria-label={dismiss} title={dismiss}
-                    onclick={calls(|playground| playground.dispatch(Action::Rest(None)))}>{icon(Sign::Close)}</button>
+                    onclick={calls(|playground| playground.dispatch(PageAction::Rest(None)))}>{icon(Icon::Close)}</button>
             }
         </div>
     }
 }
 
-fn next_button(playground: &Playground, lang: Lang, next: &'static PathStep, class: yew::Classes) -> Html {
+fn next_button(playground: &RunController, lang: Lang, next: &'static PathStep, class: yew::Classes) -> Html {
     let Some(scenario) = scenario_of(next) else { return Html::default() };
     let title = bilingual(lang, &scenario.title).unwrap_or(next.name).to_owned();
     let onclick = {
@@ -93,12 +93,12 @@ fn next_button(playground: &Playground, lang: Lang, next: &'static PathStep, cla
         Callback::from(move |_| {
             playground.open_scenario(scenario.clone());
             // The lesson's introduction waits for Go on, like each caption after it.
-            playground.dispatch(Action::Rest(Some(Rest::Caption)));
+            playground.dispatch(PageAction::Rest(Some(PauseReason::Caption)));
         })
     };
     html! {
         <button type="button" class={yew::classes!(class, "next")} {onclick} title={question(lang, next)}>
-            <span class="ellipsis">{fill(GuideWords::of(lang).next, &[("title", &title)])}</span>{icon(Sign::Step)}
+            <span class="ellipsis">{fill(GuideWords::of(lang).next, &[("title", &title)])}</span>{icon(Icon::Step)}
         </button>
     }
 }
@@ -129,18 +129,18 @@ pub fn finish_lesson(title: &Bilingual) {
 }
 
 /// Whether the main or comparison run has a mistake enabled, but neither has violated a property.
-fn did_no_harm(shown: &Shown) -> bool {
+fn did_no_harm(shown: &DisplayedRun) -> bool {
     let beside = shown.beside.as_ref().map(|beside| &*beside.shown);
     // A comparison's captions explain the harm themselves. A lost write or a herd effect violates no property.
     if beside.is_some() && shown.facts.captioned && shown.standing.departure != Some(Departure::Lab) {
         return false;
     }
     let runs = || std::iter::once(shown).chain(beside);
-    let is_broken = |shown: &Shown| shown.history.read(|history| !history.broken().is_empty());
+    let is_broken = |shown: &DisplayedRun| shown.history.read(|history| !history.broken().is_empty());
     runs().any(|shown| has_mistake(&shown.view)) && !runs().any(is_broken)
 }
 
 /// Whether a mistake is switched on, or quorums need not intersect.
 pub fn has_mistake(view: &View) -> bool {
-    !view.variants.is_empty() || !view.quorum_sizes.meet(view.voter_count)
+    !view.variants.is_empty() || !view.quorum_sizes.intersect(view.voter_count)
 }

@@ -6,17 +6,17 @@ use crate::ui::platform;
 const KEY: &str = "paxos-path";
 
 /// Returns the completed lessons, ignoring unknown names.
-pub fn finished() -> Vec<&'static str> {
-    known(&platform::kept(KEY).unwrap_or_default())
+pub fn completed_lessons() -> Vec<&'static str> {
+    known(&platform::local_get(KEY).unwrap_or_default())
 }
 
 /// Marks a lesson as completed.
 pub fn finish(name: &'static str) {
-    let mut names = finished();
+    let mut names = completed_lessons();
     if !names.contains(&name) {
         names.push(name);
         // Without storage the progress is lost, which is not worth an error message.
-        let _ = platform::keep(KEY, &names.join(" "));
+        let _ = platform::local_set(KEY, &names.join(" "));
     }
 }
 

@@ -9,8 +9,8 @@ use web_sys::{DomRect, Element, Event, HtmlElement, KeyboardEvent};
 use yew::{Html, Properties, component, html, use_effect_with, use_mut_ref, use_node_ref, use_state_eq};
 
 /// Renders `text` with its glossary terms marked.
-pub fn explained(lang: Lang, text: &str) -> Html {
-    Marks::new(lang).explain(text)
+pub fn with_glossary(lang: Lang, text: &str) -> Html {
+    GlossaryMarker::new(lang).explain(text)
 }
 
 /// Returns the definition of the first term in `text`. Used in SVG, which cannot contain the term buttons.
@@ -19,13 +19,13 @@ pub fn first_meaning(lang: Lang, text: &str) -> Option<&'static str> {
 }
 
 /// Marks each term only once across a sequence of texts.
-pub struct Marks {
+pub struct GlossaryMarker {
     lang: Lang,
     /// The glossary indices of the terms marked so far.
     marked: Vec<usize>,
 }
 
-impl Marks {
+impl GlossaryMarker {
     pub fn new(lang: Lang) -> Self {
         Self { lang, marked: Vec::new() }
     }
@@ -59,7 +59,7 @@ fn terms_in(lang: Lang, text: &str) -> Vec<(Range<usize>, usize)> {
     for (number, term) in GLOSSARY.iter().enumerate() {
         let is_free =
             |place: &Range<usize>| found.iter().all(|(taken, _)| place.end <= taken.start || taken.end <= place.start);
-        if let Some(place) = places(lang, text, term).find(is_free) {
+        if let Some(place) = occurrences(lang, text, term).find(is_free) {
             found.push((place, number));
         }
     }
@@ -67,16 +67,16 @@ fn terms_in(lang: Lang, text: &str) -> Vec<(Range<usize>, usize)> {
     found
 }
 
-fn places<'a>(lang: Lang, text: &'a str, term: &'static Term) -> impl Iterator<Item = Range<usize>> + 'a {
+fn occurrences<'a>(lang: Lang, text: &'a str, term: &'static Term) -> impl Iterator<Item = Range<usize>> + 'a {
     let forms = term.forms(lang);
     text.char_indices().filter_map(move |(start, _)| {
-        let form = forms.iter().find(|form| stands_at(text, start, form))?;
+        let form = forms.iter().find(|form| matches_at(text, start, form))?;
         Some(start..start + form.len())
     })
 }
 
 /// Whether `form` occurs at `start`. An ASCII form must be a whole word.
-fn stands_at(text: &str, start: usize, form: &str) -> bool {
+fn matches_at(text: &str, start: usize, form: &str) -> bool {
     let Some(found) = text.get(start..start + form.len()) else { return false };
     // Only lowercase forms ignore case: "Ballot" matches "ballot", but "commit" does not match "COMMIT".
     let is_same =
@@ -117,8 +117,8 @@ pub fn TermTip(props: &TermTipProps) -> Html {
                 let number = term.as_ref().and_then(|term| term.get_attribute("data-term")?.parse().ok());
                 if let (Some(term), Some(number), Some(tip)) = (term, number, tip.cast::<HtmlElement>()) {
                     leaving.replace(None);
-                    say(&tip, number, lang);
-                    place(&tip, &term);
+                    show_definition(&tip, number, lang);
+                    position_tooltip(&tip, &term);
                     shown.set(Some(number));
                 } else if event.type_() == "pointerover" {
                     let shown = shown.clone();
@@ -147,14 +147,14 @@ pub fn TermTip(props: &TermTipProps) -> Html {
 }
 
 /// Writes to the DOM directly, so that a screen reader finds the text as soon as the term gets focus.
-fn say(tip: &HtmlElement, number: usize, lang: Lang) {
+fn show_definition(tip: &HtmlElement, number: usize, lang: Lang) {
     tip.set_text_content(GLOSSARY.get(number).map(|term| term.meaning(lang)));
     let _ = tip.remove_attribute("hidden");
 }
 
 /// Positions the tooltip next to the side panel, or below or above the term's paragraph, so that it does not cover the
 /// text being read.
-fn place(tip: &HtmlElement, term: &Element) {
+fn position_tooltip(tip: &HtmlElement, term: &Element) {
     const GAP: f64 = 8.0;
     let Some(window) = platform::window() else { return };
     let size =

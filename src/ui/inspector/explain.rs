@@ -3,19 +3,19 @@
 mod assumptions;
 mod network;
 
-use self::assumptions::Faults;
+use self::assumptions::UntoleratedFaults;
 use super::faults::forged;
 use super::proof::breach_text;
-use super::rules::{Line, Rule};
+use super::rules::{Rule, RuleLine};
 use crate::protocol::synod::{BallotCause, ONLY_SLOT, Reason};
-use crate::protocol::{Ballot, Kind, NodeId, Quorums, Variants, Vote, Wait};
-use crate::session::{EventView, Happening, History, ReasonView, TraceView, View};
-use crate::sim::{Command, Link, LossCause};
+use crate::protocol::{Ballot, Kind, NodeId, Quorums, TimerPurpose, Variants, Vote};
+use crate::session::{EventKind, EventView, ReasonView, RunHistory, TraceView, View};
+use crate::sim::{Command, LossCause, NetworkLink};
 use crate::ui::i18n::fill::fill;
 use crate::ui::i18n::lab::LabStepWords;
 use crate::ui::i18n::log::LogStepWords;
 use crate::ui::i18n::naming::{
-    command_name, group_list, link_list, node_list, property_name, refusal_text, trace_title, vote_text, with_way,
+    command_name, group_list, link_list, node_list, property_name, refusal_text, trace_title, vote_text, with_route,
 };
 use crate::ui::i18n::why::{StepWords, WhyWords};
 use crate::ui::i18n::{Lang, faults};
@@ -29,35 +29,53 @@ pub struct Sentence {
     /// The reason that follows the lead.
     pub why: String,
     /// The line of pseudocode to highlight.
-    pub line: Option<Line>,
+    pub line: Option<RuleLine>,
     /// The importance. The sentence with the highest weight is shown first.
     pub weight: u8,
     /// Whether to show the sentence as a warning.
     pub bad: bool,
 }
 
-pub(super) type Gaps<'a> = &'a [(&'a str, &'a dyn Display)];
+pub(super) type Placeholders<'a> = &'a [(&'a str, &'a dyn Display)];
 
 /// Explains an event. The most important sentence comes first, and the others keep their order.
-pub fn sentences(lang: Lang, event: &EventView, history: History<'_>, view: &View) -> Vec<Sentence> {
+pub fn sentences(lang: Lang, event: &EventView, history: RunHistory<'_>, view: &View) -> Vec<Sentence> {
     let came = match event.what {
-        Happening::Delivered(id) => history.message(id).map(|trace| (trace.name.from, trace.name.label.kind)),
+        EventKind::Delivered(id) => history.message(id).map(|trace| (trace.name.from, trace.name.label.kind)),
         _ => None,
     };
     let notified = came.is_some_and(|(_, kind)| kind == Kind::Chosen);
     let variants: Variants = view.variants.iter().copied().collect();
     let quorums = view.quorum_sizes;
-    let faults = Faults::up_to(event, history);
-    let sure = variants.is_empty() && quorums.meet(view.voter_count) && !faults.server_wiped && !faults.forged;
+    let faults = UntoleratedFaults::up_to(event, history);
+    let sure = variants.is_empty() && quorums.intersect(view.voter_count) && !faults.server_wiped && !faults.forged;
     let (of_log, zab) = (view.protocol.keeps_log(), view.protocol.broadcasts());
     let words = StepWords::of(lang);
     let node = event.node;
-    let explainer =
-        Tell { lang, words, node, event, history, view, came, notified, of_log, zab, variants, quorums, faults, sure };
+    let explainer = EventExplainer {
+        lang,
+        words,
+        node,
+        event,
+        history,
+        view,
+        received: came,
+        notified,
+        of_log,
+        zab,
+        variants,
+        quorums,
+        faults,
+        guarantees_apply: sure,
+    };
     let mut all = Vec::with_capacity(event.reasons.len() + 2);
-    all.extend(explainer.happening(event, view));
+    all.extend(explainer.explain_event(event, view));
     all.extend(
-        event.reasons.iter().filter(|reason| !explainer.is_said_already(reason)).map(|reason| explainer.why(reason)),
+        event
+            .reasons
+            .iter()
+            .filter(|reason| !explainer.is_redundant(reason))
+            .map(|reason| explainer.explain_reason(reason)),
     );
     all.extend(event.vanished.iter().map(|(to, label)| explainer.vanished(*to, *label)));
     all.extend(event.newly_chosen.iter().map(|(slot, vote)| match view.log {
@@ -75,7 +93,7 @@ pub fn sentences(lang: Lang, event: &EventView, history: History<'_>, view: &Vie
         let why = fill(explainer.words.crashed_after_why, &[("count", &count)]);
         all.push(Sentence {
             bad: true,
-            ..explainer.plain(explainer.words.crashed_after, &[], why, Rule::Crash, 1, 92)
+            ..explainer.sentence_with_reason(explainer.words.crashed_after, &[], why, Rule::Crash, 1, 92)
         });
     }
     if let Some(wanted) = event.wanted {
@@ -95,30 +113,30 @@ pub fn sentences(lang: Lang, event: &EventView, history: History<'_>, view: &Vie
 }
 
 /// Returns the lead and the reason of the event's most important sentence.
-pub fn sentence(lang: Lang, event: &EventView, history: History<'_>, view: &View) -> (String, String) {
+pub fn sentence(lang: Lang, event: &EventView, history: RunHistory<'_>, view: &View) -> (String, String) {
     let first = sentences(lang, event, history, view).into_iter().next();
     first.map(|first| (first.lead, first.why)).unwrap_or_default()
 }
 
 /// Names the message that the event delivered. Returns `None` for other events.
-pub fn occasion(lang: Lang, event: &EventView, history: History<'_>) -> Option<String> {
-    let Happening::Delivered(id) = event.what else { return None };
+pub fn occasion(lang: Lang, event: &EventView, history: RunHistory<'_>) -> Option<String> {
+    let EventKind::Delivered(id) = event.what else { return None };
     let trace = history.message_at(id, history.event_count())?;
-    let title = with_way(lang, &trace_title(lang, &trace), &trace.name);
+    let title = with_route(lang, &trace_title(lang, &trace), &trace.name);
     Some(fill(StepWords::of(lang).delivered, &[("message", &title), ("to", &trace.name.to)]))
 }
 
 /// The context for explaining one event.
-pub(super) struct Tell<'a> {
+pub(super) struct EventExplainer<'a> {
     pub(super) lang: Lang,
     pub(super) words: &'static StepWords,
     pub(super) node: Option<NodeId>,
     pub(super) event: &'a EventView,
-    pub(super) history: History<'a>,
+    pub(super) history: RunHistory<'a>,
     /// The state after the event.
     pub(super) view: &'a View,
     /// The sender and kind of the delivered message, if any.
-    pub(super) came: Option<(NodeId, Kind)>,
+    pub(super) received: Option<(NodeId, Kind)>,
     /// Whether the event delivered a `Chosen` message.
     notified: bool,
     /// Whether the protocol replicates a log.
@@ -127,13 +145,13 @@ pub(super) struct Tell<'a> {
     pub(super) zab: bool,
     pub(super) variants: Variants,
     pub(super) quorums: Quorums,
-    pub(super) faults: Faults,
+    pub(super) faults: UntoleratedFaults,
     /// Whether the protocol's guarantees apply so far: no mistake is on, quorums intersect, no server lost its disk and
     /// no forged message arrived.
-    pub(super) sure: bool,
+    pub(super) guarantees_apply: bool,
 }
 
-impl Tell<'_> {
+impl EventExplainer<'_> {
     /// Whether the event happened at `node`.
     pub(super) fn is_about(&self, node: NodeId) -> bool {
         self.node == Some(node)
@@ -144,18 +162,34 @@ impl Tell<'_> {
     }
 
     /// Builds a sentence from a lead template and a finished reason. `{node}` stands for the event's node.
-    fn plain(&self, lead: &str, gaps: Gaps<'_>, why: String, rule: Rule, line: u8, weight: u8) -> Sentence {
+    fn sentence_with_reason(
+        &self,
+        lead: &str,
+        gaps: Placeholders<'_>,
+        why: String,
+        rule: Rule,
+        line: u8,
+        weight: u8,
+    ) -> Sentence {
         let node = self.node_name();
         let mut all: Vec<(&str, &dyn Display)> = vec![("node", &node)];
         all.extend_from_slice(gaps);
-        Sentence { lead: fill(lead, &all), why, line: Some(Line { rule, line }), weight, bad: false }
+        Sentence { lead: fill(lead, &all), why, line: Some(RuleLine { rule, line }), weight, bad: false }
     }
 
-    pub(super) fn both(&self, lead: &str, why: &str, gaps: Gaps<'_>, rule: Rule, line: u8, weight: u8) -> Sentence {
+    pub(super) fn sentence(
+        &self,
+        lead: &str,
+        why: &str,
+        gaps: Placeholders<'_>,
+        rule: Rule,
+        line: u8,
+        weight: u8,
+    ) -> Sentence {
         let node = self.node_name();
         let mut all: Vec<(&str, &dyn Display)> = vec![("node", &node)];
         all.extend_from_slice(gaps);
-        self.plain(lead, gaps, fill(why, &all), rule, line, weight)
+        self.sentence_with_reason(lead, gaps, fill(why, &all), rule, line, weight)
     }
 
     pub(super) fn joined(&self, parts: &[String]) -> String {
@@ -173,69 +207,72 @@ impl Tell<'_> {
 
     fn chosen(&self, vote: &Vote) -> Sentence {
         let why = self.why_chosen(ONLY_SLOT, vote, self.view.node_count.into(), self.words.chosen_why);
-        self.plain(self.words.chosen, &[("value", &vote.value)], why, Rule::Vote, 3, 95)
+        self.sentence_with_reason(self.words.chosen, &[("value", &vote.value)], why, Rule::Vote, 3, 95)
     }
 
-    fn happening(&self, event: &EventView, view: &View) -> Option<Sentence> {
+    fn explain_event(&self, event: &EventView, view: &View) -> Option<Sentence> {
         let (words, lab) = (self.words, LabStepWords::of(self.lang));
         let trace = |id: u32| self.history.message_at(id, view.position);
         Some(match &event.what {
-            Happening::Proposed(_) => return None,
+            EventKind::Proposed(_) => return None,
             // The crash cut the step short, and has its own sentence.
-            Happening::Delivered(_) | Happening::Fired(_) if event.crashed_after.is_some() => return None,
-            Happening::Delivered(id) if event.reasons.is_empty() => {
+            EventKind::Delivered(_) | EventKind::Fired(_) if event.crashed_after.is_some() => return None,
+            EventKind::Delivered(id) if event.reasons.is_empty() => {
                 let trace = trace(*id)?;
                 if trace.name.label.kind == Kind::Heartbeat {
                     return Some(self.hears_leader());
                 }
-                let gaps: Gaps<'_> = &[("message", &self.message(&trace)), ("to", &trace.name.to)];
-                Sentence { line: None, ..self.both(words.delivered, words.delivered_none, gaps, Rule::Network, 0, 10) }
+                let gaps: Placeholders<'_> = &[("message", &self.message(&trace)), ("to", &trace.name.to)];
+                Sentence {
+                    line: None,
+                    ..self.sentence(words.delivered, words.delivered_none, gaps, Rule::Network, 0, 10)
+                }
             }
-            Happening::Delivered(_) => return None,
-            Happening::Lost(id, cause) => self.lost(&*trace(*id)?, *cause),
+            EventKind::Delivered(_) => return None,
+            EventKind::Lost(id, cause) => self.lost(&*trace(*id)?, *cause),
             // A copy carries the content as sent, even if the original was altered.
-            Happening::Duplicated(id, _) => self.duplicated(&*self.history.message(*id)?),
-            Happening::Altered(id) => self.altered(&*self.history.message(*id)?),
-            Happening::Held(id) => self.on_message(&*trace(*id)?, words.held, words.held_why, 3),
-            Happening::Released(id) => self.released(&*trace(*id)?),
-            Happening::Fired(Wait::Heartbeat) if !self.zab && !self.resigns() => self.heartbeat(),
-            Happening::Fired(_) if !event.reasons.is_empty() => return None,
-            Happening::Fired(_) if self.of_log => {
-                Sentence { line: None, ..self.both(words.fired, words.fired_why, &[], Rule::Timer, 0, 20) }
+            EventKind::Duplicated(id, _) => self.duplicated(&*self.history.message(*id)?),
+            EventKind::Altered(id) => self.altered(&*self.history.message(*id)?),
+            EventKind::Held(id) => self.on_message(&*trace(*id)?, words.held, words.held_why, 3),
+            EventKind::Released(id) => self.released(&*trace(*id)?),
+            EventKind::Fired(TimerPurpose::Heartbeat) if !self.zab && !self.resigns() => self.heartbeat(),
+            EventKind::Fired(_) if !event.reasons.is_empty() => return None,
+            EventKind::Fired(_) if self.of_log => {
+                Sentence { line: None, ..self.sentence(words.fired, words.fired_why, &[], Rule::Timer, 0, 20) }
             }
-            Happening::Fired(_) => self.both(words.fired, words.nothing_to_retry_why, &[], Rule::Timer, 2, 20),
+            EventKind::Fired(_) => self.sentence(words.fired, words.nothing_to_retry_why, &[], Rule::Timer, 2, 20),
             // The node's own reasons explain the closed connection.
-            Happening::Noticed(_) => return None,
-            Happening::Paused(until) => self.paused(*until),
-            Happening::Woke => self.woke(),
-            Happening::Crashed => {
-                let kept = self.kept(view);
+            EventKind::Noticed(_) => return None,
+            EventKind::Paused(until) => self.paused(*until),
+            EventKind::Woke => self.woke(),
+            EventKind::Crashed => {
+                let kept = self.disk_contents(view);
                 let why = match (self.of_log, self.is_client()) {
                     (true, true) => LogStepWords::of(self.lang).crashed_client_why,
                     (true, false) => LogStepWords::of(self.lang).crashed_why,
                     _ => words.crashed_why,
                 };
-                self.both(words.crashed, why, &[("kept", &kept)], Rule::Crash, 1, 60)
+                self.sentence(words.crashed, why, &[("kept", &kept)], Rule::Crash, 1, 60)
             }
-            Happening::Restarted if !event.reasons.is_empty() => return None,
-            Happening::Restarted => {
+            EventKind::Restarted if !event.reasons.is_empty() => return None,
+            EventKind::Restarted => {
                 let why = match self.restarted_in_log() {
                     Some(why) => why,
                     None if self.forgets() && !self.faults.node_wiped => lab.restarted_why,
                     None => words.restarted_why,
                 };
-                self.both(words.restarted, why, &[], Rule::Restart, 1, 60)
+                self.sentence(words.restarted, why, &[], Rule::Restart, 1, 60)
             }
             // No rule of the protocol covers a wipe.
-            Happening::Wiped => Sentence {
+            EventKind::Wiped => Sentence {
                 bad: true,
                 line: None,
-                ..self.both(words.wiped, self.why_wiped(), &[], Rule::Restart, 1, 60)
+                ..self.sentence(words.wiped, self.why_wiped(), &[], Rule::Restart, 1, 60)
             },
-            Happening::Rewired { command, cut, healed } => self.rewired(command, cut, healed),
-            Happening::Broken(one, other) => self.connection_broken(one, other),
-            Happening::Set(command) => self.set(command),
-            Happening::Impossible(command, error) => {
+            EventKind::Rewired { command, cut, healed } => self.rewired(command, cut, healed),
+            EventKind::Broken(one, other) => self.connection_broken(one, other),
+            EventKind::Set(command) => self.set(command),
+            EventKind::Impossible(command, error) => {
                 let command = command_name(self.lang, command);
                 let lead = fill(words.impossible, &[("command", &command)]);
                 Sentence { lead, why: refusal_text(self.lang, error), line: None, weight: 60, bad: false }
@@ -244,12 +281,13 @@ impl Tell<'_> {
     }
 
     fn message(&self, trace: &TraceView) -> String {
-        with_way(self.lang, &trace_title(self.lang, trace), &trace.name)
+        with_route(self.lang, &trace_title(self.lang, trace), &trace.name)
     }
 
     pub(super) fn on_message(&self, trace: &TraceView, lead: &str, why: &str, line: u8) -> Sentence {
-        let gaps: Gaps<'_> = &[("message", &self.message(trace)), ("from", &trace.name.from), ("to", &trace.name.to)];
-        self.both(lead, why, gaps, Rule::Network, line, 60)
+        let gaps: Placeholders<'_> =
+            &[("message", &self.message(trace)), ("from", &trace.name.from), ("to", &trace.name.to)];
+        self.sentence(lead, why, gaps, Rule::Network, line, 60)
     }
 
     fn lost(&self, trace: &TraceView, cause: LossCause) -> Sentence {
@@ -270,7 +308,7 @@ impl Tell<'_> {
         }
     }
 
-    fn kept(&self, view: &View) -> String {
+    fn disk_contents(&self, view: &View) -> String {
         let words = self.words;
         let node = self.node.and_then(|node| view.node(node));
         if let Some((server, promised)) = node.and_then(|node| Some((node.server.as_ref()?, node.disk_promised))) {
@@ -321,7 +359,7 @@ impl Tell<'_> {
             Command::SetLoss(share) => fill(words.set_loss, &[("share", share)]),
             Command::SetDuplication(share) => fill(words.set_duplication, &[("share", share)]),
             Command::SetLatency { link: None, latency } => fill(words.set_latency, &[("span", latency)]),
-            Command::SetLatency { link: Some(Link { from, to, both_ways }), latency } => {
+            Command::SetLatency { link: Some(NetworkLink { from, to, both_ways }), latency } => {
                 let arrow = if *both_ways { '↔' } else { '→' };
                 let link = format!("{from} {arrow} {to}");
                 fill(words.set_link_latency, &[("link", &link), ("span", latency)])
@@ -335,21 +373,21 @@ impl Tell<'_> {
         Sentence { lead, why: words.set_why.to_owned(), line: None, weight: 60, bad: false }
     }
 
-    fn why(&self, reason: &ReasonView) -> Sentence {
+    fn explain_reason(&self, reason: &ReasonView) -> Sentence {
         if let Some(sentence) = self.interrupted(reason) {
             return sentence;
         }
         match reason {
-            ReasonView::Synod(reason) => self.reason(reason),
-            ReasonView::MultiPaxos(reason) => self.of_log(reason),
-            ReasonView::Zab(reason) => self.of_zab(reason),
+            ReasonView::Synod(reason) => self.explain_synod(reason),
+            ReasonView::MultiPaxos(reason) => self.explain_multipaxos(reason),
+            ReasonView::Zab(reason) => self.explain_zab(reason),
         }
     }
 
-    fn reason(&self, reason: &Reason) -> Sentence {
-        let sentence = self.by_the_book(reason);
+    fn explain_synod(&self, reason: &Reason) -> Sentence {
+        let sentence = self.explain_correct_synod(reason);
         match reason {
-            _ if !self.sure => self.in_lab(reason, sentence),
+            _ if !self.guarantees_apply => self.without_guarantees(reason, sentence),
             Reason::AlreadyDecided { .. }
             | Reason::PromiseCounted { vote: None, counted_before: false, .. }
             | Reason::Proposes { reported: None, .. }
@@ -359,7 +397,7 @@ impl Tell<'_> {
         }
     }
 
-    fn by_the_book(&self, reason: &Reason) -> Sentence {
+    fn explain_correct_synod(&self, reason: &Reason) -> Sentence {
         match reason {
             Reason::Recovered { .. }
             | Reason::Began { .. }
@@ -392,25 +430,25 @@ impl Tell<'_> {
                 let promised = promised.map(|ballot| ballot.to_string()).unwrap_or_default();
                 let vote_said = vote.as_ref().map(|vote| vote_text(self.lang, vote)).unwrap_or_default();
                 let why = if vote.is_some() { words.recovered_vote } else { words.recovered_promise };
-                let gaps: Gaps<'_> = &[("promised", &promised), ("vote", &vote_said)];
-                self.both(words.recovered, why, gaps, Rule::Restart, 1, 60)
+                let gaps: Placeholders<'_> = &[("promised", &promised), ("vote", &vote_said)];
+                self.sentence(words.recovered, why, gaps, Rule::Restart, 1, 60)
             }
             Reason::Began { ballot, cause } => self.began(*ballot, cause),
             Reason::Busy { asked, wants } => {
-                self.both(words.busy, words.busy_why, &[("asked", asked), ("wants", wants)], Rule::Request, 2, 50)
+                self.sentence(words.busy, words.busy_why, &[("asked", asked), ("wants", wants)], Rule::Request, 2, 50)
             }
             Reason::AlreadyDecided { asked, learned } => {
-                let gaps: Gaps<'_> = &[("asked", asked), ("learned", learned)];
+                let gaps: Placeholders<'_> = &[("asked", asked), ("learned", learned)];
                 let lead = if asked == learned { words.already_decided_same } else { words.already_decided };
-                self.both(lead, words.already_decided_why, gaps, Rule::Request, 1, 50)
+                self.sentence(lead, words.already_decided_why, gaps, Rule::Request, 1, 50)
             }
-            _ => self.both(words.nothing_to_retry, words.nothing_to_retry_why, &[], Rule::Timer, 2, 30),
+            _ => self.sentence(words.nothing_to_retry, words.nothing_to_retry_why, &[], Rule::Timer, 2, 30),
         }
     }
 
     fn began(&self, ballot: Ballot, cause: &BallotCause) -> Sentence {
         let words = self.words;
-        let lead: Gaps<'_> = &[("ballot", &ballot)];
+        let lead: Placeholders<'_> = &[("ballot", &ballot)];
         let why = match cause {
             BallotCause::Asked(value) => fill(words.began_asked, &[("value", value), ("ballot", &ballot)]),
             BallotCause::NoQuorum { ballot: old, promises } => {
@@ -421,7 +459,7 @@ impl Tell<'_> {
                 fill(words.began_backed_off, &[("old", old), ("higher", higher)])
             }
         };
-        self.plain(words.began, lead, why, Rule::Begin, 3, 65)
+        self.sentence_with_reason(words.began, lead, why, Rule::Begin, 3, 65)
     }
 
     fn at_proposer(&self, reason: &Reason) -> Sentence {
@@ -437,23 +475,23 @@ impl Tell<'_> {
                     }
                     None => fill(words.promise_counted_none, &[("need", need)]),
                 };
-                let lead: Gaps<'_> = &[("from", &from), ("have", have), ("need", need)];
-                self.plain(words.promise_counted, lead, why, Rule::Propose, 2, 28)
+                let lead: Placeholders<'_> = &[("from", &from), ("have", have), ("need", need)];
+                self.sentence_with_reason(words.promise_counted, lead, why, Rule::Propose, 2, 28)
             }
             Reason::StalePromise { ballot, .. } => {
-                self.both(words.stale_promise, words.stale_promise_why, &[("ballot", ballot)], Rule::Propose, 1, 25)
+                self.sentence(words.stale_promise, words.stale_promise_why, &[("ballot", ballot)], Rule::Propose, 1, 25)
             }
             Reason::LatePromise { ballot, .. } => {
-                self.both(words.late_promise, words.late_promise_why, &[("ballot", ballot)], Rule::Propose, 1, 25)
+                self.sentence(words.late_promise, words.late_promise_why, &[("ballot", ballot)], Rule::Propose, 1, 25)
             }
             Reason::GivesUp { from, ballot, higher } => {
                 let from = self.acceptor(*from);
-                let gaps: Gaps<'_> = &[("from", &from), ("ballot", ballot), ("higher", higher)];
-                self.both(words.gives_up, words.gives_up_why, gaps, Rule::Refused, 3, 70)
+                let gaps: Placeholders<'_> = &[("from", &from), ("ballot", ballot), ("higher", higher)];
+                self.sentence(words.gives_up, words.gives_up_why, gaps, Rule::Refused, 3, 70)
             }
             Reason::StaleRefusal { ballot, promised, .. } => {
-                let gaps: Gaps<'_> = &[("ballot", ballot), ("promised", promised)];
-                self.both(words.stale_refusal, words.stale_refusal_why, gaps, Rule::Refused, 1, 25)
+                let gaps: Placeholders<'_> = &[("ballot", ballot), ("promised", promised)];
+                self.sentence(words.stale_refusal, words.stale_refusal_why, gaps, Rule::Refused, 1, 25)
             }
             other => self.proposes(other),
         }
@@ -462,7 +500,7 @@ impl Tell<'_> {
     fn proposes(&self, reason: &Reason) -> Sentence {
         let words = self.words;
         let Reason::Proposes { ballot, value, wants, reported, promised_by } = reason else {
-            return self.plain("", &[], String::new(), Rule::Propose, 0, 0);
+            return self.sentence_with_reason("", &[], String::new(), Rule::Propose, 0, 0);
         };
         let members = node_list(self.lang, promised_by);
         let (who, vote) = match reported {
@@ -474,7 +512,7 @@ impl Tell<'_> {
             Some(_) if value == wants => (words.proposes_forced_same, 3),
             Some(_) => (words.proposes_forced, 3),
         };
-        let gaps: Gaps<'_> = &[
+        let gaps: Placeholders<'_> = &[
             ("value", value),
             ("ballot", ballot),
             ("members", &members),
@@ -482,7 +520,7 @@ impl Tell<'_> {
             ("vote", &vote),
             ("wants", wants),
         ];
-        self.both(words.proposes, why, gaps, Rule::Propose, line, 80)
+        self.sentence(words.proposes, why, gaps, Rule::Propose, line, 80)
     }
 
     fn at_acceptor(&self, reason: &Reason) -> Sentence {
@@ -501,19 +539,19 @@ impl Tell<'_> {
                     None => words.promised_blank.to_owned(),
                 };
                 let why = self.joined(&[first, second]);
-                self.plain(words.promised, &[("ballot", ballot)], why, Rule::Promise, 2, 45)
+                self.sentence_with_reason(words.promised, &[("ballot", ballot)], why, Rule::Promise, 2, 45)
             }
             Reason::AlreadyPromised { ballot, .. } => {
-                let gaps: Gaps<'_> = &[("ballot", ballot)];
-                self.both(words.already_promised, words.already_promised_why, gaps, Rule::Promise, 4, 25)
+                let gaps: Placeholders<'_> = &[("ballot", ballot)];
+                self.sentence(words.already_promised, words.already_promised_why, gaps, Rule::Promise, 4, 25)
             }
             Reason::Refused { from, ballot, promised, vote_asked } => {
                 let from = self.proposer(*from);
-                let gaps: Gaps<'_> = &[("from", &from), ("ballot", ballot), ("promised", promised)];
+                let gaps: Placeholders<'_> = &[("from", &from), ("ballot", ballot), ("promised", promised)];
                 if *vote_asked {
-                    self.both(words.refused_vote, words.refused_why, gaps, Rule::Vote, 4, 55)
+                    self.sentence(words.refused_vote, words.refused_why, gaps, Rule::Vote, 4, 55)
                 } else {
-                    self.both(words.refused_promise, words.refused_why, gaps, Rule::Promise, 5, 55)
+                    self.sentence(words.refused_promise, words.refused_why, gaps, Rule::Promise, 5, 55)
                 }
             }
             Reason::Voted { vote, before, again, .. } => {
@@ -523,8 +561,9 @@ impl Tell<'_> {
                     Some(_) => (words.voted, words.voted_replaces, 2),
                     None => (words.voted, words.voted_why, 2),
                 };
-                let gaps: Gaps<'_> = &[("value", &vote.value), ("ballot", &vote.ballot), ("before", &before_said)];
-                self.both(lead, why, gaps, Rule::Vote, line, 56)
+                let gaps: Placeholders<'_> =
+                    &[("value", &vote.value), ("ballot", &vote.ballot), ("before", &before_said)];
+                self.sentence(lead, why, gaps, Rule::Vote, line, 56)
             }
             other => self.at_learner(other),
         }
@@ -535,7 +574,7 @@ impl Tell<'_> {
         match reason {
             Reason::VoteCounted { from, vote, have, need, counted_before } => {
                 let from = self.acceptor(*from);
-                let gaps: Gaps<'_> = &[
+                let gaps: Placeholders<'_> = &[
                     ("from", &from),
                     ("have", have),
                     ("need", need),
@@ -549,29 +588,29 @@ impl Tell<'_> {
                 } else {
                     (words.vote_counted, words.vote_counted_why)
                 };
-                self.both(lead, why, gaps, Rule::Learn, 1, 30)
+                self.sentence(lead, why, gaps, Rule::Learn, 1, 30)
             }
             Reason::LearnedByVotes { vote, voters } => {
                 let voters = node_list(self.lang, voters);
-                let gaps: Gaps<'_> = &[("value", &vote.value), ("ballot", &vote.ballot), ("voters", &voters)];
-                self.both(words.learned_votes, words.learned_votes_why, gaps, Rule::Learn, 3, 96)
+                let gaps: Placeholders<'_> = &[("value", &vote.value), ("ballot", &vote.ballot), ("voters", &voters)];
+                self.sentence(words.learned_votes, words.learned_votes_why, gaps, Rule::Learn, 3, 96)
             }
             Reason::LearnedByNotification { from, vote } => {
-                let gaps: Gaps<'_> = &[("from", from), ("value", &vote.value), ("ballot", &vote.ballot)];
-                self.both(words.learned_told, words.learned_told_why, gaps, Rule::Told, 2, 85)
+                let gaps: Placeholders<'_> = &[("from", from), ("value", &vote.value), ("ballot", &vote.ballot)];
+                self.sentence(words.learned_told, words.learned_told_why, gaps, Rule::Told, 2, 85)
             }
             Reason::KnownAlready { from, vote } => {
-                let gaps: Gaps<'_> = &[("from", from), ("value", &vote.value)];
-                self.both(words.known_already, words.known_already_why, gaps, Rule::Told, 1, 25)
+                let gaps: Placeholders<'_> = &[("from", from), ("value", &vote.value)];
+                self.sentence(words.known_already, words.known_already_why, gaps, Rule::Told, 1, 25)
             }
             Reason::Contradicted { vote, known, .. } => {
-                let gaps: Gaps<'_> = &[("value", &vote.value), ("known", &known.value)];
+                let gaps: Placeholders<'_> = &[("value", &vote.value), ("known", &known.value)];
                 let (rule, line) = if self.notified { (Rule::Told, 1) } else { (Rule::Learn, 2) };
-                let sentence = self.both(words.contradicted, words.contradicted_why, gaps, rule, line, 100);
+                let sentence = self.sentence(words.contradicted, words.contradicted_why, gaps, rule, line, 100);
                 Sentence { bad: true, ..sentence }
             }
             // The caller passes only a learner's reasons.
-            _ => self.plain("", &[], String::new(), Rule::Learn, 0, 0),
+            _ => self.sentence_with_reason("", &[], String::new(), Rule::Learn, 0, 0),
         }
     }
 }

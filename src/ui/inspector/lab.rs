@@ -1,7 +1,7 @@
 //! Explains steps when Paxos's guarantees do not apply: a mistake is on, quorums may not intersect, a disk was wiped or
 //! a message was forged. These sentences name any faulty rule and claim no guarantee.
 
-use super::explain::{Gaps, Sentence, Tell};
+use super::explain::{EventExplainer, Placeholders, Sentence};
 use super::rules::Rule;
 use crate::protocol::synod::{BallotCause, Mistake, Reason};
 use crate::protocol::{Ballot, Variant, Vote};
@@ -9,7 +9,7 @@ use crate::ui::i18n::fill::fill;
 use crate::ui::i18n::lab::{LabStepWords, LabWords, variant_name};
 use crate::ui::i18n::naming::{node_list, vote_text};
 
-impl Tell<'_> {
+impl EventExplainer<'_> {
     fn lab_words(&self) -> &'static LabStepWords {
         LabStepWords::of(self.lang)
     }
@@ -19,12 +19,12 @@ impl Tell<'_> {
     }
 
     /// Builds a warning about a faulty rule, which has no line in the pseudocode.
-    fn wrong(&self, lead: &str, why: &str, gaps: Gaps<'_>, weight: u8) -> Sentence {
-        Sentence { line: None, bad: true, ..self.both(lead, why, gaps, Rule::Network, 0, weight) }
+    fn faulty_rule(&self, lead: &str, why: &str, gaps: Placeholders<'_>, weight: u8) -> Sentence {
+        Sentence { line: None, bad: true, ..self.sentence(lead, why, gaps, Rule::Network, 0, weight) }
     }
 
     /// Adapts `sentence`, the explanation for a correct run, to a run without guarantees.
-    pub(super) fn in_lab(&self, reason: &Reason, sentence: Sentence) -> Sentence {
+    pub(super) fn without_guarantees(&self, reason: &Reason, sentence: Sentence) -> Sentence {
         let words = self.lab_words();
         let why = |why: String| Sentence { why, ..sentence.clone() };
         match reason {
@@ -44,7 +44,7 @@ impl Tell<'_> {
                     .as_ref()
                     .map_or_else(Default::default, |(who, vote)| (who.to_string(), vote_text(self.lang, vote)));
                 let text = if reported.is_some() { words.proposes_forced } else { words.proposes_free };
-                let gaps: Gaps<'_> =
+                let gaps: Placeholders<'_> =
                     &[("members", &members), ("ballot", ballot), ("who", &who), ("vote", &vote), ("value", value)];
                 why(fill(text, gaps))
             }
@@ -66,8 +66,8 @@ impl Tell<'_> {
 
     fn learned_in_lab(&self, reason: &Reason, sentence: Sentence) -> Sentence {
         let words = self.lab_words();
-        let both = |lead: &str, why: &str, gaps: Gaps<'_>| {
-            let Sentence { lead, why, .. } = self.both(lead, why, gaps, Rule::Learn, 0, 0);
+        let both = |lead: &str, why: &str, gaps: Placeholders<'_>| {
+            let Sentence { lead, why, .. } = self.sentence(lead, why, gaps, Rule::Learn, 0, 0);
             Sentence { lead, why, ..sentence.clone() }
         };
         match reason {
@@ -88,12 +88,12 @@ impl Tell<'_> {
                     words.learned_why
                 };
                 let voters = node_list(self.lang, voters);
-                let gaps: Gaps<'_> =
+                let gaps: Placeholders<'_> =
                     &[("value", &vote.value), ("ballot", &vote.ballot), ("voters", &voters), ("need", &need)];
                 both(words.learned, why, gaps)
             }
             Reason::LearnedByNotification { from, vote } => {
-                let gaps: Gaps<'_> = &[("from", from), ("value", &vote.value), ("ballot", &vote.ballot)];
+                let gaps: Placeholders<'_> = &[("from", from), ("value", &vote.value), ("ballot", &vote.ballot)];
                 both(words.learned_told, words.learned_told_why, gaps)
             }
             Reason::KnownAlready { vote, .. } => {
@@ -101,7 +101,7 @@ impl Tell<'_> {
                 Sentence { lead, ..sentence }
             }
             Reason::Contradicted { vote, known, .. } => {
-                let gaps: Gaps<'_> = &[("value", &vote.value), ("known", &known.value)];
+                let gaps: Placeholders<'_> = &[("value", &vote.value), ("known", &known.value)];
                 let is_chosen = |vote: &Vote| self.view.chosen.iter().any(|chosen| chosen.vote.value == vote.value);
                 let why = if is_chosen(vote) && is_chosen(known) {
                     self.words.contradicted_why
@@ -188,13 +188,13 @@ impl Tell<'_> {
             let mistake = self.mistake_name(Variant::NoRaise);
             parts.push(fill(words.voted_keeps, &[("ballot", &ballot), ("mistake", &mistake)]));
         }
-        parts.push(self.vote_kept());
+        parts.push(self.vote_durability());
         let line = sentence.line.filter(|_| !wrong);
         Sentence { why: self.joined(&parts), line, bad: wrong, ..sentence }
     }
 
     /// Says whether the vote just cast is on disk.
-    pub(super) fn vote_kept(&self) -> String {
+    pub(super) fn vote_durability(&self) -> String {
         let words = self.lab_words();
         match self.variants.has(Variant::LoseVote) {
             true => fill(words.vote_unwritten, &[("mistake", &self.mistake_name(Variant::LoseVote))]),
@@ -208,12 +208,12 @@ impl Tell<'_> {
         let name = self.mistake_name(mistake.variant());
         match mistake {
             Mistake::BallotNotAbove { ballot, promised } => {
-                let gaps: Gaps<'_> = &[("ballot", ballot), ("promised", promised), ("mistake", &name)];
-                self.wrong(words.not_above, words.not_above_why, gaps, 64)
+                let gaps: Placeholders<'_> = &[("ballot", ballot), ("promised", promised), ("mistake", &name)];
+                self.faulty_rule(words.not_above, words.not_above_why, gaps, 64)
             }
             Mistake::StoresValue { vote, before, .. } => {
-                let gaps: Gaps<'_> = &[("value", &vote.value), ("ballot", &vote.ballot), ("mistake", &name)];
-                let mut sentence = self.wrong(words.stores, words.stores_why, gaps, 57);
+                let gaps: Placeholders<'_> = &[("value", &vote.value), ("ballot", &vote.ballot), ("mistake", &name)];
+                let mut sentence = self.faulty_rule(words.stores, words.stores_why, gaps, 57);
                 if let Some(before) = before {
                     let over = fill(words.stores_over, &[("before", &vote_text(self.lang, before))]);
                     sentence.why = self.joined(&[sentence.why, over]);
@@ -222,12 +222,12 @@ impl Tell<'_> {
             }
             Mistake::CountsPromiseAgain { from, have, need, .. } => {
                 let from = self.acceptor(*from);
-                let gaps: Gaps<'_> = &[("from", &from), ("have", have), ("need", need), ("mistake", &name)];
-                self.wrong(steps.promise_counted, words.promise_again_why, gaps, 58)
+                let gaps: Placeholders<'_> = &[("from", &from), ("have", have), ("need", need), ("mistake", &name)];
+                self.faulty_rule(steps.promise_counted, words.promise_again_why, gaps, 58)
             }
             Mistake::CountsStalePromise { from, ballot, led, have, need } => {
                 let from = self.acceptor(*from);
-                let gaps: Gaps<'_> = &[
+                let gaps: Placeholders<'_> = &[
                     ("from", &from),
                     ("ballot", ballot),
                     ("led", led),
@@ -235,7 +235,7 @@ impl Tell<'_> {
                     ("need", need),
                     ("mistake", &name),
                 ];
-                self.wrong(steps.promise_counted, words.promise_stale_why, gaps, 58)
+                self.faulty_rule(steps.promise_counted, words.promise_stale_why, gaps, 58)
             }
             Mistake::Proposes { vote, used, forced: (who, highest), .. } => {
                 let (highest_said, right) = (vote_text(self.lang, highest), &highest.value);
@@ -243,7 +243,7 @@ impl Tell<'_> {
                     .as_ref()
                     .map_or_else(Default::default, |(who, vote)| (who.to_string(), vote_text(self.lang, vote)));
                 let why = if used.is_some() { words.wrong_report } else { words.wrong_own };
-                let gaps: Gaps<'_> = &[
+                let gaps: Placeholders<'_> = &[
                     ("value", &vote.value),
                     ("ballot", &vote.ballot),
                     ("who", who),
@@ -253,16 +253,16 @@ impl Tell<'_> {
                     ("other_who", &other_who),
                     ("mistake", &name),
                 ];
-                self.wrong(steps.proposes, why, gaps, 80)
+                self.faulty_rule(steps.proposes, why, gaps, 80)
             }
             Mistake::CountsVoteAgain { from, have, need, .. } => {
                 let from = self.acceptor(*from);
-                let gaps: Gaps<'_> = &[("from", &from), ("have", have), ("need", need), ("mistake", &name)];
-                self.wrong(steps.vote_counted, words.vote_again_why, gaps, 58)
+                let gaps: Placeholders<'_> = &[("from", &from), ("have", have), ("need", need), ("mistake", &name)];
+                self.faulty_rule(steps.vote_counted, words.vote_again_why, gaps, 58)
             }
             Mistake::CountsVotesAcross { from, vote, voters, have, need } => {
                 let (from, voters) = (self.acceptor(*from), node_list(self.lang, voters));
-                let gaps: Gaps<'_> = &[
+                let gaps: Placeholders<'_> = &[
                     ("from", &from),
                     ("have", have),
                     ("need", need),
@@ -271,7 +271,7 @@ impl Tell<'_> {
                     ("ballot", &vote.ballot),
                     ("mistake", &name),
                 ];
-                self.wrong(steps.vote_counted, words.votes_across_why, gaps, 58)
+                self.faulty_rule(steps.vote_counted, words.votes_across_why, gaps, 58)
             }
         }
     }

@@ -22,4 +22,4 @@ pub use self::explain::{Sentence, occasion, sentence, sentences};
 #[cfg(feature = "page")]
 pub use self::panel::{InspectorProps, inspector};
 pub use self::proof::breach_text;
-pub use crate::i18n::zookeeper::{connection_text, runs_text};
+pub use crate::i18n::zookeeper::{connection_text, recipe_status_text};

@@ -3,11 +3,11 @@
 use super::explain::{occasion, sentences};
 use super::log;
 use super::proof::breach_text;
-use super::rules::Line;
-use super::state::{Row, State};
+use super::rules::RuleLine;
+use super::state::{StateRow, StateTable};
 use crate::protocol::NodeId;
 use crate::session::{EventView, PropertyView, View};
-use crate::ui::guide::Marks;
+use crate::ui::guide::GlossaryMarker;
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::fill::fill;
 use crate::ui::i18n::naming::{entry_name, loss_word, property_name, trace_title, vote_text};
@@ -42,7 +42,7 @@ pub fn inspector(props: &InspectorProps) -> Html {
             if let Some(event) = &props.event {
                 { breaches(props, event) }
             }
-            { picked(props) }
+            { selection_state(props) }
         </div>
     }
 }
@@ -87,19 +87,19 @@ fn why(props: &InspectorProps) -> Html {
             </section>
         };
     };
-    told(props, event)
+    event_explanation(props, event)
 }
 
 /// Renders the explanation of an event. Not inlined, so that the first screen does not load this code.
 #[inline(never)]
-fn told(props: &InspectorProps, event: &EventView) -> Html {
+fn event_explanation(props: &InspectorProps, event: &EventView) -> Html {
     let words = WhyWords::of(props.lang);
     let (occasion, told) = props
         .history
         .read(|history| (occasion(props.lang, event, history), sentences(props.lang, event, history, &props.view)));
     let occasion = occasion.filter(|_| !event.reasons.is_empty());
     let between = props.lang.pick(" ", "");
-    let mut marks = Marks::new(props.lang);
+    let mut marks = GlossaryMarker::new(props.lang);
     html! {
         <section class="why">
             <h2>
@@ -137,7 +137,7 @@ fn told(props: &InspectorProps, event: &EventView) -> Html {
 
 /// Renders a rule with one line highlighted. Not inlined, so that the first screen does not load this code.
 #[inline(never)]
-fn rule(line: Line, lang: Lang, marks: &mut Marks) -> Html {
+fn rule(line: RuleLine, lang: Lang, marks: &mut GlossaryMarker) -> Html {
     html! {
         <pre class="rule" aria-label={WhyWords::of(lang).rule}>
             for (index, text) in line.rule.text(lang).lines().enumerate() {
@@ -153,7 +153,7 @@ fn rule(line: Line, lang: Lang, marks: &mut Marks) -> Html {
     }
 }
 
-fn picked(props: &InspectorProps) -> Html {
+fn selection_state(props: &InspectorProps) -> Html {
     match &props.selection {
         Some(Selection::Node(node)) => node_state(props, *node),
         Some(Selection::Nodes(nodes)) => html! {
@@ -180,7 +180,7 @@ fn node_state(props: &InspectorProps, id: NodeId) -> Html {
         return Html::default();
     };
     let before = props.before.as_ref().and_then(|view| view.node(id));
-    let state = State::of(node, before, props.lang);
+    let state = StateTable::of(node, before, props.lang);
     let heading = if state.changed { words.state_changed } else { words.state };
     // The section has no key, so its elements are reused when the node changes.
     html! {
@@ -207,7 +207,7 @@ fn node_state(props: &InspectorProps, id: NodeId) -> Html {
     }
 }
 
-fn rows(rows: &[Row]) -> Html {
+fn rows(rows: &[StateRow]) -> Html {
     html! {
         for row in rows {
             <tr key={row.head}>

@@ -3,7 +3,7 @@
 use super::{occasion, sentences};
 use crate::protocol::{Kind, ProtocolName};
 use crate::scenario::{gallery, parse};
-use crate::session::{EventView, Happening, Session};
+use crate::session::{EventKind, EventView, Session};
 use crate::sim::LossCause;
 use crate::ui::i18n::Lang;
 
@@ -36,7 +36,7 @@ impl PaxosExplanations {
         let history = session.history();
         let mut all = Vec::new();
         for (index, event) in history.events().enumerate() {
-            assert!(!matches!(event.what, Happening::Impossible(..)), "{:?}", event.what);
+            assert!(!matches!(event.what, EventKind::Impossible(..)), "{:?}", event.what);
             let view = session.view_at(index + 1);
             let [english, chinese] = Lang::ALL.map(|lang| sentences(lang, &event, history, &view));
             for text in english.iter().chain(&chinese).flat_map(|told| [&told.lead, &told.why]) {
@@ -203,10 +203,10 @@ fn only_messages_of_paxos_are_explained_by_ballots() {
             let view = session.view_at(trace.sent_by + 1);
             let sent = history.event(trace.sent_by).expect("the sending event");
             for what in [
-                Happening::Held(id),
-                Happening::Released(id),
-                Happening::Duplicated(id, id),
-                Happening::Lost(id, LossCause::ByHand),
+                EventKind::Held(id),
+                EventKind::Released(id),
+                EventKind::Duplicated(id, id),
+                EventKind::Lost(id, LossCause::ByHand),
             ] {
                 let event = EventView { what, reasons: Vec::new(), newly_chosen: Vec::new(), ..(*sent).clone() };
                 let why = sentences(Lang::En, &event, history, &view).remove(0).why;

@@ -7,14 +7,14 @@ use crate::ui::i18n::fill::fill;
 use crate::ui::i18n::naming::{entry_name, node_list};
 use crate::ui::i18n::promises::broken_text;
 use crate::ui::i18n::why::{StepWords, WhyWords};
-use crate::world::{Breach, CastVote};
+use crate::world::{CastVote, Violation};
 
 /// Describes a violation by naming the votes or transactions that prove it.
-pub fn breach_text(lang: Lang, breach: &Breach) -> String {
+pub fn breach_text(lang: Lang, breach: &Violation) -> String {
     let words = StepWords::of(lang);
     let said = |value: &Value| entry_name(lang, value);
     match breach {
-        Breach::TwoChosen(one, other) => fill(
+        Violation::TwoChosen(one, other) => fill(
             words.breach_two_chosen,
             &[
                 ("value", &said(&one.vote.value)),
@@ -25,7 +25,7 @@ pub fn breach_text(lang: Lang, breach: &Breach) -> String {
                 ("other_voters", &node_list(lang, &other.voters)),
             ],
         ),
-        Breach::NeverAsked(chosen) => fill(
+        Violation::NeverAsked(chosen) => fill(
             words.breach_never_asked,
             &[
                 ("value", &said(&chosen.vote.value)),
@@ -33,7 +33,7 @@ pub fn breach_text(lang: Lang, breach: &Breach) -> String {
                 ("voters", &node_list(lang, &chosen.voters)),
             ],
         ),
-        Breach::TwoValues(one, other) => fill(
+        Violation::TwoValues(one, other) => fill(
             words.breach_two_values,
             &[
                 ("ballot", &one.vote.ballot),
@@ -43,8 +43,8 @@ pub fn breach_text(lang: Lang, breach: &Breach) -> String {
                 ("other", &said(&other.vote.value)),
             ],
         ),
-        Breach::Unsafe { vote, below, others, undecided } => {
-            let gaps: super::explain::Gaps<'_> = &[
+        Violation::Unsafe { vote, below, others, undecided } => {
+            let gaps: super::explain::Placeholders<'_> = &[
                 ("acceptor", &vote.acceptor),
                 ("value", &said(&vote.vote.value)),
                 ("ballot", &vote.vote.ballot),
@@ -62,8 +62,8 @@ pub fn breach_text(lang: Lang, breach: &Breach) -> String {
             }
             text
         }
-        Breach::Order(disorder) => super::zab::disorder_text(lang, disorder),
-        Breach::NotChosen { learned, votes } => {
+        Violation::Order(disorder) => super::zab::disorder_text(lang, disorder),
+        Violation::NotChosen { learned, votes } => {
             let lead = fill(words.breach_not_chosen, &[("node", &learned.node), ("value", &said(&learned.value))]);
             let cast = match votes.is_empty() {
                 true => words.breach_no_votes.to_owned(),
@@ -71,8 +71,8 @@ pub fn breach_text(lang: Lang, breach: &Breach) -> String {
             };
             format!("{lead}{}{cast}", lang.pick(" ", ""))
         }
-        Breach::Promise(broken) => broken_text(lang, broken),
-        Breach::Skipped(_) | Breach::Stale { .. } | Breach::TwoStates { .. } => log_breach(lang, breach),
+        Violation::Promise(broken) => broken_text(lang, broken),
+        Violation::Skipped(_) | Violation::Stale { .. } | Violation::TwoStates { .. } => log_breach(lang, breach),
     }
 }
 

@@ -1,35 +1,36 @@
 //! Explains the steps of ZooKeeper recipes: locks, elections, barriers and queues.
 
-use super::explain::{Gaps, Sentence, Tell};
+use super::explain::{EventExplainer, Placeholders, Sentence};
 use super::rules::ZooKeeperRule;
-use crate::ui::i18n::recipes::says_words;
-use crate::zookeeper::Says;
+use crate::ui::i18n::recipes::recipe_step_words;
+use crate::zookeeper::RecipeReport;
 
-impl Tell<'_> {
-    pub(super) fn of_recipe(&self, says: &Says) -> Sentence {
-        let (lead, why, argument) = says_words(self.lang, says);
-        let gaps: Gaps<'_> = &["path", "own", "before", "count", "data", "error"].map(|gap| (gap, &argument as _));
+impl EventExplainer<'_> {
+    pub(super) fn explain_recipe(&self, says: &RecipeReport) -> Sentence {
+        let (lead, why, argument) = recipe_step_words(self.lang, says);
+        let gaps: Placeholders<'_> =
+            &["path", "own", "before", "count", "data", "error"].map(|gap| (gap, &argument as _));
         let (rule, line) = rule_of(says);
-        self.zk((lead, why), gaps, rule, line, 88)
+        self.zookeeper_sentence((lead, why), gaps, rule, line, 88)
     }
 }
 
 /// Returns the recipe's rule and the line to highlight.
-fn rule_of(says: &Says) -> (ZooKeeperRule, u8) {
+fn rule_of(says: &RecipeReport) -> (ZooKeeperRule, u8) {
     use ZooKeeperRule::{Barrier, Queue, TakeFrom};
     match says {
-        Says::Begins(_) | Says::BeginsAnew | Says::GivesUp(_) => (Queue, 0),
-        Says::Queues(_) => (Queue, 1),
-        Says::Has(_) => (Queue, 3),
-        Says::Waits(_) | Says::WaitsForAny(_) => (Queue, 4),
-        Says::Wrote(_) | Says::WroteUnfenced(_) | Says::Fenced(_) => (Queue, 6),
-        Says::LetsGo(_) | Says::HasTwo(_) => (Queue, 7),
-        Says::StepsDown(_) => (Queue, 8),
-        Says::Comes(_) => (Barrier, 1),
-        Says::Enters => (Barrier, 2),
-        Says::Counts(_) => (Barrier, 4),
-        Says::SeesOff(_) | Says::Leaves => (Barrier, 6),
-        Says::Empty => (TakeFrom, 1),
-        Says::Took(_) | Says::MayHaveTaken(_) => (TakeFrom, 3),
+        RecipeReport::Begins(_) | RecipeReport::BeginsAnew | RecipeReport::GivesUp(_) => (Queue, 0),
+        RecipeReport::Queues(_) => (Queue, 1),
+        RecipeReport::Has(_) => (Queue, 3),
+        RecipeReport::Waits(_) | RecipeReport::WaitsForAny(_) => (Queue, 4),
+        RecipeReport::Wrote(_) | RecipeReport::WroteUnfenced(_) | RecipeReport::Fenced(_) => (Queue, 6),
+        RecipeReport::LetsGo(_) | RecipeReport::HasTwo(_) => (Queue, 7),
+        RecipeReport::StepsDown(_) => (Queue, 8),
+        RecipeReport::Comes(_) => (Barrier, 1),
+        RecipeReport::Enters => (Barrier, 2),
+        RecipeReport::Counts(_) => (Barrier, 4),
+        RecipeReport::SeesOff(_) | RecipeReport::Leaves => (Barrier, 6),
+        RecipeReport::Empty => (TakeFrom, 1),
+        RecipeReport::Took(_) | RecipeReport::MayHaveTaken(_) => (TakeFrom, 3),
     }
 }

@@ -122,7 +122,7 @@ pub enum LogRule {
 
 /// One line of a rule's pseudocode.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Line {
+pub struct RuleLine {
     pub rule: Rule,
     /// The line's index. Line 0 is the heading.
     pub line: u8,

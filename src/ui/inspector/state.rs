@@ -1,8 +1,8 @@
 //! Builds the table of a node's state, with the changes since the previous event.
 
 use super::log;
-use crate::protocol::synod::{Phase, Told};
-use crate::protocol::{NodeId, Vote, Wait};
+use crate::protocol::synod::{DecisionSource, Phase};
+use crate::protocol::{NodeId, TimerPurpose, Vote};
 use crate::session::{MemoryView, NodeView};
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::fill::fill;
@@ -11,7 +11,7 @@ use crate::ui::i18n::naming::{node_list, vote_text};
 use crate::ui::i18n::why::{StateWords, WhyWords};
 
 #[derive(Clone, PartialEq, Debug)]
-pub struct Row {
+pub struct StateRow {
     /// The row's label.
     pub head: &'static str,
     /// The previous value, if it differs.
@@ -22,17 +22,17 @@ pub struct Row {
 
 /// The rows for a node's disk and memory.
 #[derive(Clone, PartialEq, Debug)]
-pub struct State {
-    pub disk: Vec<Row>,
+pub struct StateTable {
+    pub disk: Vec<StateRow>,
     /// `None` while the node is down.
-    pub memory: Option<Vec<Row>>,
+    pub memory: Option<Vec<StateRow>>,
     /// Whether any row has changed.
     pub changed: bool,
 }
 
-impl State {
+impl StateTable {
     /// Builds the table for `node`. `before` is the same node one event earlier.
-    pub fn of(node: &NodeView, before: Option<&NodeView>, lang: Lang) -> State {
+    pub fn of(node: &NodeView, before: Option<&NodeView>, lang: Lang) -> StateTable {
         let disk = compared(disk(node, lang), before.map(|node| disk_texts(node, lang)));
         let memory = memory(node, lang).map(|rows| {
             let earlier = before.and_then(|before| memory(before, lang)).map(texts);
@@ -41,7 +41,7 @@ impl State {
             rows.into_iter().filter(|row| !row.now.is_empty() || row.before.is_some()).collect::<Vec<_>>()
         });
         let changed = disk.iter().chain(memory.iter().flatten()).any(|row| row.before.is_some());
-        State { disk, memory, changed }
+        StateTable { disk, memory, changed }
     }
 }
 
@@ -55,12 +55,12 @@ fn disk_texts(node: &NodeView, lang: Lang) -> Vec<String> {
     texts(disk(node, lang))
 }
 
-fn compared(rows: Rows, before: Option<Vec<String>>) -> Vec<Row> {
+fn compared(rows: Rows, before: Option<Vec<String>>) -> Vec<StateRow> {
     let mut before = before.map(Vec::into_iter);
     rows.into_iter()
         .map(|(head, now)| {
             let earlier = before.as_mut().and_then(Iterator::next);
-            Row { head, before: earlier.filter(|text| *text != now), now }
+            StateRow { head, before: earlier.filter(|text| *text != now), now }
         })
         .collect()
 }
@@ -131,12 +131,12 @@ fn votes_heard(votes: &[(Vote, Vec<NodeId>)], lang: Lang) -> String {
     votes.iter().map(one).collect::<Vec<_>>().join(words.semicolon)
 }
 
-fn learned_text((vote, told): &(Vote, Told), lang: Lang) -> String {
+fn learned_text((vote, told): &(Vote, DecisionSource), lang: Lang) -> String {
     let words = StateWords::of(lang);
     let value = &vote.value;
     match told {
-        Told::ByVotes => fill(words.learned_by_votes, &[("value", value)]),
-        Told::By(node) => fill(words.learned_from, &[("value", value), ("node", node)]),
+        DecisionSource::ByVotes => fill(words.learned_by_votes, &[("value", value)]),
+        DecisionSource::By(node) => fill(words.learned_from, &[("value", value), ("node", node)]),
     }
 }
 
@@ -145,7 +145,7 @@ fn timers(node: &NodeView, lang: Lang) -> String {
     let one = |timer: &crate::session::TimerView| {
         let text = match timer.waits {
             _ if node.server.is_some() || node.client.is_some() => timer_words(lang, node, timer).0,
-            Wait::BackOff => words.timer_backoff,
+            TimerPurpose::BackOff => words.timer_backoff,
             _ => words.timer_timeout,
         };
         fill(text, &[("tick", &timer.due_tick), ("client", &timer.about(node))])

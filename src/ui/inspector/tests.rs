@@ -2,7 +2,7 @@
 
 use super::{occasion, sentences};
 use crate::scenario::{gallery, parse};
-use crate::session::{Happening, Session};
+use crate::session::{EventKind, Session};
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::why::StepWords;
 
@@ -111,7 +111,7 @@ fn every_step_of_a_log_protocol_highlights_a_rule() {
             let told = sentences(Lang::En, &event, history, &session.view_at(index + 1));
             let is_external = matches!(
                 event.what,
-                Happening::Rewired { .. } | Happening::Set(_) | Happening::Paused(_) | Happening::Woke
+                EventKind::Rewired { .. } | EventKind::Set(_) | EventKind::Paused(_) | EventKind::Woke
             );
             assert!(is_external || told[0].line.is_some(), "{}: {:?}", entry.name, told[0]);
         }

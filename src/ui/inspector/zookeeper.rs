@@ -1,34 +1,34 @@
 //! Explains ZooKeeper's sessions, requests and watches, and builds the table of a client's state.
 
-use super::explain::{Gaps, Sentence, Tell};
+use super::explain::{EventExplainer, Placeholders, Sentence};
 use super::rules::{Rule, ZooKeeperRule};
 use super::state::Rows;
 use crate::protocol::zab::Zxid;
-use crate::protocol::zookeeper::{Left, Reason, Refusal};
+use crate::protocol::zookeeper::{ConnectRefusal, DisconnectCause, Reason};
 use crate::protocol::{NodeId, Variant};
-use crate::session::{ClientView, ProgramView, ServerView};
+use crate::session::{ClientView, ServerView, ZooKeeperClientView};
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::fill::fill;
 use crate::ui::i18n::naming::node_list;
 use crate::ui::i18n::why::StateWords;
-use crate::ui::i18n::zookeeper::{ZooKeeperStepWords, ZooKeeperWords, connection_text, runs_text};
+use crate::ui::i18n::zookeeper::{ZooKeeperStepWords, ZooKeeperWords, connection_text, recipe_status_text};
 
-impl Tell<'_> {
-    pub(super) fn zk(
+impl EventExplainer<'_> {
+    pub(super) fn zookeeper_sentence(
         &self,
         (lead, why): (&str, &str),
-        gaps: Gaps<'_>,
+        gaps: Placeholders<'_>,
         rule: ZooKeeperRule,
         line: u8,
         weight: u8,
     ) -> Sentence {
-        self.both(lead, why, gaps, Rule::ZooKeeper(rule), line, weight)
+        self.sentence(lead, why, gaps, Rule::ZooKeeper(rule), line, weight)
     }
 
     /// Explains a reason from the layer above Zab.
-    pub(super) fn of_zookeeper(&self, reason: &Reason) -> Sentence {
+    pub(super) fn explain_zookeeper(&self, reason: &Reason) -> Sentence {
         match reason {
-            Reason::Runs { says, .. } => self.of_recipe(says),
+            Reason::Runs { says, .. } => self.explain_recipe(says),
             Reason::Types { .. }
             | Reason::TooMany { .. }
             | Reason::Prints { .. }
@@ -36,13 +36,13 @@ impl Tell<'_> {
             | Reason::Asks { .. }
             | Reason::IsAnswered { .. }
             | Reason::IsTold { .. }
-            | Reason::NobodyWatches { .. } => self.of_program(reason),
+            | Reason::NobodyWatches { .. } => self.explain_console(reason),
             Reason::Connects { .. }
             | Reason::IsOver { .. }
             | Reason::LosesConnection { .. }
             | Reason::ClosesUnanswered { .. }
             | Reason::TellsServer { .. }
-            | Reason::HearsServer { .. } => self.of_connection(reason),
+            | Reason::HearsServer { .. } => self.explain_client_connection(reason),
             Reason::Receives { .. }
             | Reason::Refuses { .. }
             | Reason::LetsIn { .. }
@@ -50,7 +50,7 @@ impl Tell<'_> {
             | Reason::NobodyWaits { .. }
             | Reason::ClientGone { .. }
             | Reason::ClosesAll { .. }
-            | Reason::AnswersPing { .. } => self.of_visit(reason),
+            | Reason::AnswersPing { .. } => self.explain_server_connection(reason),
             Reason::Passes { .. }
             | Reason::Reads { .. }
             | Reason::Waits { .. }
@@ -59,36 +59,45 @@ impl Tell<'_> {
             | Reason::TellsWatcher { .. }
             | Reason::HearsName { .. }
             | Reason::RestoresPersistentWatches { .. }
-            | Reason::WatchesAgain { .. } => self.of_request(reason),
-            _ => self.of_zookeeper_leader(reason),
+            | Reason::WatchesAgain { .. } => self.explain_request(reason),
+            _ => self.explain_zookeeper_leader(reason),
         }
     }
 
-    fn of_program(&self, reason: &Reason) -> Sentence {
+    fn explain_console(&self, reason: &Reason) -> Sentence {
         use ZooKeeperRule::Library;
         let words = ZooKeeperStepWords::of(self.lang);
         match reason {
-            Reason::Types { line } => self.zk((words.types, words.types_why), &[("line", line)], Library, 0, 25),
+            Reason::Types { line } => {
+                self.zookeeper_sentence((words.types, words.types_why), &[("line", line)], Library, 0, 25)
+            }
             Reason::TooMany { line } => {
-                self.zk((words.too_many, words.too_many_why), &[("line", line)], Library, 1, 70)
+                self.zookeeper_sentence((words.too_many, words.too_many_why), &[("line", line)], Library, 1, 70)
             }
             Reason::Prints { text: Some(text) } => {
-                self.zk((words.prints, words.prints_why), &[("text", text)], Library, 0, 80)
+                self.zookeeper_sentence((words.prints, words.prints_why), &[("text", text)], Library, 0, 80)
             }
             Reason::Prints { text: None } => {
-                self.zk((words.prints_nothing, words.prints_nothing_why), &[], Library, 0, 50)
+                self.zookeeper_sentence((words.prints_nothing, words.prints_nothing_why), &[], Library, 0, 50)
             }
             Reason::Keeps { request } => {
-                let sentence = self.zk((words.keeps, words.keeps_why), &[("request", request)], Library, 1, 60);
-                if self.variants.has(Variant::RetryLost) { self.unless_unsure(sentence) } else { sentence }
+                let sentence =
+                    self.zookeeper_sentence((words.keeps, words.keeps_why), &[("request", request)], Library, 1, 60);
+                if self.variants.has(Variant::RetryLost) { self.caveat_if_unsafe(sentence) } else { sentence }
             }
             Reason::Asks { request, server, .. } => {
-                let gaps: Gaps<'_> = &[("request", request), ("server", server)];
-                self.zk((words.asks, words.asks_why), gaps, Library, 1, 60)
+                let gaps: Placeholders<'_> = &[("request", request), ("server", server)];
+                self.zookeeper_sentence((words.asks, words.asks_why), gaps, Library, 1, 60)
             }
             Reason::IsAnswered { request, server, last, .. } => {
-                let gaps: Gaps<'_> = &[("request", request), ("server", server), ("last", last)];
-                self.unless_unsure(self.zk((words.is_answered, words.is_answered_why), gaps, Library, 1, 40))
+                let gaps: Placeholders<'_> = &[("request", request), ("server", server), ("last", last)];
+                self.caveat_if_unsafe(self.zookeeper_sentence(
+                    (words.is_answered, words.is_answered_why),
+                    gaps,
+                    Library,
+                    1,
+                    40,
+                ))
             }
             Reason::IsTold { event, .. } => {
                 let (why, line) = match &**event {
@@ -98,27 +107,36 @@ impl Tell<'_> {
                     event if event.contains("WatchRemoved") => (words.told_removed_why, 5),
                     _ => (words.told_watch_why, 5),
                 };
-                self.zk((words.is_told, why), &[("event", event)], Library, line, 75)
+                self.zookeeper_sentence((words.is_told, why), &[("event", event)], Library, line, 75)
             }
-            Reason::NobodyWatches { event } => {
-                self.zk((words.nobody_watches, words.nobody_watches_why), &[("event", event)], Library, 5, 30)
-            }
-            _ => self.of_zookeeper_leader(reason),
+            Reason::NobodyWatches { event } => self.zookeeper_sentence(
+                (words.nobody_watches, words.nobody_watches_why),
+                &[("event", event)],
+                Library,
+                5,
+                30,
+            ),
+            _ => self.explain_zookeeper_leader(reason),
         }
     }
 
-    fn of_connection(&self, reason: &Reason) -> Sentence {
+    fn explain_client_connection(&self, reason: &Reason) -> Sentence {
         use ZooKeeperRule::Library;
         let words = ZooKeeperStepWords::of(self.lang);
         match reason {
             Reason::Connects { server, session } => {
                 let why = if session.is_some() { words.connects_again } else { words.connects_new };
-                self.zk((words.connects, why), &[("server", server)], Library, 4, 60)
+                self.zookeeper_sentence((words.connects, why), &[("server", server)], Library, 4, 60)
             }
-            Reason::IsOver { .. } => self.zk((words.is_over, words.is_over_why), &[], Library, 0, 90),
-            Reason::LosesConnection { server, was_up: false, left: Left::Silent, .. } => {
-                self.zk((words.attempt_timed_out, words.attempt_timed_out_why), &[("server", server)], Library, 4, 85)
-            }
+            Reason::IsOver { .. } => self.zookeeper_sentence((words.is_over, words.is_over_why), &[], Library, 0, 90),
+            Reason::LosesConnection { server, was_up: false, left: DisconnectCause::Silent, .. } => self
+                .zookeeper_sentence(
+                    (words.attempt_timed_out, words.attempt_timed_out_why),
+                    &[("server", server)],
+                    Library,
+                    4,
+                    85,
+                ),
             Reason::LosesConnection { server, was_up, failed, .. } => {
                 let why = match failed {
                     0 if self.has_session() => words.loses_why,
@@ -126,56 +144,86 @@ impl Tell<'_> {
                     _ => words.loses_failed,
                 };
                 let lead = if *was_up { words.loses } else { words.not_let_in };
-                self.zk((lead, why), &[("server", server), ("failed", failed)], Library, 3, 85)
+                self.zookeeper_sentence((lead, why), &[("server", server), ("failed", failed)], Library, 3, 85)
             }
-            Reason::ClosesUnanswered { server } => {
-                self.zk((words.closes_unanswered, words.closes_unanswered_why), &[("server", server)], Library, 3, 85)
-            }
-            Reason::TellsServer { server } => {
-                self.zk((words.tells_server, words.tells_server_why), &[("server", server)], Library, 2, 30)
-            }
-            Reason::HearsServer { server } => {
-                self.zk((words.hears_server, words.hears_server_why), &[("server", server)], Library, 2, 20)
-            }
-            _ => self.of_zookeeper_leader(reason),
+            Reason::ClosesUnanswered { server } => self.zookeeper_sentence(
+                (words.closes_unanswered, words.closes_unanswered_why),
+                &[("server", server)],
+                Library,
+                3,
+                85,
+            ),
+            Reason::TellsServer { server } => self.zookeeper_sentence(
+                (words.tells_server, words.tells_server_why),
+                &[("server", server)],
+                Library,
+                2,
+                30,
+            ),
+            Reason::HearsServer { server } => self.zookeeper_sentence(
+                (words.hears_server, words.hears_server_why),
+                &[("server", server)],
+                Library,
+                2,
+                20,
+            ),
+            _ => self.explain_zookeeper_leader(reason),
         }
     }
 
-    fn of_visit(&self, reason: &Reason) -> Sentence {
+    fn explain_server_connection(&self, reason: &Reason) -> Sentence {
         use ZooKeeperRule::{Admit, Track};
         let words = ZooKeeperStepWords::of(self.lang);
         match reason {
             Reason::Receives { client, session } => {
                 let (why, line) = if session.is_some() { (words.receives_again, 4) } else { (words.receives_new, 3) };
-                self.zk((words.receives, why), &[("client", client)], Admit, line, 50)
+                self.zookeeper_sentence((words.receives, why), &[("client", client)], Admit, line, 50)
             }
-            Reason::Refuses { client, refusal: Refusal::ServesNobody } => {
-                self.zk((words.refuses, words.refuses_nobody), &[("client", client)], Admit, 1, 60)
+            Reason::Refuses { client, refusal: ConnectRefusal::ServesNobody } => {
+                self.zookeeper_sentence((words.refuses, words.refuses_nobody), &[("client", client)], Admit, 1, 60)
             }
-            Reason::Refuses { client, refusal: Refusal::Behind { last, own } } => {
-                let gaps: Gaps<'_> = &[("client", client), ("last", last), ("own", own)];
-                self.zk((words.refuses, words.refuses_behind), gaps, Admit, 2, 80)
+            Reason::Refuses { client, refusal: ConnectRefusal::Behind { last, own } } => {
+                let gaps: Placeholders<'_> = &[("client", client), ("last", last), ("own", own)];
+                self.zookeeper_sentence((words.refuses, words.refuses_behind), gaps, Admit, 2, 80)
             }
-            Reason::LetsIn { client, session } => {
-                self.zk((words.lets_in, words.lets_in_why), &[("client", client), ("session", session)], Admit, 4, 65)
-            }
+            Reason::LetsIn { client, session } => self.zookeeper_sentence(
+                (words.lets_in, words.lets_in_why),
+                &[("client", client), ("session", session)],
+                Admit,
+                4,
+                65,
+            ),
             Reason::TellsOver { client, .. } => {
-                self.zk((words.tells_over, words.tells_over_why), &[("client", client)], Admit, 4, 65)
+                self.zookeeper_sentence((words.tells_over, words.tells_over_why), &[("client", client)], Admit, 4, 65)
             }
-            Reason::NobodyWaits { session } => {
-                self.zk((words.nobody_waits, words.nobody_waits_why), &[("session", session)], Admit, 4, 30)
-            }
+            Reason::NobodyWaits { session } => self.zookeeper_sentence(
+                (words.nobody_waits, words.nobody_waits_why),
+                &[("session", session)],
+                Admit,
+                4,
+                30,
+            ),
             Reason::ClientGone { client, .. } => {
-                self.zk((words.client_gone, words.client_gone_why), &[("client", client)], Track, 2, 60)
+                self.zookeeper_sentence((words.client_gone, words.client_gone_why), &[("client", client)], Track, 2, 60)
             }
             Reason::ClosesAll { clients } => {
                 let clients = node_list(self.lang, clients);
-                self.zk((words.closes_all, words.closes_all_why), &[("clients", &clients)], Admit, 5, 65)
+                self.zookeeper_sentence(
+                    (words.closes_all, words.closes_all_why),
+                    &[("clients", &clients)],
+                    Admit,
+                    5,
+                    65,
+                )
             }
-            Reason::AnswersPing { client } => {
-                self.zk((words.answers_ping, words.answers_ping_why), &[("client", client)], Track, 1, 25)
-            }
-            _ => self.of_zookeeper_leader(reason),
+            Reason::AnswersPing { client } => self.zookeeper_sentence(
+                (words.answers_ping, words.answers_ping_why),
+                &[("client", client)],
+                Track,
+                1,
+                25,
+            ),
+            _ => self.explain_zookeeper_leader(reason),
         }
     }
 
@@ -204,99 +252,107 @@ impl Tell<'_> {
         }
     }
 
-    fn of_request(&self, reason: &Reason) -> Sentence {
+    fn explain_request(&self, reason: &Reason) -> Sentence {
         use ZooKeeperRule::Serve;
         let words = ZooKeeperStepWords::of(self.lang);
         match reason {
             Reason::Passes { client, wish, leader } => {
-                let gaps: Gaps<'_> = &[("client", client), ("wish", wish), ("leader", leader)];
-                self.zk((words.passes, words.passes_why), gaps, Serve, 1, 60)
+                let gaps: Placeholders<'_> = &[("client", client), ("wish", wish), ("leader", leader)];
+                self.zookeeper_sentence((words.passes, words.passes_why), gaps, Serve, 1, 60)
             }
             Reason::Reads { client, request, last, place } => {
                 let why = self.freshness(*place);
-                let gaps: Gaps<'_> = &[("client", client), ("request", request), ("last", last)];
-                self.zk((words.reads, why), gaps, Serve, 3, 65)
+                let gaps: Placeholders<'_> = &[("client", client), ("request", request), ("last", last)];
+                self.zookeeper_sentence((words.reads, why), gaps, Serve, 3, 65)
             }
             Reason::Waits { client, request, behind } => {
-                let gaps: Gaps<'_> = &[("client", client), ("request", request), ("behind", behind)];
-                self.zk((words.waits, words.waits_why), gaps, Serve, 4, 70)
+                let gaps: Placeholders<'_> = &[("client", client), ("request", request), ("behind", behind)];
+                self.zookeeper_sentence((words.waits, words.waits_why), gaps, Serve, 4, 70)
             }
             Reason::AsksSync { client, leader } => {
-                let gaps: Gaps<'_> = &[("client", client), ("leader", leader)];
-                self.zk((words.asks_sync, words.asks_sync_why), gaps, Serve, 2, 65)
+                let gaps: Placeholders<'_> = &[("client", client), ("leader", leader)];
+                self.zookeeper_sentence((words.asks_sync, words.asks_sync_why), gaps, Serve, 2, 65)
             }
             Reason::CompletesSync { client } => {
-                self.zk((words.sync_done, words.sync_done_why), &[("client", client)], Serve, 2, 60)
+                self.zookeeper_sentence((words.sync_done, words.sync_done_why), &[("client", client)], Serve, 2, 60)
             }
             Reason::TellsWatcher { client, event } => {
-                let gaps: Gaps<'_> = &[("client", client), ("event", event)];
-                self.unless_unsure(self.zk((words.tells_watcher, words.tells_watcher_why), gaps, Serve, 5, 68))
+                let gaps: Placeholders<'_> = &[("client", client), ("event", event)];
+                self.caveat_if_unsafe(self.zookeeper_sentence(
+                    (words.tells_watcher, words.tells_watcher_why),
+                    gaps,
+                    Serve,
+                    5,
+                    68,
+                ))
             }
             Reason::HearsName { client, name } => {
-                let gaps: Gaps<'_> = &[("client", client), ("name", name)];
-                self.zk((words.hears_name, words.hears_name_why), gaps, Serve, 3, 45)
+                let gaps: Placeholders<'_> = &[("client", client), ("name", name)];
+                self.zookeeper_sentence((words.hears_name, words.hears_name_why), gaps, Serve, 3, 45)
             }
             Reason::RestoresPersistentWatches { client, changed } => {
                 let why = if changed.is_some() { words.restores_changed } else { words.restores_why };
                 let path = changed.as_deref().unwrap_or_default();
-                self.zk((words.restores, why), &[("client", client), ("path", &path)], Serve, 5, 66)
+                self.zookeeper_sentence((words.restores, why), &[("client", client), ("path", &path)], Serve, 5, 66)
             }
             Reason::WatchesAgain { client, missed } => {
-                let gaps: Gaps<'_> = &[("client", client), ("missed", missed)];
-                self.zk((words.watches_again, words.watches_again_why), gaps, Serve, 5, 65)
+                let gaps: Placeholders<'_> = &[("client", client), ("missed", missed)];
+                self.zookeeper_sentence((words.watches_again, words.watches_again_why), gaps, Serve, 5, 65)
             }
-            _ => self.of_zookeeper_leader(reason),
+            _ => self.explain_zookeeper_leader(reason),
         }
     }
 
-    fn of_zookeeper_leader(&self, reason: &Reason) -> Sentence {
+    fn explain_zookeeper_leader(&self, reason: &Reason) -> Sentence {
         use ZooKeeperRule::{Prepare, Serve, Track};
         let words = ZooKeeperStepWords::of(self.lang);
         match reason {
             Reason::Prepares { client, wish, zxid, error: Some(error), .. } => {
-                let gaps: Gaps<'_> = &[("client", client), ("wish", wish), ("zxid", zxid), ("error", &error.name())];
-                self.zk((words.cannot, words.cannot_why), gaps, Prepare, 5, 90)
+                let gaps: Placeholders<'_> =
+                    &[("client", client), ("wish", wish), ("zxid", zxid), ("error", &error.name())];
+                self.zookeeper_sentence((words.cannot, words.cannot_why), gaps, Prepare, 5, 90)
             }
             Reason::Prepares { client, wish, zxid, depends_on, error: None } => {
                 let depends = depends_on.unwrap_or(Zxid::ZERO);
-                let gaps: Gaps<'_> = &[("client", client), ("wish", wish), ("zxid", zxid), ("depends", &depends)];
+                let gaps: Placeholders<'_> =
+                    &[("client", client), ("wish", wish), ("zxid", zxid), ("depends", &depends)];
                 let (why, line) =
                     if depends_on.is_some() { (words.prepares_depends, 3) } else { (words.prepares_why, 4) };
-                self.zk((words.prepares, why), gaps, Prepare, line, 86)
+                self.zookeeper_sentence((words.prepares, why), gaps, Prepare, line, 86)
             }
             Reason::Revalidates { session, server, lives, .. } => {
                 let texts = match lives {
                     true => (words.revalidates, words.revalidates_why),
                     false => (words.revalidates_not, words.revalidates_not_why),
                 };
-                self.zk(texts, &[("session", session), ("server", server)], Track, 4, 60)
+                self.zookeeper_sentence(texts, &[("session", session), ("server", server)], Track, 4, 60)
             }
             Reason::HearsOf { sessions } => {
-                let gaps: Gaps<'_> = &[("count", &sessions.len())];
-                self.zk((words.hears_of, words.hears_of_why), gaps, Track, 1, 25)
+                let gaps: Placeholders<'_> = &[("count", &sessions.len())];
+                self.zookeeper_sentence((words.hears_of, words.hears_of_why), gaps, Track, 1, 25)
             }
             Reason::Expires { session } => {
                 let client = session.client().unwrap_or(NodeId::FIRST);
-                self.zk((words.expires, words.expires_why), &[("client", &client)], Track, 2, 95)
+                self.zookeeper_sentence((words.expires, words.expires_why), &[("client", &client)], Track, 2, 95)
             }
             Reason::SyncAsked { learner, client, last } => {
                 let known = last.unwrap_or(Zxid::ZERO);
                 let why = if last.is_some() { words.sync_asked_wait } else { words.sync_asked_now };
-                let gaps: Gaps<'_> = &[("learner", learner), ("client", client), ("last", &known)];
-                self.zk((words.sync_asked, why), gaps, Serve, 2, 65)
+                let gaps: Placeholders<'_> = &[("learner", learner), ("client", client), ("last", &known)];
+                self.zookeeper_sentence((words.sync_asked, why), gaps, Serve, 2, 65)
             }
             Reason::TellsSynced { learner, client, zxid } => {
-                let gaps: Gaps<'_> = &[("learner", learner), ("client", client), ("zxid", zxid)];
-                self.zk((words.tells_synced, words.tells_synced_why), gaps, Serve, 2, 55)
+                let gaps: Placeholders<'_> = &[("learner", learner), ("client", client), ("zxid", zxid)];
+                self.zookeeper_sentence((words.tells_synced, words.tells_synced_why), gaps, Serve, 2, 55)
             }
             // `of_zookeeper` routes the other reasons elsewhere.
-            _ => self.zk(("", ""), &[], Serve, 0, 0),
+            _ => self.zookeeper_sentence(("", ""), &[], Serve, 0, 0),
         }
     }
 }
 
 /// Returns the rows for a client's memory.
-pub(super) fn program_rows(client: &ClientView, program: &ProgramView, timers: String, lang: Lang) -> Rows {
+pub(super) fn program_rows(client: &ClientView, program: &ZooKeeperClientView, timers: String, lang: Lang) -> Rows {
     let words = ZooKeeperWords::of(lang);
     let session = program.session.map_or_else(|| words.row_session_none.to_owned(), |session| session.to_string());
     vec![
@@ -306,7 +362,10 @@ pub(super) fn program_rows(client: &ClientView, program: &ProgramView, timers: S
         (words.row_watches, fill(words.row_watches_text, &[("count", &program.watches)])),
         (
             words.row_runs,
-            program.runs.as_ref().map_or_else(|| words.row_waits_none.to_owned(), |runs| runs_text(runs, lang)),
+            program
+                .runs
+                .as_ref()
+                .map_or_else(|| words.row_waits_none.to_owned(), |runs| recipe_status_text(runs, lang)),
         ),
         (StateWords::of(lang).row_timer, timers),
     ]

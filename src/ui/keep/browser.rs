@@ -4,8 +4,8 @@
 //! Each run has one copy, identified by the time when it was saved. A tab replaces only the copy of its own run.
 
 use crate::scenario::{Scenario, gallery, link, parse};
-use crate::ui::platform::{self, KeepError};
-use crate::ui::playground::Playground;
+use crate::ui::platform::{self, StorageError};
+use crate::ui::playground::RunController;
 use std::cell::Cell;
 
 /// The link of the last run. It has no timestamp, for compatibility with existing storage.
@@ -17,11 +17,11 @@ const EARLIER_KEY: &str = "paxos-old";
 const MAX_EARLIER: usize = 8;
 /// The whole origin shares a few million characters of storage, so one run and the list of earlier runs each have a
 /// limit.
-pub const MAX_KEPT_CHARS: usize = 400_000;
+pub const MAX_SAVED_CHARS: usize = 400_000;
 const MAX_EARLIER_CHARS: usize = 1_000_000;
 
 #[derive(Clone, PartialEq, Debug)]
-pub struct Kept {
+pub struct SavedRun {
     /// The time of saving in Unix milliseconds, or 0 if unknown.
     pub at: u64,
     pub link: String,
@@ -33,7 +33,7 @@ thread_local! {
 }
 
 /// Returns the timestamp of the current run's saved copy, or 0 if there is none.
-pub fn mine(playground: &Playground) -> u64 {
+pub fn current_timestamp(playground: &RunController) -> u64 {
     let (run, at) = MINE.get();
     if run == playground.shown().facts.run { at } else { 0 }
 }
@@ -43,31 +43,31 @@ pub fn continue_from(run: u32, at: u64) {
     MINE.set((run, at));
 }
 
-pub fn last() -> Option<Kept> {
-    let link = platform::kept(RUN_KEY)?;
-    let at = platform::kept(AT_KEY).and_then(|at| at.parse().ok()).unwrap_or_default();
-    Some(Kept { at, link })
+pub fn last() -> Option<SavedRun> {
+    let link = platform::local_get(RUN_KEY)?;
+    let at = platform::local_get(AT_KEY).and_then(|at| at.parse().ok()).unwrap_or_default();
+    Some(SavedRun { at, link })
 }
 
 /// Returns all saved runs except the current one, newest first.
-pub fn others(playground: &Playground) -> Vec<Kept> {
-    let mine = mine(playground);
+pub fn others(playground: &RunController) -> Vec<SavedRun> {
+    let mine = current_timestamp(playground);
     last().into_iter().chain(earlier()).filter(|kept| kept.at == 0 || kept.at != mine).collect()
 }
 
 /// Saves the current run as the last run.
-pub fn keep(playground: &Playground, link: &str) -> Result<(), KeepError> {
-    let (last, mine, now) = (last(), mine(playground), platform::now_whole());
-    let is_mine = |last: &Kept| last.at != 0 && last.at == mine;
+pub fn save(playground: &RunController, link: &str) -> Result<(), StorageError> {
+    let (last, mine, now) = (last(), current_timestamp(playground), platform::now_milliseconds());
+    let is_mine = |last: &SavedRun| last.at != 0 && last.at == mine;
     let displaced = last.clone().filter(|last| last.link != link && !is_mine(last));
     let before = earlier();
-    let runs = with(before.clone(), displaced, mine);
+    let runs = updated_list(before.clone(), displaced, mine);
     let mut kept = write_earlier(&runs).and_then(|()| write_last(now, link));
-    if kept == Err(KeepError::Full) {
+    if kept == Err(StorageError::Full) {
         forget_last();
-        platform::forget(EARLIER_KEY);
+        platform::local_remove(EARLIER_KEY);
         kept = write_last(now, link);
-        write_what_fits(if kept.is_ok() { runs } else { as_it_was(last, before, is_mine) });
+        write_what_fits(if kept.is_ok() { runs } else { roll_back(last, before, is_mine) });
     }
     if kept.is_ok() {
         continue_from(playground.shown().facts.run, now);
@@ -77,48 +77,50 @@ pub fn keep(playground: &Playground, link: &str) -> Result<(), KeepError> {
 
 /// Restores the last run after a failed save, and returns the earlier runs to write. An outdated copy of the current
 /// run moves to that list instead, so that it is not mistaken for the current state.
-fn as_it_was(last: Option<Kept>, earlier: Vec<Kept>, is_mine: impl Fn(&Kept) -> bool) -> Vec<Kept> {
+fn roll_back(last: Option<SavedRun>, earlier: Vec<SavedRun>, is_mine: impl Fn(&SavedRun) -> bool) -> Vec<SavedRun> {
     forget_last();
     match last {
-        Some(last) if is_mine(&last) || write_last(last.at, &last.link).is_err() => with(earlier, Some(last), 0),
+        Some(last) if is_mine(&last) || write_last(last.at, &last.link).is_err() => {
+            updated_list(earlier, Some(last), 0)
+        }
         _ => earlier,
     }
 }
 
 /// Moves the last run to the earlier runs if it matches, so that new tabs no longer open it.
-pub fn retire(predicate: impl Fn(&Kept) -> bool) {
+pub fn retire(predicate: impl Fn(&SavedRun) -> bool) {
     if let Some(last) = last().filter(predicate) {
         forget_last();
-        write_what_fits(with(earlier(), Some(last), 0));
+        write_what_fits(updated_list(earlier(), Some(last), 0));
     }
 }
 
-fn write_last(at: u64, link: &str) -> Result<(), KeepError> {
-    platform::keep(AT_KEY, &at.to_string())?;
-    platform::keep(RUN_KEY, link)
+fn write_last(at: u64, link: &str) -> Result<(), StorageError> {
+    platform::local_set(AT_KEY, &at.to_string())?;
+    platform::local_set(RUN_KEY, link)
 }
 
 fn forget_last() {
-    platform::forget(RUN_KEY);
-    platform::forget(AT_KEY);
+    platform::local_remove(RUN_KEY);
+    platform::local_remove(AT_KEY);
 }
 
-fn earlier() -> Vec<Kept> {
-    read(&platform::kept(EARLIER_KEY).unwrap_or_default())
+fn earlier() -> Vec<SavedRun> {
+    read(&platform::local_get(EARLIER_KEY).unwrap_or_default())
 }
 
-fn write_earlier(runs: &[Kept]) -> Result<(), KeepError> {
-    if runs == earlier() { Ok(()) } else { platform::keep(EARLIER_KEY, &write(runs)) }
+fn write_earlier(runs: &[SavedRun]) -> Result<(), StorageError> {
+    if runs == earlier() { Ok(()) } else { platform::local_set(EARLIER_KEY, &write(runs)) }
 }
 
-fn write_what_fits(mut runs: Vec<Kept>) {
-    while write_earlier(&runs) == Err(KeepError::Full) && runs.pop().is_some() {}
+fn write_what_fits(mut runs: Vec<SavedRun>) {
+    while write_earlier(&runs) == Err(StorageError::Full) && runs.pop().is_some() {}
 }
 
 /// Prepends `added`, removes the copy with timestamp `outdated`, and enforces the size limits.
-fn with(mut runs: Vec<Kept>, added: Option<Kept>, outdated: u64) -> Vec<Kept> {
+fn updated_list(mut runs: Vec<SavedRun>, added: Option<SavedRun>, outdated: u64) -> Vec<SavedRun> {
     runs.retain(|run| outdated == 0 || run.at != outdated);
-    if let Some(added) = added.filter(|added| !is_of_the_gallery(&added.link)) {
+    if let Some(added) = added.filter(|added| !is_gallery_scenario(&added.link)) {
         runs.retain(|run| run.link != added.link);
         runs.insert(0, added);
     }
@@ -130,23 +132,23 @@ fn with(mut runs: Vec<Kept>, added: Option<Kept>, outdated: u64) -> Vec<Kept> {
 }
 
 /// Whether the link is an unchanged gallery scenario, which needs no saving.
-fn is_of_the_gallery(link: &str) -> bool {
+fn is_gallery_scenario(link: &str) -> bool {
     let bare = |scenario: Scenario| Scenario { checked: Vec::new(), ..scenario };
     let Ok(link) = link::decode(link) else { return false };
     let scenario = bare(link.scenario);
     gallery().iter().any(|entry| parse(entry.text).is_ok_and(|known| bare(known) == scenario))
 }
 
-fn read(text: &str) -> Vec<Kept> {
+fn read(text: &str) -> Vec<SavedRun> {
     let line = |line: &str| {
         let (at, link) = line.split_once(' ').unwrap_or(("0", line));
-        Some(Kept { at: at.parse().ok()?, link: link.to_owned() })
+        Some(SavedRun { at: at.parse().ok()?, link: link.to_owned() })
     };
     text.lines().filter_map(line).collect()
 }
 
-fn write(runs: &[Kept]) -> String {
-    let line = |run: &Kept| if run.at > 0 { format!("{} {}", run.at, run.link) } else { run.link.clone() };
+fn write(runs: &[SavedRun]) -> String {
+    let line = |run: &SavedRun| if run.at > 0 { format!("{} {}", run.at, run.link) } else { run.link.clone() };
     runs.iter().map(line).collect::<Vec<_>>().join("\n")
 }
 
@@ -155,8 +157,8 @@ mod tests {
     use super::*;
     use crate::session::{LinkOptions, Session};
 
-    fn run(at: u64, link: &str) -> Kept {
-        Kept { at, link: link.to_owned() }
+    fn run(at: u64, link: &str) -> SavedRun {
+        SavedRun { at, link: link.to_owned() }
     }
 
     #[test]
@@ -168,15 +170,15 @@ mod tests {
 
     #[test]
     fn each_run_has_one_copy_and_the_latest_comes_first() {
-        let runs = with(vec![run(3, "x"), run(2, "y")], Some(run(4, "y")), 3);
+        let runs = updated_list(vec![run(3, "x"), run(2, "y")], Some(run(4, "y")), 3);
         assert_eq!(runs, [run(4, "y")]);
     }
 
     #[test]
     fn earlier_runs_are_limited_in_size_and_number() {
-        let long = "x".repeat(MAX_KEPT_CHARS);
-        assert_eq!(with(vec![run(1, &long); 12], None, 0).len(), 2);
-        assert_eq!(with(vec![run(1, "x"); 12], None, 0).len(), MAX_EARLIER);
+        let long = "x".repeat(MAX_SAVED_CHARS);
+        assert_eq!(updated_list(vec![run(1, &long); 12], None, 0).len(), 2);
+        assert_eq!(updated_list(vec![run(1, "x"); 12], None, 0).len(), MAX_EARLIER);
     }
 
     #[test]
@@ -184,8 +186,8 @@ mod tests {
         let mut session = Session::new(parse(gallery()[0].text).expect("gallery scenarios parse"));
         session.play_to(30);
         let link = session.link(LinkOptions::default()).expect("the run fits in a link");
-        assert!(is_of_the_gallery(&link));
+        assert!(is_gallery_scenario(&link));
         session.execute(crate::sim::Command::Crash(crate::protocol::NodeId::FIRST)).expect("n1 is up");
-        assert!(!is_of_the_gallery(&session.link(LinkOptions::default()).expect("the run fits in a link")));
+        assert!(!is_gallery_scenario(&session.link(LinkOptions::default()).expect("the run fits in a link")));
     }
 }

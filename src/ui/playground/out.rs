@@ -1,18 +1,22 @@
 //! Exports the run as a link, text, scenario or another format.
 
-use super::Playground;
-use crate::export::{ExportError, Format, Wish};
+use super::RunController;
+use crate::export::{ExportError, ExportOptions, Format};
 use crate::scenario::Scenario;
 use crate::scenario::link::LinkError;
 use crate::session::{LinkOptions, Session};
 
-impl Playground {
+impl RunController {
     /// Exports the run up to the cursor. `adjust` can change the default options.
     ///
     /// # Errors
     /// The format cannot represent the run.
-    pub fn export(&self, format: &Format, adjust: impl FnOnce(Wish) -> Wish) -> Result<String, ExportError> {
-        self.session(|session| format.write(session, &adjust(Wish::up_to_here(session))))
+    pub fn export(
+        &self,
+        format: &Format,
+        adjust: impl FnOnce(ExportOptions) -> ExportOptions,
+    ) -> Result<String, ExportError> {
+        self.session(|session| format.write(session, &adjust(ExportOptions::up_to_here(session))))
     }
 
     pub fn text(&self, all_branches: bool) -> String {

@@ -1,29 +1,34 @@
-//! Computes the [`Standing`] of a run: whether it has ended, how it was changed, and which expectations hold.
+//! Computes the [`ScenarioStatus`] of a run: whether it has ended, how it was changed, and which expectations hold.
 
 use crate::protocol::Quorums;
-use crate::scenario::{Bilingual, Scenario, Settings, What, gallery, parse};
+use crate::scenario::{Bilingual, Scenario, Settings, Statement, gallery, parse};
 use crate::session::{Session, View};
-use crate::ui::store::{Departure, Standing, Tally};
+use crate::ui::store::{Departure, ExpectationCounts, ScenarioStatus};
 
 /// Returns the status after a run was opened or its commands changed. `previous` is the previously open run.
 #[inline(never)]
-pub(super) fn after_edit(session: &Session, previous: Option<&Session>, view: &View, old: Standing) -> Standing {
+pub(super) fn after_edit(
+    session: &Session,
+    previous: Option<&Session>,
+    view: &View,
+    old: ScenarioStatus,
+) -> ScenarioStatus {
     let from_lab = previous.is_some_and(|previous| adds_mistake(previous.scenario(), session.scenario()));
-    Standing {
+    ScenarioStatus {
         edition: old.edition + 1,
         ended: has_ended(session, view),
-        commanded: session.has_commands_by_hand(),
+        commanded: session.has_manual_commands(),
         departure: departure(session).or(from_lab.then_some(Departure::Lab)),
-        tally: Tally::of(session),
+        tally: ExpectationCounts::of(session),
     }
 }
 
 /// Returns the status after the cursor moved.
 #[inline(never)]
-pub(super) fn after_move(session: &Session, view: &View, old: Standing) -> Standing {
+pub(super) fn after_move(session: &Session, view: &View, old: ScenarioStatus) -> ScenarioStatus {
     let is_current = session.verdict_count() == old.tally.judged;
-    let tally = if is_current { old.tally } else { Tally::of(session) };
-    Standing { ended: has_ended(session, view), tally, ..old }
+    let tally = if is_current { old.tally } else { ExpectationCounts::of(session) };
+    ScenarioStatus { ended: has_ended(session, view), tally, ..old }
 }
 
 fn has_ended(session: &Session, view: &View) -> bool {
@@ -69,7 +74,7 @@ fn original_of(scenario: &Scenario) -> Option<Scenario> {
 
 fn captions(scenario: &Scenario) -> impl Iterator<Item = &Bilingual> {
     scenario.body.iter().filter_map(|item| match &item.what {
-        What::Caption(words) => Some(words),
+        Statement::Caption(words) => Some(words),
         _ => None,
     })
 }
@@ -115,15 +120,15 @@ mod tests {
         let mut session = Session::new(first_scenario());
         session.play_to(30);
         session.execute(Command::Crash(session.view().nodes[2].id)).expect("n3 is up");
-        assert!(session.has_commands_by_hand());
+        assert!(session.has_manual_commands());
         assert_eq!(departure(&reloaded(&session)), None);
         session.undo();
-        assert_eq!((session.has_commands_by_hand(), departure(&session)), (false, None));
+        assert_eq!((session.has_manual_commands(), departure(&session)), (false, None));
         session.undo();
         assert_eq!(departure(&session), Some(Departure::Undone));
         assert_eq!(departure(&reloaded(&session)), Some(Departure::Edited));
         session.redo();
-        assert_eq!((session.has_commands_by_hand(), departure(&session)), (false, None));
+        assert_eq!((session.has_manual_commands(), departure(&session)), (false, None));
     }
 
     #[test]

@@ -3,7 +3,7 @@
 use crate::tree::{DataTree, parent_of};
 use crate::zookeeper::COMMANDS;
 
-const MOST: usize = 12;
+const MAX_CANDIDATES: usize = 12;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Completion {
@@ -14,7 +14,7 @@ pub struct Completion {
 }
 
 /// Returns the list of all commands if none starts with the line's first word.
-pub fn commands_instead(line: &str) -> Option<String> {
+pub fn unknown_command_hint(line: &str) -> Option<String> {
     let first = line.split_whitespace().next()?;
     (!COMMANDS.iter().any(|name| name.starts_with(first))).then(|| COMMANDS.join("  "))
 }
@@ -36,7 +36,7 @@ pub fn complete(line: &str, tree: Option<&DataTree>) -> Completion {
     if all.len() == 1 {
         all.clear();
     }
-    all.truncate(MOST);
+    all.truncate(MAX_CANDIDATES);
     Completion { line, candidates: all }
 }
 
@@ -56,9 +56,9 @@ mod tests {
 
     #[test]
     fn an_unknown_command_lists_all_commands() {
-        assert!(commands_instead("help").is_some_and(|all| all.starts_with("addWatch") && all.ends_with("sync")));
+        assert!(unknown_command_hint("help").is_some_and(|all| all.starts_with("addWatch") && all.ends_with("sync")));
         for line in ["", "get", "cre", "delete /a"] {
-            assert_eq!(commands_instead(line), None, "{line}");
+            assert_eq!(unknown_command_hint(line), None, "{line}");
         }
     }
 

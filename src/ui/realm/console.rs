@@ -1,17 +1,17 @@
 //! A ZooKeeper client's console: its transcript and a command input.
 
-use super::complete::{commands_instead, complete};
-use crate::protocol::zookeeper::Line;
+use super::complete::{complete, unknown_command_hint};
+use crate::protocol::zookeeper::ConsoleLine;
 use crate::protocol::{NodeId, TimerName};
-use crate::session::{ClientView, ProgramView, View};
+use crate::session::{ClientView, View, ZooKeeperClientView};
 use crate::sim::Command;
 use crate::tree::DataTree;
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::fill::fill;
-use crate::ui::i18n::zookeeper::RealmWords;
+use crate::ui::i18n::zookeeper::TreePanelWords;
 use crate::ui::inspector::connection_text;
 use crate::ui::measure::use_size;
-use crate::ui::model::{Refusal, Selection, Shared};
+use crate::ui::model::{CommandValidator, Selection, Shared};
 use crate::ui::palette::client_class;
 use crate::ui::platform;
 use crate::ui::proposal::ProposalReader;
@@ -24,14 +24,14 @@ pub struct ConsoleProps {
     pub lang: Lang,
     pub selection: Option<Selection>,
     pub on_command: Callback<Command>,
-    pub refusal: Refusal,
+    pub refusal: CommandValidator,
     pub read_only: bool,
 }
 
 #[component]
 pub fn Console(props: &ConsoleProps) -> Html {
     let ConsoleProps { view, lang, selection, .. } = props;
-    let words = RealmWords::of(*lang);
+    let words = TreePanelWords::of(*lang);
     let client = use_state_eq(|| NodeId::clients(1).next());
     // Follow the client selected on the stage until the user picks another one here.
     let on_stage = match selection {
@@ -60,19 +60,19 @@ pub fn Console(props: &ConsoleProps) -> Html {
                     <button key={other.to_string()} type="button" class={classes!("chip", client_class(other))} aria-pressed={(other == id).to_string()}
                         onclick={let client = client.setter(); move |_| client.set(Some(other))}>{ other.to_string() }</button>
                 }
-                <span class="console-state">{ program.map_or_else(|| words.down.to_owned(), |(client, program)| state(id, client, program, view, *lang)) }</span>
+                <span class="console-state">{ program.map_or_else(|| words.down.to_owned(), |(client, program)| status_text(id, client, program, view, *lang)) }</span>
             </div>
             <Lines lines={program.map(|(_, program)| program.lines.iter().cloned().collect::<Vec<_>>()).unwrap_or_default()} lang={*lang} />
             if !props.read_only {
-                <Typing key={id.to_string()} {id} view={view.clone()} lang={*lang} on_command={props.on_command.clone()} refusal={props.refusal.clone()} />
+                <CommandInput key={id.to_string()} {id} view={view.clone()} lang={*lang} on_command={props.on_command.clone()} refusal={props.refusal.clone()} />
             }
         </div>
     }
 }
 
 /// Describes the client's connection, the time until its session expires, and its pending request.
-fn state(id: NodeId, client: &ClientView, program: &ProgramView, view: &View, lang: Lang) -> String {
-    let words = RealmWords::of(lang);
+fn status_text(id: NodeId, client: &ClientView, program: &ZooKeeperClientView, view: &View, lang: Lang) -> String {
+    let words = TreePanelWords::of(lang);
     let mut parts = vec![connection_text(program.connection, client.server, lang)];
     let timers = view.nodes.iter().flat_map(|node| &node.timers);
     let left = timers.filter(|timer| timer.name == Some(TimerName::Session(id))).map(|timer| timer.due_tick).max();
@@ -87,17 +87,17 @@ fn state(id: NodeId, client: &ClientView, program: &ProgramView, view: &View, la
 
 #[derive(Properties, PartialEq)]
 struct LinesProps {
-    lines: Vec<Line>,
+    lines: Vec<ConsoleLine>,
     lang: Lang,
 }
 
 /// The number of lines rendered until the user scrolls back. Rendering all of them would slow down every seek.
-const DRAWN: usize = 32;
+const RENDERED_LINES: usize = 32;
 /// Scrolling within this many pixels of the top renders the earlier lines.
-const NEAR: i32 = 60;
+const SCROLL_THRESHOLD: i32 = 60;
 
 /// Scrolls to the last line in the next frame. Scrolling immediately would force an extra layout.
-fn to_the_end(root: NodeRef) {
+fn scroll_to_end(root: NodeRef) {
     platform::in_next_frame(move || {
         if let Some(element) = root.cast::<Element>() {
             element.set_scroll_top(i32::MAX);
@@ -117,7 +117,7 @@ fn Lines(props: &LinesProps) -> Html {
         let (root, show_all) = (root.clone(), show_all.setter());
         move |_| {
             show_all.set(false);
-            to_the_end(root);
+            scroll_to_end(root);
         }
     });
     // Input hints shrink the transcript, so scroll again to keep the last lines visible.
@@ -126,7 +126,7 @@ fn Lines(props: &LinesProps) -> Html {
         let (root, show_all) = (root.clone(), *show_all);
         move |_| {
             if !show_all {
-                to_the_end(root);
+                scroll_to_end(root);
             }
         }
     });
@@ -138,19 +138,19 @@ fn Lines(props: &LinesProps) -> Html {
             }
         }
     });
-    let before = if *show_all { 0 } else { props.lines.len().saturating_sub(DRAWN) };
+    let before = if *show_all { 0 } else { props.lines.len().saturating_sub(RENDERED_LINES) };
     let onscroll = {
         let show_all = show_all.setter();
         Callback::from(move |event: Event| {
             if let Some(element) =
-                event.target_dyn_into::<Element>().filter(|one| before > 0 && one.scroll_top() < NEAR)
+                event.target_dyn_into::<Element>().filter(|one| before > 0 && one.scroll_top() < SCROLL_THRESHOLD)
             {
                 *below.borrow_mut() = element.scroll_height() - element.scroll_top();
                 show_all.set(true);
             }
         })
     };
-    let words = RealmWords::of(props.lang);
+    let words = TreePanelWords::of(props.lang);
     html! {
         <div class="console-lines" ref={root} tabindex="0" role="log" aria-label={words.console_lines} {onscroll}>
             if props.lines.is_empty() {
@@ -158,9 +158,9 @@ fn Lines(props: &LinesProps) -> Html {
             }
             for (place, line) in props.lines.iter().enumerate().skip(before) {
                 { match line {
-                    Line::Typed(text) => html! { <p key={place} class="is-typed">{ text.to_string() }</p> },
-                    Line::Printed(text) => html! { <p key={place}>{ text.to_string() }</p> },
-                    Line::Event(text) => html! { <p key={place} class="is-event">{ text.to_string() }</p> },
+                    ConsoleLine::Typed(text) => html! { <p key={place} class="is-typed">{ text.to_string() }</p> },
+                    ConsoleLine::Printed(text) => html! { <p key={place}>{ text.to_string() }</p> },
+                    ConsoleLine::Event(text) => html! { <p key={place} class="is-event">{ text.to_string() }</p> },
                 } }
             }
         </div>
@@ -168,16 +168,16 @@ fn Lines(props: &LinesProps) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct TypingProps {
+struct CommandInputProps {
     id: NodeId,
     view: Shared<View>,
     lang: Lang,
     on_command: Callback<Command>,
-    refusal: Refusal,
+    refusal: CommandValidator,
 }
 
-impl TypingProps {
-    fn program(&self) -> Option<(&ClientView, &ProgramView)> {
+impl CommandInputProps {
+    fn program(&self) -> Option<(&ClientView, &ZooKeeperClientView)> {
         let client = self.view.node(self.id)?.client.as_ref()?;
         Some((client, client.program.as_ref()?))
     }
@@ -189,10 +189,10 @@ impl TypingProps {
     }
 
     /// Returns the previous commands, newest first.
-    fn typed(&self) -> Vec<String> {
+    fn command_history(&self) -> Vec<String> {
         let lines = self.program().map(|(_, program)| program.lines.iter()).into_iter().flatten();
         let typed = lines.filter_map(|line| match line {
-            Line::Typed(text) => Some(text.to_string()),
+            ConsoleLine::Typed(text) => Some(text.to_string()),
             _ => None,
         });
         let mut typed: Vec<_> = typed.collect();
@@ -203,8 +203,8 @@ impl TypingProps {
 
 /// The command input. Tab completes, and the arrow keys recall previous commands.
 #[component]
-fn Typing(props: &TypingProps) -> Html {
-    let words = RealmWords::of(props.lang);
+fn CommandInput(props: &CommandInputProps) -> Html {
+    let words = TreePanelWords::of(props.lang);
     let field = use_node_ref();
     // Only for the hints. Renders lag behind the keys, so handlers read and write the field itself.
     let line = use_state_eq(String::new);
@@ -228,7 +228,7 @@ fn Typing(props: &TypingProps) -> Html {
     };
     let onkeydown = {
         let (line, back, candidates) = (line.setter(), back.clone(), candidates.setter());
-        let (typed, tree) = (props.typed(), props.tree().cloned());
+        let (typed, tree) = (props.command_history(), props.tree().cloned());
         Callback::from(move |event: KeyboardEvent| {
             let field = event.target_unchecked_into::<HtmlInputElement>();
             let (text, steps) = (field.value(), *back.borrow());
@@ -277,7 +277,7 @@ fn Typing(props: &TypingProps) -> Html {
             }
             if let Some(trouble) = trouble {
                 <p class="console-candidates" role="status">{ trouble }</p>
-                if let Some(all) = commands_instead(&line) {
+                if let Some(all) = unknown_command_hint(&line) {
                     <p class="console-candidates">{ all }</p>
                 }
             }

@@ -8,14 +8,14 @@ mod tree;
 mod znode;
 
 use self::console::Console;
-use self::seen::Seen;
+use self::seen::RequestChart;
 use self::tree::Trees;
 use super::i18n::Lang;
 use super::i18n::release::ReleaseWords;
-use super::i18n::seen::SeenWords;
-use super::i18n::zookeeper::RealmWords;
+use super::i18n::seen::ClientHistoryWords;
+use super::i18n::zookeeper::TreePanelWords;
 use super::measure::use_size;
-use super::model::{HistoryHandle, Refusal, Selection, Shared};
+use super::model::{CommandValidator, HistoryHandle, Selection, Shared};
 use super::stage::log::LogStrip;
 use crate::protocol::{ProtocolName, Slot};
 use crate::session::View;
@@ -23,10 +23,10 @@ use crate::sim::Command;
 use yew::prelude::*;
 
 /// The minimum width in pixels at which the console appears next to the tabs.
-const BOTH_WIDTH: f64 = 720.0;
+const TWO_COLUMN_WIDTH: f64 = 720.0;
 
 #[derive(Properties, PartialEq)]
-pub struct RealmProps {
+pub struct LogPanelProps {
     pub view: Shared<View>,
     /// `view`, briefly delayed after a large jump.
     pub rested: Shared<View>,
@@ -35,7 +35,7 @@ pub struct RealmProps {
     /// Selecting a client on the stage opens its console.
     pub selection: Option<Selection>,
     pub on_command: Callback<Command>,
-    pub refusal: Refusal,
+    pub refusal: CommandValidator,
     pub read_only: bool,
     /// The slot in which the main and comparison runs differ.
     pub different: Option<Slot>,
@@ -43,16 +43,16 @@ pub struct RealmProps {
 
 /// Renders the ZooKeeper panel, or only the log for other protocols. Not inlined, because the first screen has no log.
 #[inline(never)]
-pub fn below_stage(props: RealmProps) -> Html {
+pub fn below_stage(props: LogPanelProps) -> Html {
     if props.view.protocol == ProtocolName::ZooKeeper {
-        return html! { <Realm ..props /> };
+        return html! { <ZooKeeperPanel ..props /> };
     }
-    let RealmProps { view, rested, lang, different, .. } = props;
+    let LogPanelProps { view, rested, lang, different, .. } = props;
     html! { <LogStrip {view} {rested} {lang} {different} /> }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Part {
+enum ZooKeeperTab {
     Trees,
     Console,
     Seen,
@@ -61,14 +61,14 @@ enum Part {
 }
 
 #[component]
-pub fn Realm(props: &RealmProps) -> Html {
-    let RealmProps { view, lang, .. } = props;
-    let words = RealmWords::of(*lang);
+pub fn ZooKeeperPanel(props: &LogPanelProps) -> Html {
+    let LogPanelProps { view, lang, .. } = props;
+    let words = TreePanelWords::of(*lang);
     let root = use_node_ref();
-    let is_wide = use_size(&root).is_none_or(|(width, _)| width >= BOTH_WIDTH);
-    let part = use_state_eq(|| Part::Trees);
-    let shown = if is_wide && *part == Part::Console { Part::Trees } else { *part };
-    let tab = |to: Part, name: &'static str| {
+    let is_wide = use_size(&root).is_none_or(|(width, _)| width >= TWO_COLUMN_WIDTH);
+    let part = use_state_eq(|| ZooKeeperTab::Trees);
+    let shown = if is_wide && *part == ZooKeeperTab::Console { ZooKeeperTab::Trees } else { *part };
+    let tab = |to: ZooKeeperTab, name: &'static str| {
         let set = part.setter();
         html! {
             <button type="button" role="tab" class="chip" aria-selected={(shown == to).to_string()} onclick={move |_| set.set(to)}>{ name }</button>
@@ -84,20 +84,20 @@ pub fn Realm(props: &RealmProps) -> Html {
         <div class="realm" ref={root}>
             <section class="realm-part">
                 <div class="realm-tabs" role="tablist" aria-label={words.parts}>
-                    { tab(Part::Trees, words.trees) }
+                    { tab(ZooKeeperTab::Trees, words.trees) }
                     if !is_wide {
-                        { tab(Part::Console, words.console) }
+                        { tab(ZooKeeperTab::Console, words.console) }
                     }
-                    { tab(Part::Seen, SeenWords::of(*lang).tab) }
-                    { tab(Part::History, words.history) }
-                    { tab(Part::Release, ReleaseWords::of(*lang).name) }
+                    { tab(ZooKeeperTab::Seen, ClientHistoryWords::of(*lang).tab) }
+                    { tab(ZooKeeperTab::History, words.history) }
+                    { tab(ZooKeeperTab::Release, ReleaseWords::of(*lang).name) }
                 </div>
                 { match shown {
-                    Part::Trees => html! { <Trees view={view.clone()} lang={*lang} /> },
-                    Part::Console => console(),
-                    Part::Seen => html! { <Seen view={props.rested.clone()} history={props.history.clone()} lang={*lang} /> },
-                    Part::History => html! { <LogStrip view={view.clone()} rested={props.rested.clone()} lang={*lang} different={props.different} /> },
-                    Part::Release => release::release(*lang),
+                    ZooKeeperTab::Trees => html! { <Trees view={view.clone()} lang={*lang} /> },
+                    ZooKeeperTab::Console => console(),
+                    ZooKeeperTab::Seen => html! { <RequestChart view={props.rested.clone()} history={props.history.clone()} lang={*lang} /> },
+                    ZooKeeperTab::History => html! { <LogStrip view={view.clone()} rested={props.rested.clone()} lang={*lang} different={props.different} /> },
+                    ZooKeeperTab::Release => release::release(*lang),
                 } }
             </section>
             if is_wide {

@@ -3,12 +3,12 @@
 
 use super::znode::details;
 use crate::protocol::NodeId;
-use crate::protocol::zookeeper::Session;
+use crate::protocol::zookeeper::SessionId;
 use crate::session::{TreeView, View};
-use crate::tree::{Node, Owner, Text, name_of};
+use crate::tree::{Owner, Text, Znode, name_of};
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::naming::shortened;
-use crate::ui::i18n::zookeeper::RealmWords;
+use crate::ui::i18n::zookeeper::TreePanelWords;
 use crate::ui::model::Shared;
 use crate::ui::palette::client_class;
 use std::ops::Range;
@@ -16,12 +16,12 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// The row height in pixels. Must match the style sheet.
-const ROW: f64 = 24.0;
+const ROW_HEIGHT: f64 = 24.0;
 /// The number of extra rows rendered above and below the viewport.
-const MARGIN: usize = 12;
-const MOST_COLUMNS: usize = 7;
+const OVERSCAN_ROWS: usize = 12;
+const MAX_COLUMNS: usize = 7;
 /// ZooKeeper's internal znodes are hidden.
-const OWN: &str = "/zookeeper";
+const INTERNAL_PREFIX: &str = "/zookeeper";
 
 #[derive(Properties, PartialEq)]
 pub struct TreesProps {
@@ -29,7 +29,7 @@ pub struct TreesProps {
     pub lang: Lang,
 }
 
-struct Column<'a> {
+struct ServerColumn<'a> {
     id: NodeId,
     up: bool,
     held: &'a TreeView,
@@ -38,7 +38,7 @@ struct Column<'a> {
 #[component]
 pub fn Trees(props: &TreesProps) -> Html {
     let TreesProps { view, lang } = props;
-    let words = RealmWords::of(*lang);
+    let words = TreePanelWords::of(*lang);
     let scrolled = use_state_eq(|| (0.0, 240.0));
     let picked = use_state_eq(|| None::<(Text, NodeId)>);
     let columns = columns(view);
@@ -50,12 +50,12 @@ pub fn Trees(props: &TreesProps) -> Html {
         Callback::from(move |event: Event| {
             if let Some(element) = event.target_dyn_into::<Element>() {
                 // Round to whole rows to avoid needless renders.
-                let top = f64::from(element.scroll_top()) / ROW;
-                scrolled.set((top.floor() * ROW, f64::from(element.client_height())));
+                let top = f64::from(element.scroll_top()) / ROW_HEIGHT;
+                scrolled.set((top.floor() * ROW_HEIGHT, f64::from(element.client_height())));
             }
         })
     };
-    let rows = in_sight(*scrolled, paths.len());
+    let rows = rows_to_render(*scrolled, paths.len());
     let onpick = {
         let picked = picked.clone();
         Callback::from(move |which: (Text, NodeId)| {
@@ -68,7 +68,7 @@ pub fn Trees(props: &TreesProps) -> Html {
         Callback::from(move |event: MouseEvent| {
             let name = event.target_dyn_into::<Element>().and_then(|element| element.closest("tbody th").ok()?);
             let path = name.and_then(|name| name.get_attribute("title"));
-            if let Some(which) = path.and_then(|path| told_by(&view, if path == "/" { "" } else { &path })) {
+            if let Some(which) = path.and_then(|path| newest_replica(&view, if path == "/" { "" } else { &path })) {
                 onpick.emit(which);
             }
         })
@@ -105,20 +105,20 @@ pub fn Trees(props: &TreesProps) -> Html {
 }
 
 /// Returns `path` with the most up-to-date server that has it.
-fn told_by(view: &View, path: &str) -> Option<(Text, NodeId)> {
+fn newest_replica(view: &View, path: &str) -> Option<(Text, NodeId)> {
     let mut having = columns(view);
     having.retain(|column| column.held.tree.node(path).is_some());
     having.iter().max_by_key(|column| column.held.tree.last()).map(|column| (path.into(), column.id))
 }
 
-fn columns(view: &View) -> Vec<Column<'_>> {
+fn columns(view: &View) -> Vec<ServerColumn<'_>> {
     let mut columns = Vec::new();
     for node in &view.nodes {
         if let Some(held) = node.server.as_ref().and_then(|server| server.tree.as_ref()) {
-            columns.push(Column { id: node.id, up: node.up, held });
+            columns.push(ServerColumn { id: node.id, up: node.up, held });
         }
     }
-    columns.truncate(MOST_COLUMNS);
+    columns.truncate(MAX_COLUMNS);
     columns
 }
 
@@ -130,7 +130,9 @@ fn paths(trees: &[&TreeView]) -> Vec<Text> {
         // Most servers have identical trees.
         if !seen.contains(&held.tree.digest()) {
             seen.push(held.tree.digest());
-            all.extend(held.tree.iter().map(|(path, _)| path.clone()).filter(|path| !path.starts_with(OWN)));
+            all.extend(
+                held.tree.iter().map(|(path, _)| path.clone()).filter(|path| !path.starts_with(INTERNAL_PREFIX)),
+            );
         }
     }
     // Compare by path segment, so that children directly follow their parent.
@@ -140,15 +142,15 @@ fn paths(trees: &[&TreeView]) -> Vec<Text> {
 }
 
 /// Returns the rows to render for a scroll offset and viewport height.
-fn in_sight((top, height): (f64, f64), count: usize) -> Range<usize> {
-    let first = ((top / ROW) as usize).saturating_sub(MARGIN).min(count);
-    let last = ((top + height) / ROW) as usize + MARGIN;
+fn rows_to_render((top, height): (f64, f64), count: usize) -> Range<usize> {
+    let first = ((top / ROW_HEIGHT) as usize).saturating_sub(OVERSCAN_ROWS).min(count);
+    let last = ((top + height) / ROW_HEIGHT) as usize + OVERSCAN_ROWS;
     first..last.clamp(first, count)
 }
 
 /// Fills the space of rows that are not rendered.
 fn spacer(key: &'static str, rows: usize) -> Html {
-    let height = (rows as f64 * ROW).to_string();
+    let height = (rows as f64 * ROW_HEIGHT).to_string();
     html! {
         if rows > 0 {
             <tr {key} class="trees-spacer" aria-hidden="true"><td><svg width="1" {height}></svg></td></tr>
@@ -158,12 +160,12 @@ fn spacer(key: &'static str, rows: usize) -> Html {
 
 fn row(
     path: &Text,
-    columns: &[Column<'_>],
+    columns: &[ServerColumn<'_>],
     picked: Option<&(Text, NodeId)>,
     onpick: &Callback<(Text, NodeId)>,
     lang: Lang,
 ) -> Html {
-    let nodes: Vec<Option<&Node>> = columns.iter().map(|column| column.held.tree.node(path)).collect();
+    let nodes: Vec<Option<&Znode>> = columns.iter().map(|column| column.held.tree.node(path)).collect();
     // The most up-to-date server is the reference for highlighting.
     let furthest = columns.iter().enumerate().max_by_key(|(_, column)| column.held.tree.last()).map(|(index, _)| index);
     let newest = furthest.and_then(|index| nodes[index]);
@@ -186,25 +188,25 @@ fn row(
 }
 
 /// Returns the client whose session owns an ephemeral znode.
-fn owner_of(node: &Node) -> Option<NodeId> {
+fn owner_of(node: &Znode) -> Option<NodeId> {
     match node.owner {
-        Owner::Session(session) => Session(session).client(),
+        Owner::Session(session) => SessionId(session).client(),
         _ => None,
     }
 }
 
 fn cell(
     path: &Text,
-    column: &Column<'_>,
-    node: Option<&Node>,
-    newest: Option<&Node>,
+    column: &ServerColumn<'_>,
+    node: Option<&Znode>,
+    newest: Option<&Znode>,
     picked: Option<&(Text, NodeId)>,
     onpick: &Callback<(Text, NodeId)>,
     lang: Lang,
 ) -> Html {
-    let words = RealmWords::of(lang);
+    let words = TreePanelWords::of(lang);
     // Ignore differences in children, which are highlighted in their own rows.
-    let own = |node: &Node| {
+    let own = |node: &Znode| {
         let stat = node.stat();
         (stat.czxid, stat.mzxid, stat.version, stat.aversion)
     };
@@ -241,11 +243,11 @@ mod tests {
 
     #[test]
     fn only_rows_near_the_viewport_are_rendered() {
-        assert_eq!(in_sight((0.0, 240.0), 5), 0..5);
-        assert_eq!(in_sight((0.0, 240.0), 10_000), 0..22);
-        assert_eq!(in_sight((24_000.0, 240.0), 10_000), 988..1_022);
-        assert_eq!(in_sight((240_000.0, 240.0), 10_000), 9_988..10_000);
+        assert_eq!(rows_to_render((0.0, 240.0), 5), 0..5);
+        assert_eq!(rows_to_render((0.0, 240.0), 10_000), 0..22);
+        assert_eq!(rows_to_render((24_000.0, 240.0), 10_000), 988..1_022);
+        assert_eq!(rows_to_render((240_000.0, 240.0), 10_000), 9_988..10_000);
         // The table has shrunk since the last scroll.
-        assert_eq!(in_sight((24_000.0, 240.0), 100), 100..100);
+        assert_eq!(rows_to_render((24_000.0, 240.0), 100), 100..100);
     }
 }

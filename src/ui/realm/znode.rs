@@ -2,18 +2,18 @@
 
 use crate::protocol::NodeId;
 use crate::protocol::zab::Zxid;
-use crate::protocol::zookeeper::Session;
+use crate::protocol::zookeeper::SessionId;
 use crate::session::{TreeView, View};
-use crate::tree::{Node, Text};
+use crate::tree::{Text, Znode};
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::fill::fill;
 use crate::ui::i18n::naming::node_list;
-use crate::ui::i18n::zookeeper::RealmWords;
+use crate::ui::i18n::zookeeper::TreePanelWords;
 use yew::{Html, html};
 
 /// Renders the znode at `path` on `server`, or a note that it does not exist.
 pub fn details(path: &Text, server: NodeId, view: &View, lang: Lang) -> Html {
-    let words = RealmWords::of(lang);
+    let words = TreePanelWords::of(lang);
     let held = view.node(server).and_then(|node| node.server.as_ref()?.tree.as_ref());
     let name = if path.is_empty() { "/" } else { path };
     let title = fill(words.node_at, &[("path", &name), ("server", &server)]);
@@ -34,8 +34,8 @@ pub fn details(path: &Text, server: NodeId, view: &View, lang: Lang) -> Html {
     }
 }
 
-fn facts(path: &Text, held: &TreeView, node: &Node, lang: Lang) -> Vec<(&'static str, String)> {
-    let words = RealmWords::of(lang);
+fn facts(path: &Text, held: &TreeView, node: &Znode, lang: Lang) -> Vec<(&'static str, String)> {
+    let words = TreePanelWords::of(lang);
     let stat = node.stat();
     let zxid = |zxid: u64| if zxid == 0 { words.from_start.to_owned() } else { Zxid::from(zxid).to_string() };
     let path: Text = if path.is_empty() { "/".into() } else { path.clone() };
@@ -52,7 +52,7 @@ fn facts(path: &Text, held: &TreeView, node: &Node, lang: Lang) -> Vec<(&'static
         (words.children, stat.num_children.to_string()),
     ];
     if stat.ephemeral_owner != 0 {
-        let session = Session(stat.ephemeral_owner);
+        let session = SessionId(stat.ephemeral_owner);
         let client = session.client().map_or_else(String::new, |client| format!("{client} · "));
         facts.push((words.owner, format!("{client}{session}")));
     }

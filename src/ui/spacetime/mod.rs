@@ -6,19 +6,19 @@
 mod sight;
 mod tiles;
 
-use crate::drawing::diagram::{between, layout, time};
+use crate::drawing::diagram::{event_gap, layout, time};
 use crate::export::picture::{SvgOptions, spacetime_svg};
 
-use self::layout::{BOTTOM, Options, TOP, height, layout, line_y, message_at};
-use self::sight::{Part, Sighted, use_cursor, use_look};
-use self::tiles::{Layer, drawn, tiled};
-use self::time::{LEFT, MOST_EVENTS, TimeScale};
+use self::layout::{BOTTOM, DiagramOptions, TOP, height, layout, line_y, message_at};
+use self::sight::{DiagramInputs, RenderedRange, use_cursor, use_diagram_frame};
+use self::tiles::{Layer, render_layer, split_into_tiles};
+use self::time::{LEFT, MAX_DISPLAYED_EVENTS, TimeScale};
 use crate::session::View;
 use crate::ui::draw::px;
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::spacetime::SpaceTimeWords;
 use crate::ui::measure::use_size;
-use crate::ui::model::{Clock, HistoryHandle, Selection, Shared};
+use crate::ui::model::{DisplayClock, HistoryHandle, Selection, Shared};
 use crate::ui::platform;
 use crate::ui::stage::geometry::Point;
 use std::rc::Rc;
@@ -34,34 +34,34 @@ pub struct SpaceTimeProps {
     pub on_select: Callback<Option<Selection>>,
     /// Seeks to the state after the given number of events.
     pub on_seek: Callback<usize>,
-    pub clock: Clock,
+    pub clock: DisplayClock,
 }
 
 /// The zoom levels, in pixels per tick.
 const SCALES: [f64; 7] = [1.5, 2.5, 4.0, 6.0, 9.0, 14.0, 22.0];
-const FIRST_SCALE: usize = 3;
+const DEFAULT_SCALE: usize = 3;
 /// With more messages in flight than this, their lines are not dashed.
-const CROWD: usize = 60;
+const CROWD_THRESHOLD: usize = 60;
 /// The drawing grows in steps of this many pixels.
-const GROWTH: f64 = 480.0;
+const WIDTH_STEP: f64 = 480.0;
 /// The width of the column of node names, in pixels.
-const NAMES: f64 = 40.0;
+const NAMES_WIDTH: f64 = 40.0;
 
 /// The diagram fills its container.
 #[component]
 pub fn SpaceTime(props: &SpaceTimeProps) -> Html {
     let SpaceTimeProps { view, lang, .. } = props;
-    let crowded = view.messages.len() > CROWD;
+    let crowded = view.messages.len() > CROWD_THRESHOLD;
     let words = SpaceTimeWords::of(*lang);
     let root = use_node_ref();
     let size = use_size(&root).unwrap_or((800.0, 190.0));
-    let zoom = use_state_eq(|| FIRST_SCALE);
-    let apart = between(view);
-    let look = use_look(props, crowded);
-    let Sighted { history, first, position, .. } = &look.sighted;
+    let zoom = use_state_eq(|| DEFAULT_SCALE);
+    let apart = event_gap(view);
+    let look = use_diagram_frame(props, crowded);
+    let DiagramInputs { history, first, position, .. } = &look.sighted;
     let scale = use_memo((history.clone(), *first, *zoom, apart), |(history, first, zoom, apart)| {
         history.read(|history| {
-            let end = history.event_count().min(first + MOST_EVENTS);
+            let end = history.event_count().min(first + MAX_DISPLAYED_EVENTS);
             TimeScale::new(history.moments(), *first.min(&end)..end, SCALES[*zoom], *apart)
         })
     });
@@ -71,13 +71,13 @@ pub fn SpaceTime(props: &SpaceTimeProps) -> Html {
         false => scale.frontier(),
     };
     // Grow in large steps, because each resize repaints the whole drawing.
-    let width = (((end + 240.0) / GROWTH).ceil() * GROWTH).max(size.0 - NAMES - 2.0);
-    let here = scale.cursor(*position, view.moment.tick as f64) + NAMES;
-    let sight = look.sight(&root, size.0, width + NAMES);
+    let width = (((end + 240.0) / WIDTH_STEP).ceil() * WIDTH_STEP).max(size.0 - NAMES_WIDTH - 2.0);
+    let here = scale.cursor(*position, view.moment.tick as f64) + NAMES_WIDTH;
+    let sight = look.viewport(&root, size.0, width + NAMES_WIDTH);
     let options = options(props, size, &look.part(&sight, here), &scale);
     let tiles =
         use_memo((history.clone(), options.clone(), Shared::from(Rc::clone(&scale))), |(history, options, scale)| {
-            history.read(|history| tiled(layout(history, scale, options)))
+            history.read(|history| split_into_tiles(layout(history, scale, options)))
         });
     let cursor = use_cursor(props, *position, &scale, &sight);
     let onclick = use_seek(props, &scale, &options);
@@ -90,18 +90,18 @@ pub fn SpaceTime(props: &SpaceTimeProps) -> Html {
     html! {
         <div class="spacetime">
             <div ref={root} class="spacetime-scroll" tabindex="0" role="group" aria-label={words.diagram} aria-description={words.help} onscroll={look.onscroll.clone()}>
-                <svg class="spacetime-names" width={px(NAMES)} height={px(high)} aria-hidden="true">
+                <svg class="spacetime-names" width={px(NAMES_WIDTH)} height={px(high)} aria-hidden="true">
                     for node in view.nodes.iter() {
                         <text x="10" y={px(line_y(&options, node.id) + 4.5)}>{ node.id.to_string() }</text>
                     }
                 </svg>
                 <svg class={classes!("spacetime-drawing", crowded.then_some("is-crowded"))} width={px(width)} height={px(high)} role="img" aria-label={words.diagram} {onclick}>
-                    { drawn(&tiles, Layer::Ground, picked) }
+                    { render_layer(&tiles, Layer::Ground, picked) }
                     <g ref={cursor} class="cursor" transform="translate(0 0)">
                         <rect class="cursor-veil" width={px(width + 20_000.0)} height={px(high)} />
                         <path class="cursor-line" d={format!("M0 2V{}", px(high - BOTTOM / 2.0))} />
                     </g>
-                    { drawn(&tiles, Layer::Labels(here), None) }
+                    { render_layer(&tiles, Layer::Labels(here), None) }
                 </svg>
                 if view.event_count == 0 {
                     <p class="spacetime-empty">{ words.empty }</p>
@@ -112,12 +112,12 @@ pub fn SpaceTime(props: &SpaceTimeProps) -> Html {
     }
 }
 
-fn options(props: &SpaceTimeProps, size: (f64, f64), part: &Part, scale: &TimeScale) -> Options {
+fn options(props: &SpaceTimeProps, size: (f64, f64), part: &RenderedRange, scale: &TimeScale) -> DiagramOptions {
     let view = &props.view;
     let rows = view.nodes.len().saturating_sub(1).max(1) as f64;
     let row = ((size.1 - TOP - BOTTOM) / rows).clamp(19.0, 120.0);
     let frontier = scale.tick(scale.last_tick().max(view.frontier.tick) as f64);
-    Options {
+    DiagramOptions {
         lang: props.lang,
         nodes: view.nodes.len(),
         node_count: view.node_count,
@@ -134,7 +134,7 @@ fn options(props: &SpaceTimeProps, size: (f64, f64), part: &Part, scale: &TimeSc
 
 /// A click near a message selects it. Any other click seeks to that moment.
 #[hook]
-fn use_seek(props: &SpaceTimeProps, scale: &Rc<TimeScale>, options: &Options) -> Callback<MouseEvent> {
+fn use_seek(props: &SpaceTimeProps, scale: &Rc<TimeScale>, options: &DiagramOptions) -> Callback<MouseEvent> {
     let (scale, options, history) = (Rc::clone(scale), options.clone(), props.history.clone());
     let (on_seek, on_select) = (props.on_seek.clone(), props.on_select.clone());
     Callback::from(move |event: MouseEvent| {
@@ -170,8 +170,8 @@ fn tools(props: &SpaceTimeProps, zoom: &UseStateHandle<usize>) -> Html {
         <div class="spacetime-tools">
             { button(words.zoom_out, html! { "−" }, step(-1)) }
             { button(words.zoom_in, html! { "+" }, step(1)) }
-            { button(words.copy_svg, sign("M5 5V2.5h8.5V11H11M2.5 5H11v8.5H2.5Z"), copy) }
-            { button(words.save_svg, sign("M8 2v8M4.5 7 8 10.5 11.5 7M2.5 13.5h11"), save) }
+            { button(words.copy_svg, tool_icon("M5 5V2.5h8.5V11H11M2.5 5H11v8.5H2.5Z"), copy) }
+            { button(words.save_svg, tool_icon("M8 2v8M4.5 7 8 10.5 11.5 7M2.5 13.5h11"), save) }
         </div>
     }
 }
@@ -180,6 +180,6 @@ fn button(name: &'static str, face: Html, onclick: Callback<MouseEvent>) -> Html
     html! { <button type="button" aria-label={name} title={name} {onclick}>{ face }</button> }
 }
 
-fn sign(data: &'static str) -> Html {
+fn tool_icon(data: &'static str) -> Html {
     html! { <svg viewBox="0 0 16 16" width="14" height="14" aria-hidden="true"><path d={data} /></svg> }
 }

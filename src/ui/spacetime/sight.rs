@@ -5,11 +5,11 @@
 //! and the viewport follows it.
 
 use super::time::{TimeScale, stretch};
-use super::{NAMES, SpaceTimeProps};
-use crate::ui::carry::{Carried, Track, carry};
-use crate::ui::clock::{Clock, Flow, Time};
+use super::{NAMES_WIDTH, SpaceTimeProps};
+use crate::ui::carry::{RunningAnimation, Track, animate_along};
+use crate::ui::clock::{DisplayClock, Flow, Time};
 use crate::ui::model::{HistoryHandle, Shared};
-use crate::ui::pace::{FAR_PAUSE_MILLISECONDS, is_far, use_wait};
+use crate::ui::pace::{JUMP_DELAY_MILLISECONDS, is_long_jump, use_render_delay};
 use crate::ui::platform;
 use crate::ui::stage::geometry::Point;
 use std::cell::{Cell, RefCell};
@@ -20,29 +20,29 @@ use yew::prelude::*;
 /// The width rendered on each side of the viewport, in pixels.
 const MARGIN: f64 = 500.0;
 /// The smaller margin used right after a large jump.
-const NEAR_MARGIN: f64 = 30.0;
+const JUMP_MARGIN: f64 = 30.0;
 /// The time budget for rendering after a jump, half a frame. If it is exceeded, later jumps defer the whole diagram.
-const MOST_MILLISECONDS: f64 = 8.0;
+const RENDER_BUDGET_MILLISECONDS: f64 = 8.0;
 /// The time until immediate rendering is tried again after the budget was exceeded.
-const LATE_MILLISECONDS: f64 = 5_000.0;
+const RETRY_MILLISECONDS: f64 = 5_000.0;
 /// The interval between renders with many messages in flight. Each gets its own frame, so the stage keeps moving.
-const PAUSE_MILLISECONDS: i32 = 240;
+const THROTTLE_MILLISECONDS: i32 = 240;
 
 /// The inputs of one render.
 #[derive(Clone)]
-pub struct Sighted {
+pub struct DiagramInputs {
     pub history: HistoryHandle,
     /// The index of the first event on the time scale.
     pub first: usize,
     /// The cursor position.
     pub position: usize,
-    /// The scroll offset, rounded by [`in_steps`].
+    /// The scroll offset, rounded by [`round_scroll_offset`].
     scrolled: f64,
 }
 
 /// The part of the diagram to render.
 #[derive(Clone, Copy, Default)]
-pub struct Part {
+pub struct RenderedRange {
     /// The horizontal range, in pixels.
     pub window: (f64, f64),
     /// Events from this index on are omitted.
@@ -50,83 +50,83 @@ pub struct Part {
 }
 
 /// The state that persists between renders.
-struct Kept {
-    drawn: RefCell<Sighted>,
+struct RenderCache {
+    drawn: RefCell<DiagramInputs>,
     /// The cursor position at the last render.
     followed: Cell<usize>,
     /// The cursor position at the last render with the full margin.
-    rested: Cell<usize>,
+    full_render_position: Cell<usize>,
     /// The scroll offset. Reading it from the DOM would force a layout in every frame.
     left: Cell<f64>,
     /// The start time of the immediate render after a jump.
-    since: Cell<Option<f64>>,
+    render_started_at: Cell<Option<f64>>,
     /// Until this time, jumps defer the whole diagram, because the last one rendered too slowly.
-    late_until: Cell<f64>,
+    defer_until: Cell<f64>,
     /// The part that was rendered last.
-    part: Cell<Part>,
+    part: Cell<RenderedRange>,
 }
 
-impl Kept {
-    fn of(drawn: Sighted) -> Self {
+impl RenderCache {
+    fn of(drawn: DiagramInputs) -> Self {
         Self {
             followed: Cell::new(usize::MAX),
-            rested: Cell::new(drawn.position),
+            full_render_position: Cell::new(drawn.position),
             left: Cell::default(),
-            since: Cell::default(),
-            late_until: Cell::default(),
+            render_started_at: Cell::default(),
+            defer_until: Cell::default(),
             part: Cell::default(),
             drawn: RefCell::new(drawn),
         }
     }
 
-    fn is_late(&self) -> bool {
-        platform::now() < self.late_until.get()
+    fn is_deferring(&self) -> bool {
+        platform::now() < self.defer_until.get()
     }
 
     /// Checks the time budget after rendering and layout have finished.
-    fn done(&self) {
+    fn finish_render(&self) {
         let now = platform::now();
-        if self.since.take().is_some_and(|since| now - since > MOST_MILLISECONDS) {
-            self.late_until.set(now + LATE_MILLISECONDS);
+        if self.render_started_at.take().is_some_and(|since| now - since > RENDER_BUDGET_MILLISECONDS) {
+            self.defer_until.set(now + RETRY_MILLISECONDS);
         }
     }
 }
 
 /// The inputs and scroll handler for the current render.
-pub struct Look {
-    pub sighted: Sighted,
+pub struct DiagramFrame {
+    pub sighted: DiagramInputs,
     pub onscroll: Callback<Event>,
     /// Whether the cursor has just made a large jump, so that off-screen content is deferred.
     far: bool,
-    kept: Rc<Kept>,
+    kept: Rc<RenderCache>,
 }
 
-impl Look {
+impl DiagramFrame {
     /// Returns the viewport of the scroll container `root`. `seen` is its visible width and `whole` its content width.
-    pub fn sight(&self, root: &NodeRef, seen: f64, whole: f64) -> Sight {
-        Sight { root: root.clone(), kept: Rc::clone(&self.kept), seen, whole }
+    pub fn viewport(&self, root: &NodeRef, seen: f64, whole: f64) -> Viewport {
+        Viewport { root: root.clone(), kept: Rc::clone(&self.kept), seen, whole }
     }
 
     /// Returns the part to render when the cursor's x coordinate is `here`.
-    pub fn part(&self, sight: &Sight, here: f64) -> Part {
+    pub fn part(&self, sight: &Viewport, here: f64) -> RenderedRange {
         sight.part(&self.sighted, here, self.far)
     }
 }
 
 /// Chooses the inputs to render: the current ones, or the previous ones while rendering is deferred.
 #[hook]
-pub fn use_look(props: &SpaceTimeProps, crowded: bool) -> Look {
+pub fn use_diagram_frame(props: &SpaceTimeProps, crowded: bool) -> DiagramFrame {
     let view = &props.view;
     let scrolled = use_state_eq(|| 0.0_f64);
     let first = stretch(view.position, view.event_count).start;
-    let newest = Sighted { history: props.history.clone(), first, position: view.position, scrolled: *scrolled };
-    let kept = use_memo((), |()| Kept::of(newest.clone()));
+    let newest = DiagramInputs { history: props.history.clone(), first, position: view.position, scrolled: *scrolled };
+    let kept = use_memo((), |()| RenderCache::of(newest.clone()));
     let pause = crowded && kept.drawn.borrow().history != newest.history;
-    let pause = use_wait(pause.then_some(PAUSE_MILLISECONDS));
-    let far = is_far(kept.rested.get(), view.position, view.event_count);
-    let far = use_wait(far.then_some(FAR_PAUSE_MILLISECONDS));
-    if !(pause || far && kept.is_late()) {
-        kept.since.set(far.then(platform::now));
+    let pause = use_render_delay(pause.then_some(THROTTLE_MILLISECONDS));
+    let far = is_long_jump(kept.full_render_position.get(), view.position, view.event_count);
+    let far = use_render_delay(far.then_some(JUMP_DELAY_MILLISECONDS));
+    if !(pause || far && kept.is_deferring()) {
+        kept.render_started_at.set(far.then(platform::now));
         kept.drawn.replace(newest);
     }
     let onscroll = {
@@ -134,58 +134,61 @@ pub fn use_look(props: &SpaceTimeProps, crowded: bool) -> Look {
         Callback::from(move |event: Event| {
             if let Some(element) = event.target_dyn_into::<Element>() {
                 kept.left.set(f64::from(element.scroll_left()));
-                scrolled.set(in_steps(kept.left.get()));
+                scrolled.set(round_scroll_offset(kept.left.get()));
             }
         })
     };
     let sighted = kept.drawn.borrow().clone();
-    Look { sighted, onscroll, far, kept }
+    DiagramFrame { sighted, onscroll, far, kept }
 }
 
 /// Rounds a scroll offset down to a large step, so that scrolling rarely causes a render.
-fn in_steps(scrolled: f64) -> f64 {
+fn round_scroll_offset(scrolled: f64) -> f64 {
     (scrolled / (MARGIN / 2.0)).floor() * (MARGIN / 2.0)
 }
 
 #[derive(Clone)]
-pub struct Sight {
+pub struct Viewport {
     root: NodeRef,
-    kept: Rc<Kept>,
+    kept: Rc<RenderCache>,
     seen: f64,
     whole: f64,
 }
 
-impl Sight {
+impl Viewport {
     /// Returns the scroll offset that reveals `x`, or `None` if `x` is already visible.
-    fn left_of(&self, x: f64) -> Option<f64> {
+    fn offset_to_reveal(&self, x: f64) -> Option<f64> {
         let left = self.kept.left.get();
-        let out = x < left + NAMES + 24.0 || x > left + self.seen - 90.0;
+        let out = x < left + NAMES_WIDTH + 24.0 || x > left + self.seen - 90.0;
         out.then(|| (x - self.seen * 0.45).min(self.whole - self.seen).max(0.0).floor())
     }
 
     /// Returns the viewport plus a margin, as it will be after following the cursor to `here`.
-    fn part(&self, sighted: &Sighted, here: f64, far: bool) -> Part {
+    fn part(&self, sighted: &DiagramInputs, here: f64, far: bool) -> RenderedRange {
         let kept = &self.kept;
         let follows = kept.followed.replace(sighted.position) != sighted.position;
-        let goes = self.left_of(here).filter(|_| follows);
+        let goes = self.offset_to_reveal(here).filter(|_| follows);
         let around = |left: f64, margin: f64| (left - margin, left + self.seen + margin);
         let part = match far {
             true if !follows => kept.part.get(),
             true => {
                 let left = goes.unwrap_or(kept.left.get());
-                Part { window: around(left, NEAR_MARGIN), most: sighted.position }
+                RenderedRange { window: around(left, JUMP_MARGIN), most: sighted.position }
             }
             false => {
-                kept.rested.set(sighted.position);
-                Part { window: around(goes.map_or(sighted.scrolled, in_steps), MARGIN), most: usize::MAX }
+                kept.full_render_position.set(sighted.position);
+                RenderedRange {
+                    window: around(goes.map_or(sighted.scrolled, round_scroll_offset), MARGIN),
+                    most: usize::MAX,
+                }
             }
         };
         kept.part.set(part);
         part
     }
 
-    fn keep(&self, x: f64) {
-        if let Some(left) = self.left_of(x)
+    fn scroll_into_view(&self, x: f64) {
+        if let Some(left) = self.offset_to_reveal(x)
             && let Some(root) = self.root.cast::<Element>()
         {
             root.set_scroll_left(left as i32);
@@ -196,10 +199,10 @@ impl Sight {
 
 /// Moves the cursor and the overlay that dims the future, and keeps the cursor visible.
 #[hook]
-pub fn use_cursor(props: &SpaceTimeProps, position: usize, scale: &Rc<TimeScale>, sight: &Sight) -> NodeRef {
+pub fn use_cursor(props: &SpaceTimeProps, position: usize, scale: &Rc<TimeScale>, sight: &Viewport) -> NodeRef {
     let element = use_node_ref();
-    let cursor = use_mut_ref(Cursor::default);
-    let shown = use_mut_ref(|| None::<(usize, Rc<TimeScale>, Sight)>);
+    let cursor = use_mut_ref(DiagramCursor::default);
+    let shown = use_mut_ref(|| None::<(usize, Rc<TimeScale>, Viewport)>);
     let paint = {
         let (element, shown) = (element.clone(), Rc::clone(&shown));
         Rc::new(move |time: Time| {
@@ -209,9 +212,9 @@ pub fn use_cursor(props: &SpaceTimeProps, position: usize, scale: &Rc<TimeScale>
             let at = |tick: f64| scale.cursor(*position, tick);
             // A deferred render may leave the scale without this position.
             if cursor.borrow_mut().paint(&element, time, &at) && scale.shows(*position) {
-                sight.keep(at(time.tick) + NAMES);
+                sight.scroll_into_view(at(time.tick) + NAMES_WIDTH);
             }
-            sight.kept.done();
+            sight.kept.finish_render();
         })
     };
     use_effect_with((props.view.clone(), position, Shared::from(Rc::clone(scale)), sight.seen), {
@@ -223,7 +226,7 @@ pub fn use_cursor(props: &SpaceTimeProps, position: usize, scale: &Rc<TimeScale>
             }
         }
     });
-    use_effect_with(props.clock.clone(), move |clock: &Clock| {
+    use_effect_with(props.clock.clone(), move |clock: &DisplayClock| {
         let subscription = clock.on_frame(move |time| paint(time));
         move || drop(subscription)
     });
@@ -231,15 +234,15 @@ pub fn use_cursor(props: &SpaceTimeProps, position: usize, scale: &Rc<TimeScale>
 }
 
 #[derive(Default)]
-struct Cursor {
+struct DiagramCursor {
     shown: Option<f64>,
-    carried: Option<(Flow, [f64; 2], Carried)>,
+    animation: Option<(Flow, [f64; 2], RunningAnimation)>,
 }
 
 /// The number of animation segments between two events. Idle time is compressed, so the cursor's speed varies.
-const MOMENTS: usize = 8;
+const CURSOR_SEGMENTS: usize = 8;
 
-impl Cursor {
+impl DiagramCursor {
     /// Positions the cursor, or animates it if time is running. Returns whether it moved noticeably.
     fn paint(&mut self, element: &Element, time: Time, at: &dyn Fn(f64) -> f64) -> bool {
         let x = at(time.tick);
@@ -250,16 +253,16 @@ impl Cursor {
         let ends = time.flow.map(|flow| [flow.until, at(flow.until)]).filter(|[_, end]| (end - x).abs() >= 0.2);
         match time.flow.zip(ends) {
             Some((flow, ends))
-                if self.carried.as_ref().is_none_or(|(old, there, _)| (*old, *there) != (flow, ends)) =>
+                if self.animation.as_ref().is_none_or(|(old, there, _)| (*old, *there) != (flow, ends)) =>
             {
-                self.carry(element, time.tick, flow, ends, at);
+                self.animate(element, time.tick, flow, ends, at);
             }
             Some(_) => {}
-            None if has_moved || self.carried.is_some() => {
+            None if has_moved || self.animation.is_some() => {
                 if let Some(place) = platform::first_transform(element.clone()) {
                     drop(place.set_translate(x as f32, 0.0));
                 }
-                self.carried = None;
+                self.animation = None;
             }
             None => {}
         }
@@ -267,10 +270,10 @@ impl Cursor {
     }
 
     #[inline(never)]
-    fn carry(&mut self, element: &Element, tick: f64, flow: Flow, ends: [f64; 2], at: &dyn Fn(f64) -> f64) {
-        let moment = |number: usize| tick + (flow.until - tick) * number as f64 / MOMENTS as f64;
-        let points: Vec<Point> = (0..=MOMENTS).map(|number| Point::new(at(moment(number)), 0.0)).collect();
+    fn animate(&mut self, element: &Element, tick: f64, flow: Flow, ends: [f64; 2], at: &dyn Fn(f64) -> f64) {
+        let moment = |number: usize| tick + (flow.until - tick) * number as f64 / CURSOR_SEGMENTS as f64;
+        let points: Vec<Point> = (0..=CURSOR_SEGMENTS).map(|number| Point::new(at(moment(number)), 0.0)).collect();
         let track = Track { from: tick, to: flow.until, points: &points, jump: f64::INFINITY };
-        self.carried = carry(element, &track, &flow).map(|carried| (flow, ends, carried));
+        self.animation = animate_along(element, &track, &flow).map(|carried| (flow, ends, carried));
     }
 }

@@ -1,7 +1,7 @@
 //! Splits the diagram into tiles, so that scrolling and new events render only the affected ones. Within a tile,
 //! strokes of the same style merge into one path, which cuts the number of elements to a tenth.
 
-use super::layout::{Ink, Item, Shape};
+use super::layout::{DiagramItem, Ink, Shape};
 use crate::protocol::NodeId;
 use crate::ui::draw::px;
 use crate::ui::palette::owner_class;
@@ -9,7 +9,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// The tile width, in pixels.
-const TILE: f64 = 240.0;
+const TILE_WIDTH: f64 = 240.0;
 
 /// Labels lie above the overlay that dims the future, so that labels of past events stay readable.
 #[derive(Clone, Copy, PartialEq)]
@@ -23,14 +23,14 @@ pub enum Layer {
 pub struct Tile {
     place: i64,
     labels: bool,
-    items: Rc<Vec<Item>>,
+    items: Rc<Vec<DiagramItem>>,
 }
 
 /// Groups the items by layer and tile.
-pub fn tiled(items: Vec<Item>) -> Vec<Tile> {
-    let mut tiles: Vec<((bool, i64), Vec<Item>)> = Vec::new();
+pub fn split_into_tiles(items: Vec<DiagramItem>) -> Vec<Tile> {
+    let mut tiles: Vec<((bool, i64), Vec<DiagramItem>)> = Vec::new();
     for item in items {
-        let key = (is_label(&item), (item.x / TILE).floor() as i64);
+        let key = (is_label(&item), (item.x / TILE_WIDTH).floor() as i64);
         match tiles.binary_search_by_key(&key, |(key, _)| *key) {
             Ok(at) => tiles[at].1.push(item),
             Err(at) => tiles.insert(at, (key, vec![item])),
@@ -40,7 +40,7 @@ pub fn tiled(items: Vec<Item>) -> Vec<Tile> {
 }
 
 /// Renders one layer and highlights the message `picked`.
-pub fn drawn(tiles: &[Tile], layer: Layer, picked: Option<u32>) -> Html {
+pub fn render_layer(tiles: &[Tile], layer: Layer, picked: Option<u32>) -> Html {
     let here = match layer {
         Layer::Ground => f64::INFINITY,
         Layer::Labels(here) => here,
@@ -52,7 +52,7 @@ pub fn drawn(tiles: &[Tile], layer: Layer, picked: Option<u32>) -> Html {
             // Restrict the cursor and the selection to each tile, so that unaffected tiles keep their properties.
             <TileMark
                 key={format!("{labels}{}", tile.place)} items={Rc::clone(&tile.items)} picked={picked.filter(|id| has(tile, *id))}
-                here={here.clamp(tile.place as f64 * TILE - 1.0, (tile.place + 1) as f64 * TILE)}
+                here={here.clamp(tile.place as f64 * TILE_WIDTH - 1.0, (tile.place + 1) as f64 * TILE_WIDTH)}
             />
         }
     }
@@ -60,7 +60,7 @@ pub fn drawn(tiles: &[Tile], layer: Layer, picked: Option<u32>) -> Html {
 
 #[derive(Properties)]
 struct TileMarkProps {
-    items: Rc<Vec<Item>>,
+    items: Rc<Vec<DiagramItem>>,
     picked: Option<u32>,
     here: f64,
 }
@@ -75,7 +75,7 @@ impl PartialEq for TileMarkProps {
 
 #[component]
 fn TileMark(props: &TileMarkProps) -> Html {
-    let is_picked = |item: &&Item| item.message.is_some() && item.message == props.picked;
+    let is_picked = |item: &&DiagramItem| item.message.is_some() && item.message == props.picked;
     let texts = props.items.iter().filter_map(|item| match &item.shape {
         Shape::Text(at, text) => Some((item, at, text)),
         Shape::Path(_) => None,
@@ -101,7 +101,7 @@ fn class(ink: Ink, owner: Option<NodeId>, more: Option<&'static str>) -> Classes
 }
 
 /// Merges strokes of the same style into one path each, in order of first appearance.
-fn strokes<'a>(items: impl Iterator<Item = &'a Item>) -> Vec<(Ink, Option<NodeId>, String)> {
+fn strokes<'a>(items: impl Iterator<Item = &'a DiagramItem>) -> Vec<(Ink, Option<NodeId>, String)> {
     let mut found: Vec<(Ink, Option<NodeId>, String)> = Vec::new();
     for item in items {
         let Shape::Path(data) = &item.shape else { continue };
@@ -113,7 +113,7 @@ fn strokes<'a>(items: impl Iterator<Item = &'a Item>) -> Vec<(Ink, Option<NodeId
     found
 }
 
-fn is_label(item: &Item) -> bool {
+fn is_label(item: &DiagramItem) -> bool {
     matches!(item.shape, Shape::Text(..)) && item.ink != Ink::Axis
 }
 
@@ -148,7 +148,8 @@ mod tests {
 
     #[test]
     fn strokes_of_one_style_merge_in_order_of_first_appearance() {
-        let item = |ink, owner, data: &str| Item { shape: Shape::Path(data.into()), ink, owner, x: 1.0, message: None };
+        let item =
+            |ink, owner, data: &str| DiagramItem { shape: Shape::Path(data.into()), ink, owner, x: 1.0, message: None };
         let (one, other) = (NodeId::new(1), NodeId::new(2));
         let items = [
             item(Ink::Thin, one, "M0 0H9"),

@@ -2,9 +2,9 @@
 
 use crate::protocol::{NodeId, ProtocolName, Value};
 use crate::session::{NodeView, View};
-use crate::sim::{Command, Link, MessageName};
+use crate::sim::{Command, MessageName, NetworkLink};
 use crate::ui::i18n::Lang;
-use crate::ui::i18n::deeds::DeedWords;
+use crate::ui::i18n::deeds::ActionLabels;
 use crate::ui::i18n::faults::{alter_word, pause_word};
 use crate::ui::i18n::fill::fill;
 use crate::ui::i18n::zab::break_word;
@@ -12,7 +12,7 @@ use crate::ui::model::Selection;
 
 /// A button in the popover.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Offer {
+pub struct SelectionAction {
     pub label: String,
     /// The commands to execute, in order.
     pub commands: Vec<Command>,
@@ -20,36 +20,36 @@ pub struct Offer {
     pub harsh: bool,
 }
 
-fn offer(label: &str, command: Command) -> Offer {
-    Offer { label: label.to_owned(), commands: vec![command], harsh: false }
+fn offer(label: &str, command: Command) -> SelectionAction {
+    SelectionAction { label: label.to_owned(), commands: vec![command], harsh: false }
 }
 
-fn harsh(label: &str, command: Command) -> Offer {
-    Offer { harsh: true, ..offer(label, command) }
+fn destructive_action(label: &str, command: Command) -> SelectionAction {
+    SelectionAction { harsh: true, ..offer(label, command) }
 }
 
 /// Returns all actions for the selection except proposing, which needs a value.
-pub fn offers(selection: &Selection, view: &View, lang: Lang) -> Vec<Offer> {
+pub fn actions_for(selection: &Selection, view: &View, lang: Lang) -> Vec<SelectionAction> {
     match selection {
         Selection::Message(id) => match view.messages.iter().find(|message| message.id == *id) {
-            Some(message) => message_offers(message.name, message.held_since_tick.is_some(), view.protocol, lang),
+            Some(message) => message_actions(message.name, message.held_since_tick.is_some(), view.protocol, lang),
             None => Vec::new(),
         },
-        Selection::Node(node) => view.node(*node).map(|node| node_offers(node, view, lang)).unwrap_or_default(),
-        Selection::Link(from, to) => link_offers(*from, *to, view, lang),
-        Selection::Nodes(nodes) => nodes_offers(nodes, view, lang),
+        Selection::Node(node) => view.node(*node).map(|node| node_actions(node, view, lang)).unwrap_or_default(),
+        Selection::Link(from, to) => link_actions(*from, *to, view, lang),
+        Selection::Nodes(nodes) => group_actions(nodes, view, lang),
     }
 }
 
-fn message_offers(name: MessageName, held: bool, protocol: ProtocolName, lang: Lang) -> Vec<Offer> {
-    let words = DeedWords::of(lang);
+fn message_actions(name: MessageName, held: bool, protocol: ProtocolName, lang: Lang) -> Vec<SelectionAction> {
+    let words = ActionLabels::of(lang);
     let mut offers = vec![
         offer(words.deliver, Command::Deliver { message: name, crash_after: None }),
-        harsh(words.drop_it, Command::Drop(name)),
+        destructive_action(words.drop_it, Command::Drop(name)),
         if held { offer(words.release, Command::Release(name)) } else { offer(words.hold, Command::Hold(name)) },
     ];
     if name.label.kind.carries_value() {
-        offers.push(harsh(alter_word(lang), Command::Alter(name)));
+        offers.push(destructive_action(alter_word(lang), Command::Alter(name)));
     }
     // Connections never duplicate messages.
     if !name.label.kind.is_on_connection(protocol) {
@@ -58,22 +58,26 @@ fn message_offers(name: MessageName, held: bool, protocol: ProtocolName, lang: L
     offers
 }
 
-fn node_offers(node: &NodeView, view: &View, lang: Lang) -> Vec<Offer> {
-    let (id, words) = (node.id, DeedWords::of(lang));
+fn node_actions(node: &NodeView, view: &View, lang: Lang) -> Vec<SelectionAction> {
+    let (id, words) = (node.id, ActionLabels::of(lang));
     let mut offers = vec![
         offer(words.fire, Command::Fire { node: id, crash_after: None }),
-        if node.up { harsh(words.crash, Command::Crash(id)) } else { offer(words.restart, Command::Restart(id)) },
+        if node.up {
+            destructive_action(words.crash, Command::Crash(id))
+        } else {
+            offer(words.restart, Command::Restart(id))
+        },
     ];
     if node.up && node.paused_until.is_none() {
         let ticks = view.network.pause_ticks;
-        offers.push(harsh(&pause_word(lang, ticks), Command::Pause { node: id, ticks }));
+        offers.push(destructive_action(&pause_word(lang, ticks), Command::Pause { node: id, ticks }));
     }
     let commands = isolate_or_rejoin(id, view);
     if !commands.is_empty() {
         let label = if node.isolated { words.rejoin } else { words.isolate };
-        offers.push(Offer { label: label.to_owned(), commands, harsh: !node.isolated });
+        offers.push(SelectionAction { label: label.to_owned(), commands, harsh: !node.isolated });
     }
-    offers.push(harsh(words.wipe, Command::Wipe(id)));
+    offers.push(destructive_action(words.wipe, Command::Wipe(id)));
     offers
 }
 
@@ -98,49 +102,49 @@ fn rejoin(id: NodeId, view: &View) -> Vec<Command> {
 
 fn heal_between(from: NodeId, to: NodeId, view: &View) -> Vec<Command> {
     match (view.cuts.contains(&(from, to)), view.cuts.contains(&(to, from))) {
-        (true, true) => vec![Command::Heal(Link { from, to, both_ways: true })],
-        (true, false) => vec![Command::Heal(Link { from, to, both_ways: false })],
-        (false, true) => vec![Command::Heal(Link { from: to, to: from, both_ways: false })],
+        (true, true) => vec![Command::Heal(NetworkLink { from, to, both_ways: true })],
+        (true, false) => vec![Command::Heal(NetworkLink { from, to, both_ways: false })],
+        (false, true) => vec![Command::Heal(NetworkLink { from: to, to: from, both_ways: false })],
         (false, false) => Vec::new(),
     }
 }
 
-fn link_offers(from: NodeId, to: NodeId, view: &View, lang: Lang) -> Vec<Offer> {
-    let words = DeedWords::of(lang);
+fn link_actions(from: NodeId, to: NodeId, view: &View, lang: Lang) -> Vec<SelectionAction> {
+    let words = ActionLabels::of(lang);
     let is_cut = |a, b| view.cuts.contains(&(a, b));
     let one_way = |a: NodeId, b: NodeId| {
-        let link = Link { from: a, to: b, both_ways: false };
+        let link = NetworkLink { from: a, to: b, both_ways: false };
         let (text, command) =
             if is_cut(a, b) { (words.heal_to, Command::Heal(link)) } else { (words.cut_to, Command::Cut(link)) };
         let label = fill(text, &[("from", &a), ("to", &b)]);
-        Offer { label, harsh: matches!(command, Command::Cut(_)), commands: vec![command] }
+        SelectionAction { label, harsh: matches!(command, Command::Cut(_)), commands: vec![command] }
     };
-    let both = Link { from, to, both_ways: true };
+    let both = NetworkLink { from, to, both_ways: true };
     let mut offers = vec![one_way(from, to), one_way(to, from)];
     match (is_cut(from, to), is_cut(to, from)) {
-        (false, false) => offers.push(harsh(words.cut_both, Command::Cut(both))),
+        (false, false) => offers.push(destructive_action(words.cut_both, Command::Cut(both))),
         (true, true) => offers.push(offer(words.heal_both, Command::Heal(both))),
         _ => {}
     }
     let ends = if from < to { (from, to) } else { (to, from) };
     if view.connections.contains(&ends) {
-        offers.push(harsh(break_word(lang), Command::Break(ends.0, ends.1)));
+        offers.push(destructive_action(break_word(lang), Command::Break(ends.0, ends.1)));
     }
     offers
 }
 
-fn nodes_offers(nodes: &[NodeId], view: &View, lang: Lang) -> Vec<Offer> {
-    let words = DeedWords::of(lang);
+fn group_actions(nodes: &[NodeId], view: &View, lang: Lang) -> Vec<SelectionAction> {
+    let words = ActionLabels::of(lang);
     let clients_too = nodes.iter().any(|node| node.is_client());
     let rest =
         view.nodes.iter().map(|node| node.id).filter(|id| !nodes.contains(id) && (clients_too || !id.is_client()));
     let rest = rest.collect::<Vec<_>>();
     let mut offers = Vec::new();
     if !rest.is_empty() {
-        offers.push(harsh(words.partition, Command::Partition(vec![nodes.to_vec(), rest])));
+        offers.push(destructive_action(words.partition, Command::Partition(vec![nodes.to_vec(), rest])));
     }
     if let [from, to] = nodes {
-        offers.extend(link_offers(*from, *to, view, lang));
+        offers.extend(link_actions(*from, *to, view, lang));
     }
     offers.push(offer(words.heal_all, Command::HealAll));
     offers
@@ -165,7 +169,7 @@ pub fn suggestion(view: &View, lang: Lang) -> String {
                 || memory.and_then(|memory| memory.learned.as_ref()).is_some_and(|(vote, _)| is(&vote.value))
         }) || view.chosen.iter().any(|chosen| is(&chosen.vote.value))
     };
-    let all = DeedWords::of(lang).suggestions;
+    let all = ActionLabels::of(lang).suggestions;
     let fresh = all.split(' ').find(|text| !used(text));
     fresh.or_else(|| all.split(' ').next()).unwrap_or_default().to_owned()
 }

@@ -1,7 +1,7 @@
 //! The label that shows a node's current role.
 
-use super::face::Role;
-use super::geometry::Site;
+use super::face::RoleCaption;
+use super::geometry::NodePlacement;
 use super::room::Area;
 use crate::drawing::stage::caption::{caption_area, caption_size};
 use crate::ui::draw::px;
@@ -10,7 +10,7 @@ use yew::{Html, classes, html};
 
 /// Coordinates are relative to the node's centre.
 #[inline(never)]
-pub fn caption(role: &Role, site: &Site) -> Html {
+pub fn caption(role: &RoleCaption, site: &NodePlacement) -> Html {
     let (text, Area { middle, half_width, half_height }) = caption_area(role, site);
     let (x, y, font_size) = (middle.x - site.at.x, middle.y - site.at.y, caption_size(site.detail));
     html! {

@@ -2,7 +2,7 @@
 
 use super::geometry::Ring;
 use super::room::Area;
-use crate::drawing::stage::hulls::{Hull, captions, outline, spots};
+use crate::drawing::stage::hulls::{Hull, captions, outline, place_labels};
 use crate::session::View;
 use crate::ui::draw::px;
 use crate::ui::i18n::Lang;
@@ -39,5 +39,5 @@ pub fn labels(ring: &Ring, hulls: &[Hull], view: &View, lang: Lang) -> Html {
         let class = classes!("hull-label", of.class, of.owner.map(owner_class));
         html! { <text {class} x={px(middle.x)} y={px(middle.y + 4.0)}>{ &of.label }</text> }
     };
-    html! { <g class="hull-labels" aria-hidden="true">{ for spots(ring, hulls, &mut taken).into_iter().map(label) }</g> }
+    html! { <g class="hull-labels" aria-hidden="true">{ for place_labels(ring, hulls, &mut taken).into_iter().map(label) }</g> }
 }

@@ -1,7 +1,7 @@
 //! Renders network links, solid if intact and broken if cut, and their click targets.
 
 use super::geometry::{Ring, Segment};
-use crate::drawing::stage::links::{self, Lines, MOST_NODES_DRAWN, pairs};
+use crate::drawing::stage::links::{self, LinkLines, MAX_NODES_WITH_LINKS, pairs};
 use crate::protocol::NodeId;
 use crate::ui::draw::{path, px};
 use crate::ui::i18n::Lang;
@@ -11,9 +11,9 @@ use crate::ui::model::Selection;
 use yew::prelude::*;
 
 /// With more nodes than this, the links overlap too much to be selectable.
-const MOST_NODES_PICKED: usize = 12;
+const MAX_NODES_FOR_LINK_SELECTION: usize = 12;
 
-pub struct Links<'a> {
+pub struct LinksProps<'a> {
     pub ring: &'a Ring,
     /// The cut links, as `(from, to)`.
     pub cuts: &'a [(NodeId, NodeId)],
@@ -22,22 +22,22 @@ pub struct Links<'a> {
 }
 
 /// Renders the visible lines.
-pub fn lines(links: &Links<'_>) -> Html {
-    let Links { ring, cuts, selection, .. } = *links;
+pub fn lines(links: &LinksProps<'_>) -> Html {
+    let LinksProps { ring, cuts, selection, .. } = *links;
     let count = usize::from(ring.nodes);
     let picked = |from: NodeId, to: NodeId| selection == Some(&Selection::Link(from, to));
     let wanted = |from: NodeId, to: NodeId| {
-        count <= MOST_NODES_DRAWN
+        count <= MAX_NODES_WITH_LINKS
             || picked(from, to)
             || matches!(selection, Some(Selection::Node(node)) if *node == from || *node == to)
     };
-    let Lines { whole, cut, bars } = links::lines(ring, cuts, wanted);
+    let LinkLines { whole, cut, bars } = links::lines(ring, cuts, wanted);
     let chosen = match selection {
         Some(Selection::Link(from, to)) => path(&[ring.at(*from), ring.at(*to)], false),
         _ => String::new(),
     };
     let drawn = [("link", whole), ("link-cut", cut), ("link-bar", bars), ("link-picked", chosen)];
-    let class = classes!("links", (count > MOST_NODES_PICKED).then_some("is-many"));
+    let class = classes!("links", (count > MAX_NODES_FOR_LINK_SELECTION).then_some("is-many"));
     html! {
         <g {class} aria-hidden="true">
             for (class, data) in drawn.into_iter().filter(|(_, data)| !data.is_empty()) {
@@ -48,10 +48,10 @@ pub fn lines(links: &Links<'_>) -> Html {
 }
 
 /// Renders the click and focus targets.
-pub fn handles(links: &Links<'_>) -> Html {
-    let Links { ring, cuts, selection, lang } = *links;
+pub fn handles(links: &LinksProps<'_>) -> Html {
+    let LinksProps { ring, cuts, selection, lang } = *links;
     let count = ring.places.len();
-    if count > MOST_NODES_PICKED {
+    if count > MAX_NODES_FOR_LINK_SELECTION {
         return Html::default();
     }
     let words = StageWords::of(lang);
@@ -61,7 +61,7 @@ pub fn handles(links: &Links<'_>) -> Html {
             for (index, (from, to, way)) in ways {
                 <line
                     key={index} class="link-handle" role="button" tabindex={if index == 0 { "0" } else { "-1" }}
-                    data-pick={format!("{from}-{to}")} aria-label={spoken(words, cuts, from, to)}
+                    data-pick={format!("{from}-{to}")} aria-label={accessible_name(words, cuts, from, to)}
                     aria-pressed={(selection == Some(&Selection::Link(from, to))).to_string()}
                     x1={px(way.start.x)} y1={px(way.start.y)} x2={px(way.end.x)} y2={px(way.end.y)}
                 />
@@ -76,7 +76,7 @@ fn handle(ring: &Ring, from: NodeId, to: NodeId) -> Segment {
     Segment { start: start.towards(end, margin.min(0.4)), end: start.towards(end, 1.0 - margin.min(0.4)) }
 }
 
-fn spoken(words: &StageWords, cuts: &[(NodeId, NodeId)], from: NodeId, to: NodeId) -> String {
+fn accessible_name(words: &StageWords, cuts: &[(NodeId, NodeId)], from: NodeId, to: NodeId) -> String {
     let mut text = fill(words.link_name, &[("from", &from), ("to", &to)]);
     text.push_str(words.separator);
     text.push_str(&state(words, cuts, from, to));

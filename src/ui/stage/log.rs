@@ -1,18 +1,18 @@
 //! The table of log slots below the stage, and screen reader descriptions of servers and clients.
 
-use super::face::Role;
+use super::face::RoleCaption;
 use super::zab;
 use crate::drawing::stage::log::server_role;
-use crate::protocol::zab::{Stage, Zxid};
+use crate::protocol::zab::{LeaderPhase, Zxid};
 use crate::protocol::{Ballot, Slot};
 use crate::session::{CandidateView, CellView, EntryView, NodeView, RoleView, SlotView, View};
-use crate::ui::guide::explained;
+use crate::ui::guide::with_glossary;
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::fill::fill;
 use crate::ui::i18n::log::{LogWords, entry_text};
 use crate::ui::i18n::naming::shortened;
 use crate::ui::i18n::zab::ZabWords;
-use crate::ui::inspector::{connection_text, runs_text};
+use crate::ui::inspector::{connection_text, recipe_status_text};
 use crate::ui::measure::use_size;
 use crate::ui::model::Shared;
 use crate::ui::palette::owner_class;
@@ -21,7 +21,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// Returns the role's text without the leader's crown, for screen readers.
-pub fn aloud(role: &Role) -> String {
+pub fn aloud(role: &RoleCaption) -> String {
     role.text.trim_start_matches("♛ ").to_owned()
 }
 
@@ -45,7 +45,7 @@ pub fn spoken(node: &NodeView, lang: Lang, need: u8) -> Vec<String> {
     if let Some(client) = &node.client {
         if let Some(program) = &client.program {
             parts.push(connection_text(program.connection, client.server, lang));
-            parts.extend(program.runs.as_ref().map(|runs| runs_text(runs, lang)));
+            parts.extend(program.runs.as_ref().map(|runs| recipe_status_text(runs, lang)));
         }
         parts.push(match &client.waits_for {
             Some((_, operation)) => fill(words.spoken_client, &[("operation", operation)]),
@@ -67,10 +67,10 @@ pub struct LogStripProps {
 }
 
 /// With more servers than this, the table shows only the row of chosen values.
-const MOST_ROWS: usize = 9;
+const MAX_SERVER_ROWS: usize = 9;
 
 /// The minimum column width, in pixels.
-const LEAST_COLUMN: f64 = 56.0;
+const MIN_COLUMN_WIDTH: f64 = 56.0;
 
 /// The log as a table with a column per slot and a row per server, scrolled to the last slots.
 #[component]
@@ -81,7 +81,7 @@ pub fn LogStrip(props: &LogStripProps) -> Html {
     let scrolled = use_state_eq(|| false);
     let Some(log) = &view.log else { return Html::default() };
     let width = size.map_or(f64::INFINITY, |(width, _)| width);
-    let in_sight = (width / LEAST_COLUMN) as usize;
+    let in_sight = (width / MIN_COLUMN_WIDTH) as usize;
     // After a large jump, update only the visible columns.
     let deferred = rested != view && !*scrolled;
     let earlier = if deferred && log.slots.len() > in_sight { rested } else { view };
@@ -97,40 +97,40 @@ pub fn LogStrip(props: &LogStripProps) -> Html {
         })
     };
     let different = props.different;
-    let part = |view: &Shared<View>, row| PartProps { view: view.clone(), row, in_sight, lang: *lang, different };
+    let part = |view: &Shared<View>, row| RowCellsProps { view: view.clone(), row, in_sight, lang: *lang, different };
     html! {
         <div class="log">
             <div class="log-scroll" ref={root} tabindex="0" role="region" aria-label={strip} aria-busy={deferred.then_some("true")} {onscroll}>
                 { table(view, *lang, |row| html! {
                     <>
-                        <Earlier ..part(earlier, row) />
+                        <OffscreenCells ..part(earlier, row) />
                         { part(view, row).cells(log.slots.len().saturating_sub(in_sight)..log.slots.len(), !deferred) }
                     </>
                 }) }
             </div>
-            <p class="log-signs">{ explained(*lang, signs) }</p>
+            <p class="log-signs">{ with_glossary(*lang, signs) }</p>
         </div>
     }
 }
 
 /// `cells` renders the cells of one row.
-fn table(view: &View, lang: Lang, cells: impl Fn(Row) -> Html) -> Html {
+fn table(view: &View, lang: Lang, cells: impl Fn(LogRow) -> Html) -> Html {
     let (words, zab) = (LogWords::of(lang), ZabWords::of(lang));
     let (slot_word, chosen_word) = match view.protocol.broadcasts() {
         true => (zab.place, zab.strip_committed),
         false => (words.slot, words.strip_chosen),
     };
-    let servers = if usize::from(view.node_count) > MOST_ROWS { 0 } else { usize::from(view.node_count) };
+    let servers = if usize::from(view.node_count) > MAX_SERVER_ROWS { 0 } else { usize::from(view.node_count) };
     html! {
         <table>
             <thead>
-                <tr><th scope="col">{ slot_word }</th>{ cells(Row::Slots) }</tr>
+                <tr><th scope="col">{ slot_word }</th>{ cells(LogRow::Slots) }</tr>
             </thead>
             <tbody>
-                <tr class="log-chosen"><th scope="row">{ chosen_word }</th>{ cells(Row::Chosen) }</tr>
+                <tr class="log-chosen"><th scope="row">{ chosen_word }</th>{ cells(LogRow::Chosen) }</tr>
                 for (place, node) in view.nodes.iter().enumerate().take(servers) {
                     <tr key={node.id.to_string()} class={row_class(node)}>
-                        <th scope="row">{ node.id.to_string() }</th>{ cells(Row::Server(place)) }
+                        <th scope="row">{ node.id.to_string() }</th>{ cells(LogRow::Server(place)) }
                     </tr>
                 }
             </tbody>
@@ -141,14 +141,14 @@ fn table(view: &View, lang: Lang, cells: impl Fn(Row) -> Html) -> Html {
 fn row_class(node: &NodeView) -> Classes {
     let leads = node.server.as_ref().and_then(|server| match &server.role {
         Some(RoleView::Leader(ballot, _)) => Some(*ballot),
-        Some(RoleView::Leading(leading)) if leading.stage == Stage::Broadcast => leading.ballot,
+        Some(RoleView::Leading(leading)) if leading.stage == LeaderPhase::Broadcast => leading.ballot,
         _ => None,
     });
     classes!((!node.up).then_some("is-down"), leads.map(|_| "is-leader"), leads.map(|b| owner_class(b.node)))
 }
 
 #[derive(Clone, Copy, PartialEq)]
-enum Row {
+enum LogRow {
     /// The slot numbers.
     Slots,
     /// The chosen values.
@@ -159,9 +159,9 @@ enum Row {
 
 /// The inputs for rendering the cells of one row.
 #[derive(Properties, PartialEq)]
-struct PartProps {
+struct RowCellsProps {
     view: Shared<View>,
-    row: Row,
+    row: LogRow,
     /// The number of trailing columns that are visible.
     in_sight: usize,
     lang: Lang,
@@ -170,12 +170,12 @@ struct PartProps {
 
 /// The cells that are scrolled out of view. They form a component, so that a large jump can skip rendering them.
 #[component]
-fn Earlier(props: &PartProps) -> Html {
+fn OffscreenCells(props: &RowCellsProps) -> Html {
     let count = props.view.log.as_ref().map_or(0, |log| log.slots.len().saturating_sub(props.in_sight));
     props.cells(0..count, true)
 }
 
-impl PartProps {
+impl RowCellsProps {
     /// Renders the cells of `columns`. They are keyed by column, so that a jump reuses the elements. `titled` adds
     /// tooltips, which are skipped during fast seeking.
     fn cells(&self, columns: Range<usize>, titled: bool) -> Html {
@@ -183,9 +183,9 @@ impl PartProps {
         html! {
             for (column, (slot, seen)) in (log.from..).zip(&log.slots).take(columns.end).skip(columns.start).enumerate() {
                 { match self.row {
-                    Row::Slots => html! { <th scope="col" key={column}>{ slot }</th> },
-                    Row::Chosen => self.chosen(column, seen, self.different == Some(slot), titled),
-                    Row::Server(place) => self.cell(column, seen.servers.get(place), titled),
+                    LogRow::Slots => html! { <th scope="col" key={column}>{ slot }</th> },
+                    LogRow::Chosen => self.chosen(column, seen, self.different == Some(slot), titled),
+                    LogRow::Server(place) => self.cell(column, seen.servers.get(place), titled),
                 } }
             }
         }
@@ -207,19 +207,19 @@ impl PartProps {
                 } else {
                     [words.cell_voted, zab.cell_logged]
                 };
-                let title = titled.then(|| in_full(template, *ballot, *counter, entry, self.lang));
-                html! { <td key={column} {class} {title}>{ zxid_sign(*ballot, *counter) }{ self.short(entry) }</td> }
+                let title = titled.then(|| cell_tooltip(template, *ballot, *counter, entry, self.lang));
+                html! { <td key={column} {class} {title}>{ zxid_badge(*ballot, *counter) }{ self.short(entry) }</td> }
             }
             Some(CellView::Late { ballot, counter, entry, applied }) => {
                 let class = classes!("log-cell", "is-late", owner_class(ballot.node), applied.then_some("is-done"));
                 let template = if *applied { zab.cell_late_delivered } else { zab.cell_late };
-                let title = titled.then(|| in_full([template; 2], *ballot, *counter, entry, self.lang));
-                html! { <td key={column} {class} {title}>{ zxid_sign(*ballot, *counter) }{ self.short(entry) }</td> }
+                let title = titled.then(|| cell_tooltip([template; 2], *ballot, *counter, entry, self.lang));
+                html! { <td key={column} {class} {title}>{ zxid_badge(*ballot, *counter) }{ self.short(entry) }</td> }
             }
             Some(CellView::Gone { ballot, counter, entry }) => {
                 let template = [words.cell_gone, zab.cell_gone];
-                let title = titled.then(|| in_full(template, *ballot, *counter, entry, self.lang));
-                html! { <td key={column} class="log-cell is-gone" {title}>{ zxid_sign(*ballot, *counter) }<del>{ self.short(entry) }</del></td> }
+                let title = titled.then(|| cell_tooltip(template, *ballot, *counter, entry, self.lang));
+                html! { <td key={column} class="log-cell is-gone" {title}>{ zxid_badge(*ballot, *counter) }<del>{ self.short(entry) }</del></td> }
             }
             Some(CellView::Snapshot) => {
                 html! { <td key={column} class="log-cell is-snapshot" title={words.cell_snapshot} aria-label={words.cell_snapshot}></td> }
@@ -234,12 +234,12 @@ impl PartProps {
 }
 
 /// Renders the zxid of a Zab transaction. Votes have no `counter` and get no badge.
-fn zxid_sign(ballot: Ballot, counter: Option<u32>) -> Option<Html> {
+fn zxid_badge(ballot: Ballot, counter: Option<u32>) -> Option<Html> {
     counter.map(|counter| html! { <small>{ Zxid::new(ballot.round, counter).to_string() }</small> })
 }
 
 /// Describes a vote with the first template, or a Zab transaction with the second.
-fn in_full([log, zab]: [&str; 2], ballot: Ballot, counter: Option<u32>, entry: &EntryView, lang: Lang) -> String {
+fn cell_tooltip([log, zab]: [&str; 2], ballot: Ballot, counter: Option<u32>, entry: &EntryView, lang: Lang) -> String {
     let (template, at) = match counter {
         None => (log, ballot.to_string()),
         Some(counter) => (zab, Zxid::new(ballot.round, counter).to_string()),

@@ -1,18 +1,18 @@
 //! Renders the marks left by lost messages and broken connections.
 
-use crate::drawing::stage::marks::{MarksProps, Spot, spots};
+use crate::drawing::stage::marks::{MarksProps, PlacedMark, place_marks};
 use crate::ui::draw::{px, translate};
 use crate::ui::palette::owner_class;
 use yew::prelude::*;
 
 /// If labels would overlap each other or another mark, the newest take priority.
 #[inline(never)]
-pub fn drawn(props: &MarksProps<'_>) -> Html {
-    html! { <g class="marks" aria-hidden="true">{ for spots(props).iter().rev().map(one) }</g> }
+pub fn render_marks(props: &MarksProps<'_>) -> Html {
+    html! { <g class="marks" aria-hidden="true">{ for place_marks(props).iter().rev().map(render_mark) }</g> }
 }
 
-fn one(spot: &Spot<'_>) -> Html {
-    let Spot { mark, at, word } = spot;
+fn render_mark(spot: &PlacedMark<'_>) -> Html {
+    let PlacedMark { mark, at, word } = spot;
     let class =
         classes!("mark", owner_class(mark.owner), ["is-fresh", "is-fading", "is-faint"][usize::from(mark.age.min(2))]);
     let word = word.as_ref().map(|(word, area)| {

@@ -4,11 +4,11 @@
 use super::shapes::{kind_class, outline, overlay};
 use crate::drawing::stage::message::label;
 use crate::protocol::Kind;
-use crate::session::{MessageView, Obstacle};
+use crate::session::{DeliveryObstacle, MessageView};
 use crate::ui::guide::first_meaning;
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::fill::fill;
-use crate::ui::i18n::naming::{kind_sign, message_view_title, with_way};
+use crate::ui::i18n::naming::{kind_sign, message_view_title, with_route};
 use crate::ui::i18n::stage::StageWords;
 use crate::ui::i18n::zab::ZabWords;
 use crate::ui::palette::message_class;
@@ -18,7 +18,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct MessageMarkProps {
     pub message: MessageView,
-    pub crowd: Crowd,
+    pub crowd: MessageDetail,
     /// The current tick, if the description should include the time until delivery.
     pub now: Option<u64>,
     /// Whether the message is selected.
@@ -30,17 +30,17 @@ pub struct MessageMarkProps {
 
 /// The level of detail, which depends on the number of messages.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Crowd {
+pub struct MessageDetail {
     /// Whether there is space for labels.
     pub labels: bool,
     pub small: bool,
 }
 
 /// Describes a message for screen readers, such as `Accept 1.n1 “blue” from n1 to n2, due in 6`.
-pub fn spoken(message: &MessageView, lang: Lang, now: Option<u64>) -> String {
+pub fn accessible_name(message: &MessageView, lang: Lang, now: Option<u64>) -> String {
     let words = StageWords::of(lang);
-    let mut text = with_way(lang, &message_view_title(lang, message), &message.name);
-    for part in states(message, lang, now) {
+    let mut text = with_route(lang, &message_view_title(lang, message), &message.name);
+    for part in status_phrases(message, lang, now) {
         text.push_str(words.separator);
         text.push_str(&part);
     }
@@ -48,7 +48,7 @@ pub fn spoken(message: &MessageView, lang: Lang, now: Option<u64>) -> String {
 }
 
 /// Returns phrases for the message's status: held or due, duplicated, undeliverable.
-pub fn states(message: &MessageView, lang: Lang, now: Option<u64>) -> Vec<String> {
+pub fn status_phrases(message: &MessageView, lang: Lang, now: Option<u64>) -> Vec<String> {
     let words = StageWords::of(lang);
     let mut parts = Vec::new();
     match (message.held_since_tick, now) {
@@ -63,9 +63,9 @@ pub fn states(message: &MessageView, lang: Lang, now: Option<u64>) -> Vec<String
         parts.push(words.copy.to_owned());
     }
     match message.undeliverable {
-        Some(Obstacle::LinkCut) => parts.push(words.at_cut.to_owned()),
-        Some(Obstacle::ReceiverDown) => parts.push(fill(words.at_down, &[("to", &message.name.to)])),
-        Some(Obstacle::NotNext) => parts.push(ZabWords::of(lang).not_next.to_owned()),
+        Some(DeliveryObstacle::LinkCut) => parts.push(words.at_cut.to_owned()),
+        Some(DeliveryObstacle::ReceiverDown) => parts.push(fill(words.at_down, &[("to", &message.name.to)])),
+        Some(DeliveryObstacle::NotNext) => parts.push(ZabWords::of(lang).not_next.to_owned()),
         None => {}
     }
     parts
@@ -82,7 +82,8 @@ pub fn MessageMark(props: &MessageMarkProps) -> Html {
         kind_class(kind),
         held.then_some("is-held"),
         message.copy.then_some("is-copy"),
-        matches!(message.undeliverable, Some(Obstacle::LinkCut | Obstacle::ReceiverDown)).then_some("is-doomed"),
+        matches!(message.undeliverable, Some(DeliveryObstacle::LinkCut | DeliveryObstacle::ReceiverDown))
+            .then_some("is-doomed"),
         picked.then_some("is-picked"),
     );
     // The outer group has no class, which keeps moving it cheap. It stays off-screen until it is first positioned.
@@ -95,7 +96,7 @@ pub fn MessageMark(props: &MessageMarkProps) -> Html {
                 }
                 <circle
                     class="hit" r="14" role="button" tabindex={if props.tabbable { "0" } else { "-1" }}
-                    data-pick={format!("m{}", message.id)} aria-label={spoken(message, props.lang, props.now)} aria-pressed={picked.to_string()}
+                    data-pick={format!("m{}", message.id)} aria-label={accessible_name(message, props.lang, props.now)} aria-pressed={picked.to_string()}
                 >
                     <title>{ first_meaning(props.lang, &message_view_title(props.lang, message)) }</title>
                 </circle>

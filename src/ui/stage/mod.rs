@@ -22,12 +22,12 @@ pub use crate::drawing::stage::{geometry, shapes};
 
 use self::face::face_of;
 use self::geometry::{Detail, Point, Ring, SMALL_STAGE};
-use self::lanes::{Files, Lanes};
-use self::links::Links;
-use self::message::{Crowd, MessageMark};
-use self::motion::Movers;
-use self::node::{NodeProps, drawn_node, spoken};
-use self::popover::{Entry, Popover};
+use self::lanes::{Lanes, MessageQueues};
+use self::links::LinksProps;
+use self::message::{MessageDetail, MessageMark};
+use self::motion::StageAnimator;
+use self::node::{NodeProps, accessible_name, render_node};
+use self::popover::{InitialFocus, Popover};
 use crate::drawing::stage::hulls::hulls;
 use crate::drawing::stage::marks::{MarksProps, marks};
 use crate::session::View;
@@ -35,10 +35,10 @@ use crate::sim::Command;
 use crate::ui::draw::px;
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::fill::fill;
-use crate::ui::i18n::naming::grouped;
+use crate::ui::i18n::naming::with_thousands_separators;
 use crate::ui::i18n::stage::StageWords;
 use crate::ui::measure::use_size;
-use crate::ui::model::{Clock, HistoryHandle, Refusal, Selection, Shared};
+use crate::ui::model::{CommandValidator, DisplayClock, HistoryHandle, Selection, Shared};
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::Element;
@@ -49,12 +49,12 @@ pub struct StageProps {
     pub view: Shared<View>,
     /// Used to mark lost messages.
     pub history: HistoryHandle,
-    pub clock: Clock,
+    pub clock: DisplayClock,
     pub lang: Lang,
     pub selection: Option<Selection>,
     pub on_select: Callback<Option<Selection>>,
     pub on_command: Callback<Command>,
-    pub refusal: Refusal,
+    pub refusal: CommandValidator,
     #[prop_or_default]
     pub read_only: bool,
     /// Whether a second run with the same script is shown next to this one.
@@ -66,9 +66,9 @@ pub struct StageProps {
 
 /// The subject and initial focus of the open popover.
 #[derive(Clone, PartialEq)]
-struct Open {
+struct OpenPopover {
     selection: Selection,
-    entry: Entry,
+    entry: InitialFocus,
 }
 
 /// The stage fills its container.
@@ -77,9 +77,9 @@ pub fn Stage(props: &StageProps) -> Html {
     let root = use_node_ref();
     let size = use_size(&root);
     let zoom = size.map_or(1.0, zoom);
-    let open = use_state_eq(|| None::<Open>);
+    let open = use_state_eq(|| None::<OpenPopover>);
     let pick = use_pick(props, &open);
-    use_asked_panel(props, &open);
+    use_requested_popover(props, &open);
     let onclick = use_click(&pick);
     let onkeydown = use_keys(props, &pick, &open, &root);
     html! {
@@ -102,23 +102,23 @@ fn zoom((width, height): (f64, f64)) -> f64 {
 }
 
 #[derive(Clone)]
-struct Pick {
+struct SelectionHandlers {
     /// Takes the new selection, whether it extends the old one, and whether it came from the keyboard.
     choose: Callback<(Option<Selection>, bool, bool)>,
     close: Callback<()>,
 }
 
 #[hook]
-fn use_pick(props: &StageProps, open: &UseStateHandle<Option<Open>>) -> Pick {
+fn use_pick(props: &StageProps, open: &UseStateHandle<Option<OpenPopover>>) -> SelectionHandlers {
     let choose = {
         let (before, on_select, open) = (props.selection.clone(), props.on_select.clone(), open.setter());
         Callback::from(move |(new, adding, by_key): (Option<Selection>, bool, bool)| {
             let new = match new {
-                Some(new) if adding => pick::joined(before.as_ref(), new),
+                Some(new) if adding => pick::toggle_selection(before.as_ref(), new),
                 new => new,
             };
-            let entry = if by_key { Entry::Button } else { Entry::Stay };
-            open.set(new.clone().map(|selection| Open { selection, entry }));
+            let entry = if by_key { InitialFocus::Button } else { InitialFocus::Stay };
+            open.set(new.clone().map(|selection| OpenPopover { selection, entry }));
             on_select.emit(new);
         })
     };
@@ -126,23 +126,23 @@ fn use_pick(props: &StageProps, open: &UseStateHandle<Option<Open>>) -> Pick {
         let open = open.setter();
         Callback::from(move |()| open.set(None))
     };
-    Pick { choose, close }
+    SelectionHandlers { choose, close }
 }
 
 /// On request, opens the popover of a selection that was made by a digit key or outside the stage, and focuses its
 /// input.
 #[hook]
-fn use_asked_panel(props: &StageProps, open: &UseStateHandle<Option<Open>>) {
+fn use_requested_popover(props: &StageProps, open: &UseStateHandle<Option<OpenPopover>>) {
     let (selection, open) = (props.selection.clone(), open.setter());
     use_effect_with(props.panel_asked, move |asked| {
         if *asked > 0 {
-            open.set(selection.map(|selection| Open { selection, entry: Entry::Field }));
+            open.set(selection.map(|selection| OpenPopover { selection, entry: InitialFocus::Field }));
         }
     });
 }
 
 #[hook]
-fn use_click(pick: &Pick) -> Callback<MouseEvent> {
+fn use_click(pick: &SelectionHandlers) -> Callback<MouseEvent> {
     let choose = pick.choose.clone();
     Callback::from(move |event: MouseEvent| {
         let within = |selector: &str| {
@@ -150,7 +150,7 @@ fn use_click(pick: &Pick) -> Callback<MouseEvent> {
             target.is_some_and(|target| target.closest(selector).ok().flatten().is_some())
         };
         match pick::picked_element(event.target()) {
-            Some(element) => choose.emit((pick::meaning(&element), event.shift_key(), false)),
+            Some(element) => choose.emit((pick::selection_of(&element), event.shift_key(), false)),
             // Only a click on the background clears the selection. A click in the popover must not, even if it just
             // closed the popover.
             None if within(".stage-drawing") => choose.emit((None, false, false)),
@@ -162,8 +162,8 @@ fn use_click(pick: &Pick) -> Callback<MouseEvent> {
 #[hook]
 fn use_keys(
     props: &StageProps,
-    pick: &Pick,
-    open: &UseStateHandle<Option<Open>>,
+    pick: &SelectionHandlers,
+    open: &UseStateHandle<Option<OpenPopover>>,
     root: &NodeRef,
 ) -> Callback<KeyboardEvent> {
     let (pick, is_open, root) = (pick.clone(), open.is_some(), root.clone());
@@ -177,7 +177,7 @@ fn use_keys(
                 true
             }
             ("Enter" | " ", Some(element)) => {
-                pick.choose.emit((pick::meaning(&element), event.shift_key(), true));
+                pick.choose.emit((pick::selection_of(&element), event.shift_key(), true));
                 true
             }
             ("ArrowDown", Some(element)) => {
@@ -213,15 +213,15 @@ struct SceneProps {
     width: f64,
     height: f64,
     zoom: f64,
-    open: Option<Open>,
+    open: Option<OpenPopover>,
     on_close: Callback<()>,
     view: Shared<View>,
     history: HistoryHandle,
-    clock: Clock,
+    clock: DisplayClock,
     lang: Lang,
     selection: Option<Selection>,
     on_command: Callback<Command>,
-    refusal: Refusal,
+    refusal: CommandValidator,
     read_only: bool,
     paired: bool,
 }
@@ -247,7 +247,7 @@ fn Scene(props: &SceneProps) -> Html {
         _ => props.history.read(|history| marks(history, view)),
     };
     let marks = MarksProps { ring: &ring, marks: &marks, lanes: &lanes, manual: view.manual, lang };
-    let links = Links { ring: &ring, cuts: &view.cuts, selection: selection.as_ref(), lang };
+    let links = LinksProps { ring: &ring, cuts: &view.cuts, selection: selection.as_ref(), lang };
     html! {
         <>
             <svg
@@ -267,15 +267,15 @@ fn Scene(props: &SceneProps) -> Html {
                     { zab::votes(&ring, view) }
                 }
                 if !marks.marks.is_empty() {
-                    { marks::drawn(&marks) }
+                    { marks::render_marks(&marks) }
                 }
                 if !hulls.is_empty() {
                     { hulls::labels(&ring, &hulls, view, lang) }
                 }
                 <g role="group" aria-label={words.messages} class="messages">{ for messages(props, &ring) }</g>
             </svg>
-            // A sample has at least about half of `MOST_DRAWN` messages, so a much shorter list is complete.
-            if view.messages.len() > MOST_DRAWN / 4 {
+            // A sample has at least about half of `MAX_DRAWN_MESSAGES` messages, so a much shorter list is complete.
+            if view.messages.len() > MAX_DRAWN_MESSAGES / 4 {
                 { sample_note(props) }
             }
             if props.open.is_some() {
@@ -302,7 +302,7 @@ fn use_lanes(props: &SceneProps, ring: &Shared<Ring>) -> Shared<Lanes> {
         let mut kept = kept.borrow_mut();
         // The first screen has no messages, so it does not need this code.
         if !view.messages.is_empty() {
-            *kept = lanes::renewed(&kept, view, ring);
+            *kept = lanes::updated_lanes(&kept, view, ring);
         }
         kept.clone()
     });
@@ -311,7 +311,7 @@ fn use_lanes(props: &SceneProps, ring: &Shared<Ring>) -> Shared<Lanes> {
 
 #[hook]
 fn use_motion(props: &SceneProps, ring: &Shared<Ring>, lanes: &Shared<Lanes>) {
-    let movers = use_mut_ref(|| None::<Movers>);
+    let movers = use_mut_ref(|| None::<StageAnimator>);
     // Position new elements before the browser paints them.
     use_effect_with((props.view.clone(), ring.clone(), lanes.clone()), {
         let (movers, clock, root) = (Rc::clone(&movers), props.clock.clone(), props.root.clone());
@@ -319,14 +319,14 @@ fn use_motion(props: &SceneProps, ring: &Shared<Ring>, lanes: &Shared<Lanes>) {
         move |(view, ring, lanes)| {
             if let Some(root) = root.cast::<Element>() {
                 let before = movers.take();
-                let mut found = Movers::find(&root, view, (ring, lanes), (&history, lang), before);
+                let mut found = StageAnimator::find(&root, view, (ring, lanes), (&history, lang), before);
                 found.paint(clock.time());
                 movers.replace(Some(found));
             }
         }
     });
-    use_effect_with(props.clock.clone(), move |clock: &Clock| {
-        let movers: Rc<RefCell<Option<Movers>>> = movers;
+    use_effect_with(props.clock.clone(), move |clock: &DisplayClock| {
+        let movers: Rc<RefCell<Option<StageAnimator>>> = movers;
         let subscription = clock.on_frame(move |time| {
             if let Some(movers) = movers.borrow_mut().as_mut() {
                 movers.paint(time);
@@ -341,12 +341,12 @@ fn nodes(props: &SceneProps, ring: &Ring) -> Html {
     let need = view.quorum_sizes.phase1;
     html! {
         for (index, node) in view.nodes.iter().enumerate() {
-            { drawn_node(NodeProps {
+            { render_node(NodeProps {
                 face: face_of(node, *lang, need, ring),
                 site: ring.site(index),
                 picked: selection.as_ref().is_some_and(|picked| picked.has_node(node.id)),
                 tabbable: index == 0,
-                spoken: spoken(node, *lang, need, time_passing(view)),
+                spoken: accessible_name(node, *lang, need, countdown_tick(view)),
                 lang: *lang,
             }) }
         }
@@ -354,13 +354,15 @@ fn nodes(props: &SceneProps, ring: &Ring) -> Html {
 }
 
 /// With more messages than this, the stage draws a sample.
-pub(super) const MOST_DRAWN: usize = 500;
+pub(super) const MAX_DRAWN_MESSAGES: usize = 500;
 
 fn sample_note(props: &SceneProps) -> Html {
     let (drawn, all) =
         (props.view.messages.len(), props.history.read(|history| history.under_way(props.view.position)));
-    let text =
-        fill(StageWords::of(props.lang).sample, &[("drawn", &grouped(drawn as f64)), ("all", &grouped(all as f64))]);
+    let text = fill(
+        StageWords::of(props.lang).sample,
+        &[("drawn", &with_thousands_separators(drawn as f64)), ("all", &with_thousands_separators(all as f64))],
+    );
     html! {
         if drawn < all {
             <p class="stage-sample">{ text }</p>
@@ -369,21 +371,21 @@ fn sample_note(props: &SceneProps) -> Html {
 }
 
 /// With more messages than this, labels are omitted.
-const MOST_LABELS: usize = 24;
+const MAX_LABELLED_MESSAGES: usize = 24;
 
 fn messages<'a>(props: &'a SceneProps, ring: &Ring) -> impl Iterator<Item = Html> + 'a {
     let SceneProps { view, lang, selection, .. } = props;
     let count = view.messages.len();
     let most = match ring.detail {
-        Detail::Full if ring.width >= SMALL_STAGE && view.node_count <= 5 => MOST_LABELS,
+        Detail::Full if ring.width >= SMALL_STAGE && view.node_count <= 5 => MAX_LABELLED_MESSAGES,
         Detail::Full => 10,
         Detail::Brief | Detail::Dot => 0,
     };
-    let crowd = Crowd { labels: count <= most, small: ring.detail != Detail::Full || count > 60 };
+    let crowd = MessageDetail { labels: count <= most, small: ring.detail != Detail::Full || count > 60 };
     view.messages.iter().enumerate().map(move |(index, message)| {
         let picked = *selection == Some(Selection::Message(message.id));
         // With many messages, omit the due time. It would make every message render again at every tick.
-        let now = time_passing(view).filter(|_| crowd.labels);
+        let now = countdown_tick(view).filter(|_| crowd.labels);
         html! {
             <MessageMark key={message.id} message={message.clone()} {crowd} {now} {picked} tabbable={index == 0} lang={*lang} />
         }
@@ -391,7 +393,7 @@ fn messages<'a>(props: &'a SceneProps, ring: &Ring) -> impl Iterator<Item = Html
 }
 
 /// Returns the tick from which due times count, or `None` in manual mode.
-fn time_passing(view: &View) -> Option<u64> {
+fn countdown_tick(view: &View) -> Option<u64> {
     (!view.manual).then_some(view.moment.tick)
 }
 
@@ -420,7 +422,7 @@ fn anchor(selection: &Selection, props: &SceneProps, ring: &Ring, lanes: &Lanes)
         Selection::Message(id) => {
             let messages = &props.view.messages;
             let index = messages.iter().position(|message| message.id == *id)?;
-            let progress = Files::of(messages, ring).progress(messages, props.clock.tick(), props.view.manual);
+            let progress = MessageQueues::of(messages, ring).progress(messages, props.clock.tick(), props.view.manual);
             let (message, progress) = (&messages[index], progress[index]);
             let lane = lanes.get(id).copied().unwrap_or(0);
             let way = ring.lane(message.name.from, message.name.to, lane);

@@ -1,10 +1,10 @@
 //! Renders a node with its name, disk contents, role and timers.
 
 use super::caption::caption;
-use super::face::{DISK, Face, TIMERS_SHOWN, plate, vote_line_text};
-use super::geometry::{Detail, Site};
+use super::face::{DISK, NodeFace, TIMERS_SHOWN, disk_background, vote_line_text};
+use super::geometry::{Detail, NodePlacement};
 use super::log;
-use crate::protocol::Wait;
+use crate::protocol::TimerPurpose;
 use crate::protocol::synod::Phase;
 use crate::session::{MemoryView, NodeView, TimerView};
 use crate::ui::draw::{px, text_width, translate};
@@ -17,7 +17,7 @@ use crate::ui::palette::{client_class, owner_class};
 use yew::prelude::*;
 
 /// Describes a node's state for screen readers. `need` is the quorum size. Timers are included if `now` is given.
-pub fn spoken(node: &NodeView, lang: Lang, need: u8, now: Option<u64>) -> String {
+pub fn accessible_name(node: &NodeView, lang: Lang, need: u8, now: Option<u64>) -> String {
     let words = StageWords::of(lang);
     let mut parts = Vec::with_capacity(6);
     parts.push(if node.up { words.node_up } else { words.down }.to_owned());
@@ -31,7 +31,7 @@ pub fn spoken(node: &NodeView, lang: Lang, need: u8, now: Option<u64>) -> String
     }
     if let Some(memory) = node.memory.as_ref().filter(|memory| memory.phase != Phase::Idle || memory.learned.is_some())
     {
-        speak_of_proposer(memory, words, need, &mut parts);
+        describe_proposer(memory, words, need, &mut parts);
     }
     if node.isolated {
         parts.push(words.node_isolated.to_owned());
@@ -47,7 +47,7 @@ fn timer_text(node: &NodeView, timer: &TimerView, lang: Lang, now: u64) -> Strin
     let words = StageWords::of(lang);
     let text = match timer.waits {
         _ if node.server.is_some() || node.client.is_some() => timer_words(lang, node, timer).1,
-        Wait::BackOff => words.timer_backoff,
+        TimerPurpose::BackOff => words.timer_backoff,
         _ => words.timer_timeout,
     };
     fill(text, &[("ticks", &timer.due_tick.saturating_sub(now)), ("client", &timer.about(node))])
@@ -55,7 +55,7 @@ fn timer_text(node: &NodeView, timer: &TimerView, lang: Lang, now: u64) -> Strin
 
 /// Appends the proposer's phase and the learned value.
 #[inline(never)]
-fn speak_of_proposer(memory: &MemoryView, words: &StageWords, need: u8, parts: &mut Vec<String>) {
+fn describe_proposer(memory: &MemoryView, words: &StageWords, need: u8, parts: &mut Vec<String>) {
     match &memory.phase {
         Phase::Idle => {}
         Phase::Preparing { ballot, promises, repeats } => {
@@ -89,8 +89,8 @@ fn voted_text(node: &NodeView, words: &StageWords, lang: Lang) -> String {
 }
 
 pub struct NodeProps {
-    pub face: Face,
-    pub site: Site,
+    pub face: NodeFace,
+    pub site: NodePlacement,
     /// Whether the node is selected.
     pub picked: bool,
     /// Whether this node is the tab stop of its group.
@@ -101,9 +101,9 @@ pub struct NodeProps {
 }
 
 /// The accessible name changes with every tick, so the visible part is a separate component that renders less often.
-pub fn drawn_node(props: NodeProps) -> Html {
+pub fn render_node(props: NodeProps) -> Html {
     let NodeProps { face, site, picked, lang, .. } = props;
-    let Site { at, radius, detail, .. } = site;
+    let NodePlacement { at, radius, detail, .. } = site;
     let owner = match face.promised {
         Some(ballot) => owner_class(ballot.node),
         None if face.owns => client_class(face.id),
@@ -120,7 +120,7 @@ pub fn drawn_node(props: NodeProps) -> Html {
     let id = face.id;
     html! {
         <g key={id.to_string()} {class} transform={translate(at)}>
-            <NodeFace {face} {site} {lang} />
+            <NodeBody {face} {site} {lang} />
             // The click target contains no text. Its accessible name covers everything visible.
             <circle
                 class="node-hit" r={px(radius.max(12.0))} role="button" tabindex={if props.tabbable { "0" } else { "-1" }}
@@ -131,17 +131,17 @@ pub fn drawn_node(props: NodeProps) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct NodeFaceProps {
-    face: Face,
-    site: Site,
+struct NodeBodyProps {
+    face: NodeFace,
+    site: NodePlacement,
     lang: Lang,
 }
 
 /// The visible part of a node.
 #[component]
-fn NodeFace(props: &NodeFaceProps) -> Html {
-    let NodeFaceProps { face, site, lang } = props;
-    let Site { radius, detail, .. } = site;
+fn NodeBody(props: &NodeBodyProps) -> Html {
+    let NodeBodyProps { face, site, lang } = props;
+    let NodePlacement { radius, detail, .. } = site;
     let (timer_ring, crown) = if *detail == Detail::Full { (6.0, 12.0) } else { (3.5, 7.5) };
     html! {
         <>
@@ -168,10 +168,10 @@ fn NodeFace(props: &NodeFaceProps) -> Html {
 
 /// Renders a timer as a ring around the node. [`motion`](super::motion) sets the remaining share.
 #[inline(never)]
-fn arc(wait: Wait, radius: f64) -> Html {
+fn arc(wait: TimerPurpose, radius: f64) -> Html {
     let kind = match wait {
-        Wait::BackOff => Some("is-backoff"),
-        Wait::Lease | Wait::Grant => Some("is-lease"),
+        TimerPurpose::BackOff => Some("is-backoff"),
+        TimerPurpose::Lease | TimerPurpose::Grant => Some("is-lease"),
         _ => None,
     };
     html! { <circle class={classes!("timer-arc", kind)} r={px(radius)} pathLength="100" transform="rotate(-90)" /> }
@@ -187,7 +187,7 @@ fn text(class: Classes, y: String, size: String, text: String) -> Html {
     html! { <text {class} {y} font-size={size}>{ text }</text> }
 }
 
-fn inside(face: &Face, radius: f64, detail: Detail, lang: Lang) -> Html {
+fn inside(face: &NodeFace, radius: f64, detail: Detail, lang: Lang) -> Html {
     if face.id.is_client() {
         let size = (radius * 0.75).clamp(8.0, 15.0);
         return text(classes!("node-name"), px(size * 0.36), px(size), face.id.to_string());
@@ -200,7 +200,7 @@ fn inside(face: &Face, radius: f64, detail: Detail, lang: Lang) -> Html {
         }
         Detail::Brief => html! {
             <>
-                <path class="plate" d={plate(radius - 1.5, -0.2)} />
+                <path class="plate" d={disk_background(radius - 1.5, -0.2)} />
                 { text(classes!("node-name"), line(-0.5), font(0.42, 10.0, 13.0), face.id.to_string()) }
                 if let Some(held) = face.epochs.clone().or_else(|| face.promised.map(|ballot| ballot.to_string())) {
                     // An epoch change is the longest text here, so epochs use a smaller font.
@@ -218,7 +218,7 @@ fn inside(face: &Face, radius: f64, detail: Detail, lang: Lang) -> Html {
     }
 }
 
-fn full(face: &Face, radius: f64, lang: Lang) -> Html {
+fn full(face: &NodeFace, radius: f64, lang: Lang) -> Html {
     let words = StageWords::of(lang);
     let line = |part: f64| px(radius * part + 4.0);
     let font_size = (radius * 0.235).clamp(9.5, 12.5);
@@ -230,7 +230,7 @@ fn full(face: &Face, radius: f64, lang: Lang) -> Html {
     };
     html! {
         <>
-            <path class="plate" d={plate(radius - 2.2, -0.28)} />
+            <path class="plate" d={disk_background(radius - 2.2, -0.28)} />
             { text(classes!("node-name"), line(-0.56), px((radius * 0.27).clamp(11.0, 15.0)), face.id.to_string()) }
             { text(classes!("node-promised", (face.promised.is_none() && face.epochs.is_none()).then_some("is-none")), line(-0.06), font, promised) }
             { vote_line(face, radius, font_size, lang) }
@@ -239,7 +239,7 @@ fn full(face: &Face, radius: f64, lang: Lang) -> Html {
     }
 }
 
-fn vote_line(face: &Face, radius: f64, font_size: f64, lang: Lang) -> Html {
+fn vote_line(face: &NodeFace, radius: f64, font_size: f64, lang: Lang) -> Html {
     let y = px(radius * 0.32 + 4.0);
     let room = radius * 1.87 - 14.0;
     if let Some(progress) = &face.progress {

@@ -11,7 +11,7 @@ pub fn picked_element(target: Option<EventTarget>) -> Option<Element> {
 }
 
 /// Parses an element's `data-pick`: `n3` is a node, `m17` a message, and `n1-n2` a network link.
-pub fn meaning(element: &Element) -> Option<Selection> {
+pub fn selection_of(element: &Element) -> Option<Selection> {
     parse(&element.get_attribute("data-pick")?)
 }
 
@@ -43,7 +43,7 @@ pub fn name(selection: &Selection) -> Option<String> {
 }
 
 /// Toggles a node in the selection `before`. A message or network link replaces the selection instead.
-pub fn joined(before: Option<&Selection>, new: Selection) -> Option<Selection> {
+pub fn toggle_selection(before: Option<&Selection>, new: Selection) -> Option<Selection> {
     let Selection::Node(node) = new else { return Some(new) };
     let mut nodes = match before {
         Some(Selection::Node(one)) => vec![*one],
@@ -103,11 +103,11 @@ mod tests {
 
     #[test]
     fn nodes_are_added_and_taken_away() {
-        let one = joined(None, Selection::Node(n(2)));
+        let one = toggle_selection(None, Selection::Node(n(2)));
         assert_eq!(one, Some(Selection::Node(n(2))));
-        let two = joined(one.as_ref(), Selection::Node(n(1)));
+        let two = toggle_selection(one.as_ref(), Selection::Node(n(1)));
         assert_eq!(two, Some(Selection::Nodes(vec![n(1), n(2)])));
-        assert_eq!(joined(two.as_ref(), Selection::Node(n(2))), Some(Selection::Node(n(1))));
-        assert_eq!(joined(two.as_ref(), Selection::Message(4)), Some(Selection::Message(4)));
+        assert_eq!(toggle_selection(two.as_ref(), Selection::Node(n(2))), Some(Selection::Node(n(1))));
+        assert_eq!(toggle_selection(two.as_ref(), Selection::Message(4)), Some(Selection::Message(4)));
     }
 }

@@ -1,21 +1,21 @@
 //! The popover that describes the selection and offers its actions.
 
-use super::actions::{Offer, offers, suggestion};
+use super::actions::{SelectionAction, actions_for, suggestion};
 use super::geometry::{Point, Ring, place_panel};
-use super::{links, message, node, pick, time_passing};
-use crate::protocol::clients::{Fixed, Misread};
+use super::{countdown_tick, links, message, node, pick};
+use crate::protocol::clients::{FixedMembership, Misread};
 use crate::protocol::{NodeId, ProtocolName, Value};
 use crate::session::View;
 use crate::sim::Command;
 use crate::ui::draw::px;
-use crate::ui::guide::Marks;
+use crate::ui::guide::GlossaryMarker;
 use crate::ui::i18n::Lang;
-use crate::ui::i18n::beside::BesideWords;
-use crate::ui::i18n::deeds::DeedWords;
+use crate::ui::i18n::beside::ComparisonWords;
+use crate::ui::i18n::deeds::ActionLabels;
 use crate::ui::i18n::fill::fill;
 use crate::ui::i18n::naming::{message_view_title, node_list, refusal_text};
 use crate::ui::i18n::stage::StageWords;
-use crate::ui::model::{Refusal, Selection, Shared};
+use crate::ui::model::{CommandValidator, Selection, Shared};
 use crate::ui::platform;
 use crate::ui::proposal::ProposalReader;
 use wasm_bindgen::JsCast;
@@ -24,7 +24,7 @@ use yew::prelude::*;
 
 /// The element that gets the focus when the popover opens.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Entry {
+pub enum InitialFocus {
     /// The focus does not move. Used after a click.
     Stay,
     /// The first button. Skipping the input keeps the letter shortcuts working.
@@ -44,11 +44,11 @@ pub struct PopoverProps {
     pub ring: Shared<Ring>,
     /// Pixels per drawing unit.
     pub zoom: f64,
-    pub entry: Entry,
+    pub entry: InitialFocus,
     pub read_only: bool,
     /// Whether there is a comparison run. Commands then apply to both runs and cannot name a message.
     pub paired: bool,
-    pub refusal: Refusal,
+    pub refusal: CommandValidator,
     pub on_command: Callback<Command>,
     pub on_close: Callback<()>,
     pub lang: Lang,
@@ -59,7 +59,7 @@ const SHEET_WIDTH: f64 = 520.0;
 
 /// Restores the focus after the popover closes, unless the user has moved it elsewhere. It goes to the selected element
 /// or, if that is gone, to the first one on the stage.
-fn give_focus_back(name: Option<String>) {
+fn restore_focus(name: Option<String>) {
     platform::soon(move || {
         if platform::has_focus() {
             return;
@@ -74,7 +74,7 @@ fn give_focus_back(name: Option<String>) {
 
 #[component]
 pub fn Popover(props: &PopoverProps) -> Html {
-    let deeds = DeedWords::of(props.lang);
+    let deeds = ActionLabels::of(props.lang);
     let panel = use_node_ref();
     let sheet = props.ring.width < SHEET_WIDTH;
     // A ring of many nodes leaves a wide, low space in its centre.
@@ -85,22 +85,22 @@ pub fn Popover(props: &PopoverProps) -> Html {
         let (reach, zoom) = (props.reach, props.zoom);
         move |(_, anchor, ring, panel)| {
             if let Some(panel) = panel.cast::<HtmlElement>() {
-                place(&panel, (!sheet).then_some((*anchor, reach)), ring, zoom);
+                position_popover(&panel, (!sheet).then_some((*anchor, reach)), ring, zoom);
             }
         }
     });
     use_effect_with((props.selection.clone(), props.entry, panel.clone()), |(_, entry, panel)| match entry {
-        Entry::Field if focus_value() => {}
-        Entry::Stay => {}
+        InitialFocus::Field if focus_value() => {}
+        InitialFocus::Stay => {}
         _ => panel.cast::<HtmlElement>().iter().for_each(focus_first),
     });
     use_effect_with(props.selection.clone(), |selection| {
         let name = pick::name(selection);
-        move || give_focus_back(name)
+        move || restore_focus(name)
     });
-    let (title, lines) = about(&props.selection, &props.view, props.lang);
+    let (title, lines) = describe_selection(&props.selection, &props.view, props.lang);
     let close = props.on_close.reform(|_: MouseEvent| ());
-    let mut marks = Marks::new(props.lang);
+    let mut marks = GlossaryMarker::new(props.lang);
     html! {
         <div ref={panel} class={classes!("popover", sheet.then_some("is-sheet"), high.then_some("is-high"), low.then_some("is-low"))} role="dialog" aria-label={title.clone()}>
             <div class="popover-head">
@@ -111,11 +111,11 @@ pub fn Popover(props: &PopoverProps) -> Html {
                 <p class="popover-line">{ marks.explain(&line) }</p>
             }
             if props.paired && matches!(props.selection, Selection::Message(_)) {
-                <p class="popover-line">{ BesideWords::of(props.lang).no_messages }</p>
+                <p class="popover-line">{ ComparisonWords::of(props.lang).no_messages }</p>
             } else if props.read_only {
                 <p class="popover-line">{ deeds.read_only }</p>
             } else {
-                if let Some(node) = asked(props) {
+                if let Some(node) = request_target(props) {
                     <ProposeForm
                         key={node.number()} {node} view={props.view.clone()} refusal={props.refusal.clone()}
                         on_command={props.on_command.clone()} on_close={props.on_close.clone()} lang={props.lang}
@@ -128,7 +128,7 @@ pub fn Popover(props: &PopoverProps) -> Html {
 }
 
 /// Returns the selected node if it takes requests. With a log, only clients do.
-fn asked(props: &PopoverProps) -> Option<NodeId> {
+fn request_target(props: &PopoverProps) -> Option<NodeId> {
     match props.selection {
         Selection::Node(node) if props.view.log.is_none() || node.is_client() => Some(node),
         _ => None,
@@ -148,7 +148,7 @@ fn focus_first(panel: &HtmlElement) {
     }
 }
 
-fn place(panel: &HtmlElement, anchor: Option<(Point, f64)>, ring: &Ring, zoom: f64) {
+fn position_popover(panel: &HtmlElement, anchor: Option<(Point, f64)>, ring: &Ring, zoom: f64) {
     let style = panel.style();
     let set = |name: &str, value: Option<f64>| {
         drop(match value {
@@ -165,15 +165,15 @@ fn place(panel: &HtmlElement, anchor: Option<(Point, f64)>, ring: &Ring, zoom: f
 }
 
 /// Returns the popover's title and description lines.
-fn about(selection: &Selection, view: &View, lang: Lang) -> (String, Vec<String>) {
+fn describe_selection(selection: &Selection, view: &View, lang: Lang) -> (String, Vec<String>) {
     let words = StageWords::of(lang);
-    let deeds = DeedWords::of(lang);
+    let deeds = ActionLabels::of(lang);
     match selection {
         Selection::Message(id) => match view.messages.iter().find(|message| message.id == *id) {
             Some(found) => {
                 let name = &found.name;
                 let mut line = fill(words.way, &[("from", &name.from), ("to", &name.to)]);
-                for state in message::states(found, lang, time_passing(view)) {
+                for state in message::status_phrases(found, lang, countdown_tick(view)) {
                     line.push_str(words.separator);
                     line.push_str(&state);
                 }
@@ -183,7 +183,8 @@ fn about(selection: &Selection, view: &View, lang: Lang) -> (String, Vec<String>
         },
         Selection::Node(id) => {
             let found = view.node(*id);
-            let text = found.map(|found| node::spoken(found, lang, view.quorum_sizes.phase1, time_passing(view)));
+            let text =
+                found.map(|found| node::accessible_name(found, lang, view.quorum_sizes.phase1, countdown_tick(view)));
             let text = text.unwrap_or_default();
             // The title already shows the name.
             let state = text.strip_prefix(&id.to_string()).unwrap_or(&text).trim_start_matches(words.separator);
@@ -202,7 +203,7 @@ fn about(selection: &Selection, view: &View, lang: Lang) -> (String, Vec<String>
 }
 
 fn buttons(props: &PopoverProps) -> Html {
-    let all = offers(&props.selection, &props.view, props.lang);
+    let all = actions_for(&props.selection, &props.view, props.lang);
     let refusals: Vec<Option<String>> = all
         .iter()
         .map(|offer| offer.commands.first().and_then(|command| props.refusal.of(command)))
@@ -224,7 +225,7 @@ fn buttons(props: &PopoverProps) -> Html {
     }
 }
 
-fn button(props: &PopoverProps, offer: &Offer, refused: Option<String>) -> Html {
+fn button(props: &PopoverProps, offer: &SelectionAction, refused: Option<String>) -> Html {
     let disabled = refused.is_some();
     let onclick = {
         let (on_command, on_close) = (props.on_command.clone(), props.on_close.clone());
@@ -257,7 +258,7 @@ fn misread(text: &str, view: &View) -> Option<Misread> {
 struct ProposeFormProps {
     node: NodeId,
     view: Shared<View>,
-    refusal: Refusal,
+    refusal: CommandValidator,
     on_command: Callback<Command>,
     on_close: Callback<()>,
     lang: Lang,
@@ -265,7 +266,7 @@ struct ProposeFormProps {
 
 #[component]
 fn ProposeForm(props: &ProposeFormProps) -> Html {
-    let deeds = DeedWords::of(props.lang);
+    let deeds = ActionLabels::of(props.lang);
     let text = use_state_eq(|| suggestion(&props.view, props.lang));
     let field = use_node_ref();
     let reader = ProposalReader {
@@ -297,8 +298,8 @@ fn ProposeForm(props: &ProposeFormProps) -> Html {
     let usual = props.view.proposers.contains(&props.node);
     let hint = misread(&text, &props.view).map(|misread| match misread {
         Misread::NoCommand => deeds.value_no_command,
-        Misread::NoMember(Fixed::ByScenario) => deeds.value_no_member,
-        Misread::NoMember(Fixed::ByProtocol) => deeds.value_never_member,
+        Misread::NoMember(FixedMembership::ByScenario) => deeds.value_no_member,
+        Misread::NoMember(FixedMembership::ByProtocol) => deeds.value_never_member,
     });
     let submit = match props.view.protocol {
         ProtocolName::ZooKeeper => deeds.run_line,

@@ -6,7 +6,7 @@ use crate::ui::i18n::fill::fill;
 use crate::ui::i18n::naming::command_name;
 use crate::ui::i18n::panels::PanelWords;
 use crate::ui::i18n::shell::ShellWords;
-use crate::ui::icons::{Sign, icon};
+use crate::ui::icons::{Icon, icon};
 use crate::ui::menu::{Menu, Panel};
 use yew::{Callback, Html, classes, html};
 
@@ -16,7 +16,7 @@ pub fn branches(props: &TransportProps) -> Html {
     let (current, count) = (view.branch + 1, view.branches.len());
     let number = if count > 1 { format!("{current}/{count}") } else { String::new() };
     let name = if count > 1 { format!("{} {number}", words.branches) } else { words.branches.to_owned() };
-    let face = html! { <>{icon(Sign::Branch)}<span>{words.branches}</span><span class="count">{number}</span></> };
+    let face = html! { <>{icon(Icon::Branch)}<span>{words.branches}</span><span class="count">{number}</span></> };
     let inside = {
         let props = props.clone();
         Panel::new(move || panel(&props))

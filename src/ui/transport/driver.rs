@@ -5,8 +5,8 @@
 use super::tempo::tempo;
 use crate::ui::clock::{Flow, page_now};
 use crate::ui::platform::{self, Timeout};
-use crate::ui::playground::{Inner, Playground, glides};
-use crate::ui::store::FASTEST_SEEN;
+use crate::ui::playground::{ControllerState, RunController, animations_enabled};
+use crate::ui::store::MAX_ANIMATED_SPEED;
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 use wasm_bindgen::JsCast;
@@ -19,9 +19,9 @@ const GLIDE_MILLISECONDS: f64 = 220.0;
 /// The interval between commands when a manual run is played, in ticks of playback time.
 const TICKS_PER_MANUAL_EVENT: f64 = 9.0;
 /// A frame's delay beyond this is ignored, so that a background tab or a debugger does not make time jump.
-const LATEST_MILLISECONDS: f64 = 250.0;
+const MAX_FRAME_DELAY_MILLISECONDS: f64 = 250.0;
 /// With more messages than this, the driver paints every frame, because each browser animation needs its own layer.
-const MOST_CARRIED: usize = 64;
+const MAX_BROWSER_ANIMATIONS: usize = 64;
 /// The minimum sleep, unless an event is due earlier.
 const SHORTEST_SLEEP_MILLISECONDS: f64 = 60.0;
 /// For a shorter wait, the driver requests the next frame instead of sleeping.
@@ -29,12 +29,12 @@ const FRAME_MILLISECONDS: f64 = 17.0;
 /// The maximum number of ticks with events that one frame executes. The rest waits for the next frame.
 const TICKS_PER_FRAME: usize = 40;
 /// The time that a fast-forward frame spends simulating, as a multiple of the previous frame's rendering time.
-const RUSH_PER_DRAWING: f64 = 3.0;
+const FAST_FORWARD_RATIO: f64 = 3.0;
 /// The lower and upper limits of that time.
-const RUSH_MILLISECONDS: (f64, f64) = (30.0, 70.0);
+const FAST_FORWARD_MILLISECONDS: (f64, f64) = (30.0, 70.0);
 
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
-enum Motion {
+enum PlaybackMode {
     /// The driver requests no frames.
     #[default]
     Still,
@@ -48,54 +48,54 @@ enum Motion {
 
 type FrameClosure = Closure<dyn FnMut(f64)>;
 
-pub struct Driver {
-    motion: Cell<Motion>,
+pub struct PlaybackDriver {
+    motion: Cell<PlaybackMode>,
     /// The virtual time at the last wake-up. With reduced motion, the clock lags behind it until the next event.
     time: Cell<f64>,
     /// The ticks of playback time since the last event of a manual run.
     waited: Cell<f64>,
     speed: Cell<f64>,
     /// The tempo's speed factor, applied on top of `speed`.
-    hurry: Cell<f64>,
+    tempo_factor: Cell<f64>,
     /// The remaining hold on the current event, in milliseconds at speed 1.
     held: Cell<f64>,
     /// The ticks that passed at an earlier speed and are not yet included in `time`.
-    owed: Cell<f64>,
+    pending_ticks: Cell<f64>,
     last_frame: Cell<Option<f64>>,
     /// The planned sleep after the last frame, in milliseconds.
     sleep: Cell<f64>,
-    flows: Cell<bool>,
+    clock_running: Cell<bool>,
     sleeping: RefCell<Option<Timeout>>,
     /// The time at which the last fast-forward frame finished simulating and began rendering.
-    rushed_at: Cell<f64>,
-    asked: Cell<bool>,
+    fast_forwarded_at: Cell<f64>,
+    frame_requested: Cell<bool>,
     on_frame: RefCell<Option<FrameClosure>>,
 }
 
-impl Default for Driver {
+impl Default for PlaybackDriver {
     fn default() -> Self {
         Self {
             motion: Cell::default(),
             time: Cell::default(),
             waited: Cell::default(),
             speed: Cell::new(1.0),
-            hurry: Cell::new(1.0),
+            tempo_factor: Cell::new(1.0),
             held: Cell::default(),
-            owed: Cell::default(),
+            pending_ticks: Cell::default(),
             last_frame: Cell::default(),
             sleep: Cell::default(),
-            flows: Cell::default(),
+            clock_running: Cell::default(),
             sleeping: RefCell::default(),
-            rushed_at: Cell::default(),
-            asked: Cell::default(),
+            fast_forwarded_at: Cell::default(),
+            frame_requested: Cell::default(),
             on_frame: RefCell::default(),
         }
     }
 }
 
-impl Driver {
+impl PlaybackDriver {
     pub fn is_playing(&self) -> bool {
-        self.motion.get() == Motion::Playing
+        self.motion.get() == PlaybackMode::Playing
     }
 
     /// Sets the speed factor. Speed 1 is about nine ticks per second.
@@ -104,79 +104,79 @@ impl Driver {
             // Account for the elapsed time at the old speed. Fast-forward always lags behind, so its backlog is
             // dropped.
             let passed = self.ticks_passed(page_now());
-            self.owed.set(if self.speed.get() > FASTEST_SEEN { 0.0 } else { passed });
-            self.ask_for_frame();
+            self.pending_ticks.set(if self.speed.get() > MAX_ANIMATED_SPEED { 0.0 } else { passed });
+            self.request_frame();
         }
         self.speed.set(speed);
     }
 
-    pub fn play(&self, playground: &Playground) {
+    pub fn play(&self, playground: &RunController) {
         if !self.is_playing() {
             self.complete_glide(playground);
             // The first command of a manual run executes immediately.
             self.waited.set(TICKS_PER_MANUAL_EVENT);
-            self.begin(playground, Motion::Playing);
+            self.begin(playground, PlaybackMode::Playing);
         }
     }
 
     /// Starts an animation to `tick` that ends with one step. Returns false if the event is already due or animations
     /// are off.
-    pub fn glide(&self, playground: &Playground, tick: u64) -> bool {
+    pub fn glide(&self, playground: &RunController, tick: u64) -> bool {
         let (from, to) = (playground.0.clock.tick(), tick as f64);
-        if to <= from || !glides() {
+        if to <= from || !animations_enabled() {
             return false;
         }
-        self.begin(playground, Motion::Gliding { to, rate: (to - from) / GLIDE_MILLISECONDS });
+        self.begin(playground, PlaybackMode::Gliding { to, rate: (to - from) / GLIDE_MILLISECONDS });
         true
     }
 
     /// Stops playback or abandons a step animation. Returns the time reached if playback was running.
     pub fn stop(&self) -> Option<f64> {
         self.sleeping.take();
-        let was_playing = self.motion.replace(Motion::Still) == Motion::Playing;
-        let since = || if self.flows.get() { self.ticks_passed(page_now()) } else { 0.0 };
+        let was_playing = self.motion.replace(PlaybackMode::Still) == PlaybackMode::Playing;
+        let since = || if self.clock_running.get() { self.ticks_passed(page_now()) } else { 0.0 };
         was_playing.then(|| self.time.get() + since())
     }
 
     /// Ends a running step animation immediately and executes its step.
-    pub fn complete_glide(&self, playground: &Playground) {
-        if matches!(self.motion.get(), Motion::Gliding { .. }) {
-            self.motion.set(Motion::Still);
+    pub fn complete_glide(&self, playground: &RunController) {
+        if matches!(self.motion.get(), PlaybackMode::Gliding { .. }) {
+            self.motion.set(PlaybackMode::Still);
             playground.step_now();
         }
     }
 
-    fn begin(&self, playground: &Playground, motion: Motion) {
+    fn begin(&self, playground: &RunController, motion: PlaybackMode) {
         self.on_frame.borrow_mut().get_or_insert_with(|| {
             let inner = Rc::downgrade(&playground.0);
             Closure::new(move |now| frame(&inner, now))
         });
         self.motion.set(motion);
         self.time.set(playground.0.clock.tick());
-        self.flows.set(false);
+        self.clock_running.set(false);
         self.held.set(0.0);
-        self.owed.set(0.0);
+        self.pending_ticks.set(0.0);
         self.last_frame.set(None);
-        self.ask_for_frame();
+        self.request_frame();
     }
 
-    fn ask_for_frame(&self) {
-        let Some(window) = platform::window().filter(|_| !self.asked.get()) else { return };
+    fn request_frame(&self) {
+        let Some(window) = platform::window().filter(|_| !self.frame_requested.get()) else { return };
         if let Some(on_frame) = &*self.on_frame.borrow() {
-            self.asked.set(window.request_animation_frame(on_frame.as_ref().unchecked_ref()).is_ok());
+            self.frame_requested.set(window.request_animation_frame(on_frame.as_ref().unchecked_ref()).is_ok());
         }
     }
 
     /// Requests the next frame after `milliseconds`.
-    fn sleep(&self, playground: &Playground, milliseconds: f64) {
+    fn sleep(&self, playground: &RunController, milliseconds: f64) {
         if milliseconds < FRAME_MILLISECONDS {
-            return self.ask_for_frame();
+            return self.request_frame();
         }
         self.sleep.set(milliseconds);
         let inner = Rc::downgrade(&playground.0);
         let wake = move || {
             if let Some(inner) = inner.upgrade() {
-                inner.driver.ask_for_frame();
+                inner.driver.request_frame();
             }
         };
         self.sleeping.replace(Timeout::new(milliseconds.ceil() as i32, wake));
@@ -184,7 +184,7 @@ impl Driver {
 
     /// Returns the milliseconds since the last frame, and records `now` as the last frame.
     fn elapsed(&self, now: f64) -> f64 {
-        let latest = self.sleep.take() + LATEST_MILLISECONDS;
+        let latest = self.sleep.take() + MAX_FRAME_DELAY_MILLISECONDS;
         let last = self.last_frame.replace(Some(now));
         last.map_or(0.0, |last| (now - last).clamp(0.0, latest))
     }
@@ -194,10 +194,10 @@ impl Driver {
         let milliseconds = self.elapsed(now) * self.speed.get();
         let held = self.held.get();
         self.held.set((held - milliseconds).max(0.0));
-        self.owed.take() + (milliseconds - held).max(0.0) * TICKS_PER_MILLISECOND * self.hurry.get()
+        self.pending_ticks.take() + (milliseconds - held).max(0.0) * TICKS_PER_MILLISECOND * self.tempo_factor.get()
     }
 
-    fn glide_on(&self, playground: &Playground, to: f64, passed: f64) {
+    fn advance_glide(&self, playground: &RunController, to: f64, passed: f64) {
         let time = self.time.get() + passed;
         if time >= to {
             self.complete_glide(playground);
@@ -207,7 +207,7 @@ impl Driver {
         }
     }
 
-    fn play_on(&self, playground: &Playground, passed: f64) {
+    fn advance_playback(&self, playground: &RunController, passed: f64) {
         // Commands at the same tick would otherwise all execute at once.
         if self.waits_for_command(playground) {
             let waited = self.waited.get() + passed;
@@ -218,8 +218,8 @@ impl Driver {
             return;
         }
         let target = self.time.get() + passed;
-        if self.speed.get() > FASTEST_SEEN {
-            return self.rush_on(playground, target);
+        if self.speed.get() > MAX_ANIMATED_SPEED {
+            return self.fast_forward(playground, target);
         }
         self.time.set(target);
         for _ in 0..TICKS_PER_FRAME {
@@ -247,18 +247,18 @@ impl Driver {
         self.time.set(playground.shown().view.moment.tick as f64);
     }
 
-    fn waits_for_command(&self, playground: &Playground) -> bool {
+    fn waits_for_command(&self, playground: &RunController) -> bool {
         let view = &playground.shown().view;
         view.manual && view.next_tick.is_some_and(|due| (due as f64) <= self.time.get())
     }
 
     /// Simulates as far towards `target` as the frame's time budget allows.
     #[inline(never)]
-    fn rush_on(&self, playground: &Playground, target: f64) {
-        let drawing = platform::now() - self.rushed_at.get();
-        let (least, most) = RUSH_MILLISECONDS;
-        let more = playground.rush_to(target as u64, (drawing * RUSH_PER_DRAWING).clamp(least, most));
-        self.rushed_at.set(platform::now());
+    fn fast_forward(&self, playground: &RunController, target: f64) {
+        let drawing = platform::now() - self.fast_forwarded_at.get();
+        let (least, most) = FAST_FORWARD_MILLISECONDS;
+        let more = playground.fast_forward_to(target as u64, (drawing * FAST_FORWARD_RATIO).clamp(least, most));
+        self.fast_forwarded_at.set(platform::now());
         let reached = playground.shown().view.moment.tick as f64;
         // Keep the fraction of a tick, or time would never advance at less than one tick per frame.
         self.time.set(if reached < target.floor() { reached } else { target });
@@ -269,14 +269,14 @@ impl Driver {
     }
 
     /// Schedules the next frame, and either fixes the clock or lets it run until then.
-    fn go_on(&self, playground: &Playground, now: f64) {
+    fn schedule_next_frame(&self, playground: &RunController, now: f64) {
         let shown = playground.shown();
         let (clock, time, speed) = (&playground.0.clock, self.time.get(), self.speed.get());
-        self.hurry.set(tempo(&shown).hurry);
-        let rate = TICKS_PER_MILLISECOND * speed * self.hurry.get();
-        self.flows.set(false);
-        if speed > FASTEST_SEEN {
-            return self.ask_for_frame();
+        self.tempo_factor.set(tempo(&shown).hurry);
+        let rate = TICKS_PER_MILLISECOND * speed * self.tempo_factor.get();
+        self.clock_running.set(false);
+        if speed > MAX_ANIMATED_SPEED {
+            return self.request_frame();
         }
         if self.held.get() > 0.0 {
             clock.turn(time);
@@ -288,37 +288,37 @@ impl Driver {
         }
         let due = shown.view.next_tick.map_or(time, |due| due as f64);
         let next = (time + SHORTEST_SLEEP_MILLISECONDS * rate).ceil().min(due);
-        if glides() {
+        if animations_enabled() {
             let beside = shown.beside.as_ref().map_or(0, |beside| beside.shown.view.messages.len());
-            if shown.view.messages.len() + beside > MOST_CARRIED {
+            if shown.view.messages.len() + beside > MAX_BROWSER_ANIMATIONS {
                 clock.turn(time);
-                return self.ask_for_frame();
+                return self.request_frame();
             }
             clock.flow(Flow::new(now, time, rate, due));
-            self.flows.set(true);
+            self.clock_running.set(true);
         }
         self.sleep(playground, (next - time) / rate);
     }
 }
 
-fn frame(inner: &Weak<Inner>, now: f64) {
-    let Some(playground) = inner.upgrade().map(Playground) else { return };
+fn frame(inner: &Weak<ControllerState>, now: f64) {
+    let Some(playground) = inner.upgrade().map(RunController) else { return };
     let driver = &playground.0.driver;
-    driver.asked.set(false);
+    driver.frame_requested.set(false);
     let revision = playground.shown().revision;
     match driver.motion.get() {
-        Motion::Still => {}
-        Motion::Gliding { to, rate } => driver.glide_on(&playground, to, driver.elapsed(now) * rate),
-        Motion::Playing => driver.play_on(&playground, driver.ticks_passed(now)),
+        PlaybackMode::Still => {}
+        PlaybackMode::Gliding { to, rate } => driver.advance_glide(&playground, to, driver.elapsed(now) * rate),
+        PlaybackMode::Playing => driver.advance_playback(&playground, driver.ticks_passed(now)),
     }
     match driver.motion.get() {
         // The run has ended, so stop the clock.
-        Motion::Still if playground.0.clock.time().flow.is_some() => {
+        PlaybackMode::Still if playground.0.clock.time().flow.is_some() => {
             playground.0.clock.turn(playground.shown().view.moment.tick as f64);
         }
-        Motion::Still => {}
-        Motion::Gliding { .. } => driver.ask_for_frame(),
-        Motion::Playing => driver.go_on(&playground, now),
+        PlaybackMode::Still => {}
+        PlaybackMode::Gliding { .. } => driver.request_frame(),
+        PlaybackMode::Playing => driver.schedule_next_frame(&playground, now),
     }
     // If the state changed, the app calls the painters after rendering it.
     if playground.shown().revision == revision {

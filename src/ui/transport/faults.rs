@@ -2,11 +2,11 @@
 
 use super::TransportProps;
 use super::slider::Slider;
-use crate::sim::{Command, MAX_SPAN_TICKS, Share, Span};
+use crate::sim::{Command, MAX_SPAN_TICKS, Percentage, Span};
 use crate::ui::i18n::fill::fill;
 use crate::ui::i18n::panels::PanelWords;
 use crate::ui::i18n::shell::ShellWords;
-use crate::ui::icons::{Sign, icon};
+use crate::ui::icons::{Icon, icon};
 use crate::ui::menu::{Menu, Panel};
 use yew::{Callback, Html, classes, html};
 
@@ -18,8 +18,9 @@ pub fn faults(props: &TransportProps) -> Html {
     let words = ShellWords::of(props.lang);
     let view = &props.shown.view;
     let network = &view.network;
-    let faulty = network.loss != Share::default() || network.duplication != Share::default() || !view.cuts.is_empty();
-    let face = html! { <>{icon(Sign::Bolt)}<span>{words.faults}</span></> };
+    let faulty =
+        network.loss != Percentage::default() || network.duplication != Percentage::default() || !view.cuts.is_empty();
+    let face = html! { <>{icon(Icon::Bolt)}<span>{words.faults}</span></> };
     let inside = {
         let props = props.clone();
         Panel::new(move || panel(&props))
@@ -58,10 +59,15 @@ fn panel(props: &TransportProps) -> Html {
     }
 }
 
-fn share_slider(props: &TransportProps, name: &'static str, share: Share, command: fn(Share) -> Command) -> Html {
+fn share_slider(
+    props: &TransportProps,
+    name: &'static str,
+    share: Percentage,
+    command: fn(Percentage) -> Command,
+) -> Html {
     let playground = props.playground.clone();
     let on_settled = Callback::from(move |percent: f64| {
-        if let Some(share) = Share::from_basis_points((percent * 100.0).round() as u16) {
+        if let Some(share) = Percentage::from_basis_points((percent * 100.0).round() as u16) {
             playground.command(command(share));
         }
     });

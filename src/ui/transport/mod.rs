@@ -8,17 +8,17 @@ mod scrubber;
 mod slider;
 mod tempo;
 
-pub use driver::Driver;
-pub use tempo::{Stops, TICKS_PER_SECOND, Tempo, tempo_after};
+pub use driver::PlaybackDriver;
+pub use tempo::{CaptionTimes, TICKS_PER_SECOND, Tempo, tempo_after};
 
 use super::embed::Controls;
 use super::i18n::Lang;
 use super::i18n::fill::fill;
 use super::i18n::shell::{ShellWords, speed_text};
-use super::icons::{Sign, icon};
+use super::icons::{Icon, icon};
 use super::menu::{Menu, Panel};
-use super::playground::Playground;
-use super::store::{Dialog, NORMAL_SPEED, SPEEDS, Shown};
+use super::playground::RunController;
+use super::store::{Dialog, DisplayedRun, NORMAL_SPEED, SPEEDS};
 use branches::branches;
 use faults::faults;
 use readout::Readout;
@@ -28,8 +28,8 @@ use yew::{Callback, Html, InputEvent, TargetCast, html};
 
 #[derive(Clone)]
 pub struct TransportProps {
-    pub playground: Playground,
-    pub shown: Rc<Shown>,
+    pub playground: RunController,
+    pub shown: Rc<DisplayedRun>,
     pub playing: bool,
     /// An index into [`SPEEDS`].
     pub speed: usize,
@@ -69,7 +69,7 @@ fn buttons(props: &TransportProps, words: &ShellWords) -> Html {
     let view = &props.shown.view;
     let at_start = view.position == 0 && view.moment.tick == 0;
     let at_end = view.position >= view.event_count && view.moment >= view.frontier;
-    let button = |sign: Sign, name: &'static str, disabled: bool, call: fn(&Playground)| {
+    let button = |sign: Icon, name: &'static str, disabled: bool, call: fn(&RunController)| {
         let playground = props.playground.clone();
         let onclick = Callback::from(move |_| call(&playground));
         html! {
@@ -78,20 +78,20 @@ fn buttons(props: &TransportProps, words: &ShellWords) -> Html {
             </button>
         }
     };
-    let (sign, name) = if props.playing { (Sign::Pause, words.pause) } else { (Sign::Play, words.play) };
+    let (sign, name) = if props.playing { (Icon::Pause, words.pause) } else { (Icon::Play, words.play) };
     let toggle = {
         let playground = props.playground.clone();
         Callback::from(move |_| playground.toggle())
     };
     html! {
         <>
-            {button(Sign::Start, words.to_start, at_start, Playground::to_start)}
-            {button(Sign::Back, words.step_back, at_start, Playground::step_back)}
+            {button(Icon::Start, words.to_start, at_start, RunController::to_start)}
+            {button(Icon::Back, words.step_back, at_start, RunController::step_back)}
             <button type="button" class="button primary play-button" aria-label={name} onclick={toggle}>
                 {icon(sign)}<span>{name}</span>
             </button>
-            {button(Sign::Step, words.step, false, Playground::step)}
-            {button(Sign::End, words.to_end, at_end, Playground::to_end)}
+            {button(Icon::Step, words.step, false, RunController::step)}
+            {button(Icon::End, words.to_end, at_end, RunController::to_end)}
         </>
     }
 }
@@ -101,7 +101,7 @@ fn check_button(props: &TransportProps, words: &ShellWords) -> Html {
     let onclick = Callback::from(move |_| playground.open_dialog(Dialog::Check));
     html! {
         <button type="button" class="button" aria-haspopup="dialog" title={words.check_title} aria-label={words.check} {onclick}>
-            {icon(Sign::Check)}<span>{words.check}</span>
+            {icon(Icon::Check)}<span>{words.check}</span>
         </button>
     }
 }

@@ -3,8 +3,8 @@
 use crate::sim::Moment;
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::shell::ShellWords;
-use crate::ui::model::Clock;
-use crate::ui::store::Shown;
+use crate::ui::model::DisplayClock;
+use crate::ui::store::DisplayedRun;
 use std::cell::Cell;
 use std::rc::Rc;
 use web_sys::Element;
@@ -12,8 +12,8 @@ use yew::{Html, Properties, component, html, use_effect_with, use_node_ref};
 
 #[derive(Properties, PartialEq)]
 pub struct ReadoutProps {
-    pub clock: Clock,
-    pub shown: Rc<Shown>,
+    pub clock: DisplayClock,
+    pub shown: Rc<DisplayedRun>,
     pub playing: bool,
     pub lang: Lang,
 }

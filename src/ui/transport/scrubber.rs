@@ -1,14 +1,14 @@
 //! The timeline slider, with marks for commands and faults. Its unit is the tick. In manual runs and in runs that are
 //! still at tick 0, hardly any time passes, so its unit is the event.
 
-use crate::session::History;
+use crate::session::RunHistory;
 use crate::ui::clock::Time;
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::fill::fill;
 use crate::ui::i18n::shell::ShellWords;
 use crate::ui::model::HistoryHandle;
-use crate::ui::playground::Playground;
-use crate::ui::store::Shown;
+use crate::ui::playground::RunController;
+use crate::ui::store::DisplayedRun;
 use std::cell::Cell;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -16,8 +16,8 @@ use yew::{Callback, Html, InputEvent, Properties, TargetCast, component, html, u
 
 #[derive(Properties, PartialEq)]
 pub struct ScrubberProps {
-    pub playground: Playground,
-    pub shown: Rc<Shown>,
+    pub playground: RunController,
+    pub shown: Rc<DisplayedRun>,
     pub lang: Lang,
 }
 
@@ -61,7 +61,7 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
         [("moment", &view.moment), ("position", &view.position), ("count", &view.event_count)];
     html! {
         <div class="scrubber" title={(end == 0).then_some(words.scrubber_empty)}>
-            { drawn(&props.shown.history, by_events, end) }
+            { render_marks(&props.shown.history, by_events, end) }
             <input ref={slider} type="range" min="0" max={end.max(1).to_string()} step="1" value={now.to_string()} disabled={end == 0}
                 aria-label={words.scrubber} aria-valuetext={fill(words.scrubber_value, &values)} {oninput} />
         </div>
@@ -69,7 +69,7 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
 }
 
 /// Commands use the accent colour. Faults are red and taller.
-fn drawn(history: &HistoryHandle, by_events: bool, end: u64) -> Html {
+fn render_marks(history: &HistoryHandle, by_events: bool, end: u64) -> Html {
     let marks = history.read(|history| marks(history, by_events, end));
     html! {
         <svg class="marks" viewBox="0 0 1000 20" preserveAspectRatio="none" aria-hidden="true" focusable="false">
@@ -82,7 +82,7 @@ fn drawn(history: &HistoryHandle, by_events: bool, end: u64) -> Html {
 }
 
 /// Returns the distinct marks as `(position in thousandths, is a fault)`.
-fn marks(history: History<'_>, by_events: bool, end: u64) -> Vec<(u32, bool)> {
+fn marks(history: RunHistory<'_>, by_events: bool, end: u64) -> Vec<(u32, bool)> {
     let mut marks: Vec<(u32, bool)> = Vec::new();
     for noted in history.noted().iter().filter(|noted| noted.fault || noted.commanded) {
         let at = if by_events { noted.place as u64 + 1 } else { history.moments()[noted.place].tick };

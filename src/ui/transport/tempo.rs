@@ -4,13 +4,13 @@
 //! An event's importance is the weight of its first sentence in the "Why" panel. The captions divide a scenario into
 //! sections, and each section plays in a few seconds, whether it spans 12 ticks or 400.
 
-use crate::scenario::{Scenario, What};
-use crate::session::{History, View};
-use crate::sim::{Moment, Run};
+use crate::scenario::{Scenario, Statement};
+use crate::session::{RunHistory, View};
+use crate::sim::{Moment, RunLength};
 use crate::ui::i18n::Lang;
 use crate::ui::inspector::sentences;
-use crate::ui::stage::MOST_DRAWN;
-use crate::ui::store::Shown;
+use crate::ui::stage::MAX_DRAWN_MESSAGES;
+use crate::ui::store::DisplayedRun;
 
 /// The pace of playback after an event.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -41,7 +41,7 @@ impl Default for Tempo {
 }
 
 /// Returns the tempo after the current event. It is precomputed because every frame reads it.
-pub fn tempo(shown: &Shown) -> Tempo {
+pub fn tempo(shown: &DisplayedRun) -> Tempo {
     shown.tempo
 }
 
@@ -50,34 +50,34 @@ pub const TICKS_PER_SECOND: f64 = 9.0;
 /// The maximum duration of a section, excluding holds.
 const LONGEST_SECONDS: f64 = 6.0;
 /// The maximum duration of the setup before the first caption.
-const LONGEST_SETTING_SECONDS: f64 = 2.8;
+const LONGEST_SETUP_SECONDS: f64 = 2.8;
 /// The minimum duration of a section, so that the user has time to look at the stage.
 const SHORTEST_SECONDS: f64 = 2.8;
 /// A section with more ticks than this has more events, so its holds are shortened.
-const CALM_TICKS: f64 = 40.0;
+const FULL_HOLD_TICKS: f64 = 40.0;
 /// The speed factor while only keep-alive messages are in flight.
-const IDLE_HURRY: f64 = 3.0;
+const IDLE_SPEEDUP: f64 = 3.0;
 /// Pairs of a minimum event weight and its hold in milliseconds.
 const HOLDS: [(u8, f64); 4] = [(100, 2_200.0), (76, 1_600.0), (55, 450.0), (40, 200.0)];
 
 /// The ticks at which a scenario's captions appear and at which it ends.
 #[derive(Clone, PartialEq, Default, Debug)]
-pub struct Stops {
+pub struct CaptionTimes {
     captions: Vec<u64>,
     /// `None` if the scenario has no captions or no fixed end.
     pub end: Option<u64>,
 }
 
-impl Stops {
+impl CaptionTimes {
     /// Collects the ticks up to the first open-ended `run`, after which the text no longer determines the time.
     pub fn of(scenario: &Scenario) -> Self {
-        let mut stops = Stops::default();
+        let mut stops = CaptionTimes::default();
         let mut reached = Moment::default();
         for item in &scenario.body {
             reached = item.reaches(reached);
             match item.what {
-                What::Caption(_) => stops.captions.push(reached.tick),
-                What::Run(Run::Quiet) | What::RunUntil(_) => return stops,
+                Statement::Caption(_) => stops.captions.push(reached.tick),
+                Statement::Run(RunLength::Quiet) | Statement::RunUntil(_) => return stops,
                 _ => {}
             }
         }
@@ -86,7 +86,7 @@ impl Stops {
     }
 
     /// Returns the start and end of the section that contains `tick`, or `None` after the last one.
-    fn around(&self, tick: u64) -> Option<(u64, u64)> {
+    fn section_at(&self, tick: u64) -> Option<(u64, u64)> {
         let all = || self.captions.iter().copied().chain(self.end);
         let next = all().find(|stop| *stop > tick)?;
         Some((all().take_while(|stop| *stop <= tick).last().unwrap_or_default(), next))
@@ -95,8 +95,8 @@ impl Stops {
     /// Returns the tempo after an event at `tick` with the given base hold. `idle` means that nothing of interest moves
     /// before the next event.
     fn tempo(&self, tick: u64, hold_milliseconds: f64, idle: bool) -> Tempo {
-        let Some((from, to)) = self.around(tick) else {
-            let idle_hurry = if idle { IDLE_HURRY } else { 1.0 };
+        let Some((from, to)) = self.section_at(tick) else {
+            let idle_hurry = if idle { IDLE_SPEEDUP } else { 1.0 };
             return match self.captions.is_empty() {
                 true => Tempo { hold_milliseconds, hurry: idle_hurry },
                 // After the last section, play the remaining events faster.
@@ -104,28 +104,33 @@ impl Stops {
             };
         };
         // An event with a caption keeps its full hold, even in a long section.
-        let share = if self.captions.contains(&tick) { 1.0 } else { (CALM_TICKS / (to - from) as f64).min(1.0) };
-        let hurry = self.hurry(tick, from, to);
+        let share = if self.captions.contains(&tick) { 1.0 } else { (FULL_HOLD_TICKS / (to - from) as f64).min(1.0) };
+        let hurry = self.section_speed(tick, from, to);
         let seconds = (to - from) as f64 / TICKS_PER_SECOND / hurry;
-        let idle_hurry = if idle { (seconds / SHORTEST_SECONDS).clamp(1.0, IDLE_HURRY) } else { 1.0 };
+        let idle_hurry = if idle { (seconds / SHORTEST_SECONDS).clamp(1.0, IDLE_SPEEDUP) } else { 1.0 };
         Tempo { hold_milliseconds: hold_milliseconds * share, hurry: hurry * idle_hurry }
     }
 
     /// Returns the speed factor that fits a section between its minimum and maximum duration.
-    fn hurry(&self, tick: u64, from: u64, to: u64) -> f64 {
+    fn section_speed(&self, tick: u64, from: u64, to: u64) -> f64 {
         let sets_the_stage = self.captions.first().is_some_and(|first| tick < *first);
-        let longest = if sets_the_stage { LONGEST_SETTING_SECONDS } else { LONGEST_SECONDS };
+        let longest = if sets_the_stage { LONGEST_SETUP_SECONDS } else { LONGEST_SECONDS };
         let seconds = (to - from) as f64 / TICKS_PER_SECOND;
         seconds / seconds.clamp(SHORTEST_SECONDS, longest)
     }
 }
 
 /// Returns the tempo after `events`, a range of event indices that were shown together.
-pub fn tempo_after(events: std::ops::Range<usize>, history: History<'_>, view: &View, stops: &Stops) -> Tempo {
+pub fn tempo_after(
+    events: std::ops::Range<usize>,
+    history: RunHistory<'_>,
+    view: &View,
+    stops: &CaptionTimes,
+) -> Tempo {
     // The user cannot read a large batch, so weigh only its last events.
     const MAX_WEIGHED_EVENTS: usize = 8;
     // With many messages in flight, explaining any event but the last replays much of the run.
-    let most = if view.messages.len() > MOST_DRAWN / 4 { 1 } else { MAX_WEIGHED_EVENTS };
+    let most = if view.messages.len() > MAX_DRAWN_MESSAGES / 4 { 1 } else { MAX_WEIGHED_EVENTS };
     let last = events.rev().take(most).filter_map(|index| history.event(index));
     let weights = last.map(|event| {
         let lines = sentences(Lang::En, &event, history, view);
@@ -152,7 +157,7 @@ mod tests {
     /// Returns the duration of each section at speed 1, in seconds.
     fn section_seconds(entry: &GalleryEntry) -> Vec<f64> {
         let scenario = parse(entry.text).expect("a scenario");
-        let stops = Stops::of(&scenario);
+        let stops = CaptionTimes::of(&scenario);
         let mut session = Session::new(scenario);
         let (mut seconds, mut taken, mut tempo) = (0.0, Vec::new(), Tempo::EVEN);
         loop {
@@ -182,7 +187,7 @@ mod tests {
             let before = session.view().position;
             session.play_to(tick);
             let view = session.view();
-            tempo_after(before..view.position, session.history(), &view, &Stops::default())
+            tempo_after(before..view.position, session.history(), &view, &CaptionTimes::default())
         };
         let [promised, proposes, late, chosen] = [20, 41, 42, 63].map(&mut tempo_at);
         assert!(chosen.hold_milliseconds >= 1_500.0 && proposes.hold_milliseconds >= 1_500.0);

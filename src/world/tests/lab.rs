@@ -7,7 +7,7 @@ use crate::protocol::{Variant, Variants};
 /// Takes a random walk with frequent crashes.
 fn walk_in_lab(seed: u64, config: Config) -> Walk {
     let kind = if seed.is_multiple_of(3) { NetworkKind::Set } else { NetworkKind::Bag };
-    let mut dice = Dice(seed);
+    let mut dice = WalkRng(seed);
     let mut walk = Walk::new(World::new(config, kind));
     // Disable the assertions that hold only in a correct cluster.
     walk.wiped = true;
@@ -61,7 +61,7 @@ fn property_checks_are_correct_with_each_mistake() {
 #[test]
 fn property_checks_are_correct_with_combined_mistakes() {
     for seed in 0..times(60) {
-        let mut dice = Dice(seed);
+        let mut dice = WalkRng(seed);
         let variants = Variant::SYNOD.into_iter().filter(|_| dice.one_in(3)).collect();
         walk_in_lab(seed, with(seed, 3 + (seed % 3) as u8, variants));
     }

@@ -1,8 +1,8 @@
 //! Checks the log properties on small, explicit ledgers.
 
 use super::node;
-use crate::protocol::{Ballot, Quorums, Testimony, Transaction, Value, Vote};
-use crate::world::{Breach, Learned, Ledger, PrimaryOrder, Property};
+use crate::protocol::{Ballot, Observation, Quorums, Transaction, Value, Vote};
+use crate::world::{LearnedValue, Ledger, PrimaryOrder, Property, Violation};
 
 fn value(text: &str) -> Value {
     Value::new(text).expect("a value")
@@ -22,7 +22,7 @@ fn value(text: &str) -> Value {
 /// A suffix such as `~7` sets the digest of the resulting state, which defaults to 0.
 fn ledger(words: &str) -> Ledger {
     let mut ledger = Ledger::default();
-    ["a", "b"].into_iter().for_each(|asked| ledger.ask(value(asked)));
+    ["a", "b"].into_iter().for_each(|asked| ledger.record_request(value(asked)));
     for word in words.split_whitespace() {
         let (word, state) = word.split_once('~').unwrap_or((word, "0"));
         let state = state.parse().expect("a number");
@@ -33,19 +33,19 @@ fn ledger(words: &str) -> Ledger {
         let vote = |round, owner| Vote { ballot: Ballot::new(round, node(owner)), value: value(text) };
         let testimony = match &head[..1] {
             "l" => {
-                ledger.learn(Learned { slot: count, value: value(text), node: who });
+                ledger.record_learned(LearnedValue { slot: count, value: value(text), node: who });
                 continue;
             }
-            "v" => Testimony::Voted(count, vote(1, 1)),
-            "w" => Testimony::Voted(count, vote(2, 2)),
-            "p" => Testimony::Promised(Ballot::new(2, node(2))),
-            "q" => Testimony::AskedToRead(value(text)),
-            "r" => Testimony::Read { value: value(text), place: count },
-            "s" => Testimony::TookOver { up_to: count, state },
-            "t" => Testimony::Told(value(text)),
+            "v" => Observation::Voted(count, vote(1, 1)),
+            "w" => Observation::Voted(count, vote(2, 2)),
+            "p" => Observation::Promised(Ballot::new(2, node(2))),
+            "q" => Observation::AskedToRead(value(text)),
+            "r" => Observation::Read { value: value(text), place: count },
+            "s" => Observation::TookOver { up_to: count, state },
+            "t" => Observation::Told(value(text)),
             kind => {
                 let transaction = Transaction::in_slot(value(text));
-                Testimony::Delivered { place: count, transaction, done: kind == "d", state, flaw: None }
+                Observation::Delivered { place: count, transaction, done: kind == "d", state, flaw: None }
             }
         };
         ledger.record(who, testimony);
@@ -53,8 +53,8 @@ fn ledger(words: &str) -> Ledger {
     ledger
 }
 
-fn breach(property: Property, words: &str) -> Option<Breach> {
-    property.judge(&ledger(words), Quorums::majorities(3), 3)
+fn breach(property: Property, words: &str) -> Option<Violation> {
+    property.check(&ledger(words), Quorums::majorities(3), 3)
 }
 
 #[test]
@@ -66,7 +66,7 @@ fn execution_requires_the_previous_slot_or_a_snapshot() {
         [("d1/1=b", 1), ("d1/0=a d1/2=c", 2), ("d1/0=a d2/1=b", 1), ("s1/3 d1/4=e", 4), ("s2/3 d1/3=d", 3)]
     {
         let breach = breach(Property::NothingSkipped, bad);
-        assert!(matches!(&breach, Some(Breach::Skipped(done)) if done.place == slot), "{bad}: {breach:?}");
+        assert!(matches!(&breach, Some(Violation::Skipped(done)) if done.place == slot), "{bad}: {breach:?}");
     }
 }
 
@@ -149,7 +149,7 @@ fn a_read_is_stale_only_if_it_misses_an_earlier_reply() {
     }
     for (bad, told) in [("d1/0=a d1/1=b t1=b q4=c r2/1=c", 2), ("q4=c r1/2=c q5=e r2/1=e", 2)] {
         let breach = breach(Property::FreshReads, bad);
-        assert!(matches!(&breach, Some(Breach::Stale { told: of, .. }) if *of == told), "{bad}: {breach:?}");
+        assert!(matches!(&breach, Some(Violation::Stale { told: of, .. }) if *of == told), "{bad}: {breach:?}");
     }
 }
 
@@ -158,7 +158,7 @@ fn a_read_is_stale_only_if_it_misses_an_earlier_reply() {
 fn divergence_is_reported_in_its_first_slot() {
     let parted = |words: &str| {
         let judged =
-            |slot: &u64| Property::EqualStates.judge_slot(*slot, &ledger(words), Quorums::majorities(3), 3).is_some();
+            |slot: &u64| Property::EqualStates.check_slot(*slot, &ledger(words), Quorums::majorities(3), 3).is_some();
         (0..6).filter(judged).collect::<Vec<_>>()
     };
     assert_eq!(parted("d1/0=a~1 d2/0=a~1 d1/1=b~2 d2/1=b~3 d1/2=c~4 d2/2=c~5 d1/3=d~6 d2/3=d~7"), [1]);

@@ -1,8 +1,8 @@
 //! Checks the atomic broadcast properties on small, explicit ledgers.
 
 use super::node;
-use crate::protocol::{Testimony, Transaction, Value};
-use crate::world::{Broadcasts, Disorder, PrimaryOrder};
+use crate::protocol::{Observation, Transaction, Value};
+use crate::world::{Broadcasts, OrderViolation, PrimaryOrder};
 
 /// Parses a transaction such as `2:1`. A suffix, as in `2:1x`, gives it a different value.
 fn transaction(name: &str) -> Transaction {
@@ -29,13 +29,17 @@ fn facts(words: &str) -> Broadcasts {
         let (who, count) = head[1..].split_once('/').unwrap_or((&head[1..], "0"));
         let count: u64 = count.parse().expect("a number");
         let testimony = match &head[..1] {
-            "b" => Testimony::Broadcast { transaction: transaction(tail), delivered: count },
-            "l" => Testimony::Logged(transaction(tail)),
-            "d" => {
-                Testimony::Delivered { place: count, transaction: transaction(tail), done: true, state: 0, flaw: None }
-            }
-            "a" => Testimony::Answered { place: count, transaction: transaction(tail) },
-            _ => Testimony::Established { epoch: tail.parse().expect("an epoch"), history: count },
+            "b" => Observation::Broadcast { transaction: transaction(tail), delivered: count },
+            "l" => Observation::Logged(transaction(tail)),
+            "d" => Observation::Delivered {
+                place: count,
+                transaction: transaction(tail),
+                done: true,
+                state: 0,
+                flaw: None,
+            },
+            "a" => Observation::Answered { place: count, transaction: transaction(tail) },
+            _ => Observation::Established { epoch: tail.parse().expect("an epoch"), history: count },
         };
         facts.record(node(who.parse().expect("a number")), testimony);
     }
@@ -45,7 +49,7 @@ fn facts(words: &str) -> Broadcasts {
 /// Returns the properties that fail in a cluster of three voters.
 fn failing(words: &str) -> Vec<PrimaryOrder> {
     let facts = facts(words);
-    PrimaryOrder::ALL.into_iter().filter(|property| property.judge(&facts, 3).is_some()).collect()
+    PrimaryOrder::ALL.into_iter().filter(|property| property.check(&facts, 3).is_some()).collect()
 }
 
 const GOOD: &str = "e1/0=1 b1/0=1:1 l1=1:1 l2=1:1 d1/0=1:1 a1/0=1:1 b1/1=1:2 l1=1:2 l2=1:2 d1/1=1:2 d2/0=1:1 \
@@ -91,10 +95,10 @@ fn each_property_has_a_run_that_breaks_it() {
 #[test]
 fn executing_a_command_in_two_slots_violates_done_once() {
     let mut facts = facts("b1/0=1:1 l1=1:1 l2=1:1 d1/0=1:1 b1/1=1:2 l1=1:2 l2=1:2");
-    assert_eq!(PrimaryOrder::DoneOnce.judge(&facts, 3), None);
+    assert_eq!(PrimaryOrder::DoneOnce.check(&facts, 3), None);
     let again = Transaction { value: Value::new("1:1").expect("a value"), ..transaction("1:2") };
-    facts.record(node(1), Testimony::Delivered { place: 1, transaction: again, done: true, state: 0, flaw: None });
-    assert!(matches!(PrimaryOrder::DoneOnce.judge(&facts, 3), Some(Disorder::DoneTwice(..))));
+    facts.record(node(1), Observation::Delivered { place: 1, transaction: again, done: true, state: 0, flaw: None });
+    assert!(matches!(PrimaryOrder::DoneOnce.check(&facts, 3), Some(OrderViolation::DoneTwice(..))));
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Checks the properties of votes on small, explicit ledgers.
 
-use super::{Breach, Learned, Ledger, Misvote, Property, misvote, node, value};
-use crate::protocol::{Ballot, Quorums, Testimony, Vote};
+use super::{IllegalVote, LearnedValue, Ledger, Property, Violation, misvote, node, value};
+use crate::protocol::{Ballot, Observation, Quorums, Vote};
 
 /// An acceptor, a ballot, and the value that it voted for, or `None` for a promise.
 type AcceptorAction = (u8, (u32, u8), Option<&'static str>);
@@ -10,13 +10,13 @@ type AcceptorAction = (u8, (u32, u8), Option<&'static str>);
 fn ledger(actions: &[AcceptorAction]) -> Ledger {
     let mut ledger = Ledger::default();
     for asked in ["blue", "red"] {
-        ledger.ask(value(asked));
+        ledger.record_request(value(asked));
     }
     for (acceptor, (round, owner), voted) in actions {
         let ballot = Ballot::new(*round, node(*owner));
         let testimony = match voted {
-            None => Testimony::Promised(ballot),
-            Some(text) => Testimony::Voted(0, Vote { ballot, value: value(text) }),
+            None => Observation::Promised(ballot),
+            Some(text) => Observation::Voted(0, Vote { ballot, value: value(text) }),
         };
         ledger.record(node(*acceptor), testimony);
     }
@@ -26,7 +26,7 @@ fn ledger(actions: &[AcceptorAction]) -> Ledger {
 /// Asserts that exactly the `broken` properties fail in a cluster of three.
 fn check(actions: &[AcceptorAction], broken: &[Property]) {
     let ledger = ledger(actions);
-    let fails = |property: &Property| property.judge(&ledger, Quorums::majorities(3), 3).is_some();
+    let fails = |property: &Property| property.check(&ledger, Quorums::majorities(3), 3).is_some();
     let found: Vec<Property> = Property::VOTES.into_iter().filter(fails).collect();
     assert_eq!(found, broken, "{actions:?}");
 }
@@ -102,21 +102,21 @@ fn votes_in_different_ballots_choose_nothing() {
 #[test]
 fn a_learned_value_must_be_chosen() {
     let mut ledger = ledger(&[(1, FIRST, Some("blue")), (2, SECOND, Some("blue"))]);
-    let judge = |ledger: &Ledger| Property::LearnedChosen.judge(ledger, Quorums::majorities(3), 3);
+    let judge = |ledger: &Ledger| Property::LearnedChosen.check(ledger, Quorums::majorities(3), 3);
     assert_eq!(judge(&ledger), None);
-    ledger.learn(Learned { slot: 0, value: value("blue"), node: node(3) });
-    let Some(Breach::NotChosen { learned, votes }) = judge(&ledger) else { panic!("two votes of two ballots") };
+    ledger.record_learned(LearnedValue { slot: 0, value: value("blue"), node: node(3) });
+    let Some(Violation::NotChosen { learned, votes }) = judge(&ledger) else { panic!("two votes of two ballots") };
     assert_eq!((learned.node, votes.len()), (node(3), 2));
     let third = Vote { ballot: Ballot::new(1, node(1)), value: value("blue") };
-    ledger.record(node(3), Testimony::Voted(0, third));
+    ledger.record(node(3), Observation::Voted(0, third));
     assert_eq!(judge(&ledger), None, "now it is chosen");
 }
 
 #[test]
 fn an_unsafe_vote_reports_conflicting_and_undecided_acceptors() {
     let ledger = ledger(&[(1, FIRST, None), (2, FIRST, Some("blue")), (3, SECOND, Some("red"))]);
-    let breach = Property::VotesSafe.judge(&ledger, Quorums::majorities(3), 3);
-    let Some(Breach::Unsafe { vote, below, others, undecided }) = breach else { panic!("{breach:?}") };
+    let breach = Property::VotesSafe.check(&ledger, Quorums::majorities(3), 3);
+    let Some(Violation::Unsafe { vote, below, others, undecided }) = breach else { panic!("{breach:?}") };
     assert_eq!((vote.acceptor, below), (node(3), Ballot::new(1, node(1))));
     assert_eq!(others.iter().map(|cast| cast.acceptor).collect::<Vec<_>>(), [node(2)]);
     assert_eq!(undecided, [node(1)]);
@@ -124,7 +124,7 @@ fn an_unsafe_vote_reports_conflicting_and_undecided_acceptors() {
 
 /// Checks the last action, which must be a vote, against the Voting specification.
 #[track_caller]
-fn check_vote(actions: &[AcceptorAction], expected: fn(&Option<Misvote>) -> bool) {
+fn check_vote(actions: &[AcceptorAction], expected: fn(&Option<IllegalVote>) -> bool) {
     let (before, after) = (ledger(&actions[..actions.len() - 1]), ledger(actions));
     let found = misvote(&before, &after, Quorums::majorities(3), 3);
     assert!(expected(&found), "{actions:?}: {found:?}");
@@ -134,11 +134,11 @@ fn check_vote(actions: &[AcceptorAction], expected: fn(&Option<Misvote>) -> bool
 fn a_vote_is_a_step_of_voting_if_a_quorum_shows_that_it_is_safe() {
     check_vote(&[(1, SECOND, None), (2, SECOND, Some("blue"))], Option::is_none);
     check_vote(&[(2, SECOND, None), (2, SECOND, Some("blue"))], |found| {
-        matches!(found, Some(Misvote::NotShownSafe { .. }))
+        matches!(found, Some(IllegalVote::NotShownSafe { .. }))
     });
     let heard = |text| [(1, FIRST, Some("blue")), (1, SECOND, None), (2, SECOND, Some(text))];
     check_vote(&heard("blue"), Option::is_none);
-    check_vote(&heard("red"), |found| matches!(found, Some(Misvote::NotShownSafe { .. })));
+    check_vote(&heard("red"), |found| matches!(found, Some(IllegalVote::NotShownSafe { .. })));
     // n2 and n3 form a quorum without earlier votes, so the proposer may ignore n1's vote.
     check_vote(&[(1, FIRST, Some("blue")), (3, SECOND, None), (2, SECOND, Some("red"))], Option::is_none);
 }
@@ -146,7 +146,7 @@ fn a_vote_is_a_step_of_voting_if_a_quorum_shows_that_it_is_safe() {
 #[test]
 fn voting_forbids_a_vote_below_a_promise_even_for_a_safe_value() {
     let actions = [(1, FIRST, Some("blue")), (2, SECOND, None), (2, FIRST, Some("blue"))];
-    check_vote(&actions, |found| matches!(found, Some(Misvote::BelowPromise { .. })));
+    check_vote(&actions, |found| matches!(found, Some(IllegalVote::BelowPromise { .. })));
     check(&actions, &[]);
 }
 
@@ -154,7 +154,7 @@ fn voting_forbids_a_vote_below_a_promise_even_for_a_safe_value() {
 fn voting_forbids_a_second_value_in_a_ballot() {
     check_vote(
         &[(1, FIRST, None), (1, FIRST, Some("blue")), (2, FIRST, Some("red"))],
-        |found| matches!(found, Some(Misvote::OtherValue { other, .. }) if other.acceptor == node(1)),
+        |found| matches!(found, Some(IllegalVote::OtherValue { other, .. }) if other.acceptor == node(1)),
     );
 }
 
@@ -162,7 +162,7 @@ fn voting_forbids_a_second_value_in_a_ballot() {
 fn promising_and_learning_never_violate_voting() {
     let before = ledger(&[(1, FIRST, Some("blue"))]);
     let mut after = before.clone();
-    after.record(node(2), Testimony::Promised(Ballot::new(7, node(3))));
-    after.learn(Learned { slot: 0, value: value("blue"), node: node(3) });
+    after.record(node(2), Observation::Promised(Ballot::new(7, node(3))));
+    after.record_learned(LearnedValue { slot: 0, value: value("blue"), node: node(3) });
     assert_eq!(misvote(&before, &after, Quorums::majorities(3), 3), None);
 }

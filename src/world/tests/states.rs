@@ -1,7 +1,7 @@
 //! Checks that `EqualStates` detects a nondeterministic state machine.
 
-use super::super::{Action, Breach, Envelope, NetworkKind, Property, Step, World};
-use crate::protocol::clients::{KeyValue, Served, StateMachine};
+use super::super::{Action, Envelope, NetworkKind, Property, Step, Violation, World};
+use crate::protocol::clients::{ClientProtocol, KeyValue, StateMachine};
 use crate::protocol::multipaxos::{Config, Message, MultiPaxos, Timer};
 use crate::protocol::{Canonical, NodeId, Projection, ProtocolName, Value};
 use std::cell::Cell;
@@ -48,15 +48,15 @@ fn played<S: StateMachine>() -> World<MultiPaxos<S>> {
                 .expect("the message is in flight");
         }
     }
-    let done = |server| world.place(server)?.running.as_ref()?.node.done().map(|(count, _)| count);
+    let done = |server| world.host(server)?.running.as_ref()?.node.done().map(|(count, _)| count);
     assert!(NodeId::all(3).all(|server| done(server) == Some(1)), "all have executed one command");
     world
 }
 
 /// Returns the violated properties with their evidence.
-fn broken<S: StateMachine>(world: &World<MultiPaxos<S>>) -> Vec<(Property, Breach)> {
+fn broken<S: StateMachine>(world: &World<MultiPaxos<S>>) -> Vec<(Property, Violation)> {
     let quorums = world.config().quorums;
-    let judged = |property: &Property| Some((*property, property.judge(world.ledger(), quorums, 3)?));
+    let judged = |property: &Property| Some((*property, property.check(world.ledger(), quorums, 3)?));
     Property::of(ProtocolName::MultiPaxos).iter().filter_map(judged).collect()
 }
 
@@ -71,6 +71,6 @@ fn a_nondeterministic_state_machine_is_detected() {
     let servers = [1, 2].map(|number| NodeId::new(number).expect("a server"));
     assert_eq!(
         broken(&played::<Nondeterministic>()),
-        [(Property::EqualStates, Breach::TwoStates { place: 0, servers })]
+        [(Property::EqualStates, Violation::TwoStates { place: 0, servers })]
     );
 }

@@ -2,23 +2,23 @@
 
 use super::*;
 
-fn voted_for(world: &Cluster, acceptor: NodeId, ballot: Ballot, value: &Value) -> bool {
+fn voted_for(world: &SynodWorld, acceptor: NodeId, ballot: Ballot, value: &Value) -> bool {
     let vote = Vote { ballot, value: value.clone() };
     world.ledger().votes().contains(&CastVote { slot: 0, vote, acceptor })
 }
 
-fn did_not_vote_at(world: &Cluster, acceptor: NodeId, ballot: Ballot) -> bool {
+fn did_not_vote_at(world: &SynodWorld, acceptor: NodeId, ballot: Ballot) -> bool {
     !world.ledger().votes().iter().any(|cast| cast.acceptor == acceptor && cast.vote.ballot == ballot)
 }
 
-fn all_quorums(world: &Cluster, needed: u8) -> Vec<Vec<NodeId>> {
+fn all_quorums(world: &SynodWorld, needed: u8) -> Vec<Vec<NodeId>> {
     let nodes = world.node_count();
     let members = |set: u32| NodeId::all(nodes).filter(move |id| set >> id.index() & 1 == 1).collect::<Vec<_>>();
     let needed = usize::from(needed);
     (0..1 << nodes).map(members).filter(|members| members.len() >= needed).collect()
 }
 
-fn none_other_choosable_at(world: &Cluster, ballot: Ballot, value: &Value) -> bool {
+fn none_other_choosable_at(world: &SynodWorld, ballot: Ballot, value: &Value) -> bool {
     all_quorums(world, world.config().quorums.phase1).iter().any(|quorum| {
         quorum.iter().all(|acceptor| {
             let cannot_vote =
@@ -28,13 +28,13 @@ fn none_other_choosable_at(world: &Cluster, ballot: Ballot, value: &Value) -> bo
     })
 }
 
-pub fn safe_at(world: &Cluster, vote: &Vote) -> bool {
+pub fn safe_at(world: &SynodWorld, vote: &Vote) -> bool {
     let rounds = 1..=vote.ballot.round;
     let mut below = rounds.flat_map(|round| NodeId::all(world.node_count()).map(move |id| Ballot::new(round, id)));
     below.all(|ballot| ballot >= vote.ballot || none_other_choosable_at(world, ballot, &vote.value))
 }
 
-pub fn holds(property: Property, world: &Cluster) -> bool {
+pub fn holds(property: Property, world: &SynodWorld) -> bool {
     let votes = world.ledger().votes();
     let chosen_values: BTreeSet<&Value> = votes
         .iter()
@@ -66,7 +66,7 @@ pub fn holds(property: Property, world: &Cluster) -> bool {
 }
 
 /// `ShowsSafeAt`, with the voter's maxBal raised to the ballot. `c` ranges over all lower ballots, with `None` for -1.
-fn shows_safe_at(world: &Cluster, ledger: &Ledger, quorum: &[NodeId], cast: &CastVote) -> bool {
+fn shows_safe_at(world: &SynodWorld, ledger: &Ledger, quorum: &[NodeId], cast: &CastVote) -> bool {
     let CastVote { vote: Vote { ballot, value }, acceptor: voter, .. } = cast;
     let rounds = 1..=ballot.round;
     let ballots = rounds.flat_map(|round| NodeId::all(world.node_count()).map(move |id| Ballot::new(round, id)));
@@ -87,7 +87,7 @@ fn shows_safe_at(world: &Cluster, ledger: &Ledger, quorum: &[NodeId], cast: &Cas
 }
 
 /// Whether the step equals zero or more Voting steps, taken in ballot order.
-pub fn is_voting_step(before: &Cluster, after: &Cluster) -> bool {
+pub fn is_voting_step(before: &SynodWorld, after: &SynodWorld) -> bool {
     let mut ledger = before.ledger().clone();
     after.ledger().votes().iter().filter(|cast| !before.ledger().votes().contains(cast)).all(|cast| {
         let mut others = ledger.votes().iter().filter(|other| other.vote.ballot == cast.vote.ballot);
@@ -96,7 +96,7 @@ pub fn is_voting_step(before: &Cluster, after: &Cluster) -> bool {
             && others.all(|other| other.vote.value == cast.vote.value && other.acceptor != cast.acceptor)
             && quorums.iter().any(|quorum| shows_safe_at(before, &ledger, quorum, cast));
         drop(others);
-        ledger.record(cast.acceptor, crate::protocol::Testimony::Voted(0, cast.vote.clone()));
+        ledger.record(cast.acceptor, crate::protocol::Observation::Voted(0, cast.vote.clone()));
         may
     })
 }

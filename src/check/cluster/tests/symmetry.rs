@@ -3,7 +3,7 @@
 use super::*;
 
 /// Returns all permutations of the given nodes, starting with the identity.
-pub fn renamings(node_count: u8, alike: &[NodeId]) -> Vec<Renaming> {
+pub fn renamings(node_count: u8, alike: &[NodeId]) -> Vec<Relabeling> {
     let mut all: Vec<Vec<NodeId>> = vec![NodeId::all(node_count).collect()];
     for (at, node) in alike.iter().enumerate() {
         for names in all.clone() {
@@ -14,18 +14,18 @@ pub fn renamings(node_count: u8, alike: &[NodeId]) -> Vec<Renaming> {
             }));
         }
     }
-    all.into_iter().map(Renaming::of_nodes).collect()
+    all.into_iter().map(Relabeling::of_nodes).collect()
 }
 
 /// Relabels a whole world and returns its hash.
-fn relabeled_hash(world: &World<Synod>, renaming: &Renaming) -> u64 {
+fn relabeled_hash(world: &World<Synod>, renaming: &Relabeling) -> u64 {
     let ids = NodeId::all(world.node_count());
     let mut places: Vec<_> =
-        ids.filter_map(|id| Some((id.renamed(renaming), world.place(id)?.renamed(renaming)))).collect();
+        ids.filter_map(|id| Some((id.renamed(renaming), world.host(id)?.renamed(renaming)))).collect();
     places.sort_by_key(|(id, _)| *id);
     let places = places.into_iter().map(|(_, place)| place).collect();
     let sent: Vec<_> = world.network().distinct().map(|envelope| envelope.renamed(renaming)).collect();
-    hash(&World::of(world.config().clone(), places, &sent, world.ledger().renamed(renaming)))
+    hash(&World::from_parts(world.config().clone(), places, &sent, world.ledger().renamed(renaming)))
 }
 
 /// Returns the numbers of states and of equivalence classes. Nodes are permuted only in states without remaining
@@ -41,7 +41,7 @@ fn count(mut model: Cluster<Synod>, alike: &[NodeId]) -> (usize, usize) {
         let world = model.world(&state);
         let crashes = state.crashes(model.node_count());
         let names = if crashes > 0 { &renamings[..1] } else { &renamings[..] };
-        let left = state.left_hash(model.node_count());
+        let left = state.budget_hash(model.node_count());
         classes.insert((left, names.iter().map(|renaming| relabeled_hash(&world, renaming)).min()));
         let mut steps = Vec::new();
         model.steps(&state, &mut steps);
@@ -52,7 +52,7 @@ fn count(mut model: Cluster<Synod>, alike: &[NodeId]) -> (usize, usize) {
 
 #[test]
 fn visits_one_state_per_equivalence_class() {
-    let crash = Allowance { crashes: 1, ..ONE_BALLOT };
+    let crash = SearchBudget { crashes: 1, ..ONE_BALLOT };
     for (nodes, proposers, allowance, alike) in [
         (3, &[1][..], ONE_BALLOT, &[2, 3][..]),
         (3, &[2], crash, &[1, 3]),
@@ -65,7 +65,7 @@ fn visits_one_state_per_equivalence_class() {
         let (verdict, covered) = search(model());
         assert_eq!(
             (verdict, covered.distinct),
-            (Verdict::Holds, classes as u64),
+            (SearchVerdict::Holds, classes as u64),
             "{nodes} {proposers:?} {allowance:?}"
         );
         assert!(
@@ -78,8 +78,8 @@ fn visits_one_state_per_equivalence_class() {
 #[test]
 fn symmetry_changes_nothing_that_a_property_can_see() {
     for (nodes, proposers, allowance, alike) in [
-        (3, &[1][..], Allowance { ballots: 2, crashes: 1, wipes: 0, breaks: 0 }, &[2, 3][..]),
-        (3, &[1], Allowance { ballots: 1, crashes: 1, wipes: 1, breaks: 0 }, &[2, 3]),
+        (3, &[1][..], SearchBudget { ballots: 2, crashes: 1, wipes: 0, breaks: 0 }, &[2, 3][..]),
+        (3, &[1], SearchBudget { ballots: 1, crashes: 1, wipes: 1, breaks: 0 }, &[2, 3]),
         (4, &[1, 2], ONE_BALLOT, &[3, 4]),
     ] {
         let alike: Vec<NodeId> = alike.iter().map(|number| node(*number)).collect();
@@ -100,7 +100,7 @@ fn symmetry_requires_passive_nodes_and_a_fresh_world() {
     assert_eq!(order(&cluster(5, &[1], ONE_BALLOT)), 24);
     assert_eq!(order(&cluster(9, &[1], ONE_BALLOT)), 24, "at most four nodes are permuted");
     assert_eq!(order(&cluster(5, &[1], ONE_BALLOT).without_symmetry()), 1);
-    let again = Allowance { ballots: 2, crashes: 1, wipes: 1, breaks: 0 };
+    let again = SearchBudget { ballots: 2, crashes: 1, wipes: 1, breaks: 0 };
     assert_eq!(order(&cluster(5, &[1], again)), 1, "a ballot may be begun twice, for two values");
     let model = cluster(5, &[1], ONE_BALLOT);
     let mut begun = model.start.clone();

@@ -17,10 +17,10 @@
 mod mutation;
 mod reports;
 
-pub use mutation::Mutation;
+pub use mutation::SpecMistake;
 
 use self::reports::Reports;
-use super::super::{Claim, Fingerprint, Model, Property, mix};
+use super::super::{Claim, Fingerprint, Model, ModelProperty, mix};
 use crate::protocol::Quorums;
 use std::fmt;
 
@@ -40,7 +40,7 @@ pub struct Constants {
 /// The maximum number of acceptors. Enumerating the quorums of more would take too long.
 pub const MAX_ACCEPTORS: u8 = 15;
 /// The maximum number of values with symmetry reduction. Seven values need 5,040 permutations per state.
-pub const MAX_ALIKE: u8 = 7;
+pub const MAX_SYMMETRIC_VALUES: u8 = 7;
 /// The number of bits available for an acceptor's 1b messages.
 const MAX_REPORTS: u32 = 128;
 
@@ -52,7 +52,7 @@ pub enum ConstantsError {
     NoValue,
     /// A quorum size is 0 or exceeds the number of acceptors.
     Quorum(u8),
-    /// Symmetry reduction would need too many permutations, because there are more than [`MAX_ALIKE`] values.
+    /// Symmetry reduction would need too many permutations, because there are more than [`MAX_SYMMETRIC_VALUES`] values.
     TooManyOrders,
     /// The possible messages do not fit into a state's bit sets.
     TooManyMessages,
@@ -60,7 +60,7 @@ pub enum ConstantsError {
 
 /// The property to check on the specification.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
-pub enum Question {
+pub enum SpecQuestion {
     /// At most one value is ever chosen.
     #[default]
     Agreement,
@@ -71,14 +71,14 @@ pub enum Question {
     CanDecide,
 }
 
-impl Question {
-    pub const ALL: [Question; 3] = [Question::Agreement, Question::NeverChosen, Question::CanDecide];
+impl SpecQuestion {
+    pub const ALL: [SpecQuestion; 3] = [SpecQuestion::Agreement, SpecQuestion::NeverChosen, SpecQuestion::CanDecide];
 
     pub fn name(self) -> &'static str {
         match self {
-            Question::Agreement => "agreement",
-            Question::NeverChosen => "never-chosen",
-            Question::CanDecide => "can-decide",
+            SpecQuestion::Agreement => "agreement",
+            SpecQuestion::NeverChosen => "never-chosen",
+            SpecQuestion::CanDecide => "can-decide",
         }
     }
 }
@@ -87,19 +87,19 @@ impl Question {
 #[derive(Clone, Debug)]
 pub struct Paxos {
     constants: Constants,
-    mutation: Option<Mutation>,
-    question: Question,
-    /// The highest ballot that the search uses. [`Question::CanDecide`] reserves one more.
+    mutation: Option<SpecMistake>,
+    question: SpecQuestion,
+    /// The highest ballot that the search uses. [`SpecQuestion::CanDecide`] reserves one more.
     highest_searched: u8,
-    property: [Property; 1],
+    property: [ModelProperty; 1],
     /// The permutations of values used for symmetry reduction. Only the identity if symmetry is off.
-    value_orders: Vec<Vec<u8>>,
+    value_permutations: Vec<Vec<u8>>,
     symmetry: bool,
 }
 
 /// An acceptor's variables and sent messages. Ballots are stored plus one, so that 0 represents -1 ("none").
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-struct Column {
+struct SpecAcceptor {
     max_bal: u8,
     max_vbal: u8,
     max_val: u8,
@@ -111,8 +111,8 @@ struct Column {
 
 /// A state of the specification.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct State {
-    columns: Box<[Column]>,
+pub struct SpecState {
+    columns: Box<[SpecAcceptor]>,
     /// 1a messages, by ballot.
     begun: u128,
     /// 2a messages, by ballot and value.
@@ -121,7 +121,7 @@ pub struct State {
 
 /// A step of the specification.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Step {
+pub enum SpecStep {
     /// `Phase1a(ballot)`.
     Phase1a(u8),
     /// `Phase1b(acceptor, ballot)`.
@@ -134,14 +134,14 @@ pub enum Step {
     Crash(u8),
 }
 
-impl fmt::Display for Step {
+impl fmt::Display for SpecStep {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Step::Phase1a(ballot) => write!(f, "1a({ballot})"),
-            Step::Phase1b(acceptor, ballot) => write!(f, "1b(a{},{ballot})", acceptor + 1),
-            Step::Phase2a(ballot, value) => write!(f, "2a({ballot},v{})", value + 1),
-            Step::Phase2b(acceptor, ballot, value) => write!(f, "2b(a{},{ballot},v{})", acceptor + 1, value + 1),
-            Step::Crash(acceptor) => write!(f, "crash(a{})", acceptor + 1),
+            SpecStep::Phase1a(ballot) => write!(f, "1a({ballot})"),
+            SpecStep::Phase1b(acceptor, ballot) => write!(f, "1b(a{},{ballot})", acceptor + 1),
+            SpecStep::Phase2a(ballot, value) => write!(f, "2a({ballot},v{})", value + 1),
+            SpecStep::Phase2b(acceptor, ballot, value) => write!(f, "2b(a{},{ballot},v{})", acceptor + 1, value + 1),
+            SpecStep::Crash(acceptor) => write!(f, "crash(a{})", acceptor + 1),
         }
     }
 }
@@ -207,92 +207,100 @@ impl Paxos {
     /// The constants are invalid or too large.
     pub fn new(
         constants: Constants,
-        mutation: Option<Mutation>,
-        question: Question,
+        mutation: Option<SpecMistake>,
+        question: SpecQuestion,
         symmetry: bool,
     ) -> Result<Self, ConstantsError> {
         let highest_searched = constants.highest_ballot;
-        let spare = u8::from(question == Question::CanDecide);
+        let spare = u8::from(question == SpecQuestion::CanDecide);
         let constants = Constants { highest_ballot: highest_searched.saturating_add(spare), ..constants };
         constants.check()?;
         // Values are not symmetric if the mistake compares them.
-        let alike = symmetry && mutation != Some(Mutation::GreatestValue);
-        if alike && constants.values > MAX_ALIKE {
+        let alike = symmetry && mutation != Some(SpecMistake::GreatestValue);
+        if alike && constants.values > MAX_SYMMETRIC_VALUES {
             return Err(ConstantsError::TooManyOrders);
         }
         let identity: Vec<u8> = (0..constants.values).collect();
-        let value_orders = if alike { orders(&identity) } else { vec![identity] };
-        let property = [Property { name: question.name(), claim: Claim::Always }];
-        Ok(Self { constants, mutation, question, highest_searched, property, value_orders, symmetry })
+        let value_orders = if alike { permutations(&identity) } else { vec![identity] };
+        let property = [ModelProperty { name: question.name(), claim: Claim::Always }];
+        Ok(Self {
+            constants,
+            mutation,
+            question,
+            highest_searched,
+            property,
+            value_permutations: value_orders,
+            symmetry,
+        })
     }
 
-    fn has(&self, mutation: Mutation) -> bool {
+    fn has(&self, mutation: SpecMistake) -> bool {
         self.mutation == Some(mutation)
     }
 
-    fn may_promise(&self, column: &Column, ballot: u8) -> bool {
+    fn may_promise(&self, column: &SpecAcceptor, ballot: u8) -> bool {
         match self.mutation {
-            Some(Mutation::PromiseUnchecked) => true,
-            Some(Mutation::RePromise) => ballot + 1 >= column.max_bal,
+            Some(SpecMistake::PromiseUnchecked) => true,
+            Some(SpecMistake::RePromise) => ballot + 1 >= column.max_bal,
             _ => ballot + 1 > column.max_bal,
         }
     }
 
-    fn may_vote(&self, column: &Column, ballot: u8) -> bool {
+    fn may_vote(&self, column: &SpecAcceptor, ballot: u8) -> bool {
         match self.mutation {
-            Some(Mutation::AcceptUnchecked) => true,
-            Some(Mutation::AcceptStrict) => ballot + 1 > column.max_bal,
+            Some(SpecMistake::AcceptUnchecked) => true,
+            Some(SpecMistake::AcceptStrict) => ballot + 1 > column.max_bal,
             _ => ballot + 1 >= column.max_bal,
         }
     }
 
     /// Encodes the acceptor's last vote for a 1b message.
-    fn report(&self, column: &Column) -> u32 {
-        if column.max_vbal == 0 || self.has(Mutation::HideVote) {
+    fn report(&self, column: &SpecAcceptor) -> u32 {
+        if column.max_vbal == 0 || self.has(SpecMistake::HideVote) {
             return 0;
         }
         1 + u32::from(column.max_vbal - 1) * u32::from(self.constants.values) + u32::from(column.max_val)
     }
 
-    fn promise(&self, column: &mut Column, ballot: u8) {
+    fn promise(&self, column: &mut SpecAcceptor, ballot: u8) {
         column.promises |= self.constants.promise_bit(ballot, self.report(column));
         column.max_bal = ballot + 1;
     }
 
-    fn vote(&self, column: &mut Column, ballot: u8, value: u8) {
+    fn vote(&self, column: &mut SpecAcceptor, ballot: u8, value: u8) {
         column.votes |= self.constants.vote_bit(ballot, value);
         (column.max_vbal, column.max_val) = (ballot + 1, value);
-        if !self.has(Mutation::NoRaise) {
+        if !self.has(SpecMistake::NoRaise) {
             column.max_bal = ballot + 1;
         }
     }
 
-    fn crash(&self, column: &mut Column) {
+    fn crash(&self, column: &mut SpecAcceptor) {
         match self.mutation {
-            Some(Mutation::LosePromise) => column.max_bal = column.max_vbal,
-            Some(Mutation::LoseVote) => (column.max_vbal, column.max_val) = (0, 0),
-            Some(Mutation::LoseBoth) => (column.max_bal, column.max_vbal, column.max_val) = (0, 0, 0),
+            Some(SpecMistake::LosePromise) => column.max_bal = column.max_vbal,
+            Some(SpecMistake::LoseVote) => (column.max_vbal, column.max_val) = (0, 0),
+            Some(SpecMistake::LoseBoth) => (column.max_bal, column.max_vbal, column.max_val) = (0, 0, 0),
             _ => {}
         }
     }
 
     /// Returns the bit set of values that may be proposed in the ballot.
-    fn proposable(&self, state: &State, ballot: u8) -> u128 {
+    fn proposable(&self, state: &SpecState, ballot: u8) -> u128 {
         let mine = self.constants.values_in(state.proposed, ballot);
-        if mine != 0 && !self.has(Mutation::BallotReuse) {
+        if mine != 0 && !self.has(SpecMistake::BallotReuse) {
             return 0;
         }
         Reports::of(self, state, ballot).proposable() & !mine
     }
 
     /// Returns the bit set of chosen values.
-    fn chosen(&self, state: &State) -> u128 {
-        let need = if self.has(Mutation::DuplicateVote) { 1 } else { self.constants.quorums.phase2 };
+    fn chosen(&self, state: &SpecState) -> u128 {
+        let need = if self.has(SpecMistake::DuplicateVote) { 1 } else { self.constants.quorums.phase2 };
         let voters = |value: u8, ballots: &mut dyn Iterator<Item = u8>| {
             let bits = ballots.fold(0, |bits, ballot| bits | self.constants.vote_bit(ballot, value));
             state.columns.iter().filter(|column| column.votes & bits != 0).count() >= usize::from(need)
         };
-        let is_chosen = |value: u8| match self.has(Mutation::VotesAcrossBallots) {
+        let is_chosen = |value: u8| match self.has(SpecMistake::VotesAcrossBallots) {
             true => voters(value, &mut self.constants.ballots()),
             false => self.constants.ballots().any(|ballot| voters(value, &mut std::iter::once(ballot))),
         };
@@ -300,7 +308,7 @@ impl Paxos {
     }
 
     /// Whether the reserved ballot chooses a value when all acceptors take part.
-    fn can_decide(&self, mut state: State) -> bool {
+    fn can_decide(&self, mut state: SpecState) -> bool {
         let ballot = self.constants.highest_ballot;
         for column in state.columns.iter_mut().filter(|column| self.may_promise(column, ballot)) {
             self.promise(column, ballot);
@@ -314,7 +322,7 @@ impl Paxos {
     }
 
     /// Returns the state's fingerprint after permuting its values.
-    fn renamed_fingerprint(&self, state: &State, order: &[u8]) -> Fingerprint {
+    fn renamed_fingerprint(&self, state: &SpecState, order: &[u8]) -> Fingerprint {
         let Constants { values, .. } = self.constants;
         let votes = |votes: u128| {
             self.constants.ballots().fold(0, |renamed, ballot| {
@@ -332,7 +340,7 @@ impl Paxos {
                 renamed | none | reported << (u32::from(ballot) * self.constants.report_count() + 1)
             })
         };
-        let columns = state.columns.iter().map(|column| Column {
+        let columns = state.columns.iter().map(|column| SpecAcceptor {
             max_val: if column.max_vbal == 0 { 0 } else { order[usize::from(column.max_val)] },
             promises: promises(column.promises),
             votes: votes(column.votes),
@@ -341,7 +349,7 @@ impl Paxos {
         self.fingerprint_of(columns, state.begun, votes(state.proposed))
     }
 
-    fn fingerprint_of(&self, columns: impl Iterator<Item = Column>, begun: u128, proposed: u128) -> Fingerprint {
+    fn fingerprint_of(&self, columns: impl Iterator<Item = SpecAcceptor>, begun: u128, proposed: u128) -> Fingerprint {
         let shared = hash([begun, proposed]);
         // With symmetry, the hash ignores which acceptor has which state.
         let each = columns.zip(1..).map(|(column, number)| column.hash(if self.symmetry { 0 } else { number }));
@@ -349,7 +357,7 @@ impl Paxos {
     }
 }
 
-impl Column {
+impl SpecAcceptor {
     fn hash(&self, number: u64) -> u64 {
         let small = [self.max_bal, self.max_vbal, self.max_val]
             .into_iter()
@@ -366,58 +374,58 @@ fn hash(numbers: [u128; 2]) -> u64 {
 }
 
 /// Returns all permutations.
-fn orders(of: &[u8]) -> Vec<Vec<u8>> {
+fn permutations(of: &[u8]) -> Vec<Vec<u8>> {
     if of.is_empty() {
         return vec![Vec::new()];
     }
     let with_first = |first: usize| {
         let rest: Vec<u8> = of.iter().enumerate().filter(|(at, _)| *at != first).map(|(_, value)| *value).collect();
-        orders(&rest).into_iter().map(move |order| [vec![of[first]], order].concat()).collect::<Vec<_>>()
+        permutations(&rest).into_iter().map(move |order| [vec![of[first]], order].concat()).collect::<Vec<_>>()
     };
     (0..of.len()).flat_map(with_first).collect()
 }
 
 impl Model for Paxos {
-    type State = State;
-    type Step = Step;
+    type State = SpecState;
+    type Step = SpecStep;
 
-    fn initial_states(&mut self) -> Vec<State> {
-        let columns = vec![Column::default(); usize::from(self.constants.acceptors)].into();
-        vec![State { columns, begun: 0, proposed: 0 }]
+    fn initial_states(&mut self) -> Vec<SpecState> {
+        let columns = vec![SpecAcceptor::default(); usize::from(self.constants.acceptors)].into();
+        vec![SpecState { columns, begun: 0, proposed: 0 }]
     }
 
     /// For each ballot, lists 1a, then 2a for each value, then each acceptor's 1b and 2b steps. Crashes come last.
     /// Repeated 1a and 2a messages are skipped.
-    fn steps(&mut self, state: &State, out: &mut Vec<Step>) {
+    fn steps(&mut self, state: &SpecState, out: &mut Vec<SpecStep>) {
         for ballot in 0..=self.highest_searched {
             let begun = state.begun & 1 << ballot != 0;
             if !begun {
-                out.push(Step::Phase1a(ballot));
+                out.push(SpecStep::Phase1a(ballot));
             }
             let proposable = self.proposable(state, ballot);
             out.extend(
                 (0..self.constants.values)
                     .filter(|value| proposable & 1 << value != 0)
-                    .map(|value| Step::Phase2a(ballot, value)),
+                    .map(|value| SpecStep::Phase2a(ballot, value)),
             );
             let proposed = self.constants.values_in(state.proposed, ballot);
             for (acceptor, column) in (0_u8..).zip(&state.columns) {
                 if begun && self.may_promise(column, ballot) {
-                    out.push(Step::Phase1b(acceptor, ballot));
+                    out.push(SpecStep::Phase1b(acceptor, ballot));
                 }
                 if proposed != 0 && self.may_vote(column, ballot) {
                     let values = (0..self.constants.values).filter(|value| proposed & 1 << value != 0);
-                    out.extend(values.map(|value| Step::Phase2b(acceptor, ballot, value)));
+                    out.extend(values.map(|value| SpecStep::Phase2b(acceptor, ballot, value)));
                 }
             }
         }
-        if self.mutation.is_some_and(Mutation::forgets) {
-            out.extend((0..self.constants.acceptors).map(Step::Crash));
+        if self.mutation.is_some_and(SpecMistake::forgets) {
+            out.extend((0..self.constants.acceptors).map(SpecStep::Crash));
         }
     }
 
-    fn next(&mut self, state: &State, step: &Step) -> Option<State> {
-        let column = |acceptor: u8, change: &dyn Fn(&mut Column)| {
+    fn next(&mut self, state: &SpecState, step: &SpecStep) -> Option<SpecState> {
+        let column = |acceptor: u8, change: &dyn Fn(&mut SpecAcceptor)| {
             let index = usize::from(acceptor);
             let mut column = state.columns[index];
             change(&mut column);
@@ -428,43 +436,43 @@ impl Model for Paxos {
             })
         };
         match *step {
-            Step::Phase1a(ballot) => Some(State { begun: state.begun | 1 << ballot, ..state.clone() }),
-            Step::Phase2a(ballot, value) => {
-                Some(State { proposed: state.proposed | self.constants.vote_bit(ballot, value), ..state.clone() })
+            SpecStep::Phase1a(ballot) => Some(SpecState { begun: state.begun | 1 << ballot, ..state.clone() }),
+            SpecStep::Phase2a(ballot, value) => {
+                Some(SpecState { proposed: state.proposed | self.constants.vote_bit(ballot, value), ..state.clone() })
             }
-            Step::Phase1b(acceptor, ballot) => column(acceptor, &|column| self.promise(column, ballot)),
-            Step::Phase2b(acceptor, ballot, value) => column(acceptor, &|column| self.vote(column, ballot, value)),
-            Step::Crash(acceptor) => column(acceptor, &|column| self.crash(column)),
+            SpecStep::Phase1b(acceptor, ballot) => column(acceptor, &|column| self.promise(column, ballot)),
+            SpecStep::Phase2b(acceptor, ballot, value) => column(acceptor, &|column| self.vote(column, ballot, value)),
+            SpecStep::Crash(acceptor) => column(acceptor, &|column| self.crash(column)),
         }
     }
 
-    fn fingerprint(&self, state: &State) -> Fingerprint {
-        match &self.value_orders[..] {
+    fn fingerprint(&self, state: &SpecState) -> Fingerprint {
+        match &self.value_permutations[..] {
             [_] => self.fingerprint_of(state.columns.iter().copied(), state.begun, state.proposed),
             orders => orders.iter().map(|order| self.renamed_fingerprint(state, order)).min().unwrap_or(0),
         }
     }
 
-    fn properties(&self) -> &[Property] {
+    fn properties(&self) -> &[ModelProperty] {
         &self.property
     }
 
-    fn holds(&mut self, _: usize, state: &State) -> bool {
+    fn holds(&mut self, _: usize, state: &SpecState) -> bool {
         let chosen = self.chosen(state).count_ones();
         match self.question {
-            Question::Agreement => chosen <= 1,
-            Question::NeverChosen => chosen == 0,
-            Question::CanDecide => chosen > 0 || self.can_decide(state.clone()),
+            SpecQuestion::Agreement => chosen <= 1,
+            SpecQuestion::NeverChosen => chosen == 0,
+            SpecQuestion::CanDecide => chosen > 0 || self.can_decide(state.clone()),
         }
     }
 
     /// A state is unfinished until a value is chosen.
-    fn is_unfinished(&self, state: &State) -> bool {
+    fn is_unfinished(&self, state: &SpecState) -> bool {
         self.chosen(state) == 0
     }
 
-    fn state_bytes(&self, state: &State) -> usize {
-        size_of::<State>() + size_of_val(&*state.columns)
+    fn state_bytes(&self, state: &SpecState) -> usize {
+        size_of::<SpecState>() + size_of_val(&*state.columns)
     }
 }
 

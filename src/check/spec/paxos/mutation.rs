@@ -2,7 +2,7 @@
 
 /// A mistake that changes one rule of the specification.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Mutation {
+pub enum SpecMistake {
     /// 2a may be sent for any value without a single 1b (once per ballot).
     SkipPhase1,
     /// A ballot may have more than one 2a message.
@@ -43,61 +43,61 @@ pub enum Mutation {
     AcceptStrict,
 }
 
-impl Mutation {
-    pub const ALL: [Mutation; 19] = [
-        Mutation::SkipPhase1,
-        Mutation::BallotReuse,
-        Mutation::StalePromises,
-        Mutation::DuplicatePromise,
-        Mutation::DuplicateVote,
-        Mutation::IgnorePromises,
-        Mutation::HideVote,
-        Mutation::AcceptUnchecked,
-        Mutation::PromiseUnchecked,
-        Mutation::LosePromise,
-        Mutation::LoseVote,
-        Mutation::LoseBoth,
-        Mutation::AnyValue,
-        Mutation::LowestBallotValue,
-        Mutation::GreatestValue,
-        Mutation::NoRaise,
-        Mutation::VotesAcrossBallots,
-        Mutation::RePromise,
-        Mutation::AcceptStrict,
+impl SpecMistake {
+    pub const ALL: [SpecMistake; 19] = [
+        SpecMistake::SkipPhase1,
+        SpecMistake::BallotReuse,
+        SpecMistake::StalePromises,
+        SpecMistake::DuplicatePromise,
+        SpecMistake::DuplicateVote,
+        SpecMistake::IgnorePromises,
+        SpecMistake::HideVote,
+        SpecMistake::AcceptUnchecked,
+        SpecMistake::PromiseUnchecked,
+        SpecMistake::LosePromise,
+        SpecMistake::LoseVote,
+        SpecMistake::LoseBoth,
+        SpecMistake::AnyValue,
+        SpecMistake::LowestBallotValue,
+        SpecMistake::GreatestValue,
+        SpecMistake::NoRaise,
+        SpecMistake::VotesAcrossBallots,
+        SpecMistake::RePromise,
+        SpecMistake::AcceptStrict,
     ];
 
     /// Returns the name used on the command line.
     pub fn name(self) -> &'static str {
         match self {
-            Mutation::SkipPhase1 => "skip-phase-1",
-            Mutation::BallotReuse => "ballot-reuse",
-            Mutation::StalePromises => "stale-promises",
-            Mutation::DuplicatePromise => "duplicate-promise",
-            Mutation::DuplicateVote => "duplicate-vote",
-            Mutation::IgnorePromises => "ignore-promises",
-            Mutation::HideVote => "hide-vote",
-            Mutation::AcceptUnchecked => "accept-unchecked",
-            Mutation::PromiseUnchecked => "promise-unchecked",
-            Mutation::LosePromise => "lose-promise",
-            Mutation::LoseVote => "lose-vote",
-            Mutation::LoseBoth => "lose-both",
-            Mutation::AnyValue => "any-value",
-            Mutation::LowestBallotValue => "lowest-ballot-value",
-            Mutation::GreatestValue => "greatest-value",
-            Mutation::NoRaise => "no-raise",
-            Mutation::VotesAcrossBallots => "votes-across-ballots",
-            Mutation::RePromise => "re-promise",
-            Mutation::AcceptStrict => "accept-strict",
+            SpecMistake::SkipPhase1 => "skip-phase-1",
+            SpecMistake::BallotReuse => "ballot-reuse",
+            SpecMistake::StalePromises => "stale-promises",
+            SpecMistake::DuplicatePromise => "duplicate-promise",
+            SpecMistake::DuplicateVote => "duplicate-vote",
+            SpecMistake::IgnorePromises => "ignore-promises",
+            SpecMistake::HideVote => "hide-vote",
+            SpecMistake::AcceptUnchecked => "accept-unchecked",
+            SpecMistake::PromiseUnchecked => "promise-unchecked",
+            SpecMistake::LosePromise => "lose-promise",
+            SpecMistake::LoseVote => "lose-vote",
+            SpecMistake::LoseBoth => "lose-both",
+            SpecMistake::AnyValue => "any-value",
+            SpecMistake::LowestBallotValue => "lowest-ballot-value",
+            SpecMistake::GreatestValue => "greatest-value",
+            SpecMistake::NoRaise => "no-raise",
+            SpecMistake::VotesAcrossBallots => "votes-across-ballots",
+            SpecMistake::RePromise => "re-promise",
+            SpecMistake::AcceptStrict => "accept-strict",
         }
     }
 
     /// Parses a name used on the command line.
-    pub fn from_name(name: &str) -> Option<Mutation> {
+    pub fn from_name(name: &str) -> Option<SpecMistake> {
         Self::ALL.into_iter().find(|mutation| mutation.name() == name)
     }
 
     /// Whether acceptors can crash and lose state.
     pub(super) fn forgets(self) -> bool {
-        matches!(self, Mutation::LosePromise | Mutation::LoseVote | Mutation::LoseBoth)
+        matches!(self, SpecMistake::LosePromise | SpecMistake::LoseVote | SpecMistake::LoseBoth)
     }
 }

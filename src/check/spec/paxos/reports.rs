@@ -1,6 +1,6 @@
 //! Computes the values that a ballot's 1b messages allow in phase 2a.
 
-use super::{Constants, Mutation, Paxos, State};
+use super::{Constants, Paxos, SpecMistake, SpecState};
 use crate::protocol::Quorums;
 
 /// The 1b messages that count for a ballot.
@@ -11,9 +11,9 @@ pub(super) struct Reports<'a> {
 }
 
 impl<'a> Reports<'a> {
-    pub(super) fn of(model: &'a Paxos, state: &State, ballot: u8) -> Self {
+    pub(super) fn of(model: &'a Paxos, state: &SpecState, ballot: u8) -> Self {
         let constants = model.constants;
-        let reports = |promises: u128| match model.has(Mutation::StalePromises) {
+        let reports = |promises: u128| match model.has(SpecMistake::StalePromises) {
             true => (0..=ballot).fold(0, |all, ballot| all | constants.reports_in(promises, ballot)),
             false => constants.reports_in(promises, ballot),
         };
@@ -24,11 +24,11 @@ impl<'a> Reports<'a> {
     pub(super) fn proposable(&self) -> u128 {
         let Constants { values, quorums: Quorums { phase1, .. }, .. } = self.model.constants;
         let any = (1 << values) - 1;
-        if self.model.has(Mutation::SkipPhase1) {
+        if self.model.has(SpecMistake::SkipPhase1) {
             return any;
         }
         let promised: Vec<u128> = self.of.iter().copied().filter(|reports| *reports != 0).collect();
-        if self.model.has(Mutation::DuplicatePromise) {
+        if self.model.has(SpecMistake::DuplicatePromise) {
             // Duplicates can fill a quorum, so any non-empty subset of the acceptors is enough.
             return (1..=usize::from(phase1).min(promised.len()))
                 .fold(0, |all, of| all | self.by_quorums(&promised, of, 0));
@@ -53,14 +53,16 @@ impl<'a> Reports<'a> {
         let constants = self.model.constants;
         let any = (1 << constants.values) - 1;
         let votes = reports >> 1;
-        if votes == 0 || self.model.has(Mutation::IgnorePromises) {
+        if votes == 0 || self.model.has(SpecMistake::IgnorePromises) {
             return any;
         }
         let in_ballot = |ballot: u8| Some(constants.values_in(votes, ballot)).filter(|values| *values != 0);
         match self.model.mutation {
-            Some(Mutation::AnyValue) => constants.ballots().filter_map(in_ballot).fold(0, |all, values| all | values),
-            Some(Mutation::LowestBallotValue) => constants.ballots().find_map(in_ballot).unwrap_or(any),
-            Some(Mutation::GreatestValue) => {
+            Some(SpecMistake::AnyValue) => {
+                constants.ballots().filter_map(in_ballot).fold(0, |all, values| all | values)
+            }
+            Some(SpecMistake::LowestBallotValue) => constants.ballots().find_map(in_ballot).unwrap_or(any),
+            Some(SpecMistake::GreatestValue) => {
                 let all = constants.ballots().filter_map(in_ballot).fold(0_u128, |all, values| all | values);
                 1 << (127 - all.leading_zeros())
             }

@@ -1,4 +1,4 @@
-use super::super::super::{Bounds, Coverage, Search, Verdict};
+use super::super::super::{Bounds, Coverage, Search, SearchVerdict};
 use super::*;
 
 fn majorities(acceptors: u8, values: u8, highest_ballot: u8) -> Constants {
@@ -7,10 +7,10 @@ fn majorities(acceptors: u8, values: u8, highest_ballot: u8) -> Constants {
 
 fn search(
     constants: Constants,
-    mutation: Option<Mutation>,
-    question: Question,
+    mutation: Option<SpecMistake>,
+    question: SpecQuestion,
     symmetry: bool,
-) -> (Verdict<Step>, Coverage) {
+) -> (SearchVerdict<SpecStep>, Coverage) {
     let model = Paxos::new(constants, mutation, question, symmetry).expect("valid constants");
     let mut search = Search::new(model, Bounds::default());
     let verdict = search.run().clone();
@@ -19,44 +19,44 @@ fn search(
 
 /// Asserts that agreement holds, with this number of states and this depth. Like TLC, the depth counts states.
 fn counts(constants: Constants, symmetry: bool, distinct: u64, depth: u32) {
-    let (verdict, covered) = search(constants, None, Question::Agreement, symmetry);
+    let (verdict, covered) = search(constants, None, SpecQuestion::Agreement, symmetry);
     let found = (verdict, covered.distinct, covered.depth + 1);
-    assert_eq!(found, (Verdict::Holds, distinct, depth), "{constants:?}, symmetry {symmetry}");
+    assert_eq!(found, (SearchVerdict::Holds, distinct, depth), "{constants:?}, symmetry {symmetry}");
 }
 
 /// For each mistake, with three acceptors and two values: the highest ballot to search, and the length of the shortest
 /// counterexample to agreement, if any. If the ballot is above 1, a lower bound finds no counterexample.
-const FOUND: [(Mutation, u8, Option<usize>); 19] = [
+const FOUND: [(SpecMistake, u8, Option<usize>); 19] = [
     // Lengths that TLC found.
-    (Mutation::SkipPhase1, 1, Some(6)),
-    (Mutation::BallotReuse, 1, Some(9)),
-    (Mutation::DuplicateVote, 1, Some(10)),
-    (Mutation::IgnorePromises, 1, Some(12)),
-    (Mutation::AcceptUnchecked, 1, Some(12)),
-    (Mutation::LoseBoth, 1, Some(13)),
-    (Mutation::AnyValue, 2, Some(17)),
-    (Mutation::VotesAcrossBallots, 3, Some(20)),
+    (SpecMistake::SkipPhase1, 1, Some(6)),
+    (SpecMistake::BallotReuse, 1, Some(9)),
+    (SpecMistake::DuplicateVote, 1, Some(10)),
+    (SpecMistake::IgnorePromises, 1, Some(12)),
+    (SpecMistake::AcceptUnchecked, 1, Some(12)),
+    (SpecMistake::LoseBoth, 1, Some(13)),
+    (SpecMistake::AnyValue, 2, Some(17)),
+    (SpecMistake::VotesAcrossBallots, 3, Some(20)),
     // Lengths that this checker found.
-    (Mutation::StalePromises, 1, Some(9)),
-    (Mutation::DuplicatePromise, 1, Some(10)),
-    (Mutation::HideVote, 1, Some(12)),
-    (Mutation::PromiseUnchecked, 1, Some(12)),
-    (Mutation::LosePromise, 1, Some(13)),
-    (Mutation::LoseVote, 1, Some(13)),
-    (Mutation::LowestBallotValue, 2, Some(17)),
-    (Mutation::GreatestValue, 2, Some(17)),
-    (Mutation::NoRaise, 2, Some(17)),
-    (Mutation::RePromise, 2, None),
-    (Mutation::AcceptStrict, 2, None),
+    (SpecMistake::StalePromises, 1, Some(9)),
+    (SpecMistake::DuplicatePromise, 1, Some(10)),
+    (SpecMistake::HideVote, 1, Some(12)),
+    (SpecMistake::PromiseUnchecked, 1, Some(12)),
+    (SpecMistake::LosePromise, 1, Some(13)),
+    (SpecMistake::LoseVote, 1, Some(13)),
+    (SpecMistake::LowestBallotValue, 2, Some(17)),
+    (SpecMistake::GreatestValue, 2, Some(17)),
+    (SpecMistake::NoRaise, 2, Some(17)),
+    (SpecMistake::RePromise, 2, None),
+    (SpecMistake::AcceptStrict, 2, None),
 ];
 
 /// Returns the length of the shortest counterexample to agreement.
-fn shortest(mutation: Mutation, highest_ballot: u8, symmetry: bool) -> Option<usize> {
-    let (verdict, _) = search(majorities(3, 2, highest_ballot), Some(mutation), Question::Agreement, symmetry);
+fn shortest(mutation: SpecMistake, highest_ballot: u8, symmetry: bool) -> Option<usize> {
+    let (verdict, _) = search(majorities(3, 2, highest_ballot), Some(mutation), SpecQuestion::Agreement, symmetry);
     match verdict {
-        Verdict::Violated { script, .. } => Some(script.len()),
+        SearchVerdict::Violated { script, .. } => Some(script.len()),
         other => {
-            assert_eq!(other, Verdict::Holds, "{}", mutation.name());
+            assert_eq!(other, SearchVerdict::Holds, "{}", mutation.name());
             None
         }
     }
@@ -76,46 +76,46 @@ fn state_counts_and_depths_match_tlc() {
 #[test]
 fn choosing_takes_six_steps_with_three_acceptors_and_eight_with_five() {
     for (acceptors, steps) in [(1, 4), (3, 6), (5, 8)] {
-        let (verdict, _) = search(majorities(acceptors, 1, 1), None, Question::NeverChosen, true);
-        let Verdict::Violated { script, .. } = verdict else { panic!("{acceptors}: {verdict:?}") };
+        let (verdict, _) = search(majorities(acceptors, 1, 1), None, SpecQuestion::NeverChosen, true);
+        let SearchVerdict::Violated { script, .. } = verdict else { panic!("{acceptors}: {verdict:?}") };
         assert_eq!(script.len(), steps, "{acceptors} acceptors");
     }
 }
 
 #[test]
 fn only_accept_strict_prevents_a_decision() {
-    let can_decide = |mutation| search(majorities(3, 2, 0), mutation, Question::CanDecide, true).0;
-    assert_eq!(search(majorities(3, 2, 1), None, Question::CanDecide, true).0, Verdict::Holds);
-    let stuck: Vec<Mutation> =
-        Mutation::ALL.into_iter().filter(|mutation| can_decide(Some(*mutation)) != Verdict::Holds).collect();
-    assert_eq!(stuck, [Mutation::AcceptStrict]);
-    let from_the_start = Verdict::Violated { property: 0, initial: 0, script: vec![] };
-    assert_eq!(can_decide(Some(Mutation::AcceptStrict)), from_the_start);
+    let can_decide = |mutation| search(majorities(3, 2, 0), mutation, SpecQuestion::CanDecide, true).0;
+    assert_eq!(search(majorities(3, 2, 1), None, SpecQuestion::CanDecide, true).0, SearchVerdict::Holds);
+    let stuck: Vec<SpecMistake> =
+        SpecMistake::ALL.into_iter().filter(|mutation| can_decide(Some(*mutation)) != SearchVerdict::Holds).collect();
+    assert_eq!(stuck, [SpecMistake::AcceptStrict]);
+    let from_the_start = SearchVerdict::Violated { property: 0, initial: 0, script: vec![] };
+    assert_eq!(can_decide(Some(SpecMistake::AcceptStrict)), from_the_start);
 }
 
 #[test]
 fn two_of_four_acceptors_are_not_a_safe_quorum() {
     let halves = Constants { quorums: Quorums { phase1: 2, phase2: 2 }, ..majorities(4, 2, 1) };
-    assert!(!halves.quorums.meet(4));
-    let (verdict, _) = search(halves, None, Question::Agreement, true);
-    let Verdict::Violated { script, .. } = verdict else { panic!("{verdict:?}") };
+    assert!(!halves.quorums.intersect(4));
+    let (verdict, _) = search(halves, None, SpecQuestion::Agreement, true);
+    let SearchVerdict::Violated { script, .. } = verdict else { panic!("{verdict:?}") };
     assert_eq!(script.len(), 12);
 }
 
 #[test]
 fn quorums_of_different_sizes_are_safe_if_they_intersect() {
     let meet = Constants { quorums: Quorums { phase1: 3, phase2: 2 }, ..majorities(4, 2, 1) };
-    assert!(meet.quorums.meet(4));
-    assert_eq!(search(meet, None, Question::Agreement, true).0, Verdict::Holds);
+    assert!(meet.quorums.intersect(4));
+    assert_eq!(search(meet, None, SpecQuestion::Agreement, true).0, SearchVerdict::Holds);
     let grid = Constants { quorums: Quorums { phase1: 1, phase2: 3 }, ..majorities(3, 2, 1) };
-    assert_eq!(search(grid, None, Question::Agreement, true).0, Verdict::Holds);
+    assert_eq!(search(grid, None, SpecQuestion::Agreement, true).0, SearchVerdict::Holds);
 }
 
 #[test]
 fn counterexamples_have_the_expected_lengths() {
     let mut listed: Vec<&str> = FOUND.iter().map(|(mutation, ..)| mutation.name()).collect();
     listed.sort_unstable();
-    let mut all = Mutation::ALL.map(Mutation::name);
+    let mut all = SpecMistake::ALL.map(SpecMistake::name);
     all.sort_unstable();
     assert_eq!(listed, all);
     for (mutation, highest_ballot, length) in FOUND {
@@ -132,11 +132,11 @@ fn counterexamples_have_the_expected_lengths() {
 
 #[test]
 fn a_counterexample_replays_to_the_violation() {
-    for mutation in [Mutation::SkipPhase1, Mutation::LoseBoth] {
+    for mutation in [SpecMistake::SkipPhase1, SpecMistake::LoseBoth] {
         let mut model =
-            Paxos::new(majorities(3, 2, 1), Some(mutation), Question::Agreement, true).expect("valid constants");
+            Paxos::new(majorities(3, 2, 1), Some(mutation), SpecQuestion::Agreement, true).expect("valid constants");
         let mut search = Search::new(model.clone(), Bounds::default());
-        let Verdict::Violated { script, .. } = search.run().clone() else { panic!("no counterexample") };
+        let SearchVerdict::Violated { script, .. } = search.run().clone() else { panic!("no counterexample") };
         let mut state = model.initial_states().remove(0);
         for step in &script {
             assert!(model.holds(0, &state), "violated before {step}");
@@ -151,7 +151,7 @@ fn a_counterexample_replays_to_the_violation() {
 
 #[test]
 fn constants_that_cannot_be_searched_are_refused() {
-    let refused = |constants| Paxos::new(constants, None, Question::Agreement, false).err();
+    let refused = |constants| Paxos::new(constants, None, SpecQuestion::Agreement, false).err();
     let fits = majorities(3, 2, 1);
     assert_eq!(refused(fits), None);
     assert_eq!(refused(Constants { acceptors: 0, ..fits }), Some(ConstantsError::Acceptors(0)));
@@ -167,15 +167,15 @@ fn constants_that_cannot_be_searched_are_refused() {
     );
     let eight = Constants { values: 8, ..fits };
     assert_eq!(refused(eight), None);
-    assert_eq!(Paxos::new(eight, None, Question::Agreement, true).err(), Some(ConstantsError::TooManyOrders));
+    assert_eq!(Paxos::new(eight, None, SpecQuestion::Agreement, true).err(), Some(ConstantsError::TooManyOrders));
     assert_eq!(refused(Constants { highest_ballot: 7, ..fits }), Some(ConstantsError::TooManyMessages));
     assert_eq!(refused(Constants { highest_ballot: 255, ..fits }), Some(ConstantsError::TooManyMessages));
 }
 
 #[test]
 fn mistake_names_round_trip() {
-    for mutation in Mutation::ALL {
-        assert_eq!(Mutation::from_name(mutation.name()), Some(mutation));
+    for mutation in SpecMistake::ALL {
+        assert_eq!(SpecMistake::from_name(mutation.name()), Some(mutation));
     }
-    assert_eq!(Mutation::from_name("no-such"), None);
+    assert_eq!(SpecMistake::from_name("no-such"), None);
 }

@@ -1,9 +1,9 @@
 //! Adjusts explanations to the assumptions behind them: correct rules, durable disks, genuine messages and steps that
 //! no crash interrupts.
 
-use super::{Gaps, Sentence, Tell};
+use super::{EventExplainer, Placeholders, Sentence};
 use crate::protocol::{ProtocolName, Slot, Variant, Vote, multipaxos, synod};
-use crate::session::{EventView, History, ReasonView, WrittenView};
+use crate::session::{EventView, ReasonView, RunHistory, WrittenView};
 use crate::ui::i18n::fill::fill;
 use crate::ui::i18n::lab::LabStepWords;
 use crate::ui::i18n::log::LogStepWords;
@@ -12,7 +12,7 @@ use crate::ui::inspector::rules::Rule;
 
 /// Faults that no protocol here tolerates, up to and including an event.
 #[derive(Clone, Copy, Default)]
-pub(in crate::ui::inspector) struct Faults {
+pub(in crate::ui::inspector) struct UntoleratedFaults {
     pub server_wiped: bool,
     pub client_wiped: bool,
     /// The event's own node lost its disk.
@@ -21,8 +21,8 @@ pub(in crate::ui::inspector) struct Faults {
     pub forged: bool,
 }
 
-impl Faults {
-    pub(super) fn up_to(event: &EventView, history: History<'_>) -> Self {
+impl UntoleratedFaults {
+    pub(super) fn up_to(event: &EventView, history: RunHistory<'_>) -> Self {
         let end = history.moments().partition_point(|moment| *moment <= event.moment);
         let forged = history.first_forged_delivery().is_some_and(|place| place < end);
         let mut faults = Self { forged, ..Self::default() };
@@ -38,35 +38,35 @@ impl Faults {
     }
 }
 
-impl Tell<'_> {
+impl EventExplainer<'_> {
     /// Appends a caveat if the run has already broken an assumption behind the claim.
-    pub(in crate::ui::inspector) fn unless_unsure(&self, sentence: Sentence) -> Sentence {
+    pub(in crate::ui::inspector) fn caveat_if_unsafe(&self, sentence: Sentence) -> Sentence {
         Sentence { why: self.with_caveat(sentence.why), ..sentence }
     }
 
     /// Qualifies a claim about the rest of the run. The user can wipe a disk or forge a message at any later point, so
     /// the claim states its condition even while the run meets it.
     pub(in crate::ui::inspector) fn guarantee(&self, sentence: Sentence) -> Sentence {
-        if !self.sure {
-            return self.unless_unsure(sentence);
+        if !self.guarantees_apply {
+            return self.caveat_if_unsafe(sentence);
         }
         Sentence { why: self.joined(&[sentence.why, self.words.condition.to_owned()]), ..sentence }
     }
 
-    /// Like [`Self::unless_unsure`], for a claim that wipes and forgeries leave true.
-    pub(in crate::ui::inspector) fn unless_mistaken(&self, sentence: Sentence) -> Sentence {
-        if self.has_wrong_rules() { self.unless_unsure(sentence) } else { sentence }
+    /// Like [`Self::caveat_if_unsafe`], for a claim that wipes and forgeries leave true.
+    pub(in crate::ui::inspector) fn caveat_if_wrong_rules(&self, sentence: Sentence) -> Sentence {
+        if self.has_wrong_rules() { self.caveat_if_unsafe(sentence) } else { sentence }
     }
 
     fn has_wrong_rules(&self) -> bool {
-        !self.variants.is_empty() || !self.quorums.meet(self.view.voter_count)
+        !self.variants.is_empty() || !self.quorums.intersect(self.view.voter_count)
     }
 
     fn with_caveat(&self, claim: String) -> String {
         let caveat = match self.faults {
             _ if self.has_wrong_rules() => LogStepWords::of(self.lang).unsure,
-            Faults { server_wiped: true, .. } => self.words.unsure_wiped,
-            Faults { forged: true, .. } => self.words.unsure_forged,
+            UntoleratedFaults { server_wiped: true, .. } => self.words.unsure_wiped,
+            UntoleratedFaults { forged: true, .. } => self.words.unsure_forged,
             _ => return claim,
         };
         self.joined(&[claim, caveat.to_owned()])
@@ -81,7 +81,7 @@ impl Tell<'_> {
             return fill(LogStepWords::of(self.lang).chosen_earlier_slot, &[("ballot", &vote.ballot)]);
         };
         let rival = in_slot().find(|chosen| chosen.vote.value != vote.value);
-        let gaps: Gaps<'_> = &[
+        let gaps: Placeholders<'_> = &[
             ("ballot", &vote.ballot),
             ("voters", &node_list(self.lang, &chosen.voters)),
             ("have", &chosen.voters.len()),
@@ -90,7 +90,7 @@ impl Tell<'_> {
         ];
         match rival {
             Some(_) => fill(self.words.chosen_second, gaps),
-            None if self.sure => fill(usual, gaps),
+            None if self.guarantees_apply => fill(usual, gaps),
             None if self.has_wrong_rules() => fill(LabStepWords::of(self.lang).chosen_why, gaps),
             None => self.with_caveat(fill(self.words.chosen_unsure, gaps)),
         }
@@ -137,6 +137,6 @@ impl Tell<'_> {
         };
         let may_have_answered = is_written || (effects > 0 && self.variants.has(skips_write));
         (!may_have_answered)
-            .then(|| self.both(lead, self.words.interrupted_why, &[("ballot", &ballot)], Rule::Crash, 1, 45))
+            .then(|| self.sentence(lead, self.words.interrupted_why, &[("ballot", &ballot)], Rule::Crash, 1, 45))
     }
 }

@@ -1,11 +1,11 @@
 //! Explains late and duplicated messages. The receiver's protection against them depends on the kind of message.
 
-use super::{Sentence, Tell};
+use super::{EventExplainer, Sentence};
 use crate::protocol::{Kind, NodeId};
 use crate::session::{RoleView, TraceView};
 use crate::ui::i18n::lab::LabStepWords;
 
-impl Tell<'_> {
+impl EventExplainer<'_> {
     pub(super) fn released(&self, trace: &TraceView) -> Sentence {
         let (words, no_claim) = (self.words, LabStepWords::of(self.lang).released_why);
         let why = match trace.name.label.kind {
@@ -14,7 +14,7 @@ impl Tell<'_> {
             kind if kind.is_on_connection(self.view.protocol) => words.released_on_connection,
             Kind::Notification => words.released_notification,
             Kind::Request | Kind::Reply if !self.faults.client_wiped => words.released_command,
-            _ if !self.sure => no_claim,
+            _ if !self.guarantees_apply => no_claim,
             Kind::Chosen => return self.guarantee(self.on_message(trace, words.released, words.released_chosen, 3)),
             Kind::Granted => words.released_grant,
             Kind::Prepare | Kind::Promise | Kind::Refuse | Kind::Accept | Kind::Accepted | Kind::Heartbeat => {
@@ -28,7 +28,9 @@ impl Tell<'_> {
     pub(super) fn duplicated(&self, trace: &TraceView) -> Sentence {
         let why = match trace.name.label.kind {
             Kind::Request | Kind::Reply => self.words.duplicated_command,
-            Kind::Prepare | Kind::Promise | Kind::Accept | Kind::Accepted if self.sure => self.words.duplicated_why,
+            Kind::Prepare | Kind::Promise | Kind::Accept | Kind::Accepted if self.guarantees_apply => {
+                self.words.duplicated_why
+            }
             _ => LabStepWords::of(self.lang).duplicated_why,
         };
         self.on_message(trace, self.words.duplicated, why, 2)

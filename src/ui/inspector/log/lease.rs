@@ -1,17 +1,17 @@
 //! Explains how Multi-Paxos requests, grants and uses leases.
 
-use super::super::explain::{Gaps, Sentence, Tell};
+use super::super::explain::{EventExplainer, Placeholders, Sentence};
 use super::super::rules::LogRule;
 use crate::protocol::Variant;
 use crate::protocol::multipaxos::Reason;
 use crate::ui::i18n::lab::variant_name;
 use crate::ui::i18n::log::LogStepWords;
 
-impl Tell<'_> {
-    pub(super) fn of_lease(&self, reason: &Reason) -> Sentence {
+impl EventExplainer<'_> {
+    pub(super) fn explain_lease(&self, reason: &Reason) -> Sentence {
         let words = LogStepWords::of(self.lang);
-        let build = |texts: (&str, &str), gaps: Gaps<'_>, line: u8, weight: u8| {
-            self.log(texts, gaps, LogRule::Lease, line, weight)
+        let build = |texts: (&str, &str), gaps: Placeholders<'_>, line: u8, weight: u8| {
+            self.log_sentence(texts, gaps, LogRule::Lease, line, weight)
         };
         let mistake = [Variant::LongLease, Variant::NoLeaseMargin].into_iter().find(|made| self.variants.has(*made));
         let mistake_name = mistake.map_or("", |made| variant_name(self.lang, made));
@@ -20,7 +20,7 @@ impl Tell<'_> {
                 build((words.asks_lease, words.asks_lease_why), &[("round", round)], 1, 35)
             }
             Reason::Grants { ballot, round } => {
-                let gaps: Gaps<'_> = &[("leader", &ballot.node), ("round", round)];
+                let gaps: Placeholders<'_> = &[("leader", &ballot.node), ("round", round)];
                 build((words.grants, words.grants_why), gaps, 2, 42)
             }
             Reason::GrantCounted { from, have, need } if have > need => {
@@ -28,7 +28,7 @@ impl Tell<'_> {
             }
             Reason::GrantCounted { from, have, need } => {
                 let lead = if self.is_about(*from) { words.grant_counted_own } else { words.grant_counted };
-                let gaps: Gaps<'_> = &[("from", from), ("have", have), ("need", need)];
+                let gaps: Placeholders<'_> = &[("from", from), ("have", have), ("need", need)];
                 self.guarantee(build((lead, words.grant_counted_why), gaps, 4, 27))
             }
             Reason::HoldsLease { round, .. } => {
@@ -58,7 +58,7 @@ impl Tell<'_> {
             }
             Reason::AssumesGranted => build((words.assumes_grant, words.assumes_grant_why), &[], 3, 55),
             Reason::Reads { command, commit } => {
-                let gaps: Gaps<'_> = &[
+                let gaps: Placeholders<'_> = &[
                     ("operation", &command.operation),
                     ("client", &command.client),
                     ("commit", commit),
@@ -70,7 +70,7 @@ impl Tell<'_> {
                     None => self.guarantee(build((words.reads, words.reads_why), gaps, 4, 86)),
                 }
             }
-            _ => self.of_command(reason),
+            _ => self.explain_command(reason),
         }
     }
 }

@@ -1,9 +1,9 @@
 //! Explains synchronization in runs that lost a committed transaction, where Zab's usual argument is false.
 
-use super::super::explain::{Gaps, Sentence, Tell};
+use super::super::explain::{EventExplainer, Placeholders, Sentence};
 use crate::protocol::NodeId;
-use crate::protocol::zab::{Reason, SyncBy};
-use crate::session::Happening;
+use crate::protocol::zab::{Reason, SyncMethod};
+use crate::session::EventKind;
 use crate::ui::i18n::fill::fill;
 use crate::ui::i18n::naming::entry_name;
 use crate::ui::i18n::zab::ZabStepWords;
@@ -15,10 +15,10 @@ struct Decision {
     learner: Option<NodeId>,
 }
 
-impl Tell<'_> {
+impl EventExplainer<'_> {
     /// Replaces the usual explanation if the ledger shows that the step leaves out a commit.
     pub(super) fn unless_commit_lost(&self, reason: &Reason, usual: Sentence) -> Sentence {
-        if self.sure { usual } else { self.commit_lost(reason, &usual).unwrap_or(usual) }
+        if self.guarantees_apply { usual } else { self.commit_lost(reason, &usual).unwrap_or(usual) }
     }
 
     fn commit_lost(&self, reason: &Reason, usual: &Sentence) -> Option<Sentence> {
@@ -27,7 +27,7 @@ impl Tell<'_> {
             Reason::TakesEpoch { .. } => (self.own_decision(None)?, None, words.lost_unnoticed),
             Reason::Synchronizes {
                 learner,
-                by: SyncBy::Nothing | SyncBy::CommittedLog | SyncBy::TransactionLog,
+                by: SyncMethod::Nothing | SyncMethod::CommittedLog | SyncMethod::TransactionLog,
                 ..
             } => (self.own_decision(Some(*learner))?, Some(words.lost_diff), words.lost_kept),
             Reason::Synchronizes { learner, .. } => (self.own_decision(Some(*learner))?, None, words.lost_replaced),
@@ -39,7 +39,7 @@ impl Tell<'_> {
         };
         let Decision { event, leader, learner } = decision;
         let lost = self.history.lost_commit(event, leader, learner)?;
-        let gaps: Gaps<'_> = &[
+        let gaps: Placeholders<'_> = &[
             ("value", &entry_name(self.lang, &lost.value)),
             ("zxid", &lost.zxid),
             ("leader", &leader),
@@ -58,7 +58,7 @@ impl Tell<'_> {
 
     /// Returns the event that sent the delivered message. The learner still had its old history then.
     fn received_decision(&self) -> Option<Decision> {
-        let Happening::Delivered(id) = self.event.what else { return None };
+        let EventKind::Delivered(id) = self.event.what else { return None };
         let message = self.history.message(id)?;
         Some(Decision { event: message.sent_by, leader: message.name.from, learner: self.node })
     }

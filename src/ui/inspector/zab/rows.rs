@@ -2,7 +2,7 @@
 
 use super::super::state::Rows;
 use crate::protocol::NodeId;
-use crate::protocol::zab::{Learner, Progress, Stage, State, Ticket, Zxid};
+use crate::protocol::zab::{ElectionVote, FollowerPhase, LeaderPhase, LearnerProgress, PeerState, Zxid};
 use crate::session::{EpochsView, LeadingView, LearningView, LookingView, RoleView, ServerView, TraceView, TreeView};
 use crate::ui::i18n::Lang;
 use crate::ui::i18n::fill::fill;
@@ -34,7 +34,7 @@ pub(in super::super) fn server_rows(server: &ServerView, timers: String, lang: L
         Some(RoleView::Looking(looking)) => (looking_text(looking, lang), String::new(), String::new()),
         Some(RoleView::Learning(learning)) => (learning_text(learning, lang), String::new(), String::new()),
         Some(RoleView::Leading(leading)) => {
-            let learner = |(id, learner): &(NodeId, Learner)| format!("{id} {}", learner_text(*learner, lang));
+            let learner = |(id, learner): &(NodeId, LearnerProgress)| format!("{id} {}", learner_text(*learner, lang));
             let learners: Vec<_> = leading.learners.iter().map(learner).collect();
             let learners = learners.join(WhyWords::of(lang).comma);
             (leading_text(leading, lang), node_list(lang, &leading.with_it), learners)
@@ -62,7 +62,7 @@ pub(in super::super) fn server_rows(server: &ServerView, timers: String, lang: L
 }
 
 fn looking_text(looking: &LookingView, lang: Lang) -> String {
-    let Ticket { leader, zxid, .. } = &looking.vote;
+    let ElectionVote { leader, zxid, .. } = &looking.vote;
     let (nodes, zxid) = (node_list(lang, &looking.agreeing), zxid_text(lang, *zxid));
     let words = ZabWords::of(lang);
     fill(words.role_looking, &[("round", &looking.round), ("leader", leader), ("zxid", &zxid), ("nodes", &nodes)])
@@ -71,11 +71,11 @@ fn looking_text(looking: &LookingView, lang: Lang) -> String {
 fn learning_text(learning: &LearningView, lang: Lang) -> String {
     let words = ZabWords::of(lang);
     let text = match (learning.progress, learning.observes) {
-        (Progress::Discovery, _) => words.role_discovery,
-        (Progress::Synchronization, _) => words.role_synchronization,
-        (Progress::Synchronized, _) => words.role_synchronized,
-        (Progress::UpToDate, false) => words.role_follower,
-        (Progress::UpToDate, true) => words.role_observer,
+        (FollowerPhase::Discovery, _) => words.role_discovery,
+        (FollowerPhase::Synchronization, _) => words.role_synchronization,
+        (FollowerPhase::Synchronized, _) => words.role_synchronized,
+        (FollowerPhase::UpToDate, false) => words.role_follower,
+        (FollowerPhase::UpToDate, true) => words.role_observer,
     };
     fill(text, &[("leader", &learning.leader)])
 }
@@ -84,23 +84,23 @@ fn leading_text(leading: &LeadingView, lang: Lang) -> String {
     let words = ZabWords::of(lang);
     let epoch = leading.ballot.map_or(0, |ballot| ballot.round);
     let text = match (leading.stage, leading.outstanding) {
-        (Stage::Discovery, _) => words.role_leader_discovery,
-        (Stage::Synchronization, _) => words.role_leader_synchronization,
-        (Stage::Broadcast, 0) => words.role_leader,
-        (Stage::Broadcast, _) => words.role_leader_outstanding,
+        (LeaderPhase::Discovery, _) => words.role_leader_discovery,
+        (LeaderPhase::Synchronization, _) => words.role_leader_synchronization,
+        (LeaderPhase::Broadcast, 0) => words.role_leader,
+        (LeaderPhase::Broadcast, _) => words.role_leader_outstanding,
     };
     fill(text, &[("epoch", &epoch), ("count", &leading.outstanding)])
 }
 
-fn learner_text(learner: Learner, lang: Lang) -> &'static str {
+fn learner_text(learner: LearnerProgress, lang: Lang) -> &'static str {
     let words = ZabWords::of(lang);
     match learner {
-        Learner::Connected => words.learner_connected,
-        Learner::Informed => words.learner_informed,
-        Learner::InEpoch(_) => words.learner_in_epoch,
-        Learner::Syncing => words.learner_syncing,
-        Learner::Synced => words.learner_synced,
-        Learner::UpToDate => words.learner_up_to_date,
+        LearnerProgress::Connected => words.learner_connected,
+        LearnerProgress::Informed => words.learner_informed,
+        LearnerProgress::InEpoch(_) => words.learner_in_epoch,
+        LearnerProgress::Syncing => words.learner_syncing,
+        LearnerProgress::Synced => words.learner_synced,
+        LearnerProgress::UpToDate => words.learner_up_to_date,
     }
 }
 
@@ -108,14 +108,14 @@ pub(in super::super) fn message_rows(trace: &TraceView, lang: Lang) -> Rows {
     let words = ZabWords::of(lang);
     let content = &trace.content;
     let mut rows = Vec::new();
-    if let Some((state, Ticket { epoch, zxid, leader })) = &content.vote {
+    if let Some((state, ElectionVote { epoch, zxid, leader })) = &content.vote {
         let text =
             fill(words.message_vote_text, &[("leader", leader), ("epoch", epoch), ("zxid", &zxid_text(lang, *zxid))]);
         rows.push((words.message_vote, text));
         let state = match state {
-            State::Looking => words.state_looking,
-            State::Following => words.state_following,
-            State::Leading => words.state_leading,
+            PeerState::Looking => words.state_looking,
+            PeerState::Following => words.state_following,
+            PeerState::Leading => words.state_leading,
         };
         rows.push((words.message_state, state.to_owned()));
     }

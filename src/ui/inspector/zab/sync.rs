@@ -1,53 +1,59 @@
 //! Explains Zab's synchronization phase, at the leader and at its learners.
 
-use super::super::explain::{Gaps, Sentence, Tell};
+use super::super::explain::{EventExplainer, Placeholders, Sentence};
 use super::super::rules::ZabRule;
 use crate::protocol::Variant;
-use crate::protocol::zab::{Beyond, Reason, SyncBy, Zxid};
+use crate::protocol::zab::{Reason, SnapshotCause, SyncMethod, Zxid};
 use crate::ui::i18n::lab::variant_name;
 use crate::ui::i18n::zab::ZabStepWords;
 
-impl Tell<'_> {
+impl EventExplainer<'_> {
     pub(super) fn zab_leader_synchronizes(&self, reason: &Reason) -> Sentence {
         let words = ZabStepWords::of(self.lang);
         match reason {
             Reason::TakesEpoch { epoch, history } => {
-                let gaps: Gaps<'_> = &[("epoch", epoch), ("history", history)];
-                self.unless_unsure(self.zab((words.takes_epoch, words.takes_epoch_why), gaps, ZabRule::Discover, 5, 82))
+                let gaps: Placeholders<'_> = &[("epoch", epoch), ("history", history)];
+                self.caveat_if_unsafe(self.zab_sentence(
+                    (words.takes_epoch, words.takes_epoch_why),
+                    gaps,
+                    ZabRule::Discover,
+                    5,
+                    82,
+                ))
             }
             Reason::Synchronizes { learner, by, last, to } => {
                 let (texts, line) = match by {
-                    SyncBy::Nothing => ((words.sync_nothing, words.sync_nothing_why), 1),
-                    SyncBy::CommittedLog => ((words.sync_diff, words.sync_diff_why), 1),
-                    SyncBy::TransactionLog => ((words.sync_diff, words.sync_log_why), 1),
-                    SyncBy::TruncationToCommitted => ((words.sync_trunc_diff, words.sync_back_why), 2),
-                    SyncBy::Truncation => ((words.sync_trunc, words.sync_trunc_why), 3),
-                    SyncBy::Snapshot(beyond) => {
+                    SyncMethod::Nothing => ((words.sync_nothing, words.sync_nothing_why), 1),
+                    SyncMethod::CommittedLog => ((words.sync_diff, words.sync_diff_why), 1),
+                    SyncMethod::TransactionLog => ((words.sync_diff, words.sync_log_why), 1),
+                    SyncMethod::TruncationToCommitted => ((words.sync_trunc_diff, words.sync_back_why), 2),
+                    SyncMethod::Truncation => ((words.sync_trunc, words.sync_trunc_why), 3),
+                    SyncMethod::Snapshot(beyond) => {
                         let why = match beyond {
-                            Beyond::Nothing if *last > Zxid::ZERO => words.sync_empty_why,
-                            Beyond::Nothing if *to == Zxid::ZERO => words.sync_begins_why,
-                            Beyond::Nothing => words.sync_all_why,
-                            Beyond::Log => words.sync_snap_why,
-                            Beyond::Epoch => words.sync_epoch_why,
-                            Beyond::Beginning => words.sync_beginning_why,
+                            SnapshotCause::Nothing if *last > Zxid::ZERO => words.sync_empty_why,
+                            SnapshotCause::Nothing if *to == Zxid::ZERO => words.sync_begins_why,
+                            SnapshotCause::Nothing => words.sync_all_why,
+                            SnapshotCause::Log => words.sync_snap_why,
+                            SnapshotCause::Epoch => words.sync_epoch_why,
+                            SnapshotCause::Beginning => words.sync_beginning_why,
                         };
                         ((words.sync_snap, why), 4)
                     }
                 };
-                let weight = if *by == SyncBy::Nothing { 52 } else { 78 };
+                let weight = if *by == SyncMethod::Nothing { 52 } else { 78 };
                 let (last, to) = (self.zxid(*last), self.zxid(*to));
-                let gaps: Gaps<'_> = &[("learner", learner), ("last", &last), ("to", &to)];
-                let sentence = self.zab(texts, gaps, ZabRule::Synchronize, line, weight);
-                if *by == SyncBy::Truncation { self.unless_unsure(sentence) } else { sentence }
+                let gaps: Placeholders<'_> = &[("learner", learner), ("last", &last), ("to", &to)];
+                let sentence = self.zab_sentence(texts, gaps, ZabRule::Synchronize, line, weight);
+                if *by == SyncMethod::Truncation { self.caveat_if_unsafe(sentence) } else { sentence }
             }
             Reason::QueuesOutstanding { learner, count } => {
-                let gaps: Gaps<'_> = &[("learner", learner), ("count", count)];
-                self.zab((words.queues, words.queues_why), gaps, ZabRule::Synchronize, 5, 55)
+                let gaps: Placeholders<'_> = &[("learner", learner), ("count", count)];
+                self.zab_sentence((words.queues, words.queues_why), gaps, ZabRule::Synchronize, 5, 55)
             }
             Reason::NewLeaderAcked { from, have, need } => {
-                let gaps: Gaps<'_> = &[("from", from), ("have", have), ("need", need)];
-                let build = |texts| self.zab(texts, gaps, ZabRule::Synchronize, 5, 52);
-                match self.has_vote(*from) {
+                let gaps: Placeholders<'_> = &[("from", from), ("have", have), ("need", need)];
+                let build = |texts| self.zab_sentence(texts, gaps, ZabRule::Synchronize, 5, 52);
+                match self.is_voter(*from) {
                     true => self.guarantee(build((words.new_leader_acked, words.new_leader_acked_why))),
                     false => build((words.new_leader_noted, words.observes)),
                 }
@@ -55,17 +61,23 @@ impl Tell<'_> {
             Reason::Established { epoch, history } => {
                 let early = Variant::ActiveUnsynchronized;
                 let mistake = variant_name(self.lang, early);
-                let gaps: Gaps<'_> = &[("epoch", epoch), ("history", history), ("mistake", &mistake)];
-                let build = |why: &str| self.zab((words.established, why), gaps, ZabRule::Synchronize, 6, 92);
+                let gaps: Placeholders<'_> = &[("epoch", epoch), ("history", history), ("mistake", &mistake)];
+                let build = |why: &str| self.zab_sentence((words.established, why), gaps, ZabRule::Synchronize, 6, 92);
                 match self.variants.has(early) {
                     true => build(words.established_early),
-                    false => self.unless_unsure(build(words.established_why)),
+                    false => self.caveat_if_unsafe(build(words.established_why)),
                 }
             }
             Reason::TellsUpToDate { to, committed } => {
                 let committed = self.zxid(*committed);
-                let gaps: Gaps<'_> = &[("to", to), ("committed", &committed)];
-                self.zab((words.tells_up_to_date, words.tells_up_to_date_why), gaps, ZabRule::Synchronize, 6, 50)
+                let gaps: Placeholders<'_> = &[("to", to), ("committed", &committed)];
+                self.zab_sentence(
+                    (words.tells_up_to_date, words.tells_up_to_date_why),
+                    gaps,
+                    ZabRule::Synchronize,
+                    6,
+                    50,
+                )
             }
             _ => self.zab_broadcast(reason),
         }
@@ -75,24 +87,24 @@ impl Tell<'_> {
         let words = ZabStepWords::of(self.lang);
         match reason {
             Reason::IsBroughtTo { to } => {
-                let (is_there, to) = (self.last() == Some(*to), self.zxid(*to));
+                let (is_there, to) = (self.last_zxid() == Some(*to), self.zxid(*to));
                 let why = if is_there { words.is_there_why } else { words.is_brought_to_why };
-                self.zab((words.is_brought_to, why), &[("to", &to)], ZabRule::Take, 0, 50)
+                self.zab_sentence((words.is_brought_to, why), &[("to", &to)], ZabRule::Take, 0, 50)
             }
             Reason::Truncates { to, lost } => {
                 let to = self.zxid(*to);
-                let gaps: Gaps<'_> = &[("to", &to), ("lost", lost)];
-                self.zab((words.truncates, words.truncates_why), gaps, ZabRule::Take, 1, 84)
+                let gaps: Placeholders<'_> = &[("to", &to), ("lost", lost)];
+                self.zab_sentence((words.truncates, words.truncates_why), gaps, ZabRule::Take, 1, 84)
             }
             Reason::InstallsSnapshot { count, last, behind, .. } => {
-                let gaps: Gaps<'_> = &[("count", count), ("last", last), ("behind", behind)];
+                let gaps: Placeholders<'_> = &[("count", count), ("last", last), ("behind", behind)];
                 let lead = if *count == 0 { words.installs_empty } else { words.installs };
                 let why = match (behind, count) {
                     (0, 0) => words.installs_empty_why,
                     (0, _) => words.installs_why,
                     _ => words.installs_behind,
                 };
-                self.unless_unsure(self.zab((lead, why), gaps, ZabRule::Take, 1, 82))
+                self.caveat_if_unsafe(self.zab_sentence((lead, why), gaps, ZabRule::Take, 1, 82))
             }
             Reason::TakesHistory { txn } => {
                 self.zab_txn((words.takes_history, words.takes_history_why), txn, ZabRule::Take, 1, 56)
@@ -102,11 +114,11 @@ impl Tell<'_> {
             }
             Reason::TakesNewLeader { epoch } => {
                 let texts = (words.takes_new_leader, words.takes_new_leader_why);
-                self.unless_mistaken(self.zab(texts, &[("epoch", epoch)], ZabRule::Take, 2, 70))
+                self.caveat_if_wrong_rules(self.zab_sentence(texts, &[("epoch", epoch)], ZabRule::Take, 2, 70))
             }
             Reason::IsUpToDate { committed } => {
                 let texts = (words.is_up_to_date, words.is_up_to_date_why);
-                self.zab(texts, &[("committed", &self.zxid(*committed))], ZabRule::Take, 3, 75)
+                self.zab_sentence(texts, &[("committed", &self.zxid(*committed))], ZabRule::Take, 3, 75)
             }
             _ => self.zab_broadcast(reason),
         }
