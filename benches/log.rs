@@ -5,14 +5,16 @@
 //! two starting states, so background load affects both equally. The best time of each counts.
 #![cfg(not(target_arch = "wasm32"))]
 
-use paxos_playground::protocol::multipaxos::MultiPaxos;
-use paxos_playground::protocol::synod::Synod;
-use paxos_playground::protocol::zab::{Service, Zab};
-use paxos_playground::protocol::zookeeper::ZooKeeperService;
-use paxos_playground::protocol::{NodeId, Protocol, Value, clients::KeyValue, multipaxos, synod, zab};
-use paxos_playground::sim::{
+use paxos_playground::engine::node::{NodeId, Protocol, Value};
+use paxos_playground::engine::sim::{
     Advance, Command, FaultProfile, Moment, Percentage, ScriptAction, ScriptEntry, Setup, Simulation, Span,
 };
+use paxos_playground::protocols::log::KeyValue;
+use paxos_playground::protocols::multipaxos::MultiPaxos;
+use paxos_playground::protocols::synod::Synod;
+use paxos_playground::protocols::zab::{Service, Zab};
+use paxos_playground::protocols::zookeeper::ZooKeeperService;
+use paxos_playground::protocols::{multipaxos, synod, zab};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 

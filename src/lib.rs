@@ -1,7 +1,7 @@
 //! # Paxos Playground: the guide to the house
 //!
 //! A page in which a consensus cluster runs, visibly, and lets itself be broken. Everything in it is one idea: a cluster is a **transition
-//! system**, a [`world::World`] that lists the steps it allows and takes one. Who chooses the next step is another matter, and there are several who do:
+//! system**, a [`crate::engine::world::World`] that lists the steps it allows and takes one. Who chooses the next step is another matter, and there are several who do:
 //!
 //! | driver | chooses by | for |
 //! | --- | --- | --- |
@@ -15,14 +15,14 @@
 //!
 //! ## The rooms, in reading order
 //!
-//! - [`protocol`]: what one node does with one input: single-decree Paxos ([`protocol::synod`]), and a replicated log, under Multi-Paxos
-//!   ([`protocol::multipaxos`]) and under Zab ([`protocol::zab`]); what clients of a log do is in
-//!   [`protocol::clients`]. [`protocol::zookeeper`] is a second use of Zab's broadcast, beside the small store. It does not know that time exists, nor a network, nor chance, nor any other node's state.
+//! - [`protocol`]: what one node does with one input: single-decree Paxos ([`crate::engine::node::synod`]), and a replicated log, under Multi-Paxos
+//!   ([`crate::engine::node::multipaxos`]) and under Zab ([`crate::engine::node::zab`]); what clients of a log do is in
+//!   [`crate::engine::node::clients`]. [`crate::engine::node::zookeeper`] is a second use of Zab's broadcast, beside the small store. It does not know that time exists, nor a network, nor chance, nor any other node's state.
 //! - [`tree`]: ZooKeeper's data: nodes, versions, rights and watches, and how a wish becomes a transaction. It does not know that there are several servers.
 //! - [`zookeeper`]: what ZooKeeper's users type, see and are told: a command line, what the client library keeps, and the recipes that clients can run by themselves, over a tree on which all servers agree.
 //! - [`world`]: nodes, disks, the network (a bag or a set of messages, and connections in order) and the ghost ledger; `enabled`, `apply`, and the
 //!   properties. It does not know when anything happens, nor who decides it.
-//! - [`check`]: every schedule of a model, by a breadth-first search: of a world ([`check::Cluster`]), and of Lamport's specification, to hold the
+//! - [`check`]: every schedule of a model, by a breadth-first search: of a world ([`crate::engine::search::Cluster`]), and of Lamport's specification, to hold the
 //!   engine against TLC; what is asked of them, and what is taken for one. It does not know what a scenario is.
 //! - [`sim`]: virtual time over a world: the clock, the scheduler, keyed draws, the record of one branch. It does not know
 //!   captions, branches or people.
@@ -54,8 +54,8 @@
 //!
 //! ## How data walks through
 //!
-//! A click becomes a [`sim::Command`]; [`session::Session::execute`] adds it to the script of the branch shown; the [`sim::Timeline`] takes the
-//! next step of the [`world::World`]; effects and reasons become events; a [`session::View`] of the new state goes back to the components.
+//! A click becomes a [`crate::engine::sim::Command`]; [`session::Session::execute`] adds it to the script of the branch shown; the [`crate::engine::sim::Timeline`] takes the
+//! next step of the [`crate::engine::world::World`]; effects and reasons become events; a [`session::View`] of the new state goes back to the components.
 //! There is no way back but through a command. To go to another moment the session takes the nearest keyframe and replays from there.
 //!
 //! Long runs: clients may ask by themselves (`src/sim/demand.rs`), and a run may have a million events. Of an event the timeline keeps only its moment;
@@ -65,32 +65,27 @@
 //! ## Things that hold everywhere
 //!
 //! - Nothing in `protocol`, `world`, `check`, `sim` and `chaos` depends on a clock, on chance, on input or output, or on the order of a hash. The same
-//!   scenario gives the same digest natively and in wasm, for ever: [`protocol::Canonical`] projections are written by hand, and draws are
+//!   scenario gives the same digest natively and in wasm, for ever: [`crate::engine::node::Canonical`] projections are written by hand, and draws are
 //!   SipHash under the seed. Golden values stand in the tests.
-//! - What was chosen is judged on the [`world::Ledger`], not on what nodes believe.
+//! - What was chosen is judged on the [`crate::engine::world::Ledger`], not on what nodes believe.
 //! - Everything that can grow has a bound, and whoever reaches it is told.
 
 #[cfg(any(feature = "api", feature = "checker"))]
 pub mod api;
 pub mod chaos;
-pub mod check;
+mod compat;
 pub mod drawing;
+pub mod engine;
+#[cfg(any(feature = "page", feature = "cli"))]
+pub mod explain;
 #[cfg(feature = "export")]
 pub mod export;
 pub mod i18n;
-pub mod protocol;
+#[cfg(feature = "page")]
+pub mod page;
+pub mod protocols;
 pub mod scenario;
 pub mod session;
-pub mod sim;
-pub mod tree;
-#[cfg(feature = "page")]
-pub mod ui;
-/// Of the page only what it says of a step: the command line says the same.
-#[cfg(all(feature = "cli", not(feature = "page")))]
-#[allow(dead_code, unused_imports, reason = "what only the page says comes along")]
-pub mod ui {
-    pub use crate::i18n;
-    pub mod inspector;
-}
-pub mod world;
-pub mod zookeeper;
+
+#[doc(hidden)]
+pub use crate::compat::root::*;

@@ -6,13 +6,13 @@ use crate::common::golden;
 use crate::common::long::usual_or_long;
 use crate::common::talk;
 use golden::Dice;
-use paxos_playground::check::{Bounds, Cluster, Model, Search, SearchBudget, SearchVerdict};
-use paxos_playground::protocol::{Canonical, Projection, Quorums};
-use paxos_playground::sim::{
+use paxos_playground::engine::node::{Canonical, Projection, Quorums};
+use paxos_playground::engine::search::{Bounds, Cluster, Model, Search, SearchBudget, SearchVerdict};
+use paxos_playground::engine::sim::{
     Advance, Command, CommandError, FaultProfile, LossCause, Moment, NetworkLink, Percentage, RunLength, ScriptAction,
     ScriptEntry, Setup, SimEventKind, Simulation, Span,
 };
-use paxos_playground::world::{Action, Envelope, NetworkKind, NotEnabled, Step, StreamItem, World};
+use paxos_playground::engine::world::{Action, Envelope, NetworkKind, NotEnabled, Step, StreamItem, World};
 use std::sync::Arc;
 use talk::{TextMessage, TextProtocol, node, value};
 

@@ -9,11 +9,12 @@ use crate::common::long::is_long;
 use paxos_playground::chaos::{
     ChaosConfig, ChaosFailure, ChaosFinding, ChaosProgress, ChaosSearch, ChaosVerdict, Script, run,
 };
-use paxos_playground::protocol::{ProtocolName, Quorums, Variant, Variants};
+use paxos_playground::engine::node::{Quorums, Variant, Variants};
+use paxos_playground::engine::sim::{Advance, Moment, Simulation};
+use paxos_playground::engine::world::{Property, chosen};
+use paxos_playground::protocols::ProtocolName;
 use paxos_playground::scenario::{Scenario, Statement, format, gallery_of, parse};
 use paxos_playground::session::{EventKind, LinkOptions, Session};
-use paxos_playground::sim::{Advance, Moment, Simulation};
-use paxos_playground::world::{Property, chosen};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 

@@ -3,10 +3,10 @@
 
 use crate::common::long::is_long;
 use crate::common::program::*;
-use paxos_playground::protocol::NodeId;
+use paxos_playground::engine::node::NodeId;
+use paxos_playground::engine::sim::{MAX_EVENTS, QUIET_LIMIT_TICKS};
 use paxos_playground::scenario::gallery;
 use paxos_playground::session::{ChosenView, PropertyView, View, digest_text};
-use paxos_playground::sim::{MAX_EVENTS, QUIET_LIMIT_TICKS};
 use serde_json::{Value, json};
 
 /// Returns the expected JSON for the chosen values. Entries of a log include their slot.

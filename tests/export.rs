@@ -2,11 +2,11 @@
 #![cfg(feature = "export")]
 
 use boon::{Compiler, Schemas};
+use paxos_playground::engine::node::NodeId;
+use paxos_playground::engine::sim::Moment;
 use paxos_playground::export::{ExportError, ExportOptions, FORMATS, Format};
-use paxos_playground::protocol::NodeId;
 use paxos_playground::scenario::{gallery, parse};
 use paxos_playground::session::{EventKind, Session};
-use paxos_playground::sim::Moment;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -2,12 +2,12 @@
 //!
 //! `UPDATE_TRANSCRIPTS=1 cargo test --test all gallery::` rewrites the transcripts. Review the diff before committing.
 
+use paxos_playground::engine::sim::Moment;
+use paxos_playground::engine::world::Property;
 use paxos_playground::scenario::{
     Bilingual, Expectation, GalleryEntry, Scenario, ScriptLine, Statement, format, gallery, parse,
 };
 use paxos_playground::session::{EventKind, Session, View};
-use paxos_playground::sim::Moment;
-use paxos_playground::world::Property;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -3,13 +3,13 @@
 
 #![cfg(feature = "page")]
 
-use paxos_playground::protocol::{Quorums, Variant};
+use paxos_playground::engine::node::{Quorums, Variant};
+use paxos_playground::engine::world::Property;
+use paxos_playground::explain::{sentence, sentences};
+use paxos_playground::i18n::Lang;
+use paxos_playground::i18n::lab::variant_name;
 use paxos_playground::scenario::parse;
 use paxos_playground::session::{EventKind, LinkOptions, Session};
-use paxos_playground::ui::i18n::Lang;
-use paxos_playground::ui::i18n::lab::variant_name;
-use paxos_playground::ui::inspector::{sentence, sentences};
-use paxos_playground::world::Property;
 use std::collections::BTreeSet;
 
 use Property::{Agreement, LearnedChosen, OneValuePerBallot, VotesSafe};

@@ -1,7 +1,8 @@
 //! Tests that a search finds each mistake in the example that the bug lab provides for it.
 
-use paxos_playground::check::{Bounds, Question, SearchBudget};
-use paxos_playground::protocol::{ProtocolName, Variant};
+use paxos_playground::engine::node::Variant;
+use paxos_playground::engine::search::{Bounds, Question, SearchBudget};
+use paxos_playground::protocols::ProtocolName;
 use paxos_playground::scenario::Scenario;
 use paxos_playground::session::{
     CheckFrom, CheckResult, CheckVerdict, EventKind, Example, LinkOptions, Omission, Session,

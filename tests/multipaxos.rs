@@ -5,11 +5,11 @@ use crate::common::log;
 use crate::common::multipaxos;
 use log::{Node, client, node, value};
 use multipaxos::MultiPaxosHarness;
-use paxos_playground::protocol::multipaxos::{
+use paxos_playground::engine::node::{Ballot, Effect, Kind, Quorums, Variant, Variants};
+use paxos_playground::engine::world::{Action, Envelope, Property, Violation};
+use paxos_playground::protocols::multipaxos::{
     ClientCommand, Config, KeyValue, LogEntry, Message, MultiPaxosRole, Timer,
 };
-use paxos_playground::protocol::{Ballot, Effect, Kind, Quorums, Variant, Variants};
-use paxos_playground::world::{Action, Envelope, Property, Violation};
 
 /// Three servers and two clients.
 fn three() -> MultiPaxosHarness {

@@ -5,10 +5,10 @@ use crate::common::long::is_long;
 use crate::common::multipaxos;
 use log::{Node, client, value};
 use multipaxos::MultiPaxosHarness;
-use paxos_playground::check::{Bound, Bounds, Cluster, Model, Question, Search, SearchBudget, SearchVerdict};
-use paxos_playground::protocol::multipaxos::Config;
-use paxos_playground::protocol::{Kind, Quorums, Variant};
-use paxos_playground::world::{PrimaryOrder, Property};
+use paxos_playground::engine::node::{Kind, Quorums, Variant};
+use paxos_playground::engine::search::{Bound, Bounds, Cluster, Model, Question, Search, SearchBudget, SearchVerdict};
+use paxos_playground::engine::world::{PrimaryOrder, Property};
+use paxos_playground::protocols::multipaxos::Config;
 
 fn cluster(config: Config, operations: &[(u8, &str)], allowance: SearchBudget) -> Cluster<Node> {
     cluster_from(MultiPaxosHarness::unchecked(config), operations, allowance)

@@ -5,12 +5,12 @@ use crate::common::long::usual_or_long;
 use crate::common::multipaxos;
 use log::{Node, client, node, value};
 use multipaxos::{MultiPaxosHarness, broken};
-use paxos_playground::protocol::multipaxos::{Config, Message, MultiPaxosRole, Reason, Timer};
-use paxos_playground::protocol::{Effect, Kind, NodeId, Variant, Variants};
-use paxos_playground::sim::{
+use paxos_playground::engine::node::{Effect, Kind, NodeId, Variant, Variants};
+use paxos_playground::engine::sim::{
     Command, FaultProfile, Moment, Percentage, ScriptAction, ScriptEntry, Setup, Simulation, Span,
 };
-use paxos_playground::world::{Action, Envelope, Property, StepOutcome};
+use paxos_playground::engine::world::{Action, Envelope, Property, StepOutcome};
+use paxos_playground::protocols::multipaxos::{Config, Message, MultiPaxosRole, Reason, Timer};
 use std::sync::Arc;
 
 fn leasing(servers: u8, clients: u8) -> Config {

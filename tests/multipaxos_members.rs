@@ -5,9 +5,9 @@ use crate::common::log;
 use crate::common::multipaxos;
 use log::node;
 use multipaxos::MultiPaxosHarness;
-use paxos_playground::protocol::multipaxos::{Config, KeyValue, Message, MultiPaxosRole, Timer};
-use paxos_playground::protocol::{NodeId, Variant, Variants};
-use paxos_playground::world::{Action, Envelope, chosen_in};
+use paxos_playground::engine::node::{NodeId, Variant, Variants};
+use paxos_playground::engine::world::{Action, Envelope, chosen_in};
+use paxos_playground::protocols::multipaxos::{Config, KeyValue, Message, MultiPaxosRole, Timer};
 
 /// Configures `servers` servers, three of which vote initially.
 fn changing(servers: u8, alpha: u8) -> Config {

@@ -5,11 +5,11 @@ use crate::common::log;
 use crate::common::multipaxos;
 use log::{Node, client, node};
 use multipaxos::MultiPaxosHarness;
-use paxos_playground::protocol::multipaxos::{
+use paxos_playground::engine::node::{Ballot, Effect, Kind, Protocol, Slot};
+use paxos_playground::engine::world::{Action, Envelope, chosen};
+use paxos_playground::protocols::multipaxos::{
     Config, KeyValue, Leader, LogEntry, Message, MultiPaxosRole, Reason, Timer,
 };
-use paxos_playground::protocol::{Ballot, Effect, Kind, Protocol, Slot};
-use paxos_playground::world::{Action, Envelope, chosen};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 

@@ -6,10 +6,11 @@ use crate::common::log;
 use crate::common::long::usual_or_long;
 use faults::{Faults, applied_counts};
 use log::{Node, acknowledged};
-use paxos_playground::protocol::multipaxos::Config;
-use paxos_playground::protocol::{ProtocolName, Quorums};
-use paxos_playground::sim::Simulation;
-use paxos_playground::world::{self, Property};
+use paxos_playground::engine::node::Quorums;
+use paxos_playground::engine::sim::Simulation;
+use paxos_playground::engine::world::{self, Property};
+use paxos_playground::protocols::ProtocolName;
+use paxos_playground::protocols::multipaxos::Config;
 use std::collections::BTreeSet;
 
 const SERVERS: u8 = 5;

@@ -9,9 +9,9 @@ use crate::common::walk;
 use golden::Dice;
 use log::{Node, acknowledged, node, value};
 use multipaxos::{Cluster, broken};
-use paxos_playground::protocol::multipaxos::{Config, Timer};
-use paxos_playground::protocol::{NodeId, Quorums, Variant, Variants};
-use paxos_playground::world::{Action, NetworkKind, Step, StepOutcome, World, chosen, misvote};
+use paxos_playground::engine::node::{NodeId, Quorums, Variant, Variants};
+use paxos_playground::engine::world::{Action, NetworkKind, Step, StepOutcome, World, chosen, misvote};
+use paxos_playground::protocols::multipaxos::{Config, Timer};
 use std::collections::BTreeSet;
 use walk::{States, weighted_step};
 

@@ -3,8 +3,8 @@
 
 use crate::common::golden;
 use crate::common::long::usual_or_long;
-use paxos_playground::protocol::synod::Reason;
-use paxos_playground::protocol::{Ballot, Kind, NodeId, Value, Vote, majority};
+use paxos_playground::engine::node::{Ballot, Kind, NodeId, Value, Vote, majority};
+use paxos_playground::protocols::synod::Reason;
 use paxos_playground::session::{EventKind, Session, WrittenView};
 use std::collections::BTreeMap;
 

@@ -1,10 +1,10 @@
 //! Checks the SVG exports of every lesson with an independent XML parser.
 
 use paxos_playground::drawing::draw::text_width;
+use paxos_playground::engine::sim::Moment;
 use paxos_playground::export::{ExportError, ExportOptions, Format};
 use paxos_playground::scenario::{gallery, parse};
 use paxos_playground::session::Session;
-use paxos_playground::sim::Moment;
 use roxmltree::{Document, Node};
 
 fn played(text: &str) -> Session {

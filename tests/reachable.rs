@@ -1,10 +1,10 @@
 //! Tests the search for values that can still be chosen from the middle of a run.
 
-use paxos_playground::check::{Bounds, Cluster, Model, Question, Search, SearchVerdict};
-use paxos_playground::protocol::synod::{Message, Synod};
-use paxos_playground::protocol::{NodeId, Value};
+use paxos_playground::engine::node::{NodeId, Value};
+use paxos_playground::engine::search::{Bounds, Cluster, Model, Question, Search, SearchVerdict};
+use paxos_playground::engine::world::{Action, NetworkKind, Step, World, chosen};
+use paxos_playground::protocols::synod::{Message, Synod};
 use paxos_playground::scenario::{Scenario, parse};
-use paxos_playground::world::{Action, NetworkKind, Step, World, chosen};
 
 const BOTH: &str = "paxos 1\nnodes 3\nat 0 propose n1 \"blue\"\nat 0 propose n3 \"green\"\n";
 

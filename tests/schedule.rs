@@ -3,16 +3,16 @@
 //! A search models the network as a set, and a session models it as a bag. The converted schedule must still violate
 //! the same property, and only at its last step.
 
-use paxos_playground::check::{Bounds, Model, Question, Search, SearchVerdict};
-use paxos_playground::protocol::Variant;
-use paxos_playground::protocol::clients::KeyValue;
-use paxos_playground::protocol::multipaxos::MultiPaxos;
-use paxos_playground::protocol::synod::Synod;
-use paxos_playground::protocol::zab::Zab;
-use paxos_playground::protocol::zookeeper::ZooKeeper;
+use paxos_playground::engine::node::Variant;
+use paxos_playground::engine::search::{Bounds, Model, Question, Search, SearchVerdict};
+use paxos_playground::engine::world::{PrimaryOrder, Property};
+use paxos_playground::protocols::log::KeyValue;
+use paxos_playground::protocols::multipaxos::MultiPaxos;
+use paxos_playground::protocols::synod::Synod;
+use paxos_playground::protocols::zab::Zab;
+use paxos_playground::protocols::zookeeper::ZooKeeper;
 use paxos_playground::scenario::{Expectation, Scenario, ScenarioProtocol, Scheduled, Statement, format, parse};
 use paxos_playground::session::{EventKind, Session};
-use paxos_playground::world::{PrimaryOrder, Property};
 
 /// Limits each search to keep the test fast.
 const MAX_STATES: u32 = 300_000;

@@ -4,8 +4,8 @@
 use crate::common::golden;
 use crate::common::long::usual_or_long;
 use golden::Dice;
+use paxos_playground::engine::sim::Moment;
 use paxos_playground::session::{BranchView, CaptionView, LinkOptions, Session, View};
-use paxos_playground::sim::Moment;
 use proptest::collection::vec;
 use proptest::prelude::*;
 

@@ -5,8 +5,9 @@ use crate::adapter::StaterightModel;
 use crate::common::harmful;
 use crate::common::long::{is_long, usual_or_long};
 use harmful::harmful;
-use paxos_playground::check::{Bound, Bounds, Search, SearchVerdict};
-use paxos_playground::protocol::{ProtocolName, Variant};
+use paxos_playground::engine::node::Variant;
+use paxos_playground::engine::search::{Bound, Bounds, Search, SearchVerdict};
+use paxos_playground::protocols::ProtocolName;
 use paxos_playground::scenario::{gallery_of, parse};
 use stateright::{Checker, Model};
 

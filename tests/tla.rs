@@ -4,11 +4,11 @@
 use crate::common::harmful::harmful;
 use crate::common::long::is_long;
 use crate::common::tlc::{SearchOutcome, check, exported, parse_tlc_output, replay_schedule, schedule, tlc};
-use paxos_playground::check::Question;
-use paxos_playground::protocol::Variant;
-use paxos_playground::protocol::synod::Synod;
+use paxos_playground::engine::node::Variant;
+use paxos_playground::engine::search::Question;
+use paxos_playground::engine::world::Property;
+use paxos_playground::protocols::synod::Synod;
 use paxos_playground::scenario::gallery;
-use paxos_playground::world::Property;
 
 /// The settings and proposers of a cluster that most mistakes affect.
 const CRASHING: (&str, &[u8]) = ("nodes 2\nallow ballots 2 crashes 1", &[1]);

@@ -5,8 +5,9 @@ use crate::common::around::{Walk, agree_around, agree_around_walks, assert_tlc_f
 use crate::common::log::Node;
 use crate::common::long::usual_or_long;
 use crate::common::tlc::{SearchOutcome, check, exported, parse_tlc_output, replay_schedule, schedule, tlc};
-use paxos_playground::check::Question;
-use paxos_playground::protocol::{ProtocolName, Variant};
+use paxos_playground::engine::node::Variant;
+use paxos_playground::engine::search::Question;
+use paxos_playground::protocols::ProtocolName;
 
 /// Mistakes that change the module under any settings. `half-quorum` changes only a constant in the configuration.
 const IN_MODULE: [Variant; 6] = [

@@ -3,10 +3,10 @@
 
 use crate::common::long::is_long;
 use crate::common::tlc::{SearchOutcome, check, exported, parse_tlc_output, schedule, tla_name, tlc};
-use paxos_playground::check::Question;
-use paxos_playground::protocol::Variant;
-use paxos_playground::protocol::clients::KeyValue;
-use paxos_playground::protocol::zab::Zab;
+use paxos_playground::engine::node::Variant;
+use paxos_playground::engine::search::Question;
+use paxos_playground::protocols::log::KeyValue;
+use paxos_playground::protocols::zab::Zab;
 use paxos_playground::scenario::parse;
 use paxos_playground::session::{EventKind, Session};
 

@@ -6,11 +6,12 @@ use crate::common::around::{
 };
 use crate::common::long::usual_or_long;
 use crate::common::tlc::{SearchOutcome, check, exported, parse_tlc_output, tla_name, tlc};
-use paxos_playground::check::{Bound, Bounds, Question, Search, SearchVerdict};
-use paxos_playground::protocol::zookeeper::ZooKeeper;
-use paxos_playground::protocol::{ProtocolName, Variant};
+use paxos_playground::engine::node::Variant;
+use paxos_playground::engine::search::{Bound, Bounds, Question, Search, SearchVerdict};
+use paxos_playground::engine::world::Property;
+use paxos_playground::protocols::ProtocolName;
+use paxos_playground::protocols::zookeeper::ZooKeeper;
 use paxos_playground::scenario::parse;
-use paxos_playground::world::Property;
 
 /// (settings, client commands, search depth)
 ///
@@ -51,7 +52,7 @@ fn agree(scenario: &str, steps: u32) {
         matches!(search.run(), SearchVerdict::HoldsWithin(Bound::Depth(_))),
         "the search must reach its depth limit"
     );
-    let ours = Came::Complete { states: search.covered().distinct, depth: steps };
+    let ours = SearchOutcome::Complete { states: search.covered().distinct, depth: steps };
     println!("{ours:?} of {}", scenario.replace('\n', "; "));
     let tlc_output = tlc("zookeeper", scenario, |line| match line.split_once(" = ") {
         Some(("  Steps", _)) => Some(format!("  Steps = {steps}")),

@@ -2,11 +2,11 @@
 //! clients. Every property is checked after every step.
 
 use crate::common::zab;
-use paxos_playground::protocol::zab::{
+use paxos_playground::engine::node::{Effect, Effects, Input, Protocol, Variant};
+use paxos_playground::engine::world::{Action, Envelope, OrderViolation, PrimaryOrder};
+use paxos_playground::protocols::zab::{
     Config, FollowerPhase, LeaderPhase, Message, Reason, SnapshotCause, StoreMessage, SyncMethod, Timer, ZabTxn,
 };
-use paxos_playground::protocol::{Effect, Effects, Input, Protocol, Variant};
-use paxos_playground::world::{Action, Envelope, OrderViolation, PrimaryOrder};
 use zab::{
     Node, ZabHarness, broken, complete_request, has_reason, node, oracle, reasons, submit_to_leader, three,
     with_blank_servers, with_lagging_follower, with_mistake, zxid,
@@ -158,8 +158,8 @@ fn the_last_leader_is_reelected_if_nothing_was_broadcast() {
     assert_eq!(play.leading(3).stage, LeaderPhase::Broadcast);
 }
 
-fn step(action: Action<Node>) -> paxos_playground::world::Step<Node> {
-    paxos_playground::world::Step { action, crash_after: None }
+fn step(action: Action<Node>) -> paxos_playground::engine::world::Step<Node> {
+    paxos_playground::engine::world::Step { action, crash_after: None }
 }
 
 // ----- broadcast

@@ -3,10 +3,10 @@
 
 use crate::common::long::is_long;
 use crate::common::zab;
-use paxos_playground::check::{Bound, Bounds, Cluster, Model, Question, Search, SearchBudget, SearchVerdict};
-use paxos_playground::protocol::zab::{Config, Election, Message, StoreMessage};
-use paxos_playground::protocol::{Quorums, Variant};
-use paxos_playground::world::{Action, Envelope, NetworkKind, PrimaryOrder, Property, World};
+use paxos_playground::engine::node::{Quorums, Variant};
+use paxos_playground::engine::search::{Bound, Bounds, Cluster, Model, Question, Search, SearchBudget, SearchVerdict};
+use paxos_playground::engine::world::{Action, Envelope, NetworkKind, PrimaryOrder, Property, World};
+use paxos_playground::protocols::zab::{Config, Election, Message, StoreMessage};
 use zab::{Node, ZabHarness, client, node, oracle, value, with_mistake};
 
 /// The allowance of a search. `looks` is the number of times each server may abandon its leader.

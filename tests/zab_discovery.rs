@@ -1,7 +1,7 @@
 //! Manually driven tests of ZooKeeper's handshake and of fast leader election, which the Zab paper leaves open.
 
 use crate::common::zab;
-use paxos_playground::protocol::zab::{Config, FollowerPhase, PeerState, Timer};
+use paxos_playground::protocols::zab::{Config, FollowerPhase, PeerState, Timer};
 use zab::{ZabHarness, complete_request, node, three};
 
 // ----- handshake and election

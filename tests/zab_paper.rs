@@ -14,11 +14,11 @@
 //! and ACK-E carries only the last zxid.
 
 use crate::common::zab;
-use paxos_playground::protocol::zab::{
+use paxos_playground::engine::node::{Effect, Effects, Input, Protocol};
+use paxos_playground::engine::world::{Action, Envelope};
+use paxos_playground::protocols::zab::{
     Config, ElectionCause, FollowerPhase, LeaderPhase, Message, Reason, StoreMessage, Timer, Write, ZabTxn,
 };
-use paxos_playground::protocol::{Effect, Effects, Input, Protocol};
-use paxos_playground::world::{Action, Envelope};
 use zab::{
     Node, ZabHarness, complete_request, has_reason, node, oracle, submit_to_leader, three, with_blank_servers,
     with_lagging_follower, zxid,

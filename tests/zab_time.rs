@@ -5,10 +5,10 @@ use crate::common::faults;
 use crate::common::long::usual_or_long;
 use crate::common::zab;
 use faults::{Faults, applied_counts};
-use paxos_playground::protocol::zab::{Config, KeyValue, Message, Reason, Server, StoreMessage};
-use paxos_playground::protocol::{Effect, NodeId, Quorums};
-use paxos_playground::sim::{Event, SimEventKind, Simulation};
-use paxos_playground::world::Property;
+use paxos_playground::engine::node::{Effect, NodeId, Quorums};
+use paxos_playground::engine::sim::{Event, SimEventKind, Simulation};
+use paxos_playground::engine::world::Property;
+use paxos_playground::protocols::zab::{Config, KeyValue, Message, Reason, Server, StoreMessage};
 use std::collections::BTreeSet;
 use zab::{Node, broken};
 

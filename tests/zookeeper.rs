@@ -2,7 +2,7 @@
 
 use crate::common::long::usual_or_long;
 use paxos_playground::chaos::{ChaosSearch, ChaosVerdict};
-use paxos_playground::protocol::Variant;
+use paxos_playground::engine::node::Variant;
 use paxos_playground::scenario::{Scenario, gallery, parse};
 use paxos_playground::session::witness::{OperationOutcome, client_operations};
 use paxos_playground::session::{Session, View};

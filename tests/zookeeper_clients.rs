@@ -2,7 +2,7 @@
 #![cfg(feature = "cli")]
 
 use crate::common::program::{EXPECTATION_FAILED, gallery_file, passing_transcript, run_cli, run_cli_with, session};
-use paxos_playground::protocol::TimerPurpose;
+use paxos_playground::engine::node::TimerPurpose;
 use paxos_playground::session::EventKind;
 
 /// The last server leads, and c1 has an ephemeral node at n1.

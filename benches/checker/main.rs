@@ -12,7 +12,7 @@ mod memory;
 mod synod;
 mod tlc;
 
-use paxos_playground::check::{Bounds, Model, Search, SearchVerdict};
+use paxos_playground::engine::search::{Bounds, Model, Search, SearchVerdict};
 use std::time::Instant;
 
 /// The number of runs per checker.

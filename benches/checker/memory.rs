@@ -1,6 +1,6 @@
 //! Measures the bytes per visited state: its entry in the seen set and the pointer to its parent.
 
-use paxos_playground::check::{Bounds, Search};
+use paxos_playground::engine::search::{Bounds, Search};
 use paxos_playground::scenario::parse;
 
 /// More than a million states.

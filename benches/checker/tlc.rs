@@ -3,8 +3,8 @@
 //! TLC is timed from its initial state to the end of its search, which excludes JVM startup and parsing.
 
 use super::{Speed, TURNS, search, time};
-use paxos_playground::check::spec::paxos::{Constants, Paxos, SpecQuestion};
-use paxos_playground::protocol::Quorums;
+use paxos_playground::engine::node::Quorums;
+use paxos_playground::engine::search::spec::paxos::{Constants, Paxos, SpecQuestion};
 use std::ffi::OsStr;
 use std::io::{BufRead, BufReader};
 use std::path::Path;

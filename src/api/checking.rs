@@ -1,10 +1,11 @@
 //! The model checker's interface to the page's worker.
 
 use super::{error, link_error, to_js};
-use crate::check::{Bound, Bounds, Coverage, Question, SearchBudget};
+use crate::engine::node::Value;
+use crate::engine::search::{Bound, Bounds, Coverage, Question, SearchBudget};
 use crate::i18n::Lang;
 use crate::i18n::omission::Wording;
-use crate::protocol::{ProtocolName, Value};
+use crate::protocols::ProtocolName;
 use crate::scenario::{Expectation, Scheduled, SlotContent, Statement};
 use crate::session::{
     self, CheckFrom, CheckRefusal, CheckResult, CheckSchedule, CheckVerdict, LinkOptions, Omission, Session,
@@ -252,7 +253,7 @@ impl ScheduleObject {
 fn refusal_error(refusal: CheckRefusal) -> JsValue {
     match refusal {
         CheckRefusal::TooManyProposals(count) => {
-            error(format!("{count} values are proposed; a search can have {}.", crate::check::MAX_REQUESTS))
+            error(format!("{count} values are proposed; a search can have {}.", crate::engine::search::MAX_REQUESTS))
         }
         CheckRefusal::NotAsked(protocol) => {
             error(format!("This is not asked of runs of the protocol “{}”.", protocol.word()))

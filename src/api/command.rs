@@ -2,9 +2,9 @@
 
 use super::error;
 use super::run::{scenario_error, with_position, with_property};
+use crate::engine::sim::CommandError;
 use crate::scenario::{ScenarioError, ScriptLine, Statement, format_item, parse_lines, quoted};
 use crate::session::Session;
-use crate::sim::CommandError;
 use serde::Deserialize;
 use std::fmt;
 use wasm_bindgen::JsValue;

@@ -3,7 +3,7 @@
 //! Nodes, ballots, moments and messages are strings in scenario syntax. Ticks and slots are numbers. Seeds and digests
 //! are strings because they may exceed JavaScript's safe integer range.
 
-mod beside;
+mod comparison;
 #[cfg(all(test, feature = "cli"))]
 mod declared;
 mod log;
@@ -11,11 +11,11 @@ mod proof;
 #[cfg(all(test, feature = "cli"))]
 mod tests;
 
-use crate::protocol::synod::Phase;
-use crate::protocol::{Ballot, NodeId, Slot, Vote as CoreVote};
+use crate::engine::node::{Ballot, NodeId, Slot, Vote as CoreVote};
+use crate::protocols::synod::Phase;
 use crate::scenario;
 use crate::session::{self, DeliveryObstacle};
-use beside::DifferenceObject;
+use comparison::DifferenceObject;
 use log::{ClientObject, LogObject, ServerObject};
 use proof::{CastVoteObject, ProofObject};
 use serde::Serialize;

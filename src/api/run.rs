@@ -1,10 +1,10 @@
 //! The `Playground` class, which lets external scripts drive a run.
 
 use super::{command, error, link_error, plain, to_js};
+use crate::engine::sim::{CommandError, Moment};
 use crate::export::{ExportOptions, FORMATS, Format, RunEvent};
 use crate::scenario::{ScenarioError, parse, parse_moment};
 use crate::session::{LinkOptions, Session};
-use crate::sim::{CommandError, Moment};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

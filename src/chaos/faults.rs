@@ -1,12 +1,13 @@
 //! Draws faults and requests from the seed and the current state of the run.
 
 use super::ChaosConfig;
-use super::course::is_up;
-use super::demand::Liveness;
-use super::dice::SeededRng;
-use crate::protocol::{NodeId, ProtocolName};
+use super::liveness::Liveness;
+use super::rng::SeededRng;
+use super::runner::is_up;
+use crate::engine::node::NodeId;
+use crate::engine::sim::{Command, MessageName, NetworkLink, Percentage, Simulation, Span};
+use crate::protocols::ProtocolName;
 use crate::scenario::Settings;
-use crate::sim::{Command, MessageName, NetworkLink, Percentage, Simulation, Span};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum FaultKind {

@@ -3,7 +3,7 @@
 //!
 //! A run is a [`scenario`](crate::scenario): the original settings, its own seed, and a list of timed commands. A
 //! counterexample can therefore be saved as text, shared as a link and replayed as a test. To reach thousands of runs
-//! per second, chaos drives a [`Simulation`](crate::sim::Simulation) directly, without history or views.
+//! per second, chaos drives a [`Simulation`](crate::engine::sim::Simulation) directly, without history or views.
 //!
 //! 1. **Faults.** After a request at tick 0, the run draws 8 to 55 commands (for a log, 16 to 95 with longer gaps).
 //!    Each draw depends on the current state, so message faults hit messages that are in flight. Connections never
@@ -19,24 +19,27 @@
 //! [`ChaosSearch`] runs seeds in batches, so that a worker can report progress and be cancelled. Finding nothing proves
 //! nothing.
 
-mod course;
-mod demand;
-mod dice;
+mod config;
 mod faults;
+mod liveness;
+mod rng;
 mod run;
+mod runner;
 mod script;
 mod search;
 mod shrink;
-mod terms;
 
-pub use dice::SeededRng;
+pub use config::ChaosConfig;
+pub use rng::SeededRng;
 pub use run::{ChaosRun, run};
 pub use script::Script;
 pub use search::{ChaosFinding, ChaosProgress, ChaosSearch, ChaosVerdict, MAX_TRIALS};
-pub use terms::ChaosConfig;
 
-use crate::sim::Moment;
-use crate::world::Property;
+use crate::engine::sim::Moment;
+use crate::engine::world::Property;
+
+#[doc(hidden)]
+pub use crate::compat::chaos::*;
 
 /// The maximum number of events in a chaos run.
 pub const MAX_EVENTS: usize = 50_000;

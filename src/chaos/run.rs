@@ -1,13 +1,14 @@
 //! One chaos run: inject faults, heal them, require progress.
 
-use super::course::{Runner, healing_commands};
-use super::demand::Liveness;
-use super::dice::SeededRng;
 use super::faults::FaultGenerator;
+use super::liveness::Liveness;
+use super::rng::SeededRng;
+use super::runner::{Runner, healing_commands};
 use super::{ChaosConfig, ChaosFailure, MAX_EVENTS, Script, TimedFailure};
-use crate::scenario::{Settings, with_protocol};
-use crate::sim::Command;
-use crate::world::Property;
+use crate::engine::sim::Command;
+use crate::engine::world::Property;
+use crate::protocols::with_protocol;
+use crate::scenario::Settings;
 
 /// The result of a run.
 #[derive(Clone, PartialEq, Eq, Debug)]

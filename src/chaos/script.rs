@@ -1,11 +1,12 @@
 //! Replays a chaos run and converts it to a scenario.
 
-use super::course::{Runner, deadline, healing_commands};
-use super::demand::Liveness;
+use super::liveness::Liveness;
+use super::runner::{Runner, deadline, healing_commands};
 use super::{ChaosFailure, TimedFailure};
-use crate::protocol::NodeId;
-use crate::scenario::{Expectation, Scenario, ScriptLine, Settings, Statement, with_protocol};
-use crate::sim::{Command, Moment, ScriptAction, ScriptEntry};
+use crate::engine::node::NodeId;
+use crate::engine::sim::{Command, Moment, ScriptAction, ScriptEntry};
+use crate::protocols::with_protocol;
+use crate::scenario::{Expectation, Scenario, ScriptLine, Settings, Statement};
 
 /// The input of a run: settings, including the seed, and commands that each execute at the start of a tick.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -6,7 +6,7 @@
 //! of a step. The seed never changes, so the remaining messages keep their random draws.
 
 use super::{Script, TimedFailure};
-use crate::sim::{Command, Percentage, ScriptAction};
+use crate::engine::sim::{Command, Percentage, ScriptAction};
 
 /// The state of shrinking. `script` always fails.
 pub struct Shrinker {

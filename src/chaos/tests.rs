@@ -1,14 +1,15 @@
-use super::course::{healing_commands, is_up};
+use super::runner::{healing_commands, is_up};
 use super::shrink::Shrinker;
 use super::*;
-use crate::protocol::clients::KeyValue;
-use crate::protocol::multipaxos::MultiPaxos;
-use crate::protocol::synod::Synod;
-use crate::protocol::zab::Zab;
-use crate::protocol::{NodeId, ProtocolName, Variant, Variants};
+use crate::engine::node::{NodeId, Variant, Variants};
+use crate::engine::sim::{Advance, Command, ScriptAction, ScriptEntry, SimEventKind, Simulation};
+use crate::engine::world::{Property, Violation};
+use crate::protocols::ProtocolName;
+use crate::protocols::log::KeyValue;
+use crate::protocols::multipaxos::MultiPaxos;
+use crate::protocols::synod::Synod;
+use crate::protocols::zab::Zab;
 use crate::scenario::{ScenarioProtocol, Settings, format_command, gallery_of, parse};
-use crate::sim::{Advance, Command, ScriptAction, ScriptEntry, SimEventKind, Simulation};
-use crate::world::{Property, Violation};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 

@@ -3,7 +3,10 @@
 //! Owner colours are based on Okabe and Ito's colour-blind-safe palette. They are darkened or lightened to reach a text
 //! contrast of 4.5:1 on the theme's backgrounds.
 
-use crate::protocol::{Kind, Label, NodeId};
+use crate::engine::node::{Kind, Label, NodeId};
+
+#[doc(hidden)]
+pub use crate::compat::drawing_palette::*;
 
 /// The number of owner colours. Larger clusters reuse them.
 pub const OWNER_COLORS: usize = 8;

@@ -1,10 +1,10 @@
 //! Events as plain objects, for the JavaScript API and the JSON export. `paxos.d.ts` documents every field.
 
-use super::stretch::EventRange;
-use crate::protocol::{Slot, TimerPurpose, Vote};
+use super::range::EventRange;
+use crate::engine::node::{Slot, TimerPurpose, Vote};
+use crate::engine::sim::LossCause;
 use crate::scenario::format_command;
 use crate::session::{EventKind, EventView, RunHistory, Session};
-use crate::sim::LossCause;
 use serde::Serialize;
 
 /// One event of a run. Nodes, moments, messages and commands are strings in scenario syntax.

@@ -1,9 +1,9 @@
 //! Exports a run as JSON, with one event per line. The events match those of the JavaScript API, and
 //! `docs/run.schema.json` describes the file.
 
-use super::stretch::EventRange;
+use super::range::EventRange;
 use super::{ExportError, ExportOptions, ExportScope, Format, RunEvent, is_line_break};
-use crate::protocol::NodeId;
+use crate::engine::node::NodeId;
 use crate::scenario::Bilingual;
 use crate::session::Session;
 use serde::Serialize;

@@ -2,7 +2,7 @@
 
 use super::sequence::{ArrowEnd, Sequence, SequenceRow};
 use super::{ExportError, ExportOptions, ExportScope, Format, is_line_break};
-use crate::protocol::NodeId;
+use crate::engine::node::NodeId;
 use crate::session::Session;
 use std::fmt::Write;
 

@@ -8,18 +8,21 @@ mod json;
 mod mermaid;
 pub mod picture;
 mod plantuml;
+mod range;
 mod sequence;
 mod shiviz;
-mod stretch;
-mod tla;
+pub(crate) mod tla;
 mod words;
 
 pub use events::RunEvent;
 
+use crate::engine::sim::Moment;
 use crate::session::Session;
-use crate::sim::Moment;
 use std::error::Error;
 use std::fmt;
+
+#[doc(hidden)]
+pub use crate::compat::export::*;
 
 /// All formats, in the order in which users see them.
 pub const FORMATS: [&Format; 9] = [

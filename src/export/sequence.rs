@@ -4,12 +4,12 @@
 //! its text includes the tick at which it was sent. Messages still in flight appear at the end. Events that only send
 //! messages, such as heartbeat timers, are omitted.
 
-use super::stretch::EventRange;
+use super::range::EventRange;
 use super::{ExportError, ExportOptions, is_line_break, words};
-use crate::protocol::{NodeId, Value};
+use crate::engine::node::{NodeId, Value};
+use crate::engine::sim::Moment;
 use crate::scenario::{Bilingual, format_command};
 use crate::session::{EventKind, EventView, Session, Words};
-use crate::sim::Moment;
 
 /// Mermaid's default `maxTextSize`. A longer diagram would be unreadable anyway.
 const MAX_CHARACTERS: usize = 50_000;

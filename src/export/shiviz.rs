@@ -3,9 +3,9 @@
 //! This matches ShiViz's default expression, `(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`. ShiViz reserves the first two
 //! lines of an uploaded file for custom expressions, so they are left empty.
 
-use super::stretch::EventRange;
+use super::range::EventRange;
 use super::{ExportError, ExportOptions, ExportScope, Format, is_line_break};
-use crate::protocol::NodeId;
+use crate::engine::node::NodeId;
 use crate::scenario::quoted;
 use crate::session::{EventKind, EventView, RunHistory, Session};
 use std::collections::BTreeMap;

@@ -1,13 +1,13 @@
 //! The texts of messages and notes in sequence diagrams.
 
+use crate::engine::node::{Slot, TimerName, TimerPurpose, Value};
+use crate::engine::world::Property;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::sequence::SequenceWords;
-use crate::protocol::multipaxos::LogEntry;
-use crate::protocol::zab::Reason;
-use crate::protocol::{Slot, TimerName, TimerPurpose, Value};
+use crate::protocols::multipaxos::LogEntry;
+use crate::protocols::zab::Reason;
 use crate::session::{EventKind, EventView, ReasonView, TraceView};
-use crate::world::Property;
 
 fn words(chinese: bool) -> &'static SequenceWords {
     SequenceWords::of(if chinese { Lang::Zh } else { Lang::En })

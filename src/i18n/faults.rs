@@ -3,9 +3,9 @@
 use super::Lang;
 use super::fill::{catalogue, fill};
 use super::naming::{link_text, message_title};
-use crate::protocol::NodeId;
+use crate::engine::node::NodeId;
+use crate::engine::sim::{Command, CommandError, Span};
 use crate::session::MessageContent;
-use crate::sim::{Command, CommandError, Span};
 
 catalogue! {
     pub struct FaultWords {

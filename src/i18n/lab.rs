@@ -3,7 +3,7 @@
 
 use super::Lang;
 use super::fill::catalogue;
-use crate::protocol::Variant;
+use crate::engine::node::Variant;
 
 catalogue! {
     /// The name and origin of each mistake.

@@ -3,37 +3,32 @@
 //! Each part of the page has a catalogue, which is a struct of templates with one constant per language. A missing
 //! translation is a compile error.
 
-pub mod beside;
+pub mod actions;
 pub mod chaos;
 pub mod check;
-pub mod deeds;
+pub mod comparison;
 pub mod dialogs;
 pub mod faults;
 pub mod fill;
 pub mod glossary;
 pub mod guide;
-pub mod keeping;
 pub mod lab;
-pub mod log;
 pub mod naming;
 pub mod omission;
 pub mod panels;
 pub mod problems;
-pub mod promises;
-pub mod recipes;
-#[cfg(feature = "page")]
-pub(crate) mod release;
-pub mod seen;
 pub mod sequence;
+pub mod sharing;
 pub mod shell;
 pub mod spacetime;
 pub mod stage;
-pub mod taking;
+pub mod storage;
 #[cfg(feature = "page")]
 pub(crate) mod verdict;
 pub mod why;
-pub mod zab;
-pub mod zookeeper;
+
+#[doc(hidden)]
+pub use crate::compat::i18n::*;
 
 /// A language of the interface.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]

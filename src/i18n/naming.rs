@@ -1,17 +1,22 @@
 //! Display names for messages, commands, refusals and properties.
 
-use super::deeds::ActionLabels;
+use super::actions::ActionLabels;
 use super::fill::fill;
-use super::log::{LogWords, log_property};
 use super::stage::StageWords;
 use super::why::{StepWords, WhyWords};
-use super::{Lang, faults, log, zab};
-use crate::protocol::multipaxos::LogEntry;
-use crate::protocol::{Kind, Label, NodeId, Value, Vote};
+use super::{Lang, faults};
+use crate::engine::node::{Kind, Label, NodeId, Value, Vote};
+use crate::engine::sim::{Command, CommandError, LossCause, MessageName, NetworkLink};
+use crate::engine::world::Property;
+use crate::protocols::log::words as log;
+use crate::protocols::log::words::{LogWords, log_property};
+use crate::protocols::multipaxos::LogEntry;
+use crate::protocols::zab::words as zab;
 use crate::session::{MessageContent, MessageView, TraceView};
-use crate::sim::{Command, CommandError, LossCause, MessageName, NetworkLink};
-use crate::world::Property;
 use std::fmt::Display;
+
+#[doc(hidden)]
+pub use crate::compat::i18n_naming::*;
 
 /// Returns the name of a message kind.
 pub fn kind_word(lang: Lang, kind: Kind) -> &'static str {
@@ -239,7 +244,7 @@ pub fn refusal_text(lang: Lang, error: &CommandError) -> String {
         CommandError::LinkCut(from, to) => link(labels.link_is_cut, from, to),
         CommandError::NotNext(_) => labels.not_next.to_owned(),
         CommandError::OnConnection(_) => labels.on_connection.to_owned(),
-        CommandError::MessageOfTwo => super::beside::no_messages(lang).to_owned(),
+        CommandError::MessageOfTwo => super::comparison::no_messages(lang).to_owned(),
         CommandError::AlreadyHeld(_) => labels.already_held.to_owned(),
         CommandError::NotHeld(_) => labels.not_held.to_owned(),
         CommandError::NoConnection(one, other) => zab::no_connection(lang, one, other),
@@ -329,7 +334,7 @@ mod tests {
     fn zab_messages_are_named_by_zxid_or_epoch() {
         let n = nodes(&[3, 1]);
         let title = |kind, slot| {
-            let label = Label { kind, ballot: crate::protocol::Ballot::new(2, n[0]), slot };
+            let label = Label { kind, ballot: crate::engine::node::Ballot::new(2, n[0]), slot };
             Lang::ALL.map(|lang| label_title(lang, n[0], n[1], label))
         };
         assert_eq!(title(Kind::Commit, Some(5)), ["COMMIT 2:5", "COMMIT 2:5"]);

@@ -4,9 +4,10 @@ use super::Lang;
 use super::fill::{catalogue, fill};
 use super::lab::variant_name;
 use super::naming::property_name;
-use crate::protocol::{ProtocolName, Variant};
+use crate::engine::node::Variant;
+use crate::engine::world::Property;
+use crate::protocols::ProtocolName;
 use crate::session::{Need, Omission};
-use crate::world::Property;
 
 catalogue! {
     /// Items of the list that follows "not searched:".

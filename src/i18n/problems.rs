@@ -2,7 +2,7 @@
 //! `Display` implementations, which the command line also uses.
 
 use super::Lang;
-use crate::protocol::ValueError;
+use crate::engine::node::ValueError;
 use crate::scenario::link::{Damage, LinkError};
 use crate::scenario::{ExpectedInput, FoundInput, Problem, Quantity, SETTING_WORDS, ScenarioError, TextRole};
 

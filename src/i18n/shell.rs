@@ -2,11 +2,12 @@
 
 use super::Lang;
 use super::fill::{catalogue, fill};
-use super::{log, zab};
+use crate::engine::sim::Moment;
+use crate::engine::world::Property;
+use crate::protocols::log::words as log;
+use crate::protocols::zab::words as zab;
 use crate::scenario::Bilingual;
 use crate::session::{View, Words};
-use crate::sim::Moment;
-use crate::world::Property;
 
 catalogue! {
     pub struct ShellWords {
@@ -108,7 +109,9 @@ impl ShellWords {
             Some(Property::NothingSkipped) => self.broken_skipped,
             Some(Property::FreshReads) => self.broken_stale,
             Some(Property::EqualStates) => self.broken_states,
-            Some(Property::Session(promise)) => return (false, super::promises::verdict(lang, promise)),
+            Some(Property::Session(promise)) => {
+                return (false, crate::protocols::zookeeper::words::guarantees::verdict(lang, promise));
+            }
             Some(Property::Order(order)) => return (false, zab::verdict(lang, Some(order))),
         };
         (false, text.to_owned())

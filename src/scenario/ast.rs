@@ -1,13 +1,14 @@
 //! The syntax tree of a scenario, produced by [`parse`](super::parse) and written by [`format`](super::format).
 
 use super::checked::Checked;
-use crate::check::SearchBudget;
-use crate::protocol::clients::FixedMembership;
-use crate::protocol::synod::Learning;
-use crate::protocol::zab::Election;
-use crate::protocol::{Ballot, Membership, NodeId, ProtocolName, Quorums, Roster, Slot, Value, Variant, Variants};
-use crate::sim::{Command, Load, Moment, Percentage, RunLength, Span};
-use crate::world::Property;
+use crate::engine::node::{Ballot, Membership, NodeId, Quorums, Roster, Slot, Value, Variant, Variants};
+use crate::engine::search::SearchBudget;
+use crate::engine::sim::{Command, Load, Moment, Percentage, RunLength, Span};
+use crate::engine::world::Property;
+use crate::protocols::ProtocolName;
+use crate::protocols::log::FixedMembership;
+use crate::protocols::synod::Learning;
+use crate::protocols::zab::Election;
 
 /// A text in English, Chinese or both.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]

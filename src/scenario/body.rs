@@ -7,10 +7,11 @@ use super::cursor::{ColumnError, ParseResult, TokenCursor};
 use super::error::{BODY_WORDS, ExpectedInput, Problem, Quantity, TextRole};
 use super::limits::{MAX_CAPTION_CHARS, MAX_CRASH_AFTER, MAX_RUN_TICKS};
 use super::reveal_blanks;
-use crate::protocol::synod::Learning;
-use crate::protocol::{Kind, Label, NodeId, ProtocolName, Roster, TimerName, Value};
-use crate::sim::{Command, MAX_SPAN_TICKS, MessageName, Moment, NetworkLink, RunLength};
-use crate::zookeeper::{ZkCommandError, check_line};
+use crate::engine::node::{Kind, Label, NodeId, Roster, TimerName, Value};
+use crate::engine::sim::{Command, MAX_SPAN_TICKS, MessageName, Moment, NetworkLink, RunLength};
+use crate::protocols::ProtocolName;
+use crate::protocols::synod::Learning;
+use crate::protocols::zookeeper::console::{ZkCommandError, check_line};
 
 const END: &[ExpectedInput] = &[ExpectedInput::EndOfLine];
 const ADDRESS: &[ExpectedInput] = &[ExpectedInput::BallotAndSlot];

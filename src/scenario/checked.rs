@@ -8,10 +8,11 @@ use super::cursor::{ParseResult, TokenCursor};
 use super::error::{ExpectedInput, Quantity};
 use super::format::quoted;
 use super::settings::allowance_words;
-use crate::check::SearchBudget;
-use crate::protocol::{ProtocolName, Value};
-use crate::sim::{Moment, digest_text};
-use crate::world::Property;
+use crate::engine::node::Value;
+use crate::engine::search::SearchBudget;
+use crate::engine::sim::{Moment, digest_text};
+use crate::engine::world::Property;
+use crate::protocols::ProtocolName;
 use std::fmt;
 
 /// A saved search result.

@@ -6,8 +6,8 @@ use super::error::{ExpectedInput, FoundInput, Problem, Quantity, TextRole};
 use super::lexer::{SourceToken, TokenKind, TokenizedLine};
 use super::limits::{MAX_EVENTS, MAX_ROUND, MAX_SLOT, MAX_TICK};
 use super::suggest::{closest, command_for};
-use crate::protocol::{Ballot, MAX_NODES, MAX_VALUE_CHARS, NodeId, Roster, Slot, Value};
-use crate::sim::{MAX_SPAN_TICKS, Moment, NetworkLink, Percentage, Span};
+use crate::engine::node::{Ballot, MAX_NODES, MAX_VALUE_CHARS, NodeId, Roster, Slot, Value};
+use crate::engine::sim::{MAX_SPAN_TICKS, Moment, NetworkLink, Percentage, Span};
 
 /// The maximum number of characters that an error quotes from the input.
 const MAX_FOUND_CHARS: usize = 40;

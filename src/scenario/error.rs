@@ -3,8 +3,9 @@
 use super::expected::expected_sentence;
 pub use super::expected::{BODY_WORDS, ExpectedInput, Quantity, SETTING_WORDS, TextRole};
 use super::suggest::command_for;
-use crate::protocol::{NodeId, ProtocolName, ValueError};
-use crate::sim::{MessageName, Moment};
+use crate::engine::node::{NodeId, ValueError};
+use crate::engine::sim::{MessageName, Moment};
+use crate::protocols::ProtocolName;
 use std::fmt;
 
 /// An error in a scenario's text.

@@ -1,13 +1,14 @@
 //! Evaluates expectations against each protocol's state.
 
 use super::{Expectation, Settings, SlotContent};
-use crate::protocol::clients::{Applied, KeyValue, LogClient};
-use crate::protocol::multipaxos::{LogEntry, MultiPaxos, MultiPaxosRole};
-use crate::protocol::synod::{Phase, Synod};
-use crate::protocol::zab::{self, LeaderPhase, Service, Zab};
-use crate::protocol::zookeeper::{self, ReplicatedState, ZooKeeperService};
-use crate::protocol::{Ballot, NodeId, Protocol, ProtocolName, Quorums, Slot, Value};
-use crate::world::{self, Chosen, Ledger, World};
+use crate::engine::node::{Ballot, NodeId, Protocol, Quorums, Slot, Value};
+use crate::engine::world::{self, Chosen, Ledger, World};
+use crate::protocols::ProtocolName;
+use crate::protocols::log::{Applied, KeyValue, LogClient};
+use crate::protocols::multipaxos::{LogEntry, MultiPaxos, MultiPaxosRole};
+use crate::protocols::synod::{Phase, Synod};
+use crate::protocols::zab::{self, LeaderPhase, Service, Zab};
+use crate::protocols::zookeeper::{self, ReplicatedState, ZooKeeperService};
 
 /// A protocol that scenarios can configure and make assertions about.
 pub trait ScenarioProtocol: Protocol<Request = Value> + 'static {

@@ -1,8 +1,9 @@
 //! The vocabulary of parse errors: expected tokens, and the names of numbers and strings.
 
-use crate::check::SearchBudget;
-use crate::protocol::{Kind, ProtocolName, TimerName, Variant};
-use crate::world::Property;
+use crate::engine::node::{Kind, TimerName, Variant};
+use crate::engine::search::SearchBudget;
+use crate::engine::world::Property;
+use crate::protocols::ProtocolName;
 use std::fmt;
 
 /// A kind of input that the parser would have accepted.

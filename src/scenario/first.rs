@@ -2,8 +2,8 @@
 //! keeps it equal to the gallery's `first-run`.
 
 use super::{Bilingual, Expectation, Scenario, ScriptLine, Settings, Statement};
-use crate::protocol::{Ballot, Value};
-use crate::sim::{Command, Moment, RunLength, Span};
+use crate::engine::node::{Ballot, Value};
+use crate::engine::sim::{Command, Moment, RunLength, Span};
 
 /// Returns the scenario "Three nodes agree".
 pub fn first_scenario() -> Scenario {
@@ -88,7 +88,7 @@ fn expect(expectation: Expectation) -> ScriptLine {
 
 #[cfg(test)]
 mod tests {
-    use super::super::{gallery, parse};
+    use crate::scenario::{gallery, parse};
 
     #[test]
     fn the_opening_scenario_equals_the_first_gallery_entry() {

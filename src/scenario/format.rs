@@ -6,8 +6,8 @@
 use super::ast::{Bilingual, Expectation, Scenario, ScriptLine, Settings, SlotContent, Statement};
 use super::parse::FORMAT_VERSION;
 use super::settings::{allowance_words, election_word, learning_word};
-use crate::protocol::{Ballot, Membership, NodeId};
-use crate::sim::{Command, Load, RunLength};
+use crate::engine::node::{Ballot, Membership, NodeId};
+use crate::engine::sim::{Command, Load, RunLength};
 use std::fmt::{Display, Write};
 
 /// Returns the canonical text, which parses back to the same scenario.

@@ -1,6 +1,6 @@
 //! The built-in scenarios.
 
-use crate::protocol::ProtocolName;
+use crate::protocols::ProtocolName;
 
 #[derive(Clone, Copy, Debug)]
 pub struct GalleryEntry {
@@ -129,8 +129,8 @@ const GALLERY: [GalleryEntry; 68] = gallery![
 
 #[cfg(test)]
 mod tests {
-    use super::super::parse;
     use super::*;
+    use crate::scenario::parse;
 
     #[test]
     fn every_entry_is_listed_under_its_protocol() {

@@ -35,8 +35,11 @@ pub use error::{Damage, LinkError};
 
 use super::limits::{MAX_BRANCHES, MAX_EVENTS, MAX_ITEMS, MAX_TEXT_BYTES, MAX_TICK};
 use super::{Scenario, format, parse};
-use crate::sim::Moment;
+use crate::engine::sim::Moment;
 use data_encoding::BASE64URL_NOPAD;
+
+#[doc(hidden)]
+pub use crate::compat::scenario_link::*;
 
 /// The version of links that this program writes, and the newest that it reads.
 pub const LINK_VERSION: u32 = 1;

@@ -23,7 +23,6 @@ mod schedule;
 mod settings;
 mod spelling;
 mod suggest;
-mod typed;
 
 pub use ast::*;
 pub use checked::{Checked, CheckedOutcome, CheckedQuestion, Limit};
@@ -41,7 +40,9 @@ pub use schedule::{Scheduled, Unplayable};
 pub(crate) use spelling::lines;
 pub use spelling::reveal_blanks;
 pub use suggest::closest;
-pub(crate) use typed::with_protocol;
+
+#[doc(hidden)]
+pub use crate::compat::scenario::*;
 
 #[cfg(test)]
 mod tests;

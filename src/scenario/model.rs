@@ -2,12 +2,13 @@
 
 use super::ScenarioProtocol;
 use super::ast::{Scenario, Settings, Statement};
-use crate::check::{Cluster, MAX_REQUESTS, Question, SearchBudget};
-use crate::protocol::synod::{Config, Synod};
-use crate::protocol::zab::Election;
-use crate::protocol::{NodeId, Value, multipaxos, zab};
-use crate::sim::{Command, FaultProfile, Percentage, Setup};
-use crate::world::{NetworkKind, World};
+use crate::engine::node::{NodeId, Value};
+use crate::engine::search::{Cluster, MAX_REQUESTS, Question, SearchBudget};
+use crate::engine::sim::{Command, FaultProfile, Percentage, Setup};
+use crate::engine::world::{NetworkKind, World};
+use crate::protocols::synod::{Config, Synod};
+use crate::protocols::zab::Election;
+use crate::protocols::{multipaxos, zab};
 use std::borrow::Cow;
 
 impl Settings {

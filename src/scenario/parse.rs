@@ -13,7 +13,7 @@ use super::lexer::TokenizedLine;
 use super::limits::{MAX_BRANCHES, MAX_ERRORS, MAX_ITEMS, MAX_TEXT_BYTES};
 use super::settings::{ScenarioHeader, setting_word};
 use super::spelling::lines;
-use crate::sim::Moment;
+use crate::engine::sim::Moment;
 
 /// The version of the format that this program writes, and the newest that it reads.
 pub const FORMAT_VERSION: u32 = 1;

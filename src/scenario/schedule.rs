@@ -7,10 +7,12 @@ use super::ScenarioProtocol;
 use super::ast::{Expectation, Scenario, ScriptLine, Settings, Statement};
 use super::format::format_command;
 use super::limits::MAX_ITEMS;
-use crate::check::Question;
-use crate::protocol::{NodeId, TimerName};
-use crate::sim::{Command, CommandError, MessageName, Moment, NetworkLink, ScriptAction, ScriptEntry, Simulation};
-use crate::world::{Action, Envelope, Step};
+use crate::engine::node::{NodeId, TimerName};
+use crate::engine::search::Question;
+use crate::engine::sim::{
+    Command, CommandError, MessageName, Moment, NetworkLink, ScriptAction, ScriptEntry, Simulation,
+};
+use crate::engine::world::{Action, Envelope, Step};
 use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::Arc;

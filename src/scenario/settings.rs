@@ -6,11 +6,12 @@ use super::checked::Checked;
 use super::cursor::{ColumnError, ParseResult, TokenCursor, UncheckedNode, UncheckedNumber, shortened};
 use super::error::{ExpectedInput, FoundInput, Problem, Quantity, SETTING_WORDS, ScenarioError, TextRole};
 use super::limits::{MAX_ABOUT_CHARS, MAX_CHECKED, MAX_LOAD, MAX_SNAPSHOT_EVERY, MAX_TITLE_CHARS};
-use crate::check::SearchBudget;
-use crate::protocol::synod::Learning;
-use crate::protocol::zab::Election;
-use crate::protocol::{MAX_CLIENTS, MAX_NODES, Membership, NodeId, ProtocolName, Quorums, Roster, Variant, Variants};
-use crate::sim::{Load, MAX_SPAN_TICKS, Percentage, Span};
+use crate::engine::node::{MAX_CLIENTS, MAX_NODES, Membership, NodeId, Quorums, Roster, Variant, Variants};
+use crate::engine::search::SearchBudget;
+use crate::engine::sim::{Load, MAX_SPAN_TICKS, Percentage, Span};
+use crate::protocols::ProtocolName;
+use crate::protocols::synod::Learning;
+use crate::protocols::zab::Election;
 
 const DEFAULT_NODE_COUNT: u8 = 3;
 

@@ -1,16 +1,16 @@
 //! One branch of a run: its script lines, its timeline and its history.
 
+use super::any_timeline::{self, Advanced, AnyState, AnyTimeline};
 use super::history::{EventIndex, RunHistory};
-use super::reel::{self, Advanced, AnyState, AnyTimeline};
-use super::{digest_of, looks};
+use super::{build_view, digest_of};
+use crate::engine::sim::{Moment, Reached, RunLength, ScriptAction, ScriptEntry};
 use crate::scenario::{Expectation, ScriptLine, Settings, Statement};
-use crate::sim::{Moment, Reached, RunLength, ScriptAction, ScriptEntry};
 use std::cell::Cell;
 use std::rc::Rc;
 
 /// A script line and its origin.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct BranchLine {
+pub(crate) struct BranchLine {
     pub item: ScriptLine,
     /// Whether the user entered the line during the run, as opposed to the scenario's author.
     pub is_manual: bool,
@@ -19,7 +19,7 @@ pub(super) struct BranchLine {
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Branch {
+pub(crate) struct Branch {
     /// The parent's index and the moment of the fork.
     pub parent: Option<(usize, Moment)>,
     /// All lines from the start, including those shared with the parent.
@@ -56,7 +56,7 @@ pub(super) fn entries(lines: &[BranchLine]) -> Vec<ScriptEntry> {
 
 impl Branch {
     pub fn new(settings: &Settings, lines: Vec<BranchLine>) -> Self {
-        let reel = reel::new_timeline(settings, entries(&lines));
+        let reel = any_timeline::new_timeline(settings, entries(&lines));
         let mut branch = Self {
             parent: None,
             lines,
@@ -159,7 +159,7 @@ impl Branch {
         };
         match self.lines.get(place).map(|line| &line.item.what) {
             Some(Statement::Caption(words)) => {
-                let caption = (events_before, moment, looks::words(words));
+                let caption = (events_before, moment, build_view::words(words));
                 self.event_index.captions.push(caption);
             }
             Some(Statement::Expect(expectation)) => self.verdicts.push((place, self.holds(expectation))),

@@ -1,21 +1,23 @@
 //! Model checking of a run, from its initial state or from the cursor.
 
+use super::any_search::{AnySearch, SearchInput, new_search};
 use super::branch::{Branch, BranchLine};
 use super::omission::{Omission, Scope};
-use super::searching::{AnySearch, SearchInput, new_search};
 use super::{EventKind, EventView, Session};
 use crate::chaos::SeededRng;
-use crate::check::{
+use crate::engine::node::{Canonical, NodeId, Projection, Variant};
+use crate::engine::search::{
     Bound, Bounds, Coverage, MAX_REQUESTS, Move, Question, SearchBudget, SearchVerdict, collision_chance,
 };
-use crate::protocol::synod::Learning;
-use crate::protocol::{Canonical, NodeId, Projection, ProtocolName, Variant};
+use crate::engine::sim::{Command, CommandError, Moment, Percentage};
+use crate::engine::world::{NetworkKind, Property, World};
+use crate::protocols::ProtocolName;
+use crate::protocols::synod::Learning;
+use crate::protocols::with_protocol;
 use crate::scenario::{
     Checked, CheckedOutcome, CheckedQuestion, Expectation, Limit, MAX_CHECKED, Scenario, ScenarioProtocol, Scheduled,
-    Settings, Statement, Unplayable, allowance_of, requests_of, with_protocol,
+    Settings, Statement, Unplayable, allowance_of, requests_of,
 };
-use crate::sim::{Command, CommandError, Moment, Percentage};
-use crate::world::{NetworkKind, Property, World};
 use std::cell::OnceCell;
 use std::rc::Rc;
 

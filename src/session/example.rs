@@ -3,11 +3,12 @@
 mod table;
 
 use super::{CheckFrom, Session};
-use crate::check::{Question, SearchBudget};
-use crate::protocol::{NodeId, ProtocolName, Value, Variant};
+use crate::engine::node::{NodeId, Value, Variant};
+use crate::engine::search::{Question, SearchBudget};
+use crate::engine::sim::Percentage;
+use crate::engine::world::Property;
+use crate::protocols::ProtocolName;
 use crate::scenario::{Scenario, Settings, allowance_of, parse};
-use crate::sim::Percentage;
-use crate::world::Property;
 
 /// Pairs of a node or client and its request.
 type ExampleRequests = &'static [(&'static str, &'static str)];

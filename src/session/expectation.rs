@@ -2,8 +2,8 @@
 
 use super::Session;
 use super::branch::Branch;
+use crate::engine::sim::Moment;
 use crate::scenario::{Expectation, Statement, format_expectation, format_what};
-use crate::sim::Moment;
 
 /// An expectation and its result.
 #[derive(Clone, PartialEq, Eq, Debug)]

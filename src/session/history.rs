@@ -3,13 +3,13 @@
 //! Only a small index is stored permanently. Full views are rebuilt on demand by replaying one block of events, and
 //! recent blocks are cached. A long run therefore needs little memory, and a short run stays cached entirely.
 
+use super::any_timeline::AnyTimeline;
 use super::lost::LostCommand;
-use super::reel::AnyTimeline;
-use super::told::ResponseIndex;
+use super::responses::ResponseIndex;
 use super::{EventKind, EventView, TraceEnd, TraceHold, TraceView, Words};
-use crate::protocol::{Map, NodeId, Slot, Value, Vote};
-use crate::sim::{KEYFRAME_EVENTS, LossCause, Moment};
-use crate::world::Property;
+use crate::engine::node::{Map, NodeId, Slot, Value, Vote};
+use crate::engine::sim::{KEYFRAME_EVENTS, LossCause, Moment};
+use crate::engine::world::Property;
 use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::fmt;
@@ -27,7 +27,7 @@ const IN_FLIGHT: u32 = u32::MAX;
 #[derive(Clone, Copy)]
 pub struct RunHistory<'a> {
     event_index: &'a EventIndex,
-    pub(super) timeline: &'a dyn AnyTimeline,
+    pub(crate) timeline: &'a dyn AnyTimeline,
 }
 
 /// A notable event: a command, a fault or a restart.
@@ -225,7 +225,7 @@ impl fmt::Debug for RunHistory<'_> {
 }
 
 /// An event's view, the messages it sent and the violations it caused.
-pub(super) struct EventRecord {
+pub(crate) struct EventRecord {
     pub event: EventView,
     pub sent: Vec<TraceView>,
     pub broken: Vec<(Property, Slot)>,
@@ -233,7 +233,7 @@ pub(super) struct EventRecord {
 
 /// The permanent index of a branch's history, plus its cache of views.
 #[derive(Clone, Default, Debug)]
-pub(super) struct EventIndex {
+pub(crate) struct EventIndex {
     fates: Vec<MessageFate>,
     /// Messages that were ever held, by ID.
     held: Map<u32, HoldStatus>,
@@ -267,7 +267,7 @@ struct MessageFate {
 
 /// The due tick of a message that was held, and its current hold, if any.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct HoldStatus {
+pub(crate) struct HoldStatus {
     pub due_tick: u64,
     pub held: Option<TraceHold>,
 }
@@ -507,7 +507,7 @@ impl MessageFate {
 }
 
 fn is_fault(event: &EventView) -> bool {
-    use crate::sim::Command::{SetDuplication, SetLinkLoss, SetLoss};
+    use crate::engine::sim::Command::{SetDuplication, SetLinkLoss, SetLoss};
     match &event.what {
         EventKind::Crashed
         | EventKind::Paused(_)

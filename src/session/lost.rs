@@ -2,15 +2,15 @@
 //!
 //! When two protocols are compared, such a loss can reveal a difference long before another command fills the slot.
 
-use super::shown::Viewable;
-use crate::protocol::{Effect, Map, NodeId, Protocol, Slot, Value};
-use crate::sim::{Event, SimEventKind, Simulation};
-use crate::world::World;
+use super::viewable::Viewable;
+use crate::engine::node::{Effect, Map, NodeId, Protocol, Slot, Value};
+use crate::engine::sim::{Event, SimEventKind, Simulation};
+use crate::engine::world::World;
 use std::fmt::Debug;
 
 /// A command that has vanished from the last disk that held it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct LostCommand {
+pub(crate) struct LostCommand {
     /// The index of the event that lost the command.
     event: usize,
     pub tick: u64,
@@ -30,7 +30,7 @@ impl LostCommand {
 }
 
 /// Tracks lost commands event by event.
-pub(super) trait LossTracker<P: Protocol>: Clone + Default + Debug {
+pub(crate) trait LossTracker<P: Protocol>: Clone + Default + Debug {
     /// Records an event, given its index and the state after it.
     fn note(&mut self, place: usize, event: &Event<P>, state: &Simulation<P>);
     /// Forgets the events from this index on. `state` is the state after the remaining events.
@@ -50,7 +50,7 @@ impl<P: Protocol> LossTracker<P> for () {
 }
 
 /// A protocol whose servers keep a log.
-pub(super) trait KeepsLog: Viewable {
+pub(crate) trait KeepsLog: Viewable {
     /// Returns the first log slot on the disk. A snapshot covers the earlier slots.
     fn first_slot(disk: &Self::Durable) -> Slot;
     /// Returns the command that `write` adds to the log.
@@ -70,7 +70,7 @@ pub(super) trait KeepsLog: Viewable {
 }
 
 #[derive(Clone, Default, Debug)]
-pub(super) struct LogLossTracker {
+pub(crate) struct LogLossTracker {
     lost: Vec<LostCommand>,
     /// The first slot of the log on each server's disk.
     first_slots: Map<NodeId, Slot>,

@@ -26,59 +26,58 @@
 //! A link restores the whole run except for the redo stack: the same branches, each played equally far. A text restores
 //! only the script: the run opens unplayed, and the user's commands become ordinary scenario lines.
 
-mod beside;
+#[cfg(feature = "page")]
+mod actual;
+mod any_search;
+pub(crate) mod any_timeline;
 mod branch;
+mod build_view;
 mod chaos;
 mod check;
-mod crowd;
+mod comparison;
 mod example;
 mod expectation;
-mod family;
-#[cfg(feature = "page")]
-mod found;
+mod forks;
 mod history;
-mod judged;
-mod log;
-mod looks;
-mod lost;
-mod lost_commit;
+pub(crate) mod lost;
 mod omission;
 #[cfg(feature = "page")]
 mod progress;
+mod property_tracker;
 mod record;
-mod reel;
-mod searching;
-mod shown;
-mod told;
+mod responses;
+mod sampling;
 mod transcript;
 mod undo;
 mod until;
-mod view;
+pub(crate) mod view;
+pub(crate) mod viewable;
 pub mod witness;
-mod zab;
-mod zookeeper;
 
-pub use crate::sim::digest_text;
-pub use beside::{DifferenceKind, RunDifference};
+pub use crate::engine::sim::digest_text;
 pub use check::{
     COVERED, CheckFrom, CheckProgress, CheckRefusal, CheckResult, CheckSchedule, CheckVerdict, SAMPLE_RUNS,
     SessionCheck,
 };
-pub(crate) use crowd::Sample;
+pub use comparison::{DifferenceKind, RunDifference};
 pub use example::{Example, Need};
 pub use expectation::ExpectationView;
 pub use history::{NotableEvent, RunHistory};
 pub use omission::Omission;
 pub use record::{LinkOptions, OpenedLink};
+pub(crate) use sampling::Sample;
 pub use view::*;
 
-use crate::protocol::Projection;
+use crate::engine::node::Projection;
+use crate::engine::sim::{self, Command, CommandError, Moment, RunLength};
 use crate::scenario::{Bilingual, ComparisonMode, MAX_TICK, Scenario, ScriptLine, Statement};
-use crate::sim::{self, Command, CommandError, Moment, RunLength};
+use any_timeline::{AnyState, StateView};
 use branch::{Branch, BranchLine};
-use reel::{AnyState, StateView};
 use std::rc::Rc;
 use undo::Undone;
+
+#[doc(hidden)]
+pub use crate::compat::session::*;
 
 /// The maximum number of branches in a run.
 pub const MAX_BRANCHES: usize = 64;
@@ -91,7 +90,7 @@ pub struct Session {
     current_branch: usize,
     cursor: RunCursor,
     undone: Vec<Undone>,
-    comparison: Option<beside::ComparisonRun>,
+    comparison: Option<comparison::ComparisonRun>,
 }
 
 /// The point of the current branch that views show.
@@ -386,7 +385,7 @@ impl Session {
 
     // ----- helpers
 
-    fn branch(&self) -> &Branch {
+    pub(crate) fn branch(&self) -> &Branch {
         &self.branches[self.current_branch]
     }
 
@@ -407,7 +406,7 @@ impl Session {
     }
 
     /// Returns the moment right after the first `position` events.
-    fn last_moment(&self, position: usize) -> Moment {
+    pub(crate) fn last_moment(&self, position: usize) -> Moment {
         let moments = self.branch().timeline.moments();
         position.checked_sub(1).and_then(|last| moments.get(last)).copied().unwrap_or_default()
     }

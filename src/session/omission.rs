@@ -5,15 +5,16 @@
 
 mod replay;
 
+use super::any_timeline::AnyState;
 use super::branch::Branch;
 use super::example::{Example, Need};
-use super::reel::AnyState;
 use super::{CheckFrom, Session};
-use crate::check::{Question, SearchBudget};
-use crate::protocol::{NodeId, Value, Variant};
-use crate::scenario::{ComparisonMode, Scenario, Statement, allowance_of, requests_of, with_protocol};
-use crate::sim::{Moment, ScriptEntry};
-use crate::world::Property;
+use crate::engine::node::{NodeId, Value, Variant};
+use crate::engine::search::{Question, SearchBudget};
+use crate::engine::sim::{Moment, ScriptEntry};
+use crate::engine::world::Property;
+use crate::protocols::with_protocol;
+use crate::scenario::{ComparisonMode, Scenario, Statement, allowance_of, requests_of};
 use std::rc::Rc;
 
 /// The maximum number of replayed events, divided equally among the branches.

@@ -1,8 +1,8 @@
 //! How far a run has followed its scenario, and whether the user has departed from it.
 
 use super::Session;
+use crate::engine::sim::{Command, Moment};
 use crate::scenario::Statement;
-use crate::sim::{Command, Moment};
 
 impl Session {
     /// Whether the cursor is past the scenario's last line in both this run and the comparison run.

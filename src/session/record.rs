@@ -2,9 +2,9 @@
 
 use super::branch::{Branch, BranchLine};
 use super::{Session, digest_of};
+use crate::engine::sim::{CommandError, MANUAL_PACE_TICKS, Moment, RunLength};
 use crate::scenario::link::{LinkError, RunLink, decode, encode};
 use crate::scenario::{BranchSection, MAX_ITEMS, MAX_TEXT_BYTES, Scenario, ScriptLine, Statement, format};
-use crate::sim::{CommandError, MANUAL_PACE_TICKS, Moment, RunLength};
 use std::rc::Rc;
 
 /// An upper bound on the length of a command line: enough for the longest value with its time, or a partition of 99

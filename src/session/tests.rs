@@ -1,8 +1,8 @@
 //! Tests of the cursor, branches and text export, and helpers for the other session tests.
 
 use super::{EventKind, Session, View};
+use crate::engine::sim::{Command, Moment};
 use crate::scenario::{Statement, parse, parse_line};
-use crate::sim::{Command, Moment};
 
 mod beside;
 mod chaos;

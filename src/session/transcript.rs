@@ -2,9 +2,10 @@
 //! that any change in behaviour shows up as a diff.
 
 use super::{EventKind, EventView, ExpectationView, ReasonView, RunHistory, Session, WrittenView, digest_text};
-use crate::protocol::{Kind, Slot, TimerName, TimerPurpose, Vote, zab};
+use crate::engine::node::{Kind, Slot, TimerName, TimerPurpose, Vote};
+use crate::engine::sim::LossCause;
+use crate::protocols::zab;
 use crate::scenario::{Expectation, format_command};
-use crate::sim::LossCause;
 use std::fmt::Write;
 
 /// Returns extra lines for the event with the given index.

@@ -2,9 +2,9 @@
 
 use super::Session;
 use super::branch::{Branch, BranchLine};
-use super::family::BranchPatch;
+use super::forks::BranchPatch;
+use crate::engine::sim::{Command, CommandError, MANUAL_PACE_TICKS, Moment, RunLength};
 use crate::scenario::{ScriptLine, Statement};
-use crate::sim::{Command, CommandError, MANUAL_PACE_TICKS, Moment, RunLength};
 
 /// An entry of the redo stack.
 #[derive(Clone, Debug)]

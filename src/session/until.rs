@@ -5,8 +5,8 @@
 
 use super::EventView;
 use super::branch::{Branch, entries};
+use crate::engine::sim::{RunLength, ScriptAction, ScriptEntry};
 use crate::scenario::{Expectation, Statement};
-use crate::sim::{RunLength, ScriptAction, ScriptEntry};
 
 impl Branch {
     /// The script, with the end of every `run until` whose end is known.

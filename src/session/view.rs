@@ -7,15 +7,13 @@ mod log;
 
 pub use log::*;
 
-use crate::protocol::clients::{ClientReason, FixedMembership};
-use crate::protocol::synod::{self, DecisionSource, Phase};
-use crate::protocol::zab::{self, ElectionVote, Zxid};
-use crate::protocol::{
-    Ballot, Label, NodeId, ProtocolName, Quorums, Slot, TimerName, TimerPurpose, Value, Variant, Vote, multipaxos,
-    zookeeper,
-};
-use crate::sim::{Command, LossCause, MessageName, Moment, Percentage, Span};
-use crate::world::{Property, Violation};
+use crate::engine::node::{Ballot, Label, NodeId, Quorums, Slot, TimerName, TimerPurpose, Value, Variant, Vote};
+use crate::engine::sim::{Command, LossCause, MessageName, Moment, Percentage, Span};
+use crate::engine::world::{Property, Violation};
+use crate::protocols::log::{ClientReason, FixedMembership};
+use crate::protocols::synod::{self, DecisionSource, Phase};
+use crate::protocols::zab::{self, ElectionVote, Zxid};
+use crate::protocols::{ProtocolName, multipaxos, zookeeper};
 
 /// The state at the cursor.
 #[derive(Clone, PartialEq, Debug)]
@@ -330,7 +328,7 @@ pub enum EventKind {
     /// A setting of the network changed.
     Set(Command),
     /// A scripted command failed.
-    Impossible(Command, crate::sim::CommandError),
+    Impossible(Command, crate::engine::sim::CommandError),
 }
 
 /// A protocol's explanation of a node's action.

@@ -5,12 +5,15 @@
 //! client had observed, directly or through a dependent change, before the read began. ZooKeeper allows such reads.
 
 use super::{EventView, ReasonView, RunHistory};
-use crate::protocol::zab::{self, Zxid};
-use crate::protocol::zookeeper::Reason;
-use crate::protocol::{NodeId, Set};
-use crate::sim::Moment;
-use crate::tree::{Text, TreeTxn};
+use crate::engine::node::{NodeId, Set};
+use crate::engine::sim::Moment;
+use crate::protocols::zab::{self, Zxid};
+use crate::protocols::zookeeper::Reason;
+use crate::protocols::zookeeper::tree::{Text, TreeTxn};
 use std::collections::BTreeMap;
+
+#[doc(hidden)]
+pub use crate::compat::session_witness::*;
 
 /// The maximum number of recent events to scan.
 pub const MAX_SCANNED_EVENTS: usize = 2_000;

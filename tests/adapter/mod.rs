@@ -2,11 +2,11 @@
 //!
 //! To keep the comparison independent, the adapter derives `Hash` and `Clone` and uses none of our search code.
 
-use paxos_playground::check::{Cluster, Question, SearchBudget};
-use paxos_playground::protocol::synod::{Config, Synod};
-use paxos_playground::protocol::{NodeId, Protocol, Value};
+use paxos_playground::engine::node::{NodeId, Protocol, Value};
+use paxos_playground::engine::search::{Cluster, Question, SearchBudget};
+use paxos_playground::engine::world::{self, Action, NetworkKind, Step, StepOutcome, World};
+use paxos_playground::protocols::synod::{Config, Synod};
 use paxos_playground::scenario::Scenario;
-use paxos_playground::world::{self, Action, NetworkKind, Step, StepOutcome, World};
 use stateright::{Expectation, Model, Property};
 
 /// A Synod cluster in which each request can be submitted once.

@@ -3,10 +3,10 @@
 
 use super::golden::Dice;
 use super::tlc::{SearchOutcome, exported, parse_tlc_output, tla_name, tlc_with};
-use paxos_playground::check::{Cluster, Fingerprint, Model, Question};
-use paxos_playground::protocol::Channel;
+use paxos_playground::engine::node::Channel;
+use paxos_playground::engine::search::{Cluster, Fingerprint, Model, Question};
+use paxos_playground::engine::world::{Action, Envelope, Step};
 use paxos_playground::scenario::{ScenarioProtocol, parse};
-use paxos_playground::world::{Action, Envelope, Step};
 use std::collections::BTreeSet;
 
 /// A schedule through a model.
@@ -158,7 +158,7 @@ pub fn agree_around<P: ScenarioProtocol>(scenario: &str, way: &Walk<P>, away: us
     println!("{ours} states around {} steps of {}", way.lines.len(), scenario.replace('\n', "; "));
     let tlc_output = run_tlc_near(scenario, &way.lines, away, false);
     let theirs = match parse_tlc_output(&tlc_output) {
-        Some(Came::Complete { states, .. }) => Some(states),
+        Some(SearchOutcome::Complete { states, .. }) => Some(states),
         _ => None,
     };
     assert_eq!(theirs, Some(ours), "{scenario}\n{}\n{tlc_output}", way.lines.join("\n"));

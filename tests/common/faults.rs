@@ -1,12 +1,12 @@
 //! Runs a replicated log in virtual time under seeded random faults, then heals the cluster.
 
 use super::golden::Dice;
-use paxos_playground::protocol::clients::ClientProtocol;
-use paxos_playground::protocol::{NodeId, Value};
-use paxos_playground::sim::{
+use paxos_playground::engine::node::{NodeId, Value};
+use paxos_playground::engine::sim::{
     Advance, Command, Event, FaultProfile, Moment, NetworkLink, Percentage, ScriptAction, ScriptEntry, Setup,
     Simulation, Span,
 };
+use paxos_playground::protocols::log::ClientProtocol;
 use std::sync::Arc;
 
 /// The size of the cluster and the mix of faults.

@@ -3,10 +3,11 @@
 //! A value may change only with a new version of the random draws or the projection. Such a change breaks links.
 
 use paxos_playground::chaos::{self, ChaosConfig, ChaosSearch, ChaosVerdict};
-use paxos_playground::protocol::{Projection, ProtocolName};
+use paxos_playground::engine::node::Projection;
+use paxos_playground::engine::sim::{Command, Moment};
+use paxos_playground::protocols::ProtocolName;
 use paxos_playground::scenario::{Statement, format, parse, parse_line};
 use paxos_playground::session::{LinkOptions, Session, View, digest_text};
-use paxos_playground::sim::{Command, Moment};
 
 /// The number of seeds in [`FOLDED`].
 pub const SEEDS: u64 = 200;

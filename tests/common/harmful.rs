@@ -1,6 +1,6 @@
 //! For each Synod mistake, a small scenario in which it violates a property.
 
-use paxos_playground::protocol::Variant;
+use paxos_playground::engine::node::Variant;
 
 /// (mistake, extra settings, proposers, length of the shortest counterexample to a state property)
 const HARMFUL: [(Variant, &str, &[u8], u32); 16] = [

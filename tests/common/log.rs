@@ -1,10 +1,10 @@
 //! Helpers for tests of replicated logs.
 
-use paxos_playground::protocol::multipaxos::{KeyValue, Message, MultiPaxos};
-use paxos_playground::protocol::{Effect, NodeId, Value};
+use paxos_playground::engine::node::{Effect, NodeId, Value};
+use paxos_playground::engine::world::Performed;
+use paxos_playground::protocols::multipaxos::{KeyValue, Message, MultiPaxos};
 use paxos_playground::scenario::parse;
 use paxos_playground::session::Session;
-use paxos_playground::world::Performed;
 
 pub type Node = MultiPaxos<KeyValue>;
 

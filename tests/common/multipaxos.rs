@@ -1,10 +1,11 @@
 //! A manually driven Multi-Paxos cluster.
 
 use super::log::{Node, client, node, value};
-use paxos_playground::protocol::multipaxos::MultiPaxosRole;
-use paxos_playground::protocol::multipaxos::{Config, KeyValue, Message, Server, Timer};
-use paxos_playground::protocol::{Kind, NodeId, Protocol, ProtocolName};
-use paxos_playground::world::{Action, Envelope, NetworkKind, Property, Step, StepOutcome, Violation, World};
+use paxos_playground::engine::node::{Kind, NodeId, Protocol};
+use paxos_playground::engine::world::{Action, Envelope, NetworkKind, Property, Step, StepOutcome, Violation, World};
+use paxos_playground::protocols::ProtocolName;
+use paxos_playground::protocols::multipaxos::MultiPaxosRole;
+use paxos_playground::protocols::multipaxos::{Config, KeyValue, Message, Server, Timer};
 
 /// Returns the first violated property.
 pub fn broken(world: &Cluster) -> Option<(Property, Violation)> {

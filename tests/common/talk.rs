@@ -1,6 +1,6 @@
 //! A minimal protocol for testing channels. Nodes send the text they are given and record the text they receive.
 
-use paxos_playground::protocol::{
+use paxos_playground::engine::node::{
     Ballot, Canonical, Channel, Effect, Effects, Input, Kind, Label, NodeId, Observation, Projection, Protocol,
     Relabeling, Renamed, TimerPurpose, Value,
 };

@@ -1,6 +1,6 @@
 //! Runs TLC on exported modules, and runs our own search for comparison.
 
-use paxos_playground::check::{Bounds, Question, Search, SearchVerdict};
+use paxos_playground::engine::search::{Bounds, Question, Search, SearchVerdict};
 use paxos_playground::export::{ExportOptions, Format};
 use paxos_playground::scenario::{ScenarioProtocol, parse};
 use paxos_playground::session::{EventKind, Session};
@@ -91,7 +91,7 @@ pub fn parse_tlc_output(tlc_output: &str) -> Option<SearchOutcome> {
     };
     let (states, depth) = (*numbers("states left on queue").get(1)?, *numbers("depth of the complete").first()?);
     // TLC measures depth in states. We measure it in steps.
-    Some(Came::Complete { states, depth: u32::try_from(depth).ok()? - 1 })
+    Some(SearchOutcome::Complete { states, depth: u32::try_from(depth).ok()? - 1 })
 }
 
 /// Runs our own search without symmetry. Returns `None` if it exceeds `max_states`.
@@ -107,7 +107,7 @@ pub fn check<P: ScenarioProtocol>(
     let mut search = Search::new(if reduced { model } else { model.unreduced() }, bounds);
     match search.run().clone() {
         SearchVerdict::Holds => {
-            Some(Came::Complete { states: search.covered().distinct, depth: search.covered().depth })
+            Some(SearchOutcome::Complete { states: search.covered().distinct, depth: search.covered().depth })
         }
         SearchVerdict::Violated { property, script, .. } => {
             Some(SearchOutcome::Broken { property: tla_name(questions[property].word()), steps: script.len() as u32 })

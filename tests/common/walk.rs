@@ -1,9 +1,9 @@
 //! Random walks through a replicated log.
 
 use super::golden::Dice;
-use paxos_playground::protocol::clients::{Applied, ClientProtocol};
-use paxos_playground::protocol::{NodeId, Value};
-use paxos_playground::world::{Action, Step, World};
+use paxos_playground::engine::node::{NodeId, Value};
+use paxos_playground::engine::world::{Action, Step, World};
+use paxos_playground::protocols::log::{Applied, ClientProtocol};
 use std::collections::BTreeMap;
 
 /// Picks an enabled step at random, by weight. A crash interrupts one in `crash_in` of the steps that run a handler.

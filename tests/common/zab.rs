@@ -1,12 +1,12 @@
 //! A manually driven Zab cluster that checks every property after every step.
 
-use paxos_playground::protocol::zab::{
+use paxos_playground::engine::node::{Channel, Effect, NodeId, Protocol, Value, Variant, Variants};
+use paxos_playground::engine::world::{
+    Action, Envelope, NetworkKind, OrderViolation, PrimaryOrder, Step, StepOutcome, StreamItem, World,
+};
+use paxos_playground::protocols::zab::{
     Config, Election, Following, KeyValue, Leading, LogClient, Message, Reason, Server, StoreMessage, Timer, Zab,
     ZabRole, Zxid,
-};
-use paxos_playground::protocol::{Channel, Effect, NodeId, Protocol, Value, Variant, Variants};
-use paxos_playground::world::{
-    Action, Envelope, NetworkKind, OrderViolation, PrimaryOrder, Step, StepOutcome, StreamItem, World,
 };
 
 pub type Node = Zab<KeyValue>;

@@ -3,9 +3,9 @@
 use super::golden::Dice;
 use super::walk::weighted_step;
 use super::zab::{Cluster, Node, value};
-use paxos_playground::protocol::NodeId;
-use paxos_playground::protocol::zab::Timer;
-use paxos_playground::world::{Action, Step};
+use paxos_playground::engine::node::NodeId;
+use paxos_playground::engine::world::{Action, Step};
+use paxos_playground::protocols::zab::Timer;
 
 /// Picks a random step, usually a delivery. A crash interrupts about one step in `crash_in`.
 pub fn random_step(world: &Cluster, dice: &mut Dice, crash_in: u64) -> Option<Step<Node>> {

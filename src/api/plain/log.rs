@@ -1,11 +1,11 @@
 //! Servers, clients and the log as plain objects. The `kind` field identifies an enum's variant.
 
 use super::{js_number, name, names};
-use crate::protocol::zab::{ElectionVote, FollowerPhase, LeaderPhase, LearnerProgress as CoreLearner, Zxid};
-use crate::protocol::zookeeper::ConsoleLine;
-use crate::protocol::{Ballot, NodeId, Slot as CoreSlot, Value};
+use crate::engine::node::{Ballot, NodeId, Slot as CoreSlot, Value};
+use crate::protocols::zab::{ElectionVote, FollowerPhase, LeaderPhase, LearnerProgress as CoreLearner, Zxid};
+use crate::protocols::zookeeper::ConsoleLine;
+use crate::protocols::zookeeper::tree::{Text, Znode};
 use crate::session::{CellView, ClientView, EntryView, LeaseView, LogView, RoleView, ServerView, SlotView};
-use crate::tree::{Text, Znode};
 use serde::Serialize;
 
 /// The maximum number of znodes in a server's `store`.

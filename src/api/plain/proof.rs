@@ -1,8 +1,8 @@
 //! The evidence for a property violation, as plain objects.
 
 use super::{js_number, name, names, slot};
-use crate::protocol::{NodeId, Transaction as CoreTransaction, Vote as CoreVote};
-use crate::world::{
+use crate::engine::node::{NodeId, Transaction as CoreTransaction, Vote as CoreVote};
+use crate::engine::world::{
     CastVote as CoreCast, Chosen, Delivered, MisorderedObservation, OrderViolation, SessionViolation, Violation,
 };
 use serde::Serialize;

@@ -2,14 +2,14 @@
 
 use super::declared::{mismatch, texts};
 use super::{ExpectationObject, ViewObject};
-use crate::export::{FORMATS, RunEvent};
-use crate::protocol::{Ballot, NodeId, SessionObservation, Transaction, Value as CoreValue, Vote};
-use crate::scenario::{gallery, parse};
-use crate::session::{PropertyView, Session};
-use crate::world::{
+use crate::engine::node::{Ballot, NodeId, SessionObservation, Transaction, Value as CoreValue, Vote};
+use crate::engine::world::{
     CastVote, Chosen, Delivered, Established, LearnedValue, LocalRead, MisorderedObservation, OrderViolation, Property,
     SessionViolation, Violation,
 };
+use crate::export::{FORMATS, RunEvent};
+use crate::scenario::{gallery, parse};
+use crate::session::{PropertyView, Session};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
@@ -70,7 +70,7 @@ fn words_of(source: &str) -> Vec<String> {
 
 #[test]
 fn every_reason_and_format_is_declared() {
-    assert_eq!(texts("RefusalReason"), words_of(include_str!("../../sim/error.rs")));
+    assert_eq!(texts("RefusalReason"), words_of(include_str!("../../engine/sim/error.rs")));
     let mut formats = FORMATS.map(|format| format.word.to_owned());
     formats.sort();
     assert_eq!(texts("ExportFormat"), formats, "www/paxos.d.ts names the formats of src/export");

@@ -1,11 +1,11 @@
 //! `chaos FILE --seeds N` plays runs with random faults until one fails.
 
-use super::calling_off::{self, is_cancelled};
+use super::cancellation::{self, is_cancelled};
 use super::input::{self, LocatedScenario};
 use super::link;
 use super::output::{self, CliError, CliOutcome};
 use super::report::{LocatedReport, counted, print_json};
-use super::searching::PROGRESS_INTERVAL;
+use super::search_report::PROGRESS_INTERVAL;
 use super::verb::Verb;
 use lexopt::Arg::{Long, Short, Value};
 use lexopt::Parser;
@@ -74,7 +74,7 @@ fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
     let file = file.ok_or_else(|| VERB.missing("FILE"))?;
     let asked = validate_seeds(first_seed, seeds.ok_or_else(|| VERB.missing("--seeds N"))?)?;
     let input = input::read(&file)?;
-    let mut outcome = Outcome::Success;
+    let mut outcome = CliOutcome::Success;
     let mut reports = Vec::new();
     for placed in &input.scenarios {
         let report = play_seeds(&asked, placed, &input.location(placed))?;
@@ -108,7 +108,7 @@ fn play_seeds(asked: &ChaosArgs, placed: &LocatedScenario, place: &str) -> Resul
     let started = Instant::now();
     let mut last_progress = started;
     let mut chaos = ChaosSearch::new(&placed.scenario, asked.first_seed, asked.seeds);
-    calling_off::listen();
+    cancellation::listen();
     while !chaos.advance(RUNS_PER_BATCH) {
         if is_cancelled() {
             chaos.stop();
@@ -192,8 +192,8 @@ impl CliChaosReport {
     fn outcome(&self) -> CliOutcome {
         match self.found {
             Some(_) => CliOutcome::Refuted,
-            None if self.cancelled => Outcome::Cancelled,
-            None => Outcome::Success,
+            None if self.cancelled => CliOutcome::Cancelled,
+            None => CliOutcome::Success,
         }
     }
 

@@ -1,27 +1,30 @@
 //! `check FILE` searches every schedule of a scenario's cluster.
 
-use super::calling_off::is_cancelled;
+use super::cancellation::is_cancelled;
+use super::describe;
 use super::input::{self, InputFile, LocatedScenario};
 use super::output::{self, CliError, CliOutcome};
 use super::report::{LocatedReport, print_json};
-use super::searching::{CliSearchReport, ScheduleText, bound, default_bounds, search};
+use super::search_report::{CliSearchReport, ScheduleText, bound, default_bounds, search};
 use super::verb::Verb;
-use super::words;
 use lexopt::Arg::{Long, Short, Value};
 use lexopt::Parser;
-use paxos_playground::check::{Bounds, Cluster, Lasso, MAX_REQUESTS, Question, SearchBudget, duel};
+use paxos_playground::engine::node as protocol;
+use paxos_playground::engine::node::MAX_VALUE_CHARS;
+use paxos_playground::engine::search::{Bounds, Cluster, MAX_REQUESTS, Question, SearchBudget, duel};
+use paxos_playground::engine::world::{NetworkKind, Step, World};
 use paxos_playground::i18n::omission::Wording;
-use paxos_playground::protocol::clients::KeyValue;
-use paxos_playground::protocol::multipaxos::MultiPaxos;
-use paxos_playground::protocol::synod::Synod;
-use paxos_playground::protocol::zab::Zab;
-use paxos_playground::protocol::zookeeper::ZooKeeper;
-use paxos_playground::protocol::{self, MAX_VALUE_CHARS, ProtocolName};
+use paxos_playground::protocols::ProtocolName;
+use paxos_playground::protocols::log::KeyValue;
+use paxos_playground::protocols::multipaxos::MultiPaxos;
+use paxos_playground::protocols::synod::Synod;
+use paxos_playground::protocols::synod::duel::Lasso;
+use paxos_playground::protocols::zab::Zab;
+use paxos_playground::protocols::zookeeper::ZooKeeper;
 use paxos_playground::scenario::{
     Bilingual, Expectation, Scenario, ScenarioProtocol, Scheduled, ScriptLine, Statement, closest, format, quoted,
 };
 use paxos_playground::session::{CheckFrom, Session};
-use paxos_playground::world::{NetworkKind, Step, World};
 use std::ffi::OsString;
 use std::time::Instant;
 
@@ -134,7 +137,7 @@ fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
     asked.validate()?;
     // Validate every scenario before printing any result.
     let tasks: Vec<_> = input.scenarios.iter().map(|placed| asked.task(placed, &input)).collect::<Result<_, _>>()?;
-    let mut outcome = Outcome::Success;
+    let mut outcome = CliOutcome::Success;
     let mut reports = Vec::new();
     for (placed, task) in input.scenarios.iter().zip(tasks) {
         let found = asked.run(placed, task);
@@ -190,7 +193,7 @@ impl CheckArgs {
             let steps: Vec<_> = script.iter().map(|a_move| model.step(*a_move)).collect();
             let question = find_question(questions, property);
             let end = question.and_then(Expectation::answering);
-            describe_schedule(&placed.scenario, &steps, end, question.and_then(words::closing_caption))
+            describe_schedule(&placed.scenario, &steps, end, question.and_then(describe::closing_caption))
         });
         let allow = placed.scenario.settings.allow;
         let omissions = || Session::new(placed.scenario.clone()).omissions(CheckFrom::Start, questions, allow);

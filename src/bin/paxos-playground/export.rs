@@ -6,10 +6,10 @@ use super::png;
 use super::verb::Verb;
 use lexopt::Arg::{Long, Short, Value};
 use lexopt::Parser;
+use paxos_playground::engine::sim::Moment;
 use paxos_playground::export::{ExportOptions, ExportScope, FORMATS, Format};
 use paxos_playground::scenario::parse_moment;
 use paxos_playground::session::Session;
-use paxos_playground::sim::Moment;
 use std::ffi::OsString;
 use std::fs;
 use std::io::IsTerminal;
@@ -146,7 +146,7 @@ impl ExportArgs {
             if self.png { png::render(&text).map_err(|error| VERB.failure(&error))? } else { text.into_bytes() };
         let Some(path) = &self.output else { return output::write(&bytes) };
         fs::write(path, bytes).map_err(|error| VERB.failure(&format!("cannot write {}: {error}.", path.display())))?;
-        Ok(Outcome::Success)
+        Ok(CliOutcome::Success)
     }
 
     /// Plays the selected branch to its last line. Returns that run, or its comparison run with `--beside`.

@@ -5,9 +5,10 @@
 //! Results go to stdout. Progress, warnings and errors go to stderr. All input is parsed before anything is played, so
 //! bad input produces only error messages.
 
-mod calling_off;
+mod cancellation;
 mod chaos;
 mod check;
+mod describe;
 mod export;
 mod files;
 mod input;
@@ -19,11 +20,10 @@ mod play;
 mod png;
 mod report;
 mod run;
-mod searching;
+mod search_report;
 mod spec;
 mod text;
 mod verb;
-mod words;
 mod zookeeper;
 
 use lexopt::Arg::{Long, Short, Value};
@@ -44,9 +44,9 @@ const EXIT_BAD_INPUT: u8 = 2;
 
 fn main() -> ExitCode {
     match dispatch(&mut Parser::from_env()) {
-        Ok(Outcome::Success) => ExitCode::SUCCESS,
+        Ok(CliOutcome::Success) => ExitCode::SUCCESS,
         Ok(CliOutcome::Refuted) => ExitCode::from(EXIT_REFUTED),
-        Ok(Outcome::Cancelled) => ExitCode::from(calling_off::EXIT_CANCELLED),
+        Ok(CliOutcome::Cancelled) => ExitCode::from(cancellation::EXIT_CANCELLED),
         Err(CliError(message)) => {
             output::print_stderr(&message);
             ExitCode::from(EXIT_BAD_INPUT)

@@ -19,8 +19,8 @@ impl CliOutcome {
     pub fn and(self, other: CliOutcome) -> CliOutcome {
         match (self, other) {
             (CliOutcome::Refuted, _) | (_, CliOutcome::Refuted) => CliOutcome::Refuted,
-            (Outcome::Cancelled, _) | (_, Outcome::Cancelled) => Outcome::Cancelled,
-            (Outcome::Success, Outcome::Success) => Outcome::Success,
+            (CliOutcome::Cancelled, _) | (_, CliOutcome::Cancelled) => CliOutcome::Cancelled,
+            (CliOutcome::Success, CliOutcome::Success) => CliOutcome::Success,
         }
     }
 }
@@ -41,7 +41,7 @@ pub fn write(bytes: &[u8]) -> Result<CliOutcome, CliError> {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => {
             Err(CliError(format!("paxos-playground: stdout: {error}")))
         }
-        _ => Ok(Outcome::Success),
+        _ => Ok(CliOutcome::Success),
     }
 }
 

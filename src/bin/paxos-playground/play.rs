@@ -1,13 +1,13 @@
 //! Plays every branch of a scenario to its last line and collects the results.
 
-use super::words;
-use paxos_playground::protocol::clients::{FixedMembership, Misread};
+use super::describe;
+use paxos_playground::engine::sim::{Command, CommandError, MAX_EVENTS, Moment, QUIET_LIMIT_TICKS, RunLength};
+use paxos_playground::engine::world::Property;
+use paxos_playground::explain::sentences;
+use paxos_playground::i18n::Lang;
+use paxos_playground::protocols::log::{FixedMembership, Misread};
 use paxos_playground::scenario::{Expectation, Scenario, ScriptLine, Statement, format_command};
 use paxos_playground::session::{EventKind, ExpectationView, Session, View, digest_text};
-use paxos_playground::sim::{Command, CommandError, MAX_EVENTS, Moment, QUIET_LIMIT_TICKS, RunLength};
-use paxos_playground::ui::i18n::Lang;
-use paxos_playground::ui::inspector::sentences;
-use paxos_playground::world::Property;
 use std::collections::BTreeSet;
 
 /// The maximum number of events in a transcript.
@@ -241,7 +241,7 @@ fn check_expectations(session: &Session) -> Vec<CheckedExpectation> {
         let failure = match (expected.held, expected.judged_at) {
             (Some(true), _) => None,
             (Some(false), Some((position, moment))) => {
-                let found = words::actual(&expected.expectation, session, position);
+                let found = describe::actual(&expected.expectation, session, position);
                 // Lines without a time happen immediately, so the author may have forgotten a `run`.
                 let is_early = moment.tick == 0 && takes_time(&expected.expectation);
                 let still = if is_early { ". No time has passed yet: a line “run” lets it" } else { "" };

@@ -1,12 +1,12 @@
 //! Formats the results of a scenario as text and as JSON.
 
+use super::describe;
 use super::input::InputFile;
 use super::output::{self, CliError, CliOutcome};
 use super::play::{BranchEnd, PlayedScenario};
-use super::words;
-use paxos_playground::protocol::{NodeId, Slot};
+use paxos_playground::engine::node::{NodeId, Slot};
+use paxos_playground::engine::sim::Moment;
 use paxos_playground::session::{ChosenView, View};
-use paxos_playground::sim::Moment;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -184,14 +184,14 @@ fn facts(end: &BranchEnd) -> Vec<String> {
 fn outcome(view: &View, chosen_at: &[Option<Moment>]) -> Vec<String> {
     let mut facts = Vec::new();
     if view.chosen.is_empty() {
-        facts.push(words::chosen(view));
+        facts.push(describe::chosen(view));
     }
     for (index, chosen) in view.chosen.iter().enumerate() {
         let since = chosen_at.get(index).copied().flatten();
         let since = since.map_or_else(String::new, |moment| format!(", since {moment}"));
-        facts.push(format!("{}{since}", words::one_chosen(chosen, view)));
+        facts.push(format!("{}{since}", describe::one_chosen(chosen, view)));
     }
-    facts.extend(view.properties.iter().map(|judged| words::property(judged.property, view)));
+    facts.extend(view.properties.iter().map(|judged| describe::property(judged.property, view)));
     facts
 }
 

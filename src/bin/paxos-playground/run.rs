@@ -8,8 +8,8 @@ use super::report::{FileReport, FilesReport, LocatedReport, NamedReport, RunRepo
 use super::verb::Verb;
 use lexopt::Arg::{Long, Short, Value};
 use lexopt::Parser;
+use paxos_playground::engine::world::Property;
 use paxos_playground::scenario::reveal_blanks;
-use paxos_playground::world::Property;
 use std::ffi::OsString;
 
 pub const VERB: Verb = Verb {
@@ -80,7 +80,7 @@ fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
     let Some(asked) = RunArgs::read(arguments)? else { return VERB.print_help() };
     let inputs = files::read(&asked.files)?;
     let count: usize = inputs.iter().map(|input| input.scenarios.len()).sum();
-    let mut outcome = Outcome::Success;
+    let mut outcome = CliOutcome::Success;
     let (mut number, mut reports) = (0, Vec::new());
     for input in &inputs {
         let mut of_file = Vec::new();

@@ -1,15 +1,15 @@
 //! `spec paxos` searches Lamport's specification, so that the checker can be compared with TLC.
 
 use super::output::{CliError, CliOutcome};
-use super::searching::{ScheduleText, bound, default_bounds, search};
+use super::search_report::{ScheduleText, bound, default_bounds, search};
 use super::verb::Verb;
 use lexopt::Arg::{Long, Short, Value};
 use lexopt::Parser;
-use paxos_playground::check::Bounds;
-use paxos_playground::check::spec::paxos::{
+use paxos_playground::engine::node::Quorums;
+use paxos_playground::engine::search::Bounds;
+use paxos_playground::engine::search::spec::paxos::{
     Constants, ConstantsError, MAX_ACCEPTORS, Paxos, SpecMistake, SpecQuestion,
 };
-use paxos_playground::protocol::Quorums;
 use paxos_playground::scenario::closest;
 
 pub const VERB: Verb = Verb {

@@ -5,8 +5,8 @@ use super::output::{self, CliError, CliOutcome};
 use super::verb::Verb;
 use lexopt::Arg::{Long, Short, Value};
 use lexopt::Parser;
-use paxos_playground::tree;
-use paxos_playground::zookeeper::{ConsoleOutput, Ensemble};
+use paxos_playground::protocols::zookeeper::console::{ConsoleOutput, Ensemble};
+use paxos_playground::protocols::zookeeper::tree;
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -74,7 +74,7 @@ fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
         }
     }
     output::print(&format!("{printed}{alike} of {} cases alike\n", cases.len()))?;
-    Ok(if alike == cases.len() { Outcome::Success } else { CliOutcome::Refuted })
+    Ok(if alike == cases.len() { CliOutcome::Success } else { CliOutcome::Refuted })
 }
 
 fn read(name: &str, text: &str) -> Result<Vec<RecordedCase>, CliError> {

@@ -1,17 +1,21 @@
 //! The text and placement of event labels.
 
-use super::{log, zab};
 use crate::drawing::draw::text_width;
 use crate::drawing::stage::geometry::Point;
+use crate::engine::node::NodeId;
+use crate::engine::sim::Command;
 use crate::i18n::Lang;
 use crate::i18n::faults::FaultWords;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{group_list, link_list, property_name, shortened, vote_text};
 use crate::i18n::spacetime::SpaceTimeWords;
-use crate::protocol::NodeId;
-use crate::protocol::synod::Reason;
+use crate::protocols::multipaxos::marks as log;
+use crate::protocols::synod::Reason;
+use crate::protocols::zab::marks as zab;
 use crate::session::{EventKind, EventView, ReasonView};
-use crate::sim::Command;
+
+#[doc(hidden)]
+pub use crate::compat::drawing_diagram_labels::*;
 
 /// The font size of labels, in pixels.
 pub const LABEL_SIZE: f64 = 11.0;
@@ -98,7 +102,7 @@ fn network_change_label(
 
 fn reason_label(reason: &Reason, lang: Lang) -> Option<EventLabel> {
     let words = SpaceTimeWords::of(lang);
-    let short = |value: &crate::protocol::Value| shortened(value.as_str(), MAX_VALUE_WIDTH);
+    let short = |value: &crate::engine::node::Value| shortened(value.as_str(), MAX_VALUE_WIDTH);
     match reason {
         Reason::Began { ballot, .. } => label(fill(words.begins, &[("ballot", ballot)]), Tone::Owner(ballot.node), 3),
         Reason::Promised { ballot, vote, .. } => {

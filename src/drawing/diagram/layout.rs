@@ -2,18 +2,22 @@
 
 use super::labels::{LABEL_SIZE, LabelPlacer, Tone, label_of};
 use super::time::{LEFT, TimeScale};
-use super::{log, zab};
 use crate::drawing::draw::{path, px};
 use crate::drawing::stage::geometry::{Point, Segment};
 use crate::drawing::stage::shapes::is_light;
+use crate::engine::node::{Kind, NodeId};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{loss_word, with_thousands_separators};
 use crate::i18n::spacetime::SpaceTimeWords;
-use crate::protocol::synod::Reason;
-use crate::protocol::{Kind, NodeId};
+use crate::protocols::multipaxos::marks as log;
+use crate::protocols::synod::Reason;
+use crate::protocols::zab::marks as zab;
 use crate::session::{EventKind, EventView, ReasonView, RunHistory, Sample, TraceView};
 use std::rc::Rc;
+
+#[doc(hidden)]
+pub use crate::compat::drawing_diagram_layout::*;
 
 /// The style of a diagram item.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

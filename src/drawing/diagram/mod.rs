@@ -3,14 +3,14 @@
 
 pub mod labels;
 pub mod layout;
-mod log;
 #[cfg(test)]
 mod tests;
 pub mod time;
-mod zab;
-mod zookeeper;
 
 use crate::session::View;
+
+#[doc(hidden)]
+pub use crate::compat::drawing_diagram::*;
 
 /// Returns the gap between events of the same tick, in pixels.
 pub fn event_gap(view: &View) -> f64 {

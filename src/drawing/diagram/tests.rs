@@ -5,10 +5,10 @@ use super::layout::{DiagramItem, DiagramOptions, Shape, layout, message_at};
 use super::time::TimeScale;
 use crate::drawing::draw::text_width;
 use crate::drawing::stage::geometry::Point;
+use crate::engine::sim::Command;
 use crate::i18n::Lang;
 use crate::scenario::{gallery, parse};
 use crate::session::Session;
-use crate::sim::Command;
 
 fn played() -> impl Iterator<Item = Session> {
     gallery().iter().map(|entry| {

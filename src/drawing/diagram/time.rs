@@ -1,7 +1,10 @@
 //! The diagram's time axis. Time runs to the right, and events of the same tick appear side by side in order.
 
-use crate::sim::Moment;
+use crate::engine::sim::Moment;
 use std::ops::Range;
+
+#[doc(hidden)]
+pub use crate::compat::drawing_diagram_time::*;
 
 /// Maps ticks and events to x coordinates. In a long run, the scale covers only a range of the events.
 #[derive(Clone, Default, PartialEq, Debug)]

@@ -5,6 +5,9 @@ use super::geometry::{Detail, NodePlacement, Point, Ring};
 use super::room::Area;
 use crate::drawing::draw::text_width;
 
+#[doc(hidden)]
+pub use crate::compat::drawing_stage_caption::*;
+
 /// The minimum distance between a caption and the edge of the stage.
 const EDGE_MARGIN: f64 = 5.0;
 /// The width of the rings around a node.

@@ -1,15 +1,19 @@
 //! The displayed state of a node: its disk contents, role and timers.
 
 use super::geometry::Ring;
-use super::{log, zab};
+use super::log;
 use crate::drawing::draw::{px, text_width};
+use crate::engine::node::{Ballot, Kind, NodeId, TimerPurpose, Vote};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{kind_sign, shortened};
 use crate::i18n::stage::StageWords;
-use crate::protocol::synod::Phase;
-use crate::protocol::{Ballot, Kind, NodeId, TimerPurpose, Vote};
+use crate::protocols::synod::Phase;
+use crate::protocols::zab::stage as zab;
 use crate::session::{MemoryView, NodeView, ServerView};
+
+#[doc(hidden)]
+pub use crate::compat::drawing_stage_face::*;
 
 /// The caption that describes a node's current role, in three lengths.
 #[derive(Clone, PartialEq, Debug)]

@@ -3,7 +3,10 @@
 pub use super::points::{MessageRoute, Point, Segment};
 
 use super::caption;
-use crate::protocol::NodeId;
+use crate::engine::node::NodeId;
+
+#[doc(hidden)]
+pub use crate::compat::drawing_stage_geometry::*;
 
 /// The level of detail at which nodes are drawn.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -218,7 +221,7 @@ impl Ring {
     ///
     /// Prefers the smallest sufficient bend towards the ring's centre. If no bend is sufficient, returns the route with
     /// the most clearance.
-    pub(super) fn bend_around_servers(&self, straight: MessageRoute, ends: [NodeId; 2]) -> MessageRoute {
+    pub(crate) fn bend_around_servers(&self, straight: MessageRoute, ends: [NodeId; 2]) -> MessageRoute {
         let others = NodeId::all(self.nodes).filter(|node| !ends.contains(node)).map(|node| self.at(node));
         let others: Vec<Point> = others.collect();
         let nearest = |at: Point| others.iter().map(|other| other.distance(at)).fold(f64::MAX, f64::min);

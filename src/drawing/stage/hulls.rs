@@ -4,14 +4,17 @@ use super::caption::caption_area;
 use super::face::face_of;
 use super::geometry::{Detail, Point, Ring, Segment, hull};
 use super::room::Area;
-use super::zab;
 use crate::drawing::draw::{path, text_width};
+use crate::engine::node::NodeId;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::shortened;
 use crate::i18n::stage::StageWords;
-use crate::protocol::NodeId;
+use crate::protocols::zab::stage as zab;
 use crate::session::{QuorumView, View};
+
+#[doc(hidden)]
+pub use crate::compat::drawing_stage_hulls::*;
 
 /// A labelled outline around a group of nodes.
 #[derive(Clone, PartialEq, Debug)]

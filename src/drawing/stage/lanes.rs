@@ -5,6 +5,9 @@ use super::geometry::{LANE_WIDTH, Ring};
 use crate::session::{MessageView, View};
 use std::collections::BTreeMap;
 
+#[doc(hidden)]
+pub use crate::compat::drawing_stage_lanes::*;
+
 /// Maps message IDs to lanes. Lane 0 is next to the network link's centre line.
 pub type Lanes = BTreeMap<u32, u8>;
 
@@ -155,8 +158,8 @@ fn will_overlap(one: &MessageView, other: &MessageView, tick: f64, manual: bool,
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocol::{Ballot, Kind, Label, NodeId};
-    use crate::sim::MessageName;
+    use crate::engine::node::{Ballot, Kind, Label, NodeId};
+    use crate::engine::sim::MessageName;
 
     fn message(id: u32, to: u8, sent_tick: u64, due_tick: u64) -> MessageView {
         let node = |number| NodeId::new(number).expect("a node");

@@ -2,7 +2,10 @@
 
 use super::geometry::{Detail, Point, Ring, Segment};
 use crate::drawing::draw::path;
-use crate::protocol::NodeId;
+use crate::engine::node::NodeId;
+
+#[doc(hidden)]
+pub use crate::compat::drawing_stage_links::*;
 
 /// Returns all pairs of `count` nodes, with the lower ID first.
 pub fn pairs(count: u8) -> Vec<(NodeId, NodeId)> {

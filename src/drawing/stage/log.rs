@@ -3,18 +3,18 @@
 //! Some functions are never inlined, so that their code can load after the first screen, which does not need them.
 
 use super::face::RoleCaption;
-use super::zab;
+use crate::engine::node::NodeId;
 use crate::i18n::Lang;
 use crate::i18n::faults::FaultWords;
 use crate::i18n::fill::fill;
-use crate::i18n::log::LogWords;
 use crate::i18n::naming::shortened;
 use crate::i18n::stage::StageWords;
-use crate::i18n::zab::ZabWords;
-use crate::i18n::zookeeper::{connection_text, recipe_status_text};
-use crate::protocol::NodeId;
-use crate::protocol::multipaxos::LogEntry;
-use crate::protocol::zookeeper::Connection;
+use crate::protocols::log::words::LogWords;
+use crate::protocols::multipaxos::LogEntry;
+use crate::protocols::zab::stage as zab;
+use crate::protocols::zab::words::ZabWords;
+use crate::protocols::zookeeper::Connection;
+use crate::protocols::zookeeper::words::{connection_text, recipe_status_text};
 use crate::session::{CandidateView, ClientView, LeaseView, MessageContent, RoleView, ServerView, ZooKeeperClientView};
 
 /// Returns a server's caption, including the state of its lease. `need` is the size of a phase-1 quorum.

@@ -5,11 +5,14 @@ use super::geometry::{Point, Ring, SMALL_STAGE};
 use super::lanes::Lanes;
 use super::room::Area;
 use crate::drawing::draw::text_width;
+use crate::engine::node::NodeId;
+use crate::engine::sim::LossCause;
 use crate::i18n::Lang;
 use crate::i18n::naming::{kind_sign, loss_word};
-use crate::protocol::NodeId;
 use crate::session::{EventKind, RunHistory, View};
-use crate::sim::LossCause;
+
+#[doc(hidden)]
+pub use crate::compat::drawing_stage_marks::*;
 
 /// The lifetime of a mark, in ticks.
 const SHOWN_TICKS: u64 = 36;

@@ -1,10 +1,10 @@
 //! The labels of messages on the stage.
 
 use super::log;
+use crate::engine::node::Kind;
 use crate::i18n::Lang;
 use crate::i18n::naming::shortened;
-use crate::i18n::zab;
-use crate::protocol::Kind;
+use crate::protocols::zab::words as zab;
 use crate::session::MessageView;
 
 /// Returns the text of a message's label.

@@ -16,4 +16,6 @@ pub mod message;
 mod points;
 pub mod room;
 pub mod shapes;
-pub mod zab;
+
+#[doc(hidden)]
+pub use crate::compat::drawing_stage::*;

@@ -95,7 +95,7 @@ fn farther(one: f64, other: f64) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocol::NodeId;
+    use crate::engine::node::NodeId;
 
     fn ring() -> Ring {
         Ring::new(900.0, 300.0, 3)

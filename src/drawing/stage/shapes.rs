@@ -6,7 +6,7 @@
 //! In Zab, messages from the leader are square, messages to the leader are round, and election votes are diamonds.
 //! Election and discovery messages are hollow.
 
-use crate::protocol::Kind;
+use crate::engine::node::Kind;
 
 const SQUARE: &str = "M-8-13H8A5 5 0 0 1 13-8V8A5 5 0 0 1 8 13H-8A5 5 0 0 1-13 8V-8A5 5 0 0 1-8-13Z";
 const ROUND: &str = "M-13 0A13 13 0 1 1 13 0A13 13 0 1 1-13 0Z";

@@ -1,7 +1,7 @@
 //! The `animation` format, which exports a range of events as one looping SVG.
 
 use super::diagram::stretch;
-use super::film::{CssAnimation, OFF_SCREEN, SharedFragments};
+use super::keyframes::{CssAnimation, OFF_SCREEN, SharedFragments};
 use super::log::LogTableLayout;
 use super::message::{self, MessageToken};
 use super::moment::slide_layout;
@@ -18,6 +18,9 @@ use crate::session::{Session, View};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::rc::Rc;
+
+#[doc(hidden)]
+pub use crate::compat::export_picture_animation::*;
 
 pub const FORMAT: Format = Format {
     word: "animation",

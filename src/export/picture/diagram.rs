@@ -9,10 +9,13 @@ use crate::drawing::diagram::layout::{BOTTOM, DiagramItem, DiagramOptions, Shape
 use crate::drawing::diagram::time::TimeScale;
 use crate::drawing::draw::{px, text_width, translate};
 use crate::drawing::stage::geometry::Point;
+use crate::engine::sim::Moment;
 use crate::export::{ExportError, ExportOptions, ExportScope, Format};
 use crate::session::{Session, View};
-use crate::sim::Moment;
 use std::ops::Range;
+
+#[doc(hidden)]
+pub use crate::compat::export_picture_diagram::*;
 
 pub const FORMAT: Format = Format {
     word: "diagram",

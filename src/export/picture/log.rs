@@ -3,11 +3,11 @@
 use super::pen::{Pen, TextStyle, truncated};
 use crate::drawing::draw::px;
 use crate::drawing::stage::geometry::Point;
-use crate::i18n::log::LogWords;
+use crate::engine::node::{Ballot, Slot};
 use crate::i18n::naming::shortened;
-use crate::i18n::zab::ZabWords;
-use crate::protocol::zab::Zxid;
-use crate::protocol::{Ballot, Slot};
+use crate::protocols::log::words::LogWords;
+use crate::protocols::zab::Zxid;
+use crate::protocols::zab::words::ZabWords;
 use crate::session::{CellView, EntryView, LogView, ServerView, View};
 
 const ROW_HEIGHT: f64 = 29.0;
@@ -100,7 +100,7 @@ impl LogTableLayout {
 }
 
 fn leads_now(server: &ServerView) -> bool {
-    use crate::protocol::zab::LeaderPhase;
+    use crate::protocols::zab::LeaderPhase;
     use crate::session::RoleView::{Leader, Leading};
     matches!(&server.role, Some(Leader(..)))
         || matches!(&server.role, Some(Leading(leading)) if leading.stage == LeaderPhase::Broadcast)

@@ -4,9 +4,9 @@ use super::pen::{Pen, TextStyle};
 use crate::drawing::draw::px;
 use crate::drawing::stage::geometry::Point;
 use crate::drawing::stage::shapes::{kind_class, outline, overlay};
+use crate::engine::node::{Kind, NodeId};
+use crate::engine::sim::MessageName;
 use crate::i18n::naming::kind_sign;
-use crate::protocol::{Kind, NodeId};
-use crate::sim::MessageName;
 
 /// The attributes that determine how a message is drawn.
 pub struct MessageToken {

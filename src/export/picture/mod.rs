@@ -5,7 +5,7 @@
 
 pub mod animation;
 pub mod diagram;
-mod film;
+mod keyframes;
 mod log;
 mod message;
 pub mod moment;

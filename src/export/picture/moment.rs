@@ -10,6 +10,9 @@ use crate::drawing::stage::marks::marks;
 use crate::export::{ExportError, ExportOptions, ExportScope, Format};
 use crate::session::{Session, View};
 
+#[doc(hidden)]
+pub use crate::compat::export_picture_moment::*;
+
 pub const FORMAT: Format = Format {
     word: "stage",
     ending: "svg",

@@ -5,10 +5,10 @@ use crate::drawing::draw::{px, text_width, translate};
 use crate::drawing::stage::caption::{caption_area, caption_size};
 use crate::drawing::stage::face::{DISK, NodeFace, RoleCaption, TIMERS_SHOWN, disk_background, vote_line_text};
 use crate::drawing::stage::geometry::{Detail, NodePlacement, Point};
+use crate::engine::node::TimerPurpose;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::shortened;
 use crate::i18n::stage::StageWords;
-use crate::protocol::TimerPurpose;
 use crate::session::TimerView;
 
 /// Draws a node's circle, contents, leader ring and caption.

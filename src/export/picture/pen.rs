@@ -4,9 +4,9 @@ use super::svg::Svg;
 use crate::drawing::draw::{px, text_width, translate};
 use crate::drawing::palette::{DARK, LIGHT, Palette, client_color_index, owner_color_index};
 use crate::drawing::stage::geometry::Point;
+use crate::engine::node::NodeId;
 use crate::export::ExportOptions;
 use crate::i18n::Lang;
-use crate::protocol::NodeId;
 
 /// An SVG writer with a palette and a language.
 pub struct Pen {

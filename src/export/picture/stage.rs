@@ -10,7 +10,8 @@ use crate::drawing::stage::hulls::{Hull, captions, hulls, outline, place_labels,
 use crate::drawing::stage::lanes::{Lanes, MessageQueues};
 use crate::drawing::stage::links::{self, MAX_NODES_WITH_LINKS};
 use crate::drawing::stage::marks::{self, LossMark, MarksProps};
-use crate::drawing::stage::{room, zab};
+use crate::drawing::stage::room;
+use crate::protocols::zab::stage as zab;
 use crate::session::{DeliveryObstacle, MessageView, RoleView, View};
 
 /// The zoom factors to try, relative to the page.

@@ -9,10 +9,10 @@ use crate::drawing::diagram::time::{TimeScale, stretch};
 use crate::drawing::draw::{push_px, px, translate};
 use crate::drawing::palette::{DARK, LIGHT, Palette, owner_color_index};
 use crate::drawing::stage::geometry::Point;
+use crate::engine::node::NodeId;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::spacetime::SpaceTimeWords;
-use crate::protocol::NodeId;
 use crate::session::{RunHistory, View};
 
 /// The options of [`spacetime_svg`].

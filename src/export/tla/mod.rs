@@ -1,21 +1,18 @@
 //! Exports a cluster as a TLA+ module, so that TLC can search clusters that are too large for one machine.
 //!
-//! Each protocol has a template that restates the model that [`check`](crate::check) searches: the steps of a
-//! [`World`](crate::world::World) and the properties of its ledger. Rust code fills in the parts that depend on the
+//! Each protocol has a template that restates the model that [`check`](crate::engine::search) searches: the steps of a
+//! [`World`](crate::engine::world::World) and the properties of its ledger. Rust code fills in the parts that depend on the
 //! scenario. The TLA+ integration tests run TLC on the result and compare it with the built-in search.
 
-mod multipaxos;
-mod requests;
-mod synod;
+pub(crate) mod requests;
 mod template;
-mod text;
-mod zab;
-mod zookeeper;
+pub(crate) mod text;
 
 use super::{ExportError, ExportOptions, ExportScope, Format};
-use crate::check::{Question, SearchBudget};
+use crate::engine::node::Variant;
+use crate::engine::search::{Question, SearchBudget};
 use crate::i18n::omission::Wording;
-use crate::protocol::{ProtocolName, Variant};
+use crate::protocols::ProtocolName;
 use crate::scenario::{Settings, allowance_of};
 use crate::session::{CheckFrom, Omission, Session};
 use std::fmt::Write;
@@ -41,24 +38,24 @@ pub(super) const CONFIGURATION: Format = Format {
 };
 
 /// The TLA+ export of one protocol.
-struct TlaModule {
-    name: &'static str,
+pub(crate) struct TlaModule {
+    pub name: &'static str,
     /// The module's text, with conditional sections for every mistake. See [`template`].
-    template: &'static str,
+    pub template: &'static str,
     /// Evaluates a template condition that is not the name of a mistake.
-    holds: fn(&Session, &str) -> bool,
+    pub holds: fn(&Session, &str) -> bool,
     /// Returns the text for an `insert` directive.
-    insert: fn(&Session, &str) -> String,
+    pub insert: fn(&Session, &str) -> String,
     /// Returns the constants of the configuration, including the bounds of the search.
-    constants: fn(&Settings, SearchBudget) -> Vec<(&'static str, usize)>,
+    pub constants: fn(&Settings, SearchBudget) -> Vec<(&'static str, usize)>,
 }
 
 fn module_of(session: &Session) -> &'static TlaModule {
     match session.scenario().settings.protocol {
-        ProtocolName::Synod => &synod::MODULE,
-        ProtocolName::MultiPaxos => &multipaxos::MODULE,
-        ProtocolName::Zab => &zab::MODULE,
-        ProtocolName::ZooKeeper => &zookeeper::MODULE,
+        ProtocolName::Synod => &crate::protocols::synod::tla::MODULE,
+        ProtocolName::MultiPaxos => &crate::protocols::multipaxos::tla::MODULE,
+        ProtocolName::Zab => &crate::protocols::zab::tla::MODULE,
+        ProtocolName::ZooKeeper => &crate::protocols::zookeeper::tla::MODULE,
     }
 }
 

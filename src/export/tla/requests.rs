@@ -1,18 +1,18 @@
 //! Writes client requests as a TLA+ sequence.
 
 use super::text;
-use crate::protocol::{NodeId, Value};
+use crate::engine::node::{NodeId, Value};
 use crate::scenario::requests_of;
 use crate::session::{CheckFrom, Session};
 use std::fmt::Write;
 
 /// Returns all requests of the scenario.
-pub(super) fn all(session: &Session) -> Vec<(NodeId, Value)> {
+pub(crate) fn all(session: &Session) -> Vec<(NodeId, Value)> {
     requests_of(&session.remaining_commands(CheckFrom::Start))
 }
 
 /// Defines `Requests` as a sequence of records. `fields` writes the contents of each record.
-pub(super) fn lines(session: &Session, fields: impl Fn(NodeId, &Value) -> String) -> String {
+pub(crate) fn lines(session: &Session, fields: impl Fn(NodeId, &Value) -> String) -> String {
     let requests = all(session);
     let mut lines = String::from("Requests == <<");
     for (index, (node, value)) in requests.iter().enumerate() {
@@ -26,12 +26,12 @@ pub(super) fn lines(session: &Session, fields: impl Fn(NodeId, &Value) -> String
 }
 
 /// Returns the `client` and `text` fields of a request.
-pub(super) fn common_fields(client: NodeId, value: &Value) -> String {
+pub(crate) fn common_fields(client: NodeId, value: &Value) -> String {
     format!("client |-> {}, text |-> {}", 100 + u32::from(client.number()), text::string(value.as_str()))
 }
 
 /// Parses a store operation into its key and, for a write, the new value. An empty value deletes the key.
-pub(super) fn operation(text: &str) -> (&str, Option<&str>) {
+pub(crate) fn operation(text: &str) -> (&str, Option<&str>) {
     let text = text.trim();
     match text.split_once('=').map(|(key, value)| (key.trim(), value.trim())) {
         Some((key, value)) if !key.is_empty() => (key, Some(value)),
@@ -42,8 +42,8 @@ pub(super) fn operation(text: &str) -> (&str, Option<&str>) {
 #[cfg(test)]
 mod tests {
     use super::operation;
-    use crate::protocol::Value;
-    use crate::protocol::clients::{KeyValue, StateMachine};
+    use crate::engine::node::Value;
+    use crate::protocols::log::{KeyValue, StateMachine};
 
     #[test]
     fn parses_operations_like_the_store() {

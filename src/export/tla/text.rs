@@ -7,7 +7,7 @@ use std::fmt::Write;
 /// - the grave accent and everything except printable ASCII, which the TLA+ tools cannot read;
 /// - the quotation mark and the backslash, which would need another escape in TLC's output;
 /// - the opening brace, so that different texts always give different literals.
-pub(super) fn string(text: &str) -> String {
+pub(crate) fn string(text: &str) -> String {
     let mut string = String::from('"');
     for character in text.chars() {
         match character {

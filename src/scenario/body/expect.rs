@@ -1,11 +1,12 @@
 //! Parses expectations: the rest of an `expect` or `run until` line.
 
 use super::BodyReader;
-use crate::protocol::{NodeId, ProtocolName, Value};
+use crate::engine::node::{NodeId, Value};
+use crate::engine::world::Property;
+use crate::protocols::ProtocolName;
+use crate::protocols::zookeeper::console::check_path;
 use crate::scenario::cursor::{ColumnError, ParseResult, TokenCursor};
 use crate::scenario::{Expectation, ExpectedInput, MAX_SLOT, Problem, Quantity, SlotContent};
-use crate::world::Property;
-use crate::zookeeper::check_path;
 
 impl BodyReader<'_> {
     /// Parses the rest of `expect …`.

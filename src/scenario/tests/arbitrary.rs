@@ -1,11 +1,11 @@
 //! Arbitrary scenarios, for property tests.
 
-use crate::check::SearchBudget;
-use crate::protocol::synod::Learning;
-use crate::protocol::{Ballot, Kind, Label, MAX_VALUE_CHARS, NodeId, Quorums, Value, Variant, Variants};
+use crate::engine::node::{Ballot, Kind, Label, MAX_VALUE_CHARS, NodeId, Quorums, Value, Variant, Variants};
+use crate::engine::search::SearchBudget;
+use crate::engine::sim::{Command, MessageName, Moment, NetworkLink, Percentage, RunLength, Span};
+use crate::engine::world::Property;
+use crate::protocols::synod::Learning;
 use crate::scenario::*;
-use crate::sim::{Command, MessageName, Moment, NetworkLink, Percentage, RunLength, Span};
-use crate::world::Property;
 use proptest::collection::{btree_set, vec};
 use proptest::option;
 use proptest::prelude::*;

@@ -1,13 +1,12 @@
 //! Arbitrary scenarios of a replicated log, for property tests.
 
 use super::arbitrary::{bilingual, span, timed, value};
-use crate::protocol::{
-    Ballot, Kind, Label, Membership, NodeId, ProtocolName, Roster, Slot, TimerName, Value, Variant, Variants,
-};
+use crate::engine::node::{Ballot, Kind, Label, Membership, NodeId, Roster, Slot, TimerName, Value, Variant, Variants};
+use crate::engine::sim::{Command, Load, MessageName, Moment, NetworkLink, Percentage};
+use crate::engine::world::Property;
+use crate::protocols::ProtocolName;
+use crate::protocols::zookeeper::console::check_line;
 use crate::scenario::*;
-use crate::sim::{Command, Load, MessageName, Moment, NetworkLink, Percentage};
-use crate::world::Property;
-use crate::zookeeper::check_line;
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;

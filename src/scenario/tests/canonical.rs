@@ -1,8 +1,8 @@
 //! Tests of parsing and of the canonical form.
 
-use crate::protocol::{Quorums, Variant};
+use crate::engine::node::{Quorums, Variant};
+use crate::engine::sim::RunLength;
 use crate::scenario::{Expectation, Scenario, Statement, format, format_item, parse, parse_line};
-use crate::sim::RunLength;
 
 /// A Synod scenario in canonical form that uses most of the syntax.
 const EVERYTHING: &str = r#"paxos 1

@@ -1,11 +1,15 @@
 //! The example of each mistake.
 
 use super::{Example, ExampleRequests};
-use crate::protocol::ProtocolName::{self, MultiPaxos, Synod, Zab, ZooKeeper};
-use crate::protocol::Variant;
-use crate::world::PrimaryOrder::{AnsweredKept, DoneOnce, LocalPrimaryOrder, OnePrimary, QuorumLogged, TotalOrder};
-use crate::world::Property::{self, Agreement, EqualStates, FreshReads, LearnedChosen, NothingSkipped, Order, Session};
-use crate::world::SessionGuarantee::{EventFirst, MultiWhole, NeverOlder, NothingOutlives, SessionOrder};
+use crate::engine::node::Variant;
+use crate::engine::world::PrimaryOrder::{
+    AnsweredKept, DoneOnce, LocalPrimaryOrder, OnePrimary, QuorumLogged, TotalOrder,
+};
+use crate::engine::world::Property::{
+    self, Agreement, EqualStates, FreshReads, LearnedChosen, NothingSkipped, Order, Session,
+};
+use crate::engine::world::SessionGuarantee::{EventFirst, MultiWhole, NeverOlder, NothingOutlives, SessionOrder};
+use crate::protocols::ProtocolName::{self, MultiPaxos, Synod, Zab, ZooKeeper};
 
 const RIVALS: ExampleRequests = &[("n1", "red"), ("n2", "blue")];
 const ONE_WRITE: ExampleRequests = &[("c1", "x=1")];

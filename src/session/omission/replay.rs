@@ -1,10 +1,10 @@
 //! Replays a scenario's own runs, and notes each step that the search could not take.
 
 use super::{MAX_EVENTS, Omission, OwnRun, Scope};
-use crate::protocol::{Channel, NodeId, Value};
+use crate::engine::node::{Channel, NodeId, Value};
+use crate::engine::sim::{Advance, Event, LossCause, Moment, QUIET_LIMIT_TICKS, SimEventKind, Simulation};
+use crate::engine::world::{Property, World, slots_touched};
 use crate::scenario::ScenarioProtocol;
-use crate::sim::{Advance, Event, LossCause, Moment, QUIET_LIMIT_TICKS, SimEventKind, Simulation};
-use crate::world::{Property, World, slots_touched};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 

@@ -1,8 +1,8 @@
 //! Tests of the comparison run.
 
-use super::super::{DifferenceKind, EntryView, LinkOptions, Session, View};
+use crate::engine::sim::{Command, CommandError, Moment};
 use crate::scenario::{format, gallery, parse};
-use crate::sim::{Command, CommandError, Moment};
+use crate::session::{DifferenceKind, EntryView, LinkOptions, Session, View};
 
 /// Multi-Paxos and Zab each elect a leader, and a client sends a request at tick 500.
 const PAIR: &str = "paxos 1\nprotocol multipaxos\nnodes 3\nseed 42\nlatency 20..28\ntimeout 400\nbeside zab\n\n\
@@ -177,7 +177,7 @@ fn a_toggled_mistake_diverges_at_the_first_differing_event() {
 fn commands_and_undo_apply_to_both_runs() {
     let mut session = session(PAIR);
     session.play_to(450);
-    let n1 = crate::protocol::NodeId::FIRST;
+    let n1 = crate::engine::node::NodeId::FIRST;
     let up = |session: &Session| session.view().node(n1).is_some_and(|node| node.up);
     session.execute(Command::Crash(n1)).expect("n1 is up");
     assert!(!up(&session) && !up(session.comparison().expect("a comparison run")));

@@ -2,9 +2,9 @@
 
 use super::{give, session_of};
 use crate::chaos::{ChaosFailure, ChaosFinding, ChaosSearch, ChaosVerdict};
+use crate::engine::world::Property;
 use crate::scenario::format;
 use crate::session::{LinkOptions, Session};
-use crate::world::Property;
 
 fn found(mut chaos: ChaosSearch) -> Option<ChaosFinding> {
     while !chaos.advance(100) {}

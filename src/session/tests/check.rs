@@ -1,14 +1,15 @@
 //! Tests of searches started from a session.
 
 use super::{at, give, session_of, session_under};
-use crate::check::{Bounds, Question};
-use crate::protocol::{ProtocolName, Value};
+use crate::engine::node::Value;
+use crate::engine::search::{Bounds, Question};
+use crate::engine::world::Property;
+use crate::protocols::ProtocolName;
 use crate::scenario::{Checked, CheckedOutcome, CheckedQuestion, Limit, MAX_CHECKED, Scheduled, format, parse};
 use crate::session::{
     COVERED, CheckFrom, CheckRefusal, CheckResult, CheckSchedule, CheckVerdict, EventKind, LinkOptions, SAMPLE_RUNS,
     Session,
 };
-use crate::world::Property;
 
 fn asked(session: &Session, from: CheckFrom, questions: Vec<Question>) -> CheckResult {
     let bounds = Bounds { max_states: 400_000, ..Bounds::default() };
@@ -161,7 +162,8 @@ fn the_digest_of_the_search_input_is_stable() {
     let mut session =
         session_of("nodes 3\nvariant no-raise", "at 0 propose n1 \"a\"\nat 0 propose n2 \"b\"\nat 40 crash n3");
     session.play_to(12);
-    let digests = [CheckFrom::Start, CheckFrom::Here].map(|from| crate::sim::digest_text(session.search_digest(from)));
+    let digests =
+        [CheckFrom::Start, CheckFrom::Here].map(|from| crate::engine::sim::digest_text(session.search_digest(from)));
     assert_eq!(digests, ["2302ba852b575110", "c098d26e639a33b1"]);
 }
 

@@ -1,9 +1,9 @@
 //! Tests of history replay and of generated client load.
 
 use super::*;
+use crate::engine::sim::KEYFRAME_EVENTS;
 use crate::scenario::gallery;
 use crate::session::{EventView, LinkOptions, NodeView, TraceView};
-use crate::sim::KEYFRAME_EVENTS;
 use std::rc::Rc;
 
 fn all_views(session: &Session) -> (Vec<Rc<EventView>>, Vec<Rc<TraceView>>) {
@@ -89,7 +89,7 @@ fn replay_rebuilds_lost_and_held_messages() {
     give(&mut session, &format!("release {name}"));
     session.play_to(1_500);
     let counts = (session.history().event_count(), session.history().noted().len());
-    assert!(counts.0 > 4 * crate::sim::KEYFRAME_EVENTS && counts.1 > 20, "{counts:?}");
+    assert!(counts.0 > 4 * crate::engine::sim::KEYFRAME_EVENTS && counts.1 > 20, "{counts:?}");
     assert_replay_matches(&session);
     assert_seeks_match(&mut session);
     session.seek(Moment::after_tick(1_500));
@@ -132,7 +132,7 @@ fn an_old_view_is_unchanged_after_cache_eviction() {
     let (early, event) = (session.view(), session.history().last_event());
     let position = early.position;
     session.play_to(20_000);
-    assert!(session.history().event_count() > 100 * crate::sim::KEYFRAME_EVENTS);
+    assert!(session.history().event_count() > 100 * crate::engine::sim::KEYFRAME_EVENTS);
     session.seek_position(position);
     let late = session.view();
     assert_eq!((late.nodes, late.messages, late.log), (early.nodes, early.messages, early.log));

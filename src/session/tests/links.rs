@@ -1,10 +1,10 @@
 //! Tests of exporting a run as a link and opening it.
 
 use super::{at, crashes, give, session};
+use crate::engine::sim::Moment;
 use crate::scenario::link::{RunLink, decode, encode};
 use crate::scenario::{gallery, parse};
 use crate::session::{LinkOptions, Session};
-use crate::sim::Moment;
 
 /// Exports a link, opens it and asserts that the replay matches.
 fn reopened(session: &Session, options: LinkOptions) -> Session {

@@ -1,10 +1,10 @@
 //! Tests of log protocols: lease timers, broken connections, membership changes and removed entries.
 
 use super::{command, give};
-use crate::protocol::{Kind, NodeId};
+use crate::engine::node::{Kind, NodeId};
+use crate::engine::sim::CommandError;
 use crate::scenario::parse;
 use crate::session::{CellView, EntryView, EventView, Session, WrittenView};
-use crate::sim::CommandError;
 use std::rc::Rc;
 
 fn session(text: &str) -> Session {

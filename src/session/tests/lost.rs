@@ -2,7 +2,7 @@
 
 use super::give;
 use crate::chaos::{ChaosConfig, run};
-use crate::protocol::Value;
+use crate::engine::node::Value;
 use crate::scenario::{Scenario, gallery, parse};
 use crate::session::{CellView, EntryView, Session, View};
 use std::collections::BTreeSet;

@@ -1,9 +1,9 @@
 //! Undo and redo.
 
 use super::{at, check_text_round_trip, command, crashes, give, session, session_of, shown, without_redo};
+use crate::engine::sim::{CommandError, Moment};
 use crate::scenario::{MAX_ITEMS, parse};
 use crate::session::{LinkOptions, Session};
-use crate::sim::{CommandError, Moment};
 
 #[test]
 fn undo_and_redo_restore_the_exact_view() {

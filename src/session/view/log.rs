@@ -1,9 +1,9 @@
 //! Views of the servers, clients and entries of a replicated log.
 
-use crate::protocol::zab::{ElectionVote, FollowerPhase, LeaderPhase, LearnerProgress, Zxid};
-use crate::protocol::zookeeper::{Connection, ConsoleLine, SessionId};
-use crate::protocol::{Ballot, NodeId, Slot, Value};
-use crate::tree::{DataTree, Text, Watches};
+use crate::engine::node::{Ballot, NodeId, Slot, Value};
+use crate::protocols::zab::{ElectionVote, FollowerPhase, LeaderPhase, LearnerProgress, Zxid};
+use crate::protocols::zookeeper::tree::{DataTree, Text, Watches};
+use crate::protocols::zookeeper::{Connection, ConsoleLine, SessionId};
 use rpds::QueueSync;
 
 /// A server of a protocol that keeps a log.
@@ -190,11 +190,11 @@ pub struct ClientView {
 }
 
 /// The maximum number of slots in a view, counted from the end of the log.
-pub(in crate::session) const SLOTS_SHOWN: Slot = 32;
+pub(crate) const SLOTS_SHOWN: Slot = 32;
 
 /// Returns the first visible slot of a log that ends at `end`. The window moves in steps, so that the display rarely
 /// shifts.
-pub(in crate::session) fn first_shown(end: Slot) -> Slot {
+pub(crate) fn first_shown(end: Slot) -> Slot {
     const AT_A_TIME: Slot = 8;
     end.saturating_sub(SLOTS_SHOWN).next_multiple_of(AT_A_TIME)
 }

@@ -1,0 +1,303 @@
+//! Runs a search and reports its verdict, for both `spec` and `check`.
+
+use super::cancellation::{self, is_cancelled};
+use super::memory;
+use super::output::{self, CliError, CliOutcome};
+use super::report::counted;
+use super::verb::Verb;
+use lexopt::Parser;
+use paxos_playground::engine::search::{
+    Bound, Bounds, Claim, Coverage, Model, Search, SearchVerdict, collision_chance,
+};
+use paxos_playground::i18n::omission::Wording;
+use paxos_playground::session::Omission;
+use serde::Serialize;
+use std::time::{Duration, Instant};
+
+/// The number of states to expand between checks of time and memory.
+const STATES_PER_BATCH: usize = 4_000;
+/// The time between progress messages.
+pub const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
+/// The default for `--max-memory`.
+const MAX_MEGABYTES: usize = 8 << 10;
+
+/// The result of a search, as `--json` prints it.
+#[derive(Serialize)]
+pub struct CliSearchReport {
+    verdict: &'static str,
+    property: Option<&'static str>,
+    distinct: u64,
+    generated: u64,
+    /// The search depth in states. An initial state has depth 1.
+    depth: u32,
+    /// The number of steps in the schedule.
+    length: Option<usize>,
+    script: Option<Vec<String>>,
+    seconds: f64,
+    /// A scenario that replays the schedule.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    scenario: Option<String>,
+    /// For a livelock, the number of final steps that can repeat forever.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    cycle: Option<usize>,
+    /// Features of the scenario that the search left out. Empty if the search found a schedule.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    not_searched: Vec<OmissionReport>,
+    #[serde(skip)]
+    bound: Option<Bound>,
+    /// Whether the user pressed Ctrl-C.
+    #[serde(skip)]
+    cancelled: bool,
+    /// The number of terminal states, and how many of those have nothing chosen.
+    #[serde(skip)]
+    ends: (u64, u64),
+    /// Extra lines for the text output, such as the allowed faults and the symmetry reduction.
+    #[serde(skip)]
+    remarks: String,
+}
+
+#[derive(Serialize)]
+struct OmissionReport {
+    kind: &'static str,
+    text: String,
+}
+
+/// A schedule formatted for output.
+pub struct ScheduleText {
+    /// One line per step.
+    pub lines: Vec<String>,
+    /// A scenario that replays the schedule.
+    pub scenario: Option<String>,
+}
+
+/// Returns the bounds that apply without any `--max-*` option.
+pub fn default_bounds() -> Bounds {
+    Bounds { max_bytes: MAX_MEGABYTES << 20, ..Bounds::default() }
+}
+
+/// Parses the value of `--max-states`, `--max-depth` or `--max-memory` into `bounds`.
+pub fn bound(bounds: &mut Bounds, option: &str, verb: &Verb, arguments: &mut Parser) -> Result<(), CliError> {
+    match option {
+        "--max-states" => bounds.max_states = verb.count(option, arguments)?,
+        "--max-depth" => bounds.max_depth = verb.number(option, arguments)?,
+        _ => bounds.max_bytes = verb.count::<u32>(option, arguments)? as usize * (1 << 20),
+    }
+    Ok(())
+}
+
+/// Runs the search and reports progress on stderr. `describe` formats the schedule, if one is found.
+pub fn search<M: Model>(
+    model: M,
+    bounds: Bounds,
+    describe: impl Fn(&M, &str, &[M::Step]) -> ScheduleText,
+) -> CliSearchReport {
+    let started = Instant::now();
+    let mut search = Search::new(model, bounds);
+    let mut last_progress = started;
+    cancellation::listen();
+    let before = memory::resident_bytes();
+    while !search.advance(STATES_PER_BATCH) {
+        if is_cancelled() {
+            search.stop();
+        }
+        if memory::resident_bytes().saturating_sub(before) > bounds.max_bytes {
+            search.stop_at_memory_bound();
+        }
+        if !memory::has_headroom() {
+            search.stop_out_of_memory();
+        }
+        if last_progress.elapsed() >= PROGRESS_INTERVAL {
+            last_progress = Instant::now();
+            let rate = search.covered().distinct as f64 / started.elapsed().as_secs_f64();
+            output::print_stderr(&format!(
+                "{}; {rate:.0} states a second",
+                progress_text(&search.covered(), search.frontier())
+            ));
+        }
+    }
+    build_report(search, started.elapsed(), describe)
+}
+
+/// Builds the report of a finished search.
+fn build_report<M: Model>(
+    mut search: Search<M>,
+    elapsed: Duration,
+    describe: impl Fn(&M, &str, &[M::Step]) -> ScheduleText,
+) -> CliSearchReport {
+    let Coverage { distinct, generated, depth, terminal, dead_ends, .. } = search.covered();
+    let properties = search.model().properties().to_vec();
+    let goal = properties.iter().position(|property| property.claim == Claim::Sometimes);
+    let (mut bound, mut property, mut script) = (None, goal, None);
+    let verdict = match search.verdict().cloned() {
+        Some(SearchVerdict::Holds) => {
+            script = goal.and_then(|goal| search.schedule_to(goal));
+            "holds"
+        }
+        Some(SearchVerdict::HoldsWithin(within)) => {
+            bound = Some(within);
+            // A goal that was not reached within the bounds may still be reachable.
+            if goal.is_some() { "stopped" } else { "holds-within" }
+        }
+        Some(SearchVerdict::Unreachable { property: unreached }) => {
+            property = Some(unreached);
+            "violated"
+        }
+        Some(SearchVerdict::Violated { property: broken, initial, script: schedule }) => {
+            (property, script) = (Some(broken), Some((initial, schedule)));
+            "violated"
+        }
+        Some(SearchVerdict::OutOfMemory | SearchVerdict::Stopped) | None => "stopped",
+    };
+    let property = property.and_then(|index| properties.get(index)).map(|property| property.name);
+    let script = script.map(|(_, steps)| steps);
+    let described = script.as_ref().map(|steps| describe(search.model(), property.unwrap_or_default(), steps));
+    CliSearchReport {
+        verdict,
+        property,
+        distinct,
+        generated,
+        depth: script.as_ref().map_or(depth, |script| script.len() as u32) + 1,
+        length: script.as_ref().map(Vec::len),
+        script: described.as_ref().map(|described| described.lines.clone()),
+        scenario: described.and_then(|described| described.scenario),
+        seconds: elapsed.as_secs_f64(),
+        cycle: None,
+        not_searched: Vec::new(),
+        bound,
+        cancelled: matches!(search.verdict(), Some(SearchVerdict::Stopped)),
+        ends: (terminal, dead_ends),
+        remarks: String::new(),
+    }
+}
+
+fn progress_text(covered: &Coverage, frontier: usize) -> String {
+    let Coverage { distinct, depth, bytes, .. } = covered;
+    format!("{distinct} states, {depth} steps deep, {frontier} still to be expanded, {} MB", bytes >> 20)
+}
+
+impl CliSearchReport {
+    /// Reports a livelock: the last `cycle` steps can repeat forever without a decision.
+    pub fn never_decides(described: ScheduleText, cycle: usize, rounds_later: u32, elapsed: Duration) -> Self {
+        let ScheduleText { lines: script, scenario } = described;
+        let states = script.len() as u64 + 1;
+        Self {
+            verdict: "violated",
+            property: Some("always-decides"),
+            distinct: states,
+            generated: states,
+            depth: states as u32,
+            length: Some(script.len()),
+            script: Some(script),
+            seconds: elapsed.as_secs_f64(),
+            scenario,
+            cycle: Some(cycle),
+            not_searched: Vec::new(),
+            bound: None,
+            cancelled: false,
+            ends: (0, 0),
+            remarks: format!(
+                "The last {cycle} steps lead to the same state in ballots {rounds_later} rounds later, and so on for ever.\n"
+            ),
+        }
+    }
+
+    /// Appends a remark to the text output.
+    pub fn with_remark(self, remark: &str) -> Self {
+        Self { remarks: self.remarks + remark, ..self }
+    }
+
+    /// Records the features that the search left out. A schedule that was found is valid regardless of them.
+    pub fn with_omissions(mut self, wording: Wording, omissions: impl FnOnce() -> Vec<Omission>) -> Self {
+        // Finding omissions replays the run. Skip that if the search was cancelled or ran out of memory.
+        if self.script.is_some() || (self.verdict == "stopped" && self.bound.is_none()) {
+            return self;
+        }
+        for omission in omissions() {
+            if self.verdict == "holds" && omission.refutes() {
+                self.verdict = "holds-within";
+            }
+            self.not_searched.push(OmissionReport { kind: omission.word(), text: wording.text(&omission) });
+        }
+        self
+    }
+
+    pub fn print(&self, json: bool) -> Result<CliOutcome, CliError> {
+        match json {
+            true => output::print_object(self)?,
+            false => output::print(&self.to_text())?,
+        };
+        Ok(self.outcome())
+    }
+
+    pub fn outcome(&self) -> CliOutcome {
+        match self.verdict {
+            "violated" => CliOutcome::Refuted,
+            _ if self.cancelled => CliOutcome::Cancelled,
+            _ => CliOutcome::Success,
+        }
+    }
+
+    /// Formats the report as text.
+    pub fn to_text(&self) -> String {
+        let property = self.property.unwrap_or_default();
+        let after = |script: &[String]| {
+            let steps = (1..).zip(script).map(|(number, step)| format!("{number:>4}  {step}\n")).collect::<String>();
+            format!("after {} steps and no fewer:\n{steps}", script.len())
+        };
+        if let (Some(_), Some(script)) = (self.cycle, &self.script) {
+            let steps = (1..).zip(script).map(|(number, step)| format!("{number:>4}  {step}\n")).collect::<String>();
+            return format!("{property} is violated, by this schedule:\n{steps}{}{}", self.remarks, self.replay_text());
+        }
+        let verdict = match (self.verdict, &self.script) {
+            ("violated", Some(script)) => format!("{property} is violated, {}", after(script)),
+            (_, Some(script)) => format!("{property}: it is reached, {}", after(script)),
+            (_, None) if self.not_searched.is_empty() => format!("{}.\n", self.nothing_found()),
+            (_, None) => {
+                let texts: Vec<_> = self.not_searched.iter().map(|omission| omission.text.as_str()).collect();
+                format!("{}; not searched: {}.\n", self.nothing_found(), texts.join("; "))
+            }
+        };
+        verdict + &self.coverage_text() + &self.remarks + &self.replay_text()
+    }
+
+    /// The verdict of a search that found no schedule, without its full stop.
+    fn nothing_found(&self) -> String {
+        let (property, within) = (self.property.unwrap_or_default(), self.bound_text());
+        let is_complete = self.not_searched.is_empty();
+        match (self.verdict, self.bound) {
+            ("violated", _) if is_complete => {
+                format!("{property}: it cannot be reached; every state that is allowed was seen")
+            }
+            ("violated", _) => format!("{property}: it cannot be reached within these bounds"),
+            ("holds", _) if is_complete => "Holds: every state that is allowed was seen".to_owned(),
+            ("holds" | "holds-within", None) => "Found nothing within these bounds".to_owned(),
+            ("holds-within", _) => format!("Found nothing within {within}; the rest was not seen"),
+            (_, Some(_)) => format!("{property}: it was not reached within {within}; the rest was not seen"),
+            _ if self.cancelled => "Called off: nothing was found until then; the rest was not seen".to_owned(),
+            _ => "Stopped: there was no more memory, and nothing was found until then".to_owned(),
+        }
+    }
+
+    fn replay_text(&self) -> String {
+        self.scenario.as_ref().map_or_else(String::new, |text| format!("\nTo be played:\n\n{text}"))
+    }
+
+    fn bound_text(&self) -> String {
+        match self.bound {
+            Some(Bound::States(states)) => counted(states as usize, "state"),
+            Some(Bound::Depth(steps)) => counted(steps as usize, "step"),
+            Some(Bound::Bytes(bytes)) => format!("{} MB of memory", bytes >> 20),
+            None => String::new(),
+        }
+    }
+
+    fn coverage_text(&self) -> String {
+        let CliSearchReport { distinct, generated, depth, seconds, ends: (terminal, dead_ends), .. } = self;
+        format!(
+            "{distinct} different states seen (come to {generated} times), {} steps deep, in {seconds:.2} s; two of them may have been taken for one with \
+             a chance of at most {:.0e}\nFrom {terminal} of them no step leads on; in {dead_ends} of these nothing is chosen.\n",
+            depth - 1,
+            collision_chance(*distinct)
+        )
+    }
+}

@@ -1,0 +1,40 @@
+//! Deterministic random numbers. The nth draw depends only on the seed and n, so it is the same on every machine.
+
+use crate::engine::node::Projection;
+use crate::engine::sim::{self, DrawPurpose};
+
+/// A seeded random number generator.
+pub struct SeededRng {
+    seed: u64,
+    draw_count: u32,
+}
+
+impl SeededRng {
+    pub fn new(seed: u64) -> Self {
+        Self { seed, draw_count: 0 }
+    }
+
+    /// Returns a uniform number in `0..below`, or 0 if that range is empty.
+    pub fn below(&mut self, below: u64) -> u64 {
+        let mut key = Projection::default();
+        key.u32(self.draw_count);
+        self.draw_count += 1;
+        sim::scale(sim::draw(self.seed, DrawPurpose::Chaos, &key), below)
+    }
+
+    /// Returns true with probability `1 / throws`.
+    pub fn once_in(&mut self, throws: u64) -> bool {
+        self.below(throws) == 0
+    }
+
+    /// Returns a random index in `0..length`, or `None` if `length` is 0.
+    pub fn place(&mut self, length: usize) -> Option<usize> {
+        let place = usize::try_from(self.below(length as u64)).ok()?;
+        (place < length).then_some(place)
+    }
+
+    /// Returns a random element, or `None` if the slice is empty.
+    pub fn pick<'a, T>(&mut self, things: &'a [T]) -> Option<&'a T> {
+        self.place(things.len()).map(|place| &things[place])
+    }
+}

@@ -1,0 +1,312 @@
+//! Released paths and names, kept so that existing programs compile. Nothing in this project uses them.
+//!
+//! Each module here holds the names that one public module has lost, and that module re-exports them with a glob:
+//! `root` belongs to the crate root, `drawing_stage` to `drawing::stage`.
+#![allow(deprecated)]
+
+mod forwards;
+
+pub mod chaos {
+    pub use crate::chaos::{
+        ChaosConfig as Terms, ChaosFailure as Failure, ChaosFinding as Finding, ChaosProgress as Progress,
+        ChaosRun as Run, ChaosSearch as Chaos, ChaosVerdict as Verdict, SeededRng as Dice, TimedFailure as Failed,
+    };
+}
+pub mod drawing_diagram {
+    pub use crate::drawing::diagram::event_gap as between;
+}
+pub mod drawing_diagram_labels {
+    pub use crate::drawing::diagram::labels::{EventLabel as Label, LabelPlacer as Room};
+}
+pub mod drawing_diagram_layout {
+    pub use crate::drawing::diagram::layout::{DiagramItem as Item, DiagramOptions as Options};
+}
+pub mod drawing_diagram_time {
+    pub use crate::drawing::diagram::time::MAX_DISPLAYED_EVENTS as MOST_EVENTS;
+}
+pub mod drawing_palette {
+    pub use crate::drawing::palette::{client_color_index as client_place, owner_color_index as owner_place};
+}
+pub mod drawing_stage {
+    pub mod zab {
+        pub use crate::protocols::zab::stage::{arrow, connections, epochs, quorum_label, server_role};
+    }
+}
+pub mod drawing_stage_caption {
+    pub use crate::drawing::stage::caption::max_width as room;
+}
+pub mod drawing_stage_face {
+    pub use crate::drawing::stage::face::{NodeFace as Face, RoleCaption as Role, disk_background as plate};
+}
+pub mod drawing_stage_geometry {
+    pub use crate::drawing::stage::geometry::{MessageRoute as Way, NodePlacement as Site};
+}
+pub mod drawing_stage_hulls {
+    pub use crate::drawing::stage::hulls::{place_labels as spots, text_areas as written};
+}
+pub mod drawing_stage_lanes {
+    pub use crate::drawing::stage::lanes::{MessageQueues as Files, updated_lanes as renewed};
+}
+pub mod drawing_stage_links {
+    pub use crate::drawing::stage::links::{LinkLines as Lines, MAX_NODES_WITH_LINKS as MOST_NODES_DRAWN};
+}
+pub mod drawing_stage_marks {
+    pub use crate::drawing::stage::marks::{
+        LossMark as Mark, PlacedMark as Spot, occupied_areas as taken, place_marks as spots,
+    };
+}
+#[cfg(feature = "export")]
+pub mod export {
+    pub use crate::export::{ExportOptions as Wish, ExportScope as Part};
+}
+#[cfg(feature = "export")]
+pub mod export_picture_animation {
+    pub use crate::export::picture::animation::{MAX_EVENTS as MOST_EVENTS, MAX_KILOBYTES as MOST_KILOBYTES};
+}
+#[cfg(feature = "export")]
+pub mod export_picture_diagram {
+    pub use crate::export::picture::diagram::MAX_EVENTS as MOST_EVENTS;
+}
+#[cfg(feature = "export")]
+pub mod export_picture_moment {
+    pub use crate::export::picture::moment::slide_layout as arranged;
+}
+pub mod i18n {
+    pub mod beside {
+        pub use crate::i18n::comparison::{ComparisonWords as BesideWords, both_runs, no_messages};
+    }
+    pub mod deeds {
+        pub use crate::i18n::actions::ActionLabels as DeedWords;
+    }
+    pub mod keeping {
+        pub use crate::i18n::storage::StorageWords as KeepingWords;
+    }
+    pub mod log {
+        pub use crate::protocols::log::words::{
+            LogPropertyWords, LogRuleWords, LogStepWords, LogWords, cluster_text, entry_text, granted, log_property,
+            nothing_yet, timer_words,
+        };
+    }
+    pub mod promises {
+        pub use crate::protocols::zookeeper::words::guarantees::{PromiseWords, broken_text, promise, verdict};
+    }
+    pub mod recipes {
+        pub use crate::protocols::zookeeper::words::recipes::{RecipeWords, recipe_step_words as says_words};
+    }
+    pub mod seen {
+        pub use crate::protocols::zookeeper::words::observed::ClientHistoryWords as SeenWords;
+    }
+    pub mod taking {
+        pub use crate::i18n::sharing::SharingWords as TakingWords;
+    }
+    pub mod zab {
+        pub use crate::protocols::zab::words::{
+            OrderWords, ZabRuleWords, ZabStepWords, ZabWords, break_word, command_break, command_fire_of,
+            command_notice, delivered_at, kind_sign, kind_word, mark_disconnected, no_connection, no_such_timer,
+            nothing_to_notice, order_name, subject_text as place_text, timer_words, verdict, zxid_text,
+        };
+    }
+    pub mod zookeeper {
+        pub use crate::protocols::zookeeper::words::{
+            TreePanelWords as RealmWords, ZooKeeperRuleWords, ZooKeeperStepWords, ZooKeeperWords, connection_text,
+            kind_word, recipe_status_text as runs_text, timer_words,
+        };
+    }
+}
+pub mod i18n_naming {
+    pub use crate::i18n::naming::{with_route as with_way, with_thousands_separators as grouped};
+}
+pub mod root {
+    pub mod check {
+        pub use crate::engine::search::{
+            Bound, Bounds, Claim, Cluster, Coverage, Fingerprint, MAX_QUESTIONS, MAX_REQUESTS, Model,
+            ModelProperty as Property, Move, PackedState as Row, Question, Search, SearchBudget as Allowance,
+            SearchVerdict as Verdict, collision_chance, mix,
+        };
+        pub use crate::protocols::synod::duel::Lasso;
+        pub mod spec {
+            pub mod paxos {
+                pub use crate::engine::search::spec::paxos::{
+                    Constants, ConstantsError, MAX_ACCEPTORS, MAX_SYMMETRIC_VALUES as MAX_ALIKE, Paxos,
+                    SpecMistake as Mutation, SpecQuestion as Question, SpecState as State, SpecStep as Step,
+                };
+            }
+        }
+    }
+    pub mod protocol {
+        pub use crate::engine::node::{
+            Ballot, BlockMap as Paged, Canonical, Channel, Dialing, Effect, Effects, Input, Kind, Label, MAX_CLIENTS,
+            MAX_NODES, MAX_VALUE_CHARS, Map, Membership, MembershipChange as Change, NodeId, Observation as Testimony,
+            PersistentVec as Growing, Projection, Protocol, PruningContext as Outlook, Quorums, Relabeling as Renaming,
+            Renamed, Roster, SessionObservation as Shown, Set, Slot, StateFlaw as Flaw, TimerName,
+            TimerPurpose as Wait, Transaction, Value, ValueError, Variant, Variants, Vote, VoterHistory as Electorates,
+            half, majority,
+        };
+        pub use crate::protocols::ProtocolName;
+        pub mod clients {
+            pub use crate::protocols::log::{
+                Applied, ClientCommand as Command, ClientProtocol as Served, ClientReason as Asking,
+                FixedMembership as Fixed, KeyValue, LastAnswer as Answered, LogClient as Client, Misread, Prepared,
+                StateMachine,
+            };
+        }
+        pub mod multipaxos {
+            pub use crate::protocols::log::{
+                Applied, ClientCommand as Command, KeyValue, LastAnswer as Answered, LogClient as Client, StateMachine,
+            };
+            pub use crate::protocols::multipaxos::{
+                Candidate, Config, Durable, Grant, Leader, Lease, LogEntry as Entry, LogSnapshot as Snapshot,
+                MAX_WAITING, Message, MultiPaxos, MultiPaxosRole as Role, OpenSlot as Open, Reason, Server, SlotVote,
+                Timer, Write,
+            };
+        }
+        pub mod synod {
+            pub use crate::protocols::synod::{
+                Acceptor, BallotCause, Config, DecisionSource as Told, Durable, LearnedDecision as Learned, Learner,
+                Learning, Message, Mistake, ONLY_SLOT, Phase, Promises, Proposer, Reason, Synod, Timer, Write,
+            };
+        }
+        pub mod zab {
+            pub use crate::protocols::log::{
+                Applied, ClientCommand as Command, KeyValue, LastAnswer as Answered, LogClient as Client, StateMachine,
+            };
+            pub use crate::protocols::zab::{
+                Config, Durable, Election, ElectionCause as Cause, ElectionVote as Ticket, FollowerPhase as Progress,
+                Following, Journal, LeaderPhase as Stage, Leading, LearnerProgress as Learner, Looking,
+                MAX_OUTSTANDING, Message, NotCounted, OutstandingProposal as Outstanding, PeerState as State, Reason,
+                Server, Service, ServiceState as Reached, SnapPayload as History, SnapshotCause as Beyond,
+                StoreMessage as Talk, SyncMethod as SyncBy, Timer, Write, Zab, ZabRole as Role,
+                ZabSnapshot as Snapshot, ZabTxn as Txn, Zxid,
+            };
+        }
+        pub mod zookeeper {
+            pub use crate::protocols::zookeeper::{
+                ConnectRefusal as Refusal, ConnectedClient as Visit, Connection, ConsoleLine as Line,
+                DisconnectCause as Left, ForwardedWrite as Passed, MAX_UNDER_WAY, PendingRequest as Waiting,
+                QueuedRequest as Queued, Reason, ReplicatedState as Realm, ServerSessions as Desk,
+                SessionId as Session, TrackedSession as Tracked, ZooKeeper, ZooKeeperClient as Client,
+                ZooKeeperMessage as Talk, ZooKeeperService as Tree, address,
+            };
+        }
+    }
+    pub mod sim {
+        pub use crate::engine::sim::{
+            Advance, ArmedTimer, Command, CommandError, DrawPurpose as Purpose, Event, FaultProfile, Flight,
+            KEYFRAME_EVENTS, Load, LossCause, MANUAL_PACE_TICKS, MAX_EVENTS, MAX_SPAN_TICKS, MessageName, Moment,
+            NetworkLink as Link, Percentage as Share, QUIET_LIMIT_TICKS, Reached, ReplayedStep as Step,
+            RunLength as Run, ScriptAction as Act, ScriptEntry as Entry, Setup, SimEventKind as Occurrence, Simulation,
+            Span, Timeline, block_before, digest_text, scale,
+        };
+    }
+    pub mod tree {
+        pub use crate::protocols::zookeeper::tree::{
+            Acl, AclEntry as Entry, AuthId as Id, ChangeKind, DataTree, ErrorCode as Code,
+            OutstandingChanges as Outstanding, Owner, Perms, Stat, Text, TreeTxn as Txn, TxnHeader as Header,
+            TxnResult as Done, WatchEvent as Event, WatchEventKind as EventKind, WatchMode as Mode,
+            WatchTable as Table, Watches, WriteOp as Op, WriteRequest as Wish, Znode as Node, ZnodeChange as Change,
+            ZnodeKind as Kind, check_path, digest, name_of, parent_of,
+        };
+        pub mod java {
+            pub use crate::protocols::zookeeper::tree::java::{bucket as place, hash, order_of_copy};
+        }
+    }
+    pub mod ui {
+        #[cfg(feature = "page")]
+        pub use crate::drawing::{draw, palette};
+        #[cfg(any(feature = "page", feature = "cli"))]
+        pub use crate::i18n;
+        #[cfg(feature = "page")]
+        pub use crate::page::{mount, report_panics};
+        #[cfg(feature = "page")]
+        pub mod clock {
+            pub use crate::page::clock::{DisplayClock as Clock, Flow, Subscription, Time};
+        }
+        pub mod inspector {
+            #[cfg(any(feature = "page", feature = "cli"))]
+            pub use crate::explain::event::{Sentence, occasion, sentence, sentences};
+            #[cfg(any(feature = "page", feature = "cli"))]
+            pub use crate::explain::proof::breach_text;
+            #[cfg(feature = "page")]
+            pub use crate::page::inspector::{InspectorProps, inspector};
+            #[cfg(any(feature = "page", feature = "cli"))]
+            pub use crate::protocols::zookeeper::words::{connection_text, recipe_status_text as runs_text};
+        }
+        #[cfg(feature = "page")]
+        pub mod measure {
+            pub use crate::page::measure::use_size;
+        }
+        #[cfg(feature = "page")]
+        pub mod model {
+            pub use crate::page::clock::DisplayClock as Clock;
+            pub use crate::page::model::{
+                CommandValidator as Refusal, HistoryHandle, HistorySource, Selection, Shared,
+            };
+        }
+        #[cfg(feature = "page")]
+        pub mod spacetime {
+            pub use crate::page::spacetime::{SpaceTime, SpaceTimeProps};
+        }
+        #[cfg(feature = "page")]
+        pub mod stage {
+            pub use crate::drawing::stage::{geometry, shapes};
+            pub use crate::page::stage::{Stage, StageProps};
+            pub mod actions {
+                pub use crate::page::stage::actions::{
+                    SelectionAction as Offer, actions_for as offers, isolate_or_rejoin, suggestion,
+                };
+            }
+            pub mod log {
+                pub use crate::page::stage::log::{LogStrip, LogStripProps, aloud, spoken};
+            }
+            pub mod popover {
+                pub use crate::page::stage::popover::{InitialFocus as Entry, Popover, PopoverProps, focus_value};
+            }
+            pub mod zab {
+                pub use crate::page::stage::zab::{connections, spoken, votes};
+            }
+        }
+    }
+    pub mod world {
+        pub use crate::engine::world::{
+            Action, Broadcast, Broadcasts, CastVote, Chosen, Delivered, Electorate, Envelope, Established,
+            IllegalVote as Misvote, LearnedValue as Learned, Ledger, LocalRead as Read, LostEntry as Lost,
+            MisorderedObservation as Sight, Network, NetworkKind, NodeHost as Place, NotEnabled,
+            NumberedSet as Numbered, OfSlot, OrderViolation as Disorder, Performed, PrimaryOrder, Property, Reads,
+            SequenceNumber as Number, SessionGuarantee as Promise, SessionViews as Sights, SessionViolation as Broken,
+            SlotSet as Slotted, Step, StepOutcome as Outcome, StreamItem as Item, StreamQueue as Way, Streams,
+            VOTING_STEP, Violation as Breach, VolatileState as Running, World, chosen, chosen_in, delivered_in,
+            misvote, slots_touched,
+        };
+    }
+    pub mod zookeeper {
+        pub use crate::protocols::zookeeper::console::{
+            COMMANDS, ClientHandle as Handle, Console, ConsoleAction as Typed, ConsoleOutput as Printed,
+            ConsoleTask as Task, Ensemble, Habits, Program, RECIPES, ReadRequest as Read, Recipe, RecipeAction as Deed,
+            RecipeReport as Says, Requester as Visitor, TaskAction as Next, Watched, ZkCommand as Command,
+            ZkCommandError as Refused, ZkReply as Answer, ZkRequest as Request, auth_ids as known, check_line,
+        };
+    }
+}
+pub mod scenario {
+    pub use crate::scenario::{
+        CheckedOutcome as Outcome, CheckedQuestion as Asked, ComparisonMode as Beside, ExpectedInput as Expected,
+        FoundInput as Found, ScenarioProtocol as Judging, ScenarioService as Used, ScriptLine as Item,
+        Statement as What,
+    };
+}
+pub mod scenario_link {
+    pub use crate::scenario::link::RunLink as Link;
+}
+pub mod session {
+    pub use crate::session::view::{DeliveryObstacle as Obstacle, EventKind as Happening};
+    pub use crate::session::{
+        DifferenceKind as Differing, NotableEvent as Noted, OpenedLink as Opened, RecipeView as RunsView,
+        RunDifference as Difference, RunHistory as History, SessionCheck as Check, ZooKeeperClientView as ProgramView,
+    };
+}
+pub mod session_witness {
+    pub use crate::session::witness::{
+        ClientOperation as Asked, MAX_SCANNED_EVENTS as MOST_EVENTS, OperationOutcome as End, StaleReadEvidence as Old,
+        client_operations as asked,
+    };
+}

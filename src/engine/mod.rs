@@ -1,0 +1,4 @@
+pub mod node;
+pub mod search;
+pub mod sim;
+pub mod world;

@@ -1,0 +1,117 @@
+//! Checks whether a state can still reach a decision, by running a favourable schedule from it.
+//!
+//! The schedule restarts all crashed nodes from their disks, heals the network and discards all earlier messages. One
+//! proposer then repeatedly starts a new ballot. Messages arrive in send order, with refusals last. If any node learns
+//! a value, the schedule proves that the state can decide. If this fails for every proposer, the state is reported as
+//! stuck, although other schedules are not ruled out.
+//!
+//! The result depends only on the host states, so it is cached for each combination of them. The probe has its own
+//! tables, separate from the search. It does not support protocols with connections.
+
+use super::local::Tables;
+use super::mix;
+use crate::engine::node::{Effect, Kind, NodeId, Protocol};
+use crate::engine::world::{Action, Envelope};
+use hashbrown::HashTable;
+use std::collections::VecDeque;
+
+/// The number of ballots that a proposer tries. The first may be refused, but each retry exceeds the refusing promise.
+const MAX_BALLOTS: u32 = 4;
+
+/// The probe's tables and cached results.
+#[derive(Clone, Debug)]
+pub(super) struct LivenessProbe<P: Protocol> {
+    tables: Tables<P>,
+    /// Maps the search's host state ids to the probe's.
+    host_ids: Vec<u32>,
+    /// The results, keyed by the combined hash of the host states.
+    answers: HashTable<(u64, bool)>,
+}
+
+impl<P: Protocol> LivenessProbe<P> {
+    pub fn new(node_count: u8) -> Self {
+        Self { tables: Tables::new(node_count), host_ids: Vec::new(), answers: HashTable::new() }
+    }
+
+    /// Whether any node with a request can lead these hosts to a decision.
+    pub fn can_decide(
+        &mut self,
+        config: &P::Config,
+        requests: &[(NodeId, P::Request)],
+        places: &[u32],
+        tables: &Tables<P>,
+    ) -> bool {
+        let sum = mix(places.iter().fold(0, |sum, place| sum.wrapping_add(tables.hosts.hash(*place))));
+        if let Some((_, answer)) = self.answers.find(sum, |(known, _)| *known == sum) {
+            return *answer;
+        }
+        for number in self.host_ids.len()..tables.hosts.len() {
+            let place = self.tables.hosts.intern(tables.hosts.get(number as u32).clone());
+            self.host_ids.push(place);
+        }
+        let mut places: Vec<u32> = places.iter().map(|place| self.host_ids[*place as usize]).collect();
+        for (at, node) in NodeId::all(P::node_count(config)).enumerate() {
+            if self.tables.hosts.get(places[at]).1.running.is_none() {
+                self.take(config, &mut places, Action::Restart(node), &mut Vec::new());
+            }
+        }
+        let answer = requests.iter().any(|request| self.leads_to_decision(config, request, places.clone()));
+        self.answers.insert_unique(sum, (sum, answer), |(sum, _)| *sum);
+        answer
+    }
+
+    /// Whether some node learns a value when `leader` proposes.
+    fn leads_to_decision(
+        &mut self,
+        config: &P::Config,
+        (leader, request): &(NodeId, P::Request),
+        mut places: Vec<u32>,
+    ) -> bool {
+        (0..MAX_BALLOTS).any(|_| {
+            let running =
+                self.tables.hosts.get(places[usize::from(self.tables.host_index(*leader))]).1.running.as_ref();
+            let timer = running.and_then(|running| running.timers.first().copied());
+            let begin =
+                timer.map_or_else(|| Action::Request(*leader, request.clone()), |timer| Action::Fire(*leader, timer));
+            self.play_out(config, &mut places, begin)
+        })
+    }
+
+    /// Applies the action and delivers all resulting messages. Returns whether a node learned a value.
+    fn play_out(&mut self, config: &P::Config, places: &mut [u32], action: Action<P>) -> bool {
+        let (mut waiting, mut refusals) = (VecDeque::new(), VecDeque::new());
+        let mut next = Some(action);
+        while let Some(action) = next {
+            let mut sent = Vec::new();
+            if self.take(config, places, action, &mut sent) {
+                return true;
+            }
+            for message in sent {
+                let kind = {
+                    let Envelope { from, to, message } = self.tables.messages.get(message);
+                    P::label(*from, *to, message).kind
+                };
+                if kind == Kind::Refuse { refusals.push_back(message) } else { waiting.push_back(message) }
+            }
+            let message = waiting.pop_front().or_else(|| refusals.pop_front());
+            next = message.map(|message| Action::Deliver(self.tables.messages.get(message).clone()));
+        }
+        false
+    }
+
+    /// Applies one action and appends its messages to `sent`. Returns whether the node learned a value.
+    fn take(&mut self, config: &P::Config, places: &mut [u32], action: Action<P>, sent: &mut Vec<u32>) -> bool {
+        let at = usize::from(self.tables.host_index(action.node()));
+        let action = self.tables.actions.intern(action);
+        let local = self.tables.local(config, (places[at], action, 0));
+        let local = self.tables.get(local);
+        places[at] = local.host;
+        sent.extend_from_slice(&local.sent);
+        local.ledger_effects.iter().any(|effect| matches!(effect, Effect::Decide { .. }))
+    }
+
+    /// Returns the approximate memory use in bytes.
+    pub fn bytes(&self) -> usize {
+        self.tables.bytes() + self.answers.allocation_size()
+    }
+}

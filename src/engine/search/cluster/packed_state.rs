@@ -1,0 +1,269 @@
+//! The packed representation of a cluster state.
+
+use super::local::Tables;
+use super::{Move, MoveKind, SearchBudget, mix};
+use crate::engine::node::Protocol;
+
+/// A cluster state, packed as ids that are valid within one model. It holds the host states, the ledger, the remaining
+/// budget and the sent messages, with an incrementally updated hash of their contents.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct PackedState {
+    /// The wrapping sum of the hashes of all parts.
+    pub(super) sum: u64,
+    /// In order:
+    ///
+    /// 1. One host state id per node.
+    /// 2. The ledger id.
+    /// 3. The bit set of pending requests.
+    /// 4. The remaining crashes, wipes and breaks, one byte each.
+    /// 5. The number of ballots started, one byte per node.
+    /// 6. The bit set of sent messages.
+    words: Box<[u32]>,
+    /// The queue ids, by sender and receiver. Empty if the protocol has no connections.
+    ways: Box<[u32]>,
+}
+
+/// This function and the following ones return offsets into `words`.
+const fn ledger_at(nodes: usize) -> usize {
+    nodes
+}
+
+const fn requests_at(nodes: usize) -> usize {
+    nodes + 1
+}
+
+const fn budget_at(nodes: usize) -> usize {
+    nodes + 2
+}
+
+const fn begun_at(nodes: usize) -> usize {
+    nodes + 3
+}
+
+const fn messages_at(nodes: usize) -> usize {
+    begun_at(nodes) + nodes.div_ceil(4)
+}
+
+impl PackedState {
+    pub(super) fn new<P: Protocol>(
+        places: &[u32],
+        ledger: u32,
+        requests: usize,
+        allowance: SearchBudget,
+        messages: &[u32],
+        tables: &Tables<P>,
+    ) -> Self {
+        let nodes = places.len();
+        let mut words = vec![0; messages_at(nodes)];
+        words[..nodes].copy_from_slice(places);
+        words[ledger_at(nodes)] = ledger;
+        words[requests_at(nodes)] = ((1_u64 << requests) - 1) as u32;
+        words[budget_at(nodes)] = u32::from(allowance.crashes) | u32::from(allowance.wipes) << 8;
+        let mut change = StateBuilder { before: u64::MAX, sum: 0, nodes, words, ways: Vec::new() };
+        change.sum = change.sum.wrapping_add(change.budget_hash());
+        change.sum = places.iter().fold(change.sum, |sum, place| sum.wrapping_add(tables.hosts.hash(*place)));
+        change.sum = change.sum.wrapping_add(mix(tables.ledgers.hash(ledger)));
+        messages.iter().for_each(|message| change.add_message(*message, tables.messages.hash(*message)));
+        Self { sum: change.sum, words: change.words.into(), ways: Box::default() }
+    }
+
+    /// Returns the hash of the remaining budget and requests.
+    pub(super) fn budget_hash(&self, nodes: usize) -> u64 {
+        budget_hash(&self.words, nodes)
+    }
+
+    pub(super) fn hosts(&self, nodes: usize) -> &[u32] {
+        &self.words[..nodes]
+    }
+
+    pub(super) fn ledger(&self, nodes: usize) -> u32 {
+        self.words[ledger_at(nodes)]
+    }
+
+    pub(super) fn requests(&self, nodes: usize) -> u32 {
+        self.words[requests_at(nodes)]
+    }
+
+    pub(super) fn crashes(&self, nodes: usize) -> u8 {
+        self.words[budget_at(nodes)] as u8
+    }
+
+    pub(super) fn wipes(&self, nodes: usize) -> u8 {
+        (self.words[budget_at(nodes)] >> 8) as u8
+    }
+
+    pub(super) fn breaks(&self, nodes: usize) -> u8 {
+        (self.words[budget_at(nodes)] >> 16) as u8
+    }
+
+    pub(super) fn ways(&self) -> &[u32] {
+        &self.ways
+    }
+
+    pub(super) fn begun(&self, nodes: usize, node: u8) -> u8 {
+        (self.words[begun_at(nodes) + usize::from(node / 4)] >> (8 * (node % 4))) as u8
+    }
+
+    /// Returns the ids of the sent messages in ascending order.
+    pub(super) fn messages(&self, nodes: usize) -> impl Iterator<Item = u32> {
+        members(&self.words[messages_at(nodes)..])
+    }
+
+    /// Returns a mutable copy from which to build a successor.
+    pub(super) fn change(&self, nodes: usize) -> StateBuilder {
+        StateBuilder { before: self.sum, sum: self.sum, nodes, words: self.words.to_vec(), ways: self.ways.to_vec() }
+    }
+
+    pub(super) fn bytes(&self) -> usize {
+        size_of::<Self>() + size_of_val(&*self.words) + size_of_val(&*self.ways)
+    }
+}
+
+fn budget_hash(words: &[u32], nodes: usize) -> u64 {
+    let left = &words[requests_at(nodes)..messages_at(nodes)];
+    left.iter().fold(1, |sum, word| mix(sum ^ u64::from(*word)).wrapping_add(1))
+}
+
+/// Returns the members of a bit set in ascending order.
+fn members(words: &[u32]) -> impl Iterator<Item = u32> {
+    members_of(words.iter().copied())
+}
+
+fn members_of(words: impl Iterator<Item = u32>) -> impl Iterator<Item = u32> {
+    (0_u32..).zip(words).flat_map(|(word, mut bits)| {
+        std::iter::from_fn(move || {
+            let bit = (bits != 0).then(|| bits.trailing_zeros())?;
+            bits &= bits - 1;
+            Some(word * 32 + bit)
+        })
+    })
+}
+
+/// A successor state under construction.
+pub(super) struct StateBuilder {
+    before: u64,
+    sum: u64,
+    nodes: usize,
+    words: Vec<u32>,
+    ways: Vec<u32>,
+}
+
+impl StateBuilder {
+    /// Sets the initial queues and the budget of breaks.
+    pub fn connect(&mut self, ways: Vec<u32>, breaks: u8) {
+        let old = self.budget_hash();
+        self.words[budget_at(self.nodes)] |= u32::from(breaks) << 16;
+        self.sum = self.sum.wrapping_sub(old).wrapping_add(self.budget_hash());
+        self.ways = ways;
+    }
+
+    /// Returns the index of a direction's queue.
+    pub fn queue_index(&self, from: u8, to: u8) -> usize {
+        usize::from(from) * self.nodes + usize::from(to)
+    }
+
+    pub fn queue(&self, place: usize) -> u32 {
+        self.ways[place]
+    }
+
+    /// Replaces a queue. `old` and `new` are its contributions to the hash before and after.
+    pub fn set_queue(&mut self, place: usize, way: u32, old: u64, new: u64) {
+        self.ways[place] = way;
+        self.sum = self.sum.wrapping_sub(old).wrapping_add(new);
+    }
+
+    pub fn set_host<P: Protocol>(&mut self, node: u8, place: u32, tables: &Tables<P>) {
+        let word = &mut self.words[usize::from(node)];
+        let (old, new) = (tables.hosts.hash(*word), tables.hosts.hash(place));
+        *word = place;
+        self.sum = self.sum.wrapping_sub(old).wrapping_add(new);
+    }
+
+    pub fn set_ledger<P: Protocol>(&mut self, ledger: u32, tables: &Tables<P>) {
+        let word = &mut self.words[ledger_at(self.nodes)];
+        if *word != ledger {
+            let (old, new) = (mix(tables.ledgers.hash(*word)), mix(tables.ledgers.hash(ledger)));
+            *word = ledger;
+            self.sum = self.sum.wrapping_sub(old).wrapping_add(new);
+        }
+    }
+
+    /// Charges a move and its new ballots to the budget.
+    pub fn pay(&mut self, a_move: &Move, begun: u8) {
+        let old = self.budget_hash();
+        let left = &mut self.words[budget_at(self.nodes)];
+        *left -= u32::from(a_move.kind == MoveKind::Crash || a_move.crash_after > 0);
+        *left -= u32::from(a_move.kind == MoveKind::Wipe) << 8;
+        *left -= u32::from(matches!(a_move.kind, MoveKind::Break(_))) << 16;
+        if let MoveKind::Request(request) = a_move.kind {
+            self.words[requests_at(self.nodes)] &= !(1 << request);
+        }
+        self.words[begun_at(self.nodes) + usize::from(a_move.node / 4)] += u32::from(begun) << (8 * (a_move.node % 4));
+        self.sum = self.sum.wrapping_sub(old).wrapping_add(self.budget_hash());
+    }
+
+    pub fn add_message(&mut self, message: u32, hash: u64) {
+        let at = messages_at(self.nodes) + (message / 32) as usize;
+        if self.words.len() <= at {
+            self.words.resize(at + 1, 0);
+        }
+        let bit = 1 << (message % 32);
+        if self.words[at] & bit == 0 {
+            self.words[at] |= bit;
+            self.sum = self.sum.wrapping_add(mix(hash));
+        }
+    }
+
+    pub fn remove_message(&mut self, message: u32, hash: u64) {
+        let word = &mut self.words[messages_at(self.nodes) + (message / 32) as usize];
+        *word &= !(1 << (message % 32));
+        self.sum = self.sum.wrapping_sub(mix(hash));
+    }
+
+    pub fn messages(&self) -> impl Iterator<Item = u32> {
+        members(&self.words[messages_at(self.nodes)..])
+    }
+
+    /// Returns the sent messages that are also in the given bit set.
+    pub fn messages_among(&self, set: &[u32]) -> impl Iterator<Item = u32> {
+        members_of(self.words[messages_at(self.nodes)..].iter().zip(set).map(|(mine, theirs)| mine & theirs))
+    }
+
+    pub fn has(&self, message: u32) -> bool {
+        let word = self.words.get(messages_at(self.nodes) + (message / 32) as usize);
+        word.is_some_and(|word| word & 1 << (message % 32) != 0)
+    }
+
+    pub fn host(&self, node: u8) -> u32 {
+        self.words[usize::from(node)]
+    }
+
+    pub fn requests(&self) -> u32 {
+        self.words[requests_at(self.nodes)]
+    }
+
+    pub fn crashes(&self) -> u8 {
+        self.words[budget_at(self.nodes)] as u8
+    }
+
+    pub fn wipes(&self) -> u8 {
+        (self.words[budget_at(self.nodes)] >> 8) as u8
+    }
+
+    pub fn begun(&self, node: u8) -> u8 {
+        (self.words[begun_at(self.nodes) + usize::from(node / 4)] >> (8 * (node % 4))) as u8
+    }
+
+    fn budget_hash(&self) -> u64 {
+        budget_hash(&self.words, self.nodes)
+    }
+
+    pub fn build(self) -> PackedState {
+        PackedState { sum: self.sum, words: self.words.into(), ways: self.ways.into() }
+    }
+
+    /// Returns the new state, or `None` if nothing changed.
+    pub fn build_if_changed(self) -> Option<PackedState> {
+        (self.sum != self.before).then(|| self.build())
+    }
+}

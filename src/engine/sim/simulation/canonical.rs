@@ -1,0 +1,69 @@
+//! The projection of a simulation, from which its digest is computed.
+
+use super::Simulation;
+use crate::engine::node::{Canonical, Projection, Protocol};
+use crate::engine::sim::Flight;
+
+/// The version of the projection below, and so of every digest.
+const PROJECTION_VERSION: u32 = 1;
+
+impl<P: Protocol> Canonical for Simulation<P> {
+    /// Encodes everything that determines the future of the run, so equal states of one scenario continue identically.
+    /// This includes the send and timer counters, because they are keys of future random draws.
+    ///
+    /// It omits the scenario's fixed settings other than the seed, the script position (different scripts can reach the
+    /// same state) and the message numbers (they are local to a branch).
+    fn project(&self, out: &mut Projection) {
+        out.u32(PROJECTION_VERSION);
+        self.world.project(out);
+        self.profile.project(out);
+        out.u64(self.setup.seed);
+        out.u64(self.now.tick);
+        out.u32(self.now.events);
+        project_count(self.flights.len(), out);
+        for flight in self.flights.values() {
+            flight.project(out);
+        }
+        self.sends.project(out);
+        project_count(self.timers.len(), out);
+        for (timer, armed) in &self.timers {
+            timer.project(out);
+            out.u64(armed.set_tick);
+            out.u64(armed.due_tick);
+        }
+        project_count(self.timer_counts.len(), out);
+        for (timer, count) in &self.timer_counts {
+            timer.project(out);
+            out.u32(*count);
+        }
+        if !self.stream_queues.is_blank() {
+            self.stream_queues.project(out);
+        }
+        if !self.load_generator.is_blank() {
+            self.load_generator.project(out);
+        }
+        self.event_queue.project(out);
+    }
+}
+
+fn project_count(count: usize, out: &mut Projection) {
+    out.u32(u32::try_from(count).unwrap_or(u32::MAX));
+}
+
+impl<M: Canonical> Canonical for Flight<M> {
+    fn project(&self, out: &mut Projection) {
+        self.name.from.project(out);
+        self.name.to.project(out);
+        self.name.label.project(out);
+        out.u32(self.name.occurrence);
+        self.envelope.message.project(out);
+        out.u32(self.send);
+        out.u32(self.copy);
+        out.u64(self.sent_tick);
+        out.u64(self.due_tick);
+        out.u64(self.loss_tick.unwrap_or(u64::MAX));
+        out.u64(self.held_since_tick.unwrap_or(u64::MAX));
+        // An unaltered message adds no bytes, which keeps existing digests stable.
+        self.altered.iter().for_each(|altered| altered.project(out));
+    }
+}

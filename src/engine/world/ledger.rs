@@ -1,0 +1,324 @@
+//! The ledger is a ghost variable that records every request, promise, vote and learned value. Nodes cannot read it,
+//! and it survives crashes and wipes.
+//!
+//! Properties are checked on the ledger because a mistake can corrupt the nodes' own state.
+
+use super::numbered::{SequenceNumber, number_of_command};
+use super::{Broadcasts, Chosen, LocalRead, LostEntry, NumberedSet, OfSlot, Reads, SessionViews, SlotSet};
+use crate::engine::node::{
+    Ballot, Canonical, Effect, Map, Membership, MembershipChange, NodeId, Observation, Projection, Protocol, Quorums,
+    Relabeling, Renamed, Set, Slot, Value, Vote, VoterHistory,
+};
+
+/// A vote with the acceptor that cast it.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct CastVote {
+    pub slot: Slot,
+    pub vote: Vote,
+    pub acceptor: NodeId,
+}
+
+/// A value that a node believed to be chosen.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct LearnedValue {
+    pub slot: Slot,
+    pub value: Value,
+    pub node: NodeId,
+}
+
+/// All requests, promises, votes, learned values and broadcasts of a run, without order or time. Cloning is cheap
+/// however long the run is.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Ledger {
+    /// The requested values, indexed by client and sequence number.
+    asked: NumberedSet<Value>,
+    votes: SlotSet<CastVote>,
+    highest: Map<NodeId, Ballot>,
+    learned: SlotSet<LearnedValue>,
+    broadcasts: Broadcasts,
+    reads: Reads,
+    sights: SessionViews,
+    /// The settings for membership changes. They are constant during a run.
+    membership: Option<Membership>,
+    /// The slots that can affect membership: those with a vote for a change, and earlier ones with a vote for a command
+    /// that supersedes a change. This index saves a scan of the log on each lookup of voters.
+    membership_slots: Set<Slot>,
+}
+
+impl Default for Ledger {
+    fn default() -> Self {
+        Self {
+            asked: NumberedSet::default(),
+            votes: SlotSet::default(),
+            highest: Map::new_vec(),
+            learned: SlotSet::default(),
+            broadcasts: Broadcasts::default(),
+            reads: Reads::default(),
+            sights: SessionViews::default(),
+            membership: None,
+            membership_slots: Set::default(),
+        }
+    }
+}
+
+/// The voters and quorum sizes of a slot.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Electorate {
+    pub quorums: Quorums,
+    /// `None` means that all acceptors vote.
+    voters: Option<Vec<NodeId>>,
+}
+
+impl Electorate {
+    fn majority_of(voters: &[NodeId]) -> Self {
+        Self { quorums: Quorums::majorities(voters.len() as u8), voters: Some(voters.to_vec()) }
+    }
+
+    /// Whether the acceptor is a voter.
+    pub fn has(&self, acceptor: NodeId) -> bool {
+        self.voters.as_ref().is_none_or(|voters| voters.contains(&acceptor))
+    }
+
+    /// Returns the values that the votes of one slot choose, sorted by ballot and value. Ignores non-voters.
+    pub fn chosen<'a>(&self, votes: impl Iterator<Item = &'a CastVote>) -> Vec<Chosen> {
+        let mut found: Vec<Chosen> = Vec::new();
+        // Votes are sorted by ballot and value, so matching votes are adjacent.
+        for cast in votes.filter(|cast| self.has(cast.acceptor)) {
+            match found.last_mut() {
+                Some(last) if last.vote == cast.vote => last.voters.push(cast.acceptor),
+                _ => found.push(Chosen { slot: cast.slot, vote: cast.vote.clone(), voters: vec![cast.acceptor] }),
+            }
+        }
+        found.retain(|chosen| chosen.voters.len() >= usize::from(self.quorums.phase2));
+        found
+    }
+}
+
+impl OfSlot for CastVote {
+    fn slot(&self) -> Slot {
+        self.slot
+    }
+}
+
+impl OfSlot for LearnedValue {
+    fn slot(&self) -> Slot {
+        self.slot
+    }
+}
+
+/// Whether servers skip a command because they have already executed the command `done`.
+fn is_superseded((client, sequence): SequenceNumber, done: SequenceNumber) -> bool {
+    client == done.0 && sequence <= done.1
+}
+
+impl Ledger {
+    /// Returns all requested values, sorted.
+    pub fn asked(&self) -> Vec<&Value> {
+        let mut asked: Vec<_> = self.asked.iter().map(|(_, value)| value).collect();
+        asked.sort_unstable();
+        asked
+    }
+
+    /// Whether a client has requested the value.
+    pub fn is_asked(&self, value: &Value) -> bool {
+        self.asked.contains(number_of_command(value), value)
+    }
+
+    /// Every vote ever cast, by slot, ballot, value and acceptor.
+    pub fn votes(&self) -> &SlotSet<CastVote> {
+        &self.votes
+    }
+
+    /// The highest ballot that the acceptor ever promised or voted in (`maxBal` of Voting.tla).
+    pub fn highest(&self, acceptor: NodeId) -> Option<Ballot> {
+        self.highest.get(&acceptor).copied()
+    }
+
+    /// Returns every value that a node has learned.
+    pub fn learned(&self) -> &SlotSet<LearnedValue> {
+        &self.learned
+    }
+
+    /// Returns the record of broadcast, persisted and delivered transactions.
+    pub fn broadcasts(&self) -> &Broadcasts {
+        &self.broadcasts
+    }
+
+    /// Creates an empty ledger. `membership` is `None` if the voters are fixed.
+    pub fn of(membership: Option<Membership>) -> Self {
+        Self { membership, ..Self::default() }
+    }
+
+    /// Computes the voters and quorum sizes of a slot from the changes chosen at least alpha slots earlier. Undecided
+    /// slots count as no change.
+    pub fn electorate(&self, slot: Slot, quorums: Quorums) -> Electorate {
+        let Some(membership) = self.membership else { return Electorate { quorums, voters: None } };
+        let mut electorates = VoterHistory::first(membership);
+        let settled = (slot + 1).saturating_sub(membership.alpha.into());
+        let mut done: Vec<SequenceNumber> = Vec::new();
+        for below in self.membership_slots.iter().copied().take_while(|below| *below < settled) {
+            let here = Electorate::majority_of(electorates.of(below));
+            let Some(chosen) = here.chosen(self.votes.of(below)).into_iter().next() else { continue };
+            let number = number_of_command(&chosen.vote.value);
+            // Servers never execute a command twice, or after a later command of the same client.
+            if done.iter().any(|done| is_superseded(number, *done)) {
+                continue;
+            }
+            done.push(number);
+            if let Some(change) = MembershipChange::of_command(&chosen.vote.value) {
+                electorates.change(below, membership, change);
+            }
+        }
+        Electorate::majority_of(electorates.of(slot))
+    }
+
+    /// Whether the value chosen in this slot can affect the voters of later slots.
+    pub(super) fn may_change_voters(&self, slot: Slot) -> bool {
+        self.membership_slots.contains(&slot)
+    }
+
+    /// Updates the index of slots that can affect membership. Call this before recording the vote.
+    fn index_membership_slots(&mut self, slot: Slot, value: &Value) {
+        if self.votes.of(slot).any(|cast| cast.vote.value == *value) {
+            return;
+        }
+        let number = number_of_command(value);
+        if MembershipChange::of_command(value).is_some() {
+            self.membership_slots.insert(slot);
+            let below = self.votes.iter().take_while(|cast| cast.slot < slot);
+            for cast in below.filter(|cast| is_superseded(number, number_of_command(&cast.vote.value))) {
+                self.membership_slots.insert(cast.slot);
+            }
+        }
+        let is_voided = |cast: &CastVote| {
+            MembershipChange::of_command(&cast.vote.value).is_some()
+                && is_superseded(number_of_command(&cast.vote.value), number)
+        };
+        let mut above = self.membership_slots.iter().rev().take_while(|above| **above > slot);
+        if above.any(|above| self.votes.of(*above).any(is_voided)) {
+            self.membership_slots.insert(slot);
+        }
+    }
+
+    /// Returns the record of read-only commands and their replies.
+    pub fn reads(&self) -> &Reads {
+        &self.reads
+    }
+
+    /// Returns the record of replies and watch events that sessions received.
+    pub fn sights(&self) -> &SessionViews {
+        &self.sights
+    }
+
+    /// Returns one past the highest slot with a recorded fact.
+    pub fn end(&self) -> Slot {
+        self.votes.end().max(self.learned.end()).max(self.broadcasts.end()).max(self.reads.answered().end())
+    }
+
+    pub(super) fn record_learned(&mut self, learned: LearnedValue) {
+        self.learned.insert(learned);
+    }
+
+    /// Records the loss of an acknowledged entry.
+    pub(crate) fn record_loss(&mut self, lost: LostEntry) {
+        self.broadcasts.record_loss(lost);
+    }
+
+    /// Records that a client has requested the value.
+    pub(crate) fn record_request(&mut self, value: Value) {
+        self.asked.insert(number_of_command(&value), value);
+    }
+
+    /// Whether the ledger records anything for this effect.
+    pub(crate) fn is_affected_by<P: Protocol>(effect: &Effect<P>) -> bool {
+        P::testimony(effect).is_some() || matches!(effect, Effect::Decide { .. })
+    }
+
+    /// Records an effect that the node performed.
+    pub(crate) fn record_effect<P: Protocol>(&mut self, node: NodeId, effect: &Effect<P>) {
+        if let Some(testimony) = P::testimony(effect) {
+            self.record(node, testimony);
+        }
+        if let Effect::Decide { slot, value } = effect {
+            self.record_learned(LearnedValue { slot: *slot, value: value.clone(), node });
+        }
+    }
+
+    pub(super) fn record(&mut self, acceptor: NodeId, testimony: Observation) {
+        let ballot = match testimony {
+            Observation::Asked(value) => return self.record_request(value),
+            Observation::AskedToRead(value) => {
+                self.reads.record_request(value.clone(), &self.broadcasts);
+                return self.record_request(value);
+            }
+            Observation::Read { value, place } => {
+                return self.reads.record_reply(LocalRead { place, value, server: acceptor });
+            }
+            Observation::Shown(shown) => return self.sights.record(acceptor, shown),
+            Observation::Promised(ballot) => ballot,
+            Observation::Voted(slot, vote) => {
+                let ballot = vote.ballot;
+                if self.membership.is_some() {
+                    self.index_membership_slots(slot, &vote.value);
+                }
+                self.votes.insert(CastVote { slot, vote, acceptor });
+                ballot
+            }
+            of_transactions => return self.broadcasts.record(acceptor, of_transactions),
+        };
+        let highest = self.highest.entry(acceptor).or_insert(ballot);
+        *highest = ballot.max(*highest);
+    }
+}
+
+impl Renamed for CastVote {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
+        Self { slot: self.slot, vote: self.vote.renamed(renaming), acceptor: self.acceptor.renamed(renaming) }
+    }
+}
+
+impl Renamed for LearnedValue {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
+        Self { slot: self.slot, value: self.value.clone(), node: self.node.renamed(renaming) }
+    }
+}
+
+impl Renamed for Ledger {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
+        Self {
+            asked: self.asked.clone(),
+            votes: self.votes.renamed(renaming),
+            highest: self.highest.renamed(renaming),
+            learned: self.learned.renamed(renaming),
+            broadcasts: self.broadcasts.renamed(renaming),
+            reads: self.reads.renamed(renaming),
+            // Relabeling does not affect clients.
+            sights: self.sights.clone(),
+            membership: self.membership,
+            membership_slots: self.membership_slots.clone(),
+        }
+    }
+}
+
+impl Canonical for CastVote {
+    fn project(&self, out: &mut Projection) {
+        out.u64(self.slot);
+        self.vote.project(out);
+        self.acceptor.project(out);
+    }
+}
+
+impl Canonical for Ledger {
+    /// Omits learned values, transactions and reads. They cannot affect the rest of a run, and including them would
+    /// change existing digests.
+    fn project(&self, out: &mut Projection) {
+        out.all(self.asked().into_iter());
+        out.u32(u32::try_from(self.votes.len()).unwrap_or(u32::MAX));
+        self.votes.iter().for_each(|cast| cast.project(out));
+        out.u32(u32::try_from(self.highest.len()).unwrap_or(u32::MAX));
+        for (acceptor, ballot) in &self.highest {
+            acceptor.project(out);
+            ballot.project(out);
+        }
+    }
+}

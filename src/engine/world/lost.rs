@@ -1,0 +1,35 @@
+//! Detects the loss of entries that were acknowledged to clients.
+
+use super::broadcasts::LostEntry;
+use super::ledger::Ledger;
+use crate::engine::node::{NodeId, Protocol, Slot};
+
+/// Returns the first acknowledged entry that is lost.
+///
+/// Without `lead`, an entry is lost if no disk has it. Otherwise `lead` holds a new leader and the length of its log,
+/// and an entry is lost if both the leader and a phase-1 quorum lack it. The leader alone proves nothing, since it may
+/// have won with delayed promises that predate the entry.
+pub fn find_lost_entry<'a, P: Protocol>(
+    config: &P::Config,
+    ledger: &Ledger,
+    lead: Option<(NodeId, Slot)>,
+    disk: impl Fn(NodeId) -> &'a P::Durable,
+) -> Option<LostEntry>
+where
+    P::Durable: 'a,
+{
+    let acknowledged = ledger.broadcasts().answered();
+    let lacks = |id: &NodeId, place: Slot| !P::has_entry(disk(*id), place);
+    let is_gone = |place: Slot| match lead {
+        None => NodeId::all(P::node_count(config)).all(|id| lacks(&id, place)),
+        Some(_) => {
+            let electorate = ledger.electorate(place, P::quorums(config));
+            let voters = NodeId::all(P::acceptor_count(config)).filter(|id| electorate.has(*id));
+            voters.filter(|id| lacks(id, place)).count() >= usize::from(electorate.quorums.phase1)
+        }
+    };
+    let known = lead.map_or(0, |(_, known)| known);
+    let place =
+        (known..acknowledged.end()).find(|place| acknowledged.of(*place).next().is_some() && is_gone(*place))?;
+    Some(LostEntry { place, leader: lead.map(|(leader, _)| leader) })
+}

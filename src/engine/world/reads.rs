@@ -1,0 +1,84 @@
+//! The ledger's record of read-only commands, used to detect stale reads.
+
+use super::{Broadcasts, Delivered, OfSlot, SlotSet};
+use crate::engine::node::{NodeId, Relabeling, Renamed, Slot, Value};
+use rpds::RedBlackTreeMapSync;
+
+/// A read that a server answered from its local state.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct LocalRead {
+    /// The number of entries that the server had applied.
+    pub place: Slot,
+    /// The read-only command.
+    pub value: Value,
+    pub server: NodeId,
+}
+
+/// All read-only commands and local replies. The ledger has no timestamps, so it stores how much of the log had been
+/// acknowledged when each read was first requested.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Reads {
+    /// The number of entries that each read must reflect.
+    asked: RedBlackTreeMapSync<Value, Slot>,
+    answered: SlotSet<LocalRead>,
+}
+
+impl Default for Reads {
+    fn default() -> Self {
+        Self { asked: RedBlackTreeMapSync::new_sync(), answered: SlotSet::default() }
+    }
+}
+
+impl OfSlot for LocalRead {
+    fn slot(&self) -> Slot {
+        self.place
+    }
+}
+
+impl Reads {
+    /// Returns the number of entries that the read must reflect, or 0 if the value is not a requested read.
+    pub fn required_entries(&self, value: &Value) -> Slot {
+        self.asked.get(value).copied().unwrap_or_default()
+    }
+
+    /// Returns all local replies, indexed by the number of applied entries.
+    pub fn answered(&self) -> &SlotSet<LocalRead> {
+        &self.answered
+    }
+
+    /// Records a read request and ignores retries. An entry counts as acknowledged as soon as the reply is sent.
+    pub(super) fn record_request(&mut self, value: Value, told: &Broadcasts) {
+        if !self.asked.contains_key(&value) {
+            // An earlier read reveals all entries that its server had applied.
+            let read = self.answered.end().saturating_sub(1);
+            self.asked.insert_mut(value, read.max(told.answered().end()));
+        }
+    }
+
+    /// Records a local reply.
+    pub(super) fn record_reply(&mut self, read: LocalRead) {
+        self.answered.insert(read);
+    }
+
+    /// Returns a stale read that saw exactly `place` entries, whether it was answered locally or through the log.
+    pub(super) fn stale(&self, place: Slot, told: &Broadcasts) -> Option<LocalRead> {
+        let misses = |value: &Value| self.required_entries(value) > place;
+        let through_log =
+            |told: &Delivered| LocalRead { place, value: told.transaction.value.clone(), server: told.server };
+        let mut own = self.answered.of(place).filter(|read| misses(&read.value)).cloned();
+        let mut log = told.answered().of(place).filter(|told| misses(&told.transaction.value)).map(through_log);
+        own.next().or_else(|| log.next())
+    }
+}
+
+impl Renamed for LocalRead {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
+        Self { server: self.server.renamed(renaming), ..self.clone() }
+    }
+}
+
+impl Renamed for Reads {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
+        Self { asked: self.asked.clone(), answered: self.answered.renamed(renaming) }
+    }
+}

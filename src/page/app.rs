@@ -1,0 +1,388 @@
+//! The root component. It lays out the page and passes the store's state to each part.
+
+use super::announcer::Announcer;
+use super::caption::{can_continue, caption};
+use super::comparison::{StagesProps, inspected_run, inspected_run_name, stages};
+use super::deferred_render::{JUMP_DELAY_MILLISECONDS, is_long_jump, use_render_delay};
+use super::dialogs::open_dialog;
+use super::embed::{Controls, Embed};
+use super::guide::{self, TermTip};
+use super::header::{HeaderProps, header};
+use super::host::Host;
+use super::import::dropped;
+use super::inspector::{InspectorProps, inspector};
+use super::keyboard::use_keyboard;
+use super::lab::lab_chips;
+use super::look_ahead;
+use super::model::{CommandValidator, Selection};
+use super::notice::Notices;
+use super::platform::{self, Listener};
+use super::playground::{CAPTIONS_KEY, RunController};
+use super::section_nav::section_nav;
+use super::spacetime::SpaceTime;
+use super::stage::Stage;
+use super::storage::{self, InitialRun};
+use super::store::{Dialog, DisplayedRun, PageState, PauseReason};
+use super::transport::{TransportProps, transport};
+use super::verdict;
+use super::whole_page::WholePageLink;
+use super::zookeeper::{LogPanelProps, below_stage};
+use crate::engine::node::Quorums;
+use crate::engine::sim::Command;
+use crate::i18n::Lang;
+use crate::i18n::shell::{ShellWords, bilingual};
+use crate::session::digest_text;
+use std::rc::Rc;
+use yew::{Callback, Html, MouseEvent, Properties, UseReducerHandle};
+use yew::{classes, component, hook, html, use_callback, use_effect_with, use_memo, use_mut_ref, use_reducer_eq};
+
+#[derive(Properties, PartialEq)]
+pub struct AppProps {
+    /// The frame parameters, if the page is embedded.
+    pub embed: Option<Embed>,
+}
+
+#[component]
+pub fn App(props: &AppProps) -> Html {
+    let embed = props.embed;
+    let embedded = embed.is_some();
+    let start = use_memo((), |()| {
+        let opening = storage::initial_run(embedded);
+        let trouble = opening.trouble.clone();
+        (playground_of(opening, embed), trouble)
+    });
+    let playground = start.0.clone();
+    let page = use_reducer_eq(|| {
+        let mut page = PageState::new(playground.shown(), storage::initial_lang(embed), storage::initial_theme(embed));
+        page.pause_at_captions = playground.caption_pause_setting();
+        page.dialog = start.1.clone().map(|trouble| Dialog::LinkTrouble(Rc::new(trouble)));
+        page
+    });
+    playground.connect(page.dispatcher());
+    let read_only = embed.is_some_and(|embed| embed.read_only);
+    let lab = embed.is_none_or(Embed::has_lab);
+    use_keyboard(&playground, &page, read_only, lab);
+    storage::use_saved_lang(page.lang, embedded);
+    storage::use_saved_theme(page.theme, embedded);
+    storage::use_saved_run(&playground, &page.shown, page.playing, embedded);
+    use_title(&page);
+    use_dropped_files(&playground, embedded);
+    use_look_ahead(&playground, page.shown.standing.edition);
+    let picks = use_shared_callbacks(&playground);
+    let digest = use_digest(&playground, &page);
+    use_settled_clock(&playground, &page);
+    let rested = use_deferred_run(&page.shown);
+    let controls = embed.map_or(Controls::Full, |embed| embed.controls);
+    let full = controls == Controls::Full;
+    let panel = use_panel(&playground, &page, &picks, read_only, full.then_some(&page.shown));
+    let diagram = use_diagram(&playground, &page, &picks, full.then_some(&page.shown));
+    html! {
+        <div class={classes!("app", embedded.then_some("embedded"), layout_class(controls))} data-digest={digest}>
+            {skip_link(page.lang)}
+            if !embedded {
+                {header(&HeaderProps {
+                    playground: playground.clone(),
+                    shown: page.shown.clone(),
+                    lang: page.lang,
+                    theme: page.theme,
+                    pause_at_captions: page.pause_at_captions,
+                })}
+            }
+            {stage(&playground, &page, &rested, &picks, embed)}
+            <Announcer shown={rested.clone()} playing={page.playing} notice={page.notice.clone()} lang={page.lang} />
+            if full {
+                {section_nav(&playground, ShellWords::of(page.lang), !embedded)}
+            }
+            {(*panel).clone()}
+            {(*diagram).clone()}
+            if controls != Controls::None {
+                {transport(&TransportProps {
+                    playground: playground.clone(),
+                    shown: page.shown.clone(),
+                    playing: page.playing,
+                    speed: page.speed,
+                    lang: page.lang,
+                    controls,
+                    read_only,
+                    without_header: embedded,
+                })}
+            }
+            if page.dialog.is_some() {
+                {open_dialog(&playground, &page)}
+            }
+            if let Some(embed) = embed {
+                <Host playground={playground.clone()} shown={page.shown.clone()} playing={page.playing} autoplay={embed.autoplay} />
+            }
+        </div>
+    }
+}
+
+fn playground_of(opening: InitialRun, embed: Option<Embed>) -> RunController {
+    let playground = RunController::new(opening.session, opening.is_first, initially_pauses_at_captions(embed));
+    if opening.kept {
+        playground.mark_changed();
+    }
+    playground
+}
+
+/// Whether playback initially pauses at captions: true if there are controls to resume and the user has not opted out.
+fn initially_pauses_at_captions(embed: Option<Embed>) -> bool {
+    can_continue(embed) && platform::local_get(CAPTIONS_KEY).is_none()
+}
+
+fn layout_class(controls: Controls) -> &'static str {
+    match controls {
+        Controls::Full => "controls-full",
+        Controls::Min => "controls-min",
+        Controls::None => "controls-none",
+    }
+}
+
+/// Callbacks shared by the components. They never change, so they never cause a render.
+struct SharedCallbacks {
+    on_select: Callback<Option<Selection>>,
+    on_command: Callback<Command>,
+    on_seek: Callback<usize>,
+    refusal: Rc<CommandValidator>,
+}
+
+#[hook]
+fn use_shared_callbacks(playground: &RunController) -> SharedCallbacks {
+    SharedCallbacks {
+        on_select: use_callback(playground.clone(), |selection, playground| playground.select(selection)),
+        on_command: use_callback(playground.clone(), |command, playground| playground.command(command)),
+        on_seek: use_callback(playground.clone(), |position, playground| playground.seek_position(position)),
+        refusal: use_memo(playground.clone(), |playground| playground.command_validator()),
+    }
+}
+
+fn stage(
+    playground: &RunController,
+    page: &PageState,
+    rested: &Rc<DisplayedRun>,
+    picks: &SharedCallbacks,
+    embed: Option<Embed>,
+) -> Html {
+    let shown = &page.shown;
+    let read_only = embed.is_some_and(|embed| embed.read_only);
+    html! {
+        <main class="stage-area" aria-label={ShellWords::of(page.lang).stage}>
+            if embed.is_some() {
+                <h1 class="visually-hidden">{ShellWords::of(page.lang).name}</h1>
+            }
+            {active_lab_chips(shown, page.lang, embed.is_none_or(Embed::has_lab).then_some(playground))}
+            if shown.revision > 0 || shown.standing.edition > 0 {
+                {verdict::alerts(playground, page)}
+            }
+            {caption(playground, page, embed)}
+            if let Some(beside) = &shown.beside {
+                {stages(&StagesProps {
+                    playground,
+                    page,
+                    rested,
+                    on_command: picks.on_command.clone(),
+                    refusal: (*picks.refusal).clone(),
+                    read_only,
+                }, beside)}
+            } else {
+            <div class="stage-box" id="stage" tabindex="-1">
+                <Stage view={shown.view.clone()} history={shown.history.clone()} clock={playground.clock()} lang={page.lang}
+                    selection={page.selection.clone()} on_select={picks.on_select.clone()} on_command={picks.on_command.clone()}
+                    refusal={(*picks.refusal).clone()} {read_only} panel_asked={page.panel_asked} />
+            </div>
+            if shown.view.log.is_some() {
+                {below_stage(LogPanelProps {
+                    view: shown.view.clone(),
+                    rested: rested.view.clone(),
+                    history: shown.history.clone(),
+                    lang: page.lang,
+                    selection: page.selection.clone(),
+                    on_command: picks.on_command.clone(),
+                    refusal: (*picks.refusal).clone(),
+                    read_only,
+                    different: None,
+                })}
+            }
+            }
+            if embed.is_some() {
+                <WholePageLink playground={playground.clone()} lang={page.lang} />
+            }
+            if shown.revision > 0 {
+                <TermTip lang={page.lang} revision={shown.revision} />
+            }
+            if page.notice.is_some() || matches!(page.rest, Some(PauseReason::Over)) || shown.standing.ended {
+                {notices(playground, page, embed)}
+            }
+        </main>
+    }
+}
+
+#[inline(never)]
+fn notices(playground: &RunController, page: &PageState, embed: Option<Embed>) -> Html {
+    let end = if can_continue(embed) { guide::end_of_run_notice(playground, page, embed) } else { Html::default() };
+    html! { <Notices playground={playground.clone()} notice={page.notice.clone()} lang={page.lang} {end} /> }
+}
+
+/// Opens files dropped on the page. Disabled in a frame, where the host chooses the run.
+#[hook]
+fn use_dropped_files(playground: &RunController, embedded: bool) {
+    let playground = playground.clone();
+    use_effect_with((), move |()| {
+        let listen = |kind| {
+            let (window, playground) = (platform::window().filter(|_| !embedded)?, playground.clone());
+            Some(Listener::new(&window, kind, move |event| dropped::on_drag(&playground, &event)))
+        };
+        let listeners = [listen("dragover"), listen("drop")];
+        move || drop(listeners)
+    });
+}
+
+#[hook]
+fn use_look_ahead(playground: &RunController, edition: u32) {
+    let playground = playground.clone();
+    use_effect_with(edition, move |edition| {
+        if *edition > 0 {
+            look_ahead::start(&playground);
+        }
+    });
+}
+
+/// Renders the active bug lab settings, if any. With a `playground`, a click on them opens the lab.
+fn active_lab_chips(shown: &DisplayedRun, lang: Lang, playground: Option<&RunController>) -> Html {
+    let view = &shown.view;
+    let node_count = view.voter_count;
+    if view.variants.is_empty() && view.quorum_sizes == Quorums::majorities(node_count) {
+        return Html::default();
+    }
+    lab_chips(lang, view, node_count, playground)
+}
+
+/// Returns `shown`, but briefly keeps the previous value after a large jump in a long run. Announcements and off-screen
+/// content use this to keep seeking fast.
+#[hook]
+fn use_deferred_run(shown: &Rc<DisplayedRun>) -> Rc<DisplayedRun> {
+    let rested = use_mut_ref(|| shown.clone());
+    let is_far = is_long_jump(rested.borrow().view.position, shown.view.position, shown.view.event_count);
+    if !use_render_delay(is_far.then_some(JUMP_DELAY_MILLISECONDS)) {
+        rested.replace(shown.clone());
+    }
+    rested.borrow().clone()
+}
+
+/// Memoizes the inspector panel. `shown` is `None` in layouts without one.
+#[hook]
+fn use_panel(
+    playground: &RunController,
+    page: &PageState,
+    picks: &SharedCallbacks,
+    read_only: bool,
+    shown: Option<&Rc<DisplayedRun>>,
+) -> Rc<Html> {
+    // The callbacks never change, so they are not dependencies.
+    let of = (shown.cloned(), page.looks_beside, page.lang, page.selection.clone(), page.tally());
+    use_memo(of, |(shown, ..)| {
+        shown.as_ref().map(|shown| panel(playground, page, picks, read_only, shown)).unwrap_or_default()
+    })
+}
+
+fn panel(
+    playground: &RunController,
+    page: &PageState,
+    picks: &SharedCallbacks,
+    read_only: bool,
+    shown: &Rc<DisplayedRun>,
+) -> Html {
+    let shown = inspected_run(page, shown);
+    html! {
+        <aside class="side" id="why" tabindex="0" aria-label={ShellWords::of(page.lang).why}>
+            {run_name(page)}
+            {inspector(&InspectorProps {
+                view: shown.view.clone(),
+                before: shown.before.clone(),
+                event: shown.event.clone(),
+                history: shown.history.clone(),
+                lang: page.lang,
+                selection: page.selection.clone(),
+                on_select: picks.on_select.clone(),
+                read_only,
+            })}
+            if page.tally().total > 0 {
+                {verdict::tally_button(playground, page)}
+            }
+        </aside>
+    }
+}
+
+/// Memoizes the space-time diagram. `shown` is `None` in layouts without one.
+#[hook]
+fn use_diagram(
+    playground: &RunController,
+    page: &PageState,
+    picks: &SharedCallbacks,
+    shown: Option<&Rc<DisplayedRun>>,
+) -> Rc<Html> {
+    // The playground and callbacks never change, so they are not dependencies.
+    let of = (shown.cloned(), page.looks_beside, page.lang, page.selection.clone());
+    use_memo(of, |(shown, ..)| shown.as_ref().map(|shown| diagram(playground, page, picks, shown)).unwrap_or_default())
+}
+
+fn diagram(playground: &RunController, page: &PageState, picks: &SharedCallbacks, shown: &Rc<DisplayedRun>) -> Html {
+    let shown = inspected_run(page, shown);
+    html! {
+        <section class="diagram" id="diagram" tabindex="-1" aria-label={ShellWords::of(page.lang).diagram}>
+            {run_name(page)}
+            <SpaceTime view={shown.view.clone()} history={shown.history.clone()} lang={page.lang}
+                selection={page.selection.clone()} on_select={picks.on_select.clone()} on_seek={picks.on_seek.clone()}
+                clock={playground.clock()} />
+        </section>
+    }
+}
+
+/// Names the inspected run when there is a comparison run.
+fn run_name(page: &PageState) -> Option<Html> {
+    let run = page.shown.beside.as_ref().map(|beside| inspected_run_name(page, beside))?;
+    Some(html! { <p class="run-name">{run}</p> })
+}
+
+/// Lets keyboard users skip to the stage. The click must not navigate, because the URL fragment encodes the run.
+fn skip_link(lang: Lang) -> Html {
+    let onclick = Callback::from(|event: MouseEvent| {
+        event.prevent_default();
+        platform::focus("stage");
+    });
+    html! { <a class="skip-link" href="#stage" {onclick}>{ShellWords::of(lang).skip}</a> }
+}
+
+/// The page publishes no state digest for runs with more events than this.
+const MAX_DIGESTED_EVENTS: usize = 10_000;
+
+/// Returns the digest of the current state, which lets programs compare two pages.
+///
+/// There is none before the first event, which keeps the hashing code out of the first screen. There is also none
+/// during playback or for a long run, because hashing the state costs more than rendering it. Links and the Share
+/// dialog always include a digest.
+#[hook]
+fn use_digest(playground: &RunController, page: &PageState) -> Option<String> {
+    let digest = use_memo((page.shown.revision, page.playing), |(_, playing)| {
+        let (begun, long) = (page.shown.view.event_count > 0, page.shown.view.event_count > MAX_DIGESTED_EVENTS);
+        (begun && !playing && !long).then(|| digest_text(playground.digest()))
+    });
+    (*digest).clone()
+}
+
+/// Runs the clock's painters after everything has rendered, so that the browser computes the layout only once.
+#[hook]
+fn use_settled_clock(playground: &RunController, page: &PageState) {
+    let clock = playground.clock();
+    use_effect_with(page.shown.revision, move |_| clock.settle());
+}
+
+#[hook]
+fn use_title(page: &UseReducerHandle<PageState>) {
+    let words = ShellWords::of(page.lang);
+    let title = bilingual(page.lang, &page.shown.facts.title).map(str::to_owned);
+    use_effect_with((title, page.lang), move |(title, _)| match title {
+        Some(title) => platform::set_page_title(&format!("{title} · {}", words.name)),
+        None => platform::set_page_title(words.name),
+    });
+}

@@ -1,0 +1,64 @@
+//! The scenario's caption above the stage, with a continue button and a warning if the run has changed. A run with
+//! captions always reserves the space, so a caption never covers or shifts a node.
+
+use super::embed::{Controls, Embed};
+use super::guide;
+use super::icons::{Icon, icon};
+use super::playground::RunController;
+use super::store::{Departure, DisplayedRun, PageState, PauseReason};
+use crate::i18n::comparison::both_runs;
+use crate::i18n::guide::GuideWords;
+use crate::i18n::shell::{ShellWords, bilingual, words};
+use yew::{Html, classes, html};
+
+/// Whether the user can resume paused playback. A frame without controls has no button for that.
+pub fn can_continue(embed: Option<Embed>) -> bool {
+    embed.is_none_or(|embed| embed.controls != Controls::None)
+}
+
+/// Renders the current caption, or the scenario's description before the first one.
+pub fn caption(playground: &RunController, page: &PageState, embed: Option<Embed>) -> Html {
+    let DisplayedRun { view, facts, beside, .. } = &*page.shown;
+    let about = || bilingual(page.lang, &facts.about);
+    let caption = view.caption.as_ref();
+    let Some(text) = caption.map(|caption| words(page.lang, &caption.words)).or_else(about) else {
+        return if facts.captioned {
+            html! { <div class="caption"></div> }
+        } else {
+            Html::default()
+        };
+    };
+    // The opening caption needs no glossary, whose code loads after the first screen.
+    let told = if view.position > 0 || facts.run > 0 { guide::with_glossary(page.lang, text) } else { text.into() };
+    let warning = caption.and_then(|caption| warning(page, caption.run_changed));
+    let waits = page.rest == Some(PauseReason::Caption) && can_continue(embed);
+    html! {
+        <div class={classes!("caption", warning.map(|_| "is-outdated"))}>
+            // Keyed by its text, so that a new caption replays the entry animation.
+            <p key={text.to_owned()}>
+                if let Some(warning) = warning {
+                    <strong>{icon(Icon::Warning)}{warning}</strong>{" "}
+                } else if beside.is_some() {
+                    <small>{both_runs(page.lang)}</small>
+                }
+                {told}
+            </p>
+            if waits { {guide::continue_button(playground, page.lang)} }
+        </div>
+    }
+}
+
+/// Returns the reason why the caption may not match the run. `commanded` is true if the user gave a command before the
+/// cursor.
+#[inline(never)]
+fn warning(page: &PageState, commanded: bool) -> Option<&'static str> {
+    let (words, view) = (GuideWords::of(page.lang), &page.shown.view);
+    let departure = page.shown.standing.departure;
+    if commanded || departure == Some(Departure::Undone) {
+        Some(ShellWords::of(page.lang).before_your_change)
+    } else if departure == Some(Departure::Lab) && guide::has_mistake(view) {
+        Some(words.without_mistake)
+    } else {
+        (departure.is_some() || page.fails_as_written()).then_some(words.other_run)
+    }
+}

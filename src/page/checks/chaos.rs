@@ -1,0 +1,163 @@
+//! The parameters, progress and result of a chaos search, as exchanged with the checker.
+
+use super::{get, lines, number, open_with_title_suffix, set, text};
+use crate::chaos::ChaosFailure;
+use crate::engine::world::Property;
+use crate::i18n::Lang;
+use crate::i18n::chaos::ChaosWords;
+use crate::i18n::fill::fill;
+use crate::i18n::naming::property_name;
+use crate::session::LinkOptions;
+use wasm_bindgen::JsValue;
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct ChaosParams {
+    /// The maximum number of runs.
+    pub runs: u32,
+    pub first_seed: u64,
+    /// The number of wipes allowed in addition to the scenario's commands.
+    pub wipes: u8,
+    /// The user's prediction: true if no run fails.
+    pub guess: Option<bool>,
+    /// Whether the protocol has a log, so that progress means client answers instead of a decision.
+    pub of_log: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct ChaosCounters {
+    /// Completed runs, including a failing one.
+    pub runs: f64,
+    /// Events in all runs.
+    pub events: f64,
+    /// Runs that made the required progress after healing.
+    pub decided: f64,
+    /// Runs that hit `max_events` and so were only partly checked.
+    pub cut_short: f64,
+    pub max_events: f64,
+    /// Replays spent on shrinking.
+    pub trials: f64,
+    /// The time allowed for progress after healing.
+    pub within_ticks: f64,
+    pub seconds: f64,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct ChaosUpdate {
+    pub played: ChaosCounters,
+    pub paused: bool,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct FinishedChaos {
+    pub played: ChaosCounters,
+    pub verdict: ReportedChaosVerdict,
+    /// Features that the scenario uses but chaos does not exercise.
+    pub not_tried: Vec<String>,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub enum ReportedChaosVerdict {
+    FoundNothing,
+    Found(ReportedFinding),
+    /// The search was cancelled before any run failed.
+    Stopped,
+}
+
+/// A failing run after shrinking.
+#[derive(Clone, PartialEq, Debug)]
+pub struct ReportedFinding {
+    pub failure: ChaosFailure,
+    pub seed: String,
+    /// The number of commands before shrinking.
+    pub commands_before: f64,
+    /// The number of commands after shrinking.
+    pub commands: f64,
+    /// Whether no single command can be removed.
+    pub minimal: bool,
+    /// The remaining commands, one per line.
+    pub script: Vec<String>,
+    /// The shrunk run as scenario text.
+    pub text: String,
+    /// A link to the run, unless it is too large.
+    pub link: Option<String>,
+}
+
+impl ChaosParams {
+    /// Adds the parameters to a message for the checker.
+    pub(super) fn write(&self, message: &JsValue) {
+        set(message, "search", &"chaos".into());
+        set(message, "runs", &self.runs.into());
+        set(message, "firstSeed", &self.first_seed.to_string().into());
+        set(message, "wipes", &self.wipes.into());
+    }
+}
+
+pub(super) fn is_chaos_report(report: &JsValue) -> bool {
+    !get(report, "runs").is_undefined()
+}
+
+pub(super) fn parse_update(report: &JsValue) -> ChaosUpdate {
+    ChaosUpdate { played: parse_counters(report), paused: get(report, "paused").is_truthy() }
+}
+
+pub(super) fn parse_result(report: &JsValue) -> FinishedChaos {
+    let verdict = match text(report, "verdict").as_deref() {
+        Some("found-nothing") => ReportedChaosVerdict::FoundNothing,
+        Some("found") => ReportedChaosVerdict::Found(titled(finding(&get(report, "found")))),
+        _ => ReportedChaosVerdict::Stopped,
+    };
+    FinishedChaos { played: parse_counters(report), verdict, not_tried: lines(report, "notTried") }
+}
+
+fn parse_counters(report: &JsValue) -> ChaosCounters {
+    ChaosCounters {
+        runs: number(report, "runs"),
+        events: number(report, "events"),
+        decided: number(report, "decided"),
+        cut_short: number(report, "cutShort"),
+        max_events: number(report, "maxEvents"),
+        trials: number(report, "trials"),
+        within_ticks: number(report, "decisionWithinTicks"),
+        seconds: number(report, "seconds"),
+    }
+}
+
+fn finding(told: &JsValue) -> ReportedFinding {
+    ReportedFinding {
+        failure: failure(&text(told, "word").unwrap_or_default()),
+        seed: text(told, "seed").unwrap_or_default(),
+        commands_before: number(told, "commandsBefore"),
+        commands: number(told, "commands"),
+        minimal: get(told, "minimal").is_truthy(),
+        script: lines(told, "script"),
+        text: text(told, "text").unwrap_or_default(),
+        link: text(told, "link"),
+    }
+}
+
+/// The inverse of [`ChaosFailure::word`].
+fn failure(word: &str) -> ChaosFailure {
+    let others = [ChaosFailure::NoAnswer, ChaosFailure::NoDecision];
+    let broken = Property::from_word(word).map(ChaosFailure::Broken);
+    broken.or_else(|| others.into_iter().find(|other| other.word() == word)).unwrap_or(ChaosFailure::NoDecision)
+}
+
+/// Gives the run in the finding's text and link a descriptive title.
+fn titled(found: ReportedFinding) -> ReportedFinding {
+    let Some(session) = found.link.as_deref().and_then(|link| open_with_title_suffix(link, |lang| name(lang, &found)))
+    else {
+        return found;
+    };
+    let link = session.link(LinkOptions::default()).ok();
+    ReportedFinding { text: session.text(false), link: link.or(found.link), ..found }
+}
+
+fn name(lang: Lang, found: &ReportedFinding) -> String {
+    let words = ChaosWords::of(lang);
+    let (name, property) = match found.failure {
+        ChaosFailure::Broken(property) => (words.title_broken, property_name(lang, property)),
+        ChaosFailure::NoAnswer => (words.title_no_answer, ""),
+        ChaosFailure::NoDecision => (words.title_no_decision, ""),
+    };
+    fill(name, &[("property", &property), ("seed", &found.seed)])
+}

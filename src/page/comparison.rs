@@ -1,0 +1,256 @@
+//! Shows the main run and its comparison run side by side on one clock, with their first difference.
+
+use super::model::{CommandValidator, HistoryHandle, HistorySource, Selection};
+use super::playground::RunController;
+use super::stage::Stage;
+use super::store::{DisplayedRun, PageAction, PageState};
+use super::verdict;
+use super::zookeeper::{LogPanelProps, below_stage};
+use crate::engine::node::Slot;
+use crate::engine::sim::Command;
+use crate::explain::sentences;
+use crate::i18n::Lang;
+use crate::i18n::comparison::ComparisonWords;
+use crate::i18n::fill::fill;
+use crate::i18n::lab::variant_name;
+use crate::protocols::ProtocolName;
+use crate::protocols::log::words::{LogWords, entry_text};
+use crate::protocols::zookeeper::words::ZooKeeperWords;
+use crate::scenario::ComparisonMode;
+use crate::session::{DifferenceKind, EventView, LogView, RunDifference, Session, View};
+use std::rc::Rc;
+use yew::{Callback, Html, MouseEvent, classes, html};
+
+/// The displayed state of the comparison run.
+#[derive(Clone)]
+pub struct DisplayedComparison {
+    pub shown: Rc<DisplayedRun>,
+    /// The setting in which it differs from the main run.
+    pub beside: ComparisonMode,
+    /// The point at which the runs diverge.
+    pub difference: Option<RunDifference>,
+}
+
+/// Builds the displayed state of the comparison run, copying shared fields from `run`. `stamp` is the main history's
+/// stamp. `old` is the previous state, if it belongs to the same run.
+#[inline(never)]
+pub fn build_comparison(
+    session: &Session,
+    source: Rc<dyn HistorySource>,
+    run: &DisplayedRun,
+    stamp: u64,
+    old: Option<&DisplayedComparison>,
+) -> Option<Rc<DisplayedComparison>> {
+    let (other, beside) = (session.comparison()?, session.scenario().settings.beside?);
+    let (view, before, event) = super::playground::views_at_cursor(other, old.map(|old| &old.shown.view));
+    // The comparison run can gain events while the main run does not.
+    let history = HistoryHandle::new(source, (stamp << 24).wrapping_add(view.event_count as u64));
+    let shown = Rc::new(DisplayedRun { view, before, event, history, beside: None, ..run.clone() });
+    let difference = session.difference().or_else(|| session.unanswered(&run.view, &shown.view));
+    Some(Rc::new(DisplayedComparison { shown, beside, difference }))
+}
+
+/// Returns the run that the inspector and the diagram show.
+pub fn inspected_run<'a>(page: &PageState, shown: &'a Rc<DisplayedRun>) -> &'a Rc<DisplayedRun> {
+    match &shown.beside {
+        Some(beside) if page.looks_beside => &beside.shown,
+        _ => shown,
+    }
+}
+
+pub struct StagesProps<'a> {
+    pub playground: &'a RunController,
+    pub page: &'a PageState,
+    /// The displayed state, briefly delayed after a large jump.
+    pub rested: &'a DisplayedRun,
+    /// Executes a command in both runs.
+    pub on_command: Callback<Command>,
+    pub refusal: CommandValidator,
+    pub read_only: bool,
+}
+
+/// Renders both stages, their logs and the first difference.
+#[inline(never)]
+pub fn stages(props: &StagesProps<'_>, beside: &DisplayedComparison) -> Html {
+    let lang = props.page.lang;
+    let shown = &props.page.shown;
+    let [name, other] = names(lang, shown.view.protocol, beside);
+    let (here, there) = differing_slots(&shown.view, beside);
+    let rested = props.rested.beside.as_ref().map_or(&*beside.shown, |beside| &beside.shown);
+    html! {
+        <>
+            <p class={classes!("difference", beside.difference.is_some().then_some("is-different"))} role="status">
+                { difference_text(props.page, beside, [&name, &other]) }
+            </p>
+            <div class="stages">
+                { side(props, [shown, props.rested], false, &name, here) }
+                { side(props, [&beside.shown, rested], true, &other, there) }
+            </div>
+        </>
+    }
+}
+
+fn side(
+    props: &StagesProps<'_>,
+    [shown, rested]: [&DisplayedRun; 2],
+    is_beside: bool,
+    name: &str,
+    different: Option<Slot>,
+) -> Html {
+    let StagesProps { playground, page, on_command, refusal, read_only, .. } = props;
+    let words = ComparisonWords::of(page.lang);
+    let looks = page.looks_beside == is_beside;
+    let look = {
+        let playground = (*playground).clone();
+        Callback::from(move |_: MouseEvent| playground.dispatch(PageAction::LookBeside(is_beside)))
+    };
+    let on_select = {
+        let playground = (*playground).clone();
+        Callback::from(move |selection: Option<Selection>| {
+            playground.dispatch(PageAction::LookBeside(is_beside));
+            playground.select(selection);
+        })
+    };
+    let (holds, verdict) = verdict::of_run(shown, page.lang);
+    let selection = page.selection.clone().filter(|_| looks);
+    html! {
+        <section class={classes!("stage-side", looks.then_some("is-looked-at"))} aria-label={name.to_owned()}>
+            <header class="stage-head">
+                // Kept on one line, so that both stages have the same height.
+                <button type="button" class="chip" aria-pressed={looks.to_string()} title={format!("{name} · {}", words.look)} onclick={look}>
+                    <span class="ellipsis">{ name.to_owned() }</span>
+                </button>
+                <span class={if holds { "ellipsis ok" } else { "bad" }} title={verdict.clone()}>{ verdict }</span>
+            </header>
+            <div class="stage-box" id={if is_beside { "stage-beside" } else { "stage" }} tabindex="-1">
+                <Stage view={shown.view.clone()} history={shown.history.clone()} clock={playground.clock()} lang={page.lang}
+                    {selection} {on_select} on_command={on_command.clone()} refusal={refusal.clone()}
+                    read_only={*read_only} paired=true panel_asked={if looks { page.panel_asked } else { 0 }} />
+            </div>
+            if shown.view.log.is_some() {
+                { below_stage(LogPanelProps {
+                    view: shown.view.clone(),
+                    rested: rested.view.clone(),
+                    history: shown.history.clone(),
+                    lang: page.lang,
+                    selection: page.selection.clone(),
+                    on_command: on_command.clone(),
+                    refusal: refusal.clone(),
+                    read_only: *read_only,
+                    different,
+                }) }
+            }
+        </section>
+    }
+}
+
+/// Returns the label of the run that the inspector and the diagram show.
+#[inline(never)]
+pub fn inspected_run_name(page: &PageState, beside: &DisplayedComparison) -> String {
+    let [name, other] = names(page.lang, page.shown.view.protocol, beside);
+    let name = if page.looks_beside { other } else { name };
+    fill(ComparisonWords::of(page.lang).about, &[("name", &name)])
+}
+
+/// Returns the names of the main run and the comparison run.
+pub fn names(lang: Lang, protocol: ProtocolName, beside: &DisplayedComparison) -> [String; 2] {
+    let words = ComparisonWords::of(lang);
+    let log = LogWords::of(lang);
+    let of = |protocol: ProtocolName| match protocol {
+        ProtocolName::Synod => words.synod,
+        ProtocolName::MultiPaxos => log.multipaxos,
+        ProtocolName::Zab => log.zab,
+        ProtocolName::ZooKeeper => ZooKeeperWords::of(lang).name,
+    };
+    match beside.beside {
+        ComparisonMode::Protocol(other) => [of(protocol).to_owned(), of(other).to_owned()],
+        ComparisonMode::Variant(variant) => {
+            let name = variant_name(lang, variant);
+            let with = fill(words.with, &[("mistake", &name)]);
+            let without = fill(words.without, &[("mistake", &name)]);
+            // The mistake is on in exactly one of the runs.
+            if beside.shown.view.variants.contains(&variant) { [without, with] } else { [with, without] }
+        }
+    }
+}
+
+/// Returns the slot to highlight in each run. For runs that differ by a mistake, this is the first visible slot in
+/// which they chose different values.
+fn differing_slots(here: &View, beside: &DisplayedComparison) -> (Option<Slot>, Option<Slot>) {
+    match beside.difference.as_ref().map(|difference| &difference.what) {
+        Some(DifferenceKind::Command { here, beside, .. }) => (Some(here.0), Some(beside.0)),
+        Some(DifferenceKind::Lost { beside: true, done, stood, .. }) => (Some(*done), Some(*stood)),
+        Some(DifferenceKind::Lost { done, stood, .. }) => (Some(*stood), Some(*done)),
+        Some(DifferenceKind::Unanswered { beside: true, done, .. }) => (Some(*done), None),
+        Some(DifferenceKind::Unanswered { done, .. }) => (None, Some(*done)),
+        Some(DifferenceKind::Event(..)) => {
+            let slot = first_conflicting_slot(here, &beside.shown.view);
+            (slot, slot)
+        }
+        None => (None, None),
+    }
+}
+
+fn first_conflicting_slot(here: &View, beside: &View) -> Option<Slot> {
+    let (here, beside) = (here.log.as_ref()?, beside.log.as_ref()?);
+    let chosen = |log: &LogView, slot: Slot| {
+        let place = usize::try_from(slot.checked_sub(log.from)?).ok()?;
+        log.slots.get(place)?.chosen.clone()
+    };
+    let differs = |slot: &Slot| chosen(here, *slot).zip(chosen(beside, *slot)).is_some_and(|(one, other)| one != other);
+    (here.from..here.from + here.slots.len() as Slot).find(differs)
+}
+
+fn difference_text(page: &PageState, beside: &DisplayedComparison, [name, other]: [&String; 2]) -> String {
+    let words = ComparisonWords::of(page.lang);
+    let Some(RunDifference { tick, what }) = &beside.difference else {
+        // Runs of different protocols are compared only by their commands.
+        let is_of_commands = matches!(beside.beside, ComparisonMode::Protocol(_));
+        return if is_of_commands { words.same_commands } else { words.same }.to_owned();
+    };
+    match what {
+        DifferenceKind::Command { number, here, beside } => {
+            let number = number + 1;
+            let (one, two) = (entry_text(&here.1, page.lang), entry_text(&beside.1, page.lang));
+            fill(
+                words.commands,
+                &[("tick", tick), ("number", &number), ("name", name), ("one", &one), ("other", other), ("two", &two)],
+            )
+        }
+        DifferenceKind::Lost { beside, entry, .. } => {
+            let [doing, losing] = if *beside { [name, other] } else { [other, name] };
+            let one = entry_text(entry, page.lang);
+            fill(words.lost, &[("tick", tick), ("one", &one), ("name", doing), ("other", losing)])
+        }
+        DifferenceKind::Unanswered { beside, client, entry, .. } => {
+            let [told, waiting] = if *beside { [name, other] } else { [other, name] };
+            let one = entry_text(entry, page.lang);
+            fill(words.unanswered, &[("client", client), ("one", &one), ("name", told), ("other", waiting)])
+        }
+        DifferenceKind::Event(here, there) => {
+            let one = event_leads(page.lang, here.as_ref(), &page.shown);
+            let two = event_leads(page.lang, there.as_ref(), &beside.shown);
+            let (one, two) = (event_text(page.lang, &one, &two), event_text(page.lang, &two, &one));
+            fill(words.events, &[("tick", tick), ("name", name), ("one", &one), ("other", other), ("two", &two)])
+        }
+    }
+}
+
+/// Returns the lead sentences that describe an event, most important first.
+fn event_leads(lang: Lang, event: Option<&Rc<EventView>>, shown: &DisplayedRun) -> Vec<String> {
+    let Some(event) = event else { return Vec::new() };
+    let told = shown.history.read(|history| sentences(lang, event, history, &shown.view));
+    told.into_iter().map(|sentence| sentence.lead).filter(|lead| !lead.is_empty()).collect()
+}
+
+/// Describes an event with up to two sentences that the other run lacks. One is not enough, because the first may only
+/// name the mistake and not its effect.
+fn event_text(lang: Lang, leads: &[String], others: &[String]) -> String {
+    const MOST: usize = 2;
+    let own: Vec<&str> = leads.iter().filter(|lead| !others.contains(lead)).take(MOST).map(String::as_str).collect();
+    match (own.is_empty(), leads.first()) {
+        (false, _) => own.join(lang.pick(" ", "")),
+        (true, Some(first)) => first.clone(),
+        (true, None) => ComparisonWords::of(lang).nothing.to_owned(),
+    }
+}

@@ -1,0 +1,415 @@
+//! Renders one entry in the list of checks: its parameters, progress, result and buttons.
+
+use super::DialogProps;
+use super::chaos_entry::{chaos_progress, chaos_result, describe_chaos_params};
+use super::check_example::example_name;
+use super::copy_field::CopyField;
+use crate::engine::search::SearchBudget;
+use crate::engine::sim::Moment;
+use crate::engine::world::Property;
+use crate::i18n::Lang;
+use crate::i18n::check::CheckWords;
+use crate::i18n::fill::fill;
+use crate::i18n::naming::{property_name, with_thousands_separators};
+use crate::i18n::shell::{ShellWords, bilingual};
+use crate::i18n::storage::StorageWords;
+use crate::page::checks::{
+    CheckControl, CheckEntry, CheckState, CheckTask, FinishedSearch, ReportedSchedule, ReportedVerdict, SearchCounters,
+    SearchParams, SearchUpdate,
+};
+use crate::page::icons::{Icon, icon};
+use crate::page::platform;
+use crate::page::storage;
+use crate::page::store::PageAction;
+use crate::protocols::ProtocolName;
+use crate::scenario::CheckedQuestion;
+use crate::session::CheckFrom;
+use std::rc::Rc;
+use yew::{Callback, Html, html};
+
+pub fn check_entry(props: &DialogProps, entry: &Rc<CheckEntry>) -> Html {
+    let words = CheckWords::of(props.lang);
+    html! {
+        <article class="check-entry">
+            <p class="check-asked dim">{asked(props, words, entry)}</p>
+            {match &entry.state {
+                CheckState::Waiting => waiting(props, words, entry.id),
+                CheckState::Running(far) => running(props, words, entry.id, far),
+                CheckState::Done(told) => done(props, words, entry, told),
+                CheckState::Playing(far) => chaos_progress(props, words, entry, far),
+                CheckState::Played(told) => chaos_result(props, words, entry, told),
+                CheckState::Failed(problem) => failed(props, words, entry.id, problem),
+                CheckState::Unloaded => unloaded(props, words, entry),
+            }}
+        </article>
+    }
+}
+
+fn asked(props: &DialogProps, words: &CheckWords, entry: &CheckEntry) -> String {
+    let mut parts = match &entry.task {
+        CheckTask::Schedules(question) => describe_search_params(props.lang, entry, question),
+        CheckTask::Chaos(question) => describe_chaos_params(props.lang, question),
+    };
+    if entry.run != props.shown.facts.run {
+        let title = bilingual(props.lang, &entry.title).unwrap_or(ShellWords::of(props.lang).untitled);
+        parts.push(fill(words.another_run, &[("title", &title)]));
+    }
+    parts.join(" · ")
+}
+
+fn describe_search_params(lang: Lang, entry: &CheckEntry, question: &SearchParams) -> Vec<String> {
+    let (words, protocol) = (CheckWords::of(lang), entry.protocol);
+    let from = (question.from == CheckFrom::Here).then_some(entry.moment);
+    let asked = asked_text(lang, &question.asked, protocol.keeps_log());
+    let example = question.example.map(|example| example_name(lang, example));
+    example.into_iter().chain([asked, from_text(words, from), allowed_text(words, question.allow, protocol)]).collect()
+}
+
+/// Describes the starting point of a search. `None` is the start of the run.
+pub(super) fn from_text(words: &CheckWords, from: Option<Moment>) -> String {
+    from.map_or_else(|| words.asked_start.to_owned(), |moment| fill(words.asked_here, &[("moment", &moment)]))
+}
+
+/// Describes the ballots and faults allowed in addition to the commands.
+pub(super) fn allowed_text(words: &CheckWords, allow: SearchBudget, protocol: ProtocolName) -> String {
+    let SearchBudget { ballots, crashes, wipes, breaks } = allow;
+    let text = if protocol.broadcasts() { words.allowed_zab } else { words.allowed };
+    let allowed = fill(text, &[("ballots", &ballots), ("crashes", &crashes), ("wipes", &wipes)]);
+    // Most protocols have no connections, so omit a count of zero.
+    if breaks > 0 { allowed + &fill(words.allowed_breaks, &[("breaks", &breaks)]) } else { allowed }
+}
+
+pub fn asked_text(lang: Lang, asked: &CheckedQuestion, of_log: bool) -> String {
+    let words = CheckWords::of(lang);
+    match asked {
+        CheckedQuestion::Holds(Property::Agreement) if of_log => words.asked_agreement_in_slots.to_owned(),
+        CheckedQuestion::Holds(Property::Agreement) => words.asked_agreement.to_owned(),
+        CheckedQuestion::Holds(property) => {
+            fill(words.asked_property, &[("property", &property_name(lang, *property))])
+        }
+        CheckedQuestion::States => words.asked_everything.to_owned(),
+        CheckedQuestion::CanChoose(value) => fill(words.asked_value, &[("value", &value.as_str())]),
+    }
+}
+
+fn waiting(props: &DialogProps, words: &CheckWords, id: u32) -> Html {
+    html! {
+        <>
+            <p>{words.waiting}</p>
+            <div class="check-buttons">{control_button(props, id, CheckControl::Cancel, words.cancel)}</div>
+        </>
+    }
+}
+
+fn running(props: &DialogProps, words: &CheckWords, id: u32, far: &SearchUpdate) -> Html {
+    let SearchCounters { distinct, depth, bytes, seconds, .. } = far.covered;
+    let rate = if seconds > 0.0 { distinct / seconds } else { 0.0 };
+    let values: [(&str, &dyn std::fmt::Display); 5] = [
+        ("distinct", &with_thousands_separators(distinct)),
+        ("depth", &depth),
+        ("frontier", &with_thousands_separators(far.frontier)),
+        ("rate", &with_thousands_separators(rate)),
+        ("megabytes", &megabytes(bytes)),
+    ];
+    html! {
+        <>
+            <progress max="1000" value={far.bound_permille.to_string()} aria-label={words.progress_name}></progress>
+            {running_controls(props, words, id, far.paused, fill(words.progress, &values))}
+        </>
+    }
+}
+
+/// Renders the counters and buttons of a running check.
+pub(super) fn running_controls(
+    props: &DialogProps,
+    words: &CheckWords,
+    id: u32,
+    paused: bool,
+    numbers: String,
+) -> Html {
+    html! {
+        <>
+            <p class="check-numbers-text">{if paused { format!("{} ", words.paused) } else { String::new() }}{numbers}</p>
+            <div class="check-buttons">
+                if paused {
+                    {control_button(props, id, CheckControl::Resume, words.resume)}
+                } else {
+                    {control_button(props, id, CheckControl::Pause, words.pause)}
+                }
+                {control_button(props, id, CheckControl::Cancel, words.cancel)}
+            </div>
+        </>
+    }
+}
+
+fn control_button(props: &DialogProps, id: u32, op: CheckControl, name: &'static str) -> Html {
+    let playground = props.playground.clone();
+    let onclick = Callback::from(move |_| playground.control_check(id, op));
+    html! { <button type="button" class="button" {onclick}>{name}</button> }
+}
+
+pub(super) fn remove_button(props: &DialogProps, words: &CheckWords, id: u32) -> Html {
+    let playground = props.playground.clone();
+    let onclick = Callback::from(move |_| playground.dispatch(PageAction::Forget(id)));
+    html! { <button type="button" class="button quiet" {onclick}>{words.forget}</button> }
+}
+
+fn failed(props: &DialogProps, words: &CheckWords, id: u32, problem: &str) -> Html {
+    html! {
+        <>
+            <p class="wrong" role="status">{fill(words.failed, &[("problem", &problem)])}</p>
+            <div class="check-buttons">{remove_button(props, words, id)}</div>
+        </>
+    }
+}
+
+/// Reports that the checker failed to load. Offers a retry if the same run and moment are still shown.
+fn unloaded(props: &DialogProps, words: &CheckWords, entry: &CheckEntry) -> Html {
+    let keeping = StorageWords::of(props.lang);
+    let again = {
+        let (playground, task, id) = (props.playground.clone(), entry.task.clone(), entry.id);
+        Callback::from(move |_| {
+            playground.dispatch(PageAction::Forget(id));
+            playground.start_check(task.clone());
+        })
+    };
+    let is_here = entry.run == props.shown.facts.run && entry.moment == props.shown.view.moment;
+    html! {
+        <>
+            <p class="wrong" role="status">{keeping.checker_unloaded}</p>
+            <div class="check-buttons">
+                if is_here {
+                    <button type="button" class="button" onclick={again}>{keeping.again}</button>
+                }
+                {remove_button(props, words, entry.id)}
+            </div>
+        </>
+    }
+}
+
+fn done(props: &DialogProps, words: &CheckWords, entry: &CheckEntry, told: &FinishedSearch) -> Html {
+    let (sign, lead, about) = verdict(props.lang, words, told);
+    let is_complete = told.not_searched.is_empty();
+    let (sign, lead) = if is_complete { (sign, lead) } else { (None, qualified(props.lang, words, told)) };
+    let guess = match &entry.task {
+        CheckTask::Schedules(question) => question.guess,
+        CheckTask::Chaos(question) => question.guess,
+    };
+    let chance = format!("{:.0e}", told.collision_chance);
+    let seconds = format!("{:.1}", told.covered.seconds);
+    html! {
+        <>
+            {headline(sign, lead, guess_feedback(words, guess, holds(&told.verdict).filter(|_| is_complete)))}
+            // A search that was cancelled before it began has no statistics.
+            if told.covered.distinct > 0.0 {
+                <p>{about}</p>
+                if told.covered.dead_ends > 0.0 {
+                    <p>{fill(words.dead_ends, &[("count", &with_thousands_separators(told.covered.dead_ends))])}</p>
+                }
+                <p class="dim">{fill(words.chance, &[("chance", &chance), ("seconds", &seconds)])}</p>
+            }
+            if let ReportedVerdict::Violated(found) | ReportedVerdict::Reached(found) = &told.verdict {
+                {schedule(props, words, found)}
+            } else if told.verdict == ReportedVerdict::Holds && is_complete {
+                <p class="dim">{if entry.protocol.broadcasts() { words.next_zab } else { words.next }}</p>
+            }
+            {sample(props, words, &told.sample)}
+            <div class="check-buttons">
+                if let ReportedVerdict::Violated(found) | ReportedVerdict::Reached(found) = &told.verdict {
+                    if let Some(link) = &found.link {
+                        {play_button(props, words, link, "primary", None)}
+                    }
+                }
+                {remove_button(props, words, entry.id)}
+            </div>
+        </>
+    }
+}
+
+/// Renders the headline of a result and the feedback on the user's guess.
+pub(super) fn headline(sign: Option<Icon>, lead: String, answer: Option<&'static str>) -> Html {
+    let class = match sign {
+        Some(Icon::Check) => Some("ok"),
+        Some(_) => Some("bad"),
+        None => None,
+    };
+    html! {
+        <p class="check-verdict" role="status">
+            <span class={yew::classes!("verdict", class)}>{for sign.map(icon)}{lead}</span>
+            if let Some(answer) = answer {
+                {" "}<b>{answer}</b>
+            }
+        </p>
+    }
+}
+
+/// Returns the icon, headline and details of the verdict. Only a conclusive verdict has an icon.
+fn verdict(lang: Lang, words: &CheckWords, told: &FinishedSearch) -> (Option<Icon>, String, String) {
+    let values: [(&str, &dyn std::fmt::Display); 2] =
+        [("distinct", &with_thousands_separators(told.covered.distinct)), ("depth", &told.covered.depth)];
+    let with = |text: &str| fill(text, &values);
+    match &told.verdict {
+        ReportedVerdict::Holds => (Some(Icon::Check), words.holds.to_owned(), with(words.holds_about)),
+        ReportedVerdict::HoldsWithin(kind, most) => {
+            let bound = bound_text(words, kind, *most);
+            (None, fill(words.within, &[("bound", &bound)]), with(words.within_about))
+        }
+        ReportedVerdict::Reached(found) => {
+            let text = if found.length > 0.0 { words.reached } else { words.reached_already };
+            (Some(Icon::Check), fill(text, &[("length", &found.length)]), with(words.violated_about))
+        }
+        ReportedVerdict::Unreachable => {
+            (Some(Icon::Cross), words.unreachable.to_owned(), with(words.unreachable_about))
+        }
+        ReportedVerdict::Violated(found) => {
+            let property = found.property.map_or("", |property| property_name(lang, property));
+            let text = if found.length > 0.0 { words.violated } else { words.broken_already };
+            let lead = fill(text, &[("property", &property), ("length", &found.length)]);
+            (Some(Icon::Cross), lead, with(words.violated_about))
+        }
+        ReportedVerdict::OutOfMemory => (None, words.no_memory.to_owned(), with(words.cut_short)),
+        ReportedVerdict::Stopped => (None, words.stopped.to_owned(), with(words.cut_short)),
+    }
+}
+
+/// Returns the headline for a search that found nothing but omitted features of the scenario.
+fn qualified(lang: Lang, words: &CheckWords, told: &FinishedSearch) -> String {
+    let (text, bound) = match &told.verdict {
+        ReportedVerdict::HoldsWithin(kind, most) => (words.within_but, bound_text(words, kind, *most)),
+        ReportedVerdict::Unreachable => (words.unreachable_but, String::new()),
+        _ => (words.within_but, words.these_bounds.to_owned()),
+    };
+    let list: Vec<_> = told.not_searched.iter().filter_map(|omission| bilingual(lang, omission)).collect();
+    fill(text, &[("bound", &bound), ("list", &list.join(lang.pick("; ", "；")))])
+}
+
+pub(super) fn bound_text(words: &CheckWords, kind: &str, most: f64) -> String {
+    match kind {
+        "states" => fill(words.bound_states, &[("count", &with_thousands_separators(most))]),
+        "steps" => fill(words.bound_depth, &[("count", &with_thousands_separators(most))]),
+        _ => fill(words.bound_bytes, &[("count", &megabytes(most))]),
+    }
+}
+
+/// Returns the yes-or-no answer, or `None` if the verdict is inconclusive.
+fn holds(verdict: &ReportedVerdict) -> Option<bool> {
+    match verdict {
+        ReportedVerdict::Holds | ReportedVerdict::Reached(_) => Some(true),
+        ReportedVerdict::Violated(_) | ReportedVerdict::Unreachable => Some(false),
+        _ => None,
+    }
+}
+
+pub(super) fn guess_feedback(words: &CheckWords, guess: Option<bool>, safe: Option<bool>) -> Option<&'static str> {
+    let guess = guess?;
+    Some(match safe {
+        Some(safe) if safe == guess => words.guessed_right,
+        Some(_) => words.guessed_wrong,
+        None => words.guessed_open,
+    })
+}
+
+/// Renders a schedule's steps, the reason why it is the shortest, and its link.
+fn schedule(props: &DialogProps, words: &CheckWords, found: &ReportedSchedule) -> Html {
+    let fewer = (found.length - 1.0).max(0.0);
+    html! {
+        <>
+            if found.length > 0.0 {
+                <details>
+                    <summary>{words.why_shortest}</summary>
+                    <p>{fill(words.why_shortest_about, &[("fewer", &fewer)])}</p>
+                </details>
+                <details>
+                    <summary>{words.steps}</summary>
+                    {steps(&found.script)}
+                </details>
+            }
+            if let Some(link) = &found.link {
+                <CopyField name={words.link} text={format!("{}#{link}", platform::full_page_url())} lang={props.lang} />
+            } else {
+                <p class="warning" role="note">{words.untold}</p>
+            }
+        </>
+    }
+}
+
+pub(super) fn steps(lines: &[String]) -> Html {
+    html! {
+        <ol class="check-steps">
+            for (place, line) in lines.iter().enumerate() {
+                <li key={place}><code>{line.clone()}</code></li>
+            }
+        </ol>
+    }
+}
+
+/// Renders the sampled runs, each with a play button.
+fn sample(props: &DialogProps, words: &CheckWords, runs: &[ReportedSchedule]) -> Html {
+    let run = |(number, run): (usize, &ReportedSchedule)| {
+        let end = match &run.chosen {
+            Some(value) => fill(words.sample_chosen, &[("value", value)]),
+            None => words.sample_nothing.to_owned(),
+        };
+        let text = fill(words.sample_run, &[("number", &number), ("length", &run.length), ("end", &end)]);
+        html! {
+            <li>{text.clone()}{for run.link.as_ref().map(|link| play_button(props, words, link, "quiet", Some(&text)))}</li>
+        }
+    };
+    html! {
+        if !runs.is_empty() {
+            <details>
+                <summary>{words.sample}</summary>
+                <p class="dim">{words.sample_about}</p>
+                <ul class="check-sample">{for (1..).zip(runs).map(run)}</ul>
+            </details>
+        }
+    }
+}
+
+/// Renders a button that opens and plays `link`. The user can return to the previous run.
+pub(super) fn play_button(
+    props: &DialogProps,
+    words: &CheckWords,
+    link: &str,
+    class: &'static str,
+    which: Option<&str>,
+) -> Html {
+    let (playground, on_close, link) = (props.playground.clone(), props.on_close.clone(), link.to_owned());
+    let onclick = Callback::from(move |_| {
+        if let (Some(session), _) = storage::open_link(&link, false) {
+            on_close.emit(());
+            playground.open(session);
+            playground.mark_changed();
+            playground.play();
+        }
+    });
+    let name = which.map(|which| format!("{}: {which}", words.play));
+    html! { <button type="button" class={yew::classes!("button", class)} aria-label={name} {onclick}>{words.play}</button> }
+}
+
+fn megabytes(bytes: f64) -> String {
+    with_thousands_separators((bytes / f64::from(1 << 20)).ceil())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::i18n::Lang;
+
+    #[test]
+    fn only_a_conclusive_verdict_settles_a_guess() {
+        let words = CheckWords::of(Lang::En);
+        let guessed = |guess, verdict| guess_feedback(words, guess, holds(verdict));
+        assert_eq!(guessed(Some(true), &ReportedVerdict::Holds), Some(words.guessed_right));
+        assert_eq!(guessed(Some(false), &ReportedVerdict::Holds), Some(words.guessed_wrong));
+        assert_eq!(guessed(Some(false), &ReportedVerdict::Stopped), Some(words.guessed_open));
+        assert_eq!(guessed(None, &ReportedVerdict::Holds), None);
+    }
+
+    #[test]
+    fn a_bound_is_shown_with_its_unit() {
+        let words = CheckWords::of(Lang::En);
+        assert_eq!(bound_text(words, "states", 1_000_000.0), "1,000,000 states");
+        assert_eq!(bound_text(words, "bytes", 1_073_741_824.0), "1,024 MB of memory");
+    }
+}

@@ -1,0 +1,291 @@
+//! The bug lab, where the user enables mistakes and sets quorum sizes. It does not reveal which mistakes are harmful,
+//! so that the user can guess and then check.
+
+use super::lab_form::{LabForm, LabFormError, rivals};
+use super::{DialogProps, Modal};
+use crate::engine::node::{NodeId, Quorums, Value, Variant, majority};
+use crate::i18n::Lang;
+use crate::i18n::fill::fill;
+use crate::i18n::lab::{LabDialogWords, variant_about, variant_name};
+use crate::i18n::problems::problem_text;
+use crate::i18n::shell::ShellWords;
+use crate::i18n::why::WhyWords;
+use crate::page::lab::quorums_about;
+use crate::page::store::Dialog;
+use crate::scenario::{Scenario, Settings};
+use web_sys::HtmlInputElement;
+use yew::{Callback, Event, Html, InputEvent, MouseEvent, TargetCast, UseStateHandle};
+use yew::{component, html, use_memo, use_state};
+
+#[component]
+pub fn LabDialog(props: &DialogProps) -> Html {
+    let DialogProps { playground, shown, lang, on_close } = props;
+    let words = LabDialogWords::of(*lang);
+    let run = use_memo(shown.revision, |_| playground.scenario());
+    let switches = use_state(|| LabForm::of(&run.settings));
+    let changed = switches.scenario(&run);
+    // The captions were written for a run without mistakes and with majority quorums.
+    let unaware = shown.facts.captioned && LabForm::of(&run.settings) == LabForm::none(run.settings.node_count);
+    let makes = |variant: &Variant| is_offered(&run.settings, *variant);
+    html! {
+        <Modal title={ShellWords::of(*lang).lab} lang={*lang} on_close={on_close.clone()} class="modal-wide" foot={buttons(props, &switches, &run, &changed)}>
+            <p class="dim">{words.about}if unaware {{lang.pick(" ", "")}{words.captions}}</p>
+            {more_proposals(*lang, &switches, &run)}
+            for (name, variants) in groups(words).into_iter().filter(|(_, variants)| variants.iter().any(makes)) {
+                <fieldset key={name} class="lab-group">
+                    <legend>{name}</legend>
+                    for variant in variants.iter().filter(|variant| makes(variant)) {
+                        {mistake(*lang, &switches, *variant)}
+                    }
+                    if variants.contains(&Variant::HalfQuorum) && makes(&Variant::HalfQuorum) {
+                        {sizes(*lang, &switches, &changed, run.settings.node_count)}
+                    }
+                </fieldset>
+            }
+            if let Err(LabFormError::Text(error)) = &changed {
+                <p class="wrong" role="alert">{problem_text(*lang, error)}</p>
+            }
+        </Modal>
+    }
+}
+
+/// Whether the mistake applies to these settings. With changing membership, quorum sizes cannot be overridden.
+fn is_offered(settings: &Settings, variant: Variant) -> bool {
+    settings.protocol.makes(variant) && !(variant == Variant::HalfQuorum && settings.membership.is_some())
+}
+
+fn buttons(
+    props: &DialogProps,
+    switches: &UseStateHandle<LabForm>,
+    run: &Scenario,
+    changed: &Result<Scenario, LabFormError>,
+) -> Html {
+    let words = LabDialogWords::of(props.lang);
+    let node_count = run.settings.node_count;
+    let none = LabForm::none(node_count);
+    let off = {
+        let (switches, none) = (switches.clone(), none.clone());
+        Callback::from(move |_: MouseEvent| switches.set(none.clone()))
+    };
+    let disabled = changed.is_err();
+    html! {
+        <>
+            if **switches != none {
+                <button type="button" class="button" onclick={off}>{words.none}</button>
+            }
+            <span class="grow"></span>
+            <button type="button" class="button" aria-haspopup="dialog" {disabled} onclick={on_apply(props, run, switches, true)}>{words.check}</button>
+            <button type="button" class="button primary" {disabled} onclick={on_apply(props, run, switches, false)}>
+                {run_text(words, switches, node_count)}
+            </button>
+        </>
+    }
+}
+
+/// Groups the mistakes by topic. Each appears exactly once.
+fn groups(words: &LabDialogWords) -> [(&'static str, &'static [Variant]); 13] {
+    use Variant::*;
+    [
+        (words.quorums, &[HalfQuorum]),
+        (words.value, &[IgnorePromises, AnyValue, LowestBallotValue, GreatestValue]),
+        (words.acceptor, &[AcceptUnchecked, NoRaise, PromiseUnchecked, PrepareStoresValue]),
+        (words.count, &[DuplicatePromise, DuplicateVote, StalePromises, VotesAcrossBallots]),
+        (words.disk, &[LosePromise, LoseVote, AckEpochUnwritten, AckUnwritten, EpochFirst, SnapshotInMemory]),
+        (words.ballot, &[BallotReuse]),
+        (words.hasty, &[CommitWithoutQuorum, ActiveUnsynchronized, WideWindow]),
+        (words.primary, &[ForgetLateJoiner, SkipGap]),
+        (words.learner, &[SkipTrunc, OldEpochProposal]),
+        (words.command, &[ApplyTwice]),
+        (words.lease, &[LongLease, NoLeaseMargin]),
+        (words.sessions, &[AdmitBehind, LateEvent, ExpireAnywhere, TornMulti, CloseApplied, SkipSync]),
+        (words.programs, &[RetryLost, Herd, NoFencing]),
+    ]
+}
+
+/// Renders a checkbox with a name and a description.
+fn switch(id: &str, on: bool, onchange: Callback<Event>, name: Html, about: &str) -> Html {
+    let [name_id, about_id] = ["name", "about"].map(|part| format!("lab-{id}-{part}"));
+    html! {
+        <label key={id.to_owned()} class="lab-switch">
+            <input type="checkbox" checked={on} {onchange} aria-labelledby={name_id.clone()} aria-describedby={about_id.clone()} />
+            <span><span id={name_id}>{name}</span><span id={about_id} class="dim">{about.to_owned()}</span></span>
+        </label>
+    }
+}
+
+fn mistake(lang: Lang, switches: &UseStateHandle<LabForm>, variant: Variant) -> Html {
+    let on = switches.variants.has(variant);
+    let onchange = on_checked(switches, move |switches, on| switches.with(variant, on));
+    let name = html! { <b>{variant_name(lang, variant)}</b> };
+    switch(variant.word(), on, onchange, name, variant_about(lang, variant))
+}
+
+/// Offers competing proposals, because a run with fewer than two values cannot disagree.
+fn more_proposals(lang: Lang, switches: &UseStateHandle<LabForm>, run: &Scenario) -> Html {
+    let words = LabDialogWords::of(lang);
+    let said = |(node, value): &(NodeId, Value)| fill(words.rival, &[("node", node), ("value", value)]);
+    let list: Vec<String> = rivals(run).iter().map(said).collect();
+    if list.is_empty() || run.settings.protocol.keeps_log() {
+        return html! {};
+    }
+    let onchange = on_checked(switches, |switches, on| LabForm { rivals: on, ..switches });
+    let list = list.join(WhyWords::of(lang).comma);
+    let name = html! { <b>{fill(words.rivals, &[("list", &list)])}</b> };
+    html! { <div class="warning">{switch("rivals", switches.rivals, onchange, name, words.rivals_about)}</div> }
+}
+
+/// Renders the quorum size fields and says whether the quorums intersect.
+fn sizes(
+    lang: Lang,
+    switches: &UseStateHandle<LabForm>,
+    changed: &Result<Scenario, LabFormError>,
+    node_count: u8,
+) -> Html {
+    let words = LabDialogWords::of(lang);
+    let (class, message) = sizes_text(lang, switches, changed, node_count);
+    let field = |index: usize, id: &'static str, name: &'static str| {
+        let wrong = switches.parse_sizes(node_count)[index].is_none() || *changed == Err(LabFormError::SizesTwice);
+        let oninput = {
+            let switches = switches.clone();
+            Callback::from(move |event: InputEvent| {
+                let mut now = (*switches).clone();
+                now.sizes[index] = event.target_unchecked_into::<HtmlInputElement>().value();
+                switches.set(now);
+            })
+        };
+        html! {
+            <div class="field">
+                <label for={id}>{name}</label>
+                <input {id} type="text" inputmode="numeric" autocomplete="off" value={switches.sizes[index].clone()} {oninput}
+                    aria-invalid={wrong.then_some("true")} aria-describedby="lab-sizes" />
+            </div>
+        }
+    };
+    html! {
+        <div class="lab-sizes">
+            {field(0, "lab-promises", words.promises_needed)}
+            {field(1, "lab-votes", words.votes_needed)}
+            <p id="lab-sizes" {class} role="status">{message}</p>
+        </div>
+    }
+}
+
+fn sizes_text(
+    lang: Lang,
+    switches: &LabForm,
+    changed: &Result<Scenario, LabFormError>,
+    node_count: u8,
+) -> (&'static str, String) {
+    let words = LabDialogWords::of(lang);
+    let half = variant_name(lang, Variant::HalfQuorum);
+    let Some(quorums) = switches.quorums(node_count) else {
+        return ("wrong", fill(words.wrong_size, &[("nodes", &node_count)]));
+    };
+    if *changed == Err(LabFormError::SizesTwice) {
+        return ("wrong", fill(words.half_says_already, &[("half", &half), ("majority", &majority(node_count))]));
+    }
+    if switches.variants.has(Variant::HalfQuorum) {
+        return ("dim", fill(words.half_says, &[("half", &half)]));
+    }
+    (if quorums.intersect(node_count) { "dim" } else { "warning" }, quorums_about(lang, quorums, node_count))
+}
+
+fn run_text(words: &LabDialogWords, switches: &LabForm, node_count: u8) -> &'static str {
+    let majorities = switches.quorums(node_count) == Some(Quorums::majorities(node_count));
+    match switches.variants.iter().count() {
+        0 if majorities => words.run_plain,
+        0 => words.run_quorums,
+        1 if switches.variants.has(Variant::NoFencing) => words.run_plain_lock,
+        1 => words.run_mistake,
+        _ => words.run_mistakes,
+    }
+}
+
+fn on_checked(
+    switches: &UseStateHandle<LabForm>,
+    change: impl Fn(LabForm, bool) -> LabForm + 'static,
+) -> Callback<Event> {
+    let switches = switches.clone();
+    Callback::from(move |event: Event| {
+        let on = event.target_unchecked_into::<HtmlInputElement>().checked();
+        switches.set(change((*switches).clone(), on));
+    })
+}
+
+/// Returns a handler that restarts the run with the chosen settings. With `to_check`, it also opens the Check dialog
+/// and does not restart an unchanged run.
+fn on_apply(
+    props: &DialogProps,
+    run: &Scenario,
+    switches: &UseStateHandle<LabForm>,
+    to_check: bool,
+) -> Callback<MouseEvent> {
+    let (playground, on_close) = (props.playground.clone(), props.on_close.clone());
+    let (run, switches) = (run.clone(), switches.clone());
+    Callback::from(move |_| {
+        // A click may come before the last keystroke is rendered, so it reads the form again.
+        let Ok(changed) = switches.scenario(&run) else { return };
+        let same = changed.clone().without_lines() == run.clone().without_lines();
+        on_close.emit(());
+        if !(to_check && same) {
+            playground.open_scenario(changed);
+        }
+        if to_check {
+            playground.open_dialog(Dialog::CheckMistake);
+        }
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::collections::BTreeSet;
+
+    #[test]
+    fn every_mistake_is_offered_once() {
+        for lang in Lang::ALL {
+            let groups = groups(LabDialogWords::of(lang));
+            let offered: Vec<Variant> = groups.iter().flat_map(|(_, variants)| variants.iter().copied()).collect();
+            assert_eq!(offered.len(), Variant::ALL.len());
+            assert_eq!(offered.into_iter().collect::<BTreeSet<_>>(), BTreeSet::from(Variant::ALL));
+        }
+    }
+
+    #[test]
+    fn quorum_sizes_are_offered_only_with_fixed_membership() {
+        let offered = |text: &str| {
+            let run = crate::scenario::parse(&format!("paxos 1\nprotocol multipaxos\n{text}")).expect("a scenario");
+            [Variant::HalfQuorum, Variant::WideWindow].map(|variant| is_offered(&run.settings, variant))
+        };
+        assert_eq!((offered(""), offered("alpha 3")), ([true, true], [false, true]));
+    }
+
+    #[test]
+    fn quorum_sizes_are_explained() {
+        let run = crate::scenario::parse("paxos 1\nnodes 5").expect("a scenario");
+        let message = |sizes: [&str; 2], variants: &[Variant]| {
+            let variants = variants.iter().copied().collect();
+            let switches = LabForm { variants, sizes: sizes.map(str::to_owned), rivals: false };
+            sizes_text(Lang::En, &switches, &switches.scenario(&run), 5)
+        };
+        let half = &[Variant::HalfQuorum];
+        assert!(message(["4", "2"], &[]).1.starts_with("4 + 2 is more than 5"));
+        assert_eq!(message(["3", "2"], &[]).0, "warning");
+        assert_eq!(message(["6", "2"], &[]), ("wrong", "A whole number from 1 to 5.".to_owned()));
+        assert_eq!(message(["3", "3"], half), ("dim", "“half is a quorum” says how many.".to_owned()));
+        assert!(message(["4", "2"], half).1.starts_with("“half is a quorum” says already how many: leave 3"));
+    }
+
+    #[test]
+    fn the_button_says_what_is_run() {
+        let words = LabDialogWords::of(Lang::En);
+        let none = LabForm::none(3);
+        assert_eq!(run_text(words, &none, 3), "Run without mistakes");
+        assert_eq!(run_text(words, &none.clone().with(Variant::NoFencing, true), 3), "Run with a plain lock");
+        let one = none.clone().with(Variant::NoRaise, true);
+        assert_eq!(run_text(words, &one, 3), "Run with this mistake");
+        assert_eq!(run_text(words, &one.with(Variant::AnyValue, true), 3), "Run with these mistakes");
+        let sizes = LabForm { sizes: ["3", "1"].map(str::to_owned), ..none };
+        assert_eq!(run_text(words, &sizes, 3), "Run with these quorums");
+    }
+}

@@ -1,0 +1,76 @@
+//! Lists the runs saved in this browser, so that the user can reopen one that was replaced.
+
+use super::DialogProps;
+use crate::i18n::Lang;
+use crate::i18n::fill::fill;
+use crate::i18n::shell::{ShellWords, bilingual};
+use crate::i18n::storage::StorageWords;
+use crate::page::platform;
+use crate::page::storage::browser::{self, SavedRun};
+use crate::page::storage::open_link;
+use crate::page::store::Dialog;
+use crate::scenario::link;
+use std::rc::Rc;
+use yew::{Callback, Html, html};
+
+const HEADING: &str = "gallery-yours";
+
+/// Returns `None` in a frame, or if no run other than the current one is saved.
+pub fn saved_runs(props: &DialogProps) -> Option<Html> {
+    if platform::is_embedded() {
+        return None;
+    }
+    let words = StorageWords::of(props.lang);
+    let runs = browser::others(&props.playground);
+    (!runs.is_empty()).then(|| {
+        html! {
+            <>
+                <h3 id={HEADING} tabindex="-1">{words.heading}</h3>
+                <p class="dim">{words.about}</p>
+                <ul class="gallery">
+                    for run in runs {
+                        <li key={run.link.clone()}>{entry(props, run)}</li>
+                    }
+                </ul>
+            </>
+        }
+    })
+}
+
+/// Renders a button that scrolls to the list.
+pub fn saved_runs_jump(lang: Lang) -> Html {
+    let onclick = |_| platform::bring_into_view(HEADING);
+    html! { <button type="button" key={HEADING} class="chip" {onclick}>{StorageWords::of(lang).heading}</button> }
+}
+
+fn entry(props: &DialogProps, run: SavedRun) -> Html {
+    let words = StorageWords::of(props.lang);
+    let title = match link::decode(&run.link) {
+        Ok(link) => {
+            bilingual(props.lang, &link.scenario.title).unwrap_or(ShellWords::of(props.lang).untitled).to_owned()
+        }
+        Err(_) => words.unreadable.to_owned(),
+    };
+    let time = (run.at > 0).then(|| fill(words.at, &[("time", &platform::date_text(run.at, props.lang.tag()))]));
+    let onclick = {
+        let (playground, on_close) = (props.playground.clone(), props.on_close.clone());
+        Callback::from(move |_| {
+            on_close.emit(());
+            let (session, trouble) = open_link(&run.link, false);
+            if let Some(session) = session {
+                playground.open(session);
+                playground.mark_changed();
+                browser::continue_from(playground.shown().facts.run, run.at);
+            }
+            if let Some(trouble) = trouble {
+                playground.open_dialog(Dialog::LinkTrouble(Rc::new(trouble)));
+            }
+        })
+    };
+    html! {
+        <button type="button" class="gallery-entry" {onclick}>
+            <strong>{title}</strong>
+            <span class="dim">{time}</span>
+        </button>
+    }
+}

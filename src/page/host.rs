@@ -1,0 +1,122 @@
+//! Connects a frame to its host page. `frame.js` handles the messages and checks their sender. It exchanges lines with
+//! this module, each a keyword followed by tab-separated arguments.
+
+use super::platform::{self, Listener};
+use super::playground::RunController;
+use super::storage::open_link;
+use super::store::{DisplayedRun, PageAction, Theme};
+use super::visible::use_pause_when_hidden;
+use crate::engine::node::Slot;
+use crate::engine::sim::Moment;
+use crate::i18n::Lang;
+use crate::scenario::{parse, parse_moment};
+use crate::session::Session;
+use js_sys::Reflect;
+use std::fmt::Display;
+use std::rc::Rc;
+use web_sys::Event;
+use yew::{Html, Properties, component, use_effect_with, use_mut_ref};
+
+/// The DOM event that carries a host request from `frame.js`.
+const REQUEST_EVENT: &str = "paxos-asked";
+
+/// After a jump over more events than this, the host gets only the new position.
+const MAX_REPORTED_EVENTS: usize = 1_000;
+
+#[derive(Properties, PartialEq)]
+pub struct HostProps {
+    pub playground: RunController,
+    pub shown: Rc<DisplayedRun>,
+    pub playing: bool,
+    /// Whether to start playing as soon as the frame is visible.
+    pub autoplay: bool,
+}
+
+/// Executes the host's requests and reports changes to it. Renders nothing.
+#[component]
+pub fn Host(props: &HostProps) -> Html {
+    use_pause_when_hidden(&props.playground, props.autoplay);
+    use_effect_with(props.playground.clone(), |playground| {
+        let playground = playground.clone();
+        let on_request = move |event: Event| {
+            let detail = Reflect::get(&event, &"detail".into()).ok().and_then(|detail| detail.as_string());
+            handle_request(&playground, &detail.unwrap_or_default());
+        };
+        let listener = platform::root().map(|root| Listener::new(&root, REQUEST_EVENT, on_request));
+        send_to_host("here", &[]);
+        move || drop(listener)
+    });
+    let reported = use_mut_ref(|| (props.shown.facts.run, props.shown.view.position));
+    use_effect_with((props.shown.clone(), props.playing), move |(shown, playing)| {
+        let before = reported.replace((shown.facts.run, shown.view.position));
+        report_position(shown, *playing);
+        if before.0 == shown.facts.run {
+            report_events(shown, before.1);
+        }
+    });
+    Html::default()
+}
+
+fn send_to_host(word: &str, rest: &[&dyn Display]) {
+    let line = rest.iter().fold(word.to_owned(), |line, part| format!("{line}\t{part}"));
+    platform::call_boot("paxosTell", &line);
+}
+
+fn report_position(shown: &DisplayedRun, playing: bool) {
+    let view = &shown.view;
+    let Moment { tick, .. } = view.moment;
+    send_to_host("moved", &[&view.moment, &tick, &view.position, &view.event_count, &playing]);
+}
+
+/// Reports the decisions and violations between position `since` and the cursor.
+fn report_events(shown: &DisplayedRun, since: usize) {
+    let now = shown.view.position;
+    if now <= since || now - since > MAX_REPORTED_EVENTS {
+        return;
+    }
+    let keeps_log = shown.view.log.is_some();
+    shown.history.read(|history| {
+        for event in (since..now).filter_map(|place| history.event(place)) {
+            for (slot, vote) in &event.newly_chosen {
+                send_to_host("decided", &[&slot_text(*slot, keeps_log), &event.moment, &vote.value]);
+            }
+            for property in &event.newly_broken {
+                send_to_host("broken", &[&property.word(), &event.moment]);
+            }
+        }
+    });
+}
+
+/// Empty for a single decision, which has no slots.
+fn slot_text(slot: Slot, keeps_log: bool) -> String {
+    if keeps_log { slot.to_string() } else { String::new() }
+}
+
+fn handle_request(playground: &RunController, line: &str) {
+    let (word, rest) = line.split_once('\t').unwrap_or((line, ""));
+    match word {
+        "play" => playground.play(),
+        "pause" => playground.pause(),
+        "step" => playground.step(),
+        "back" => playground.step_back(),
+        "go" => match parse_moment(rest) {
+            Ok(moment) if rest.contains('+') => playground.seek(moment),
+            Ok(moment) => playground.seek(Moment::after_tick(moment.tick)),
+            Err(error) => send_to_host("failed", &[&"moment", &"", &"", &error.problem]),
+        },
+        "theme" => Theme::from_word(rest).into_iter().for_each(|theme| playground.dispatch(PageAction::Theme(theme))),
+        "language" => Lang::from_tag(rest).into_iter().for_each(|lang| playground.dispatch(PageAction::Lang(lang))),
+        "scenario" => match parse(rest) {
+            Ok(scenario) => playground.show_run(Session::new(scenario)),
+            Err(error) => send_to_host("failed", &[&"scenario", &error.line, &error.column, &error.problem]),
+        },
+        "link" => match open_link(rest, false) {
+            (Some(session), _) => playground.show_run(session),
+            (None, trouble) => {
+                let error = trouble.and_then(|trouble| trouble.error);
+                send_to_host("failed", &[&"link", &"", &"", &error.map(|error| error.to_string()).unwrap_or_default()]);
+            }
+        },
+        _ => {}
+    }
+}

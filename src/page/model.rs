@@ -1,0 +1,132 @@
+//! Types that the components share: the selection, and handles that are cheap to compare.
+
+pub use super::clock::DisplayClock;
+
+use crate::engine::node::NodeId;
+use crate::engine::sim::{Command, CommandError};
+use crate::i18n::Lang;
+use crate::session::RunHistory;
+use std::ops::Deref;
+use std::rc::Rc;
+
+impl yew::html::ImplicitClone for Lang {}
+
+/// The user's selection on the stage or in the diagram.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Selection {
+    Node(NodeId),
+    /// Two or more nodes, sorted.
+    Nodes(Vec<NodeId>),
+    /// A message, by its id in the branch. It may no longer be in flight.
+    Message(u32),
+    /// A network link, lower node first.
+    Link(NodeId, NodeId),
+}
+
+impl Selection {
+    /// Whether the node is selected, alone or with others.
+    pub fn has_node(&self, node: NodeId) -> bool {
+        match self {
+            Selection::Node(one) => *one == node,
+            Selection::Nodes(several) => several.contains(&node),
+            Selection::Message(_) | Selection::Link(..) => false,
+        }
+    }
+}
+
+/// An `Rc` that compares by identity, so that components can cheaply skip rendering.
+#[derive(Debug)]
+pub struct Shared<T>(Rc<T>);
+
+impl<T> Shared<T> {
+    pub fn new(value: T) -> Self {
+        Self(Rc::new(value))
+    }
+}
+
+impl<T> From<Rc<T>> for Shared<T> {
+    fn from(value: Rc<T>) -> Self {
+        Self(value)
+    }
+}
+
+impl<T> Clone for Shared<T> {
+    fn clone(&self) -> Self {
+        Self(Rc::clone(&self.0))
+    }
+}
+
+impl<T> PartialEq for Shared<T> {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl<T> Deref for Shared<T> {
+    type Target = T;
+
+    fn deref(&self) -> &T {
+        &self.0
+    }
+}
+
+/// Lends a [`RunHistory`] without copying it.
+pub trait HistorySource {
+    /// Calls `with` once with the current history.
+    fn read(&self, with: &mut dyn FnMut(RunHistory<'_>));
+}
+
+/// A handle to the history of the current branch. Handles compare by their stamps.
+#[derive(Clone)]
+pub struct HistoryHandle {
+    source: Rc<dyn HistorySource>,
+    stamp: u64,
+}
+
+impl HistoryHandle {
+    /// The caller must change `stamp` whenever the history grows or is replaced.
+    pub fn new(source: Rc<dyn HistorySource>, stamp: u64) -> Self {
+        Self { source, stamp }
+    }
+
+    /// Calls `look` with the current history. Returns the default value if the history is unavailable.
+    pub fn read<R: Default>(&self, look: impl FnOnce(RunHistory<'_>) -> R) -> R {
+        let mut look = Some(look);
+        let mut found = R::default();
+        self.source.read(&mut |history| {
+            if let Some(look) = look.take() {
+                found = look(history);
+            }
+        });
+        found
+    }
+}
+
+impl PartialEq for HistoryHandle {
+    fn eq(&self, other: &Self) -> bool {
+        self.stamp == other.stamp
+    }
+}
+
+type ValidateFn = dyn Fn(&Command) -> Option<CommandError>;
+
+/// Checks whether a command is currently possible, so that buttons can be disabled. Compares by identity.
+#[derive(Clone)]
+pub struct CommandValidator(Rc<ValidateFn>);
+
+impl CommandValidator {
+    pub fn new(judge: impl Fn(&Command) -> Option<CommandError> + 'static) -> Self {
+        Self(Rc::new(judge))
+    }
+
+    /// Returns the reason why the command is impossible, if it is.
+    pub fn of(&self, command: &Command) -> Option<CommandError> {
+        (self.0)(command)
+    }
+}
+
+impl PartialEq for CommandValidator {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}

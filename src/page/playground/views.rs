@@ -1,0 +1,49 @@
+//! Builds the views and metadata that the page displays from the session.
+
+use crate::page::comparison::build_comparison;
+use crate::page::history_source::{ComparisonHistory, RunningSession};
+use crate::page::model::Shared;
+use crate::page::stage::MAX_DRAWN_MESSAGES;
+use crate::page::store::{DisplayedRun, RunMetadata};
+use crate::scenario::Statement;
+use crate::session::{EventView, Session, View};
+use std::rc::Rc;
+
+/// Adds the comparison run, if any. `stamp` is the main history's stamp. `old` is the previous state, if its views can
+/// be reused.
+pub(super) fn with_comparison(
+    session: &Rc<RunningSession>,
+    shown: DisplayedRun,
+    stamp: u64,
+    old: Option<&DisplayedRun>,
+) -> DisplayedRun {
+    let running = session.0.borrow();
+    if running.comparison().is_none() {
+        return shown;
+    }
+    let source = Rc::new(ComparisonHistory(session.clone()));
+    let beside = build_comparison(&running, source, &shown, stamp, old.and_then(|old| old.beside.as_deref()));
+    DisplayedRun { beside, ..shown }
+}
+
+/// Returns the view at the cursor, the view before the last event, and that event. `old` is the previous view, which
+/// saves a replay after a single step. It must belong to the same history.
+pub fn views_at_cursor(
+    session: &Session,
+    old: Option<&Shared<View>>,
+) -> (Shared<View>, Option<Shared<View>>, Option<Shared<EventView>>) {
+    let view = Shared::new(session.sampled_view(None, MAX_DRAWN_MESSAGES));
+    let Some(last) = view.position.checked_sub(1) else { return (view, None, None) };
+    let event = session.history().event(last).map(Shared::from);
+    let before = match old {
+        Some(old) if old.position == last => old.clone(),
+        _ => Shared::new(session.sampled_view(Some(last), MAX_DRAWN_MESSAGES)),
+    };
+    (view, Some(before), event)
+}
+
+pub(super) fn metadata_of(session: &Session, run: u32) -> RunMetadata {
+    let scenario = session.scenario();
+    let captioned = scenario.body.iter().any(|item| matches!(item.what, Statement::Caption(_)));
+    RunMetadata { run, title: scenario.title.clone(), about: scenario.about.clone(), captioned }
+}

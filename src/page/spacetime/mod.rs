@@ -1,0 +1,185 @@
+//! The space-time diagram. Each node is a line, each message is an arrow, and time runs to the right.
+//!
+//! [`drawing`](crate::drawing::diagram) lays the diagram out as a list of strokes and texts. This component renders the
+//! visible part of that list in tiles.
+
+mod tiles;
+mod viewport;
+
+use crate::drawing::diagram::{event_gap, layout};
+use crate::export::picture::{SvgOptions, spacetime_svg};
+
+use self::layout::{BOTTOM, DiagramOptions, TOP, height, layout, line_y, message_at};
+use self::tiles::{Layer, render_layer, split_into_tiles};
+use self::viewport::{DiagramInputs, RenderedRange, use_cursor, use_diagram_frame};
+use crate::drawing::diagram::time::{LEFT, MAX_DISPLAYED_EVENTS, TimeScale};
+use crate::drawing::draw::px;
+use crate::drawing::stage::geometry::Point;
+use crate::i18n::Lang;
+use crate::i18n::spacetime::SpaceTimeWords;
+use crate::page::measure::use_size;
+use crate::page::model::{DisplayClock, HistoryHandle, Selection, Shared};
+use crate::page::platform;
+use crate::session::View;
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct SpaceTimeProps {
+    pub view: Shared<View>,
+    /// All simulated events, including those after the cursor.
+    pub history: HistoryHandle,
+    pub lang: Lang,
+    pub selection: Option<Selection>,
+    pub on_select: Callback<Option<Selection>>,
+    /// Seeks to the state after the given number of events.
+    pub on_seek: Callback<usize>,
+    pub clock: DisplayClock,
+}
+
+/// The zoom levels, in pixels per tick.
+const SCALES: [f64; 7] = [1.5, 2.5, 4.0, 6.0, 9.0, 14.0, 22.0];
+const DEFAULT_SCALE: usize = 3;
+/// With more messages in flight than this, their lines are not dashed.
+const CROWD_THRESHOLD: usize = 60;
+/// The drawing grows in steps of this many pixels.
+const WIDTH_STEP: f64 = 480.0;
+/// The width of the column of node names, in pixels.
+const NAMES_WIDTH: f64 = 40.0;
+
+/// The diagram fills its container.
+#[component]
+pub fn SpaceTime(props: &SpaceTimeProps) -> Html {
+    let SpaceTimeProps { view, lang, .. } = props;
+    let crowded = view.messages.len() > CROWD_THRESHOLD;
+    let words = SpaceTimeWords::of(*lang);
+    let root = use_node_ref();
+    let size = use_size(&root).unwrap_or((800.0, 190.0));
+    let zoom = use_state_eq(|| DEFAULT_SCALE);
+    let apart = event_gap(view);
+    let look = use_diagram_frame(props, crowded);
+    let DiagramInputs { history, first, position, .. } = &look.sighted;
+    let scale = use_memo((history.clone(), *first, *zoom, apart), |(history, first, zoom, apart)| {
+        history.read(|history| {
+            let end = history.event_count().min(first + MAX_DISPLAYED_EVENTS);
+            TimeScale::new(history.moments(), *first.min(&end)..end, SCALES[*zoom], *apart)
+        })
+    });
+    // If the scale reaches the end of the history, the cursor may be past the last event.
+    let end = match scale.shows(view.event_count) {
+        true => scale.tick(scale.last_tick().max(view.moment.tick) as f64),
+        false => scale.frontier(),
+    };
+    // Grow in large steps, because each resize repaints the whole drawing.
+    let width = (((end + 240.0) / WIDTH_STEP).ceil() * WIDTH_STEP).max(size.0 - NAMES_WIDTH - 2.0);
+    let here = scale.cursor(*position, view.moment.tick as f64) + NAMES_WIDTH;
+    let sight = look.viewport(&root, size.0, width + NAMES_WIDTH);
+    let options = options(props, size, &look.part(&sight, here), &scale);
+    let tiles =
+        use_memo((history.clone(), options.clone(), Shared::from(Rc::clone(&scale))), |(history, options, scale)| {
+            history.read(|history| split_into_tiles(layout(history, scale, options)))
+        });
+    let cursor = use_cursor(props, *position, &scale, &sight);
+    let onclick = use_seek(props, &scale, &options);
+    let high = height(&options);
+    let here = position.checked_sub(1).map_or(f64::NEG_INFINITY, |last| scale.event(last));
+    let picked = match props.selection {
+        Some(Selection::Message(id)) => Some(id),
+        _ => None,
+    };
+    html! {
+        <div class="spacetime">
+            <div ref={root} class="spacetime-scroll" tabindex="0" role="group" aria-label={words.diagram} aria-description={words.help} onscroll={look.onscroll.clone()}>
+                <svg class="spacetime-names" width={px(NAMES_WIDTH)} height={px(high)} aria-hidden="true">
+                    for node in view.nodes.iter() {
+                        <text x="10" y={px(line_y(&options, node.id) + 4.5)}>{ node.id.to_string() }</text>
+                    }
+                </svg>
+                <svg class={classes!("spacetime-drawing", crowded.then_some("is-crowded"))} width={px(width)} height={px(high)} role="img" aria-label={words.diagram} {onclick}>
+                    { render_layer(&tiles, Layer::Ground, picked) }
+                    <g ref={cursor} class="cursor" transform="translate(0 0)">
+                        <rect class="cursor-veil" width={px(width + 20_000.0)} height={px(high)} />
+                        <path class="cursor-line" d={format!("M0 2V{}", px(high - BOTTOM / 2.0))} />
+                    </g>
+                    { render_layer(&tiles, Layer::Labels(here), None) }
+                </svg>
+                if view.event_count == 0 {
+                    <p class="spacetime-empty">{ words.empty }</p>
+                }
+            </div>
+            { tools(props, &zoom) }
+        </div>
+    }
+}
+
+fn options(props: &SpaceTimeProps, size: (f64, f64), part: &RenderedRange, scale: &TimeScale) -> DiagramOptions {
+    let view = &props.view;
+    let rows = view.nodes.len().saturating_sub(1).max(1) as f64;
+    let row = ((size.1 - TOP - BOTTOM) / rows).clamp(19.0, 120.0);
+    let frontier = scale.tick(scale.last_tick().max(view.frontier.tick) as f64);
+    DiagramOptions {
+        lang: props.lang,
+        nodes: view.nodes.len(),
+        node_count: view.node_count,
+        row,
+        until: usize::MAX,
+        // Messages in flight at the frontier are drawn up to their due time. The overlay after the cursor marks that
+        // part as the future.
+        now: if view.manual { frontier } else { f64::INFINITY },
+        window: part.window,
+        most: part.most,
+        manual: view.manual,
+    }
+}
+
+/// A click near a message selects it. Any other click seeks to that moment.
+#[hook]
+fn use_seek(props: &SpaceTimeProps, scale: &Rc<TimeScale>, options: &DiagramOptions) -> Callback<MouseEvent> {
+    let (scale, options, history) = (Rc::clone(scale), options.clone(), props.history.clone());
+    let (on_seek, on_select) = (props.on_seek.clone(), props.on_select.clone());
+    Callback::from(move |event: MouseEvent| {
+        let at = Point::new(f64::from(event.offset_x()), f64::from(event.offset_y()));
+        match history.read(|history| message_at(history, &scale, &options, at)) {
+            Some(id) => on_select.emit(Some(Selection::Message(id))),
+            None => on_seek.emit(scale.position(at.x.max(LEFT) + 2.0)),
+        }
+    })
+}
+
+fn tools(props: &SpaceTimeProps, zoom: &UseStateHandle<usize>) -> Html {
+    let words = SpaceTimeWords::of(props.lang);
+    let step = |by: isize| {
+        let (setter, now) = (zoom.setter(), **zoom);
+        Callback::from(move |_: MouseEvent| setter.set(now.saturating_add_signed(by).min(SCALES.len() - 1)))
+    };
+    let svg = {
+        let (history, view, lang, zoom) = (props.history.clone(), props.view.clone(), props.lang, **zoom);
+        move || {
+            let options = SvgOptions { lang, dark: platform::is_dark(), per_tick: SCALES[zoom] };
+            history.read(|history| spacetime_svg(history, &view, &options))
+        }
+    };
+    let copy = {
+        let svg = svg.clone();
+        Callback::from(move |_: MouseEvent| platform::copy(&svg(), |_| ()))
+    };
+    let save = Callback::from(move |_: MouseEvent| {
+        platform::save_file("paxos-space-time.svg", "image/svg+xml", &svg());
+    });
+    html! {
+        <div class="spacetime-tools">
+            { button(words.zoom_out, html! { "−" }, step(-1)) }
+            { button(words.zoom_in, html! { "+" }, step(1)) }
+            { button(words.copy_svg, tool_icon("M5 5V2.5h8.5V11H11M2.5 5H11v8.5H2.5Z"), copy) }
+            { button(words.save_svg, tool_icon("M8 2v8M4.5 7 8 10.5 11.5 7M2.5 13.5h11"), save) }
+        </div>
+    }
+}
+
+fn button(name: &'static str, face: Html, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" aria-label={name} title={name} {onclick}>{ face }</button> }
+}
+
+fn tool_icon(data: &'static str) -> Html {
+    html! { <svg viewBox="0 0 16 16" width="14" height="14" aria-hidden="true"><path d={data} /></svg> }
+}

@@ -1,0 +1,167 @@
+//! Splits the diagram into tiles, so that scrolling and new events render only the affected ones. Within a tile,
+//! strokes of the same style merge into one path, which cuts the number of elements to a tenth.
+
+use super::layout::{DiagramItem, Ink, Shape};
+use crate::drawing::draw::px;
+use crate::drawing::palette::owner_class;
+use crate::engine::node::NodeId;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The tile width, in pixels.
+const TILE_WIDTH: f64 = 240.0;
+
+/// Labels lie above the overlay that dims the future, so that labels of past events stay readable.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Layer {
+    /// Strokes and the axis, below the overlay.
+    Ground,
+    /// Labels, dimmed to the right of this x coordinate.
+    Labels(f64),
+}
+
+pub struct Tile {
+    place: i64,
+    labels: bool,
+    items: Rc<Vec<DiagramItem>>,
+}
+
+/// Groups the items by layer and tile.
+pub fn split_into_tiles(items: Vec<DiagramItem>) -> Vec<Tile> {
+    let mut tiles: Vec<((bool, i64), Vec<DiagramItem>)> = Vec::new();
+    for item in items {
+        let key = (is_label(&item), (item.x / TILE_WIDTH).floor() as i64);
+        match tiles.binary_search_by_key(&key, |(key, _)| *key) {
+            Ok(at) => tiles[at].1.push(item),
+            Err(at) => tiles.insert(at, (key, vec![item])),
+        }
+    }
+    tiles.into_iter().map(|((labels, place), items)| Tile { place, labels, items: Rc::new(items) }).collect()
+}
+
+/// Renders one layer and highlights the message `picked`.
+pub fn render_layer(tiles: &[Tile], layer: Layer, picked: Option<u32>) -> Html {
+    let here = match layer {
+        Layer::Ground => f64::INFINITY,
+        Layer::Labels(here) => here,
+    };
+    let labels = layer != Layer::Ground;
+    let has = |tile: &Tile, id: u32| tile.items.iter().any(|item| item.message == Some(id));
+    html! {
+        for tile in tiles.iter().filter(|tile| tile.labels == labels) {
+            // Restrict the cursor and the selection to each tile, so that unaffected tiles keep their properties.
+            <TileMark
+                key={format!("{labels}{}", tile.place)} items={Rc::clone(&tile.items)} picked={picked.filter(|id| has(tile, *id))}
+                here={here.clamp(tile.place as f64 * TILE_WIDTH - 1.0, (tile.place + 1) as f64 * TILE_WIDTH)}
+            />
+        }
+    }
+}
+
+#[derive(Properties)]
+struct TileMarkProps {
+    items: Rc<Vec<DiagramItem>>,
+    picked: Option<u32>,
+    here: f64,
+}
+
+impl PartialEq for TileMarkProps {
+    fn eq(&self, other: &Self) -> bool {
+        // The pointers are usually equal, which avoids comparing every item.
+        (self.picked, self.here) == (other.picked, other.here)
+            && (Rc::ptr_eq(&self.items, &other.items) || self.items == other.items)
+    }
+}
+
+#[component]
+fn TileMark(props: &TileMarkProps) -> Html {
+    let is_picked = |item: &&DiagramItem| item.message.is_some() && item.message == props.picked;
+    let texts = props.items.iter().filter_map(|item| match &item.shape {
+        Shape::Text(at, text) => Some((item, at, text)),
+        Shape::Path(_) => None,
+    });
+    html! {
+        <g>
+            for (ink, owner, data) in strokes(props.items.iter().filter(|item| !is_picked(item))) {
+                <path class={class(ink, owner, None)} d={data} />
+            }
+            for (ink, owner, data) in strokes(props.items.iter().filter(is_picked)) {
+                <path class={class(ink, owner, Some("is-picked"))} d={data} />
+            }
+            for (item, at, text) in texts {
+                <text class={class(item.ink, item.owner, (item.x > props.here).then_some("is-to-come"))}
+                    x={px(at.x)} y={px(at.y)}>{ text }</text>
+            }
+        </g>
+    }
+}
+
+fn class(ink: Ink, owner: Option<NodeId>, more: Option<&'static str>) -> Classes {
+    classes!(ink_class(ink), owner.map(owner_class), more)
+}
+
+/// Merges strokes of the same style into one path each, in order of first appearance.
+fn strokes<'a>(items: impl Iterator<Item = &'a DiagramItem>) -> Vec<(Ink, Option<NodeId>, String)> {
+    let mut found: Vec<(Ink, Option<NodeId>, String)> = Vec::new();
+    for item in items {
+        let Shape::Path(data) = &item.shape else { continue };
+        match found.iter_mut().find(|(ink, owner, _)| (*ink, *owner) == (item.ink, item.owner)) {
+            Some((.., all)) => all.push_str(data),
+            None => found.push((item.ink, item.owner, data.clone())),
+        }
+    }
+    found
+}
+
+fn is_label(item: &DiagramItem) -> bool {
+    matches!(item.shape, Shape::Text(..)) && item.ink != Ink::Axis
+}
+
+fn ink_class(ink: Ink) -> &'static str {
+    match ink {
+        Ink::Life => "st-life",
+        Ink::Down => "st-down",
+        Ink::Grid => "st-grid",
+        Ink::Axis => "st-axis",
+        Ink::Thin => "st-thin",
+        Ink::Thick => "st-thick",
+        Ink::UnderWay => "st-under-way",
+        Ink::Lost => "st-lost",
+        Ink::Cross => "st-cross",
+        Ink::Hollow => "st-hollow",
+        Ink::Filled => "st-filled",
+        Ink::Star => "st-star",
+        Ink::Small => "st-small",
+        Ink::Crash => "st-crash",
+        Ink::Start => "st-start",
+        Ink::Fault => "st-fault",
+        Ink::Label => "st-label",
+        Ink::Good => "st-good",
+        Ink::Bad => "st-bad",
+        Ink::Dim => "st-dim",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn strokes_of_one_style_merge_in_order_of_first_appearance() {
+        let item =
+            |ink, owner, data: &str| DiagramItem { shape: Shape::Path(data.into()), ink, owner, x: 1.0, message: None };
+        let (one, other) = (NodeId::new(1), NodeId::new(2));
+        let items = [
+            item(Ink::Thin, one, "M0 0H9"),
+            item(Ink::Thick, one, "M0 1H9"),
+            item(Ink::Thin, other, "M0 2H9"),
+            item(Ink::Thin, one, "M0 3H9"),
+        ];
+        let expected = [
+            (Ink::Thin, one, "M0 0H9M0 3H9".to_owned()),
+            (Ink::Thick, one, "M0 1H9".to_owned()),
+            (Ink::Thin, other, "M0 2H9".to_owned()),
+        ];
+        assert_eq!(strokes(items.iter()), expected);
+    }
+}

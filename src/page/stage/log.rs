@@ -1,0 +1,255 @@
+//! The table of log slots below the stage, and screen reader descriptions of servers and clients.
+
+use super::zab;
+use crate::drawing::palette::owner_class;
+use crate::drawing::stage::face::RoleCaption;
+use crate::drawing::stage::log::server_role;
+use crate::engine::node::{Ballot, Slot};
+use crate::i18n::Lang;
+use crate::i18n::fill::fill;
+use crate::i18n::naming::shortened;
+use crate::page::guide::with_glossary;
+use crate::page::measure::use_size;
+use crate::page::model::Shared;
+use crate::protocols::log::words::{LogWords, entry_text};
+use crate::protocols::zab::words::ZabWords;
+use crate::protocols::zab::{LeaderPhase, Zxid};
+use crate::protocols::zookeeper::words::{connection_text, recipe_status_text};
+use crate::session::{CandidateView, CellView, EntryView, NodeView, RoleView, SlotView, View};
+use std::ops::Range;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// Returns the role's text without the leader's crown, for screen readers.
+pub fn aloud(role: &RoleCaption) -> String {
+    role.text.trim_start_matches("♛ ").to_owned()
+}
+
+/// Describes a server or client for screen readers. `need` is the quorum size.
+#[inline(never)]
+pub fn spoken(node: &NodeView, lang: Lang, need: u8) -> Vec<String> {
+    let words = LogWords::of(lang);
+    let mut parts = Vec::new();
+    if let Some((server, epochs)) = node.server.as_ref().and_then(|server| Some((server, server.epochs?))) {
+        parts.extend(zab::spoken(server, &epochs, lang, need));
+    } else if let Some(server) = &node.server {
+        parts.extend(server.role.as_ref().map(|role| match role {
+            RoleView::Candidate(CandidateView { ballot, have, need, .. }) => {
+                fill(words.spoken_candidate, &[("ballot", ballot), ("have", have), ("need", need)])
+            }
+            _ => aloud(&server_role(server, lang, need)),
+        }));
+        let log = if server.end == 0 { words.spoken_log_empty } else { words.spoken_log };
+        parts.push(fill(log, &[("commit", &server.commit), ("end", &server.end)]));
+    }
+    if let Some(client) = &node.client {
+        if let Some(program) = &client.program {
+            parts.push(connection_text(program.connection, client.server, lang));
+            parts.extend(program.runs.as_ref().map(|runs| recipe_status_text(runs, lang)));
+        }
+        parts.push(match &client.waits_for {
+            Some((_, operation)) => fill(words.spoken_client, &[("operation", operation)]),
+            None => words.spoken_idle.to_owned(),
+        });
+    }
+    parts
+}
+
+#[derive(Properties, PartialEq)]
+pub struct LogStripProps {
+    pub view: Shared<View>,
+    /// `view`, briefly delayed after a large jump.
+    pub rested: Shared<View>,
+    pub lang: Lang,
+    /// The slot in which the main and comparison runs differ.
+    #[prop_or_default]
+    pub different: Option<Slot>,
+}
+
+/// With more servers than this, the table shows only the row of chosen values.
+const MAX_SERVER_ROWS: usize = 9;
+
+/// The minimum column width, in pixels.
+const MIN_COLUMN_WIDTH: f64 = 56.0;
+
+/// The log as a table with a column per slot and a row per server, scrolled to the last slots.
+#[component]
+pub fn LogStrip(props: &LogStripProps) -> Html {
+    let LogStripProps { view, rested, lang, .. } = props;
+    let root = use_node_ref();
+    let size = use_size(&root);
+    let scrolled = use_state_eq(|| false);
+    let Some(log) = &view.log else { return Html::default() };
+    let width = size.map_or(f64::INFINITY, |(width, _)| width);
+    let in_sight = (width / MIN_COLUMN_WIDTH) as usize;
+    // After a large jump, update only the visible columns.
+    let deferred = rested != view && !*scrolled;
+    let earlier = if deferred && log.slots.len() > in_sight { rested } else { view };
+    let (words, zab) = (LogWords::of(*lang), ZabWords::of(*lang));
+    let (strip, signs) = match view.protocol.broadcasts() {
+        true => (zab.strip, zab.strip_signs),
+        false => (words.strip, words.strip_signs),
+    };
+    let onscroll = {
+        let scrolled = scrolled.setter();
+        Callback::from(move |event: Event| {
+            scrolled.set(event.target_dyn_into::<Element>().is_some_and(|element| element.scroll_left() != 0));
+        })
+    };
+    let different = props.different;
+    let part = |view: &Shared<View>, row| RowCellsProps { view: view.clone(), row, in_sight, lang: *lang, different };
+    html! {
+        <div class="log">
+            <div class="log-scroll" ref={root} tabindex="0" role="region" aria-label={strip} aria-busy={deferred.then_some("true")} {onscroll}>
+                { table(view, *lang, |row| html! {
+                    <>
+                        <OffscreenCells ..part(earlier, row) />
+                        { part(view, row).cells(log.slots.len().saturating_sub(in_sight)..log.slots.len(), !deferred) }
+                    </>
+                }) }
+            </div>
+            <p class="log-signs">{ with_glossary(*lang, signs) }</p>
+        </div>
+    }
+}
+
+/// `cells` renders the cells of one row.
+fn table(view: &View, lang: Lang, cells: impl Fn(LogRow) -> Html) -> Html {
+    let (words, zab) = (LogWords::of(lang), ZabWords::of(lang));
+    let (slot_word, chosen_word) = match view.protocol.broadcasts() {
+        true => (zab.place, zab.strip_committed),
+        false => (words.slot, words.strip_chosen),
+    };
+    let servers = if usize::from(view.node_count) > MAX_SERVER_ROWS { 0 } else { usize::from(view.node_count) };
+    html! {
+        <table>
+            <thead>
+                <tr><th scope="col">{ slot_word }</th>{ cells(LogRow::Slots) }</tr>
+            </thead>
+            <tbody>
+                <tr class="log-chosen"><th scope="row">{ chosen_word }</th>{ cells(LogRow::Chosen) }</tr>
+                for (place, node) in view.nodes.iter().enumerate().take(servers) {
+                    <tr key={node.id.to_string()} class={row_class(node)}>
+                        <th scope="row">{ node.id.to_string() }</th>{ cells(LogRow::Server(place)) }
+                    </tr>
+                }
+            </tbody>
+        </table>
+    }
+}
+
+fn row_class(node: &NodeView) -> Classes {
+    let leads = node.server.as_ref().and_then(|server| match &server.role {
+        Some(RoleView::Leader(ballot, _)) => Some(*ballot),
+        Some(RoleView::Leading(leading)) if leading.stage == LeaderPhase::Broadcast => leading.ballot,
+        _ => None,
+    });
+    classes!((!node.up).then_some("is-down"), leads.map(|_| "is-leader"), leads.map(|b| owner_class(b.node)))
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum LogRow {
+    /// The slot numbers.
+    Slots,
+    /// The chosen values.
+    Chosen,
+    /// The log of the server with this index.
+    Server(usize),
+}
+
+/// The inputs for rendering the cells of one row.
+#[derive(Properties, PartialEq)]
+struct RowCellsProps {
+    view: Shared<View>,
+    row: LogRow,
+    /// The number of trailing columns that are visible.
+    in_sight: usize,
+    lang: Lang,
+    different: Option<Slot>,
+}
+
+/// The cells that are scrolled out of view. They form a component, so that a large jump can skip rendering them.
+#[component]
+fn OffscreenCells(props: &RowCellsProps) -> Html {
+    let count = props.view.log.as_ref().map_or(0, |log| log.slots.len().saturating_sub(props.in_sight));
+    props.cells(0..count, true)
+}
+
+impl RowCellsProps {
+    /// Renders the cells of `columns`. They are keyed by column, so that a jump reuses the elements. `titled` adds
+    /// tooltips, which are skipped during fast seeking.
+    fn cells(&self, columns: Range<usize>, titled: bool) -> Html {
+        let Some(log) = &self.view.log else { return Html::default() };
+        html! {
+            for (column, (slot, seen)) in (log.from..).zip(&log.slots).take(columns.end).skip(columns.start).enumerate() {
+                { match self.row {
+                    LogRow::Slots => html! { <th scope="col" key={column}>{ slot }</th> },
+                    LogRow::Chosen => self.chosen(column, seen, self.different == Some(slot), titled),
+                    LogRow::Server(place) => self.cell(column, seen.servers.get(place), titled),
+                } }
+            }
+        }
+    }
+
+    fn chosen(&self, column: usize, slot: &SlotView, different: bool, titled: bool) -> Html {
+        let class = different.then_some("is-different");
+        let title = slot.chosen.as_ref().filter(|_| titled).map(|entry| entry_text(entry, self.lang));
+        html! { <td key={column} {class} {title}>{ for slot.chosen.as_ref().map(|entry| self.short(entry)) }</td> }
+    }
+
+    fn cell(&self, column: usize, cell: Option<&CellView>, titled: bool) -> Html {
+        let (words, zab) = (LogWords::of(self.lang), ZabWords::of(self.lang));
+        match cell {
+            Some(CellView::Vote { ballot, counter, entry, applied }) => {
+                let class = classes!("log-cell", owner_class(ballot.node), applied.then_some("is-done"));
+                let template = if *applied {
+                    [words.cell_applied, zab.cell_delivered]
+                } else {
+                    [words.cell_voted, zab.cell_logged]
+                };
+                let title = titled.then(|| cell_tooltip(template, *ballot, *counter, entry, self.lang));
+                html! { <td key={column} {class} {title}>{ zxid_badge(*ballot, *counter) }{ self.short(entry) }</td> }
+            }
+            Some(CellView::Late { ballot, counter, entry, applied }) => {
+                let class = classes!("log-cell", "is-late", owner_class(ballot.node), applied.then_some("is-done"));
+                let template = if *applied { zab.cell_late_delivered } else { zab.cell_late };
+                let title = titled.then(|| cell_tooltip([template; 2], *ballot, *counter, entry, self.lang));
+                html! { <td key={column} {class} {title}>{ zxid_badge(*ballot, *counter) }{ self.short(entry) }</td> }
+            }
+            Some(CellView::Gone { ballot, counter, entry }) => {
+                let template = [words.cell_gone, zab.cell_gone];
+                let title = titled.then(|| cell_tooltip(template, *ballot, *counter, entry, self.lang));
+                html! { <td key={column} class="log-cell is-gone" {title}>{ zxid_badge(*ballot, *counter) }<del>{ self.short(entry) }</del></td> }
+            }
+            Some(CellView::Snapshot) => {
+                html! { <td key={column} class="log-cell is-snapshot" title={words.cell_snapshot} aria-label={words.cell_snapshot}></td> }
+            }
+            _ => html! { <td key={column} class="log-cell is-empty" aria-label={words.cell_empty}></td> },
+        }
+    }
+
+    fn short(&self, entry: &EntryView) -> String {
+        shortened(&entry_short(entry, self.lang), 9)
+    }
+}
+
+/// Renders the zxid of a Zab transaction. Votes have no `counter` and get no badge.
+fn zxid_badge(ballot: Ballot, counter: Option<u32>) -> Option<Html> {
+    counter.map(|counter| html! { <small>{ Zxid::new(ballot.round, counter).to_string() }</small> })
+}
+
+/// Describes a vote with the first template, or a Zab transaction with the second.
+fn cell_tooltip([log, zab]: [&str; 2], ballot: Ballot, counter: Option<u32>, entry: &EntryView, lang: Lang) -> String {
+    let (template, at) = match counter {
+        None => (log, ballot.to_string()),
+        Some(counter) => (zab, Zxid::new(ballot.round, counter).to_string()),
+    };
+    fill(template, &[("entry", &entry_text(entry, lang)), ("ballot", &at), ("zxid", &at)])
+}
+
+fn entry_short(entry: &EntryView, lang: Lang) -> String {
+    match entry {
+        EntryView::NoOp => LogWords::of(lang).no_op.to_owned(),
+        EntryView::Command { operation, .. } => operation.to_string(),
+    }
+}

@@ -1,0 +1,335 @@
+//! Animates messages, their labels and timer arcs between events. This works outside the virtual DOM and matches
+//! elements to the view by their render order.
+//!
+//! While time runs at a constant rate, messages and labels use browser animations. Otherwise their `transform` is set
+//! directly. Arcs are updated whenever the clock paints.
+
+use crate::drawing::draw::{px, text_width, translate};
+use crate::drawing::stage::face::TIMERS_SHOWN;
+use crate::drawing::stage::geometry::{MessageRoute, Point, Ring};
+use crate::drawing::stage::lanes::{Lanes, MessageQueues};
+use crate::drawing::stage::marks::{self, MarksProps};
+use crate::drawing::stage::room;
+use crate::drawing::stage::{hulls, message};
+use crate::i18n::Lang;
+use crate::page::clock::{Flow, Time};
+use crate::page::model::{HistoryHandle, Shared};
+use crate::page::platform;
+use crate::page::web_animation::{RunningAnimation, Track, animate_along};
+use crate::session::{MessageView, View};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, SvgTransform};
+
+/// The moving elements of one render.
+pub struct StageAnimator {
+    view: Shared<View>,
+    ring: Shared<Ring>,
+    /// One per message, in the view's order.
+    messages: Vec<AnimatedMessage>,
+    /// The areas of other text and marks, which labels must avoid.
+    occupied: Vec<room::Area>,
+    files: MessageQueues,
+    arcs: Vec<TimerArc>,
+    /// The time mapping of the running animations.
+    flow: Option<Flow>,
+}
+
+/// The position of hidden elements.
+const OFFSCREEN: Point = Point { x: -999.0, y: -999.0 };
+/// The maximum distance that a message travels between two keyframes.
+const KEYFRAME_DISTANCE: f64 = 12.0;
+/// The maximum number of keyframe intervals between two events.
+const MAX_KEYFRAMES: usize = 48;
+/// The number of straight segments that approximate a curve.
+const CURVE_SEGMENTS: usize = 14;
+
+struct AnimatedMessage {
+    id: u32,
+    element: Option<Element>,
+    /// The element's transform, or `None` if the element is missing.
+    transform: Option<SvgTransform>,
+    way: MessageRoute,
+    shown: Option<Point>,
+    /// The running animation, with its parameters if the message is not queued behind another.
+    animation: Option<(RunningAnimation, Option<Trajectory>)>,
+    label: Option<AnimatedLabel>,
+}
+
+/// The parameters that determine the motion of an unqueued message. Its animation is reused until they change.
+#[derive(Clone, Copy, PartialEq)]
+struct Trajectory {
+    way: MessageRoute,
+    sent_tick: u64,
+    due_tick: u64,
+    zero: f64,
+    per_millisecond: f64,
+}
+
+struct AnimatedLabel {
+    element: Element,
+    half_width: f64,
+    shown: Option<Point>,
+    animation: Option<RunningAnimation>,
+}
+
+struct TimerArc {
+    element: Element,
+    set_tick: u64,
+    due_tick: u64,
+    shown: Option<i32>,
+}
+
+impl StageAnimator {
+    /// Finds the elements of the view's messages and timers under `root`. Messages that were also in `before` keep
+    /// their elements and animations.
+    pub fn find(
+        root: &Element,
+        view: &Shared<View>,
+        (ring, lanes): (&Shared<Ring>, &Lanes),
+        (history, lang): (&HistoryHandle, Lang),
+        before: Option<StageAnimator>,
+    ) -> StageAnimator {
+        let timers = view.nodes.iter().flat_map(|node| node.timers.iter().take(TIMERS_SHOWN));
+        let arcs = elements(root, ".timer-arc").into_iter().zip(timers);
+        let arcs = arcs.map(|(element, timer)| TimerArc {
+            element,
+            set_tick: timer.set_tick,
+            due_tick: timer.due_tick,
+            shown: None,
+        });
+        let mut found = StageAnimator {
+            view: view.clone(),
+            ring: ring.clone(),
+            messages: Vec::new(),
+            occupied: Vec::new(),
+            files: MessageQueues::default(),
+            arcs: arcs.collect(),
+            flow: None,
+        };
+        // The first screen has no messages, so it does not need this code.
+        if !view.messages.is_empty() {
+            found.find_messages(root, lanes, (history, lang), before);
+        }
+        found
+    }
+
+    #[inline(never)]
+    fn find_messages(
+        &mut self,
+        root: &Element,
+        lanes: &Lanes,
+        (history, lang): (&HistoryHandle, Lang),
+        before: Option<StageAnimator>,
+    ) {
+        let drawn = root.query_selector(".messages").ok().flatten().map(|group| group.children());
+        let element = |place: usize| drawn.as_ref()?.item(place as u32);
+        let mut before = before.map(|before| before.messages).unwrap_or_default().into_iter().peekable();
+        // With many messages, only the selected one has a label.
+        let labelled = self.view.messages.len() <= super::MAX_LABELLED_MESSAGES;
+        for (place, message) in self.view.messages.iter().enumerate() {
+            let lane = lanes.get(&message.id).copied().unwrap_or(0);
+            let way = self.ring.lane(message.name.from, message.name.to, lane);
+            // Both lists are sorted by id.
+            while before.next_if(|gone| gone.id < message.id).is_some() {}
+            let kept = before.next_if(|kept| kept.id == message.id);
+            let mut mover = kept.unwrap_or_else(|| AnimatedMessage::new(message.id, element(place), way));
+            mover.way = way;
+            let label = mover.label.take();
+            mover.label = mover.element.as_ref().filter(|_| labelled).and_then(|element| {
+                let half_width = text_width(&message::label(message, lang), 11.0) / 2.0;
+                AnimatedLabel::find(element, half_width, label)
+            });
+            self.messages.push(mover);
+        }
+        self.files = MessageQueues::of(&self.view.messages, &self.ring);
+        if self.messages.iter().any(|mover| mover.label.is_some()) {
+            self.occupied = hulls::text_areas(&self.ring, &self.view, lang);
+            let marks = history.read(|history| marks::marks(history, &self.view));
+            let marks = MarksProps { ring: &self.ring, marks: &marks, lanes, manual: self.view.manual, lang };
+            self.occupied.extend(marks::occupied_areas(&marks));
+        }
+    }
+
+    /// Positions all elements for `time`, or animates them if time is running. Skips negligible movements.
+    pub fn paint(&mut self, time: Time) {
+        if !self.messages.is_empty() && (time.flow.is_none() || time.flow != self.flow) {
+            self.flow = time.flow;
+            match &time.flow {
+                Some(flow) if !self.view.manual => self.animate_messages(time.tick, flow),
+                _ => self.paint_messages(time.tick),
+            }
+        }
+        for arc in &mut self.arcs {
+            let whole = (arc.due_tick.saturating_sub(arc.set_tick)).max(1) as f64;
+            let gone = ((time.tick - arc.set_tick as f64) / whole).clamp(0.0, 1.0) * 100.0;
+            let rounded = (gone * 4.0) as i32;
+            if arc.shown != Some(rounded) {
+                arc.shown = Some(rounded);
+                drop(arc.element.set_attribute("stroke-dashoffset", &px(gone)));
+            }
+        }
+    }
+
+    /// Returns the position of each message. A queued message stays hidden until there is space for it, so that
+    /// messages sent together do not overlap.
+    fn positions(&self, tick: f64) -> Vec<Point> {
+        let progress = self.files.progress(&self.view.messages, tick, self.view.manual);
+        let place = |(mover, progress): (&AnimatedMessage, f64)| {
+            if progress < 0.0 { OFFSCREEN } else { mover.way.at(progress) }
+        };
+        self.messages.iter().zip(progress).map(place).collect()
+    }
+
+    #[inline(never)]
+    fn paint_messages(&mut self, tick: f64) {
+        let places = self.positions(tick);
+        let mut has_moved = false;
+        for (mover, at) in self.messages.iter_mut().zip(&places) {
+            has_moved |= mover.move_to(*at);
+        }
+        if has_moved || self.labels().any(|(_, label)| label.shown.is_none()) {
+            let shifts = self.label_offsets(&places);
+            for (label, shift) in self.messages.iter_mut().filter_map(|mover| mover.label.as_mut()).zip(shifts) {
+                label.move_to(shift);
+            }
+        }
+    }
+
+    /// Starts browser animations for all messages and labels.
+    #[inline(never)]
+    fn animate_messages(&mut self, tick: f64, flow: &Flow) {
+        let until = flow.until.max(tick);
+        let now = self.positions(tick);
+        let farthest = now.iter().zip(self.positions(until)).map(|(now, then)| now.distance(then)).fold(0.0, f64::max);
+        let steps = if farthest < 0.2 { 0 } else { ((farthest / KEYFRAME_DISTANCE) as usize + 1).min(MAX_KEYFRAMES) };
+        let moments: Vec<Vec<Point>> = match steps {
+            0 => vec![now],
+            _ => (0..=steps).map(|step| self.positions(tick + (until - tick) * step as f64 / steps as f64)).collect(),
+        };
+        for place in 0..self.messages.len() {
+            let message = &self.view.messages[place];
+            if self.files.follows(place) {
+                let points: Vec<Point> = moments.iter().map(|places| places[place]).collect();
+                let track = Track { from: tick, to: until, points: &points, jump: JUMP_DISTANCE };
+                self.messages[place].animate(&track, flow, None);
+            } else {
+                self.messages[place].animate_to_receiver(message, tick, flow);
+            }
+        }
+        let shifts: Vec<Vec<Point>> = moments.iter().map(|places| self.label_offsets(places)).collect();
+        let labels = self.messages.iter_mut().filter_map(|mover| mover.label.as_mut());
+        for (place, label) in labels.enumerate() {
+            let points: Vec<Point> = shifts.iter().map(|shifts| shifts[place]).collect();
+            label.animate(&Track { from: tick, to: until, points: &points, jump: 2.0 * KEYFRAME_DISTANCE }, flow);
+        }
+    }
+
+    /// Returns each label's offset from its default position, avoiding nodes, messages and other labels. Older messages
+    /// have priority, and a label that does not fit is hidden.
+    fn label_offsets(&self, at: &[Point]) -> Vec<Point> {
+        let mut taken: Vec<room::Area> = at.iter().map(|at| room::token(*at)).collect();
+        taken.extend(&self.occupied);
+        let shift = |(place, label): (usize, &AnimatedLabel)| {
+            let token = at[place];
+            let shift = room::label_shift(&self.ring, token, label.half_width, &taken);
+            taken.extend(shift.map(|shift| room::label(token, label.half_width, shift)));
+            shift.unwrap_or(OFFSCREEN)
+        };
+        self.labels().map(shift).collect()
+    }
+
+    /// Returns each label with the index of its message.
+    fn labels(&self) -> impl Iterator<Item = (usize, &AnimatedLabel)> {
+        self.messages.iter().enumerate().filter_map(|(place, mover)| Some((place, mover.label.as_ref()?)))
+    }
+}
+
+/// The distance from which a move is a jump. It is meant to apply only to moves to and from [`OFFSCREEN`].
+const JUMP_DISTANCE: f64 = 1_400.0;
+
+impl AnimatedMessage {
+    fn new(id: u32, element: Option<Element>, way: MessageRoute) -> AnimatedMessage {
+        let place = element.clone().and_then(platform::first_transform);
+        AnimatedMessage { id, element, transform: place, way, shown: None, animation: None, label: None }
+    }
+
+    /// Moves the message to `at` and cancels its animation. Returns whether anything changed.
+    fn move_to(&mut self, at: Point) -> bool {
+        let moves = self.animation.is_some() || self.shown.is_none_or(|shown| shown.distance(at) >= 0.2);
+        if moves {
+            self.shown = Some(at);
+            if let Some(place) = &self.transform {
+                // This also works for a detached element.
+                drop(place.set_translate(at.x as f32, at.y as f32));
+            }
+            self.animation = None;
+        }
+        moves
+    }
+
+    /// Animates an unqueued message all the way to its receiver, across any events in between.
+    fn animate_to_receiver(&mut self, message: &MessageView, tick: f64, flow: &Flow) {
+        let (sent_tick, due_tick) = (message.sent_tick, message.due_tick);
+        let part = |tick: f64| crate::drawing::stage::lanes::progress(message, tick, false);
+        if message.held_since_tick.is_some() || due_tick as f64 <= tick {
+            self.move_to(self.way.at(part(tick)));
+            return;
+        }
+        let Flow { zero, per_millisecond, .. } = *flow;
+        let course = Trajectory { way: self.way, sent_tick, due_tick, zero, per_millisecond };
+        if self.animation.as_ref().is_some_and(|(_, old)| *old == Some(course)) {
+            return;
+        }
+        let bends = if self.way.bend == 0.0 { 1 } else { CURVE_SEGMENTS };
+        let begin = part(tick);
+        let at = |bend: usize| self.way.at(begin + (1.0 - begin) * bend as f64 / bends as f64);
+        let points: Vec<Point> = (0..=bends).map(at).collect();
+        let track = Track { from: tick, to: due_tick as f64, points: &points, jump: JUMP_DISTANCE };
+        self.animate(&track, flow, Some(course));
+    }
+
+    fn animate(&mut self, track: &Track<'_>, flow: &Flow, course: Option<Trajectory>) {
+        let several = self.element.as_ref().filter(|_| track.points.len() > 1);
+        match several.and_then(|element| animate_along(element, track, flow)) {
+            Some(carried) => self.animation = Some((carried, course)),
+            None => {
+                self.move_to(track.points[0]);
+            }
+        }
+    }
+}
+
+impl AnimatedLabel {
+    /// Finds the label in a message's element. Returns `None` if it is missing or empty.
+    fn find(message: &Element, half_width: f64, before: Option<AnimatedLabel>) -> Option<AnimatedLabel> {
+        let element = message.query_selector(".message-label").ok().flatten().filter(|_| half_width > 0.0)?;
+        let kept = before.filter(|before| before.element == element);
+        Some(match kept {
+            Some(kept) => AnimatedLabel { half_width, ..kept },
+            None => AnimatedLabel { element, half_width, shown: None, animation: None },
+        })
+    }
+
+    fn move_to(&mut self, shift: Point) {
+        if self.animation.is_some() || self.shown.is_none_or(|shown| shown.distance(shift) >= 0.2) {
+            self.shown = Some(shift);
+            drop(self.element.set_attribute("transform", &translate(shift)));
+            self.animation = None;
+        }
+    }
+
+    fn animate(&mut self, track: &Track<'_>, flow: &Flow) {
+        let first = track.points[0];
+        if track.points.iter().all(|point| point.distance(first) < 0.5) {
+            return self.move_to(first);
+        }
+        self.animation = animate_along(&self.element, track, flow);
+    }
+}
+
+fn elements(root: &Element, selector: &str) -> Vec<Element> {
+    let Ok(list) = root.query_selector_all(selector) else {
+        return Vec::new();
+    };
+    (0..list.length()).filter_map(|at| list.item(at)?.dyn_into().ok()).collect()
+}

@@ -1,0 +1,295 @@
+//! Chooses the initial run, and saves the run, language and theme across reloads.
+//!
+//! The page opens the first of these that works:
+//!
+//! 1. the run that this tab showed before ([`tab`]);
+//! 2. the link in the URL;
+//! 3. the run that this browser saved last ([`browser`]);
+//! 4. the built-in first scenario.
+//!
+//! When the user changes a linked run, the run is saved and the link is removed from the URL, because it would reopen
+//! the unchanged run. A run that is only viewed never displaces a saved one. An invalid link leaves storage alone, and
+//! is removed from the URL when its error dialog closes.
+//!
+//! `#[inline(never)]` lets the build move a function to the second WebAssembly file.
+
+pub mod browser;
+mod tab;
+
+use super::embed::Embed;
+use super::platform::{self, Listener, Timeout};
+use super::playground::RunController;
+use super::store::{Dialog, DisplayedRun, LinkProblem, Notice, SaveProblem, Theme};
+use crate::i18n::Lang;
+use crate::scenario::first_scenario;
+use crate::session::Session;
+use std::cell::Cell;
+use std::rc::Rc;
+use tab::{TabEntry, TabRun};
+use yew::{hook, use_effect_with, use_memo, use_mut_ref};
+
+const LANG_KEY: &str = "paxos-lang";
+const THEME_KEY: &str = "paxos-theme";
+/// The delay before saving: short enough to precede a reload, long enough to combine a series of clicks.
+const SAVE_DELAY_MILLISECONDS: i32 = 400;
+
+pub struct InitialRun {
+    pub session: Session,
+    /// Whether the run counts as changed and must be saved.
+    pub kept: bool,
+    /// Whether it is the built-in first scenario.
+    pub is_first: bool,
+    /// A problem with the link in the URL or with a saved run.
+    pub trouble: Option<LinkProblem>,
+}
+
+pub fn initial_run(embedded: bool) -> InitialRun {
+    let entry = TabEntry::current();
+    entry.clone().mark_shown();
+    let mut trouble = None;
+    if entry != TabEntry::default() || (!embedded && platform::local_get(browser::RUN_KEY).is_some()) {
+        platform::load_second();
+        match restore_run(entry, embedded) {
+            (Some((session, kept)), trouble) => return InitialRun { session, kept, is_first: false, trouble },
+            (None, found) => trouble = found,
+        }
+    }
+    InitialRun { session: Session::new(first_scenario()), kept: false, is_first: true, trouble }
+}
+
+/// Opens the tab's run, the linked run or the last saved run, in that order. The flag is true if the user had changed
+/// it.
+#[inline(never)]
+fn restore_run(mut entry: TabEntry, embedded: bool) -> (Option<(Session, bool)>, Option<LinkProblem>) {
+    let left = entry.saved_run().filter(|_| !embedded);
+    let linked = entry.link.clone().map(|link| TabRun { at: 0, changed: false, link });
+    let last = browser::last().filter(|_| !embedded).map(|last| TabRun { at: last.at, changed: true, link: last.link });
+    let mut trouble = None;
+    for (left, kept_run) in [(left, true), (linked, false), (last, true)] {
+        let Some(left) = left else { continue };
+        let (session, found) = open_link(&left.link, kept_run);
+        trouble = trouble.or(found);
+        if let Some(session) = session {
+            browser::continue_from(0, left.at);
+            if left.changed {
+                // Save a copy for this tab, so that other tabs cannot displace it.
+                let _ = entry.save_run(&left);
+                entry.mark_shown();
+            }
+            return (Some((session, left.changed)), trouble);
+        }
+    }
+    (None, trouble)
+}
+
+/// Opens a link. Returns both a session and a problem if the replay differs from the recorded run.
+pub fn open_link(link: &str, kept_run: bool) -> (Option<Session>, Option<LinkProblem>) {
+    let trouble = |error| Some(LinkProblem { link: link.to_owned(), error, kept_run });
+    match Session::open(link) {
+        Ok(opened) if opened.faithful => (Some(opened.session), None),
+        Ok(opened) => (Some(opened.session), trouble(None)),
+        Err(error) => (None, trouble(Some(error))),
+    }
+}
+
+/// Returns the host's language, the saved one or the browser's, in that order of preference.
+pub fn initial_lang(embed: Option<Embed>) -> Lang {
+    let asked = embed.and_then(|embed| embed.lang);
+    let chosen = || platform::local_get(LANG_KEY).and_then(|tag| Lang::from_tag(&tag));
+    let preferred = || platform::preferred_languages().iter().find_map(|tag| Lang::from_tag(tag));
+    asked.or_else(chosen).or_else(preferred).unwrap_or_default()
+}
+
+/// Returns the host's theme in a frame, and the saved theme otherwise.
+pub fn initial_theme(embed: Option<Embed>) -> Theme {
+    match embed {
+        Some(embed) => embed.theme,
+        None => platform::local_get(THEME_KEY).and_then(|word| Theme::from_word(&word)).unwrap_or_default(),
+    }
+}
+
+/// Applies the language to the document, and saves it when the user changes it.
+#[hook]
+pub fn use_saved_lang(lang: Lang, embedded: bool) {
+    let began_with = use_mut_ref(|| lang);
+    use_effect_with(lang, move |lang| {
+        platform::set_page_language(lang.tag());
+        if *began_with.borrow() != *lang && !embedded {
+            let _ = platform::local_set(LANG_KEY, lang.tag());
+            *began_with.borrow_mut() = *lang;
+        }
+    });
+}
+
+/// Applies the theme to the document and saves it.
+#[hook]
+pub fn use_saved_theme(theme: Theme, embedded: bool) {
+    use_effect_with(theme, move |theme| {
+        platform::set_page_theme((*theme != Theme::Auto).then(|| theme.word()));
+        if !embedded {
+            match theme {
+                Theme::Auto => platform::local_remove(THEME_KEY),
+                theme => drop(platform::local_set(THEME_KEY, theme.word())),
+            }
+        }
+    });
+}
+
+struct RunSaver {
+    playground: RunController,
+    embedded: bool,
+    /// The revision that was saved last.
+    revision: Cell<u64>,
+    /// Whether the user was already warned that saving fails.
+    warned: Cell<bool>,
+}
+
+/// Saves the run shortly after each change and when the user leaves the page. Also gives boot.js a copy for crash
+/// recovery, and follows history navigation.
+#[hook]
+pub fn use_saved_run(playground: &RunController, shown: &Rc<DisplayedRun>, playing: bool, embedded: bool) {
+    let waiting = use_mut_ref(|| None::<Timeout>);
+    let saver = use_memo(playground.clone(), |playground| RunSaver {
+        playground: playground.clone(),
+        embedded,
+        revision: Cell::default(),
+        warned: Cell::default(),
+    });
+    use_effect_with((shown.revision, playing), {
+        let saver = saver.clone();
+        move |(revision, playing): &(u64, bool)| {
+            // During playback, saving waits until playback stops or the user leaves.
+            if *revision > 0 && !*playing {
+                waiting.replace(Timeout::new(SAVE_DELAY_MILLISECONDS, move || save_run(&saver)));
+            }
+        }
+    });
+    use_effect_with((), move |()| {
+        let listeners = platform::window().zip(platform::document()).map(|(window, document)| {
+            let keep = |saver: &Rc<RunSaver>| {
+                let saver = saver.clone();
+                // An untouched run needs no saving, and the code for that may not be loaded yet.
+                move |_| {
+                    if saver.playground.shown().revision > saver.revision.get() {
+                        save_run(&saver);
+                    }
+                }
+            };
+            let go = |saver: &Rc<RunSaver>| {
+                let saver = saver.clone();
+                move |_| on_navigation(&saver)
+            };
+            [
+                Listener::new(&window, "pagehide", keep(&saver)),
+                // The browser may discard a hidden tab without another event.
+                Listener::new(&document, "visibilitychange", keep(&saver)),
+                Listener::new(&window, "popstate", go(&saver)),
+                Listener::new(&window, "hashchange", go(&saver)),
+            ]
+        });
+        move || drop(listeners)
+    });
+}
+
+fn save_run(saver: &RunSaver) {
+    let playground = &saver.playground;
+    saver.revision.set(playground.shown().revision);
+    let link = playground.link(true, true).ok();
+    if let Some(link) = &link {
+        platform::call_boot("paxosKeepLink", link);
+    }
+    if saver.embedded {
+        return;
+    }
+    let kept = match link.filter(|link| link.len() <= browser::MAX_SAVED_CHARS) {
+        Some(link) => save_link(playground, link),
+        None => {
+            // Remove the saved state, so that a reload does not pass off an older version as this run.
+            TabEntry::shown().clear();
+            let mine = browser::current_timestamp(playground);
+            browser::retire(|last| mine != 0 && last.at == mine);
+            if playground.is_changed() { Err(SaveProblem::TooLarge) } else { Ok(()) }
+        }
+    };
+    let warned = saver.warned.replace(kept.is_err());
+    if let (Err(trouble), false) = (kept, warned) {
+        playground.notify(Notice::NotKept(trouble));
+    }
+}
+
+/// Saves the run for this tab and, if the user changed it, for new tabs too.
+#[inline(never)]
+fn save_link(playground: &RunController, link: String) -> Result<(), SaveProblem> {
+    let changed = playground.is_changed();
+    let in_browser = if changed { browser::save(playground, &link) } else { Ok(()) };
+    let (mut entry, here) = (TabEntry::shown(), TabEntry::current());
+    let in_tab = entry.save_run(&TabRun { at: browser::current_timestamp(playground), changed, link });
+    if changed
+        && entry.link.is_some()
+        && here.has_same_run(&TabEntry::shown())
+        && (in_tab.is_ok() || in_browser.is_ok())
+    {
+        entry.link = None;
+        entry.write_to_history();
+    }
+    entry.mark_shown();
+    match in_browser {
+        Err(_) if in_tab.is_ok() => Err(SaveProblem::OnlyHere),
+        kept => kept.map_err(SaveProblem::Browser),
+    }
+}
+
+/// Handles a new link in the URL, or Back and Forward. The previous run stays saved with its history entry.
+#[inline(never)]
+fn on_navigation(saver: &RunSaver) {
+    let (entry, playground) = (TabEntry::current(), &saver.playground);
+    if entry.has_same_run(&TabEntry::shown()) {
+        return entry.mark_shown();
+    }
+    let left = entry.saved_run().filter(|_| !saver.embedded);
+    let kept_run = left.is_some();
+    let linked = || entry.link.clone().map(|link| TabRun { at: 0, changed: false, link });
+    let (session, trouble, left) = match left.or_else(linked) {
+        Some(left) => {
+            let (session, trouble) = open_link(&left.link, kept_run);
+            (session, trouble, Some(left))
+        }
+        None => (Some(Session::new(first_scenario())), None, None),
+    };
+    if let Some(session) = session {
+        if playground.shown().revision > saver.revision.get() {
+            save_run(saver);
+        }
+        entry.mark_shown();
+        playground.open(session);
+        if let Some(left) = left.filter(|left| left.changed) {
+            playground.mark_changed();
+            browser::continue_from(playground.shown().facts.run, left.at);
+        }
+    }
+    if let Some(trouble) = trouble {
+        playground.open_dialog(Dialog::LinkTrouble(Rc::new(trouble)));
+    }
+}
+
+/// Discards a link that failed to open, so that a reload does not repeat the error.
+pub fn discard_broken_link(playground: &RunController, trouble: &LinkProblem) {
+    if trouble.error.is_none() || platform::is_embedded() {
+        return;
+    }
+    if trouble.kept_run {
+        // Another version of this page may be able to open it.
+        browser::retire(|last| last.link == trouble.link);
+    }
+    // Restore the URL of the current run.
+    let mut entry = TabEntry::shown();
+    if entry.saved_run().is_some_and(|left| left.link == trouble.link) {
+        entry.clear();
+    }
+    entry.link = entry.link.filter(|link| *link != trouble.link);
+    entry.write_to_history();
+    entry.mark_shown();
+    if let Ok(link) = playground.link(true, true) {
+        platform::call_boot("paxosKeepLink", &link);
+    }
+}

@@ -1,0 +1,193 @@
+//! Saves runs in local storage, which all tabs share. It holds the most recently changed run, which a new tab opens,
+//! and a few earlier ones.
+//!
+//! Each run has one copy, identified by the time when it was saved. A tab replaces only the copy of its own run.
+
+use crate::page::platform::{self, StorageError};
+use crate::page::playground::RunController;
+use crate::scenario::{Scenario, gallery, link, parse};
+use std::cell::Cell;
+
+/// The link of the last run. It has no timestamp, for compatibility with existing storage.
+pub const RUN_KEY: &str = "paxos-run";
+/// The time when the last run was saved, in Unix milliseconds.
+const AT_KEY: &str = "paxos-run-at";
+/// Earlier runs, newest first. Each line has an optional timestamp and a link. `rescue.js` also adds lines.
+const EARLIER_KEY: &str = "paxos-old";
+const MAX_EARLIER: usize = 8;
+/// The whole origin shares a few million characters of storage, so one run and the list of earlier runs each have a
+/// limit.
+pub const MAX_SAVED_CHARS: usize = 400_000;
+const MAX_EARLIER_CHARS: usize = 1_000_000;
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct SavedRun {
+    /// The time of saving in Unix milliseconds, or 0 if unknown.
+    pub at: u64,
+    pub link: String,
+}
+
+thread_local! {
+    /// The id of the current run and the timestamp of its saved copy.
+    static MINE: Cell<(u32, u64)> = const { Cell::new((0, 0)) };
+}
+
+/// Returns the timestamp of the current run's saved copy, or 0 if there is none.
+pub fn current_timestamp(playground: &RunController) -> u64 {
+    let (run, at) = MINE.get();
+    if run == playground.shown().facts.run { at } else { 0 }
+}
+
+/// Records that `run` continues the copy saved at time `at`.
+pub fn continue_from(run: u32, at: u64) {
+    MINE.set((run, at));
+}
+
+pub fn last() -> Option<SavedRun> {
+    let link = platform::local_get(RUN_KEY)?;
+    let at = platform::local_get(AT_KEY).and_then(|at| at.parse().ok()).unwrap_or_default();
+    Some(SavedRun { at, link })
+}
+
+/// Returns all saved runs except the current one, newest first.
+pub fn others(playground: &RunController) -> Vec<SavedRun> {
+    let mine = current_timestamp(playground);
+    last().into_iter().chain(earlier()).filter(|kept| kept.at == 0 || kept.at != mine).collect()
+}
+
+/// Saves the current run as the last run.
+pub fn save(playground: &RunController, link: &str) -> Result<(), StorageError> {
+    let (last, mine, now) = (last(), current_timestamp(playground), platform::now_milliseconds());
+    let is_mine = |last: &SavedRun| last.at != 0 && last.at == mine;
+    let displaced = last.clone().filter(|last| last.link != link && !is_mine(last));
+    let before = earlier();
+    let runs = updated_list(before.clone(), displaced, mine);
+    let mut kept = write_earlier(&runs).and_then(|()| write_last(now, link));
+    if kept == Err(StorageError::Full) {
+        forget_last();
+        platform::local_remove(EARLIER_KEY);
+        kept = write_last(now, link);
+        write_what_fits(if kept.is_ok() { runs } else { roll_back(last, before, is_mine) });
+    }
+    if kept.is_ok() {
+        continue_from(playground.shown().facts.run, now);
+    }
+    kept
+}
+
+/// Restores the last run after a failed save, and returns the earlier runs to write. An outdated copy of the current
+/// run moves to that list instead, so that it is not mistaken for the current state.
+fn roll_back(last: Option<SavedRun>, earlier: Vec<SavedRun>, is_mine: impl Fn(&SavedRun) -> bool) -> Vec<SavedRun> {
+    forget_last();
+    match last {
+        Some(last) if is_mine(&last) || write_last(last.at, &last.link).is_err() => {
+            updated_list(earlier, Some(last), 0)
+        }
+        _ => earlier,
+    }
+}
+
+/// Moves the last run to the earlier runs if it matches, so that new tabs no longer open it.
+pub fn retire(predicate: impl Fn(&SavedRun) -> bool) {
+    if let Some(last) = last().filter(predicate) {
+        forget_last();
+        write_what_fits(updated_list(earlier(), Some(last), 0));
+    }
+}
+
+fn write_last(at: u64, link: &str) -> Result<(), StorageError> {
+    platform::local_set(AT_KEY, &at.to_string())?;
+    platform::local_set(RUN_KEY, link)
+}
+
+fn forget_last() {
+    platform::local_remove(RUN_KEY);
+    platform::local_remove(AT_KEY);
+}
+
+fn earlier() -> Vec<SavedRun> {
+    read(&platform::local_get(EARLIER_KEY).unwrap_or_default())
+}
+
+fn write_earlier(runs: &[SavedRun]) -> Result<(), StorageError> {
+    if runs == earlier() { Ok(()) } else { platform::local_set(EARLIER_KEY, &write(runs)) }
+}
+
+fn write_what_fits(mut runs: Vec<SavedRun>) {
+    while write_earlier(&runs) == Err(StorageError::Full) && runs.pop().is_some() {}
+}
+
+/// Prepends `added`, removes the copy with timestamp `outdated`, and enforces the size limits.
+fn updated_list(mut runs: Vec<SavedRun>, added: Option<SavedRun>, outdated: u64) -> Vec<SavedRun> {
+    runs.retain(|run| outdated == 0 || run.at != outdated);
+    if let Some(added) = added.filter(|added| !is_gallery_scenario(&added.link)) {
+        runs.retain(|run| run.link != added.link);
+        runs.insert(0, added);
+    }
+    runs.truncate(MAX_EARLIER);
+    while runs.iter().map(|run| run.link.len()).sum::<usize>() > MAX_EARLIER_CHARS {
+        runs.pop();
+    }
+    runs
+}
+
+/// Whether the link is an unchanged gallery scenario, which needs no saving.
+fn is_gallery_scenario(link: &str) -> bool {
+    let bare = |scenario: Scenario| Scenario { checked: Vec::new(), ..scenario };
+    let Ok(link) = link::decode(link) else { return false };
+    let scenario = bare(link.scenario);
+    gallery().iter().any(|entry| parse(entry.text).is_ok_and(|known| bare(known) == scenario))
+}
+
+fn read(text: &str) -> Vec<SavedRun> {
+    let line = |line: &str| {
+        let (at, link) = line.split_once(' ').unwrap_or(("0", line));
+        Some(SavedRun { at: at.parse().ok()?, link: link.to_owned() })
+    };
+    text.lines().filter_map(line).collect()
+}
+
+fn write(runs: &[SavedRun]) -> String {
+    let line = |run: &SavedRun| if run.at > 0 { format!("{} {}", run.at, run.link) } else { run.link.clone() };
+    runs.iter().map(line).collect::<Vec<_>>().join("\n")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::session::{LinkOptions, Session};
+
+    fn run(at: u64, link: &str) -> SavedRun {
+        SavedRun { at, link: link.to_owned() }
+    }
+
+    #[test]
+    fn earlier_runs_are_read_as_they_were_written() {
+        let runs = [run(1_765_000_000_123, "p1.a"), run(0, "p1.b"), run(17, "p1.c")];
+        assert_eq!(read(&write(&runs)), runs);
+        assert_eq!(read("no line of ours\n17 p1.a\n"), [run(17, "p1.a")]);
+    }
+
+    #[test]
+    fn each_run_has_one_copy_and_the_latest_comes_first() {
+        let runs = updated_list(vec![run(3, "x"), run(2, "y")], Some(run(4, "y")), 3);
+        assert_eq!(runs, [run(4, "y")]);
+    }
+
+    #[test]
+    fn earlier_runs_are_limited_in_size_and_number() {
+        let long = "x".repeat(MAX_SAVED_CHARS);
+        assert_eq!(updated_list(vec![run(1, &long); 12], None, 0).len(), 2);
+        assert_eq!(updated_list(vec![run(1, "x"); 12], None, 0).len(), MAX_EARLIER);
+    }
+
+    #[test]
+    fn recognizes_unchanged_gallery_scenarios() {
+        let mut session = Session::new(parse(gallery()[0].text).expect("gallery scenarios parse"));
+        session.play_to(30);
+        let link = session.link(LinkOptions::default()).expect("the run fits in a link");
+        assert!(is_gallery_scenario(&link));
+        session.execute(crate::engine::sim::Command::Crash(crate::engine::node::NodeId::FIRST)).expect("n1 is up");
+        assert!(!is_gallery_scenario(&session.link(LinkOptions::default()).expect("the run fits in a link")));
+    }
+}

@@ -1,0 +1,161 @@
+//! Saves this tab's runs, so that they survive a reload and a discarded or reopened tab.
+//!
+//! Each history entry with a saved run has a number in `history.state`. Session storage holds the run under that
+//! number, so Back also restores it. If session storage is unavailable, `history.state` holds the run itself.
+
+use crate::page::platform::{self, StorageError};
+use std::cell::RefCell;
+
+/// The key prefix, followed by the number of a history entry. `boot.js` also looks for these keys.
+const KEY: &str = "paxos-run-";
+/// The separator between timestamp and link records whether the run was changed or only viewed.
+const CHANGED: char = '+';
+const SEEN: char = '-';
+
+/// An entry in the tab's history.
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
+pub struct TabEntry {
+    /// The value of `history.state`: the entry's number or, as a fallback, the run itself.
+    number: Option<String>,
+    /// The link in the entry's URL.
+    pub link: Option<String>,
+}
+
+/// A run saved with a history entry.
+#[derive(Clone, PartialEq, Debug)]
+pub struct TabRun {
+    /// The timestamp of its copy in local storage, or 0 if there is none.
+    pub at: u64,
+    /// Whether the user changed the run.
+    pub changed: bool,
+    pub link: String,
+}
+
+thread_local! {
+    /// The history entry of the displayed run.
+    static SHOWN: RefCell<TabEntry> = RefCell::default();
+}
+
+impl TabEntry {
+    /// Returns the browser's current entry.
+    pub fn current() -> Self {
+        Self { number: platform::history_state(), link: platform::address_hash() }
+    }
+
+    /// Returns the entry of the displayed run.
+    pub fn shown() -> Self {
+        SHOWN.with_borrow(Self::clone)
+    }
+
+    /// Makes this the entry of the displayed run.
+    pub fn mark_shown(self) {
+        SHOWN.set(self);
+    }
+
+    /// Whether both entries refer to the same run.
+    pub fn has_same_run(&self, other: &Self) -> bool {
+        if self.number.is_some() { self.number == other.number } else { self == other }
+    }
+
+    pub fn saved_run(&self) -> Option<TabRun> {
+        let number = self.number.as_ref()?;
+        TabRun::read(number).or_else(|| TabRun::read(&platform::session_get(&key(number))?))
+    }
+
+    /// Saves a run with this entry. Fails if the entry has no number and the browser has already navigated away.
+    pub fn save_run(&mut self, left: &TabRun) -> Result<(), StorageError> {
+        let here = Self::current() == *self;
+        let number = self.number.clone().filter(|number| TabRun::read(number).is_none());
+        let number =
+            number.or_else(|| here.then(|| platform::now_milliseconds().to_string())).ok_or(StorageError::NoStorage)?;
+        let kept = store_with_eviction(&key(&number), &left.text());
+        if kept.is_err() {
+            platform::session_remove(&key(&number));
+        }
+        if here {
+            // `history.state` has its own quota, so it can take the run if session storage fails.
+            self.set_state(if kept.is_ok() { number } else { left.text() })
+        } else {
+            kept
+        }
+    }
+
+    fn set_state(&mut self, number: String) -> Result<(), StorageError> {
+        if self.number.as_ref() != Some(&number) {
+            self.number = Some(number);
+            self.write_to_history();
+        }
+        if platform::history_state() == self.number { Ok(()) } else { Err(StorageError::Full) }
+    }
+
+    /// Removes this entry's run from session storage.
+    pub fn clear(&self) {
+        if let Some(number) = &self.number {
+            platform::session_remove(&key(number));
+        }
+    }
+
+    /// Overwrites the browser's current history entry with this one.
+    pub fn write_to_history(&self) {
+        platform::replace_history_entry(self.number.as_deref(), self.link.as_deref());
+    }
+}
+
+fn key(number: &str) -> String {
+    format!("{KEY}{number}")
+}
+
+/// Writes to session storage, evicting the oldest runs if it is full.
+fn store_with_eviction(key: &str, text: &str) -> Result<(), StorageError> {
+    loop {
+        let kept = platform::session_set(key, text);
+        if kept != Err(StorageError::Full) {
+            return kept;
+        }
+        let others = platform::session_keys().into_iter().filter(|other| other.starts_with(KEY) && other != key);
+        platform::session_remove(&others.min().ok_or(StorageError::Full)?);
+    }
+}
+
+impl TabRun {
+    fn text(&self) -> String {
+        format!("{}{}{}", self.at, if self.changed { CHANGED } else { SEEN }, self.link)
+    }
+
+    fn read(text: &str) -> Option<Self> {
+        let (at, link) = text.split_once([CHANGED, SEEN])?;
+        let changed = text[at.len()..].starts_with(CHANGED);
+        Some(Self { at: at.parse().ok()?, changed, link: link.to_owned() })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn saved_runs_round_trip() {
+        for changed in [true, false] {
+            let left = TabRun { at: 1_765_000_000_123, changed, link: "p1.a-b_c+".into() };
+            assert_eq!(TabRun::read(&left.text()), Some(left));
+        }
+    }
+
+    #[test]
+    fn an_entry_number_does_not_parse_as_a_run() {
+        assert_eq!(TabRun::read("1765000000123"), None);
+        assert_eq!(TabRun::read("yesterday-p1.a"), None);
+    }
+
+    #[test]
+    fn entries_are_identified_by_number_or_else_by_link() {
+        let place = |number: Option<&str>, link: Option<&str>| TabEntry {
+            number: number.map(str::to_owned),
+            link: link.map(str::to_owned),
+        };
+        assert!(place(Some("1"), Some("p1.a")).has_same_run(&place(Some("1"), None)));
+        assert!(!place(Some("1"), None).has_same_run(&place(Some("2"), None)));
+        assert!(!place(None, None).has_same_run(&place(None, Some("p1.a"))));
+        assert!(place(None, Some("p1.a")).has_same_run(&place(None, Some("p1.a"))));
+    }
+}

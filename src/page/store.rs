@@ -1,0 +1,471 @@
+//! The page state and its pure reducer. [`Playground`](super::playground::Playground) owns the run itself and sends a
+//! fresh [`DisplayedRun`] after each change.
+
+use super::checks::{CheckEntry, CheckState};
+use super::comparison::DisplayedComparison;
+use super::model::{HistoryHandle, Selection, Shared};
+use super::platform::StorageError;
+use super::transport::Tempo;
+use crate::engine::sim::{Command, CommandError};
+use crate::i18n::Lang;
+use crate::scenario::Bilingual;
+use crate::scenario::link::LinkError;
+use crate::session::{EventView, Session, View};
+use std::rc::Rc;
+use yew::Reducible;
+
+/// A snapshot of the run for rendering.
+#[derive(Clone)]
+pub struct DisplayedRun {
+    /// The state at the cursor.
+    pub view: Shared<View>,
+    /// The state before the last event, if there was one.
+    pub before: Option<Shared<View>>,
+    /// The last event before the cursor.
+    pub event: Option<Shared<EventView>>,
+    /// All events of the current branch.
+    pub history: HistoryHandle,
+    /// The comparison run, if any.
+    pub beside: Option<Rc<DisplayedComparison>>,
+    pub facts: Rc<RunMetadata>,
+    pub standing: ScenarioStatus,
+    /// The playback tempo until the next event.
+    pub tempo: Tempo,
+    /// Incremented with every change. Snapshots compare by this number alone.
+    pub revision: u64,
+}
+
+impl PartialEq for DisplayedRun {
+    fn eq(&self, other: &Self) -> bool {
+        self.revision == other.revision
+    }
+}
+
+/// The properties of a run that do not change during playback.
+#[derive(Clone, PartialEq, Debug)]
+pub struct RunMetadata {
+    /// The run's id, incremented each time the page opens a run.
+    pub run: u32,
+    pub title: Bilingual,
+    /// The scenario's description.
+    pub about: Bilingual,
+    /// Whether the scenario has captions, for which the page reserves space.
+    pub captioned: bool,
+}
+
+/// The state of a run relative to its scenario.
+#[derive(Clone, Copy, Default, Debug)]
+pub struct ScenarioStatus {
+    /// Incremented when the run, the branch or its commands change. It is 0 for the untouched first scenario, which
+    /// needs no analysis, so the first screen does not load that code.
+    pub edition: u32,
+    /// Whether the scenario has captions and the cursor is at or past its end.
+    pub ended: bool,
+    /// Whether the user has given a command in this branch.
+    pub commanded: bool,
+    /// Any other difference from the run that the captions describe.
+    pub departure: Option<Departure>,
+    /// The results of the expectations reached so far.
+    pub tally: ExpectationCounts,
+}
+
+impl ScenarioStatus {
+    /// Whether the user has changed the run, so that a failed expectation says nothing about the scenario.
+    pub fn is_changed(&self) -> bool {
+        self.commanded || matches!(self.departure, Some(Departure::Undone | Departure::Lab))
+    }
+}
+
+/// A difference between a run and the one that its captions describe.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Departure {
+    /// One of the scenario's commands was undone.
+    Undone,
+    /// The mistakes or quorum sizes were changed.
+    Lab,
+    /// The settings or commands of a gallery scenario were edited.
+    Edited,
+}
+
+/// Counts of a run's expectations.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub struct ExpectationCounts {
+    pub met: usize,
+    pub failed: usize,
+    pub total: usize,
+    /// The number of evaluated lines, including each `run until` that met its goal.
+    pub judged: usize,
+}
+
+impl ExpectationCounts {
+    /// Counts the expectations of the current branch.
+    pub fn of(session: &Session) -> Self {
+        let all = session.expectations();
+        let count = |held| all.iter().filter(|expected| expected.held == Some(held)).count();
+        Self { met: count(true), failed: count(false), total: all.len(), judged: session.verdict_count() }
+    }
+
+    /// Returns the number of expectations that the run has not reached.
+    pub fn open(self) -> usize {
+        self.total - self.met - self.failed
+    }
+}
+
+/// A copy of the run that was played ahead and failed an expectation.
+#[derive(Clone, PartialEq)]
+pub struct Forecast {
+    pub session: Shared<Session>,
+    pub tally: ExpectationCounts,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub enum Dialog {
+    Gallery,
+    NewRun,
+    /// The scenario text editor.
+    Text,
+    /// The text of a dropped file that needs a correction or a choice.
+    DroppedText(Rc<str>),
+    Share,
+    /// The list of keyboard shortcuts.
+    Keys,
+    /// The safety properties and their violations.
+    Properties,
+    Expectations,
+    Check,
+    /// The Check dialog, preset to expose an enabled mistake.
+    CheckMistake,
+    /// The bug lab.
+    Lab,
+    LinkTrouble(Rc<LinkProblem>),
+}
+
+/// A link that failed to open or replayed differently.
+#[derive(Clone, PartialEq, Debug)]
+pub struct LinkProblem {
+    pub link: String,
+    /// `None` if the link opened but its replay ended in a different state than recorded.
+    pub error: Option<LinkError>,
+    /// Whether the link came from browser storage instead of from the user.
+    pub kept_run: bool,
+}
+
+/// A temporary message to the user.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Notice {
+    Refused(CommandError),
+    Undone(Command),
+    Redone(Command),
+    /// A command in the past created a branch.
+    Branched,
+    /// No events are left.
+    NothingDue,
+    /// A manual run has executed all of its commands.
+    NothingCommanded,
+    /// A check has finished.
+    Checked,
+    /// Another run was opened. The user can return to the previous one.
+    Opened,
+    /// The run could not be saved.
+    NotKept(SaveProblem),
+    /// A dropped file was not opened.
+    FileRefused(DroppedFileError),
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum DroppedFileError {
+    Several,
+    TooLarge,
+    /// It is a folder, is binary, or has an unknown encoding.
+    NoText,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum SaveProblem {
+    /// The run was saved only for this tab.
+    OnlyHere,
+    /// The browser's storage failed.
+    Browser(StorageError),
+    /// The run exceeds the size limit.
+    TooLarge,
+}
+
+/// The reason why playback paused automatically.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum PauseReason {
+    /// A new caption appeared.
+    Caption,
+    /// The run or its scenario has ended.
+    Over,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub enum Theme {
+    /// Follows the system's setting.
+    #[default]
+    Auto,
+    Light,
+    Dark,
+}
+
+impl Theme {
+    pub const ALL: [Theme; 3] = [Theme::Auto, Theme::Light, Theme::Dark];
+
+    /// Returns the keyword used in storage, in `data-theme` and in a frame's URL.
+    pub fn word(self) -> &'static str {
+        match self {
+            Theme::Auto => "auto",
+            Theme::Light => "light",
+            Theme::Dark => "dark",
+        }
+    }
+
+    pub fn from_word(word: &str) -> Option<Theme> {
+        Self::ALL.into_iter().find(|theme| theme.word() == word)
+    }
+}
+
+/// The playback speeds as `(numerator, denominator)`, in perceptually even steps. Speed 1 is about nine ticks per
+/// second. Speeds above [`MAX_ANIMATED_SPEED`] are for long logs.
+pub const SPEEDS: [(u16, u16); 22] = [
+    (1, 20),
+    (1, 15),
+    (1, 10),
+    (1, 7),
+    (1, 5),
+    (1, 4),
+    (1, 3),
+    (1, 2),
+    (2, 3),
+    (1, 1),
+    (3, 2),
+    (2, 1),
+    (3, 1),
+    (4, 1),
+    (5, 1),
+    (7, 1),
+    (10, 1),
+    (15, 1),
+    (20, 1),
+    (100, 1),
+    (1_000, 1),
+    (10_000, 1),
+];
+
+/// The highest speed that shows individual events. Higher speeds fast-forward.
+pub const MAX_ANIMATED_SPEED: f64 = 20.0;
+
+/// The index of speed 1 in [`SPEEDS`].
+pub const NORMAL_SPEED: usize = 9;
+
+#[derive(Clone, PartialEq)]
+pub struct PageState {
+    pub shown: Rc<DisplayedRun>,
+    forecast: Option<Forecast>,
+    pub playing: bool,
+    /// Set if playback paused automatically.
+    pub rest: Option<PauseReason>,
+    /// An index into [`SPEEDS`].
+    pub speed: usize,
+    pub pause_at_captions: bool,
+    /// Whether the inspector and the diagram show the comparison run.
+    pub looks_beside: bool,
+    pub selection: Option<Selection>,
+    /// Incremented each time a keyboard shortcut requests the selection's popover.
+    pub panel_asked: u32,
+    pub dialog: Option<Dialog>,
+    /// The checks that the user started, oldest first.
+    pub checks: Rc<Vec<Rc<CheckEntry>>>,
+    /// The current notice, with a serial number that distinguishes repeats.
+    pub notice: Option<(u32, Notice)>,
+    pub lang: Lang,
+    pub theme: Theme,
+}
+
+impl PageState {
+    pub fn new(shown: Rc<DisplayedRun>, lang: Lang, theme: Theme) -> Self {
+        Self {
+            shown,
+            forecast: None,
+            playing: false,
+            rest: None,
+            speed: NORMAL_SPEED,
+            pause_at_captions: true,
+            looks_beside: false,
+            selection: None,
+            panel_asked: 0,
+            dialog: None,
+            checks: Rc::default(),
+            notice: None,
+            lang,
+            theme,
+        }
+    }
+
+    /// Returns the forecast if it has evaluated more expectations than the run itself.
+    pub fn forecast_ahead(&self) -> Option<&Forecast> {
+        self.forecast.as_ref().filter(|forecast| forecast.tally.judged > self.shown.standing.tally.judged)
+    }
+
+    /// Returns the expectation counts of the run or the forecast, whichever is further ahead.
+    pub fn tally(&self) -> ExpectationCounts {
+        self.forecast_ahead().map_or(self.shown.standing.tally, |forecast| forecast.tally)
+    }
+
+    /// Whether an expectation fails although the user has changed nothing.
+    pub fn fails_as_written(&self) -> bool {
+        self.tally().failed > 0 && !self.shown.standing.is_changed()
+    }
+}
+
+pub enum PageAction {
+    /// The run or the cursor changed.
+    Show(Rc<DisplayedRun>),
+    /// Looking ahead found a failing expectation.
+    Forecast(Forecast),
+    /// Playback started or stopped.
+    Play(bool),
+    /// Playback paused automatically. `None` dismisses the explanation.
+    Rest(Option<PauseReason>),
+    Speed(usize),
+    PauseAtCaptions(bool),
+    /// Sets whether the inspector and the diagram show the comparison run.
+    LookBeside(bool),
+    Select(Option<Selection>),
+    /// Opens the selection's popover.
+    AskPanel,
+    /// Opens a dialog, or closes it with `None`.
+    Dialog(Option<Dialog>),
+    /// A check was started.
+    Asked(Rc<CheckEntry>),
+    /// The check with this id has a new state.
+    Heard(u32, CheckState),
+    /// Removes the check with this id from the list.
+    Forget(u32),
+    Notify(Notice),
+    /// Dismisses the notice if it still has this serial number.
+    Dismiss(u32),
+    Lang(Lang),
+    Theme(Theme),
+}
+
+impl Reducible for PageState {
+    type Action = PageAction;
+
+    fn reduce(self: Rc<Self>, action: PageAction) -> Rc<Self> {
+        let mut next = (*self).clone();
+        match action {
+            PageAction::Show(shown) => next.show(shown),
+            PageAction::Forecast(forecast) => next.forecast = Some(forecast),
+            PageAction::Play(playing) => {
+                next.playing = playing;
+                if playing {
+                    next.rest = None;
+                    next.drop_transient_notice();
+                }
+            }
+            PageAction::Rest(rest) => {
+                next.rest = rest;
+                // The end-of-run notice has its own navigation, so it replaces `OpenedLink`.
+                next.notice =
+                    next.notice.filter(|(_, notice)| rest != Some(PauseReason::Over) || *notice != Notice::Opened);
+            }
+            PageAction::Speed(speed) => next.speed = speed.min(SPEEDS.len() - 1),
+            PageAction::PauseAtCaptions(pause) => next.pause_at_captions = pause,
+            PageAction::LookBeside(beside) => {
+                if next.looks_beside != beside {
+                    next.looks_beside = beside;
+                    next.selection = None;
+                }
+            }
+            PageAction::Select(selection) => next.selection = selection,
+            PageAction::AskPanel => next.panel_asked = next.panel_asked.wrapping_add(1),
+            PageAction::Dialog(dialog) => next.dialog = dialog,
+            PageAction::Asked(entry) => Rc::make_mut(&mut next.checks).push(entry),
+            PageAction::Heard(id, state) => {
+                // Report a finished check unless its dialog is open.
+                if !matches!(next.dialog, Some(Dialog::Check | Dialog::CheckMistake))
+                    && matches!(
+                        state,
+                        CheckState::Done(_) | CheckState::Played(_) | CheckState::Failed(_) | CheckState::Unloaded
+                    )
+                {
+                    next.notify(Notice::Checked);
+                }
+                let known = Rc::make_mut(&mut next.checks).iter_mut().find(|entry| entry.id == id);
+                if let Some(entry) = known {
+                    Rc::make_mut(entry).state = state;
+                }
+            }
+            PageAction::Forget(id) => Rc::make_mut(&mut next.checks).retain(|entry| entry.id != id),
+            PageAction::Notify(notice) => next.notify(notice),
+            PageAction::Dismiss(number) => next.notice = next.notice.filter(|(shown, _)| *shown != number),
+            PageAction::Lang(lang) => next.lang = lang,
+            PageAction::Theme(theme) => next.theme = theme,
+        }
+        if next == *self { self } else { Rc::new(next) }
+    }
+}
+
+impl PageState {
+    fn show(&mut self, shown: Rc<DisplayedRun>) {
+        let (old, new) = (&self.shown, &shown);
+        let another_run = old.facts.run != new.facts.run;
+        self.looks_beside &= !another_run;
+        // Message ids are valid within a branch, and node ids within a run.
+        let gone = match self.selection {
+            Some(Selection::Message(_)) => another_run || old.view.branch != new.view.branch,
+            Some(_) => another_run,
+            None => false,
+        };
+        if gone {
+            self.selection = None;
+        }
+        let place = |shown: &DisplayedRun| (shown.view.position, shown.view.event_count, shown.view.branch);
+        if another_run || place(old) != place(new) {
+            self.rest = None;
+        }
+        if old.standing.edition != new.standing.edition {
+            self.forecast = None;
+        }
+        if !another_run && old.view.position != new.view.position {
+            // The user has started the new run, and the explanation needs the space.
+            self.notice.take_if(|(_, notice)| *notice == Notice::Opened);
+        }
+        self.drop_transient_notice();
+        self.shown = shown;
+    }
+
+    fn notify(&mut self, notice: Notice) {
+        let number = self.notice.as_ref().map_or(0, |(number, _)| number.wrapping_add(1));
+        self.notice = Some((number, notice));
+    }
+
+    /// Drops the notice, which describes the old state, unless it asks for a response.
+    fn drop_transient_notice(&mut self) {
+        self.notice = self
+            .notice
+            .take()
+            .filter(|(_, notice)| matches!(notice, Notice::Opened | Notice::Checked | Notice::NotKept(_)));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn speeds_rise_and_one_is_normal() {
+        let rates = SPEEDS.map(|(times, over)| f64::from(times) / f64::from(over));
+        assert!(rates.is_sorted());
+        assert_eq!((rates[0], rates[NORMAL_SPEED], rates[SPEEDS.len() - 1]), (0.05, 1.0, 10_000.0));
+    }
+
+    #[test]
+    fn themes_are_found_by_their_words() {
+        for theme in Theme::ALL {
+            assert_eq!(Theme::from_word(theme.word()), Some(theme));
+        }
+        assert_eq!(Theme::from_word("sepia"), None);
+    }
+}

@@ -1,0 +1,133 @@
+//! The playback bar: play and step buttons, scrubber, speed, and the menus for branches and network faults.
+
+mod branches;
+mod driver;
+mod faults;
+mod readout;
+mod scrubber;
+mod slider;
+mod tempo;
+
+pub use driver::PlaybackDriver;
+pub use tempo::{CaptionTimes, TICKS_PER_SECOND, Tempo, tempo_after};
+
+use super::embed::Controls;
+use super::icons::{Icon, icon};
+use super::menu::{Menu, Panel};
+use super::playground::RunController;
+use super::store::{Dialog, DisplayedRun, NORMAL_SPEED, SPEEDS};
+use crate::i18n::Lang;
+use crate::i18n::fill::fill;
+use crate::i18n::shell::{ShellWords, speed_text};
+use branches::branches;
+use faults::faults;
+use readout::Readout;
+use scrubber::Scrubber;
+use std::rc::Rc;
+use yew::{Callback, Html, InputEvent, TargetCast, html};
+
+#[derive(Clone)]
+pub struct TransportProps {
+    pub playground: RunController,
+    pub shown: Rc<DisplayedRun>,
+    pub playing: bool,
+    /// An index into [`SPEEDS`].
+    pub speed: usize,
+    pub lang: Lang,
+    pub controls: Controls,
+    pub read_only: bool,
+    /// Whether the page has no header, so that this bar shows the Check button.
+    pub without_header: bool,
+}
+
+pub fn transport(props: &TransportProps) -> Html {
+    let words = ShellWords::of(props.lang);
+    let TransportProps { playground, shown, lang, .. } = props;
+    let full = props.controls == Controls::Full;
+    html! {
+        <section class="transport" aria-label={words.time}>
+            <div class="transport-buttons">{buttons(props, words)}</div>
+            <Readout clock={playground.clock()} shown={shown.clone()} playing={props.playing} lang={*lang} />
+            <Scrubber playground={playground.clone()} shown={shown.clone()} lang={*lang} />
+            <div class="transport-more">
+                {speed(props)}
+                if full {
+                    {branches(props)}
+                    if !props.read_only {
+                        {faults(props)}
+                        if props.without_header {
+                            {check_button(props, words)}
+                        }
+                    }
+                }
+            </div>
+        </section>
+    }
+}
+
+fn buttons(props: &TransportProps, words: &ShellWords) -> Html {
+    let view = &props.shown.view;
+    let at_start = view.position == 0 && view.moment.tick == 0;
+    let at_end = view.position >= view.event_count && view.moment >= view.frontier;
+    let button = |sign: Icon, name: &'static str, disabled: bool, call: fn(&RunController)| {
+        let playground = props.playground.clone();
+        let onclick = Callback::from(move |_| call(&playground));
+        html! {
+            <button key={name} type="button" class="button icon-button" title={name} aria-label={name} {disabled} {onclick}>
+                {icon(sign)}
+            </button>
+        }
+    };
+    let (sign, name) = if props.playing { (Icon::Pause, words.pause) } else { (Icon::Play, words.play) };
+    let toggle = {
+        let playground = props.playground.clone();
+        Callback::from(move |_| playground.toggle())
+    };
+    html! {
+        <>
+            {button(Icon::Start, words.to_start, at_start, RunController::to_start)}
+            {button(Icon::Back, words.step_back, at_start, RunController::step_back)}
+            <button type="button" class="button primary play-button" aria-label={name} onclick={toggle}>
+                {icon(sign)}<span>{name}</span>
+            </button>
+            {button(Icon::Step, words.step, false, RunController::step)}
+            {button(Icon::End, words.to_end, at_end, RunController::to_end)}
+        </>
+    }
+}
+
+fn check_button(props: &TransportProps, words: &ShellWords) -> Html {
+    let playground = props.playground.clone();
+    let onclick = Callback::from(move |_| playground.open_dialog(Dialog::Check));
+    html! {
+        <button type="button" class="button" aria-haspopup="dialog" title={words.check_title} aria-label={words.check} {onclick}>
+            {icon(Icon::Check)}<span>{words.check}</span>
+        </button>
+    }
+}
+
+fn speed(props: &TransportProps) -> Html {
+    let words = ShellWords::of(props.lang);
+    let text = speed_text(SPEEDS.get(props.speed).copied().unwrap_or(SPEEDS[NORMAL_SPEED]));
+    let oninput = {
+        let playground = props.playground.clone();
+        Callback::from(move |event: InputEvent| {
+            let value = event.target_unchecked_into::<web_sys::HtmlInputElement>().value_as_number();
+            playground.set_speed(value.max(0.0) as usize);
+        })
+    };
+    let slider = html! {
+        <input type="range" min="0" max={(SPEEDS.len() - 1).to_string()} step="1" value={props.speed.to_string()}
+            aria-label={words.speed} aria-valuetext={fill(words.speed_value, &[("speed", &text.trim_end_matches('×'))])} {oninput} />
+    };
+    html! {
+        <>
+            <label class="speed" title={words.speed}>{slider.clone()}<span class="speed-text">{text.clone()}</span></label>
+            // Narrow layouts show the slider in a menu instead.
+            <div class="speed-narrow">
+                <Menu id="speed" name={format!("{} {text}", words.speed)} face={html! { <span class="count">{text}</span> }} upwards={true}
+                    panel={Panel::new(move || html! { <label class="speed-sheet"><span>{words.speed}</span>{slider.clone()}</label> })} />
+            </div>
+        </>
+    }
+}

@@ -1,0 +1,89 @@
+//! Reports violated properties and failed expectations outside the dialogs.
+
+use super::icons::{Icon, icon};
+use super::playground::RunController;
+use super::store::{Dialog, DisplayedRun, PageState};
+use crate::engine::sim::Moment;
+use crate::engine::world::Property;
+use crate::i18n::Lang;
+use crate::i18n::fill::fill;
+use crate::i18n::shell::ShellWords;
+use crate::i18n::verdict::VerdictWords;
+use crate::session::{RunHistory, View};
+use yew::{Callback, Html, MouseEvent, classes, html};
+
+/// Returns the moment of the property's first violation, if that is before the cursor. The violation counts even if a
+/// later state satisfies the property again, as when a value that was learned too early is chosen after all.
+pub fn broken_at(property: Property, view: &View, history: RunHistory<'_>) -> Option<Moment> {
+    let (event, ..) = history.broken().iter().find(|(_, broken, _)| *broken == property)?;
+    history.moments().get(*event).copied().filter(|_| *event < view.position)
+}
+
+/// Returns the most important property violated up to the cursor.
+pub fn first_broken(shown: &DisplayedRun) -> Option<Property> {
+    let view = &shown.view;
+    let was_broken = |property| shown.history.read(|history| broken_at(property, view, history)).is_some();
+    let broken = view.properties.iter().find(|judged| judged.breach.is_some() || was_broken(judged.property));
+    broken.map(|judged| judged.property)
+}
+
+/// Returns whether every property has held up to the cursor, and the verdict's text.
+pub fn of_run(shown: &DisplayedRun, lang: Lang) -> (bool, String) {
+    ShellWords::of(lang).verdict_on(first_broken(shown), &shown.view, lang)
+}
+
+/// Returns the verdict of the main run if it violated a property, and otherwise that of the comparison run, if any.
+#[inline(never)]
+pub fn of_both_runs(shown: &DisplayedRun, lang: Lang) -> (bool, String) {
+    let beside = shown.beside.as_ref().filter(|_| first_broken(shown).is_none());
+    of_run(beside.map_or(shown, |beside| &beside.shown), lang)
+}
+
+/// Renders the alerts above the caption. The style sheet shows the one for a violation only if no header shows the
+/// verdict.
+#[inline(never)]
+pub fn alerts(playground: &RunController, page: &PageState) -> Html {
+    let (words, shown, tally) = (VerdictWords::of(page.lang), &page.shown, page.tally());
+    let row = |class, text: String, dialog| {
+        html! {
+            <div class={classes!("alert", class)} role="status">
+                <button type="button" aria-haspopup="dialog" onclick={opens(playground, dialog)}>
+                    {icon(Icon::Warning)}<span>{text}</span>{" "}<u>{words.details}</u>
+                </button>
+            </div>
+        }
+    };
+    let (holds, verdict) = of_run(shown, page.lang);
+    let (class, failing) = match shown.standing.is_changed() {
+        true => ("alert-changed", words.failing_changed),
+        false => ("alert-failed", words.failing),
+    };
+    html! {
+        <div class="alerts">
+            // With a comparison run, each stage shows its own verdict.
+            if !holds && shown.beside.is_none() {
+                {row("alert-broken", verdict, Dialog::Properties)}
+            }
+            if tally.failed > 0 {
+                {row(class, fill(failing, &[("count", &tally.failed)]), Dialog::Expectations)}
+            }
+        </div>
+    }
+}
+
+/// Renders the button that opens the list of expectations.
+#[inline(never)]
+pub fn tally_button(playground: &RunController, page: &PageState) -> Html {
+    let tally = page.tally();
+    let text = VerdictWords::of(page.lang).tally;
+    html! {
+        <button type="button" class="tally" aria-haspopup="dialog" onclick={opens(playground, Dialog::Expectations)}>
+            {fill(text, &[("met", &tally.met), ("failed", &tally.failed), ("open", &tally.open())])}
+        </button>
+    }
+}
+
+fn opens(playground: &RunController, dialog: Dialog) -> Callback<MouseEvent> {
+    let playground = playground.clone();
+    Callback::from(move |_| playground.open_dialog(dialog.clone()))
+}

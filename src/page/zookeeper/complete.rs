@@ -1,0 +1,83 @@
+//! Tab completion of ZooKeeper commands and existing paths.
+
+use crate::protocols::zookeeper::console::COMMANDS;
+use crate::protocols::zookeeper::tree::{DataTree, parent_of};
+
+const MAX_CANDIDATES: usize = 12;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Completion {
+    /// The line, completed as far as it is unambiguous.
+    pub line: String,
+    /// Some of the possible last words, if there are several.
+    pub candidates: Vec<String>,
+}
+
+/// Returns the list of all commands if none starts with the line's first word.
+pub fn unknown_command_hint(line: &str) -> Option<String> {
+    let first = line.split_whitespace().next()?;
+    (!COMMANDS.iter().any(|name| name.starts_with(first))).then(|| COMMANDS.join("  "))
+}
+
+/// Completes the last word of a line.
+pub fn complete(line: &str, tree: Option<&DataTree>) -> Completion {
+    let start = line.rfind(char::is_whitespace).map_or(0, |at| at + 1);
+    let (before, word) = line.split_at(start);
+    let mut all: Vec<String> = match before.trim().is_empty() {
+        true => COMMANDS.iter().filter(|name| name.starts_with(word)).map(|name| (*name).to_owned()).collect(),
+        false => tree.map(|tree| paths(tree, word)).unwrap_or_default(),
+    };
+    let common = all.iter().skip(1).fold(all.first().cloned().unwrap_or_default(), |common, next| {
+        common.chars().zip(next.chars()).take_while(|(one, other)| one == other).map(|(one, _)| one).collect()
+    });
+    let end = if all.len() == 1 && before.trim().is_empty() { " " } else { "" };
+    let word = if common.len() > word.len() { &common } else { word };
+    let line = format!("{before}{word}{end}");
+    if all.len() == 1 {
+        all.clear();
+    }
+    all.truncate(MAX_CANDIDATES);
+    Completion { line, candidates: all }
+}
+
+/// Returns the paths that start with `word` and have the same depth.
+fn paths(tree: &DataTree, word: &str) -> Vec<String> {
+    if !word.starts_with('/') {
+        return Vec::new();
+    }
+    let above = parent_of(word);
+    let names = tree.node(above).map(|node| node.children.iter()).into_iter().flatten();
+    names.map(|name| format!("{above}/{name}")).filter(|path| path.starts_with(word)).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_unknown_command_lists_all_commands() {
+        assert!(unknown_command_hint("help").is_some_and(|all| all.starts_with("addWatch") && all.ends_with("sync")));
+        for line in ["", "get", "cre", "delete /a"] {
+            assert_eq!(unknown_command_hint(line), None, "{line}");
+        }
+    }
+
+    #[track_caller]
+    fn check(line: &str, completed: &str, candidates: &[&str]) {
+        let found = complete(line, Some(&DataTree::default()));
+        assert_eq!(
+            (found.line.as_str(), found.candidates),
+            (completed, candidates.iter().map(ToString::to_string).collect())
+        );
+    }
+
+    #[test]
+    fn completes_up_to_the_common_prefix() {
+        check("cr", "create ", &[]);
+        check("add", "add", &["addWatch", "addauth"]);
+        check("get /zoo", "get /zookeeper", &[]);
+        check("ls /zookeeper/", "ls /zookeeper/", &["/zookeeper/config", "/zookeeper/quota"]);
+        check("get nothing", "get nothing", &[]);
+        check("set /zookeeper/q", "set /zookeeper/quota", &[]);
+    }
+}

@@ -1,0 +1,109 @@
+//! The ZooKeeper panel below the stage: the servers' trees, the clients' consoles and requests, and the log.
+
+mod complete;
+mod console;
+mod release;
+mod request_chart;
+mod tree;
+mod znode;
+
+use self::console::Console;
+use self::request_chart::RequestChart;
+use self::tree::Trees;
+use super::measure::use_size;
+use super::model::{CommandValidator, HistoryHandle, Selection, Shared};
+use super::stage::log::LogStrip;
+use crate::engine::node::Slot;
+use crate::engine::sim::Command;
+use crate::i18n::Lang;
+use crate::protocols::ProtocolName;
+use crate::protocols::zookeeper::words::TreePanelWords;
+use crate::protocols::zookeeper::words::observed::ClientHistoryWords;
+use crate::protocols::zookeeper::words::release::ReleaseWords;
+use crate::session::View;
+use yew::prelude::*;
+
+/// The minimum width in pixels at which the console appears next to the tabs.
+const TWO_COLUMN_WIDTH: f64 = 720.0;
+
+#[derive(Properties, PartialEq)]
+pub struct LogPanelProps {
+    pub view: Shared<View>,
+    /// `view`, briefly delayed after a large jump.
+    pub rested: Shared<View>,
+    pub history: HistoryHandle,
+    pub lang: Lang,
+    /// Selecting a client on the stage opens its console.
+    pub selection: Option<Selection>,
+    pub on_command: Callback<Command>,
+    pub refusal: CommandValidator,
+    pub read_only: bool,
+    /// The slot in which the main and comparison runs differ.
+    pub different: Option<Slot>,
+}
+
+/// Renders the ZooKeeper panel, or only the log for other protocols. Not inlined, because the first screen has no log.
+#[inline(never)]
+pub fn below_stage(props: LogPanelProps) -> Html {
+    if props.view.protocol == ProtocolName::ZooKeeper {
+        return html! { <ZooKeeperPanel ..props /> };
+    }
+    let LogPanelProps { view, rested, lang, different, .. } = props;
+    html! { <LogStrip {view} {rested} {lang} {different} /> }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ZooKeeperTab {
+    Trees,
+    Console,
+    Seen,
+    History,
+    Release,
+}
+
+#[component]
+pub fn ZooKeeperPanel(props: &LogPanelProps) -> Html {
+    let LogPanelProps { view, lang, .. } = props;
+    let words = TreePanelWords::of(*lang);
+    let root = use_node_ref();
+    let is_wide = use_size(&root).is_none_or(|(width, _)| width >= TWO_COLUMN_WIDTH);
+    let part = use_state_eq(|| ZooKeeperTab::Trees);
+    let shown = if is_wide && *part == ZooKeeperTab::Console { ZooKeeperTab::Trees } else { *part };
+    let tab = |to: ZooKeeperTab, name: &'static str| {
+        let set = part.setter();
+        html! {
+            <button type="button" role="tab" class="chip" aria-selected={(shown == to).to_string()} onclick={move |_| set.set(to)}>{ name }</button>
+        }
+    };
+    let console = || {
+        html! {
+            <Console view={view.clone()} lang={*lang} selection={props.selection.clone()} on_command={props.on_command.clone()}
+                refusal={props.refusal.clone()} read_only={props.read_only} />
+        }
+    };
+    html! {
+        <div class="realm" ref={root}>
+            <section class="realm-part">
+                <div class="realm-tabs" role="tablist" aria-label={words.parts}>
+                    { tab(ZooKeeperTab::Trees, words.trees) }
+                    if !is_wide {
+                        { tab(ZooKeeperTab::Console, words.console) }
+                    }
+                    { tab(ZooKeeperTab::Seen, ClientHistoryWords::of(*lang).tab) }
+                    { tab(ZooKeeperTab::History, words.history) }
+                    { tab(ZooKeeperTab::Release, ReleaseWords::of(*lang).name) }
+                </div>
+                { match shown {
+                    ZooKeeperTab::Trees => html! { <Trees view={view.clone()} lang={*lang} /> },
+                    ZooKeeperTab::Console => console(),
+                    ZooKeeperTab::Seen => html! { <RequestChart view={props.rested.clone()} history={props.history.clone()} lang={*lang} /> },
+                    ZooKeeperTab::History => html! { <LogStrip view={view.clone()} rested={props.rested.clone()} lang={*lang} different={props.different} /> },
+                    ZooKeeperTab::Release => release::release(*lang),
+                } }
+            </section>
+            if is_wide {
+                <section class="realm-part realm-console">{ console() }</section>
+            }
+        </div>
+    }
+}

@@ -1,0 +1,66 @@
+//! Shows the data, metadata and watchers of one znode on one server.
+
+use crate::engine::node::NodeId;
+use crate::i18n::Lang;
+use crate::i18n::fill::fill;
+use crate::i18n::naming::node_list;
+use crate::protocols::zab::Zxid;
+use crate::protocols::zookeeper::SessionId;
+use crate::protocols::zookeeper::tree::{Text, Znode};
+use crate::protocols::zookeeper::words::TreePanelWords;
+use crate::session::{TreeView, View};
+use yew::{Html, html};
+
+/// Renders the znode at `path` on `server`, or a note that it does not exist.
+pub fn details(path: &Text, server: NodeId, view: &View, lang: Lang) -> Html {
+    let words = TreePanelWords::of(lang);
+    let held = view.node(server).and_then(|node| node.server.as_ref()?.tree.as_ref());
+    let name = if path.is_empty() { "/" } else { path };
+    let title = fill(words.node_at, &[("path", &name), ("server", &server)]);
+    let node = held.and_then(|held| Some((held, held.tree.node(path)?)));
+    html! {
+        <div class="znode-details" role="status" tabindex="0">
+            <b>{ title }</b>
+            if let Some((held, node)) = node {
+                <dl>
+                    for (name, text) in facts(path, held, node, lang) {
+                        <div><dt>{ name }</dt><dd>{ text }</dd></div>
+                    }
+                </dl>
+            } else {
+                <p>{ words.absent }</p>
+            }
+        </div>
+    }
+}
+
+fn facts(path: &Text, held: &TreeView, node: &Znode, lang: Lang) -> Vec<(&'static str, String)> {
+    let words = TreePanelWords::of(lang);
+    let stat = node.stat();
+    let zxid = |zxid: u64| if zxid == 0 { words.from_start.to_owned() } else { Zxid::from(zxid).to_string() };
+    let path: Text = if path.is_empty() { "/".into() } else { path.clone() };
+    let watching = held.watches.iter().filter(|((_, watched, _), _)| *watched == path);
+    let mut clients: Vec<NodeId> = watching.filter_map(|((.., client), _)| NodeId::client(*client as u8)).collect();
+    clients.sort_unstable();
+    clients.dedup();
+    let mut facts = vec![
+        (words.data, node.data.as_deref().map_or_else(|| "null".to_owned(), |data| format!("“{data}”"))),
+        (words.made_by, zxid(stat.czxid)),
+        (words.set_by, zxid(stat.mzxid)),
+        (words.children_by, zxid(stat.pzxid)),
+        (words.versions, format!("{} · {} · {}", stat.version, stat.cversion, stat.aversion)),
+        (words.children, stat.num_children.to_string()),
+    ];
+    if stat.ephemeral_owner != 0 {
+        let session = SessionId(stat.ephemeral_owner);
+        let client = session.client().map_or_else(String::new, |client| format!("{client} · "));
+        facts.push((words.owner, format!("{client}{session}")));
+    }
+    let rights: Vec<String> =
+        node.acl.entries().iter().map(|entry| format!("{}:{}:{}", entry.id.scheme, entry.id.id, entry.perms)).collect();
+    facts.push((words.rights, rights.join(", ")));
+    if !clients.is_empty() {
+        facts.push((words.watched_by, node_list(lang, &clients)));
+    }
+    facts
+}

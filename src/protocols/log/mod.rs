@@ -1,0 +1,13 @@
+//! The clients, commands and state machine shared by all replicated logs.
+//!
+//! A client numbers its commands and sends one at a time. Servers keep each client's last answer, so a command that is
+//! retried after a lost reply is applied only once.
+
+mod client;
+mod command;
+mod machine;
+pub mod words;
+
+pub use client::{ClientProtocol, ClientReason, LogClient};
+pub use command::{ClientCommand, Prepared};
+pub use machine::{Applied, FixedMembership, KeyValue, LastAnswer, Misread, StateMachine};

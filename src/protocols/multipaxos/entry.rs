@@ -1,0 +1,118 @@
+//! Log entries and the votes for them.
+
+use crate::engine::node::{Ballot, Canonical, Projection, Relabeling, Renamed, Value, Vote};
+use crate::protocols::log::ClientCommand;
+use std::fmt;
+
+/// The ledger value of a no-op.
+const NO_OP: &str = "no-op";
+
+/// The content of a log slot.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub enum LogEntry {
+    /// Fills a gap without changing the state, so that later slots can be applied (Paxos Made Simple, section 3).
+    NoOp,
+    Command(ClientCommand),
+}
+
+/// An acceptor's vote in a slot.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct SlotVote {
+    pub ballot: Ballot,
+    pub entry: LogEntry,
+}
+
+impl LogEntry {
+    /// Returns the entry's ledger value. Two entries are equal exactly if their values are.
+    pub fn value(&self) -> Value {
+        match self {
+            LogEntry::NoOp => Value::new_unchecked(NO_OP),
+            LogEntry::Command(command) => command.value(),
+        }
+    }
+}
+
+impl LogEntry {
+    /// Returns whether `value` is the ledger value of a no-op.
+    pub fn is_no_op(value: &Value) -> bool {
+        value.as_str() == NO_OP
+    }
+
+    /// Parses a ledger value back into its entry.
+    pub fn of_value(value: &Value) -> Option<LogEntry> {
+        let Some((operation, _)) = value.as_str().rsplit_once(" #") else {
+            return Self::is_no_op(value).then_some(LogEntry::NoOp);
+        };
+        let (client, sequence) = ClientCommand::number_of(value)?;
+        let operation = Value::new(operation).ok()?;
+        Some(LogEntry::Command(ClientCommand::new(client, sequence, operation)))
+    }
+}
+
+impl SlotVote {
+    /// Returns the vote in the form that the ledger records.
+    pub fn vote(&self) -> Vote {
+        Vote { ballot: self.ballot, value: self.entry.value() }
+    }
+}
+
+impl fmt::Display for LogEntry {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            LogEntry::NoOp => f.write_str(NO_OP),
+            LogEntry::Command(command) => command.fmt(f),
+        }
+    }
+}
+
+impl Renamed for LogEntry {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
+        match self {
+            LogEntry::NoOp => LogEntry::NoOp,
+            LogEntry::Command(command) => LogEntry::Command(command.renamed(renaming)),
+        }
+    }
+}
+
+impl Renamed for SlotVote {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
+        Self { ballot: self.ballot.renamed(renaming), entry: self.entry.renamed(renaming) }
+    }
+}
+
+impl Canonical for LogEntry {
+    fn project(&self, out: &mut Projection) {
+        match self {
+            LogEntry::NoOp => out.u8(0),
+            LogEntry::Command(command) => {
+                out.u8(1);
+                command.project(out);
+            }
+        }
+    }
+}
+
+impl Canonical for SlotVote {
+    fn project(&self, out: &mut Projection) {
+        self.ballot.project(out);
+        self.entry.project(out);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::engine::node::NodeId;
+
+    #[test]
+    fn an_entry_round_trips_through_its_ledger_value() {
+        let operation = |text| Value::new(text).expect("a value");
+        let of = |client, sequence, text| {
+            LogEntry::Command(ClientCommand::new(NodeId::client(client).expect("a client"), sequence, operation(text)))
+        };
+        for entry in [LogEntry::NoOp, of(1, 1, "x=1"), of(20, 4_000_000_000, "no-op"), of(2, 7, "a #c1.1")] {
+            assert_eq!(LogEntry::of_value(&entry.value()), Some(entry));
+        }
+        assert_eq!(LogEntry::of_value(&operation("x=1")), None);
+    }
+}

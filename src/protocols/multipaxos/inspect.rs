@@ -1,0 +1,270 @@
+//! Builds the views of Multi-Paxos.
+
+use crate::engine::node::{NodeId, Slot, Value, majority};
+use crate::engine::sim;
+use crate::engine::world::{self, Ledger, NodeHost, World};
+use crate::protocols::multipaxos::{
+    Applied, Candidate, ClientCommand, Config, Durable, KeyValue, LogClient, LogEntry, Message, MultiPaxos,
+    MultiPaxosRole, Server, SlotVote, Write,
+};
+use crate::scenario::Settings;
+pub(crate) use crate::session::any_timeline::{AnyTimeline, TrackedTimeline};
+pub(crate) use crate::session::lost::{KeepsLog, LogLossTracker};
+use crate::session::view::first_shown;
+pub(crate) use crate::session::viewable::{NodeDetails, Viewable};
+use crate::session::{
+    CandidateView, CellView, ClientView, EntryView, LeaseView, LogView, MessageContent, QuorumView, ReasonView,
+    RoleView, ServerView, SlotView, WrittenView,
+};
+
+/// Multi-Paxos with a key-value store as its state machine.
+type KeyValuePaxos = MultiPaxos<KeyValue>;
+
+pub(crate) fn multipaxos(settings: &Settings, script: Vec<sim::ScriptEntry>) -> Box<dyn AnyTimeline> {
+    Box::new(TrackedTimeline::<KeyValuePaxos>::new(settings.multipaxos(), settings, script))
+}
+
+impl KeepsLog for KeyValuePaxos {
+    fn first_slot(disk: &Durable<KeyValue>) -> Slot {
+        disk.first()
+    }
+
+    fn added_command(write: &Write<KeyValue>) -> Option<Value> {
+        match write {
+            Write::Voted(_, vote) => Some(vote.entry.value()),
+            _ => None,
+        }
+    }
+
+    fn may_remove(write: &Write<KeyValue>) -> bool {
+        matches!(write, Write::Voted(..) | Write::Snapshot(_))
+    }
+
+    fn removed_commands(
+        server: NodeId,
+        by: Option<&Write<KeyValue>>,
+        first: Slot,
+        world: &World<Self>,
+    ) -> Vec<(Slot, Value)> {
+        let ledger = world.ledger();
+        let slots = match by {
+            Some(Write::Voted(slot, _)) => *slot..slot + 1,
+            Some(Write::Snapshot(snapshot)) => first..snapshot.up_to,
+            _ => 0..ledger.votes().end(),
+        };
+        let here = |slot| world.host(server).and_then(|place| place.disk.vote(slot)).map(|vote| vote.entry.value());
+        let taken = |slot: Slot| {
+            let here = here(slot);
+            let cast = ledger.votes().of(slot).filter(move |cast| cast.acceptor == server);
+            let gone = cast.map(|cast| &cast.vote.value).filter(move |value| Some(*value) != here.as_ref());
+            let is_done = move |value: &Value| ledger.learned().of(slot).any(|learned| learned.value == *value);
+            let commands = gone.filter(move |value| !is_done(value) && ClientCommand::number_of(value).is_some());
+            commands.map(move |value| (slot, value.clone()))
+        };
+        slots.flat_map(taken).collect()
+    }
+
+    fn contains_command(disk: &Durable<KeyValue>, slot: Slot, command: &Value) -> bool {
+        let is_it = |vote: &SlotVote| vote.entry.value() == *command;
+        disk.vote(slot).is_some_and(is_it) || disk.votes_from(disk.first()).any(|(_, vote)| is_it(vote))
+    }
+}
+
+impl Viewable for KeyValuePaxos {
+    type Lost = LogLossTracker;
+
+    /// Asks the server that has applied the most slots.
+    fn voters(world: &World<Self>) -> Vec<NodeId> {
+        let servers = NodeId::all(world.node_count()).filter_map(|id| world.host(id)?.running.as_ref()?.node.server());
+        let most = servers.max_by_key(|server| server.commit());
+        let known = most.map_or(&[][..], |server| server.voters_of(server.commit()));
+        if known.is_empty() { NodeId::all(world.node_count()).collect() } else { known.to_vec() }
+    }
+
+    fn node_details(id: NodeId, place: &NodeHost<Self>, config: &Config, voters: &[NodeId]) -> NodeDetails {
+        let node = place.running.as_ref().map(|running| &running.node);
+        NodeDetails {
+            disk_promised: place.disk.promised,
+            server: (!id.is_client()).then(|| ServerView {
+                votes: voters.contains(&id),
+                ..server(config, &place.disk, node.and_then(Self::server))
+            }),
+            client: id.is_client().then(|| client(place.disk.asked, node.and_then(Self::client))),
+            ..NodeDetails::default()
+        }
+    }
+
+    fn content(message: &Message<KeyValue>) -> MessageContent {
+        let nothing = MessageContent::default();
+        match message {
+            Message::Prepare { from, .. } | Message::Fetch { from, .. } => {
+                MessageContent { slot: Some(*from), ..nothing }
+            }
+            Message::Promise { snapshot, votes, .. } => MessageContent {
+                votes: Some(votes.len()),
+                snapshot: snapshot.as_ref().map(|snapshot| snapshot.up_to),
+                ..nothing
+            },
+            Message::Refuse { promised, .. } => MessageContent { higher: Some(*promised), ..nothing },
+            Message::Accept { entry, commit, .. } => {
+                MessageContent { value: Some(entry.value()), slot: Some(*commit), ..nothing }
+            }
+            Message::Accepted { entry, .. } => MessageContent { value: Some(entry.value()), ..nothing },
+            Message::Heartbeat { commit, .. } => MessageContent { slot: Some(*commit), ..nothing },
+            Message::Granted { .. } => nothing,
+            Message::Install { snapshot, .. } => MessageContent { snapshot: Some(snapshot.up_to), ..nothing },
+            Message::Request { command, .. } => MessageContent { value: Some(command.operation.clone()), ..nothing },
+            Message::Reply { answer, .. } => MessageContent { value: answer.clone(), ..nothing },
+        }
+    }
+
+    fn reason(reason: &Self::Reason) -> ReasonView {
+        ReasonView::MultiPaxos(reason.clone())
+    }
+
+    fn written(write: &Write<KeyValue>) -> Option<WrittenView> {
+        Some(match write {
+            Write::Promised(ballot) => WrittenView::Promised(*ballot),
+            Write::Voted(slot, vote) => WrittenView::Voted(Some(*slot), vote.vote()),
+            Write::Snapshot(snapshot) => WrittenView::Snapshot(snapshot.up_to),
+            Write::Asked(sequence) => WrittenView::Asked(*sequence),
+        })
+    }
+
+    fn leader_quorums(world: &World<Self>) -> Vec<QuorumView> {
+        let role = |id: NodeId| Some(world.host(id)?.running.as_ref()?.node.server()?.role());
+        let voters = Self::voters(world);
+        let voter_count = voters.len() as u8;
+        let need = match world.config().membership() {
+            Some(_) => majority(voter_count),
+            None => world.config().quorums.phase1,
+        };
+        let led = |id: NodeId| match role(id)? {
+            MultiPaxosRole::Leader(leader) => {
+                let with_it = |id: &NodeId| world.ledger().highest(*id) == Some(leader.ballot);
+                let members: Vec<_> = voters.iter().copied().filter(with_it).collect();
+                // A deposed leader has no quorum once a majority has moved to a higher ballot.
+                let is_quorum = members.len() >= usize::from(need);
+                is_quorum.then_some(QuorumView { ballot: leader.ballot, votes: false, members, voter_count })
+            }
+            _ => None,
+        };
+        world.ids().filter_map(led).collect()
+    }
+
+    fn log(world: &World<Self>) -> Option<LogView> {
+        let servers: Vec<_> = NodeId::all(world.node_count()).filter_map(|id| Some((id, world.host(id)?))).collect();
+        let end = servers
+            .iter()
+            .map(|(_, place)| place.disk.end())
+            .max()
+            .unwrap_or_default()
+            .max(world.ledger().votes().end());
+        let from = first_shown(end);
+        let slot = |slot: Slot| SlotView {
+            chosen: world::chosen_in(slot, world.ledger(), world.config().quorums)
+                .first()
+                .and_then(|chosen| entry_from_value(&chosen.vote.value)),
+            servers: servers.iter().map(|(id, place)| cell(place, *id, slot, world.ledger())).collect(),
+        };
+        Some(LogView { from, slots: (from..end).map(slot).collect() })
+    }
+}
+
+fn candidate_view(config: &Config, server: &Server<KeyValue>, candidate: &Candidate) -> CandidateView {
+    let promises: Vec<NodeId> = candidate.promises.iter().copied().collect();
+    // Only a fallback: a candidate with enough promises becomes leader immediately.
+    let enough = (promises.len() as u8, promises.len() as u8);
+    let (have, need) = server.lacking(config, &candidate.promises).unwrap_or(enough);
+    CandidateView { ballot: candidate.ballot, promises, have, need }
+}
+
+fn server(config: &Config, disk: &Durable<KeyValue>, server: Option<&Server<KeyValue>>) -> ServerView {
+    let applied = server.map_or(&disk.snapshot().applied, |server| server.applied());
+    ServerView {
+        role: server.map(|server| match server.role() {
+            MultiPaxosRole::Follower => RoleView::Follower,
+            MultiPaxosRole::Candidate(candidate) => RoleView::Candidate(candidate_view(config, server, candidate)),
+            MultiPaxosRole::Leader(leader) => RoleView::Leader(leader.ballot, leader.waiting.len()),
+        }),
+        first: disk.first(),
+        end: disk.end(),
+        commit: server.map_or(disk.snapshot().up_to, |server| server.commit()),
+        leader: server.and_then(|server| server.leader()),
+        store: store(applied),
+        tree: None,
+        epochs: None,
+        votes: true,
+        voters: server
+            .map_or(&disk.snapshot().voters, |server| server.voters())
+            .iter()
+            .map(|(from, voters)| (from, voters.to_vec()))
+            .collect(),
+        lease: server.and_then(lease),
+    }
+}
+
+fn lease(server: &Server<KeyValue>) -> Option<LeaseView> {
+    match (server.role(), server.grant()) {
+        (MultiPaxosRole::Leader(leader), _) if leader.lease.held.is_some() => Some(LeaseView::Held),
+        (MultiPaxosRole::Leader(leader), _) if leader.lease.asked > 0 => Some(LeaseView::Asked),
+        (_, Some(grant)) => Some(LeaseView::Granted(grant.ballot)),
+        _ => None,
+    }
+}
+
+/// Returns the key-value pairs of the state machine.
+pub(crate) fn store(applied: &Applied<KeyValue>) -> Vec<(Value, Value)> {
+    applied.machine().iter().map(|(key, value)| (key.clone(), value.clone())).collect()
+}
+
+/// `asked` is the client's request count. `client` is `None` while the client is down.
+pub(crate) fn client(asked: u32, client: Option<&LogClient>) -> ClientView {
+    let waits_for = client.and_then(LogClient::waits_for);
+    ClientView {
+        asked,
+        waits_for: waits_for.map(|command| (command.sequence, command.operation.clone())),
+        server: client.map(LogClient::server),
+        asks_again: client.is_some_and(LogClient::asks_again),
+        program: None,
+    }
+}
+
+fn cell(place: &NodeHost<KeyValuePaxos>, id: NodeId, slot: Slot, ledger: &Ledger) -> CellView {
+    let server = place.running.as_ref().and_then(|running| running.node.server());
+    let commit = server.map_or(place.disk.first(), |server| server.commit());
+    match place.disk.vote(slot) {
+        _ if slot < place.disk.first() => CellView::Snapshot,
+        Some(vote) => {
+            CellView::Vote { ballot: vote.ballot, counter: None, entry: entry(&vote.entry), applied: slot < commit }
+        }
+        None => removed_cell(id, slot, ledger).unwrap_or(CellView::Empty),
+    }
+}
+
+/// Looks up the server's last vote for `slot` in the ledger.
+fn removed_cell(id: NodeId, slot: Slot, ledger: &Ledger) -> Option<CellView> {
+    let votes = ledger.votes().of(slot).filter(|cast| cast.acceptor == id).map(|cast| &cast.vote);
+    let vote = votes.max_by_key(|vote| vote.ballot)?;
+    Some(CellView::Gone { ballot: vote.ballot, counter: None, entry: entry_from_value(&vote.value)? })
+}
+
+pub(crate) fn is_no_op(value: &Value) -> bool {
+    LogEntry::is_no_op(value)
+}
+
+/// Decodes a ledger value as a log entry.
+pub(crate) fn entry_from_value(value: &Value) -> Option<EntryView> {
+    LogEntry::of_value(value).as_ref().map(entry)
+}
+
+fn entry(entry: &LogEntry) -> EntryView {
+    match entry {
+        LogEntry::NoOp => EntryView::NoOp,
+        LogEntry::Command(command) => entry_from_command(command),
+    }
+}
+
+pub(crate) fn entry_from_command(command: &ClientCommand) -> EntryView {
+    EntryView::Command { client: command.client, sequence: command.sequence, operation: command.operation.clone() }
+}

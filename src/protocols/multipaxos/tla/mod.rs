@@ -1,0 +1,73 @@
+//! Fills in the TLA+ template for Multi-Paxos.
+
+use crate::engine::node::{MembershipChange, NodeId, Value};
+use crate::engine::sim::Percentage;
+pub(crate) use crate::export::tla::requests::{self, operation};
+pub(crate) use crate::export::tla::{TlaModule, text};
+use crate::session::Session;
+
+pub(crate) const MODULE: TlaModule = TlaModule {
+    name: "MultiPaxos",
+    template: include_str!("multipaxos.tla"),
+    holds: |session, word| {
+        let settings = &session.scenario().settings;
+        match word {
+            "snapshots" => settings.snapshot_every.is_some() || settings.membership.is_some(),
+            "snapshot-every" => settings.snapshot_every.is_some(),
+            "alpha" => settings.membership.is_some(),
+            "lease" => settings.lease,
+            "drift" => settings.drift != Percentage::default(),
+            _ => false,
+        }
+    },
+    insert: |session, word| match word {
+        "multipaxos/leases" => include_str!("leases.tla").to_owned(),
+        "multipaxos/leading" => include_str!("leading.tla").to_owned(),
+        "multipaxos/properties" => include_str!("properties.tla").to_owned(),
+        _ => requests_definition(session),
+    },
+    constants: |settings, allowance| {
+        let quorums = settings.effective_quorums();
+        let mut constants = vec![
+            ("Servers", usize::from(settings.node_count)),
+            ("Clients", usize::from(settings.client_count)),
+            ("PromisesNeeded", usize::from(quorums.phase1)),
+            ("VotesNeeded", usize::from(quorums.phase2)),
+            ("Window", usize::from(settings.window)),
+            ("Ballots", usize::from(allowance.ballots)),
+            ("Crashes", usize::from(allowance.crashes)),
+            ("Wipes", usize::from(allowance.wipes)),
+        ];
+        constants.extend(settings.snapshot_every.map(|slots| ("SnapshotEvery", slots as usize)));
+        if let Some(membership) = settings.membership {
+            constants.extend([("Alpha", usize::from(membership.alpha)), ("Members", usize::from(membership.first))]);
+        }
+        constants
+    },
+};
+
+/// Defines `Requests`. If membership can change, each request also states its effect on the voters.
+fn requests_definition(session: &Session) -> String {
+    let may_change = session.scenario().settings.membership.is_some();
+    requests::lines(session, |client, command| {
+        fields(client, command) + &if may_change { change(command) } else { String::new() }
+    })
+}
+
+/// Returns the record fields for a command's membership change.
+fn change(command: &Value) -> String {
+    let (adds, removes) = match MembershipChange::of(command) {
+        Some(MembershipChange::Add(node)) => (node.number(), 0),
+        Some(MembershipChange::Remove(node)) => (0, node.number()),
+        None => (0, 0),
+    };
+    format!(", adds |-> {adds}, removes |-> {removes}")
+}
+
+/// Returns the record fields for a command's operation on the key-value store.
+fn fields(client: NodeId, command: &Value) -> String {
+    let (key, set) = operation(command.as_str());
+    let (key, reads, value) = (text::string(key), set.is_none(), text::string(set.unwrap_or_default()));
+    let reads = if reads { "TRUE" } else { "FALSE" };
+    format!("{}, key |-> {key}, reads |-> {reads}, value |-> {value}", requests::common_fields(client, command))
+}

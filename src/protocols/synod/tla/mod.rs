@@ -1,0 +1,37 @@
+//! Fills in the TLA+ template for the Synod protocol.
+
+use crate::engine::node::{NodeId, Value};
+pub(crate) use crate::export::tla::{TlaModule, requests, text};
+use crate::protocols::synod::Learning;
+
+pub(crate) const MODULE: TlaModule = TlaModule {
+    name: "Synod",
+    template: include_str!("synod.tla"),
+    holds: |session, word| word == "learning-votes" && session.scenario().settings.learning == Learning::Votes,
+    insert: |session, word| {
+        let fields = |node: NodeId, value: &Value| {
+            format!("node |-> {}, value |-> {}", node.number(), text::string(value.as_str()))
+        };
+        if word == "requests" { requests::lines(session, fields) } else { values_line(&requests::all(session)) }
+    },
+    constants: |settings, allowance| {
+        let quorums = settings.effective_quorums();
+        vec![
+            ("Nodes", usize::from(settings.node_count)),
+            ("PromisesNeeded", usize::from(quorums.phase1)),
+            ("VotesNeeded", usize::from(quorums.phase2)),
+            ("Ballots", usize::from(allowance.ballots)),
+            ("Crashes", usize::from(allowance.crashes)),
+            ("Wipes", usize::from(allowance.wipes)),
+        ]
+    },
+};
+
+/// Defines the sorted sequence of values, because TLA+ has no order on strings.
+fn values_line(requests: &[(NodeId, Value)]) -> String {
+    let mut values: Vec<&Value> = requests.iter().map(|(_, value)| value).collect();
+    values.sort_unstable();
+    values.dedup();
+    let values: Vec<String> = values.into_iter().map(|value| text::string(value.as_str())).collect();
+    format!("ValuesInOrder == <<{}>>\n", values.join(", "))
+}

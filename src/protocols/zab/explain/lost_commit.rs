@@ -1,0 +1,131 @@
+//! Recovers facts that no server can know: commits that Zab lost, and the contents of forged messages.
+
+use crate::engine::node::{NodeId, Slot, Transaction, Value};
+use crate::engine::sim::Simulation;
+use crate::engine::world::World;
+use crate::protocols::zab::{Durable, KeyValue, Reason, Zab, Zxid};
+use crate::protocols::zookeeper::ZooKeeperService;
+use crate::scenario::ScenarioService;
+use crate::session::{EventKind, ReasonView, RunHistory, TraceView};
+use std::cell::LazyCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// A committed transaction that a leader and a quorum no longer have, after wiped disks or a mistake.
+#[cfg_attr(not(any(feature = "page", feature = "cli")), allow(dead_code))]
+pub(crate) struct LostCommit {
+    pub zxid: Zxid,
+    pub value: Value,
+    /// Whether a server reported success to the client.
+    pub answered: bool,
+}
+
+#[cfg_attr(not(any(feature = "page", feature = "cli")), allow(dead_code))]
+impl RunHistory<'_> {
+    /// Returns a message with its content after `position` events. [`Self::message`] returns the content as sent.
+    pub(crate) fn message_at(self, id: u32, position: usize) -> Option<Rc<TraceView>> {
+        let sent = self.message(id)?;
+        let end = self.ended_by(id).map_or(position, |end| end.min(position));
+        let since_sent = &self.noted()[self.noted().partition_point(|noted| noted.place <= sent.sent_by)..];
+        let alteration = (since_sent.iter().take_while(|noted| noted.place < end).filter(|noted| noted.commanded))
+            .find(|noted| self.event(noted.place).is_some_and(|event| event.what == EventKind::Altered(id)));
+        let Some(index) = alteration.map(|noted| noted.place) else { return Some(sent) };
+        let look = self.timeline.state_at(index + 1, self.moments()[index]).view(self.message_count());
+        let content = look.messages.iter().find(|message| message.id == id)?.content.clone();
+        Some(Rc::new(TraceView { content, ..(*sent).clone() }))
+    }
+
+    /// Returns the last commit that `leader` has lost after the event at index `event`. With a `learner`, only commits
+    /// in that server's history count.
+    pub(crate) fn lost_commit(self, event: usize, leader: NodeId, learner: Option<NodeId>) -> Option<LostCommit> {
+        let state = self.timeline.state_at(event + 1, *self.moments().get(event)?);
+        if let Some(run) = state.as_any().downcast_ref::<Simulation<Zab<ZooKeeperService>>>() {
+            return self.last_lost(run.world(), event, leader, learner);
+        }
+        self.last_lost(state.as_any().downcast_ref::<Simulation<Zab<KeyValue>>>()?.world(), event, leader, learner)
+    }
+
+    fn last_lost<S: ScenarioService>(
+        self,
+        world: &World<Zab<S>>,
+        event: usize,
+        leader: NodeId,
+        learner: Option<NodeId>,
+    ) -> Option<LostCommit> {
+        let (ledger, config) = (world.ledger().broadcasts(), world.config());
+        let is_quorum = |holds_for: &dyn Fn(NodeId) -> bool| {
+            NodeId::all(config.voters()).filter(|voter| holds_for(*voter)).count() >= usize::from(config.quorum())
+        };
+        let sources: BTreeMap<_, _> =
+            world.ids().map(|id| (id, LazyCell::new(move || self.snapshot_sources(world, event, id)))).collect();
+        let mut deliveries = (0..ledger.end()).rev().flat_map(|slot| ledger.delivered().of(slot));
+        deliveries.find_map(|delivery| {
+            let (slot, txn) = (delivery.place, &delivery.transaction);
+            // Tracing a snapshot replays the run, so do it only if the slot could hold another transaction.
+            let contested = ledger.delivered().of(slot).any(|other| other.transaction != *txn);
+            let has = |server| {
+                let Some(own) = history_of(world, server) else { return false };
+                let source = (contested && slot < own.first())
+                    .then(|| sources[&server].iter().find(|source| slot >= source.first()));
+                may_contain(source.flatten().unwrap_or(own), slot, txn)
+            };
+            // A deposed leader lacks the commits of later epochs, but a quorum has those.
+            if has(leader) || !learner.is_none_or(has) || !is_quorum(&|voter| !has(voter)) {
+                return None;
+            }
+            let answered = ledger.answered().of(slot).any(|answer| answer.transaction == *txn);
+            // A faulty follower can deliver a transaction that no primary committed.
+            let committed = answered || is_quorum(&|voter| ledger.has_logged(voter, txn));
+            let zxid = Zxid::new(txn.epoch, txn.counter);
+            committed.then(|| LostCommit { zxid, value: txn.value.clone(), answered })
+        })
+    }
+
+    /// Traces the snapshot that `server` installed back to logs. Returns the sender's history at the time of sending,
+    /// then the history behind the sender's own snapshot, and so on.
+    fn snapshot_sources<S: ScenarioService>(
+        self,
+        world: &World<Zab<S>>,
+        event: usize,
+        server: NodeId,
+    ) -> Vec<Durable<S>> {
+        let own = history_of(world, server).map(|history| (event, server, history.clone()));
+        let chain = std::iter::successors(own, |(event, server, history)| {
+            let snap = self.installed_snap(*event, *server, history.first())?;
+            let state = self.timeline.state_at(snap.sent_by + 1, self.moments()[snap.sent_by]);
+            let earlier = state.as_any().downcast_ref::<Simulation<Zab<S>>>()?.world();
+            Some((snap.sent_by, snap.name.from, history_of(earlier, snap.name.from)?.clone()))
+        });
+        chain.skip(1).map(|(.., history)| history).collect()
+    }
+
+    /// Returns the last SNAP, up to the event at index `last`, from which `server` installed `slots` transactions.
+    fn installed_snap(self, last: usize, server: NodeId, slots: Slot) -> Option<Rc<TraceView>> {
+        if slots == 0 {
+            return None;
+        }
+        let installs = |reason: &ReasonView| match reason {
+            ReasonView::Zab(Reason::InstallsSnapshot { count, .. }) => *count == slots,
+            _ => false,
+        };
+        let mut events = (0..=last).rev().filter_map(|index| self.event(index));
+        let event = events.find(|event| event.node == Some(server) && event.reasons.iter().any(installs))?;
+        let EventKind::Delivered(id) = event.what else { return None };
+        self.message(id)
+    }
+}
+
+/// Returns a server's history, including writes that have not reached its disk yet.
+fn history_of<S: ScenarioService>(world: &World<Zab<S>>, server: NodeId) -> Option<&Durable<S>> {
+    let place = world.host(server)?;
+    let running = place.running.as_ref().and_then(|running| running.node.server());
+    Some(running.map_or(&place.disk, |server| server.disk()))
+}
+
+/// Compares contents, because wiped servers reuse zxids. A snapshot records only its last zxid.
+fn may_contain<S: ScenarioService>(history: &Durable<S>, slot: Slot, txn: &Transaction) -> bool {
+    match history.at(slot) {
+        Some(logged) => logged.transaction() == *txn,
+        None => slot < history.first() && Zxid::new(txn.epoch, txn.counter) <= history.last_of(history.first()),
+    }
+}

@@ -1,0 +1,147 @@
+//! Tests explanations in runs that break Zab's assumptions, and the gallery's claims about variations of its lessons.
+
+use crate::explain::sentences;
+use crate::i18n::Lang;
+use crate::scenario::{gallery, parse};
+use crate::session::Session;
+
+const LOST: &str = "was committed and then lost";
+
+/// Every sentence of a run, with its reason.
+struct ZabExplanations(Vec<String>);
+
+impl ZabExplanations {
+    fn of(text: &str, lang: Lang) -> Self {
+        let mut session = Session::new(parse(text).expect("a scenario"));
+        session.play_out();
+        let history = session.history();
+        let events = history.events().enumerate();
+        let all = events.flat_map(|(index, event)| sentences(lang, &event, history, &session.view_at(index + 1)));
+        let told = Self(all.map(|sentence| format!("{} {}", sentence.lead, sentence.why)).collect());
+        told.never("{");
+        told
+    }
+
+    fn zab(lines: &str) -> Self {
+        Self::of(&format!("paxos 1\nprotocol zab\nseed 1\n{lines}\n"), Lang::En)
+    }
+
+    /// Plays a gallery lesson with the first `from` replaced by `to`.
+    fn lesson(name: &str, from: &str, to: &str) -> Self {
+        let text = gallery().iter().find(|entry| entry.name == name).expect("a lesson").text;
+        assert!(text.contains(from), "{name} has no {from}");
+        Self::of(&text.replacen(from, to, 1), Lang::En)
+    }
+
+    fn starting(&self, lead: &str) -> Vec<&String> {
+        self.0.iter().filter(|sentence| sentence.starts_with(lead)).collect()
+    }
+
+    /// Checks the last sentence that starts with `lead`.
+    #[track_caller]
+    fn says(&self, lead: &str, part: &str) {
+        let found = self.starting(lead).pop();
+        assert!(found.is_some_and(|sentence| sentence.contains(part)), "{lead}: {found:?}");
+    }
+
+    #[track_caller]
+    fn never(&self, part: &str) {
+        assert_eq!(self.0.iter().find(|sentence| sentence.contains(part)), None);
+    }
+}
+
+/// Two wiped servers elect a leader while n1, which has `/data`, is down.
+fn outvoted(meanwhile: &str, lang: Lang) -> ZabExplanations {
+    let text = format!(
+        "paxos 1\nprotocol zookeeper\nclients 2\nseed 1\nrun 300\npropose c1 \"create /data mine\"\nrun 80\n\
+         crash n1\nwipe n2\nwipe n3\nrun 300\n{meanwhile}restart n1\nrun 200\n"
+    );
+    ZabExplanations::of(&text, lang)
+}
+
+#[test]
+fn trunc_after_two_wipes_says_that_a_commit_was_lost() {
+    let told = outvoted("", Lang::En);
+    for lead in ["n3 makes its history", "n3 tells n1 to cut off", "n1 cuts off"] {
+        told.says(lead, "(1:3) was committed and then lost: the history of n3 lacks it. A client was told");
+    }
+    assert!(!told.starting("n3 makes its history")[0].contains(LOST), "nothing is lost before the wipes");
+    told.says("n3 has nothing to bring n2", "just where it is to be brought");
+    outvoted("", Lang::Zh).says("n1 截去", "（1:3）曾经提交，后来丢失了");
+}
+
+#[test]
+fn diff_over_reused_zxids_says_that_the_histories_differ() {
+    let writes = ["connect", "create /a", "create /b", "create /c"].map(|line| format!("propose c2 \"{line}\"\n"));
+    let told = outvoted(&format!("{}run 200\n", writes.concat()), Lang::En);
+    told.says("n3 takes the history of n1 for a part of its own", LOST);
+    told.says("n1 is to be brought to", "the two histories differ");
+}
+
+#[test]
+fn snap_over_a_commit_says_that_it_was_lost() {
+    let told = ZabExplanations::zab(
+        "run 300\npropose c1 \"x=1\"\nrun 80\ncrash n1\nwipe n2\nwipe n3\nrun 300\ncrash n3\nrestart n3\nrun 400\n\
+         propose c1 \"y=1\"\nrun 400\nrestart n1\nrun 200",
+    );
+    told.says("n3 sends n1 its state", "“x=1” (1:1) was committed and then lost");
+    told.says("n1 takes over", LOST);
+}
+
+#[test]
+fn the_ledger_decides_whether_a_truncated_transaction_was_committed() {
+    let with =
+        |variant| ZabExplanations::lesson("zab-trunc", "timeout 400\n", &format!("timeout 400\nvariant {variant}\n"));
+    with("commit-without-quorum").says("n3 cuts off", "“x=2” (1:2) was committed and then lost");
+    let harmless = with("apply-twice");
+    harmless.says("n2 tells n3 to cut off", "No earlier epoch committed them");
+    harmless.never(LOST);
+}
+
+#[test]
+fn one_wiped_follower_loses_no_commit() {
+    let told = ZabExplanations::zab("run 300\npropose c1 \"x=1\"\nrun 80\nwipe n2\nrun 300\ncrash n3\nrun 300");
+    told.says("n2 makes its history", "holds all that earlier epochs committed");
+    told.never(LOST);
+}
+
+#[test]
+fn an_observer_does_not_stand_for_election() {
+    let told = ZabExplanations::zab("nodes 4\nobservers 1\nrun 300\ncrash n3\nrun 50");
+    told.says("n4 looks for a leader", "An observer cannot be elected");
+    told.says("n1 looks for a leader", "It votes for itself");
+}
+
+#[test]
+fn a_mistake_is_not_explained_by_the_rule_that_it_breaks() {
+    let write = "run 300\npropose c1 \"x=1\"\nrun 25";
+    let early = ZabExplanations::zab(&format!(
+        "disk 30\nvariant commit-without-quorum\nvariant ack-unwritten\n{write}\nrun 60"
+    ));
+    early.says("n3 commits 1:1", "It has 0 of the 2 acknowledgements");
+    early.says("“x=1” (1:1) is delivered without a quorum", "0 of 3 voters");
+    early.says("n1 writes 1:1", "acknowledges before its disk");
+    let left = ZabExplanations::zab(&format!("variant old-epoch-proposal\n{write}\nfire n2\nrun 20"));
+    left.says("n2 writes 1:1", "no longer follows the sender");
+}
+
+#[test]
+fn one_shot_watches_fire_as_the_recursive_watch_lesson_claims() {
+    let events =
+        |read| ZabExplanations::lesson("zk-recursive-watch", "addWatch /app", read).starting("c1 is told: Node").len();
+    assert_eq!([events("addWatch /app"), events("get -w /app"), events("ls -w /app")], [4, 0, 1]);
+}
+
+#[test]
+fn a_lost_commit_is_found_when_the_leader_has_its_slot_only_in_a_snapshot() {
+    // "y=1" takes the slot of "x=1". Each further wipe passes it on in a SNAP: from n3 to n2, and back to n3.
+    let text = "paxos 1\nprotocol zab\nseed 1\nclients 2\nrun 300\npropose c1 \"x=1\"\nrun 80\n\
+                crash n1\nwipe n2\nwipe n3\nrun 300\ncrash n3\nrestart n3\nrun 400\npropose c2 \"y=1\"\nrun 400\n\
+                wipe n2\nrun 400\nwipe n3\nrun 400\nrestart n1\nrun 200";
+    let told = ZabExplanations::of(text, Lang::En);
+    for lead in ["n2 makes its history", "n2 sends n1 its state", "n1 takes over"] {
+        told.says(lead, "“x=1” (1:1) was committed and then lost");
+    }
+    told.never("“y=1” (2:1) was committed and then lost");
+    ZabExplanations::of(text, Lang::Zh).says("n2 把自己的历史", "（1:1）曾经提交，后来丢失了");
+}

@@ -1,0 +1,323 @@
+//! Builds the views of Zab.
+
+use crate::engine::node::{Ballot, NodeId, Protocol, Slot, Transaction, Value};
+use crate::engine::sim;
+use crate::engine::world::{Broadcasts, NodeHost, World};
+use crate::protocols::log::{Applied, LogClient};
+use crate::protocols::multipaxos::inspect::{entry_from_command, store};
+use crate::protocols::zab::{
+    Config, Durable, KeyValue, LeaderPhase, Leading, Message, Server, StoreMessage, Write, Zab, ZabRole, ZabTxn, Zxid,
+};
+use crate::scenario::{ScenarioProtocol, ScenarioService, Settings};
+pub(crate) use crate::session::any_timeline::{AnyTimeline, TrackedTimeline};
+pub(crate) use crate::session::lost::{KeepsLog, LogLossTracker};
+use crate::session::view::first_shown;
+pub(crate) use crate::session::viewable::{NodeDetails, Viewable};
+use crate::session::{
+    CellView, ClientView, EpochsView, LeadingView, LearningView, LogView, LookingView, MessageContent, QuorumView,
+    ReasonView, RoleView, ServerView, SlotView, TreeView, WrittenView,
+};
+
+/// A service on top of Zab that can be displayed.
+pub(crate) trait ViewableService: ScenarioService {
+    fn service_data(state: &Self::State, desk: Option<&Self::Desk>) -> ServiceData;
+    /// `asked` is the client's request count. `client` is `None` while the client is down.
+    fn client(asked: u32, client: Option<&Self::Client>) -> ClientView;
+    fn content(talk: &Self::Talk) -> MessageContent;
+}
+
+/// The service-specific fields of a [`ServerView`].
+#[derive(Default)]
+pub(crate) struct ServiceData {
+    pub store: Vec<(Value, Value)>,
+    pub tree: Option<TreeView>,
+}
+
+pub(crate) fn zab<S: ViewableService>(settings: &Settings, script: Vec<sim::ScriptEntry>) -> Box<dyn AnyTimeline> {
+    Box::new(TrackedTimeline::<Zab<S>>::new(settings.zab(), settings, script))
+}
+
+impl ViewableService for KeyValue {
+    fn service_data(state: &Applied<KeyValue>, _desk: Option<&()>) -> ServiceData {
+        ServiceData { store: store(state), tree: None }
+    }
+
+    fn client(asked: u32, client: Option<&LogClient>) -> ClientView {
+        crate::protocols::multipaxos::inspect::client(asked, client)
+    }
+
+    fn content(talk: &StoreMessage) -> MessageContent {
+        let value = match talk {
+            StoreMessage::Request { command, .. } => Some(command.operation.clone()),
+            StoreMessage::Reply { answer, .. } => answer.clone(),
+        };
+        MessageContent { value, ..MessageContent::default() }
+    }
+}
+
+impl<S: ViewableService> KeepsLog for Zab<S> {
+    fn first_slot(disk: &Durable<S>) -> Slot {
+        disk.first()
+    }
+
+    fn added_command(write: &Write<S>) -> Option<Value> {
+        match write {
+            Write::Logged(txn) => Some(txn.command.value()),
+            _ => None,
+        }
+    }
+
+    fn may_remove(write: &Write<S>) -> bool {
+        matches!(write, Write::Truncated(_) | Write::Installed(_))
+    }
+
+    fn removed_commands(
+        server: NodeId,
+        by: Option<&Write<S>>,
+        _first: Slot,
+        world: &World<Self>,
+    ) -> Vec<(Slot, Value)> {
+        let facts = world.ledger().broadcasts();
+        // Installing a snapshot can discard transactions of any epoch.
+        let behind = match by {
+            Some(Write::Truncated(zxid)) => *zxid,
+            _ => Zxid::default(),
+        };
+        let has = |txn: &Transaction| {
+            let zxid = Zxid::new(txn.epoch, txn.counter);
+            world.host(server).is_some_and(|place| place.disk.has(zxid))
+        };
+        let logged = facts.logged_above((behind.epoch, behind.counter)).filter(|(_, by)| *by == server);
+        let gone = logged.map(|(txn, _)| txn).filter(|txn| facts.done(&txn.value).is_none() && !has(txn));
+        gone.filter_map(|txn| Some((facts.place_of(txn)?, txn.value.clone()))).collect()
+    }
+
+    fn contains_command(disk: &Durable<S>, slot: Slot, command: &Value) -> bool {
+        let is_it = |txn: &ZabTxn| txn.command.value() == *command;
+        disk.at(slot).is_some_and(is_it) || disk.log().any(is_it)
+    }
+}
+
+impl<S: ViewableService> Viewable for Zab<S> {
+    type Lost = LogLossTracker;
+
+    fn voters(world: &World<Self>) -> Vec<NodeId> {
+        NodeId::all(world.node_count()).filter(|id| world.config().is_voter(*id)).collect()
+    }
+
+    fn node_details(id: NodeId, place: &NodeHost<Self>, config: &Config, _voters: &[NodeId]) -> NodeDetails {
+        let node = place.running.as_ref().map(|running| &running.node);
+        NodeDetails {
+            server: (!id.is_client()).then(|| server(id, config, &place.disk, node.and_then(Self::server))),
+            client: id.is_client().then(|| S::client(place.disk.asked, node.and_then(Self::client))),
+            ..NodeDetails::default()
+        }
+    }
+
+    fn content(message: &Message<S>) -> MessageContent {
+        let nothing = MessageContent::default();
+        let of_txn = |txn: &ZabTxn| MessageContent {
+            value: Some(txn.transaction().value),
+            zxid: Some(txn.zxid),
+            ..MessageContent::default()
+        };
+        match message {
+            Message::Notification { state, vote, .. } => MessageContent { vote: Some((*state, *vote)), ..nothing },
+            Message::AckEpoch { current, last } => {
+                MessageContent { current_epoch: Some(*current), zxid: Some(*last), ..nothing }
+            }
+            Message::Diff { to: zxid }
+            | Message::Trunc { to: zxid }
+            | Message::Ack { zxid }
+            | Message::UpToDate { committed: zxid }
+            | Message::Commit { zxid } => MessageContent { zxid: Some(*zxid), ..nothing },
+            Message::Snap { history, to } => {
+                MessageContent { snapshot: Some(history.count()), zxid: Some(*to), ..nothing }
+            }
+            Message::Proposal { txn } | Message::Inform { txn } => of_txn(txn),
+            Message::Talk(talk) => S::content(talk),
+            Message::FollowerInfo { .. } | Message::LeaderInfo { .. } | Message::NewLeader { .. } | Message::Ping => {
+                nothing
+            }
+        }
+    }
+
+    fn reason(reason: &Self::Reason) -> ReasonView {
+        ReasonView::Zab(reason.clone())
+    }
+
+    fn written(write: &Write<S>) -> Option<WrittenView> {
+        Some(match write {
+            Write::AcceptedEpoch(epoch) => WrittenView::AcceptedEpoch(*epoch),
+            Write::CurrentEpoch(epoch) => WrittenView::CurrentEpoch(*epoch),
+            Write::Logged(txn) => WrittenView::Logged(txn.zxid, txn.command.operation.clone()),
+            Write::Truncated(zxid) => WrittenView::Truncated(*zxid),
+            Write::Saved(snapshot) => WrittenView::Snapshot(snapshot.count),
+            Write::Installed(history) => WrittenView::Snapshot(history.count()),
+            Write::Asked(sequence) => WrittenView::Asked(*sequence),
+        })
+    }
+
+    /// Returns the quorum behind each leader's epoch.
+    fn leader_quorums(world: &World<Self>) -> Vec<QuorumView> {
+        let led = |id: NodeId| {
+            let server = world.host(id)?.running.as_ref()?.node.server()?;
+            let ZabRole::Leading(leading) = server.role() else { return None };
+            let members = supporters(world.config(), id, leading);
+            let is_quorum = members.len() >= usize::from(world.config().quorum());
+            let ballot = Ballot::new(leading.epoch?, id);
+            let voter_count = world.config().voters();
+            is_quorum.then_some(QuorumView {
+                ballot,
+                votes: leading.stage == LeaderPhase::Broadcast,
+                members,
+                voter_count,
+            })
+        };
+        NodeId::all(world.node_count()).filter_map(led).collect()
+    }
+
+    fn log(world: &World<Self>) -> Option<LogView> {
+        let facts = world.ledger().broadcasts();
+        let servers: Vec<_> = NodeId::all(world.node_count()).filter_map(|id| Some((id, world.host(id)?))).collect();
+        let count = |place: &NodeHost<Self>| {
+            let server = place.running.as_ref().and_then(|running| running.node.server());
+            server.map_or(place.disk.count(), |server| server.disk().count())
+        };
+        let end = servers.iter().map(|(_, place)| count(place)).max().unwrap_or_default();
+        let mut end = end.max(facts.delivered().end());
+        // Truncated entries may lie past the end of every remaining log.
+        while servers.iter().any(|(id, server)| matches!(cell(server, *id, end, facts), CellView::Gone { .. })) {
+            end += 1;
+        }
+        let from = first_shown(end);
+        let slot = |place: Slot| SlotView {
+            chosen: Self::chosen_in(place, world.ledger(), Self::quorums(world.config()))
+                .first()
+                .and_then(|chosen| crate::protocols::multipaxos::inspect::entry_from_value(&chosen.vote.value)),
+            servers: servers.iter().map(|(id, server)| cell(server, *id, place, facts)).collect(),
+        };
+        Some(LogView { from, slots: (from..end).map(slot).collect() })
+    }
+}
+
+/// Returns the voters that support the leader in its current stage, including the leader.
+fn supporters(config: &Config, id: NodeId, leading: &Leading) -> Vec<NodeId> {
+    match leading.stage {
+        LeaderPhase::Discovery if leading.epoch.is_none() => {
+            leading.infos.keys().copied().filter(|id| config.is_voter(*id)).collect()
+        }
+        LeaderPhase::Discovery => leading.epoch_acks.iter().copied().collect(),
+        LeaderPhase::Synchronization => leading.history_acks.iter().copied().collect(),
+        LeaderPhase::Broadcast => {
+            let in_sync = leading.learners.iter().filter(|(_, learner)| learner.is_in_sync_or_later());
+            let mut all: Vec<_> = in_sync.map(|(id, _)| *id).filter(|id| config.is_voter(*id)).collect();
+            all.push(id);
+            all.sort_unstable();
+            all
+        }
+    }
+}
+
+fn server<S: ViewableService>(
+    id: NodeId,
+    config: &Config,
+    disk: &Durable<S>,
+    server: Option<&Server<S>>,
+) -> ServerView {
+    let applied = server.map_or(&disk.snapshot().applied, |server| server.applied());
+    let role = server.map(|server| role(id, config, server));
+    let leader = role.as_ref().and_then(|role| match role {
+        RoleView::Leading(leading) => leading.ballot,
+        RoleView::Learning(learning) => Some(Ballot::new(learning.epoch?, learning.leader)),
+        _ => None,
+    });
+    let ServiceData { store, tree } = S::service_data(applied, server.map(Server::desk));
+    ServerView {
+        role,
+        first: disk.first(),
+        end: server.map_or(disk.count(), |server| server.disk().count()),
+        commit: server.map_or(disk.snapshot().count, Server::delivered),
+        leader,
+        store,
+        tree,
+        epochs: Some(EpochsView { accepted: disk.accepted_epoch, current: disk.current_epoch, last: disk.last() }),
+        votes: config.is_voter(id),
+        voters: Vec::new(),
+        lease: None,
+    }
+}
+
+fn role<S: ViewableService>(id: NodeId, config: &Config, server: &Server<S>) -> RoleView {
+    let observes = config.is_observer(id);
+    match server.role() {
+        ZabRole::Looking(looking) => {
+            let agree = looking.received.iter().filter(|(_, vote)| **vote == looking.vote);
+            RoleView::Looking(LookingView {
+                round: server.round(),
+                vote: looking.vote,
+                agreeing: agree.map(|(voter, _)| *voter).collect(),
+                observes,
+            })
+        }
+        ZabRole::Following(following) => RoleView::Learning(LearningView {
+            leader: following.leader,
+            epoch: following.epoch,
+            progress: following.stage,
+            observes,
+        }),
+        ZabRole::Leading(leading) => RoleView::Leading(LeadingView {
+            ballot: leading.epoch.map(|epoch| Ballot::new(epoch, id)),
+            stage: leading.stage,
+            with_it: supporters(config, id, leading),
+            learners: leading.learners.iter().map(|(id, learner)| (*id, *learner)).collect(),
+            outstanding: leading.outstanding.len(),
+        }),
+    }
+}
+
+fn cell<S: ViewableService>(place: &NodeHost<Zab<S>>, id: NodeId, at: Slot, facts: &Broadcasts) -> CellView {
+    let server = place.running.as_ref().and_then(|running| running.node.server());
+    let delivered = server.map_or(place.disk.snapshot().count, Server::delivered);
+    match place.disk.at(at) {
+        _ if at < place.disk.first() => CellView::Snapshot,
+        Some(txn) => CellView::Vote {
+            ballot: ballot(&txn.transaction(), facts),
+            counter: Some(txn.zxid.counter),
+            entry: entry_from_command(&txn.command),
+            applied: at < delivered,
+        },
+        None => match server.and_then(|server| server.disk().at(at)) {
+            Some(txn) => CellView::Late {
+                ballot: ballot(&txn.transaction(), facts),
+                counter: Some(txn.zxid.counter),
+                entry: entry_from_command(&txn.command),
+                applied: at < delivered,
+            },
+            None => removed_cell(place, id, at, facts).unwrap_or(CellView::Empty),
+        },
+    }
+}
+
+/// The epoch of a transaction and its primary.
+fn ballot(transaction: &Transaction, facts: &Broadcasts) -> Ballot {
+    Ballot::new(transaction.epoch, facts.primary_of(transaction).unwrap_or(NodeId::FIRST))
+}
+
+/// Finds a transaction that the server once logged in this slot and no longer has.
+fn removed_cell<S: ViewableService>(
+    place: &NodeHost<Zab<S>>,
+    id: NodeId,
+    at: Slot,
+    facts: &Broadcasts,
+) -> Option<CellView> {
+    let zxid = |transaction: &Transaction| Zxid::new(transaction.epoch, transaction.counter);
+    let is_gone = |one: &&Transaction| facts.has_logged(id, one) && !place.disk.has(zxid(one));
+    let transaction = facts.broadcast_at(at).find(is_gone)?;
+    let counter = Some(transaction.counter);
+    Some(CellView::Gone {
+        ballot: ballot(transaction, facts),
+        counter,
+        entry: crate::protocols::multipaxos::inspect::entry_from_value(&transaction.value)?,
+    })
+}

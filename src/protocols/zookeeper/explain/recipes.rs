@@ -1,0 +1,36 @@
+//! Explains the steps of ZooKeeper recipes: locks, elections, barriers and queues.
+
+use crate::explain::event::{EventExplainer, Placeholders, Sentence};
+pub(crate) use crate::explain::rules::ZooKeeperRule;
+use crate::protocols::zookeeper::console::RecipeReport;
+use crate::protocols::zookeeper::words::recipes::recipe_step_words;
+
+impl EventExplainer<'_> {
+    pub(crate) fn explain_recipe(&self, says: &RecipeReport) -> Sentence {
+        let (lead, why, argument) = recipe_step_words(self.lang, says);
+        let gaps: Placeholders<'_> =
+            &["path", "own", "before", "count", "data", "error"].map(|gap| (gap, &argument as _));
+        let (rule, line) = rule_of(says);
+        self.zookeeper_sentence((lead, why), gaps, rule, line, 88)
+    }
+}
+
+/// Returns the recipe's rule and the line to highlight.
+fn rule_of(says: &RecipeReport) -> (ZooKeeperRule, u8) {
+    use ZooKeeperRule::{Barrier, Queue, TakeFrom};
+    match says {
+        RecipeReport::Begins(_) | RecipeReport::BeginsAnew | RecipeReport::GivesUp(_) => (Queue, 0),
+        RecipeReport::Queues(_) => (Queue, 1),
+        RecipeReport::Has(_) => (Queue, 3),
+        RecipeReport::Waits(_) | RecipeReport::WaitsForAny(_) => (Queue, 4),
+        RecipeReport::Wrote(_) | RecipeReport::WroteUnfenced(_) | RecipeReport::Fenced(_) => (Queue, 6),
+        RecipeReport::LetsGo(_) | RecipeReport::HasTwo(_) => (Queue, 7),
+        RecipeReport::StepsDown(_) => (Queue, 8),
+        RecipeReport::Comes(_) => (Barrier, 1),
+        RecipeReport::Enters => (Barrier, 2),
+        RecipeReport::Counts(_) => (Barrier, 4),
+        RecipeReport::SeesOff(_) | RecipeReport::Leaves => (Barrier, 6),
+        RecipeReport::Empty => (TakeFrom, 1),
+        RecipeReport::Took(_) | RecipeReport::MayHaveTaken(_) => (TakeFrom, 3),
+    }
+}

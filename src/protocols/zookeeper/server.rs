@@ -1,0 +1,502 @@
+//! A server's handling of its connected clients (`CommitProcessor`, `FinalRequestProcessor`).
+//!
+//! Each session is answered in request order. A write waits for its commit, a `sync` waits for the leader, and a read
+//! waits only for the session's earlier requests. Watch events are sent before any reply that reflects the change.
+
+use super::message::ForwardedWrite;
+use super::{ConnectRefusal, Out, Reason, SessionId, TrackedSession, ZooKeeperMessage, ZooKeeperService, because};
+use crate::engine::node::{Canonical, Map, NodeId, Projection, Relabeling, Renamed, Set, Variant};
+use crate::protocols::log::Prepared;
+use crate::protocols::zab::{
+    Config, FollowerPhase, LeaderPhase, Message, Server, ServiceState, Timer, ZabRole, ZabTxn, Zxid,
+};
+use crate::protocols::zookeeper::console::{Requester, ZkReply, ZkRequest, auth_ids};
+use crate::protocols::zookeeper::tree::{
+    ErrorCode, OutstandingChanges, Perms, Text, TxnHeader, TxnResult, Watches, WriteRequest, ZnodeChange,
+};
+
+/// A server's in-memory state about its clients and, on the leader, about all sessions.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct ServerSessions {
+    /// The connected clients.
+    pub(super) visits: Map<NodeId, ConnectedClient>,
+    /// The watches, keyed by client number.
+    pub(super) watches: Watches,
+    /// The sessions heard from since the last report to the leader.
+    pub(super) heard: Set<SessionId>,
+    /// Leader only: the changes that are prepared but not applied yet.
+    pub(super) outstanding: OutstandingChanges,
+    /// Leader only: all live sessions.
+    pub(super) tracked: Map<SessionId, TrackedSession>,
+    /// Leader only: the pending syncs, as `(zxid to wait for, learner, (client, sequence number))`.
+    pub(super) syncs: Vec<(Zxid, NodeId, (NodeId, u32))>,
+}
+
+/// A server's state for one connected client.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct ConnectedClient {
+    pub session: SessionId,
+    /// Whether the session has been opened or revalidated on this connection.
+    pub is_in: bool,
+    /// The credentials that the client has sent with `addauth`.
+    pub shown: Vec<Text>,
+    /// The unanswered requests, oldest first.
+    pub queue: Vec<QueuedRequest>,
+}
+
+/// An unanswered request with the client's sequence number.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct QueuedRequest {
+    pub number: u32,
+    pub request: ZkRequest,
+}
+
+impl Default for ServerSessions {
+    fn default() -> Self {
+        Self {
+            visits: Map::new_vec(),
+            watches: Watches::default(),
+            heard: Set::default(),
+            outstanding: OutstandingChanges::default(),
+            tracked: Map::new_vec(),
+            syncs: Vec::new(),
+        }
+    }
+}
+
+impl ServerSessions {
+    /// Returns the connected clients.
+    pub fn visits(&self) -> &Map<NodeId, ConnectedClient> {
+        &self.visits
+    }
+
+    /// Returns the watches, keyed by client number.
+    pub fn watches(&self) -> &Watches {
+        &self.watches
+    }
+
+    /// Returns the sessions that the leader tracks. Empty on other servers.
+    pub fn tracked(&self) -> &Map<SessionId, TrackedSession> {
+        &self.tracked
+    }
+}
+
+impl QueuedRequest {
+    /// Returns whether the request involves the leader.
+    fn needs_leader(&self) -> bool {
+        matches!(self.request, ZkRequest::Write(_) | ZkRequest::Sync(_))
+    }
+}
+
+/// Returns the connection id under which a client's watches are registered.
+fn connection_id(client: NodeId) -> u64 {
+    client.number().into()
+}
+
+/// Returns a client's simulated IP address.
+pub fn address(client: NodeId) -> String {
+    format!("10.0.0.{}", client.number())
+}
+
+impl Server<ZooKeeperService> {
+    pub(super) fn last_applied(&self) -> Zxid {
+        self.applied().tree().last().into()
+    }
+
+    /// Returns the leader, which may be this server, or `None` if this server is not serving.
+    pub(super) fn serving_leader(&self) -> Option<NodeId> {
+        match self.role() {
+            ZabRole::Leading(leading) if leading.stage == LeaderPhase::Broadcast => Some(self.id),
+            ZabRole::Following(following) if following.stage == FollowerPhase::UpToDate => Some(following.leader),
+            _ => None,
+        }
+    }
+
+    pub(super) fn leads(&self) -> bool {
+        self.serving_leader() == Some(self.id)
+    }
+
+    pub(super) fn on_service_message(&mut self, config: &Config, from: NodeId, talk: ZooKeeperMessage, out: &mut Out) {
+        match talk {
+            ZooKeeperMessage::Connect { session, number, last } => {
+                self.connect(config, from, session, (number, last), out)
+            }
+            ZooKeeperMessage::Request { number, request } => {
+                self.on_client_request(config, from, QueuedRequest { number, request }, out)
+            }
+            ZooKeeperMessage::Ping if self.desk.visits.contains_key(&from) => {
+                self.touch(config, from, out);
+                out.explain(because(Reason::AnswersPing { client: from }));
+                out.send(from, Message::Talk(ZooKeeperMessage::Ping));
+            }
+            ZooKeeperMessage::Synced { client, number } => {
+                let is_same = |queued: &QueuedRequest| queued.number == number;
+                match self.desk.visits.get(&client).and_then(|visit| visit.queue.first()).is_some_and(is_same) {
+                    true => {
+                        out.explain(because(Reason::CompletesSync { client }));
+                        self.answer_first(config, client, ZkReply::Ok, out);
+                    }
+                    false => out.explain(crate::protocols::zab::Reason::Stale { from }),
+                }
+            }
+            ZooKeeperMessage::Revalidated { session, number, lives } => {
+                self.revalidated(config, session, number, lives, out)
+            }
+            message @ (ZooKeeperMessage::Pass(_)
+            | ZooKeeperMessage::AskSync { .. }
+            | ZooKeeperMessage::Revalidate { .. }
+            | ZooKeeperMessage::Alive(_)) => {
+                self.on_learner_message(config, from, message, out);
+            }
+            _ => out.explain(crate::protocols::zab::Reason::Stale { from }),
+        }
+    }
+
+    // ----- connections
+
+    /// Handles a connect request. The server refuses a client that has seen a newer zxid, so that a client's view never
+    /// goes back in time.
+    fn connect(
+        &mut self,
+        config: &Config,
+        client: NodeId,
+        session: Option<SessionId>,
+        (number, last): (u32, Zxid),
+        out: &mut Out,
+    ) {
+        let own = self.last_applied();
+        let refusal = match self.serving_leader() {
+            None => Some(ConnectRefusal::ServesNobody),
+            Some(_) if last > own && config.variants.has(Variant::AdmitBehind) => {
+                out.explain(crate::protocols::zab::Reason::Mistake(Variant::AdmitBehind));
+                None
+            }
+            Some(_) if last > own => Some(ConnectRefusal::Behind { last, own }),
+            Some(_) => None,
+        };
+        if let Some(refusal) = refusal {
+            out.explain(because(Reason::Refuses { client, refusal }));
+            return out.close(client);
+        }
+        let session_now = session.unwrap_or_else(|| SessionId::new(self.id, client, number));
+        let opening = QueuedRequest { number, request: ZkRequest::Write(WriteRequest::OpenSession) };
+        let queue = if session.is_none() { vec![opening] } else { Vec::new() };
+        self.desk
+            .visits
+            .insert(client, ConnectedClient { session: session_now, is_in: false, shown: Vec::new(), queue });
+        out.explain(because(Reason::Receives { client, session }));
+        match session {
+            None => self.forward_write(config, client, number, WriteRequest::OpenSession, out),
+            Some(session) if self.leads() => {
+                let lives = self.move_session(session, self.id, out);
+                self.revalidated(config, session, number, lives, out);
+            }
+            Some(session) => {
+                out.send(
+                    self.serving_leader().unwrap_or(self.id),
+                    Message::Talk(ZooKeeperMessage::Revalidate { session, number }),
+                );
+            }
+        }
+    }
+
+    /// Admits or rejects a reconnecting client, depending on whether its session is alive.
+    fn revalidated(&mut self, _config: &Config, session: SessionId, number: u32, lives: bool, out: &mut Out) {
+        let Some(client) = session.client().filter(|client| {
+            self.desk.visits.get(client).is_some_and(|visit| visit.session == session && !visit.is_in)
+        }) else {
+            return out.explain(because(Reason::NobodyWaits { session }));
+        };
+        match lives {
+            true => self.admit_client(client, number, out),
+            false => {
+                out.explain(because(Reason::TellsOver { client, session }));
+                out.send(client, Message::Talk(ZooKeeperMessage::Connected { session: None, number }));
+                self.disconnect_client(client, out);
+            }
+        }
+    }
+
+    fn admit_client(&mut self, client: NodeId, number: u32, out: &mut Out) {
+        let Some(visit) = self.desk.visits.get_mut(&client) else { return };
+        visit.is_in = true;
+        let session = visit.session;
+        out.explain(because(Reason::LetsIn { client, session }));
+        out.send(client, Message::Talk(ZooKeeperMessage::Connected { session: Some(session), number }));
+    }
+
+    /// Closes a client's connection. Its pending requests stay unanswered.
+    pub(super) fn disconnect_client(&mut self, client: NodeId, out: &mut Out) {
+        self.desk.visits.remove(&client);
+        self.desk.watches.forget(connection_id(client));
+        out.close(client);
+    }
+
+    /// Handles a closed client connection. The session stays alive.
+    pub(super) fn on_client_closed(&mut self, client: NodeId, out: &mut Out) {
+        self.desk.watches.forget(connection_id(client));
+        match self.desk.visits.remove(&client) {
+            Some(ConnectedClient { session, .. }) => out.explain(because(Reason::ClientGone { client, session })),
+            None => out.explain(crate::protocols::zab::Reason::Stale { from: client }),
+        }
+    }
+
+    /// Stops serving and disconnects all clients, which then try other servers.
+    pub(super) fn close_all(&mut self, out: &mut Out) {
+        let clients: Vec<NodeId> = self.desk.visits.keys().copied().collect();
+        if !clients.is_empty() {
+            out.explain(because(Reason::ClosesAll { clients: clients.clone() }));
+        }
+        clients.into_iter().for_each(|client| out.close(client));
+        self.cancel_session_timers(out);
+        self.desk = ServerSessions::default();
+    }
+
+    /// Renews the client's session. A learner records it for the next report to the leader.
+    fn touch(&mut self, config: &Config, client: NodeId, out: &mut Out) {
+        let Some(session) = self.desk.visits.get(&client).map(|visit| visit.session) else { return };
+        match self.leads() {
+            true => self.renew(session, out),
+            false => {
+                self.desk.heard.insert(session);
+                if config.variants.has(Variant::ExpireAnywhere) {
+                    out.set_timer(Timer::Session(session), 1);
+                }
+            }
+        }
+    }
+
+    /// Returns the reply to the leader's ping, listing the sessions heard from since the last reply.
+    pub(super) fn ping_reply(&mut self) -> Message<ZooKeeperService> {
+        match std::mem::take(&mut self.desk.heard) {
+            heard if heard.is_empty() => Message::Ping,
+            heard => Message::Talk(ZooKeeperMessage::Alive(heard.iter().copied().collect())),
+        }
+    }
+
+    // ----- requests
+
+    fn on_client_request(&mut self, config: &Config, client: NodeId, queued: QueuedRequest, out: &mut Out) {
+        self.touch(config, client, out);
+        let Some(visit) = self.desk.visits.get_mut(&client).filter(|visit| visit.is_in) else {
+            return out.explain(crate::protocols::zab::Reason::Stale { from: client });
+        };
+        let (number, request) = (queued.number, queued.request.clone());
+        let is_first = visit.queue.is_empty();
+        let behind = visit.queue.last().map(|last| last.number);
+        visit.queue.push(queued);
+        let leader = self.serving_leader().unwrap_or(self.id);
+        match request {
+            ZkRequest::Write(wish) => self.forward_write(config, client, number, wish, out),
+            // The leader treats its own clients' syncs like reads.
+            ZkRequest::Sync(_) if leader != self.id && !config.variants.has(Variant::SkipSync) => {
+                out.explain(because(Reason::AsksSync { client, leader }));
+                out.send(leader, Message::Talk(ZooKeeperMessage::AskSync { client, number }));
+            }
+            _ if is_first => self.answer_ready_requests(config, client, out),
+            request => {
+                let behind = behind.unwrap_or_default();
+                out.explain(because(Reason::Waits { client, request: request.to_string().into(), behind }));
+            }
+        }
+    }
+
+    /// Forwards a write to the leader, or prepares it if this server is the leader.
+    fn forward_write(&mut self, config: &Config, client: NodeId, number: u32, wish: WriteRequest, out: &mut Out) {
+        let Some(visit) = self.desk.visits.get(&client) else { return };
+        let known = auth_ids(&address(client), &visit.shown);
+        let passed = ForwardedWrite { client, number, session: visit.session, known, wish };
+        match self.serving_leader() {
+            Some(leader) if leader != self.id => {
+                out.explain(because(Reason::Passes { client, wish: passed.wish.to_string().into(), leader }));
+                out.send(leader, Message::Talk(ZooKeeperMessage::Pass(passed)));
+            }
+            _ => self.prepare(config, self.id, passed, out),
+        }
+    }
+
+    /// Answers the first request in a client's queue, then the requests that were waiting only for it.
+    fn answer_first(&mut self, config: &Config, client: NodeId, answer: ZkReply, out: &mut Out) {
+        let last = self.last_applied();
+        let Some(visit) = self.desk.visits.get_mut(&client).filter(|visit| !visit.queue.is_empty()) else { return };
+        let QueuedRequest { number, .. } = visit.queue.remove(0);
+        out.send(client, Message::Talk(ZooKeeperMessage::Reply { number, answer, last }));
+        self.answer_ready_requests(config, client, out);
+    }
+
+    fn answer_ready_requests(&mut self, config: &Config, client: NodeId, out: &mut Out) {
+        let syncs_locally = self.leads() || config.variants.has(Variant::SkipSync);
+        while let Some(visit) = self.desk.visits.get(&client)
+            && let Some(next) = visit.queue.first()
+            && (!next.needs_leader() || (matches!(next.request, ZkRequest::Sync(_)) && syncs_locally))
+        {
+            let (QueuedRequest { number, request }, session) = (next.clone(), visit.session);
+            let answer = self.execute_locally(client, session, &request, out);
+            let (last, place) = (self.last_applied(), self.delivered());
+            if matches!(request, ZkRequest::Read(_) | ZkRequest::Sync(_)) {
+                let request = request.to_string().into();
+                out.explain(because(Reason::Reads { client, request, last, place }));
+            }
+            out.send(client, Message::Talk(ZooKeeperMessage::Reply { number, answer, last }));
+            if let Some(visit) = self.desk.visits.get_mut(&client) {
+                visit.queue.remove(0);
+            }
+        }
+    }
+
+    /// Executes a request that needs no other server.
+    fn execute_locally(&mut self, client: NodeId, session: SessionId, request: &ZkRequest, out: &mut Out) -> ZkReply {
+        let Some(visit) = self.desk.visits.get_mut(&client) else { return ZkReply::Failed(ErrorCode::ConnectionLoss) };
+        if let ZkRequest::Show(auth) = request {
+            visit.shown.push(auth.clone());
+            // Leave out the password, which follows the colon.
+            let name = auth.split(':').next().unwrap_or_default().into();
+            out.explain(because(Reason::HearsName { client, name }));
+        }
+        let known = auth_ids(&address(client), &visit.shown);
+        let visitor = Requester { connection: connection_id(client), session: session.0, known: &known };
+        match request {
+            ZkRequest::Read(read) => visitor.read(self.applied.tree(), &mut self.desk.watches, read),
+            ZkRequest::WatchAgain(watched, last) => {
+                let missed = visitor.watch_again(self.applied.tree(), &mut self.desk.watches, watched, *last);
+                let zxid = self.last_applied();
+                let persistent = || watched.persistent.iter().chain(&watched.recursive);
+                if watched.len() > persistent().count() {
+                    out.explain(because(Reason::WatchesAgain { client, missed: missed.len() }));
+                }
+                if persistent().next().is_some() {
+                    let tree = self.applied.tree();
+                    let is_newer =
+                        |path: &&Text| tree.node(path).is_some_and(|node| node.modified.0.max(node.pzxid) > *last);
+                    let changed = persistent().find(is_newer).cloned();
+                    out.explain(because(Reason::RestoresPersistentWatches { client, changed }));
+                }
+                missed
+                    .into_iter()
+                    .for_each(|event| out.send(client, Message::Talk(ZooKeeperMessage::Event { event, zxid })));
+                ZkReply::Ok
+            }
+            _ => ZkReply::Ok,
+        }
+    }
+
+    // ----- what is committed
+
+    /// Applies a committed transaction, fires its watches, and then answers its client.
+    pub(super) fn apply(&mut self, config: &Config, place: u64, txn: &ZabTxn, out: &mut Out) {
+        let Some(Prepared { session, txn: prepared }) = txn.command.prepared().cloned() else { return };
+        let header = TxnHeader { session, zxid: txn.zxid.into(), time: 0, lax: !config.variants.is_empty() };
+        let mut changes = Vec::new();
+        let done = self.applied.apply(&header, &prepared, &mut |change| changes.push(change));
+        self.desk.outstanding.applied(header.zxid);
+        let (state, flaw) = (self.applied.digest(), self.applied.flaw(&header, &prepared, &done));
+        debug_assert!(flaw.is_none() || !config.variants.is_empty(), "{flaw:?}");
+        out.explain(crate::protocols::zab::Reason::Delivered { place, txn: txn.clone(), done: true, state, flaw });
+        out.decide(place, txn.transaction().value);
+        let is_late = config.variants.has(Variant::LateEvent) && !changes.is_empty();
+        if is_late {
+            out.explain(crate::protocols::zab::Reason::Mistake(Variant::LateEvent));
+            self.answer_writer(config, place, txn, done.clone(), out);
+        }
+        changes.iter().for_each(|change| self.fire_watches(change, txn.zxid, out));
+        if !is_late {
+            self.answer_writer(config, place, txn, done, out);
+        }
+        match prepared {
+            // Learners report the new session, so its timeout runs from the commit rather than from the request.
+            crate::protocols::zookeeper::tree::TreeTxn::OpenSession if !self.leads() => {
+                self.desk.heard.insert(SessionId(session));
+            }
+            crate::protocols::zookeeper::tree::TreeTxn::CloseSession { .. } => {
+                self.end_session(SessionId(session), out)
+            }
+            _ => {}
+        }
+        if self.leads() {
+            self.answer_syncs(txn.zxid, out);
+        }
+    }
+
+    fn fire_watches(&mut self, change: &ZnodeChange, zxid: Zxid, out: &mut Out) {
+        let visits = &self.desk.visits;
+        let fired = self.desk.watches.fire(change, |number, acl| {
+            let visit = visits.iter().find(|(client, _)| connection_id(**client) == number);
+            visit.is_some_and(|(client, visit)| acl.allows(Perms::READ, &auth_ids(&address(*client), &visit.shown)))
+        });
+        for (number, event) in fired {
+            let Some(client) = NodeId::client(number as u8) else { continue };
+            out.explain(because(Reason::TellsWatcher { client, event: event.clone() }));
+            out.send(client, Message::Talk(ZooKeeperMessage::Event { event, zxid }));
+        }
+    }
+
+    /// Answers the transaction's client if it is connected to this server.
+    fn answer_writer(&mut self, config: &Config, place: u64, txn: &ZabTxn, done: TxnResult, out: &mut Out) {
+        let (client, number) = (txn.command.client, txn.command.sequence);
+        let session = txn.command.prepared().map(|prepared| SessionId(prepared.session));
+        let is_first = |visit: &&ConnectedClient| {
+            Some(visit.session) == session && visit.queue.first().is_some_and(|first| first.number == number)
+        };
+        let Some(visit) = self.desk.visits.get(&client).filter(is_first) else { return };
+        if matches!(done, TxnResult::Failed(Some(ErrorCode::SessionMoved))) {
+            return self.disconnect_client(client, out);
+        }
+        out.explain(crate::protocols::zab::Reason::Answers { place, txn: txn.clone() });
+        if visit.is_in {
+            return self.answer_first(config, client, ZkReply::Done(done), out);
+        }
+        if let Some(visit) = self.desk.visits.get_mut(&client) {
+            visit.queue.clear();
+        }
+        self.admit_client(client, number, out);
+    }
+
+    /// Stops tracking a closed session and disconnects its client.
+    fn end_session(&mut self, session: SessionId, out: &mut Out) {
+        self.untrack_session(session, out);
+        let Some(client) = session.client() else { return };
+        if self.desk.visits.get(&client).is_some_and(|visit| visit.session == session) {
+            self.disconnect_client(client, out);
+        }
+    }
+}
+
+impl Renamed for ServerSessions {
+    /// Clients are never relabeled. Neither are Zab servers, because they are not symmetric.
+    fn renamed(&self, _: &Relabeling) -> Self {
+        self.clone()
+    }
+}
+
+impl Canonical for ServerSessions {
+    /// Omits `outstanding`, which follows from the uncommitted proposals.
+    fn project(&self, out: &mut Projection) {
+        let count = |count: usize, out: &mut Projection| out.u32(u32::try_from(count).unwrap_or(u32::MAX));
+        count(self.visits.len(), out);
+        for (client, visit) in &self.visits {
+            client.project(out);
+            out.u64(visit.session.0);
+            out.u8(visit.is_in.into());
+            count(visit.shown.len(), out);
+            visit.shown.iter().for_each(|shown| out.text(shown));
+            count(visit.queue.len(), out);
+            visit.queue.iter().for_each(|queued| out.u32(queued.number));
+        }
+        self.watches.iter().for_each(|(watch, mode)| out.text(&format!("{watch:?} {mode:?}")));
+        count(self.heard.len(), out);
+        self.heard.iter().for_each(|session| out.u64(session.0));
+        count(self.tracked.len(), out);
+        for (session, tracked) in &self.tracked {
+            out.u64(session.0);
+            tracked.server.project(out);
+            out.u8(tracked.is_closing.into());
+        }
+        count(self.syncs.len(), out);
+        for (zxid, learner, (client, number)) in &self.syncs {
+            zxid.project(out);
+            learner.project(out);
+            client.project(out);
+            out.u32(*number);
+        }
+    }
+}

@@ -1,0 +1,71 @@
+//! Texts for ZooKeeper's session guarantees.
+
+use crate::engine::world::{MisorderedObservation, SessionGuarantee, SessionViolation};
+use crate::i18n::Lang;
+use crate::i18n::fill::{catalogue, fill};
+use crate::i18n::naming::entry_name;
+use crate::protocols::zab::Zxid;
+
+catalogue! {
+    /// Names, definitions and violation texts for the guarantees.
+    pub struct PromiseWords {
+        session_order: "Sessions keep their order" | "会话保持次序",
+        session_order_about: "A session’s writes are applied in the order in which it sent them, each at most once." | "会话的写入按发出的次序执行，每项至多执行一次。",
+        never_older: "No session sees an older tree" | "会话看到的树不会倒退",
+        never_older_about: "A session is never shown an older tree than before, whichever server it comes to." | "会话无论连到哪个服务器，看到的树都不会比以前更旧。",
+        event_first: "Events come first" | "事件先到",
+        event_first_about: "A watch event arrives before any answer that shows its change." | "监听事件先于任何显示出该变化的答复到达。",
+        multi_whole: "A multi is whole" | "multi 是一个整体",
+        multi_whole_about: "Of a multi, everything is done or nothing." | "multi 中的操作要么全部执行，要么都不执行。",
+        nothing_outlives: "Nothing outlives its session" | "会话结束，节点不留",
+        nothing_outlives_about: "Ephemeral nodes go with the session to which they belong." | "临时节点随所属的会话一起消失。",
+
+        broken: "Broken: {name}" | "被违反：{name}",
+        done_twice: "{node} has done twice what was asked for once: “{first}”, and “{second}”." | "只请求了一次，{node} 却执行了两次：“{first}”和“{second}”。",
+        out_of_order: "{node} has done “{first}” before “{second}”, which was asked for earlier." | "{node} 先执行了“{first}”，后执行更早请求的“{second}”。",
+        older: "{client} was shown the tree as of {last}, having seen it as of {before}." | "{client} 已看到 {before} 时的树，后来看到的却是 {last} 时的。",
+        late: "{client} heard of the change {last} when it had already seen the tree as of {before}." | "{client} 已看到 {before} 时的树，然后才得知变化 {last}。",
+        torn: "{node} has done “{entry}” only in part." | "{node} 只执行了“{entry}”的一部分。",
+        outlives: "“{entry}” ended the session, and {node} still has something that belonged to it." | "“{entry}”结束了会话，而 {node} 上仍有属于它的节点。",
+    }
+}
+
+/// Returns a guarantee's name and definition.
+pub fn promise(lang: Lang, promise: SessionGuarantee) -> (&'static str, &'static str) {
+    let words = PromiseWords::of(lang);
+    match promise {
+        SessionGuarantee::SessionOrder => (words.session_order, words.session_order_about),
+        SessionGuarantee::NeverOlder => (words.never_older, words.never_older_about),
+        SessionGuarantee::EventFirst => (words.event_first, words.event_first_about),
+        SessionGuarantee::MultiWhole => (words.multi_whole, words.multi_whole_about),
+        SessionGuarantee::NothingOutlives => (words.nothing_outlives, words.nothing_outlives_about),
+    }
+}
+
+/// Returns the short verdict for a violated guarantee.
+#[inline(never)]
+pub fn verdict(lang: Lang, broken: SessionGuarantee) -> String {
+    fill(PromiseWords::of(lang).broken, &[("name", &promise(lang, broken).0)])
+}
+
+/// Describes the evidence that a guarantee is violated.
+pub fn broken_text(lang: Lang, broken: &SessionViolation) -> String {
+    let words = PromiseWords::of(lang);
+    let of_sight = |text: &str, sight: &MisorderedObservation| {
+        let [last, before] = [sight.shown.last, sight.before].map(|(epoch, counter)| Zxid::new(epoch, counter));
+        fill(text, &[("client", &sight.client), ("last", &last), ("before", &before)])
+    };
+    match broken {
+        SessionViolation::OutOfOrder(first, second) => {
+            let [one, other] = [first, second].map(|done| entry_name(lang, &done.transaction.value));
+            let text = if broken.is_done_twice() { words.done_twice } else { words.out_of_order };
+            fill(text, &[("node", &first.server), ("first", &one), ("second", &other)])
+        }
+        SessionViolation::Older(sight) => of_sight(words.older, sight),
+        SessionViolation::Late(sight) => of_sight(words.late, sight),
+        SessionViolation::Torn(done) | SessionViolation::Outlives(done) => {
+            let text = if matches!(broken, SessionViolation::Torn(_)) { words.torn } else { words.outlives };
+            fill(text, &[("node", &done.server), ("entry", &entry_name(lang, &done.transaction.value))])
+        }
+    }
+}

@@ -1,0 +1,78 @@
+//! An index of the answers, watch events and session states that clients have received.
+
+use super::{EventKind, EventView, ReasonView};
+use crate::engine::node::{NodeId, Value};
+use crate::protocols::{zab, zookeeper};
+
+/// Each list is in event order. An entry starts with the event index and the client.
+#[derive(Clone, Default, Debug)]
+pub(crate) struct ResponseIndex {
+    answers: Vec<(usize, NodeId, Option<Value>)>,
+    /// The second and later answers of one event, such as a lost connection that fails several commands.
+    further_answers: Vec<(usize, NodeId, Option<Value>)>,
+    notifications: Vec<(usize, NodeId, Value)>,
+    commands: Vec<(usize, NodeId, ())>,
+}
+
+/// Returns a client's entries before event `index`, newest first.
+fn newest_first<T>(list: &[(usize, NodeId, T)], client: NodeId, index: usize) -> impl Iterator<Item = (usize, &T)> {
+    let before = &list[..list.partition_point(|(at, ..)| *at < index)];
+    before.iter().rev().filter(move |(_, to, _)| *to == client).map(|(at, _, entry)| (*at, entry))
+}
+
+impl ResponseIndex {
+    pub fn record(&mut self, index: usize, event: &EventView) {
+        let Some(client) = event.node.filter(|node| node.is_client()) else { return };
+        let mut answers = event.reasons.iter().filter_map(ReasonView::told).map(|text| (index, client, text.clone()));
+        self.answers.extend(answers.next());
+        self.further_answers.extend(answers);
+        if matches!(event.what, EventKind::Proposed(_)) {
+            self.commands.push((index, client, ()));
+        }
+        for reason in &event.reasons {
+            if let ReasonView::Zab(zab::Reason::ZooKeeper(reason)) = reason
+                && let zookeeper::Reason::IsTold { event, .. } = &**reason
+            {
+                self.notifications.push((index, client, Value::new_unchecked(event)));
+            }
+        }
+    }
+
+    /// Forgets event `index` and all later ones.
+    pub fn truncate(&mut self, index: usize) {
+        self.answers.retain(|(at, ..)| *at < index);
+        self.further_answers.retain(|(at, ..)| *at < index);
+        self.notifications.retain(|(at, ..)| *at < index);
+        self.commands.retain(|(at, ..)| *at < index);
+    }
+
+    pub fn last_answer(&self, client: NodeId, index: usize) -> Option<&Option<Value>> {
+        newest_first(&self.answers, client, index).next().map(|(_, answer)| answer)
+    }
+
+    /// The client's notifications since its last command and its current session state, newest first.
+    pub fn recent_notifications(&self, client: NodeId, index: usize) -> impl Iterator<Item = &Value> {
+        let since = newest_first(&self.commands, client, index).next().map_or(0, |(at, ())| at);
+        let all = move || newest_first(&self.notifications, client, index);
+        // Only watch events name a path.
+        let state = all().find(|(_, text)| !text.as_str().contains('/')).filter(|(at, _)| *at < since);
+        all().take_while(move |(at, _)| *at >= since).chain(state).map(|(_, text)| text)
+    }
+
+    /// Whether `expect CLIENT told TEXT` holds at the frontier. The last answer and recent notifications both count,
+    /// whichever came later.
+    pub fn holds(&self, client: NodeId, text: &Option<Value>) -> bool {
+        let is_answer = newest_first(&self.answers, client, usize::MAX).next().is_some_and(|(last, answer)| {
+            let further = newest_first(&self.further_answers, client, usize::MAX);
+            answer == text || further.take_while(|(at, _)| *at == last).any(|(_, answer)| answer == text)
+        });
+        is_answer || self.recent_notifications(client, usize::MAX).any(|recent| Some(recent) == text.as_ref())
+    }
+
+    pub fn count(&self, client: NodeId, text: &Value, index: usize) -> usize {
+        let answers = [&self.answers, &self.further_answers].map(|list| newest_first(list, client, index));
+        let answers = answers.into_iter().flatten().filter_map(|(_, answer)| answer.as_ref());
+        let notifications = newest_first(&self.notifications, client, index).map(|(_, told)| told);
+        answers.chain(notifications).filter(|told| *told == text).count()
+    }
+}

@@ -1,0 +1,143 @@
+//! Tests that symmetry and reduction change no verdict, for every Synod lesson and mistake.
+//!
+//! `cargo test --test all taken_for_one:: -- --nocapture` prints the reduction factors. `PAXOS_LONG=1` compares ten
+//! times as many states.
+
+use crate::common::harmful;
+use crate::common::long::{is_long, usual_or_long};
+use harmful::harmful;
+use paxos_playground::engine::node::Variant;
+use paxos_playground::engine::search::{Bound, Bounds, Cluster, Model, Question, Search, SearchVerdict};
+use paxos_playground::protocols::ProtocolName;
+use paxos_playground::protocols::synod::Synod;
+use paxos_playground::scenario::{gallery_of, parse};
+
+/// A model with more unreduced states is compared only up to the depth that this limit reaches.
+fn most_states() -> u32 {
+    usual_or_long(12_000, 120_000)
+}
+
+/// A lower limit for the expensive `can-decide` question.
+const MOST_STATES_TO_DECIDE: u32 = 4_000;
+
+/// A description of the verdict, including the schedule's length, and the number of distinct states.
+type Found = (String, u64);
+
+/// Runs a search. If it hits a bound other than depth, returns the depth reached as the error.
+fn search(model: Cluster<Synod>, bounds: Bounds) -> Result<Found, u32> {
+    let mut search = Search::new(model, bounds);
+    let name = |search: &Search<Cluster<Synod>>, property: usize| search.model().properties()[property].name;
+    let found = match search.run().clone() {
+        SearchVerdict::Holds if !search.model().properties().is_empty() && search.reached(0) => {
+            let length = search.schedule_to(0).map_or(0, |(_, script)| script.len());
+            format!("{} after {length}", name(&search, 0))
+        }
+        SearchVerdict::Violated { property, script, .. } => {
+            format!("{} broken after {}", name(&search, property), script.len())
+        }
+        // A reduced search may finish before the depth limit, which counts as the same verdict.
+        SearchVerdict::Holds | SearchVerdict::Unreachable { .. } | SearchVerdict::HoldsWithin(Bound::Depth(_))
+            if bounds.max_depth < u32::MAX =>
+        {
+            format!("nothing within {} steps", bounds.max_depth)
+        }
+        SearchVerdict::Holds => "holds".to_owned(),
+        SearchVerdict::Unreachable { property } => format!("{} never", name(&search, property)),
+        _ => return Err(search.covered().depth),
+    };
+    Ok((found, search.covered().distinct))
+}
+
+/// Asserts the same verdict for all four combinations of symmetry and reduction. Returns whether the searches finished
+/// without a depth limit.
+fn compare(name: &str, model: &Cluster<Synod>, most_states: u32) -> bool {
+    let plainly = model.clone().unreduced().without_symmetry();
+    let mut bounds = Bounds { max_states: most_states, ..Bounds::default() };
+    let (found, plain) = search(plainly.clone(), bounds).unwrap_or_else(|depth| {
+        bounds.max_depth = depth;
+        bounds.max_states = u32::MAX - 1;
+        search(plainly, bounds).expect("only the depth is bounded")
+    });
+    let ways = [model.clone().unreduced(), model.clone().without_symmetry(), model.clone()];
+    let counts = ways.map(|way| {
+        let (other, count) =
+            search(way, bounds).unwrap_or_else(|_| panic!("{name}: more states than the unreduced search"));
+        assert_eq!(other, found, "{name}");
+        count
+    });
+    let [symmetry, reduction, both] = counts.map(|count| plain as f64 / count as f64);
+    let order = model.symmetry_order();
+    eprintln!(
+        "{name}: {found}; {plain} states; symmetry of {order} {symmetry:.2}, reduction {reduction:.1}, both {both:.1}"
+    );
+    bounds.max_depth == u32::MAX
+}
+
+/// Compares every scenario, and asserts that at least `least` need no depth limit. With `asked_alone` or
+/// `PAXOS_LONG=1`, also compares individual questions.
+fn compare_all(scenarios: impl Iterator<Item = (String, String)>, asked_alone: bool, least: usize) {
+    let mut to_the_end = 0;
+    for (name, text) in scenarios {
+        let scenario = parse(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
+        let model = scenario.model().expect("within the request limit");
+        to_the_end += usize::from(compare(&name, &model, most_states()));
+        if !asked_alone && !is_long() {
+            continue;
+        }
+        let value = scenario.requests().first().map(|(_, value)| Question::CanChoose(value.clone()));
+        let alone = [Some(Question::states()[0].clone()), Some(Question::VotingStep), value, Some(Question::CanDecide)];
+        for question in alone.into_iter().flatten() {
+            let name = format!("{name}, {}", question.word());
+            let most_states = if question == Question::CanDecide { MOST_STATES_TO_DECIDE } else { most_states() };
+            compare(&name, &model.clone().with_questions(vec![question]), most_states);
+        }
+    }
+    eprintln!("{to_the_end} to the end");
+    assert!(to_the_end >= least, "only {to_the_end} were compared to the end");
+}
+
+#[test]
+fn every_scenario_of_the_gallery_that_is_small_enough() {
+    compare_all(
+        gallery_of(ProtocolName::Synod).map(|entry| (entry.name.to_owned(), entry.text.to_owned())),
+        true,
+        usual_or_long(7, 9),
+    );
+}
+
+#[test]
+fn every_mistake() {
+    let heads = Variant::SYNOD.into_iter().flat_map(|variant| {
+        let word = variant.word();
+        ["ballots 1", "ballots 2", "ballots 1 crashes 1"].map(|allow| format!("variant {word}\nallow {allow}"))
+    });
+    let with = |proposals: &'static str| {
+        move |head: String| {
+            let text = format!("paxos 1\nnodes 3\n{head}\n{proposals}\n");
+            (head.replace('\n', ", "), text)
+        }
+    };
+    let one = heads.clone().map(with("at 0 propose n1 \"v1\""));
+    let two = heads.map(with("at 0 propose n1 \"v1\"\nat 0 propose n2 \"v2\""));
+    compare_all(one.chain(two), false, usual_or_long(58, 60));
+}
+
+#[test]
+fn every_mistake_where_it_does_harm() {
+    let harmful = harmful().into_iter().map(|(text, _)| (text.replace('\n', ", "), text));
+    compare_all(harmful, true, usual_or_long(13, Variant::SYNOD.len()));
+}
+
+#[test]
+fn clusters_of_four_and_five_in_which_few_propose() {
+    let texts = [
+        "nodes 4\nat 0 propose n1 \"v1\"",
+        "nodes 5\nat 0 propose n1 \"v1\"",
+        "nodes 4\nquorums 2 2\nat 0 propose n1 \"v1\"\nat 0 propose n2 \"v2\"",
+        "nodes 5\nvariant ignore-promises\nat 0 propose n1 \"v1\"\nat 0 propose n5 \"v5\"",
+        "nodes 3\nallow ballots 2 crashes 1\nat 0 propose n2 \"v2\"",
+        "nodes 3\nallow wipes 1\nat 0 propose n2 \"v2\"",
+    ];
+    let named = texts.map(|text| (text.replace('\n', ", "), format!("paxos 1\n{text}\n")));
+    compare_all(named.into_iter(), true, usual_or_long(4, texts.len() - 1));
+}
