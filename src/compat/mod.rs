@@ -146,18 +146,18 @@ pub mod root {
         pub mod clients {
             pub use crate::protocols::log::{
                 Applied, ClientCommand as Command, ClientProtocol as Served, ClientReason as Asking,
-                FixedMembership as Fixed, KeyValue, LastAnswer as Answered, LogClient as Client, Misread, Prepared,
-                StateMachine,
+                FixedMembership as Fixed, KeyValue, LastAnswer as Answered, LogClient as Client, Misread, StateMachine,
             };
+            pub use crate::protocols::zookeeper::Prepared;
         }
         pub mod multipaxos {
             pub use crate::protocols::log::{
-                Applied, ClientCommand as Command, KeyValue, LastAnswer as Answered, LogClient as Client, StateMachine,
+                Applied, ClientCommand as Command, KeyValue, LastAnswer as Answered, LogClient as Client,
+                LogEntry as Entry, StateMachine,
             };
             pub use crate::protocols::multipaxos::{
-                Candidate, Config, Durable, Grant, Leader, Lease, LogEntry as Entry, LogSnapshot as Snapshot,
-                MAX_WAITING, Message, MultiPaxos, MultiPaxosRole as Role, OpenSlot as Open, Reason, Server, SlotVote,
-                Timer, Write,
+                Candidate, Config, Durable, Grant, Leader, Lease, LogSnapshot as Snapshot, MAX_WAITING, Message,
+                MultiPaxos, MultiPaxosRole as Role, OpenSlot as Open, Reason, Server, SlotVote, Timer, Write,
             };
         }
         pub mod synod {
@@ -180,12 +180,13 @@ pub mod root {
             };
         }
         pub mod zookeeper {
+            pub use crate::protocols::log::SessionId as Session;
             pub use crate::protocols::zookeeper::{
                 ConnectRefusal as Refusal, ConnectedClient as Visit, Connection, ConsoleLine as Line,
                 DisconnectCause as Left, ForwardedWrite as Passed, MAX_UNDER_WAY, PendingRequest as Waiting,
                 QueuedRequest as Queued, Reason, ReplicatedState as Realm, ServerSessions as Desk,
-                SessionId as Session, TrackedSession as Tracked, ZooKeeper, ZooKeeperClient as Client,
-                ZooKeeperMessage as Talk, ZooKeeperService as Tree, address,
+                TrackedSession as Tracked, ZooKeeper, ZooKeeperClient as Client, ZooKeeperMessage as Talk,
+                ZooKeeperService as Tree, address,
             };
         }
     }

@@ -106,10 +106,6 @@ impl Protocol for TextProtocol {
         }
     }
 
-    fn doubt(&self, _: &u8) -> Option<&'static str> {
-        None
-    }
-
     fn fold(_: &mut NoDisk, (): &()) {}
 
     fn channel(message: &TextMessage) -> Channel {
@@ -129,10 +125,6 @@ impl Protocol for TextProtocol {
     }
 
     fn begun(_: &Effect<Self>) -> Option<Ballot> {
-        None
-    }
-
-    fn asked_value(_: &Value) -> Option<Value> {
         None
     }
 

@@ -1,6 +1,6 @@
 //! The values that clients propose.
 
-use super::{Canonical, Projection};
+use super::{Canonical, NodeId, Projection};
 use std::fmt;
 use std::sync::Arc;
 
@@ -57,6 +57,18 @@ impl Value {
 
     pub fn as_str(&self) -> &str {
         &self.0
+    }
+
+    /// Returns the ledger value of a client's command with this operation, such as `x=1 #c1.2`.
+    pub(crate) fn numbered(&self, client: NodeId, sequence: u32) -> Self {
+        Self::new_unchecked(&format!("{self} #{client}.{sequence}"))
+    }
+
+    /// Extracts the client and sequence number that [`Value::numbered`] appended.
+    pub(crate) fn command_number(&self) -> Option<(NodeId, u32)> {
+        let (_, number) = self.0.rsplit_once(" #")?;
+        let (client, sequence) = number.strip_prefix('c')?.split_once('.')?;
+        Some((NodeId::client(client.parse().ok()?)?, sequence.parse().ok()?))
     }
 }
 

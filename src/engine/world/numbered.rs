@@ -1,7 +1,6 @@
 //! A set of facts indexed by transaction number or command number.
 
 use crate::engine::node::{BlockMap, Set, Value};
-use crate::protocols::log::ClientCommand;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
@@ -13,7 +12,7 @@ const BLOCK: u32 = 4;
 
 /// Parses the client and sequence number of a command. Returns the unused number `(0, 0)` for any other value.
 pub fn number_of_command(value: &Value) -> SequenceNumber {
-    ClientCommand::number_of(value).map_or((0, 0), |(client, sequence)| (client.number().into(), sequence))
+    value.command_number().map_or((0, 0), |(client, sequence)| (client.number().into(), sequence))
 }
 
 /// A sorted, grow-only set of facts. Cloning takes constant time, as does inserting near the previous number.

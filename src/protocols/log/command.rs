@@ -1,7 +1,8 @@
 //! Client commands.
 
+use super::Payload;
 use crate::engine::node::{Canonical, NodeId, Projection, Relabeling, Renamed, Value};
-use crate::protocols::zookeeper::tree;
+use std::any::Any;
 use std::fmt;
 use std::sync::Arc;
 
@@ -15,47 +16,35 @@ pub struct ClientCommand {
     pub operation: Value,
     /// The command's ledger value. It is cached because the ledger records it with every vote.
     value: Value,
-    /// The transaction that a ZooKeeper leader prepared from the request, if any.
-    prepared: Option<Arc<Prepared>>,
-}
-
-/// A ZooKeeper transaction and the session that requested it.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Prepared {
-    pub session: u64,
-    pub txn: tree::TreeTxn,
+    /// The payload that a leader prepared from the request, if any. The box keeps this field one word wide.
+    prepared: Option<Arc<Box<dyn Payload>>>,
 }
 
 impl ClientCommand {
     pub fn new(client: NodeId, sequence: u32, operation: Value) -> Self {
-        let value = Value::new_unchecked(&format!("{operation} #{client}.{sequence}"));
+        let value = operation.numbered(client, sequence);
         Self { client, sequence, operation, value, prepared: None }
     }
 
-    /// Returns a command that carries a prepared transaction.
-    pub fn of_prepared(client: NodeId, sequence: u32, prepared: Prepared) -> Self {
-        let operation = Value::new_unchecked(&prepared.txn.to_string());
-        Self { prepared: Some(Arc::new(prepared)), ..Self::new(client, sequence, operation) }
+    /// Returns a command whose operation is the text of the payload.
+    pub(crate) fn with_payload(client: NodeId, sequence: u32, payload: Box<dyn Payload>) -> Self {
+        let operation = Value::new_unchecked(&payload.to_string());
+        Self { prepared: Some(Arc::new(payload)), ..Self::new(client, sequence, operation) }
     }
 
     /// Returns the command with a forged value, or `None` if it writes no value.
     pub fn altered(&self) -> Option<ClientCommand> {
-        let other = match &self.prepared {
-            Some(prepared) => {
-                let txn = prepared.txn.altered()?;
-                return Some(Self::of_prepared(
-                    self.client,
-                    self.sequence,
-                    Prepared { session: prepared.session, txn },
-                ));
-            }
-            None => self.operation.as_str().split_once('=').map(|(key, _)| format!("{key}={}", Value::FORGED))?,
-        };
-        Some(Self::new(self.client, self.sequence, Value::new_unchecked(&other)))
+        if let Some(payload) = &self.prepared {
+            return Some(Self::with_payload(self.client, self.sequence, payload.altered()?));
+        }
+        let (key, _) = self.operation.as_str().split_once('=')?;
+        Some(Self::new(self.client, self.sequence, Value::new_unchecked(&format!("{key}={}", Value::FORGED))))
     }
 
-    pub fn prepared(&self) -> Option<&Prepared> {
-        self.prepared.as_deref()
+    /// Returns the command's payload if it has the type `T`.
+    pub(crate) fn payload<T: Payload>(&self) -> Option<&T> {
+        let payload: &dyn Payload = self.prepared.as_deref()?.as_ref();
+        (payload as &dyn Any).downcast_ref()
     }
 
     /// Returns the command's ledger value, such as `x=1 #c1.2`.
@@ -65,9 +54,7 @@ impl ClientCommand {
 
     /// Extracts the client and sequence number from a command's ledger value.
     pub fn number_of(value: &Value) -> Option<(NodeId, u32)> {
-        let (_, from) = value.as_str().rsplit_once(" #")?;
-        let (client, sequence) = from.strip_prefix('c')?.split_once('.')?;
-        Some((NodeId::client(client.parse().ok()?)?, sequence.parse().ok()?))
+        value.command_number()
     }
 }
 
@@ -93,7 +80,6 @@ impl Canonical for ClientCommand {
         self.client.project(out);
         out.u32(self.sequence);
         self.operation.project(out);
-        // The text in `operation` stands in for the transaction, so only the session is added.
-        self.prepared.iter().for_each(|prepared| out.u64(prepared.session));
+        self.prepared.iter().for_each(|payload| payload.project(out));
     }
 }

@@ -5,9 +5,15 @@
 
 mod client;
 mod command;
+mod entry;
 mod machine;
+mod payload;
+mod session_id;
 pub mod words;
 
 pub use client::{ClientProtocol, ClientReason, LogClient};
-pub use command::{ClientCommand, Prepared};
+pub use command::ClientCommand;
+pub use entry::LogEntry;
 pub use machine::{Applied, FixedMembership, KeyValue, LastAnswer, Misread, StateMachine};
+pub(crate) use payload::Payload;
+pub use session_id::SessionId;

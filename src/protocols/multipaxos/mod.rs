@@ -32,7 +32,6 @@
 //! as its leader, or depose one leader after another as a candidate. A lease keeps the other servers from promising
 //! such a candidate.
 
-mod entry;
 #[cfg(any(feature = "page", feature = "cli"))]
 pub(crate) mod explain;
 pub(crate) mod inspect;
@@ -47,15 +46,16 @@ mod reason;
 mod server;
 #[cfg(feature = "export")]
 pub(crate) mod tla;
+mod vote;
 
-pub use super::log::{Applied, ClientCommand, KeyValue, LastAnswer, LogClient, StateMachine};
-pub use entry::{LogEntry, SlotVote};
+pub use super::log::{Applied, ClientCommand, KeyValue, LastAnswer, LogClient, LogEntry, StateMachine};
 pub use leader::{Candidate, Leader, MAX_WAITING, OpenSlot};
 pub use lease::{Grant, Lease};
 pub use log::{Durable, LogSnapshot, Write};
 pub use message::Message;
 pub use reason::Reason;
 pub use server::{MultiPaxosRole, Server};
+pub use vote::SlotVote;
 
 use super::log::{ClientProtocol, ClientReason};
 use crate::engine::node::{
@@ -323,11 +323,6 @@ impl<S: StateMachine> Protocol for MultiPaxos<S> {
         Self: 'a,
     {
         lease::may_run_out(config, timer, node)
-    }
-
-    fn asked_value(_request: &Value) -> Option<Value> {
-        // The ledger records the request once the client has turned it into a numbered command.
-        None
     }
 
     fn quorums(config: &Config) -> Quorums {

@@ -49,11 +49,11 @@ pub use reason::{BallotCause, Reason};
 
 use crate::engine::node::{
     Ballot, Canonical, Effect, Effects, Input, Kind, Label, NodeId, Observation, Projection, Protocol, PruningContext,
-    Quorums, Relabeling, Renamed, Set, TimerPurpose, Value, Variant, Variants, Vote,
+    Quorums, Relabeling, Renamed, Set, Slot, TimerPurpose, Value, Variant, Variants, Vote,
 };
 
 /// The slot under which the single decision is recorded.
-pub const ONLY_SLOT: crate::engine::node::Slot = 0;
+pub const ONLY_SLOT: Slot = 0;
 
 /// The configuration shared by all nodes.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

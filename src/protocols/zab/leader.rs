@@ -116,7 +116,7 @@ impl<S: Service> Server<S> {
         &mut self,
         config: &Config,
         vote: ElectionVote,
-        early: crate::engine::node::Map<NodeId, u32>,
+        early: Map<NodeId, u32>,
         out: &mut Effects<Zab<S>>,
     ) {
         out.explain(Reason::Leads { round: self.round, named: config.election == Election::Oracle });

@@ -89,8 +89,7 @@ pub use service::{Service, ServiceState};
 pub use store::StoreMessage;
 pub use zxid::Zxid;
 
-use super::log::{ClientProtocol, ClientReason};
-use super::zookeeper::SessionId;
+use super::log::{ClientProtocol, ClientReason, SessionId};
 use crate::engine::node::{
     Ballot, Canonical, Channel, Dialing, Effect, Effects, Input, Kind, Label, NodeId, Observation, Projection,
     Protocol, Relabeling, Renamed, Set, Slot, TimerName, TimerPurpose, Value, Variants,
@@ -357,7 +356,7 @@ impl<S: Service> Protocol for Zab<S> {
             Effect::Explain(Reason::Established { epoch, history }) => {
                 Some(Observation::Established { epoch: *epoch, history: *history })
             }
-            Effect::Explain(Reason::ZooKeeper(reason)) => reason.shown().map(Observation::Shown),
+            Effect::Explain(reason) => reason.session_observation().map(Observation::Shown),
             _ => None,
         }
     }
@@ -368,11 +367,6 @@ impl<S: Service> Protocol for Zab<S> {
             Effect::Explain(Reason::Looks { round, .. }) => Some(Ballot::new(*round, NodeId::FIRST)),
             _ => None,
         }
-    }
-
-    fn asked_value(_request: &Value) -> Option<Value> {
-        // The ledger records the request once the client has turned it into a numbered command.
-        None
     }
 
     fn node_count(config: &Config) -> u8 {

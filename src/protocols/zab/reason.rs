@@ -1,7 +1,7 @@
 //! Structured explanations of a node's steps, from which captions are generated. Every step has one.
 
 use super::{ElectionVote, ZabTxn, Zxid};
-use crate::engine::node::{NodeId, StateFlaw, Variant};
+use crate::engine::node::{NodeId, SessionObservation, StateFlaw, Variant};
 use crate::protocols::log::{ClientCommand, ClientReason};
 use crate::protocols::zookeeper;
 
@@ -400,4 +400,14 @@ pub enum Reason {
     Stale {
         from: NodeId,
     },
+}
+
+impl Reason {
+    /// Returns the reply or watch event that a client session received in this step.
+    pub(super) fn session_observation(&self) -> Option<SessionObservation> {
+        match self {
+            Reason::ZooKeeper(reason) => reason.shown(),
+            _ => None,
+        }
+    }
 }

@@ -4,15 +4,17 @@
 //! fail and are not resent, because the client cannot know whether they took effect. The session survives until it
 //! times out, and meanwhile the library tries other servers.
 
-use super::{DisconnectCause, Out, Reason, SessionId, ZooKeeperMessage, because, resolve_hosts};
+use super::console::{
+    ClientHandle, Console, ConsoleAction, ConsoleOutput, ConsoleTask, Program, Recipe, TaskAction, ZkReply, ZkRequest,
+};
+use super::tree::{ErrorCode, Text, WatchEvent, WriteRequest};
+use super::{
+    BroadcastReason, Config, DisconnectCause, Message, Out, Reason, SessionId, Timer, Write, ZooKeeperMessage, Zxid,
+    because, resolve_hosts,
+};
 use crate::engine::node::{
     Canonical, Dialing, NodeId, Projection, Relabeling, Renamed, SessionObservation, Value, Variant,
 };
-use crate::protocols::zab::{self, Config, Message, Timer, Write, Zxid};
-use crate::protocols::zookeeper::console::{
-    ClientHandle, Console, ConsoleAction, ConsoleOutput, ConsoleTask, Program, Recipe, TaskAction, ZkReply, ZkRequest,
-};
-use crate::protocols::zookeeper::tree::{ErrorCode, Text, WatchEvent, WriteRequest};
 use rpds::QueueSync;
 
 /// The maximum number of pending requests.
@@ -310,7 +312,7 @@ impl ZooKeeperClient {
 
     pub(super) fn on_message(&mut self, _config: &Config, from: NodeId, talk: ZooKeeperMessage, out: &mut Out) {
         if from != self.server || !matches!(self.connection, Connection::Connecting | Connection::Up) {
-            return out.explain(zab::Reason::Stale { from });
+            return out.explain(BroadcastReason::Stale { from });
         }
         out.set_timer(Timer::Hush, 1);
         match talk {
@@ -318,13 +320,13 @@ impl ZooKeeperClient {
             ZooKeeperMessage::Reply { number, answer, last } => self.on_reply(number, answer, last, out),
             ZooKeeperMessage::Event { event, zxid } => self.on_event(&event, zxid, out),
             ZooKeeperMessage::Ping => out.explain(because(Reason::HearsServer { server: from })),
-            _ => out.explain(zab::Reason::Stale { from }),
+            _ => out.explain(BroadcastReason::Stale { from }),
         }
     }
 
     fn on_reply(&mut self, number: u32, answer: ZkReply, last: Zxid, out: &mut Out) {
         if self.waiting.first().is_none_or(|first| first.number != number) {
-            return out.explain(zab::Reason::Stale { from: self.server });
+            return out.explain(BroadcastReason::Stale { from: self.server });
         }
         let PendingRequest { request, purpose, .. } = self.waiting.remove(0);
         let mut events = Vec::new();
@@ -430,7 +432,7 @@ impl ZooKeeperClient {
             Connection::Connecting | Connection::Up if peer == self.server => {
                 self.on_connection_lost(config, DisconnectCause::Closed, out);
             }
-            _ => out.explain(zab::Reason::Stale { from: peer }),
+            _ => out.explain(BroadcastReason::Stale { from: peer }),
         }
     }
 
@@ -475,7 +477,7 @@ impl ZooKeeperClient {
         let (mut again, left): (Vec<_>, Vec<_>) = std::mem::take(&mut self.waiting).into_iter().partition(is_command);
         self.waiting = left;
         if !again.is_empty() {
-            out.explain(zab::Reason::Mistake(Variant::RetryLost));
+            out.explain(BroadcastReason::Mistake(Variant::RetryLost));
         }
         again.iter_mut().for_each(|waiting| waiting.sent = false);
         again

@@ -2,13 +2,13 @@
 //! tracking sessions (`SessionTrackerImpl`), and answering syncs (`Leader.processSync`).
 
 use super::message::ForwardedWrite;
-use super::{Out, Reason, SessionId, ZooKeeperMessage, ZooKeeperService, because};
-use crate::engine::node::{NodeId, Variant};
-use crate::protocols::log::{ClientCommand, Prepared};
-use crate::protocols::zab::{self, Config, Message, Server, Timer, Zxid};
-use crate::protocols::zookeeper::tree::{
-    AuthId, ErrorCode, OutstandingChanges, TreeTxn, TxnHeader, WriteOp, WriteRequest,
+use super::tree::{AuthId, ErrorCode, OutstandingChanges, TreeTxn, TxnHeader, WriteOp, WriteRequest};
+use super::{
+    BroadcastReason, Config, Message, Out, Prepared, Reason, Server, SessionId, Timer, ZooKeeperMessage,
+    ZooKeeperService, Zxid, because,
 };
+use crate::engine::node::{NodeId, Variant};
+use crate::protocols::log::ClientCommand;
 
 /// The leader's record of a session.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -23,7 +23,7 @@ impl Server<ZooKeeperService> {
     /// Handles a message that a learner sends on behalf of its clients.
     pub(super) fn on_learner_message(&mut self, config: &Config, from: NodeId, talk: ZooKeeperMessage, out: &mut Out) {
         if !self.leads() {
-            return out.explain(crate::protocols::zab::Reason::Stale { from });
+            return out.explain(BroadcastReason::Stale { from });
         }
         match talk {
             ZooKeeperMessage::Pass(passed) => self.prepare(config, from, passed, out),
@@ -79,11 +79,11 @@ impl Server<ZooKeeperService> {
         let (tree, outstanding) = (self.applied.tree(), &mut self.desk.outstanding);
         match wish {
             WriteRequest::CloseSession if config.variants.has(Variant::CloseApplied) => {
-                out.explain(zab::Reason::Mistake(Variant::CloseApplied));
+                out.explain(BroadcastReason::Mistake(Variant::CloseApplied));
                 OutstandingChanges::default().prepare(tree, header, known, wish)
             }
             WriteRequest::Multi(ops) if config.variants.has(Variant::TornMulti) => {
-                out.explain(zab::Reason::Mistake(Variant::TornMulti));
+                out.explain(BroadcastReason::Mistake(Variant::TornMulti));
                 let one = |op: &WriteOp| outstanding.prepare(tree, header, known, &WriteRequest::One(op.clone()));
                 TreeTxn::Multi(ops.iter().map(one).collect())
             }
@@ -141,7 +141,7 @@ impl Server<ZooKeeperService> {
     /// Closes a timed-out session with a transaction, as if its client had closed it.
     pub(super) fn expire(&mut self, config: &Config, session: SessionId, out: &mut Out) {
         if !self.leads() && config.variants.has(Variant::ExpireAnywhere) {
-            out.explain(zab::Reason::Mistake(Variant::ExpireAnywhere));
+            out.explain(BroadcastReason::Mistake(Variant::ExpireAnywhere));
             self.applied.expire_locally(session);
             return;
         }

@@ -1,10 +1,9 @@
 //! ZooKeeper's messages. The table in [`zookeeper`](super) lists their senders and receivers.
 
-use super::SessionId;
+use super::console::{ZkReply, ZkRequest};
+use super::tree::{AuthId, WatchEvent, WriteRequest};
+use super::{SessionId, Zxid};
 use crate::engine::node::{Ballot, Canonical, Kind, Label, NodeId, Projection, Relabeling, Renamed};
-use crate::protocols::zab::Zxid;
-use crate::protocols::zookeeper::console::{ZkReply, ZkRequest};
-use crate::protocols::zookeeper::tree::{AuthId, WatchEvent, WriteRequest};
 
 /// A message sent to, by or on behalf of a client. `number` is the client's sequence number for the request.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]

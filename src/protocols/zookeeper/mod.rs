@@ -35,26 +35,31 @@ pub(crate) mod inspect;
 mod leader;
 pub(crate) mod marks;
 mod message;
+mod prepared;
 mod program;
 mod reason;
 mod server;
-mod session;
 mod state;
 #[cfg(feature = "export")]
 pub(crate) mod tla;
 pub mod tree;
 pub mod words;
 
+pub use super::log::SessionId;
 pub use client::{Connection, ConsoleLine, MAX_UNDER_WAY, PendingRequest, ZooKeeperClient};
 pub(crate) use hosts::resolve_hosts;
 pub use leader::TrackedSession;
 pub use message::{ForwardedWrite, ZooKeeperMessage};
+pub use prepared::Prepared;
 pub use reason::{ConnectRefusal, DisconnectCause, Reason};
 pub use server::{ConnectedClient, QueuedRequest, ServerSessions, address};
-pub use session::SessionId;
 pub use state::ReplicatedState;
 
-use super::zab::{self, Config, Message, Server, Service, Timer, Zab, ZabTxn};
+// The interface of the broadcast layer. The other files of this folder import it from here.
+use super::zab::{
+    Config, FollowerPhase, LeaderPhase, Message, Reason as BroadcastReason, Server, Service, ServiceState, Timer,
+    Write, Zab, ZabRole as ServerRole, ZabTxn as LoggedTxn, Zxid,
+};
 use crate::engine::node::{Channel, Dialing, Effects, Input, Label, NodeId, Value};
 use crate::protocols::zookeeper::console::{ZkCommand, ZkCommandError, check_line};
 
@@ -88,7 +93,7 @@ impl Service for ZooKeeperService {
     fn handle(client: &mut ZooKeeperClient, config: &Config, input: Input<ZooKeeper>, out: &mut Out) {
         match input {
             Input::Deliver { from, message: Message::Talk(talk) } => client.on_message(config, from, talk, out),
-            Input::Deliver { from, .. } => out.explain(zab::Reason::Stale { from }),
+            Input::Deliver { from, .. } => out.explain(BroadcastReason::Stale { from }),
             Input::Closed { peer } => client.on_closed(config, peer, out),
             Input::Fire(timer) => client.fire(config, timer, out),
             Input::Request(line) => client.type_line(config, &line, out),
@@ -138,7 +143,7 @@ impl Service for ZooKeeperService {
         server.on_service_message(config, from, talk, out);
     }
 
-    fn deliver(server: &mut Server<ZooKeeperService>, config: &Config, place: u64, txn: ZabTxn, out: &mut Out) {
+    fn deliver(server: &mut Server<ZooKeeperService>, config: &Config, place: u64, txn: LoggedTxn, out: &mut Out) {
         server.apply(config, place, &txn, out);
     }
 
@@ -166,6 +171,6 @@ impl Service for ZooKeeperService {
 }
 
 /// Wraps a ZooKeeper reason in Zab's reason type.
-fn because(reason: Reason) -> zab::Reason {
-    zab::Reason::ZooKeeper(Box::new(reason))
+fn because(reason: Reason) -> BroadcastReason {
+    BroadcastReason::ZooKeeper(Box::new(reason))
 }

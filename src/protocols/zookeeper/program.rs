@@ -1,13 +1,10 @@
 //! Runs a recipe in a client, alongside the user's console commands.
 
 use super::client::{Connection, ConsoleLine, RequestOrigin, ZooKeeperClient};
-use super::{Out, Reason, because};
+use super::console::{ConsoleOutput, Habits, Program, Recipe, RecipeAction, RecipeReport, ZkReply};
+use super::tree::WatchEvent;
+use super::{Config, Out, Reason, Timer, because};
 use crate::engine::node::{Value, Variant};
-use crate::protocols::zab::{Config, Timer};
-use crate::protocols::zookeeper::console::{
-    ConsoleOutput, Habits, Program, Recipe, RecipeAction, RecipeReport, ZkReply,
-};
-use crate::protocols::zookeeper::tree::WatchEvent;
 
 impl ZooKeeperClient {
     /// Returns the running recipe, if any.

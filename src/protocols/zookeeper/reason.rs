@@ -1,10 +1,9 @@
 //! Structured explanations of the steps that ZooKeeper adds to Zab.
 
-use super::SessionId;
+use super::console::RecipeReport;
+use super::tree::{ErrorCode, Text, WatchEvent};
+use super::{SessionId, Zxid};
 use crate::engine::node::{NodeId, SessionObservation, Value};
-use crate::protocols::zab::Zxid;
-use crate::protocols::zookeeper::console::RecipeReport;
-use crate::protocols::zookeeper::tree::{ErrorCode, Text, WatchEvent};
 
 /// Why a server refuses a client's connection.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

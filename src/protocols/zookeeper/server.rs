@@ -3,17 +3,17 @@
 //! Each session is answered in request order. A write waits for its commit, a `sync` waits for the leader, and a read
 //! waits only for the session's earlier requests. Watch events are sent before any reply that reflects the change.
 
+use super::console::{Requester, ZkReply, ZkRequest, auth_ids};
 use super::message::ForwardedWrite;
-use super::{ConnectRefusal, Out, Reason, SessionId, TrackedSession, ZooKeeperMessage, ZooKeeperService, because};
+use super::tree::{
+    ErrorCode, OutstandingChanges, Perms, Text, TreeTxn, TxnHeader, TxnResult, Watches, WriteRequest, ZnodeChange,
+};
+use super::{
+    BroadcastReason, Config, ConnectRefusal, FollowerPhase, LeaderPhase, LoggedTxn, Message, Out, Prepared, Reason,
+    Server, ServerRole, ServiceState, SessionId, Timer, TrackedSession, ZooKeeperMessage, ZooKeeperService, Zxid,
+    because,
+};
 use crate::engine::node::{Canonical, Map, NodeId, Projection, Relabeling, Renamed, Set, Variant};
-use crate::protocols::log::Prepared;
-use crate::protocols::zab::{
-    Config, FollowerPhase, LeaderPhase, Message, Server, ServiceState, Timer, ZabRole, ZabTxn, Zxid,
-};
-use crate::protocols::zookeeper::console::{Requester, ZkReply, ZkRequest, auth_ids};
-use crate::protocols::zookeeper::tree::{
-    ErrorCode, OutstandingChanges, Perms, Text, TxnHeader, TxnResult, Watches, WriteRequest, ZnodeChange,
-};
 
 /// A server's in-memory state about its clients and, on the leader, about all sessions.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -106,8 +106,8 @@ impl Server<ZooKeeperService> {
     /// Returns the leader, which may be this server, or `None` if this server is not serving.
     pub(super) fn serving_leader(&self) -> Option<NodeId> {
         match self.role() {
-            ZabRole::Leading(leading) if leading.stage == LeaderPhase::Broadcast => Some(self.id),
-            ZabRole::Following(following) if following.stage == FollowerPhase::UpToDate => Some(following.leader),
+            ServerRole::Leading(leading) if leading.stage == LeaderPhase::Broadcast => Some(self.id),
+            ServerRole::Following(following) if following.stage == FollowerPhase::UpToDate => Some(following.leader),
             _ => None,
         }
     }
@@ -136,7 +136,7 @@ impl Server<ZooKeeperService> {
                         out.explain(because(Reason::CompletesSync { client }));
                         self.answer_first(config, client, ZkReply::Ok, out);
                     }
-                    false => out.explain(crate::protocols::zab::Reason::Stale { from }),
+                    false => out.explain(BroadcastReason::Stale { from }),
                 }
             }
             ZooKeeperMessage::Revalidated { session, number, lives } => {
@@ -148,7 +148,7 @@ impl Server<ZooKeeperService> {
             | ZooKeeperMessage::Alive(_)) => {
                 self.on_learner_message(config, from, message, out);
             }
-            _ => out.explain(crate::protocols::zab::Reason::Stale { from }),
+            _ => out.explain(BroadcastReason::Stale { from }),
         }
     }
 
@@ -168,7 +168,7 @@ impl Server<ZooKeeperService> {
         let refusal = match self.serving_leader() {
             None => Some(ConnectRefusal::ServesNobody),
             Some(_) if last > own && config.variants.has(Variant::AdmitBehind) => {
-                out.explain(crate::protocols::zab::Reason::Mistake(Variant::AdmitBehind));
+                out.explain(BroadcastReason::Mistake(Variant::AdmitBehind));
                 None
             }
             Some(_) if last > own => Some(ConnectRefusal::Behind { last, own }),
@@ -237,7 +237,7 @@ impl Server<ZooKeeperService> {
         self.desk.watches.forget(connection_id(client));
         match self.desk.visits.remove(&client) {
             Some(ConnectedClient { session, .. }) => out.explain(because(Reason::ClientGone { client, session })),
-            None => out.explain(crate::protocols::zab::Reason::Stale { from: client }),
+            None => out.explain(BroadcastReason::Stale { from: client }),
         }
     }
 
@@ -279,7 +279,7 @@ impl Server<ZooKeeperService> {
     fn on_client_request(&mut self, config: &Config, client: NodeId, queued: QueuedRequest, out: &mut Out) {
         self.touch(config, client, out);
         let Some(visit) = self.desk.visits.get_mut(&client).filter(|visit| visit.is_in) else {
-            return out.explain(crate::protocols::zab::Reason::Stale { from: client });
+            return out.explain(BroadcastReason::Stale { from: client });
         };
         let (number, request) = (queued.number, queued.request.clone());
         let is_first = visit.queue.is_empty();
@@ -383,7 +383,7 @@ impl Server<ZooKeeperService> {
     // ----- what is committed
 
     /// Applies a committed transaction, fires its watches, and then answers its client.
-    pub(super) fn apply(&mut self, config: &Config, place: u64, txn: &ZabTxn, out: &mut Out) {
+    pub(super) fn apply(&mut self, config: &Config, place: u64, txn: &LoggedTxn, out: &mut Out) {
         let Some(Prepared { session, txn: prepared }) = txn.command.prepared().cloned() else { return };
         let header = TxnHeader { session, zxid: txn.zxid.into(), time: 0, lax: !config.variants.is_empty() };
         let mut changes = Vec::new();
@@ -391,11 +391,11 @@ impl Server<ZooKeeperService> {
         self.desk.outstanding.applied(header.zxid);
         let (state, flaw) = (self.applied.digest(), self.applied.flaw(&header, &prepared, &done));
         debug_assert!(flaw.is_none() || !config.variants.is_empty(), "{flaw:?}");
-        out.explain(crate::protocols::zab::Reason::Delivered { place, txn: txn.clone(), done: true, state, flaw });
+        out.explain(BroadcastReason::Delivered { place, txn: txn.clone(), done: true, state, flaw });
         out.decide(place, txn.transaction().value);
         let is_late = config.variants.has(Variant::LateEvent) && !changes.is_empty();
         if is_late {
-            out.explain(crate::protocols::zab::Reason::Mistake(Variant::LateEvent));
+            out.explain(BroadcastReason::Mistake(Variant::LateEvent));
             self.answer_writer(config, place, txn, done.clone(), out);
         }
         changes.iter().for_each(|change| self.fire_watches(change, txn.zxid, out));
@@ -404,12 +404,10 @@ impl Server<ZooKeeperService> {
         }
         match prepared {
             // Learners report the new session, so its timeout runs from the commit rather than from the request.
-            crate::protocols::zookeeper::tree::TreeTxn::OpenSession if !self.leads() => {
+            TreeTxn::OpenSession if !self.leads() => {
                 self.desk.heard.insert(SessionId(session));
             }
-            crate::protocols::zookeeper::tree::TreeTxn::CloseSession { .. } => {
-                self.end_session(SessionId(session), out)
-            }
+            TreeTxn::CloseSession { .. } => self.end_session(SessionId(session), out),
             _ => {}
         }
         if self.leads() {
@@ -431,7 +429,7 @@ impl Server<ZooKeeperService> {
     }
 
     /// Answers the transaction's client if it is connected to this server.
-    fn answer_writer(&mut self, config: &Config, place: u64, txn: &ZabTxn, done: TxnResult, out: &mut Out) {
+    fn answer_writer(&mut self, config: &Config, place: u64, txn: &LoggedTxn, done: TxnResult, out: &mut Out) {
         let (client, number) = (txn.command.client, txn.command.sequence);
         let session = txn.command.prepared().map(|prepared| SessionId(prepared.session));
         let is_first = |visit: &&ConnectedClient| {
@@ -441,7 +439,7 @@ impl Server<ZooKeeperService> {
         if matches!(done, TxnResult::Failed(Some(ErrorCode::SessionMoved))) {
             return self.disconnect_client(client, out);
         }
-        out.explain(crate::protocols::zab::Reason::Answers { place, txn: txn.clone() });
+        out.explain(BroadcastReason::Answers { place, txn: txn.clone() });
         if visit.is_in {
             return self.answer_first(config, client, ZkReply::Done(done), out);
         }

@@ -1,9 +1,8 @@
 //! ZooKeeper's replicated state.
 
-use super::SessionId;
+use super::tree::{DataTree, TreeTxn, TxnHeader, TxnResult, ZnodeChange};
+use super::{ServiceState, SessionId};
 use crate::engine::node::{Canonical, Projection, Relabeling, Renamed, Set, StateFlaw};
-use crate::protocols::zab::ServiceState;
-use crate::protocols::zookeeper::tree::{DataTree, TreeTxn, TxnHeader, TxnResult, ZnodeChange};
 
 /// The data tree and the open sessions, which together form a snapshot.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]

@@ -1,9 +1,9 @@
-//! Session ids.
+//! The ids of client sessions.
 
 use crate::engine::node::{NodeId, Relabeling, Renamed};
 use std::fmt;
 
-/// A session id. The top byte is the issuing server, as in `SessionTrackerImpl`. Bits 32 to 39 are the client, and the
+/// A session id. The top byte is the issuing server, as in ZooKeeper. Bits 32 to 39 are the client, and the
 /// low 32 bits are the sequence number of its connect request.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct SessionId(pub u64);

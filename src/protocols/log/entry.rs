@@ -1,7 +1,7 @@
-//! Log entries and the votes for them.
+//! Log entries.
 
-use crate::engine::node::{Ballot, Canonical, Projection, Relabeling, Renamed, Value, Vote};
-use crate::protocols::log::ClientCommand;
+use super::ClientCommand;
+use crate::engine::node::{Canonical, Projection, Relabeling, Renamed, Value};
 use std::fmt;
 
 /// The ledger value of a no-op.
@@ -15,13 +15,6 @@ pub enum LogEntry {
     Command(ClientCommand),
 }
 
-/// An acceptor's vote in a slot.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct SlotVote {
-    pub ballot: Ballot,
-    pub entry: LogEntry,
-}
-
 impl LogEntry {
     /// Returns the entry's ledger value. Two entries are equal exactly if their values are.
     pub fn value(&self) -> Value {
@@ -30,9 +23,7 @@ impl LogEntry {
             LogEntry::Command(command) => command.value(),
         }
     }
-}
 
-impl LogEntry {
     /// Returns whether `value` is the ledger value of a no-op.
     pub fn is_no_op(value: &Value) -> bool {
         value.as_str() == NO_OP
@@ -46,13 +37,6 @@ impl LogEntry {
         let (client, sequence) = ClientCommand::number_of(value)?;
         let operation = Value::new(operation).ok()?;
         Some(LogEntry::Command(ClientCommand::new(client, sequence, operation)))
-    }
-}
-
-impl SlotVote {
-    /// Returns the vote in the form that the ledger records.
-    pub fn vote(&self) -> Vote {
-        Vote { ballot: self.ballot, value: self.entry.value() }
     }
 }
 
@@ -74,12 +58,6 @@ impl Renamed for LogEntry {
     }
 }
 
-impl Renamed for SlotVote {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self { ballot: self.ballot.renamed(renaming), entry: self.entry.renamed(renaming) }
-    }
-}
-
 impl Canonical for LogEntry {
     fn project(&self, out: &mut Projection) {
         match self {
@@ -89,13 +67,6 @@ impl Canonical for LogEntry {
                 command.project(out);
             }
         }
-    }
-}
-
-impl Canonical for SlotVote {
-    fn project(&self, out: &mut Projection) {
-        self.ballot.project(out);
-        self.entry.project(out);
     }
 }
 

@@ -1,0 +1,282 @@
+//! The trait that every protocol implements.
+
+use super::{
+    Ballot, Canonical, Channel, Effect, Effects, Label, Membership, NodeId, Observation, Quorums, Renamed, Set, Slot,
+    TimerName, Value,
+};
+use std::fmt::Debug;
+use std::hash::Hash;
+
+/// A node's behaviour. The [module documentation](super) describes the contract with the driver.
+///
+/// A protocol must supply the types and the first eight functions. The remaining items have defaults, which describe a
+/// fixed cluster with majority quorums, no clients, no connections and no leases. [`Canonical`] and [`Renamed`] can be
+/// derived.
+pub trait Protocol: Clone + Eq + Hash + Debug + Canonical + Renamed {
+    /// The settings shared by all nodes, such as the cluster size and the quorums.
+    type Config: Clone + Eq + Hash + Debug;
+    /// A message between nodes.
+    type Message: Clone + Ord + Hash + Debug + Canonical + Renamed;
+    /// A request from outside the cluster.
+    type Request: Clone + Ord + Hash + Debug;
+    /// The timers that a node may set; each is armed at most once at a time.
+    type Timer: Copy + Ord + Hash + Debug + Canonical;
+    /// The disk contents. The default value is a blank disk.
+    type Durable: Clone + Default + Eq + Hash + Debug + Canonical + Renamed;
+    /// One write to the disk. Its size should not depend on how much the disk already holds.
+    type Write: Clone + Eq + Debug;
+    /// An explanation of the node's behaviour. The user interface turns it into a sentence.
+    type Reason: Clone + Eq + Debug;
+
+    /// Returns the number of nodes, excluding clients. Nodes are numbered from 1.
+    fn node_count(config: &Self::Config) -> u8;
+
+    /// Starts a node from its disk, which is blank on the first start.
+    fn boot(id: NodeId, config: &Self::Config, disk: &Self::Durable, out: &mut Effects<Self>) -> Self;
+
+    /// Handles one input and appends the resulting effects to `out`.
+    fn handle(&mut self, config: &Self::Config, input: Input<Self>, out: &mut Effects<Self>);
+
+    /// Applies a write to the disk.
+    fn fold(disk: &mut Self::Durable, write: &Self::Write);
+
+    /// Returns the label that identifies the message in scenarios and on the page.
+    fn label(from: NodeId, to: NodeId, message: &Self::Message) -> Label;
+
+    /// Returns the purpose of the timer, which determines its duration.
+    fn wait(timer: Self::Timer) -> TimerPurpose;
+
+    /// Returns the fact that the ledger records for this effect. A vote counts as soon as it is either persisted or
+    /// sent.
+    fn testimony(effect: &Effect<Self>) -> Option<Observation>;
+
+    /// Returns the ballot that this effect starts. The search limits the number of ballots per node.
+    fn begun(effect: &Effect<Self>) -> Option<Ballot>;
+
+    // Quorums and membership.
+
+    /// Returns the number of nodes, counted from `n1`, that vote or may become voters.
+    fn acceptor_count(config: &Self::Config) -> u8 {
+        Self::node_count(config)
+    }
+
+    /// Returns the quorum sizes of both phases.
+    fn quorums(config: &Self::Config) -> Quorums {
+        Quorums::majorities(Self::acceptor_count(config))
+    }
+
+    /// Returns the settings for membership changes, or `None` if membership is fixed.
+    fn membership(_config: &Self::Config) -> Option<Membership> {
+        None
+    }
+
+    // Clients and requests.
+
+    /// Returns the number of clients. Clients run like nodes and are numbered separately, from 1.
+    fn client_count(_config: &Self::Config) -> u8 {
+        0
+    }
+
+    /// Whether the user may submit a request to this node. In a cluster with clients, only clients accept requests.
+    fn may_be_asked(config: &Self::Config, node: NodeId) -> bool {
+        node.is_client() == (Self::client_count(config) > 0)
+    }
+
+    /// Returns an error message if the request is malformed, worded as the real system's client would word it.
+    fn refuses(_request: &Self::Request) -> Option<String> {
+        None
+    }
+
+    /// Like [`Protocol::refuses`], and also refuses a request that names something that this cluster lacks.
+    fn refuses_in(_config: &Self::Config, request: &Self::Request) -> Option<String> {
+        Self::refuses(request)
+    }
+
+    /// Whether this node is a client that is ready for its next request.
+    fn is_idle_client(&self) -> bool {
+        false
+    }
+
+    /// Generates a client's next request for a scenario with a load. `about` is the index of the key, `fresh` marks the
+    /// client's first use of that key, and `asked` is the request number, starting at 1.
+    fn demand(_client: NodeId, about: u32, _fresh: bool, asked: u32) -> String {
+        format!("k{about}={asked}")
+    }
+
+    // Connections.
+
+    /// Whether any message uses a connection. If not, the drivers skip all connection handling.
+    const STREAMS: bool = false;
+
+    /// Returns the transport that the message uses. Connections also need [`Protocol::STREAMS`].
+    fn channel(_message: &Self::Message) -> Channel {
+        Channel::Datagram
+    }
+
+    /// The attempt to connect that this client is making, if any.
+    fn dialing(&self) -> Option<Dialing> {
+        None
+    }
+
+    // Timers and leases.
+
+    /// Returns the timer's name in scenarios, for protocols in which a node has several timers.
+    fn timer_name(_timer: Self::Timer) -> Option<TimerName> {
+        None
+    }
+
+    /// Whether the protocol relies on bounded clock drift. If not, the drivers skip [`Protocol::may_run_out`].
+    const CLOCKS: bool = false;
+
+    /// Whether a lease holder shortens its lease to allow for clock drift.
+    fn has_lease_margin(_config: &Self::Config) -> bool {
+        true
+    }
+
+    /// Whether an armed timer can fire now without exceeding the bound on clock drift. The callback returns the state
+    /// of any running node.
+    ///
+    /// The search and manual `fire` commands need this check because they ignore due times.
+    fn may_run_out<'a>(
+        _config: &Self::Config,
+        _timer: (NodeId, Self::Timer),
+        _node: &dyn Fn(NodeId) -> Option<&'a Self>,
+    ) -> bool
+    where
+        Self: 'a,
+    {
+        true
+    }
+
+    // Further checks and faults.
+
+    /// Returns the first violated invariant of this node. No fault may violate an invariant; only an enabled mistake
+    /// may. Builds with debug assertions call this after every step.
+    fn doubt(&self, _config: &Self::Config) -> Option<&'static str> {
+        None
+    }
+
+    /// Returns the requested value, for the validity check. Returns `None` if a later effect reports the value instead.
+    /// Choosing a value that was reported in neither way violates validity.
+    fn asked_value(_request: &Self::Request) -> Option<Value> {
+        None
+    }
+
+    /// If this effect makes the node a leader, returns the length of the log prefix that the node knows.
+    fn leads_with(_effect: &Effect<Self>) -> Option<Slot> {
+        None
+    }
+
+    /// Whether the disk holds the entry of this slot, either in the log or in a snapshot. A protocol that
+    /// acknowledges commands must override this, or its entries are reported as lost.
+    fn has_entry(_disk: &Self::Durable, _slot: Slot) -> bool {
+        false
+    }
+
+    /// Returns the message with a forged value, or `None` if it carries no value.
+    fn altered(_message: &Self::Message) -> Option<Self::Message> {
+        None
+    }
+
+    // Search reductions. The defaults reduce nothing; a wrong override can hide a counterexample.
+
+    /// Normalizes the node by clearing state that can never again affect other nodes or the ledger, so that the search
+    /// can merge equivalent states. `spent` means that the node has started its last ballot.
+    fn settle(&mut self, _config: &Self::Config, _timers: &mut Set<Self::Timer>, _spent: bool) {}
+
+    /// Whether the message is irrelevant in every possible future, so that the search can discard it. Returning `false`
+    /// is always safe.
+    fn is_futile<'a>(
+        _config: &Self::Config,
+        _to: NodeId,
+        _message: &Self::Message,
+        _context: &dyn Fn(NodeId) -> PruningContext<'a, Self>,
+    ) -> bool
+    where
+        Self: 'a,
+    {
+        false
+    }
+
+    /// Whether the message is only used for learning: it reports votes or a chosen value, and never enables a promise,
+    /// vote or ballot that would be impossible without it. The search can often skip such messages. Returning `false`
+    /// is always safe.
+    fn only_teaches(_message: &Self::Message) -> bool {
+        false
+    }
+
+    /// Whether nodes that receive no requests are interchangeable: they start no ballots, and no node's behaviour
+    /// depends on their ids. This enables symmetry reduction in the search. Returning `false` is always safe.
+    ///
+    /// The flags say whether a node may crash, or lose its disk, between two of its ballots. The search itself accounts
+    /// for a crash in the middle of a broadcast.
+    fn are_alike(_config: &Self::Config, _crashes_between: bool, _wipes_between: bool) -> bool {
+        false
+    }
+}
+
+/// An input that a node handles.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Input<P: Protocol> {
+    /// A message arrives.
+    Deliver { from: NodeId, message: P::Message },
+    /// One of the node's timers fires.
+    Fire(P::Timer),
+    /// The user, or the scenario's load, submits a request to this node.
+    Request(P::Request),
+    /// The connection to a peer has closed, and its undelivered messages are lost. The next message to the peer opens a
+    /// new connection.
+    Closed { peer: NodeId },
+}
+
+/// The purpose of a timer, from which the driver derives its duration.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum TimerPurpose {
+    /// The deadline for replies.
+    Timeout,
+    /// A random delay that lets competitors finish. It grows with each attempt.
+    BackOff,
+    /// The election timeout. It is random, so that servers rarely time out together.
+    Election,
+    /// The interval between a leader's heartbeats, well below the election timeout.
+    Heartbeat,
+    /// The time for which a leader relies on its lease. It ends before the grant, even at maximum clock drift.
+    Lease,
+    /// An initial delay that gives the servers time to elect a leader.
+    Begin,
+    /// The timeout of a client session.
+    Session,
+    /// The interval between a client's pings, well below the session timeout.
+    SessionPing,
+    /// The time that a client waits for a silent server. It leaves time to reach another server within the session.
+    SessionSilence,
+    /// Simulated work. The timer's `attempt` gives the duration in ticks.
+    Work,
+    /// The latency of a disk write.
+    Disk,
+    /// The time for which a server honours a lease that it granted. It outlasts [`TimerPurpose::Lease`].
+    Grant,
+}
+
+/// A client's attempt to connect. During the attempt, [`TimerPurpose::SessionSilence`] has a limit of its own.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Dialing {
+    /// The number of servers that the client may try.
+    pub servers: u8,
+    /// The client has no session yet.
+    pub opens_session: bool,
+}
+
+/// A node's state and the faults that it may still suffer. The search uses this to prune irrelevant messages.
+#[derive(Clone, Copy, Debug)]
+pub struct PruningContext<'a, P: Protocol> {
+    pub disk: &'a P::Durable,
+    /// The node's memory, or `None` while it is down.
+    pub node: Option<&'a P>,
+    /// Whether the node has started its last ballot.
+    pub spent: bool,
+    /// Whether the node may still crash.
+    pub may_crash: bool,
+    /// Whether the node may still lose its disk.
+    pub may_be_wiped: bool,
+}
