@@ -1,5 +1,8 @@
 //! Released methods and functions that have a new name or signature.
 
+use crate::drawing::stage::face::{NodeFace, RoleCaption, face_in_ring};
+use crate::drawing::stage::geometry::Ring;
+use crate::drawing::stage::protocol::{Faces, client_caption, log_summary};
 use crate::engine::node::{Label, NodeId, Protocol, Quorums, Slot, Value};
 use crate::engine::search::{Cluster, Model, Question, Search};
 use crate::engine::sim::{Command, Event, Moment, ReplayedStep, Simulation, Timeline};
@@ -7,11 +10,12 @@ use crate::engine::world::{
     Broadcasts, Ledger, NodeHost, OrderViolation, PrimaryOrder, Property, Reads, SessionGuarantee, SessionViolation,
     Violation, World,
 };
-use crate::protocols::ProtocolName;
+use crate::i18n::Lang;
 use crate::protocols::zookeeper::console::{ClientHandle, Ensemble, ZkRequest};
 use crate::protocols::zookeeper::tree::{Acl, AclEntry, AuthId, DataTree, ErrorCode};
+use crate::protocols::{ProtocolName, with_protocol};
 use crate::scenario::Settings;
-use crate::session::{CheckFrom, Session};
+use crate::session::{CheckFrom, ClientView, NodeView, ServerView, Session};
 use std::cell::Ref;
 
 #[doc(hidden)]
@@ -19,6 +23,55 @@ impl Acl {
     #[deprecated = "use `from_request`"]
     pub fn asked_for(entries: &[AclEntry], known: &[AuthId]) -> Result<Self, ErrorCode> {
         Self::from_request(entries, known)
+    }
+}
+
+/// Infers the protocol from a node's views, for the released drawing functions that have no protocol parameter.
+fn protocol_of(server: Option<&ServerView>, client: Option<&ClientView>) -> ProtocolName {
+    let fits = |protocol: &ProtocolName| match (server, client) {
+        (Some(server), _) => protocol.keeps_log() && protocol.broadcasts() == server.epochs.is_some(),
+        (None, Some(client)) => protocol.keeps_log() && protocol.keeps_store() == client.program.is_none(),
+        (None, None) => !protocol.keeps_log(),
+    };
+    ProtocolName::ALL.into_iter().find(fits).unwrap_or_default()
+}
+
+#[doc(hidden)]
+impl NodeFace {
+    #[deprecated = "use `new`"]
+    pub fn of(node: &NodeView, lang: Lang, need: u8) -> Self {
+        Self::new(protocol_of(node.server.as_ref(), node.client.as_ref()), node, lang, need)
+    }
+}
+
+#[deprecated = "use `face_in_ring`"]
+pub fn drawing_stage_face_face_of(node: &NodeView, lang: Lang, need: u8, ring: &Ring) -> NodeFace {
+    face_in_ring(protocol_of(node.server.as_ref(), node.client.as_ref()), node, lang, need, ring)
+}
+
+#[deprecated = "use `NodeFace::new`"]
+pub fn drawing_stage_log_server_role(server: &ServerView, lang: Lang, need: u8) -> RoleCaption {
+    with_protocol!(protocol_of(Some(server), None), P => <P as Faces>::server_caption(server, lang, need))
+}
+
+#[deprecated = "use `NodeFace::new`"]
+pub fn drawing_stage_log_client_role(client: &ClientView, up: bool, lang: Lang) -> Option<RoleCaption> {
+    client_caption(protocol_of(None, Some(client)), client, up, lang)
+}
+
+#[deprecated = "use `NodeFace::new`"]
+pub fn drawing_stage_log_progress(server: &ServerView, lang: Lang) -> String {
+    log_summary(protocol_of(Some(server), None), server, lang)
+}
+
+#[cfg(feature = "page")]
+#[deprecated = "`Stage` describes its nodes itself"]
+pub fn ui_stage_log_spoken(node: &NodeView, lang: Lang, need: u8) -> Vec<String> {
+    let protocol = protocol_of(node.server.as_ref(), node.client.as_ref());
+    match (&node.server, &node.client) {
+        (Some(_), _) => with_protocol!(protocol, P => <P as Faces>::spoken_state(node, lang, need)),
+        (None, Some(client)) => crate::page::stage::log::spoken_client(protocol, client, lang),
+        (None, None) => Vec::new(),
     }
 }
 

@@ -29,13 +29,15 @@ pub mod drawing_palette {
 }
 pub mod drawing_stage {
     pub mod zab {
-        pub use crate::protocols::zab::stage::{arrow, connections, epochs, quorum_label, server_role};
+        pub use crate::drawing::stage::links::{arrow, connections};
+        pub use crate::protocols::zab::stage::{epochs, quorum_label, server_role};
     }
 }
 pub mod drawing_stage_caption {
     pub use crate::drawing::stage::caption::max_width as room;
 }
 pub mod drawing_stage_face {
+    pub use crate::compat::forwards::drawing_stage_face_face_of as face_of;
     pub use crate::drawing::stage::face::{NodeFace as Face, RoleCaption as Role, disk_background as plate};
 }
 pub mod drawing_stage_geometry {
@@ -49,6 +51,12 @@ pub mod drawing_stage_lanes {
 }
 pub mod drawing_stage_links {
     pub use crate::drawing::stage::links::{LinkLines as Lines, MAX_NODES_WITH_LINKS as MOST_NODES_DRAWN};
+}
+pub mod drawing_stage_log {
+    pub use crate::compat::forwards::{
+        drawing_stage_log_client_role as client_role, drawing_stage_log_progress as progress,
+        drawing_stage_log_server_role as server_role,
+    };
 }
 pub mod drawing_stage_marks {
     pub use crate::drawing::stage::marks::{
@@ -100,16 +108,18 @@ pub mod i18n {
         pub use crate::i18n::sharing::SharingWords as TakingWords;
     }
     pub mod zab {
+        pub use crate::i18n::naming::{kind_sign, kind_word};
         pub use crate::protocols::zab::words::{
             OrderWords, ZabRuleWords, ZabStepWords, ZabWords, break_word, command_break, command_fire_of,
-            command_notice, delivered_at, kind_sign, kind_word, mark_disconnected, no_connection, no_such_timer,
-            nothing_to_notice, order_name, subject_text as place_text, timer_words, verdict, zxid_text,
+            command_notice, delivered_at, mark_disconnected, no_connection, no_such_timer, nothing_to_notice,
+            order_name, subject_text as place_text, timer_words, verdict, zxid_text,
         };
     }
     pub mod zookeeper {
+        pub use crate::i18n::naming::kind_word;
         pub use crate::protocols::zookeeper::words::{
             TreePanelWords as RealmWords, ZooKeeperRuleWords, ZooKeeperStepWords, ZooKeeperWords, connection_text,
-            kind_word, recipe_status_text as runs_text, timer_words,
+            recipe_status_text as runs_text, timer_words,
         };
     }
 }
@@ -257,13 +267,16 @@ pub mod root {
                 };
             }
             pub mod log {
-                pub use crate::page::stage::log::{LogStrip, LogStripProps, aloud, spoken};
+                pub use crate::compat::forwards::ui_stage_log_spoken as spoken;
+                pub use crate::drawing::stage::log::aloud;
+                pub use crate::page::stage::log::{LogStrip, LogStripProps};
             }
             pub mod popover {
                 pub use crate::page::stage::popover::{InitialFocus as Entry, Popover, PopoverProps, focus_value};
             }
             pub mod zab {
-                pub use crate::page::stage::zab::{connections, spoken, votes};
+                pub use crate::page::stage::connections::{connections, votes};
+                pub use crate::protocols::zab::stage::spoken;
             }
         }
     }

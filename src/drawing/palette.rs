@@ -3,7 +3,8 @@
 //! Owner colours are based on Okabe and Ito's colour-blind-safe palette. They are darkened or lightened to reach a text
 //! contrast of 4.5:1 on the theme's backgrounds.
 
-use crate::engine::node::{Kind, Label, NodeId};
+use crate::engine::node::{Label, NodeId};
+use crate::i18n::protocol::message_owner;
 
 #[doc(hidden)]
 pub use crate::compat::drawing_palette::*;
@@ -84,7 +85,7 @@ pub fn client_class(client: NodeId) -> &'static str {
 
 /// Returns the CSS class for the owner of a message's ballot. Pings have no ballot.
 pub fn message_class(label: &Label) -> &'static str {
-    if label.kind == Kind::Ping { "owner-none" } else { owner_class(label.ballot.node) }
+    message_owner(label).map_or("owner-none", owner_class)
 }
 
 #[cfg(test)]

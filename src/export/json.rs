@@ -13,7 +13,7 @@ pub(super) const FORMAT: Format = Format {
     word: "json",
     ending: "json",
     media: "application/json",
-    summary: "every event, for programs",
+    summary: "all events as JSON",
     shows: ExportScope::Stretch,
     write,
 };
@@ -41,8 +41,8 @@ struct Title<'a> {
     zh: Option<&'a str>,
 }
 
-fn write(session: &Session, wish: &ExportOptions) -> Result<String, ExportError> {
-    let stretch = EventRange::of(session, wish);
+fn write(session: &Session, options: &ExportOptions) -> Result<String, ExportError> {
+    let stretch = EventRange::of(session, options);
     stretch.require_at_most(MAX_EVENTS)?;
     let Bilingual { en, zh } = &session.scenario().title;
     let head = JsonHeader {
@@ -50,8 +50,8 @@ fn write(session: &Session, wish: &ExportOptions) -> Result<String, ExportError>
         title: Title { en: en.as_deref(), zh: zh.as_deref() },
         protocol: session.scenario().settings.protocol.word(),
         nodes: stretch.nodes.iter().map(NodeId::to_string).collect(),
-        from: wish.from.to_string(),
-        to: stretch.end().min(wish.to).to_string(),
+        from: options.from.to_string(),
+        to: stretch.end().min(options.to).to_string(),
     };
     let mut text = json(&head)?;
     text.pop();

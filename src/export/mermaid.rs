@@ -10,13 +10,13 @@ pub(super) const FORMAT: Format = Format {
     word: "mermaid",
     ending: "mmd",
     media: "text/vnd.mermaid",
-    summary: "a sequence diagram, for Markdown",
+    summary: "a Mermaid sequence diagram for Markdown",
     shows: ExportScope::Stretch,
     write,
 };
 
-fn write(session: &Session, wish: &ExportOptions) -> Result<String, ExportError> {
-    let sequence = Sequence::of(session, wish)?;
+fn write(session: &Session, options: &ExportOptions) -> Result<String, ExportError> {
+    let sequence = Sequence::of(session, options)?;
     let mut text = "sequenceDiagram\n".to_owned();
     if let Some(title) = sequence.title() {
         let _ = writeln!(text, "    title: {}", quoted(&title));

@@ -147,8 +147,8 @@ impl Format {
     ///
     /// # Errors
     /// Fails if the selected range does not fit the format.
-    pub fn write(&self, session: &Session, wish: &ExportOptions) -> Result<String, ExportError> {
-        (self.write)(session, wish)
+    pub fn write(&self, session: &Session, options: &ExportOptions) -> Result<String, ExportError> {
+        (self.write)(session, options)
     }
 }
 

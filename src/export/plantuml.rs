@@ -9,13 +9,13 @@ pub(super) const FORMAT: Format = Format {
     word: "plantuml",
     ending: "puml",
     media: "text/plain",
-    summary: "a sequence diagram, for PlantUML",
+    summary: "a PlantUML sequence diagram",
     shows: ExportScope::Stretch,
     write,
 };
 
-fn write(session: &Session, wish: &ExportOptions) -> Result<String, ExportError> {
-    let sequence = Sequence::of(session, wish)?;
+fn write(session: &Session, options: &ExportOptions) -> Result<String, ExportError> {
+    let sequence = Sequence::of(session, options)?;
     let mut text = "@startuml\n".to_owned();
     if let Some(title) = sequence.title() {
         let _ = writeln!(text, "title {}", quoted_title(&title));

@@ -25,8 +25,8 @@ impl<'a> EventRange<'a> {
         Self::between(session, Moment::default(), Moment::END)
     }
 
-    pub fn of(session: &'a Session, wish: &ExportOptions) -> Self {
-        Self::between(session, wish.from, wish.to)
+    pub fn of(session: &'a Session, options: &ExportOptions) -> Self {
+        Self::between(session, options.from, options.to)
     }
 
     fn between(session: &'a Session, from: Moment, to: Moment) -> Self {

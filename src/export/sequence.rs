@@ -54,10 +54,10 @@ pub(super) enum ArrowEnd {
 impl<'a> Sequence<'a> {
     /// # Errors
     /// Fails if the range has no events.
-    pub fn of(session: &'a Session, wish: &ExportOptions) -> Result<Self, ExportError> {
-        let stretch = EventRange::of(session, wish);
+    pub fn of(session: &'a Session, options: &ExportOptions) -> Result<Self, ExportError> {
+        let stretch = EventRange::of(session, options);
         stretch.require_events()?;
-        Ok(Self { stretch, title: &session.scenario().title, to: wish.to, chinese: wish.chinese })
+        Ok(Self { stretch, title: &session.scenario().title, to: options.to, chinese: options.chinese })
     }
 
     /// Returns the scenario's title on one line, if it has a title.

@@ -15,7 +15,7 @@ pub(super) const FORMAT: Format = Format {
     word: "shiviz",
     ending: "log",
     media: "text/plain",
-    summary: "a log with vector clocks, for ShiViz",
+    summary: "a ShiViz log with vector clocks",
     shows: ExportScope::Stretch,
     write,
 };
@@ -25,8 +25,8 @@ const MAX_EVENTS: usize = 5_000;
 
 type VectorClock = BTreeMap<NodeId, usize>;
 
-fn write(session: &Session, wish: &ExportOptions) -> Result<String, ExportError> {
-    let stretch = EventRange::of(session, wish);
+fn write(session: &Session, options: &ExportOptions) -> Result<String, ExportError> {
+    let stretch = EventRange::of(session, options);
     stretch.require_events()?;
     stretch.require_at_most(MAX_EVENTS)?;
     let mut clocks = Clocks::default();

@@ -1,13 +1,13 @@
 //! The texts of messages and notes in sequence diagrams.
 
+use crate::drawing::diagram::marks::is_routine;
 use crate::engine::node::{Slot, TimerName, TimerPurpose, Value};
 use crate::engine::world::Property;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::sequence::SequenceWords;
 use crate::protocols::multipaxos::LogEntry;
-use crate::protocols::zab::Reason;
-use crate::session::{EventKind, EventView, ReasonView, TraceView};
+use crate::session::{EventKind, EventView, TraceView};
 
 fn words(chinese: bool) -> &'static SequenceWords {
     SequenceWords::of(if chinese { Lang::Zh } else { Lang::En })
@@ -69,8 +69,7 @@ pub(super) fn of_node(event: &EventView, chinese: bool) -> Option<String> {
             let is_client = event.node.is_some_and(|node| node.is_client());
             fill(if is_client { words.asks } else { words.proposes }, &[("value", value)])
         }
-        // A successful quorum check only restarts the leader's count.
-        EventKind::Fired(_) if event.reasons.iter().any(keeps_quorum) => return None,
+        EventKind::Fired(_) if event.reasons.iter().any(is_routine) => return None,
         EventKind::Fired(wait) => return fired(*wait, event.timer, words),
         EventKind::Noticed(peer) => fill(words.notices, &[("peer", peer)]),
         EventKind::Paused(until) => fill(words.stands_still, &[("tick", until)]),
@@ -80,11 +79,6 @@ pub(super) fn of_node(event: &EventView, chinese: bool) -> Option<String> {
         EventKind::Wiped => words.restarts_wiped.to_owned(),
         _ => return None,
     })
-}
-
-/// Whether the reason is that a Zab leader still has a quorum.
-fn keeps_quorum(reason: &ReasonView) -> bool {
-    matches!(reason, ReasonView::Zab(Reason::HasQuorum { .. }))
 }
 
 /// Returns the note for an expired timer, or `None` for a routine timer.

@@ -17,6 +17,7 @@ pub mod naming;
 pub mod omission;
 pub mod panels;
 pub mod problems;
+pub(crate) mod protocol;
 pub mod sequence;
 pub mod sharing;
 pub mod shell;

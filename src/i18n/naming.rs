@@ -2,59 +2,37 @@
 
 use super::actions::ActionLabels;
 use super::fill::fill;
+use super::protocol::{Names, kind_row, kind_style, subject};
 use super::stage::StageWords;
 use super::why::{StepWords, WhyWords};
 use super::{Lang, faults};
 use crate::engine::node::{Kind, Label, NodeId, Value, Vote};
 use crate::engine::sim::{Command, CommandError, LossCause, MessageName, NetworkLink};
 use crate::engine::world::Property;
-use crate::protocols::log::words as log;
 use crate::protocols::log::words::{LogWords, log_property};
 use crate::protocols::multipaxos::LogEntry;
 use crate::protocols::zab::words as zab;
+use crate::protocols::{ProtocolName, with_protocol};
 use crate::session::{MessageContent, MessageView, TraceView};
 use std::fmt::Display;
 
 #[doc(hidden)]
 pub use crate::compat::i18n_naming::*;
 
+/// Returns a protocol's display name.
+#[inline(never)]
+pub fn protocol_title(lang: Lang, protocol: ProtocolName) -> &'static str {
+    with_protocol!(protocol, P => <P as Names>::title(lang))
+}
+
 /// Returns the name of a message kind.
 pub fn kind_word(lang: Lang, kind: Kind) -> &'static str {
-    let words = StageWords::of(lang);
-    match kind {
-        Kind::Prepare => words.kind_prepare,
-        Kind::Promise => words.kind_promise,
-        Kind::Refuse => words.kind_refuse,
-        Kind::Accept => words.kind_accept,
-        Kind::Accepted => words.kind_accepted,
-        Kind::Chosen => words.kind_chosen,
-        Kind::Heartbeat => words.kind_heartbeat,
-        Kind::Fetch => words.kind_fetch,
-        Kind::Install => words.kind_install,
-        Kind::Request => words.kind_request,
-        Kind::Reply => words.kind_reply,
-        Kind::Granted => log::granted(lang),
-        other => zab::kind_word(lang, other),
-    }
+    kind_row(kind, lang).name
 }
 
 /// Returns a message kind's symbol for tight spaces, such as `1a` or `2b`.
 pub fn kind_sign(kind: Kind) -> &'static str {
-    match kind {
-        Kind::Prepare => "1a",
-        Kind::Promise => "1b",
-        Kind::Accept => "2a",
-        Kind::Accepted => "2b",
-        Kind::Refuse => "✕",
-        Kind::Chosen => "★",
-        Kind::Heartbeat => "♥",
-        Kind::Granted => "G",
-        Kind::Fetch => "?",
-        Kind::Install => "▤",
-        Kind::Request => "→",
-        Kind::Reply => "✓",
-        other => zab::kind_sign(other),
-    }
+    kind_style(kind).sign
 }
 
 /// Formats a vote as `1.n1 “blue”`.
@@ -75,11 +53,10 @@ pub fn entry_name(lang: Lang, value: &Value) -> String {
 pub fn message_title(lang: Lang, name: &MessageName, content: &MessageContent) -> String {
     let words = StageWords::of(lang);
     let kind = kind_word(lang, name.label.kind);
-    // A ping carries no epoch of its own.
-    if name.label.kind == Kind::Ping {
+    if !kind_style(name.label.kind).has_ballot {
         return kind.to_owned();
     }
-    let ballot = zab::subject_text(lang, &name.label).unwrap_or_else(|| name.label.ballot_and_slot());
+    let ballot = subject(&name.label, lang).unwrap_or_else(|| name.label.ballot_and_slot());
     match (&content.reported, &content.higher, &content.value) {
         (Some(vote), _, _) => {
             let vote = vote_text(lang, vote);

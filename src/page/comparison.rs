@@ -2,10 +2,10 @@
 
 use super::model::{CommandValidator, HistoryHandle, HistorySource, Selection};
 use super::playground::RunController;
+use super::protocol::{LogPanelProps, below_stage};
 use super::stage::Stage;
 use super::store::{DisplayedRun, PageAction, PageState};
 use super::verdict;
-use super::zookeeper::{LogPanelProps, below_stage};
 use crate::engine::node::Slot;
 use crate::engine::sim::Command;
 use crate::explain::sentences;
@@ -13,9 +13,9 @@ use crate::i18n::Lang;
 use crate::i18n::comparison::ComparisonWords;
 use crate::i18n::fill::fill;
 use crate::i18n::lab::variant_name;
+use crate::i18n::naming::protocol_title;
 use crate::protocols::ProtocolName;
-use crate::protocols::log::words::{LogWords, entry_text};
-use crate::protocols::zookeeper::words::ZooKeeperWords;
+use crate::protocols::log::words::entry_text;
 use crate::scenario::ComparisonMode;
 use crate::session::{DifferenceKind, EventView, LogView, RunDifference, Session, View};
 use std::rc::Rc;
@@ -155,15 +155,8 @@ pub fn inspected_run_name(page: &PageState, beside: &DisplayedComparison) -> Str
 /// Returns the names of the main run and the comparison run.
 pub fn names(lang: Lang, protocol: ProtocolName, beside: &DisplayedComparison) -> [String; 2] {
     let words = ComparisonWords::of(lang);
-    let log = LogWords::of(lang);
-    let of = |protocol: ProtocolName| match protocol {
-        ProtocolName::Synod => words.synod,
-        ProtocolName::MultiPaxos => log.multipaxos,
-        ProtocolName::Zab => log.zab,
-        ProtocolName::ZooKeeper => ZooKeeperWords::of(lang).name,
-    };
     match beside.beside {
-        ComparisonMode::Protocol(other) => [of(protocol).to_owned(), of(other).to_owned()],
+        ComparisonMode::Protocol(other) => [protocol, other].map(|protocol| protocol_title(lang, protocol).to_owned()),
         ComparisonMode::Variant(variant) => {
             let name = variant_name(lang, variant);
             let with = fill(words.with, &[("mistake", &name)]);
@@ -194,8 +187,8 @@ fn differing_slots(here: &View, beside: &DisplayedComparison) -> (Option<Slot>, 
 fn first_conflicting_slot(here: &View, beside: &View) -> Option<Slot> {
     let (here, beside) = (here.log.as_ref()?, beside.log.as_ref()?);
     let chosen = |log: &LogView, slot: Slot| {
-        let place = usize::try_from(slot.checked_sub(log.from)?).ok()?;
-        log.slots.get(place)?.chosen.clone()
+        let index = usize::try_from(slot.checked_sub(log.from)?).ok()?;
+        log.slots.get(index)?.chosen.clone()
     };
     let differs = |slot: &Slot| chosen(here, *slot).zip(chosen(beside, *slot)).is_some_and(|(one, other)| one != other);
     (here.from..here.from + here.slots.len() as Slot).find(differs)
@@ -223,9 +216,9 @@ fn difference_text(page: &PageState, beside: &DisplayedComparison, [name, other]
             fill(words.lost, &[("tick", tick), ("one", &one), ("name", doing), ("other", losing)])
         }
         DifferenceKind::Unanswered { beside, client, entry, .. } => {
-            let [told, waiting] = if *beside { [name, other] } else { [other, name] };
+            let [answered, waiting] = if *beside { [name, other] } else { [other, name] };
             let one = entry_text(entry, page.lang);
-            fill(words.unanswered, &[("client", client), ("one", &one), ("name", told), ("other", waiting)])
+            fill(words.unanswered, &[("client", client), ("one", &one), ("name", answered), ("other", waiting)])
         }
         DifferenceKind::Event(here, there) => {
             let one = event_leads(page.lang, here.as_ref(), &page.shown);
@@ -239,8 +232,8 @@ fn difference_text(page: &PageState, beside: &DisplayedComparison, [name, other]
 /// Returns the lead sentences that describe an event, most important first.
 fn event_leads(lang: Lang, event: Option<&Rc<EventView>>, shown: &DisplayedRun) -> Vec<String> {
     let Some(event) = event else { return Vec::new() };
-    let told = shown.history.read(|history| sentences(lang, event, history, &shown.view));
-    told.into_iter().map(|sentence| sentence.lead).filter(|lead| !lead.is_empty()).collect()
+    let explanation = shown.history.read(|history| sentences(lang, event, history, &shown.view));
+    explanation.into_iter().map(|sentence| sentence.lead).filter(|lead| !lead.is_empty()).collect()
 }
 
 /// Describes an event with up to two sentences that the other run lacks. One is not enough, because the first may only

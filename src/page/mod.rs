@@ -10,6 +10,7 @@
 //!   in `model` and the time in `clock`.
 //! - `header`, `caption`, `transport` and `dialogs` surround the stage.
 //! - `checks` talks to the checker's worker, and `host` to a page that embeds this one.
+//! - `protocol` defines the hooks that each protocol implements for the dialogs and the panel below the stage.
 //! - `platform` wraps the browser APIs and returns their failures as values.
 //!
 //! The page renders once per event. Between events the browser animates elements outside the virtual DOM, and
@@ -41,6 +42,7 @@ mod notice;
 mod platform;
 mod playground;
 mod proposal;
+pub(crate) mod protocol;
 mod section_nav;
 mod settings;
 pub mod spacetime;

@@ -341,6 +341,10 @@ pub enum ReasonView {
 }
 
 impl ReasonView {
+    pub(crate) fn zookeeper(&self) -> Option<&zookeeper::Reason> {
+        if let ReasonView::Zab(zab::Reason::ZooKeeper(reason)) = self { Some(reason) } else { None }
+    }
+
     pub fn synod(&self) -> Option<&synod::Reason> {
         match self {
             ReasonView::Synod(reason) => Some(reason),

@@ -1,5 +1,6 @@
 //! The text and placement of event labels.
 
+use super::marks::{chosen_text, reason_label};
 use crate::drawing::draw::text_width;
 use crate::drawing::stage::geometry::Point;
 use crate::engine::node::NodeId;
@@ -7,12 +8,10 @@ use crate::engine::sim::Command;
 use crate::i18n::Lang;
 use crate::i18n::faults::FaultWords;
 use crate::i18n::fill::fill;
-use crate::i18n::naming::{group_list, link_list, property_name, shortened, vote_text};
+use crate::i18n::naming::{group_list, link_list, property_name, shortened};
 use crate::i18n::spacetime::SpaceTimeWords;
-use crate::protocols::multipaxos::marks as log;
-use crate::protocols::synod::Reason;
-use crate::protocols::zab::marks as zab;
-use crate::session::{EventKind, EventView, ReasonView};
+use crate::protocols::zab::words::ZabWords;
+use crate::session::{EventKind, EventView};
 
 #[doc(hidden)]
 pub use crate::compat::drawing_diagram_labels::*;
@@ -41,11 +40,9 @@ pub struct EventLabel {
     pub rank: u8,
 }
 
-fn label(text: String, tone: Tone, rank: u8) -> Option<EventLabel> {
+pub(crate) fn label(text: String, tone: Tone, rank: u8) -> Option<EventLabel> {
     Some(EventLabel { text, tone, rank })
 }
-
-const MAX_VALUE_WIDTH: usize = 14;
 
 /// Returns the most important label for an event, if it has any.
 pub fn label_of(event: &EventView, lang: Lang) -> Option<EventLabel> {
@@ -54,17 +51,8 @@ pub fn label_of(event: &EventView, lang: Lang) -> Option<EventLabel> {
         let text = fill(words.broken, &[("property", &property_name(lang, *property))]);
         return label(text, Tone::Bad, 0);
     }
-    if event.reasons.iter().any(|reason| reason.synod().is_none())
-        && let Some(label) = log::chosen_label(event, lang)
-    {
-        return Some(label);
-    }
-    if let Some((_, vote)) = event.newly_chosen.first() {
-        return label(
-            fill(words.chosen, &[("value", &shortened(vote.value.as_str(), MAX_VALUE_WIDTH))]),
-            Tone::Good,
-            0,
-        );
+    if let Some((slot, vote)) = event.newly_chosen.first() {
+        return label(chosen_text(event, *slot, &vote.value, lang), Tone::Good, 0);
     }
     match &event.what {
         EventKind::Paused(_) => return label(FaultWords::of(lang).mark_paused.to_owned(), Tone::Bad, 1),
@@ -73,15 +61,15 @@ pub fn label_of(event: &EventView, lang: Lang) -> Option<EventLabel> {
         EventKind::Restarted => return label(words.restarts.to_owned(), Tone::Dim, 2),
         EventKind::Wiped => return label(words.wiped.to_owned(), Tone::Bad, 1),
         EventKind::Rewired { command, cut, healed } => return network_change_label(words, lang, command, cut, healed),
-        EventKind::Broken(one, other) => return zab::broken_label(*one, *other, lang),
+        EventKind::Broken(one, other) => return broken_label(*one, *other, lang),
         _ => {}
     }
-    let of = |reason: &ReasonView| match reason {
-        ReasonView::Synod(reason) => reason_label(reason, lang),
-        ReasonView::MultiPaxos(reason) => log::reason_label(reason, lang),
-        ReasonView::Zab(reason) => zab::reason_label(reason, event.node, lang),
-    };
-    event.reasons.iter().filter_map(of).min_by_key(|label| label.rank)
+    event.reasons.iter().filter_map(|reason| reason_label(reason, event.node, lang)).min_by_key(|label| label.rank)
+}
+
+#[inline(never)]
+fn broken_label(one: NodeId, other: NodeId, lang: Lang) -> Option<EventLabel> {
+    label(fill(ZabWords::of(lang).label_broken, &[("one", &one), ("other", &other)]), Tone::Bad, 1)
 }
 
 fn network_change_label(
@@ -97,44 +85,6 @@ fn network_change_label(
         }
         _ if cut.is_empty() => label(fill(words.healed, &[("links", &link_list(lang, healed))]), Tone::Dim, 2),
         _ => label(fill(words.cut, &[("links", &link_list(lang, cut))]), Tone::Bad, 1),
-    }
-}
-
-fn reason_label(reason: &Reason, lang: Lang) -> Option<EventLabel> {
-    let words = SpaceTimeWords::of(lang);
-    let short = |value: &crate::engine::node::Value| shortened(value.as_str(), MAX_VALUE_WIDTH);
-    match reason {
-        Reason::Began { ballot, .. } => label(fill(words.begins, &[("ballot", ballot)]), Tone::Owner(ballot.node), 3),
-        Reason::Promised { ballot, vote, .. } => {
-            let text = match vote {
-                Some(vote) => fill(words.promises_vote, &[("ballot", ballot), ("vote", &vote_text(lang, vote))]),
-                None => fill(words.promises, &[("ballot", ballot)]),
-            };
-            label(text, Tone::Owner(ballot.node), if vote.is_some() { 5 } else { 6 })
-        }
-        Reason::Refused { ballot, promised, .. } => {
-            label(fill(words.refuses, &[("ballot", ballot)]), Tone::Owner(promised.node), 5)
-        }
-        Reason::Proposes { ballot, value, reported, .. } => {
-            let text = if reported.is_some() { words.adopts } else { words.proposes };
-            label(fill(text, &[("value", &short(value))]), Tone::Owner(ballot.node), 3)
-        }
-        Reason::Voted { vote, .. } => {
-            let text = fill(words.accepts, &[("value", &short(&vote.value)), ("ballot", &vote.ballot)]);
-            label(text, Tone::Owner(vote.ballot.node), 4)
-        }
-        Reason::GivesUp { ballot, .. } => {
-            label(fill(words.gives_up, &[("ballot", ballot)]), Tone::Owner(ballot.node), 4)
-        }
-        Reason::LearnedByVotes { vote, .. } | Reason::LearnedByNotification { vote, .. } => {
-            label(fill(words.learns, &[("value", &short(&vote.value))]), Tone::Good, 2)
-        }
-        Reason::Contradicted { vote, known, .. } => {
-            let gaps: [(&str, &dyn std::fmt::Display); 2] =
-                [("value", &short(&vote.value)), ("known", &short(&known.value))];
-            label(fill(words.contradicted, &gaps), Tone::Bad, 1)
-        }
-        _ => None,
     }
 }
 

@@ -1,6 +1,7 @@
 //! Lays out the space-time diagram as a list of paths and texts, which both the page and the SVG exports draw.
 
 use super::labels::{LABEL_SIZE, LabelPlacer, Tone, label_of};
+use super::marks::marker;
 use super::time::{LEFT, TimeScale};
 use crate::drawing::draw::{path, px};
 use crate::drawing::stage::geometry::{Point, Segment};
@@ -9,11 +10,9 @@ use crate::engine::node::{Kind, NodeId};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{loss_word, with_thousands_separators};
+use crate::i18n::protocol::{Outline, kind_style, message_owner};
 use crate::i18n::spacetime::SpaceTimeWords;
-use crate::protocols::multipaxos::marks as log;
-use crate::protocols::synod::Reason;
-use crate::protocols::zab::marks as zab;
-use crate::session::{EventKind, EventView, ReasonView, RunHistory, Sample, TraceView};
+use crate::session::{EventKind, EventView, RunHistory, Sample, TraceView};
 use std::rc::Rc;
 
 #[doc(hidden)]
@@ -350,7 +349,7 @@ impl DiagramBuilder<'_> {
             self.items.push(DiagramItem {
                 shape,
                 ink,
-                owner: (label.kind != Kind::Ping).then_some(label.ballot.node),
+                owner: message_owner(&label),
                 x: way.start.x,
                 message: Some(id),
             });
@@ -418,9 +417,9 @@ impl DiagramBuilder<'_> {
             }
             _ => {}
         }
-        let mark = |reason: &ReasonView| mark_of(reason, || self.epoch_owner(event).unwrap_or(node));
-        let strongest = event.reasons.iter().filter_map(mark).min_by_key(|(rank, ..)| *rank);
+        let strongest = event.reasons.iter().filter_map(marker).min_by_key(|(rank, ..)| *rank);
         if let Some((_, ink, owner)) = strongest {
+            let owner = owner.or_else(|| self.delivered_leader(event)).unwrap_or(node);
             let shape = match ink {
                 Ink::Star => star(at),
                 Ink::Filled => square(at, 4.5),
@@ -434,12 +433,11 @@ impl DiagramBuilder<'_> {
         }
     }
 
-    /// Returns the leader of the Zab epoch, if the event delivers a message between a leader and a learner.
-    fn epoch_owner(&self, event: &EventView) -> Option<NodeId> {
+    /// Returns the leader that the delivered message names, if any.
+    fn delivered_leader(&self, event: &EventView) -> Option<NodeId> {
         let EventKind::Delivered(id) = event.what else { return None };
         let label = self.history.message(id)?.name.label;
-        let is_of_epoch = !matches!(label.kind, Kind::Notification | Kind::Request | Kind::Reply);
-        is_of_epoch.then_some(label.ballot.node)
+        kind_style(label.kind).colors_marker.then_some(label.ballot.node)
     }
 
     /// Reserves the space around event markers so that labels do not cover them.
@@ -494,27 +492,6 @@ fn label_positions(at: Point, above_first: bool) -> Vec<Point> {
     if above_first { vec![above, below] } else { vec![below, above] }
 }
 
-/// Returns the rank, style and owner of the marker for a reason.
-fn mark_of(reason: &ReasonView, epoch_owner: impl FnOnce() -> NodeId) -> Option<(u8, Ink, NodeId)> {
-    match reason {
-        ReasonView::Synod(reason) => reason_mark(reason),
-        ReasonView::MultiPaxos(reason) => log::reason_mark(reason),
-        ReasonView::Zab(reason) => zab::reason_mark(reason).map(|(rank, ink)| (rank, ink, epoch_owner())),
-    }
-}
-
-fn reason_mark(reason: &Reason) -> Option<(u8, Ink, NodeId)> {
-    match reason {
-        Reason::LearnedByVotes { vote, .. } | Reason::LearnedByNotification { vote, .. } => {
-            Some((0, Ink::Star, vote.ballot.node))
-        }
-        Reason::Voted { vote, again: false, .. } => Some((1, Ink::Filled, vote.ballot.node)),
-        Reason::Promised { ballot, .. } => Some((2, Ink::Hollow, ballot.node)),
-        Reason::Refused { promised, .. } => Some((3, Ink::Cross, promised.node)),
-        _ => None,
-    }
-}
-
 /// Returns an arrow that stops just short of the lifeline. A refusal has a cross at its midpoint.
 fn arrow(way: Segment, kind: Kind) -> String {
     let length = way.length().max(1.0);
@@ -523,7 +500,7 @@ fn arrow(way: Segment, kind: Kind) -> String {
     let barb = |side: f64| Point::new(tip.x - dx * 7.0 - dy * 3.5 * side, tip.y - dy * 7.0 + dx * 3.5 * side);
     let mut data = path(&[way.start, tip], false);
     data.push_str(&path(&[barb(1.0), tip, barb(-1.0)], false));
-    if kind == Kind::Refuse {
+    if kind_style(kind).outline == Outline::CrossedOctagon {
         data.push_str(&cross(way.at(0.5), 3.5));
     }
     data

@@ -1,8 +1,9 @@
 //! The space-time diagram. `time` maps virtual time to x coordinates, `layout` builds the paths and texts, and `labels`
-//! positions the event labels.
+//! positions the event labels. `marks` asks the protocols for their labels and markers.
 
 pub mod labels;
 pub mod layout;
+pub(crate) mod marks;
 #[cfg(test)]
 mod tests;
 pub mod time;

@@ -1,16 +1,16 @@
 //! The displayed state of a node: its disk contents, role and timers.
 
 use super::geometry::Ring;
-use super::log;
+use super::log::paused_role;
+use super::protocol::{Faces, client_caption, log_summary};
 use crate::drawing::draw::{px, text_width};
-use crate::engine::node::{Ballot, Kind, NodeId, TimerPurpose, Vote};
+use crate::engine::node::{Ballot, NodeId, TimerPurpose, Vote};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
-use crate::i18n::naming::{kind_sign, shortened};
+use crate::i18n::naming::shortened;
 use crate::i18n::stage::StageWords;
-use crate::protocols::synod::Phase;
-use crate::protocols::zab::stage as zab;
-use crate::session::{MemoryView, NodeView, ServerView};
+use crate::protocols::{ProtocolName, with_protocol};
+use crate::session::{NodeView, ServerView};
 
 #[doc(hidden)]
 pub use crate::compat::drawing_stage_face::*;
@@ -27,6 +27,14 @@ pub struct RoleCaption {
     pub owner: Option<NodeId>,
     /// The CSS class.
     pub class: &'static str,
+}
+
+impl RoleCaption {
+    /// Returns the caption of a crashed node.
+    pub(crate) fn down(lang: Lang) -> Self {
+        let text = StageWords::of(lang).down.to_owned();
+        Self { short: text.clone(), sign: text.clone(), text, owner: None, class: "role-down" }
+    }
 }
 
 /// The maximum number of timers drawn as concentric rings around a node.
@@ -52,82 +60,46 @@ pub struct NodeFace {
     pub outside: bool,
     /// The epochs on disk, which are displayed instead of the promise.
     pub epochs: Option<String>,
-    /// Whether this is a ZooKeeper client, which shares its colour with the znodes that it owns.
+    /// Whether this is a client that shares its colour with the data that it owns.
     pub owns: bool,
 }
 
 impl NodeFace {
     /// Returns the displayed state of a node. `need` is the size of a phase-1 quorum.
-    pub fn of(node: &NodeView, lang: Lang, need: u8) -> NodeFace {
-        let memory = node.memory.as_ref();
-        let epochs = node.server.as_ref().and_then(|server| server.epochs);
-        NodeFace {
+    pub fn new(protocol: ProtocolName, node: &NodeView, lang: Lang, need: u8) -> NodeFace {
+        let mut face = NodeFace {
             id: node.id,
             up: node.up,
-            promised: node.disk_promised.or_else(|| node.server.as_ref().filter(|_| epochs.is_some())?.leader),
+            promised: node.disk_promised,
             vote: node.disk_vote.clone(),
-            role: role(node, lang, need),
-            leads: memory.and_then(ballot_led).or_else(|| node.server.as_ref().and_then(ServerView::leads)),
-            progress: node.server.as_ref().map(|server| log::progress(server, lang)),
+            role: role(protocol, node, lang, need),
+            leads: node.server.as_ref().and_then(ServerView::leads),
+            progress: node.server.as_ref().map(|server| log_summary(protocol, server, lang)),
             outside: node.server.as_ref().is_some_and(|server| !server.votes),
-            epochs: epochs.map(|epochs| zab::epochs(&epochs, lang)),
+            epochs: None,
             owns: node.client.as_ref().is_some_and(|client| client.program.is_some()),
             timers: node.timers.iter().take(TIMERS_SHOWN).map(|timer| timer.waits).collect(),
-        }
+        };
+        with_protocol!(protocol, P => <P as Faces>::complete_face(&mut face, node, lang));
+        face
     }
 }
 
-/// Like [`NodeFace::of`], but omits a client's caption if the clients are crowded.
-pub fn face_of(node: &NodeView, lang: Lang, need: u8, ring: &Ring) -> NodeFace {
-    let mut face = NodeFace::of(node, lang, need);
+/// Like [`NodeFace::new`], but omits a client's caption if the clients are crowded.
+pub fn face_in_ring(protocol: ProtocolName, node: &NodeView, lang: Lang, need: u8, ring: &Ring) -> NodeFace {
+    let mut face = NodeFace::new(protocol, node, lang, need);
     if node.id.is_client() && ring.crowded_clients {
         face.role = None;
     }
     face
 }
 
-fn ballot_led(memory: &MemoryView) -> Option<Ballot> {
-    match &memory.phase {
-        Phase::Preparing { ballot, .. } => Some(*ballot),
-        Phase::Proposing { vote, .. } => Some(vote.ballot),
-        Phase::Idle | Phase::BackingOff { .. } => None,
+fn role(protocol: ProtocolName, node: &NodeView, lang: Lang, need: u8) -> Option<RoleCaption> {
+    match &node.client {
+        _ if node.paused_until.is_some() => Some(paused_role(lang)),
+        Some(client) => client_caption(protocol, client, node.up, lang),
+        None => with_protocol!(protocol, P => <P as Faces>::caption(node, lang, need)),
     }
-}
-
-fn role(node: &NodeView, lang: Lang, need: u8) -> Option<RoleCaption> {
-    if node.paused_until.is_some() {
-        return Some(log::paused_role(lang));
-    }
-    if let Some(server) = &node.server {
-        return Some(log::server_role(server, lang, need));
-    }
-    if let Some(client) = &node.client {
-        return log::client_role(client, node.up, lang);
-    }
-    let words = StageWords::of(lang);
-    let Some(memory) = &node.memory else {
-        let text = words.down.to_owned();
-        return Some(RoleCaption { short: text.clone(), sign: text.clone(), text, owner: None, class: "role-down" });
-    };
-    if let Some((vote, _)) = &memory.learned {
-        let text = fill(words.knows, &[("value", &shortened(vote.value.as_str(), 14))]);
-        let short = format!("✓ {}", shortened(vote.value.as_str(), 6));
-        return Some(RoleCaption { text, short, sign: "✓".to_owned(), owner: None, class: "role-knows" });
-    }
-    let (text, short, sign, ballot) = match &memory.phase {
-        Phase::Idle => return None,
-        Phase::Preparing { ballot, promises, repeats } => {
-            let have = promises.len() + usize::from(*repeats);
-            let text = fill(words.preparing, &[("ballot", ballot), ("have", &have), ("need", &need)]);
-            (text, format!("{have}/{need}"), format!("{have}/{need}"), ballot)
-        }
-        Phase::Proposing { vote, .. } => {
-            let text = fill(words.proposing, &[("value", &shortened(vote.value.as_str(), 14))]);
-            (text, format!("“{}”", shortened(vote.value.as_str(), 6)), kind_sign(Kind::Accept).to_owned(), &vote.ballot)
-        }
-        Phase::BackingOff { ballot, .. } => (words.backing_off.to_owned(), "…".to_owned(), "…".to_owned(), ballot),
-    };
-    Some(RoleCaption { text, short, sign, owner: Some(ballot.node), class: "role-leads" })
 }
 /// Path data for the disk icon, a small cylinder.
 pub const DISK: &str =

@@ -1,8 +1,9 @@
 //! Outlines around groups of nodes, which show quorums and the sides of a partition.
 
 use super::caption::caption_area;
-use super::face::face_of;
+use super::face::face_in_ring;
 use super::geometry::{Detail, Point, Ring, Segment, hull};
+use super::protocol::Faces;
 use super::room::Area;
 use crate::drawing::draw::{path, text_width};
 use crate::engine::node::NodeId;
@@ -10,7 +11,7 @@ use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::shortened;
 use crate::i18n::stage::StageWords;
-use crate::protocols::zab::stage as zab;
+use crate::protocols::with_protocol;
 use crate::session::{QuorumView, View};
 
 #[doc(hidden)]
@@ -82,8 +83,7 @@ fn quorums(view: &View, lang: Lang) -> Vec<Hull> {
                         [("have", &have), ("total", &total), ("value", &value), ("ballot", &quorum.ballot)];
                     fill(words.quorum_voted, &gaps)
                 }
-                None if view.protocol.broadcasts() => zab::quorum_label(quorum, lang),
-                None => fill(words.quorum_promised, &[("have", &have), ("total", &total), ("ballot", &quorum.ballot)]),
+                None => with_protocol!(view.protocol, P => <P as Faces>::quorum_label(quorum, lang)),
             };
             let class = if quorum.votes { "quorum is-votes" } else { "quorum is-promises" };
             Hull { members: quorum.members.clone(), label, class, owner: Some(quorum.ballot.node), reach: 0.0 }
@@ -143,7 +143,7 @@ pub fn captions(ring: &Ring, view: &View, lang: Lang) -> Vec<Area> {
         return Vec::new();
     }
     let caption = |(place, node)| {
-        let role = face_of(node, lang, view.quorum_sizes.phase1, ring).role?;
+        let role = face_in_ring(view.protocol, node, lang, view.quorum_sizes.phase1, ring).role?;
         Some(caption_area(&role, &ring.site(place)).1)
     };
     view.nodes.iter().enumerate().filter_map(caption).collect()

@@ -1,6 +1,6 @@
-//! The lines of intact and cut network links.
+//! The lines of network links, connections and election votes.
 
-use super::geometry::{Detail, Point, Ring, Segment};
+use super::geometry::{Detail, MessageRoute, Point, Ring, Segment};
 use crate::drawing::draw::path;
 use crate::engine::node::NodeId;
 
@@ -79,4 +79,47 @@ fn bar(way: Segment) -> String {
     let half = (length * 0.13).min(8.0) / length;
     let (dx, dy) = ((way.end.x - way.start.x) * half, (way.end.y - way.start.y) * half);
     path(&[Point::new(at.x - dy, at.y + dx), Point::new(at.x + dy, at.y - dx)], false)
+}
+
+/// Returns path data for the open connections.
+///
+/// A line between a client and a server bends around other servers, so that it does not seem to end at them. With many
+/// clients the stage is cluttered anyway, so the lines stay straight, which is faster.
+pub fn connections(ring: &Ring, open: &[(NodeId, NodeId)]) -> String {
+    const PARTS: u8 = 24;
+    const FEW: usize = 6;
+    let is_crowded = ring.places.len() > usize::from(ring.nodes) + FEW;
+    let mut data = String::new();
+    for (one, other) in open {
+        let straight =
+            MessageRoute { line: Segment { start: ring.at(*one), end: ring.at(*other) }, bend: 0.0, peak: 0.5 };
+        let way = if is_crowded || one.is_client() == other.is_client() {
+            straight
+        } else {
+            ring.bend_around_servers(straight, [*one, *other])
+        };
+        let points = (0..=PARTS).map(|part| way.at(f64::from(part) / f64::from(PARTS)));
+        data += &if way.bend == 0.0 {
+            path(&[way.line.start, way.line.end], false)
+        } else {
+            path(&points.collect::<Vec<_>>(), false)
+        };
+    }
+    data
+}
+
+/// Returns path data for an arrow from the edge of one node to the edge of another.
+pub fn arrow(ring: &Ring, way: Segment) -> String {
+    let margin = ((ring.radius + 15.0) / way.length().max(1.0)).min(0.45);
+    let (start, tip) = (way.at(margin), way.at(1.0 - margin));
+    let back = Segment { start, end: tip };
+    let length = back.length().max(1.0);
+    let barb = |side: f64| {
+        let neck = back.at(1.0 - 8.0 / length);
+        let (dx, dy) = ((tip.x - start.x) / length, (tip.y - start.y) / length);
+        Point::new(neck.x - dy * 4.5 * side, neck.y + dx * 4.5 * side)
+    };
+    let mut data = path(&[start, tip], false);
+    data.push_str(&path(&[barb(1.0), tip, barb(-1.0)], false));
+    data
 }

@@ -14,6 +14,7 @@ pub mod log;
 pub mod marks;
 pub mod message;
 mod points;
+pub(crate) mod protocol;
 pub mod room;
 pub mod shapes;
 

@@ -26,7 +26,7 @@ pub const FORMAT: Format = Format {
     word: "animation",
     ending: "svg",
     media: "image/svg+xml",
-    summary: "a stretch of the run as a picture that plays by itself",
+    summary: "an animated SVG image of the run",
     shows: ExportScope::Stretch,
     write,
 };
@@ -62,9 +62,9 @@ struct AnimationFrame {
 /// order is the drawing order.
 type TimedFragments = BTreeMap<(u8, usize), Vec<(Rc<str>, f64, f64)>>;
 
-fn write(session: &Session, wish: &ExportOptions) -> Result<String, ExportError> {
-    let stretch = stretch(session, wish, MAX_EVENTS)?;
-    let mut pen = Pen::new(wish);
+fn write(session: &Session, options: &ExportOptions) -> Result<String, ExportError> {
+    let stretch = stretch(session, options, MAX_EVENTS)?;
+    let mut pen = Pen::new(options);
     let last = session.view_at(stretch.end);
     let shots = timed_frames(&pen, session, stretch);
     let lines = shots.iter().map(|shot| shot.heading.caption.len()).max().unwrap_or_default();

@@ -21,7 +21,7 @@ pub const FORMAT: Format = Format {
     word: "diagram",
     ending: "svg",
     media: "image/svg+xml",
-    summary: "a stretch of the space-time diagram as a picture for a slide",
+    summary: "an SVG image of the space-time diagram",
     shows: ExportScope::Stretch,
     write,
 };
@@ -50,23 +50,23 @@ const MAX_OVERFLOW: f64 = 1.12;
 ///
 /// # Errors
 /// Fails if the range has more than `most` events.
-pub fn stretch(session: &Session, wish: &ExportOptions, most: usize) -> Result<Range<usize>, ExportError> {
+pub fn stretch(session: &Session, options: &ExportOptions, most: usize) -> Result<Range<usize>, ExportError> {
     let moments = session.history().moments();
     let until = |moment: Moment| moments.partition_point(|other| *other <= moment);
-    let end = until(wish.to);
-    let stretch = until(wish.from).min(end)..end;
+    let end = until(options.to);
+    let stretch = until(options.from).min(end)..end;
     match stretch.len() {
         count if count > most => Err(ExportError::TooLong { count, most, things: "events" }),
         _ => Ok(stretch),
     }
 }
 
-fn write(session: &Session, wish: &ExportOptions) -> Result<String, ExportError> {
-    let stretch = stretch(session, wish, MAX_EVENTS)?;
+fn write(session: &Session, options: &ExportOptions) -> Result<String, ExportError> {
+    let stretch = stretch(session, options, MAX_EVENTS)?;
     let view = session.view_at(stretch.end);
-    let now = wish.to.min(view.frontier).tick.max(view.moment.tick);
-    let mut pen = Pen::new(wish);
-    let heading = Heading::new(&pen, session, &view, format!("t = {}–{now}", wish.from.tick), WIDTH);
+    let now = options.to.min(view.frontier).tick.max(view.moment.tick);
+    let mut pen = Pen::new(options);
+    let heading = Heading::new(&pen, session, &view, format!("t = {}–{now}", options.from.tick), WIDTH);
     let top = Heading::height(heading.caption.len()) + 12.0;
     let room = (WIDTH - 2.0 * MARGIN, HEIGHT - top - MARGIN * 0.7);
     let (plan, items, reach) = fit_to_slide(&pen, session, (&view, stretch, now), room);

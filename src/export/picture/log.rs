@@ -1,14 +1,14 @@
 //! Draws the last slots of a log as a table, with a row for the chosen entries and a row per server.
 
 use super::pen::{Pen, TextStyle, truncated};
-use crate::drawing::draw::px;
+use crate::drawing::draw::{px, text_width};
 use crate::drawing::stage::geometry::Point;
-use crate::engine::node::{Ballot, Slot};
+use crate::drawing::stage::protocol::{entry_id, established_ballot, log_words};
+use crate::engine::node::Slot;
 use crate::i18n::naming::shortened;
+use crate::protocols::ProtocolName;
 use crate::protocols::log::words::LogWords;
-use crate::protocols::zab::Zxid;
-use crate::protocols::zab::words::ZabWords;
-use crate::session::{CellView, EntryView, LogView, ServerView, View};
+use crate::session::{CellView, EntryView, LogView, View};
 
 const ROW_HEIGHT: f64 = 29.0;
 /// The width of the column of row headers.
@@ -55,15 +55,14 @@ impl LogTableLayout {
     }
 
     fn name(&self, pen: &mut Pen, view: &View, row: usize) {
-        let (log, zab) = (LogWords::of(pen.lang), ZabWords::of(pen.lang));
-        let broadcasts = view.protocol.broadcasts();
+        let words = log_words(view.protocol, pen.lang);
         let dim = TextStyle::plain(14.0, pen.palette.dim).anchored("end");
         let (text, letters) = match row {
-            0 => (if broadcasts { zab.place } else { log.slot }.to_owned(), dim),
-            1 => (if broadcasts { zab.strip_committed } else { log.strip_chosen }.to_owned(), dim),
+            0 => (words.slot.to_owned(), dim),
+            1 => (words.chosen.to_owned(), dim),
             _ => {
                 let Some(node) = view.nodes.get(row - 2) else { return };
-                let leads = node.server.as_ref().is_some_and(leads_now);
+                let leads = established_ballot(view.protocol, node).is_some();
                 let text = if leads { format!("♛ {}", node.id) } else { node.id.to_string() };
                 let color = if node.up { pen.palette.ink } else { pen.palette.dim };
                 (text, TextStyle::plain(15.0, color).anchored("end").bold())
@@ -93,27 +92,22 @@ impl LogTableLayout {
             }
             _ => {
                 let cell = seen.and_then(|seen| seen.servers.get(row - 2)).unwrap_or(&CellView::Empty);
-                server_cell(pen, cell, at, width - 5.0);
+                server_cell(pen, view.protocol, cell, at, width - 5.0);
             }
         }
     }
 }
 
-fn leads_now(server: &ServerView) -> bool {
-    use crate::protocols::zab::LeaderPhase;
-    use crate::session::RoleView::{Leader, Leading};
-    matches!(&server.role, Some(Leader(..)))
-        || matches!(&server.role, Some(Leading(leading)) if leading.stage == LeaderPhase::Broadcast)
-}
-
 /// Draws a server's entry in a slot. The cell is filled if the entry is applied, dashed if it is not, and struck out if
 /// the entry was removed.
-fn server_cell(pen: &mut Pen, cell: &CellView, at: Point, width: f64) {
+fn server_cell(pen: &mut Pen, protocol: ProtocolName, cell: &CellView, at: Point, width: f64) {
     let (ballot, counter, entry, applied) = match cell {
         CellView::Vote { ballot, counter, entry, applied } | CellView::Late { ballot, counter, entry, applied } => {
             (ballot, counter, entry, *applied)
         }
-        CellView::Gone { ballot, counter, entry } => return removed_cell(pen, (*ballot, *counter, entry), at, width),
+        CellView::Gone { ballot, counter, entry } => {
+            return removed_cell(pen, entry_id(protocol, *ballot, *counter), entry, at, width);
+        }
         CellView::Snapshot => {
             frame(pen, at, width, [pen.palette.dim, ".18", pen.palette.dim, ""]);
             return pen.text(middle(at, width), "▤", TextStyle::plain(13.0, pen.palette.dim));
@@ -128,15 +122,15 @@ fn server_cell(pen: &mut Pen, cell: &CellView, at: Point, width: f64) {
         () => "5 3",
     };
     frame(pen, at, width, [color, if applied { ".2" } else { "0" }, color, dash]);
-    let text = truncated(&cell_text(pen, *ballot, *counter, entry), 14.0, width - 6.0);
+    let text = truncated(&cell_text(pen, entry_id(protocol, *ballot, *counter), entry), 14.0, width - 6.0);
     pen.text(middle(at, width), &text, TextStyle::plain(14.0, pen.palette.ink));
 }
 
-fn removed_cell(pen: &mut Pen, (ballot, counter, entry): (Ballot, Option<u32>, &EntryView), at: Point, width: f64) {
+fn removed_cell(pen: &mut Pen, id: Option<String>, entry: &EntryView, at: Point, width: f64) {
     frame(pen, at, width, ["none", "", pen.palette.bad, "1 3"]);
-    let text = truncated(&cell_text(pen, ballot, counter, entry), 14.0, width - 6.0);
+    let text = truncated(&cell_text(pen, id, entry), 14.0, width - 6.0);
     pen.text(middle(at, width), &text, TextStyle::plain(14.0, pen.palette.dim));
-    let half = crate::drawing::draw::text_width(&text, 14.0) / 2.0;
+    let half = text_width(&text, 14.0) / 2.0;
     let line = format!("M{} {}h{}", px(at.x + width / 2.0 - half), px(at.y + 14.0), px(half * 2.0));
     pen.path(&line, &[("stroke", pen.palette.bad), ("stroke-width", "1.5")]);
 }
@@ -163,10 +157,10 @@ fn frame(pen: &mut Pen, at: Point, width: f64, [fill, opacity, stroke, dash]: [&
     pen.svg.element("rect", &attributes, None);
 }
 
-/// Returns the text of a cell. A transaction is prefixed with its zxid.
-fn cell_text(pen: &Pen, ballot: Ballot, counter: Option<u32>, entry: &EntryView) -> String {
+/// Returns the text of a cell, prefixed with the entry's ID if it has one.
+fn cell_text(pen: &Pen, id: Option<String>, entry: &EntryView) -> String {
     let text = entry_text(pen, entry);
-    counter.map_or(text.clone(), |counter| format!("{} {text}", Zxid::new(ballot.round, counter)))
+    id.map_or(text.clone(), |id| format!("{id} {text}"))
 }
 
 fn entry_text(pen: &Pen, entry: &EntryView) -> String {

@@ -7,6 +7,7 @@ use crate::drawing::stage::shapes::{kind_class, outline, overlay};
 use crate::engine::node::{Kind, NodeId};
 use crate::engine::sim::MessageName;
 use crate::i18n::naming::kind_sign;
+use crate::i18n::protocol::{kind_style, message_owner};
 
 /// The attributes that determine how a message is drawn.
 pub struct MessageToken {
@@ -21,7 +22,7 @@ pub struct MessageToken {
 
 /// Returns the node whose colour the message takes. Pings have no ballot, and therefore no owner.
 pub fn owner(name: &MessageName) -> Option<NodeId> {
-    (name.label.kind != Kind::Ping).then_some(name.label.ballot.node)
+    message_owner(&name.label)
 }
 
 /// Draws a message at the origin, with an arrowhead that points in `direction`.
@@ -48,7 +49,7 @@ pub fn token(pen: &mut Pen, token: &MessageToken, direction: Point) {
     if let Some(over) = overlay(kind) {
         pen.path(over, &[("fill", "none"), ("stroke", color), ("stroke-width", "2.5"), ("stroke-linecap", "round")]);
     }
-    if !matches!(kind, Kind::Refuse | Kind::Chosen) {
+    if kind_style(kind).shows_sign {
         let letters = TextStyle::plain(11.5, if filled { panel } else { color }).bold();
         pen.text(Point::new(0.0, 4.0), kind_sign(kind), letters);
     }

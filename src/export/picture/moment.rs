@@ -17,17 +17,17 @@ pub const FORMAT: Format = Format {
     word: "stage",
     ending: "svg",
     media: "image/svg+xml",
-    summary: "a moment of the run as a picture for a slide",
+    summary: "an SVG image of the cluster at one moment",
     shows: ExportScope::Moment,
     write,
 };
 
-fn write(session: &Session, wish: &ExportOptions) -> Result<String, ExportError> {
+fn write(session: &Session, options: &ExportOptions) -> Result<String, ExportError> {
     let mut session = session.clone();
     // An export must not play any new events.
-    session.seek(wish.to.min(session.view().frontier));
+    session.seek(options.to.min(session.view().frontier));
     let view = session.view();
-    let mut pen = Pen::new(wish);
+    let mut pen = Pen::new(options);
     let heading = Heading::new(&pen, &session, &view, format!("t = {}", view.moment.tick), WIDTH);
     heading.draw_title(&mut pen);
     heading.draw_moment(&mut pen);

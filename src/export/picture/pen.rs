@@ -49,11 +49,11 @@ impl TextStyle {
 }
 
 impl Pen {
-    pub fn new(wish: &ExportOptions) -> Self {
+    pub fn new(options: &ExportOptions) -> Self {
         Self {
             svg: Svg::default(),
-            palette: if wish.dark { &DARK } else { &LIGHT },
-            lang: if wish.chinese { Lang::Zh } else { Lang::En },
+            palette: if options.dark { &DARK } else { &LIGHT },
+            lang: if options.chinese { Lang::Zh } else { Lang::En },
         }
     }
 

@@ -4,15 +4,15 @@ use super::message::{self, MessageToken};
 use super::node;
 use super::pen::{Pen, TextStyle, zoom_transform};
 use crate::drawing::draw::{px, text_width, translate};
-use crate::drawing::stage::face::face_of;
+use crate::drawing::stage::face::face_in_ring;
 use crate::drawing::stage::geometry::{Detail, MessageRoute, Point, Ring, SMALL_STAGE, Segment};
 use crate::drawing::stage::hulls::{Hull, captions, hulls, outline, place_labels, text_areas};
 use crate::drawing::stage::lanes::{Lanes, MessageQueues};
 use crate::drawing::stage::links::{self, MAX_NODES_WITH_LINKS};
 use crate::drawing::stage::marks::{self, LossMark, MarksProps};
+use crate::drawing::stage::protocol::supported_candidate;
 use crate::drawing::stage::room;
-use crate::protocols::zab::stage as zab;
-use crate::session::{DeliveryObstacle, MessageView, RoleView, View};
+use crate::session::{DeliveryObstacle, MessageView, View};
 
 /// The zoom factors to try, relative to the page.
 const ZOOMS: [f64; 9] = [1.9, 1.75, 1.6, 1.5, 1.4, 1.3, 1.2, 1.1, 1.0];
@@ -64,7 +64,7 @@ impl StagePicture {
             &lines.whole,
             &[("fill", "none"), ("stroke", dim), ("stroke-opacity", faint), ("stroke-width", "1.3")],
         );
-        let open = zab::connections(&self.ring, &view.connections);
+        let open = links::connections(&self.ring, &view.connections);
         pen.path(&open, &[("fill", "none"), ("stroke", dim), ("stroke-width", "2.2")]);
         let cut = [
             ("fill", "none"),
@@ -109,7 +109,7 @@ impl StagePicture {
     /// Draws the node or client with this index.
     pub fn node(&self, pen: &mut Pen, view: &View, place: usize) {
         if let Some(node) = view.nodes.get(place) {
-            let face = face_of(node, pen.lang, view.quorum_sizes.phase1, &self.ring);
+            let face = face_in_ring(view.protocol, node, pen.lang, view.quorum_sizes.phase1, &self.ring);
             node::node(pen, &face, &self.ring.site(place));
         }
     }
@@ -123,14 +123,10 @@ impl StagePicture {
     /// Draws election arrows, loss marks and hull labels. Omits loss marks that a box in `messages` would cover.
     pub fn overlays(&self, pen: &mut Pen, view: &View, (marks, lanes): (&[LossMark], &Lanes), messages: &[room::Area]) {
         for node in &view.nodes {
-            if let Some(RoleView::Looking(looking)) = node.server.as_ref().and_then(|server| server.role.as_ref())
-                && looking.vote.leader != node.id
-                && !looking.observes
-            {
-                let leader = looking.vote.leader;
+            if let Some(leader) = supported_candidate(view.protocol, node) {
                 let way = Segment { start: self.ring.at(node.id), end: self.ring.at(leader) };
                 let line = [("fill", "none"), ("stroke", pen.owner(Some(leader))), ("stroke-width", "2")];
-                pen.path(&zab::arrow(&self.ring, way), &line);
+                pen.path(&links::arrow(&self.ring, way), &line);
             }
         }
         let is_free = |area: &room::Area| !messages.iter().any(|message| message.meets(area));

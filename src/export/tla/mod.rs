@@ -12,7 +12,7 @@ use super::{ExportError, ExportOptions, ExportScope, Format};
 use crate::engine::node::Variant;
 use crate::engine::search::{Question, SearchBudget};
 use crate::i18n::omission::Wording;
-use crate::protocols::ProtocolName;
+use crate::protocols::with_protocol;
 use crate::scenario::{Settings, allowance_of};
 use crate::session::{CheckFrom, Omission, Session};
 use std::fmt::Write;
@@ -22,7 +22,7 @@ pub(super) const MODULE: Format = Format {
     word: "tla",
     ending: "tla",
     media: "text/plain",
-    summary: "the cluster as a TLA+ module, for TLC to search: save it under the module's name",
+    summary: "a TLA+ module of the cluster for TLC (name the file after the module)",
     shows: ExportScope::Cluster,
     write: write_module,
 };
@@ -32,7 +32,7 @@ pub(super) const CONFIGURATION: Format = Format {
     word: "tla-cfg",
     ending: "cfg",
     media: "text/plain",
-    summary: "the bounds and the properties for that: save them under the same name",
+    summary: "the TLC configuration for that module (use the same base name)",
     shows: ExportScope::Cluster,
     write: write_configuration,
 };
@@ -50,19 +50,21 @@ pub(crate) struct TlaModule {
     pub constants: fn(&Settings, SearchBudget) -> Vec<(&'static str, usize)>,
 }
 
-fn module_of(session: &Session) -> &'static TlaModule {
-    match session.scenario().settings.protocol {
-        ProtocolName::Synod => &crate::protocols::synod::tla::MODULE,
-        ProtocolName::MultiPaxos => &crate::protocols::multipaxos::tla::MODULE,
-        ProtocolName::Zab => &crate::protocols::zab::tla::MODULE,
-        ProtocolName::ZooKeeper => &crate::protocols::zookeeper::tla::MODULE,
-    }
+/// Exports a protocol to TLA+. With an empty implementation, both TLA+ formats refuse the protocol's runs.
+pub(crate) trait TlaExport {
+    const MODULE: Option<&'static TlaModule> = None;
 }
 
-fn write_module(session: &Session, wish: &ExportOptions) -> Result<String, ExportError> {
-    let module = module_of(session);
+fn module_of(session: &Session) -> Result<&'static TlaModule, ExportError> {
+    let protocol = session.scenario().settings.protocol;
+    with_protocol!(protocol, P => <P as TlaExport>::MODULE)
+        .ok_or_else(|| ExportError::Unwritable(format!("the protocol {} has no TLA+ module", protocol.word())))
+}
+
+fn write_module(session: &Session, options: &ExportOptions) -> Result<String, ExportError> {
+    let module = module_of(session)?;
     let title = &session.scenario().title;
-    let title = if wish.chinese { title.zh.as_ref().or(title.en.as_ref()) } else { title.en.as_ref() };
+    let title = if options.chinese { title.zh.as_ref().or(title.en.as_ref()) } else { title.en.as_ref() };
     let settings = &session.scenario().settings;
     let holds = |word: &str| match Variant::from_word(word) {
         Some(variant) => settings.variants.has(variant),
@@ -76,9 +78,9 @@ fn write_module(session: &Session, wish: &ExportOptions) -> Result<String, Expor
     Ok(template::fill(module.template, holds, insert))
 }
 
-fn write_configuration(session: &Session, wish: &ExportOptions) -> Result<String, ExportError> {
-    let module = module_of(session);
-    let definitions = write_module(session, wish)?;
+fn write_configuration(session: &Session, options: &ExportOptions) -> Result<String, ExportError> {
+    let module = module_of(session)?;
+    let definitions = write_module(session, options)?;
     let settings = &session.scenario().settings;
     let allowance = allowance_of(settings.allow, &session.remaining_commands(CheckFrom::Start));
     let mut text = format!("\\* For {}.tla, which says what each of these is.\n", module.name);

@@ -18,8 +18,9 @@ use crate::i18n::lab::LabDialogWords;
 use crate::i18n::naming::with_thousands_separators;
 use crate::page::checks::{CheckEntry, CheckTask, SearchParams};
 use crate::page::playground::RunController;
+use crate::page::protocol::{PageHooks, budget_words};
 use crate::page::store::Dialog;
-use crate::protocols::zab::Election;
+use crate::protocols::with_protocol;
 use crate::scenario::{CheckedQuestion, Scenario, allowance_of, quoted, requests_of};
 use crate::session::{CheckFrom, Example};
 use std::rc::Rc;
@@ -149,7 +150,8 @@ fn schedules_form(
         None => (run, props.playground.upcoming_commands(question.from)),
     };
     let protocol = searched.settings.protocol;
-    let by_oracle = question.from == CheckFrom::Start || searched.settings.election == Election::Oracle;
+    let note =
+        with_protocol!(protocol, P => <P as PageHooks>::search_note(&searched.settings, question.from, props.lang));
     let proposals =
         if example.is_some() { to_come.clone() } else { props.playground.upcoming_commands(CheckFrom::Start) };
     let is_connected = protocol.broadcasts();
@@ -174,12 +176,12 @@ fn schedules_form(
                 ])}
                 <p>{proposed(words, &to_come, protocol.keeps_log())}</p>
             }
-            if is_connected {
-                <p class="dim">{if by_oracle { words.oracle } else { words.oracle_not }}</p>
+            if let Some(note) = note {
+                <p class="dim">{note}</p>
             }
             <fieldset class="check-numbers">
                 <legend>{legend}</legend>
-                {allowance_field(words, typed, 0, if is_connected { words.given_up } else { words.ballots }, None)}
+                {allowance_field(words, typed, 0, budget_words(protocol, props.lang).ballots, None)}
                 {allowance_field(words, typed, 1, words.crashes, more_crashes(words, &to_come))}
                 {allowance_field(words, typed, 2, words.wipes, Some(words.wipe_crashes.to_owned()))}
                 if is_connected {
@@ -274,12 +276,25 @@ pub(super) fn choices<T: Clone + 'static>(
         let state = state.clone();
         Callback::from(move |_: Event| state.set(choose((*state).clone())))
     };
+    radio_group(
+        name,
+        legend,
+        choices.into_iter().map(|(text, checked, choose)| (text, checked, changed(choose))).collect(),
+    )
+}
+
+/// Renders radio buttons, each from its label, whether it is checked, and its handler.
+pub(super) fn radio_group(
+    name: &'static str,
+    legend: &'static str,
+    buttons: Vec<(String, bool, Callback<Event>)>,
+) -> Html {
     html! {
         <fieldset class="choices">
             <legend>{legend}</legend>
-            for (text, checked, choose) in choices {
+            for (text, checked, onchange) in buttons {
                 <label key={text.clone()}>
-                    <input type="radio" {name} {checked} onchange={changed(choose)} /><span>{text}</span>
+                    <input type="radio" {name} {checked} {onchange} /><span>{text}</span>
                 </label>
             }
         </fieldset>

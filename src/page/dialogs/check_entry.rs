@@ -18,9 +18,9 @@ use crate::page::checks::{
     SearchParams, SearchUpdate,
 };
 use crate::page::icons::{Icon, icon};
-use crate::page::platform;
-use crate::page::storage;
+use crate::page::protocol::budget_words;
 use crate::page::store::PageAction;
+use crate::page::{platform, storage};
 use crate::protocols::ProtocolName;
 use crate::scenario::CheckedQuestion;
 use crate::session::CheckFrom;
@@ -62,7 +62,7 @@ fn describe_search_params(lang: Lang, entry: &CheckEntry, question: &SearchParam
     let from = (question.from == CheckFrom::Here).then_some(entry.moment);
     let asked = asked_text(lang, &question.asked, protocol.keeps_log());
     let example = question.example.map(|example| example_name(lang, example));
-    example.into_iter().chain([asked, from_text(words, from), allowed_text(words, question.allow, protocol)]).collect()
+    example.into_iter().chain([asked, from_text(words, from), allowed_text(lang, question.allow, protocol)]).collect()
 }
 
 /// Describes the starting point of a search. `None` is the start of the run.
@@ -71,9 +71,9 @@ pub(super) fn from_text(words: &CheckWords, from: Option<Moment>) -> String {
 }
 
 /// Describes the ballots and faults allowed in addition to the commands.
-pub(super) fn allowed_text(words: &CheckWords, allow: SearchBudget, protocol: ProtocolName) -> String {
+pub(super) fn allowed_text(lang: Lang, allow: SearchBudget, protocol: ProtocolName) -> String {
     let SearchBudget { ballots, crashes, wipes, breaks } = allow;
-    let text = if protocol.broadcasts() { words.allowed_zab } else { words.allowed };
+    let (words, text) = (CheckWords::of(lang), budget_words(protocol, lang).summary);
     let allowed = fill(text, &[("ballots", &ballots), ("crashes", &crashes), ("wipes", &wipes)]);
     // Most protocols have no connections, so omit a count of zero.
     if breaks > 0 { allowed + &fill(words.allowed_breaks, &[("breaks", &breaks)]) } else { allowed }
@@ -211,7 +211,7 @@ fn done(props: &DialogProps, words: &CheckWords, entry: &CheckEntry, told: &Fini
             if let ReportedVerdict::Violated(found) | ReportedVerdict::Reached(found) = &told.verdict {
                 {schedule(props, words, found)}
             } else if told.verdict == ReportedVerdict::Holds && is_complete {
-                <p class="dim">{if entry.protocol.broadcasts() { words.next_zab } else { words.next }}</p>
+                <p class="dim">{budget_words(entry.protocol, props.lang).advice}</p>
             }
             {sample(props, words, &told.sample)}
             <div class="check-buttons">

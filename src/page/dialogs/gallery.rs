@@ -9,8 +9,9 @@ use crate::i18n::shell::bilingual;
 use crate::page::guide::{completed_lessons, question};
 use crate::page::icons::{Icon, icon};
 use crate::page::platform;
+use crate::page::protocol::PageHooks;
 use crate::page::store::{Dialog, PageAction};
-use crate::protocols::ProtocolName;
+use crate::protocols::{ProtocolName, with_protocol};
 use crate::scenario::{PATH, Scenario, gallery_of, parse};
 use yew::{Callback, Html, html};
 
@@ -27,17 +28,13 @@ pub fn gallery_dialog(props: &DialogProps) -> Html {
         Callback::from(move |_| playground.dispatch(PageAction::Dialog(Some(Dialog::NewRun))))
     };
     let yours = saved_runs(props);
-    let shelves = [
-        (ProtocolName::Synod, words.gallery_single),
-        (ProtocolName::MultiPaxos, words.gallery_multipaxos),
-        (ProtocolName::Zab, words.gallery_zab),
-        (ProtocolName::ZooKeeper, words.gallery_zookeeper),
-    ];
+    let shelves = ProtocolName::ALL
+        .map(|protocol| (protocol, with_protocol!(protocol, P => <P as PageHooks>::gallery_heading(props.lang))));
     html! {
         <Modal key="gallery" title={words.gallery} lang={props.lang} on_close={props.on_close.clone()} class="modal-wide">
             <p class="dim">{words.gallery_about}</p>
             <nav class="gallery-jump" aria-label={words.gallery}>
-                {jump(GuideWords::of(props.lang).path, "gallery-path")}
+                {jump(GuideWords::of(props.lang).path, "gallery-path".to_owned())}
                 for (protocol, heading) in shelves {
                     {jump(heading, heading_id(protocol))}
                 }
@@ -62,17 +59,12 @@ pub fn gallery_dialog(props: &DialogProps) -> Html {
     }
 }
 
-fn jump(heading: &'static str, id: &'static str) -> Html {
-    html! { <button type="button" key={heading} class="chip" onclick={move |_| platform::bring_into_view(id)}>{heading}</button> }
+fn jump(heading: &'static str, id: String) -> Html {
+    html! { <button type="button" key={heading} class="chip" onclick={move |_| platform::bring_into_view(&id)}>{heading}</button> }
 }
 
-fn heading_id(protocol: ProtocolName) -> &'static str {
-    match protocol {
-        ProtocolName::Synod => "gallery-synod",
-        ProtocolName::MultiPaxos => "gallery-multipaxos",
-        ProtocolName::Zab => "gallery-zab",
-        ProtocolName::ZooKeeper => "gallery-zookeeper",
-    }
+fn heading_id(protocol: ProtocolName) -> String {
+    format!("gallery-{}", protocol.word())
 }
 
 /// Renders the learning path and marks the completed scenarios.

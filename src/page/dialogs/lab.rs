@@ -11,7 +11,9 @@ use crate::i18n::problems::problem_text;
 use crate::i18n::shell::ShellWords;
 use crate::i18n::why::WhyWords;
 use crate::page::lab::quorums_about;
+use crate::page::protocol::{MistakeGroup, PageHooks};
 use crate::page::store::Dialog;
+use crate::protocols::{ProtocolName, with_protocol};
 use crate::scenario::{Scenario, Settings};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, InputEvent, MouseEvent, TargetCast, UseStateHandle};
@@ -31,7 +33,7 @@ pub fn LabDialog(props: &DialogProps) -> Html {
         <Modal title={ShellWords::of(*lang).lab} lang={*lang} on_close={on_close.clone()} class="modal-wide" foot={buttons(props, &switches, &run, &changed)}>
             <p class="dim">{words.about}if unaware {{lang.pick(" ", "")}{words.captions}}</p>
             {more_proposals(*lang, &switches, &run)}
-            for (name, variants) in groups(words).into_iter().filter(|(_, variants)| variants.iter().any(makes)) {
+            for (name, variants) in groups(run.settings.protocol, *lang).into_iter().filter(|(_, variants)| variants.iter().any(makes)) {
                 <fieldset key={name} class="lab-group">
                     <legend>{name}</legend>
                     for variant in variants.iter().filter(|variant| makes(variant)) {
@@ -82,24 +84,8 @@ fn buttons(
     }
 }
 
-/// Groups the mistakes by topic. Each appears exactly once.
-fn groups(words: &LabDialogWords) -> [(&'static str, &'static [Variant]); 13] {
-    use Variant::*;
-    [
-        (words.quorums, &[HalfQuorum]),
-        (words.value, &[IgnorePromises, AnyValue, LowestBallotValue, GreatestValue]),
-        (words.acceptor, &[AcceptUnchecked, NoRaise, PromiseUnchecked, PrepareStoresValue]),
-        (words.count, &[DuplicatePromise, DuplicateVote, StalePromises, VotesAcrossBallots]),
-        (words.disk, &[LosePromise, LoseVote, AckEpochUnwritten, AckUnwritten, EpochFirst, SnapshotInMemory]),
-        (words.ballot, &[BallotReuse]),
-        (words.hasty, &[CommitWithoutQuorum, ActiveUnsynchronized, WideWindow]),
-        (words.primary, &[ForgetLateJoiner, SkipGap]),
-        (words.learner, &[SkipTrunc, OldEpochProposal]),
-        (words.command, &[ApplyTwice]),
-        (words.lease, &[LongLease, NoLeaseMargin]),
-        (words.sessions, &[AdmitBehind, LateEvent, ExpireAnywhere, TornMulti, CloseApplied, SkipSync]),
-        (words.programs, &[RetryLost, Herd, NoFencing]),
-    ]
+fn groups(protocol: ProtocolName, lang: Lang) -> Vec<MistakeGroup> {
+    with_protocol!(protocol, P => <P as PageHooks>::mistake_groups(lang))
 }
 
 /// Renders a checkbox with a name and a description.
@@ -243,11 +229,12 @@ mod tests {
 
     #[test]
     fn every_mistake_is_offered_once() {
-        for lang in Lang::ALL {
-            let groups = groups(LabDialogWords::of(lang));
-            let offered: Vec<Variant> = groups.iter().flat_map(|(_, variants)| variants.iter().copied()).collect();
-            assert_eq!(offered.len(), Variant::ALL.len());
-            assert_eq!(offered.into_iter().collect::<BTreeSet<_>>(), BTreeSet::from(Variant::ALL));
+        for protocol in ProtocolName::ALL {
+            let offered: Vec<Variant> =
+                groups(protocol, Lang::En).into_iter().flat_map(|(_, variants)| variants).copied().collect();
+            let made: BTreeSet<Variant> = Variant::ALL.into_iter().filter(|&variant| protocol.makes(variant)).collect();
+            assert_eq!(offered.len(), made.len(), "{protocol:?}");
+            assert_eq!(BTreeSet::from_iter(offered), made);
         }
     }
 

@@ -1,6 +1,6 @@
 //! The dialog that creates a run from a protocol, a node count, a proposer or client count, and a seed.
 
-use super::check::choices;
+use super::check::radio_group;
 use super::{DialogProps, Modal};
 use crate::engine::node::{MAX_CLIENTS, MAX_NODES, NodeId, Value, majority};
 use crate::engine::sim::{Command, Moment};
@@ -9,7 +9,8 @@ use crate::i18n::dialogs::DialogWords;
 use crate::i18n::fill::fill;
 use crate::page::icons::{Icon, icon};
 use crate::page::platform;
-use crate::protocols::ProtocolName;
+use crate::page::protocol::PageHooks;
+use crate::protocols::{ProtocolName, with_protocol};
 use crate::scenario::{Bilingual, Scenario, ScriptLine, Settings, Statement};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, SubmitEvent, TargetCast, UseStateHandle, component, html, use_state};
@@ -41,17 +42,13 @@ pub fn NewRun(props: &DialogProps) -> Html {
     let quorum = form.nodes.map(|nodes| fill(words.new_quorum, &[("quorum", &majority(nodes)), ("nodes", &nodes)]));
     let nodes_hint =
         [Some(words.new_nodes_hint), quorum.as_deref()].into_iter().flatten().collect::<Vec<_>>().join(" ");
+    let note = with_protocol!(*protocol, P => <P as PageHooks>::new_run_note(props.lang));
     html! {
         <Modal title={words.new_run} lang={props.lang} on_close={props.on_close.clone()}>
             <form class="form" onsubmit={on_submit} novalidate=true>
-                {choices(&protocol, "new-what", words.new_what, vec![
-                    (words.new_single.to_owned(), !protocol.keeps_log(), |_| ProtocolName::Synod),
-                    (words.new_log.to_owned(), *protocol == ProtocolName::MultiPaxos, |_| ProtocolName::MultiPaxos),
-                    (words.new_zab.to_owned(), *protocol == ProtocolName::Zab, |_| ProtocolName::Zab),
-                    (words.new_zookeeper.to_owned(), *protocol == ProtocolName::ZooKeeper, |_| ProtocolName::ZooKeeper),
-                ])}
-                if *protocol == ProtocolName::Zab {
-                    <p class="dim">{words.new_zab_about}</p>
+                {protocol_choices(&protocol, props.lang)}
+                if let Some(note) = note {
+                    <p class="dim">{note}</p>
                 }
                 {field("new-nodes", words.new_nodes, &nodes, &nodes_hint, form.nodes.is_none().then_some(words.new_wrong_nodes), html! {})}
                 if protocol.keeps_log() {
@@ -72,6 +69,15 @@ pub fn NewRun(props: &DialogProps) -> Html {
             </form>
         </Modal>
     }
+}
+
+fn protocol_choices(selected: &UseStateHandle<ProtocolName>, lang: Lang) -> Html {
+    let button = |protocol| {
+        let text = with_protocol!(protocol, P => <P as PageHooks>::new_run_choice(lang));
+        let setter = selected.setter();
+        (text.to_owned(), **selected == protocol, Callback::from(move |_| setter.set(protocol)))
+    };
+    radio_group("new-what", DialogWords::of(lang).new_what, ProtocolName::ALL.map(button).into())
 }
 
 fn field(

@@ -52,7 +52,7 @@ fn kept_check(
     let asked = [
         asked_text(props.lang, &checked.asked, protocol.keeps_log()),
         from_text(words, checked.from),
-        allowed_text(words, checked.allow, protocol),
+        allowed_text(props.lang, checked.allow, protocol),
     ];
     // A check that began mid-run can be repeated only from the cursor.
     let from = match checked.from {

@@ -7,8 +7,9 @@ use crate::i18n::actions::ActionLabels;
 use crate::i18n::faults::{alter_word, pause_word};
 use crate::i18n::fill::fill;
 use crate::page::model::Selection;
-use crate::protocols::ProtocolName;
+use crate::page::protocol::PageHooks;
 use crate::protocols::zab::words::break_word;
+use crate::protocols::{ProtocolName, with_protocol};
 use crate::session::{NodeView, View};
 
 /// A button in the popover.
@@ -156,10 +157,7 @@ pub fn suggestion(view: &View, lang: Lang) -> String {
     if view.log.is_some() {
         let next =
             view.nodes.iter().filter_map(|node| node.client.as_ref()).map(|client| client.asked).sum::<u32>() + 1;
-        return match view.protocol {
-            ProtocolName::ZooKeeper => format!("create /a{next} hello"),
-            _ => format!("x={next}"),
-        };
+        return with_protocol!(view.protocol, P => <P as PageHooks>::suggested_request(next));
     }
     let used = |text: &str| {
         let is = |value: &Value| value.as_str() == text;

@@ -1,9 +1,7 @@
-//! The table of log slots below the stage, and screen reader descriptions of servers and clients.
+//! The table of log slots below the stage, and screen reader descriptions of clients.
 
-use super::zab;
 use crate::drawing::palette::owner_class;
-use crate::drawing::stage::face::RoleCaption;
-use crate::drawing::stage::log::server_role;
+use crate::drawing::stage::protocol::{ClientFaces, entry_id, established_ballot, log_words};
 use crate::engine::node::{Ballot, Slot};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
@@ -12,46 +10,21 @@ use crate::page::guide::with_glossary;
 use crate::page::measure::use_size;
 use crate::page::model::Shared;
 use crate::protocols::log::words::{LogWords, entry_text};
-use crate::protocols::zab::words::ZabWords;
-use crate::protocols::zab::{LeaderPhase, Zxid};
-use crate::protocols::zookeeper::words::{connection_text, recipe_status_text};
-use crate::session::{CandidateView, CellView, EntryView, NodeView, RoleView, SlotView, View};
+use crate::protocols::{ProtocolName, with_protocol};
+use crate::session::{CellView, ClientView, EntryView, NodeView, SlotView, View};
 use std::ops::Range;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Returns the role's text without the leader's crown, for screen readers.
-pub fn aloud(role: &RoleCaption) -> String {
-    role.text.trim_start_matches("♛ ").to_owned()
-}
-
-/// Describes a server or client for screen readers. `need` is the quorum size.
+/// Describes a client for screen readers.
 #[inline(never)]
-pub fn spoken(node: &NodeView, lang: Lang, need: u8) -> Vec<String> {
+pub(crate) fn spoken_client(protocol: ProtocolName, client: &ClientView, lang: Lang) -> Vec<String> {
     let words = LogWords::of(lang);
-    let mut parts = Vec::new();
-    if let Some((server, epochs)) = node.server.as_ref().and_then(|server| Some((server, server.epochs?))) {
-        parts.extend(zab::spoken(server, &epochs, lang, need));
-    } else if let Some(server) = &node.server {
-        parts.extend(server.role.as_ref().map(|role| match role {
-            RoleView::Candidate(CandidateView { ballot, have, need, .. }) => {
-                fill(words.spoken_candidate, &[("ballot", ballot), ("have", have), ("need", need)])
-            }
-            _ => aloud(&server_role(server, lang, need)),
-        }));
-        let log = if server.end == 0 { words.spoken_log_empty } else { words.spoken_log };
-        parts.push(fill(log, &[("commit", &server.commit), ("end", &server.end)]));
-    }
-    if let Some(client) = &node.client {
-        if let Some(program) = &client.program {
-            parts.push(connection_text(program.connection, client.server, lang));
-            parts.extend(program.runs.as_ref().map(|runs| recipe_status_text(runs, lang)));
-        }
-        parts.push(match &client.waits_for {
-            Some((_, operation)) => fill(words.spoken_client, &[("operation", operation)]),
-            None => words.spoken_idle.to_owned(),
-        });
-    }
+    let mut parts = with_protocol!(protocol, P => <P as ClientFaces>::spoken_status(client, lang));
+    parts.push(match &client.waits_for {
+        Some((_, operation)) => fill(words.spoken_client, &[("operation", operation)]),
+        None => words.spoken_idle.to_owned(),
+    });
     parts
 }
 
@@ -85,11 +58,7 @@ pub fn LogStrip(props: &LogStripProps) -> Html {
     // After a large jump, update only the visible columns.
     let deferred = rested != view && !*scrolled;
     let earlier = if deferred && log.slots.len() > in_sight { rested } else { view };
-    let (words, zab) = (LogWords::of(*lang), ZabWords::of(*lang));
-    let (strip, signs) = match view.protocol.broadcasts() {
-        true => (zab.strip, zab.strip_signs),
-        false => (words.strip, words.strip_signs),
-    };
+    let words = log_words(view.protocol, *lang);
     let onscroll = {
         let scrolled = scrolled.setter();
         Callback::from(move |event: Event| {
@@ -100,7 +69,7 @@ pub fn LogStrip(props: &LogStripProps) -> Html {
     let part = |view: &Shared<View>, row| RowCellsProps { view: view.clone(), row, in_sight, lang: *lang, different };
     html! {
         <div class="log">
-            <div class="log-scroll" ref={root} tabindex="0" role="region" aria-label={strip} aria-busy={deferred.then_some("true")} {onscroll}>
+            <div class="log-scroll" ref={root} tabindex="0" role="region" aria-label={words.caption} aria-busy={deferred.then_some("true")} {onscroll}>
                 { table(view, *lang, |row| html! {
                     <>
                         <OffscreenCells ..part(earlier, row) />
@@ -108,29 +77,25 @@ pub fn LogStrip(props: &LogStripProps) -> Html {
                     </>
                 }) }
             </div>
-            <p class="log-signs">{ with_glossary(*lang, signs) }</p>
+            <p class="log-signs">{ with_glossary(*lang, words.legend) }</p>
         </div>
     }
 }
 
 /// `cells` renders the cells of one row.
 fn table(view: &View, lang: Lang, cells: impl Fn(LogRow) -> Html) -> Html {
-    let (words, zab) = (LogWords::of(lang), ZabWords::of(lang));
-    let (slot_word, chosen_word) = match view.protocol.broadcasts() {
-        true => (zab.place, zab.strip_committed),
-        false => (words.slot, words.strip_chosen),
-    };
+    let words = log_words(view.protocol, lang);
     let servers = if usize::from(view.node_count) > MAX_SERVER_ROWS { 0 } else { usize::from(view.node_count) };
     html! {
         <table>
             <thead>
-                <tr><th scope="col">{ slot_word }</th>{ cells(LogRow::Slots) }</tr>
+                <tr><th scope="col">{ words.slot }</th>{ cells(LogRow::Slots) }</tr>
             </thead>
             <tbody>
-                <tr class="log-chosen"><th scope="row">{ chosen_word }</th>{ cells(LogRow::Chosen) }</tr>
-                for (place, node) in view.nodes.iter().enumerate().take(servers) {
-                    <tr key={node.id.to_string()} class={row_class(node)}>
-                        <th scope="row">{ node.id.to_string() }</th>{ cells(LogRow::Server(place)) }
+                <tr class="log-chosen"><th scope="row">{ words.chosen }</th>{ cells(LogRow::Chosen) }</tr>
+                for (index, node) in view.nodes.iter().enumerate().take(servers) {
+                    <tr key={node.id.to_string()} class={row_class(view.protocol, node)}>
+                        <th scope="row">{ node.id.to_string() }</th>{ cells(LogRow::Server(index)) }
                     </tr>
                 }
             </tbody>
@@ -138,12 +103,8 @@ fn table(view: &View, lang: Lang, cells: impl Fn(LogRow) -> Html) -> Html {
     }
 }
 
-fn row_class(node: &NodeView) -> Classes {
-    let leads = node.server.as_ref().and_then(|server| match &server.role {
-        Some(RoleView::Leader(ballot, _)) => Some(*ballot),
-        Some(RoleView::Leading(leading)) if leading.stage == LeaderPhase::Broadcast => leading.ballot,
-        _ => None,
-    });
+fn row_class(protocol: ProtocolName, node: &NodeView) -> Classes {
+    let leads = established_ballot(protocol, node);
     classes!((!node.up).then_some("is-down"), leads.map(|_| "is-leader"), leads.map(|b| owner_class(b.node)))
 }
 
@@ -185,7 +146,7 @@ impl RowCellsProps {
                 { match self.row {
                     LogRow::Slots => html! { <th scope="col" key={column}>{ slot }</th> },
                     LogRow::Chosen => self.chosen(column, seen, self.different == Some(slot), titled),
-                    LogRow::Server(place) => self.cell(column, seen.servers.get(place), titled),
+                    LogRow::Server(index) => self.cell(column, seen.servers.get(index), titled),
                 } }
             }
         }
@@ -198,28 +159,29 @@ impl RowCellsProps {
     }
 
     fn cell(&self, column: usize, cell: Option<&CellView>, titled: bool) -> Html {
-        let (words, zab) = (LogWords::of(self.lang), ZabWords::of(self.lang));
+        let protocol = self.view.protocol;
+        let (words, tooltips) = (LogWords::of(self.lang), log_words(protocol, self.lang));
+        let badge = |ballot, counter| entry_id(protocol, ballot, counter).map(|id| html! { <small>{ id }</small> });
+        let tooltip = |template: &str, ballot: Ballot, counter, entry: &EntryView| {
+            let id = entry_id(protocol, ballot, counter).unwrap_or_else(|| ballot.to_string());
+            fill(template, &[("entry", &entry_text(entry, self.lang)), ("ballot", &id), ("zxid", &id)])
+        };
         match cell {
             Some(CellView::Vote { ballot, counter, entry, applied }) => {
                 let class = classes!("log-cell", owner_class(ballot.node), applied.then_some("is-done"));
-                let template = if *applied {
-                    [words.cell_applied, zab.cell_delivered]
-                } else {
-                    [words.cell_voted, zab.cell_logged]
-                };
-                let title = titled.then(|| cell_tooltip(template, *ballot, *counter, entry, self.lang));
-                html! { <td key={column} {class} {title}>{ zxid_badge(*ballot, *counter) }{ self.short(entry) }</td> }
+                let template = if *applied { tooltips.applied } else { tooltips.stored };
+                let title = titled.then(|| tooltip(template, *ballot, *counter, entry));
+                html! { <td key={column} {class} {title}>{ badge(*ballot, *counter) }{ self.short(entry) }</td> }
             }
             Some(CellView::Late { ballot, counter, entry, applied }) => {
                 let class = classes!("log-cell", "is-late", owner_class(ballot.node), applied.then_some("is-done"));
-                let template = if *applied { zab.cell_late_delivered } else { zab.cell_late };
-                let title = titled.then(|| cell_tooltip([template; 2], *ballot, *counter, entry, self.lang));
-                html! { <td key={column} {class} {title}>{ zxid_badge(*ballot, *counter) }{ self.short(entry) }</td> }
+                let template = if *applied { tooltips.late_applied } else { tooltips.late };
+                let title = titled.then(|| tooltip(template, *ballot, *counter, entry));
+                html! { <td key={column} {class} {title}>{ badge(*ballot, *counter) }{ self.short(entry) }</td> }
             }
             Some(CellView::Gone { ballot, counter, entry }) => {
-                let template = [words.cell_gone, zab.cell_gone];
-                let title = titled.then(|| cell_tooltip(template, *ballot, *counter, entry, self.lang));
-                html! { <td key={column} class="log-cell is-gone" {title}>{ zxid_badge(*ballot, *counter) }<del>{ self.short(entry) }</del></td> }
+                let title = titled.then(|| tooltip(tooltips.gone, *ballot, *counter, entry));
+                html! { <td key={column} class="log-cell is-gone" {title}>{ badge(*ballot, *counter) }<del>{ self.short(entry) }</del></td> }
             }
             Some(CellView::Snapshot) => {
                 html! { <td key={column} class="log-cell is-snapshot" title={words.cell_snapshot} aria-label={words.cell_snapshot}></td> }
@@ -231,20 +193,6 @@ impl RowCellsProps {
     fn short(&self, entry: &EntryView) -> String {
         shortened(&entry_short(entry, self.lang), 9)
     }
-}
-
-/// Renders the zxid of a Zab transaction. Votes have no `counter` and get no badge.
-fn zxid_badge(ballot: Ballot, counter: Option<u32>) -> Option<Html> {
-    counter.map(|counter| html! { <small>{ Zxid::new(ballot.round, counter).to_string() }</small> })
-}
-
-/// Describes a vote with the first template, or a Zab transaction with the second.
-fn cell_tooltip([log, zab]: [&str; 2], ballot: Ballot, counter: Option<u32>, entry: &EntryView, lang: Lang) -> String {
-    let (template, at) = match counter {
-        None => (log, ballot.to_string()),
-        Some(counter) => (zab, Zxid::new(ballot.round, counter).to_string()),
-    };
-    fill(template, &[("entry", &entry_text(entry, lang)), ("ballot", &at), ("zxid", &at)])
 }
 
 fn entry_short(entry: &EntryView, lang: Lang) -> String {

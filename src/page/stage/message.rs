@@ -8,6 +8,7 @@ use crate::engine::node::Kind;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{kind_sign, message_view_title, with_route};
+use crate::i18n::protocol::kind_style;
 use crate::i18n::stage::StageWords;
 use crate::page::guide::first_meaning;
 use crate::protocols::zab::words::ZabWords;
@@ -107,10 +108,7 @@ pub fn MessageMark(props: &MessageMarkProps) -> Html {
 
 fn token(kind: Kind, held: bool, picked: bool, small: bool) -> Html {
     let scale = small.then_some("scale(.62)");
-    let sign = match kind {
-        Kind::Refuse | Kind::Chosen => None,
-        kind => Some(kind_sign(kind)),
-    };
+    let sign = kind_style(kind).shows_sign.then(|| kind_sign(kind));
     html! {
         <g class="token" transform={scale}>
             if held || picked {

@@ -6,6 +6,7 @@
 
 pub mod actions;
 mod caption;
+pub(crate) mod connections;
 mod hulls;
 mod links;
 pub mod log;
@@ -15,7 +16,6 @@ mod motion;
 mod node;
 mod pick;
 pub mod popover;
-pub mod zab;
 
 use crate::drawing::stage::lanes;
 
@@ -25,7 +25,7 @@ use self::motion::StageAnimator;
 use self::node::{NodeProps, accessible_name, render_node};
 use self::popover::{InitialFocus, Popover};
 use crate::drawing::draw::px;
-use crate::drawing::stage::face::face_of;
+use crate::drawing::stage::face::face_in_ring;
 use crate::drawing::stage::geometry::{Detail, Point, Ring, SMALL_STAGE};
 use crate::drawing::stage::hulls::hulls;
 use crate::drawing::stage::lanes::{Lanes, MessageQueues};
@@ -258,12 +258,12 @@ fn Scene(props: &SceneProps) -> Html {
                 }
                 { links::lines(&links) }
                 if !view.connections.is_empty() {
-                    { zab::connections(&ring, view) }
+                    { connections::connections(&ring, view) }
                 }
                 <g role="group" aria-label={words.nodes} class="nodes">{ nodes(props, &ring) }</g>
                 { links::handles(&links) }
-                if view.protocol.broadcasts() {
-                    { zab::votes(&ring, view) }
+                if view.log.is_some() {
+                    { connections::votes(&ring, view) }
                 }
                 if !marks.marks.is_empty() {
                     { marks::render_marks(&marks) }
@@ -341,11 +341,11 @@ fn nodes(props: &SceneProps, ring: &Ring) -> Html {
     html! {
         for (index, node) in view.nodes.iter().enumerate() {
             { render_node(NodeProps {
-                face: face_of(node, *lang, need, ring),
+                face: face_in_ring(view.protocol, node, *lang, need, ring),
                 site: ring.site(index),
                 picked: selection.as_ref().is_some_and(|picked| picked.has_node(node.id)),
                 tabbable: index == 0,
-                spoken: accessible_name(node, *lang, need, countdown_tick(view)),
+                spoken: accessible_name(view.protocol, node, *lang, need, countdown_tick(view)),
                 lang: *lang,
             }) }
         }

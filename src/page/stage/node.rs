@@ -1,37 +1,32 @@
 //! Renders a node with its name, disk contents, role and timers.
 
 use super::caption::caption;
-use super::log;
+use super::log::spoken_client;
 use crate::drawing::draw::{px, text_width, translate};
 use crate::drawing::palette::{client_class, owner_class};
 use crate::drawing::stage::face::{DISK, NodeFace, TIMERS_SHOWN, disk_background, vote_line_text};
 use crate::drawing::stage::geometry::{Detail, NodePlacement};
+use crate::drawing::stage::protocol::Faces;
 use crate::engine::node::TimerPurpose;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
-use crate::i18n::naming::{shortened, vote_text};
+use crate::i18n::naming::shortened;
 use crate::i18n::stage::StageWords;
 use crate::protocols::log::words::timer_words;
-use crate::protocols::synod::Phase;
-use crate::session::{MemoryView, NodeView, TimerView};
+use crate::protocols::{ProtocolName, with_protocol};
+use crate::session::{NodeView, TimerView};
 use yew::prelude::*;
 
 /// Describes a node's state for screen readers. `need` is the quorum size. Timers are included if `now` is given.
-pub fn accessible_name(node: &NodeView, lang: Lang, need: u8, now: Option<u64>) -> String {
+pub fn accessible_name(protocol: ProtocolName, node: &NodeView, lang: Lang, need: u8, now: Option<u64>) -> String {
     let words = StageWords::of(lang);
     let mut parts = Vec::with_capacity(6);
     parts.push(if node.up { words.node_up } else { words.down }.to_owned());
-    if !node.id.is_client() && node.server.as_ref().is_none_or(|server| server.epochs.is_none()) {
-        parts.push(promised_text(node, words));
-    }
-    if node.server.is_some() || node.client.is_some() {
-        parts.extend(log::spoken(node, lang, need));
+    if let Some(client) = &node.client {
+        parts.extend(spoken_client(protocol, client, lang));
     } else {
-        parts.push(voted_text(node, words, lang));
-    }
-    if let Some(memory) = node.memory.as_ref().filter(|memory| memory.phase != Phase::Idle || memory.learned.is_some())
-    {
-        describe_proposer(memory, words, need, &mut parts);
+        parts.extend(with_protocol!(protocol, P => <P as Faces>::spoken_promise(node, lang)));
+        parts.extend(with_protocol!(protocol, P => <P as Faces>::spoken_state(node, lang, need)));
     }
     if node.isolated {
         parts.push(words.node_isolated.to_owned());
@@ -51,41 +46,6 @@ fn timer_text(node: &NodeView, timer: &TimerView, lang: Lang, now: u64) -> Strin
         _ => words.timer_timeout,
     };
     fill(text, &[("ticks", &timer.due_tick.saturating_sub(now)), ("client", &timer.about(node))])
-}
-
-/// Appends the proposer's phase and the learned value.
-#[inline(never)]
-fn describe_proposer(memory: &MemoryView, words: &StageWords, need: u8, parts: &mut Vec<String>) {
-    match &memory.phase {
-        Phase::Idle => {}
-        Phase::Preparing { ballot, promises, repeats } => {
-            let have = promises.len() + usize::from(*repeats);
-            parts.push(fill(words.node_preparing, &[("ballot", ballot), ("have", &have), ("need", &need)]));
-        }
-        Phase::Proposing { vote, .. } => {
-            parts.push(fill(words.node_proposing, &[("value", &vote.value), ("ballot", &vote.ballot)]));
-        }
-        Phase::BackingOff { ballot, higher } => {
-            parts.push(fill(words.node_backing_off, &[("ballot", ballot), ("higher", higher)]));
-        }
-    }
-    if let Some((vote, _)) = &memory.learned {
-        parts.push(fill(words.knows, &[("value", &vote.value)]));
-    }
-}
-
-fn promised_text(node: &NodeView, words: &StageWords) -> String {
-    match node.disk_promised {
-        Some(ballot) => fill(words.node_promised, &[("ballot", &ballot)]),
-        None => words.node_promised_none.to_owned(),
-    }
-}
-
-fn voted_text(node: &NodeView, words: &StageWords, lang: Lang) -> String {
-    match &node.disk_vote {
-        Some(vote) => fill(words.node_accepted, &[("vote", &vote_text(lang, vote))]),
-        None => words.node_accepted_none.to_owned(),
-    }
 }
 
 pub struct NodeProps {

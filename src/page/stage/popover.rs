@@ -16,8 +16,9 @@ use crate::page::guide::GlossaryMarker;
 use crate::page::model::{CommandValidator, Selection, Shared};
 use crate::page::platform;
 use crate::page::proposal::ProposalReader;
-use crate::protocols::ProtocolName;
+use crate::page::protocol::PageHooks;
 use crate::protocols::log::{FixedMembership, Misread};
+use crate::protocols::with_protocol;
 use crate::session::View;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
@@ -75,7 +76,7 @@ fn restore_focus(name: Option<String>) {
 
 #[component]
 pub fn Popover(props: &PopoverProps) -> Html {
-    let deeds = ActionLabels::of(props.lang);
+    let labels = ActionLabels::of(props.lang);
     let panel = use_node_ref();
     let sheet = props.ring.width < SHEET_WIDTH;
     // A ring of many nodes leaves a wide, low space in its centre.
@@ -106,7 +107,7 @@ pub fn Popover(props: &PopoverProps) -> Html {
         <div ref={panel} class={classes!("popover", sheet.then_some("is-sheet"), high.then_some("is-high"), low.then_some("is-low"))} role="dialog" aria-label={title.clone()}>
             <div class="popover-head">
                 <b>{ marks.explain(&title) }</b>
-                <button type="button" class="popover-close" aria-label={deeds.close} onclick={close}>{ "×" }</button>
+                <button type="button" class="popover-close" aria-label={labels.close} onclick={close}>{ "×" }</button>
             </div>
             for line in lines {
                 <p class="popover-line">{ marks.explain(&line) }</p>
@@ -114,7 +115,7 @@ pub fn Popover(props: &PopoverProps) -> Html {
             if props.paired && matches!(props.selection, Selection::Message(_)) {
                 <p class="popover-line">{ ComparisonWords::of(props.lang).no_messages }</p>
             } else if props.read_only {
-                <p class="popover-line">{ deeds.read_only }</p>
+                <p class="popover-line">{ labels.read_only }</p>
             } else {
                 if let Some(node) = request_target(props) {
                     <ProposeForm
@@ -168,7 +169,7 @@ fn position_popover(panel: &HtmlElement, anchor: Option<(Point, f64)>, ring: &Ri
 /// Returns the popover's title and description lines.
 fn describe_selection(selection: &Selection, view: &View, lang: Lang) -> (String, Vec<String>) {
     let words = StageWords::of(lang);
-    let deeds = ActionLabels::of(lang);
+    let labels = ActionLabels::of(lang);
     match selection {
         Selection::Message(id) => match view.messages.iter().find(|message| message.id == *id) {
             Some(found) => {
@@ -184,8 +185,9 @@ fn describe_selection(selection: &Selection, view: &View, lang: Lang) -> (String
         },
         Selection::Node(id) => {
             let found = view.node(*id);
-            let text =
-                found.map(|found| node::accessible_name(found, lang, view.quorum_sizes.phase1, countdown_tick(view)));
+            let text = found.map(|found| {
+                node::accessible_name(view.protocol, found, lang, view.quorum_sizes.phase1, countdown_tick(view))
+            });
             let text = text.unwrap_or_default();
             // The title already shows the name.
             let state = text.strip_prefix(&id.to_string()).unwrap_or(&text).trim_start_matches(words.separator);
@@ -198,7 +200,7 @@ fn describe_selection(selection: &Selection, view: &View, lang: Lang) -> (String
         Selection::Nodes(nodes) => {
             let names = node_list(lang, nodes);
             let title = fill(words.nodes_name, &[("count", &nodes.len()), ("nodes", &names)]);
-            (title, vec![deeds.more_nodes.to_owned()])
+            (title, vec![labels.more_nodes.to_owned()])
         }
     }
 }
@@ -267,7 +269,7 @@ struct ProposeFormProps {
 
 #[component]
 fn ProposeForm(props: &ProposeFormProps) -> Html {
-    let deeds = ActionLabels::of(props.lang);
+    let labels = ActionLabels::of(props.lang);
     let text = use_state_eq(|| suggestion(&props.view, props.lang));
     let field = use_node_ref();
     let reader = ProposalReader {
@@ -298,22 +300,19 @@ fn ProposeForm(props: &ProposeFormProps) -> Html {
     };
     let usual = props.view.proposers.contains(&props.node);
     let hint = misread(&text, &props.view).map(|misread| match misread {
-        Misread::NoCommand => deeds.value_no_command,
-        Misread::NoMember(FixedMembership::ByScenario) => deeds.value_no_member,
-        Misread::NoMember(FixedMembership::ByProtocol) => deeds.value_never_member,
+        Misread::NoCommand => labels.value_no_command,
+        Misread::NoMember(FixedMembership::ByScenario) => labels.value_no_member,
+        Misread::NoMember(FixedMembership::ByProtocol) => labels.value_never_member,
     });
-    let submit = match props.view.protocol {
-        ProtocolName::ZooKeeper => deeds.run_line,
-        _ => deeds.propose,
-    };
+    let submit = with_protocol!(props.view.protocol, P => <P as PageHooks>::submit_label(props.lang));
     html! {
         <form class="popover-form" {onsubmit}>
             <input
-                ref={field} type="text" value={(*text).clone()} {oninput} aria-label={deeds.propose_label} autocomplete="off" spellcheck="false"
+                ref={field} type="text" value={(*text).clone()} {oninput} aria-label={labels.propose_label} autocomplete="off" spellcheck="false"
             />
             <button
                 type="submit" class={classes!("popover-button", usual.then_some("is-main"))}
-                aria-disabled={trouble.is_some().then_some("true")} title={trouble.clone().or_else(|| (!usual).then(|| deeds.propose_other.to_owned()))}
+                aria-disabled={trouble.is_some().then_some("true")} title={trouble.clone().or_else(|| (!usual).then(|| labels.propose_other.to_owned()))}
             >{ submit }</button>
             if let Some(trouble) = trouble {
                 <p class="popover-why" role="status">{ trouble }</p>

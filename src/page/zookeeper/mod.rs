@@ -2,6 +2,7 @@
 
 mod complete;
 mod console;
+mod hooks;
 mod release;
 mod request_chart;
 mod tree;
@@ -11,46 +12,15 @@ use self::console::Console;
 use self::request_chart::RequestChart;
 use self::tree::Trees;
 use super::measure::use_size;
-use super::model::{CommandValidator, HistoryHandle, Selection, Shared};
+use super::protocol::LogPanelProps;
 use super::stage::log::LogStrip;
-use crate::engine::node::Slot;
-use crate::engine::sim::Command;
-use crate::i18n::Lang;
-use crate::protocols::ProtocolName;
 use crate::protocols::zookeeper::words::TreePanelWords;
 use crate::protocols::zookeeper::words::observed::ClientHistoryWords;
 use crate::protocols::zookeeper::words::release::ReleaseWords;
-use crate::session::View;
 use yew::prelude::*;
 
 /// The minimum width in pixels at which the console appears next to the tabs.
 const TWO_COLUMN_WIDTH: f64 = 720.0;
-
-#[derive(Properties, PartialEq)]
-pub struct LogPanelProps {
-    pub view: Shared<View>,
-    /// `view`, briefly delayed after a large jump.
-    pub rested: Shared<View>,
-    pub history: HistoryHandle,
-    pub lang: Lang,
-    /// Selecting a client on the stage opens its console.
-    pub selection: Option<Selection>,
-    pub on_command: Callback<Command>,
-    pub refusal: CommandValidator,
-    pub read_only: bool,
-    /// The slot in which the main and comparison runs differ.
-    pub different: Option<Slot>,
-}
-
-/// Renders the ZooKeeper panel, or only the log for other protocols. Not inlined, because the first screen has no log.
-#[inline(never)]
-pub fn below_stage(props: LogPanelProps) -> Html {
-    if props.view.protocol == ProtocolName::ZooKeeper {
-        return html! { <ZooKeeperPanel ..props /> };
-    }
-    let LogPanelProps { view, rested, lang, different, .. } = props;
-    html! { <LogStrip {view} {rested} {lang} {different} /> }
-}
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum ZooKeeperTab {

@@ -4,10 +4,9 @@ use crate::engine::node::NodeId;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::node_list;
-use crate::protocols::zab::Zxid;
-use crate::protocols::zookeeper::SessionId;
 use crate::protocols::zookeeper::tree::{Text, Znode};
 use crate::protocols::zookeeper::words::TreePanelWords;
+use crate::protocols::zookeeper::{SessionId, Zxid};
 use crate::session::{TreeView, View};
 use yew::{Html, html};
 

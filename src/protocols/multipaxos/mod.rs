@@ -39,13 +39,17 @@ mod invariants;
 mod leader;
 mod lease;
 mod log;
-pub(crate) mod marks;
+mod marks;
 mod members;
 mod message;
+mod names;
+#[cfg(feature = "page")]
+mod page;
 mod reason;
 mod server;
+mod stage;
 #[cfg(feature = "export")]
-pub(crate) mod tla;
+mod tla;
 mod vote;
 
 pub use super::log::{Applied, ClientCommand, KeyValue, LastAnswer, LogClient, LogEntry, StateMachine};

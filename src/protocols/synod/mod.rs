@@ -32,13 +32,18 @@ pub mod duel;
 pub(crate) mod explain_mistakes;
 mod invariants;
 mod learner;
+mod marks;
 mod message;
 mod mistake;
+mod names;
+#[cfg(feature = "page")]
+mod page;
 mod proposer;
 mod pruning;
 mod reason;
+mod stage;
 #[cfg(feature = "export")]
-pub(crate) mod tla;
+mod tla;
 
 pub use acceptor::{Acceptor, Durable, Write};
 pub use learner::{DecisionSource, LearnedDecision, Learner};

@@ -62,8 +62,11 @@ mod invariants;
 mod journal;
 mod leader;
 mod log;
-pub(crate) mod marks;
+mod marks;
 mod message;
+mod names;
+#[cfg(feature = "page")]
+mod page;
 mod reason;
 mod server;
 mod service;
@@ -71,7 +74,7 @@ pub mod stage;
 mod store;
 mod sync;
 #[cfg(feature = "export")]
-pub(crate) mod tla;
+mod tla;
 pub mod words;
 mod zxid;
 

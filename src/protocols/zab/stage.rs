@@ -1,41 +1,82 @@
-//! Captions, connection lines and election arrows for Zab.
+//! Captions and screen reader descriptions of Zab's servers, and Zab's terms for the log.
 
-use crate::drawing::draw::path;
-use crate::drawing::stage::face::RoleCaption;
-use crate::drawing::stage::geometry::{MessageRoute, Point, Ring, Segment};
-use crate::engine::node::NodeId;
+use super::words::{ZabWords, zxid_text};
+use super::{FollowerPhase, LeaderPhase, Service, Zab, Zxid};
+use crate::drawing::stage::face::{NodeFace, RoleCaption};
+use crate::drawing::stage::log::{aloud, log_role};
+use crate::drawing::stage::protocol::{ClientFaces, Faces, LogTableWords};
+use crate::engine::node::{Ballot, NodeId};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
-use crate::protocols::zab::words::ZabWords;
-use crate::protocols::zab::{FollowerPhase, LeaderPhase};
-use crate::session::{EpochsView, LeadingView, LearningView, LookingView, QuorumView, RoleView};
+use crate::protocols::log::KeyValue;
+use crate::session::{EpochsView, LeadingView, LearningView, LookingView, NodeView, QuorumView, RoleView, ServerView};
 
-/// Returns path data for the open connections.
-///
-/// A line between a client and a server bends around other servers, so that it does not seem to end at them. With many
-/// clients the stage is cluttered anyway, so the lines stay straight, which is faster.
-pub fn connections(ring: &Ring, open: &[(NodeId, NodeId)]) -> String {
-    const PARTS: u8 = 24;
-    const FEW: usize = 6;
-    let is_crowded = ring.places.len() > usize::from(ring.nodes) + FEW;
-    let mut data = String::new();
-    for (one, other) in open {
-        let straight =
-            MessageRoute { line: Segment { start: ring.at(*one), end: ring.at(*other) }, bend: 0.0, peak: 0.5 };
-        let way = if is_crowded || one.is_client() == other.is_client() {
-            straight
-        } else {
-            ring.bend_around_servers(straight, [*one, *other])
-        };
-        let points = (0..=PARTS).map(|part| way.at(f64::from(part) / f64::from(PARTS)));
-        data += &if way.bend == 0.0 {
-            path(&[way.line.start, way.line.end], false)
-        } else {
-            path(&points.collect::<Vec<_>>(), false)
-        };
+#[doc(hidden)]
+pub use crate::drawing::stage::links::connections;
+
+impl<S: Service> Faces for Zab<S> {
+    #[inline(never)]
+    fn server_caption(server: &ServerView, lang: Lang, need: u8) -> RoleCaption {
+        server.role.as_ref().and_then(|role| server_role(role, lang, need)).unwrap_or_else(|| log_role(server, lang))
     }
-    data
+
+    #[inline(never)]
+    fn complete_face(face: &mut NodeFace, node: &NodeView, lang: Lang) {
+        let Some(server) = &node.server else { return };
+        face.promised = face.promised.or(server.leader);
+        face.epochs = server.epochs.map(|on_disk| epochs(&on_disk, lang));
+    }
+
+    fn spoken_promise(_node: &NodeView, _lang: Lang) -> Option<String> {
+        None
+    }
+
+    #[inline(never)]
+    fn spoken_state(node: &NodeView, lang: Lang, need: u8) -> Vec<String> {
+        node.server.as_ref().and_then(|server| Some(spoken(server, &server.epochs?, lang, need))).unwrap_or_default()
+    }
+
+    fn quorum_label(quorum: &QuorumView, lang: Lang) -> String {
+        quorum_label(quorum, lang)
+    }
+
+    fn supported_candidate(server: &ServerView) -> Option<NodeId> {
+        match &server.role {
+            Some(RoleView::Looking(looking)) if !looking.observes => Some(looking.vote.leader),
+            _ => None,
+        }
+    }
+
+    fn established_ballot(server: &ServerView) -> Option<Ballot> {
+        match &server.role {
+            Some(RoleView::Leading(leading)) if leading.stage == LeaderPhase::Broadcast => leading.ballot,
+            _ => None,
+        }
+    }
+
+    fn entry_id(ballot: Ballot, counter: Option<u32>) -> Option<String> {
+        Some(Zxid::new(ballot.round, counter?).to_string())
+    }
+
+    fn log_words(lang: Lang) -> LogTableWords {
+        let words = ZabWords::of(lang);
+        LogTableWords {
+            slot: words.place,
+            chosen: words.strip_committed,
+            caption: words.strip,
+            legend: words.strip_signs,
+            empty: words.history_empty,
+            progress: words.done,
+            stored: words.cell_logged,
+            applied: words.cell_delivered,
+            late: words.cell_late,
+            late_applied: words.cell_late_delivered,
+            gone: words.cell_gone,
+        }
+    }
 }
+
+impl ClientFaces for Zab<KeyValue> {}
 
 /// Returns a server's caption, or `None` if the role is not a Zab role. `need` is the size of a quorum.
 pub fn server_role(role: &RoleView, lang: Lang, need: u8) -> Option<RoleCaption> {
@@ -43,7 +84,7 @@ pub fn server_role(role: &RoleView, lang: Lang, need: u8) -> Option<RoleCaption>
         RoleView::Looking(looking) => Some(looking_role(looking, lang, need)),
         RoleView::Learning(learning) => Some(learning_role(learning, lang)),
         RoleView::Leading(leading) => Some(leading_role(leading, lang, need)),
-        RoleView::Follower | RoleView::Candidate(_) | RoleView::Leader(..) => None,
+        _ => None,
     }
 }
 
@@ -112,24 +153,35 @@ pub fn epochs(epochs: &EpochsView, lang: Lang) -> String {
 }
 
 /// Returns the label for an epoch's quorum.
+#[inline(never)]
 pub fn quorum_label(quorum: &QuorumView, lang: Lang) -> String {
     let gaps: [(&str, &dyn std::fmt::Display); 3] =
         [("have", &quorum.members.len()), ("total", &quorum.voter_count), ("epoch", &quorum.ballot.round)];
     fill(ZabWords::of(lang).quorum, &gaps)
 }
 
-/// Returns path data for an arrow from the edge of one node to the edge of another.
-pub fn arrow(ring: &Ring, way: Segment) -> String {
-    let margin = ((ring.radius + 15.0) / way.length().max(1.0)).min(0.45);
-    let (start, tip) = (way.at(margin), way.at(1.0 - margin));
-    let back = Segment { start, end: tip };
-    let length = back.length().max(1.0);
-    let barb = |side: f64| {
-        let neck = back.at(1.0 - 8.0 / length);
-        let (dx, dy) = ((tip.x - start.x) / length, (tip.y - start.y) / length);
-        Point::new(neck.x - dy * 4.5 * side, neck.y + dx * 4.5 * side)
-    };
-    let mut data = path(&[start, tip], false);
-    data.push_str(&path(&[barb(1.0), tip, barb(-1.0)], false));
-    data
+/// Describes a server for screen readers. `need` is the quorum size.
+pub fn spoken(server: &ServerView, epochs: &EpochsView, lang: Lang, need: u8) -> Vec<String> {
+    let words = ZabWords::of(lang);
+    let mut parts = Vec::new();
+    match &server.role {
+        Some(RoleView::Looking(looking)) => {
+            let (leader, have) = (looking.vote.leader, looking.agreeing.len());
+            parts.push(fill(
+                words.spoken_looking,
+                &[("round", &looking.round), ("leader", &leader), ("have", &have), ("need", &need)],
+            ));
+        }
+        Some(role) => parts.extend(server_role(role, lang, need).as_ref().map(aloud)),
+        None => {}
+    }
+    let last = zxid_text(lang, epochs.last);
+    parts.push(fill(
+        words.spoken_epochs,
+        &[("accepted", &epochs.accepted), ("current", &epochs.current), ("last", &last)],
+    ));
+    if server.end > 0 {
+        parts.push(fill(words.spoken_log, &[("commit", &server.commit), ("end", &server.end)]));
+    }
+    parts
 }

@@ -14,7 +14,6 @@ use crate::engine::world::PrimaryOrder;
 use crate::i18n::fill::{catalogue, fill};
 use crate::i18n::{Lang, faults};
 use crate::protocols::zab::{Reason, Zxid};
-use crate::protocols::zookeeper::words as zookeeper;
 use crate::session::{EventView, ReasonView};
 
 catalogue! {
@@ -383,55 +382,6 @@ catalogue! {
         forgotten: "A client was told of {one}; the history of {primary}, primary of epoch {epoch}, {count:is empty|has only 1 transaction|has only # transactions}." | "曾告诉客户端 {one}；而纪元 {epoch} 的主服务器 {primary} 的历史{count:是空的|只有 1 个事务|只有 # 个事务}。",
         lost_by_quorum: "A client was told of {one}; {leader} has come to lead without it, and a quorum lacks it too." | "曾告诉客户端 {one}；而 {leader} 领导时并没有它，达到法定人数的服务器也都缺少它。",
         lost_by_all: "A client was told of {one}; no disk has it any more." | "曾告诉客户端 {one}；而现在没有任何磁盘上还有它。",
-    }
-}
-
-/// Returns ZooKeeper's name for a message kind.
-#[inline(never)]
-pub fn kind_word(lang: Lang, kind: Kind) -> &'static str {
-    match kind {
-        Kind::Notification => ZabWords::of(lang).kind_notification,
-        Kind::FollowerInfo => "FOLLOWERINFO",
-        Kind::LeaderInfo => "LEADERINFO",
-        Kind::AckEpoch => "ACKEPOCH",
-        Kind::Diff => "DIFF",
-        Kind::Trunc => "TRUNC",
-        Kind::Snap => "SNAP",
-        Kind::NewLeader => "NEWLEADER",
-        Kind::Ack => "ACK",
-        Kind::UpToDate => "UPTODATE",
-        Kind::Proposal => "PROPOSAL",
-        Kind::Commit => "COMMIT",
-        Kind::Inform => "INFORM",
-        Kind::Ping => "PING",
-        other => zookeeper::kind_word(lang, other),
-    }
-}
-
-/// Returns a message kind's symbol for tight spaces.
-#[inline(never)]
-pub fn kind_sign(kind: Kind) -> &'static str {
-    match kind {
-        Kind::Notification => "V",
-        Kind::FollowerInfo => "FI",
-        Kind::LeaderInfo => "LI",
-        Kind::AckEpoch => "AE",
-        Kind::Diff => "D",
-        Kind::Trunc => "T",
-        Kind::Snap => "S",
-        Kind::NewLeader => "NL",
-        Kind::Ack => "A",
-        Kind::UpToDate => "U",
-        Kind::Proposal => "P",
-        Kind::Commit => "C",
-        Kind::Inform => "I",
-        Kind::Ping => "♥",
-        Kind::Connect => "⇥",
-        Kind::Connected => "⊢",
-        Kind::Event => "!",
-        Kind::Sync => "⇅",
-        Kind::Revalidate => "RV",
-        _ => "•",
     }
 }
 

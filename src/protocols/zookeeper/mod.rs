@@ -33,15 +33,17 @@ pub(crate) mod explain;
 mod hosts;
 pub(crate) mod inspect;
 mod leader;
-pub(crate) mod marks;
+mod marks;
 mod message;
+mod names;
 mod prepared;
 mod program;
 mod reason;
 mod server;
+mod stage;
 mod state;
 #[cfg(feature = "export")]
-pub(crate) mod tla;
+mod tla;
 pub mod tree;
 pub mod words;
 
@@ -56,9 +58,10 @@ pub use server::{ConnectedClient, QueuedRequest, ServerSessions, address};
 pub use state::ReplicatedState;
 
 // The interface of the broadcast layer. The other files of this folder import it from here.
+pub(crate) use super::zab::Zxid;
 use super::zab::{
     Config, FollowerPhase, LeaderPhase, Message, Reason as BroadcastReason, Server, Service, ServiceState, Timer,
-    Write, Zab, ZabRole as ServerRole, ZabTxn as LoggedTxn, Zxid,
+    Write, Zab, ZabRole as ServerRole, ZabTxn as LoggedTxn,
 };
 use crate::engine::node::{Channel, Dialing, Effects, Input, Label, NodeId, Value};
 use crate::protocols::zookeeper::console::{ZkCommand, ZkCommandError, check_line};
@@ -69,6 +72,10 @@ pub struct ZooKeeperService;
 
 /// A ZooKeeper server or client.
 pub type ZooKeeper = Zab<ZooKeeperService>;
+
+/// The protocol that ZooKeeper builds on. Adapters delegate to it where the service makes no difference.
+#[cfg(feature = "export")]
+pub(crate) type BroadcastLayer = Zab<super::log::KeyValue>;
 
 type Out = Effects<ZooKeeper>;
 

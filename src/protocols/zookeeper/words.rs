@@ -13,7 +13,7 @@ pub mod recipes;
 #[cfg(feature = "page")]
 pub(crate) mod release;
 
-use crate::engine::node::{Kind, NodeId, TimerName, TimerPurpose};
+use crate::engine::node::{NodeId, TimerName, TimerPurpose};
 use crate::i18n::Lang;
 use crate::i18n::fill::{catalogue, fill};
 use crate::protocols::zookeeper::Connection;
@@ -212,20 +212,6 @@ catalogue! {
         admit: "a client comes:\n  I have no leader: close the connection\n  it has seen more than I have: close it\n  no session: propose one, then let it in\n  a session: let it in if that lives\nI have no leader any more: close them all" | "客户端到来：\n  自己没有领导者：关闭连接\n  它看到的比自己多：关闭连接\n  没有会话：提议一个，然后让它接入\n  已有会话：仍有效就让它接入\n自己不再有领导者：关闭全部连接",
         track: "sessions, at the leader:\n  a server has heard of one: its time anew\n  its time is over: propose its end\n  ended: its ephemeral nodes are gone too\n  it comes to another server: if it lives" | "会话，由领导者掌管：\n  有服务器得到它的消息：重新计时\n  时间已到：提议结束它\n  结束：它的临时节点同时消失\n  它来到别的服务器：须仍有效",
         library: "the client library:\n  send requests in order, wait for none\n  nothing sent for a while: ping\n  the connection is lost: requests fail\n    and the next server is tried\n  what is watched changes: tell of it" | "客户端库：\n  按次序发出请求，不等答复\n  一段时间没有发送：ping\n  连接丢失：请求全部失败\n    并尝试下一台服务器\n  监听的内容改变：告诉程序",
-    }
-}
-
-/// Returns the name of a message kind.
-#[inline(never)]
-pub fn kind_word(lang: Lang, kind: Kind) -> &'static str {
-    let words = ZooKeeperWords::of(lang);
-    match kind {
-        Kind::Connect => words.kind_connect,
-        Kind::Connected => words.kind_connected,
-        Kind::Event => words.kind_event,
-        Kind::Sync => "SYNC",
-        Kind::Revalidate => "REVALIDATE",
-        other => other.word(),
     }
 }
 

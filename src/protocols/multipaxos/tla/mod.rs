@@ -1,12 +1,18 @@
 //! Fills in the TLA+ template for Multi-Paxos.
 
+use super::MultiPaxos;
 use crate::engine::node::{MembershipChange, NodeId, Value};
 use crate::engine::sim::Percentage;
-pub(crate) use crate::export::tla::requests::{self, operation};
-pub(crate) use crate::export::tla::{TlaModule, text};
+use crate::export::tla::requests::{self, operation};
+use crate::export::tla::{TlaExport, TlaModule, text};
+use crate::protocols::log::KeyValue;
 use crate::session::Session;
 
-pub(crate) const MODULE: TlaModule = TlaModule {
+impl TlaExport for MultiPaxos<KeyValue> {
+    const MODULE: Option<&'static TlaModule> = Some(&MODULE);
+}
+
+const MODULE: TlaModule = TlaModule {
     name: "MultiPaxos",
     template: include_str!("multipaxos.tla"),
     holds: |session, word| {

@@ -1,10 +1,15 @@
 //! Fills in the TLA+ template for the Synod protocol.
 
+use super::Synod;
 use crate::engine::node::{NodeId, Value};
-pub(crate) use crate::export::tla::{TlaModule, requests, text};
+use crate::export::tla::{TlaExport, TlaModule, requests, text};
 use crate::protocols::synod::Learning;
 
-pub(crate) const MODULE: TlaModule = TlaModule {
+impl TlaExport for Synod {
+    const MODULE: Option<&'static TlaModule> = Some(&MODULE);
+}
+
+const MODULE: TlaModule = TlaModule {
     name: "Synod",
     template: include_str!("synod.tla"),
     holds: |session, word| word == "learning-votes" && session.scenario().settings.learning == Learning::Votes,

@@ -1,12 +1,18 @@
 //! Fills in the TLA+ template for Zab. ZooKeeper's template shares the `broadcast` fragments.
 
+use super::Zab;
 use crate::engine::node::Value;
 use crate::engine::search::SearchBudget;
-pub(crate) use crate::export::tla::{TlaModule, requests, text};
+use crate::export::tla::{TlaExport, TlaModule, requests, text};
+use crate::protocols::log::KeyValue;
 use crate::scenario::Settings;
 use crate::session::Session;
 
-pub(crate) const MODULE: TlaModule = TlaModule {
+impl TlaExport for Zab<KeyValue> {
+    const MODULE: Option<&'static TlaModule> = Some(&MODULE);
+}
+
+const MODULE: TlaModule = TlaModule {
     name: "Zab",
     template: include_str!("zab.tla"),
     holds,
@@ -20,7 +26,7 @@ pub(crate) const MODULE: TlaModule = TlaModule {
 };
 
 /// Returns the template fragment with this name.
-pub(crate) fn broadcast(piece: &str) -> String {
+fn broadcast(piece: &str) -> String {
     let text = match piece {
         "broadcast/ground" => include_str!("broadcast/ground.tla"),
         "broadcast/histories" => include_str!("broadcast/histories.tla"),
@@ -33,7 +39,7 @@ pub(crate) fn broadcast(piece: &str) -> String {
 }
 
 /// Evaluates a condition of the `broadcast` fragments.
-pub(crate) fn holds(session: &Session, word: &str) -> bool {
+fn holds(session: &Session, word: &str) -> bool {
     let settings = &session.scenario().settings;
     match word {
         "observers" => settings.observer_count > 0,
@@ -43,7 +49,7 @@ pub(crate) fn holds(session: &Session, word: &str) -> bool {
     }
 }
 
-pub(crate) fn constants(settings: &Settings, allowance: SearchBudget) -> Vec<(&'static str, usize)> {
+fn constants(settings: &Settings, allowance: SearchBudget) -> Vec<(&'static str, usize)> {
     let mut constants = vec![
         ("Servers", usize::from(settings.node_count)),
         ("Observers", usize::from(settings.observer_count)),
@@ -69,7 +75,7 @@ fn fields(operation: &Value) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocols::log::{KeyValue, StateMachine};
+    use crate::protocols::log::StateMachine;
 
     #[test]
     fn record_fields_match_the_behaviour_of_the_store() {

@@ -2,10 +2,17 @@
 
 mod commands;
 
-pub(crate) use crate::export::tla::{TlaModule, requests};
-use crate::protocols::zab::tla as zab;
+use super::{BroadcastLayer, ZooKeeper};
+use crate::export::tla::{TlaExport, TlaModule, requests};
 
-pub(crate) const MODULE: TlaModule = TlaModule {
+impl TlaExport for ZooKeeper {
+    const MODULE: Option<&'static TlaModule> = Some(&MODULE);
+}
+
+/// The module of the broadcast layer, which supplies the `broadcast` fragments and their constants.
+const BASE: &TlaModule = BroadcastLayer::MODULE.expect("the broadcast layer has a TLA+ module");
+
+const MODULE: TlaModule = TlaModule {
     name: "ZooKeeper",
     template: include_str!("zookeeper.tla"),
     holds: |session, word| match word {
@@ -15,14 +22,14 @@ pub(crate) const MODULE: TlaModule = TlaModule {
         "errands" => commands::has_recursive_commands(&requests::all(session)),
         "redo" => commands::has_redo(&requests::all(session)),
         "texts" => commands::needs_name_spelling(&requests::all(session)),
-        word => zab::holds(session, word),
+        word => (BASE.holds)(session, word),
     },
     insert: |session, word| match word {
         "requests" => {
             let about_rights = commands::needs_acls(&requests::all(session));
             requests::lines(session, |client, line| {
-                let wish = commands::record(client, line, about_rights, session.scenario().settings.node_count);
-                format!("{}, wish |-> {wish}", requests::common_fields(client, line))
+                let record = commands::record(client, line, about_rights, session.scenario().settings.node_count);
+                format!("{}, wish |-> {record}", requests::common_fields(client, line))
             })
         }
         "addresses" => commands::addresses(&requests::all(session), session.scenario().settings.client_count),
@@ -34,10 +41,10 @@ pub(crate) const MODULE: TlaModule = TlaModule {
         "zookeeper/programs" => include_str!("programs.tla").to_owned(),
         "zookeeper/errands" => include_str!("errands.tla").to_owned(),
         "zookeeper/clients" => include_str!("clients.tla").to_owned(),
-        piece => zab::broadcast(piece),
+        piece => (BASE.insert)(session, piece),
     },
     constants: |settings, allowance| {
-        let mut constants = zab::constants(settings, allowance);
+        let mut constants = (BASE.constants)(settings, allowance);
         constants.extend([("Steps", STEPS), ("Pings", 0)]);
         constants
     },

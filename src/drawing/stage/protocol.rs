@@ -1,0 +1,171 @@
+//! The hooks through which a protocol shows its nodes on the stage. The defaults suit a replicated log with a leader.
+
+use super::face::{NodeFace, RoleCaption};
+use super::log::{aloud, log_role, request_role};
+use crate::engine::node::{Ballot, NodeId};
+use crate::i18n::Lang;
+use crate::i18n::fill::fill;
+use crate::i18n::stage::StageWords;
+use crate::protocols::log::words::LogWords;
+use crate::protocols::{ProtocolName, with_protocol};
+use crate::session::{CandidateView, ClientView, NodeView, QuorumView, RoleView, ServerView};
+
+/// Shows a protocol's nodes other than clients. In every hook, `need` is the size of a phase-1 quorum.
+#[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses every item"))]
+pub(crate) trait Faces {
+    /// Returns the caption of a node that is not paused. A protocol with a log overrides [`Faces::server_caption`].
+    fn caption(node: &NodeView, lang: Lang, need: u8) -> Option<RoleCaption> {
+        Some(Self::server_caption(node.server.as_ref()?, lang, need))
+    }
+
+    fn server_caption(server: &ServerView, lang: Lang, _need: u8) -> RoleCaption {
+        log_role(server, lang)
+    }
+
+    /// Adds protocol-specific state to a face.
+    fn complete_face(_face: &mut NodeFace, _node: &NodeView, _lang: Lang) {}
+
+    /// Describes the node's promise for screen readers, if the protocol has promises.
+    fn spoken_promise(node: &NodeView, lang: Lang) -> Option<String> {
+        let words = StageWords::of(lang);
+        Some(match node.disk_promised {
+            Some(ballot) => fill(words.node_promised, &[("ballot", &ballot)]),
+            None => words.node_promised_none.to_owned(),
+        })
+    }
+
+    /// Describes the node's role and data for screen readers.
+    #[inline(never)]
+    fn spoken_state(node: &NodeView, lang: Lang, need: u8) -> Vec<String> {
+        let Some(server) = &node.server else { return Vec::new() };
+        let words = LogWords::of(lang);
+        let role = server.role.as_ref().map(|role| match role {
+            RoleView::Candidate(CandidateView { ballot, have, need, .. }) => {
+                fill(words.spoken_candidate, &[("ballot", ballot), ("have", have), ("need", need)])
+            }
+            _ => aloud(&Self::server_caption(server, lang, need)),
+        });
+        let log = if server.end == 0 { words.spoken_log_empty } else { words.spoken_log };
+        role.into_iter().chain([fill(log, &[("commit", &server.commit), ("end", &server.end)])]).collect()
+    }
+
+    /// Returns the label of the hull around a leader's quorum.
+    fn quorum_label(quorum: &QuorumView, lang: Lang) -> String {
+        let (have, total) = (quorum.members.len(), quorum.voter_count);
+        fill(StageWords::of(lang).quorum_promised, &[("have", &have), ("total", &total), ("ballot", &quorum.ballot)])
+    }
+
+    /// Returns the candidate that the server supports in an ongoing election. The stage draws an arrow to it.
+    fn supported_candidate(_server: &ServerView) -> Option<NodeId> {
+        None
+    }
+
+    /// Returns the server's ballot if the server is an established leader.
+    fn established_ballot(server: &ServerView) -> Option<Ballot> {
+        if let Some(RoleView::Leader(ballot, _)) = server.role { Some(ballot) } else { None }
+    }
+
+    /// Returns the ID that the log table prints before an entry, if any.
+    fn entry_id(_ballot: Ballot, _counter: Option<u32>) -> Option<String> {
+        None
+    }
+
+    fn log_words(lang: Lang) -> LogTableWords {
+        let words = LogWords::of(lang);
+        LogTableWords {
+            slot: words.slot,
+            chosen: words.strip_chosen,
+            caption: words.strip,
+            legend: words.strip_signs,
+            empty: words.log_empty,
+            progress: words.done,
+            stored: words.cell_voted,
+            applied: words.cell_applied,
+            late: words.cell_voted,
+            late_applied: words.cell_applied,
+            gone: words.cell_gone,
+        }
+    }
+}
+
+/// Shows a protocol's clients. This trait is separate because protocols can share servers and differ in their clients.
+#[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses every item"))]
+pub(crate) trait ClientFaces {
+    /// Returns a caption that takes precedence over the client's pending request.
+    fn status_caption(_client: &ClientView, _lang: Lang) -> Option<RoleCaption> {
+        None
+    }
+
+    /// Describes the client's state for screen readers, apart from its pending request.
+    fn spoken_status(_client: &ClientView, _lang: Lang) -> Vec<String> {
+        Vec::new()
+    }
+}
+
+/// A protocol's terms for its log.
+#[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses every item"))]
+pub(crate) struct LogTableWords {
+    /// The header of the row of slot numbers.
+    pub slot: &'static str,
+    /// The header of the row of chosen entries.
+    pub chosen: &'static str,
+    /// The table's name for screen readers.
+    pub caption: &'static str,
+    /// The explanation below the table.
+    pub legend: &'static str,
+    /// The summary of an empty log on a server's face.
+    pub empty: &'static str,
+    /// The summary of any other log, with `{commit}` and `{end}`.
+    pub progress: &'static str,
+    /// The tooltip of a stored entry. All tooltips can use `{entry}` and the entry's ID as `{ballot}` or `{zxid}`.
+    pub stored: &'static str,
+    pub applied: &'static str,
+    /// The tooltip of an entry that has not reached the disk.
+    pub late: &'static str,
+    pub late_applied: &'static str,
+    /// The tooltip of an entry that was removed.
+    pub gone: &'static str,
+}
+
+#[inline(never)]
+pub(crate) fn log_words(protocol: ProtocolName, lang: Lang) -> LogTableWords {
+    with_protocol!(protocol, P => P::log_words(lang))
+}
+
+/// Returns the summary of a server's log that appears below its promise.
+#[inline(never)]
+pub(crate) fn log_summary(protocol: ProtocolName, server: &ServerView, lang: Lang) -> String {
+    let words = log_words(protocol, lang);
+    let text = match &server.role {
+        _ if server.end == 0 => words.empty,
+        // A crashed server does not know which entries it has applied.
+        None => LogWords::of(lang).log_down,
+        Some(_) => words.progress,
+    };
+    fill(text, &[("commit", &server.commit), ("end", &server.end)])
+}
+
+/// Returns a client's caption, or `None` for an idle client that has never sent a request.
+#[inline(never)]
+pub(crate) fn client_caption(protocol: ProtocolName, client: &ClientView, up: bool, lang: Lang) -> Option<RoleCaption> {
+    if !up {
+        return Some(RoleCaption::down(lang));
+    }
+    with_protocol!(protocol, P => P::status_caption(client, lang)).or_else(|| request_role(client, lang))
+}
+
+/// Returns the other server that `node` supports in an ongoing election.
+#[cfg(feature = "export")]
+pub(crate) fn supported_candidate(protocol: ProtocolName, node: &NodeView) -> Option<NodeId> {
+    with_protocol!(protocol, P => P::supported_candidate(node.server.as_ref()?)).filter(|&other| other != node.id)
+}
+
+#[cfg(feature = "export")]
+pub(crate) fn established_ballot(protocol: ProtocolName, node: &NodeView) -> Option<Ballot> {
+    with_protocol!(protocol, P => P::established_ballot(node.server.as_ref()?))
+}
+
+#[cfg(feature = "export")]
+pub(crate) fn entry_id(protocol: ProtocolName, ballot: Ballot, counter: Option<u32>) -> Option<String> {
+    with_protocol!(protocol, P => P::entry_id(ballot, counter))
+}

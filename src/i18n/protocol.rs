@@ -1,0 +1,115 @@
+//! The names of the protocols, and the name and appearance of each kind of message.
+
+use super::Lang;
+use crate::engine::node::{Kind, Label, NodeId};
+use crate::protocols::{ProtocolName, with_protocol};
+
+/// Names a protocol and its messages.
+pub(crate) trait Names {
+    /// Returns the protocol's display name.
+    fn title(lang: Lang) -> &'static str;
+
+    /// Returns the row of a kind that this protocol introduces. A reused kind keeps the row of the earlier protocol.
+    fn kind_row(kind: Kind, lang: Lang) -> Option<KindRow>;
+
+    /// Returns the text that replaces the ballot and slot in a message's title, for a kind that has a row here.
+    fn subject(_label: &Label, _lang: Lang) -> Option<String> {
+        None
+    }
+
+    /// Like [`Names::subject`], but for the label next to a message on the stage.
+    fn short_subject(label: &Label, lang: Lang) -> Option<String> {
+        Self::subject(label, lang)
+    }
+}
+
+/// The outline of a message on the stage. By convention, requests are square and replies are round.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Outline {
+    Square,
+    Round,
+    Diamond,
+    Star,
+    CrossedOctagon,
+}
+
+/// The name and appearance of one kind of message.
+pub(crate) struct KindRow {
+    pub name: &'static str,
+    /// A symbol of one or two characters.
+    pub sign: &'static str,
+    pub outline: Outline,
+    /// The CSS class. `kind-accept`, `kind-accepted` and `kind-chosen` are filled, and all others are hollow.
+    pub class: &'static str,
+    pub is_thin: bool,
+    pub shows_sign: bool,
+    pub has_ballot: bool,
+    pub colors_marker: bool,
+}
+
+impl KindRow {
+    pub fn new(name: &'static str, sign: &'static str, outline: Outline, class: &'static str) -> Self {
+        Self { name, sign, outline, class, is_thin: false, shows_sign: true, has_ballot: true, colors_marker: true }
+    }
+
+    /// Draws the message as a thin line in the diagram, which suits preparatory messages and heartbeats.
+    pub fn thin(self) -> Self {
+        Self { is_thin: true, ..self }
+    }
+
+    /// Omits the sign on the stage, because the outline already shows it.
+    pub fn without_sign(self) -> Self {
+        Self { shows_sign: false, ..self }
+    }
+
+    /// Treats the label's ballot as a placeholder, so that the message has no colour and no subject.
+    pub fn without_ballot(self) -> Self {
+        Self { has_ballot: false, ..self }
+    }
+
+    /// Keeps the ballot's colour off the receiver's marker in the diagram, because the ballot names no leader.
+    pub fn leaderless(self) -> Self {
+        Self { colors_marker: false, ..self }
+    }
+}
+
+/// Returns a kind's row and the protocol that introduces the kind.
+fn find_row(kind: Kind, lang: Lang) -> Option<(ProtocolName, KindRow)> {
+    let row_in = |protocol| with_protocol!(protocol, P => <P as Names>::kind_row(kind, lang));
+    ProtocolName::ALL.into_iter().find_map(|protocol| Some((protocol, row_in(protocol)?)))
+}
+
+pub(crate) fn kind_row(kind: Kind, lang: Lang) -> KindRow {
+    find_row(kind, lang).map_or_else(|| KindRow::new(kind.word(), "•", Outline::Square, "kind-request"), |(_, row)| row)
+}
+
+/// Returns a kind's row for callers that do not need the translated name.
+pub(crate) fn kind_style(kind: Kind) -> KindRow {
+    kind_row(kind, Lang::En)
+}
+
+/// Returns the node whose colour a message takes.
+pub(crate) fn message_owner(label: &Label) -> Option<NodeId> {
+    kind_style(label.kind).has_ballot.then_some(label.ballot.node)
+}
+
+pub(crate) fn subject(label: &Label, lang: Lang) -> Option<String> {
+    with_protocol!(find_row(label.kind, lang)?.0, P => <P as Names>::subject(label, lang))
+}
+
+pub(crate) fn short_subject(label: &Label, lang: Lang) -> Option<String> {
+    with_protocol!(find_row(label.kind, lang)?.0, P => <P as Names>::short_subject(label, lang))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_kind_has_exactly_one_row() {
+        for &kind in ProtocolName::ALL.into_iter().flat_map(Kind::of) {
+            let row_in = |protocol| with_protocol!(protocol, P => <P as Names>::kind_row(kind, Lang::En));
+            assert_eq!(ProtocolName::ALL.into_iter().filter_map(row_in).count(), 1, "{kind:?}");
+        }
+    }
+}

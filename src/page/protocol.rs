@@ -1,0 +1,102 @@
+//! The hooks through which a protocol supplies its texts for dialogs and its panel below the stage.
+
+use super::model::{CommandValidator, HistoryHandle, Selection, Shared};
+use super::stage::log::LogStrip;
+use crate::engine::node::{Slot, Variant};
+use crate::engine::sim::Command;
+use crate::i18n::Lang;
+use crate::i18n::actions::ActionLabels;
+use crate::i18n::check::CheckWords;
+use crate::i18n::protocol::Names;
+use crate::protocols::{ProtocolName, with_protocol};
+use crate::scenario::Settings;
+use crate::session::{CheckFrom, View};
+use yew::{Callback, Html, Properties, html};
+
+/// A heading in the bug lab and the mistakes below it.
+pub(crate) type MistakeGroup = (&'static str, &'static [Variant]);
+
+/// Presents a protocol on the page. The defaults suit a replicated key-value store.
+///
+/// A protocol implements this trait in its own folder. If the protocol has a panel, the implementation lives with the
+/// panel, in a subfolder of the page.
+pub(crate) trait PageHooks: Names {
+    /// Groups the protocol's mistakes by topic. Each mistake must appear exactly once.
+    fn mistake_groups(lang: Lang) -> Vec<MistakeGroup>;
+
+    fn gallery_heading(lang: Lang) -> &'static str {
+        Self::title(lang)
+    }
+
+    /// Returns the label of the protocol's radio button in the dialog for a new run.
+    fn new_run_choice(lang: Lang) -> &'static str {
+        Self::title(lang)
+    }
+
+    /// Returns a note to show while that radio button is selected.
+    fn new_run_note(_lang: Lang) -> Option<&'static str> {
+        None
+    }
+
+    fn budget_words(lang: Lang) -> BudgetWords {
+        let words = CheckWords::of(lang);
+        BudgetWords { ballots: words.ballots, summary: words.allowed, advice: words.next }
+    }
+
+    /// Returns a note for the check dialog about how the search models the protocol.
+    fn search_note(_settings: &Settings, _from: CheckFrom, _lang: Lang) -> Option<&'static str> {
+        None
+    }
+
+    /// Suggests the text of a client's request. `number` counts the run's requests from 1.
+    fn suggested_request(number: u32) -> String {
+        format!("x={number}")
+    }
+
+    /// Returns the label of the button that sends a request.
+    fn submit_label(lang: Lang) -> &'static str {
+        ActionLabels::of(lang).propose
+    }
+
+    /// Renders the panel below the stage, for a run that has a log.
+    fn panel(props: LogPanelProps) -> Html {
+        let LogPanelProps { view, rested, lang, different, .. } = props;
+        html! { <LogStrip {view} {rested} {lang} {different} /> }
+    }
+}
+
+/// A protocol's terms for the bounds of a search.
+pub(crate) struct BudgetWords {
+    /// The label of the field that limits ballots or elections.
+    pub ballots: &'static str,
+    /// The summary of the bounds, with `{ballots}`, `{crashes}` and `{wipes}`.
+    pub summary: &'static str,
+    /// The advice after a search that found no violation.
+    pub advice: &'static str,
+}
+
+pub(super) fn budget_words(protocol: ProtocolName, lang: Lang) -> BudgetWords {
+    with_protocol!(protocol, P => P::budget_words(lang))
+}
+
+#[derive(Properties, PartialEq)]
+pub struct LogPanelProps {
+    pub view: Shared<View>,
+    /// `view`, briefly delayed after a large jump.
+    pub rested: Shared<View>,
+    pub history: HistoryHandle,
+    pub lang: Lang,
+    /// Selecting a client on the stage opens its console.
+    pub selection: Option<Selection>,
+    pub on_command: Callback<Command>,
+    pub refusal: CommandValidator,
+    pub read_only: bool,
+    /// The slot in which the main and comparison runs differ.
+    pub different: Option<Slot>,
+}
+
+/// Renders the protocol's panel. Not inlined, because the first screen has no log.
+#[inline(never)]
+pub(super) fn below_stage(props: LogPanelProps) -> Html {
+    with_protocol!(props.view.protocol, P => P::panel(props))
+}

@@ -1,0 +1,41 @@
+//! Renders open connections and election votes.
+
+use crate::drawing::palette::owner_class;
+use crate::drawing::stage::geometry::{Ring, Segment};
+use crate::drawing::stage::links::{self, arrow};
+use crate::drawing::stage::protocol::supported_candidate;
+use crate::engine::node::NodeId;
+use crate::page::model::Shared;
+use crate::session::{NodeView, View};
+use yew::prelude::*;
+
+/// Renders an arrow from each electing server to its candidate.
+#[inline(never)]
+pub fn votes(ring: &Ring, view: &View) -> Html {
+    let vote = |node: &NodeView| Some((node.id, supported_candidate(view.protocol, node)?));
+    html! {
+        <g class="votes" aria-hidden="true">
+            for (from, to) in view.nodes.iter().filter_map(vote) {
+                <path key={from.number()} class={classes!("vote-line", owner_class(to))} d={arrow(ring, Segment { start: ring.at(from), end: ring.at(to) })} />
+            }
+        </g>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct ConnectionsProps {
+    ring: Shared<Ring>,
+    open: Vec<(NodeId, NodeId)>,
+}
+
+/// Draws the open connections. Routing them around nodes is slow and they rarely change, so this is a separate
+/// component.
+#[component]
+fn Connections(props: &ConnectionsProps) -> Html {
+    html! { <path class="connection" aria-hidden="true" d={links::connections(&props.ring, &props.open)} /> }
+}
+
+#[inline(never)]
+pub fn connections(ring: &Shared<Ring>, view: &View) -> Html {
+    html! { <Connections ring={ring.clone()} open={view.connections.clone()} /> }
+}

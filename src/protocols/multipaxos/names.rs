@@ -1,0 +1,30 @@
+//! The names and shapes of the messages that Multi-Paxos adds to single-decree Paxos.
+
+use super::MultiPaxos;
+use crate::engine::node::Kind;
+use crate::i18n::Lang;
+use crate::i18n::protocol::Outline::{Round, Square};
+use crate::i18n::protocol::{KindRow, Names};
+use crate::i18n::stage::StageWords;
+use crate::protocols::log::KeyValue;
+use crate::protocols::log::words::{LogWords, granted};
+
+impl Names for MultiPaxos<KeyValue> {
+    fn title(lang: Lang) -> &'static str {
+        LogWords::of(lang).multipaxos
+    }
+
+    #[inline(never)]
+    fn kind_row(kind: Kind, lang: Lang) -> Option<KindRow> {
+        let words = StageWords::of(lang);
+        Some(match kind {
+            Kind::Heartbeat => KindRow::new(words.kind_heartbeat, "♥", Round, "kind-heartbeat").thin(),
+            Kind::Granted => KindRow::new(granted(lang), "G", Round, "kind-heartbeat").thin(),
+            Kind::Fetch => KindRow::new(words.kind_fetch, "?", Square, "kind-fetch").thin(),
+            Kind::Install => KindRow::new(words.kind_install, "▤", Round, "kind-install"),
+            Kind::Request => KindRow::new(words.kind_request, "→", Square, "kind-request").leaderless(),
+            Kind::Reply => KindRow::new(words.kind_reply, "✓", Round, "kind-reply").leaderless(),
+            _ => return None,
+        })
+    }
+}

@@ -1,0 +1,31 @@
+//! Synod's entries in the page's dialogs.
+
+use super::Synod;
+use crate::engine::node::Variant;
+use crate::i18n::Lang;
+use crate::i18n::dialogs::DialogWords;
+use crate::i18n::lab::LabDialogWords;
+use crate::page::protocol::{MistakeGroup, PageHooks};
+
+impl PageHooks for Synod {
+    fn mistake_groups(lang: Lang) -> Vec<MistakeGroup> {
+        use Variant::*;
+        let words = LabDialogWords::of(lang);
+        vec![
+            (words.quorums, &[HalfQuorum]),
+            (words.value, &[IgnorePromises, AnyValue, LowestBallotValue, GreatestValue]),
+            (words.acceptor, &[AcceptUnchecked, NoRaise, PromiseUnchecked, PrepareStoresValue]),
+            (words.count, &[DuplicatePromise, DuplicateVote, StalePromises, VotesAcrossBallots]),
+            (words.disk, &[LosePromise, LoseVote]),
+            (words.ballot, &[BallotReuse]),
+        ]
+    }
+
+    fn gallery_heading(lang: Lang) -> &'static str {
+        DialogWords::of(lang).gallery_single
+    }
+
+    fn new_run_choice(lang: Lang) -> &'static str {
+        DialogWords::of(lang).new_single
+    }
+}
