@@ -2,11 +2,11 @@
 //! fraction of the time of a start.
 
 use crate::process::{self, Owned};
-use crate::server::BLANK_PATH;
 use anyhow::{Context, Result, bail};
 use fantoccini::{Client, ClientBuilder};
 use hyper_util::client::legacy::connect::HttpConnector;
 use serde_json::{Map, Value, json};
+use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::fmt;
 use std::io::{BufRead, BufReader};
@@ -71,22 +71,24 @@ pub struct Browser {
     pub client: Client,
     pub engine: Engine,
     want: Want,
+    /// How much larger than its page WebKit's window was at the last resize.
+    window_frame: Cell<(i64, i64)>,
     // Dropped in this order: the driver before its screen and its settings.
     driver: Owned,
+    _screen: Option<Owned>,
     _settings: Option<Settings>,
 }
 
 /// What sessions share: the folder for logs, and a screen for WebKit, which has no headless mode.
 pub struct Browsers {
     out: PathBuf,
-    screen: std::cell::RefCell<Option<(Owned, String)>>,
     started: AtomicU32,
 }
 
 impl Browsers {
     pub fn new(out: &Path) -> Result<Self> {
         std::fs::create_dir_all(out).with_context(|| format!("cannot make {}", out.display()))?;
-        Ok(Self { out: out.to_owned(), screen: Default::default(), started: AtomicU32::new(0) })
+        Ok(Self { out: out.to_owned(), started: AtomicU32::new(0) })
     }
 
     pub async fn start(&self, engine: Engine, want: &Want) -> Result<Browser> {
@@ -103,14 +105,16 @@ impl Browsers {
     async fn try_start(&self, engine: Engine, want: &Want) -> Result<Browser> {
         let port = free_port()?;
         let number = self.started.fetch_add(1, Ordering::Relaxed);
-        let log = self.out.join(format!("driver-{engine}-{}.log", number % 8));
-        let mut settings = None;
+        let log = self.out.join(format!("driver-{engine}-{}.log", number));
+        let (mut screen, mut settings) = (None, None);
         let (command, capabilities) = match engine {
             Engine::Chromium => chromium(port, want)?,
-            Engine::Firefox => firefox(port, want)?,
+            Engine::Firefox => firefox(port)?,
             Engine::Webkit => {
                 let settings = settings.insert(Settings::new(want)?);
-                webkit(port, want, &self.screen()?, settings, &self.locales(&want.lang)?)?
+                let (server, display) = start_screen()?;
+                screen = Some(server);
+                webkit(port, want, &display, settings, &self.locales(&want.lang)?)?
             }
         };
         let mut driver = Owned::start(command, &log)?;
@@ -124,7 +128,15 @@ impl Browsers {
         };
         let client =
             client.with_context(|| format!("{engine} gave no session; its driver's log is {}", log.display()))?;
-        let browser = Browser { client, engine, want: want.clone(), driver, _settings: settings };
+        let browser = Browser {
+            client,
+            engine,
+            want: want.clone(),
+            window_frame: Cell::default(),
+            driver,
+            _screen: screen,
+            _settings: settings,
+        };
         browser.prepare(want).await?;
         Ok(browser)
     }
@@ -147,43 +159,40 @@ impl Browsers {
         }
         Ok(folder)
     }
+}
 
-    /// The display of the one virtual screen.
-    fn screen(&self) -> Result<String> {
-        let mut screen = self.screen.borrow_mut();
-        if let Some((_, display)) = &*screen {
-            return Ok(display.clone());
-        }
-        let mut command = process::command("Xvfb");
-        // The server picks a free number and writes it to its standard output.
-        command.args(["-displayfd", "1", "-screen", "0", "2800x1800x24", "-nolisten", "tcp", "-noreset"]);
-        let (owned, output) = Owned::start_reading(command).context("WebKit needs a screen (Debian package xvfb)")?;
-        let mut line = String::new();
-        BufReader::new(output).read_line(&mut line)?;
-        if line.trim().is_empty() {
-            bail!("Xvfb opened no display");
-        }
-        let display = format!(":{}", line.trim());
-        *screen = Some((owned, display.clone()));
-        Ok(display)
+/// Starts a virtual screen and returns its display. WebKit has no headless mode, and stops drawing in a covered window.
+fn start_screen() -> Result<(Owned, String)> {
+    let mut command = process::command("Xvfb");
+    // The server picks a free number and writes it to its standard output.
+    command.args(["-displayfd", "1", "-screen", "0", "2800x1800x24", "-nolisten", "tcp", "-noreset"]);
+    let (owned, output) = Owned::start_reading(command).context("WebKit needs a screen (Debian package xvfb)")?;
+    let mut line = String::new();
+    BufReader::new(output).read_line(&mut line)?;
+    if line.trim().is_empty() {
+        bail!("Xvfb opened no display");
     }
+    Ok((owned, format!(":{}", line.trim())))
 }
 
 impl Browser {
     /// Whether it can be made into what is wanted, without a new start. (Chromium alone can be told all but the language later.)
     pub fn can_be(&self, want: &Want) -> bool {
-        let started_as = |want: &Want| (want.dark, want.reduced_motion);
-        self.want.lang == want.lang && (self.engine == Engine::Chromium || started_as(&self.want) == started_as(want))
+        let same_language = self.want.lang == want.lang;
+        match self.engine {
+            Engine::Firefox => true,
+            Engine::Chromium => same_language,
+            Engine::Webkit => {
+                same_language && self.want.dark == want.dark && self.want.reduced_motion == want.reduced_motion
+            }
+        }
     }
 
     /// As good as new: nothing is stored on these origins, and the only window has been nowhere.
-    pub async fn renew(&self, origins: &[&str]) -> Result<()> {
-        for origin in origins {
-            self.client.goto(&format!("{origin}{BLANK_PATH}")).await?;
-            self.client.execute("localStorage.clear(); sessionStorage.clear()", vec![]).await?;
-        }
+    pub async fn reset(&self) -> Result<()> {
         let old = self.client.windows().await?;
-        let new = self.client.new_window(false).await?.handle;
+        // A tab is much cheaper than a window, but WebKit's tab bar would change the size of the page.
+        let new = self.client.new_window(self.engine != Engine::Webkit).await?.handle;
         for window in old {
             self.client.switch_to_window(window).await?;
             self.client.close_window().await?;
@@ -200,6 +209,13 @@ impl Browser {
             ] });
             self.devtools("Emulation.setEmulatedMedia", media).await?;
         }
+        if self.engine == Engine::Firefox {
+            let script = "Services.prefs.setStringPref('intl.accept_languages', arguments[0]);
+                Services.prefs.setIntPref('layout.css.prefers-color-scheme.content-override', arguments[1] ? 0 : 1);
+                Services.prefs.setIntPref('ui.prefersReducedMotion', arguments[2] ? 1 : 0);
+                gNavToolbox.style.display = 'none'";
+            self.chrome(script, vec![json!(want.lang), json!(want.dark), json!(want.reduced_motion)]).await?;
+        }
         self.resize(want.size, want.scale).await
     }
 
@@ -213,7 +229,7 @@ impl Browser {
         if self.engine == Engine::Firefox {
             // Its windows are never narrower than 500 pixels; the page in one may be.
             self.chrome("const page = gBrowser.selectedBrowser; page.style.width = arguments[0] + 'px'; page.style.height = arguments[1] + 'px'", vec![json!(width), json!(height)]).await?;
-            for _ in 0..50 {
+            for _ in 0..250 {
                 let inner = self.client.execute("return [innerWidth, innerHeight]", vec![]).await?;
                 if inner == json!([width, height]) {
                     return Ok(());
@@ -222,8 +238,9 @@ impl Browser {
             }
             bail!("Firefox does not give its page {width}x{height}");
         }
-        let (mut outer_width, mut outer_height) = (i64::from(width), i64::from(height));
-        for _ in 0..3 {
+        let (frame_width, frame_height) = self.window_frame.get();
+        let (mut outer_width, mut outer_height) = (i64::from(width) + frame_width, i64::from(height) + frame_height);
+        for _ in 0..6 {
             self.client.set_window_size(u32::try_from(outer_width)?, u32::try_from(outer_height)?).await?;
             let deadline = Instant::now() + Duration::from_millis(600);
             let (mut missing_width, mut missing_height) = (0, 0);
@@ -232,6 +249,7 @@ impl Browser {
                 missing_width = i64::from(width) - inner[0].as_i64().unwrap_or(0);
                 missing_height = i64::from(height) - inner[1].as_i64().unwrap_or(0);
                 if (missing_width, missing_height) == (0, 0) {
+                    self.window_frame.set((outer_width - i64::from(width), outer_height - i64::from(height)));
                     return Ok(());
                 }
                 tokio::time::sleep(Duration::from_millis(30)).await;
@@ -319,6 +337,9 @@ fn chromium(port: u16, want: &Want) -> Result<Start> {
             "args": [
                 "--headless", "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
                 "--disable-component-update", "--disable-sync", "--disable-dev-shm-usage", "--hide-scrollbars",
+                // Each of these starts a renderer process that no test uses.
+                "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,InitialWebUI,\
+                    WebUIReloadButton,PreloadTopChromeWebUI,SpareRendererForSitePerProcess",
                 format!("--lang={}", want.lang), format!("--accept-lang={}", want.lang),
             ],
             "prefs": { "intl.accept_languages": want.lang },
@@ -328,7 +349,7 @@ fn chromium(port: u16, want: &Want) -> Result<Start> {
     Ok((command, capabilities))
 }
 
-fn firefox(port: u16, want: &Want) -> Result<Start> {
+fn firefox(port: u16) -> Result<Start> {
     let driver = program("E2E_GECKODRIVER", &["geckodriver"], "firefox-esr and the crate geckodriver")?;
     let browser = program("E2E_FIREFOX", &["firefox-esr", "firefox"], "firefox-esr")?;
     let mut command = process::command(driver);
@@ -341,10 +362,16 @@ fn firefox(port: u16, want: &Want) -> Result<Start> {
             "binary": browser,
             "args": ["-headless"],
             "prefs": {
-                "intl.accept_languages": want.lang,
-                "layout.css.prefers-color-scheme.content-override": if want.dark { 0 } else { 1 },
-                "ui.prefersReducedMotion": u8::from(want.reduced_motion),
                 "dom.disable_beforeunload": true,
+                // The rest saves processor time: fewer frames, fewer new processes and fewer disk writes.
+                "layout.frame_rate": 30,
+                "dom.ipc.processPrelaunch.enabled": false,
+                "dom.ipc.keepProcessesAlive.web": 1,
+                "dom.ipc.processCount": 1,
+                "dom.ipc.processReuse.unusedGraceMs": 10_000,
+                "browser.newtab.preload": false,
+                "browser.cache.disk.enable": false,
+                "places.history.enabled": false,
             },
         },
     }));

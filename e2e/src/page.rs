@@ -13,7 +13,12 @@ use std::time::{Duration, Instant};
 
 /// How long a look at the page waits for what it looks for.
 pub const PATIENCE: Duration = Duration::from_secs(30);
-const BLINK: Duration = Duration::from_millis(40);
+
+/// Sleeps between two polls of a wait that ends at `deadline`. Polls cost processor time, so a long wait slows down.
+pub async fn poll_delay(deadline: Instant) {
+    let waited = PATIENCE.saturating_sub(deadline.saturating_duration_since(Instant::now()));
+    tokio::time::sleep((waited / 5).clamp(Duration::from_millis(40), Duration::from_millis(160))).await;
+}
 
 /// What a thing is called.
 #[derive(Clone, Debug)]
@@ -49,6 +54,11 @@ pub fn starts_with(text: &str) -> Name {
 }
 
 impl Name {
+    fn text(&self) -> &str {
+        let (Name::Is(text) | Name::Contains(text) | Name::StartsWith(text)) = self;
+        text
+    }
+
     fn fits(&self, name: &str) -> bool {
         match self {
             Name::Is(text) => name == text,
@@ -132,7 +142,7 @@ impl Page {
             if Instant::now() > deadline {
                 bail!("no {role} {name} appeared; {}", seen.instead);
             }
-            tokio::time::sleep(BLINK).await;
+            poll_delay(deadline).await;
         }
     }
 
@@ -141,15 +151,14 @@ impl Page {
         let name = name.into();
         let deadline = Instant::now() + PATIENCE;
         loop {
-            let candidates = self.candidates(None, role).await?;
-            let names: Vec<_> = candidates.iter().map(|(_, name)| format!("“{name}”")).collect();
-            if let Some((element, _)) = candidates.into_iter().find(|(_, guess)| name.fits(guess)) {
+            let (candidates, names) = self.candidates(None, role, Some(&name)).await?;
+            if let Some(element) = candidates.into_iter().next() {
                 return Ok(element);
             }
             if Instant::now() > deadline {
-                bail!("no {role} {name} appeared; there are: {}", names.join(", "));
+                bail!("no {role} {name} appeared; there are: {names:?}");
             }
-            tokio::time::sleep(BLINK).await;
+            poll_delay(deadline).await;
         }
     }
 
@@ -168,24 +177,20 @@ impl Page {
                 Ok(seen) if seen.found.is_none() => return Ok(()),
                 Err(error) if Instant::now() > deadline => return Err(error),
                 Ok(_) if Instant::now() > deadline => bail!("{role} {name} is still there"),
-                _ => tokio::time::sleep(BLINK).await,
+                _ => poll_delay(deadline).await,
             }
         }
     }
 
     /// The names of all shown things that may have this role, in document order (as guessed by roles.js).
     pub async fn names(&self, role: &str) -> Result<Vec<String>> {
-        let candidates = self.candidates(None, role).await?;
-        Ok(candidates.into_iter().map(|(_, name)| name).collect())
+        Ok(self.candidates(None, role, None).await?.1)
     }
 
     async fn look(&self, inside: Option<&Element>, role: &str, name: &Name) -> Result<Seen> {
-        let candidates = self.candidates(inside, role).await?;
-        let mut instead = format!(
-            "there are: {}",
-            candidates.iter().map(|(_, name)| format!("“{name}”")).collect::<Vec<_>>().join(", ")
-        );
-        for (element, _) in candidates.into_iter().filter(|(_, guess)| name.fits(guess)) {
+        let (candidates, names) = self.candidates(inside, role, Some(name)).await?;
+        let mut instead = format!("there are: {names:?}");
+        for element in candidates {
             match self.computed(&element).await {
                 Ok((its_role, its_name)) if its_role == role && name.fits(&its_name) => {
                     return Ok(Seen { found: Some(element), instead });
@@ -201,14 +206,24 @@ impl Page {
         Ok(Seen { found: None, instead })
     }
 
-    async fn candidates(&self, inside: Option<&Element>, role: &str) -> Result<Vec<(Element, String)>> {
-        let root = inside.map_or(Value::Null, element_value);
-        let found = self.looked_at_again(include_str!("roles.js"), vec![json!(role), root]).await?;
-        let mut candidates = Vec::new();
+    /// Returns the visible elements that probably have this role and name, and the names of all that have the role.
+    async fn candidates(
+        &self,
+        inside: Option<&Element>,
+        role: &str,
+        name: Option<&Name>,
+    ) -> Result<(Vec<Element>, Vec<String>)> {
+        let arguments = vec![json!(role), inside.map_or(Value::Null, element_value), json!(name.map(Name::text))];
+        let found = self.looked_at_again(include_str!("roles.js"), arguments).await?;
+        let (mut candidates, mut names) = (Vec::new(), Vec::new());
         for pair in found.as_array().into_iter().flatten() {
-            candidates.push((self.element(pair[0].clone())?, pair[1].as_str().unwrap_or_default().to_owned()));
+            let guess = pair[1].as_str().unwrap_or_default();
+            if name.is_some_and(|name| name.fits(guess)) {
+                candidates.push(self.element(pair[0].clone())?);
+            }
+            names.push(guess.to_owned());
         }
-        Ok(candidates)
+        Ok((candidates, names))
     }
 
     /// What a script finds, looked for once more where the page was redrawn before the driver could name it: Firefox's refuses then.
@@ -216,7 +231,7 @@ impl Page {
         let deadline = Instant::now() + PATIENCE;
         loop {
             match self.browser.client.execute(body, arguments.clone()).await {
-                Err(error) if is_stale(&error) && Instant::now() < deadline => tokio::time::sleep(BLINK).await,
+                Err(error) if is_stale(&error) && Instant::now() < deadline => poll_delay(deadline).await,
                 answer => return answer.map_err(|error| anyhow::anyhow!("in a script: {error}")),
             }
         }
@@ -254,7 +269,7 @@ impl Page {
             let element = self.find(role, &name).await?;
             match element.click().await {
                 Ok(()) => return Ok(()),
-                Err(error) if is_passing(&error) && Instant::now() < deadline => tokio::time::sleep(BLINK).await,
+                Err(error) if is_passing(&error) && Instant::now() < deadline => poll_delay(deadline).await,
                 Err(error) => return Err(error).with_context(|| format!("clicking {role} {name}")),
             }
         }
@@ -388,7 +403,7 @@ impl Page {
             if Instant::now() > deadline {
                 bail!("waited in vain until: {what}");
             }
-            tokio::time::sleep(BLINK).await;
+            poll_delay(deadline).await;
         }
     }
 

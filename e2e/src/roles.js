@@ -1,6 +1,7 @@
-// (role, root) -> [[element, name], ...]: the shown elements that may have this ARIA role, each with its likely name.
+// (role, root, part) -> [[element, name], ...]: the shown elements that may have this ARIA role, each with its likely name.
 // A quick guess in one round trip; the browser's own computed role and name then decide.
-const [role, root] = arguments;
+// Drivers are slow to return elements, so the element is null unless its name contains `part`.
+const [role, root, part] = arguments;
 const SELECTORS = {
   alertdialog: "dialog[role=alertdialog]",
   article: "article",
@@ -85,4 +86,5 @@ function shown(element) {
 const candidates = [...(root || document).querySelectorAll([`[role~="${role}"]`, SELECTORS[role]].filter(Boolean).join(", "))];
 return candidates
   .filter((element) => !element.closest("[aria-hidden=true], [inert]") && shown(element))
-  .map((element) => [element, name(element)]);
+  .map((element) => [element, name(element)])
+  .map(([element, text]) => [part !== null && text.includes(part) ? element : null, text]);

@@ -12,7 +12,7 @@ use http_body_util::Full;
 use hyper::body::{Bytes, Incoming};
 use hyper::service::service_fn;
 use hyper_util::rt::TokioIo;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
@@ -22,10 +22,6 @@ use tokio::task::JoinHandle;
 
 const PROBE: &str = include_str!("probe.js");
 const PROBE_PATH: &str = "/__probe.js";
-
-/// A page with nothing in it, where a browser forgets what the origin has kept in it. (With an icon, or the browser would ask for one.)
-const BLANK: &str = "<!doctype html><title>Blank</title><link rel=\"icon\" href=\"data:,\">";
-pub const BLANK_PATH: &str = "/__blank";
 
 /// A folder served on an origin of its own, until this is dropped.
 pub struct Site {
@@ -63,7 +59,7 @@ pub enum Fault {
 impl Site {
     /// Serves `folder` under `prefix` (which begins and ends with a slash) on a free port of loopback.
     pub async fn start(folder: &Path, prefix: &str, port: u16, probe: bool) -> Result<Self> {
-        let listener = TcpListener::bind(("127.0.0.1", port)).await.with_context(|| format!("port {port} is taken"))?;
+        let listener = listen(port).await?;
         let origin = format!("http://127.0.0.1:{}", listener.local_addr()?.port());
         let shared = Arc::new(Shared {
             folder: folder.to_owned(),
@@ -120,6 +116,17 @@ impl Drop for Site {
     }
 }
 
+/// Listens on `port`. Port 0 picks one that this process has never used, so no browser has storage for the origin.
+async fn listen(port: u16) -> Result<TcpListener> {
+    static USED: Mutex<BTreeSet<u16>> = Mutex::new(BTreeSet::new());
+    loop {
+        let listener = TcpListener::bind(("127.0.0.1", port)).await.with_context(|| format!("port {port} is taken"))?;
+        if lock(&USED).insert(listener.local_addr()?.port()) || port != 0 {
+            return Ok(listener);
+        }
+    }
+}
+
 fn lock<T>(mutex: &Mutex<T>) -> std::sync::MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(std::sync::PoisonError::into_inner)
 }
@@ -127,6 +134,7 @@ fn lock<T>(mutex: &Mutex<T>) -> std::sync::MutexGuard<'_, T> {
 async fn accept(listener: TcpListener, shared: Arc<Shared>) {
     while let Ok((stream, _)) = listener.accept().await {
         let shared = shared.clone();
+        let _ = stream.set_nodelay(true);
         tokio::spawn(async move {
             let service = service_fn(|request| shared.serve(request));
             // A browser that hangs up is no news.
@@ -158,9 +166,6 @@ impl Shared {
 
     fn answer(&self, request: &Request<Incoming>) -> Response<Full<Bytes>> {
         let path = request.uri().path();
-        if path == BLANK_PATH {
-            return respond(StatusCode::OK, "text/html; charset=utf-8", BLANK.into());
-        }
         lock(&self.asked).push(request.uri().to_string());
         if path == PROBE_PATH {
             return respond(StatusCode::OK, "text/javascript; charset=utf-8", PROBE.into());

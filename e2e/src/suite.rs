@@ -7,17 +7,20 @@ use crate::page::Page;
 use crate::server::Site;
 use anyhow::{Result, bail};
 use std::cell::RefCell;
-use std::collections::VecDeque;
 use std::path::{Path, PathBuf};
 use std::pin::Pin;
 use std::rc::Rc;
 use std::time::{Duration, Instant};
+use tokio::task::{JoinSet, LocalSet};
 
 /// How long one case may take.
 const CASE_LIMIT: Duration = Duration::from_secs(240);
 
 /// How long a browser may take to become as good as new.
-const RENEWAL: Duration = Duration::from_secs(10);
+const RESET_LIMIT: Duration = Duration::from_secs(10);
+
+/// The longest cases start first, so that no worker is left alone with one at the end.
+const LONGEST: [&str; 3] = ["finish_every_lesson", "a_long_log", "::axe_"];
 
 /// What a case does, under way.
 pub type Running = Pin<Box<dyn Future<Output = Result<()>>>>;
@@ -46,9 +49,7 @@ pub struct Lab {
     pub elsewhere: Rc<Site>,
     /// The folder that the sites serve.
     pub dist: PathBuf,
-    browsers: Rc<Browsers>,
-    /// Used by cases that are over, and as good as new.
-    idle: Rc<RefCell<Vec<Browser>>>,
+    runner: Rc<Runner>,
     pages: Rc<RefCell<Vec<Rc<Page>>>>,
 }
 
@@ -67,25 +68,9 @@ impl Lab {
 
     /// A fresh profile that has not gone anywhere yet.
     pub async fn blank(&self, want: &Want) -> Result<Rc<Page>> {
-        let idle = self.idle.borrow().iter().position(|browser| browser.can_be(want));
-        let idle = idle.map(|place| self.idle.borrow_mut().swap_remove(place));
-        let browser = match idle {
-            Some(browser) if browser.prepare(want).await.is_ok() => browser,
-            _ => self.browsers.start(self.engine, want).await?,
-        };
-        let page = Rc::new(Page { browser });
+        let page = Rc::new(Page { browser: self.runner.browser(want).await? });
         self.pages.borrow_mut().push(page.clone());
         Ok(page)
-    }
-
-    /// Keeps a browser for the next case, if it can be made as good as new.
-    async fn take_back(&self, browser: Browser) {
-        let origins = [self.site.origin(), self.elsewhere.origin()];
-        let renewing = browser.renew(&origins);
-        match tokio::time::timeout(RENEWAL, renewing).await {
-            Ok(Ok(())) => self.idle.borrow_mut().push(browser),
-            _ => browser.close().await,
-        }
     }
 
     /// Whether the page's WebAssembly comes in two files (in a build for release).
@@ -125,91 +110,96 @@ pub async fn run(mut options: Options) -> Result<bool> {
     if !dist.join("index.html").is_file() {
         bail!("{} holds no built page; ./dev build makes it", dist.display());
     }
-    let site = Rc::new(Site::start(&dist, "/some/where/", 0, true).await?);
-    let elsewhere = Rc::new(Site::start(&dist, "/else/where/", 0, true).await?);
-    let mut failed = 0;
+    let mut passed = true;
     for engine in engines {
-        // Each with browsers, and for WebKit a screen, of its own: a page that another window covers stands still.
-        let lab = |number: usize| {
-            let out = out.join(number.to_string());
-            anyhow::Ok(Lab {
-                engine,
-                site: site.clone(),
-                elsewhere: elsewhere.clone(),
-                dist: dist.clone(),
-                browsers: Rc::new(Browsers::new(&out)?),
-                idle: Rc::default(),
-                pages: Rc::default(),
-            })
+        let browsers = Browsers::new(&out)?;
+        let runner = Runner { engine, dist: dist.clone(), out: out.clone(), browsers, idle: RefCell::default() };
+        passed &= Rc::new(runner).run_all(&filter, at_a_time).await;
+    }
+    Ok(passed)
+}
+
+/// Runs the cases of one engine, and reuses browsers between them.
+struct Runner {
+    engine: Engine,
+    dist: PathBuf,
+    out: PathBuf,
+    browsers: Browsers,
+    idle: RefCell<Vec<Browser>>,
+}
+
+impl Runner {
+    /// Runs the cases whose name contains one of the comma-separated parts of `filter`. Returns whether all passed.
+    async fn run_all(self: Rc<Self>, filter: &str, at_a_time: usize) -> bool {
+        println!("\n{}", self.engine);
+        let named = cases::all().map(|case| (case, case.name.trim_start_matches("e2e::cases::")));
+        let mut queue: Vec<_> = named.filter(|(_, name)| filter.split(',').any(|part| name.contains(part))).collect();
+        queue.sort_by_key(|(_, name)| !LONGEST.iter().any(|part| name.contains(part)));
+        let total = queue.len();
+        let (workers, mut running) = (LocalSet::new(), JoinSet::new());
+        let mut queue = queue.into_iter();
+        let mut passed = 0;
+        loop {
+            for (case, name) in queue.by_ref().take(at_a_time.max(1) - running.len()) {
+                running.spawn_local_on(self.clone().run_case(case, name), &workers);
+            }
+            match workers.run_until(running.join_next()).await {
+                Some(Ok(Ok(passes))) => passed += usize::from(passes),
+                Some(Ok(Err(error))) => println!("a case could not start: {error:#}"),
+                Some(Err(panic)) => println!("a case panicked: {panic}"),
+                None => break,
+            }
+        }
+        for browser in self.idle.take() {
+            browser.close().await;
+        }
+        let verdict = if passed == total { "ok" } else { "FAILED" };
+        println!("{} test result: {verdict}. {passed} passed; {} failed", self.engine, total - passed);
+        passed == total
+    }
+
+    /// Runs a case on origins of its own and prints the result. Returns whether it passed.
+    async fn run_case(self: Rc<Self>, case: &Case, name: &str) -> Result<bool> {
+        let lab = Lab {
+            engine: self.engine,
+            site: Rc::new(Site::start(&self.dist, "/some/where/", 0, true).await?),
+            elsewhere: Rc::new(Site::start(&self.dist, "/else/where/", 0, true).await?),
+            dist: self.dist.clone(),
+            runner: self.clone(),
+            pages: Rc::default(),
         };
-        let labs = (0..at_a_time.max(1)).map(lab).collect::<Result<Vec<_>>>()?;
-        failed += run_engine(engine, labs, &filter, &out).await;
+        let started = Instant::now();
+        let outcome = tokio::time::timeout(CASE_LIMIT, (case.run)(lab.clone())).await;
+        let outcome = outcome.unwrap_or_else(|_| bail!("timed out after {CASE_LIMIT:?}"));
+        let pages = lab.pages.take();
+        let seconds = started.elapsed().as_secs_f64();
+        match &outcome {
+            Ok(()) => println!("test {name} ... ok ({seconds:.1} s)"),
+            Err(error) => {
+                println!("test {name} ... FAILED ({seconds:.1} s)\n    {}: {error:#}", self.engine);
+                report(&pages, &self.out.join(format!("{}-{}", self.engine, name.replace("::", "-")))).await;
+            }
+        }
+        for Page { browser } in pages.into_iter().filter_map(Rc::into_inner) {
+            // A failed case may leave its browser in any state.
+            if outcome.is_ok() && matches!(tokio::time::timeout(RESET_LIMIT, browser.reset()).await, Ok(Ok(()))) {
+                self.idle.borrow_mut().push(browser);
+            } else {
+                browser.close().await;
+            }
+        }
+        Ok(outcome.is_ok())
     }
-    Ok(failed == 0)
-}
 
-/// Runs the cases, as many at a time as there are labs: a browser mostly waits.
-async fn run_engine(engine: Engine, labs: Vec<Lab>, filter: &str, out: &Path) -> usize {
-    println!("\n{engine}");
-    let named = cases::all().map(|case| (case, case.name.trim_start_matches("e2e::cases::")));
-    let queue = Rc::new(RefCell::new(named.filter(|(_, name)| name.contains(filter)).collect::<VecDeque<_>>()));
-    let workers = tokio::task::LocalSet::new();
-    let counts: Vec<_> = (labs.into_iter())
-        .map(|lab| {
-            let (queue, out) = (queue.clone(), out.to_owned());
-            workers.spawn_local(async move {
-                let (mut passed, mut failed) = (0, 0);
-                loop {
-                    let next = queue.borrow_mut().pop_front();
-                    let Some((case, name)) = next else { break };
-                    let passes = attempt(&lab, case, name, &out).await;
-                    *(if passes { &mut passed } else { &mut failed }) += 1;
-                }
-                for browser in lab.idle.take() {
-                    browser.close().await;
-                }
-                (passed, failed)
-            })
-        })
-        .collect();
-    workers.await;
-    let (mut passed, mut failed) = (0, 0);
-    for count in counts {
-        // (A case that panics takes its worker with it, and is a failure.)
-        let (more, less) = count.await.unwrap_or((0, 1));
-        (passed, failed) = (passed + more, failed + less);
-    }
-    let verdict = if failed == 0 { "ok" } else { "FAILED" };
-    println!("{engine} test result: {verdict}. {passed} passed; {failed} failed");
-    failed
-}
-
-/// Runs a case, tells how it went, and closes its pages. Whether it passed.
-async fn attempt(lab: &Lab, case: &Case, name: &str, out: &Path) -> bool {
-    let started = Instant::now();
-    let outcome = match tokio::time::timeout(CASE_LIMIT, (case.run)(lab.clone())).await {
-        Ok(outcome) => outcome,
-        Err(_) => Err(anyhow::anyhow!("not done after {CASE_LIMIT:?}")),
-    };
-    let pages = lab.pages.take();
-    let seconds = started.elapsed().as_secs_f64();
-    let passes = outcome.is_ok();
-    match outcome {
-        Ok(()) => println!("test {name} ... ok ({seconds:.1} s)"),
-        Err(error) => {
-            println!("test {name} ... FAILED ({seconds:.1} s)\n    {}: {error:#}", lab.engine);
-            report(&pages, &out.join(format!("{}-{}", lab.engine, name.replace("::", "-")))).await;
+    /// Returns an idle browser if one fits, or else a new one.
+    async fn browser(&self, want: &Want) -> Result<Browser> {
+        let index = self.idle.borrow().iter().rposition(|browser| browser.can_be(want));
+        let idle = index.map(|index| self.idle.borrow_mut().remove(index));
+        match idle {
+            Some(browser) if browser.prepare(want).await.is_ok() => Ok(browser),
+            _ => self.browsers.start(self.engine, want).await,
         }
     }
-    for page in pages {
-        match Rc::try_unwrap(page) {
-            // (What a failed case leaves behind is nobody else's trouble.)
-            Ok(page) if passes => lab.take_back(page.browser).await,
-            Ok(page) => page.browser.close().await,
-            Err(_) => {}
-        }
-    }
-    passes
 }
 
 /// What the pages of a failed case look like and have said.
