@@ -1,4 +1,4 @@
-//! The page's WebAssembly is split in two after it is linked (see `split/`), by what the linker then tells of it.
+//! Keeps the relocations in the page's WebAssembly, which `xtask/src/split` needs to divide the data.
 
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");

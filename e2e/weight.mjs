@@ -42,6 +42,6 @@ for (const { file, raw, brotli } of weights) console.log(`${file.padEnd(24)}${nu
 console.log(`${"sum".padEnd(24)}${number(sum("raw"))}${number(sum("brotli"))}   to be ${limit.toLocaleString("en")} at most`);
 const over = sum("brotli") - limit;
 if (over > 0) {
-  console.error(`The first screen is ${over.toLocaleString("en")} bytes heavier than it is to be. What is in it: target/split-report.txt.`);
+  console.error(`The first screen is ${over.toLocaleString("en")} bytes over its limit. Run ./dev record; if that does not help, see target/split-report.txt.`);
   process.exit(1);
 }

@@ -5,21 +5,19 @@ use anyhow::{Context, Result, bail};
 use serde_json::Value;
 use std::path::PathBuf;
 
-/// Runs every rule of WCAG 2.2 A and AA and the best practices, and fails with what is violated, readable.
-///
-/// `when` says in which state the page is, for the message.
+/// Runs the rules of WCAG 2.2 A and AA and axe's best practices. `when` describes the page's state in the error.
 pub async fn expect_no_violation(page: &Page, when: &str) -> Result<()> {
     let violations = violations(page).await.with_context(|| format!("running axe {when}"))?;
     if violations.is_empty() { Ok(()) } else { bail!("axe, {when}:\n{}", violations.join("\n")) }
 }
 
-/// One text per rule violated: its name, what it asks, and where.
+/// Returns a description of each violated rule, with the elements that violate it.
 pub async fn violations(page: &Page) -> Result<Vec<String>> {
-    // One script for both, since not every engine keeps one script's globals for the next.
+    // One script loads and runs axe, because some engines do not keep globals between scripts.
     let script = format!(
         "{}
         const done = arguments[arguments.length - 1];
-        // What fades in has its colours once it is there.
+        // Contrast can be measured only after an element has faded in.
         const fades = document.getAnimations().filter((one) => (one.animationName ?? '').endsWith('-in'));
         Promise.allSettled(fades.map((one) => one.finished)).then(() => axe.run(document, {{ resultTypes: ['violations'], iframes: false }})).then(
             (results) => done(results.violations.map((rule) => ({{
@@ -46,7 +44,6 @@ fn nodes(rule: &Value) -> String {
 
 fn source() -> Result<String> {
     let file = std::env::var_os("E2E_AXE").map(PathBuf::from);
-    let file =
-        file.context("E2E_AXE does not say where axe.min.js is (./dev test sets it; npm's axe-core brings the file)")?;
+    let file = file.context("set E2E_AXE to axe.min.js from the npm package axe-core, or use ./dev test")?;
     std::fs::read_to_string(&file).with_context(|| format!("cannot read {}", file.display()))
 }

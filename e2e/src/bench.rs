@@ -1,28 +1,29 @@
-//! `e2e bench`: how fast the page's own checker searches in Chromium, and how far it comes in a tab. Never a timed test.
+//! `e2e bench`: measures the speed of the page's checker in Chromium, and the largest searches that fit in a tab.
 
 use crate::browser::{Browsers, Engine, Want};
 use crate::options::Options;
 use crate::page::Page;
-use crate::search::{self, Asked};
+use crate::search::{self, SearchRequest};
 use crate::server::Site;
 use anyhow::{Result, ensure};
 use std::path::{Path, PathBuf};
 
 const USAGE: &str = "\
-e2e bench [options]     states a second of the built page's checker, in its worker, in Chromium
+e2e bench [options]     measures the states per second of the page's checker in Chromium
 
-  --stateright N       states a second of stateright, native, on the same World: then the ratio is told as well
-  --states N           so many states there are to be
-  --turns N            how often it is measured (3)
-  --largest            instead: the largest clusters that a tab can search to the end, with what they take (this takes long)
-  --only TEXT          of these only those whose name contains this
+  --stateright N       stateright's native states per second on the same cluster; prints the ratio
+  --states N           the expected number of states
+  --turns N            the number of measurements (3)
+  --largest            measures the largest clusters that a tab can search completely (slow)
+  --only TEXT          with --largest: only clusters whose name contains TEXT
   --dir DIR            the folder that is served (dist)
 ";
 
 /// The cluster on which stateright is measured too.
 const COMPARED: &str = include_str!("../../benches/checker/synod.paxos");
 
-/// Clusters of three nodes: proposers, ballots of each, crashes in all. The last is too large: it shows what a tab takes at the bound on memory.
+/// Three-node clusters as (proposers, ballots per proposer, total crashes). The last is too large to finish; it shows a
+/// tab's size at the memory limit.
 const LARGEST: [(u8, u8, u8); 8] =
     [(2, 1, 1), (3, 1, 0), (2, 2, 0), (3, 1, 1), (3, 1, 2), (2, 2, 1), (3, 1, 3), (2, 2, 2)];
 
@@ -42,7 +43,11 @@ pub async fn run(mut options: Options) -> Result<()> {
     ensure!(folder.join("index.html").is_file(), "there is no build in {}: ./dev build first", folder.display());
     let site = Site::start(&folder, "/some/where/", 0, false).await?;
     let browsers = Browsers::new(Path::new("target/e2e"))?;
-    if largest { far(&browsers, &site, &only).await } else { fast(&browsers, &site, turns, states, theirs).await }
+    if largest {
+        search_largest(&browsers, &site, &only).await
+    } else {
+        measure_speed(&browsers, &site, turns, states, theirs).await
+    }
 }
 
 async fn open(browsers: &Browsers, site: &Site) -> Result<Page> {
@@ -52,16 +57,16 @@ async fn open(browsers: &Browsers, site: &Site) -> Result<Page> {
     Ok(page)
 }
 
-/// The same World as in `benches/checker`. A worker's first search is slower, its code being compiled meanwhile, and is told apart.
-async fn fast(browsers: &Browsers, site: &Site, turns: usize, states: f64, theirs: f64) -> Result<()> {
+/// Searches the same cluster as `benches/checker`. The first search includes compilation, so it is reported separately.
+async fn measure_speed(browsers: &Browsers, site: &Site, turns: usize, states: f64, theirs: f64) -> Result<()> {
     let page = open(browsers, site).await?;
-    println!("Synod, three nodes, two proposers of one ballot, one crash, taking nothing for one, in Chromium");
-    let asked = Asked { text: COMPARED.to_owned(), plain: true };
+    println!("Synod, three nodes, two proposers of one ballot, one crash, no reduction or symmetry, in Chromium");
+    let asked = SearchRequest { text: COMPARED.to_owned(), plain: true };
     let (mut best, mut worst) = (0.0_f64, f64::MAX);
     for turn in 0..=turns.max(1) {
         let found = search::run(&page, &asked).await?;
         ensure!(found.verdict == "holds", "the checker says {}", found.verdict);
-        ensure!(states == 0.0 || found.distinct == states, "{} states, where there are {states}", found.distinct);
+        ensure!(states == 0.0 || found.distinct == states, "{} states, expected {states}", found.distinct);
         let rate = found.distinct / found.wall;
         println!(
             "  {:<12}{rate:>10.0} states a second ({} states in {:.2} s)",
@@ -81,16 +86,17 @@ async fn fast(browsers: &Browsers, site: &Site, turns: usize, states: f64, their
     Ok(())
 }
 
-/// Each in a browser of its own, so that what it takes is its own.
-async fn far(browsers: &Browsers, site: &Site, only: &str) -> Result<()> {
-    println!("three nodes, asked all properties of states, in Chromium");
+/// Searches each cluster in a new browser, so that the peak memory belongs to that search.
+async fn search_largest(browsers: &Browsers, site: &Site, only: &str) -> Result<()> {
+    println!("three nodes, all state properties, in Chromium");
     for (proposers, ballots, crashes) in LARGEST {
         let name = format!("{proposers} proposers, {ballots} ballots each, {crashes} crashes");
         if !name.contains(only) {
             continue;
         }
         let page = open(browsers, site).await?;
-        let found = search::run(&page, &Asked { text: cluster(proposers, ballots, crashes), plain: false }).await?;
+        let found =
+            search::run(&page, &SearchRequest { text: cluster(proposers, ballots, crashes), plain: false }).await?;
         let megabytes = |bytes: f64| bytes / f64::from(1 << 20);
         println!(
             "  {name}: {}, {} states, {:.1} s; {:.0} MB counted, {:.0} MB the whole tab at most",

@@ -1,7 +1,6 @@
-//! Starting the engines, each with a profile and a driver of its own, and making a browser that was used as good as new: that takes a
-//! fraction of the time of a start.
+//! Starts browsers, each with its own profile and driver, and resets them for reuse, which is much faster.
 
-use crate::process::{self, Owned};
+use crate::process::{self, ProcessTree};
 use anyhow::{Context, Result, bail};
 use fantoccini::{Client, ClientBuilder};
 use hyper_util::client::legacy::connect::HttpConnector;
@@ -47,10 +46,10 @@ impl std::str::FromStr for Engine {
     }
 }
 
-/// The person and the screen that a session is for.
+/// The screen and the user preferences of a browser.
 #[derive(Clone, Debug)]
 pub struct Want {
-    /// Of the page, in CSS pixels, without the browser's own frame.
+    /// The size of the viewport in CSS pixels.
     pub size: (u32, u32),
     pub dark: bool,
     pub reduced_motion: bool,
@@ -74,12 +73,12 @@ pub struct Browser {
     /// How much larger than its page WebKit's window was at the last resize.
     window_frame: Cell<(i64, i64)>,
     // Dropped in this order: the driver before its screen and its settings.
-    driver: Owned,
-    _screen: Option<Owned>,
+    driver: ProcessTree,
+    _screen: Option<ProcessTree>,
     _settings: Option<Settings>,
 }
 
-/// What sessions share: the folder for logs, and a screen for WebKit, which has no headless mode.
+/// Starts browsers and keeps their drivers' logs in a folder.
 pub struct Browsers {
     out: PathBuf,
     started: AtomicU32,
@@ -93,9 +92,9 @@ impl Browsers {
 
     pub async fn start(&self, engine: Engine, want: &Want) -> Result<Browser> {
         match self.try_start(engine, want).await {
-            // A port that was free may have been taken in between, and a loaded machine may miss its moment.
+            // Another process may have taken the port, or a busy machine may have timed out.
             Err(error) => {
-                eprintln!("{engine} did not start ({error:#}); once more");
+                eprintln!("{engine} did not start ({error:#}); trying again");
                 self.try_start(engine, want).await
             }
             started => started,
@@ -105,7 +104,7 @@ impl Browsers {
     async fn try_start(&self, engine: Engine, want: &Want) -> Result<Browser> {
         let port = free_port()?;
         let number = self.started.fetch_add(1, Ordering::Relaxed);
-        let log = self.out.join(format!("driver-{engine}-{}.log", number));
+        let log = self.out.join(format!("driver-{engine}-{number}.log"));
         let (mut screen, mut settings) = (None, None);
         let (command, capabilities) = match engine {
             Engine::Chromium => chromium(port, want)?,
@@ -117,7 +116,7 @@ impl Browsers {
                 webkit(port, want, &display, settings, &self.locales(&want.lang)?)?
             }
         };
-        let mut driver = Owned::start(command, &log)?;
+        let mut driver = ProcessTree::start(command, &log)?;
         wait_for(port, &mut driver, &log).await?;
         let address = format!("http://127.0.0.1:{port}");
         let mut builder = ClientBuilder::new(HttpConnector::new());
@@ -141,7 +140,7 @@ impl Browsers {
         Ok(browser)
     }
 
-    /// A folder that has the locale for `lang`: few machines have other locales than their own, so it is made here.
+    /// Returns a folder with the locale for `lang`. Few machines have it installed, so it is generated.
     fn locales(&self, lang: &str) -> Result<PathBuf> {
         let folder = std::path::absolute(self.out.join("locales"))?;
         let file = folder.join(locale_name(lang));
@@ -162,11 +161,11 @@ impl Browsers {
 }
 
 /// Starts a virtual screen and returns its display. WebKit has no headless mode, and stops drawing in a covered window.
-fn start_screen() -> Result<(Owned, String)> {
+fn start_screen() -> Result<(ProcessTree, String)> {
     let mut command = process::command("Xvfb");
     // The server picks a free number and writes it to its standard output.
     command.args(["-displayfd", "1", "-screen", "0", "2800x1800x24", "-nolisten", "tcp", "-noreset"]);
-    let (owned, output) = Owned::start_reading(command).context("WebKit needs a screen (Debian package xvfb)")?;
+    let (owned, output) = ProcessTree::start_reading(command).context("WebKit needs a screen (Debian package xvfb)")?;
     let mut line = String::new();
     BufReader::new(output).read_line(&mut line)?;
     if line.trim().is_empty() {
@@ -176,7 +175,7 @@ fn start_screen() -> Result<(Owned, String)> {
 }
 
 impl Browser {
-    /// Whether it can be made into what is wanted, without a new start. (Chromium alone can be told all but the language later.)
+    /// Whether [`Browser::prepare`] can apply these preferences. Some are fixed when the browser starts.
     pub fn can_be(&self, want: &Want) -> bool {
         let same_language = self.want.lang == want.lang;
         match self.engine {
@@ -188,7 +187,7 @@ impl Browser {
         }
     }
 
-    /// As good as new: nothing is stored on these origins, and the only window has been nowhere.
+    /// Replaces all tabs with an empty one. Storage needs no clearing, because each case has new origins.
     pub async fn reset(&self) -> Result<()> {
         let old = self.client.windows().await?;
         // A tab is much cheaper than a window, but WebKit's tab bar would change the size of the page.
@@ -200,7 +199,7 @@ impl Browser {
         Ok(self.client.switch_to_window(new).await?)
     }
 
-    /// What cannot be asked for by capabilities.
+    /// Applies the preferences that can change while the browser runs.
     pub async fn prepare(&self, want: &Want) -> Result<()> {
         if self.engine == Engine::Chromium {
             let media = json!({ "features": [
@@ -219,7 +218,7 @@ impl Browser {
         self.resize(want.size, want.scale).await
     }
 
-    /// Gives the page this size. Engines that are asked for a window get one larger by their own frame.
+    /// Sets the size of the viewport.
     pub async fn resize(&self, (width, height): (u32, u32), scale: f64) -> Result<()> {
         if self.engine == Engine::Chromium {
             let metrics = json!({ "width": width, "height": height, "deviceScaleFactor": scale, "mobile": false });
@@ -227,7 +226,7 @@ impl Browser {
             return Ok(());
         }
         if self.engine == Engine::Firefox {
-            // Its windows are never narrower than 500 pixels; the page in one may be.
+            // Firefox's window is at least 500 pixels wide, so resize the page inside it.
             self.chrome("const page = gBrowser.selectedBrowser; page.style.width = arguments[0] + 'px'; page.style.height = arguments[1] + 'px'", vec![json!(width), json!(height)]).await?;
             for _ in 0..250 {
                 let inner = self.client.execute("return [innerWidth, innerHeight]", vec![]).await?;
@@ -236,7 +235,7 @@ impl Browser {
                 }
                 tokio::time::sleep(Duration::from_millis(20)).await;
             }
-            bail!("Firefox does not give its page {width}x{height}");
+            bail!("cannot resize Firefox's page to {width}x{height}");
         }
         let (frame_width, frame_height) = self.window_frame.get();
         let (mut outer_width, mut outer_height) = (i64::from(width) + frame_width, i64::from(height) + frame_height);
@@ -261,13 +260,13 @@ impl Browser {
         bail!("{} gives {inner} where {width}x{height} was wanted", self.engine)
     }
 
-    /// A command of Chromium's DevTools protocol.
+    /// Sends a command of Chromium's DevTools protocol.
     pub async fn devtools(&self, command: &str, parameters: Value) -> Result<Value> {
         let body = json!({ "cmd": command, "params": parameters });
         self.client.issue_cmd(Endpoint::post("goog/cdp/execute", body)).await.with_context(|| command.to_owned())
     }
 
-    /// Runs a script in Firefox's own window, around the page.
+    /// Runs a script in Firefox's user interface, outside the page.
     async fn chrome(&self, script: &str, arguments: Vec<Value>) -> Result<()> {
         self.client.issue_cmd(Endpoint::post("moz/context", json!({ "context": "chrome" }))).await?;
         let outcome = self.client.execute(script, arguments).await;
@@ -276,12 +275,12 @@ impl Browser {
         Ok(())
     }
 
-    /// The most memory that the page's process ever took, in bytes: of Chromium's, the largest of those that draw pages.
+    /// Returns the peak memory of Chromium's largest renderer process, in bytes.
     pub fn tab_bytes(&self) -> Result<u64> {
-        self.driver.peak_of("--type=renderer").context("no process draws a page")
+        self.driver.peak_of("--type=renderer").context("there is no renderer process")
     }
 
-    /// How long each thread of the browser has been busy, by the name of its process and its own.
+    /// Returns the processor time of each thread, keyed by `process type/thread name`.
     pub fn thread_seconds(&self) -> BTreeMap<String, f64> {
         self.driver.thread_seconds()
     }
@@ -354,7 +353,7 @@ fn firefox(port: u16) -> Result<Start> {
     let browser = program("E2E_FIREFOX", &["firefox-esr", "firefox"], "firefox-esr")?;
     let mut command = process::command(driver);
     command.args(["--host", "127.0.0.1", "--port", &port.to_string(), "--websocket-port", &free_port()?.to_string()]);
-    // So that `resize` may reach into the browser's own window.
+    // `Browser::chrome` needs system access.
     command.arg("--allow-system-access").env("LC_ALL", "C.UTF-8");
     let capabilities = capabilities(json!({
         "browserName": "firefox",
@@ -386,13 +385,13 @@ fn webkit(port: u16, want: &Want, display: &str, settings: &Settings, locales: &
     for home in ["XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_CACHE_HOME"] {
         command.env(home, &settings.0);
     }
-    // It takes the language from the locale.
+    // WebKit takes its language from the locale.
     command.env("LC_ALL", locale_name(&want.lang)).env("LOCPATH", locales);
     command.env("NO_AT_BRIDGE", "1").env("LIBGL_ALWAYS_SOFTWARE", "1");
-    // WebKitGTK 2.50's compilers for WebAssembly go wrong at random: one load in some two hundred of the tutorial page traps or reads
-    // nonsense, always elsewhere, with any build, where its interpreter and the other engines never do.
+    // WebKitGTK 2.50's WebAssembly compilers fail at random: about one in 200 loads of the tutorial page traps or reads
+    // garbage, with any build. Its interpreter and the other engines never do.
     command.env("JSC_useBBQJIT", "0").env("JSC_useOMGJIT", "0");
-    // Without a graphics card what it puts together in layers is worked out twice: pages with much on them take half the time without.
+    // Without a graphics card, compositing doubles the time to draw a busy page.
     command.env("WEBKIT_DISABLE_COMPOSITING_MODE", "1");
     let mut arguments = vec!["--automation"];
     if want.dark {
@@ -404,7 +403,7 @@ fn webkit(port: u16, want: &Want, display: &str, settings: &Settings, locales: &
     Ok((command, capabilities))
 }
 
-/// A folder of settings for one session of WebKit, which takes reduced motion from GTK's.
+/// A temporary folder of GTK settings, from which WebKit reads the preference for reduced motion.
 struct Settings(PathBuf);
 
 impl Settings {
@@ -421,7 +420,7 @@ impl Settings {
             settings.0.join("gtk-3.0/settings.ini"),
             format!("[Settings]\ngtk-enable-animations={}\n", u8::from(!want.reduced_motion)),
         )?;
-        // The window is as wide as its tool bar at least: without this 447 pixels, too wide for a telephone's page.
+        // The toolbar would otherwise keep the window at least 447 pixels wide, which is wider than a phone.
         std::fs::write(
             settings.0.join("gtk-3.0/gtk.css"),
             "* { min-width: 0; padding: 0; margin: 0; border: 0; font-size: 1px; }\n",
@@ -436,7 +435,7 @@ impl Drop for Settings {
     }
 }
 
-/// Where a program is: as the environment says, else the first of `names` in PATH.
+/// Returns the path in the environment variable, or else the first of `names` in PATH.
 fn program(variable: &str, names: &[&str], package: &str) -> Result<PathBuf> {
     if let Some(path) = std::env::var_os(variable) {
         return Ok(path.into());
@@ -475,7 +474,7 @@ fn free_port() -> Result<u16> {
     Ok(TcpListener::bind(("127.0.0.1", 0))?.local_addr()?.port())
 }
 
-async fn wait_for(port: u16, driver: &mut Owned, log: &Path) -> Result<()> {
+async fn wait_for(port: u16, driver: &mut ProcessTree, log: &Path) -> Result<()> {
     let deadline = Instant::now() + START;
     while TcpStream::connect(("127.0.0.1", port)).is_err() {
         if driver.ended() || Instant::now() > deadline {

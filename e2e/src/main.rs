@@ -1,59 +1,52 @@
-//! # End-to-end tests of the built page, and the tools that look at it
+//! # Browser tests and measuring tools for the built page
 //!
-//! One WebDriver suite for three engines: Chromium, Firefox and WebKit. `./dev test e2e` installs the browsers and runs
-//! it against `dist/`; by hand: `cargo run -p e2e --example e2e -- test --engine chromium --filter smoke`.
+//! One WebDriver suite runs in Chromium, Firefox and WebKit. `./dev test e2e` installs the browsers and tests `dist/`.
+//! `./dev test e2e chromium --filter smoke` runs a part.
 //!
 //! ## Adding a case
 //!
-//! A case is an `async fn` that takes a [`Lab`](suite::Lab) and drives the page as a person would, by role and name:
+//! A case is an `async fn` that takes a [`Lab`](suite::Lab) and uses the page by role and name, as a user would:
 //!
 //! ```ignore
-//! // src/cases/transport.rs
-//! pub const CASES: &[Case] = cases![space_plays_and_pauses];
+//! pub const CASES: &[Case] = cases![space_starts_playing];
 //!
-//! /// Space plays, and pauses again.
-//! async fn space_plays_and_pauses(lab: Lab) -> Result<()> {
-//!     let page = lab.open("index.html").await?;          // a fresh profile at 1280x800; lab.open_as(Want { .. }, ..) asks for more
+//! async fn space_starts_playing(lab: Lab) -> Result<()> {
+//!     let page = lab.open("index.html").await?;
 //!     page.press("Space").await?;
-//!     page.find("button", "Pause").await?;               // waits for it, by computed role and computed name
-//!     page.click("button", "Pause").await?;
-//!     page.find("button", starts_with("Play")).await?;
-//!     page.until("the clock stands", "return document.querySelector('#clock').textContent === '0'").await?;
-//!     lab.calm(&page).await                              // no policy violation, console error or foreign request
+//!     page.find("button", "Pause").await?;
+//!     lab.calm(&page).await
 //! }
 //! ```
 //!
-//! Then the module is named in `cases/mod.rs`. The rules:
+//! List a new module in `cases/mod.rs`, and follow these rules:
 //!
-//! - Nothing is found by class or id if a person would find it by what it says: use `find`, `click`, `fill`, `press`.
-//! - Nothing sleeps: every look at the page waits for what it looks for, and fails after [`page::PATIENCE`] with what was
-//!   there instead. A moving page is paused before something that moves is clicked.
-//! - Each case has a browser of its own, with nothing in it; two of them (`lab.open` twice) are two people. `lab.site` serves `dist/` under
-//!   `/some/where/`, `lab.elsewhere` is a second origin that serves the same and whatever a case puts there.
-//! - A case that fails leaves a screenshot of each of its pages, and prints what their consoles said, in `target/e2e/`.
-//! - All three engines run every case. What only one engine can show is written as a case that says so and returns early.
+//! - Find elements with `find`, `click` and `fill`. Use a class or an id only for an element without a name.
+//! - Do not sleep. Every query waits for up to [`page::PATIENCE`]. Several cases run at once, so the machine may be
+//!   slow. Pause the page before clicking a moving element.
+//! - Each `lab.open` returns a separate browser with empty storage, so two calls act as two users.
+//! - Every engine runs every case. If a case needs one engine's features, return early in the others and say why.
 //!
-//! ## The rooms, in reading order
+//! A failed case prints its console output and leaves screenshots in `target/e2e/`.
 //!
-//! `suite` runs cases and counts; `page` is a page as a person meets it; `browser` starts the engines; `process` ends
-//! whatever was started; `server` serves files; `axe` runs the accessibility rules; `shot`, `measure` and `bench` are tools,
-//! and `search` has the page's checker search for the last two.
+//! ## Modules
+//!
+//! `suite` runs the cases, `page` drives a page, `browser` starts the engines, `process` stops them, `server` serves
+//! the files and `axe` checks accessibility. `shot`, `measure`, `bench` and `record` are the other commands.
 
 mod axe;
 mod bench;
 mod browser;
 mod cases;
-// The one list of content types: what is tested is sent as `./dev serve` sends it.
-#[path = "../../site/src/files.rs"]
-mod files;
+// The tests serve files with the same content types as `./dev serve`.
+#[path = "../../xtask/src/site/content_type.rs"]
+mod content_type;
 mod measure;
 mod options;
-#[allow(dead_code, reason = "offers what cases may need, whether one uses it yet or not")]
 mod page;
 mod playgrounds;
 mod process;
+mod record;
 mod search;
-#[allow(dead_code, reason = "as above")]
 mod server;
 mod shot;
 mod suite;
@@ -64,13 +57,14 @@ use options::Options;
 use std::process::ExitCode;
 
 const USAGE: &str = "\
-e2e test    [--engine chromium|firefox|webkit] [--filter TEXT] [--at-a-time N] [--dir dist] [--out target/e2e]
+e2e test    [--engine chromium|firefox|webkit] [--filter TEXT,…] [--at-a-time N] [--dir dist] [--out target/e2e]
 e2e shot    [FILE][#LINK] [--actions '…'] [--out shot.png] …   takes a screenshot (`e2e shot --help`)
 e2e measure [FILE][#LINK] [--seconds N] …                      main-thread time and frame rate (`e2e measure --help`)
 e2e bench   [--stateright N] [--largest] …                     the checker's speed in the page (`e2e bench --help`)
+e2e record  FOLDER                                             the browser half of `./dev record`
 e2e serve   [--dir dist] [--prefix /some/where/] [--port N]    serves files as the tests do
 
-Where the browsers are is taken from PATH, or from E2E_CHROMIUM, E2E_CHROMEDRIVER, E2E_FIREFOX, E2E_GECKODRIVER,
+Browsers come from PATH, or from E2E_CHROMIUM, E2E_CHROMEDRIVER, E2E_FIREFOX, E2E_GECKODRIVER,
 E2E_MINIBROWSER, E2E_WEBKITDRIVER; axe.min.js from E2E_AXE.
 ";
 
@@ -78,7 +72,7 @@ fn main() -> ExitCode {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     let outcome = match runtime {
         Ok(runtime) => runtime.block_on(async {
-            // Interrupted, the work is dropped, and with it every process it started.
+            // An interrupt drops the future, which stops every process that it started.
             tokio::select! {
                 outcome = run() => outcome,
                 () = process::interrupted() => bail!("interrupted"),
@@ -96,7 +90,7 @@ fn main() -> ExitCode {
     }
 }
 
-/// Whether all went well.
+/// Returns whether the command succeeded.
 async fn run() -> Result<bool> {
     let mut options = Options::from_args();
     match options.word().as_deref() {
@@ -104,6 +98,7 @@ async fn run() -> Result<bool> {
         Some("shot") => shot::run(options).await.map(|()| true),
         Some("measure") => measure::run(options).await.map(|()| true),
         Some("bench") => bench::run(options).await.map(|()| true),
+        Some("record") => record::run(options).await.map(|()| true),
         Some("serve") => server::run(options).await.map(|()| true),
         _ => {
             print!("{USAGE}");

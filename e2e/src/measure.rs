@@ -1,5 +1,6 @@
-//! `e2e measure`: how much of the main thread a playing page takes, and how many frames a second it draws; against a bare page in which as much moves, in the same
-//! run. Chromium only, and never a timed test: the numbers belong to the machine they were taken on, and to whatever else it was doing.
+//! `e2e measure`: measures the main-thread time and frame rate of a playing page in Chromium.
+//!
+//! The numbers depend on the machine, so each run also measures a bare page with the same amount of motion.
 
 use crate::browser::{Browsers, Engine, Want};
 use crate::options::Options;
@@ -16,31 +17,27 @@ use std::time::{Duration, Instant};
 const USAGE: &str = "\
 e2e measure [FILE][#LINK] [options]   main-thread time and frame rate of the built page, in Chromium
 
-Without FILE it plays at speed 1, one after the other: five nodes that agree on a value; the same while its worker searches
-every schedule of it; ten frames of it on one page; and 25 nodes with some 300 messages under way. As the floor of what this
-machine can do there are bare pages in which 12 and 300 small drawings move, and it says how many times as much the page takes.
+Without FILE it measures four runs at speed 1: five nodes that choose a value, the same during a search, the same in
+ten frames, and 25 nodes with about 300 messages in flight. Bare pages with 12 and 300 moving drawings give the floor.
 
-  --seconds N          how long each is measured, and then once more for its frames (5)
-  --size WxH           of the page (1280x800)
+  --seconds N          the length of each measurement (5)
+  --size WxH           the size of the page (1280x800)
   --slow N             slows the processor down N times (1)
-  --long N             instead: a log of N commands, played as fast as it goes; then how long it takes to go to any moment of it
-                       (100000 on its own), and what the tab takes
-  --protocol WORD      of that log: multipaxos (as when left out), zab, zookeeper
-  --clients N          who share the commands of that log (1)
-  --profile FILE       with --long: writes what the processor did while moments were gone to, for the browser's developer tools
-                       (functions have names in a page built with SPLIT_NAMES=1)
-  --playgrounds        instead: pages of somebody else with one, three and ten playgrounds in them: when all are there, what they weigh
-                       (which takes Node.js), and how smoothly they play
-  --mermaid FOLDER     with that: pages with as many diagrams drawn by Mermaid, whose npm package lies there
-  --znodes N           instead: how the page scrolls through a tree of ZooKeeper with so many nodes
-  --actions 'A; B'     with FILE: done first, as in `e2e shot`: whatever sets the page playing
+  --long N             plays a log of N commands at full speed, then measures seeking and memory
+  --protocol WORD      with --long: multipaxos (default), zab or zookeeper
+  --clients N          with --long: the number of clients (1)
+  --profile FILE       with --long: saves a CPU profile of the seeks (build with SPLIT_NAMES=1 for function names)
+  --playgrounds        measures load time, size and frame rate of pages with 1, 3 and 10 playgrounds (needs Node.js)
+  --mermaid FOLDER     with --playgrounds: also measures Mermaid diagrams, using the npm package in FOLDER
+  --znodes N           measures scrolling through a ZooKeeper tree with N nodes
+  --actions 'A; B'     with FILE: the actions that start the run, as in `e2e shot`
   --dir DIR            the folder that is served (dist)
 ";
 
-/// As in the scenario that the page opens with, but with two nodes more, and without captions, at which time would stop.
+/// The first lesson with two more nodes, and without captions, which would pause it.
 pub const FIVE: &str =
     "paxos 1\nnodes 5\nproposers n1\nseed 42\nlatency 20..28\ntimeout 150\n\nat 0 propose n1 \"value1\"\n";
-/// Thirteen proposers in each other's way: from its fiftieth tick on, 300 messages and more are under way.
+/// Thirteen competing proposers. From tick 50 on, at least 300 messages are in flight.
 const CROWD: &str = include_str!("crowd.paxos");
 
 /// `e2e measure`.
@@ -56,7 +53,7 @@ pub async fn run(mut options: Options) -> Result<()> {
     let actions = options.value("--actions")?.unwrap_or_default();
     let (long, protocol) = (options.value("--long")?, options.value("--protocol")?);
     let clients: u32 = options.parsed("--clients", 1)?;
-    anyhow::ensure!(clients > 0, "--clients is 1 at least");
+    anyhow::ensure!(clients > 0, "--clients must be at least 1");
     let profile = options.value("--profile")?.map(PathBuf::from);
     let (is_lesson, mermaid) = (options.flag("--playgrounds"), options.value("--mermaid")?.map(PathBuf::from));
     let znodes = options.value("--znodes")?;
@@ -71,11 +68,11 @@ pub async fn run(mut options: Options) -> Result<()> {
     let page = Page { browser: browsers.start(Engine::Chromium, &want).await? };
     let outcome = match file {
         _ if znodes.is_some() => {
-            let count = znodes.unwrap_or_default().parse().context("--znodes wants a number of nodes")?;
+            let count = znodes.unwrap_or_default().parse().context("--znodes needs a number of nodes")?;
             znodes::run(&page, &site.url("index.html"), count, slow).await
         }
         _ if long.is_some() => {
-            let commands = long.unwrap_or_default().parse().context("--long wants a number of commands")?;
+            let commands = long.unwrap_or_default().parse().context("--long needs a number of commands")?;
             let log = LongLog { commands, clients, protocol: protocol.as_deref().unwrap_or("multipaxos") };
             long_log(&page, &site.url("index.html"), log, slow, profile.as_deref()).await
         }
@@ -116,7 +113,7 @@ async fn all(page: &Page, site: &Site, time: Duration, slow: f64) -> Result<()> 
     play(page).await?;
     tokio::time::sleep(Duration::from_millis(500)).await;
     measure_playing(page, time).await?;
-    println!("  the search           {}", how_far(page).await?);
+    println!("  the search           {}", search_progress(page).await?);
 
     println!("ten frames of it on one page, at speed 1");
     ten_frames(page, site, &link, slow).await?;
@@ -126,7 +123,7 @@ async fn all(page: &Page, site: &Site, time: Duration, slow: f64) -> Result<()> 
     open(page, url, slow).await?;
     play_text(page, CROWD).await?;
     page.until("300 messages are under way", "return document.querySelectorAll('.message').length >= 300").await?;
-    // Until the first of them arrive, and are answered.
+    // Wait until the first messages arrive and are answered.
     tokio::time::sleep(Duration::from_secs(5)).await;
     let crowd = measure_playing(page, time).await?;
     let many = floor(page, 300, time, slow).await?;
@@ -134,7 +131,7 @@ async fn all(page: &Page, site: &Site, time: Duration, slow: f64) -> Result<()> 
     Ok(())
 }
 
-/// A bare page in which so many small drawings move, and nothing else: what all of its tasks take of the main thread, in per cent.
+/// Measures a bare page with moving drawings. Returns the main thread's load in percent.
 async fn floor(page: &Page, drawings: u32, time: Duration, slow: f64) -> Result<f64> {
     println!("the floor: a bare page, {drawings} small drawings that move");
     page.goto("about:blank").await?;
@@ -144,7 +141,7 @@ async fn floor(page: &Page, drawings: u32, time: Duration, slow: f64) -> Result<
     measure(page, time).await
 }
 
-/// What leads to the start of the run that is open, from its `#` on.
+/// Returns the fragment of the link to the open run.
 async fn link(page: &Page) -> Result<String> {
     play(page).await?;
     page.script("document.querySelector('.primary[aria-haspopup=dialog]').click()", vec![]).await?;
@@ -166,15 +163,14 @@ async fn ten_frames(page: &Page, site: &Site, link: &str, slow: f64) -> Result<(
     Ok(())
 }
 
-/// A log that is played.
 struct LongLog<'a> {
-    /// How many there are of all clients together.
+    /// The total over all clients.
     commands: u32,
     clients: u32,
     protocol: &'a str,
 }
 
-/// A log of so many commands: played, and gone to and fro in.
+/// Plays a long log to its end, then measures seeking in it.
 async fn long_log(
     page: &Page,
     url: &str,
@@ -192,7 +188,7 @@ async fn long_log(
     page.script(FASTEST, vec![]).await?;
     let started = Instant::now();
     play(page).await?;
-    // (ZooKeeper's page shows the trees first, and the log behind the last tab.)
+    // ZooKeeper's page shows the log in the last tab.
     page.script("[...document.querySelectorAll('[role=tab]')].at(-1)?.click()", vec![]).await?;
     let slots = || async {
         let last = page
@@ -220,22 +216,22 @@ async fn long_log(
     }
     for _ in 0..SEEKS {
         part = (part + 0.618_034).fract();
-        let told = page.browser.client.execute_async(SEEK, vec![json!(part)]).await?;
+        let result = page.browser.client.execute_async(SEEK, vec![json!(part)]).await?;
         for (place, list) in [&mut reached, &mut settled, &mut drawn].into_iter().enumerate() {
-            list.push(told[place].as_f64().context("no time was told")?);
+            list.push(result[place].as_f64().context("the script returned no time")?);
         }
-        in_next_frame += usize::from(told[3] == json!(true));
+        in_next_frame += usize::from(result[3] == json!(true));
     }
     if let Some(file) = profile {
-        let told = page.browser.devtools("Profiler.stop", json!({})).await?;
-        std::fs::write(file, told["profile"].to_string()).with_context(|| format!("writing {}", file.display()))?;
+        let result = page.browser.devtools("Profiler.stop", json!({})).await?;
+        std::fs::write(file, result["profile"].to_string()).with_context(|| format!("writing {}", file.display()))?;
     }
     for list in [&mut reached, &mut settled, &mut drawn] {
         list.sort_by(f64::total_cmp);
     }
     for (what, list) in [("to any moment", reached), ("and rendered", settled), ("and drawn", drawn)] {
         println!(
-            "  {what:<20} {:.1} ms at the median, {:.1} ms for nine of ten",
+            "  {what:<20} {:.1} ms at the median, {:.1} ms at the 90th percentile",
             list[SEEKS / 2],
             list[SEEKS * 9 / 10]
         );
@@ -245,16 +241,15 @@ async fn long_log(
     Ok(())
 }
 
-/// The fastest speed there is.
+/// Selects the highest speed.
 pub const FASTEST: &str = "const speed = document.querySelector('.speed input');
     speed.value = speed.max;
     speed.dispatchEvent(new Event('input', { bubbles: true }))";
 
-/// So many moments are gone to.
 const SEEKS: usize = 61;
 
-/// Goes to a moment. How long until the run stands there, with all that is to be seen of it; until the page is rendered anew, and laid out; and until it is
-/// drawn; and whether that is in the next frame, so that none is missed.
+/// Seeks to a moment. Returns the milliseconds until the state is computed, until it is laid out and until it is drawn,
+/// and whether it was drawn in the next frame.
 const SEEK: &str = "
     const [part, done] = arguments, slider = document.querySelector('.scrubber input');
     const task = () => new Promise((then) => { const { port1, port2 } = new MessageChannel(); port1.onmessage = then; port2.postMessage(0) });
@@ -296,8 +291,8 @@ async fn throttle(page: &Page, slow: f64) -> Result<()> {
     Ok(())
 }
 
-/// Opens a run by its text, and plays it. Nothing is found by its role here: once Chromium was asked for one it keeps up a tree of
-/// all that a screen reader could want to know, and that would be measured too.
+/// Opens and plays a scenario. It avoids role queries, because they make Chromium maintain an accessibility tree, which
+/// would distort the measurement.
 async fn play_text(page: &Page, text: &str) -> Result<()> {
     load_text(page, text).await?;
     play(page).await
@@ -317,7 +312,7 @@ pub async fn play(page: &Page) -> Result<()> {
     page.script("document.querySelector('.play-button').click()", vec![]).await.map(drop)
 }
 
-/// Has the page's worker search for as long as it may, and closes the dialog.
+/// Starts a search with the highest state limit, and closes the dialog.
 async fn start_check(page: &Page) -> Result<()> {
     page.script("document.querySelector('.check-button').click()", vec![]).await?;
     let start = "const most = document.querySelector('#check-states'); if (!most) return false;
@@ -332,10 +327,10 @@ async fn start_check(page: &Page) -> Result<()> {
     page.until("the dialog is gone", "return !document.querySelector('dialog')").await.map(drop)
 }
 
-/// What the page says of the search under way.
-async fn how_far(page: &Page) -> Result<String> {
+/// Returns the progress text of the running search.
+async fn search_progress(page: &Page) -> Result<String> {
     page.script("document.querySelector('.check-button').click()", vec![]).await?;
-    let text = "return document.querySelector('.check-numbers-text')?.innerText || 'has come to its end meanwhile: measure for a shorter time'";
+    let text = "return document.querySelector('.check-numbers-text')?.innerText || 'has already ended: measure for a shorter time'";
     page.until("the dialog of the search opens", "return document.querySelector('.check-entry')").await?;
     page.text_of(text).await
 }
@@ -343,7 +338,7 @@ async fn how_far(page: &Page) -> Result<String> {
 async fn once_true(page: &Page, what: &str, body: &str, arguments: Vec<Value>) -> Result<()> {
     let asked = Instant::now();
     while page.script(body, arguments.clone()).await? != json!(true) {
-        anyhow::ensure!(asked.elapsed() < Duration::from_secs(10), "waited in vain until {what}");
+        anyhow::ensure!(asked.elapsed() < Duration::from_secs(10), "timed out waiting until {what}");
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
     Ok(())
@@ -355,12 +350,12 @@ async fn measure_playing(page: &Page, time: Duration) -> Result<f64> {
     let messages = page.script("return document.querySelectorAll('.message').length", vec![]).await?;
     println!("  messages             {messages} at the end");
     if page.script(playing, vec![]).await? != json!(true) {
-        println!("  The run came to its end meanwhile: measure for a shorter time.");
+        println!("  The run has already ended: measure for a shorter time.");
     }
     Ok(tasks)
 }
 
-/// Prints what the page takes. What all tasks of its main thread take, in per cent.
+/// Prints the page's resource use. Returns the main thread's load in percent.
 async fn measure(page: &Page, time: Duration) -> Result<f64> {
     let threads = page.browser.thread_seconds();
     let (before, started) = (metrics(page).await?, Instant::now());
@@ -392,7 +387,7 @@ async fn measure(page: &Page, time: Duration) -> Result<f64> {
     Ok(share("TaskDuration"))
 }
 
-/// Drawings of the same parts as messages, each moved in every frame, without anything else.
+/// Moves message-like drawings in every frame.
 const FLOOR: &str = "
     const [count] = arguments;
     const space = 'http://www.w3.org/2000/svg', svg = document.createElementNS(space, 'svg');
@@ -420,7 +415,7 @@ const FLOOR: &str = "
         requestAnimationFrame(frame);
     });";
 
-/// Counts the frames that the page is offered.
+/// Counts animation frames and the gaps between them.
 pub const FRAMES: &str = "
     const [milliseconds, done] = arguments;
     const start = performance.now();

@@ -3,7 +3,7 @@
 use anyhow::{Context, Result, bail};
 use std::str::FromStr;
 
-/// What is left of a command line; each question takes its answer out.
+/// The arguments that are not parsed yet. Each method removes the ones it reads.
 pub struct Options(Vec<String>);
 
 impl Options {
@@ -11,7 +11,7 @@ impl Options {
         Self(std::env::args().skip(1).collect())
     }
 
-    /// The next word that is no option.
+    /// Takes the next argument unless it is an option.
     pub fn word(&mut self) -> Option<String> {
         let first = self.0.first()?;
         (!first.starts_with("--")).then(|| self.0.remove(0))
@@ -26,7 +26,7 @@ impl Options {
     pub fn value(&mut self, name: &str) -> Result<Option<String>> {
         let Some(at) = self.0.iter().position(|arg| arg == name) else { return Ok(None) };
         if at + 1 == self.0.len() {
-            bail!("{name} wants a value");
+            bail!("{name} needs a value");
         }
         self.0.remove(at);
         Ok(Some(self.0.remove(at)))
@@ -47,8 +47,8 @@ impl Options {
             .with_context(|| format!("--size is WIDTHxHEIGHT, not {text:?}"))
     }
 
-    /// Complains about what nobody asked for.
+    /// Fails if any arguments are left.
     pub fn done(self) -> Result<()> {
-        if self.0.is_empty() { Ok(()) } else { bail!("not understood: {}", self.0.join(" ")) }
+        if self.0.is_empty() { Ok(()) } else { bail!("unknown arguments: {}", self.0.join(" ")) }
     }
 }

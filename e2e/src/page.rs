@@ -1,5 +1,5 @@
-//! A page as a person meets it: things are found by what they are (ARIA role) and what they are called (accessible name),
-//! as the browser itself computes the two, and everything waits until it can be done.
+//! Drives a page as a user would. Elements are found by the ARIA role and accessible name that the browser computes,
+//! and each action waits until it is possible.
 
 use crate::browser::{Browser, Endpoint, Engine};
 use anyhow::{Context, Result, bail};
@@ -11,7 +11,7 @@ use std::fmt;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-/// How long a look at the page waits for what it looks for.
+/// How long a query waits before it fails.
 pub const PATIENCE: Duration = Duration::from_secs(30);
 
 /// Sleeps between two polls of a wait that ends at `deadline`. Polls cost processor time, so a long wait slows down.
@@ -20,7 +20,7 @@ pub async fn poll_delay(deadline: Instant) {
     tokio::time::sleep((waited / 5).clamp(Duration::from_millis(40), Duration::from_millis(160))).await;
 }
 
-/// What a thing is called.
+/// A pattern for an accessible name.
 #[derive(Clone, Debug)]
 pub enum Name {
     Is(String),
@@ -44,11 +44,9 @@ impl From<&Name> for Name {
     }
 }
 
-/// Any name that contains `text`.
 pub fn containing(text: &str) -> Name {
     Name::Contains(text.into())
 }
-/// Any name that begins with `text`.
 pub fn starts_with(text: &str) -> Name {
     Name::StartsWith(text.into())
 }
@@ -88,7 +86,7 @@ impl Page {
         self.browser.engine
     }
 
-    // ------------------------------------------------------------------------------------------------------- places
+    // Navigation
 
     pub async fn goto(&self, url: &str) -> Result<()> {
         self.browser.client.goto(url).await.with_context(|| format!("opening {url}"))
@@ -111,7 +109,7 @@ impl Page {
         self.browser.resize((width, height), 1.0).await
     }
 
-    /// Looks into a frame, until [`Page::leave_frame`]. (For the name of an `<iframe>` its title is asked.)
+    /// Directs commands to the frame with this title, until [`Page::leave_frame`].
     pub async fn enter_frame(&self, title: &str) -> Result<()> {
         let script =
             "return [...document.querySelectorAll('iframe')].find((frame) => frame.title === arguments[0]) || null";
@@ -123,14 +121,14 @@ impl Page {
         Ok(self.browser.client.enter_parent_frame().await?)
     }
 
-    // ------------------------------------------------------------------------------------------------------- finding
+    // Finding elements
 
-    /// Waits for the shown thing with this role and name, and hands it over.
+    /// Waits for a visible element with this role and name.
     pub async fn find(&self, role: &str, name: impl Into<Name>) -> Result<Element> {
         self.find_in(None, role, name).await
     }
 
-    /// The same, inside another thing.
+    /// Like [`Page::find`], but searches inside an element.
     pub async fn find_in(&self, inside: Option<&Element>, role: &str, name: impl Into<Name>) -> Result<Element> {
         let name = name.into();
         let deadline = Instant::now() + PATIENCE;
@@ -146,7 +144,8 @@ impl Page {
         }
     }
 
-    /// The same, named as roles.js guesses. For frames of another process, in which Chromium's driver computes neither role nor name.
+    /// Like [`Page::find`], but trusts the guess of `roles.js`. Chromium's driver computes no roles or names in
+    /// out-of-process frames.
     pub async fn find_guessed(&self, role: &str, name: impl Into<Name>) -> Result<Element> {
         let name = name.into();
         let deadline = Instant::now() + PATIENCE;
@@ -162,17 +161,17 @@ impl Page {
         }
     }
 
-    /// Whether such a thing is there now.
+    /// Whether such an element is visible now.
     pub async fn has(&self, role: &str, name: impl Into<Name>) -> Result<bool> {
         Ok(self.look(None, role, &name.into()).await?.found.is_some())
     }
 
-    /// Waits until no such thing is there.
+    /// Waits until no such element is visible.
     pub async fn gone(&self, role: &str, name: impl Into<Name>) -> Result<()> {
         let name = name.into();
         let deadline = Instant::now() + PATIENCE;
         loop {
-            // (Between two pages there is nothing that a driver could look at, and it may say so.)
+            // The driver may report an error during a navigation.
             match self.look(None, role, &name).await {
                 Ok(seen) if seen.found.is_none() => return Ok(()),
                 Err(error) if Instant::now() > deadline => return Err(error),
@@ -182,7 +181,7 @@ impl Page {
         }
     }
 
-    /// The names of all shown things that may have this role, in document order (as guessed by roles.js).
+    /// Returns the names of the visible elements with this role in document order, as guessed by `roles.js`.
     pub async fn names(&self, role: &str) -> Result<Vec<String>> {
         Ok(self.candidates(None, role, None).await?.1)
     }
@@ -198,8 +197,8 @@ impl Page {
                 Ok((its_role, its_name)) => {
                     instead = format!("one looked like it, but the browser computes {its_role} “{its_name}”")
                 }
-                // Redrawn while being looked at.
-                Err(error) if is_passing(&error) => {}
+                // The page replaced the element between two commands.
+                Err(error) if is_transient(&error) => {}
                 Err(error) => return Err(error.into()),
             }
         }
@@ -214,7 +213,7 @@ impl Page {
         name: Option<&Name>,
     ) -> Result<(Vec<Element>, Vec<String>)> {
         let arguments = vec![json!(role), inside.map_or(Value::Null, element_value), json!(name.map(Name::text))];
-        let found = self.looked_at_again(include_str!("roles.js"), arguments).await?;
+        let found = self.script_with_retry(include_str!("roles.js"), arguments).await?;
         let (mut candidates, mut names) = (Vec::new(), Vec::new());
         for pair in found.as_array().into_iter().flatten() {
             let guess = pair[1].as_str().unwrap_or_default();
@@ -226,8 +225,8 @@ impl Page {
         Ok((candidates, names))
     }
 
-    /// What a script finds, looked for once more where the page was redrawn before the driver could name it: Firefox's refuses then.
-    async fn looked_at_again(&self, body: &str, arguments: Vec<Value>) -> Result<Value> {
+    /// Runs a script, and retries if the page removes an element before Firefox's driver has returned it.
+    async fn script_with_retry(&self, body: &str, arguments: Vec<Value>) -> Result<Value> {
         let deadline = Instant::now() + PATIENCE;
         loop {
             match self.browser.client.execute(body, arguments.clone()).await {
@@ -237,7 +236,7 @@ impl Page {
         }
     }
 
-    /// Role and name as the browser computes them.
+    /// Returns the role and name that the browser computes.
     pub async fn computed(&self, element: &Element) -> Result<(String, String), CmdError> {
         let id = element.element_id();
         let role =
@@ -252,16 +251,16 @@ impl Page {
         Ok((role.to_owned(), name.as_str().unwrap_or_default().split_whitespace().collect::<Vec<_>>().join(" ")))
     }
 
-    /// What a script has returned, if that is an element.
+    /// Converts a script's result to an element.
     pub fn element(&self, value: Value) -> Result<Element> {
         let id = value.as_object().and_then(|object| object.values().next()).and_then(Value::as_str);
         let id = id.with_context(|| format!("not an element: {value}"))?;
         Ok(Element::from_element_id(self.browser.client.clone(), id.to_owned().into()))
     }
 
-    // ------------------------------------------------------------------------------------------------------- doing
+    // Input
 
-    /// Clicks it, as soon as it is there, holds still enough and is not covered.
+    /// Clicks an element as soon as it is visible and not covered.
     pub async fn click(&self, role: &str, name: impl Into<Name>) -> Result<()> {
         let name = name.into();
         let deadline = Instant::now() + PATIENCE;
@@ -269,13 +268,13 @@ impl Page {
             let element = self.find(role, &name).await?;
             match element.click().await {
                 Ok(()) => return Ok(()),
-                Err(error) if is_passing(&error) && Instant::now() < deadline => poll_delay(deadline).await,
+                Err(error) if is_transient(&error) && Instant::now() < deadline => poll_delay(deadline).await,
                 Err(error) => return Err(error).with_context(|| format!("clicking {role} {name}")),
             }
         }
     }
 
-    /// A touch of a finger on its middle.
+    /// Taps the center of an element.
     pub async fn tap(&self, role: &str, name: impl Into<Name>) -> Result<()> {
         let name = name.into();
         let element = self.find(role, &name).await?;
@@ -297,12 +296,12 @@ impl Page {
         Ok(field.send_keys(text).await?)
     }
 
-    /// Chooses an entry of a `<select>` by what it says.
+    /// Selects an option of a `<select>` by its label.
     pub async fn choose(&self, name: impl Into<Name>, entry: &str) -> Result<()> {
         Ok(self.find("combobox", name).await?.select_by_label(entry).await?)
     }
 
-    /// Types into whatever has the focus.
+    /// Types into the focused element.
     pub async fn write(&self, text: &str) -> Result<()> {
         let mut keys = KeyActions::new("keyboard".into());
         for value in text.chars() {
@@ -344,7 +343,7 @@ impl Page {
         Ok(self.browser.client.perform_actions(WheelActions::new("wheel".into()).then(turn)).await?)
     }
 
-    /// Drags from one point of a thing to another, both as fractions of its width and height.
+    /// Drags between two points of an element, given as fractions of its width and height.
     pub async fn drag(&self, element: &Element, from: (f64, f64), to: (f64, f64)) -> Result<()> {
         let (x, y, width, height) = element.rectangle().await?;
         let at = |(across, down): (f64, f64)| ((x + width * across).round(), (y + height * down).round());
@@ -364,16 +363,16 @@ impl Page {
         Ok(self.browser.client.perform_actions(mouse).await?)
     }
 
-    // ------------------------------------------------------------------------------------------------------- knowing
+    // Reading the page
 
-    /// Whether the page has stood still for a file: it asked for one in place.
+    /// Whether the page has made a synchronous request.
     pub async fn stood_still(&self) -> Result<bool> {
         const STOOD: &str =
             "return performance.getEntriesByType('resource').some((entry) => entry.initiatorType === 'xmlhttprequest')";
         Ok(self.script(STOOD, vec![]).await? == true)
     }
 
-    /// Runs a script's body with `arguments`, and gives what it returns.
+    /// Runs a function body with `arguments` and returns its result.
     pub async fn script(&self, body: &str, arguments: Vec<Value>) -> Result<Value> {
         self.browser.client.execute(body, arguments).await.map_err(|error| anyhow::anyhow!("in a script: {error}"))
     }
@@ -383,7 +382,7 @@ impl Page {
         Ok(value.as_str().map_or_else(|| value.to_string(), str::to_owned))
     }
 
-    /// Waits until a script's body returns something true.
+    /// Waits until a function body returns a truthy value.
     pub async fn until(&self, what: &str, body: &str) -> Result<Value> {
         self.value_when(body, vec![], what).await
     }
@@ -401,13 +400,13 @@ impl Page {
                 Err(_) => return value,
             }
             if Instant::now() > deadline {
-                bail!("waited in vain until: {what}");
+                bail!("timed out waiting until: {what}");
             }
             poll_delay(deadline).await;
         }
     }
 
-    /// What the page shows as text.
+    /// Returns the visible text.
     pub async fn text(&self) -> Result<String> {
         self.text_of("return document.body.innerText").await
     }
@@ -418,7 +417,7 @@ impl Page {
         self.value_when(body, vec![json!(text)], &format!("the page says “{text}”")).await.map(|_| ())
     }
 
-    /// The name of what has the focus, with its role before it: `button Play`.
+    /// Returns the role and name of the focused element, such as `button Play`.
     pub async fn focused(&self) -> Result<String> {
         let element = self.browser.client.active_element().await?;
         let (role, name) = self.computed(&element).await?;
@@ -435,21 +434,21 @@ impl Page {
         .map(|_| ())
     }
 
-    /// The page's address and what went wrong in it so far: policy violations, errors, what was said to the console.
+    /// Returns the policy violations, errors and console warnings so far.
     pub async fn complaints(&self) -> Result<Vec<String>> {
         let body = "const seen = window.__probe || { violations: [], errors: [] };
             return [...seen.violations.map((text) => `policy: ${text}`), ...seen.errors]";
         strings(&self.script(body, vec![]).await?)
     }
 
-    /// The addresses that the page has asked for.
+    /// Returns the URLs that the page has requested.
     pub async fn requests(&self) -> Result<Vec<String>> {
         strings(
             &self.script("return performance.getEntriesByType('resource').map((entry) => entry.name)", vec![]).await?,
         )
     }
 
-    /// What Chromium's console has said since it was last asked, this browser's other pages and workers included.
+    /// Returns Chromium's console output since the last call, including that of other tabs and workers.
     pub async fn console(&self) -> Result<Vec<String>> {
         if self.engine() != Engine::Chromium {
             return Ok(Vec::new());
@@ -492,26 +491,26 @@ fn strings(value: &Value) -> Result<Vec<String>> {
         .collect())
 }
 
-/// Whether something was taken off the page while it was looked at. (What is searched in may be gone for good: hence the deadline.)
+/// Whether the element was removed from the page.
 fn is_stale(error: &CmdError) -> bool {
     says_stale(&error.to_string())
 }
 
-/// Whether an error's text says so, in the words of any engine.
+/// Whether an error message reports a removed element, in any engine's wording.
 pub fn says_stale(text: &str) -> bool {
     let text = text.to_lowercase();
     text.contains("stale element") || text.contains("no longer attached")
 }
 
-/// Whether trying again may help: the thing was redrawn, or is covered or moving just now.
-fn is_passing(error: &CmdError) -> bool {
+/// Whether a retry may succeed, because the element was replaced, covered or moving.
+fn is_transient(error: &CmdError) -> bool {
     let text = error.to_string().to_lowercase();
     ["stale element", "no such element", "intercepted", "not interactable", "not clickable"]
         .iter()
         .any(|sign| text.contains(sign))
 }
 
-/// A key by its name in `KeyboardEvent.key`, as WebDriver writes it.
+/// Converts a `KeyboardEvent.key` name to WebDriver's code.
 fn key(name: &str) -> Option<char> {
     Some(match name {
         "Space" => ' ',

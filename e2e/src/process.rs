@@ -1,4 +1,4 @@
-//! Processes that are ended, with all that they started, when their owner goes.
+//! Child processes that are stopped on drop, together with their descendants.
 
 use anyhow::{Context, Result};
 use std::collections::BTreeMap;
@@ -6,17 +6,17 @@ use std::fs::{self, File};
 use std::path::Path;
 use std::process::{Child, ChildStdout, Command, Stdio};
 
-/// A command that will run in a session of its own, so that its children can be told from everybody else's.
+/// Returns a command that runs in a new process session, which identifies its descendants.
 pub fn command(program: impl AsRef<std::ffi::OsStr>) -> Command {
     let mut command = Command::new("setsid");
     command.arg(program);
     command
 }
 
-/// A running process. Dropping it ends it and its whole session: a browser's helpers outlive a driver that is only killed.
-pub struct Owned(Child);
+/// A running process. Dropping it kills its whole session, because a browser would outlive its killed driver.
+pub struct ProcessTree(Child);
 
-impl Owned {
+impl ProcessTree {
     /// Starts a [`command`] with its output in the file `log`.
     pub fn start(mut command: Command, log: &Path) -> Result<Self> {
         let file = File::create(log).with_context(|| format!("cannot write {}", log.display()))?;
@@ -24,7 +24,7 @@ impl Owned {
         Self::spawn(command)
     }
 
-    /// Starts a [`command`] and hands over its standard output.
+    /// Starts a [`command`] and returns its standard output.
     pub fn start_reading(mut command: Command) -> Result<(Self, ChildStdout)> {
         command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::null());
         let mut owned = Self::spawn(command)?;
@@ -36,7 +36,7 @@ impl Owned {
         command.spawn().map(Self).with_context(|| format!("cannot start {command:?}"))
     }
 
-    /// Of the processes that it started and that were started with this argument, the most memory that one ever took, in bytes.
+    /// Returns the highest peak memory, in bytes, among the descendants that were started with this argument.
     pub fn peak_of(&self, argument: &str) -> Option<u64> {
         let peak = |process: String| {
             let arguments = fs::read(format!("/proc/{process}/cmdline")).ok()?;
@@ -48,7 +48,7 @@ impl Owned {
         session_members(self.0.id()).into_iter().filter_map(peak).max().map(|kilobytes| kilobytes << 10)
     }
 
-    /// How long each thread of the processes that it started has been busy, in seconds, by the kind of its process and its own name.
+    /// Returns the processor seconds of each thread in the session, keyed by `process type/thread name`.
     pub fn thread_seconds(&self) -> BTreeMap<String, f64> {
         let mut found = BTreeMap::new();
         for process in session_members(self.0.id()) {
@@ -59,7 +59,7 @@ impl Owned {
                 let Some((name, rest)) = stat.split_once('(').and_then(|(_, rest)| rest.rsplit_once(')')) else {
                     continue;
                 };
-                // In hundredths of a second: what it took itself, and what the system took for it.
+                // User and system time, in hundredths of a second.
                 let ticks = rest.split_whitespace().skip(11).take(2).filter_map(|word| word.parse::<f64>().ok());
                 *found.entry(format!("{kind}/{name}")).or_default() += ticks.sum::<f64>() / 100.0;
             }
@@ -67,17 +67,15 @@ impl Owned {
         found
     }
 
-    /// Whether it has ended by itself.
     pub fn ended(&mut self) -> bool {
         !matches!(self.0.try_wait(), Ok(None))
     }
 }
 
-impl Drop for Owned {
+impl Drop for ProcessTree {
     fn drop(&mut self) {
         let members = session_members(self.0.id());
         if !members.is_empty() {
-            // By number, and only numbers of this very session.
             let _ = Command::new("kill").arg("-KILL").args(members).stderr(Stdio::null()).status();
         }
         let _ = self.0.kill();
@@ -85,7 +83,7 @@ impl Drop for Owned {
     }
 }
 
-/// The processes whose session was opened by process `leader`: the sixth field of /proc/N/stat.
+/// Returns the processes in the session of `leader`. The session is the sixth field of `/proc/N/stat`.
 fn session_members(leader: u32) -> Vec<String> {
     let Ok(processes) = fs::read_dir("/proc") else { return Vec::new() };
     let mut members = Vec::new();

@@ -1,36 +1,34 @@
-//! Has the page's checker search, as the page itself does: a message to its worker, and news from there.
+//! Runs a search in the page's worker, with the same messages that the page sends.
 
 use crate::page::Page;
 use anyhow::{Result, bail};
 use serde_json::json;
 use std::time::Duration;
 
-/// What the page allows a search at most (src/ui): states, and megabytes.
+/// The highest limits that the page offers.
 const MAX_STATES: u32 = 50_000_000;
 const MAX_MEGABYTES: u32 = 1_300;
 
-/// How long one look for news is apart from the next.
-const BLINK: Duration = Duration::from_millis(100);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
-/// What is asked: of a scenario's cluster, every property of states.
-pub struct Asked {
+/// A search of a scenario's cluster for violations of any state property.
+pub struct SearchRequest {
     pub text: String,
-    /// Take nothing for one.
+    /// Turns off reduction and symmetry.
     pub plain: bool,
 }
 
-/// What it came to.
-pub struct Found {
+pub struct SearchResult {
     pub verdict: String,
     pub distinct: f64,
-    /// The most memory that the checker counted for itself, of what it told on the way.
+    /// The highest memory use that the checker reported.
     pub bytes: f64,
-    /// Seconds from the question to the answer, as the page sees it.
+    /// The seconds from request to result, measured in the page.
     pub wall: f64,
 }
 
-/// Begins, and does not wait. The allowance is the scenario's own: its line `allow ballots B crashes C`, or one ballot.
-pub async fn begin(page: &Page, asked: &Asked) -> Result<()> {
+/// Starts a search without waiting for it. The bounds come from the scenario's `allow` line.
+pub async fn begin(page: &Page, asked: &SearchRequest) -> Result<()> {
     let numbers: Vec<u8> = ["ballots", "crashes", "wipes", "breaks"].map(|word| allowed(&asked.text, word)).into();
     let arguments = vec![
         json!(asked.text),
@@ -41,41 +39,41 @@ pub async fn begin(page: &Page, asked: &Asked) -> Result<()> {
 }
 
 /// Searches to the end.
-pub async fn run(page: &Page, asked: &Asked) -> Result<Found> {
+pub async fn run(page: &Page, asked: &SearchRequest) -> Result<SearchResult> {
     begin(page, asked).await?;
     loop {
-        let told = page.script("return window.__search.told", vec![]).await?;
-        if !told.is_null() {
-            let number = |name: &str| told[name].as_f64().unwrap_or_default();
-            let Some(verdict) = told["verdict"].as_str() else { bail!("the checker failed: {}", told["message"]) };
-            return Ok(Found {
+        let result = page.script("return window.__search.result", vec![]).await?;
+        if !result.is_null() {
+            let number = |name: &str| result[name].as_f64().unwrap_or_default();
+            let Some(verdict) = result["verdict"].as_str() else { bail!("the checker failed: {}", result["message"]) };
+            return Ok(SearchResult {
                 verdict: verdict.to_owned(),
                 distinct: number("distinct"),
                 bytes: number("bytes"),
                 wall: number("wall"),
             });
         }
-        tokio::time::sleep(BLINK).await;
+        tokio::time::sleep(POLL_INTERVAL).await;
     }
 }
 
-/// The number behind this word of the scenario's `allow`; where there is none, one ballot, and nothing else.
+/// Returns the number after `word` in the `allow` line. The default is 1 for ballots and 0 for the others.
 fn allowed(text: &str, word: &str) -> u8 {
     let line = text.lines().find_map(|line| line.strip_prefix("allow ")).unwrap_or_default();
     let mut words = line.split_whitespace().skip_while(|other| *other != word);
     words.nth(1).and_then(|number| number.parse().ok()).unwrap_or(u8::from(word == "ballots"))
 }
 
-/// The checker reports to whoever asked first: so this hears of all that it asks, as long as the page has asked nothing itself.
+/// The checker reports to its first caller, so this works only if the page has not started a search itself.
 const BEGIN: &str = "
     const [text, asked, done] = arguments;
-    const search = { id: (window.__search?.id ?? 0) + 1, most: 0, told: null };
+    const search = { id: (window.__search?.id ?? 0) + 1, most: 0, result: null };
     window.__search = search;
     window.__hear ??= (news) => {
         const current = window.__search;
         if (news.id !== current.id) return;
         current.most = Math.max(current.most, news.bytes ?? 0);
-        if (news.kind !== 'progress') current.told = { ...news, bytes: current.most, wall: (performance.now() - current.began) / 1000 };
+        if (news.kind !== 'progress') current.result = { ...news, bytes: current.most, wall: (performance.now() - current.began) / 1000 };
     };
     import(new URL('www/paxos.js', document.baseURI).href).then(({ load }) => load()).then(({ Playground }) => {
         const run = new Playground(text);

@@ -1,10 +1,10 @@
-//! A static file server as plain as the hosts the page is made for: files under a subpath, right content types,
-//! `Access-Control-Allow-Origin: *`, and nothing about caches. A case may have it fail ([`Fault`]).
+//! A static file server that behaves like a simple host: a subpath, correct content types,
+//! `Access-Control-Allow-Origin: *` and no cache headers. A case can inject a [`Fault`].
 //!
-//! Into each page it serves for a test it puts one script, before everything else, that notes what goes wrong
-//! ([`PROBE`]): WebDriver alone cannot see a policy violation, and only Chromium's can see the console.
+//! The server adds the script [`PROBE`] to each page to record errors. WebDriver cannot see policy violations, and only
+//! Chromium's driver can read the console.
 
-use crate::files::content_type;
+use crate::content_type::content_type;
 use crate::options::Options;
 use anyhow::{Context, Result};
 use http::{Request, Response, StatusCode, header};
@@ -38,15 +38,15 @@ struct Shared {
     asked: Mutex<Vec<String>>,
     faults: Mutex<Vec<(String, Fault)>>,
     /// Whether `Access-Control-Allow-Origin` is sent.
-    shares: AtomicBool,
+    cors: AtomicBool,
 }
 
-/// What happens to a request instead of its answer.
+/// A way in which a request fails.
 #[derive(Clone)]
 pub enum Fault {
-    /// The server hangs up, as where there is no network.
+    /// The server closes the connection.
     Cut,
-    /// There is no such file any more.
+    /// The server answers 404.
     Missing,
     /// The answer takes this long.
     Slow(Duration),
@@ -68,7 +68,7 @@ impl Site {
             extra: Mutex::default(),
             asked: Mutex::default(),
             faults: Mutex::default(),
-            shares: AtomicBool::new(true),
+            cors: AtomicBool::new(true),
         });
         let task = tokio::spawn(accept(listener, shared.clone()));
         Ok(Self { shared, origin, task })
@@ -78,33 +78,32 @@ impl Site {
         &self.origin
     }
 
-    /// The address of a file of the folder, with its query and fragment, if any.
+    /// Returns the URL of a file. `file` may include a query and a fragment.
     pub fn url(&self, file: &str) -> String {
         format!("{}{}{}", self.origin, self.shared.prefix, file)
     }
 
-    /// Serves a file made up by a case at `path` (from the origin's root, such as `/host.html`), and gives its address.
+    /// Serves `text` at an absolute path such as `/host.html`, and returns its URL.
     pub fn put(&self, path: &str, text: &str) -> String {
         lock(&self.shared.extra).insert(path.to_owned(), text.as_bytes().to_vec());
         format!("{}{path}", self.origin)
     }
 
-    /// From now on this happens to every request for an address with `part` in it.
+    /// Applies `fault` to every later request whose URL contains `part`.
     pub fn fail(&self, part: &str, fault: Fault) {
         lock(&self.shared.faults).push((part.to_owned(), fault));
     }
 
-    /// All is well again.
     pub fn mend(&self) {
         lock(&self.shared.faults).clear();
     }
 
-    /// Other origins may not read its files any more, as on most hosts.
+    /// Stops sending `Access-Control-Allow-Origin`, which most hosts do not send.
     pub fn keep_to_itself(&self) {
-        self.shared.shares.store(false, Ordering::Relaxed);
+        self.shared.cors.store(false, Ordering::Relaxed);
     }
 
-    /// The paths asked for so far, with their queries, in order.
+    /// Returns the paths and queries requested so far, in order.
     pub fn asked(&self) -> Vec<String> {
         lock(&self.shared.asked).clone()
     }
@@ -137,7 +136,7 @@ async fn accept(listener: TcpListener, shared: Arc<Shared>) {
         let _ = stream.set_nodelay(true);
         tokio::spawn(async move {
             let service = service_fn(|request| shared.serve(request));
-            // A browser that hangs up is no news.
+            // Browsers close connections at any time.
             let _ = hyper::server::conn::http1::Builder::new().serve_connection(TokioIo::new(stream), service).await;
         });
     }
@@ -158,7 +157,7 @@ impl Shared {
             }
             Some(Fault::Other(bytes)) => *answer.body_mut() = Full::new(Bytes::from(bytes)),
         }
-        if !self.shares.load(Ordering::Relaxed) {
+        if !self.cors.load(Ordering::Relaxed) {
             answer.headers_mut().remove(header::ACCESS_CONTROL_ALLOW_ORIGIN);
         }
         Ok(answer)

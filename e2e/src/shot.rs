@@ -1,4 +1,4 @@
-//! `e2e shot`: what the built page looks like, after something was done in it.
+//! `e2e shot`: performs actions in the built page and takes a screenshot.
 
 use crate::browser::{Browsers, Engine, Want};
 use crate::options::Options;
@@ -12,30 +12,30 @@ use std::time::Duration;
 const USAGE: &str = "\
 e2e shot [FILE][#LINK] [options]     takes a screenshot of the built page
 
-  FILE                 a file of the folder: index.html (as when left out), embed.html, www/tutorial.html, with ?query and #link
+  FILE                 a file of the folder: index.html (default), embed.html, www/tutorial.html, with ?query and #link
   --dir DIR            the folder that is served, under /some/where/ (dist)
   --out FILE.png       where the picture goes (target/e2e/shot.png)
   --size WxH           of the page (1280x800)
   --scale N            device pixels per CSS pixel (1; Chromium)
   --dark               dark colour scheme            --reduced-motion
-  --lang TAG           the browser's language: en-US (as when left out), zh-CN
-  --engine NAME        chromium (as when left out), firefox, webkit
-  --axe                runs axe at the end and prints what is violated
-  --actions 'A; B; C'  done first, in this order; or one a line, from a file: --actions @FILE
-      click:ROLE:NAME      as a person finds it; NAME is a part of the accessible name, or =NAME all of it
-      tap:ROLE:NAME        the same with a finger
+  --lang TAG           the browser's language: en-US (default), zh-CN
+  --engine NAME        chromium (default), firefox, webkit
+  --axe                runs axe at the end and prints the violations
+  --actions 'A; B; C'  actions to perform first; --actions @FILE reads one per line
+      click:ROLE:NAME      clicks an element; NAME is part of its accessible name, =NAME the whole name
+      tap:ROLE:NAME        taps an element
       fill:ROLE:NAME=TEXT  replaces a field's text
       key:CHORD            Space, ArrowLeft, Shift+Tab, ?, Control+z
-      type:TEXT            into what has the focus
-      css:SELECTOR         clicks the first that fits
+      type:TEXT            types into the focused element
+      css:SELECTOR         clicks the first match
       hover:SELECTOR       moves the mouse there
       wait:MILLISECONDS
       until:SCRIPT         waits until the expression is true
-      js:SCRIPT            runs it, and prints what the expression is
+      js:SCRIPT            prints the value of the expression
       names:ROLE           prints the names of everything with this role
       size:WxH             resizes
-      shot:FILE.png        a picture in between
-Afterwards it prints what the page complained of: policy violations, errors, the console.
+      shot:FILE.png        takes an extra screenshot
+Afterwards it prints the page's policy violations, errors and console output.
 ";
 
 /// `e2e shot`.
@@ -68,7 +68,7 @@ pub async fn run(mut options: Options) -> Result<()> {
     outcome
 }
 
-/// `#link` alone means the page itself.
+/// Returns the file to open. A bare query or fragment refers to `index.html`.
 pub fn address(word: Option<String>) -> String {
     match word {
         None => "index.html".into(),
@@ -80,9 +80,9 @@ pub fn address(word: Option<String>) -> String {
 async fn look(page: &Page, url: &str, actions: &str, out: &Path, axe: bool) -> Result<()> {
     page.goto(url).await?;
     if page.mounted().await.is_err() {
-        println!("the app is not mounted; this is what there is");
+        println!("the app is not mounted; taking the screenshot anyway");
     }
-    // One frame, so that what was mounted is drawn.
+    // Wait until the mounted app is drawn.
     page.browser
         .client
         .execute_async(
@@ -118,16 +118,16 @@ pub async fn act(page: &Page, action: &str) -> Result<()> {
     let (verb, rest) = action.split_once(':').unwrap_or((action, ""));
     match verb {
         "click" => {
-            let (role, name) = thing(rest)?;
+            let (role, name) = role_and_name(rest)?;
             page.click(role, name).await
         }
         "tap" => {
-            let (role, name) = thing(rest)?;
+            let (role, name) = role_and_name(rest)?;
             page.tap(role, name).await
         }
         "fill" => {
             let (field, text) = rest.rsplit_once('=').context("fill:ROLE:NAME=TEXT")?;
-            let (role, name) = thing(field)?;
+            let (role, name) = role_and_name(field)?;
             page.fill(role, name, text).await
         }
         "key" => page.press(rest).await,
@@ -161,8 +161,8 @@ pub async fn act(page: &Page, action: &str) -> Result<()> {
     }
 }
 
-/// `ROLE:NAME`, `ROLE:=WHOLE NAME`.
-fn thing(text: &str) -> Result<(&str, Name)> {
+/// Parses `ROLE:PART OF NAME` or `ROLE:=WHOLE NAME`.
+fn role_and_name(text: &str) -> Result<(&str, Name)> {
     let (role, name) = text.split_once(':').context("ROLE:NAME")?;
     Ok((role, name.strip_prefix('=').map_or_else(|| containing(name), Name::from)))
 }

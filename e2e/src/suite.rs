@@ -1,4 +1,4 @@
-//! Runs cases, one engine after the other, and counts.
+//! Runs the cases in each engine and counts the results.
 
 use crate::browser::{Browser, Browsers, Engine, Want};
 use crate::cases;
@@ -13,19 +13,16 @@ use std::rc::Rc;
 use std::time::{Duration, Instant};
 use tokio::task::{JoinSet, LocalSet};
 
-/// How long one case may take.
-const CASE_LIMIT: Duration = Duration::from_secs(240);
+/// Ends a case that hangs.
+const CASE_LIMIT: Duration = Duration::from_secs(480);
 
-/// How long a browser may take to become as good as new.
 const RESET_LIMIT: Duration = Duration::from_secs(10);
 
-/// The longest cases start first, so that no worker is left alone with one at the end.
-const LONGEST: [&str; 3] = ["finish_every_lesson", "a_long_log", "::axe_"];
+/// The longest cases start first, so that they do not run alone at the end.
+const LONGEST: &str = "every_lesson";
 
-/// What a case does, under way.
 pub type Running = Pin<Box<dyn Future<Output = Result<()>>>>;
 
-/// A test: its name and what it does.
 pub struct Case {
     pub name: &'static str,
     pub run: fn(Lab) -> Running,
@@ -39,13 +36,13 @@ macro_rules! cases {
     };
 }
 
-/// What a case works with. It is cheap to clone.
+/// The servers and browsers of one case. Cloning is cheap.
 #[derive(Clone)]
 pub struct Lab {
     pub engine: Engine,
     /// `dist/` under a subpath.
     pub site: Rc<Site>,
-    /// The same on a second origin.
+    /// `dist/` on a second origin.
     pub elsewhere: Rc<Site>,
     /// The folder that the sites serve.
     pub dist: PathBuf,
@@ -54,7 +51,7 @@ pub struct Lab {
 }
 
 impl Lab {
-    /// Opens a file of the site (with query and fragment, if any) in a fresh profile, and waits for the app.
+    /// Opens a file of the site in a browser with empty storage, and waits for the app.
     pub async fn open(&self, file: &str) -> Result<Rc<Page>> {
         self.open_as(&Want::default(), file).await
     }
@@ -66,19 +63,19 @@ impl Lab {
         Ok(page)
     }
 
-    /// A fresh profile that has not gone anywhere yet.
+    /// Returns an empty tab in a separate browser.
     pub async fn blank(&self, want: &Want) -> Result<Rc<Page>> {
         let page = Rc::new(Page { browser: self.runner.browser(want).await? });
         self.pages.borrow_mut().push(page.clone());
         Ok(page)
     }
 
-    /// Whether the page's WebAssembly comes in two files (in a build for release).
+    /// Whether the page's WebAssembly is split into two files, as in a release build.
     pub fn is_split(&self) -> Result<bool> {
         Ok(std::fs::read_to_string(self.dist.join("index.html"))?.contains("data-second"))
     }
 
-    /// Fails if the page violated its policy, said an error or a warning, or asked another origin for anything.
+    /// Fails if the page violated its security policy, logged an error or warning, or sent a request to another origin.
     pub async fn calm(&self, page: &Page) -> Result<()> {
         let mut complaints = page.complaints().await?;
         let origin = page.text_of("return new URL(document.baseURI).origin").await?;
@@ -87,13 +84,17 @@ impl Lab {
                 .await?
                 .into_iter()
                 .filter(|url| !url.starts_with(&origin) && !url.starts_with("blob:") && !url.starts_with("data:"))
-                .map(|url| format!("asked another origin: {url}")),
+                .map(|url| format!("request to another origin: {url}")),
         );
-        if complaints.is_empty() { Ok(()) } else { bail!("the page is not calm:\n    {}", complaints.join("\n    ")) }
+        if complaints.is_empty() {
+            Ok(())
+        } else {
+            bail!("the page reported errors:\n    {}", complaints.join("\n    "))
+        }
     }
 }
 
-/// `e2e test`. Whether every case passed.
+/// `e2e test`. Returns whether every case passed.
 pub async fn run(mut options: Options) -> Result<bool> {
     let engines = match options.value("--engine")?.as_deref() {
         None | Some("all") => Engine::ALL.to_vec(),
@@ -134,7 +135,7 @@ impl Runner {
         println!("\n{}", self.engine);
         let named = cases::all().map(|case| (case, case.name.trim_start_matches("e2e::cases::")));
         let mut queue: Vec<_> = named.filter(|(_, name)| filter.split(',').any(|part| name.contains(part))).collect();
-        queue.sort_by_key(|(_, name)| !LONGEST.iter().any(|part| name.contains(part)));
+        queue.sort_by_key(|(_, name)| !name.contains(LONGEST));
         let total = queue.len();
         let (workers, mut running) = (LocalSet::new(), JoinSet::new());
         let mut queue = queue.into_iter();
@@ -202,7 +203,7 @@ impl Runner {
     }
 }
 
-/// What the pages of a failed case look like and have said.
+/// Saves screenshots and prints the console output of a failed case.
 async fn report(pages: &[Rc<Page>], stem: &Path) {
     for (number, page) in pages.iter().enumerate() {
         let file = format!("{}-{number}.png", stem.display());

@@ -1,4 +1,4 @@
-//! `e2e measure --znodes N`: how the page scrolls through a tree of ZooKeeper with so many nodes.
+//! `e2e measure --znodes N`: measures scrolling through a ZooKeeper tree with N nodes.
 
 use crate::measure::{FASTEST, load_text, open, play};
 use crate::page::Page;
@@ -6,10 +6,10 @@ use anyhow::{Context, Result};
 use serde_json::json;
 use std::time::Duration;
 
-/// So fast it is scrolled: some ten rows a frame.
+/// About ten rows per frame.
 const ROWS_A_SECOND: u64 = 600;
 
-/// Scrolls from one end to the other, a little in each frame, and tells how the frames came.
+/// Scrolls from top to bottom and returns statistics about the frames.
 const SCROLL: &str = "
     const [milliseconds, done] = arguments, trees = document.querySelector('.trees');
     const start = performance.now(), whole = trees.scrollHeight - trees.clientHeight;
@@ -26,7 +26,6 @@ const SCROLL: &str = "
         else done([frames * 1000 / (now - start), longest, late, blank]);
     });";
 
-/// Measures it on this page.
 pub async fn run(page: &Page, url: &str, count: u32, slow: f64) -> Result<()> {
     println!("a tree of {count} nodes");
     open(page, url, slow).await?;
@@ -39,16 +38,16 @@ pub async fn run(page: &Page, url: &str, count: u32, slow: f64) -> Result<()> {
     page.script(FASTEST, vec![]).await?;
     play(page).await?;
     let rows = format!("return document.querySelector('.trees').scrollHeight / 24 > {count}");
-    page.until("all of them are there", &rows).await?;
+    page.until("all nodes exist", &rows).await?;
     play(page).await?;
-    // (Once it rests, the rest of the diagram is drawn.)
+    // The page draws the rest of the diagram after it pauses.
     tokio::time::sleep(Duration::from_secs(1)).await;
     let milliseconds = u64::from(count) * 1000 / ROWS_A_SECOND;
-    let told = page.browser.client.execute_async(SCROLL, vec![json!(milliseconds)]).await?;
-    let number = |place: usize| told[place].as_f64().context("nothing was told");
+    let result = page.browser.client.execute_async(SCROLL, vec![json!(milliseconds)]).await?;
+    let number = |place: usize| result[place].as_f64().context("the script returned no number");
     let (rate, longest, late, blank) = (number(0)?, number(1)?, number(2)?, number(3)?);
     println!(
-        "  scrolled             {rate:.1} frames a second; longest gap {longest:.1} ms; {late} gaps above 34 ms; {blank} times nothing was drawn yet"
+        "  scrolled             {rate:.1} frames a second; longest gap {longest:.1} ms; {late} gaps above 34 ms; {blank} blank frames"
     );
     Ok(())
 }

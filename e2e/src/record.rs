@@ -1,0 +1,75 @@
+//! `e2e record FOLDER`: runs the first screen of an instrumented build and prints the index of each function that ran.
+//!
+//! Frames, links and restored runs are left out, because `www/boot.js` fetches the second file before it starts them.
+
+use crate::browser::{Browsers, Engine, Want};
+use crate::options::Options;
+use crate::page::Page;
+use crate::server::{Fault, Site};
+use anyhow::{Context, Result, ensure};
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::time::Duration;
+
+/// Long enough for the timers that the page sets as it opens.
+const SETTLE: Duration = Duration::from_millis(1500);
+
+/// Turns the next visit into that of a returning user.
+const STORE_PREFERENCES: &str = "Object.assign(localStorage, {
+    'paxos-lang': document.documentElement.lang,
+    'paxos-theme': innerWidth > 500 ? 'dark' : 'light',
+    'paxos-path': 'first-run',
+    'paxos-captions': 'pass',
+})";
+
+const CALLED_FUNCTIONS: &str = "
+    return import(document.querySelector('link[rel=modulepreload]').href).then((app) => {
+        const flags = new Uint8Array(app.initSync().coverage.buffer);
+        return [...flags.keys()].filter((index) => flags[index]);
+    })";
+
+pub async fn run(mut options: Options) -> Result<()> {
+    let folder = options.word().context("usage: e2e record FOLDER")?;
+    options.done()?;
+    let browsers = Browsers::new(Path::new("target/e2e"))?;
+    let mut called = BTreeSet::new();
+    for (lang, dark) in [("en-US", false), ("zh-CN", true)] {
+        let want = Want { lang: lang.into(), dark, reduced_motion: dark, ..Want::default() };
+        let page = Page { browser: browsers.start(Engine::Chromium, &want).await? };
+        for (width, height) in [(1280, 800), (390, 844), (844, 390)] {
+            let site = Site::start(Path::new(&folder), "/", 0, true).await?;
+            // Without the second file, boot.js holds back clicks and keys as it does on a slow network.
+            site.fail("app_second.wasm", Fault::Slow(Duration::from_secs(3600)));
+            page.resize(width, height).await?;
+            page.goto(&site.url("index.html")).await?;
+            called.extend(visit(&page).await?);
+            page.resize(width, height).await?;
+            page.script(STORE_PREFERENCES, vec![]).await?;
+            page.reload().await?;
+            called.extend(visit(&page).await?);
+        }
+        page.browser.close().await;
+    }
+    for index in called {
+        println!("{index}");
+    }
+    Ok(())
+}
+
+/// Does everything that must not block on the second file, and returns the functions that ran.
+async fn visit(page: &Page) -> Result<Vec<u32>> {
+    page.until("the stage is drawn", "return document.querySelector('#stage svg')").await?;
+    tokio::time::sleep(SETTLE).await;
+    for key in ["Tab", "Tab", "Tab", "+"] {
+        page.press(key).await?;
+    }
+    let play = page.until("Play is there", "return document.querySelector('.play-button')").await?;
+    page.element(play)?.click().await?;
+    page.resize(1000, 700).await?;
+    page.script("return new Promise((done) => requestAnimationFrame(() => setTimeout(done, 200)))", vec![]).await?;
+    page.script("document.dispatchEvent(new Event('visibilitychange')); dispatchEvent(new Event('pagehide'))", vec![])
+        .await?;
+    let complaints = page.complaints().await?;
+    ensure!(complaints.is_empty(), "the page reported errors: {complaints:?}");
+    Ok(serde_json::from_value(page.script(CALLED_FUNCTIONS, vec![]).await?)?)
+}

@@ -1,0 +1,87 @@
+//! File operations whose errors name the file.
+
+use anyhow::{Context, Result};
+use std::fs;
+use std::path::{Path, PathBuf};
+
+/// Returns cargo's target folder.
+pub fn target() -> PathBuf {
+    std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| "target".into(), PathBuf::from)
+}
+
+pub fn read(file: impl AsRef<Path>) -> Result<Vec<u8>> {
+    fs::read(&file).with_context(|| format!("cannot read {}", file.as_ref().display()))
+}
+
+pub fn read_text(file: impl AsRef<Path>) -> Result<String> {
+    fs::read_to_string(&file).with_context(|| format!("cannot read {}", file.as_ref().display()))
+}
+
+pub fn write(file: impl AsRef<Path>, content: impl AsRef<[u8]>) -> Result<()> {
+    fs::write(&file, content).with_context(|| format!("cannot write {}", file.as_ref().display()))
+}
+
+/// Replaces the text of a file with the result of `change`.
+pub fn edit(file: &Path, change: impl FnOnce(&str) -> Result<String>) -> Result<()> {
+    write(file, change(&read_text(file)?).with_context(|| file.display().to_string())?)
+}
+
+pub fn rename(from: &Path, to: &Path) -> Result<()> {
+    fs::rename(from, to).with_context(|| format!("cannot move {} to {}", from.display(), to.display()))
+}
+
+pub fn create_folder(folder: &Path) -> Result<()> {
+    fs::create_dir_all(folder).with_context(|| format!("cannot create {}", folder.display()))
+}
+
+/// Removes a folder if it exists.
+pub fn remove_folder(folder: &Path) -> Result<()> {
+    if !folder.exists() {
+        return Ok(());
+    }
+    fs::remove_dir_all(folder).with_context(|| format!("cannot remove {}", folder.display()))
+}
+
+/// Creates a folder, or empties it if it exists.
+pub fn empty_folder(folder: &Path) -> Result<()> {
+    remove_folder(folder)?;
+    create_folder(folder)
+}
+
+/// Copies a file, or a folder with all its content.
+pub fn copy(from: &Path, to: &Path) -> Result<()> {
+    if !from.is_dir() {
+        return write(to, read(from)?);
+    }
+    create_folder(to)?;
+    for entry in fs::read_dir(from)? {
+        let name = entry?.file_name();
+        copy(&from.join(&name), &to.join(&name))?;
+    }
+    Ok(())
+}
+
+/// Returns `path` and all files and folders below it, sorted.
+pub fn walk(path: &Path) -> Vec<PathBuf> {
+    let entries = fs::read_dir(path).into_iter().flatten().flatten();
+    let mut paths: Vec<_> = entries.flat_map(|entry| walk(&entry.path())).chain([path.to_owned()]).collect();
+    paths.sort();
+    paths
+}
+
+/// Returns the files below `folder` that have this extension, sorted.
+pub fn find(folder: impl AsRef<Path>, extension: &str) -> Vec<PathBuf> {
+    walk(folder.as_ref()).into_iter().filter(|path| path.extension() == Some(extension.as_ref())).collect()
+}
+
+/// Appends `suffix` to the last component of `path`.
+pub fn with_suffix(path: &Path, suffix: &str) -> PathBuf {
+    let mut name = path.components().as_path().as_os_str().to_owned();
+    name.push(suffix);
+    name.into()
+}
+
+/// Returns the FNV-1a hash of some content, which tells one build from another.
+pub fn fingerprint<'a>(bytes: impl IntoIterator<Item = &'a u8>) -> u32 {
+    bytes.into_iter().fold(0x811c_9dc5, |hash, byte| (hash ^ u32::from(*byte)).wrapping_mul(0x0100_0193))
+}

@@ -1,0 +1,118 @@
+//! The Rust toolchain for WebAssembly, and rustup components.
+//!
+//! Usually rustup provides the standard library for WebAssembly. On a machine that reaches only package registries,
+//! Debian's compiler builds it from source.
+
+use super::{apt, cache, installed_version, parse_version};
+use crate::files;
+use crate::process::{Run, command, have};
+use crate::progress::{heading, note};
+use anyhow::{Context, Result, ensure};
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
+const OLDEST_RUST: &str = env!("CARGO_PKG_RUST_VERSION");
+const DEBIAN_PACKAGES: [&str; 4] = ["rustc-web", "cargo-web", "rust-web-src", "rust-web-llvm"];
+const DEBIAN_RUSTC: &str = "/usr/bin/rustc";
+/// A symbolic link into the package `lld-N`, where N is the compiler's LLVM version.
+const DEBIAN_LINKER: &str = "/usr/bin/rust-lld";
+
+/// A toolchain that can compile to WebAssembly.
+pub struct Toolchain {
+    pub release: bool,
+    /// Whether the standard library is rebuilt for size. A panic then traps without a message, which saves a fifth.
+    pub small_std: bool,
+    /// A folder with links to Debian's cargo and rustc, if those are used.
+    debian: Option<PathBuf>,
+}
+
+impl Toolchain {
+    pub fn install(release: bool) -> Result<Self> {
+        let uses_default =
+            has_wasm_std() || (!has_debian_rust() && rustup_add("target", WASM_TARGET) && has_wasm_std());
+        let debian = if uses_default { None } else { Some(install_debian_rust()?) };
+        let small_std = release
+            && (debian.is_some() || has_std_source() || (rustup_add("component", "rust-src") && has_std_source()));
+        if release && !small_std {
+            note("The standard library's source is missing. The page will be larger, and may exceed its size limit.");
+        }
+        Ok(Self { release, small_std, debian })
+    }
+
+    /// Returns a `cargo build` command for WebAssembly.
+    pub fn cargo_build(&self) -> Result<Command> {
+        let mut cargo = command("cargo build --target");
+        cargo.arg(WASM_TARGET).env("RUST_BACKTRACE", "0");
+        if let Some(folder) = &self.debian {
+            let path = std::env::var_os("PATH").unwrap_or_default();
+            let folders = [folder.clone()].into_iter().chain(std::env::split_paths(&path));
+            cargo.env("PATH", std::env::join_paths(folders)?).env("RUSTC", DEBIAN_RUSTC);
+        }
+        if self.debian.is_some() || self.small_std {
+            cargo.env("RUSTC_BOOTSTRAP", "1").env("CARGO_UNSTABLE_BUILD_STD", "std,panic_abort");
+        }
+        if self.small_std {
+            cargo.env("CARGO_UNSTABLE_BUILD_STD_FEATURES", "optimize_for_size");
+            cargo.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", "-Zunstable-options -Cpanic=immediate-abort");
+        }
+        Ok(cargo)
+    }
+}
+
+/// Installs the rustup component `name` unless `cargo SUBCOMMAND` already works.
+pub fn component(subcommand: &str, name: &str) -> Result<()> {
+    let works = command("cargo").args([subcommand, "--version"]).probe().is_some();
+    ensure!(works || rustup_add("component", name), "cargo {subcommand} is missing; run: rustup component add {name}");
+    Ok(())
+}
+
+fn rustup_add(kind: &str, name: &str) -> bool {
+    if !have("rustup") {
+        return false;
+    }
+    heading(&format!("adding the Rust {kind} {name}"));
+    command("rustup").args([kind, "add", name]).run().is_ok()
+}
+
+fn has_wasm_std() -> bool {
+    let folder = command("rustc --print target-libdir --target").arg(WASM_TARGET).probe();
+    let is_std = |file: &PathBuf| file.file_name().is_some_and(|name| name.to_string_lossy().starts_with("libstd-"));
+    folder.is_some_and(|folder| files::find(folder, "rlib").iter().any(is_std))
+}
+
+fn has_std_source() -> bool {
+    let sysroot = command("rustc --print sysroot").probe();
+    sysroot.is_some_and(|sysroot| Path::new(&sysroot).join("lib/rustlib/src/rust/library/Cargo.lock").is_file())
+}
+
+fn has_debian_rust() -> bool {
+    DEBIAN_PACKAGES.into_iter().all(apt::is_installed)
+        && Path::new(DEBIAN_LINKER).exists()
+        && installed_version(DEBIAN_RUSTC).is_some_and(|version| version >= parse_version(OLDEST_RUST))
+}
+
+/// Returns a folder to put before rustup's in PATH.
+fn install_debian_rust() -> Result<PathBuf> {
+    if !has_debian_rust() {
+        ensure!(
+            have("apt-get")
+                && parse_version(&apt::candidate("rustc-web").unwrap_or_default()) >= parse_version(OLDEST_RUST),
+            "neither rustup nor Debian provides Rust {OLDEST_RUST} for WebAssembly here.\n\
+             Install rustup (see rustup.rs) and run: rustup target add {WASM_TARGET}"
+        );
+        apt::install("compiling to WebAssembly", &DEBIAN_PACKAGES)?;
+        let about = Command::new(DEBIAN_RUSTC).arg("-vV").read()?;
+        let llvm = about.lines().find_map(|line| line.strip_prefix("LLVM version: ")?.split('.').next());
+        let linker = format!("lld-{}", llvm.context("Debian's rustc reports no LLVM version")?);
+        if !Path::new(DEBIAN_LINKER).exists() {
+            apt::install("linking WebAssembly", &[&linker])?;
+        }
+        let packages = DEBIAN_PACKAGES.join(" ");
+        ensure!(has_debian_rust(), "Debian's Rust is incomplete; run: apt-get install --reinstall {packages} {linker}");
+    }
+    let folder = cache()?.join("debian-rust");
+    files::create_folder(&folder)?;
+    command("ln -sf /usr/bin/cargo /usr/bin/rustc /usr/bin/rustdoc").arg(&folder).run()?;
+    Ok(folder)
+}

@@ -1,0 +1,62 @@
+//! `./dev fmt` and `./dev lint`.
+
+use crate::files;
+use crate::install::{rust, tools};
+use crate::process::{Run, command, have};
+use anyhow::{Result, ensure};
+
+/// `max_width` in `rustfmt.toml`, which rustfmt does not apply to comments.
+const MAX_COLUMNS: usize = 120;
+
+pub fn format(options: &[&str]) -> Result<()> {
+    rust::component("fmt", "rustfmt")?;
+    command("cargo fmt --all").args(options).run()
+}
+
+pub fn check_formatting() -> Result<()> {
+    let formatted = format(&["--check"]);
+    let mut count = 0;
+    let roots = std::fs::read_dir(".")?.flatten().map(|entry| entry.file_name());
+    let roots = roots.filter(|name| name != "target" && !name.to_string_lossy().starts_with('.'));
+    for file in roots.flat_map(|root| files::find(root, "rs")) {
+        for (index, _) in files::read_text(&file)?.lines().enumerate().filter(|(_, line)| is_long_comment(line)) {
+            println!("{}:{}: comment is wider than {MAX_COLUMNS} columns", file.display(), index + 1);
+            count += 1;
+        }
+    }
+    ensure!(count == 0, "{count} comment lines are too long");
+    formatted
+}
+
+fn is_long_comment(line: &str) -> bool {
+    line.trim_start().starts_with("//") && line.chars().count() > MAX_COLUMNS
+}
+
+pub fn run_linters() -> Result<()> {
+    rust::component("clippy", "clippy")?;
+    command("cargo clippy --workspace --all-targets --all-features -- -D warnings").run()?;
+    // The default features leave out the page, so other code may be unused.
+    command("cargo clippy -- -D warnings").run()?;
+    if have("shellcheck") {
+        command("shellcheck dev .ci/run").run()?;
+    }
+    let oxlint = tools::npm_package("oxlint")?.join("bin/oxlint");
+    tools::node()?.arg(oxlint).args(["--deny-warnings", "www", "e2e", "npm"]).run()?;
+    let tsc = tools::npm_package("typescript")?.join("bin/tsc");
+    tools::node()?.arg(&tsc).args(["--project", "e2e"]).run()?;
+    let mut types = tools::npm_package("@types/node")?;
+    types.pop();
+    tools::node()?.arg(&tsc).args(["--project", "npm", "--typeRoots"]).arg(types).run()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_long_comment;
+
+    #[test]
+    fn comments_are_measured_in_characters_with_their_indentation() {
+        assert!(!is_long_comment(&format!("    /// {}", "é".repeat(112))));
+        assert!(is_long_comment(&format!("    /// {}", "e".repeat(113))));
+        assert!(!is_long_comment(&format!("\"http://{}\"", "e".repeat(120))));
+    }
+}

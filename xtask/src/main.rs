@@ -1,0 +1,74 @@
+//! The program behind `./dev`. The script provides a native Rust toolchain and starts it in the repository's root.
+//!
+//! Each file in [`jobs`] implements a command. [`install`] provides the tools, [`site`] builds and serves the page,
+//! and [`split`] divides the page's WebAssembly into two files.
+
+mod files;
+mod install;
+mod process;
+mod progress;
+mod site;
+mod split;
+mod jobs {
+    pub mod bench;
+    pub mod build;
+    pub mod compare;
+    pub mod e2e;
+    pub mod formats;
+    pub mod lint;
+    pub mod module_tests;
+    pub mod package;
+    pub mod recipes;
+    pub mod record;
+    pub mod test;
+    pub mod tla;
+}
+
+use anyhow::{Result, bail};
+use std::path::Path;
+use std::process::ExitCode;
+
+const USAGE: &str = include_str!("usage.txt");
+
+fn main() -> ExitCode {
+    let args: Vec<String> = std::env::args().skip(1).collect();
+    match run(&args.iter().map(String::as_str).collect::<Vec<_>>()) {
+        Ok(()) => ExitCode::SUCCESS,
+        Err(error) => {
+            // The count of tests stays the last line of a test run.
+            if !error.is::<jobs::test::TestsFailed>() {
+                eprintln!("\n./dev: {error:#}");
+            }
+            ExitCode::FAILURE
+        }
+    }
+}
+
+fn run(args: &[&str]) -> Result<()> {
+    match args {
+        ["serve", options @ ..] => site::serve::run(options),
+        ["test", options @ ..] => jobs::test::run(options),
+        ["build", options @ ..] => jobs::build::run(options),
+        ["record"] => jobs::record::run(),
+        ["weight"] => jobs::build::weigh(Path::new("dist")),
+        ["package"] => jobs::package::pack(None).map(drop),
+        ["lint"] => jobs::test::run(args),
+        ["fmt"] => jobs::lint::format(&[]),
+        ["shot" | "measure", ..] => jobs::e2e::tool(args),
+        ["bench", options @ ..] => jobs::bench::run(options),
+        ["tla"] => jobs::tla::run(),
+        ["compare", options @ ..] => jobs::compare::run(options),
+        ["formats"] => jobs::formats::run(),
+        // Trunk calls `stamp`, and `./dev test` calls `stage`.
+        ["stamp"] => site::stamp::trunk_hook(),
+        ["stage", name, options @ ..] => jobs::test::run_stage(name, options),
+        [] | ["help" | "-h" | "--help", ..] => {
+            print!("{USAGE}");
+            Ok(())
+        }
+        _ => {
+            eprint!("{USAGE}");
+            bail!("no such command: {}", args.join(" "))
+        }
+    }
+}

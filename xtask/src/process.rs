@@ -1,0 +1,85 @@
+//! Running other programs.
+
+use anyhow::{Context, Result, bail, ensure};
+use std::io::{BufRead, BufReader};
+use std::path::PathBuf;
+use std::process::{Command, ExitStatus, Stdio};
+use std::thread;
+
+/// Builds a command from a line that is split at spaces. Add paths and other variable arguments with `arg`.
+pub fn command(line: &'static str) -> Command {
+    let mut words = line.split_whitespace();
+    let mut command = Command::new(words.next().unwrap_or_default());
+    command.args(words);
+    command
+}
+
+pub trait Run {
+    /// Runs the command, and fails if it does.
+    fn run(&mut self) -> Result<()>;
+    /// Like `run`, but returns the standard output.
+    fn read(&mut self) -> Result<String>;
+    /// Runs the command silently. Returns its trimmed standard output if it succeeds.
+    fn probe(&mut self) -> Option<String>;
+    /// Like `run`, but passes each line of the standard output and standard error to `on_line`.
+    fn stream(&mut self, on_line: impl FnMut(&str)) -> Result<()>;
+}
+
+impl Run for Command {
+    fn run(&mut self) -> Result<()> {
+        let status = self.status().with_context(|| cannot_start(self))?;
+        check(self, status)
+    }
+
+    fn read(&mut self) -> Result<String> {
+        let output = self.stderr(Stdio::inherit()).output().with_context(|| cannot_start(self))?;
+        check(self, output.status)?;
+        Ok(String::from_utf8(output.stdout)?)
+    }
+
+    fn probe(&mut self) -> Option<String> {
+        let output = self.output().ok().filter(|output| output.status.success())?;
+        Some(String::from_utf8_lossy(&output.stdout).trim().to_owned())
+    }
+
+    fn stream(&mut self, mut on_line: impl FnMut(&str)) -> Result<()> {
+        let (reader, writer) = std::io::pipe()?;
+        self.stdin(Stdio::null()).stdout(writer.try_clone()?).stderr(writer);
+        let mut child = self.spawn().with_context(|| cannot_start(self))?;
+        // The reader sees the end of the pipe only after our own copies of the writer are closed.
+        self.stdout(Stdio::null()).stderr(Stdio::null());
+        for line in BufReader::new(reader).split(b'\n') {
+            on_line(&String::from_utf8_lossy(&line?));
+        }
+        check(self, child.wait()?)
+    }
+}
+
+fn cannot_start(command: &Command) -> String {
+    format!("cannot start {}", command.get_program().display())
+}
+
+fn check(command: &Command, status: ExitStatus) -> Result<()> {
+    ensure!(status.success(), "{} failed ({status})", command.get_program().display());
+    Ok(())
+}
+
+/// Looks for a program in PATH.
+pub fn which(program: &str) -> Option<PathBuf> {
+    std::env::split_paths(&std::env::var_os("PATH")?).map(|folder| folder.join(program)).find(|file| file.is_file())
+}
+
+pub fn have(program: &str) -> bool {
+    which(program).is_some()
+}
+
+/// Runs `work` on each item in a thread of its own, and returns the results in order.
+pub fn in_parallel<T: Send, R: Send>(
+    items: impl IntoIterator<Item = T>,
+    work: impl Fn(T) -> Result<R> + Sync,
+) -> Result<Vec<R>> {
+    thread::scope(|scope| {
+        let threads: Vec<_> = items.into_iter().map(|item| scope.spawn(|| work(item))).collect();
+        threads.into_iter().map(|thread| thread.join().unwrap_or_else(|_| bail!("a thread panicked"))).collect()
+    })
+}

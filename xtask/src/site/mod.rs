@@ -1,0 +1,38 @@
+//! Builds and serves the page. This is the part of Trunk that the project needs, and it compiles much faster.
+//!
+//! `Trunk.toml` and the links in `index.html` describe the build, so Trunk itself works too.
+
+pub mod compile;
+mod content_type;
+pub mod plan;
+pub mod serve;
+pub mod stamp;
+
+use crate::files;
+use crate::install::rust::Toolchain;
+use anyhow::{Context, Result};
+use plan::{Plan, Program};
+use std::path::Path;
+
+/// Builds the pages and `programs` into `dist`. The previous build stays in place until the new one is complete.
+pub fn build(plan: &Plan, programs: &[Program], toolchain: &Toolchain, dist: &Path) -> Result<()> {
+    let (staging, old) = (files::with_suffix(dist, ".part"), files::with_suffix(dist, ".old"));
+    assemble(plan, programs, toolchain, &staging)?;
+    stamp::finish(&staging, toolchain.release)?;
+    files::remove_folder(&old)?;
+    if dist.exists() {
+        files::rename(dist, &old)?;
+    }
+    files::rename(&staging, dist)?;
+    files::remove_folder(&old)
+}
+
+/// Fills `folder` with the compiled programs and the static files, as Trunk does before it calls its hook.
+pub fn assemble(plan: &Plan, programs: &[Program], toolchain: &Toolchain, folder: &Path) -> Result<()> {
+    files::empty_folder(folder)?;
+    compile::all(programs, toolchain, folder, |_| ())?;
+    for path in plan.copied.iter().chain([&plan.page]) {
+        files::copy(path, &folder.join(path.file_name().context("a copied path has no file name")?))?;
+    }
+    Ok(())
+}
