@@ -3,7 +3,7 @@
 //
 //     node npm/pack.js BUILD FOLDER
 //
-// BUILD holds api.js and api_bg.wasm from `site make api`. FOLDER is recreated.
+// BUILD holds api.js and api_bg.wasm from a release build. FOLDER is recreated.
 import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 

@@ -99,7 +99,7 @@
 
   // ----- the second file
   //
-  // The WebAssembly comes in two files: what the first screen needs, and the rest (split/ says how). Where the build was not
+  // The WebAssembly comes in two files: what the first screen needs, and the rest (xtask/src/split says how). Where the build was not
   // split, the page's own script element names no second one.
 
   let second = null;

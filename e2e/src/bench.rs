@@ -1,6 +1,6 @@
 //! `e2e bench`: measures the speed of the page's checker in Chromium, and the largest searches that fit in a tab.
 
-use crate::browser::{Browsers, Engine, Want};
+use crate::browser::{Browsers, Engine, Preferences};
 use crate::options::Options;
 use crate::page::Page;
 use crate::search::{self, SearchRequest};
@@ -51,7 +51,7 @@ pub async fn run(mut options: Options) -> Result<()> {
 }
 
 async fn open(browsers: &Browsers, site: &Site) -> Result<Page> {
-    let page = Page { browser: browsers.start(Engine::Chromium, &Want::default()).await? };
+    let page = Page { browser: browsers.start(Engine::Chromium, &Preferences::default()).await? };
     page.goto(&site.url("index.html")).await?;
     page.mounted().await?;
     Ok(page)

@@ -48,7 +48,7 @@ impl std::str::FromStr for Engine {
 
 /// The screen and the user preferences of a browser.
 #[derive(Clone, Debug)]
-pub struct Want {
+pub struct Preferences {
     /// The size of the viewport in CSS pixels.
     pub size: (u32, u32),
     pub dark: bool,
@@ -59,7 +59,7 @@ pub struct Want {
     pub scale: f64,
 }
 
-impl Default for Want {
+impl Default for Preferences {
     fn default() -> Self {
         Self { size: (1280, 800), dark: false, reduced_motion: false, lang: "en-US".into(), scale: 1.0 }
     }
@@ -69,7 +69,7 @@ impl Default for Want {
 pub struct Browser {
     pub client: Client,
     pub engine: Engine,
-    want: Want,
+    wanted: Preferences,
     /// How much larger than its page WebKit's window was at the last resize.
     window_frame: Cell<(i64, i64)>,
     // Dropped in this order: the driver before its screen and its settings.
@@ -90,30 +90,30 @@ impl Browsers {
         Ok(Self { out: out.to_owned(), started: AtomicU32::new(0) })
     }
 
-    pub async fn start(&self, engine: Engine, want: &Want) -> Result<Browser> {
-        match self.try_start(engine, want).await {
+    pub async fn start(&self, engine: Engine, wanted: &Preferences) -> Result<Browser> {
+        match self.try_start(engine, wanted).await {
             // Another process may have taken the port, or a busy machine may have timed out.
             Err(error) => {
                 eprintln!("{engine} did not start ({error:#}); trying again");
-                self.try_start(engine, want).await
+                self.try_start(engine, wanted).await
             }
             started => started,
         }
     }
 
-    async fn try_start(&self, engine: Engine, want: &Want) -> Result<Browser> {
+    async fn try_start(&self, engine: Engine, wanted: &Preferences) -> Result<Browser> {
         let port = free_port()?;
         let number = self.started.fetch_add(1, Ordering::Relaxed);
         let log = self.out.join(format!("driver-{engine}-{number}.log"));
         let (mut screen, mut settings) = (None, None);
         let (command, capabilities) = match engine {
-            Engine::Chromium => chromium(port, want)?,
+            Engine::Chromium => chromium(port, wanted)?,
             Engine::Firefox => firefox(port)?,
             Engine::Webkit => {
-                let settings = settings.insert(Settings::new(want)?);
+                let settings = settings.insert(Settings::new(wanted)?);
                 let (server, display) = start_screen()?;
                 screen = Some(server);
-                webkit(port, want, &display, settings, &self.locales(&want.lang)?)?
+                webkit(port, wanted, &display, settings, &self.locales(&wanted.lang)?)?
             }
         };
         let mut driver = ProcessTree::start(command, &log)?;
@@ -130,13 +130,13 @@ impl Browsers {
         let browser = Browser {
             client,
             engine,
-            want: want.clone(),
+            wanted: wanted.clone(),
             window_frame: Cell::default(),
             driver,
             _screen: screen,
             _settings: settings,
         };
-        browser.prepare(want).await?;
+        browser.prepare(wanted).await?;
         Ok(browser)
     }
 
@@ -176,13 +176,13 @@ fn start_screen() -> Result<(ProcessTree, String)> {
 
 impl Browser {
     /// Whether [`Browser::prepare`] can apply these preferences. Some are fixed when the browser starts.
-    pub fn can_be(&self, want: &Want) -> bool {
-        let same_language = self.want.lang == want.lang;
+    pub fn can_apply(&self, wanted: &Preferences) -> bool {
+        let same_language = self.wanted.lang == wanted.lang;
         match self.engine {
             Engine::Firefox => true,
             Engine::Chromium => same_language,
             Engine::Webkit => {
-                same_language && self.want.dark == want.dark && self.want.reduced_motion == want.reduced_motion
+                same_language && self.wanted.dark == wanted.dark && self.wanted.reduced_motion == wanted.reduced_motion
             }
         }
     }
@@ -200,11 +200,11 @@ impl Browser {
     }
 
     /// Applies the preferences that can change while the browser runs.
-    pub async fn prepare(&self, want: &Want) -> Result<()> {
+    pub async fn prepare(&self, wanted: &Preferences) -> Result<()> {
         if self.engine == Engine::Chromium {
             let media = json!({ "features": [
-                { "name": "prefers-color-scheme", "value": if want.dark { "dark" } else { "light" } },
-                { "name": "prefers-reduced-motion", "value": if want.reduced_motion { "reduce" } else { "no-preference" } },
+                { "name": "prefers-color-scheme", "value": if wanted.dark { "dark" } else { "light" } },
+                { "name": "prefers-reduced-motion", "value": if wanted.reduced_motion { "reduce" } else { "no-preference" } },
             ] });
             self.devtools("Emulation.setEmulatedMedia", media).await?;
         }
@@ -213,9 +213,9 @@ impl Browser {
                 Services.prefs.setIntPref('layout.css.prefers-color-scheme.content-override', arguments[1] ? 0 : 1);
                 Services.prefs.setIntPref('ui.prefersReducedMotion', arguments[2] ? 1 : 0);
                 gNavToolbox.style.display = 'none'";
-            self.chrome(script, vec![json!(want.lang), json!(want.dark), json!(want.reduced_motion)]).await?;
+            self.chrome(script, vec![json!(wanted.lang), json!(wanted.dark), json!(wanted.reduced_motion)]).await?;
         }
-        self.resize(want.size, want.scale).await
+        self.resize(wanted.size, wanted.scale).await
     }
 
     /// Sets the size of the viewport.
@@ -324,7 +324,7 @@ fn capabilities(value: Value) -> Map<String, Value> {
     value.as_object().cloned().unwrap_or_default()
 }
 
-fn chromium(port: u16, want: &Want) -> Result<Start> {
+fn chromium(port: u16, wanted: &Preferences) -> Result<Start> {
     let driver = program("E2E_CHROMEDRIVER", &["chromedriver"], "chromium-driver")?;
     let browser = program("E2E_CHROMIUM", &["chromium", "chromium-browser", "google-chrome"], "chromium")?;
     let mut command = process::command(driver);
@@ -339,9 +339,9 @@ fn chromium(port: u16, want: &Want) -> Result<Start> {
                 // Each of these starts a renderer process that no test uses.
                 "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,InitialWebUI,\
                     WebUIReloadButton,PreloadTopChromeWebUI,SpareRendererForSitePerProcess",
-                format!("--lang={}", want.lang), format!("--accept-lang={}", want.lang),
+                format!("--lang={}", wanted.lang), format!("--accept-lang={}", wanted.lang),
             ],
-            "prefs": { "intl.accept_languages": want.lang },
+            "prefs": { "intl.accept_languages": wanted.lang },
         },
         "goog:loggingPrefs": { "browser": "ALL" },
     }));
@@ -377,7 +377,7 @@ fn firefox(port: u16) -> Result<Start> {
     Ok((command, capabilities))
 }
 
-fn webkit(port: u16, want: &Want, display: &str, settings: &Settings, locales: &Path) -> Result<Start> {
+fn webkit(port: u16, wanted: &Preferences, display: &str, settings: &Settings, locales: &Path) -> Result<Start> {
     let driver = program("E2E_WEBKITDRIVER", &["WebKitWebDriver"], "webkit2gtk-driver")?;
     let browser = mini_browser()?;
     let mut command = process::command(driver);
@@ -386,7 +386,7 @@ fn webkit(port: u16, want: &Want, display: &str, settings: &Settings, locales: &
         command.env(home, &settings.0);
     }
     // WebKit takes its language from the locale.
-    command.env("LC_ALL", locale_name(&want.lang)).env("LOCPATH", locales);
+    command.env("LC_ALL", locale_name(&wanted.lang)).env("LOCPATH", locales);
     command.env("NO_AT_BRIDGE", "1").env("LIBGL_ALWAYS_SOFTWARE", "1");
     // WebKitGTK 2.50's WebAssembly compilers fail at random: about one in 200 loads of the tutorial page traps or reads
     // garbage, with any build. Its interpreter and the other engines never do.
@@ -394,7 +394,7 @@ fn webkit(port: u16, want: &Want, display: &str, settings: &Settings, locales: &
     // Without a graphics card, compositing doubles the time to draw a busy page.
     command.env("WEBKIT_DISABLE_COMPOSITING_MODE", "1");
     let mut arguments = vec!["--automation"];
-    if want.dark {
+    if wanted.dark {
         arguments.push("--dark-mode");
     }
     let capabilities = capabilities(json!({
@@ -407,7 +407,7 @@ fn webkit(port: u16, want: &Want, display: &str, settings: &Settings, locales: &
 struct Settings(PathBuf);
 
 impl Settings {
-    fn new(want: &Want) -> Result<Self> {
+    fn new(wanted: &Preferences) -> Result<Self> {
         static NUMBER: AtomicU32 = AtomicU32::new(0);
         let folder = std::env::temp_dir().join(format!(
             "paxos-e2e-{}-{}",
@@ -418,7 +418,7 @@ impl Settings {
         std::fs::create_dir_all(settings.0.join("gtk-3.0"))?;
         std::fs::write(
             settings.0.join("gtk-3.0/settings.ini"),
-            format!("[Settings]\ngtk-enable-animations={}\n", u8::from(!want.reduced_motion)),
+            format!("[Settings]\ngtk-enable-animations={}\n", u8::from(!wanted.reduced_motion)),
         )?;
         // The toolbar would otherwise keep the window at least 447 pixels wide, which is wider than a phone.
         std::fs::write(

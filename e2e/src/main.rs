@@ -5,25 +5,26 @@
 //!
 //! ## Adding a case
 //!
-//! A case is an `async fn` that takes a [`Lab`](suite::Lab) and uses the page by role and name, as a user would:
+//! A case is an `async fn` that takes a [`Fixture`](suite::Fixture) and uses the page by role and name, as a user
+//! would:
 //!
 //! ```ignore
 //! pub const CASES: &[Case] = cases![space_starts_playing];
 //!
-//! async fn space_starts_playing(lab: Lab) -> Result<()> {
-//!     let page = lab.open("index.html").await?;
+//! async fn space_starts_playing(fixture: Fixture) -> Result<()> {
+//!     let page = fixture.open("index.html").await?;
 //!     page.press("Space").await?;
 //!     page.find("button", "Pause").await?;
-//!     lab.calm(&page).await
+//!     fixture.expect_no_errors(&page).await
 //! }
 //! ```
 //!
 //! List a new module in `cases/mod.rs`, and follow these rules:
 //!
 //! - Find elements with `find`, `click` and `fill`. Use a class or an id only for an element without a name.
-//! - Do not sleep. Every query waits for up to [`page::PATIENCE`]. Several cases run at once, so the machine may be
+//! - Do not sleep. Every query waits for up to [`page::TIMEOUT`]. Several cases run at once, so the machine may be
 //!   slow. Pause the page before clicking a moving element.
-//! - Each `lab.open` returns a separate browser with empty storage, so two calls act as two users.
+//! - Each `fixture.open` returns a separate browser with empty storage, so two calls act as two users.
 //! - Every engine runs every case. If a case needs one engine's features, return early in the others and say why.
 //!
 //! A failed case prints its console output and leaves screenshots in `target/e2e/`.

@@ -2,7 +2,7 @@
 //!
 //! The numbers depend on the machine, so each run also measures a bare page with the same amount of motion.
 
-use crate::browser::{Browsers, Engine, Want};
+use crate::browser::{Browsers, Engine, Preferences};
 use crate::options::Options;
 use crate::page::Page;
 use crate::server::Site;
@@ -48,7 +48,7 @@ pub async fn run(mut options: Options) -> Result<()> {
     }
     let folder = PathBuf::from(options.value("--dir")?.unwrap_or_else(|| "dist".into()));
     let time = Duration::from_secs_f64(options.parsed("--seconds", 5.0)?);
-    let want = Want { size: options.size((1280, 800))?, ..Want::default() };
+    let wanted = Preferences { size: options.size((1280, 800))?, ..Preferences::default() };
     let slow: f64 = options.parsed("--slow", 1.0)?;
     let actions = options.value("--actions")?.unwrap_or_default();
     let (long, protocol) = (options.value("--long")?, options.value("--protocol")?);
@@ -65,7 +65,7 @@ pub async fn run(mut options: Options) -> Result<()> {
 
     let site = Site::start(&folder, "/some/where/", 0, false).await?;
     let browsers = Browsers::new(Path::new("target/e2e"))?;
-    let page = Page { browser: browsers.start(Engine::Chromium, &want).await? };
+    let page = Page { browser: browsers.start(Engine::Chromium, &wanted).await? };
     let outcome = match file {
         _ if znodes.is_some() => {
             let count = znodes.unwrap_or_default().parse().context("--znodes needs a number of nodes")?;

@@ -12,11 +12,11 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 
 /// How long a query waits before it fails.
-pub const PATIENCE: Duration = Duration::from_secs(30);
+pub const TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Sleeps between two polls of a wait that ends at `deadline`. Polls cost processor time, so a long wait slows down.
 pub async fn poll_delay(deadline: Instant) {
-    let waited = PATIENCE.saturating_sub(deadline.saturating_duration_since(Instant::now()));
+    let waited = TIMEOUT.saturating_sub(deadline.saturating_duration_since(Instant::now()));
     tokio::time::sleep((waited / 5).clamp(Duration::from_millis(40), Duration::from_millis(160))).await;
 }
 
@@ -131,7 +131,7 @@ impl Page {
     /// Like [`Page::find`], but searches inside an element.
     pub async fn find_in(&self, inside: Option<&Element>, role: &str, name: impl Into<Name>) -> Result<Element> {
         let name = name.into();
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         loop {
             let seen = self.look(inside, role, &name).await?;
             if let Some(element) = seen.found {
@@ -148,7 +148,7 @@ impl Page {
     /// out-of-process frames.
     pub async fn find_guessed(&self, role: &str, name: impl Into<Name>) -> Result<Element> {
         let name = name.into();
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         loop {
             let (candidates, names) = self.candidates(None, role, Some(&name)).await?;
             if let Some(element) = candidates.into_iter().next() {
@@ -169,7 +169,7 @@ impl Page {
     /// Waits until no such element is visible.
     pub async fn gone(&self, role: &str, name: impl Into<Name>) -> Result<()> {
         let name = name.into();
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         loop {
             // The driver may report an error during a navigation.
             match self.look(None, role, &name).await {
@@ -227,7 +227,7 @@ impl Page {
 
     /// Runs a script, and retries if the page removes an element before Firefox's driver has returned it.
     async fn script_with_retry(&self, body: &str, arguments: Vec<Value>) -> Result<Value> {
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         loop {
             match self.browser.client.execute(body, arguments.clone()).await {
                 Err(error) if is_stale(&error) && Instant::now() < deadline => poll_delay(deadline).await,
@@ -263,7 +263,7 @@ impl Page {
     /// Clicks an element as soon as it is visible and not covered.
     pub async fn click(&self, role: &str, name: impl Into<Name>) -> Result<()> {
         let name = name.into();
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         loop {
             let element = self.find(role, &name).await?;
             match element.click().await {
@@ -294,11 +294,6 @@ impl Page {
         let field = self.find(role, name).await?;
         field.clear().await?;
         Ok(field.send_keys(text).await?)
-    }
-
-    /// Selects an option of a `<select>` by its label.
-    pub async fn choose(&self, name: impl Into<Name>, entry: &str) -> Result<()> {
-        Ok(self.find("combobox", name).await?.select_by_label(entry).await?)
     }
 
     /// Types into the focused element.
@@ -366,10 +361,10 @@ impl Page {
     // Reading the page
 
     /// Whether the page has made a synchronous request.
-    pub async fn stood_still(&self) -> Result<bool> {
-        const STOOD: &str =
+    pub async fn has_blocked(&self) -> Result<bool> {
+        const BLOCKED: &str =
             "return performance.getEntriesByType('resource').some((entry) => entry.initiatorType === 'xmlhttprequest')";
-        Ok(self.script(STOOD, vec![]).await? == true)
+        Ok(self.script(BLOCKED, vec![]).await? == true)
     }
 
     /// Runs a function body with `arguments` and returns its result.
@@ -388,7 +383,7 @@ impl Page {
     }
 
     async fn value_when(&self, body: &str, arguments: Vec<Value>, what: &str) -> Result<Value> {
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         loop {
             let value = self.script(body, arguments.clone()).await;
             match &value {
@@ -404,6 +399,13 @@ impl Page {
             }
             poll_delay(deadline).await;
         }
+    }
+
+    /// Waits two frames, so that the page has rendered the effects of earlier input.
+    pub async fn settle(&self) -> Result<()> {
+        let script = "requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(arguments[0])))";
+        self.browser.client.execute_async(script, vec![]).await?;
+        Ok(())
     }
 
     /// Returns the visible text.
@@ -435,7 +437,7 @@ impl Page {
     }
 
     /// Returns the policy violations, errors and console warnings so far.
-    pub async fn complaints(&self) -> Result<Vec<String>> {
+    pub async fn errors(&self) -> Result<Vec<String>> {
         let body = "const seen = window.__probe || { violations: [], errors: [] };
             return [...seen.violations.map((text) => `policy: ${text}`), ...seen.errors]";
         strings(&self.script(body, vec![]).await?)

@@ -1,6 +1,6 @@
 //! `e2e measure --playgrounds`: measures pages with one, three and ten playgrounds, and with as many Mermaid diagrams.
 
-use crate::browser::{Browser, Browsers, Engine, Want};
+use crate::browser::{Browser, Browsers, Engine, Preferences};
 use crate::measure::{FIVE, FRAMES};
 use crate::page::Page;
 use crate::server::Site;
@@ -58,13 +58,18 @@ async fn measure(library: &Library, count: usize, time: Duration) -> Result<()> 
             Site::start(&library.folder, "/none/", 0, false).await?,
             Site::start(&library.folder, PREFIX, 0, false).await?,
         );
-        let page =
-            Page { browser: browsers.start(Engine::Chromium, &Want { size: (1280, 800), ..Want::default() }).await? };
+        let page = Page {
+            browser: browsers
+                .start(Engine::Chromium, &Preferences { size: (1280, 800), ..Preferences::default() })
+                .await?,
+        };
         page.goto(&author.put("/lesson.html", &(library.page)(&host, count))).await?;
         let when = page.browser.client.execute_async(ALL_READY, vec![json!(count)]).await?;
         load_times.push(when.as_f64().context("the script returned no time")?);
-        let names =
-            host.asked().into_iter().filter_map(|path| Some(path.split('?').next()?.strip_prefix(PREFIX)?.to_owned()));
+        let names = host
+            .requests()
+            .into_iter()
+            .filter_map(|path| Some(path.split('?').next()?.strip_prefix(PREFIX)?.to_owned()));
         files.extend(names);
         if let Some(page) = last.replace(page) {
             page.browser.close().await;

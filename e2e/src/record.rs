@@ -2,7 +2,7 @@
 //!
 //! Frames, links and restored runs are left out, because `www/boot.js` fetches the second file before it starts them.
 
-use crate::browser::{Browsers, Engine, Want};
+use crate::browser::{Browsers, Engine, Preferences};
 use crate::options::Options;
 use crate::page::Page;
 use crate::server::{Fault, Site};
@@ -34,8 +34,8 @@ pub async fn run(mut options: Options) -> Result<()> {
     let browsers = Browsers::new(Path::new("target/e2e"))?;
     let mut called = BTreeSet::new();
     for (lang, dark) in [("en-US", false), ("zh-CN", true)] {
-        let want = Want { lang: lang.into(), dark, reduced_motion: dark, ..Want::default() };
-        let page = Page { browser: browsers.start(Engine::Chromium, &want).await? };
+        let wanted = Preferences { lang: lang.into(), dark, reduced_motion: dark, ..Preferences::default() };
+        let page = Page { browser: browsers.start(Engine::Chromium, &wanted).await? };
         for (width, height) in [(1280, 800), (390, 844), (844, 390)] {
             let site = Site::start(Path::new(&folder), "/", 0, true).await?;
             // Without the second file, boot.js holds back clicks and keys as it does on a slow network.
@@ -66,10 +66,10 @@ async fn visit(page: &Page) -> Result<Vec<u32>> {
     let play = page.until("Play is there", "return document.querySelector('.play-button')").await?;
     page.element(play)?.click().await?;
     page.resize(1000, 700).await?;
-    page.script("return new Promise((done) => requestAnimationFrame(() => setTimeout(done, 200)))", vec![]).await?;
+    page.settle().await?;
     page.script("document.dispatchEvent(new Event('visibilitychange')); dispatchEvent(new Event('pagehide'))", vec![])
         .await?;
-    let complaints = page.complaints().await?;
-    ensure!(complaints.is_empty(), "the page reported errors: {complaints:?}");
+    let errors = page.errors().await?;
+    ensure!(errors.is_empty(), "the page reported errors: {errors:?}");
     Ok(serde_json::from_value(page.script(CALLED_FUNCTIONS, vec![]).await?)?)
 }

@@ -94,17 +94,17 @@ impl Site {
         lock(&self.shared.faults).push((part.to_owned(), fault));
     }
 
-    pub fn mend(&self) {
+    pub fn clear_faults(&self) {
         lock(&self.shared.faults).clear();
     }
 
     /// Stops sending `Access-Control-Allow-Origin`, which most hosts do not send.
-    pub fn keep_to_itself(&self) {
+    pub fn disable_cors(&self) {
         self.shared.cors.store(false, Ordering::Relaxed);
     }
 
     /// Returns the paths and queries requested so far, in order.
-    pub fn asked(&self) -> Vec<String> {
+    pub fn requests(&self) -> Vec<String> {
         lock(&self.shared.asked).clone()
     }
 }

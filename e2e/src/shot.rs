@@ -1,6 +1,6 @@
 //! `e2e shot`: performs actions in the built page and takes a screenshot.
 
-use crate::browser::{Browsers, Engine, Want};
+use crate::browser::{Browsers, Engine, Preferences};
 use crate::options::Options;
 use crate::page::{Name, Page, containing};
 use crate::server::Site;
@@ -48,7 +48,7 @@ pub async fn run(mut options: Options) -> Result<()> {
     let out = PathBuf::from(options.value("--out")?.unwrap_or_else(|| "target/e2e/shot.png".into()));
     let engine = options.value("--engine")?.unwrap_or_else(|| "chromium".into());
     let engine: Engine = engine.parse().map_err(|()| anyhow::anyhow!("no such engine: {engine}"))?;
-    let want = Want {
+    let wanted = Preferences {
         size: options.size((1280, 800))?,
         dark: options.flag("--dark"),
         reduced_motion: options.flag("--reduced-motion"),
@@ -62,7 +62,7 @@ pub async fn run(mut options: Options) -> Result<()> {
 
     let site = Site::start(&folder, "/some/where/", 0, true).await?;
     let browsers = Browsers::new(Path::new("target/e2e"))?;
-    let page = Page { browser: browsers.start(engine, &want).await? };
+    let page = Page { browser: browsers.start(engine, &wanted).await? };
     let outcome = look(&page, &site.url(&file), &actions, &out, axe).await;
     page.browser.close().await;
     outcome
@@ -82,14 +82,7 @@ async fn look(page: &Page, url: &str, actions: &str, out: &Path, axe: bool) -> R
     if page.mounted().await.is_err() {
         println!("the app is not mounted; taking the screenshot anyway");
     }
-    // Wait until the mounted app is drawn.
-    page.browser
-        .client
-        .execute_async(
-            "const done = arguments[0]; requestAnimationFrame(() => requestAnimationFrame(() => done()))",
-            vec![],
-        )
-        .await?;
+    page.settle().await?;
     let script = match actions.strip_prefix('@') {
         Some(file) => std::fs::read_to_string(file).with_context(|| format!("cannot read {file}"))?,
         None => actions.to_owned(),
@@ -103,7 +96,7 @@ async fn look(page: &Page, url: &str, actions: &str, out: &Path, axe: bool) -> R
     }
     page.screenshot(out).await?;
     println!("{}", out.display());
-    for line in page.complaints().await?.into_iter().chain(page.console().await?) {
+    for line in page.errors().await?.into_iter().chain(page.console().await?) {
         println!("  {line}");
     }
     if axe {

@@ -1,6 +1,6 @@
 //! Runs the cases in each engine and counts the results.
 
-use crate::browser::{Browser, Browsers, Engine, Want};
+use crate::browser::{Browser, Browsers, Engine, Preferences};
 use crate::cases;
 use crate::options::Options;
 use crate::page::Page;
@@ -20,25 +20,27 @@ const RESET_LIMIT: Duration = Duration::from_secs(10);
 
 /// The longest cases start first, so that they do not run alone at the end.
 const LONGEST: &str = "every_lesson";
+/// These cases count frames. They run last, when no heavy case competes for the processor.
+const FRAME_TIMING: &str = "motion::";
 
 pub type Running = Pin<Box<dyn Future<Output = Result<()>>>>;
 
 pub struct Case {
     pub name: &'static str,
-    pub run: fn(Lab) -> Running,
+    pub run: fn(Fixture) -> Running,
 }
 
 /// `cases![one, another]`: the table of a module's cases, named `module::one`.
 #[macro_export]
 macro_rules! cases {
     ($($case:ident),* $(,)?) => {
-        &[$($crate::suite::Case { name: concat!(module_path!(), "::", stringify!($case)), run: |lab| Box::pin($case(lab)) }),*]
+        &[$($crate::suite::Case { name: concat!(module_path!(), "::", stringify!($case)), run: |fixture| Box::pin($case(fixture)) }),*]
     };
 }
 
 /// The servers and browsers of one case. Cloning is cheap.
 #[derive(Clone)]
-pub struct Lab {
+pub struct Fixture {
     pub engine: Engine,
     /// `dist/` under a subpath.
     pub site: Rc<Site>,
@@ -50,22 +52,22 @@ pub struct Lab {
     pages: Rc<RefCell<Vec<Rc<Page>>>>,
 }
 
-impl Lab {
+impl Fixture {
     /// Opens a file of the site in a browser with empty storage, and waits for the app.
     pub async fn open(&self, file: &str) -> Result<Rc<Page>> {
-        self.open_as(&Want::default(), file).await
+        self.open_as(&Preferences::default(), file).await
     }
 
-    pub async fn open_as(&self, want: &Want, file: &str) -> Result<Rc<Page>> {
-        let page = self.blank(want).await?;
+    pub async fn open_as(&self, wanted: &Preferences, file: &str) -> Result<Rc<Page>> {
+        let page = self.blank(wanted).await?;
         page.goto(&self.site.url(file)).await?;
         page.mounted().await?;
         Ok(page)
     }
 
     /// Returns an empty tab in a separate browser.
-    pub async fn blank(&self, want: &Want) -> Result<Rc<Page>> {
-        let page = Rc::new(Page { browser: self.runner.browser(want).await? });
+    pub async fn blank(&self, wanted: &Preferences) -> Result<Rc<Page>> {
+        let page = Rc::new(Page { browser: self.runner.browser(wanted).await? });
         self.pages.borrow_mut().push(page.clone());
         Ok(page)
     }
@@ -76,21 +78,17 @@ impl Lab {
     }
 
     /// Fails if the page violated its security policy, logged an error or warning, or sent a request to another origin.
-    pub async fn calm(&self, page: &Page) -> Result<()> {
-        let mut complaints = page.complaints().await?;
+    pub async fn expect_no_errors(&self, page: &Page) -> Result<()> {
+        let mut errors = page.errors().await?;
         let origin = page.text_of("return new URL(document.baseURI).origin").await?;
-        complaints.extend(
+        errors.extend(
             page.requests()
                 .await?
                 .into_iter()
                 .filter(|url| !url.starts_with(&origin) && !url.starts_with("blob:") && !url.starts_with("data:"))
                 .map(|url| format!("request to another origin: {url}")),
         );
-        if complaints.is_empty() {
-            Ok(())
-        } else {
-            bail!("the page reported errors:\n    {}", complaints.join("\n    "))
-        }
+        if errors.is_empty() { Ok(()) } else { bail!("the page reported errors:\n    {}", errors.join("\n    ")) }
     }
 }
 
@@ -135,7 +133,7 @@ impl Runner {
         println!("\n{}", self.engine);
         let named = cases::all().map(|case| (case, case.name.trim_start_matches("e2e::cases::")));
         let mut queue: Vec<_> = named.filter(|(_, name)| filter.split(',').any(|part| name.contains(part))).collect();
-        queue.sort_by_key(|(_, name)| !name.contains(LONGEST));
+        queue.sort_by_key(|(_, name)| (!name.contains(LONGEST), name.starts_with(FRAME_TIMING)));
         let total = queue.len();
         let (workers, mut running) = (LocalSet::new(), JoinSet::new());
         let mut queue = queue.into_iter();
@@ -161,7 +159,7 @@ impl Runner {
 
     /// Runs a case on origins of its own and prints the result. Returns whether it passed.
     async fn run_case(self: Rc<Self>, case: &Case, name: &str) -> Result<bool> {
-        let lab = Lab {
+        let fixture = Fixture {
             engine: self.engine,
             site: Rc::new(Site::start(&self.dist, "/some/where/", 0, true).await?),
             elsewhere: Rc::new(Site::start(&self.dist, "/else/where/", 0, true).await?),
@@ -170,9 +168,9 @@ impl Runner {
             pages: Rc::default(),
         };
         let started = Instant::now();
-        let outcome = tokio::time::timeout(CASE_LIMIT, (case.run)(lab.clone())).await;
+        let outcome = tokio::time::timeout(CASE_LIMIT, (case.run)(fixture.clone())).await;
         let outcome = outcome.unwrap_or_else(|_| bail!("timed out after {CASE_LIMIT:?}"));
-        let pages = lab.pages.take();
+        let pages = fixture.pages.take();
         let seconds = started.elapsed().as_secs_f64();
         match &outcome {
             Ok(()) => println!("test {name} ... ok ({seconds:.1} s)"),
@@ -193,12 +191,12 @@ impl Runner {
     }
 
     /// Returns an idle browser if one fits, or else a new one.
-    async fn browser(&self, want: &Want) -> Result<Browser> {
-        let index = self.idle.borrow().iter().rposition(|browser| browser.can_be(want));
+    async fn browser(&self, wanted: &Preferences) -> Result<Browser> {
+        let index = self.idle.borrow().iter().rposition(|browser| browser.can_apply(wanted));
         let idle = index.map(|index| self.idle.borrow_mut().remove(index));
         match idle {
-            Some(browser) if browser.prepare(want).await.is_ok() => Ok(browser),
-            _ => self.browsers.start(self.engine, want).await,
+            Some(browser) if browser.prepare(wanted).await.is_ok() => Ok(browser),
+            _ => self.browsers.start(self.engine, wanted).await,
         }
     }
 }
@@ -212,7 +210,7 @@ async fn report(pages: &[Rc<Page>], stem: &Path) {
                 Ok(()) => println!("    screenshot: {file}"),
                 Err(error) => println!("    no screenshot: {error:#}"),
             }
-            for line in page.complaints().await.unwrap_or_default() {
+            for line in page.errors().await.unwrap_or_default() {
                 println!("    page: {line}");
             }
             for line in page.console().await.unwrap_or_default() {

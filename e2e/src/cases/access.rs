@@ -2,10 +2,10 @@
 
 use super::person::{close_dialog, open_dialog, open_node, step_to};
 use crate::axe;
-use crate::browser::Want;
+use crate::browser::Preferences;
 use crate::cases;
 use crate::page::{Page, containing, starts_with};
-use crate::suite::{Case, Lab};
+use crate::suite::{Case, Fixture};
 use anyhow::{Context, Result, bail, ensure};
 use std::collections::BTreeMap;
 
@@ -22,20 +22,20 @@ pub const CASES: &[Case] = cases![
 const WIDE: (u32, u32) = (1280, 800);
 const NARROW: (u32, u32) = (390, 844);
 
-async fn axe_wide_light(lab: Lab) -> Result<()> {
-    every_state(&lab, WIDE, false).await
+async fn axe_wide_light(fixture: Fixture) -> Result<()> {
+    every_state(&fixture, WIDE, false).await
 }
 
-async fn axe_wide_dark(lab: Lab) -> Result<()> {
-    every_state(&lab, WIDE, true).await
+async fn axe_wide_dark(fixture: Fixture) -> Result<()> {
+    every_state(&fixture, WIDE, true).await
 }
 
-async fn axe_narrow_light(lab: Lab) -> Result<()> {
-    every_state(&lab, NARROW, false).await
+async fn axe_narrow_light(fixture: Fixture) -> Result<()> {
+    every_state(&fixture, NARROW, false).await
 }
 
-async fn axe_narrow_dark(lab: Lab) -> Result<()> {
-    every_state(&lab, NARROW, true).await
+async fn axe_narrow_dark(fixture: Fixture) -> Result<()> {
+    every_state(&fixture, NARROW, true).await
 }
 
 /// Collects violations across page states, so that one run reports them all. Maps each rule to its first violation and
@@ -61,9 +61,11 @@ impl Found {
     }
 }
 
-async fn every_state(lab: &Lab, size: (u32, u32), dark: bool) -> Result<()> {
+async fn every_state(fixture: &Fixture, size: (u32, u32), dark: bool) -> Result<()> {
     let narrow = size == NARROW;
-    let page = lab.open_as(&Want { size, dark, reduced_motion: true, ..Want::default() }, "index.html").await?;
+    let page = fixture
+        .open_as(&Preferences { size, dark, reduced_motion: true, ..Preferences::default() }, "index.html")
+        .await?;
     let mut found = Found::default();
     found.look(&page, "on the first screen").await?;
     step_to(&page, "42+1").await?;
@@ -115,7 +117,7 @@ async fn every_state(lab: &Lab, size: (u32, u32), dark: bool) -> Result<()> {
     found.look(&page, "with a broken link").await?;
     close_dialog(&page, "This link could not be opened").await?;
     found.none()?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// Runs axe on the forms and results of the search and of chaos.
@@ -136,39 +138,42 @@ async fn look_at_checks(page: &Page, found: &mut Found) -> Result<()> {
     close_dialog(page, DIALOG).await
 }
 
-async fn axe_tutorial(lab: Lab) -> Result<()> {
+async fn axe_tutorial(fixture: Fixture) -> Result<()> {
     let mut found = Found::default();
     for (dark, size) in [(false, WIDE), (true, NARROW)] {
-        let page = lab.blank(&Want { size, dark, ..Want::default() }).await?;
+        let page = fixture.blank(&Preferences { size, dark, ..Preferences::default() }).await?;
         for file in ["www/tutorial.html", "www/tutorial.zh.html"] {
-            page.goto(&lab.site.url(file)).await?;
+            page.goto(&fixture.site.url(file)).await?;
             page.until("the tutorial is ready", "return 'ready' in document.documentElement.dataset").await?;
             page.script("document.querySelector('button')?.click()", vec![]).await?;
             found
                 .look(&page, &format!("on {file}, {}", if dark { "narrow and dark" } else { "wide and light" }))
                 .await?;
-            lab.calm(&page).await?;
+            fixture.expect_no_errors(&page).await?;
         }
     }
     found.none()
 }
 
-async fn axe_frame(lab: Lab) -> Result<()> {
+async fn axe_frame(fixture: Fixture) -> Result<()> {
     let mut found = Found::default();
     for (dark, size) in [(false, (700, 480)), (true, (360, 480))] {
-        let page = lab
-            .open_as(&Want { size, dark, reduced_motion: true, ..Want::default() }, "embed.html?controls=min")
+        let page = fixture
+            .open_as(
+                &Preferences { size, dark, reduced_motion: true, ..Preferences::default() },
+                "embed.html?controls=min",
+            )
             .await?;
         found.look(&page, "in a frame, at first").await?;
         step_to(&page, "42+1").await?;
         found.look(&page, "in a frame, in the middle").await?;
-        lab.calm(&page).await?;
+        fixture.expect_no_errors(&page).await?;
     }
     found.none()
 }
 
-async fn nothing_overflows_at_any_width(lab: Lab) -> Result<()> {
-    let page = lab.open_as(&Want { reduced_motion: true, ..Want::default() }, "index.html").await?;
+async fn nothing_overflows_at_any_width(fixture: Fixture) -> Result<()> {
+    let page = fixture.open_as(&Preferences { reduced_motion: true, ..Preferences::default() }, "index.html").await?;
     step_to(&page, "42+1").await?;
     let mut found = Vec::new();
     for (width, height) in
@@ -202,5 +207,5 @@ async fn nothing_overflows_at_any_width(lab: Lab) -> Result<()> {
         }
     }
     ensure!(found.is_empty(), "{}", found.join("\n"));
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }

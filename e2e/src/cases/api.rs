@@ -1,7 +1,7 @@
 //! The JavaScript API, loaded from another origin. The cases themselves are in api.js.
 
-use crate::browser::Want;
-use crate::suite::{Case, Lab};
+use crate::browser::Preferences;
+use crate::suite::{Case, Fixture};
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 
@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 macro_rules! scripted {
     ($($case:ident),* $(,)?) => {
         pub const CASES: &[Case] = crate::cases![$($case),*];
-        $(async fn $case(lab: Lab) -> Result<()> { run(&lab, stringify!($case)).await })*
+        $(async fn $case(fixture: Fixture) -> Result<()> { run(&fixture, stringify!($case)).await })*
     };
 }
 
@@ -46,17 +46,17 @@ const CALL: &str = "
         .then(([cases, { load }]) => cases[name]({ ...given, base, load }))
         .then(() => done(null), (error) => done(`${error}\\n${error.stack ?? ''}`))";
 
-async fn run(lab: &Lab, name: &str) -> Result<()> {
+async fn run(fixture: &Fixture, name: &str) -> Result<()> {
     let target = std::env::var("CARGO_TARGET_DIR").unwrap_or_else(|_| "target".into());
     let golden = std::fs::read_to_string(format!("{target}/{GOLDEN}"))
         .context("the native values are missing: `cargo test --test all determinism::` writes them")?;
     let golden: Value = serde_json::from_str(&golden)?;
-    let script = lab.elsewhere.put("/api-cases.js", SCRIPT);
-    let host = lab.elsewhere.put("/api-host.html", "<!doctype html><html lang=en><head><title>host</title></head>");
-    let page = lab.blank(&Want::default()).await?;
+    let script = fixture.elsewhere.put("/api-cases.js", SCRIPT);
+    let host = fixture.elsewhere.put("/api-host.html", "<!doctype html><html lang=en><head><title>host</title></head>");
+    let page = fixture.blank(&Preferences::default()).await?;
     page.goto(&host).await?;
     let given = json!({ "first": FIRST, "declarations": DECLARATIONS, "golden": golden });
-    let arguments = vec![json!(script), json!(name), json!(lab.site.url("")), given];
+    let arguments = vec![json!(script), json!(name), json!(fixture.site.url("")), given];
     let told = page.browser.client.execute_async(CALL, arguments).await?;
     ensure!(told.is_null(), "{}", told.as_str().unwrap_or("the case failed without a message"));
     Ok(())

@@ -3,14 +3,14 @@
 use super::person::{FIRST_END, command_node, heard, listen, node_is, stands_at, step_to};
 use crate::cases;
 use crate::page::starts_with;
-use crate::suite::{Case, Lab};
+use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
 
 pub const CASES: &[Case] =
     cases![a_command_in_the_past_opens_a_branch, undo_and_redo_take_back_every_command, the_run_is_kept_over_a_reload];
 
-async fn a_command_in_the_past_opens_a_branch(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn a_command_in_the_past_opens_a_branch(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     listen(&page).await?;
     step_to(&page, FIRST_END).await?;
     node_is(&page, "n3", "knows “value1”").await?;
@@ -50,11 +50,11 @@ async fn a_command_in_the_past_opens_a_branch(lab: Lab) -> Result<()> {
     heard(&page, "Given again: crash n2.").await?;
     page.find("button", "Branches 2/2").await?;
     node_is(&page, "n2", "n2, down").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn undo_and_redo_take_back_every_command(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn undo_and_redo_take_back_every_command(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     step_to(&page, "20+1").await?;
     command_node(&page, "n3", "Crash").await?;
     command_node(&page, "n3", "Wipe its disk").await?;
@@ -76,19 +76,19 @@ async fn undo_and_redo_take_back_every_command(lab: Lab) -> Result<()> {
     node_is(&page, "n3", "isolated").await?;
     let redo = page.find("button", "Redo").await?;
     ensure!(!redo.is_enabled().await?, "Redo is still enabled");
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// A reload right after a command restores the state, the moment and the branches.
-async fn the_run_is_kept_over_a_reload(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn the_run_is_kept_over_a_reload(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     step_to(&page, "63+1").await?;
     page.press("Home").await?;
     stands_at(&page, "0").await?;
     step_to(&page, "41+1").await?;
     command_node(&page, "n2", "Crash").await?;
     node_is(&page, "n2", "n2, down").await?;
-    lab.calm(&page).await?;
+    fixture.expect_no_errors(&page).await?;
     page.reload().await?;
     page.mounted().await?;
     node_is(&page, "n2", "n2, down, has promised 1.n1").await?;
@@ -97,9 +97,9 @@ async fn the_run_is_kept_over_a_reload(lab: Lab) -> Result<()> {
     stands_at(&page, "41+2").await?;
     page.find("button", "Choose a scenario. Now open: Three nodes agree").await?;
     // A fresh browser profile does not see the run.
-    let other = lab.open("index.html").await?;
+    let other = fixture.open("index.html").await?;
     stands_at(&other, "0").await?;
     node_is(&other, "n2", "n2, up").await?;
-    lab.calm(&other).await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&other).await?;
+    fixture.expect_no_errors(&page).await
 }

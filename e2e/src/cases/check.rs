@@ -1,10 +1,10 @@
 //! The Check dialog: searches and chaos, with and without a worker.
 
 use super::person::{close_dialog, moment, open_dialog, shared_text, until_tick};
-use crate::browser::Want;
+use crate::browser::Preferences;
 use crate::cases;
 use crate::page::{Page, containing, starts_with};
-use crate::suite::{Case, Lab};
+use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
 
 pub const CASES: &[Case] = cases![
@@ -64,8 +64,8 @@ async fn ask_chaos(page: &Page, runs: &str, guess: &str) -> Result<()> {
 }
 
 /// The shortest counterexample plays on the stage and can be shared.
-async fn a_mistake_is_found_and_played(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn a_mistake_is_found_and_played(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     play_text(&page, HALVES).await?;
     open_dialog(&page, "Check", DIALOG).await?;
     page.says("n1 \"red\", n2 \"blue\"").await?;
@@ -80,17 +80,17 @@ async fn a_mistake_is_found_and_played(lab: Lab) -> Result<()> {
     let text = shared_text(&page).await?;
     ensure!(text.contains("manual") && text.ends_with("expect agreement broken\n"), "the text is {text}");
 
-    let other = lab.blank(&Want::default()).await?;
+    let other = fixture.blank(&Preferences::default()).await?;
     other.goto(&link).await?;
     other.mounted().await?;
     ensure!(shared_text(&other).await? == text, "the link opens a different schedule");
-    lab.calm(&other).await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&other).await?;
+    fixture.expect_no_errors(&page).await
 }
 
 /// A result survives a reload, and is marked as outdated when the scenario changes.
-async fn results_are_saved_with_the_scenario(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn results_are_saved_with_the_scenario(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     play_text(&page, TWO).await?;
     open_dialog(&page, "Check", DIALOG).await?;
     page.click("button", "Start the check").await?;
@@ -117,7 +117,7 @@ async fn results_are_saved_with_the_scenario(lab: Lab) -> Result<()> {
     play_text(&page, &text.replace("\"blue\"", "\"green\"")).await?;
     open_dialog(&page, "Check", DIALOG).await?;
     page.says("its cluster or its proposals have changed since").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// Plays one of the sample runs of a search, then returns to the previous run.
@@ -133,8 +133,8 @@ async fn a_covered_run_plays(page: &Page) -> Result<()> {
     Ok(())
 }
 
-async fn a_correct_cluster_holds(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn a_correct_cluster_holds(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     play_text(&page, TWO).await?;
     open_dialog(&page, "Check", DIALOG).await?;
     ask(&page, "It holds").await?;
@@ -149,11 +149,11 @@ async fn a_correct_cluster_holds(lab: Lab) -> Result<()> {
     page.says("of another run: A run of your own").await?;
     page.click("button", "Remove").await?;
     page.until("the result is removed", "return !document.querySelector('.check-entry')").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn the_verdict_lists_omissions(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn the_verdict_lists_omissions(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     play_text(
         &page,
         "paxos 1\nlatency 10\npropose n1 \"blue\"\nat 25 alter n1->n2 accept 1.n1\nalter n1->n3 accept 1.n1\n",
@@ -171,11 +171,11 @@ async fn the_verdict_lists_omissions(lab: Lab) -> Result<()> {
     page.says("Found nothing in 1,000 runs; not tried: alter.").await?;
     close_dialog(&page, DIALOG).await?;
     ensure!(!shared_text(&page).await?.contains("checked"), "the verdict is saved without its omissions");
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn a_search_shows_how_a_value_can_be_chosen(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn a_search_shows_how_a_value_can_be_chosen(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     play_text(&page, TWO).await?;
     open_dialog(&page, "Check", DIALOG).await?;
     page.find_guessed("combobox", "Asked").await?.select_by_label("Can “blue” be chosen?").await?;
@@ -190,11 +190,11 @@ async fn a_search_shows_how_a_value_can_be_chosen(lab: Lab) -> Result<()> {
     page.click("radio", starts_with("The state on the stage")).await?;
     page.click("button", "Start the check").await?;
     page.says("It holds.").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn a_search_from_the_stage_visits_fewer_states(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn a_search_from_the_stage_visits_fewer_states(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     play_text(&page, TWO).await?;
     page.press("ArrowRight").await?;
     page.press("ArrowRight").await?;
@@ -212,11 +212,11 @@ async fn a_search_from_the_stage_visits_fewer_states(lab: Lab) -> Result<()> {
     let counts = "const seen = [...document.querySelectorAll('.check-entry')].map((entry) => entry.innerText.match(/All ([\\d,]+) states/));
         return seen.length === 2 && seen.every(Boolean) && Number(seen[0][1].replace(',', '')) < Number(seen[1][1].replace(',', ''))";
     page.until("fewer states", counts).await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn a_long_search_can_be_paused_and_cancelled(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn a_long_search_can_be_paused_and_cancelled(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     play_text(&page, LARGE).await?;
     open_dialog(&page, "Check", DIALOG).await?;
     // WebKit computes a different role for `<select>`.
@@ -239,11 +239,11 @@ async fn a_long_search_can_be_paused_and_cancelled(lab: Lab) -> Result<()> {
     page.click("button", "Call it off").await?;
     page.says("Called off.").await?;
     page.says("Nothing was found in the").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn checks_wait_for_each_other(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn checks_wait_for_each_other(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     play_text(&page, LARGE).await?;
     open_dialog(&page, "Check", DIALOG).await?;
     page.find_guessed("combobox", "States").await?.select_by_label("20,000,000").await?;
@@ -272,11 +272,11 @@ async fn checks_wait_for_each_other(lab: Lab) -> Result<()> {
     .await?;
     page.says("Called off.").await?;
     page.says("It holds.").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn chaos_finds_a_mistake_shrinks_it_and_plays_it(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn chaos_finds_a_mistake_shrinks_it_and_plays_it(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     play_text(&page, HALVES).await?;
     open_dialog(&page, "Check", DIALOG).await?;
     page.click("radio", starts_with("Chaos")).await?;
@@ -308,16 +308,16 @@ async fn chaos_finds_a_mistake_shrinks_it_and_plays_it(lab: Lab) -> Result<()> {
     let text = shared_text(&page).await?;
     ensure!(text.contains("seed ") && text.contains(&steps), "the opened scenario is {text}");
 
-    let other = lab.blank(&Want::default()).await?;
+    let other = fixture.blank(&Preferences::default()).await?;
     other.goto(&link).await?;
     other.mounted().await?;
     ensure!(shared_text(&other).await? == told, "the link opens a different run");
-    lab.calm(&other).await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&other).await?;
+    fixture.expect_no_errors(&page).await
 }
 
-async fn chaos_reports_its_run_count(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn chaos_reports_its_run_count(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     play_text(&page, TWO).await?;
     open_dialog(&page, "Check", DIALOG).await?;
     page.click("radio", starts_with("Chaos")).await?;
@@ -336,11 +336,11 @@ async fn chaos_reports_its_run_count(lab: Lab) -> Result<()> {
     page.says("was broken in run").await?;
     let steps = page.text_of("return document.querySelector('.check-steps').innerText").await?;
     ensure!(steps.contains(" wipe n"), "without a wiped disk: {steps}");
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn chaos_can_be_paused_and_cancelled(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn chaos_can_be_paused_and_cancelled(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     play_text(&page, TWO).await?;
     open_dialog(&page, "Check", DIALOG).await?;
     ask_chaos(&page, "1,000,000", "It can go wrong").await?;
@@ -368,17 +368,17 @@ async fn chaos_can_be_paused_and_cancelled(lab: Lab) -> Result<()> {
     page.says("Nothing was found in").await?;
     page.says("Your guess stays open.").await?;
     page.says("It holds.").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// A cross-origin frame with only `allow-scripts` cannot start the worker.
-async fn checks_run_without_a_worker(lab: Lab) -> Result<()> {
-    let frame = lab.site.url("embed.html");
-    let host = lab.elsewhere.put(
+async fn checks_run_without_a_worker(fixture: Fixture) -> Result<()> {
+    let frame = fixture.site.url("embed.html");
+    let host = fixture.elsewhere.put(
         "/checks.html",
         &format!("<!doctype html><html lang=en><head><title>host</title></head><body><iframe title=Paxos sandbox=allow-scripts width=1100 height=700 src=\"{frame}\"></iframe></body></html>"),
     );
-    let page = lab.blank(&Want::default()).await?;
+    let page = fixture.blank(&Preferences::default()).await?;
     page.goto(&host).await?;
     page.enter_frame("Paxos").await?;
     page.mounted().await?;
@@ -393,8 +393,8 @@ async fn checks_run_without_a_worker(lab: Lab) -> Result<()> {
 }
 
 /// The search and chaos both find a violation in a log. The bug lab offers only that protocol's mistakes.
-async fn logs_are_searched_too(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn logs_are_searched_too(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     play_text(&page, DISJOINT_QUORUMS).await?;
     open_dialog(&page, "Check", DIALOG).await?;
     page.says("each command whenever it does most harm").await?;
@@ -411,5 +411,5 @@ async fn logs_are_searched_too(lab: Lab) -> Result<()> {
         !page.has("checkbox", containing("a vote raises no promise")).await?,
         "a mistake of another protocol is offered"
     );
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }

@@ -2,11 +2,11 @@
 //! most hosts, sends no CORS headers.
 
 use super::person::until_tick;
-use crate::browser::{Engine, Want};
+use crate::browser::{Engine, Preferences};
 use crate::cases;
 use crate::page::Page;
 use crate::server::{Fault, Site};
-use crate::suite::{Case, Lab};
+use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
 use fantoccini::elements::Element;
 use serde_json::{Value, json};
@@ -60,22 +60,22 @@ async fn frame(page: &Page, number: usize) -> Result<Element> {
 }
 
 /// Serves the playground without CORS headers.
-async fn playground(lab: &Lab) -> Result<Site> {
-    let site = Site::start(&lab.dist, "/paxos/", 0, false).await?;
-    site.keep_to_itself();
+async fn playground(fixture: &Fixture) -> Result<Site> {
+    let site = Site::start(&fixture.dist, "/paxos/", 0, false).await?;
+    site.disable_cors();
     Ok(site)
 }
 
 /// Opens an author's page containing `elements`. Its policy allows only scripts and frames from the playground's host.
-async fn page_with(lab: &Lab, playground: &Site, elements: &str) -> Result<Rc<Page>> {
+async fn page_with(fixture: &Fixture, playground: &Site, elements: &str) -> Result<Rc<Page>> {
     let (host, script) = (playground.origin(), playground.url("www/embed.js"));
     let text = format!(
         "<!doctype html><html lang=en><head><meta charset=utf-8><title>A lesson</title>
         <meta http-equiv=Content-Security-Policy content=\"default-src 'self'; script-src 'self' {host}; frame-src {host}; require-trusted-types-for 'script'; trusted-types 'none'\">
         <script defer src=\"{script}\"></script></head><body><h1>A lesson</h1>{elements}</body></html>"
     );
-    let page = lab.blank(&Want::default()).await?;
-    page.goto(&lab.elsewhere.put("/lesson/index.html", &text)).await?;
+    let page = fixture.blank(&Preferences::default()).await?;
+    page.goto(&fixture.elsewhere.put("/lesson/index.html", &text)).await?;
     Ok(page)
 }
 
@@ -95,33 +95,33 @@ async fn has_nodes(page: &Page, number: usize, nodes: u32) -> Result<()> {
     page.leave_frame().await
 }
 
-async fn calm(page: &Page) -> Result<()> {
-    let complaints = page.complaints().await?;
-    ensure!(complaints.is_empty(), "the page logged errors: {}", complaints.join("; "));
+async fn expect_no_errors(page: &Page) -> Result<()> {
+    let errors = page.errors().await?;
+    ensure!(errors.is_empty(), "the page logged errors: {}", errors.join("; "));
     Ok(())
 }
 
 /// The file uses UTF-16 and CRLF, as older editors do.
-async fn the_element_shows_a_file_a_text_or_a_link(lab: Lab) -> Result<()> {
-    let playground = playground(&lab).await?;
+async fn the_element_shows_a_file_a_text_or_a_link(fixture: Fixture) -> Result<()> {
+    let playground = playground(&fixture).await?;
     let wide: Vec<u8> =
         format!("\u{feff}{}", scenario(4).replace('\n', "\r\n")).encode_utf16().flat_map(u16::to_le_bytes).collect();
-    lab.elsewhere.put("/lesson/four.paxos", "");
-    lab.elsewhere.fail("four.paxos", Fault::Other(wide));
-    let link = lab.open("index.html").await?.text_of(LINK).await?;
+    fixture.elsewhere.put("/lesson/four.paxos", "");
+    fixture.elsewhere.fail("four.paxos", Fault::Other(wide));
+    let link = fixture.open("index.html").await?.text_of(LINK).await?;
     let elements = format!(
         "<paxos-playground src=four.paxos>Four nodes.</paxos-playground>
         <paxos-playground><pre>\n{}</pre></paxos-playground>
         <paxos-playground link=\"{link}\"></paxos-playground>",
         scenario(5)
     );
-    let page = page_with(&lab, &playground, &elements).await?;
+    let page = page_with(&fixture, &playground, &elements).await?;
     has_nodes(&page, 0, 4).await?;
     has_nodes(&page, 1, 5).await?;
     has_nodes(&page, 2, 6).await?;
     plays(&page, "teal").await?;
-    lab.elsewhere.mend();
-    calm(&page).await
+    fixture.elsewhere.clear_faults();
+    expect_no_errors(&page).await
 }
 
 /// The link of a run with six nodes.
@@ -130,12 +130,12 @@ const LINK: &str =
     new Playground('paxos 1\\nnodes 6').link())";
 
 /// Covers methods, changed attributes and moving the element.
-async fn scripts_control_the_element(lab: Lab) -> Result<()> {
-    let playground = playground(&lab).await?;
+async fn scripts_control_the_element(fixture: Fixture) -> Result<()> {
+    let playground = playground(&fixture).await?;
     let element = format!("<paxos-playground><pre>{}</pre></paxos-playground><div></div>", scenario(3));
-    let page = page_with(&lab, &playground, &element).await?;
+    let page = page_with(&fixture, &playground, &element).await?;
     shows(&page, 0).await?;
-    lab.elsewhere.put("/lesson/element.js", include_str!("element.js"));
+    fixture.elsewhere.put("/lesson/element.js", include_str!("element.js"));
     let command = "return import('/lesson/element.js').then(({ command }) => command(arguments[0]))";
     let said = page.script(command, vec![json!(scenario(5))]).await?;
     let expected = json!({
@@ -151,14 +151,14 @@ async fn scripts_control_the_element(lab: Lab) -> Result<()> {
     page.leave_frame().await?;
     page.script("document.querySelector('div').append(document.querySelector('paxos-playground'))", vec![]).await?;
     has_nodes(&page, 0, 3).await?;
-    calm(&page).await
+    expect_no_errors(&page).await
 }
 
 /// The fallback text appears on failure and disappears on recovery.
-async fn the_element_explains_failures(lab: Lab) -> Result<()> {
-    let playground = playground(&lab).await?;
+async fn the_element_explains_failures(fixture: Fixture) -> Result<()> {
+    let playground = playground(&fixture).await?;
     let elements = "<paxos-playground><pre>paxos 1\nnodes x</pre></paxos-playground>";
-    let page = page_with(&lab, &playground, elements).await?;
+    let page = page_with(&fixture, &playground, elements).await?;
     let cause = |words: &str| {
         format!(
             "{ALL} return all[0].shadowRoot.querySelector('p').textContent.includes({words:?}) && all[0].innerText.includes('nodes x')"
@@ -169,22 +169,22 @@ async fn the_element_explains_failures(lab: Lab) -> Result<()> {
     has_nodes(&page, 0, 4).await?;
 
     playground.fail("embed.html", Fault::Missing);
-    let page = page_with(&lab, &playground, elements).await?;
+    let page = page_with(&fixture, &playground, elements).await?;
     page.until("the load error is shown", &cause("This could not be loaded:")).await?;
-    playground.mend();
+    playground.clear_faults();
     page.script("document.querySelector('pre').firstChild.data = arguments[0]", vec![json!(scenario(4))]).await?;
     page.script(&format!("{ALL} all[0].shadowRoot.querySelector('button').click()"), vec![]).await?;
     has_nodes(&page, 0, 4).await
 }
 
 /// Each tool marks up code blocks differently. A stand-in playground echoes the text that it receives.
-async fn blocks_of_every_tool_are_read_as_they_were_written(lab: Lab) -> Result<()> {
-    let playground = playground(&lab).await?;
+async fn blocks_of_every_tool_are_read_as_they_were_written(fixture: Fixture) -> Result<()> {
+    let playground = playground(&fixture).await?;
     playground.put("/echo/embed.html", include_str!("echo.html"));
-    playground.put("/echo/www/blocks.js", &std::fs::read_to_string(lab.dist.join("www/blocks.js"))?);
+    playground.put("/echo/www/blocks.js", &std::fs::read_to_string(fixture.dist.join("www/blocks.js"))?);
     let blocks = include_str!("blocks.html").replace("PLAYGROUND", &format!("{}/echo", playground.origin()));
-    let page = lab.blank(&Want::default()).await?;
-    page.goto(&lab.elsewhere.put("/blocks.html", &blocks)).await?;
+    let page = fixture.blank(&Preferences::default()).await?;
+    page.goto(&fixture.elsewhere.put("/blocks.html", &blocks)).await?;
     let tools =
         page.script("return [...document.querySelectorAll('section')].map((section) => section.id)", vec![]).await?;
     for tool in tools.as_array().into_iter().flatten().filter_map(Value::as_str).filter(|tool| *tool != "other") {
@@ -201,34 +201,34 @@ async fn blocks_of_every_tool_are_read_as_they_were_written(lab: Lab) -> Result<
         .script("return [document.querySelector('#vitepress > div').offsetHeight, 'other' in told]", vec![])
         .await?;
     ensure!(rest == json!([300, false]), "{rest}");
-    calm(&page).await
+    expect_no_errors(&page).await
 }
 
 /// Only the first playground fetches and compiles the second WebAssembly file.
-async fn elements_share_the_compiled_module(lab: Lab) -> Result<()> {
-    let playground = playground(&lab).await?;
+async fn elements_share_the_compiled_module(fixture: Fixture) -> Result<()> {
+    let playground = playground(&fixture).await?;
     let elements = (3..6).map(|nodes| format!("<paxos-playground><pre>{}</pre></paxos-playground>", scenario(nodes)));
-    let page = page_with(&lab, &playground, &elements.collect::<String>()).await?;
+    let page = page_with(&fixture, &playground, &elements.collect::<String>()).await?;
     for (number, nodes) in (0..).zip(3..6) {
         has_nodes(&page, number, nodes).await?;
     }
-    let fetched = playground.asked().iter().filter(|path| path.contains("app_second.wasm")).count();
+    let fetched = playground.requests().iter().filter(|path| path.contains("app_second.wasm")).count();
     ensure!(fetched == 1, "the module was fetched {fetched} times");
-    calm(&page).await
+    expect_no_errors(&page).await
 }
 
-async fn a_wheel_over_the_element_scrolls_the_page(lab: Lab) -> Result<()> {
+async fn a_wheel_over_the_element_scrolls_the_page(fixture: Fixture) -> Result<()> {
     // Wheel events from WebKitGTK's driver never scroll a page.
-    if lab.engine == Engine::Webkit {
+    if fixture.engine == Engine::Webkit {
         return Ok(());
     }
-    let playground = playground(&lab).await?;
+    let playground = playground(&fixture).await?;
     let elements = format!(
         "<paxos-playground><pre>{}</pre></paxos-playground>{}",
         scenario(3),
         "<p>The lesson goes on.</p>".repeat(100)
     );
-    let page = page_with(&lab, &playground, &elements).await?;
+    let page = page_with(&fixture, &playground, &elements).await?;
     shows(&page, 0).await?;
     page.script("scrollTo(0, 0)", vec![]).await?;
     let (x, y, width, height) = frame(&page, 0).await?.rectangle().await?;
@@ -238,7 +238,7 @@ async fn a_wheel_over_the_element_scrolls_the_page(lab: Lab) -> Result<()> {
         page.until("the page scrolls", &format!("return scrollY > {before}")).await?;
         page.script("scrollTo(0, 0)", vec![]).await?;
     }
-    if lab.engine == Engine::Chromium {
+    if fixture.engine == Engine::Chromium {
         let (x, y) = (x + width * 0.5, y + height * 0.8);
         for (kind, up) in
             (0..=15).map(|step| (if step == 0 { "touchStart" } else { "touchMove" }, 12.0 * f64::from(step)))
@@ -252,14 +252,14 @@ async fn a_wheel_over_the_element_scrolls_the_page(lab: Lab) -> Result<()> {
     Ok(())
 }
 
-async fn a_frame_scrolls_only_when_focused(lab: Lab) -> Result<()> {
-    if lab.engine == Engine::Webkit {
+async fn a_frame_scrolls_only_when_focused(fixture: Fixture) -> Result<()> {
+    if fixture.engine == Engine::Webkit {
         return Ok(());
     }
-    let playground = playground(&lab).await?;
+    let playground = playground(&fixture).await?;
     let lesson = "<p>The lesson goes on.</p>".repeat(100);
     let page =
-        page_with(&lab, &playground, &format!("<paxos-playground height=400></paxos-playground>{lesson}")).await?;
+        page_with(&fixture, &playground, &format!("<paxos-playground height=400></paxos-playground>{lesson}")).await?;
     page.resize(700, 800).await?;
     shows(&page, 0).await?;
     page.script("scrollTo(0, 0)", vec![]).await?;

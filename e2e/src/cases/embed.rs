@@ -4,11 +4,11 @@ use super::person::{
     click_meanwhile, close_dialog, find_meanwhile, moment, node_is, open_dialog, open_node, stands_at, step_to, tick,
     until_tick, value,
 };
-use crate::browser::Want;
+use crate::browser::Preferences;
 use crate::cases;
 use crate::page::{Page, starts_with};
 use crate::server::Site;
-use crate::suite::{Case, Lab};
+use crate::suite::{Case, Fixture};
 use anyhow::{Context, Result, ensure};
 use fantoccini::wd::WindowHandle;
 
@@ -77,50 +77,50 @@ async fn frame_plays(page: &Page) -> Result<()> {
     Ok(())
 }
 
-async fn the_tutorial_passes_and_plays(lab: Lab) -> Result<()> {
-    let page = lab.blank(&Want::default()).await?;
-    page.goto(&lab.site.url("www/tutorial.html")).await?;
+async fn the_tutorial_passes_and_plays(fixture: Fixture) -> Result<()> {
+    let page = fixture.blank(&Preferences::default()).await?;
+    page.goto(&fixture.site.url("www/tutorial.html")).await?;
     verdicts(&page).await?;
     frame_plays(&page).await?;
-    lab.calm(&page).await?;
+    fixture.expect_no_errors(&page).await?;
     page.leave_frame().await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// The tutorial loads its script, styles, API and frame from another origin, as an author's page would.
-async fn the_tutorial_on_another_origin(lab: Lab) -> Result<()> {
-    let text = std::fs::read_to_string(lab.dist.join("www/tutorial.html"))?;
-    let theirs = lab.site.origin();
+async fn the_tutorial_on_another_origin(fixture: Fixture) -> Result<()> {
+    let text = std::fs::read_to_string(fixture.dist.join("www/tutorial.html"))?;
+    let theirs = fixture.site.origin();
     let text = text
         .replacen("default-src 'self'", &format!("default-src 'self' {theirs}"), 1)
         .replacen("script-src 'self'", &format!("script-src 'self' {theirs}"), 1)
         .replacen("style-src 'self'", &format!("style-src 'self' {theirs}"), 1)
         .replacen("frame-src 'self'", &format!("frame-src {theirs}"), 1)
-        .replace("href=\"./", &format!("href=\"{}", lab.site.url("www/")))
-        .replace("src=\"./", &format!("src=\"{}", lab.site.url("www/")));
-    let lesson = lab.elsewhere.put("/blog/lesson.html", &text);
-    let page = lab.blank(&Want::default()).await?;
+        .replace("href=\"./", &format!("href=\"{}", fixture.site.url("www/")))
+        .replace("src=\"./", &format!("src=\"{}", fixture.site.url("www/")));
+    let lesson = fixture.elsewhere.put("/blog/lesson.html", &text);
+    let page = fixture.blank(&Preferences::default()).await?;
     page.goto(&lesson).await?;
     verdicts(&page).await?;
     frame_plays(&page).await?;
-    lab.calm(&page).await?;
+    fixture.expect_no_errors(&page).await?;
     page.leave_frame().await?;
-    let complaints = page.complaints().await?;
-    ensure!(complaints.is_empty(), "the host logged errors: {}", complaints.join("; "));
+    let errors = page.errors().await?;
+    ensure!(errors.is_empty(), "the host logged errors: {}", errors.join("; "));
     let foreign: Vec<_> = page
         .requests()
         .await?
         .into_iter()
-        .filter(|url| !url.starts_with(theirs) && !url.starts_with(lab.elsewhere.origin()))
+        .filter(|url| !url.starts_with(theirs) && !url.starts_with(fixture.elsewhere.origin()))
         .collect();
     ensure!(foreign.is_empty(), "requests to other origins: {foreign:?}");
     Ok(())
 }
 
 /// The Chinese tutorial's frame is in Chinese regardless of the browser's language.
-async fn the_tutorial_in_chinese(lab: Lab) -> Result<()> {
-    let page = lab.blank(&Want::default()).await?;
-    page.goto(&lab.site.url("www/tutorial.zh.html")).await?;
+async fn the_tutorial_in_chinese(fixture: Fixture) -> Result<()> {
+    let page = fixture.blank(&Preferences::default()).await?;
+    page.goto(&fixture.site.url("www/tutorial.zh.html")).await?;
     page.until("the tutorial is ready", "return 'ready' in document.documentElement.dataset").await?;
     let verdicts = page
         .script("return [...document.querySelectorAll('.verdict')].map((line) => line.textContent)", vec![])
@@ -137,13 +137,13 @@ async fn the_tutorial_in_chinese(lab: Lab) -> Result<()> {
     framed(&page).await?;
     page.find_guessed("button", "播放").await?;
     page.until("the frame's language", "return document.documentElement.lang === 'zh-Hans'").await?;
-    lab.calm(&page).await?;
+    fixture.expect_no_errors(&page).await?;
     page.leave_frame().await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn frame_parameters_take_effect(lab: Lab) -> Result<()> {
-    let page = lab.open("embed.html?controls=none&readonly=1&theme=dark").await?;
+async fn frame_parameters_take_effect(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("embed.html?controls=none&readonly=1&theme=dark").await?;
     page.until(
         "the frame is dark",
         "const [r] = getComputedStyle(document.documentElement).backgroundColor.match(/\\d+/g).map(Number); return r < 90",
@@ -161,9 +161,9 @@ async fn frame_parameters_take_effect(lab: Lab) -> Result<()> {
     page.press("k").await?;
     page.press("ArrowRight").await?;
     node_is(&page, "n2", "n2, up, has promised 1.n1").await?;
-    lab.calm(&page).await?;
+    fixture.expect_no_errors(&page).await?;
 
-    let page = lab.open("embed.html?controls=min&autoplay=1&lang=zh").await?;
+    let page = fixture.open("embed.html?controls=min&autoplay=1&lang=zh").await?;
     // Autoplay reaches the first caption within a second, too soon to catch Pause on a busy machine.
     find_meanwhile(&page, "button", "继续").await?;
     until_tick(&page, tick(&page).await? + 1).await?;
@@ -182,22 +182,22 @@ async fn frame_parameters_take_effect(lab: Lab) -> Result<()> {
     ensure!(!before.is_empty());
     let kept = page.text_of("return Object.keys(localStorage).join(' ')").await?;
     ensure!(kept.is_empty(), "the frame keeps {kept}");
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// The embed code from *Share* works across origins without CORS headers. Its link opens the full page at the current
 /// moment, by mouse and by keyboard.
-async fn a_shared_frame_links_to_its_run(lab: Lab) -> Result<()> {
-    let site = Site::start(&lab.dist, "/plain/", 0, true).await?;
-    site.keep_to_itself();
-    let page = lab.blank(&Want::default()).await?;
+async fn a_shared_frame_links_to_its_run(fixture: Fixture) -> Result<()> {
+    let site = Site::start(&fixture.dist, "/plain/", 0, true).await?;
+    site.disable_cors();
+    let page = fixture.blank(&Preferences::default()).await?;
     page.goto(&site.url("index.html")).await?;
     page.mounted().await?;
     step_to(&page, "20+1").await?;
     open_dialog(&page, "Share", "Share").await?;
     let code = value(&page, "For a web page").await?;
     close_dialog(&page, "Share").await?;
-    let host = lab.elsewhere.put(
+    let host = fixture.elsewhere.put(
         "/article.html",
         &format!("<!doctype html><html lang=en><head><title>An article</title></head><body>{code}</body></html>"),
     );
@@ -221,7 +221,7 @@ async fn a_shared_frame_links_to_its_run(lab: Lab) -> Result<()> {
         let there = format!("return location.href.startsWith({:?})", site.url("#p1."));
         page.until("it leads to the run", &there).await?;
         stands_at(&page, moment).await?;
-        lab.calm(&page).await?;
+        fixture.expect_no_errors(&page).await?;
         page.browser.client.close_window().await?;
         page.browser.client.switch_to_window(article.clone()).await?;
     }

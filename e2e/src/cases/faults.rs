@@ -6,7 +6,7 @@ use super::person::{
 };
 use crate::cases;
 use crate::page::{Page, containing, starts_with};
-use crate::suite::{Case, Lab};
+use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
 
 pub const CASES: &[Case] = cases![
@@ -31,8 +31,8 @@ async fn part(page: &Page, from: u64) -> Result<()> {
 }
 
 /// One accept is dropped from its panel and the other with the keyboard.
-async fn dropped_requests_choose_nothing(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn dropped_requests_choose_nothing(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     listen(&page).await?;
     step_to(&page, "42+1").await?;
     part(&page, 42).await?;
@@ -64,11 +64,11 @@ async fn dropped_requests_choose_nothing(lab: Lab) -> Result<()> {
         text.contains("drop n1->n2 accept 1.n1") && text.contains("drop n1->n3 accept 1.n1"),
         "the text is:\n{text}"
     );
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn total_message_loss_chooses_nothing(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn total_message_loss_chooses_nothing(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     listen(&page).await?;
     page.click("button", "Faults").await?;
     page.find("group", "Faults").await?;
@@ -91,12 +91,12 @@ async fn total_message_loss_chooses_nothing(lab: Lab) -> Result<()> {
     ensure!(n1.contains("prepares") && !n1.contains("1.n1 with"), "n1 should be in a later ballot: “{n1}”");
     node_is(&page, "n2", "has promised nothing").await?;
     all_holds_and(&page, "Nothing is chosen yet.").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// n3 preempts n1, which backs off. Firing n1's timer makes it preempt n3. Both end up with the same value.
-async fn a_duel_is_refused_and_backs_off(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn a_duel_is_refused_and_backs_off(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     listen(&page).await?;
     step_to(&page, "21+1").await?;
     propose(&page, "n3", "green").await?;
@@ -130,11 +130,11 @@ async fn a_duel_is_refused_and_backs_off(lab: Lab) -> Result<()> {
     let known = |state: &str| state.split("knows ").nth(1).and_then(|rest| rest.split('”').next()).map(str::to_owned);
     ensure!(known(&n1).is_some() && known(&n1) == known(&n3), "the duel should end with one value: “{n1}”; “{n3}”");
     all_holds_and(&page, "by n").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn a_crashed_node_comes_back_with_its_disk(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn a_crashed_node_comes_back_with_its_disk(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     listen(&page).await?;
     step_to(&page, "63+1").await?;
     node_is(&page, "n2", "n2, up, has promised 1.n1, has accepted 1.n1 “value1”").await?;
@@ -166,11 +166,11 @@ async fn a_crashed_node_comes_back_with_its_disk(lab: Lab) -> Result<()> {
     node_is(&page, "n2", "n2, up, has promised 1.n1, has accepted 1.n1 “value1”").await?;
     // The crash does not undo the decision.
     all_holds_and(&page, "1.n1 “value1”, by n1 and n2").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn a_wiped_disk_breaks_agreement(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn a_wiped_disk_breaks_agreement(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     page.find("button", "Agreement holds so far: details").await?;
     open_dialog(&page, starts_with("Choose a scenario"), "Scenarios").await?;
     let entry = page.names("button").await?.into_iter().find(|name| name.contains("disk") && name.contains("wipe"));
@@ -187,11 +187,11 @@ async fn a_wiped_disk_breaks_agreement(lab: Lab) -> Result<()> {
     click_meanwhile(&page, "button", "Agreement is broken: details").await?;
     let text = page.find("dialog", "Is it still correct?").await?.text().await?;
     ensure!(text.contains("fails") && text.contains("Two values are chosen:"), "the dialog says: {text}");
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn a_cut_link_loses_messages(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn a_cut_link_loses_messages(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     listen(&page).await?;
     page.press("ArrowRight").await?;
     stands_at(&page, "0+1").await?;
@@ -215,11 +215,11 @@ async fn a_cut_link_loses_messages(lab: Lab) -> Result<()> {
     page.click("button", "Heal all links").await?;
     page.says("No link is cut.").await?;
     page.find("button", "Link n1 – n2, whole").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn a_held_message_waits(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn a_held_message_waits(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     listen(&page).await?;
     step_to(&page, "0+1").await?;
     part(&page, 0).await?;
@@ -237,5 +237,5 @@ async fn a_held_message_waits(lab: Lab) -> Result<()> {
     page.find("button", containing("a copy")).await?;
     page.click("button", "Deliver now").await?;
     heard(&page, "n2 promises 1.n1.").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }

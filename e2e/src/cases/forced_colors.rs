@@ -3,7 +3,7 @@
 use super::person::press_on;
 use crate::browser::Engine;
 use crate::cases;
-use crate::suite::{Case, Lab};
+use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
 use serde_json::json;
 
@@ -20,11 +20,11 @@ const LINE_IS_MARKED: &str = "const line = getComputedStyle(document.querySelect
 const DRAWINGS_HAVE_SYSTEM_COLORS: &str = "return ['.node-name', '.spacetime-names text'].every((text) =>
     getComputedStyle(document.querySelector(text)).fill === getComputedStyle(document.documentElement).color)";
 
-async fn the_focus_the_current_line_and_the_drawings_stay_visible(lab: Lab) -> Result<()> {
-    if lab.engine != Engine::Chromium {
+async fn the_focus_the_current_line_and_the_drawings_stay_visible(fixture: Fixture) -> Result<()> {
+    if fixture.engine != Engine::Chromium {
         return Ok(());
     }
-    let page = lab.open("index.html").await?;
+    let page = fixture.open("index.html").await?;
     press_on(&page, "ArrowRight").await?;
     for (system, theme) in [("dark", "light"), ("light", "dark")] {
         let media = json!({ "features": [

@@ -2,10 +2,10 @@
 
 use super::person::{heard, listen, moment, open_dialog, press_on, stands_at, step_to, until_tick};
 use crate::axe::expect_no_violation;
-use crate::browser::Want;
+use crate::browser::Preferences;
 use crate::cases;
 use crate::page::{Page, containing};
-use crate::suite::{Case, Lab};
+use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
 use std::rc::Rc;
 use std::time::Duration;
@@ -23,16 +23,16 @@ pub const CASES: &[Case] = cases![
 ];
 
 /// Opens a scenario of the gallery.
-async fn opened(lab: &Lab, want: &Want, title: &str) -> Result<Rc<Page>> {
-    let page = lab.open_as(want, "index.html").await?;
+async fn opened(fixture: &Fixture, wanted: &Preferences, title: &str) -> Result<Rc<Page>> {
+    let page = fixture.open_as(wanted, "index.html").await?;
     open_dialog(&page, containing("Choose a scenario"), "Scenarios").await?;
     page.click("button", containing(title)).await?;
     page.gone("dialog", "Scenarios").await?;
     Ok(page)
 }
 
-async fn playback_pauses_at_captions(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn playback_pauses_at_captions(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     listen(&page).await?;
     page.says("Paxos lets them agree on one value all the same, and never on two.").await?;
     page.press("Space").await?;
@@ -54,11 +54,11 @@ async fn playback_pauses_at_captions(lab: Lab) -> Result<()> {
     heard(&page, "This run is over.").await?;
     page.find("button", "Play it again").await?;
     expect_no_violation(&page, "at the end").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn caption_pauses_can_be_turned_off(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn caption_pauses_can_be_turned_off(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     page.click("button", "Settings").await?;
     page.click("checkbox", "Pause at captions").await?;
     page.press("Escape").await?;
@@ -74,12 +74,12 @@ async fn caption_pauses_can_be_turned_off(lab: Lab) -> Result<()> {
     )
     .await?;
     stands_at(&page, super::person::FIRST_END).await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// Finished lessons survive a reload, even if the stored value also contains junk.
-async fn lesson_progress_is_saved(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn lesson_progress_is_saved(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     page.script("localStorage.setItem('paxos-path', '{\"odd\": 1} duel')", vec![]).await?;
     step_to(&page, super::person::FIRST_END).await?;
     page.says("This run is over.").await?;
@@ -92,24 +92,24 @@ async fn lesson_progress_is_saved(lab: Lab) -> Result<()> {
     page.says("You have finished 2 of 14.").await?;
     page.find("button", containing("Three nodes agree finished")).await?;
     expect_no_violation(&page, "with the path").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// Native tests check the exact pacing.
-async fn setup_steps_play_quickly(lab: Lab) -> Result<()> {
-    let page = opened(&lab, &Want::default(), "Side by side: b without a").await?;
+async fn setup_steps_play_quickly(fixture: Fixture) -> Result<()> {
+    let page = opened(&fixture, &Preferences::default(), "Side by side: b without a").await?;
     page.press("Space").await?;
     let filled = "document.querySelector('.go-on')?.click(); return [...document.querySelectorAll('.log td')].some((cell) => cell.textContent.includes('a=1'))";
     page.until("a command appears in a log", filled).await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// A definition opens on hover or focus, closes with Escape, and never covers its caption.
-async fn terms_show_definitions(lab: Lab) -> Result<()> {
+async fn terms_show_definitions(fixture: Fixture) -> Result<()> {
     const APART: &str = "
         const [tip, text] = ['.term-tip', '.caption p'].map((one) => document.querySelector(one).getBoundingClientRect());
         return tip.width > 50 && (tip.top >= text.bottom || tip.bottom <= text.top || tip.left >= text.right || tip.right <= text.left)";
-    let page = lab.open("index.html").await?;
+    let page = fixture.open("index.html").await?;
     step_to(&page, "0+1").await?;
     page.script("document.querySelector('.caption .term[data-term=\"0\"]').focus()", vec![]).await?;
     page.says("One numbered attempt to get a value chosen.").await?;
@@ -125,12 +125,12 @@ async fn terms_show_definitions(lab: Lab) -> Result<()> {
     page.until("pointing opens it", "return !document.querySelector('.term-tip').hidden").await?;
     page.hover(600.0, 400.0).await?;
     page.until("leaving closes it", hidden).await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// Captions warn about the mistake. If the run ends without a violation, the page offers a search.
-async fn a_mistake_without_harm_leads_to_check(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn a_mistake_without_harm_leads_to_check(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     open_dialog(&page, "Bug lab", "Bug lab").await?;
     page.click("checkbox", "votes counted twice").await?;
     page.click("button", "Run with this mistake").await?;
@@ -141,18 +141,18 @@ async fn a_mistake_without_harm_leads_to_check(lab: Lab) -> Result<()> {
     page.says("The mistake broke nothing this time.").await?;
     page.script("document.querySelector('.over .primary').click()", vec![]).await?;
     page.find("dialog", "Can it ever go wrong?").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn a_notice_covers_nothing(lab: Lab) -> Result<()> {
+async fn a_notice_covers_nothing(fixture: Fixture) -> Result<()> {
     const COVERED: &str = "
         const box = (one) => document.querySelector(one).getBoundingClientRect();
         const notice = box('.notice');
         const apart = (other) => [notice.top - other.bottom, other.top - notice.bottom, notice.left - other.right, other.left - notice.right]
             .some((gap) => Math.round(gap) >= 0);
         return notice.width > 100 && ['.diagram', '#stage', '#why', '.caption', '.announcer'].map(box).every(apart)";
-    for want in [Want::default(), phone()] {
-        let page = opened(&lab, &want, "A duel, and how it ends").await?;
+    for wanted in [Preferences::default(), phone()] {
+        let page = opened(&fixture, &wanted, "A duel, and how it ends").await?;
         page.find("button", "Back to the run before").await?;
         page.until("the notice covers no content", COVERED).await?;
         press_on(&page, "ArrowRight").await?;
@@ -160,17 +160,17 @@ async fn a_notice_covers_nothing(lab: Lab) -> Result<()> {
         page.click("button", "Settings").await?;
         page.click("button", "Back to the run before").await?;
         page.find("button", "Choose a scenario. Now open: Three nodes agree").await?;
-        lab.calm(&page).await?;
+        fixture.expect_no_errors(&page).await?;
     }
     Ok(())
 }
 
-pub fn phone() -> Want {
-    Want { size: (390, 844), reduced_motion: true, ..Want::default() }
+pub fn phone() -> Preferences {
+    Preferences { size: (390, 844), reduced_motion: true, ..Preferences::default() }
 }
 
-async fn every_panel_is_one_tap_away_on_a_phone(lab: Lab) -> Result<()> {
-    let page = lab.open_as(&phone(), "index.html").await?;
+async fn every_panel_is_one_tap_away_on_a_phone(fixture: Fixture) -> Result<()> {
+    let page = fixture.open_as(&phone(), "index.html").await?;
     step_to(&page, "0+1").await?;
     for (name, part) in [("Why", "#why"), ("Diagram", "#diagram"), ("Stage", "#stage")] {
         page.tap("button", name).await?;
@@ -185,17 +185,17 @@ async fn every_panel_is_one_tap_away_on_a_phone(lab: Lab) -> Result<()> {
         page.press("Escape").await?;
         page.gone("dialog", dialog).await?;
     }
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn a_phone_shows_that_there_are_two_runs(lab: Lab) -> Result<()> {
+async fn a_phone_shows_that_there_are_two_runs(fixture: Fixture) -> Result<()> {
     const SEEN: &str =
         "return [...document.querySelectorAll('.stages .stage-box')].map((one) => one.checkVisibility()).join()";
-    let page = opened(&lab, &phone(), "Side by side: b without a").await?;
+    let page = opened(&fixture, &phone(), "Side by side: b without a").await?;
     page.find("button", "Multi-Paxos").await?;
     ensure!(page.text_of(SEEN).await? == "true,false", "only the first run should be visible");
     page.tap("button", "Zab").await?;
     page.until("the second run is visible", &format!("return (() => {{ {SEEN} }})() === 'false,true'")).await?;
     expect_no_violation(&page, "with two runs on a phone").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }

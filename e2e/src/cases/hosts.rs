@@ -1,11 +1,12 @@
-//! Difficult hosts: odd content types, sandboxes, network failures, and pages that move the element. hosts.js is the author's side.
+//! Difficult hosts: odd content types, sandboxes, network failures, and pages that move the element. hosts.js is the
+//! author's side.
 
 use super::person::open_dialog;
-use crate::browser::Want;
+use crate::browser::Preferences;
 use crate::cases;
 use crate::page::Page;
 use crate::server::{Fault, Site};
-use crate::suite::{Case, Lab};
+use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
 use serde_json::{Value, json};
 use std::rc::Rc;
@@ -28,9 +29,9 @@ struct Hosts {
 }
 
 impl Hosts {
-    async fn start(lab: &Lab) -> Result<Self> {
-        let author = Site::start(&lab.dist, "/unused/", 0, false).await?;
-        let playground = Site::start(&lab.dist, "/paxos/", 0, false).await?;
+    async fn start(fixture: &Fixture) -> Result<Self> {
+        let author = Site::start(&fixture.dist, "/unused/", 0, false).await?;
+        let playground = Site::start(&fixture.dist, "/paxos/", 0, false).await?;
         author.put("/hosts.js", include_str!("hosts.js"));
         // A driver's script may have a module map of its own, so the page imports the cases.
         let html = format!(
@@ -38,7 +39,7 @@ impl Hosts {
             <script type=module>import * as cases from '/hosts.js'; window.cases = cases</script>",
             playground.url("www/embed.js")
         );
-        let page = lab.blank(&Want::default()).await?;
+        let page = fixture.blank(&Preferences::default()).await?;
         page.goto(&author.put("/lesson.html", &html)).await?;
         page.until("the author's script has run", "return 'cases' in window").await?;
         Ok(Self { author, playground, page })
@@ -60,8 +61,8 @@ impl Hosts {
     }
 }
 
-async fn webassembly_loads_with_a_charset_in_its_content_type(lab: Lab) -> Result<()> {
-    let hosts = Hosts::start(&lab).await?;
+async fn webassembly_loads_with_a_charset_in_its_content_type(fixture: Fixture) -> Result<()> {
+    let hosts = Hosts::start(&fixture).await?;
     hosts.playground.fail(".wasm", Fault::ContentType("application/wasm; charset=utf-8"));
     hosts.expect("play()", json!("teal")).await?;
     hosts.expect(&hosts.api_call(), json!("teal")).await?;
@@ -75,42 +76,42 @@ async fn webassembly_loads_with_a_charset_in_its_content_type(lab: Lab) -> Resul
     page.says("You guessed right.").await
 }
 
-async fn the_element_plays_in_a_sandboxed_page(lab: Lab) -> Result<()> {
-    Hosts::start(&lab).await?.expect("playInSandbox()", json!("teal")).await
+async fn the_element_plays_in_a_sandboxed_page(fixture: Fixture) -> Result<()> {
+    Hosts::start(&fixture).await?.expect("playInSandbox()", json!("teal")).await
 }
 
-async fn a_sandboxed_element_names_the_header_that_it_needs(lab: Lab) -> Result<()> {
-    let hosts = Hosts::start(&lab).await?;
-    hosts.playground.keep_to_itself();
+async fn a_sandboxed_element_names_the_header_that_it_needs(fixture: Fixture) -> Result<()> {
+    let hosts = Hosts::start(&fixture).await?;
+    hosts.playground.disable_cors();
     let error = hosts.call("playInSandbox()").await?;
     let names_header = error["message"].as_str().is_some_and(|text| text.contains("Access-Control-Allow-Origin"));
     ensure!(error["reason"] == "load" && names_header, "{error}");
     Ok(())
 }
 
-async fn the_api_loads_after_a_network_failure(lab: Lab) -> Result<()> {
-    let hosts = Hosts::start(&lab).await?;
+async fn the_api_loads_after_a_network_failure(fixture: Fixture) -> Result<()> {
+    let hosts = Hosts::start(&fixture).await?;
     for file in ["/api.js", "/api_bg.wasm"] {
         hosts.playground.fail(file, Fault::Cut);
         hosts.expect(&hosts.api_call(), json!("not loaded")).await?;
-        hosts.playground.mend();
+        hosts.playground.clear_faults();
     }
     hosts.expect(&hosts.api_call(), json!("teal")).await
 }
 
-async fn the_element_loads_after_a_network_failure(lab: Lab) -> Result<()> {
-    let hosts = Hosts::start(&lab).await?;
+async fn the_element_loads_after_a_network_failure(fixture: Fixture) -> Result<()> {
+    let hosts = Hosts::start(&fixture).await?;
     hosts.playground.fail("app_bg.wasm", Fault::Cut);
     for _ in 0..2 {
         let error = hosts.call("play()").await?;
         ensure!(error["isError"] == true && error["reason"] == "load", "{error}");
     }
-    hosts.playground.mend();
+    hosts.playground.clear_faults();
     hosts.expect("play()", json!("teal")).await
 }
 
-async fn an_unreadable_file_is_an_error_and_can_be_replaced(lab: Lab) -> Result<()> {
-    let hosts = Hosts::start(&lab).await?;
+async fn an_unreadable_file_is_an_error_and_can_be_replaced(fixture: Fixture) -> Result<()> {
+    let hosts = Hosts::start(&fixture).await?;
     let missing = format!("404 {}/missing.paxos", hosts.author.origin());
     for (src, message) in [("missing.paxos", missing.as_str()), ("http://", "http://")] {
         let error = json!({ "isError": true, "reason": "load", "message": message });
@@ -119,6 +120,6 @@ async fn an_unreadable_file_is_an_error_and_can_be_replaced(lab: Lab) -> Result<
     hosts.expect("play()", json!("teal")).await
 }
 
-async fn the_element_plays_after_moving_to_another_document(lab: Lab) -> Result<()> {
-    Hosts::start(&lab).await?.expect("move()", json!([[400, "v0"], [400, "v1"], [400, "v2"]])).await
+async fn the_element_plays_after_moving_to_another_document(fixture: Fixture) -> Result<()> {
+    Hosts::start(&fixture).await?.expect("move()", json!([[400, "v0"], [400, "v1"], [400, "v2"]])).await
 }

@@ -3,7 +3,7 @@
 use super::person::{open_dialog, open_node, opened, shared_text, value};
 use crate::cases;
 use crate::page::Page;
-use crate::suite::{Case, Lab};
+use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
 use serde_json::json;
 
@@ -46,8 +46,8 @@ async fn is_open(page: &Page, title: &str) -> Result<()> {
     page.find("button", format!("Choose a scenario. Now open: {title}").as_str()).await.map(drop)
 }
 
-async fn enter_submits_what_the_field_holds(lab: Lab) -> Result<()> {
-    let page = opened(&lab, "How do programs take turns?").await?;
+async fn enter_submits_what_the_field_holds(fixture: Fixture) -> Result<()> {
+    let page = opened(&fixture, "How do programs take turns?").await?;
     page.find("textbox", "The next command").await?;
     submit_at_once(&page, ".console-form input", &["create /k hello-world-17", "get /k"]).await?;
     open_node(&page, "c2").await?;
@@ -60,10 +60,10 @@ async fn enter_submits_what_the_field_holds(lab: Lab) -> Result<()> {
     submit_at_once(&page, "#new-seed", &["1717"]).await?;
     page.gone("dialog", "New run").await?;
     ensure!(shared_text(&page).await?.contains("seed 1717\n"), "the new run has another seed");
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn a_long_value_is_refused_whole(lab: Lab) -> Result<()> {
+async fn a_long_value_is_refused_whole(fixture: Fixture) -> Result<()> {
     // Like a paste, and unlike setting the value, this obeys `maxlength`.
     const PASTE: &str = "const field = document.querySelector(arguments[0]);
         field.focus();
@@ -71,7 +71,7 @@ async fn a_long_value_is_refused_whole(lab: Lab) -> Result<()> {
         document.execCommand('insertText', false, 'create /long '.padEnd(arguments[1], 'x'));
         field.form.requestSubmit();
         return field.value.length";
-    let page = opened(&lab, "How do programs take turns?").await?;
+    let page = opened(&fixture, "How do programs take turns?").await?;
     open_node(&page, "c2").await?;
     for (field, length) in [(".popover input", 401), (".console-form input", 500)] {
         let kept = page.script(PASTE, vec![json!(field), json!(length)]).await?;
@@ -79,16 +79,16 @@ async fn a_long_value_is_refused_whole(lab: Lab) -> Result<()> {
         page.says(&format!("Too long: {length} characters. The limit is 400 characters.")).await?;
     }
     ensure!(!shared_text(&page).await?.contains("/long"), "the command ran");
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn the_text_dialog_reads_markdown_and_links(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn the_text_dialog_reads_markdown_and_links(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     paste_text(&page, "Try this:\n\n```paxos\npaxos 1\ntitle \"A café duel\"\n```\n").await?;
     is_open(&page, "A café duel").await?;
     paste_text(&page, &format!("https://example.org/paxos/#{LINK}\n")).await?;
     is_open(&page, "Found again").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 async fn drop_file(page: &Page, text: &str) -> Result<()> {
@@ -102,8 +102,8 @@ async fn drop_file(page: &Page, text: &str) -> Result<()> {
     Ok(())
 }
 
-async fn a_dropped_file_opens(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn a_dropped_file_opens(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     drop_file(&page, "paxos 1\ntitle \"Dropped\"\n").await?;
     is_open(&page, "Dropped").await?;
     drop_file(&page, "PNG\u{fffd}").await?;
@@ -114,12 +114,12 @@ async fn a_dropped_file_opens(lab: Lab) -> Result<()> {
     drop_file(&page, "```paxos\npaxos 1\n```\n```paxos\npaxos 1\ntitle \"Second\"\n```\n").await?;
     page.click("button", "Line 4: Second").await?;
     is_open(&page, "Second").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn the_address_bar_reads_mangled_links(lab: Lab) -> Result<()> {
+async fn the_address_bar_reads_mangled_links(fixture: Fixture) -> Result<()> {
     let (front, back) = LINK.trim_end_matches('_').split_at(20);
-    let page = lab.open(&format!("index.html#{}%0A%20{back}\">", front.replace('.', "%2E"))).await?;
+    let page = fixture.open(&format!("index.html#{}%0A%20{back}\">", front.replace('.', "%2E"))).await?;
     is_open(&page, "Found again").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }

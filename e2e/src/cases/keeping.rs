@@ -1,11 +1,11 @@
 //! Saving runs per tab, and recovering from network and storage failures.
 
 use super::person::{command_node, node_is, open_dialog, shared_link, stands_at, step_to};
-use crate::browser::Want;
+use crate::browser::Preferences;
 use crate::cases;
 use crate::page::{Page, containing, starts_with};
 use crate::server::{Fault, Site};
-use crate::suite::{Case, Lab};
+use crate::suite::{Case, Fixture};
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
 use std::rc::Rc;
@@ -52,20 +52,20 @@ async fn again(page: &Page) -> Result<()> {
 }
 
 /// Serves the build on a separate origin, so that injected faults affect no other case.
-async fn own_site(lab: &Lab) -> Result<Site> {
-    Site::start(&lab.dist, "/weak/", 0, true).await
+async fn own_site(fixture: &Fixture) -> Result<Site> {
+    Site::start(&fixture.dist, "/weak/", 0, true).await
 }
 
-async fn open(lab: &Lab, site: &Site) -> Result<Rc<Page>> {
-    let page = lab.blank(&Want::default()).await?;
+async fn open(fixture: &Fixture, site: &Site) -> Result<Rc<Page>> {
+    let page = fixture.blank(&Preferences::default()).await?;
     page.goto(&site.url("index.html")).await?;
     page.mounted().await?;
     Ok(page)
 }
 
 /// Waits for the second WebAssembly file. Returns false if the build is not split.
-async fn complete(page: &Page, lab: &Lab) -> Result<bool> {
-    let split = lab.is_split()?;
+async fn complete(page: &Page, fixture: &Fixture) -> Result<bool> {
+    let split = fixture.is_split()?;
     if split {
         page.until("the second file is there", "return performance.getEntriesByName('paxos-complete').length").await?;
         page.until(
@@ -78,11 +78,11 @@ async fn complete(page: &Page, lab: &Lab) -> Result<bool> {
 }
 
 /// Each tab reloads its own run. A new tab opens the most recently changed run.
-async fn each_tab_gets_back_its_own_run(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn each_tab_gets_back_its_own_run(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     step_to(&page, "20+1").await?;
     crash(&page, "n3").await?;
-    let first = new_tab(&page, &lab.site.url("index.html")).await?;
+    let first = new_tab(&page, &fixture.site.url("index.html")).await?;
     // The new tab starts with a copy of the last saved run.
     node_is(&page, "n3", "n3, down").await?;
     crash(&page, "n2").await?;
@@ -100,18 +100,18 @@ async fn each_tab_gets_back_its_own_run(lab: Lab) -> Result<()> {
     again(&page).await?;
     node_is(&page, "n3", "n3, down").await?;
     node_is(&page, "n2", "n2, down").await?;
-    new_tab(&page, &lab.site.url("index.html")).await?;
+    new_tab(&page, &fixture.site.url("index.html")).await?;
     node_is(&page, "n3", "n3, up").await?;
     // The other tab's run is still listed.
     open_dialog(&page, starts_with("Choose a scenario"), "Scenarios").await?;
     page.says("Your runs").await?;
     page.click("button", containing("Last changed")).await?;
     node_is(&page, "n2", "n2, down").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn viewing_a_link_keeps_the_saved_run(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn viewing_a_link_keeps_the_saved_run(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     step_to(&page, "41+1").await?;
     let link = shared_link(&page, true).await?;
     page.press("Home").await?;
@@ -126,14 +126,14 @@ async fn viewing_a_link_keeps_the_saved_run(lab: Lab) -> Result<()> {
     // The reload keeps the position.
     stands_at(&page, "42+1").await?;
     node_is(&page, "n3", "n3, up").await?;
-    new_tab(&page, &lab.site.url("index.html")).await?;
+    new_tab(&page, &fixture.site.url("index.html")).await?;
     node_is(&page, "n3", "n3, down").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// *Back* leaves a pasted link, even after a reload, and *Forward* returns to it.
-async fn back_leaves_a_pasted_link(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn back_leaves_a_pasted_link(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     step_to(&page, "41+1").await?;
     let link = shared_link(&page, true).await?;
     let hash = link.split('#').nth(1).context("the link has no fragment")?.to_owned();
@@ -156,12 +156,12 @@ async fn back_leaves_a_pasted_link(lab: Lab) -> Result<()> {
     page.back().await?;
     node_is(&page, "n3", "n3, down").await?;
     node_is(&page, "n2", "n2, up").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// The page reports the failed save, and a new tab does not open the stale copy as the current run.
-async fn full_storage_does_not_restore_a_stale_run(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn full_storage_does_not_restore_a_stale_run(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     step_to(&page, "20+1").await?;
     crash(&page, "n3").await?;
     let fill = "for (let size = 1 << 23; size >= 1; size >>= 1) {
@@ -180,33 +180,33 @@ async fn full_storage_does_not_restore_a_stale_run(lab: Lab) -> Result<()> {
     page.says("This run is kept in this tab only").await?;
     again(&page).await?;
     node_is(&page, "n2", "n2, down").await?;
-    new_tab(&page, &lab.site.url("index.html")).await?;
+    new_tab(&page, &fixture.site.url("index.html")).await?;
     node_is(&page, "n3", "n3, up").await?;
     open_dialog(&page, starts_with("Choose a scenario"), "Scenarios").await?;
     page.click("button", containing("Last changed")).await?;
     node_is(&page, "n3", "n3, down").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// The second file loads right after the first screen, so the page then works offline.
-async fn the_second_file_loads_without_user_input(lab: Lab) -> Result<()> {
-    let site = own_site(&lab).await?;
-    let page = open(&lab, &site).await?;
-    if !complete(&page, &lab).await? {
+async fn the_second_file_loads_without_user_input(fixture: Fixture) -> Result<()> {
+    let site = own_site(&fixture).await?;
+    let page = open(&fixture, &site).await?;
+    if !complete(&page, &fixture).await? {
         return Ok(());
     }
     site.fail("", Fault::Cut);
     step_to(&page, "20+1").await?;
     crash(&page, "n3").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// While offline, the first action shows a message and waits for the network.
-async fn the_page_waits_for_the_network_and_goes_on(lab: Lab) -> Result<()> {
-    let site = own_site(&lab).await?;
+async fn the_page_waits_for_the_network_and_goes_on(fixture: Fixture) -> Result<()> {
+    let site = own_site(&fixture).await?;
     site.fail("app_second.wasm", Fault::Cut);
-    let page = open(&lab, &site).await?;
-    if !lab.is_split()? {
+    let page = open(&fixture, &site).await?;
+    if !fixture.is_split()? {
         return Ok(());
     }
     page.until("the rescue script has loaded", "return document.querySelector('link[href*=\"panic.css\"]')").await?;
@@ -214,7 +214,7 @@ async fn the_page_waits_for_the_network_and_goes_on(lab: Lab) -> Result<()> {
     page.press("ArrowRight").await?;
     page.says("There is no connection.").await?;
     page.find("button", "Try again").await?;
-    site.mend();
+    site.clear_faults();
     page.click("button", "Try again").await?;
     // The queued key press runs exactly once.
     stands_at(&page, "0+1").await?;
@@ -223,11 +223,11 @@ async fn the_page_waits_for_the_network_and_goes_on(lab: Lab) -> Result<()> {
 }
 
 /// The page shows a loading message and stays responsive.
-async fn a_slow_network_stops_nothing(lab: Lab) -> Result<()> {
-    let site = own_site(&lab).await?;
+async fn a_slow_network_stops_nothing(fixture: Fixture) -> Result<()> {
+    let site = own_site(&fixture).await?;
     site.fail("app_second.wasm", Fault::Slow(Duration::from_secs(4)));
-    let page = open(&lab, &site).await?;
-    if !lab.is_split()? {
+    let page = open(&fixture, &site).await?;
+    if !fixture.is_split()? {
         return Ok(());
     }
     let longest = "let last = performance.now(); window.longest = 0;
@@ -238,43 +238,43 @@ async fn a_slow_network_stops_nothing(lab: Lab) -> Result<()> {
     page.find("dialog", "Share").await?;
     let longest = page.script("return longest", vec![]).await?.as_f64().unwrap_or_default();
     ensure!(longest < 1_500.0, "the page blocked for {longest} ms");
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// Keys pressed during loading run in order. An impatient second Space does not pause playback.
-async fn input_during_loading_is_replayed_in_order(lab: Lab) -> Result<()> {
-    let site = own_site(&lab).await?;
+async fn input_during_loading_is_replayed_in_order(fixture: Fixture) -> Result<()> {
+    let site = own_site(&fixture).await?;
     site.fail("app_second.wasm", Fault::Slow(Duration::from_secs(2)));
-    let page = open(&lab, &site).await?;
+    let page = open(&fixture, &site).await?;
     for key in ["+", "+", "Space", "Space"] {
         page.press(key).await?;
     }
     page.find("button", "Pause").await?;
     page.says("2×").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// After a deployment, the second file is missing or belongs to another build. The page offers to reload.
-async fn a_new_version_is_distinguished_from_a_failure(lab: Lab) -> Result<()> {
-    if !lab.is_split()? {
+async fn a_new_version_is_distinguished_from_a_failure(fixture: Fixture) -> Result<()> {
+    if !fixture.is_split()? {
         return Ok(());
     }
-    let mut other = std::fs::read(lab.dist.join("app_second.wasm"))?;
+    let mut other = std::fs::read(fixture.dist.join("app_second.wasm"))?;
     let mark = other.windows(2).position(|two| two == b"~b").context("the module has no build ID")? + 2;
     other[mark] = if other[mark] == b'1' { b'2' } else { b'1' };
     for fault in [Fault::Other(other), Fault::Missing] {
-        let site = own_site(&lab).await?;
+        let site = own_site(&fixture).await?;
         site.fail("app_second.wasm", fault);
-        let page = open(&lab, &site).await?;
+        let page = open(&fixture, &site).await?;
         page.until("the rescue script has loaded", "return document.querySelector('link[href*=\"panic.css\"]')")
             .await?;
         page.press("ArrowRight").await?;
         page.says("A part of the page could not be loaded.").await?;
         // Now deploy the new HTML too.
-        let index = std::fs::read_to_string(lab.dist.join("index.html"))?.replace("?v=", "?v=new");
+        let index = std::fs::read_to_string(fixture.dist.join("index.html"))?.replace("?v=", "?v=new");
         site.fail("index.html", Fault::Other(index.into_bytes()));
         page.says("There is a new version of this page").await?;
-        site.mend();
+        site.clear_faults();
         page.click("button", "Reload").await?;
         page.gone("button", "Reload").await?;
         page.mounted().await?;
@@ -283,9 +283,9 @@ async fn a_new_version_is_distinguished_from_a_failure(lab: Lab) -> Result<()> {
     Ok(())
 }
 
-async fn a_failed_load_keeps_the_saved_run(lab: Lab) -> Result<()> {
-    let site = own_site(&lab).await?;
-    let page = open(&lab, &site).await?;
+async fn a_failed_load_keeps_the_saved_run(fixture: Fixture) -> Result<()> {
+    let site = own_site(&fixture).await?;
+    let page = open(&fixture, &site).await?;
     step_to(&page, "20+1").await?;
     crash(&page, "n3").await?;
     site.fail("app_bg.wasm", Fault::Cut);
@@ -293,7 +293,7 @@ async fn a_failed_load_keeps_the_saved_run(lab: Lab) -> Result<()> {
     page.find("alertdialog", "The playground could not be loaded").await?;
     page.says("this browser keeps your last run").await?;
     ensure!(!page.has("button", "Open without it").await?, "a network failure offers to discard the run");
-    site.mend();
+    site.clear_faults();
     page.click("button", "Reload").await?;
     page.gone("alertdialog", "The playground could not be loaded").await?;
     page.mounted().await?;
@@ -301,11 +301,11 @@ async fn a_failed_load_keeps_the_saved_run(lab: Lab) -> Result<()> {
 }
 
 /// The HTML alone shows a delayed hint in both languages.
-async fn without_its_script_the_page_says_what_to_do(lab: Lab) -> Result<()> {
-    let site = own_site(&lab).await?;
+async fn without_its_script_the_page_says_what_to_do(fixture: Fixture) -> Result<()> {
+    let site = own_site(&fixture).await?;
     site.fail("boot.js", Fault::Cut);
     for file in ["index.html", "embed.html"] {
-        let page = lab.blank(&Want::default()).await?;
+        let page = fixture.blank(&Preferences::default()).await?;
         page.goto(&site.url(file)).await?;
         // Skip the hint's delay.
         let later = "return document.getAnimations().filter((one) => one.animationName === 'boot-hint').map((one) => (one.currentTime = 12_000)).length";
@@ -316,17 +316,17 @@ async fn without_its_script_the_page_says_what_to_do(lab: Lab) -> Result<()> {
     Ok(())
 }
 
-async fn a_check_after_a_failure_works(lab: Lab) -> Result<()> {
+async fn a_check_after_a_failure_works(fixture: Fixture) -> Result<()> {
     for part in ["www/checker.js", "www/checking.js", "/checker.js", "checker_bg.wasm"] {
-        let site = own_site(&lab).await?;
-        let page = open(&lab, &site).await?;
-        complete(&page, &lab).await?;
+        let site = own_site(&fixture).await?;
+        let page = open(&fixture, &site).await?;
+        complete(&page, &fixture).await?;
         site.fail(part, Fault::Cut);
         page.click("button", "Check").await?;
         page.click("radio", "It holds").await?;
         page.click("button", "Start the check").await?;
         page.says("The checker could not be loaded.").await?;
-        site.mend();
+        site.clear_faults();
         page.click("button", "Try again").await?;
         page.says("none breaks what was asked about").await.with_context(|| format!("after {part} had failed"))?;
     }
@@ -334,16 +334,16 @@ async fn a_check_after_a_failure_works(lab: Lab) -> Result<()> {
 }
 
 /// The redraw waits for the second file without blocking the page on a synchronous request.
-async fn resizing_during_loading_does_not_block(lab: Lab) -> Result<()> {
+async fn resizing_during_loading_does_not_block(fixture: Fixture) -> Result<()> {
     const WIDTH: &str = "return document.querySelector('#stage svg').getBoundingClientRect().width";
-    let site = own_site(&lab).await?;
+    let site = own_site(&fixture).await?;
     site.fail("app_second.wasm", Fault::Slow(Duration::from_secs(3)));
-    let page = open(&lab, &site).await?;
+    let page = open(&fixture, &site).await?;
     // The stage is drawn only once its size is known.
     page.until("the stage is drawn", "return document.querySelector('#stage svg')").await?;
     let before = page.script(WIDTH, vec![]).await?.as_f64().unwrap_or_default();
     page.resize(1000, 700).await?;
     page.until("the drawing follows", &format!("return (() => {{ {WIDTH} }})() < {before} - 100")).await?;
-    ensure!(!page.stood_still().await?, "the page blocked");
+    ensure!(!page.has_blocked().await?, "the page blocked on deferred code; run ./dev record");
     Ok(())
 }

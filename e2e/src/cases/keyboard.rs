@@ -1,16 +1,16 @@
 //! Using the page with only the keyboard.
 
 use super::person::{find_meanwhile, heard, listen, moment, node_is, stands_at, step_to, tab_to, until_tick, why_says};
-use crate::browser::Want;
+use crate::browser::Preferences;
 use crate::cases;
 use crate::page::{Page, starts_with};
-use crate::suite::{Case, Lab};
+use crate::suite::{Case, Fixture};
 use anyhow::{Result, bail, ensure};
 
 pub const CASES: &[Case] = cases![everything_by_keys, tab_reaches_every_control, focus_returns_from_every_dialog];
 
 async fn focus_is(page: &Page, wanted: &str) -> Result<()> {
-    let deadline = std::time::Instant::now() + crate::page::PATIENCE;
+    let deadline = std::time::Instant::now() + crate::page::TIMEOUT;
     loop {
         let focused = page.focused().await?;
         if focused.starts_with(wanted) {
@@ -23,8 +23,8 @@ async fn focus_is(page: &Page, wanted: &str) -> Result<()> {
     }
 }
 
-async fn everything_by_keys(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn everything_by_keys(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     listen(&page).await?;
     // The skip link leads to the stage.
     page.press("Tab").await?;
@@ -102,11 +102,11 @@ async fn everything_by_keys(lab: Lab) -> Result<()> {
     page.press("Home").await?;
     stands_at(&page, "0").await?;
     page.press("Tab").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn tab_reaches_every_control(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn tab_reaches_every_control(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     step_to(&page, "20+1").await?;
     let mut seen = Vec::new();
     for _ in 0..60 {
@@ -155,11 +155,11 @@ async fn tab_reaches_every_control(lab: Lab) -> Result<()> {
         ensure!(now != before, "Shift+Tab stays on “{now}”");
         before = now;
     }
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn focus_returns_from_every_dialog(lab: Lab) -> Result<()> {
-    let page = lab.open_as(&Want { reduced_motion: true, ..Want::default() }, "index.html").await?;
+async fn focus_returns_from_every_dialog(fixture: Fixture) -> Result<()> {
+    let page = fixture.open_as(&Preferences { reduced_motion: true, ..Preferences::default() }, "index.html").await?;
     for (button, dialog) in [
         ("button Choose a scenario", "Scenarios"),
         ("button Agreement holds so far: details", "Is it still correct?"),
@@ -186,5 +186,5 @@ async fn focus_returns_from_every_dialog(lab: Lab) -> Result<()> {
     page.gone("group", "Settings").await?;
     focus_is(&page, "button Settings").await?;
     ensure!(moment(&page).await? == "0", "time went on to {}", moment(&page).await?);
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }

@@ -1,10 +1,10 @@
 //! The bug lab: mistakes are switched on, shown, searched for, played, and switched off.
 
 use super::person::{close_dialog, heard, listen, open_dialog, shared_link, shared_text, stands_at, step_to, tab_to};
-use crate::browser::Want;
+use crate::browser::Preferences;
 use crate::cases;
 use crate::page::{Page, containing, starts_with};
-use crate::suite::{Case, Lab};
+use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
 
 pub const CASES: &[Case] = cases![
@@ -29,8 +29,8 @@ async fn enabled(page: &Page, button: &str) -> Result<bool> {
     Ok(page.find("button", button).await?.is_enabled().await?)
 }
 
-async fn a_mistake_is_switched_on_found_played_and_switched_off(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn a_mistake_is_switched_on_found_played_and_switched_off(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     listen(&page).await?;
     open_dialog(&page, "Bug lab", LAB).await?;
     ensure!(!is_checked(&page, OWN_VALUE).await?, "a mistake is on by default");
@@ -69,13 +69,13 @@ async fn a_mistake_is_switched_on_found_played_and_switched_off(lab: Lab) -> Res
     ensure!(!text.contains("variant"), "the text is {text}");
     page.click("button", "Back to the run before").await?;
     page.find("button", CHIP).await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// The run proposes one value, so the search uses the mistake's example unless a rival is added.
-async fn a_mistake_presets_bounds_that_expose_it(lab: Lab) -> Result<()> {
+async fn a_mistake_presets_bounds_that_expose_it(fixture: Fixture) -> Result<()> {
     for with_rival in [false, true] {
-        let page = lab.open("index.html").await?;
+        let page = fixture.open("index.html").await?;
         super::check::play_text(&page, "paxos 1\nat 0 propose n1 \"value1\"\n").await?;
         open_dialog(&page, "Bug lab", LAB).await?;
         page.click("checkbox", "the lowest ballot’s value").await?;
@@ -92,14 +92,14 @@ async fn a_mistake_presets_bounds_that_expose_it(lab: Lab) -> Result<()> {
         page.click("button", "Start the check").await?;
         page.says("Found nothing within these bounds; not searched: the case in which the mistake “the lowest ballot’s value” shows, with 2 ballots per node.").await?;
         page.says("Your guess stays open.").await?;
-        lab.calm(&page).await?;
+        fixture.expect_no_errors(&page).await?;
     }
     Ok(())
 }
 
 /// The dialog reports whether quorums intersect, and rejects invalid sizes.
-async fn quorum_sizes_are_validated(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn quorum_sizes_are_validated(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     open_dialog(&page, "Bug lab", LAB).await?;
     page.says("2 + 2 is more than 3, so").await?;
     let (promises, votes) = ("Promises needed (Q1)", "Votes needed (Q2)");
@@ -119,12 +119,12 @@ async fn quorum_sizes_are_validated(lab: Lab) -> Result<()> {
     page.find("button", "Quorums 1 and 3").await?;
     let text = shared_text(&page).await?;
     ensure!(text.contains("\nquorums 1 3\n"), "the text is {text}");
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// "Guess, then check" restarts the run with the mistakes and keeps the manual commands.
-async fn switching_on_a_mistake_keeps_commands(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn switching_on_a_mistake_keeps_commands(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     step_to(&page, "20+1").await?;
     page.press("2").await?;
     page.press("k").await?;
@@ -145,12 +145,12 @@ async fn switching_on_a_mistake_keeps_commands(lab: Lab) -> Result<()> {
     let lines =
         ["\nvariant lose-promise\nvariant lose-vote\n", "\nat 0 propose n1 \"value1\"\n", "\nat 20+1 crash n2\n"];
     ensure!(lines.iter().all(|line| text.contains(line)), "the text is {text}");
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// No mouse: B opens it, Escape gives the focus back, Space switches, Enter runs.
-async fn the_lab_by_keys(lab: Lab) -> Result<()> {
-    let page = lab.open_as(&Want { reduced_motion: true, ..Want::default() }, "index.html").await?;
+async fn the_lab_by_keys(fixture: Fixture) -> Result<()> {
+    let page = fixture.open_as(&Preferences { reduced_motion: true, ..Preferences::default() }, "index.html").await?;
     tab_to(&page, "button Bug lab").await?;
     page.press("Enter").await?;
     page.find("dialog", LAB).await?;
@@ -173,30 +173,30 @@ async fn the_lab_by_keys(lab: Lab) -> Result<()> {
     page.until("the stage has the focus", "return document.activeElement.id === 'stage'").await?;
     page.press("ArrowRight").await?;
     stands_at(&page, "0+1").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// In other frames, the chip only names the mistake.
-async fn only_editable_frames_with_full_controls_have_the_lab(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn only_editable_frames_with_full_controls_have_the_lab(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     open_dialog(&page, "Bug lab", LAB).await?;
     page.click("checkbox", OWN_VALUE).await?;
     page.click("button", "Run with this mistake").await?;
     page.gone("dialog", LAB).await?;
     let link = shared_link(&page, false).await?;
-    lab.calm(&page).await?;
+    fixture.expect_no_errors(&page).await?;
     let hash = link.split_once('#').map_or("", |(_, hash)| hash);
     for asked in ["controls=min", "readonly=1"] {
-        let frame = lab.open(&format!("embed.html?{asked}#{hash}")).await?;
+        let frame = fixture.open(&format!("embed.html?{asked}#{hash}")).await?;
         frame.find("note", containing(CHIP)).await?;
         frame.press("b").await?;
         ensure!(!frame.has("dialog", LAB).await? && !frame.has("button", CHIP).await?, "with {asked} the lab opens");
-        lab.calm(&frame).await?;
+        fixture.expect_no_errors(&frame).await?;
     }
-    let frame = lab.open(&format!("embed.html#{hash}")).await?;
+    let frame = fixture.open(&format!("embed.html#{hash}")).await?;
     open_dialog(&frame, CHIP, LAB).await?;
     close_dialog(&frame, LAB).await?;
     frame.press("b").await?;
     frame.find("dialog", LAB).await?;
-    lab.calm(&frame).await
+    fixture.expect_no_errors(&frame).await
 }

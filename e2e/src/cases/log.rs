@@ -5,10 +5,10 @@ use super::person::{
     shared_link, stands_at, step_to, tick, why_says,
 };
 use crate::axe::expect_no_violation;
-use crate::browser::Want;
+use crate::browser::Preferences;
 use crate::cases;
-use crate::page::{PATIENCE, Page, containing};
-use crate::suite::{Case, Lab};
+use crate::page::{Page, TIMEOUT, containing};
+use crate::suite::{Case, Fixture};
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 use std::rc::Rc;
@@ -45,8 +45,8 @@ async fn no_violation(page: &Page, when: &str) -> Result<()> {
     expect_no_violation(page, when).await
 }
 
-async fn an_election_makes_a_leader(lab: Lab) -> Result<()> {
-    let page = opened(&lab, "A leader is elected").await?;
+async fn an_election_makes_a_leader(fixture: Fixture) -> Result<()> {
+    let page = opened(&fixture, "A leader is elected").await?;
     node_is(&page, "n1", "knows no leader").await?;
     step_to(&page, "20+1").await?;
     why_says(&page, "n1 wants to lead: it begins ballot 1.n1.").await?;
@@ -59,11 +59,11 @@ async fn an_election_makes_a_leader(lab: Lab) -> Result<()> {
     node_is(&page, "n2", "follows 1.n1").await?;
     node_is(&page, "n3", "follows 1.n1").await?;
     no_violation(&page, "with a leader").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn a_log_grows_slot_by_slot(lab: Lab) -> Result<()> {
-    let page = opened(&lab, "A log in the steady state").await?;
+async fn a_log_grows_slot_by_slot(fixture: Fixture) -> Result<()> {
+    let page = opened(&fixture, "A log in the steady state").await?;
     step_to(&page, "136+1").await?;
     row(&page, "slot", "0").await?;
     row(&page, "chosen", "x=1").await?;
@@ -81,11 +81,11 @@ async fn a_log_grows_slot_by_slot(lab: Lab) -> Result<()> {
         node_is(&page, server, "has done 2 of 2 slots in its log").await?;
     }
     no_violation(&page, "with a log").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn only_clients_accept_requests(lab: Lab) -> Result<()> {
-    let page = opened(&lab, "A leader is elected").await?;
+async fn only_clients_accept_requests(fixture: Fixture) -> Result<()> {
+    let page = opened(&fixture, "A leader is elected").await?;
     step_to(&page, "88+2").await?;
     open_node(&page, "n2").await?;
     page.find("button", "Crash").await?;
@@ -99,12 +99,12 @@ async fn only_clients_accept_requests(lab: Lab) -> Result<()> {
     }
     row(&page, "n1", "k=9").await?;
     row(&page, "chosen", "k=9").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// The new leader adopts the crashed leader's entry. A link reproduces that state and accepts further commands.
-async fn a_new_leader_adopts_reported_votes(lab: Lab) -> Result<()> {
-    let page = opened(&lab, "The leader is lost while the command is voted for").await?;
+async fn a_new_leader_adopts_reported_votes(fixture: Fixture) -> Result<()> {
+    let page = opened(&fixture, "The leader is lost while the command is voted for").await?;
     step_to(&page, "143+1").await?;
     node_is(&page, "n1", "n1, down").await?;
     row(&page, "chosen", "x=1").await?;
@@ -113,19 +113,19 @@ async fn a_new_leader_adopts_reported_votes(lab: Lab) -> Result<()> {
     page.says("n2 leads 2.n2. Its own vote in slot 0 binds it").await?;
     node_is(&page, "n2", "leads 2.n2").await?;
     let link = shared_link(&page, true).await?;
-    let other = follow(&lab, &link).await?;
+    let other = follow(&fixture, &link).await?;
     stands_at(&other, "198+1").await?;
     let (one, two) = (digest(&page).await?, digest(&other).await?);
     ensure!(one == two, "the digests differ: {one} and {two}");
     row(&other, "n2", "x=1").await?;
     command_node(&other, "n1", "Restart").await?;
     node_is(&other, "n1", "n1, up").await?;
-    lab.calm(&page).await?;
-    lab.calm(&other).await
+    fixture.expect_no_errors(&page).await?;
+    fixture.expect_no_errors(&other).await
 }
 
-async fn zab_elects_synchronizes_and_broadcasts(lab: Lab) -> Result<()> {
-    let page = opened(&lab, "Votes make a leader").await?;
+async fn zab_elects_synchronizes_and_broadcasts(fixture: Fixture) -> Result<()> {
+    let page = opened(&fixture, "Votes make a leader").await?;
     node_is(&page, "n1", "looks for a leader in round 1: votes for n1, 1 of 2 agree").await?;
     step_to(&page, "38+1").await?;
     node_is(&page, "n2", "votes for n3").await?;
@@ -135,25 +135,25 @@ async fn zab_elects_synchronizes_and_broadcasts(lab: Lab) -> Result<()> {
     why_says(&page, "n3 is established: the primary of epoch 1.").await?;
     node_is(&page, "n3", "leads epoch 1").await?;
     no_violation(&page, "with a primary").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn a_shared_link_includes_a_broken_connection(lab: Lab) -> Result<()> {
-    let page = opened(&lab, "Votes make a leader").await?;
+async fn a_shared_link_includes_a_broken_connection(fixture: Fixture) -> Result<()> {
+    let page = opened(&fixture, "Votes make a leader").await?;
     step_to(&page, "253+1").await?;
     page.click("button", containing("Link n1 – n3")).await?;
     page.click("button", "Break the connection").await?;
     why_says(&page, "The connection of n1 and n3 breaks.").await?;
     let link = shared_link(&page, true).await?;
-    let again = follow(&lab, &link).await?;
+    let again = follow(&fixture, &link).await?;
     why_says(&again, "The connection of n1 and n3 breaks.").await?;
     ensure!(digest(&page).await? == digest(&again).await?, "the digests differ");
-    lab.calm(&again).await
+    fixture.expect_no_errors(&again).await
 }
 
 /// The page marks the first difference between the protocols, and one link holds both runs.
-async fn two_runs_share_one_clock(lab: Lab) -> Result<()> {
-    let page = opened(&lab, "Side by side: b without a").await?;
+async fn two_runs_share_one_clock(fixture: Fixture) -> Result<()> {
+    let page = opened(&fixture, "Side by side: b without a").await?;
     page.until("two stages are there", TWO_STAGES).await?;
     page.says("they have done the same commands").await?;
     step_to(&page, "36").await?;
@@ -171,13 +171,13 @@ async fn two_runs_share_one_clock(lab: Lab) -> Result<()> {
     ensure!(parted.contains(told), "unexpected difference: {parted}");
     ensure!(parted.contains(" b=a+1, "), "the difference should be marked in both logs: {parted}");
     let link = shared_link(&page, true).await?;
-    let again = follow(&lab, &link).await?;
+    let again = follow(&fixture, &link).await?;
     again.until("two stages are there as well", TWO_STAGES).await?;
     ensure!(digest(&page).await? == digest(&again).await?, "the digests differ");
     let seen = again.text_of(PARTED).await?;
     ensure!(seen == parted, "the link shows {seen} instead of {parted}");
-    lab.calm(&again).await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&again).await?;
+    fixture.expect_no_errors(&page).await
 }
 
 const TWO_STAGES: &str = "return document.querySelectorAll('.stages .stage-drawing').length === 2";
@@ -188,8 +188,8 @@ const PARTED: &str = "
     return document.querySelector('.difference').innerText + ' ' + marked.map((cell) => cell.textContent).join(', ')";
 
 /// Only the run with the mistake fails. The dialog lists both runs, the failing one first.
-async fn both_runs_get_a_verdict(lab: Lab) -> Result<()> {
-    let page = opened(&lab, "Side by side: a window wider than alpha").await?;
+async fn both_runs_get_a_verdict(fixture: Fixture) -> Result<()> {
+    let page = opened(&fixture, "Side by side: a window wider than alpha").await?;
     until_fastest(&page).await?;
     page.press("Space").await?;
     let broken = "return document.querySelector('.verdict-chip').textContent.includes('Learned, but not chosen')";
@@ -204,7 +204,7 @@ async fn both_runs_get_a_verdict(lab: Lab) -> Result<()> {
     ensure!(with < fails && fails < without, "the run that is wrong should come first: {text}");
     ensure!(!text[without..].contains("fails"), "the run without the mistake fails: {text}");
     no_violation(&page, "with two runs judged").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// The number of commands in the long log.
@@ -254,7 +254,7 @@ async fn seen(page: &Page) -> Result<Value> {
 
 /// Waits until the page has left the moment `before` and settled, then returns the visible state.
 async fn seen_after(page: &Page, before: &str) -> Result<Value> {
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Instant::now() + TIMEOUT;
     let mut last = (String::new(), Value::Null);
     loop {
         tokio::time::sleep(Duration::from_millis(150)).await;
@@ -325,16 +325,16 @@ async fn to_and_fro(page: &Page) -> Result<Vec<(u64, Value)>> {
 }
 
 /// Seeking must show the same state as playing from the start.
-async fn a_long_log_shows_the_state_of_each_moment(lab: Lab) -> Result<()> {
+async fn a_long_log_shows_the_state_of_each_moment(fixture: Fixture) -> Result<()> {
     for protocol in ["multipaxos", "zab"] {
         let load = format!("load {COMMANDS} pause 1");
         let text = format!("paxos 1\nprotocol {protocol}\nnodes 3\n{load}\nlatency 1..3\ntimeout 200\n");
-        let page = played_to_the_end(&lab, &text).await?;
+        let page = played_to_the_end(&fixture, &text).await?;
         let visits = to_and_fro(&page).await?;
-        lab.calm(&page).await?;
+        fixture.expect_no_errors(&page).await?;
         let ticks: Vec<u64> = visits.iter().map(|(tick, _)| *tick).collect();
-        let elsewhere = lab.blank(&Want::default()).await?;
-        let told = by_api(&lab, &elsewhere, TOLD, json!([text, ticks])).await?;
+        let elsewhere = fixture.blank(&Preferences::default()).await?;
+        let told = by_api(&fixture, &elsewhere, TOLD, json!([text, ticks])).await?;
         let told = told.as_array().cloned().unwrap_or_default();
         ensure!(told.len() == visits.len(), "the API returned {} states for {ticks:?}", told.len());
         for ((tick, seen), told) in visits.iter().zip(&told) {
@@ -355,8 +355,8 @@ async fn until_fastest(page: &Page) -> Result<()> {
 }
 
 /// Plays a scenario at top speed until every server has the last command, then pauses.
-async fn played_to_the_end(lab: &Lab, text: &str) -> Result<Rc<Page>> {
-    let page = lab.open("index.html").await?;
+async fn played_to_the_end(fixture: &Fixture, text: &str) -> Result<Rc<Page>> {
+    let page = fixture.open("index.html").await?;
     open_dialog(&page, "Text", "The run as text").await?;
     page.fill("textbox", "Scenario", &text.replace('\n', "\u{E007}")).await?;
     page.click("button", "Play this text").await?;
@@ -367,10 +367,10 @@ async fn played_to_the_end(lab: &Lab, text: &str) -> Result<Rc<Page>> {
         "const rows = [...document.querySelectorAll('.log tbody tr')]; \
          return rows.length === 4 && rows.every((row) => [...row.cells].some((cell) => cell.textContent.endsWith('={COMMANDS}')))"
     );
-    let deadline = Instant::now() + 6 * PATIENCE;
+    let deadline = Instant::now() + 10 * TIMEOUT;
     while page.script(&all, vec![]).await? != json!(true) {
         ensure!(Instant::now() < deadline, "the log is incomplete at {}", moment(&page).await?);
-        tokio::time::sleep(Duration::from_millis(50)).await;
+        tokio::time::sleep(Duration::from_millis(200)).await;
     }
     page.press("Space").await?;
     find_meanwhile(&page, "button", "Play").await?;

@@ -4,7 +4,7 @@ use super::check::play_text;
 use super::person::{click_meanwhile, moment, stands_at, tick, until_tick};
 use crate::cases;
 use crate::page::Page;
-use crate::suite::{Case, Lab};
+use crate::suite::{Case, Fixture};
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -56,18 +56,20 @@ async fn followed(page: &Page, milliseconds: u32) -> Result<BTreeMap<u64, f64>> 
 }
 
 /// Pausing and seeking give the same position, and distance is proportional to time.
-async fn a_paused_message_matches_the_clock(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn a_paused_message_matches_the_clock(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     play_text(&page, TEXT).await?;
     page.click("button", "Play").await?;
     until_tick(&page, 12).await?;
     click_meanwhile(&page, "button", "Pause").await?;
     page.find("button", "Play").await?;
+    page.settle().await?;
     let (first, at_first, shown) = (tick(&page).await?, part(&page).await?, moment(&page).await?);
     page.click("button", "Play").await?;
     until_tick(&page, first + 15).await?;
     click_meanwhile(&page, "button", "Pause").await?;
     page.find("button", "Play").await?;
+    page.settle().await?;
     let (second, at_second) = (tick(&page).await?, part(&page).await?);
     // Messages travel from edge to edge, which is shorter than from centre to centre.
     let speed = (at_second - at_first) / (second - first) as f64 / TICK;
@@ -75,6 +77,7 @@ async fn a_paused_message_matches_the_clock(lab: Lab) -> Result<()> {
     let scrubber = page.find("slider", "Point in time").await?;
     scrubber.click().await?;
     for _ in 0..60 {
+        page.settle().await?;
         let now = tick(&page).await?;
         if now == first {
             break;
@@ -84,11 +87,11 @@ async fn a_paused_message_matches_the_clock(lab: Lab) -> Result<()> {
     stands_at(&page, &shown).await?;
     let again = part(&page).await?;
     ensure!((again - at_first).abs() < 0.004, "paused at {shown} it was at {at_first}, and now it is at {again}");
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn two_playing_pages_show_the_same_moment_at_the_same_place(lab: Lab) -> Result<()> {
-    let (one, other) = (lab.open("index.html").await?, lab.open("index.html").await?);
+async fn two_playing_pages_show_the_same_moment_at_the_same_place(fixture: Fixture) -> Result<()> {
+    let (one, other) = (fixture.open("index.html").await?, fixture.open("index.html").await?);
     let mut found = Vec::new();
     for page in [&one, &other] {
         play_text(page, TEXT).await?;
@@ -105,12 +108,12 @@ async fn two_playing_pages_show_the_same_moment_at_the_same_place(lab: Lab) -> R
             "at tick {tick} the message is at {here} here, and there at {there}"
         );
     }
-    lab.calm(&one).await?;
-    lab.calm(&other).await
+    fixture.expect_no_errors(&one).await?;
+    fixture.expect_no_errors(&other).await
 }
 
-async fn a_change_of_speed_does_not_make_anything_jump(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn a_change_of_speed_does_not_make_anything_jump(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     play_text(&page, TEXT).await?;
     page.click("button", "Play").await?;
     until_tick(&page, 10).await?;
@@ -126,5 +129,5 @@ async fn a_change_of_speed_does_not_make_anything_jump(lab: Lab) -> Result<()> {
         let expected = (next - tick) as f64 * TICK;
         ensure!(then > at && then - at < expected + TICK, "from tick {tick} to {next} it went from {at} to {then}");
     }
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }

@@ -2,10 +2,10 @@
 
 use super::guide::phone;
 use super::person::{open_dialog, opened, tick, until_tick};
-use crate::browser::Want;
+use crate::browser::Preferences;
 use crate::cases;
 use crate::page::{Page, containing, starts_with};
-use crate::suite::{Case, Lab};
+use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
 
 pub const CASES: &[Case] = cases![
@@ -57,8 +57,8 @@ async fn play_lesson(page: &Page, number: usize) -> Result<()> {
     Ok(())
 }
 
-async fn play_path(lab: &Lab, want: &Want) -> Result<()> {
-    let page = lab.open_as(want, "index.html").await?;
+async fn play_path(fixture: &Fixture, wanted: &Preferences) -> Result<()> {
+    let page = fixture.open_as(wanted, "index.html").await?;
     hurry(&page).await?;
     page.click("button", "Play").await?;
     for number in 1..LESSONS {
@@ -70,20 +70,20 @@ async fn play_path(lab: &Lab, want: &Want) -> Result<()> {
     page.says("You have finished the whole path.").await?;
     open_dialog(&page, containing("Choose a scenario"), "Scenarios").await?;
     page.says(&format!("You have finished {LESSONS} of {LESSONS}.")).await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn go_on_and_next_finish_every_lesson(lab: Lab) -> Result<()> {
-    play_path(&lab, &Want::default()).await
+async fn go_on_and_next_finish_every_lesson(fixture: Fixture) -> Result<()> {
+    play_path(&fixture, &Preferences::default()).await
 }
 
-async fn go_on_and_next_finish_every_lesson_on_a_phone(lab: Lab) -> Result<()> {
-    play_path(&lab, &phone()).await
+async fn go_on_and_next_finish_every_lesson_on_a_phone(fixture: Fixture) -> Result<()> {
+    play_path(&fixture, &phone()).await
 }
 
 /// A leader's heartbeats go on for ever, so Play has something to do after the end.
-async fn next_stays_after_the_end_of_a_lesson(lab: Lab) -> Result<()> {
-    let page = opened(&lab, "How do many commands follow from one decision?").await?;
+async fn next_stays_after_the_end_of_a_lesson(fixture: Fixture) -> Result<()> {
+    let page = opened(&fixture, "How do many commands follow from one decision?").await?;
     hurry(&page).await?;
     page.click("button", "Play").await?;
     play_lesson(&page, 7).await?;
@@ -96,5 +96,5 @@ async fn next_stays_after_the_end_of_a_lesson(lab: Lab) -> Result<()> {
     page.reload().await?;
     page.mounted().await?;
     page.find("button", starts_with("Next: ")).await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }

@@ -1,7 +1,7 @@
 //! Common user actions and observations, shared by the cases.
 
-use crate::page::{Name, PATIENCE, Page, containing, says_stale, starts_with};
-use crate::suite::Lab;
+use crate::page::{Name, Page, TIMEOUT, containing, poll_delay, says_stale, starts_with};
+use crate::suite::Fixture;
 use anyhow::{Context, Result, bail, ensure};
 use fantoccini::elements::Element;
 use serde_json::{Value, json};
@@ -28,7 +28,7 @@ pub async fn tick(page: &Page) -> Result<u64> {
 
 /// Waits until the time shown is this moment.
 pub async fn stands_at(page: &Page, wanted: &str) -> Result<()> {
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Instant::now() + TIMEOUT;
     loop {
         let now = moment(page).await?;
         if now == wanted {
@@ -37,7 +37,7 @@ pub async fn stands_at(page: &Page, wanted: &str) -> Result<()> {
         if Instant::now() > deadline {
             bail!("the time should be {wanted}, and is {now}");
         }
-        tokio::time::sleep(Duration::from_millis(40)).await;
+        poll_delay(deadline).await;
     }
 }
 
@@ -65,13 +65,15 @@ pub async fn step_to(page: &Page, wanted: &str) -> Result<()> {
 
 /// Waits for this tick, clicking Go on at each caption.
 pub async fn until_tick(page: &Page, wanted: u64) -> Result<()> {
-    let deadline = Instant::now() + 2 * PATIENCE;
-    while tick(page).await? < wanted {
-        page.script("document.querySelector('.go-on')?.click()", vec![]).await?;
+    let deadline = Instant::now() + 2 * TIMEOUT;
+    let script = "const tick = parseInt(document.querySelector('output[aria-live=off]').textContent.slice(4));
+        if (tick < arguments[0]) document.querySelector('.go-on')?.click();
+        return tick >= arguments[0]";
+    while page.script(script, vec![json!(wanted)]).await? != true {
         if Instant::now() > deadline {
             bail!("time should reach {wanted}, and is {}", moment(page).await?);
         }
-        tokio::time::sleep(Duration::from_millis(30)).await;
+        tokio::time::sleep(Duration::from_millis(60)).await;
     }
     Ok(())
 }
@@ -109,7 +111,7 @@ pub async fn told(page: &Page) -> Result<Vec<String>> {
 
 /// Waits for an announcement that contains `text`.
 pub async fn heard(page: &Page, text: &str) -> Result<()> {
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Instant::now() + TIMEOUT;
     loop {
         let told = told(page).await?;
         if told.iter().any(|said| said.contains(text)) {
@@ -118,7 +120,7 @@ pub async fn heard(page: &Page, text: &str) -> Result<()> {
         if Instant::now() > deadline {
             bail!("the live region should say “{text}”; it said: {}", told.join(" | "));
         }
-        tokio::time::sleep(Duration::from_millis(40)).await;
+        poll_delay(deadline).await;
     }
 }
 
@@ -163,7 +165,7 @@ pub async fn click_meanwhile(page: &Page, role: &str, name: impl Into<Name>) -> 
 
 /// Waits until the node's name on the stage contains `words`.
 pub async fn node_is(page: &Page, node: &str, words: &str) -> Result<()> {
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Instant::now() + TIMEOUT;
     loop {
         let state = state(page, node).await;
         if state.as_ref().is_ok_and(|state| state.contains(words)) {
@@ -172,7 +174,7 @@ pub async fn node_is(page: &Page, node: &str, words: &str) -> Result<()> {
         if Instant::now() > deadline {
             bail!("{node} should say “{words}”; it is “{}”", state?);
         }
-        tokio::time::sleep(Duration::from_millis(40)).await;
+        poll_delay(deadline).await;
     }
 }
 
@@ -209,7 +211,7 @@ pub async fn click_in(page: &Page, inside: &Element, role: &str, name: impl Into
 
 /// Waits until the text of the region with this name contains `text`.
 pub async fn region_says(page: &Page, role: &str, name: &str, text: &str) -> Result<()> {
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Instant::now() + TIMEOUT;
     loop {
         let found = page.find(role, name).await?.text().await.unwrap_or_default();
         if found.contains(text) {
@@ -218,7 +220,7 @@ pub async fn region_says(page: &Page, role: &str, name: &str, text: &str) -> Res
         if Instant::now() > deadline {
             bail!("{role} “{name}” should say “{text}”; it says: {found}");
         }
-        tokio::time::sleep(Duration::from_millis(40)).await;
+        poll_delay(deadline).await;
     }
 }
 
@@ -242,8 +244,8 @@ pub async fn open_dialog(page: &Page, button: impl Into<Name>, dialog: &str) -> 
 }
 
 /// Opens a scenario of the gallery.
-pub async fn opened(lab: &Lab, title: &str) -> Result<Rc<Page>> {
-    let page = lab.open("index.html").await?;
+pub async fn opened(fixture: &Fixture, title: &str) -> Result<Rc<Page>> {
+    let page = fixture.open("index.html").await?;
     open_dialog(&page, "Choose a scenario. Now open: Three nodes agree", "Scenarios").await?;
     page.click("button", containing(title)).await?;
     page.gone("dialog", "Scenarios").await?;
@@ -311,9 +313,9 @@ pub struct Judged {
 }
 
 /// Calls a JavaScript function on a page of another origin, with `Playground` in scope, and returns its result.
-pub async fn by_api(lab: &Lab, page: &Page, function: &str, arguments: Value) -> Result<Value> {
-    let api = lab.site.url("www/paxos.js");
-    let asks = lab.elsewhere.put(
+pub async fn by_api(fixture: &Fixture, page: &Page, function: &str, arguments: Value) -> Result<Value> {
+    let api = fixture.site.url("www/paxos.js");
+    let asks = fixture.elsewhere.put(
         "/judge.html",
         &format!(
             "<!doctype html><html lang=en><head><title>judge</title></head><body><script type=module>
@@ -331,7 +333,7 @@ pub async fn by_api(lab: &Lab, page: &Page, function: &str, arguments: Value) ->
 }
 
 /// Opens each link with the JavaScript API, on a page of another origin.
-pub async fn judged(lab: &Lab, page: &Page, links: &[&str]) -> Result<Vec<Judged>> {
+pub async fn judged(fixture: &Fixture, page: &Page, links: &[&str]) -> Result<Vec<Judged>> {
     let judge = "(links) => links.map((link) => {
         const run = Playground.open(link);
         const { digest, moment } = run.view();
@@ -339,7 +341,7 @@ pub async fn judged(lab: &Lab, page: &Page, links: &[&str]) -> Result<Vec<Judged
         run.free();
         return { digest, moment, text };
     })";
-    let found = by_api(lab, page, judge, json!([links])).await?;
+    let found = by_api(fixture, page, judge, json!([links])).await?;
     let text = |one: &Value, key: &str| one[key].as_str().unwrap_or_default().to_owned();
     let all = found.as_array().into_iter().flatten();
     Ok(all
@@ -348,8 +350,8 @@ pub async fn judged(lab: &Lab, page: &Page, links: &[&str]) -> Result<Vec<Judged
 }
 
 /// Opens a link in a fresh browser profile.
-pub async fn follow(lab: &Lab, link: &str) -> Result<Rc<Page>> {
-    let page = lab.blank(&crate::browser::Want::default()).await?;
+pub async fn follow(fixture: &Fixture, link: &str) -> Result<Rc<Page>> {
+    let page = fixture.blank(&crate::browser::Preferences::default()).await?;
     page.goto(link).await?;
     page.mounted().await?;
     Ok(page)

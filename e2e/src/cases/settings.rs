@@ -1,10 +1,10 @@
 //! Language and theme.
 
 use super::person::{node_is, open_dialog, stands_at};
-use crate::browser::Want;
+use crate::browser::Preferences;
 use crate::cases;
 use crate::page::{Page, containing, starts_with};
-use crate::suite::{Case, Lab};
+use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
 use serde_json::json;
 
@@ -17,8 +17,8 @@ async fn speaks(page: &Page, tag: &str) -> Result<()> {
     Ok(())
 }
 
-async fn the_language_is_switched_and_kept(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn the_language_is_switched_and_kept(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     speaks(&page, "en").await?;
     page.press("ArrowRight").await?;
     stands_at(&page, "0+1").await?;
@@ -30,7 +30,7 @@ async fn the_language_is_switched_and_kept(lab: Lab) -> Result<()> {
     page.says("n1 启用提案编号 1.n1。").await?;
     page.says("阶段一，准备").await?;
     page.until("the title is Chinese", "return document.title.startsWith('三个节点达成一致')").await?;
-    lab.calm(&page).await?;
+    fixture.expect_no_errors(&page).await?;
     page.reload().await?;
     page.mounted().await?;
     speaks(&page, "zh-Hans").await?;
@@ -40,12 +40,12 @@ async fn the_language_is_switched_and_kept(lab: Lab) -> Result<()> {
     speaks(&page, "en").await?;
     page.find("button", "Play").await?;
     node_is(&page, "n1", "up").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// With a Chinese browser, no English remains in the text, accessible names or dialogs.
-async fn chinese_is_chinese_throughout(lab: Lab) -> Result<()> {
-    let page = lab.open_as(&Want { lang: "zh-CN".into(), ..Want::default() }, "index.html").await?;
+async fn chinese_is_chinese_throughout(fixture: Fixture) -> Result<()> {
+    let page = fixture.open_as(&Preferences { lang: "zh-CN".into(), ..Preferences::default() }, "index.html").await?;
     speaks(&page, "zh-Hans").await?;
     only_chinese(&page, "at first").await?;
     for moment in ["0+1", "20+1", "21+1", "41+1", "42+1", "63+1"] {
@@ -82,7 +82,7 @@ async fn chinese_is_chinese_throughout(lab: Lab) -> Result<()> {
         only_chinese(&page, menu).await?;
         page.press("Escape").await?;
     }
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// Fails on any word of three or more Latin letters outside code, text areas and the allowed list.
@@ -135,30 +135,30 @@ async fn only_chinese(page: &Page, when: &str) -> Result<()> {
     Ok(())
 }
 
-async fn the_theme_is_switched_and_kept(lab: Lab) -> Result<()> {
+async fn the_theme_is_switched_and_kept(fixture: Fixture) -> Result<()> {
     let background = |dark: bool| {
         let compare = if dark { "< 90" } else { "> 200" };
         format!(
             "const [r, g, b] = getComputedStyle(document.documentElement).backgroundColor.match(/\\d+/g).map(Number); return (r + g + b) / 3 {compare}"
         )
     };
-    let page = lab.open("index.html").await?;
+    let page = fixture.open("index.html").await?;
     page.until("the page is light, as the system", &background(false)).await?;
     page.click("button", "Settings").await?;
     page.click("radio", "Dark").await?;
     page.until("the page is dark", &background(true)).await?;
-    lab.calm(&page).await?;
+    fixture.expect_no_errors(&page).await?;
     page.reload().await?;
     page.mounted().await?;
     page.until("the page is still dark", &background(true)).await?;
     page.click("button", "Settings").await?;
     page.click("radio", "Auto").await?;
     page.until("the page is light, as the system", &background(false)).await?;
-    let dark = lab.open_as(&Want { dark: true, ..Want::default() }, "index.html").await?;
+    let dark = fixture.open_as(&Preferences { dark: true, ..Preferences::default() }, "index.html").await?;
     dark.until("the page is dark, as the system", &background(true)).await?;
     dark.click("button", "Settings").await?;
     dark.click("radio", "Light").await?;
     dark.until("the page is light", &background(false)).await?;
-    lab.calm(&dark).await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&dark).await?;
+    fixture.expect_no_errors(&page).await
 }

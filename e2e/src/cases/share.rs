@@ -4,10 +4,10 @@ use super::person::{
     close_dialog, command_node, digest, follow, judged, moment, node_is, open_dialog, press_on, propose, shared_link,
     shared_text, stands_at, state, step_to, value,
 };
-use crate::browser::Want;
+use crate::browser::Preferences;
 use crate::cases;
 use crate::page::{Page, containing, starts_with};
-use crate::suite::{Case, Lab};
+use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
 
 pub const CASES: &[Case] = cases![
@@ -20,8 +20,8 @@ pub const CASES: &[Case] = cases![
 ];
 
 /// The run has faults and a branch. A fresh profile must get the same moment, states, text and digest.
-async fn a_link_reproduces_the_run(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn a_link_reproduces_the_run(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     step_to(&page, "63+1").await?;
     page.press("Home").await?;
     stands_at(&page, "0").await?;
@@ -39,7 +39,7 @@ async fn a_link_reproduces_the_run(lab: Lab) -> Result<()> {
     page.press("ArrowLeft").await?;
     stands_at(&page, &here).await?;
     let link = shared_link(&page, true).await?;
-    ensure!(link.starts_with(&lab.site.url("#p1.")), "the link is {link}");
+    ensure!(link.starts_with(&fixture.site.url("#p1.")), "the link is {link}");
     ensure!(link.len() < 2000, "the link has {} characters", link.len());
     let text = shared_text(&page).await?;
     let here_digest = digest(&page).await?;
@@ -47,7 +47,7 @@ async fn a_link_reproduces_the_run(lab: Lab) -> Result<()> {
     let states = [state(&page, "n1").await?, state(&page, "n2").await?, state(&page, "n3").await?];
     ensure!(states[1].starts_with("n2, down"), "n2 should be down: {}", states[1]);
 
-    let other = follow(&lab, &link).await?;
+    let other = follow(&fixture, &link).await?;
     stands_at(&other, &here).await?;
     same_digest(&page, &other).await?;
     for (node, state) in ["n1", "n2", "n3"].iter().zip(&states) {
@@ -56,10 +56,10 @@ async fn a_link_reproduces_the_run(lab: Lab) -> Result<()> {
     other.find("button", "Branches 2/2").await?;
     ensure!(shared_text(&other).await? == text, "the text differs:\n{text}\n---\n{}", shared_text(&other).await?);
     let again = shared_link(&other, true).await?;
-    lab.calm(&page).await?;
-    lab.calm(&other).await?;
+    fixture.expect_no_errors(&page).await?;
+    fixture.expect_no_errors(&other).await?;
 
-    let both = judged(&lab, &other, &[&link, &again]).await?;
+    let both = judged(&fixture, &other, &[&link, &again]).await?;
     ensure!(both[0].digest == here_digest, "the page says {here_digest}, the link {both:?}");
     ensure!(both[0] == both[1], "the runs differ: {both:?}");
     ensure!(both[0].moment == here, "the link is to {}, the page showed {here}", both[0].moment);
@@ -85,8 +85,8 @@ async fn same_digest(page: &Page, other: &Page) -> Result<()> {
 }
 
 /// A reload does not play ahead, so a command at the end opens no branch.
-async fn a_reload_shows_as_much_as_was_played(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn a_reload_shows_as_much_as_was_played(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     step_to(&page, "20+1").await?;
     command_node(&page, "n3", "Crash").await?;
     page.press("Escape").await?;
@@ -103,16 +103,16 @@ async fn a_reload_shows_as_much_as_was_played(lab: Lab) -> Result<()> {
         !page.has("button", starts_with("Branches ")).await?,
         "a command at the end opened a branch after a reload"
     );
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn a_link_to_the_start_opens_at_the_start(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn a_link_to_the_start_opens_at_the_start(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     step_to(&page, "20+1").await?;
     command_node(&page, "n3", "Crash").await?;
     page.press("Escape").await?;
     let link = shared_link(&page, false).await?;
-    let other = follow(&lab, &link).await?;
+    let other = follow(&fixture, &link).await?;
     stands_at(&other, "0").await?;
     node_is(&other, "n3", "n3, up").await?;
     step_to(&other, "20+2").await?;
@@ -120,29 +120,31 @@ async fn a_link_to_the_start_opens_at_the_start(lab: Lab) -> Result<()> {
     // Changing the run clears the link from the URL.
     command_node(&other, "n3", "Restart").await?;
     other.until("the URL fragment is cleared", "return location.hash === ''").await?;
-    lab.calm(&page).await?;
-    lab.calm(&other).await
+    fixture.expect_no_errors(&page).await?;
+    fixture.expect_no_errors(&other).await
 }
 
-async fn the_copy_button_says_that_it_copied(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn the_copy_button_says_that_it_copied(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     open_dialog(&page, "Share", "Share").await?;
     page.click("button", "Copy: Link").await?;
     page.find("button", "Copied: Link").await?;
     page.find("button", "Copy: Link").await?;
     let embed = value(&page, "For a web page").await?;
     ensure!(
-        embed.starts_with("<iframe") && embed.contains(&lab.site.url("embed.html#p1.")) && !embed.contains("sandbox"),
+        embed.starts_with("<iframe")
+            && embed.contains(&fixture.site.url("embed.html#p1."))
+            && !embed.contains("sandbox"),
         "the code is {embed}"
     );
     page.find("button", "Save as a file").await?;
     close_dialog(&page, "Share").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// Truncated, damaged, newer and unrelated links each get their own message.
-async fn a_broken_link_is_explained_and_kept(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn a_broken_link_is_explained_and_kept(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     let link = shared_link(&page, false).await?;
     let fragment = link.split('#').nth(1).unwrap_or_default().to_owned();
     let cut = &fragment[..fragment.len() - 9];
@@ -155,11 +157,11 @@ async fn a_broken_link_is_explained_and_kept(lab: Lab) -> Result<()> {
         (fragment.replacen("p1.", "p7.", 1), "This link is of version 7"),
         ("hello".to_owned(), "is not the beginning of a link of this page"),
     ];
-    let page = lab.blank(&Want::default()).await?;
+    let page = fixture.blank(&Preferences::default()).await?;
     for (broken, message) in cases {
         // Leave the page first, because changing only the fragment would not reload it.
         page.goto("about:blank").await?;
-        page.goto(&format!("{}#{broken}", lab.site.url("index.html"))).await?;
+        page.goto(&format!("{}#{broken}", fixture.site.url("index.html"))).await?;
         page.mounted().await?;
         page.find("dialog", "This link could not be opened").await?;
         let dialog = page.find("dialog", "This link could not be opened").await?.text().await?;
@@ -172,7 +174,7 @@ async fn a_broken_link_is_explained_and_kept(lab: Lab) -> Result<()> {
         close_dialog(&page, "This link could not be opened").await?;
         page.find("button", "Choose a scenario. Now open: Three nodes agree").await?;
         page.until("the URL fragment is cleared", "return location.hash === ''").await?;
-        lab.calm(&page).await?;
+        fixture.expect_no_errors(&page).await?;
         // The error does not reappear after a reload.
         page.reload().await?;
         page.mounted().await?;
@@ -180,11 +182,11 @@ async fn a_broken_link_is_explained_and_kept(lab: Lab) -> Result<()> {
         ensure!(!page.has("dialog", "This link could not be opened").await?, "{broken} is reported again");
     }
     step_to(&page, "20+1").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn a_broken_link_pasted_into_an_open_page_loses_nothing(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn a_broken_link_pasted_into_an_open_page_loses_nothing(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     step_to(&page, "20+1").await?;
     command_node(&page, "n3", "Crash").await?;
     page.press("Escape").await?;
@@ -201,14 +203,14 @@ async fn a_broken_link_pasted_into_an_open_page_loses_nothing(lab: Lab) -> Resul
     node_is(&page, "n3", "n3, down").await?;
     stands_at(&page, "20+2").await?;
     page.find("button", "Undo: crash n3").await?;
-    lab.calm(&page).await?;
+    fixture.expect_no_errors(&page).await?;
     page.reload().await?;
     page.mounted().await?;
     node_is(&page, "n3", "n3, down").await?;
     ensure!(!page.has("dialog", "This link could not be opened").await?, "the broken link is reported again");
     stands_at(&page, "20+2").await?;
     // A valid link opens, and the previous run can be restored.
-    let link = follow(&lab, &lab.site.url("index.html")).await?;
+    let link = follow(&fixture, &fixture.site.url("index.html")).await?;
     step_to(&link, "41+1").await?;
     let good = shared_link(&link, true).await?;
     let hash = good.split('#').nth(1).unwrap_or_default();
@@ -218,13 +220,13 @@ async fn a_broken_link_pasted_into_an_open_page_loses_nothing(lab: Lab) -> Resul
     page.find("button", starts_with("Choose a scenario")).await?;
     page.click("button", containing("Back to the run before")).await?;
     node_is(&page, "n3", "n3, down").await?;
-    lab.calm(&page).await?;
+    fixture.expect_no_errors(&page).await?;
     // If the open run came from a link, that link returns to the URL.
-    let other = follow(&lab, &good).await?;
+    let other = follow(&fixture, &good).await?;
     stands_at(&other, "41+1").await?;
     other.script("location.hash = 'p1.nonsense'", vec![]).await?;
     other.find("dialog", "This link could not be opened").await?;
     close_dialog(&other, "This link could not be opened").await?;
     other.until("the good link is back", &format!("return location.hash === '#{hash}'")).await?;
-    lab.calm(&other).await
+    fixture.expect_no_errors(&other).await
 }

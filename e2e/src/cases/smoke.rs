@@ -2,11 +2,11 @@
 
 use super::person::until_tick;
 use crate::axe;
-use crate::browser::Want;
+use crate::browser::Preferences;
 use crate::cases;
 use crate::page::Page;
 use crate::server::{Fault, Site};
-use crate::suite::{Case, Lab};
+use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
 use serde_json::json;
 
@@ -25,40 +25,40 @@ pub const CASES: &[Case] = cases![
     a_page_that_cannot_load_says_so,
 ];
 
-async fn loads_under_a_subpath(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn loads_under_a_subpath(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     ensure!(page.text_of("return document.title").await?.contains("Paxos"));
-    lab.calm(&page).await?;
+    fixture.expect_no_errors(&page).await?;
     // The directory URL works too.
-    page.goto(&lab.site.url("")).await?;
+    page.goto(&fixture.site.url("")).await?;
     page.mounted().await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// `./dev weight` counts the files named in index.html, so the first screen must load no others, in any language, theme
 /// or width. It must not block on later files either.
-async fn loads_only_what_is_weighed(lab: Lab) -> Result<()> {
-    let chinese = Want { dark: true, lang: "zh-CN".into(), ..Want::default() };
-    let narrow = Want { size: (390, 844), ..Want::default() };
-    for want in [Want::default(), chinese, narrow] {
-        let page = lab.open_as(&want, "index.html").await?;
-        let unnamed = unnamed_requests(&lab, &page).await?;
+async fn loads_only_what_is_weighed(fixture: Fixture) -> Result<()> {
+    let chinese = Preferences { dark: true, lang: "zh-CN".into(), ..Preferences::default() };
+    let narrow = Preferences { size: (390, 844), ..Preferences::default() };
+    for wanted in [Preferences::default(), chinese, narrow] {
+        let page = fixture.open_as(&wanted, "index.html").await?;
+        let unnamed = unnamed_requests(&fixture, &page).await?;
         ensure!(unnamed.is_empty(), "{unnamed:?} are not named in index.html");
-        if lab.is_split()? {
+        if fixture.is_split()? {
             page.until("the second file has loaded", "return performance.getEntriesByName('paxos-complete').length")
                 .await?;
         }
         ensure!(
-            !page.stood_still().await?,
-            "split/later.txt names what the first screen calls (see SPLIT_NAMES in ./dev)"
+            !page.has_blocked().await?,
+            "the first screen called deferred code: xtask/deferred.txt is stale, run ./dev record"
         );
     }
     Ok(())
 }
 
-async fn unnamed_requests(lab: &Lab, page: &Page) -> Result<Vec<String>> {
-    let named = std::fs::read_to_string(lab.dist.join("index.html"))?;
-    let base = lab.site.url("");
+async fn unnamed_requests(fixture: &Fixture, page: &Page) -> Result<Vec<String>> {
+    let named = std::fs::read_to_string(fixture.dist.join("index.html"))?;
+    let base = fixture.site.url("");
     let is_unnamed = |url: &String| {
         let file = url.strip_prefix(&base).unwrap_or(url);
         !url.ends_with("__probe.js") && !named.contains(&format!("\"./{file}\""))
@@ -71,15 +71,15 @@ async fn unnamed_requests(lab: &Lab, page: &Page) -> Result<Vec<String>> {
     Ok(asked.into_iter().filter(is_unnamed).collect())
 }
 
-async fn the_second_file_loads_once(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn the_second_file_loads_once(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     page.press("Tab").await?;
     page.until("the second file has loaded", &format!("return {SECOND} === 1")).await?;
     page.click("button", "Play").await?;
     until_tick(&page, 65).await?;
     page.says("is chosen").await?;
     page.until("the file was requested once", &format!("return {SECOND} === 1")).await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// Counts the requests for the second WebAssembly file.
@@ -87,24 +87,24 @@ const SECOND: &str =
     "performance.getEntriesByType('resource').filter((entry) => entry.name.includes('app_second.wasm')).length";
 
 /// Clicks by script, so that no pointer movement starts the download early.
-async fn an_early_click_waits_for_the_second_file(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn an_early_click_waits_for_the_second_file(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     page.script(SHARE, vec![]).await?;
     page.find("dialog", "Share").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 const SHARE: &str =
     "[...document.querySelectorAll('button')].find((button) => button.textContent.includes('Share')).click()";
 
 /// A scripted click cannot be queued, so it fails with the error panel. `keeping` tests real input, which waits.
-async fn without_the_second_file_the_page_says_so(lab: Lab) -> Result<()> {
-    let site = Site::start(&lab.dist, "/cut/off/", 0, true).await?;
+async fn without_the_second_file_the_page_says_so(fixture: Fixture) -> Result<()> {
+    let site = Site::start(&fixture.dist, "/cut/off/", 0, true).await?;
     site.fail("app_second.wasm", Fault::Cut);
-    let page = lab.blank(&Want::default()).await?;
+    let page = fixture.blank(&Preferences::default()).await?;
     page.goto(&site.url("index.html")).await?;
     page.mounted().await?;
-    if !lab.is_split()? {
+    if !fixture.is_split()? {
         return Ok(());
     }
     // The click throws when the app fails.
@@ -117,9 +117,15 @@ async fn without_the_second_file_the_page_says_so(lab: Lab) -> Result<()> {
 const STILL: &str = "return [...document.querySelectorAll('body *')].every((one) => parseFloat(getComputedStyle(one).transitionDuration) === 0)";
 
 /// Tests the harness: the requested size, colour scheme, motion preference and language reach the page.
-async fn browser_options_take_effect(lab: Lab) -> Result<()> {
-    let want = Want { size: (820, 640), dark: true, reduced_motion: true, lang: "zh-CN".into(), ..Want::default() };
-    let page = lab.open_as(&want, "index.html").await?;
+async fn browser_options_take_effect(fixture: Fixture) -> Result<()> {
+    let wanted = Preferences {
+        size: (820, 640),
+        dark: true,
+        reduced_motion: true,
+        lang: "zh-CN".into(),
+        ..Preferences::default()
+    };
+    let page = fixture.open_as(&wanted, "index.html").await?;
     let media = |query: &str| format!("return matchMedia('({query})').matches");
     page.until("the page is 820x640", "return innerWidth === 820 && innerHeight === 640").await?;
     page.until("the scheme is dark", &media("prefers-color-scheme: dark")).await?;
@@ -127,7 +133,7 @@ async fn browser_options_take_effect(lab: Lab) -> Result<()> {
     page.until("the language is Chinese", "return navigator.language.startsWith('zh')").await?;
     // Even very short transitions trigger a WebKit bug (see style.css).
     page.until("nothing has a transition", STILL).await?;
-    let page = lab.open("index.html").await?;
+    let page = fixture.open("index.html").await?;
     page.until("the scheme is light", &media("prefers-color-scheme: light")).await?;
     page.until("motion is not reduced", &media("prefers-reduced-motion: no-preference")).await?;
     page.until("the language is English", "return navigator.language.startsWith('en')").await?;
@@ -137,31 +143,31 @@ async fn browser_options_take_effect(lab: Lab) -> Result<()> {
 }
 
 /// embed.html runs in a frame with nothing but `allow-scripts`, on a page of another origin.
-async fn embed_loads_in_a_sandbox_of_another_origin(lab: Lab) -> Result<()> {
-    let frame = lab.site.url("embed.html");
-    let host = lab.elsewhere.put(
+async fn embed_loads_in_a_sandbox_of_another_origin(fixture: Fixture) -> Result<()> {
+    let frame = fixture.site.url("embed.html");
+    let host = fixture.elsewhere.put(
         "/host.html",
         &format!("<!doctype html><html lang=en><head><title>host</title></head><body><iframe title=Paxos sandbox=allow-scripts width=800 height=500 src=\"{frame}\"></iframe></body></html>"),
     );
-    let page = lab.blank(&Want::default()).await?;
+    let page = fixture.blank(&Preferences::default()).await?;
     page.goto(&host).await?;
     page.enter_frame("Paxos").await?;
     page.mounted().await?;
     ensure!(page.text_of("return location.href").await? == frame, "the embed rewrote its own address");
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// A host page that imports app.js for its API keeps its own content.
-async fn importing_the_module_mounts_nothing(lab: Lab) -> Result<()> {
-    let module = lab.site.url("app.js");
-    let host = lab.elsewhere.put(
+async fn importing_the_module_mounts_nothing(fixture: Fixture) -> Result<()> {
+    let module = fixture.site.url("app.js");
+    let host = fixture.elsewhere.put(
         "/api.html",
         &format!(
             "<!doctype html><html lang=en><head><title>host</title></head><body><p id=mine>mine</p>
             <script type=module>import init from \"{module}\"; await init(); document.title = 'imported'</script></body></html>"
         ),
     );
-    let page = lab.blank(&Want::default()).await?;
+    let page = fixture.blank(&Preferences::default()).await?;
     page.goto(&host).await?;
     page.until("the module is there", "return document.title === 'imported'").await?;
     let children =
@@ -176,14 +182,14 @@ async fn trap(page: &Page) -> Result<()> {
 }
 
 /// After a trap the panel holds the last link, and its buttons work without the app.
-async fn a_trap_shows_the_panel(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn a_trap_shows_the_panel(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     page.script("localStorage.setItem('paxos-run', 'p1.mine')", vec![]).await?;
     trap(&page).await?;
     page.find("alertdialog", "The playground has stopped").await?;
     let field = page.find("textbox", "Link to this run").await?;
     let kept = field.prop("value").await?.unwrap_or_default();
-    ensure!(kept == format!("{}#1-kept", lab.site.url("index.html")), "the link kept is {kept}");
+    ensure!(kept == format!("{}#1-kept", fixture.site.url("index.html")), "the link kept is {kept}");
     ensure!(page.focused().await? == "button Reload", "the focus is on {}", page.focused().await?);
     // Neither Escape nor a second panic closes the panel.
     page.press("Escape").await?;
@@ -210,17 +216,17 @@ async fn a_trap_shows_the_panel(lab: Lab) -> Result<()> {
     Ok(())
 }
 
-async fn the_panel_speaks_chinese(lab: Lab) -> Result<()> {
-    let page = lab.open_as(&Want { lang: "zh-CN".into(), ..Want::default() }, "index.html").await?;
+async fn the_panel_speaks_chinese(fixture: Fixture) -> Result<()> {
+    let page = fixture.open_as(&Preferences { lang: "zh-CN".into(), ..Preferences::default() }, "index.html").await?;
     page.script("paxosKeepLink('#1-kept'); paxosPanicked('boom')", vec![]).await?;
     page.find("alertdialog", "页面已停止运行").await?;
     page.find("button", "重新加载").await?;
     Ok(())
 }
 
-async fn the_panel_is_accessible(lab: Lab) -> Result<()> {
+async fn the_panel_is_accessible(fixture: Fixture) -> Result<()> {
     for (dark, size) in [(false, (1280, 800)), (true, (500, 800))] {
-        let page = lab.open_as(&Want { dark, size, ..Want::default() }, "index.html").await?;
+        let page = fixture.open_as(&Preferences { dark, size, ..Preferences::default() }, "index.html").await?;
         page.script("paxosKeepLink('#1-kept'); paxosPanicked('boom')", vec![]).await?;
         page.find("alertdialog", "The playground has stopped").await?;
         page.until(
@@ -233,10 +239,10 @@ async fn the_panel_is_accessible(lab: Lab) -> Result<()> {
     Ok(())
 }
 
-async fn a_page_that_cannot_load_says_so(lab: Lab) -> Result<()> {
-    let site = Site::start(&lab.dist, "/broken/", 0, true).await?;
+async fn a_page_that_cannot_load_says_so(fixture: Fixture) -> Result<()> {
+    let site = Site::start(&fixture.dist, "/broken/", 0, true).await?;
     site.fail("/app", Fault::Missing);
-    let page = lab.blank(&Want::default()).await?;
+    let page = fixture.blank(&Preferences::default()).await?;
     page.goto(&site.url("index.html#1-kept")).await?;
     page.find("alertdialog", "The playground could not be loaded").await?;
     page.says("A part of the page could not be loaded.").await?;

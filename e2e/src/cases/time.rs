@@ -4,10 +4,10 @@ use super::person::{
     FIRST_END, all_holds_and, click_meanwhile, heard, listen, moment, node_is, open_dialog, play_past, stands_at,
     step_to, tick, told, until_tick, why_says,
 };
-use crate::browser::Want;
+use crate::browser::Preferences;
 use crate::cases;
 use crate::page::{Page, containing, starts_with};
-use crate::suite::{Case, Lab};
+use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
 
 pub const CASES: &[Case] = cases![
@@ -31,8 +31,8 @@ async fn decided(page: &Page) -> Result<()> {
     all_holds_and(page, "1.n1 “value1”, by n1, n2 and n3").await
 }
 
-async fn space_plays_to_the_decision(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn space_plays_to_the_decision(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     listen(&page).await?;
     page.find("button", "Agreement holds so far: details").await?;
     for _ in 0..3 {
@@ -46,11 +46,11 @@ async fn space_plays_to_the_decision(lab: Lab) -> Result<()> {
     let told = told(&page).await?;
     ensure!(told.len() >= 3, "three seconds of playing should announce at least two steps; got: {}", told.join(" | "));
     decided(&page).await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn the_button_plays_to_the_decision(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn the_button_plays_to_the_decision(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     page.click("button", "Play").await?;
     page.says("Phase 1, prepare: n1 begins ballot 1.n1").await?;
     page.click("button", "Go on").await?;
@@ -75,12 +75,12 @@ async fn the_button_plays_to_the_decision(lab: Lab) -> Result<()> {
     page.find("button", "Play").await?;
     page.says("All three know.").await?;
     decided(&page).await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// The live region announces each step, and the Why panel explains it.
-async fn each_step_is_announced(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn each_step_is_announced(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     listen(&page).await?;
     why_says(&page, "Nothing has happened yet.").await?;
     page.press("ArrowRight").await?;
@@ -113,12 +113,12 @@ async fn each_step_is_announced(lab: Lab) -> Result<()> {
     step_to(&page, FIRST_END).await?;
     heard(&page, "n3 learns from n1 that “value1” is chosen.").await?;
     decided(&page).await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// The scrubber responds to dragging and, once focused, to the arrow keys.
-async fn the_scrubber_goes_anywhere(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn the_scrubber_goes_anywhere(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     step_to(&page, "84+1").await?;
     let scrubber = page.find("slider", "Point in time").await?;
     page.drag(&scrubber, (0.98, 0.5), (0.5, 0.5)).await?;
@@ -143,12 +143,12 @@ async fn the_scrubber_goes_anywhere(lab: Lab) -> Result<()> {
     )
     .await?;
     node_is(&page, "n1", "knows “value1”").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// While all events are in tick 0, the scrubber moves by events.
-async fn the_scrubber_goes_by_events_within_a_tick(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn the_scrubber_goes_by_events_within_a_tick(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     let disabled = "return document.querySelector('.scrubber input').disabled";
     ensure!(page.text_of(disabled).await? == "true", "the scrubber is enabled before the first event");
     page.press("ArrowRight").await?;
@@ -160,13 +160,13 @@ async fn the_scrubber_goes_by_events_within_a_tick(lab: Lab) -> Result<()> {
     page.press("ArrowRight").await?;
     stands_at(&page, "0+1").await?;
     node_is(&page, "n1", "has promised 1.n1").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// A notice is announced, but appears on screen only once.
-async fn a_phone_has_the_same_buttons_and_says_things_once(lab: Lab) -> Result<()> {
-    let want = Want { size: (390, 844), reduced_motion: true, ..Want::default() };
-    let page = lab.open_as(&want, "index.html").await?;
+async fn a_phone_has_the_same_buttons_and_says_things_once(fixture: Fixture) -> Result<()> {
+    let wanted = Preferences { size: (390, 844), reduced_motion: true, ..Preferences::default() };
+    let page = fixture.open_as(&wanted, "index.html").await?;
     listen(&page).await?;
     step_to(&page, FIRST_END).await?;
     page.click("button", "To the start").await?;
@@ -181,12 +181,12 @@ async fn a_phone_has_the_same_buttons_and_says_things_once(lab: Lab) -> Result<(
         )
         .await?;
     ensure!(seen == "1", "the notice appears {seen} times");
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// The diagram's cursor follows the clock, and a click on the diagram seeks.
-async fn clicking_the_diagram_seeks(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn clicking_the_diagram_seeks(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     step_to(&page, "63+1").await?;
     let cursor = "const box = document.querySelector('[aria-label=\"Space-time diagram\"] .cursor-line').getBoundingClientRect();
         return box.x + box.width / 2";
@@ -204,11 +204,11 @@ async fn clicking_the_diagram_seeks(lab: Lab) -> Result<()> {
     node_is(&page, "n2", "has accepted nothing").await?;
     page.find("button", "Copy as SVG").await?;
     page.find("button", "Save as SVG").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn the_gallery_opens_and_goes_back(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn the_gallery_opens_and_goes_back(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     step_to(&page, "41+1").await?;
     open_dialog(&page, "Choose a scenario. Now open: Three nodes agree", "Scenarios").await?;
     page.find("button", containing("Three nodes agree open now")).await?;
@@ -228,11 +228,11 @@ async fn the_gallery_opens_and_goes_back(lab: Lab) -> Result<()> {
     .await?;
     page.click("button", "Back to the run before").await?;
     page.find("button", "Choose a scenario. Now open: A duel, and how it ends").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn a_new_run_has_the_nodes_asked_for(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn a_new_run_has_the_nodes_asked_for(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     open_dialog(&page, "New run", "New run").await?;
     let seed = page.find("textbox", "Seed").await?;
     let drawn = seed.prop("value").await?.unwrap_or_default();
@@ -260,11 +260,11 @@ async fn a_new_run_has_the_nodes_asked_for(lab: Lab) -> Result<()> {
     node_is(&page, "n1", "prepares 1.n1").await?;
     node_is(&page, "n2", "prepares 1.n2").await?;
     node_is(&page, "n5", "has promised nothing").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn a_text_is_played_or_its_error_shown(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn a_text_is_played_or_its_error_shown(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     open_dialog(&page, "Text", "The run as text").await?;
     // Send the Enter key, because WebKit's driver drops line breaks.
     page.fill("textbox", "Scenario", "paxos 1\u{E007}nodes 4\u{E007}at 0 propse n2 \"tea\"").await?;
@@ -278,5 +278,5 @@ async fn a_text_is_played_or_its_error_shown(lab: Lab) -> Result<()> {
     play_past(&page, 2).await?;
     node_is(&page, "n2", "prepares 1.n2").await?;
     node_is(&page, "n4", "up").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }

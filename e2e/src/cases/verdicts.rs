@@ -5,7 +5,7 @@ use super::person::{command_node, press_on, stands_at, step_to, verdict, why_say
 use crate::axe::expect_no_violation;
 use crate::cases;
 use crate::page::{containing, starts_with};
-use crate::suite::{Case, Lab};
+use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
 
 pub const CASES: &[Case] = cases![
@@ -37,10 +37,10 @@ expect learned-chosen broken
 deliver n1->n3 accept 1.n1
 expect learned-chosen holds"#;
 
-async fn a_failing_expectation_is_reported_before_playing(lab: Lab) -> Result<()> {
-    let page = lab.blank(&Default::default()).await?;
+async fn a_failing_expectation_is_reported_before_playing(fixture: Fixture) -> Result<()> {
+    let page = fixture.blank(&Default::default()).await?;
     for file in ["index.html", "embed.html", "embed.html?controls=min"] {
-        page.goto(&lab.site.url(&format!("{file}{EXPECTS_GREEN}"))).await?;
+        page.goto(&fixture.site.url(&format!("{file}{EXPECTS_GREEN}"))).await?;
         page.says("This scenario does not play as written: 1 expectation fails.").await?;
         stands_at(&page, "0").await?;
         page.click("button", containing("1 expectation fails.")).await?;
@@ -50,20 +50,20 @@ async fn a_failing_expectation_is_reported_before_playing(lab: Lab) -> Result<()
         stands_at(&page, "100").await?;
     }
     expect_no_violation(&page, "with a failed expectation").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn an_unmet_goal_shows_its_no_break_space(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn an_unmet_goal_shows_its_no_break_space(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     paste_text(&page, "paxos 1\npropose n1 \"a\u{a0}b\"\nrun until chosen \"a b\"").await?;
     page.click("button", containing("1 expectation fails.")).await?;
     page.says("run until chosen \"a b\"").await?;
     page.says("Found: chosen \"a<U+00A0 no-break space>b\"").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn a_changed_run_marks_its_captions(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn a_changed_run_marks_its_captions(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     step_to(&page, "0+1").await?;
     command_node(&page, "n2", "Crash").await?;
     page.press("Escape").await?;
@@ -73,11 +73,11 @@ async fn a_changed_run_marks_its_captions(lab: Lab) -> Result<()> {
     expect_no_violation(&page, "with an outdated caption").await?;
     page.press("Control+z").await?;
     page.until("undo takes the warnings back", "return !document.querySelector('.is-outdated, .alert')").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn a_broken_property_stays_broken(lab: Lab) -> Result<()> {
-    let page = lab.open("index.html").await?;
+async fn a_broken_property_stays_broken(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
     paste_text(&page, LEARNED_TOO_EARLY).await?;
     step_to(&page, "100+1").await?;
     page.says("Expectations: 2 met").await?;
@@ -88,14 +88,14 @@ async fn a_broken_property_stays_broken(lab: Lab) -> Result<()> {
     press_on(&page, "ArrowLeft").await?;
     press_on(&page, "ArrowLeft").await?;
     page.find("button", starts_with("Agreement holds so far")).await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn a_broken_agreement_is_spelled_out_at_every_width(lab: Lab) -> Result<()> {
+async fn a_broken_agreement_is_spelled_out_at_every_width(fixture: Fixture) -> Result<()> {
     const WHOLE: &str = "return [...document.querySelectorAll('.verdict-chip span, .alert span')].filter((one) =>
         one.textContent === 'Agreement is broken' && one.clientWidth > 0 && one.scrollWidth <= one.clientWidth
         && one.getBoundingClientRect().right <= innerWidth).length === 1";
-    let page = lab.open("index.html").await?;
+    let page = fixture.open("index.html").await?;
     let title = "A very long title. ".repeat(6);
     let text = format!("paxos 1\ntitle \"{title}\"\nquorums 1 1\nat 0 propose n1 \"a\"\nat 1 propose n2 \"b\"");
     paste_text(&page, &text).await?;
@@ -104,5 +104,5 @@ async fn a_broken_agreement_is_spelled_out_at_every_width(lab: Lab) -> Result<()
         page.resize(width, 800).await?;
         page.until(&format!("the verdict is whole at {width} pixels"), WHOLE).await?;
     }
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }

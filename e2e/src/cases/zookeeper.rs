@@ -4,7 +4,7 @@ use super::person::{node_is, opened, step_to, why_says};
 use crate::axe::expect_no_violation;
 use crate::cases;
 use crate::page::{Page, containing};
-use crate::suite::{Case, Lab};
+use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
 
 pub const CASES: &[Case] =
@@ -34,8 +34,8 @@ async fn tree_says(page: &Page, path: &str, wanted: &str) -> Result<()> {
     page.until(&format!("the servers have “{wanted}” at {path}"), &find).await.map(drop)
 }
 
-async fn a_console_write_reaches_every_tree(lab: Lab) -> Result<()> {
-    let page = opened(&lab, "A lock, each in its turn").await?;
+async fn a_console_write_reaches_every_tree(fixture: Fixture) -> Result<()> {
+    let page = opened(&fixture, "A lock, each in its turn").await?;
     steps(&page, 70).await?;
     page.fill("textbox", "The next command", "create /hello world").await?;
     page.press("Enter").await?;
@@ -48,21 +48,21 @@ async fn a_console_write_reaches_every_tree(lab: Lab) -> Result<()> {
     expect_no_violation(&page, "with a tree").await?;
     page.click("tab", "ZooKeeper 3.8").await?;
     page.says("The model follows ZooKeeper 3.8.0.").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn a_client_runs_a_lock(lab: Lab) -> Result<()> {
-    let page = opened(&lab, "A lock, each in its turn").await?;
+async fn a_client_runs_a_lock(fixture: Fixture) -> Result<()> {
+    let page = opened(&fixture, "A lock, each in its turn").await?;
     steps(&page, HAS_LOCK).await?;
     step_to(&page, "813+1").await?;
     why_says(&page, "c3 has /lock: its place is the first.").await?;
     node_is(&page, "c3", "has /lock").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
 /// The page explains why the read is not linearizable, while all of ZooKeeper's guarantees still hold.
-async fn a_stale_read_is_explained(lab: Lab) -> Result<()> {
-    let page = opened(&lab, "A sync that a deposed leader answers").await?;
+async fn a_stale_read_is_explained(fixture: Fixture) -> Result<()> {
+    let page = opened(&fixture, "A sync that a deposed leader answers").await?;
     steps(&page, HAS_READ).await?;
     step_to(&page, "902+2").await?;
     page.click("tab", "What clients saw").await?;
@@ -70,12 +70,12 @@ async fn a_stale_read_is_explained(lab: Lab) -> Result<()> {
     page.says("c3 asked for “get /a”").await?;
     ensure!(page.has("button", containing("All properties hold")).await?, "a property is reported as broken");
     expect_no_violation(&page, "with what clients saw").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }
 
-async fn a_message_is_forged(lab: Lab) -> Result<()> {
-    let page = opened(&lab, "A liar on the way").await?;
+async fn a_message_is_forged(fixture: Fixture) -> Result<()> {
+    let page = opened(&fixture, "A liar on the way").await?;
     step_to(&page, "62+1").await?;
     why_says(&page, "“forged” is chosen").await?;
-    lab.calm(&page).await
+    fixture.expect_no_errors(&page).await
 }

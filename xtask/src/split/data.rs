@@ -84,7 +84,7 @@ fn cut<'a>(data: &Data<'a>, moves: &[bool], parts: &mut Parts<'a>) {
     for (place, later) in moves.iter().enumerate() {
         match pieces.last_mut() {
             Some((same, range)) if same == later => range.end = place + 1,
-            _ => pieces.push((*later, place..addresses + 1)),
+            _ => pieces.push((*later, place..place + 1)),
         }
     }
     for (later, range) in &mut pieces {

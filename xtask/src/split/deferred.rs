@@ -46,7 +46,7 @@ fn is_worth_deferring(index: u32, module: &Module<'_>, linked: &Linked, unused: 
     let (mut functions, mut statics) = (vec![index], Vec::<usize>::new());
     let (mut seen_functions, mut seen_statics) = (BTreeSet::new(), BTreeSet::new());
     let mut bytes = 0;
-    while bytes <= min() {
+    while bytes <= MIN_SAVED_BYTES {
         if let Some(index) = statics.pop() {
             if seen_statics.insert(index) {
                 bytes += linked.statics[index].addresses.len();
@@ -66,12 +66,9 @@ fn is_worth_deferring(index: u32, module: &Module<'_>, linked: &Linked, unused: 
     }
     true
 }
-fn min() -> usize {
-    std::env::var("XMIN").map_or(MIN_SAVED_BYTES, |x| x.parse().unwrap())
-}
 
 /// Removes the parts of a demangled name that unrelated edits change: all but the last two segments of each path,
-/// and the number that LLVM appends to a duplicate.
+/// the numbers of closures, and the number that LLVM appends to a duplicate.
 fn stable_name(name: &str) -> String {
     let name = name.split('.').next().unwrap_or(name);
     let mut stable = String::new();
@@ -79,7 +76,7 @@ fn stable_name(name: &str) -> String {
         let path = piece.trim_end_matches(|c: char| !c.is_alphanumeric() && c != '_');
         // A piece that starts with `::` continues a path, as in `<Type as Trait>::method`.
         let cut = path.rmatch_indices("::").nth(1).filter(|_| !path.starts_with("::"));
-        if std::env::var("XC").is_ok() && stable.ends_with('#') {
+        if stable.ends_with('#') {
             stable += "}";
             continue;
         }
@@ -93,9 +90,9 @@ mod tests {
     use super::stable_name;
 
     #[test]
-    fn names_survive_moved_folders_and_renumbered_duplicates() {
+    fn names_survive_moved_folders_and_renumbering() {
         assert_eq!(stable_name("<app::ui::menu::Menu as core::fmt::Debug>::fmt.15"), "<menu::Menu as fmt::Debug>::fmt");
         assert_eq!(stable_name("core::ptr::drop_in_place::<[a::b::C; 4]>"), "ptr::drop_in_place::<[b::C; 4]>");
-        assert_eq!(stable_name("<a::b::C>::run::inner::{closure#1}"), "<b::C>::run::inner::{closure#1}");
+        assert_eq!(stable_name("<a::b::C>::run::inner::{closure#1}"), "<b::C>::run::inner::{closure#}");
     }
 }
