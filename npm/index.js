@@ -40,7 +40,7 @@ export function load() {
 /** @type {typeof import("../www/paxos.js").frameAddress} */
 export function frameAddress(link, parameters = {}, page) {
   if (page === undefined) {
-    throw new TypeError('The npm package has no page with it: say where one is hosted, as in frameAddress(link, {}, "https://example.org/paxos/").');
+    throw new TypeError('The npm package does not include the page: pass the URL of a hosted page, as in frameAddress(link, {}, "https://example.org/paxos/").');
   }
   return frameAt(page, link, parameters);
 }

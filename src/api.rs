@@ -1,12 +1,14 @@
 //! The JavaScript API, which exposes a session's commands and views as plain objects.
 //!
 //! The API has its own boundary types, so the core can change without breaking scripts and needs no serialization code.
-//! `paxos.d.ts` declares these types for TypeScript. Scripts call the API through `playground.js`, which rejects
+//! A test generates `paxos.d.ts` from these types. Scripts call the API through `playground.js`, which rejects
 //! arguments of the wrong type. Every failure is an `Error` object, and parse errors have a `line` and a `column`.
 //!
 //! Two WebAssembly files are built from this module. `api` lets external scripts drive a run. `checker` runs searches
 //! and chaos tests in the page's worker and is optimized for speed.
 
+#[cfg(feature = "api")]
+pub(crate) mod adapter;
 #[cfg(feature = "checker")]
 mod chaos;
 #[cfg(feature = "checker")]
@@ -14,9 +16,11 @@ mod checking;
 #[cfg(feature = "api")]
 mod command;
 #[cfg(feature = "api")]
-mod plain;
+pub(crate) mod plain;
 #[cfg(feature = "api")]
 mod run;
+#[cfg(all(test, feature = "api"))]
+pub(crate) mod typescript;
 
 #[cfg(feature = "checker")]
 pub use chaos::Chaos;

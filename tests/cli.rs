@@ -25,30 +25,26 @@ fn bad_input_prints_only_one_error() {
     let words = "Expected a setting (title, about, protocol, nodes, clients, load, observers, election, quorums, proposers, seed, latency, loss, duplication, signed, disk, timeout, session, \
                  backoff, learning, window, snapshots, alpha, lease, drift, variant, allow, beside, manual, captions, checked), at, branch, propose, deliver, drop, duplicate, alter, hold, release, fire, crash, restart, wipe, pause, cut, heal, \
                  partition, isolate, break, notice, set, run, caption or expect.";
-    let no_scenario = "there is no scenario in it. In Markdown, the fenced blocks marked “paxos” are scenarios.";
+    let no_scenario = "the file has no scenario. In Markdown, put each scenario in a fenced block marked “paxos”.";
     let table = [
         ("no/such.paxos", "no/such.paxos: there is no such file.".to_owned()),
-        (&no_utf8, format!("{no_utf8}:3:8: the byte 0xe9 is no UTF-8 here. Save the file as UTF-8.")),
+        (&no_utf8, format!("{no_utf8}:3:8: the byte 0xe9 is not valid UTF-8. Save the file as UTF-8.")),
         (&no_block, format!("{no_block}: {no_scenario}")),
         (&empty, format!("{empty}: {no_scenario}")),
         (
             &void,
-            format!(
-                "{void}:1:1: a scenario begins with the line “paxos 1”, the version of its format. Found the end of the text."
-            ),
+            format!("{void}:1:1: a scenario must begin with the version line “paxos 1”. Found the end of the text."),
         ),
-        (&slip, format!("{slip}:2:1: “ndoes” is out of place. Did you mean “nodes”? {words}")),
-        (&twice, format!("{twice}:5:3: “seed” is given a second time; the first is in line 4.")),
+        (&slip, format!("{slip}:2:1: “ndoes” is not expected here. Did you mean “nodes”? {words}")),
+        (&twice, format!("{twice}:5:3: “seed” is already set on line 4.")),
         (
             &quorums,
-            format!(
-                "{quorums}:5:9: “quorums” and “half-quorum” both say how large a quorum is, and only one of them can; the first is in line 4."
-            ),
+            format!("{quorums}:5:9: “quorums” and “half-quorum” both set the quorum size. Remove this line or line 4."),
         ),
         (&second, format!("{second}:7:11: there is no node n9: this scenario has 3 nodes, n1 to n3.")),
-        (&huge, format!("{huge}: the file is too large: it may have 4194304 bytes.")),
+        (&huge, format!("{huge}: the file is too large: the limit is 4194304 bytes.")),
     ];
-    check_error(&run_cli(&["link", folder]), &format!("{folder}: this is a folder, and not a file."));
+    check_error(&run_cli(&["link", folder]), &format!("{folder}: this is a folder, not a file."));
     for (path, expected) in table {
         for arguments in [&["run", path][..], &["run", "--json", path], &["link", path]] {
             check_error(&run_cli(arguments), &expected);
@@ -62,11 +58,14 @@ fn bad_arguments_print_only_one_error() {
         (&["rnu"], "paxos-playground: there is no verb “rnu”. Did you mean “run”?"),
         (
             &["frob"],
-            "paxos-playground: there is no verb “frob”. There are: run, check, chaos, spec, link, text, export, zookeeper. See paxos-playground --help.",
+            "paxos-playground: there is no verb “frob”. Expected one of: run, check, chaos, spec, link, text, export, zookeeper. See paxos-playground --help.",
         ),
         (&["--hlep"], "paxos-playground: there is no option --hlep. Did you mean --help?"),
         (&["run"], "paxos-playground run: FILE is missing. See paxos-playground run --help."),
-        (&["link", "a", "b"], "paxos-playground link: “b” is one argument too many. See paxos-playground link --help."),
+        (
+            &["link", "a", "b"],
+            "paxos-playground link: “b” is an unexpected argument. See paxos-playground link --help.",
+        ),
         (&["run", "a", "--jsno"], "paxos-playground run: there is no option --jsno. Did you mean --json?"),
         (&["run", "-j", "a"], "paxos-playground run: there is no option -j. See paxos-playground run --help."),
         (&["run", "--base", "a"], "paxos-playground run: there is no option --base. See paxos-playground run --help."),
@@ -171,19 +170,20 @@ fn an_invalid_link_prints_only_one_error() {
     let cut_off = &link[..middle];
     let (found, whole) = (middle - "#p1.".len(), link.len() - "#p1.".len());
     let table = [
-        (changed.as_str(), "This link is damaged: a character was changed, added or left out. Copy it once more.".to_owned()),
+        (
+            changed.as_str(),
+            "This link is damaged: a character was changed, added or removed. Copy it again.".to_owned(),
+        ),
         (
             cut_off,
             format!(
-                "This link is cut off: {found} of {whole} characters are left behind “p1.”. Some programs cut long links; copy it \
-                 once more, or ask for the run's text."
+                "This link is cut off: {found} of {whole} characters remain after “p1.”. Some programs truncate long links; copy it again, or ask for the run's text."
             ),
         ),
-        ("#", "There is no link. Paste one that begins with “p1.”, or the address that ends with it.".to_owned()),
+        ("#", "The link is empty. Paste the whole URL, or the part that begins with “p1.”.".to_owned()),
         (
             "https://example.org/",
-            "“https://example.org” is not the beginning of a link of this page: those begin with “p1.”. Copy the whole link."
-                .to_owned(),
+            "“https://example.org” is not a playground link, which begins with “p1.”. Copy the whole link.".to_owned(),
         ),
     ];
     for (link, expected) in table {

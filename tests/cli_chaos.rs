@@ -38,10 +38,10 @@ fn finding_nothing_reports_the_run_count_and_never_says_holds() {
     let (status, stdout, _) = chaos(&[DUEL, "--seeds", "50"], "");
     assert_eq!(status, Some(0));
     assert!(
-        stdout.starts_with(&format!("{DUEL}: found nothing in 50 runs.\n50 runs of the seeds 1 to 50, ")),
+        stdout.starts_with(&format!("{DUEL}: found nothing in 50 runs.\n50 runs with seeds 1 to 50, ")),
         "{stdout}"
     );
-    assert!(stdout.ends_with("; after everything healed a decision was demanded within 6944 ticks\n"), "{stdout}");
+    assert!(stdout.ends_with("; after healing, a decision was required within 6944 ticks\n"), "{stdout}");
     assert!(!stdout.contains("hold"), "{stdout}");
     let (status, report) = object(&[DUEL, "--seeds", "50"], "");
     assert_eq!((status, &report["runs"], &report["cut_short"]), (Some(0), &50.into(), &0.into()));
@@ -71,10 +71,10 @@ fn a_finding_includes_a_playable_scenario_and_its_link() {
     let (status, stdout, _) = chaos(&["-", "--seeds", "1000"], MISTAKEN);
     assert_eq!(status, Some(1));
     assert!(
-        stdout.starts_with(&format!("stdin: votes-safe is broken, at {moment}, with the seed {}.\n", found["seed"])),
+        stdout.starts_with(&format!("stdin: votes-safe is broken, at {moment}, with seed {}.\n", found["seed"])),
         "{stdout}"
     );
-    assert!(stdout.contains(&format!("to {commands}, none of which can be left out:\n\n{text}\n#p1.")), "{stdout}");
+    assert!(stdout.contains(&format!("to {commands}, none of which can be removed:\n\n{text}\n#p1.")), "{stdout}");
 }
 
 #[test]
@@ -132,16 +132,16 @@ fn bad_input_prints_only_one_error() {
     let see = "See paxos-playground chaos --help.";
     refused(&[], "", &format!("paxos-playground chaos: FILE is missing. {see}"));
     refused(&[DUEL], "", &format!("paxos-playground chaos: --seeds N is missing. {see}"));
-    refused(&[DUEL, "--seeds", "0"], "", "paxos-playground chaos: --seeds is 1 at least, not 0.");
+    refused(&[DUEL, "--seeds", "0"], "", "paxos-playground chaos: --seeds must be at least 1.");
     refused(
         &[DUEL, "--seeds", "many"],
         "",
-        "paxos-playground chaos: --seeds is a whole number, and not so large, not “many”.",
+        "paxos-playground chaos: --seeds needs a whole number within its range, not “many”.",
     );
     refused(
         &[DUEL, "--seeds", "2", "--first-seed", "18446744073709551615"],
         "",
-        "paxos-playground chaos: there are no 2 seeds from 18446744073709551615 on: the highest is 18446744073709551615.",
+        "paxos-playground chaos: 2 seeds starting at 18446744073709551615 would exceed the highest seed, 18446744073709551615.",
     );
     refused(&[DUEL, "--seed", "2"], "", "paxos-playground chaos: there is no option --seed. Did you mean --seeds?");
     let page = format!("```paxos\n{MISTAKEN}```\n\n```paxos\npaxos 1\nnods 3\n```\n");
@@ -158,10 +158,10 @@ fn bad_input_prints_only_one_error() {
 fn logs_must_answer_clients_after_healing() {
     let (status, stdout, _) = chaos(&["-", "--seeds", "20"], "paxos 1\nprotocol zab\n");
     assert_eq!(status, Some(0));
-    assert!(stdout.ends_with("; after everything healed answers were demanded within 2148 ticks\n"), "{stdout}");
+    assert!(stdout.ends_with("; after healing, answers were required within 2148 ticks\n"), "{stdout}");
     let (_, stdout, _) = chaos(&["-", "--seeds", "20"], "paxos 1\nprotocol zab\nelection oracle\n");
     assert!(
-        stdout.ends_with("; after everything healed no answers were demanded, since an oracle elects\n"),
+        stdout.ends_with("; after healing, no answers were required, because an oracle picks the leader\n"),
         "{stdout}"
     );
     let mistaken = "paxos 1\nprotocol zab\nvariant apply-twice\n";

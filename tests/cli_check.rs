@@ -39,7 +39,7 @@ fn a_safe_scenario_holds_and_reports_its_allowance() {
         stdout.starts_with("Found nothing within these bounds; not searched: the run’s ballots beyond 1 per node.\n"),
         "{stdout}"
     );
-    assert!(stdout.contains("ballots of each node: 1; crashes in all: 1; wiped disks in all: 0;"), "{stdout}");
+    assert!(stdout.contains("ballots per node: 1; crashes: 1; wiped disks: 0;"), "{stdout}");
     let (_, found) = object(&[DUEL], "");
     assert_eq!(found["verdict"], "holds");
     assert!(found["property"].is_null() && found["length"].is_null() && found["script"].is_null());
@@ -59,7 +59,7 @@ fn disabling_symmetry_gives_more_states_and_the_same_verdict() {
     let text = "paxos 1\nnodes 5\nat 0 propose n1 \"blue\"\n";
     let (_, stdout, _) = check(&["-"], text);
     assert!(
-        stdout.contains("\nStates that 24 orders of the nodes that are never asked make of each other"),
+        stdout.contains("\nSymmetry merged states across 24 orders of the nodes that receive no requests"),
         "{stdout}"
     );
     let (_, stdout, _) = check(&["-", "--no-symmetry"], text);
@@ -105,7 +105,10 @@ fn can_choose_reports_the_shortest_schedule() {
     assert_eq!((&found["length"], &found["depth"]), (&4.into(), &5.into()));
     assert_eq!(found["script"].as_array().map(Vec::len), Some(4));
     let (_, stdout, _) = check(&[DUEL, "--can-choose", "blue"], "");
-    assert!(stdout.starts_with("can-choose: it is reached, after 4 steps and no fewer:\n   1  propose n1"), "{stdout}");
+    assert!(
+        stdout.starts_with("can-choose: it is reached, after 4 steps (the shortest schedule):\n   1  propose n1"),
+        "{stdout}"
+    );
 }
 
 #[test]
@@ -123,7 +126,7 @@ fn can_choose_distinguishes_unreachable_from_beyond_the_bound() {
     let (status, found) = object(&[DUEL, "--can-choose", "blue", "--max-depth", "3"], "");
     assert_eq!((status, &found["verdict"]), (Some(0), &"stopped".into()));
     let (_, stdout, _) = check(&[DUEL, "--can-choose", "blue", "--max-depth", "3"], "");
-    assert!(stdout.starts_with("can-choose: it was not reached within 3 steps; the rest was not seen; not searched: the run’s ballots beyond 1 per node.\n"), "{stdout}");
+    assert!(stdout.starts_with("can-choose: it was not reached within 3 steps; the search is incomplete; not searched: the run’s ballots beyond 1 per node.\n"), "{stdout}");
 }
 
 #[test]
@@ -154,7 +157,7 @@ fn a_duel_is_a_schedule_that_ends_in_a_cycle() {
     let held: Vec<_> = session.expectations().iter().map(|expected| expected.held).collect();
     assert_eq!(held, [Some(true); 3], "{}", session.transcript());
     let alone = "paxos 1\nnodes 3\nat 0 propose n1 \"blue\"\n";
-    let refusal = "paxos-playground check: a duel needs two nodes that are asked for something.\n";
+    let refusal = "paxos-playground check: a duel needs two nodes that propose a value.\n";
     assert_eq!(check(&["-", "--duel"], alone), (Some(2), String::new(), refusal.to_owned()));
 }
 
@@ -163,7 +166,7 @@ fn a_duel_is_a_schedule_that_ends_in_a_cycle() {
 fn dead_ends_are_counted() {
     let (_, stdout, _) = check(&[DUEL], "");
     let line = stdout.lines().find(|line| line.starts_with("From ")).unwrap_or_else(|| panic!("{stdout}"));
-    assert!(line.ends_with(" of them no step leads on; in 33 of these nothing is chosen."), "{line}");
+    assert!(line.ends_with(" of them no step is possible; 33 of those are dead ends with nothing chosen."), "{line}");
 }
 
 #[test]
@@ -198,7 +201,7 @@ fn a_voting_step_counterexample_ends_with_a_caption() {
 fn reached_bounds_are_reported() {
     let (status, stdout, _) = check(&[DUEL, "--max-states", "100"], "");
     assert_eq!(status, Some(0));
-    assert!(stdout.starts_with("Found nothing within 100 states; the rest was not seen; not searched: the run’s ballots beyond 1 per node.\n"), "{stdout}");
+    assert!(stdout.starts_with("Found nothing within 100 states; the search is incomplete; not searched: the run’s ballots beyond 1 per node.\n"), "{stdout}");
     assert_eq!(object(&[DUEL, "--max-depth", "3"], "").1["verdict"], "holds-within");
 }
 
@@ -212,7 +215,7 @@ fn bad_input_prints_only_one_error() {
     refused(&["-"], &format!("paxos 1\nnodes 3\n{many}"), "stdin: more than 32 values are proposed.");
     let two =
         "```paxos\npaxos 1\nnodes 3\nat 0 propose n1 \"a\"\nat 0 propose n2 \"b\"\n```\n\n```paxos\npaxos 1\n```\n";
-    let alone = "paxos-playground check: a duel needs two nodes that are asked for something.";
+    let alone = "paxos-playground check: a duel needs two nodes that propose a value.";
     refused(&["-", "--duel"], two, alone);
     refused(
         &[DUEL, "--property", "agrement"],
@@ -222,18 +225,22 @@ fn bad_input_prints_only_one_error() {
     refused(
         &[DUEL, "--property", "agreement", "--can-choose", "blue"],
         "",
-        "paxos-playground check: --can-choose and --property are two questions; ask one at a time.",
+        "paxos-playground check: --can-choose and --property cannot be combined.",
     );
     refused(
         &[DUEL, "--duel", "--can-choose", "blue"],
         "",
-        "paxos-playground check: --duel is a question of its own; ask one at a time.",
+        "paxos-playground check: --duel cannot be combined with --property or --can-choose.",
     );
-    refused(&[DUEL, "--can-choose", ""], "", "paxos-playground check: “” is no value: 1 to 40 characters.");
+    refused(
+        &[DUEL, "--can-choose", ""],
+        "",
+        "paxos-playground check: “” is not a valid value: it must have 1 to 40 characters.",
+    );
     refused(
         &[DUEL, "--max-states", "lots"],
         "",
-        "paxos-playground check: --max-states is a whole number, and not so large, not “lots”.",
+        "paxos-playground check: --max-states needs a whole number within its range, not “lots”.",
     );
 }
 
@@ -265,9 +272,9 @@ fn logs_are_searched_and_report_their_allowance() {
     assert_eq!((status, &found["verdict"], found["distinct"].as_u64()), (Some(0), &"holds".into(), Some(30_148)));
     let (status, stdout, _) = check(&["-"], &format!("{CONNECTED}at 0 propose c1 \"x=1\"\n"));
     assert_eq!(status, Some(0));
-    assert!(stdout.contains("\n246582 different states seen"), "{stdout}");
-    assert!(stdout.contains("how often each server may look for a leader again: 0;"), "{stdout}");
-    assert!(stdout.contains("breaks of connections in all: 1;") && stdout.contains("\nAn oracle elects:"), "{stdout}");
+    assert!(stdout.contains("\n246582 distinct states seen"), "{stdout}");
+    assert!(stdout.contains("new elections per server: 0;"), "{stdout}");
+    assert!(stdout.contains("connection breaks: 1;") && stdout.contains("\nAn oracle picks the leader:"), "{stdout}");
 }
 
 #[test]
@@ -290,13 +297,17 @@ fn a_question_for_another_protocol_is_an_error() {
     refused(
         &["-", "--can-choose", "x=1"],
         LOG,
-        "stdin: --can-choose asks about single decisions, and this scenario is of “multipaxos”.",
+        "stdin: --can-choose applies only to single decisions, but this scenario uses “multipaxos”.",
     );
-    refused(&["-", "--duel"], CONNECTED, "stdin: --duel asks about single decisions, and this scenario is of “zab”.");
+    refused(
+        &["-", "--duel"],
+        CONNECTED,
+        "stdin: --duel applies only to single decisions, but this scenario uses “zab”.",
+    );
     refused(
         &["-", "--property", "agreement"],
         CONNECTED,
-        "stdin: “agreement” is no property of the protocol “zab”. There are: answered-kept, delivery-agreement, total-order, integrity, \
+        "stdin: “agreement” is not a property of the protocol “zab”. Expected one of: answered-kept, delivery-agreement, total-order, integrity, \
          local-primary-order, global-primary-order, primary-integrity, one-primary, done-once, quorum-logged, equal-states.",
     );
 }

@@ -44,10 +44,11 @@ fn a_markdown_scenario_is_selected_by_line() {
     assert!(exported(&[&two, "--as", "json", "--line", "17"]).contains("\"en\":null"));
     let one = file("export-one.md", "```paxos\npaxos 1\nnodes 1\nat 0 propose n1 \"a\"\n```\n");
     assert!(exported(&[&one, "--as", "shiviz"]).contains("0+1 n1 is asked for \"a\""));
-    let said =
-        format!("paxos-playground export: {two} has several scenarios: choose one with --line. They begin in: 4, 17.");
+    let said = format!(
+        "paxos-playground export: {two} has several scenarios: choose one with --line. Scenarios start on lines 4, 17."
+    );
     check_error(&run_cli(&["export", &two, "--as", "json"]), &said);
-    let said = format!("paxos-playground export: {two}: no scenario begins in line 5. They begin in: 4, 17.");
+    let said = format!("paxos-playground export: {two}: no scenario starts on line 5. Scenarios start on lines 4, 17.");
     check_error(&run_cli(&["export", &two, "--as", "json", "--line", "5"]), &said);
 }
 
@@ -56,18 +57,15 @@ fn bad_arguments_print_only_one_error() {
     let duel = gallery_file("duel");
     let table: [(&[&str], &str); 11] = [
         (&[], "--as FORMAT is missing. See paxos-playground export --help."),
-        (&["--as", "mermaid", "--from", "50", "--to", "20"], "--from lies behind --to."),
-        (&["--as", "mermaid", "--from", "58+3", "--to", "58+2"], "--from lies behind --to."),
-        (&["--as", "mermaid", "--from", "900"], "nothing happens in this stretch. The run has come to 318+1."),
-        (&["--as", "mermaid", "--to", "x"], "--to: “x” is no moment. Expected a moment (58 or 58+2)."),
-        (&["--as", "mermaid", "--branch", "2"], "there is no branch 2: the body is 1, and the last is 1."),
-        (&["--as", "mermaid", "--branch", "0"], "--branch is 1 at least, not 0."),
-        (&["--as", "mermaid", "--beside"], "this scenario has no run beside: it has no line “beside”."),
-        (
-            &["--as", "stage", "--from", "20"],
-            "stage shows one moment, which --to names, so there is nothing for --from to say.",
-        ),
-        (&["--as", "tla", "--to", "20"], "tla shows no moment: leave out --from and --to."),
+        (&["--as", "mermaid", "--from", "50", "--to", "20"], "--from must not be later than --to."),
+        (&["--as", "mermaid", "--from", "58+3", "--to", "58+2"], "--from must not be later than --to."),
+        (&["--as", "mermaid", "--from", "900"], "there are no events in this range. The run ends at 318+1."),
+        (&["--as", "mermaid", "--to", "x"], "--to: “x” is not a moment. Expected a moment (58 or 58+2)."),
+        (&["--as", "mermaid", "--branch", "2"], "there is no branch 2: the main branch is 1, and the last is 1."),
+        (&["--as", "mermaid", "--branch", "0"], "--branch must be at least 1."),
+        (&["--as", "mermaid", "--beside"], "--beside needs a scenario with the setting “beside”."),
+        (&["--as", "stage", "--from", "20"], "stage shows a single moment: use --to instead of --from."),
+        (&["--as", "tla", "--to", "20"], "tla does not depend on time: remove --from and --to."),
         (&["--as", "mermaid", "--form", "3"], "there is no option --form. Did you mean --from?"),
     ];
     for (arguments, expected) in table {
@@ -76,7 +74,7 @@ fn bad_arguments_print_only_one_error() {
     }
     let unknown = run_cli(&["export", &duel, "--as", "word"]);
     assert!(
-        unknown.stderr.starts_with("paxos-playground export: there is no format “word”. There are: "),
+        unknown.stderr.starts_with("paxos-playground export: there is no format “word”. Expected one of: "),
         "{unknown:?}"
     );
 }
@@ -109,9 +107,9 @@ fn a_failed_export_overwrites_nothing() {
     let path = |name: &str| format!("{folder}/{name}");
     let export = |more: &[&str]| run_cli(&[&["export", &path("run.paxos"), "--as", "mermaid"], more].concat());
     let table: [(&[&str], &str); 4] = [
-        (&["-o", &path("old.mmd"), "--branch", "3"], "there is no branch 3: the body is 1, and the last is 2."),
+        (&["-o", &path("old.mmd"), "--branch", "3"], "there is no branch 3: the main branch is 1, and the last is 2."),
         (&["-o", &path("../export-kept/run.paxos")], "-o would overwrite the scenario: choose another file."),
-        (&["-o", &path("run.png")], "mermaid is no picture, so there is no PNG of it."),
+        (&["-o", &path("run.png")], "mermaid is not a picture, so it cannot be written as a PNG."),
         (&["-o"], "The value of -o is missing. See paxos-playground export --help."),
     ];
     for (arguments, expected) in table {

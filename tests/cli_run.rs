@@ -89,7 +89,7 @@ fn a_clients_answer_can_be_expected() {
         let failures: Vec<&str> = output.stderr.lines().map(|line| line.rsplit(": ").next().unwrap_or(line)).collect();
         assert_eq!(
             (output.status, failures),
-            (Some(EXPECTATION_FAILED), vec!["c1 has no answer.", "c1 was told \"1\"."])
+            (Some(EXPECTATION_FAILED), vec!["found “c1 answered 0”.", "found “c1 told \"1\"”."])
         );
     }
 }
@@ -106,8 +106,8 @@ fn messages_in_flight_at_the_end_are_reported() {
     let output = run_cli_with(&["run", "-"], b"paxos 1\nnodes 3\nat 0 propose n1 \"blue\"\n");
     assert_eq!((output.status, output.stderr.as_str()), (Some(SUCCESS), ""));
     assert!(output.stdout.contains("  1 event up to tick 0, "), "{}", output.stdout);
-    assert!(output.stdout.contains("\n  2 messages under way at the end\n  nothing is chosen\n"), "{}", output.stdout);
-    assert!(output.stdout.ends_with("\n  nothing is expected\n"), "{}", output.stdout);
+    assert!(output.stdout.contains("\n  2 messages in flight at the end\n  nothing is chosen\n"), "{}", output.stdout);
+    assert!(output.stdout.ends_with("\n  no expectations\n"), "{}", output.stdout);
 }
 
 #[test]
@@ -115,8 +115,8 @@ fn markdown_blocks_are_played_and_reported_with_file_line_numbers() {
     for text in [TWO_SCENARIOS.to_owned(), TWO_SCENARIOS.replace('\n', "\r\n")] {
         let path = file("two.md", text);
         let failures = format!(
-            "{path}:22: expectation “expect chosen \"blue\"” did not hold at 0+1: nothing is chosen. No time has passed yet: a line “run” lets it.\n\
-             {path}:24: expectation “expect chosen \"green\"” did not hold at 49+1: \"blue\" is chosen in 1.n1 by n1 n2 n3.\n"
+            "{path}:22: expectation “expect chosen \"blue\"” did not hold at 0+1: found “nothing chosen”. No time has passed yet: add a “run” line first.\n\
+             {path}:24: expectation “expect chosen \"green\"” did not hold at 49+1: found “chosen \"blue\"”.\n"
         );
         let progress = [format!("{path}:4: playing 1 of 2\n"), format!("{path}:17: playing 2 of 2\n")].concat();
         let output = run_cli(&["run", &path]);
@@ -176,7 +176,7 @@ fn errors_of_all_files_are_reported() {
     let places_expected = ["a.paxos:2:7", "a.paxos:3:7", "b.paxos:2:1"].map(|place| format!("{folder}/{place}"));
     assert_eq!(places, places_expected);
     let empty = self::folder("empty", &[("readme.txt", "")]);
-    let none = "there is no scenario in this folder: no file that ends in .paxos, and none in Markdown.";
+    let none = "this folder has no .paxos file and no scenario in Markdown.";
     check_error(&run_cli(&["run", &empty]), &format!("{empty}: {none}"));
 }
 
@@ -194,7 +194,7 @@ fn the_transcript_explains_each_step() {
         );
     }
     let both = run_cli(&["run", &gallery_file("duel"), "--transcript", "--json"]);
-    let message = "paxos-playground run: --transcript is for people, and --json for programs: leave one of them out.";
+    let message = "paxos-playground run: --transcript and --json cannot be combined.";
     check_error(&both, message);
 }
 
@@ -203,7 +203,7 @@ fn a_time_that_has_already_passed_gets_a_note() {
     let text = "paxos 1\nnodes 3\nat 0 propose n1 \"a\"\nrun\nat 30 crash n2\nat 40 expect n2 down\n";
     let output = run_cli_with(&["run", "-"], text.as_bytes());
     let over = |line: u32, at: u32, done: &str| {
-        format!("stdin:{line}: note: {at} was over: the run had come to {done}, and this line counts from there.\n")
+        format!("stdin:{line}: note: {at} had already passed, so this line took effect at {done}.\n")
     };
     assert_eq!((output.status, output.stderr), (Some(SUCCESS), over(5, 30, "49+2") + &over(6, 40, "49+2")));
 }
@@ -223,15 +223,15 @@ fn markdown_is_detected_by_its_content() {
 fn a_failed_expectation_reports_the_actual_state() {
     let text = "paxos 1\nnodes 3\nseed 1\nat 0 propose n1 \"blue\"\nrun\ncrash n3\nexpect ";
     for (expectation, found) in [
-        ("nothing chosen", "\"blue\" is chosen in 1.n1 by n1 n2 n3"),
-        ("n2 learned nothing", "n2 has learned \"blue\""),
-        ("n3 learned \"blue\"", "n3 is down"),
-        ("n2 promised nothing", "n2 has promised 1.n1"),
-        ("n3 accepted 2.n2 \"blue\"", "n3 has accepted 1.n1 \"blue\""),
-        ("n1 leads 1.n1", "n1 leads nothing"),
-        ("n3 leads 1.n3", "n3 is down"),
-        ("n3 up", "n3 is down"),
-        ("n2 down", "n2 is up"),
+        ("nothing chosen", "found “chosen \"blue\"”"),
+        ("n2 learned nothing", "found “n2 learned \"blue\"”"),
+        ("n3 learned \"blue\"", "found “n3 down”"),
+        ("n2 promised nothing", "found “n2 promised 1.n1”"),
+        ("n3 accepted 2.n2 \"blue\"", "found “n3 accepted 1.n1 \"blue\"”"),
+        ("n1 leads 1.n1", "found “n1 leads nothing”"),
+        ("n3 leads 1.n3", "found “n3 down”"),
+        ("n3 up", "found “n3 down”"),
+        ("n2 down", "found “n2 up”"),
         ("agreement broken", "agreement holds"),
     ] {
         let output = run_cli_with(&["run", "-"], format!("{text}{expectation}\n").as_bytes());
@@ -262,11 +262,11 @@ fn a_violated_property_is_reported_with_evidence() {
 fn branches_are_played_and_each_expectation_counts_once() {
     let text = "paxos 1\nnodes 3\n\nat 0 propose n1 \"blue\"\nexpect n2 down\nrun\nexpect chosen \"blue\"\n\n\
                 branch from 1 at 5\nat 5 crash n2\nrun\nexpect n2 up\nexpect chosen \"blue\"\n";
-    let failures = "stdin:5: expectation “expect n2 down” did not hold at 0+1: n2 is up.\n\
-                    stdin:12: expectation “expect n2 up” did not hold at 50+1: n2 is down.\n";
+    let failures = "stdin:5: expectation “expect n2 down” did not hold at 0+1: found “n2 up”.\n\
+                    stdin:12: expectation “expect n2 up” did not hold at 50+1: found “n2 down”.\n";
     let output = run_cli_with(&["run", "-"], text.as_bytes());
     assert_eq!((output.status, output.stderr.as_str()), (Some(EXPECTATION_FAILED), failures));
-    assert!(output.stdout.contains("\n  branch 2, of line 9\n    10 events up to tick 50, "), "{}", output.stdout);
+    assert!(output.stdout.contains("\n  branch 2, from line 9\n    10 events up to tick 50, "), "{}", output.stdout);
     let json = one_object(&run_cli_with(&["run", "--json", "-"], text.as_bytes()).stdout);
     assert_eq!(json["expectations"], json!({ "passed": 2, "failed": 2 }));
     assert_eq!(json["chosen"][0]["voters"], json!(["n1", "n2", "n3"]), "the body, in which n2 is up");
@@ -277,10 +277,10 @@ fn an_impossible_command_gets_a_note_and_fails_only_with_strict() {
     let text = "paxos 1\nnodes 3\nat 0 propose n1 \"a\"\nat 3 crash n2\ncrash n2\n\nbranch from 1 at 4\nat 4 crash n3\nrestart n1\n";
     let output = run_cli_with(&["run", "-"], text.as_bytes());
     let notes = "stdin:5: note: “crash n2” was not possible at 3+2: n2 is down: restart it first.\n\
-                 stdin:9: note: “restart n1” was not possible at 4+2: n1 is up already.\n";
+                 stdin:9: note: “restart n1” was not possible at 4+2: n1 is already up.\n";
     assert_eq!((output.status, output.stderr.as_str()), (Some(SUCCESS), notes));
     let strict = run_cli_with(&["run", "--strict", "-"], text.as_bytes());
-    let demanded = format!("{notes}stdin: a command was not possible, and --strict demands that all are.\n");
+    let demanded = format!("{notes}stdin: a command was not possible, which --strict treats as a failure.\n");
     assert_eq!((strict.status, strict.stderr), (Some(EXPECTATION_FAILED), demanded));
     let possible = text.replace("crash n2\n\n", "\n").replace("\nrestart n1", "");
     assert_eq!(run_cli_with(&["run", "--strict", "-"], possible.as_bytes()).status, Some(SUCCESS));
@@ -290,8 +290,8 @@ fn an_impossible_command_gets_a_note_and_fails_only_with_strict() {
 fn an_endless_run_stops_with_a_note() {
     let restless = "paxos 1\nnodes 3\ntimeout 10\nat 0 propose n1 \"a\"\nisolate n1\nrun\nexpect chosen \"a\"\n";
     let output = run_cli_with(&["run", "-"], restless.as_bytes());
-    let expected = "stdin:6: note: this “run” does not come to rest: it waits 20000 ticks, and something is due after that.\n\
-                    stdin:7: expectation “expect chosen \"a\"” did not hold at 20000: nothing is chosen.\n";
+    let expected = "stdin:6: note: this “run” stopped after 20000 ticks with events still scheduled.\n\
+                    stdin:7: expectation “expect chosen \"a\"” did not hold at 20000: found “nothing chosen”.\n";
     assert_eq!((output.status, output.stderr.as_str()), (Some(EXPECTATION_FAILED), expected));
 
     let help = run_cli(&["run", "--help"]).stdout;
@@ -308,8 +308,6 @@ fn a_branch_stops_at_the_event_limit_with_a_note() {
     // An isolated proposer that keeps retrying is the cheapest source of a million events.
     let lonely = "paxos 1\nnodes 3\nlatency 1\ntimeout 1\nbackoff 0\nat 0 propose n1 \"a\"\nisolate n1\nrun 1000000\nexpect nothing chosen\n";
     let output = run_cli_with(&["run", "-"], lonely.as_bytes());
-    let expected = "stdin: note: the run has come to 1500000 events, the most that it may have: what its lines say after that was not \
-                    played.\nstdin:9: expectation “expect nothing chosen” was not reached: the run has come to 1500000 events, the most \
-                    that it may have.\n";
+    let expected = "stdin: note: the run hit the limit of 1500000 events, so its remaining lines were not played.\nstdin:9: expectation “expect nothing chosen” was not reached: the run hit the limit of 1500000 events.\n";
     assert_eq!((output.status, output.stderr.as_str()), (Some(EXPECTATION_FAILED), expected));
 }

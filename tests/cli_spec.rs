@@ -49,7 +49,10 @@ fn a_violation_comes_with_its_schedule_and_exit_status_1() {
     assert_eq!((script.len(), &script[0]), (6, &"2a(0,v1)".into()));
     let (status, stdout, _) = spec(&format!("{SMALL} --property never-chosen"));
     assert_eq!(status, Some(1));
-    assert!(stdout.starts_with("never-chosen is violated, after 6 steps and no fewer:\n   1  1a(0)\n"), "{stdout}");
+    assert!(
+        stdout.starts_with("never-chosen is violated, after 6 steps (the shortest schedule):\n   1  1a(0)\n"),
+        "{stdout}"
+    );
 }
 
 #[test]
@@ -71,7 +74,7 @@ fn reached_bounds_are_reported() {
     for (bound, told) in bounds {
         let (status, stdout, _) = spec(&format!("{SMALL} {bound}"));
         assert_eq!(status, Some(0));
-        assert!(stdout.starts_with(&format!("Found nothing within {told}; the rest was not seen.\n")), "{stdout}");
+        assert!(stdout.starts_with(&format!("Found nothing within {told}; the search is incomplete.\n")), "{stdout}");
         assert_eq!(object(&format!("{SMALL} {bound}")).1["verdict"], "holds-within");
     }
 }
@@ -79,24 +82,24 @@ fn reached_bounds_are_reported() {
 #[test]
 fn bad_arguments_print_only_one_error() {
     refused("", "The specification (paxos) is missing. See paxos-playground spec --help.");
-    refused("zab", "there is no specification “zab”. There is: paxos.");
+    refused("zab", "there is no specification “zab”. Expected paxos.");
     refused("paxos --values 2", "--acceptors N is missing. See paxos-playground spec --help.");
     refused("paxos --acceptors", "The value of --acceptors is missing. See paxos-playground spec --help.");
-    refused("paxos --acceptors many", "--acceptors is a whole number, and not so large, not “many”.");
-    refused("paxos --acceptors 300", "--acceptors is a whole number, and not so large, not “300”.");
-    refused("paxos --max-states 0", "--max-states is 1 at least, not 0.");
-    refused("paxos --max-memory 0", "--max-memory is 1 at least, not 0.");
+    refused("paxos --acceptors many", "--acceptors needs a whole number within its range, not “many”.");
+    refused("paxos --acceptors 300", "--acceptors needs a whole number within its range, not “300”.");
+    refused("paxos --max-states 0", "--max-states must be at least 1.");
+    refused("paxos --max-memory 0", "--max-memory must be at least 1.");
     refused("paxos --acceptrs 3", "there is no option --acceptrs. Did you mean --acceptors?");
     refused(&format!("{SMALL} --mutation any"), "there is no mutation “any”. Did you mean “any-value”?");
     refused(
         &format!("{SMALL} --property best"),
-        "there is no property “best”. There are: agreement, never-chosen, can-decide.",
+        "there is no property “best”. Expected one of: agreement, never-chosen, can-decide.",
     );
-    refused(&format!("{SMALL} --quorum 4"), "a quorum is of 1 acceptor up to all of them, not 4.");
+    refused(&format!("{SMALL} --quorum 4"), "a quorum must be between 1 and the number of acceptors, not 4.");
     for half in ["--q1 3", "--q2 2", "--quorum 2 --q1 2 --q2 2"] {
-        refused(&format!("{SMALL} {half}"), "quorums are either --quorum Q, or both --q1 N and --q2 N.");
+        refused(&format!("{SMALL} {half}"), "use either --quorum Q, or both --q1 N and --q2 N.");
     }
-    refused("paxos --acceptors 16 --values 1 --ballots 1", "there can be 1 to 15 acceptors, not 16.");
+    refused("paxos --acceptors 16 --values 1 --ballots 1", "--acceptors must be between 1 and 15, not 16.");
 }
 
 #[cfg(unix)]
@@ -113,7 +116,7 @@ fn ctrl_c_prints_the_partial_result() {
     let mut progress = String::new();
     let mut stderr = BufReader::new(running.stderr.take().expect("piped"));
     stderr.read_line(&mut progress).expect("UTF-8");
-    assert!(progress.contains(" states a second"), "{progress}");
+    assert!(progress.contains(" states per second"), "{progress}");
     let pid = running.id().to_string();
     assert!(Command::new("kill").args(["-INT", &pid]).status().expect("kill starts").success());
     assert_eq!(running.wait().expect("the program exits").code(), Some(130));

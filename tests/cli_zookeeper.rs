@@ -22,26 +22,27 @@ fn played(text: &str) -> CliOutput {
 #[test]
 fn the_first_difference_of_each_case_is_reported() {
     let alike = played(&format!("\u{feff}{}\r\n\r\n", case("one", "x", 1)));
-    assert_eq!((alike.status, alike.stdout.as_str()), (Some(0), "1 of 1 cases alike\n"));
+    assert_eq!((alike.status, alike.stdout.as_str()), (Some(0), "1 of 1 cases match\n"));
     let text = [case("one", "x", 1), case("two", "y", 1), case("three", "y", 2)].join("\n");
     let differ = played(&text);
-    let expected = "two: step 2, c2 get -s -w /a: prints \"y\" there, and \"x\" here\n\
-                    three: step 1, c1 create -e /a x: it took 2 transactions there, and 1 here\n1 of 3 cases alike\n";
+    let expected = "two: step 2, c2 get -s -w /a: prints \"y\" in the recording, but \"x\" in the playground\n\
+                    three: step 1, c1 create -e /a x: it took 2 transactions in the recording, but 1 in the playground\n1 of 3 cases match\n";
     assert_eq!((differ.status, differ.stdout.as_str()), (Some(1), expected));
 }
 
 #[test]
 fn malformed_cases_and_unsupported_commands_are_reported() {
     for (text, expected) in [
-        ("", "stdin: there is no case in it."),
-        ("{\"name\": \"one\"}", "stdin:1: this is no case: missing field `steps`"),
-        ("\n{\"name\": 1, \"steps\": []}", "stdin:2: this is no case: invalid type: integer `1`, expected a string"),
+        ("", "stdin: the file has no cases."),
+        ("{\"name\": \"one\"}", "stdin:1: invalid case: missing field `steps`"),
+        ("\n{\"name\": 1, \"steps\": []}", "stdin:2: invalid case: invalid type: integer `1`, expected a string"),
     ] {
         let ran = played(text);
         assert_eq!((ran.status, ran.stdout.as_str()), (Some(2), ""));
         assert!(ran.stderr.starts_with(expected), "{}", ran.stderr);
     }
     let ran = played("{\"name\": \"one\", \"steps\": [{\"client\": \"c1\", \"do\": \"reconfig -add 4\"}]}");
-    let expected = "one: step 1, c1 reconfig -add 4: “reconfig” is a command of zkCli that is left out here\n";
+    let expected =
+        "one: step 1, c1 reconfig -add 4: “reconfig” is a zkCli command that the playground does not support\n";
     assert!(ran.status == Some(1) && ran.stdout.starts_with(expected), "{}", ran.stdout);
 }

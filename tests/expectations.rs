@@ -39,14 +39,14 @@ fn events_session_states_and_nodes_can_be_expected() {
 #[test]
 fn a_failure_says_what_was_found() {
     for (line, found) in [
-        ("expect c2 told \"Expired\"", "c2 was told \"v1\"; its latest events: "),
-        ("expect c1 told \"NodeDataChanged /a\"", "its latest events: \"SyncConnected\""),
-        ("expect c2 told \"v1\" 2 times", "c2 was told that 1 time"),
-        ("propose c2 \"get /a\"\nexpect c2 told \"NodeDataChanged /a\"", "its latest events: \"SyncConnected\""),
-        ("expect c2 answered 2", "c2 has answers to 1 of 1 commands"),
-        ("expect n1 absent \"/lock\"", "n1 has the node \"/lock\""),
-        ("expect n1 exists \"/b\"", "n1 has no node \"/b\""),
-        ("crash n1\nexpect n1 absent \"/b\"", "n1 is down"),
+        ("expect c2 told \"Expired\"", "found “c2 told \"v1\"”, “c2 told \"NodeDataChanged /a\"”"),
+        ("expect c1 told \"NodeDataChanged /a\"", "“c1 told \"SyncConnected\"”."),
+        ("expect c2 told \"v1\" 2 times", "found “c2 told \"v1\" 1 time”"),
+        ("propose c2 \"get /a\"\nexpect c2 told \"NodeDataChanged /a\"", "“c2 told \"SyncConnected\"”."),
+        ("expect c2 answered 2", "found “c2 answered 1”"),
+        ("expect n1 absent \"/lock\"", "found “n1 exists \"/lock\"”"),
+        ("expect n1 exists \"/b\"", "found “n1 absent \"/b\"”"),
+        ("crash n1\nexpect n1 absent \"/b\"", "found “n1 down”"),
         ("run until c2 answered 2", "“run until c2 answered 2” did not hold at 20"),
         ("expect c1 told \"Created\u{a0}/lock\"", "Created<U+00A0 no-break space>/lock"),
     ] {
@@ -150,7 +150,7 @@ fn run_plays_a_link() {
 #[test]
 fn recorded_cases_can_be_a_json_array() {
     let cases = "[\n{\"name\": \"a\",\n\"steps\": [{\"client\": \"c1\", \"do\": \"create /a\", \"prints\": \"Created /a\"}]}\n]";
-    assert_eq!(run_cli_with(&["zookeeper", "-"], cases.as_bytes()).stdout, "1 of 1 cases alike\n");
+    assert_eq!(run_cli_with(&["zookeeper", "-"], cases.as_bytes()).stdout, "1 of 1 cases match\n");
 }
 
 #[test]

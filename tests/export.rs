@@ -217,7 +217,7 @@ fn oversized_and_empty_diagrams_are_refused() {
     let refused = written("mermaid", long, &ALL).expect_err("the diagram is too long");
     let ExportError::TooMuchText { last, .. } = refused else { panic!("{refused}") };
     let said = format!(
-        " are too many for one diagram, which may have 50000 characters: end it at {last} at the latest, or begin it later."
+        " are too many for one diagram, which is limited to 50000 characters: end it at {last} at the latest, or begin it later."
     );
     assert!(refused.to_string().ends_with(&said), "{refused}");
     let fits = written("mermaid", long, &ExportOptions { to: last, ..ALL }).expect("the suggested range fits");
@@ -226,7 +226,7 @@ fn oversized_and_empty_diagrams_are_refused() {
     let nothing = ExportOptions { from: Moment::at_tick(300), ..ALL };
     for format in ["mermaid", "plantuml", "shiviz"] {
         let refused = written(format, SMALL, &nothing).expect_err("nothing happens");
-        assert_eq!(refused.to_string(), "nothing happens in this stretch. The run has come to 110+1.");
+        assert_eq!(refused.to_string(), "there are no events in this range. The run ends at 110+1.");
     }
     let empty: Value =
         serde_json::from_str(&written("json", SMALL, &nothing).expect("JSON allows an empty range")).expect("JSON");

@@ -55,7 +55,7 @@ fn an_allowed_wipe_includes_its_crash() {
         assert!(exported(text, "tla-cfg").expect("a configuration").contains("Crashes = 1\n  Wipes = 1\n"), "{text}");
     }
     let agreement = first_line(&["check", "--property", "agreement"], WIPED[0]);
-    assert_eq!(agreement, "agreement is violated, after 9 steps and no fewer:");
+    assert_eq!(agreement, "agreement is violated, after 9 steps (the shortest schedule):");
     let both = parse("paxos 1\nallow crashes 1 wipes 2\nwipe n1").expect("a scenario").allowance();
     assert_eq!((both.crashes, both.wipes), (4, 3));
 }
@@ -160,9 +160,9 @@ fn a_verdict_within_smaller_bounds_than_a_mistake_needs_says_so() {
     }
     assert_eq!(
         verdict("variant lowest-ballot-value\nallow ballots 2"),
-        "agreement is violated, after 11 steps and no fewer:"
+        "agreement is violated, after 11 steps (the shortest schedule):"
     );
-    assert_eq!(verdict(""), "Holds: every state that is allowed was seen.");
+    assert_eq!(verdict(""), "Holds: every reachable state was searched.");
     let unfenced = first_line(&["check", "--max-states", "1"], "paxos 1\nprotocol zookeeper\nvariant no-fencing\n");
     assert!(unfenced.ends_with("the harm of “no-fencing”, which no property describes."), "{unfenced}");
 }

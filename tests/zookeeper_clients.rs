@@ -75,7 +75,11 @@ fn an_unknown_host_is_an_error() {
 fn newer_options_are_named_as_left_out() {
     for name in ["get -b", "get -x", "set -b", "removewatches -p", "removewatches -r", "whoami"] {
         let ran = run_cli_with(&["run", "-"], scenario("", &format!("propose c1 \"{name} /me\"")).as_bytes());
-        assert!(ran.stderr.contains(&format!("“{name}” is a command of zkCli that is left out")), "{}", ran.stderr);
+        assert!(
+            ran.stderr.contains(&format!("“{name}” is a zkCli command that the playground does not support")),
+            "{}",
+            ran.stderr
+        );
     }
 }
 

@@ -1,456 +1,455 @@
 /**
- * The JavaScript API of Paxos Playground: a run of a scenario, its commands and its views as plain objects.
+ * The JavaScript API of Paxos Playground. It plays scenarios, executes commands and returns views as plain objects.
  *
- * Nodes (`"n1"`), ballots (`"2.n3"`), moments (`"58+2"`: tick 58, after two events of it) and messages
- * (`"n1->n3 accept 2.n1"`, or with `" #2"` behind for the second such) are texts, the same as in scenarios.
- * Everything that fails throws an `Error`; see {@link PlaygroundError}.
+ * Nodes (`"n1"`), ballots (`"2.n3"`), moments (`"58+2"`: after two events of tick 58) and messages
+ * (`"n1->n3 accept 2.n1"`, followed by `" #2"` for the second one with that name) are strings in scenario syntax.
+ * Every failure throws an `Error`; see {@link PlaygroundError}.
  */
 
 /**
- * Loads the WebAssembly once, and gives the API. With the npm package `new Playground(text)` works without it too: the first run then compiles the
- * WebAssembly on the spot, and this does so in the background. If the network fails, the promise rejects, and the next call tries again.
+ * Loads the WebAssembly once. If the network fails, the promise rejects and the next call tries again.
+ * With the npm package this call is optional: it compiles in the background what the first run would compile itself.
  */
 export function load(): Promise<{ Playground: typeof Playground }>;
 
 /**
- * The address of an `<iframe>` that shows a link. `page` is the address where the page is hosted: by default, where this module lies. The npm package has
- * no page with it, and needs to be told.
+ * Returns the URL of an `<iframe>` that shows a link. `page` is the URL of the hosted page. It defaults to the site
+ * that serves this module, and is required with the npm package.
  */
 export function frameAddress(link: string, parameters?: FrameParameters, page?: string): string;
 
-/** What the address of a frame may say. */
+/** The query parameters of a frame. */
 export interface FrameParameters {
   theme?: "light" | "dark" | "auto";
   lang?: "en" | "zh";
-  /** Which controls are shown. */
   controls?: "full" | "min" | "none";
-  /** `"1"`: plays as soon as it can be seen. */
+  /** Starts playing as soon as the frame is visible. */
   autoplay?: "1";
-  /** `"1"`: can be watched, and not be changed. */
+  /** Prevents changes to the run. */
   readonly?: "1";
 }
 
-/** What is thrown. */
+/** The error that the API throws. */
 export interface PlaygroundError extends Error {
-  /** Of a text that cannot be read, and of one command among several: the line, from 1. */
+  /** The line of a syntax error, or of the failed command among several. Starts at 1. */
   line?: number;
-  /** The column there, in characters, from 1. */
+  /** The column in that line, in characters. Starts at 1. */
   column?: number;
-  /** Of a command that is not possible now: why. */
+  /** Why the command is not possible now. */
   reason?: RefusalReason;
 }
 
-/** Why a command is not possible now. */
-export type RefusalReason =
-  | "no-such-node" | "no-such-message" | "node-down" | "node-up" | "no-timer" | "link-cut" | "already-held" | "not-held"
-  | "already-cut" | "not-cut" | "nothing-cut" | "self-link" | "named-twice" | "too-many-events" | "too-many-branches"
-  | "too-many-commands" | "text-full" | "not-asked" | "not-next" | "on-connection"
-  | "no-connection" | "message-of-two" | "nothing-to-notice" | "no-such-timer" | "bound-by-lease"
-  | "paused" | "disks-at-once" | "nothing-to-alter" | "refused";
-
-/** A run. It lives in WebAssembly memory until `free()`. With the module of a hosted page the first is made after `load()`. */
+/** A run. It occupies WebAssembly memory until `free()`. With a hosted page's module, await `load()` first. */
 export class Playground {
-  /** A run of this scenario, at its start. @throws {PlaygroundError} with `line` and `column`. */
+  /** Creates a run at the start of a scenario. @throws {PlaygroundError} with `line` and `column`. */
   constructor(text: string);
-  /**
-   * The run that a link holds (what stands behind `#`, or the whole address), played as far as it was, at the moment that the link
-   * names. @throws {PlaygroundError}
-   */
+  /** Replays a link (a URL or its fragment) and moves the cursor to the link's moment. @throws {PlaygroundError} */
   static open(link: string): Playground;
 
   /**
-   * Carries out a command at the cursor: a line of a scenario (`"drop n1->n3 accept 2.n1"`) or an object. A command in the
-   * past opens a branch. Of a text with several lines every command is carried out, one after the other, or none.
-   * @throws {PlaygroundError} with `reason` if it is not possible now; of several lines also with `line` and `column`. Nothing has changed then.
+   * Executes a scenario line (`"drop n1->n3 accept 2.n1"`), several lines or a command object at the cursor.
+   * A command in the past starts a new branch. If any command fails, the run is unchanged.
+   * @throws {PlaygroundError} with `reason` if a command is not possible now, and its position if there are several.
    */
   execute(command: string | Command): void;
-  /** Lets this many ticks pass. False if nothing is due after them. */
+  /** Plays the run for this number of ticks. Returns false if no further event is scheduled. */
   advance(ticks: number): boolean;
-  /** One event forward. False if nothing is due. */
+  /** Moves forward by one event. Returns false if no event is scheduled. */
   step(): boolean;
-  /** One event back. False at the start. */
+  /** Moves back by one event. Returns false at the start. */
   stepBack(): boolean;
-  /** Goes to a moment: a tick, with all that happens in it, or `"58+2"`. */
+  /** Moves the cursor to the end of a tick, or to a moment such as `"58+2"`. */
   seek(moment: number | string): void;
   /**
-   * Takes the last command back. False if there is none. @throws {PlaygroundError} with `reason` if a branch that shares the command
-   * leaves no room for that.
+   * Undoes the last command. Returns false if there is none.
+   * @throws {PlaygroundError} with `reason` if another branch shares the command and the run would exceed a size limit.
    */
   undo(): boolean;
-  /** Gives a command again that was taken back. False if there is none. */
+  /** Redoes the last undone command. Returns false if there is none. */
   redo(): boolean;
 
-  /** The state at the cursor. */
+  /** Returns the state at the cursor. */
   view(): View;
-  /** Everything that happened in the branch shown; or in the run beside, if there is one. */
+  /** Returns all events of the current branch, or of the comparison run if `beside` is true. */
   events(beside?: boolean): RunEvent[];
-  /** What the scenario expects, of the run beside too, and whether it held. */
+  /** Returns the scenario's expectations and their results, including those of the comparison run. */
   expectations(): Expectation[];
-  /** The run as the text of a scenario. */
+  /** Returns the run as scenario text. */
   text(allBranches?: boolean): string;
   /**
-   * The run as what stands behind `#` in a link: the same run, played just as far. It opens at the start, or where the cursor is now.
-   * @throws {PlaygroundError} if it is too large.
+   * Returns the run so far as a URL fragment, without `#`. It opens at the start, or at the cursor if `here` is true.
+   * @throws {PlaygroundError} if the run is too large.
    */
   link(here?: boolean, allBranches?: boolean): string;
-  /** The run in a format that others read, up to the cursor. @throws {PlaygroundError} if there is no such format, or the run does not fit it. */
+  /** Exports the run up to the cursor. @throws {PlaygroundError} if the format is unknown or the run does not fit. */
   export(format: ExportFormat, options?: ExportOptions): string;
-  /** Gives the memory back; the object cannot be used after. */
+  /** Releases the run's memory. The object cannot be used afterwards. */
   free(): void;
 }
 
-/** A picture that `export()` has written, as a PNG with twice as many pixels each way. In browsers alone. */
+/** Renders an SVG from `export()` as a PNG at twice its size. Works only in browsers. */
 export function png(svg: string): Promise<Png>;
 
-/** A `Blob`, where the types know of those. */
+/** A `Blob`, if the environment declares that type. */
 export type Png = typeof globalThis extends { Blob: { prototype: infer Known } } ? Known : unknown;
 
-/** The formats of `export()`. */
-export type ExportFormat =
-  /** Pictures in SVG: a moment of the run, its space-time diagram, and one that plays. */
-  | "stage" | "diagram" | "animation"
-  /** Sequence diagrams. */
-  | "mermaid" | "plantuml"
-  /** A log with vector clocks, for ShiViz. */
-  | "shiviz"
-  /** What the run is, and every event as a `RunEvent`. */
-  | "json"
-  /** A module of TLA+, and what TLC has to know to check it. */
-  | "tla" | "tla-cfg";
-
-/** What `export()` is to write. */
+/** The options of `export()`. */
 export interface ExportOptions {
-  /** Begins at this moment: a tick, with all that happens at it, or `"58+2"`, after two events of it. Without it, at the start. */
+  /** The first tick to include, or a moment such as `"58+2"`. Defaults to the start. */
   from?: number | string;
-  /** Ends with this moment; a format that shows one moment shows this one. Without it, at the cursor. */
+  /** The last tick or moment to include. A format that shows one moment shows this one. Defaults to the cursor. */
   to?: number | string;
-  /** In dark colours, if the format has any. */
+  /** Uses the dark theme, if the format has colours. */
   dark?: boolean;
-  /** The language of its words, if it has any: `"en"` if left out. */
+  /** Defaults to `"en"`. */
   lang?: "en" | "zh";
 }
 
-/** A command as an object; the fields say the same as the words of a scenario. `crashingAfter`: the node crashes after so many of the step's writes and sends. */
+/** A scenario command as an object. `crashingAfter` crashes the node after that number of writes and sends. */
 export type Command =
+  | { command: NodeCommand; node: string }
+  | { command: MessageCommand; message: string }
   | { command: "propose"; node: string; value: string; crashingAfter?: number }
   | { command: "deliver"; message: string; crashingAfter?: number }
-  | { command: "drop" | "duplicate" | "alter" | "hold" | "release"; message: string }
-  /** `timer`: which, of several, by its word in scenarios: `"ping"`. Without it, the one that is due first. */
+  /** `timer` is a keyword such as `"ping"`. It defaults to the timer that is due first. */
   | { command: "fire"; node: string; timer?: string; crashingAfter?: number }
-  /** Of Zab: the node notices that its connection with another, `lost`, is gone. */
+  /** The node notices that its connection to the node `lost` has closed. */
   | { command: "notice"; node: string; lost: string; crashingAfter?: number }
-  | { command: "crash" | "restart" | "wipe" | "isolate"; node: string }
-  /** `link`: `"n1->n2"`, or `"n1--n2"` for both directions; `heal` without it heals all. */
-  | { command: "cut"; link: string }
-  /** Stands still for so many ticks, `to`: `"300"`. */
+  /** `to` is the length of the pause in ticks, such as `"300"`. */
   | { command: "pause"; node: string; to: string }
-  /** Of Zab: the connection of two nodes, `"n1--n2"`. */
-  | { command: "break"; link: string }
+  /** `link` is `"n1->n2"`, or `"n1--n2"` for both directions. */
+  | { command: "cut"; link: string }
+  /** Without `link`, heals all network links. */
   | { command: "heal"; link?: string }
+  /** Breaks a connection, such as `"n1--n2"`. */
+  | { command: "break"; link: string }
   | { command: "partition"; groups: string[][] }
-  /** `to`: `"10%"`, or for latency `"8..12"`. */
+  /** `to` is a percentage such as `"10%"`, or for latency a range such as `"8..12"`. */
   | { command: "set"; setting: "duplication"; to: string }
   | { command: "set"; setting: "loss" | "latency"; to: string; link?: string }
-  /** Of Zab, in a scenario with the setting `disk`: how long writing takes, at one server or at all. */
+  /** Sets the disk latency of one server or of all. The scenario must have the setting `disk`. */
   | { command: "set"; setting: "disk"; to: string; node?: string };
 
-/** The state at the cursor. What only some protocols have is null, or empty, in a run of another. */
-export interface View {
-  moment: string;
-  tick: number;
-  /** How many events lie before the cursor, and how many have been simulated. */
-  position: number;
-  eventCount: number;
-  /** The furthest moment simulated. */
-  frontier: string;
-  /** When the next event is due, or null. */
-  nextTick: number | null;
-  protocol: "synod" | "multipaxos" | "zab" | "zookeeper";
-  /** Every node, in the order of their numbers, then every client. */
-  nodes: NodeView[];
-  /** Messages under way, in the order in which they set out. */
-  messages: MessageView[];
-  /** Directed links that are cut: `"n1->n2"`. */
-  cuts: string[];
-  /** Of Zab: pairs of nodes whose connection is open at both ends, `"n1--n2"`. */
-  connections: string[];
-  /** The log, of a protocol that keeps one. */
-  log: LogView | null;
-  /**
-   * What is chosen, by the ledger of all votes; of a log, in its last slots. Under Zab: what was delivered, with the epoch and its primary as ballot, and the
-   * servers that ever had it on their disks.
-   */
-  chosen: ChosenView[];
-  properties: PropertyView[];
-  /** Mistakes that the scenario switches on, by their words: `"no-raise"`; none, but in the bug lab. */
-  variants: string[];
-  /** How many acceptors have to promise, and how many to vote. */
-  quorums: { promises: number; votes: number };
-  network: { loss: string; duplication: string; latency: string };
-  /** The caption in force; `runChanged`: a command was given before this moment, so that it may not be true of this run. */
-  caption: { en: string; zh: string; runChanged: boolean } | null;
-  /** The branch shown, from 0, and how many there are. */
-  branch: number;
-  branchCount: number;
-  seed: string;
-  /** 16 hexadecimal digits: the same for the same state, on every machine. */
-  digest: string;
-  /** The second run, of a scenario with the setting `beside`: at the same tick, after all that happens at it. It has none beside itself. */
-  beside: View | null;
-  /** Where the two come to differ, if they have by now. */
-  difference: DifferenceView | null;
+// The rest of this file is generated from the Rust types:
+// UPDATE_TYPES=1 cargo test --features api --lib typescript
+
+/** The formats of `export()`. */
+export type ExportFormat =
+  /** a moment of the run as a picture for a slide */
+  | "stage"
+  /** part of the space-time diagram as a picture for a slide */
+  | "diagram"
+  /** part of the run as a picture that plays by itself */
+  | "animation"
+  /** a sequence diagram, for Markdown */
+  | "mermaid"
+  /** a sequence diagram, for PlantUML */
+  | "plantuml"
+  /** a log with vector clocks, for ShiViz */
+  | "shiviz"
+  /** every event, for programs */
+  | "json"
+  /** the cluster as a TLA+ module, for TLC to search: save it under the module's name */
+  | "tla"
+  /** the TLC configuration for that module: save it under the same name */
+  | "tla-cfg";
+
+/** Why a command is not possible now. */
+export type RefusalReason =
+  | "already-cut" | "already-held" | "bound-by-lease" | "disks-at-once" | "link-cut"
+  | "message-of-two" | "named-twice" | "no-connection" | "no-such-message" | "no-such-node"
+  | "no-such-timer" | "no-timer" | "node-down" | "node-up" | "not-asked"
+  | "not-cut" | "not-held" | "not-next" | "nothing-cut" | "nothing-to-alter"
+  | "nothing-to-notice" | "on-connection" | "paused" | "refused" | "self-link"
+  | "text-full" | "too-many-branches" | "too-many-commands" | "too-many-events";
+
+/** A vote and the acceptor that cast it. */
+export interface CastVoteView {
+  acceptor: string;
+  slot: number | null;
+  ballot: string;
+  value: string;
 }
 
-/** The first difference between a run and the one beside it. */
+/**
+ * One server's content of a slot.
+ * - `snapshot`: a snapshot has replaced the entry.
+ * - `vote`: a vote or a transaction on disk. `applied` is true once the server has applied it.
+ * - `late`: a transaction that the disk has not written yet.
+ * - `gone`: the entry was truncated, lost with the disk, or never written because of a mistake.
+ *
+ * For a transaction, `ballot` is the epoch and its primary, and `counter` numbers it within the epoch, from 1.
+ */
+export type CellView =
+  | { kind: "empty" }
+  | { kind: "snapshot" }
+  | { kind: "vote", ballot: string, counter: number | null, entry: EntryView, applied: boolean }
+  | { kind: "late", ballot: string, counter: number | null, entry: EntryView, applied: boolean }
+  | { kind: "gone", ballot: string, counter: number | null, entry: EntryView };
+
+/**
+ * A chosen value. Under atomic broadcast, this is a delivered transaction: `ballot` is its epoch and primary, and
+ * `voters` are the servers that ever had it on disk.
+ */
+export interface ChosenView {
+  slot: number | null;
+  ballot: string;
+  /** In a log, the operation is followed by the client and its sequence number: `"x=1 #c1.2"`. */
+  value: string;
+  voters: Array<string>;
+}
+
+/** A client of a replicated log. */
+export interface ClientView {
+  /** The number of requests that the client has made. */
+  asked: number;
+  /** The request that has no reply yet. */
+  waitsFor: { sequence: number, operation: string } | null;
+  /** The server that the client sends requests to, or null while the client is down. */
+  server: string | null;
+}
+
+/** An entry that a server applied, or confirmed to a client, in the slot `place`. */
+export interface DeliveryView {
+  server: string;
+  place: number;
+  zxid: string | null;
+  value: string;
+}
+
+/** The first difference between a run and its comparison run. */
 export interface DifferenceView {
-  /** When it came about. */
   tick: number;
+  /**
+   * - `command`: the applied commands differ at index `number`, counted from 0 without no-ops.
+   * - `lost`: one run has lost a command that the other run has applied.
+   * - `unanswered`: in one run, a client still waits for an answer that it has in the other run.
+   * - `event`: the first events that differ. Null means that the run has no more events.
+   *
+   * `inBeside` is true if the loss or the wait is in the comparison run.
+   */
   what:
-    /** Of the commands that are done, counted from 0 and without no-ops, this one is another. */
-    | { kind: "command"; number: number; here: DoneView; beside: DoneView }
-    /** One run, the one beside if `inBeside`, had a command in a slot and has lost it; the other has done it. */
-    | { kind: "lost"; inBeside: boolean; entry: EntryView; doneSlot: number; lostSlot: number }
-    /** A client waits in one run, the one beside if `inBeside`, for the answer that it has in the other. */
-    | { kind: "unanswered"; inBeside: boolean; client: string; entry: EntryView; doneSlot: number }
-    /** Of all events this is the first that is another; null where a run has none any more. */
-    | { kind: "event"; here: RunEvent | null; beside: RunEvent | null };
+    | { kind: "command", number: number, here: DoneView, beside: DoneView }
+    | { kind: "lost", inBeside: boolean, entry: EntryView, doneSlot: number, lostSlot: number }
+    | { kind: "unanswered", inBeside: boolean, client: string, entry: EntryView, doneSlot: number }
+    | { kind: "event", here: RunEvent | null, beside: RunEvent | null };
 }
 
-/** A command that is done, and its slot. */
+/** An applied log entry and its slot. */
 export interface DoneView {
   slot: number;
   entry: EntryView;
 }
 
-export interface NodeView {
-  id: string;
-  up: boolean;
-  /** What survives a crash. In a run that keeps a log: the promise of a server of Multi-Paxos, and no more; see `server`, `epochs` and the log. */
-  disk: { promised: string | null; accepted: { ballot: string; value: string } | null };
-  /** What the proposer is doing; null while the node is down. In a run that keeps a log this is null, and so are the next three: see `server`. */
-  phase: "idle" | "preparing" | "proposing" | "backing-off" | null;
-  leads: string | null;
-  wants: string | null;
-  learned: string | null;
-  /** What it is and has, if it is a server of a run that keeps a log. */
-  server: ServerView | null;
-  /** What it waits for, if it is a client. */
-  client: ClientView | ZooKeeperClientView | null;
-  /** When the first of its timers runs out. */
-  timerDueTick: number | null;
-}
-
-/** A server of a run that keeps a log. Slots are counted from 0; under Zab they are places of the history: how many transactions come before. */
-export interface ServerView {
-  /** What it is now; null while it is down. */
-  role: RoleView | null;
-  /** The ballot whose leader it follows, or leads itself; under Zab the epoch and its leader (`"2.n3"`). */
-  leader: string | null;
-  /** The first slot of the log on its disk: what lies below is in a snapshot. */
-  first: number;
-  /** The slot behind the last in which it has voted; under Zab, behind the last transaction on its disk. */
-  end: number;
-  /** Everything below this slot it knows to be chosen, and has done. Of a server that is down: what its snapshot holds. */
-  commit: number;
-  /** What the commands that it has done have led to, by key. Of ZooKeeper: the data of the first 1,000 nodes, by path. */
-  store: { key: string; value: string }[];
-  /** Of Zab: what its disk holds besides the log. */
-  epochs: EpochsView | null;
-  /** Of Multi-Paxos with `alpha`: who votes, and from which slot on, as far as what it has done settles it. Else empty. */
-  voters: { from: number; voters: string[] }[];
-  /** Of Multi-Paxos with `lease`: what becomes of a lease here; null where it has to do with none. */
-  lease: LeaseView | null;
-}
-
-/**
- * What a server is. Of Multi-Paxos: a follower; a candidate, with the promises it has; a leader, for whom so many commands are `waiting` for a slot.
- * Of Zab: it looks for a leader, and has cast a vote in this round, as those in `agreeing` have; it follows a leader, or observes one (`observes`: it never
- * votes); it leads, or is to, with these voters (itself included) for the stage at which it is.
- */
-export type RoleView =
-  | { kind: "follower" }
-  | { kind: "candidate"; ballot: string; promises: string[] }
-  | { kind: "leader"; ballot: string; waiting: number }
-  | { kind: "looking"; round: number; vote: ElectionVoteView; agreeing: string[]; observes: boolean }
-  | {
-      kind: "learning";
-      leader: string;
-      /** The leader's epoch, once it has been told. */
-      epoch: number | null;
-      progress: "discovery" | "synchronization" | "synchronized" | "up-to-date";
-      observes: boolean;
-    }
-  | {
-      kind: "leading";
-      /** Its epoch and itself, once there is one. */
-      ballot: string | null;
-      stage: "discovery" | "synchronization" | "broadcast";
-      withIt: string[];
-      learners: LearnerView[];
-      /** How many transactions are broadcast and not committed. */
-      outstanding: number;
-    };
-
-/** A vote in an election of Zab: whom, and how recent that one is. */
+/** A vote in a Zab election: the candidate, and how recent its history is. */
 export interface ElectionVoteView {
   leader: string;
   epoch: number;
-  /** An epoch, and a place among its transactions: `"2:1"`. */
+  /** An epoch and a counter, such as `"2:1"`. */
   zxid: string;
 }
 
-/** One that follows or observes a leader of Zab, as the leader knows. */
-export interface LearnerView {
-  node: string;
-  progress: "connected" | "informed" | "in-epoch" | "syncing" | "synced" | "up-to-date";
-  /** Where its history ends, while it is `"in-epoch"`. */
-  zxid: string | null;
-}
+/** A log entry: a no-op that fills a gap, or a client's command. */
+export type EntryView = { kind: "no-op" } | { kind: "command", client: string, sequence: number, operation: string };
 
-/** What the disk of a server holds under Zab, besides the log. */
+/** The epochs on a server's disk. */
 export interface EpochsView {
-  /** `acceptedEpoch`: it takes part in none below. */
+  /** `acceptedEpoch`: the server ignores lower epochs. */
   accepted: number;
-  /** `currentEpoch`: the epoch of which its history is. */
+  /** `currentEpoch`: the epoch that the server's history belongs to. */
   current: number;
-  /** The zxid of the last transaction of its history; `"0:0"`: it has none. */
+  /** The zxid of the last transaction, or `"0:0"` if there is none. */
   last: string;
 }
 
+/** An expectation of the scenario and its result. */
+export interface Expectation {
+  line: number;
+  text: string;
+  /** Null until the run reaches this line. */
+  held: boolean | null;
+  /** Whether the expectation is about the comparison run. */
+  beside: boolean;
+}
+
+/** A Zab leader's record of one follower or observer. */
+export interface LearnerView {
+  node: string;
+  progress: "connected" | "informed" | "in-epoch" | "syncing" | "synced" | "up-to-date";
+  /** The end of the learner's history, while `progress` is `"in-epoch"`. */
+  zxid: string | null;
+}
+
 /**
- * A lease, as a server has to do with it: it leads and holds one; it leads and has asked for one; it has granted one to the leader of this ballot, and promises
- * nobody else anything (null: it has restarted, and does not know to whom).
+ * A leader's lease is `asked` for and then `held`. A server that has `granted` a lease to the leader of `ballot`
+ * makes no promise to other nodes. `ballot` is null if a restart erased it.
  */
-export type LeaseView = { kind: "held" } | { kind: "asked" } | { kind: "granted"; ballot: string | null };
+export type LeaseView = { kind: "held" } | { kind: "asked" } | { kind: "granted", ballot: string | null };
 
-/** A client. */
-export interface ClientView {
-  /** How many commands it has asked for. */
-  asked: number;
-  /** The command that is not answered yet, with the client's number of it. */
-  waitsFor: { sequence: number; operation: string } | null;
-  /** The server that it asks; null while it is down. */
-  server: string | null;
-}
-
-/** A client of ZooKeeper: what any client has, and more. */
-export interface ZooKeeperClientView {
-  asked: number;
-  waitsFor: { sequence: number; operation: string } | null;
-  server: string | null;
-  /** Its session, if it has one. */
-  session: string | null;
-  /** The last lines of its console. */
-  console: string[];
-}
-
-/** The log, as the servers have it: of a long one, the last slots. */
+/** The servers' logs. For a long log, only the last slots are listed. */
 export interface LogView {
-  /** The first slot that is here. */
+  /** The first listed slot. */
   from: number;
-  slots: SlotView[];
+  slots: Array<SlotView>;
 }
 
-/** A slot of the log; under Zab, a place of the history. */
-export interface SlotView {
-  slot: number;
-  /** What is chosen in it, by the ledger; under Zab, delivered. */
-  chosen: EntryView | null;
-  /** What n1 has there, then n2, and so on. */
-  servers: CellView[];
-}
-
-/** An entry of the log: it fills a gap, or is a client's command, with the client's number of it. */
-export type EntryView = { kind: "no-op" } | { kind: "command"; client: string; sequence: number; operation: string };
-
-/**
- * What a server has in a slot: nothing; what it led to, in a snapshot; a vote, under Zab a transaction on its disk; a transaction that its disk has
- * yet to write (`late`); or nothing, though by the ledger there once was something: it was cut off (TRUNC), lost with the disk, or, by mistake, never written.
- */
-export type CellView =
-  | { kind: "empty" }
-  | { kind: "snapshot" }
-  | {
-      kind: "vote" | "late";
-      /** The ballot in which it was cast; of a transaction, the epoch and its primary. */
-      ballot: string;
-      /** Of a transaction: its place among those of the epoch, from 1. */
-      counter: number | null;
-      entry: EntryView;
-      /** The server knows it to be chosen, and has done it. */
-      applied: boolean;
-    }
-  | { kind: "gone"; ballot: string; counter: number | null; entry: EntryView };
-
-/** A value that is chosen. */
-export interface ChosenView {
-  /** Of a log: the slot. */
-  slot: number | null;
-  ballot: string;
-  /** Of a log: the operation, and behind it who asked for it and with which number: `"x=1 #c1.2"`. */
-  value: string;
-  voters: string[];
-}
-
+/** A message in flight. */
 export interface MessageView {
   name: string;
   from: string;
   to: string;
-  kind:
-    | "prepare" | "promise" | "refuse" | "accept" | "accepted" | "chosen"
-    | "heartbeat" | "granted" | "fetch" | "install" | "request" | "reply"
-    | "notification" | "followerinfo" | "leaderinfo" | "ackepoch" | "diff" | "trunc" | "snap" | "newleader" | "ack" | "uptodate"
-    | "proposal" | "commit" | "inform" | "ping"
-    | "connect" | "connected" | "event" | "sync" | "revalidate";
+  kind: MessageKind;
   /**
-   * Of a request and a reply: the client's number of its command, and the client (`"3.c1"`). Of Zab: the epoch, and its leader; of a notification, the round,
-   * and whom it votes for.
+   * The ballot, or the epoch and its leader. Requests and replies have the sequence number and the client
+   * (`"3.c1"`). Election notifications have the round and the candidate.
    */
   ballot: string;
-  /** The slot of the log that it is about; of Zab, the zxid's place in its epoch. Null where it is about none. */
+  /** The log slot, or the counter of the zxid, if the message has one. */
   slot: number | null;
-  /** The value carried; of a promise, that of the vote reported. */
+  /** The value carried. For a promise, this is the value of the reported vote. */
   value: string | null;
   sentTick: number;
   dueTick: number;
   held: boolean;
   copy: boolean;
-  /** Why it could not be delivered now, or null. */
+  /** Why the message cannot be delivered now. */
   undeliverable: "link-cut" | "receiver-down" | "not-next" | null;
 }
 
+/** A node or a client. */
+export interface NodeView {
+  id: string;
+  up: boolean;
+  /** The promise and the vote that survive a crash. For a log, the votes are in `View.log`. */
+  disk: { promised: string | null, accepted: { ballot: string, value: string } | null };
+  /** The proposer's phase. This field and the next three are null if the node is down or the protocol has a log. */
+  phase: "idle" | "preparing" | "proposing" | "backing-off" | null;
+  /** The ballot that the node is leading. */
+  leads: string | null;
+  /** The value that the node was asked to propose. */
+  wants: string | null;
+  learned: string | null;
+  server: ServerView | null;
+  client: AnyClientView | null;
+  /** The tick at which the node's next timer fires. */
+  timerDueTick: number | null;
+}
+
+/**
+ * The evidence that a property is violated.
+ * - `two-chosen`, `never-asked`, `two-values`: the votes show two chosen values, a chosen value that no client
+ *   requested, or two values in one ballot.
+ * - `unsafe`: the first vote was unsafe. In the ballot `below`, another value is chosen, or the `undecided`
+ *   acceptors could still choose one.
+ * - `not-chosen`: the node learned a value that is not chosen.
+ * - `never-broadcast`: a delivered transaction was never broadcast.
+ * - `reordered`, `diverged`: two deliveries differ in one slot. In `reordered`, one server also delivered the
+ *   other's transaction in another slot.
+ * - `without-predecessor`: a transaction was delivered without the one that its primary broadcast just before.
+ * - `epochs-reversed`: the second delivery has a lower epoch than the first.
+ * - `not-delivered`: a primary broadcast without having delivered `missed`, from an earlier epoch.
+ * - `two-primaries`: an epoch was established twice.
+ * - `no-quorum`: only the servers in `loggedBy` ever had the delivered transaction on disk.
+ * - `done-twice`: a request was applied twice.
+ * - `overwritten`: another entry replaced one that was confirmed to a client.
+ * - `forgotten`: a later primary's history ends before an entry that was confirmed to a client.
+ * - `lost`: `leader` and a quorum lack a confirmed entry. `leader` is null if no server has the entry.
+ * - `skipped`: a server applied an entry without the previous slot.
+ * - `stale`: a read saw only `place` slots after a client had seen the result of `toldCount` slots.
+ * - `two-states`: two servers reached different states after applying the log up to `place`.
+ * - `out-of-order`: the second request was sent before the first, or is the same request.
+ * - `older`, `late-event`: a client saw the zxid `before`, and then an older state or an earlier change.
+ * - `torn`: a multi was applied only in part.
+ * - `outlives`: a session ended and left some of its state behind.
+ */
+export type ProofView =
+  | { kind: "two-chosen" }
+  | { kind: "never-asked" }
+  | { kind: "two-values" }
+  | { kind: "unsafe", below: string, undecided: Array<string> }
+  | { kind: "not-chosen", node: string, slot: number | null, value: string }
+  | { kind: "never-broadcast", delivery: DeliveryView }
+  | { kind: "reordered", deliveries: [DeliveryView, DeliveryView] }
+  | { kind: "diverged", deliveries: [DeliveryView, DeliveryView] }
+  | { kind: "without-predecessor", delivery: DeliveryView, missed: TransactionView }
+  | { kind: "epochs-reversed", deliveries: [DeliveryView, DeliveryView] }
+  | { kind: "not-delivered", primary: string, broadcast: TransactionView, deliveredCount: number, missed: DeliveryView }
+  | { kind: "two-primaries", epoch: number, primaries: [string, string] }
+  | { kind: "no-quorum", delivery: DeliveryView, loggedBy: Array<string> }
+  | { kind: "done-twice", deliveries: [DeliveryView, DeliveryView] }
+  | { kind: "overwritten", answered: DeliveryView, delivery: DeliveryView }
+  | { kind: "forgotten", answered: DeliveryView, primary: string, epoch: number, historyCount: number }
+  | { kind: "lost", answered: DeliveryView, leader: string | null }
+  | { kind: "skipped", delivery: DeliveryView }
+  | { kind: "stale", server: string, value: string, place: number, toldCount: number }
+  | { kind: "two-states", servers: [string, string], place: number }
+  | { kind: "out-of-order", deliveries: [DeliveryView, DeliveryView] }
+  | { kind: "older", client: string, shown: string, before: string }
+  | { kind: "late-event", client: string, change: string, before: string }
+  | { kind: "torn", delivery: DeliveryView }
+  | { kind: "outlives", delivery: DeliveryView };
+
+/** A safety property and whether it holds at the cursor. */
 export interface PropertyView {
-  /** Of votes; of logs besides, and of Zab these (`answered-kept` to `quorum-logged`, and `equal-states`); of ZooKeeper the last five too. */
-  name:
-    | "agreement" | "validity" | "one-value-per-ballot" | "votes-safe" | "learned-chosen" | "nothing-skipped" | "fresh-reads"
-    | "equal-states"
-    | "answered-kept" | "delivery-agreement" | "total-order" | "integrity" | "local-primary-order" | "global-primary-order"
-    | "primary-integrity" | "one-primary" | "done-once" | "quorum-logged"
-    | "session-order" | "never-older" | "event-first" | "multi-whole" | "nothing-outlives";
-  /** In the state at the cursor. */
+  name: PropertyName;
   holds: boolean;
-  /** The votes that prove that it does not; of `learned-chosen`, what votes there are for the value that was learned. None where it is no votes that prove it. */
-  votes: CastVoteView[];
-  /** What proves that it does not, besides votes; null if it holds. */
+  /** The votes that prove the violation, if any. For `learned-chosen`, these are the votes for the learned value. */
+  votes: Array<CastVoteView>;
+  /** The rest of the evidence, or null if the property holds. */
   proof: ProofView | null;
 }
 
-/** A vote, and who cast it. */
-export interface CastVoteView {
-  acceptor: string;
-  /** Of a log: the slot. */
-  slot: number | null;
-  ballot: string;
-  value: string;
+/** One event of a run. Nodes, moments, messages and commands are strings in scenario syntax. */
+export interface RunEvent {
+  /** The moment right after the event. */
+  moment: string;
+  kind:
+    | "proposed" | "delivered" | "lost" | "duplicated" | "altered"
+    | "held" | "released" | "fired" | "noticed" | "broken"
+    | "paused" | "woke" | "crashed" | "restarted" | "wiped"
+    | "rewired" | "set" | "impossible";
+  node: string | null;
+  message: string | null;
+  /** The proposed value, the cause of a loss, the copy, the timer or the command, depending on `kind`. */
+  detail: string | null;
+  /** Whether a command caused the event. */
+  commanded: boolean;
+  /** The messages sent during the event. */
+  sent: Array<string>;
+  /** The messages sent on a closed connection before the sender noticed. They never arrive. */
+  vanished: Array<string>;
+  newlyChosen: Array<{ slot: number | null, ballot: string, value: string }>;
+  newlyBroken: Array<PropertyName>;
 }
 
-/** Something that a server did at a place of the history, or a slot; or of which it told a client that it is done. */
-export interface DeliveryView {
-  server: string;
-  place: number;
-  /** Of Zab: the zxid. */
-  zxid: string | null;
-  value: string;
+/** A server of a replicated log. Slots start at 0. */
+export interface ServerView {
+  /** Null while the server is down. */
+  role: RoleView | null;
+  /** The ballot, or the epoch and its leader (`"2.n3"`), that the server follows or leads. */
+  leader: string | null;
+  /** The first slot of the log on disk. Earlier slots are in a snapshot. */
+  first: number;
+  /** The slot after the last vote or transaction on disk. */
+  end: number;
+  /** The server has applied all slots below this one. While it is down, this is the end of its snapshot. */
+  commit: number;
+  /** The state after the applied commands. A data tree lists the data of its first 1,000 nodes by path. */
+  store: Array<{ key: string, value: string }>;
+  epochs: EpochsView | null;
+  /** With the setting `alpha`, each known set of voters and the slot from which it applies. */
+  voters: Array<{ from: number, voters: Array<string> }>;
+  /** With the setting `lease`, the lease that the server holds, has requested or has granted. */
+  lease: LeaseView | null;
+}
+
+/** A position in the log. */
+export interface SlotView {
+  slot: number;
+  /** The entry that is chosen or delivered in this slot. */
+  chosen: EntryView | null;
+  /** Each server's content of this slot, starting with n1. */
+  servers: Array<CellView>;
 }
 
 /** A transaction that a primary broadcast. */
@@ -459,72 +458,102 @@ export interface TransactionView {
   value: string;
 }
 
-/** What proves that a property fails. */
-export type ProofView =
-  /** Two values are chosen; what is chosen nobody asked for; one ballot has two values: the votes say which. */
-  | { kind: "two-chosen" | "never-asked" | "two-values" }
-  /** The first vote is for a value that was not safe: in the ballot below another is chosen, or these acceptors could still have it chosen. */
-  | { kind: "unsafe"; below: string; undecided: string[] }
-  /** The node has learned what is not chosen. */
-  | { kind: "not-chosen"; node: string; slot: number | null; value: string }
-  /** It was delivered, and nobody broadcast it. */
-  | { kind: "never-broadcast"; delivery: DeliveryView }
-  /** At one place, and one of the servers delivers the other's too, elsewhere; or neither does. The first before the second, which is of a lower epoch. The same done twice. */
-  | { kind: "reordered" | "diverged" | "epochs-reversed" | "done-twice"; deliveries: [DeliveryView, DeliveryView] }
-  /** It was delivered without what its primary broadcast right before it. */
-  | { kind: "without-predecessor"; delivery: DeliveryView; missed: TransactionView }
-  /** The primary broadcast this, having delivered so many, without what was delivered of a lower epoch. */
-  | { kind: "not-delivered"; primary: string; broadcast: TransactionView; deliveredCount: number; missed: DeliveryView }
-  /** One epoch has two primaries, or the same one twice. */
-  | { kind: "two-primaries"; epoch: number; primaries: [string, string] }
-  /** It was delivered, and only these servers ever had it on their disks. */
-  | { kind: "no-quorum"; delivery: DeliveryView; loggedBy: string[] }
-  /** A client was told of the first, and the second stands at its place. */
-  | { kind: "overwritten"; answered: DeliveryView; delivery: DeliveryView }
-  /** A client was told of it, and a later primary came with a history of so many transactions, which ends before it. */
-  | { kind: "forgotten"; answered: DeliveryView; primary: string; epoch: number; historyCount: number }
-  /** `leader` came to lead without it, and a quorum lacks it too; null if no server has it any more. */
-  | { kind: "lost"; answered: DeliveryView; leader: string | null }
-  /** The server did it without what stands in the slot below. */
-  | { kind: "skipped"; delivery: DeliveryView }
-  /** A server answered a command that only reads from the first so many slots (`place`), when a client had been told of what so many had led to (`toldCount`). */
-  | { kind: "stale"; server: string; value: string; place: number; toldCount: number }
-  /** Both have done all up to this place, or slot, and have come to different states. */
-  | { kind: "two-states"; servers: [string, string]; place: number }
-  /** The second was asked for before the first, or is the same; a multi was done in part; a session ended, and left something. */
-  | { kind: "out-of-order"; deliveries: [DeliveryView, DeliveryView] }
-  | { kind: "torn" | "outlives"; delivery: DeliveryView }
-  /** The client had seen the tree as of the zxid `before`, and then that of `shown`; or then heard of `change`. */
-  | { kind: "older"; client: string; shown: string; before: string }
-  | { kind: "late-event"; client: string; change: string; before: string };
-
-/** Something that happened. */
-export interface RunEvent {
-  /** The moment right after it. */
+/** The state at the cursor. Fields that do not apply to the run's protocol are null or empty. */
+export interface View {
   moment: string;
-  kind:
-    | "proposed" | "delivered" | "lost" | "duplicated" | "held" | "released" | "fired" | "noticed" | "crashed" | "restarted" | "wiped"
-    | "altered" | "paused" | "woke" | "rewired" | "broken" | "set" | "impossible";
-  node: string | null;
-  message: string | null;
-  /** The value proposed, why a message was lost, the copy, the timer, or the command. */
-  detail: string | null;
-  /** By a command, rather than by time. */
-  commanded: boolean;
-  /** Messages that set out. */
-  sent: string[];
-  /** Of Zab: what it sent on connections that were gone, as it had yet to notice: `"n2->n1 ack 1.n1@3"`. It went nowhere. */
-  vanished: string[];
-  /** Of a log: with the slot. */
-  newlyChosen: { slot: number | null; ballot: string; value: string }[];
-  newlyBroken: PropertyView["name"][];
+  tick: number;
+  /** The number of events before the cursor. */
+  position: number;
+  /** The number of events simulated so far. */
+  eventCount: number;
+  /** The latest moment simulated so far. */
+  frontier: string;
+  /** The tick of the next scheduled event. */
+  nextTick: number | null;
+  protocol: ProtocolName;
+  /** All nodes in numerical order, followed by all clients. */
+  nodes: Array<NodeView>;
+  /** The messages in flight, in the order in which they were sent. */
+  messages: Array<MessageView>;
+  /** The one-way network links that are cut, such as `"n1->n2"`. */
+  cuts: Array<string>;
+  /** The connections that are open at both ends, such as `"n1--n2"`. */
+  connections: Array<string>;
+  log: LogView | null;
+  /** The chosen values, judged by every vote ever cast. For a log, only the last slots are listed. */
+  chosen: Array<ChosenView>;
+  properties: Array<PropertyView>;
+  /** The enabled mistakes, such as `"no-raise"`. */
+  variants: Array<string>;
+  /** The numbers of acceptors that must promise and vote. */
+  quorums: { promises: number, votes: number };
+  network: { loss: string, duplication: string, latency: string };
+  /** The current caption. `runChanged` means that an earlier command may have made the caption untrue. */
+  caption: { en: string, zh: string, runChanged: boolean } | null;
+  /** The index of the current branch, starting at 0. */
+  branch: number;
+  branchCount: number;
+  seed: string;
+  /** A hash of the state in 16 hexadecimal digits. It is the same on every machine. */
+  digest: string;
+  /** The comparison run after all events of the same tick, if the scenario has the setting `beside`. */
+  beside: View | null;
+  /** The first difference from the comparison run, if the runs have diverged by now. */
+  difference: DifferenceView | null;
 }
 
-export interface Expectation {
-  line: number;
-  text: string;
-  /** Null while the run has not got there. */
-  held: boolean | null;
-  /** It is expected of the run beside. */
-  beside: boolean;
+/** A ZooKeeper client. */
+export interface ZooKeeperClientView {
+  session: string | null;
+  /** The last lines of the client's console. */
+  console: Array<string>;
+  /** The number of requests that the client has made. */
+  asked: number;
+  /** The request that has no reply yet. */
+  waitsFor: { sequence: number, operation: string } | null;
+  /** The server that the client sends requests to, or null while the client is down. */
+  server: string | null;
 }
+
+/**
+ * A server's role. A `candidate` lists the servers that have promised. A `leader` counts the commands that are
+ * `waiting` for a slot.
+ * Zab has its own roles. `observes` is true for a server that never votes.
+ * - `looking`: the server is in an election. The servers in `agreeing` cast the same vote.
+ * - `learning`: the server follows or observes a leader. `epoch` is null until the leader announces it.
+ * - `leading`: `ballot` is the epoch and the leader, and `withIt` lists the supporters in this stage, including
+ *   the leader. `outstanding` counts the uncommitted transactions.
+ */
+export type RoleView =
+  | { kind: "follower" }
+  | { kind: "candidate", ballot: string, promises: Array<string> }
+  | { kind: "leader", ballot: string, waiting: number }
+  | { kind: "looking", round: number, vote: ElectionVoteView, agreeing: Array<string>, observes: boolean }
+  | { kind: "learning", leader: string, epoch: number | null, progress: "discovery" | "synchronization" | "synchronized" | "up-to-date", observes: boolean }
+  | { kind: "leading", ballot: string | null, stage: "discovery" | "synchronization" | "broadcast", withIt: Array<string>, learners: Array<LearnerView>, outstanding: number };
+
+type AnyClientView = ClientView | ZooKeeperClientView;
+
+type ProtocolName = "multipaxos" | "synod" | "zab" | "zookeeper";
+
+type MessageKind =
+  | "accept" | "accepted" | "ack" | "ackepoch" | "chosen"
+  | "commit" | "connect" | "connected" | "diff" | "event"
+  | "fetch" | "followerinfo" | "granted" | "heartbeat" | "inform"
+  | "install" | "leaderinfo" | "newleader" | "notification" | "ping"
+  | "prepare" | "promise" | "proposal" | "refuse" | "reply"
+  | "request" | "revalidate" | "snap" | "sync" | "trunc"
+  | "uptodate";
+
+type PropertyName =
+  | "agreement" | "answered-kept" | "delivery-agreement" | "done-once" | "equal-states"
+  | "event-first" | "fresh-reads" | "global-primary-order" | "integrity" | "learned-chosen"
+  | "local-primary-order" | "multi-whole" | "never-older" | "nothing-outlives" | "nothing-skipped"
+  | "one-primary" | "one-value-per-ballot" | "primary-integrity" | "quorum-logged" | "session-order"
+  | "total-order" | "validity" | "votes-safe";
+
+type NodeCommand = "crash" | "isolate" | "restart" | "wipe";
+type MessageCommand = "alter" | "drop" | "duplicate" | "hold" | "release";
+
+// Keeps the types without `export` private.
+export {};

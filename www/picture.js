@@ -7,7 +7,7 @@ const LONGEST = 16000;
 /** @param {string} svg @returns {Promise<Blob>} */
 export async function png(svg) {
   if (typeof Image === "undefined") {
-    throw new Error("A PNG is drawn by a browser, and this is none. The command line writes it too: paxos-playground export FILE --as stage --png");
+    throw new Error("png() needs a browser. Elsewhere, use the command line: paxos-playground export FILE --as stage --png");
   }
   const image = new Image();
   image.src = `data:image/svg+xml,${encodeURIComponent(svg)}`;
@@ -18,7 +18,7 @@ export async function png(svg) {
   canvas.height = Math.ceil(image.naturalHeight * scale);
   canvas.getContext("2d")?.drawImage(image, 0, 0, canvas.width, canvas.height);
   return new Promise((resolve, reject) => {
-    canvas.toBlob((drawn) => (drawn ? resolve(drawn) : reject(new Error("This browser cannot draw so large a picture."))));
+    canvas.toBlob((drawn) => (drawn ? resolve(drawn) : reject(new Error("The picture is too large for this browser."))));
   });
 }
 

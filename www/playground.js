@@ -26,36 +26,36 @@ function within(playground) {
   const run = runs.get(playground);
   if (run) return run;
   throw playground instanceof Playground
-    ? new Error("This run was given back with free(): it cannot be used any more.")
-    : new TypeError("This is a method of a run: call it on one, as in run.step().");
+    ? new Error("This run cannot be used after free().")
+    : new TypeError("This method must be called on a run, as in run.step().");
 }
 
 /** @param {unknown} value */
 function called(value) {
   if (value === undefined || value === null) return String(value);
-  const type = Array.isArray(value) ? "list" : typeof value === "string" ? "text" : typeof value;
-  return type === "object" ? "an object" : `a ${type}`;
+  if (Array.isArray(value)) return "an array";
+  return typeof value === "object" ? "an object" : `a ${typeof value}`;
 }
 
 /** @param {string} what @param {string} wanted @param {unknown} value */
-const wrong = (what, wanted, value) => new TypeError(`${what} is ${wanted}, not ${called(value)}.`);
+const wrong = (what, wanted, value) => new TypeError(`${what} must be ${wanted}, not ${called(value)}.`);
 
 /** @param {string} what @param {unknown} value */
 function text(what, value) {
   if (typeof value === "string") return value;
-  throw wrong(what, "a text", value);
+  throw wrong(what, "a string", value);
 }
 
 /** @param {string} what @param {unknown} value @returns {unknown[]} */
 function list(what, value) {
   if (typeof value === "object" && value !== null && Symbol.iterator in value) return Array.from(/** @type {Iterable<unknown>} */ (value));
-  throw wrong(what, "a list", value);
+  throw wrong(what, "an array", value);
 }
 
 /** @param {string} what @param {unknown} value */
 function steps(what, value) {
   if (Number.isInteger(value) && Number(value) >= 0 && Number(value) <= 65535) return value;
-  throw new TypeError(`${what} is a whole number from 0 to 65535.`);
+  throw new TypeError(`${what} must be an integer from 0 to 65535.`);
 }
 
 const FIELDS = {
@@ -69,13 +69,13 @@ const FIELDS = {
  * @param {Command} command @returns {Command}
  */
 function copied(command) {
-  if (typeof command !== "object" || command === null) throw wrong("A command", "a line of a scenario or an object", command);
+  if (typeof command !== "object" || command === null) throw wrong("A command", "a scenario line or an object", command);
   const given = /** @type {Record<string, unknown>} */ (command);
   const entries = Object.entries(FIELDS).map(([name, read]) => {
     const value = given[name];
     return [name, value === undefined || value === null ? undefined : read(`\`${name}\` of a command`, value)];
   });
-  if (typeof given.command !== "string") throw wrong("`command` of a command", "a text", given.command);
+  if (typeof given.command !== "string") throw wrong("`command` of a command", "a string", given.command);
   return Object.fromEntries(entries);
 }
 
@@ -150,9 +150,9 @@ export class Playground {
 
   /** @param {import("./paxos.js").ExportFormat} format @param {import("./paxos.js").ExportOptions} [options] */
   export(format, options = {}) {
-    if (typeof options !== "object" || options === null) throw wrong("What an export is to be like", "an object", options);
+    if (typeof options !== "object" || options === null) throw wrong("The export options", "an object", options);
     const { from, to, dark, lang = "en" } = options;
-    if (lang !== "en" && lang !== "zh") throw new TypeError('`lang` of an export is "en" or "zh".');
+    if (lang !== "en" && lang !== "zh") throw new TypeError('`lang` must be "en" or "zh".');
     return within(this).export(text("A format", format), from, to, Boolean(dark), lang === "zh");
   }
 

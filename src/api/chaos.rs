@@ -27,7 +27,7 @@ impl Chaos {
     #[wasm_bindgen(constructor)]
     pub fn new(link: &str, wipes: u8, first_seed: &str, runs: u32) -> Result<Chaos, JsValue> {
         let opened = Session::open(link).map_err(|error| link_error(&error))?;
-        let first_seed = first_seed.parse().map_err(|_| error(format!("“{first_seed}” is no seed.")))?;
+        let first_seed = first_seed.parse().map_err(|_| error(format!("“{first_seed}” is not a seed.")))?;
         let chaos = opened.session.chaos(wipes, first_seed, u64::from(runs));
         Ok(Self { chaos })
     }

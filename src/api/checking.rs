@@ -41,7 +41,9 @@ impl Check {
         max_states: u32,
         max_megabytes: u32,
     ) -> Result<Check, JsValue> {
-        let &[ballots, crashes, wipes, breaks] = allow else { return Err(error("An allowance is four numbers.")) };
+        let &[ballots, crashes, wipes, breaks] = allow else {
+            return Err(error("An allowance must have four numbers."));
+        };
         let opened = Session::open(link).map_err(|error| link_error(&error))?;
         let protocol = opened.session.scenario().settings.protocol;
         let from = if here { CheckFrom::Here } else { CheckFrom::Start };
@@ -108,7 +110,7 @@ fn questions(protocol: ProtocolName, asked: &str, value: &str) -> Result<Vec<Que
     match asked {
         "states" => Ok(Question::states_of(protocol)),
         "can-choose" => {
-            let value = Value::new(value).map_err(|_| error(format!("“{value}” is no value.")))?;
+            let value = Value::new(value).map_err(|_| error(format!("“{value}” is not a value.")))?;
             Ok(vec![Question::CanChoose(value)])
         }
         word => {
@@ -252,11 +254,12 @@ impl ScheduleObject {
 
 fn refusal_error(refusal: CheckRefusal) -> JsValue {
     match refusal {
-        CheckRefusal::TooManyProposals(count) => {
-            error(format!("{count} values are proposed; a search can have {}.", crate::engine::search::MAX_REQUESTS))
-        }
+        CheckRefusal::TooManyProposals(count) => error(format!(
+            "{count} values are proposed, but a search supports at most {}.",
+            crate::engine::search::MAX_REQUESTS
+        )),
         CheckRefusal::NotAsked(protocol) => {
-            error(format!("This is not asked of runs of the protocol “{}”.", protocol.word()))
+            error(format!("This question does not apply to the protocol “{}”.", protocol.word()))
         }
     }
 }

@@ -100,10 +100,8 @@ impl fmt::Display for RejectedLine {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             RejectedLine::Impossible(problem) => problem.fmt(f),
-            RejectedLine::Timed => {
-                f.write_str("A command is carried out now: go to its moment with seek(), and leave out `at`.")
-            }
-            RejectedLine::NoCommand(line) => write!(f, "`{line}` is no command."),
+            RejectedLine::Timed => f.write_str("A command runs at the cursor: call seek() first, and remove `at`."),
+            RejectedLine::NoCommand(line) => write!(f, "`{line}` is not a command."),
         }
     }
 }
@@ -147,8 +145,8 @@ mod tests {
         let start = given("").0;
         for (text, place, what) in [
             ("crash n1\n  crash n1\ncrash n2", (2, 3), "n1 is down: restart it first"),
-            ("crash n1\nrun 5", (2, 1), "`run 5` is no command."),
-            ("crash n1\ncrash n2\nat 5 crash n3", (3, 1), "A command is carried out now"),
+            ("crash n1\nrun 5", (2, 1), "`run 5` is not a command."),
+            ("crash n1\ncrash n2\nat 5 crash n3", (3, 1), "A command runs at the cursor"),
         ] {
             let (session, result) = given(text);
             let Err(ExecuteError::NotNow { line, column, why }) = result else { panic!("{result:?}\n{text}") };
@@ -163,7 +161,6 @@ mod tests {
     }
 
     #[test]
-    #[cfg(feature = "cli")]
     fn converts_a_command_object_to_one_line() {
         for (object, line) in [
             (

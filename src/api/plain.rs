@@ -2,121 +2,195 @@
 //!
 //! Nodes, ballots, moments and messages are strings in scenario syntax. Ticks and slots are numbers. Seeds and digests
 //! are strings because they may exceed JavaScript's safe integer range.
+//!
+//! The doc comments of the objects become the documentation in `paxos.d.ts`.
 
 mod comparison;
-#[cfg(all(test, feature = "cli"))]
-mod declared;
-mod log;
+pub(crate) mod log;
 mod proof;
-#[cfg(all(test, feature = "cli"))]
+#[cfg(test)]
 mod tests;
 
-use crate::engine::node::{Ballot, NodeId, Slot, Vote as CoreVote};
-use crate::protocols::synod::Phase;
+use super::adapter::{JsonAdapter, PerProtocol};
+use crate::engine::node::{NodeId, Slot, Vote};
+use crate::protocols::{ProtocolName, with_protocol};
 use crate::scenario;
 use crate::session::{self, DeliveryObstacle};
 use comparison::DifferenceObject;
-use log::{ClientObject, LogObject, ServerObject};
+use log::{LogObject, ServerObject};
 use proof::{CastVoteObject, ProofObject};
 use serde::Serialize;
 
-/// See `ViewObject` in `paxos.d.ts`.
+/// The state at the cursor. Fields that do not apply to the run's protocol are null or empty.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "View"))]
 #[serde(rename_all = "camelCase")]
 pub(super) struct ViewObject {
     moment: String,
     tick: f64,
+    /// The number of events before the cursor.
     position: usize,
+    /// The number of events simulated so far.
     event_count: usize,
+    /// The latest moment simulated so far.
     frontier: String,
+    /// The tick of the next scheduled event.
     next_tick: Option<f64>,
+    #[cfg_attr(test, ts(type = "ProtocolName"))]
     protocol: &'static str,
+    /// All nodes in numerical order, followed by all clients.
     nodes: Vec<NodeObject>,
+    /// The messages in flight, in the order in which they were sent.
     messages: Vec<MessageObject>,
+    /// The one-way network links that are cut, such as `"n1->n2"`.
     cuts: Vec<String>,
+    /// The connections that are open at both ends, such as `"n1--n2"`.
     connections: Vec<String>,
     log: Option<LogObject>,
+    /// The chosen values, judged by every vote ever cast. For a log, only the last slots are listed.
     chosen: Vec<ChosenObject>,
     properties: Vec<PropertyObject>,
+    /// The enabled mistakes, such as `"no-raise"`.
     variants: Vec<&'static str>,
+    /// The numbers of acceptors that must promise and vote.
+    #[cfg_attr(test, ts(inline))]
     quorums: QuorumsObject,
+    #[cfg_attr(test, ts(inline))]
     network: NetworkObject,
+    /// The current caption. `runChanged` means that an earlier command may have made the caption untrue.
+    #[cfg_attr(test, ts(inline))]
     caption: Option<CaptionObject>,
+    /// The index of the current branch, starting at 0.
     branch: usize,
     branch_count: usize,
     seed: String,
+    /// A hash of the state in 16 hexadecimal digits. It is the same on every machine.
     digest: String,
+    /// The comparison run after all events of the same tick, if the scenario has the setting `beside`.
     beside: Option<Box<ViewObject>>,
+    /// The first difference from the comparison run, if the runs have diverged by now.
     difference: Option<DifferenceObject>,
 }
 
+/// A node or a client.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "NodeView"))]
 #[serde(rename_all = "camelCase")]
 struct NodeObject {
     id: String,
     up: bool,
+    /// The promise and the vote that survive a crash. For a log, the votes are in `View.log`.
+    #[cfg_attr(test, ts(inline))]
     disk: DiskObject,
-    phase: Option<&'static str>,
+    /// The proposer's phase. This field and the next three are null if the node is down or the protocol has a log.
+    #[cfg_attr(test, ts(inline))]
+    phase: Option<ProposerPhase>,
+    /// The ballot that the node is leading.
     leads: Option<String>,
+    /// The value that the node was asked to propose.
     wants: Option<String>,
     learned: Option<String>,
     server: Option<ServerObject>,
-    client: Option<ClientObject>,
+    #[cfg_attr(test, ts(type = "AnyClientView | null"))]
+    client: Option<PerProtocol<session::ClientView>>,
+    /// The tick at which the node's next timer fires.
     timer_due_tick: Option<f64>,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum ProposerPhase {
+    Idle,
+    Preparing,
+    Proposing,
+    BackingOff,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 struct DiskObject {
     promised: Option<String>,
+    #[cfg_attr(test, ts(inline))]
     accepted: Option<VoteObject>,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 struct VoteObject {
     ballot: String,
     value: String,
 }
 
+/// A message in flight.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "MessageView"))]
 #[serde(rename_all = "camelCase")]
 struct MessageObject {
     name: String,
     from: String,
     to: String,
+    #[cfg_attr(test, ts(type = "MessageKind"))]
     kind: &'static str,
+    /// The ballot, or the epoch and its leader. Requests and replies have the sequence number and the client
+    /// (`"3.c1"`). Election notifications have the round and the candidate.
     ballot: String,
+    /// The log slot, or the counter of the zxid, if the message has one.
     slot: Option<f64>,
+    /// The value carried. For a promise, this is the value of the reported vote.
     value: Option<String>,
     sent_tick: f64,
     due_tick: f64,
     held: bool,
     copy: bool,
-    undeliverable: Option<&'static str>,
+    /// Why the message cannot be delivered now.
+    #[cfg_attr(test, ts(inline))]
+    undeliverable: Option<ObstacleWord>,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "kebab-case")]
+enum ObstacleWord {
+    LinkCut,
+    ReceiverDown,
+    NotNext,
+}
+
+/// A chosen value. Under atomic broadcast, this is a delivered transaction: `ballot` is its epoch and primary, and
+/// `voters` are the servers that ever had it on disk.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ChosenView"))]
 struct ChosenObject {
     slot: Option<f64>,
     ballot: String,
+    /// In a log, the operation is followed by the client and its sequence number: `"x=1 #c1.2"`.
     value: String,
     voters: Vec<String>,
 }
 
+/// A safety property and whether it holds at the cursor.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "PropertyView"))]
 struct PropertyObject {
+    #[cfg_attr(test, ts(type = "PropertyName"))]
     name: &'static str,
     holds: bool,
+    /// The votes that prove the violation, if any. For `learned-chosen`, these are the votes for the learned value.
     votes: Vec<CastVoteObject>,
+    /// The rest of the evidence, or null if the property holds.
     proof: Option<ProofObject>,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 struct QuorumsObject {
     promises: u8,
     votes: u8,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 struct NetworkObject {
     loss: String,
     duplication: String,
@@ -124,6 +198,7 @@ struct NetworkObject {
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 struct CaptionObject {
     en: String,
@@ -131,12 +206,15 @@ struct CaptionObject {
     run_changed: bool,
 }
 
-/// See `ExpectationObject` in `paxos.d.ts`.
+/// An expectation of the scenario and its result.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Expectation"))]
 pub(super) struct ExpectationObject {
     line: u32,
     text: String,
+    /// Null until the run reaches this line.
     held: Option<bool>,
+    /// Whether the expectation is about the comparison run.
     beside: bool,
 }
 
@@ -164,7 +242,7 @@ impl ViewObject {
             frontier: view.frontier.to_string(),
             next_tick: view.next_tick.map(js_number),
             protocol: view.protocol.word(),
-            nodes: view.nodes.iter().map(NodeObject::from).collect(),
+            nodes: view.nodes.iter().map(|node| NodeObject::of(node, view.protocol)).collect(),
             messages: view.messages.iter().map(MessageObject::from).collect(),
             cuts: view.cuts.iter().map(|(from, to)| format!("{from}->{to}")).collect(),
             connections: view.connections.iter().map(|(one, other)| format!("{one}--{other}")).collect(),
@@ -194,11 +272,11 @@ fn js_number(ticks: u64) -> f64 {
     ticks as f64
 }
 
-fn name(node: NodeId) -> String {
+pub(crate) fn name(node: NodeId) -> String {
     node.to_string()
 }
 
-fn names(nodes: &[NodeId]) -> Vec<String> {
+pub(crate) fn names(nodes: &[NodeId]) -> Vec<String> {
     nodes.iter().map(|node| name(*node)).collect()
 }
 
@@ -207,20 +285,14 @@ fn slot(slot: Slot, keeps_log: bool) -> Option<f64> {
     keeps_log.then(|| js_number(slot))
 }
 
-fn vote(vote: &CoreVote) -> VoteObject {
+fn vote(vote: &Vote) -> VoteObject {
     VoteObject { ballot: vote.ballot.to_string(), value: vote.value.to_string() }
 }
 
-impl From<&session::NodeView> for NodeObject {
-    fn from(node: &session::NodeView) -> Self {
+impl NodeObject {
+    fn of(node: &session::NodeView, protocol: ProtocolName) -> Self {
         let memory = node.memory.as_ref();
-        let (phase, leads) = match memory.map(|memory| &memory.phase) {
-            None => (None, None),
-            Some(Phase::Idle) => (Some("idle"), None),
-            Some(Phase::Preparing { ballot, .. }) => (Some("preparing"), Some(*ballot)),
-            Some(Phase::Proposing { vote, .. }) => (Some("proposing"), Some(vote.ballot)),
-            Some(Phase::BackingOff { .. }) => (Some("backing-off"), None),
-        };
+        let (phase, leads) = with_protocol!(protocol, P => P::proposer_phase(node)).unzip();
         Self {
             id: name(node.id),
             up: node.up,
@@ -229,11 +301,11 @@ impl From<&session::NodeView> for NodeObject {
                 accepted: node.disk_vote.as_ref().map(vote),
             },
             phase,
-            leads: leads.map(|ballot: Ballot| ballot.to_string()),
+            leads: leads.flatten().map(|ballot| ballot.to_string()),
             wants: memory.and_then(|memory| memory.wants.as_ref()).map(|value| value.to_string()),
             learned: memory.and_then(|memory| memory.learned.as_ref()).map(|(vote, _)| vote.value.to_string()),
-            server: node.server.as_ref().map(ServerObject::from),
-            client: node.client.as_ref().map(ClientObject::from),
+            server: node.server.as_ref().map(|server| ServerObject::of(server, protocol)),
+            client: node.client.clone().map(|client| PerProtocol(protocol, client)),
             timer_due_tick: node.timers.first().map(|timer| js_number(timer.due_tick)),
         }
     }
@@ -254,9 +326,9 @@ impl From<&session::MessageView> for MessageObject {
             held: message.held_since_tick.is_some(),
             copy: message.copy,
             undeliverable: message.undeliverable.map(|obstacle| match obstacle {
-                DeliveryObstacle::LinkCut => "link-cut",
-                DeliveryObstacle::ReceiverDown => "receiver-down",
-                DeliveryObstacle::NotNext => "not-next",
+                DeliveryObstacle::LinkCut => ObstacleWord::LinkCut,
+                DeliveryObstacle::ReceiverDown => ObstacleWord::ReceiverDown,
+                DeliveryObstacle::NotNext => ObstacleWord::NotNext,
             }),
         }
     }
@@ -271,7 +343,7 @@ impl From<&session::CaptionView> for CaptionObject {
 
 impl ChosenObject {
     fn of(chosen: &session::ChosenView, keeps_log: bool) -> Self {
-        let CoreVote { ballot, value } = &chosen.vote;
+        let Vote { ballot, value } = &chosen.vote;
         Self {
             slot: slot(chosen.slot, keeps_log),
             ballot: ballot.to_string(),

@@ -37,9 +37,7 @@ impl Playground {
         if opened.faithful {
             Ok(Self { session: opened.session })
         } else {
-            Err(error(
-                "This link was made by a version that plays differently: its replay does not come to the state that it recorded.",
-            ))
+            Err(error("This link was made by a different version: its replay does not reach the recorded state."))
         }
     }
 
@@ -98,7 +96,7 @@ impl Playground {
         self.session.redo().is_some()
     }
 
-    /// Returns the state at the cursor (see `ViewObject` in `paxos.d.ts`).
+    /// Returns the state at the cursor (see `View` in `paxos.d.ts`).
     ///
     /// # Errors
     /// Throws only if serialization fails.
@@ -156,18 +154,18 @@ impl Playground {
     ) -> Result<String, JsValue> {
         let format = Format::of(format).ok_or_else(|| {
             let words: Vec<&str> = FORMATS.iter().map(|format| format.word).collect();
-            error(format_args!("There is no format “{format}”. There are: {}.", words.join(", ")))
+            error(format_args!("There is no format “{format}”. Expected one of: {}.", words.join(", ")))
         })?;
-        let mut wish = ExportOptions { dark, chinese, ..ExportOptions::up_to_here(&self.session) };
+        let mut options = ExportOptions { dark, chinese, ..ExportOptions::up_to_here(&self.session) };
         if !to.is_undefined() {
-            wish.to = moment_of(to)?;
+            options.to = moment_of(to)?;
         }
         if !from.is_undefined() {
             let Moment { tick, events } = moment_of(from)?;
             // A range that starts at a tick includes all events of that tick.
-            wish.from = Moment { tick, events: if events == u32::MAX { 0 } else { events } };
+            options.from = Moment { tick, events: if events == u32::MAX { 0 } else { events } };
         }
-        format.write(&self.session, &wish).map_err(error)
+        format.write(&self.session, &options).map_err(error)
     }
 }
 
@@ -175,16 +173,16 @@ fn moment_of(given: &JsValue) -> Result<Moment, JsValue> {
     match (given.as_f64(), given.as_string()) {
         (Some(tick), _) => Ok(Moment::after_tick(ticks_from_js(tick)?)),
         (None, Some(text)) => parse_moment(&text).map_err(|error| scenario_error(&error)),
-        (None, None) => Err(error("A moment is a number of ticks or a text such as \"58+2\".")),
+        (None, None) => Err(error("A moment must be a number of ticks or a string such as \"58+2\".")),
     }
 }
 
 fn ticks_from_js(ticks: f64) -> Result<u64, JsValue> {
-    // JavaScript's `SequenceNumber.MAX_SAFE_INTEGER`.
+    // JavaScript's `Number.MAX_SAFE_INTEGER`.
     const MAX_SAFE: f64 = 9_007_199_254_740_991.0;
     match ticks {
         ticks if (0.0..=MAX_SAFE).contains(&ticks) => Ok(ticks as u64),
-        _ => Err(error("A number of ticks is a number from 0 up.")),
+        _ => Err(error("A number of ticks must be between 0 and Number.MAX_SAFE_INTEGER.")),
     }
 }
 

@@ -1,4 +1,4 @@
-//! Events as plain objects, for the JavaScript API and the JSON export. `paxos.d.ts` documents every field.
+//! Events as plain objects, for the JavaScript API and the JSON export.
 
 use super::range::EventRange;
 use crate::engine::node::{Slot, TimerPurpose, Vote};
@@ -9,21 +9,55 @@ use serde::Serialize;
 
 /// One event of a run. Nodes, moments, messages and commands are strings in scenario syntax.
 #[derive(Serialize, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct RunEvent {
+    /// The moment right after the event.
     moment: String,
-    kind: &'static str,
+    #[cfg_attr(test, ts(inline))]
+    kind: EventWord,
     node: Option<String>,
     message: Option<String>,
+    /// The proposed value, the cause of a loss, the copy, the timer or the command, depending on `kind`.
     detail: Option<String>,
+    /// Whether a command caused the event.
     commanded: bool,
+    /// The messages sent during the event.
     sent: Vec<String>,
+    /// The messages sent on a closed connection before the sender noticed. They never arrive.
     vanished: Vec<String>,
+    #[cfg_attr(test, ts(inline))]
     newly_chosen: Vec<NewlyChosen>,
+    #[cfg_attr(test, ts(type = "Array<PropertyName>"))]
     newly_broken: Vec<&'static str>,
 }
 
 #[derive(Serialize, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum EventWord {
+    Proposed,
+    Delivered,
+    Lost,
+    Duplicated,
+    Altered,
+    Held,
+    Released,
+    Fired,
+    Noticed,
+    Broken,
+    Paused,
+    Woke,
+    Crashed,
+    Restarted,
+    Wiped,
+    Rewired,
+    Set,
+    Impossible,
+}
+
+#[derive(Serialize, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 struct NewlyChosen {
     slot: Option<Slot>,
     ballot: String,
@@ -76,27 +110,27 @@ fn message_name(history: RunHistory<'_>, id: u32) -> Option<String> {
 }
 
 /// Returns an event's kind, message ID and detail text.
-fn kind_and_details(event: &EventView, history: RunHistory<'_>) -> (&'static str, Option<u32>, Option<String>) {
+fn kind_and_details(event: &EventView, history: RunHistory<'_>) -> (EventWord, Option<u32>, Option<String>) {
     match &event.what {
-        EventKind::Proposed(value) => ("proposed", None, Some(value.to_string())),
-        EventKind::Delivered(id) => ("delivered", Some(*id), None),
-        EventKind::Lost(id, cause) => ("lost", Some(*id), Some(loss_word(*cause).to_owned())),
-        EventKind::Duplicated(id, copy) => ("duplicated", Some(*id), message_name(history, *copy)),
-        EventKind::Altered(id) => ("altered", Some(*id), None),
-        EventKind::Held(id) => ("held", Some(*id), None),
-        EventKind::Released(id) => ("released", Some(*id), None),
-        EventKind::Fired(wait) => ("fired", None, Some(wait_word(*wait).to_owned())),
-        EventKind::Noticed(_) => ("noticed", None, None),
-        EventKind::Broken(one, other) => ("broken", None, Some(format!("{one}--{other}"))),
-        EventKind::Paused(until) => ("paused", None, Some(until.to_string())),
-        EventKind::Woke => ("woke", None, None),
-        EventKind::Crashed => ("crashed", None, None),
-        EventKind::Restarted => ("restarted", None, None),
-        EventKind::Wiped => ("wiped", None, None),
-        EventKind::Rewired { command, .. } => ("rewired", None, Some(format_command(command))),
-        EventKind::Set(command) => ("set", None, Some(format_command(command))),
+        EventKind::Proposed(value) => (EventWord::Proposed, None, Some(value.to_string())),
+        EventKind::Delivered(id) => (EventWord::Delivered, Some(*id), None),
+        EventKind::Lost(id, cause) => (EventWord::Lost, Some(*id), Some(loss_word(*cause).to_owned())),
+        EventKind::Duplicated(id, copy) => (EventWord::Duplicated, Some(*id), message_name(history, *copy)),
+        EventKind::Altered(id) => (EventWord::Altered, Some(*id), None),
+        EventKind::Held(id) => (EventWord::Held, Some(*id), None),
+        EventKind::Released(id) => (EventWord::Released, Some(*id), None),
+        EventKind::Fired(wait) => (EventWord::Fired, None, Some(wait_word(*wait).to_owned())),
+        EventKind::Noticed(_) => (EventWord::Noticed, None, None),
+        EventKind::Broken(one, other) => (EventWord::Broken, None, Some(format!("{one}--{other}"))),
+        EventKind::Paused(until) => (EventWord::Paused, None, Some(until.to_string())),
+        EventKind::Woke => (EventWord::Woke, None, None),
+        EventKind::Crashed => (EventWord::Crashed, None, None),
+        EventKind::Restarted => (EventWord::Restarted, None, None),
+        EventKind::Wiped => (EventWord::Wiped, None, None),
+        EventKind::Rewired { command, .. } => (EventWord::Rewired, None, Some(format_command(command))),
+        EventKind::Set(command) => (EventWord::Set, None, Some(format_command(command))),
         EventKind::Impossible(command, error) => {
-            ("impossible", None, Some(format!("{}: {error}", format_command(command))))
+            (EventWord::Impossible, None, Some(format!("{}: {error}", format_command(command))))
         }
     }
 }

@@ -3,7 +3,7 @@
 //! The page, the JavaScript API and the command line offer every format in [`FORMATS`]. To add a format, write a module
 //! for it and add it to that list. Each format must escape user-supplied text by its own rules.
 
-mod events;
+pub(crate) mod events;
 mod json;
 mod mermaid;
 pub mod picture;
@@ -116,21 +116,18 @@ impl fmt::Display for ExportError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             ExportError::TooLong { count, most, things } => {
-                write!(
-                    f,
-                    "there are {count} {things} in it, and {most} at most can be written: choose a shorter stretch."
-                )
+                write!(f, "the range has {count} {things}, but the limit is {most}: choose a shorter range.")
             }
             ExportError::TooMuchText { most, events, last } => {
                 write!(
                     f,
-                    "{events} events are too many for one diagram, which may have {most} characters: end it at {last} at the latest, or begin it later."
+                    "{events} events are too many for one diagram, which is limited to {most} characters: end it at {last} at the latest, or begin it later."
                 )
             }
             ExportError::Empty { played } => {
-                write!(f, "nothing happens in this stretch. The run has come to {played}.")
+                write!(f, "there are no events in this range. The run ends at {played}.")
             }
-            ExportError::Unwritable(why) => write!(f, "it cannot be written: {why}."),
+            ExportError::Unwritable(why) => write!(f, "the export failed: {why}."),
         }
     }
 }

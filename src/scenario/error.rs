@@ -225,7 +225,7 @@ impl fmt::Display for FoundInput {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             FoundInput::Word(word) => write!(f, "“{word}”"),
-            FoundInput::Text(text) => write!(f, "the text \"{text}\""),
+            FoundInput::Text(text) => write!(f, "the string \"{text}\""),
             FoundInput::EndOfLine => f.write_str("the end of the line"),
             FoundInput::EndOfText => f.write_str("the end of the text"),
         }
@@ -239,9 +239,9 @@ impl fmt::Display for Problem {
                 match (found, expected) {
                     (FoundInput::EndOfLine | FoundInput::EndOfText, _) => f.write_str("the line ends too early.")?,
                     (FoundInput::Word(word), [one]) if one.noun().is_some() => {
-                        write!(f, "“{word}” is no {}.", one.noun().unwrap_or_default())?;
+                        write!(f, "“{word}” is not a {}.", one.noun().unwrap_or_default())?;
                     }
-                    _ => write!(f, "{found} is out of place.")?,
+                    _ => write!(f, "{found} is not expected here.")?,
                 }
                 if let Some(suggestion) = suggestion {
                     write!(f, " Did you mean “{suggestion}”?")?;
@@ -252,7 +252,7 @@ impl fmt::Display for Problem {
                 write!(f, " {}", expected_sentence(expected))
             }
             Problem::OutOfRange { quantity, found, low, high } => {
-                write!(f, "{} has to lie between {low} and {high}, not {found}.", quantity.name())
+                write!(f, "{} must be between {low} and {high}, not {found}.", quantity.name())
             }
             Problem::RangeBackwards { start_ticks, end_ticks } => write!(
                 f,
@@ -295,44 +295,44 @@ impl Problem {
             Problem::NoSuchClient { found, client_count: 0 } => {
                 write!(
                     f,
-                    "there is no client {found}: the protocol of this scenario has none. Nodes are called n1, n2 and so on."
+                    "there is no client {found}: this protocol has no clients. Nodes are called n1, n2 and so on."
                 )
             }
             Problem::NoSuchClient { found, client_count } => write!(
                 f,
-                "there is no client {found}: this scenario has {client_count}, c1 to c{client_count}. The setting “clients” says how many."
+                "there is no client {found}: this scenario has {client_count}, c1 to c{client_count}. Use the setting “clients” to add more."
             ),
             Problem::WrongRole { found, suggestion } if found.is_client() => {
-                write!(f, "{found} is a client, and here a server has to stand. Did you mean “{suggestion}”?")
+                write!(f, "{found} is a client, but this line needs a server. Did you mean “{suggestion}”?")
             }
             Problem::WrongRole { found, suggestion } => {
-                write!(f, "{found} is a server, and here a client has to stand. Did you mean “{suggestion}”?")
+                write!(f, "{found} is a server, but this line needs a client. Did you mean “{suggestion}”?")
             }
             Problem::NotOfProtocol { word, protocol } => {
-                write!(f, "“{word}” means nothing in a scenario of the protocol “{}”.", protocol.word())
+                write!(f, "“{word}” is not supported by the protocol “{}”.", protocol.word())
             }
             Problem::NoSuchBranch { found, branch_count: 1 } => {
-                write!(f, "there is no branch {found} above this line: only 1, the body.")
+                write!(f, "there is no branch {found} above this line: only the main branch, 1.")
             }
             Problem::NoSuchBranch { found, branch_count } => {
-                write!(f, "there is no branch {found} above this line: only 1 (the body) to {branch_count}.")
+                write!(f, "there is no branch {found} above this line: only branches 1 to {branch_count}.")
             }
             Problem::BranchOfNone { at } => {
-                write!(f, "a branch leaves another, and 1 is the body. Did you mean “branch from 1 at {at}”?")
+                write!(f, "a branch needs the number of its parent, and the main branch is 1. Did you mean “branch from 1 at {at}”?")
             }
-            Problem::ToItself(node) => write!(f, "{node} and itself: a link joins two different nodes."),
+            Problem::ToItself(node) => write!(f, "{node} has no link to itself: name two different nodes."),
             Problem::WrongSender { message, suggestion } => write!(
                 f,
-                "{} is sent by {}, the owner of its ballot, and not by {}. Did you mean “{suggestion}”?",
+                "{} is sent by {}, the owner of its ballot, not by {}. Did you mean “{suggestion}”?",
                 message.label, message.label.ballot.node, message.from
             ),
             Problem::WrongReceiver { message, suggestion } => write!(
                 f,
-                "{} is sent to {}, the owner of its ballot, and not to {}. Did you mean “{suggestion}”?",
+                "{} is sent to {}, the owner of its ballot, not to {}. Did you mean “{suggestion}”?",
                 message.label, message.label.ballot.node, message.to
             ),
             Problem::MessageOfTwo => f.write_str(
-                "this scenario is played under two protocols, whose messages are not the same: name nodes, links and times instead.",
+                "this scenario compares two protocols with different messages: name nodes, links and times instead.",
             ),
             Problem::HealOfNode(node) => write!(
                 f,
@@ -342,10 +342,10 @@ impl Problem {
                 "“expire” is not a command. Did you mean “isolate” or “pause”? The session of a silent client expires by itself. To end it at once, fire the leader’s timer, as in “fire n3 session c1”.",
             ),
             Problem::InvalidPath(reason) => write!(f, "this path is invalid: {reason}"),
-            Problem::AllowedTwice(word) => write!(f, "how many {word} are allowed was said already."),
+            Problem::AllowedTwice(word) => write!(f, "the number of {word} is already given."),
             Problem::NamedTwice(node) => write!(f, "{node} is named twice here."),
             Problem::BackInTime { at, reached } => {
-                write!(f, "time {at} is over here: the lines above have reached {reached}.")
+                write!(f, "time {at} has already passed: the lines above have reached {reached}.")
             }
             _ => self.fmt_form(f),
         }
@@ -355,71 +355,72 @@ impl Problem {
     fn fmt_form(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Problem::TextTooLarge { limit_bytes } => {
-                write!(f, "the scenario is too large: it may have {limit_bytes} bytes.")
+                write!(f, "the scenario is too large: the limit is {limit_bytes} bytes.")
             }
             Problem::NoVersion { found } => {
-                write!(f, "a scenario begins with the line “paxos 1”, the version of its format. Found {found}.")
+                write!(f, "a scenario must begin with the version line “paxos 1”. Found {found}.")
             }
             Problem::NewerVersion { found, newest } => write!(
                 f,
                 "this scenario is written in version {found} of the format; this program reads up to version {newest}."
             ),
             Problem::SettingTwice { setting, first_line } => {
-                write!(f, "“{setting}” is given a second time; the first is in line {first_line}.")
+                write!(f, "“{setting}” is already set on line {first_line}.")
             }
             Problem::QuorumsTwice { first_line } => write!(
                 f,
-                "“quorums” and “half-quorum” both say how large a quorum is, and only one of them can; the first is in line {first_line}."
+                "“quorums” and “half-quorum” both set the quorum size. Remove this line or line {first_line}."
             ),
             Problem::NotWithAlpha { setting: "lease", first_line } => write!(
                 f,
-                "“lease” and “alpha” do not go together: a leader asks for no lease where who votes may change. Expected only one of them; leave out \
-                 either this line or line {first_line}."
+                "“lease” and “alpha” cannot be combined: leases need a fixed set of voters. Expected only one of them; remove this line or line {first_line}."
             ),
             Problem::NotWithAlpha { setting, first_line } => write!(
                 f,
-                "“{setting}” and “alpha” do not go together: where who votes may change, quorums are majorities of those who vote. Expected only one \
-                 of them; leave out either this line or line {first_line}."
+                "“{setting}” and “alpha” cannot be combined: when the voters can change, quorums are always majorities. Expected only one of them; remove this line or line {first_line}."
             ),
             Problem::LoadByHand { first_line } => write!(
                 f,
-                "“load” and “manual” do not go together: clients that ask by themselves would never ask, since nothing happens by itself. Expected only \
-                 one of them; leave out either this line or line {first_line}."
+                "“load” and “manual” cannot be combined: in a manual run, clients never send requests on their own. Expected only one of them; remove this line or line {first_line}."
             ),
             Problem::NeverBeside { variant, without } => write!(
                 f,
-                "“{variant}” is a mistake that nobody can make without the setting “{without}”: the run beside would be the same. Did you mean to set \
+                "“{variant}” has no effect without the setting “{without}”, so both runs would be the same. Did you mean to set \
                  “{without}” too?"
             ),
             Problem::SettingTooLate { setting } => match *setting {
                 "latency" | "loss" | "duplication" => write!(
                     f,
-                    "“{setting}” is a setting and has to stand above the body. Did you mean “set {setting}”, from here on?"
+                    "“{setting}” is a setting and must come before the script. Did you mean “set {setting}”, to change it from here on?"
                 ),
-                _ => write!(f, "“{setting}” is a setting and has to stand above the body."),
+                _ => write!(f, "“{setting}” is a setting and must come before the script."),
             },
             Problem::TextTooLong { role, limit_chars } => {
-                write!(f, "this {} is too long: it may have {limit_chars} characters.", role.word())
+                write!(f, "this {} is too long: the limit is {limit_chars} characters.", role.word())
             }
             Problem::NoValue(ValueError::Empty) => f.write_str("a value needs at least one character."),
             Problem::NoValue(ValueError::TooLong(most)) => {
-                write!(f, "this value is too long: it may have {most} characters.")
+                write!(f, "this value is too long: the limit is {most} characters.")
             }
-            Problem::NoValue(ValueError::Control(_)) => f.write_str("a value is one line of plain text."),
+            Problem::NoValue(ValueError::Control(_)) => f.write_str("a value must be one line of plain text."),
             Problem::NoCommand(said) => write!(f, "this command is refused: {said}"),
-            Problem::CommandLeftOut(name) => write!(f, "“{name}” is a command of zkCli that is left out here."),
-            Problem::TextNotClosed => f.write_str("this text has no closing \" on its line."),
+            Problem::CommandLeftOut(name) => {
+                write!(f, "“{name}” is a zkCli command that the playground does not support.")
+            }
+            Problem::TextNotClosed => f.write_str("this string has no closing \" on its line."),
             Problem::BadEscape(Some(character)) => {
-                write!(f, "\\{} means nothing in a text. Expected \\\", \\\\ or \\n.", character.escape_debug())
+                write!(f, "\\{} is not a valid escape. Expected \\\", \\\\ or \\n.", character.escape_debug())
             }
-            Problem::BadEscape(None) => f.write_str("the text ends after a backslash. Expected \\\", \\\\ or \\n."),
+            Problem::BadEscape(None) => f.write_str("the string ends after a backslash. Expected \\\", \\\\ or \\n."),
             Problem::ControlCharacter(character) => {
-                write!(f, "a text may not hold the control character {}.", character.escape_unicode())
+                write!(f, "a string cannot contain the control character {}.", character.escape_unicode())
             }
-            Problem::WrongQuote(quote) => write!(f, "texts stand in plain double quotes: \" instead of {quote}"),
-            Problem::TooManyItems { limit } => write!(f, "too many lines: the body and its branches may have {limit}."),
-            Problem::TooManyChecked { limit } => write!(f, "too many checks: {limit} may be kept."),
-            Problem::TooManyBranches { limit } => write!(f, "too many branches: there may be {limit}."),
+            Problem::WrongQuote(quote) => write!(f, "strings need plain double quotes: \" instead of {quote}"),
+            Problem::TooManyItems { limit } => {
+                write!(f, "too many lines: the limit for all branches together is {limit}.")
+            }
+            Problem::TooManyChecked { limit } => write!(f, "too many “checked” lines: the limit is {limit}."),
+            Problem::TooManyBranches { limit } => write!(f, "too many branches: the limit is {limit}."),
             // The callers have handled all other variants.
             _ => Ok(()),
         }

@@ -23,6 +23,7 @@ mod schedule;
 mod settings;
 mod spelling;
 mod suggest;
+mod visitor;
 
 pub use ast::*;
 pub use checked::{Checked, CheckedOutcome, CheckedQuestion, Limit};
@@ -40,6 +41,7 @@ pub use schedule::{Scheduled, Unplayable};
 pub(crate) use spelling::lines;
 pub use spelling::reveal_blanks;
 pub use suggest::closest;
+pub use visitor::ProtocolVisitor;
 
 #[doc(hidden)]
 pub use crate::compat::scenario::*;

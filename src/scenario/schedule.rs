@@ -32,10 +32,10 @@ pub enum Unplayable {
 impl fmt::Display for Unplayable {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Unplayable::Before(_) => write!(f, "what was done before the schedule cannot be done by hand"),
+            Unplayable::Before(_) => write!(f, "the events before the schedule cannot be replayed as commands"),
             Unplayable::Step(step, _) => write!(f, "step {step} of the schedule cannot be played"),
             Unplayable::TooLong(lines) => {
-                write!(f, "a scenario has {MAX_ITEMS} lines at most, and this would have {lines}")
+                write!(f, "a scenario can have at most {MAX_ITEMS} lines, but this one needs {lines}")
             }
         }
     }

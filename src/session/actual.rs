@@ -12,7 +12,7 @@ const MAX_LISTED: usize = 8;
 
 impl Session {
     /// Returns expectations that hold where `expected` failed. The list is empty if it did not fail.
-    pub(crate) fn actual_values(&self, expected: &ExpectationView) -> Vec<Expectation> {
+    pub fn actual_values(&self, expected: &ExpectationView) -> Vec<Expectation> {
         match (expected.held, expected.judged_at) {
             (Some(false), Some((position, _))) => {
                 self.actual_values_at(&expected.expectation, position).unwrap_or_default()

@@ -26,7 +26,6 @@
 //! A link restores the whole run except for the redo stack: the same branches, each played equally far. A text restores
 //! only the script: the run opens unplayed, and the user's commands become ordinary scenario lines.
 
-#[cfg(feature = "page")]
 mod actual;
 mod any_search;
 pub(crate) mod any_timeline;

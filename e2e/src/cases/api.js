@@ -33,12 +33,6 @@ function all_expected(run) {
   for (const { held, text } of run.expectations()) same(held, true, text);
 }
 
-/** The names that the declarations give an interface, in order. @param {string} declarations @param {string} name */
-function declared(declarations, name) {
-  const body = declarations.split(`interface ${name} {`)[1].split("\n}")[0];
-  return [...body.matchAll(/^ {2}([a-zA-Z]+)\??:/gm)].map((match) => match[1]).sort();
-}
-
 /** @param {object} object */
 const keys = (object) => Object.keys(object).sort();
 
@@ -237,20 +231,7 @@ export async function chaos_finds_what_it_finds_natively({ load, base, golden })
 }
 
 /** @param {Given} given */
-export async function the_declared_types_are_the_real_ones({ load, declarations }) {
-  const { Playground } = await load();
-  const run = new Playground('paxos 1\nnodes 3\nat 0 propose n1 "a"\nexpect nothing chosen');
-  run.advance(3);
-  const view = run.view();
-  const things = {
-    View: view, NodeView: view.nodes[0], MessageView: view.messages[0], PropertyView: view.properties[0],
-    RunEvent: run.events()[0], Expectation: run.expectations()[0],
-  };
-  for (const [name, thing] of Object.entries(things)) same(keys(thing), declared(declarations, name), name);
-}
-
-/** (What stands in each kind of object is held against the declarations natively, of every scenario of the gallery.) @param {Given} given */
-export async function a_log_is_told_as_it_is_declared({ load, declarations }) {
+export async function the_view_includes_the_log({ load }) {
   const { Playground } = await load();
   const run = new Playground('paxos 1\nprotocol zab\nnodes 3\nclients 1\nat 150 propose c1 "x=1"');
   run.advance(200);
@@ -259,6 +240,5 @@ export async function a_log_is_told_as_it_is_declared({ load, declarations }) {
   same(server.role.kind, "learning");
   const slot = /** @type {any} */ (log).slots[0];
   same([slot.chosen.operation, slot.servers[0].kind], ["x=1", "vote"]);
-  const things = { ServerView: server, EpochsView: server.epochs, ClientView: client, LogView: log, SlotView: slot };
-  for (const [name, thing] of Object.entries(things)) same(keys(/** @type {object} */ (thing)), declared(declarations, name), name);
+  same([server.epochs.last, client.asked], ["1:1", 1]);
 }

@@ -29,8 +29,7 @@ scripted![
     a_link_brings_the_same_state,
     a_search_comes_to_what_it_comes_to_natively,
     chaos_finds_what_it_finds_natively,
-    the_declared_types_are_the_real_ones,
-    a_log_is_told_as_it_is_declared,
+    the_view_includes_the_log,
 ];
 
 const SCRIPT: &str = include_str!("api.js");

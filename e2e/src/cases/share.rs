@@ -154,8 +154,8 @@ async fn a_broken_link_is_explained_and_kept(fixture: Fixture) -> Result<()> {
     let cases = [
         (cut.to_owned(), "This link is cut off:"),
         (changed, "This link is damaged:"),
-        (fragment.replacen("p1.", "p7.", 1), "This link is of version 7"),
-        ("hello".to_owned(), "is not the beginning of a link of this page"),
+        (fragment.replacen("p1.", "p7.", 1), "This link has version 7"),
+        ("hello".to_owned(), "is not a playground link"),
     ];
     let page = fixture.blank(&Preferences::default()).await?;
     for (broken, message) in cases {

@@ -6,14 +6,23 @@ use crate::export::RunEvent;
 use crate::session::{self, DifferenceKind, Session};
 use serde::Serialize;
 
-/// See `DifferenceView` in `paxos.d.ts`.
+/// The first difference between a run and its comparison run.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "DifferenceView"))]
 pub(super) struct DifferenceObject {
     tick: f64,
+    /// - `command`: the applied commands differ at index `number`, counted from 0 without no-ops.
+    /// - `lost`: one run has lost a command that the other run has applied.
+    /// - `unanswered`: in one run, a client still waits for an answer that it has in the other run.
+    /// - `event`: the first events that differ. Null means that the run has no more events.
+    ///
+    /// `inBeside` is true if the loss or the wait is in the comparison run.
+    #[cfg_attr(test, ts(inline))]
     what: DifferenceKindObject,
 }
 
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
 enum DifferenceKindObject {
     Command { number: usize, here: AppliedEntryObject, beside: AppliedEntryObject },
@@ -24,6 +33,7 @@ enum DifferenceKindObject {
 
 /// An applied log entry and its slot.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "DoneView"))]
 struct AppliedEntryObject {
     slot: f64,
     entry: EntryObject,

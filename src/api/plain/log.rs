@@ -1,51 +1,69 @@
 //! Servers, clients and the log as plain objects. The `kind` field identifies an enum's variant.
 
 use super::{js_number, name, names};
-use crate::engine::node::{Ballot, NodeId, Slot as CoreSlot, Value};
-use crate::protocols::zab::{ElectionVote, FollowerPhase, LeaderPhase, LearnerProgress as CoreLearner, Zxid};
-use crate::protocols::zookeeper::ConsoleLine;
-use crate::protocols::zookeeper::tree::{Text, Znode};
+use crate::api::adapter::{JsonAdapter, PerProtocol};
+use crate::engine::node::{Ballot, NodeId, Slot, Value};
+use crate::protocols::{ProtocolName, with_protocol};
 use crate::session::{CellView, ClientView, EntryView, LeaseView, LogView, RoleView, ServerView, SlotView};
 use serde::Serialize;
 
-/// The maximum number of znodes in a server's `store`.
-const MAX_ZNODES: usize = 1_000;
-
-/// See `ServerView` in `paxos.d.ts`.
+/// A server of a replicated log. Slots start at 0.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ServerView"))]
 pub(super) struct ServerObject {
-    role: Option<RoleObject>,
+    /// Null while the server is down.
+    #[cfg_attr(test, ts(type = "RoleView | null"))]
+    role: Option<PerProtocol<RoleView>>,
+    /// The ballot, or the epoch and its leader (`"2.n3"`), that the server follows or leads.
     leader: Option<String>,
+    /// The first slot of the log on disk. Earlier slots are in a snapshot.
     first: f64,
+    /// The slot after the last vote or transaction on disk.
     end: f64,
+    /// The server has applied all slots below this one. While it is down, this is the end of its snapshot.
     commit: f64,
+    /// The state after the applied commands. A data tree lists the data of its first 1,000 nodes by path.
+    #[cfg_attr(test, ts(inline))]
     store: Vec<KeyValueObject>,
     epochs: Option<EpochsObject>,
+    /// With the setting `alpha`, each known set of voters and the slot from which it applies.
+    #[cfg_attr(test, ts(inline))]
     voters: Vec<VotersObject>,
+    /// With the setting `lease`, the lease that the server holds, has requested or has granted.
     lease: Option<LeaseObject>,
 }
 
 #[derive(Serialize)]
-struct KeyValueObject {
-    key: String,
-    value: String,
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct KeyValueObject {
+    pub(crate) key: String,
+    pub(crate) value: String,
 }
 
+/// The epochs on a server's disk.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "EpochsView"))]
 struct EpochsObject {
+    /// `acceptedEpoch`: the server ignores lower epochs.
     accepted: u32,
+    /// `currentEpoch`: the epoch that the server's history belongs to.
     current: u32,
+    /// The zxid of the last transaction, or `"0:0"` if there is none.
     last: String,
 }
 
 /// The set of voters that applies from the slot `from`.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 struct VotersObject {
     from: f64,
     voters: Vec<String>,
 }
 
+/// A leader's lease is `asked` for and then `held`. A server that has `granted` a lease to the leader of `ballot`
+/// makes no promise to other nodes. `ballot` is null if a restart erased it.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "LeaseView"))]
 #[serde(tag = "kind", rename_all = "kebab-case")]
 enum LeaseObject {
     Held,
@@ -53,102 +71,77 @@ enum LeaseObject {
     Granted { ballot: Option<String> },
 }
 
-/// See `RoleView` in `paxos.d.ts`.
+/// A server's role. A `candidate` lists the servers that have promised. A `leader` counts the commands that are
+/// `waiting` for a slot.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
-enum RoleObject {
+pub(crate) enum RoleObject {
     Follower,
-    Candidate {
-        ballot: String,
-        promises: Vec<String>,
-    },
-    Leader {
-        ballot: String,
-        waiting: usize,
-    },
-    Looking {
-        round: u32,
-        vote: ElectionVoteObject,
-        agreeing: Vec<String>,
-        observes: bool,
-    },
-    Learning {
-        leader: String,
-        epoch: Option<u32>,
-        progress: &'static str,
-        observes: bool,
-    },
-    Leading {
-        ballot: Option<String>,
-        stage: &'static str,
-        with_it: Vec<String>,
-        learners: Vec<LearnerObject>,
-        outstanding: usize,
-    },
+    Candidate { ballot: String, promises: Vec<String> },
+    Leader { ballot: String, waiting: usize },
 }
 
+/// A client of a replicated log.
 #[derive(Serialize)]
-struct ElectionVoteObject {
-    leader: String,
-    epoch: u32,
-    zxid: String,
-}
-
-/// A leader's record of one follower or observer.
-#[derive(Serialize)]
-struct LearnerObject {
-    node: String,
-    progress: &'static str,
-    zxid: Option<String>,
-}
-
-/// See `ClientView` in `paxos.d.ts`.
-#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ClientView"))]
 #[serde(rename_all = "camelCase")]
-pub(super) struct ClientObject {
+pub(crate) struct ClientObject {
+    /// The number of requests that the client has made.
     asked: u32,
+    /// The request that has no reply yet.
+    #[cfg_attr(test, ts(inline))]
     waits_for: Option<PendingRequestObject>,
+    /// The server that the client sends requests to, or null while the client is down.
     server: Option<String>,
-    #[serde(flatten)]
-    zookeeper: Option<ZooKeeperClientObject>,
-}
-
-/// The extra fields of a ZooKeeper client. See `ZooKeeperClientView` in `paxos.d.ts`.
-#[derive(Serialize)]
-struct ZooKeeperClientObject {
-    session: Option<String>,
-    console: Vec<String>,
 }
 
 /// A request that has no reply yet.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 struct PendingRequestObject {
     sequence: u32,
     operation: String,
 }
 
-/// See `LogView` in `paxos.d.ts`.
+/// The servers' logs. For a long log, only the last slots are listed.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "LogView"))]
 pub(super) struct LogObject {
+    /// The first listed slot.
     from: f64,
     slots: Vec<SlotObject>,
 }
 
+/// A position in the log.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "SlotView"))]
 struct SlotObject {
     slot: f64,
+    /// The entry that is chosen or delivered in this slot.
     chosen: Option<EntryObject>,
+    /// Each server's content of this slot, starting with n1.
     servers: Vec<CellObject>,
 }
 
+/// A log entry: a no-op that fills a gap, or a client's command.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "EntryView"))]
 #[serde(tag = "kind", rename_all = "kebab-case")]
 pub(super) enum EntryObject {
     NoOp,
     Command { client: String, sequence: u32, operation: String },
 }
 
+/// One server's content of a slot.
+/// - `snapshot`: a snapshot has replaced the entry.
+/// - `vote`: a vote or a transaction on disk. `applied` is true once the server has applied it.
+/// - `late`: a transaction that the disk has not written yet.
+/// - `gone`: the entry was truncated, lost with the disk, or never written because of a mistake.
+///
+/// For a transaction, `ballot` is the epoch and its primary, and `counter` numbers it within the epoch, from 1.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "CellView"))]
 #[serde(tag = "kind", rename_all = "kebab-case")]
 enum CellObject {
     Empty,
@@ -158,23 +151,17 @@ enum CellObject {
     Gone { ballot: String, counter: Option<u32>, entry: EntryObject },
 }
 
-impl From<&ServerView> for ServerObject {
-    fn from(server: &ServerView) -> Self {
-        let held = |(key, value): &(Value, Value)| KeyValueObject { key: key.to_string(), value: value.to_string() };
+impl ServerObject {
+    pub(super) fn of(server: &ServerView, protocol: ProtocolName) -> Self {
         let voters =
-            |(from, voters): &(CoreSlot, Vec<NodeId>)| VotersObject { from: js_number(*from), voters: names(voters) };
+            |(from, voters): &(Slot, Vec<NodeId>)| VotersObject { from: js_number(*from), voters: names(voters) };
         Self {
-            role: server.role.as_ref().map(RoleObject::from),
+            role: server.role.clone().map(|role| PerProtocol(protocol, role)),
             leader: text(server.leader),
             first: js_number(server.first),
             end: js_number(server.end),
             commit: js_number(server.commit),
-            store: match &server.tree {
-                Some(held) => {
-                    held.tree.iter().filter(|(path, _)| !path.is_empty()).take(MAX_ZNODES).map(znode_entry).collect()
-                }
-                None => server.store.iter().map(held).collect(),
-            },
+            store: with_protocol!(protocol, P => P::store_entries(server)),
             epochs: server.epochs.map(|epochs| EpochsObject {
                 accepted: epochs.accepted,
                 current: epochs.current,
@@ -194,103 +181,33 @@ fn text(ballot: Option<Ballot>) -> Option<String> {
     ballot.map(|ballot| ballot.to_string())
 }
 
-impl From<&RoleView> for RoleObject {
-    fn from(role: &RoleView) -> Self {
-        match role {
+impl RoleObject {
+    /// Returns `None` for a role that only one protocol has.
+    pub(crate) fn of(role: &RoleView) -> Option<Self> {
+        Some(match role {
             RoleView::Follower => RoleObject::Follower,
             RoleView::Candidate(candidate) => {
                 RoleObject::Candidate { ballot: candidate.ballot.to_string(), promises: names(&candidate.promises) }
             }
             RoleView::Leader(ballot, waiting) => RoleObject::Leader { ballot: ballot.to_string(), waiting: *waiting },
-            RoleView::Looking(looking) => RoleObject::Looking {
-                round: looking.round,
-                vote: looking.vote.into(),
-                agreeing: names(&looking.agreeing),
-                observes: looking.observes,
-            },
-            RoleView::Learning(learning) => RoleObject::Learning {
-                leader: name(learning.leader),
-                epoch: learning.epoch,
-                progress: progress_word(learning.progress),
-                observes: learning.observes,
-            },
-            RoleView::Leading(leading) => RoleObject::Leading {
-                ballot: text(leading.ballot),
-                stage: stage_word(leading.stage),
-                with_it: names(&leading.with_it),
-                learners: leading.learners.iter().map(|(node, learner)| LearnerObject::of(*node, *learner)).collect(),
-                outstanding: leading.outstanding,
-            },
-        }
+            _ => return None,
+        })
     }
-}
-
-impl From<ElectionVote> for ElectionVoteObject {
-    fn from(vote: ElectionVote) -> Self {
-        Self { leader: name(vote.leader), epoch: vote.epoch, zxid: vote.zxid.to_string() }
-    }
-}
-
-impl LearnerObject {
-    fn of(node: NodeId, learner: CoreLearner) -> Self {
-        let (progress, last) = match learner {
-            CoreLearner::Connected => ("connected", None),
-            CoreLearner::Informed => ("informed", None),
-            CoreLearner::InEpoch(last) => ("in-epoch", Some(last)),
-            CoreLearner::Syncing => ("syncing", None),
-            CoreLearner::Synced => ("synced", None),
-            CoreLearner::UpToDate => ("up-to-date", None),
-        };
-        Self { node: name(node), progress, zxid: last.map(|zxid: Zxid| zxid.to_string()) }
-    }
-}
-
-fn progress_word(progress: FollowerPhase) -> &'static str {
-    match progress {
-        FollowerPhase::Discovery => "discovery",
-        FollowerPhase::Synchronization => "synchronization",
-        FollowerPhase::Synchronized => "synchronized",
-        FollowerPhase::UpToDate => "up-to-date",
-    }
-}
-
-fn stage_word(stage: LeaderPhase) -> &'static str {
-    match stage {
-        LeaderPhase::Discovery => "discovery",
-        LeaderPhase::Synchronization => "synchronization",
-        LeaderPhase::Broadcast => "broadcast",
-    }
-}
-
-/// Converts a znode to a key-value pair.
-fn znode_entry((path, node): (&Text, &Znode)) -> KeyValueObject {
-    KeyValueObject { key: path.to_string(), value: node.data.as_deref().unwrap_or_default().to_owned() }
 }
 
 impl From<&ClientView> for ClientObject {
     fn from(client: &ClientView) -> Self {
-        let line = |line: &ConsoleLine| match line {
-            ConsoleLine::Typed(text) | ConsoleLine::Printed(text) | ConsoleLine::Event(text) => text.to_string(),
-        };
         let awaited = |(sequence, operation): &(u32, Value)| PendingRequestObject {
             sequence: *sequence,
             operation: operation.to_string(),
         };
-        Self {
-            asked: client.asked,
-            waits_for: client.waits_for.as_ref().map(awaited),
-            server: client.server.map(name),
-            zookeeper: client.program.as_ref().map(|program| ZooKeeperClientObject {
-                session: program.session.map(|session| session.to_string()),
-                console: program.lines.iter().map(line).collect(),
-            }),
-        }
+        Self { asked: client.asked, waits_for: client.waits_for.as_ref().map(awaited), server: client.server.map(name) }
     }
 }
 
 impl From<&LogView> for LogObject {
     fn from(log: &LogView) -> Self {
-        let slot = |(slot, view): (CoreSlot, &SlotView)| SlotObject {
+        let slot = |(slot, view): (Slot, &SlotView)| SlotObject {
             slot: js_number(slot),
             chosen: view.chosen.as_ref().map(EntryObject::from),
             servers: view.servers.iter().map(CellObject::from).collect(),

@@ -1,13 +1,15 @@
 //! The evidence for a property violation, as plain objects.
 
 use super::{js_number, name, names, slot};
-use crate::engine::node::{NodeId, Transaction as CoreTransaction, Vote as CoreVote};
+use crate::engine::node::{NodeId, Transaction, Vote};
 use crate::engine::world::{
-    CastVote as CoreCast, Chosen, Delivered, MisorderedObservation, OrderViolation, SessionViolation, Violation,
+    CastVote, Chosen, Delivered, MisorderedObservation, OrderViolation, SessionViolation, Violation,
 };
 use serde::Serialize;
 
+/// A vote and the acceptor that cast it.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "CastVoteView"))]
 pub(super) struct CastVoteObject {
     acceptor: String,
     slot: Option<f64>,
@@ -15,8 +17,33 @@ pub(super) struct CastVoteObject {
     value: String,
 }
 
-/// See `ProofView` in `paxos.d.ts`.
+/// The evidence that a property is violated.
+/// - `two-chosen`, `never-asked`, `two-values`: the votes show two chosen values, a chosen value that no client
+///   requested, or two values in one ballot.
+/// - `unsafe`: the first vote was unsafe. In the ballot `below`, another value is chosen, or the `undecided`
+///   acceptors could still choose one.
+/// - `not-chosen`: the node learned a value that is not chosen.
+/// - `never-broadcast`: a delivered transaction was never broadcast.
+/// - `reordered`, `diverged`: two deliveries differ in one slot. In `reordered`, one server also delivered the
+///   other's transaction in another slot.
+/// - `without-predecessor`: a transaction was delivered without the one that its primary broadcast just before.
+/// - `epochs-reversed`: the second delivery has a lower epoch than the first.
+/// - `not-delivered`: a primary broadcast without having delivered `missed`, from an earlier epoch.
+/// - `two-primaries`: an epoch was established twice.
+/// - `no-quorum`: only the servers in `loggedBy` ever had the delivered transaction on disk.
+/// - `done-twice`: a request was applied twice.
+/// - `overwritten`: another entry replaced one that was confirmed to a client.
+/// - `forgotten`: a later primary's history ends before an entry that was confirmed to a client.
+/// - `lost`: `leader` and a quorum lack a confirmed entry. `leader` is null if no server has the entry.
+/// - `skipped`: a server applied an entry without the previous slot.
+/// - `stale`: a read saw only `place` slots after a client had seen the result of `toldCount` slots.
+/// - `two-states`: two servers reached different states after applying the log up to `place`.
+/// - `out-of-order`: the second request was sent before the first, or is the same request.
+/// - `older`, `late-event`: a client saw the zxid `before`, and then an older state or an earlier change.
+/// - `torn`: a multi was applied only in part.
+/// - `outlives`: a session ended and left some of its state behind.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ProofView"))]
 #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
 pub(super) enum ProofObject {
     TwoChosen,
@@ -46,8 +73,9 @@ pub(super) enum ProofObject {
     Outlives { delivery: DeliveryObject },
 }
 
-/// See `DeliveryView` in `paxos.d.ts`.
+/// An entry that a server applied, or confirmed to a client, in the slot `place`.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "DeliveryView"))]
 pub(super) struct DeliveryObject {
     server: String,
     place: f64,
@@ -55,7 +83,9 @@ pub(super) struct DeliveryObject {
     value: String,
 }
 
+/// A transaction that a primary broadcast.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TransactionView"))]
 pub(super) struct TransactionObject {
     zxid: Option<String>,
     value: String,
@@ -63,8 +93,8 @@ pub(super) struct TransactionObject {
 
 impl ProofObject {
     /// Converts all the evidence except the votes. Slots are included only if the protocol has a log.
-    pub(super) fn of(breach: &Violation, keeps_log: bool) -> Self {
-        match breach {
+    pub(super) fn of(violation: &Violation, keeps_log: bool) -> Self {
+        match violation {
             Violation::TwoChosen(..) => ProofObject::TwoChosen,
             Violation::NeverAsked(_) => ProofObject::NeverAsked,
             Violation::TwoValues(..) => ProofObject::TwoValues,
@@ -76,8 +106,8 @@ impl ProofObject {
                 slot: slot(learned.slot, keeps_log),
                 value: learned.value.to_string(),
             },
-            Violation::Order(disorder) => disorder.into(),
-            Violation::Promise(broken) => broken.into(),
+            Violation::Order(violation) => violation.into(),
+            Violation::Promise(violation) => violation.into(),
             Violation::Skipped(done) => ProofObject::Skipped { delivery: done.into() },
             Violation::Stale { read, told } => ProofObject::Stale {
                 server: name(read.server),
@@ -93,9 +123,9 @@ impl ProofObject {
 }
 
 impl From<&OrderViolation> for ProofObject {
-    fn from(disorder: &OrderViolation) -> Self {
+    fn from(violation: &OrderViolation) -> Self {
         let both = |one: &Delivered, other: &Delivered| [one.into(), other.into()];
-        match disorder {
+        match violation {
             OrderViolation::NeverBroadcast(one) => ProofObject::NeverBroadcast { delivery: one.into() },
             OrderViolation::Reordered(one, other) => ProofObject::Reordered { deliveries: both(one, other) },
             OrderViolation::Diverged(one, other) => ProofObject::Diverged { deliveries: both(one, other) },
@@ -133,9 +163,9 @@ impl From<&OrderViolation> for ProofObject {
 }
 
 impl From<&SessionViolation> for ProofObject {
-    fn from(broken: &SessionViolation) -> Self {
+    fn from(violation: &SessionViolation) -> Self {
         let number = |(epoch, counter): (u32, u32)| format!("{epoch}:{counter}");
-        match broken {
+        match violation {
             SessionViolation::OutOfOrder(one, other) => {
                 ProofObject::OutOfOrder { deliveries: [one.into(), other.into()] }
             }
@@ -158,28 +188,28 @@ impl From<&Delivered> for DeliveryObject {
     }
 }
 
-impl From<&CoreTransaction> for TransactionObject {
-    fn from(transaction: &CoreTransaction) -> Self {
-        let CoreTransaction { epoch, counter, value } = transaction;
+impl From<&Transaction> for TransactionObject {
+    fn from(transaction: &Transaction) -> Self {
+        let Transaction { epoch, counter, value } = transaction;
         // Multi-Paxos entries have no epoch, and therefore no zxid.
         Self { zxid: (*epoch > 0).then(|| format!("{epoch}:{counter}")), value: value.to_string() }
     }
 }
 
 /// Returns the votes that prove a violation. The list is empty if the evidence is of another kind.
-pub(super) fn votes(breach: &Violation, keeps_log: bool) -> Vec<CastVoteObject> {
-    let vote = |acceptor: NodeId, at: u64, vote: &CoreVote| CastVoteObject {
+pub(super) fn votes(violation: &Violation, keeps_log: bool) -> Vec<CastVoteObject> {
+    let vote = |acceptor: NodeId, at: u64, vote: &Vote| CastVoteObject {
         acceptor: name(acceptor),
         slot: slot(at, keeps_log),
         ballot: vote.ballot.to_string(),
         value: vote.value.to_string(),
     };
-    let cast = |cast: &CoreCast| vote(cast.acceptor, cast.slot, &cast.vote);
+    let cast = |cast: &CastVote| vote(cast.acceptor, cast.slot, &cast.vote);
     let all = |chosen: &Chosen| {
         let voters = chosen.voters.iter();
         voters.map(|acceptor| vote(*acceptor, chosen.slot, &chosen.vote)).collect::<Vec<_>>()
     };
-    match breach {
+    match violation {
         Violation::TwoChosen(one, other) => all(one).into_iter().chain(all(other)).collect(),
         Violation::NeverAsked(chosen) => all(chosen),
         Violation::TwoValues(one, other) => vec![cast(one), cast(other)],

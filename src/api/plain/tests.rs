@@ -1,13 +1,11 @@
-//! Checks that the API's objects match `paxos.d.ts` and describe the run correctly.
+//! Checks that the API's objects describe the run correctly.
 
-use super::declared::{mismatch, texts};
 use super::{ExpectationObject, ViewObject};
 use crate::engine::node::{Ballot, NodeId, SessionObservation, Transaction, Value as CoreValue, Vote};
 use crate::engine::world::{
     CastVote, Chosen, Delivered, Established, LearnedValue, LocalRead, MisorderedObservation, OrderViolation, Property,
     SessionViolation, Violation,
 };
-use crate::export::{FORMATS, RunEvent};
 use crate::scenario::{gallery, parse};
 use crate::session::{PropertyView, Session};
 use serde_json::{Value, json};
@@ -34,48 +32,6 @@ fn node<'a>(view: &'a Value, id: &str) -> &'a Value {
     nodes.find(|node| node["id"] == id).unwrap_or_else(|| panic!("no node {id}"))
 }
 
-/// A run with a log never ends, because the leader keeps sending heartbeats.
-const MOST_EVENTS: usize = 600;
-
-#[test]
-fn every_view_is_of_the_declared_type() {
-    for one in gallery() {
-        let mut session = session(one.text);
-        let mut is_due = true;
-        while is_due && session.view().position < MOST_EVENTS {
-            let view = plain(ViewObject::of(&session));
-            assert_eq!(mismatch(&view, "View"), None, "{} at {}", one.name, session.moment());
-            for _ in 0..25 {
-                is_due = session.step();
-            }
-        }
-        for event in RunEvent::all(&session) {
-            assert_eq!(mismatch(&plain(event), "RunEvent"), None, "{}", one.name);
-        }
-        for expectation in session.expectations() {
-            assert_eq!(mismatch(&plain(ExpectationObject::from(&expectation)), "Expectation"), None, "{}", one.name);
-        }
-    }
-}
-
-/// Extracts the sorted strings from the `=> "word"` arms of `fn word` in Rust source code.
-fn words_of(source: &str) -> Vec<String> {
-    let from = &source[source.find("fn word(").expect("the source defines `word`")..];
-    let body = &from[..from.find("\n    }\n").expect("`word` has a closing brace")];
-    let mut words: Vec<String> =
-        body.split("=> \"").skip(1).filter_map(|rest| Some(rest.split_once('"')?.0.to_owned())).collect();
-    words.sort();
-    words
-}
-
-#[test]
-fn every_reason_and_format_is_declared() {
-    assert_eq!(texts("RefusalReason"), words_of(include_str!("../../engine/sim/error.rs")));
-    let mut formats = FORMATS.map(|format| format.word.to_owned());
-    formats.sort();
-    assert_eq!(texts("ExportFormat"), formats, "www/paxos.d.ts names the formats of src/export");
-}
-
 /// A run whose comparison run applies the commands in a different order.
 const REORDERED: &str = "paxos 1\nprotocol multipaxos\nnodes 3\nclients 2\nseed 42\nlatency 20..28\ntimeout 400\nbeside zab\n\n\
                        at 10 fire n3\nat 40 propose c1 \"x=1\"\nat 110 propose c2 \"y=1\"\nrun to 900\n";
@@ -91,7 +47,6 @@ fn view_includes_the_comparison_run_and_its_difference() {
         for tick in (0..2_500).step_by(100) {
             session.play_to(tick);
             let view = plain(ViewObject::of(&session));
-            assert_eq!(mismatch(&view, "View"), None, "at {tick}: {text}");
             assert_eq!((&view["beside"]["tick"], &view["beside"]["beside"]), (&view["tick"], &Value::Null));
             if !view["difference"].is_null() {
                 kinds.insert(view["difference"]["what"]["kind"].to_string());
@@ -107,20 +62,6 @@ fn view_includes_the_comparison_run_and_its_difference() {
         }
     }
     assert_eq!(kinds.len(), 4, "{kinds:?}");
-}
-
-#[test]
-fn detects_values_that_do_not_match_their_declaration() {
-    let event = json!({"line": 1, "text": "", "held": "no", "beside": false});
-    assert_eq!(mismatch(&event, "Expectation").as_deref(), Some("Expectation.held is \"no\""));
-    let vote =
-        json!({"kind": "vote", "ballot": "1.n1", "counter": null, "entry": {"kind": "nothing"}, "applied": true});
-    assert_eq!(mismatch(&vote, "CellView").as_deref(), Some("CellView.entry.kind is \"nothing\""));
-    assert_eq!(
-        mismatch(&json!({"kind": "no-op", "more": 1}), "EntryView").as_deref(),
-        Some("EntryView.more is not declared")
-    );
-    assert!(mismatch(&json!({"kind": "held", "ballot": null}), "LeaseView").is_some());
 }
 
 #[test]
@@ -168,6 +109,23 @@ fn view_includes_epochs_and_connections() {
     assert_eq!(follower["role"], learning);
     assert_eq!((&leader["role"]["stage"], &leader["role"]["ballot"]), (&json!("broadcast"), &json!("1.n3")));
     assert_eq!(done["log"]["slots"][0]["servers"][0]["counter"], 1);
+}
+
+#[test]
+fn view_includes_the_tree_and_the_console() {
+    let view = played("paxos 1\nprotocol zookeeper\nnodes 3\nclients 1\nat 300 propose c1 \"create /a x\"", 600);
+    let has = |list: &Value, item: Value| list.as_array().is_some_and(|list| list.contains(&item));
+    let (server, client) = (&node(&view, "n3")["server"], &node(&view, "c1")["client"]);
+    assert!(has(&server["store"], json!({"key": "/a", "value": "x"})), "{server}");
+    assert_eq!(server["role"]["kind"], "leading");
+    assert!(has(&client["console"], json!("Created /a")) && client["asked"].is_number(), "{client}");
+}
+
+#[test]
+fn view_includes_the_proposers_phase() {
+    let view = played("paxos 1\nnodes 3\nat 0 propose n1 \"a\"\ncrash n3", 1);
+    let phases = ["n1", "n2", "n3"].map(|id| json!([node(&view, id)["phase"], node(&view, id)["leads"]]));
+    assert_eq!(json!(phases), json!([["preparing", "1.n1"], ["idle", null], [null, null]]));
 }
 
 /// Returns one violation of each kind.
@@ -220,27 +178,26 @@ fn breaches() -> Vec<Violation> {
 }
 
 #[test]
-fn every_kind_of_proof_is_declared() {
+fn every_violation_has_its_own_kind_of_proof() {
     let mut kinds = BTreeSet::new();
     for breach in breaches() {
         let property = PropertyView { property: Property::Agreement, breach: Some(breach) };
-        let told = plain(super::PropertyObject::of(&property, true));
-        assert_eq!(mismatch(&told, "PropertyView"), None, "{told}");
-        kinds.insert(told["proof"]["kind"].to_string());
+        let object = plain(super::PropertyObject::of(&property, true));
+        kinds.insert(object["proof"]["kind"].to_string());
     }
     assert_eq!(kinds.len(), breaches().len(), "{kinds:?}");
 }
 
 #[test]
 fn proofs_include_their_votes_and_deliveries() {
-    let mut told = breaches().into_iter().map(|breach| {
+    let mut object = breaches().into_iter().map(|breach| {
         let property = PropertyView { property: Property::Agreement, breach: Some(breach) };
         plain(super::PropertyObject::of(&property, true))
     });
-    let two = told.next().expect("two values");
+    let two = object.next().expect("two values");
     let vote = json!({"acceptor": "n1", "slot": 3.0, "ballot": "2.n1", "value": "x=1"});
     assert_eq!((&two["holds"], &two["votes"][0]), (&json!(false), &vote));
-    let forgotten = told.find(|told| told["proof"]["kind"] == "forgotten").expect("a lost transaction");
+    let forgotten = object.find(|object| object["proof"]["kind"] == "forgotten").expect("a lost transaction");
     let answered = json!({"server": "n1", "place": 3.0, "zxid": "2:1", "value": "x=1"});
     let proof = json!({"kind": "forgotten", "answered": answered, "primary": "n2", "epoch": 3, "historyCount": 1.0});
     assert_eq!((&forgotten["votes"], &forgotten["proof"]), (&json!([]), &proof));

@@ -6,23 +6,16 @@ use super::input::{self, InputFile, LocatedScenario};
 use super::output::{self, CliError, CliOutcome};
 use super::report::{LocatedReport, print_json};
 use super::search_report::{CliSearchReport, ScheduleText, bound, default_bounds, search};
-use super::verb::Verb;
+use super::verb::{Verb, word_list};
 use lexopt::Arg::{Long, Short, Value};
 use lexopt::Parser;
-use paxos_playground::engine::node as protocol;
-use paxos_playground::engine::node::MAX_VALUE_CHARS;
-use paxos_playground::engine::search::{Bounds, Cluster, MAX_REQUESTS, Question, SearchBudget, duel};
-use paxos_playground::engine::world::{NetworkKind, Step, World};
+use paxos_playground::engine::node::{self, MAX_VALUE_CHARS};
+use paxos_playground::engine::search::{Bounds, Cluster, MAX_REQUESTS, Question, SearchBudget};
 use paxos_playground::i18n::omission::Wording;
 use paxos_playground::protocols::ProtocolName;
-use paxos_playground::protocols::log::KeyValue;
-use paxos_playground::protocols::multipaxos::MultiPaxos;
-use paxos_playground::protocols::synod::Synod;
-use paxos_playground::protocols::synod::duel::Lasso;
-use paxos_playground::protocols::zab::Zab;
-use paxos_playground::protocols::zookeeper::ZooKeeper;
 use paxos_playground::scenario::{
-    Bilingual, Expectation, Scenario, ScenarioProtocol, Scheduled, ScriptLine, Statement, closest, format, quoted,
+    Bilingual, Expectation, ProtocolVisitor, Scenario, ScenarioProtocol, Scheduled, ScriptLine, Statement, Unplayable,
+    closest, format, quoted,
 };
 use paxos_playground::session::{CheckFrom, Session};
 use std::ffi::OsString;
@@ -48,50 +41,52 @@ pub const VERB: Verb = Verb {
     main,
 };
 
-const HELP: &str = "  --property WORD  asks for this alone (may be given several times): agreement, validity, one-value-per-ballot,
-                   votes-safe, learned-chosen, or voting-step: every step is one of Lamport's Voting specification, or changes
-                   nothing there. Of a log also nothing-skipped, fresh-reads, equal-states; under Zab, in place of those of votes, those of
-                   primaries and their transactions: answered-kept, delivery-agreement and so on (a wrong word is answered with all of them). All of them, if it is left out: what fails first is told, and of what one step breaks the first.
-                   Or can-decide: from every state, once all nodes are up and links whole, and with fresh ballots beyond what is
-                   allowed, some schedule leads to a decision (one is played for each; if it fails, those that were tried do not)
+const HELP: &str = r#"  --property WORD   checks only this property from the list below; may be repeated.
+                    By default, all but can-decide are checked and the first violation is reported.
+                    voting-step: every step is allowed by Lamport's Voting specification.
+                    can-decide: every state can still reach a decision once all faults heal and
+                    fresh ballots are allowed. Only some schedules are tried from each state.
   --can-choose VALUE
-                   asks instead whether this value can be chosen, and how
-  --duel           asks for no search but for a schedule on which nothing is ever decided: the first two nodes that are asked for
-                   something never let each other finish. Its last steps, so many as \"cycle\" says in the object, can be repeated
-                   for ever; the property is always-decides, which no protocol can promise
-  --max-states N   sees at most so many different states
-  --max-depth N    takes at most so many steps from the start
-  --max-memory MB  takes at most so many megabytes for what it saw and what it has still to look at (8192, if left out)
-  --no-symmetry    takes no states for one that differ only in which of several nodes that are never asked did what
-  --no-reduction   takes no states for one that differ only in what can make no difference any more
-  --json           prints exactly one object (in Markdown, {\"scenarios\": [{\"line\": 33, \"verdict\": …}, …]}):
-                     {\"verdict\": \"holds\" | \"holds-within\" | \"violated\" | \"stopped\", \"property\": \"votes-safe\",
-                      \"distinct\": 3205, \"generated\": 6288, \"depth\": 8, \"length\": 7, \"script\": [\"propose n1 \\\"blue\\\"\", …],
-                      \"seconds\": 0.01, \"scenario\": \"paxos 1\\n…\"}
-                   depth counts states, the initial one too; property, length and script are null where nothing is violated. Scenario, where there
-                   is a script, is a text that plays it, with the copies that it needs: what was sent may be delivered again and again.
-                   With --can-choose the property is can-choose, and the verdict \"holds\" (script and length are of the shortest
-                   schedule to it), \"violated\" (it cannot be: every state was seen, and script and length are null) or \"stopped\"
-                   (not within the bounds; nothing is known of the rest).
-                   If the search finds no schedule and leaves out something that the scenario uses, the object also has
-                     \"not_searched\": [{\"kind\": \"alter\", \"text\": \"altered messages (alter)\"}, …]
-                   If the scenario's own run breaks a property that was asked for, the verdict is never \"holds\"
+                    finds the shortest schedule that chooses VALUE
+  --duel            builds a schedule in which the first two proposers preempt each other forever.
+                    It violates always-decides, which no protocol can guarantee. In the JSON,
+                    "cycle" is the number of final steps that repeat.
+  --max-states N    stops after N distinct states
+  --max-depth N     searches at most N steps from the start
+  --max-memory MB   stops at this memory use (default: 8192)
+  --no-symmetry     keeps states apart that differ only by swapping nodes that receive no requests
+  --no-reduction    keeps states apart that differ only in details that no longer matter
+  --json            prints one JSON object:
+                      {"verdict": "holds" | "holds-within" | "violated" | "stopped",
+                       "property": "votes-safe", "distinct": 3205, "generated": 6288,
+                       "depth": 8, "length": 7, "script": ["propose n1 \"blue\"", …],
+                       "seconds": 0.01, "scenario": "paxos 1\n…"}
+                    depth counts states, including the initial one. property, length and script are
+                    null if nothing is violated. scenario replays the script, and duplicates any
+                    message that is delivered more than once.
+                    With --can-choose, "holds" means reachable, "violated" means unreachable, and
+                    "stopped" means not reached within the bounds.
+                    If no schedule is found, the scenario's unsearched features are listed:
+                      "not_searched": [{"kind": "alter", "text": "altered messages (alter)"}, …]
+                    The verdict is never "holds" if the scenario's own run breaks a checked property.
+                    For Markdown: {"scenarios": [{"line": 33, "verdict": …}, …]}
 
-Every message that was sent may be delivered at any time, late, never or several times; each value that the scenario proposes may be asked for at any
-time, once. What else may happen the scenario says: allow ballots 2 crashes 1 wipes 0 (one ballot for each proposer and nothing else, if it
-says nothing), and as many crashes and wipes more as it has commands for them. Each wipe brings its own crash. The verdict is about that, and nothing more.
-Its first line names what the scenario uses and the search leaves out: altered messages, more ballots, other branches, the bounds that a mistake needs.
+The search may delay, drop or duplicate any message, and may propose each of the scenario's values
+once at any time. A line such as “allow ballots 2 crashes 1 wipes 0” sets the other limits. The
+default is one ballot per proposer. The scenario's own crashes and wipes are added, and each wipe
+includes a crash. The verdict applies only within these limits. Its first line names anything that
+the scenario uses but the search omits, such as altered messages, more ballots or other branches.
 
-Under Zab, what travels on connections arrives in order and once, unless a connection breaks (allow breaks 1), and “ballots” says how often each server may look
-for a leader again. Who leads an oracle says, as the paper has it: at any time it may name any leader to any server, which is every election that there may be. A
-schedule that is found is played with that oracle (election oracle): fire n2 naming n1.
+Messages on a connection arrive once and in order, unless the connection breaks (allow breaks 1).
+If the protocol supports “election oracle”, the search uses it: the oracle may name any leader to
+any server at any time, and “ballots” limits the new elections per server.
 
-A vote that should not have been cast breaks voting-step at once, and agreement later, if at all: ask for the property whose
-shortest schedule you want to see.
+An illegal vote breaks voting-step at once, but breaks agreement later or never. Use --property to
+get the shortest schedule for a particular property.
 
-Exit status: 0 nothing was found; 1 a property is violated; 2 bad input or usage; 130 it was called off with Ctrl-C, and says what it
-had seen (a second Ctrl-C ends it at once).
-";
+Exit status: 0 nothing was found; 1 a property is violated; 2 invalid input or usage;
+130 cancelled with Ctrl-C, after printing the partial result (a second Ctrl-C exits at once).
+"#;
 
 #[derive(Default)]
 struct CheckArgs {
@@ -114,44 +109,57 @@ enum PlannedCheck {
     Done(CliSearchReport),
 }
 
+struct PlannedSearch<'a> {
+    options: &'a CheckArgs,
+    questions: Vec<Question>,
+}
+
+impl ProtocolVisitor for PlannedSearch<'_> {
+    type Output = CliSearchReport;
+
+    fn visit<P: ScenarioProtocol>(self, scenario: &Scenario) -> CliSearchReport {
+        self.options.run_search::<P>(scenario, &self.questions)
+    }
+}
+
 fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
-    let mut asked = CheckArgs { bounds: default_bounds(), ..CheckArgs::default() };
+    let mut args = CheckArgs { bounds: default_bounds(), ..CheckArgs::default() };
     while let Some(argument) = VERB.next(arguments)? {
         match argument {
-            Short('h') | Long("help") => return VERB.print_help(),
-            Long("json") => asked.json = true,
-            Long("property") => asked.questions.push(validate_property(VERB.text("--property", arguments)?)?),
-            Long("can-choose") => asked.goal = Some(VERB.text("--can-choose", arguments)?),
+            Short('h') | Long("help") => return VERB.print_help_with(&ProtocolName::ALL.map(property_help).concat()),
+            Long("json") => args.json = true,
+            Long("property") => args.questions.push(validate_property(VERB.text("--property", arguments)?)?),
+            Long("can-choose") => args.goal = Some(VERB.text("--can-choose", arguments)?),
             Long(option @ ("max-states" | "max-depth" | "max-memory")) => {
                 let option = format!("--{option}");
-                bound(&mut asked.bounds, &option, &VERB, arguments)?;
+                bound(&mut args.bounds, &option, &VERB, arguments)?;
             }
-            Long("duel") => asked.duel = true,
-            Long("no-symmetry") => asked.without_symmetry = true,
-            Long("no-reduction") => asked.unreduced = true,
-            Value(name) if asked.file.is_none() => asked.file = Some(name),
+            Long("duel") => args.duel = true,
+            Long("no-symmetry") => args.without_symmetry = true,
+            Long("no-reduction") => args.unreduced = true,
+            Value(name) if args.file.is_none() => args.file = Some(name),
             other => return Err(VERB.unexpected(&other)),
         }
     }
-    let input = input::read(asked.file.as_ref().ok_or_else(|| VERB.missing("FILE"))?)?;
-    asked.validate()?;
+    let input = input::read(args.file.as_ref().ok_or_else(|| VERB.missing("FILE"))?)?;
+    args.validate()?;
     // Validate every scenario before printing any result.
-    let tasks: Vec<_> = input.scenarios.iter().map(|placed| asked.task(placed, &input)).collect::<Result<_, _>>()?;
+    let tasks: Vec<_> = input.scenarios.iter().map(|located| args.task(located, &input)).collect::<Result<_, _>>()?;
     let mut outcome = CliOutcome::Success;
     let mut reports = Vec::new();
-    for (placed, task) in input.scenarios.iter().zip(tasks) {
-        let found = asked.run(placed, task);
+    for (located, task) in input.scenarios.iter().zip(tasks) {
+        let found = args.run(located, task);
         outcome = outcome.and(found.outcome());
-        if !asked.json {
-            let place = if input.is_markdown { format!("{}:\n", input.location(placed)) } else { String::new() };
-            output::print(&format!("{place}{}", found.to_text()))?;
+        if !args.json {
+            let location = if input.is_markdown { format!("{}:\n", input.location(located)) } else { String::new() };
+            output::print(&format!("{location}{}", found.to_text()))?;
         }
-        reports.push(LocatedReport { line: placed.line, report: found });
+        reports.push(LocatedReport { line: located.line, report: found });
         if is_cancelled() {
             break;
         }
     }
-    if asked.json {
+    if args.json {
         print_json(&input, reports)?;
     }
     Ok(outcome)
@@ -159,46 +167,42 @@ fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
 
 impl CheckArgs {
     /// Validates the options against a scenario and plans its check.
-    fn task(&self, placed: &LocatedScenario, input: &InputFile) -> Result<PlannedCheck, CliError> {
-        let (place, protocol) = (input.location(placed), placed.scenario.settings.protocol);
-        let questions = self.questions(protocol).map_err(|CliError(why)| CliError(format!("{place}: {why}")))?;
+    fn task(&self, located: &LocatedScenario, input: &InputFile) -> Result<PlannedCheck, CliError> {
+        let (location, protocol) = (input.location(located), located.scenario.settings.protocol);
+        let questions = self.questions(protocol).map_err(|CliError(why)| CliError(format!("{location}: {why}")))?;
         if self.duel {
-            return never_decides(&placed.scenario).map(PlannedCheck::Done);
+            return never_decides(&located.scenario).map(PlannedCheck::Done);
         }
-        match placed.scenario.requests().len() > MAX_REQUESTS {
-            true => Err(CliError(format!("{place}: more than {MAX_REQUESTS} values are proposed."))),
+        match located.scenario.requests().len() > MAX_REQUESTS {
+            true => Err(CliError(format!("{location}: more than {MAX_REQUESTS} values are proposed."))),
             false => Ok(PlannedCheck::Search(questions)),
         }
     }
 
     /// Carries out the task with the scenario's protocol.
-    fn run(&self, placed: &LocatedScenario, task: PlannedCheck) -> CliSearchReport {
-        let questions = match task {
-            PlannedCheck::Search(questions) => questions,
-            PlannedCheck::Done(found) => return found,
-        };
-        match placed.scenario.settings.protocol {
-            ProtocolName::Synod => self.run_search::<Synod>(placed, &questions),
-            ProtocolName::MultiPaxos => self.run_search::<MultiPaxos<KeyValue>>(placed, &questions),
-            ProtocolName::Zab => self.run_search::<Zab<KeyValue>>(placed, &questions),
-            ProtocolName::ZooKeeper => self.run_search::<ZooKeeper>(placed, &questions),
+    fn run(&self, located: &LocatedScenario, task: PlannedCheck) -> CliSearchReport {
+        match task {
+            PlannedCheck::Search(questions) => {
+                located.scenario.visit_protocol(PlannedSearch { options: self, questions })
+            }
+            PlannedCheck::Done(found) => found,
         }
     }
 
-    fn run_search<P: ScenarioProtocol>(&self, placed: &LocatedScenario, questions: &[Question]) -> CliSearchReport {
-        let model = placed.scenario.model_of::<P>().expect("the protocol and the request count were validated");
+    fn run_search<P: ScenarioProtocol>(&self, scenario: &Scenario, questions: &[Question]) -> CliSearchReport {
+        let model = scenario.model_of::<P>().expect("the protocol and the request count were validated");
         let model = self.configure(model.with_questions(questions.to_vec()));
         let order = model.symmetry_order();
         let found = search(model, self.bounds, |model, property, script| {
             let steps: Vec<_> = script.iter().map(|a_move| model.step(*a_move)).collect();
             let question = find_question(questions, property);
             let end = question.and_then(Expectation::answering);
-            describe_schedule(&placed.scenario, &steps, end, question.and_then(describe::closing_caption))
+            describe_schedule(scenario.of_schedule(&[], &steps, end), question.and_then(describe::closing_caption))
         });
-        let allow = placed.scenario.settings.allow;
-        let omissions = || Session::new(placed.scenario.clone()).omissions(CheckFrom::Start, questions, allow);
+        let allow = scenario.settings.allow;
+        let omissions = || Session::new(scenario.clone()).omissions(CheckFrom::Start, questions, allow);
         let found = found.with_omissions(Wording::with_keywords(P::NAME), omissions);
-        found.with_remark(&symmetry(order)).with_remark(&allowed(&placed.scenario))
+        found.with_remark(&symmetry(order)).with_remark(&allowed(scenario))
     }
 
     /// Translates the options into questions about this protocol.
@@ -207,7 +211,7 @@ impl CheckArgs {
         if of_decisions && protocol.keeps_log() {
             let option = if self.duel { "--duel" } else { "--can-choose" };
             let of = protocol.word();
-            return Err(CliError(format!("{option} asks about single decisions, and this scenario is of “{of}”.")));
+            return Err(CliError(format!("{option} applies only to single decisions, but this scenario uses “{of}”.")));
         }
         match (&self.goal, &self.questions[..]) {
             (None, []) => Ok(Question::all_of(protocol)),
@@ -221,7 +225,7 @@ impl CheckArgs {
     fn validate(&self) -> Result<(), CliError> {
         match (self.duel, &self.goal, self.questions.is_empty()) {
             (true, Some(_), _) | (true, _, false) => {
-                Err(VERB.failure("--duel is a question of its own; ask one at a time."))
+                Err(VERB.failure("--duel cannot be combined with --property or --can-choose."))
             }
             (false, Some(_), false) => Err(VERB.failure(TWO_QUESTIONS)),
             (false, Some(value), true) => value_of(value).map(|_| ()),
@@ -248,21 +252,28 @@ fn never_decides(scenario: &Scenario) -> Result<CliSearchReport, CliError> {
     let first = requests.first();
     let rival = first.and_then(|(node, _)| requests.iter().find(|(other, _)| other != node));
     let (Some(first), Some(rival)) = (first, rival) else {
-        return Err(VERB.failure("a duel needs two nodes that are asked for something."));
+        return Err(VERB.failure("a duel needs two nodes that propose a value."));
     };
-    let start = World::<Synod>::new(scenario.settings.config(), NetworkKind::Bag);
-    let none = || VERB.failure("these two decide something, or do not come to repeat themselves.");
-    let Lasso { prefix, cycle, rounds_later } = duel(&start, [first.clone(), rival.clone()]).ok_or_else(none)?;
-    let steps: Vec<_> = prefix.iter().chain(&cycle).cloned().collect();
-    let schedule = describe_schedule(scenario, &steps, Some(Expectation::NothingChosen), None);
-    Ok(CliSearchReport::never_decides(schedule, cycle.len(), rounds_later, started.elapsed()))
+    let none = || VERB.failure("no duel was found: the two proposers reach a decision or never repeat a state.");
+    let livelock = scenario.livelock([first.clone(), rival.clone()]).ok_or_else(none)?;
+    let schedule = describe_schedule(livelock.schedule, None);
+    Ok(CliSearchReport::never_decides(schedule, livelock.cycle_steps, livelock.rounds_later, started.elapsed()))
 }
 
-const TWO_QUESTIONS: &str = "--can-choose and --property are two questions; ask one at a time.";
+const TWO_QUESTIONS: &str = "--can-choose and --property cannot be combined.";
 
-fn value_of(text: &str) -> Result<protocol::Value, CliError> {
-    let no_value = |_| VERB.failure(&format!("“{text}” is no value: 1 to {MAX_VALUE_CHARS} characters."));
-    protocol::Value::new(text).map_err(no_value)
+fn value_of(text: &str) -> Result<node::Value, CliError> {
+    let no_value =
+        |_| VERB.failure(&format!("“{text}” is not a valid value: it must have 1 to {MAX_VALUE_CHARS} characters."));
+    node::Value::new(text).map_err(no_value)
+}
+
+fn property_words(protocol: ProtocolName) -> Vec<&'static str> {
+    Question::without_argument(protocol).iter().map(Question::word).collect()
+}
+
+fn property_help(protocol: ProtocolName) -> String {
+    word_list(&format!("Properties of {}", protocol.word()), &property_words(protocol))
 }
 
 /// Returns `word` if it names a property of any protocol.
@@ -278,15 +289,15 @@ fn validate_property(word: String) -> Result<String, CliError> {
     }
     Err(VERB.failure(&match closest(&word, &words) {
         Some(meant) => format!("there is no property “{word}”. Did you mean “{meant}”?"),
-        None => format!("there is no property “{word}”. There are: {}.", words.join(", ")),
+        None => format!("there is no property “{word}”. Expected one of: {}.", words.join(", ")),
     }))
 }
 
 fn question(protocol: ProtocolName, word: &str) -> Result<Question, CliError> {
     Question::from_word(protocol, word).ok_or_else(|| {
-        let words: Vec<_> = Question::without_argument(protocol).iter().map(Question::word).collect();
+        let words = property_words(protocol);
         let of = protocol.word();
-        CliError(format!("“{word}” is no property of the protocol “{of}”. There are: {}.", words.join(", ")))
+        CliError(format!("“{word}” is not a property of the protocol “{of}”. Expected one of: {}.", words.join(", ")))
     })
 }
 
@@ -295,12 +306,12 @@ fn symmetry(order: usize) -> String {
     match order {
         1 => String::new(),
         _ => format!(
-            "States that {order} orders of the nodes that are never asked make of each other are taken for one: at most {order} times fewer.\n"
+            "Symmetry merged states across {order} orders of the nodes that receive no requests, giving up to {order} times fewer states.\n"
         ),
     }
 }
 
-const ELECTED: &str = "An oracle elects: at any time it may name any leader to any server.\n";
+const ELECTED: &str = "An oracle picks the leader: at any time it may name any leader to any server.\n";
 
 /// Describes the requests and faults that the search allowed.
 fn allowed(scenario: &Scenario) -> String {
@@ -308,30 +319,23 @@ fn allowed(scenario: &Scenario) -> String {
     let is_connected = scenario.settings.protocol.broadcasts();
     let network = match is_connected {
         false => "any loss, delay and duplication".to_owned(),
-        true => format!(
-            "breaks of connections in all: {breaks}; any delay, and of what travels on its own any loss and duplication"
-        ),
+        true => format!("connection breaks: {breaks}; any delay, and any loss and duplication outside connections"),
     };
     let (begun, elected) = match is_connected {
-        false => ("ballots of each node", ""),
-        true => ("how often each server may look for a leader again", ELECTED),
+        false => ("ballots per node", ""),
+        true => ("new elections per server", ELECTED),
     };
     let requests: Vec<String> =
         scenario.requests().iter().map(|(node, value)| format!("{node} {}", quoted(value.as_str()))).collect();
     let requests = if requests.is_empty() { "nothing".to_owned() } else { requests.join(", ") };
     format!(
-        "Allowed: proposing {requests}; {begun}: {ballots}; crashes in all: {crashes}; wiped disks in all: {wipes}; {network}.\n{elected}"
+        "Allowed: proposing {requests}; {begun}: {ballots}; crashes: {crashes}; wiped disks: {wipes}; {network}.\n{elected}"
     )
 }
 
-/// Formats a schedule as a list of steps, and as a scenario that ends with the expectation `end` and `caption`.
-fn describe_schedule<P: ScenarioProtocol>(
-    scenario: &Scenario,
-    steps: &[Step<P>],
-    end: Option<Expectation>,
-    caption: Option<Bilingual>,
-) -> ScheduleText {
-    match scenario.of_schedule(&[], steps, end) {
+/// Formats a schedule as a list of steps, and as a scenario that ends with `caption`.
+fn describe_schedule(schedule: Result<Scheduled, Unplayable>, caption: Option<Bilingual>) -> ScheduleText {
+    match schedule {
         Ok(Scheduled { mut scenario, places }) => {
             let said = caption.map(|words| ScriptLine { at: None, what: Statement::Caption(words), line: 0 });
             scenario.body.extend(said);

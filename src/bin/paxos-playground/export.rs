@@ -18,7 +18,7 @@ use std::path::{Path, PathBuf};
 pub const VERB: Verb = Verb {
     name: "export",
     usage: "export FILE --as FORMAT [--from MOMENT] [--to MOMENT] [--png] [-o FILE]",
-    summary: "Prints a run in a format that others read.",
+    summary: "Exports a run as a picture, a diagram, or data for other tools.",
     help: &[HELP, input::HELP],
     options: &[
         "--as",
@@ -36,19 +36,19 @@ pub const VERB: Verb = Verb {
     main,
 };
 
-const HELP: &str = "  --as FORMAT     which; they are listed below
-  --from MOMENT   begins there: at a tick, or as in 58+2 after two events of it
-  --to MOMENT     ends there: with all that happens at a tick, or after two events of it; a picture of one moment shows this one
-  --line LINE     of Markdown with several scenarios, the one whose block begins in this line
-  --branch N      the branch of this number instead of the body, which is 1
-  --beside        the run beside, if the scenario has one
-  --dark          in dark colours
-  --chinese       in Chinese, as far as the scenario is written in it
-  --png           a picture as a PNG instead of an SVG
+const HELP: &str = "  --as FORMAT     selects one of the formats below
+  --from MOMENT   starts at a tick, or at a moment such as 58+2 (after two events of tick 58)
+  --to MOMENT     ends after a tick or at a moment; a picture of one moment shows this one
+  --line LINE     selects the Markdown scenario whose block starts on this line
+  --branch N      selects a branch (default: 1, the main branch)
+  --beside        exports the comparison run
+  --dark          uses the dark theme
+  --chinese       uses Chinese where a translation exists
+  --png           writes a picture as a PNG instead of an SVG
   -o, --output FILE
                   writes to this file instead of stdout; a name that ends in .png implies --png
 
-The run ends with the last line of its text.
+The run ends at the scenario's last line.
 ";
 
 #[derive(Default)]
@@ -68,40 +68,38 @@ struct ExportArgs {
 }
 
 fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
-    let Some(asked) = ExportArgs::read(arguments)? else { return VERB.print_help_with(&formats()) };
-    let file = asked.file.as_ref().ok_or_else(|| VERB.missing("FILE"))?;
-    let format = asked.format.ok_or_else(|| VERB.missing("--as FORMAT"))?;
-    if asked.png && format.media != "image/svg+xml" {
-        return Err(VERB.failure(&format!("{} is no picture, so there is no PNG of it.", format.word)));
+    let Some(args) = ExportArgs::read(arguments)? else { return VERB.print_help_with(&formats()) };
+    let file = args.file.as_ref().ok_or_else(|| VERB.missing("FILE"))?;
+    let format = args.format.ok_or_else(|| VERB.missing("--as FORMAT"))?;
+    if args.png && format.media != "image/svg+xml" {
+        return Err(VERB.failure(&format!("{} is not a picture, so it cannot be written as a PNG.", format.word)));
     }
     let needless = match format.shows {
         ExportScope::Stretch => None,
-        ExportScope::Moment => {
-            asked.from.map(|_| "shows one moment, which --to names, so there is nothing for --from to say")
-        }
-        ExportScope::Cluster => asked.from.or(asked.to).map(|_| "shows no moment: leave out --from and --to"),
+        ExportScope::Moment => args.from.map(|_| "shows a single moment: use --to instead of --from"),
+        ExportScope::Cluster => args.from.or(args.to).map(|_| "does not depend on time: remove --from and --to"),
     };
     if let Some(why) = needless {
         return Err(VERB.failure(&format!("{} {why}.", format.word)));
     }
-    if let (Some(from), Some(to)) = (asked.from, asked.to)
+    if let (Some(from), Some(to)) = (args.from, args.to)
         && from > to
     {
-        return Err(VERB.failure("--from lies behind --to."));
+        return Err(VERB.failure("--from must not be later than --to."));
     }
-    if asked.output.as_ref().is_some_and(|output| is_same_file(output, Path::new(file))) {
+    if args.output.as_ref().is_some_and(|output| is_same_file(output, Path::new(file))) {
         return Err(VERB.failure("-o would overwrite the scenario: choose another file."));
     }
     let input = input::read(file)?;
-    let run = asked.run(select_scenario(&input, asked.line)?)?;
+    let run = args.run(select_scenario(&input, args.line)?)?;
     let options = ExportOptions {
-        from: asked.from.unwrap_or_default(),
-        to: asked.to.unwrap_or(Moment::END),
-        dark: asked.dark,
-        chinese: asked.chinese,
+        from: args.from.unwrap_or_default(),
+        to: args.to.unwrap_or(Moment::END),
+        dark: args.dark,
+        chinese: args.chinese,
     };
     let text = format.write(&run, &options).map_err(|error| VERB.failure(&error.to_string()))?;
-    asked.write(text)
+    args.write(text)
 }
 
 fn is_same_file(one: &Path, other: &Path) -> bool {
@@ -110,31 +108,31 @@ fn is_same_file(one: &Path, other: &Path) -> bool {
 
 impl ExportArgs {
     fn read(arguments: &mut Parser) -> Result<Option<Self>, CliError> {
-        let mut asked = Self::default();
+        let mut args = Self::default();
         while let Some(argument) = VERB.next(arguments)? {
             match argument {
                 Short('h') | Long("help") => return Ok(None),
-                Long("as") => asked.format = Some(parse_format(&VERB.text("--as", arguments)?)?),
-                Long("from") => asked.from = Some(moment("--from", arguments)?.0),
-                Long("to") => asked.to = Some(moment("--to", arguments)?.1),
-                Long("line") => asked.line = Some(VERB.count("--line", arguments)?),
-                Long("branch") => asked.branch = Some(VERB.count("--branch", arguments)?),
-                Long("beside") => asked.beside = true,
-                Long("dark") => asked.dark = true,
-                Long("chinese") => asked.chinese = true,
-                Long("png") => asked.png = true,
+                Long("as") => args.format = Some(parse_format(&VERB.text("--as", arguments)?)?),
+                Long("from") => args.from = Some(moment("--from", arguments)?.0),
+                Long("to") => args.to = Some(moment("--to", arguments)?.1),
+                Long("line") => args.line = Some(VERB.count("--line", arguments)?),
+                Long("branch") => args.branch = Some(VERB.count("--branch", arguments)?),
+                Long("beside") => args.beside = true,
+                Long("dark") => args.dark = true,
+                Long("chinese") => args.chinese = true,
+                Long("png") => args.png = true,
                 Short('o') | Long("output") => {
                     let name = arguments.value().ok().filter(|name| !name.is_empty());
                     let name = name.ok_or_else(|| VERB.missing("The value of -o"))?;
-                    asked.output = (name != "-").then(|| name.into());
+                    args.output = (name != "-").then(|| name.into());
                 }
-                Value(name) if asked.file.is_none() => asked.file = Some(name),
+                Value(name) if args.file.is_none() => args.file = Some(name),
                 other => return Err(VERB.unexpected(&other)),
             }
         }
-        let extension = asked.output.as_deref().and_then(Path::extension);
-        asked.png |= extension.is_some_and(|extension| extension.eq_ignore_ascii_case("png"));
-        Ok(Some(asked))
+        let extension = args.output.as_deref().and_then(Path::extension);
+        args.png |= extension.is_some_and(|extension| extension.eq_ignore_ascii_case("png"));
+        Ok(Some(args))
     }
 
     /// Writes the export to its file or to stdout. The file is opened last, so a failed export leaves it as it was.
@@ -150,17 +148,19 @@ impl ExportArgs {
     }
 
     /// Plays the selected branch to its last line. Returns that run, or its comparison run with `--beside`.
-    fn run(&self, placed: &LocatedScenario) -> Result<Session, CliError> {
-        let mut session = Session::new(placed.scenario.clone());
-        let (branch, last) = (self.branch.unwrap_or(1), placed.scenario.branches.len() + 1);
+    fn run(&self, located: &LocatedScenario) -> Result<Session, CliError> {
+        let mut session = Session::new(located.scenario.clone());
+        let (branch, last) = (self.branch.unwrap_or(1), located.scenario.branches.len() + 1);
         if !session.show_branch(branch - 1) {
-            return Err(VERB.failure(&format!("there is no branch {branch}: the body is 1, and the last is {last}.")));
+            return Err(
+                VERB.failure(&format!("there is no branch {branch}: the main branch is 1, and the last is {last}."))
+            );
         }
         session.play_out();
         match (self.beside, session.comparison()) {
             (false, _) => Ok(session),
-            (true, Some(beside)) => Ok(beside.clone().retitled(placed.scenario.title.clone())),
-            (true, None) => Err(VERB.failure("this scenario has no run beside: it has no line “beside”.")),
+            (true, Some(beside)) => Ok(beside.clone().retitled(located.scenario.title.clone())),
+            (true, None) => Err(VERB.failure("--beside needs a scenario with the setting “beside”.")),
         }
     }
 }
@@ -170,14 +170,14 @@ fn select_scenario(input: &InputFile, line: Option<u32>) -> Result<&LocatedScena
     let found = match (line, input.scenarios.as_slice()) {
         (None, [only]) => Some(only),
         (None, _) => None,
-        (Some(line), all) => all.iter().find(|placed| placed.line == line),
+        (Some(line), all) => all.iter().find(|located| located.line == line),
     };
     found.ok_or_else(|| {
-        let lines: Vec<String> = input.scenarios.iter().map(|placed| placed.line.to_string()).collect();
+        let lines: Vec<String> = input.scenarios.iter().map(|located| located.line.to_string()).collect();
         let (name, lines) = (&input.name, lines.join(", "));
         VERB.failure(&match line {
-            Some(line) => format!("{name}: no scenario begins in line {line}. They begin in: {lines}."),
-            None => format!("{name} has several scenarios: choose one with --line. They begin in: {lines}."),
+            Some(line) => format!("{name}: no scenario starts on line {line}. Scenarios start on lines {lines}."),
+            None => format!("{name} has several scenarios: choose one with --line. Scenarios start on lines {lines}."),
         })
     })
 }
@@ -192,7 +192,7 @@ fn formats() -> String {
 fn parse_format(word: &str) -> Result<&'static Format, CliError> {
     Format::of(word).ok_or_else(|| {
         let words: Vec<&str> = FORMATS.iter().map(|format| format.word).collect();
-        VERB.failure(&format!("there is no format “{word}”. There are: {}.", words.join(", ")))
+        VERB.failure(&format!("there is no format “{word}”. Expected one of: {}.", words.join(", ")))
     })
 }
 

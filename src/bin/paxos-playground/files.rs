@@ -47,10 +47,7 @@ pub fn read(files: &[OsString]) -> Result<Vec<InputFile>, CliError> {
 }
 
 fn no_scenarios_error(folder: &OsStr) -> CliError {
-    CliError(format!(
-        "{}: there is no scenario in this folder: no file that ends in .paxos, and none in Markdown.",
-        folder.to_string_lossy()
-    ))
+    CliError(format!("{}: this folder has no .paxos file and no scenario in Markdown.", folder.to_string_lossy()))
 }
 
 /// Recursively collects scenario and Markdown files, sorted by name. Skips hidden entries and symbolic links.
@@ -69,7 +66,7 @@ fn find(folder: &Path, depth_left: usize, found: &mut Vec<PathBuf>) -> Result<()
             _ => {}
         }
         if found.len() > MAX_FILES {
-            return Err(failure(&format!("there are too many files in it: {MAX_FILES} are read at most.")));
+            return Err(failure(&format!("this folder has too many files: the limit is {MAX_FILES}.")));
         }
     }
     Ok(())

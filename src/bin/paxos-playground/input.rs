@@ -17,8 +17,8 @@ pub const STDIN: &str = "-";
 
 /// The help paragraph about FILE.
 pub const HELP: &str = "\
-FILE is a scenario, or Markdown (its name ends in .md, or it has such a block): then every fenced block marked “paxos” in it
-is a scenario, and every line number is the file's. - is what comes on stdin.
+FILE is a scenario or a Markdown file; - reads stdin. In Markdown, every fenced block marked “paxos”
+is a scenario, and line numbers refer to the whole file.
 ";
 
 /// A file whose scenarios all parsed.
@@ -40,8 +40,8 @@ pub struct LocatedScenario {
 
 impl InputFile {
     /// Returns the prefix for messages about a scenario: `FILE`, or `FILE:LINE` in Markdown.
-    pub fn location(&self, placed: &LocatedScenario) -> String {
-        if self.is_markdown { format!("{}:{}", self.name, placed.line) } else { self.name.clone() }
+    pub fn location(&self, located: &LocatedScenario) -> String {
+        if self.is_markdown { format!("{}:{}", self.name, located.line) } else { self.name.clone() }
     }
 }
 
@@ -57,7 +57,7 @@ pub fn in_english(words: &Bilingual) -> Option<&str> {
 pub fn read(file: &OsStr) -> Result<InputFile, CliError> {
     let none = || {
         let name = file.to_string_lossy();
-        let message = "there is no scenario in it. In Markdown, the fenced blocks marked “paxos” are scenarios.";
+        let message = "the file has no scenario. In Markdown, put each scenario in a fenced block marked “paxos”.";
         CliError(format!("{}: {message}", if file == STDIN { "stdin" } else { &name }))
     };
     read_if_any(file)?.ok_or_else(none)
@@ -98,7 +98,9 @@ fn is_link(text: &str) -> bool {
 fn read_link(name: String, link: &str) -> Result<InputFile, CliError> {
     let opened = Session::open(link).map_err(|error| CliError(format!("{name}: {error}")))?;
     if !opened.faithful {
-        output::print_stderr(&format!("{name}: note: the link was made by a version that plays differently."));
+        output::print_stderr(&format!(
+            "{name}: note: the link was made by a different version, and its replay differs."
+        ));
     }
     let scenario = parse_all(&opened.session.text(true)).map_err(|errors| syntax_errors(&name, &errors))?;
     Ok(InputFile { name, is_markdown: false, scenarios: vec![LocatedScenario { scenario, line: 1 }] })
@@ -112,7 +114,7 @@ pub fn text(file: &OsStr) -> Result<(String, String), CliError> {
     let name = if file == STDIN { "stdin".into() } else { file.to_string_lossy() }.into_owned();
     let bytes = bytes(file).map_err(|error| CliError(format!("{name}: {}", describe_io_error(&error))))?;
     if bytes.len() > MAX_FILE_BYTES {
-        return Err(CliError(format!("{name}: the file is too large: it may have {MAX_FILE_BYTES} bytes.")));
+        return Err(CliError(format!("{name}: the file is too large: the limit is {MAX_FILE_BYTES} bytes.")));
     }
     let text = match utf16(&bytes) {
         Some(text) => text,
@@ -139,8 +141,8 @@ fn bytes(file: &OsStr) -> io::Result<Vec<u8>> {
 fn describe_io_error(error: &io::Error) -> String {
     match error.kind() {
         ErrorKind::NotFound => "there is no such file.".to_owned(),
-        ErrorKind::IsADirectory => "this is a folder, and not a file.".to_owned(),
-        ErrorKind::PermissionDenied => "this file may not be read.".to_owned(),
+        ErrorKind::IsADirectory => "this is a folder, not a file.".to_owned(),
+        ErrorKind::PermissionDenied => "permission denied.".to_owned(),
         _ => error.to_string(),
     }
 }
@@ -163,7 +165,7 @@ fn utf8(bytes: Vec<u8>, name: &str) -> Result<String, CliError> {
         let line = before.matches('\n').count() + 1;
         let column = before.rsplit('\n').next().map_or(0, |line| line.chars().count()) + 1;
         let byte = error.as_bytes()[valid];
-        CliError(format!("{name}:{line}:{column}: the byte {byte:#04x} is no UTF-8 here. Save the file as UTF-8."))
+        CliError(format!("{name}:{line}:{column}: the byte {byte:#04x} is not valid UTF-8. Save the file as UTF-8."))
     })
 }
 
@@ -186,7 +188,7 @@ fn parse_blocks(blocks: &[FencedBlock], name: &str) -> Result<Vec<LocatedScenari
     let (mut scenarios, mut errors) = (Vec::new(), Vec::new());
     for block in blocks {
         match parse_block(block, name) {
-            Ok(placed) => scenarios.push(placed),
+            Ok(located) => scenarios.push(located),
             Err(CliError(message)) => errors.push(message),
         }
     }
@@ -202,11 +204,8 @@ fn parse_block(block: &FencedBlock, name: &str) -> Result<LocatedScenario, CliEr
             error.lines_mut().for_each(|line| *line = block.line_of(*line));
         }
         let CliError(message) = syntax_errors(name, &errors);
-        let hint = if is_fragment {
-            " A block that is only a part of a scenario is marked as “text” instead."
-        } else {
-            ""
-        };
+        let hint =
+            if is_fragment { " If the block is only part of a scenario, mark it as “text” instead." } else { "" };
         CliError(message + hint)
     })?;
     let sections = scenario.branches.iter_mut();

@@ -11,16 +11,16 @@ use paxos_playground::session::{LinkOptions, Session};
 pub const VERB: Verb = Verb {
     name: "link",
     usage: "link FILE [--base URL]",
-    summary: "Prints the link of a scenario, to be opened with the page.",
+    summary: "Prints a link that opens a scenario in the page.",
     help: &[HELP, input::HELP],
     options: &["--base", "--help"],
     main,
 };
 
-const HELP: &str = "  --base URL   the page's address: prints the whole address, and not only what stands behind it, from the # on
+const HELP: &str = "  --base URL   prints a full URL for the page at this address, instead of only the # fragment
 
-The link opens the scenario at its start, with nothing played. Of Markdown, a line is printed for each scenario: the line of its
-opening fence, a colon, and the link.
+The link opens the scenario at its start. For Markdown, each scenario gets one line of output: the
+line number of its opening fence, a colon and the link.
 ";
 
 fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
@@ -30,7 +30,7 @@ fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
             Short('h') | Long("help") => return VERB.print_help(),
             Long("base") => {
                 let value = arguments.value().map_err(|_| VERB.missing("The URL of --base"))?;
-                base = value.into_string().map_err(|_| VERB.failure("the URL of --base is no UTF-8."))?;
+                base = value.into_string().map_err(|_| VERB.failure("the URL of --base is not valid UTF-8."))?;
             }
             Value(name) if file.is_none() => file = Some(name),
             other => return Err(VERB.unexpected(&other)),
@@ -40,17 +40,17 @@ fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
     // A URL copied from the page may already have a fragment.
     let page = base.split('#').next().unwrap_or_default();
     let mut links = String::new();
-    for placed in &input.scenarios {
-        let link = link_to_start(&placed.scenario, &input.location(placed))?;
-        let line = if input.is_markdown { format!("{}: ", placed.line) } else { String::new() };
+    for located in &input.scenarios {
+        let link = link_to_start(&located.scenario, &input.location(located))?;
+        let line = if input.is_markdown { format!("{}: ", located.line) } else { String::new() };
         links += &format!("{line}{page}{link}\n");
     }
     output::print(&links)
 }
 
 /// Returns the URL fragment, including `#`, that opens the scenario at its start.
-pub fn link_to_start(scenario: &Scenario, place: &str) -> Result<String, CliError> {
+pub fn link_to_start(scenario: &Scenario, location: &str) -> Result<String, CliError> {
     let options = LinkOptions { all_branches: true, here: false };
     let link = Session::new(scenario.clone()).link(options);
-    link.map(|link| format!("#{link}")).map_err(|error| CliError(format!("{place}: {error}")))
+    link.map(|link| format!("#{link}")).map_err(|error| CliError(format!("{location}: {error}")))
 }

@@ -89,7 +89,9 @@ fn unknown_verb(name: &str) -> String {
     let names = VERBS.map(|verb| verb.name);
     match closest(name, &names) {
         Some(meant) => format!("there is no verb “{name}”. Did you mean “{meant}”?"),
-        None => format!("there is no verb “{name}”. There are: {}. See paxos-playground --help.", names.join(", ")),
+        None => {
+            format!("there is no verb “{name}”. Expected one of: {}. See paxos-playground --help.", names.join(", "))
+        }
     }
 }
 
@@ -97,19 +99,19 @@ fn help() -> String {
     let verbs: Vec<String> = VERBS.iter().map(|verb| format!("  {}\n      {}", verb.usage, verb.summary)).collect();
     format!(
         "\
-Plays scenarios of Paxos Playground, searches them for what goes wrong, and makes links of them and texts of links.
+Plays, checks and exports Paxos Playground scenarios, and converts them to and from links.
 
 Usage: paxos-playground VERB …
 
 {}
 
-paxos-playground VERB --help tells the rest. --version prints the version.
+paxos-playground VERB --help describes a verb in full. --version prints the version.
 
-FILE is a scenario, or Markdown with scenarios in it: the fenced blocks marked “paxos”. - is what comes on stdin.
-
-Exit status: 0 all is well; 1 something that a scenario expects did not come true, or a property is violated; 2 bad input or usage;
-130 it was called off with Ctrl-C, and says what it had come to.
+{}
+Exit status: 0 success; 1 an expectation failed or a property is violated; 2 invalid input or usage;
+130 cancelled with Ctrl-C, after printing the partial result.
 ",
-        verbs.join("\n")
+        verbs.join("\n"),
+        input::HELP
     )
 }

@@ -132,9 +132,7 @@ fn end(session: &Session, line: Option<u32>) -> BranchEnd {
 /// Warns if a limit on events or ticks cut the current branch short.
 fn cut_short_warning(session: &Session, end: &BranchEnd, all_done: bool) -> Option<RunWarning> {
     if !all_done {
-        let text = format!(
-            "the run has come to {MAX_EVENTS} events, the most that it may have: what its lines say after that was not played"
-        );
+        let text = format!("the run hit the limit of {MAX_EVENTS} events, so its remaining lines were not played");
         return Some(RunWarning { line: end.line, text, impossible: false });
     }
     let lines = session.to_scenario(false).body;
@@ -144,9 +142,7 @@ fn cut_short_warning(session: &Session, end: &BranchEnd, all_done: bool) -> Opti
     let restless = last.what == Statement::Run(RunLength::Quiet) && !session.is_at_rest();
     restless.then(|| RunWarning {
         line: Some(last.line),
-        text: format!(
-            "this “run” does not come to rest: it waits {QUIET_LIMIT_TICKS} ticks, and something is due after that"
-        ),
+        text: format!("this “run” stopped after {QUIET_LIMIT_TICKS} ticks with events still scheduled"),
         impossible: false,
     })
 }
@@ -200,7 +196,7 @@ fn late_line_warnings(session: &Session) -> Vec<RunWarning> {
         let at = item.at.filter(|at| at.tick < done.tick)?;
         Some(RunWarning {
             line: Some(item.line),
-            text: format!("{at} was over: the run had come to {done}, and this line counts from there"),
+            text: format!("{at} had already passed, so this line took effect at {done}"),
             impossible: false,
         })
     };
@@ -217,13 +213,13 @@ fn misread_request_warnings(session: &Session) -> Vec<RunWarning> {
         let Statement::Command(Command::Propose { value, .. }) = &item.what else { return None };
         let why = match Misread::of(value, scenario.settings.voters_fixed())? {
             Misread::NoCommand => {
-                "the store knows “key=value”, “key=” and “key?”, and takes this for the name of a key"
+                "the store understands “key=value”, “key=” and “key?”, and treats anything else as a key name"
             }
             Misread::NoMember(FixedMembership::ByProtocol) => {
-                "who votes never changes under this protocol: the store takes this for the name of a key"
+                "this protocol has a fixed set of voters, so the store treats it as a key name"
             }
             Misread::NoMember(FixedMembership::ByScenario) => {
-                "who votes changes only with the setting “alpha”: the store takes this for the name of a key"
+                "changing the voters needs the setting “alpha”, so the store treats it as a key name"
             }
         };
         Some(RunWarning {
@@ -241,13 +237,13 @@ fn check_expectations(session: &Session) -> Vec<CheckedExpectation> {
         let failure = match (expected.held, expected.judged_at) {
             (Some(true), _) => None,
             (Some(false), Some((position, moment))) => {
-                let found = describe::actual(&expected.expectation, session, position);
+                let found = describe::failure(&expected, session, position);
                 // Lines without a time happen immediately, so the author may have forgotten a `run`.
                 let is_early = moment.tick == 0 && takes_time(&expected.expectation);
-                let still = if is_early { ". No time has passed yet: a line “run” lets it" } else { "" };
+                let still = if is_early { ". No time has passed yet: add a “run” line first" } else { "" };
                 Some(format!("did not hold at {moment}: {found}{still}"))
             }
-            _ => Some(format!("was not reached: the run has come to {MAX_EVENTS} events, the most that it may have")),
+            _ => Some(format!("was not reached: the run hit the limit of {MAX_EVENTS} events")),
         };
         let of_breach = matches!(expected.expectation, Expectation::Property(_, false));
         CheckedExpectation { line: expected.line, text: expected.text, failure, expects_violation: of_breach }
@@ -286,11 +282,11 @@ mod tests {
         };
         let played = play_with(parse(text).expect("a scenario"), Transcript::None, stops);
         let notes: Vec<_> = played.notes.iter().map(|note| (note.line, note.text.as_str())).collect();
-        let cut = "the run has come to 1500000 events, the most that it may have: what its lines say after that was not played";
+        let cut = "the run hit the limit of 1500000 events, so its remaining lines were not played";
         assert_eq!(notes, [(None, cut)]);
         let failures: Vec<_> =
             played.expectations.iter().map(|judged| (judged.line, judged.failure.as_deref())).collect();
-        let beyond = "was not reached: the run has come to 1500000 events, the most that it may have";
+        let beyond = "was not reached: the run hit the limit of 1500000 events";
         assert_eq!(failures, [(5, None), (7, Some(beyond))]);
     }
 }

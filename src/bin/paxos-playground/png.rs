@@ -11,7 +11,7 @@ const SCALE: f32 = 2.0;
 /// The maximum width and height in pixels. Larger pictures use a smaller scale.
 const MAX_SIDE_PIXELS: f32 = 16_000.0;
 
-const NO_FONT: &str = "no font was found on this system, so a picture would have no letters. Install one (on Debian or Ubuntu: \
+const NO_FONT: &str = "no font was found on this system, so the picture would have no text. Install one (on Debian or Ubuntu: \
     fonts-noto-core, and fonts-noto-cjk for Chinese), or write the SVG, without --png.";
 
 /// Substrings that identify Simplified Chinese font families.
@@ -29,7 +29,7 @@ pub fn render(svg: &str) -> Result<Vec<u8>, String> {
     let tree = Tree::from_str(svg, &Options::default(), &resolvers).map_err(|error| cannot(&error))?;
     let (width, height) = (tree.size().width(), tree.size().height());
     let scale = SCALE.min(MAX_SIDE_PIXELS / width.max(height));
-    let size = format!("{} by {} pixels are too many", px(f64::from(width * scale)), px(f64::from(height * scale)));
+    let size = format!("{} by {} pixels is too large", px(f64::from(width * scale)), px(f64::from(height * scale)));
     let mut pixels =
         Pixmap::new((width * scale).ceil() as u32, (height * scale).ceil() as u32).ok_or_else(|| cannot(&size))?;
     resvg::render(&tree, Transform::from_scale(scale, scale), &mut pixels.as_mut());

@@ -144,7 +144,7 @@ fn passed(played: &PlayedScenario) -> usize {
 pub fn to_text(heading: &str, played: &PlayedScenario) -> String {
     let mut lines = vec![heading.to_owned()];
     for (number, end) in (1..).zip(&played.ends) {
-        lines.extend(end.line.map(|line| format!("  branch {number}, of line {line}")));
+        lines.extend(end.line.map(|line| format!("  branch {number}, from line {line}")));
         let indent = if end.line.is_some() { "    " } else { "  " };
         let transcript = end.transcript.iter().flat_map(|text| text.lines());
         lines.extend(transcript.map(|line| format!("{indent}{line}").trim_end().to_owned()));
@@ -155,7 +155,7 @@ pub fn to_text(heading: &str, played: &PlayedScenario) -> String {
         }
     }
     lines.push(match played.expectations.len() {
-        0 => "  nothing is expected".to_owned(),
+        0 => "  no expectations".to_owned(),
         expected => format!("  {} of {expected} expectations held", passed(played)),
     });
     lines.join("\n") + "\n"
@@ -174,7 +174,7 @@ fn facts(end: &BranchEnd) -> Vec<String> {
         facts.push(format!("mistakes switched on: {}", words.join(", ")));
     }
     if !view.messages.is_empty() {
-        facts.push(format!("{} under way at the end", counted(view.messages.len(), "message")));
+        facts.push(format!("{} in flight at the end", counted(view.messages.len(), "message")));
     }
     facts.extend(outcome(view, &end.chosen_at));
     facts
@@ -184,7 +184,7 @@ fn facts(end: &BranchEnd) -> Vec<String> {
 fn outcome(view: &View, chosen_at: &[Option<Moment>]) -> Vec<String> {
     let mut facts = Vec::new();
     if view.chosen.is_empty() {
-        facts.push(describe::chosen(view));
+        facts.push("nothing is chosen".to_owned());
     }
     for (index, chosen) in view.chosen.iter().enumerate() {
         let since = chosen_at.get(index).copied().flatten();

@@ -15,34 +15,38 @@ use std::ffi::OsString;
 pub const VERB: Verb = Verb {
     name: "run",
     usage: "run FILE|LINK… [--strict] [--transcript] [--no-pings] [--json]",
-    summary: "Plays a scenario to the end of what it says, and judges what it expects.",
+    summary: "Plays a scenario to its last line and checks its expectations.",
     help: &[HELP, input::HELP],
     options: &["--strict", "--transcript", "--no-pings", "--json", "--help"],
     main,
 };
 
-const HELP: &str = "  --json   prints exactly one object (in a log “chosen” has the “slot” too, and a run beside is told of as “beside”):
-             {\"digest\": \"…\", \"ticks\": 80, \"events\": 21,
-              \"chosen\": [{\"ballot\": \"1.n1\", \"value\": \"blue\", \"voters\": [\"n1\", \"n2\"]}],
-              \"properties\": {\"agreement\": true, …},
-              \"expectations\": {\"passed\": 3, \"failed\": 0}}
-           and of Markdown, for each scenario the same with the line of its opening fence:
-             {\"scenarios\": [{\"line\": 33, \"digest\": …}, …]}
-           and of several files, or of a folder, for each file the same with its name:
-             {\"files\": [{\"file\": \"duel.paxos\", \"digest\": …}, …]}
-  --transcript   prints what happened, step by step, and why
+const HELP: &str = r#"  --transcript   prints every event with an explanation
   --no-pings     prints the transcript without the pings and heartbeats that change nothing
-  --strict       fails too where a command of the scenario was not possible
+  --strict       also fails if one of the scenario's commands was not possible
+  --json         prints one JSON object:
+                   {"digest": "…", "ticks": 80, "events": 21,
+                    "chosen": [{"ballot": "1.n1", "value": "blue", "voters": ["n1", "n2"]}],
+                    "properties": {"agreement": true, …},
+                    "expectations": {"passed": 3, "failed": 0}}
+                 In a log, each chosen entry also has a "slot". A comparison run is under "beside".
+                 The expectations cover all branches; the other fields describe the main branch.
+                 For Markdown: {"scenarios": [{"line": 33, "digest": …}, …]}
+                 For several files or a folder: {"files": [{"file": "duel.paxos", "digest": …}, …]}
 
-A link can stand in place of a file. Put it in quotes.
-There may be several files, and folders: of a folder every .paxos file is played, and every scenario in Markdown.
-Branches of a scenario are played too, and what they expect is judged and counted; all else in the object tells of the body.
-A run ends with the last line of its text: what is to happen after that is played by a last line “run”. One that would never end is
-cut short, and says so: “run” waits 20000 ticks at most, and a branch has 1500000 events at most.
-Each expectation that fails is told on stderr with its line and the reason, and so is a command that was not possible.
+You can pass several files, folders and quoted links. For a folder, every .paxos file and every
+scenario in Markdown is played.
 
-Exit status: 0 all is well; 1 an expectation or a “run until” failed, a console refused a line, a property is broken at the end and no line says “expect … broken”, or with --strict a command was not possible; 2 bad input or usage, told on stderr, and nothing on stdout.
-";
+Each branch is played to its last line. End it with a “run” line to play the remaining events.
+A bare “run” waits 20000 ticks at most, and a branch has 1500000 events at most.
+Failed expectations, impossible commands and exceeded limits are reported on stderr.
+
+Exit status:
+  0  success
+  1  an expectation or “run until” failed, a console refused a line, a property is broken at the
+     end without an “expect … broken” line, or a command was not possible under --strict
+  2  invalid input or usage; nothing is printed on stdout
+"#;
 
 #[derive(Default)]
 struct RunArgs {
@@ -54,64 +58,64 @@ struct RunArgs {
 
 impl RunArgs {
     fn read(arguments: &mut Parser) -> Result<Option<Self>, CliError> {
-        let mut asked = Self::default();
+        let mut args = Self::default();
         while let Some(argument) = VERB.next(arguments)? {
             match argument {
                 Short('h') | Long("help") => return Ok(None),
-                Long("json") => asked.json = true,
-                Long("transcript") => asked.transcript = asked.transcript.max(Transcript::All),
-                Long("no-pings") => asked.transcript = Transcript::WithoutPings,
-                Long("strict") => asked.strict = true,
-                Value(name) => asked.files.push(name),
+                Long("json") => args.json = true,
+                Long("transcript") => args.transcript = args.transcript.max(Transcript::All),
+                Long("no-pings") => args.transcript = Transcript::WithoutPings,
+                Long("strict") => args.strict = true,
+                Value(name) => args.files.push(name),
                 other => return Err(VERB.unexpected(&other)),
             }
         }
-        if asked.files.is_empty() {
+        if args.files.is_empty() {
             return Err(VERB.missing("FILE"));
         }
-        if asked.json && asked.transcript != Transcript::None {
-            return Err(VERB.failure("--transcript is for people, and --json for programs: leave one of them out."));
+        if args.json && args.transcript != Transcript::None {
+            return Err(VERB.failure("--transcript and --json cannot be combined."));
         }
-        Ok(Some(asked))
+        Ok(Some(args))
     }
 }
 
 fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
-    let Some(asked) = RunArgs::read(arguments)? else { return VERB.print_help() };
-    let inputs = files::read(&asked.files)?;
+    let Some(args) = RunArgs::read(arguments)? else { return VERB.print_help() };
+    let inputs = files::read(&args.files)?;
     let count: usize = inputs.iter().map(|input| input.scenarios.len()).sum();
     let mut outcome = CliOutcome::Success;
     let (mut number, mut reports) = (0, Vec::new());
     for input in &inputs {
         let mut of_file = Vec::new();
-        for placed in &input.scenarios {
-            let place = input.location(placed);
+        for located in &input.scenarios {
+            let location = input.location(located);
             number += 1;
             if count > 1 {
-                output::print_stderr(&format!("{place}: playing {number} of {count}"));
+                output::print_stderr(&format!("{location}: playing {number} of {count}"));
             }
-            let played = play(placed.scenario.clone(), asked.transcript);
-            if asked.json {
-                of_file.push(LocatedReport { line: placed.line, report: RunReport::from(&played) });
+            let played = play(located.scenario.clone(), args.transcript);
+            if args.json {
+                of_file.push(LocatedReport { line: located.line, report: RunReport::from(&played) });
             } else {
-                output::print(&to_text(&heading(&place, placed), &played))?;
+                output::print(&to_text(&heading(&location, located), &played))?;
             }
-            if report_failures(input, &place, &played) {
+            if report_failures(input, &location, &played) {
                 outcome = CliOutcome::Refuted;
             }
-            if asked.strict && played.notes.iter().any(|note| note.impossible) {
+            if args.strict && played.notes.iter().any(|note| note.impossible) {
                 output::print_stderr(&format!(
-                    "{place}: a command was not possible, and --strict demands that all are."
+                    "{location}: a command was not possible, which --strict treats as a failure."
                 ));
                 outcome = CliOutcome::Refuted;
             }
         }
         reports.push(NamedReport { file: input.name.clone(), report: FileReport::new(input, of_file) });
     }
-    if asked.json {
+    if args.json {
         // The JSON's shape depends only on the arguments, so a folder with one file still produces a list.
         match reports.pop() {
-            Some(only) if asked.files.len() == 1 && !files::is_folder(&asked.files[0]) => {
+            Some(only) if args.files.len() == 1 && !files::is_folder(&args.files[0]) => {
                 output::print_object(&only.report)?
             }
             last => output::print_object(&FilesReport { files: reports.into_iter().chain(last).collect() })?,
@@ -120,16 +124,16 @@ fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
     Ok(outcome)
 }
 
-fn heading(place: &str, placed: &LocatedScenario) -> String {
-    match input::in_english(&placed.scenario.title) {
-        Some(title) => format!("{place}: {title}"),
-        None => place.to_owned(),
+fn heading(location: &str, located: &LocatedScenario) -> String {
+    match input::in_english(&located.scenario.title) {
+        Some(title) => format!("{location}: {title}"),
+        None => location.to_owned(),
     }
 }
 
 /// Prints warnings, failed expectations and unexpected violations to stderr. Returns whether the run failed.
-fn report_failures(input: &InputFile, place: &str, played: &PlayedScenario) -> bool {
-    let at = |line: Option<u32>| line.map_or_else(|| place.to_owned(), |line| format!("{}:{line}", input.name));
+fn report_failures(input: &InputFile, location: &str, played: &PlayedScenario) -> bool {
+    let at = |line: Option<u32>| line.map_or_else(|| location.to_owned(), |line| format!("{}:{line}", input.name));
     for note in &played.notes {
         output::print_stderr(&format!("{}: note: {}.", at(note.line), note.text));
     }

@@ -110,7 +110,7 @@ pub fn search<M: Model>(
             last_progress = Instant::now();
             let rate = search.covered().distinct as f64 / started.elapsed().as_secs_f64();
             output::print_stderr(&format!(
-                "{}; {rate:.0} states a second",
+                "{}; {rate:.0} states per second",
                 progress_text(&search.covered(), search.frontier())
             ));
         }
@@ -172,7 +172,7 @@ fn build_report<M: Model>(
 
 fn progress_text(covered: &Coverage, frontier: usize) -> String {
     let Coverage { distinct, depth, bytes, .. } = covered;
-    format!("{distinct} states, {depth} steps deep, {frontier} still to be expanded, {} MB", bytes >> 20)
+    format!("{distinct} states, {depth} steps deep, {frontier} queued, {} MB", bytes >> 20)
 }
 
 impl CliSearchReport {
@@ -196,7 +196,7 @@ impl CliSearchReport {
             cancelled: false,
             ends: (0, 0),
             remarks: format!(
-                "The last {cycle} steps lead to the same state in ballots {rounds_later} rounds later, and so on for ever.\n"
+                "The last {cycle} steps return to the same state with ballots {rounds_later} rounds higher, so they can repeat forever.\n"
             ),
         }
     }
@@ -242,11 +242,11 @@ impl CliSearchReport {
         let property = self.property.unwrap_or_default();
         let after = |script: &[String]| {
             let steps = (1..).zip(script).map(|(number, step)| format!("{number:>4}  {step}\n")).collect::<String>();
-            format!("after {} steps and no fewer:\n{steps}", script.len())
+            format!("after {} steps (the shortest schedule):\n{steps}", script.len())
         };
         if let (Some(_), Some(script)) = (self.cycle, &self.script) {
             let steps = (1..).zip(script).map(|(number, step)| format!("{number:>4}  {step}\n")).collect::<String>();
-            return format!("{property} is violated, by this schedule:\n{steps}{}{}", self.remarks, self.replay_text());
+            return format!("{property} is violated by this schedule:\n{steps}{}{}", self.remarks, self.replay_text());
         }
         let verdict = match (self.verdict, &self.script) {
             ("violated", Some(script)) => format!("{property} is violated, {}", after(script)),
@@ -266,20 +266,22 @@ impl CliSearchReport {
         let is_complete = self.not_searched.is_empty();
         match (self.verdict, self.bound) {
             ("violated", _) if is_complete => {
-                format!("{property}: it cannot be reached; every state that is allowed was seen")
+                format!("{property}: it cannot be reached; every reachable state was searched")
             }
             ("violated", _) => format!("{property}: it cannot be reached within these bounds"),
-            ("holds", _) if is_complete => "Holds: every state that is allowed was seen".to_owned(),
+            ("holds", _) if is_complete => "Holds: every reachable state was searched".to_owned(),
             ("holds" | "holds-within", None) => "Found nothing within these bounds".to_owned(),
-            ("holds-within", _) => format!("Found nothing within {within}; the rest was not seen"),
-            (_, Some(_)) => format!("{property}: it was not reached within {within}; the rest was not seen"),
-            _ if self.cancelled => "Called off: nothing was found until then; the rest was not seen".to_owned(),
-            _ => "Stopped: there was no more memory, and nothing was found until then".to_owned(),
+            ("holds-within", _) => format!("Found nothing within {within}; the search is incomplete"),
+            (_, Some(_)) => format!("{property}: it was not reached within {within}; the search is incomplete"),
+            _ if self.cancelled => "Called off: nothing was found so far; the search is incomplete".to_owned(),
+            _ => "Stopped: memory ran out before anything was found".to_owned(),
         }
     }
 
     fn replay_text(&self) -> String {
-        self.scenario.as_ref().map_or_else(String::new, |text| format!("\nTo be played:\n\n{text}"))
+        self.scenario
+            .as_ref()
+            .map_or_else(String::new, |text| format!("\nThis scenario replays the schedule:\n\n{text}"))
     }
 
     fn bound_text(&self) -> String {
@@ -294,8 +296,7 @@ impl CliSearchReport {
     fn coverage_text(&self) -> String {
         let CliSearchReport { distinct, generated, depth, seconds, ends: (terminal, dead_ends), .. } = self;
         format!(
-            "{distinct} different states seen (come to {generated} times), {} steps deep, in {seconds:.2} s; two of them may have been taken for one with \
-             a chance of at most {:.0e}\nFrom {terminal} of them no step leads on; in {dead_ends} of these nothing is chosen.\n",
+            "{distinct} distinct states seen ({generated} generated), {} steps deep, in {seconds:.2} s; the chance of a hash collision is at most {:.0e}\nFrom {terminal} of them no step is possible; {dead_ends} of those are dead ends with nothing chosen.\n",
             depth - 1,
             collision_chance(*distinct)
         )

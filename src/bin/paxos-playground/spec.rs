@@ -2,7 +2,7 @@
 
 use super::output::{CliError, CliOutcome};
 use super::search_report::{ScheduleText, bound, default_bounds, search};
-use super::verb::Verb;
+use super::verb::{Verb, word_list};
 use lexopt::Arg::{Long, Short, Value};
 use lexopt::Parser;
 use paxos_playground::engine::node::Quorums;
@@ -15,7 +15,7 @@ use paxos_playground::scenario::closest;
 pub const VERB: Verb = Verb {
     name: "spec",
     usage: "spec paxos --acceptors N --values V --ballots B […]",
-    summary: "Searches Lamport's specification of Paxos, or one with a mistake in it.",
+    summary: "Searches Lamport's specification of Paxos, optionally with a mistake.",
     help: &[HELP],
     options: &[
         "--acceptors",
@@ -36,30 +36,29 @@ pub const VERB: Verb = Verb {
     main,
 };
 
-const HELP: &str = "  --acceptors N     1 to 15
-  --values V        how many values may be proposed
-  --ballots B       ballots are 0 to B
-  --quorum Q        acceptors in a quorum: a majority, if it is left out
-  --q1 N --q2 N     or so many for phase 1, and so many for phase 2
-  --mutation NAME   a mistake: skip-phase-1, ballot-reuse, stale-promises, duplicate-promise, duplicate-vote, ignore-promises,
-                    hide-vote, accept-unchecked, promise-unchecked, lose-promise, lose-vote, lose-both, any-value,
-                    lowest-ballot-value, greatest-value, no-raise, votes-across-ballots, re-promise, accept-strict
-  --property NAME   agreement (as when left out): at most one value is chosen; or never-chosen: none is, whose violation is the
-                    shortest way to choose one; or can-decide: with one more ballot than B, in which all take part, one is
-                    chosen from every state (if it fails, that one schedule leads nowhere)
-  --symmetry        takes states for one that differ only in the names of acceptors and values
-  --max-states N    sees at most so many different states
-  --max-depth N     takes at most so many steps from the start
-  --max-memory MB   takes at most so many megabytes for what it saw and what it has still to look at (8192, if left out)
-  --json            prints exactly one object:
-                      {\"verdict\": \"holds\" | \"holds-within\" | \"violated\" | \"stopped\", \"property\": \"agreement\",
-                       \"distinct\": 338, \"generated\": 1150, \"depth\": 7, \"length\": 6, \"script\": [\"2a(0,v1)\", …], \"seconds\": 0.01}
-                    depth counts states, the initial one too, as TLC does; length counts the steps of the schedule that violates the
-                    property; property, length and script are null where none does
+const HELP: &str = r#"  --acceptors N     the number of acceptors, from 1 to 15
+  --values V        the number of values that may be proposed
+  --ballots B       the highest ballot; ballots start at 0
+  --quorum Q        the quorum size (default: a majority)
+  --q1 N --q2 N     separate quorum sizes for phase 1 and phase 2
+  --mutation NAME   adds one of the mistakes below
+  --property NAME   agreement (the default): at most one value is chosen.
+                    never-chosen: no value is chosen. A violation is the shortest way to choose one.
+                    can-decide: from every state, one extra ballot with all acceptors chooses a value.
+  --symmetry        merges states that differ only in the names of acceptors and values
+  --max-states N    stops after N distinct states
+  --max-depth N     searches at most N steps from the start
+  --max-memory MB   stops at this memory use (default: 8192)
+  --json            prints one JSON object:
+                      {"verdict": "holds" | "holds-within" | "violated" | "stopped",
+                       "property": "agreement", "distinct": 338, "generated": 1150,
+                       "depth": 7, "length": 6, "script": ["2a(0,v1)", …], "seconds": 0.01}
+                    depth counts states, including the initial one, as TLC does. length counts the
+                    counterexample's steps. Without one, property, length and script are null.
 
-Exit status: 0 nothing was found; 1 the property is violated; 2 bad usage; 130 it was called off with Ctrl-C, and says what it had
-seen (a second Ctrl-C ends it at once).
-";
+Exit status: 0 nothing was found; 1 the property is violated; 2 invalid usage;
+130 cancelled with Ctrl-C, after printing the partial result (a second Ctrl-C exits at once).
+"#;
 
 #[derive(Default)]
 struct SpecArgs {
@@ -77,19 +76,21 @@ struct SpecArgs {
 }
 
 fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
-    let mut asked = SpecArgs { bounds: default_bounds(), ..SpecArgs::default() };
+    let mut args = SpecArgs { bounds: default_bounds(), ..SpecArgs::default() };
     let mut named = false;
     while let Some(argument) = VERB.next(arguments)? {
         match argument {
-            Short('h') | Long("help") => return VERB.print_help(),
+            Short('h') | Long("help") => {
+                return VERB.print_help_with(&word_list("Mutations", &SpecMistake::ALL.map(SpecMistake::name)));
+            }
             Value(name) if !named && name == "paxos" => named = true,
             Value(name) if !named => {
                 let name = name.to_string_lossy();
-                return Err(VERB.failure(&format!("there is no specification “{name}”. There is: paxos.")));
+                return Err(VERB.failure(&format!("there is no specification “{name}”. Expected paxos.")));
             }
             Long(option) if VERB.options.contains(&format!("--{option}").as_str()) => {
                 let option = format!("--{option}");
-                asked.read(&option, arguments)?;
+                args.read(&option, arguments)?;
             }
             other => return Err(VERB.unexpected(&other)),
         }
@@ -97,11 +98,11 @@ fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
     if !named {
         return Err(VERB.missing("The specification (paxos)"));
     }
-    let found = search(asked.model()?, asked.bounds, |_, _, steps: &[_]| ScheduleText {
+    let found = search(args.model()?, args.bounds, |_, _, steps: &[_]| ScheduleText {
         lines: steps.iter().map(ToString::to_string).collect(),
         scenario: None,
     });
-    found.print(asked.json)
+    found.print(args.json)
 }
 
 impl SpecArgs {
@@ -129,7 +130,7 @@ impl SpecArgs {
             (None, None, None) => Quorums::majorities(acceptors),
             (Some(quorum), None, None) => Quorums { phase1: quorum, phase2: quorum },
             (None, Some(phase1), Some(phase2)) => Quorums { phase1, phase2 },
-            _ => return Err(VERB.failure("quorums are either --quorum Q, or both --q1 N and --q2 N.")),
+            _ => return Err(VERB.failure("use either --quorum Q, or both --q1 N and --q2 N.")),
         };
         let constants = Constants {
             acceptors,
@@ -144,14 +145,13 @@ impl SpecArgs {
 
 fn refusal(error: ConstantsError) -> String {
     match error {
-        ConstantsError::Acceptors(count) => format!("there can be 1 to {MAX_ACCEPTORS} acceptors, not {count}."),
-        ConstantsError::NoValue => "there has to be a value.".to_owned(),
-        ConstantsError::Quorum(size) => format!("a quorum is of 1 acceptor up to all of them, not {size}."),
+        ConstantsError::Acceptors(count) => format!("--acceptors must be between 1 and {MAX_ACCEPTORS}, not {count}."),
+        ConstantsError::NoValue => "--values must be at least 1.".to_owned(),
+        ConstantsError::Quorum(size) => format!("a quorum must be between 1 and the number of acceptors, not {size}."),
         ConstantsError::TooManyMessages => {
-            "so many ballots and values make too many different messages: ballots x (1 + ballots x values) is 128 at most, where B counts as B + 1 ballots."
-                .to_owned()
+            "too many ballots and values: (B + 1) x (1 + (B + 1) x V) must be at most 128.".to_owned()
         }
-        ConstantsError::TooManyOrders => "with symmetry there can be 7 values at most.".to_owned(),
+        ConstantsError::TooManyOrders => "--symmetry supports at most 7 values.".to_owned(),
     }
 }
 
@@ -160,7 +160,7 @@ fn mutation(name: &str) -> Result<SpecMistake, CliError> {
         let names = SpecMistake::ALL.map(SpecMistake::name);
         VERB.failure(&match closest(name, &names) {
             Some(meant) => format!("there is no mutation “{name}”. Did you mean “{meant}”?"),
-            None => format!("there is no mutation “{name}”. There are: {}.", names.join(", ")),
+            None => format!("there is no mutation “{name}”. Expected one of: {}.", names.join(", ")),
         })
     })
 }
@@ -168,6 +168,6 @@ fn mutation(name: &str) -> Result<SpecMistake, CliError> {
 fn question(name: &str) -> Result<SpecQuestion, CliError> {
     SpecQuestion::ALL.into_iter().find(|question| question.name() == name).ok_or_else(|| {
         let names = SpecQuestion::ALL.map(SpecQuestion::name).join(", ");
-        VERB.failure(&format!("there is no property “{name}”. There are: {names}."))
+        VERB.failure(&format!("there is no property “{name}”. Expected one of: {names}."))
     })
 }

@@ -10,16 +10,16 @@ use paxos_playground::session::Session;
 pub const VERB: Verb = Verb {
     name: "text",
     usage: "text LINK [--all-branches]",
-    summary: "Prints the text of the run that a link holds.",
+    summary: "Prints the scenario that a link contains.",
     help: &[HELP],
     options: &["--all-branches", "--help"],
     main,
 };
 
-const HELP: &str = "  --all-branches   prints every branch of the run, and not only the one that the link shows
+const HELP: &str = "  --all-branches   prints every branch instead of only the one that the link shows
 
-LINK is a whole address, what stands in it from the # on (in quotes: to a shell, # begins a comment), or the code alone.
-- is what comes on stdin, for links that are too long for a command line.
+LINK is a full URL, the fragment from # on, or the code alone. Quote a fragment, because # starts a
+shell comment. Use - to read a long link from stdin.
 ";
 
 fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
@@ -38,7 +38,7 @@ fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
     let printed = output::print(&opened.session.text(all_branches))?;
     if !opened.faithful {
         output::print_stderr(
-            "note: the link was made by a version that plays differently: the text plays otherwise than it did there.",
+            "note: the link was made by a different version, and its replay differs from the original run.",
         );
     }
     Ok(printed)

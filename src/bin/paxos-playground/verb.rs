@@ -44,7 +44,7 @@ impl Verb {
         match argument {
             Arg::Value(value) => {
                 let value = value.to_string_lossy();
-                self.failure(&format!("“{value}” is one argument too many. {}", self.see_help()))
+                self.failure(&format!("“{value}” is an unexpected argument. {}", self.see_help()))
             }
             option => self.failure(&unknown_option(option, self.options, &self.see_help())),
         }
@@ -58,19 +58,20 @@ impl Verb {
     /// Reads an option's value.
     pub fn text(&self, option: &str, arguments: &mut Parser) -> Result<String, CliError> {
         let value = arguments.value().map_err(|_| self.missing(&format!("The value of {option}")))?;
-        value.into_string().map_err(|_| self.failure(&format!("the value of {option} is no UTF-8.")))
+        value.into_string().map_err(|_| self.failure(&format!("the value of {option} is not valid UTF-8.")))
     }
 
     /// Reads an option's value as a number.
     pub fn number<T: FromStr>(&self, option: &str, arguments: &mut Parser) -> Result<T, CliError> {
         let text = self.text(option, arguments)?;
-        text.parse().map_err(|_| self.failure(&format!("{option} is a whole number, and not so large, not “{text}”.")))
+        text.parse()
+            .map_err(|_| self.failure(&format!("{option} needs a whole number within its range, not “{text}”.")))
     }
 
     /// Reads an option's value as a number of at least 1.
     pub fn count<T: FromStr + Default + PartialEq>(&self, option: &str, arguments: &mut Parser) -> Result<T, CliError> {
         match self.number(option, arguments)? {
-            none if none == T::default() => Err(self.failure(&format!("{option} is 1 at least, not 0."))),
+            none if none == T::default() => Err(self.failure(&format!("{option} must be at least 1."))),
             count => Ok(count),
         }
     }
@@ -96,4 +97,10 @@ pub fn unknown_option(option: &Arg<'_>, options: &[&'static str], otherwise: &st
         Some(meant) => format!("there is no option {written}. Did you mean {meant}?"),
         None => format!("there is no option {written}. {otherwise}"),
     }
+}
+
+/// Formats a list of keywords for a help text.
+pub fn word_list(heading: &str, words: &[&str]) -> String {
+    let lines: Vec<_> = words.chunks(5).map(|line| line.join(", ")).collect();
+    format!("\n{heading}:\n  {}\n", lines.join(",\n  "))
 }

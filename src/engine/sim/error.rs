@@ -81,41 +81,53 @@ pub enum LossCause {
     Forged,
 }
 
-impl CommandError {
-    /// Returns a stable error code for programs.
-    pub fn word(&self) -> &'static str {
-        match self {
-            CommandError::NoSuchNode(..) => "no-such-node",
-            CommandError::NoSuchMessage { .. } => "no-such-message",
-            CommandError::NodeDown(_) => "node-down",
-            CommandError::NodeUp(_) => "node-up",
-            CommandError::Paused(..) => "paused",
-            CommandError::DisksAtOnce => "disks-at-once",
-            CommandError::NotAsked(_) => "not-asked",
-            CommandError::NoTimer(_) => "no-timer",
-            CommandError::NoSuchTimer(..) => "no-such-timer",
-            CommandError::BoundByLease(_) => "bound-by-lease",
-            CommandError::NothingToNotice(..) => "nothing-to-notice",
-            CommandError::LinkCut(..) => "link-cut",
-            CommandError::NotNext(_) => "not-next",
-            CommandError::OnConnection(_) => "on-connection",
-            CommandError::MessageOfTwo => "message-of-two",
-            CommandError::Refused(_) => "refused",
-            CommandError::NothingToAlter(_) => "nothing-to-alter",
-            CommandError::AlreadyHeld(_) => "already-held",
-            CommandError::NotHeld(_) => "not-held",
-            CommandError::NoConnection(..) => "no-connection",
-            CommandError::AlreadyCut(..) => "already-cut",
-            CommandError::NotCut(..) => "not-cut",
-            CommandError::NothingCut => "nothing-cut",
-            CommandError::SelfLink(_) => "self-link",
-            CommandError::NamedTwice(_) => "named-twice",
-            CommandError::TooManyEvents(_) => "too-many-events",
-            CommandError::TooManyBranches(_) => "too-many-branches",
-            CommandError::TooManyCommands(_) => "too-many-commands",
-            CommandError::TextFull(_) => "text-full",
+macro_rules! error_codes {
+    ($($variant:ident => $code:literal,)*) => {
+        impl CommandError {
+            /// All error codes, for the TypeScript declarations.
+            #[cfg(all(test, feature = "api"))]
+            pub(crate) const WORDS: &[&str] = &[$($code),*];
+
+            /// Returns a stable error code for programs.
+            pub fn word(&self) -> &'static str {
+                match self {
+                    $(CommandError::$variant { .. } => $code,)*
+                }
+            }
         }
-    }
+    };
+}
+
+error_codes! {
+    NoSuchNode => "no-such-node",
+    NoSuchMessage => "no-such-message",
+    NodeDown => "node-down",
+    NodeUp => "node-up",
+    Paused => "paused",
+    DisksAtOnce => "disks-at-once",
+    NotAsked => "not-asked",
+    NoTimer => "no-timer",
+    NoSuchTimer => "no-such-timer",
+    BoundByLease => "bound-by-lease",
+    NothingToNotice => "nothing-to-notice",
+    LinkCut => "link-cut",
+    NotNext => "not-next",
+    OnConnection => "on-connection",
+    MessageOfTwo => "message-of-two",
+    Refused => "refused",
+    NothingToAlter => "nothing-to-alter",
+    AlreadyHeld => "already-held",
+    NotHeld => "not-held",
+    NoConnection => "no-connection",
+    AlreadyCut => "already-cut",
+    NotCut => "not-cut",
+    NothingCut => "nothing-cut",
+    SelfLink => "self-link",
+    NamedTwice => "named-twice",
+    TooManyEvents => "too-many-events",
+    TooManyBranches => "too-many-branches",
+    TooManyCommands => "too-many-commands",
+    TextFull => "text-full",
 }
 
 /// English text for programs and tests. The page uses its own translations.
@@ -123,52 +135,52 @@ impl fmt::Display for CommandError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             CommandError::NoSuchNode(node, count) => write!(f, "there is no {node}: the cluster has {count} nodes"),
-            CommandError::NoSuchMessage { name, sent: 0, .. } => write!(f, "no message {name} has set out yet"),
+            CommandError::NoSuchMessage { name, sent: 0, .. } => write!(f, "no message {name} has been sent yet"),
             CommandError::NoSuchMessage { name, under_way, .. } if under_way.is_empty() => {
-                write!(f, "{name} is not under way any more")
+                write!(f, "{name} is no longer in flight")
             }
             CommandError::NoSuchMessage { name, under_way, .. } => {
                 let others: Vec<_> = under_way.iter().map(|occurrence| format!("#{occurrence}")).collect();
-                write!(f, "{name} is not under way; of this description there is {}", others.join(", "))
+                write!(f, "{name} is not in flight; the matching messages in flight are {}", others.join(", "))
             }
             CommandError::NodeDown(node) => write!(f, "{node} is down: restart it first"),
-            CommandError::NodeUp(node) => write!(f, "{node} is up already"),
-            CommandError::Paused(node, until) => write!(f, "{node} stands still until tick {until}"),
+            CommandError::NodeUp(node) => write!(f, "{node} is already up"),
+            CommandError::Paused(node, until) => write!(f, "{node} is paused until tick {until}"),
             CommandError::DisksAtOnce => {
-                f.write_str("disks write at once in this run: say `disk 20..40` in the scenario’s head first")
+                f.write_str("disks have no latency in this run: add a setting such as `disk 20..40` first")
             }
-            CommandError::NotAsked(node) => write!(f, "{node} is a server: have a client (c1) ask for it"),
+            CommandError::NotAsked(node) => write!(f, "{node} is a server: send the request through a client, such as c1"),
             CommandError::NoTimer(node) => write!(f, "{node} has no timer running"),
             CommandError::NoSuchTimer(node, timer) => write!(f, "the timer “{timer}” of {node} is not running"),
             CommandError::BoundByLease(node) => write!(
                 f,
-                "{node} is bound by a lease: by the clocks of this scenario, the timer of the leader, which still counts on one, runs out first"
+                "{node} is bound by a lease: the leader still relies on it, so the leader's timer must fire first"
             ),
             CommandError::NothingToNotice(node, peer) => {
-                write!(f, "{node} has nothing to notice of its connection with {peer}")
+                write!(f, "{node} cannot notice a closed connection to {peer}")
             }
             CommandError::LinkCut(from, to) => write!(f, "the link from {from} to {to} is cut: heal it first"),
-            CommandError::NotNext(name) => write!(f, "{name} is not the next on its connection"),
-            CommandError::OnConnection(name) => write!(f, "{name} travels on a connection, where nothing is doubled"),
+            CommandError::NotNext(name) => write!(f, "{name} is not the next message on its connection"),
+            CommandError::OnConnection(name) => write!(f, "{name} travels on a connection, which never duplicates messages"),
             CommandError::MessageOfTwo => f.write_str(
-                "another run is under the same script, whose messages, timers and connections are others: name nodes, links and times",
+                "the comparison run has different messages, timers and connections: name nodes, links and times instead",
             ),
             CommandError::Refused(reason) => write!(f, "this command is refused: {reason}"),
             CommandError::NothingToAlter(name) => write!(f, "{name} cannot be altered: it carries no value that the playground can forge"),
-            CommandError::AlreadyHeld(name) => write!(f, "{name} is held already"),
+            CommandError::AlreadyHeld(name) => write!(f, "{name} is already held"),
             CommandError::NotHeld(name) => write!(f, "{name} is not held"),
             CommandError::NoConnection(one, other) => {
-                write!(f, "{one} and {other} have no connection that could break")
+                write!(f, "{one} and {other} have no connection to break")
             }
-            CommandError::AlreadyCut(from, to) => write!(f, "the link from {from} to {to} is cut already"),
+            CommandError::AlreadyCut(from, to) => write!(f, "the link from {from} to {to} is already cut"),
             CommandError::NotCut(from, to) => write!(f, "the link from {from} to {to} is not cut"),
             CommandError::NothingCut => f.write_str("no link is cut"),
             CommandError::SelfLink(node) => write!(f, "{node} has no link to itself"),
             CommandError::NamedTwice(node) => write!(f, "{node} is named twice"),
-            CommandError::TooManyEvents(limit) => write!(f, "a run has at most {limit} events"),
-            CommandError::TooManyBranches(limit) => write!(f, "a run has at most {limit} branches"),
-            CommandError::TooManyCommands(limit) => write!(f, "a run has at most {limit} lines"),
-            CommandError::TextFull(limit) => write!(f, "the text of a run has at most {limit} bytes"),
+            CommandError::TooManyEvents(limit) => write!(f, "a run can have at most {limit} events"),
+            CommandError::TooManyBranches(limit) => write!(f, "a run can have at most {limit} branches"),
+            CommandError::TooManyCommands(limit) => write!(f, "a run can have at most {limit} lines"),
+            CommandError::TextFull(limit) => write!(f, "the text of a run can have at most {limit} bytes"),
         }
     }
 }

@@ -29,7 +29,7 @@ pub struct Delivered {
 
 impl fmt::Display for Delivered {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} delivers {} at place {}", self.server, self.transaction, self.place)
+        write!(f, "{} delivers {} in slot {}", self.server, self.transaction, self.place)
     }
 }
 

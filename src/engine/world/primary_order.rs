@@ -137,31 +137,35 @@ impl fmt::Display for OrderViolation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             OrderViolation::NeverBroadcast(one) => write!(f, "{one}, which was never broadcast"),
-            OrderViolation::Reordered(one, other) => write!(f, "{one}, and {other}: in two orders"),
+            OrderViolation::Reordered(one, other) => write!(f, "{one}, but {other}, so their orders differ"),
             OrderViolation::Diverged(one, other) => write!(f, "{one}, and {other}"),
-            OrderViolation::WithoutPredecessor(one, missed) => write!(f, "{one}, and not {missed} before it"),
+            OrderViolation::WithoutPredecessor(one, missed) => write!(f, "{one} without first delivering {missed}"),
             OrderViolation::EpochsReversed(one, other) => write!(f, "{one}, and then {other}"),
             OrderViolation::NotDelivered { broadcast, primary, delivered, missed } => {
-                write!(f, "{primary} broadcast {broadcast} having delivered {delivered}, while {missed}")
+                write!(f, "{primary} broadcast {broadcast} after only {delivered} deliveries, although {missed}")
             }
             OrderViolation::TwoPrimaries(epoch, one, other) if one == other => {
                 write!(f, "{one} became the primary of epoch {epoch} twice")
             }
             OrderViolation::TwoPrimaries(epoch, one, other) => {
-                write!(f, "{one} and {other} both are the primary of epoch {epoch}")
+                write!(f, "{one} and {other} are both the primary of epoch {epoch}")
             }
-            OrderViolation::NoQuorum(one, servers) => write!(f, "{one}, which only {} of them have", servers.len()),
-            OrderViolation::DoneTwice(one, other) => write!(f, "{one}, and {other}: twice the same"),
-            OrderViolation::Overwritten(one, other) => write!(f, "{one} and tells its client, but {other}"),
+            OrderViolation::NoQuorum(one, servers) => {
+                write!(f, "{one}, but it reached the disks of only {} of the servers", servers.len())
+            }
+            OrderViolation::DoneTwice(one, other) => write!(f, "{one}, and {other}, so one request is applied twice"),
+            OrderViolation::Overwritten(one, other) => write!(f, "{one} and confirms it to the client, but {other}"),
             OrderViolation::Forgotten(one, later) => write!(
                 f,
-                "{one} and tells its client, but {} became the primary of epoch {} with {} transactions",
+                "{one} and confirms it to the client, but {} became the primary of epoch {} with {} transactions",
                 later.primary, later.epoch, later.history
             ),
             OrderViolation::Lost(one, Some(leader)) => {
-                write!(f, "{one} and tells its client, but {leader} leads a quorum without it")
+                write!(f, "{one} and confirms it to the client, but {leader} leads a quorum without it")
             }
-            OrderViolation::Lost(one, None) => write!(f, "{one} and tells its client, but no disk has it any more"),
+            OrderViolation::Lost(one, None) => {
+                write!(f, "{one} and confirms it to the client, but no disk has it any more")
+            }
         }
     }
 }

@@ -108,15 +108,15 @@ impl fmt::Display for SessionViolation {
         let number = |(epoch, counter): (u32, u32)| format!("{epoch}:{counter}");
         match self {
             SessionViolation::OutOfOrder(first, second) if self.is_done_twice() => {
-                write!(f, "{first}, and {second}: asked for once")
+                write!(f, "{first}, and {second}, although it was requested only once")
             }
             SessionViolation::OutOfOrder(first, second) => {
-                write!(f, "{first}, and then {second}, which was asked for earlier")
+                write!(f, "{first}, and then {second}, which was requested earlier")
             }
             SessionViolation::Older(MisorderedObservation { shown, client, before }) => {
                 write!(
                     f,
-                    "{client} was shown the tree as of {}, having seen it as of {}",
+                    "{client} saw the tree as of {} after seeing it as of {}",
                     number(shown.last),
                     number(*before)
                 )
@@ -124,13 +124,13 @@ impl fmt::Display for SessionViolation {
             SessionViolation::Late(MisorderedObservation { shown, client, before }) => {
                 write!(
                     f,
-                    "{client} heard of the change {} having seen the tree as of {}",
+                    "{client} was notified of change {} only after seeing the tree as of {}",
                     number(shown.last),
                     number(*before)
                 )
             }
-            SessionViolation::Torn(done) => write!(f, "{done}, and only in part"),
-            SessionViolation::Outlives(done) => write!(f, "{done}, and something that belonged to the session stays"),
+            SessionViolation::Torn(done) => write!(f, "{done}, but applies only part of it"),
+            SessionViolation::Outlives(done) => write!(f, "{done}, but some of the session's state remains"),
         }
     }
 }

@@ -36,6 +36,8 @@
 pub(crate) mod explain;
 pub(crate) mod inspect;
 mod invariants;
+#[cfg(feature = "api")]
+mod json;
 mod leader;
 mod lease;
 mod log;

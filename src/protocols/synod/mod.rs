@@ -31,7 +31,10 @@ pub mod duel;
 #[cfg(any(feature = "page", feature = "cli"))]
 pub(crate) mod explain_mistakes;
 mod invariants;
+#[cfg(feature = "api")]
+mod json;
 mod learner;
+pub mod livelock;
 mod marks;
 mod message;
 mod mistake;

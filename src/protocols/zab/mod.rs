@@ -60,6 +60,8 @@ mod follower;
 pub(crate) mod inspect;
 mod invariants;
 mod journal;
+#[cfg(feature = "api")]
+mod json;
 mod leader;
 mod log;
 mod marks;

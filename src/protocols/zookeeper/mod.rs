@@ -32,6 +32,8 @@ pub mod console;
 pub(crate) mod explain;
 mod hosts;
 pub(crate) mod inspect;
+#[cfg(feature = "api")]
+mod json;
 mod leader;
 mod marks;
 mod message;

@@ -65,30 +65,27 @@ impl fmt::Display for LinkError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             LinkError::Empty => {
-                f.write_str("There is no link. Paste one that begins with “p1.”, or the address that ends with it.")
+                f.write_str("The link is empty. Paste the whole URL, or the part that begins with “p1.”.")
             }
             LinkError::NotOurs { found } => {
-                write!(
-                    f,
-                    "“{found}” is not the beginning of a link of this page: those begin with “p1.”. Copy the whole link."
-                )
+                write!(f, "“{found}” is not a playground link, which begins with “p1.”. Copy the whole link.")
             }
             LinkError::NewerVersion { found, newest } => write!(
                 f,
-                "This link is of version {found}, and this page reads up to version {newest}. Open it with a newer version of the page."
+                "This link has version {found}, but this page reads up to version {newest}. Open it with a newer version of the page."
             ),
             LinkError::TooLong { limit_chars } => {
                 write!(
                     f,
-                    "This run is too large for a link, which may have {limit_chars} characters. Pass on its text instead."
+                    "This run is too large for a link: the limit is {limit_chars} characters. Share its text instead."
                 )
             }
             LinkError::TextTooLarge { limit_bytes } => {
-                write!(f, "The scenario of this link is too large: its text may have {limit_bytes} bytes.")
+                write!(f, "The scenario in this link is too large: the limit is {limit_bytes} bytes.")
             }
             LinkError::Damaged(damage) => damage.fmt(f),
             LinkError::Scenario(error) => {
-                write!(f, "The link is whole, but the scenario in it cannot be read: {error}")
+                write!(f, "The link is intact, but its scenario cannot be read: {error}")
             }
         }
     }
@@ -99,22 +96,21 @@ impl fmt::Display for Damage {
         match self {
             Damage::Character { character, position } => write!(
                 f,
-                "This link is damaged: “{}”, its character {position}, is none that a link has. Copy it once more.",
+                "This link is damaged: “{}” at position {position} is not a valid character. Copy it again.",
                 character.escape_debug()
             ),
             Damage::CutOff { found_chars, expected_chars: Some(expected_chars) } => write!(
                 f,
-                "This link is cut off: {found_chars} of {expected_chars} characters are left behind “p1.”. Some programs cut long \
-                 links; copy it once more, or ask for the run's text."
+                "This link is cut off: {found_chars} of {expected_chars} characters remain after “p1.”. Some programs truncate long links; copy it again, or ask for the run's text."
             ),
             Damage::CutOff { expected_chars: None, .. } => {
-                f.write_str("This link is cut off right behind its beginning. Copy the whole link.")
+                f.write_str("This link is cut off right after its prefix. Copy the whole link.")
             }
             Damage::Checksum => {
-                f.write_str("This link is damaged: a character was changed, added or left out. Copy it once more.")
+                f.write_str("This link is damaged: a character was changed, added or removed. Copy it again.")
             }
             Damage::Content => {
-                f.write_str("This link is whole, but what is in it makes no sense: it was not made by this page.")
+                f.write_str("This link is intact, but its content is invalid: this page did not create it.")
             }
         }
     }

@@ -198,13 +198,12 @@ fn punctuation_lost_at_the_end_is_restored() {
 
 #[test]
 fn non_links_are_rejected() {
-    let none = "There is no link. Paste one that begins with “p1.”, or the address that ends with it.";
+    let none = "The link is empty. Paste the whole URL, or the part that begins with “p1.”.";
     for nothing in ["", "#", " \n", "https://example.org/#", "..."] {
         check(nothing, none);
     }
-    let not_ours = |found: &str| {
-        format!("“{found}” is not the beginning of a link of this page: those begin with “p1.”. Copy the whole link.")
-    };
+    let not_ours =
+        |found: &str| format!("“{found}” is not a playground link, which begins with “p1.”. Copy the whole link.");
     check("https://example.org/", &not_ours("https://example.org"));
     check("paxos 1", &not_ours("paxos1"));
     check("#p.AAAA", &not_ours("p.AAAA"));
@@ -212,7 +211,7 @@ fn non_links_are_rejected() {
     check("P1.AAAA", &not_ours("P1.AAAA"));
     check(
         "p2.AAAA",
-        "This link is of version 2, and this page reads up to version 1. Open it with a newer version of the page.",
+        "This link has version 2, but this page reads up to version 1. Open it with a newer version of the page.",
     );
     assert!(matches!(decode("p99999999999.A"), Err(LinkError::NewerVersion { .. })));
 }
@@ -222,19 +221,19 @@ fn damaged_links() {
     let link = GOLDEN[0].encoded;
     let after = link.len() - "p1.".len();
     for start in ["p1", "p1.", "p1.AB"] {
-        check(start, "This link is cut off right behind its beginning. Copy the whole link.");
+        check(start, "This link is cut off right after its prefix. Copy the whole link.");
     }
     let cut = format!(
-        "This link is cut off: {} of {after} characters are left behind “p1.”. Some programs cut long links; copy it once more, \
+        "This link is cut off: {} of {after} characters remain after “p1.”. Some programs truncate long links; copy it again, \
          or ask for the run's text.",
         after - 1
     );
     check(&link[..link.len() - 1], &cut);
     let strange = format!("{}%{}", &link[..9], &link[10..]);
-    check(&strange, "This link is damaged: “%”, its character 10, is none that a link has. Copy it once more.");
+    check(&strange, "This link is damaged: “%” at position 10 is not a valid character. Copy it again.");
     let strange = format!("{}三{}", &link[..9], &link[10..]);
-    check(&strange, "This link is damaged: “三”, its character 10, is none that a link has. Copy it once more.");
-    let wrong = "This link is damaged: a character was changed, added or left out. Copy it once more.";
+    check(&strange, "This link is damaged: “三” at position 10 is not a valid character. Copy it again.");
+    let wrong = "This link is damaged: a character was changed, added or removed. Copy it again.";
     check(&format!("{link}A"), wrong);
     check(&format!("{}{}{}{}", &link[..20], &link[21..22], &link[20..21], &link[22..]), wrong);
 }
@@ -256,7 +255,7 @@ fn every_damaged_character_is_noticed() {
 
 #[test]
 fn forged_links() {
-    let invalid_content = "This link is whole, but what is in it makes no sense: it was not made by this page.";
+    let invalid_content = "This link is intact, but its content is invalid: this page did not create it.";
     check(&around(&[]), invalid_content);
     check(&around(&[0xff; 40]), invalid_content);
     check(&around(&compress_to_vec(b"paxos 1\n\xff", 6)), invalid_content);
@@ -266,7 +265,7 @@ fn forged_links() {
     check(
         &around(&compress_to_vec(b"paxos 1\nnoods 3", 6)).replace(' ', ""),
         &format!(
-            "The link is whole, but the scenario in it cannot be read: {}",
+            "The link is intact, but its scenario cannot be read: {}",
             parse("paxos 1\nnoods 3").expect_err("noods")
         ),
     );
@@ -328,9 +327,9 @@ fn oversized_links_are_rejected() {
     // This decompression bomb exceeds the link length limit. The smaller one below hits the text size limit.
     assert_eq!(decode(&bomb), Err(LinkError::TooLong { limit_chars: MAX_LINK_CHARS }));
     let bomb = around(&compress_to_vec(&vec![b'#'; MAX_TEXT_BYTES + 1], 6));
-    check(&bomb, "The scenario of this link is too large: its text may have 65536 bytes.");
+    check(&bomb, "The scenario in this link is too large: the limit is 65536 bytes.");
     let long = format!("p1.{}", "A".repeat(MAX_LINK_CHARS));
-    check(&long, "This run is too large for a link, which may have 65536 characters. Pass on its text instead.");
+    check(&long, "This run is too large for a link: the limit is 65536 characters. Share its text instead.");
     let mut large = link("paxos 1");
     large.scenario.head_comments = vec!["a".repeat(100); 700];
     assert_eq!(encode(&large), Err(LinkError::TextTooLarge { limit_bytes: MAX_TEXT_BYTES }));

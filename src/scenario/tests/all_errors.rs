@@ -17,14 +17,14 @@ fn check(text: &str, expected: &[(u32, &str)]) {
 fn each_error_is_reported_once() {
     check(
         "paxos 1\nnodes 3\nat 0 propse n1 \"a\"\nrun 30\ncrash n4\nexpect choosen \"a\"\nexpect n1 up",
-        &[(3, "“propse” is out of place. Did you mean “propose”?"), (5, "there is no node n4"), (6, "“choosen”")],
+        &[(3, "“propse” is not expected here. Did you mean “propose”?"), (5, "there is no node n4"), (6, "“choosen”")],
     );
     // If the cluster size is invalid, no node is reported as missing.
-    check("paxos 1\nnodes five\ncrash n5", &[(2, "“five” is no number")]);
+    check("paxos 1\nnodes five\ncrash n5", &[(2, "“five” is not a number")]);
     check("paxos 1\nndoes 5\ncrash n5\ncrash x5", &[(2, "“ndoes”"), (4, "“x5”")]);
     check("paxos 1\nprotocol multipaxo\npropose c1 \"x=1\"\nexpect slot 0 chosen \"x=1\"", &[(2, "“multipaxo”")]);
-    check("paxos one\nnodes 3\nrun", &[(1, "“one” is out of place")]);
-    check("paxos 1\nquorums 9 9\nrun\ncrash n1 n2", &[(2, ""), (4, "“n2” is out of place")]);
+    check("paxos one\nnodes 3\nrun", &[(1, "“one” is not expected here")]);
+    check("paxos 1\nquorums 9 9\nrun\ncrash n1 n2", &[(2, ""), (4, "“n2” is not expected here")]);
 }
 
 #[test]

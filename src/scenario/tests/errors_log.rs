@@ -7,31 +7,26 @@ use crate::scenario::parse;
 fn leases_and_clocks() {
     check(
         "paxos 1\nprotocol multipaxos\nlease 5",
-        "line 3, column 7: “5” is out of place. Expected the end of the line.",
+        "line 3, column 7: “5” is not expected here. Expected the end of the line.",
     );
-    check_head("lease", "column 1: “lease” means nothing in a scenario of the protocol “synod”.");
-    check_head("drift", "column 6: the line ends too early. Expected a share (12.5%).");
-    check_head("drift 101%", "column 7: a share in percent has to lie between 0 and 100, not 101%.");
+    check_head("lease", "column 1: “lease” is not supported by the protocol “synod”.");
+    check_head("drift", "column 6: the line ends too early. Expected a percentage (12.5%).");
+    check_head("drift 101%", "column 7: a percentage must be between 0 and 100, not 101%.");
 }
 
 #[test]
 fn membership() {
-    check_head("alpha 3", "column 1: “alpha” means nothing in a scenario of the protocol “synod”.");
+    check_head("alpha 3", "column 1: “alpha” is not supported by the protocol “synod”.");
     let check_log = |setting: &str, message: &str| check(&format!("paxos 1\nprotocol multipaxos\n{setting}"), message);
-    check_log("alpha 0", "line 3, column 7: alpha has to lie between 1 and 255, not 0.");
-    check_log("alpha 3 of 2", "line 3, column 9: “of” is out of place. Expected members or the end of the line.");
-    check_log(
-        "alpha 3 members 4",
-        "line 3, column 17: the number of servers that vote at the start has to lie between 1 and 3, not 4.",
-    );
-    let lease = "“lease” and “alpha” do not go together: a leader asks for no lease where who votes may change. Expected only one of them; leave out either this \
-                 line or line 3.";
+    check_log("alpha 0", "line 3, column 7: alpha must be between 1 and 255, not 0.");
+    check_log("alpha 3 of 2", "line 3, column 9: “of” is not expected here. Expected members or the end of the line.");
+    check_log("alpha 3 members 4", "line 3, column 17: the initial number of voters must be between 1 and 3, not 4.");
+    let lease = "“lease” and “alpha” cannot be combined: leases need a fixed set of voters. Expected only one of them; remove this line or line 3.";
     check_log("alpha 3\nlease", &format!("line 4, column 1: {lease}"));
     check_log("lease\n  alpha 3 members 2", &format!("line 4, column 3: {lease}"));
     let sizes = |setting: &str| {
         format!(
-            "“{setting}” and “alpha” do not go together: where who votes may change, quorums are majorities of those who vote. Expected only one of them; \
-             leave out either this line or line 3."
+            "“{setting}” and “alpha” cannot be combined: when the voters can change, quorums are always majorities. Expected only one of them; remove this line or line 3."
         )
     };
     check_log("alpha 3\nquorums 3 1", &format!("line 4, column 1: {}", sizes("quorums")));
@@ -42,11 +37,10 @@ fn membership() {
 
 #[test]
 fn load_conflicts_with_manual() {
-    let message = "“load” and “manual” do not go together: clients that ask by themselves would never ask, since nothing happens by itself. Expected only one of them; \
-                leave out either this line or line 3.";
+    let message = "“load” and “manual” cannot be combined: in a manual run, clients never send requests on their own. Expected only one of them; remove this line or line 3.";
     check("paxos 1\nprotocol zab\nload 5\nmanual", &format!("line 4, column 1: {message}"));
     check("paxos 1\nprotocol multipaxos\nmanual\n  load 5 pause 2", &format!("line 4, column 3: {message}"));
-    check_head("load 5\nmanual", "column 1: “load” means nothing in a scenario of the protocol “synod”.");
+    check_head("load 5\nmanual", "column 1: “load” is not supported by the protocol “synod”.");
 }
 
 /// Without the setting, the comparison run would be identical.
@@ -57,7 +51,7 @@ fn a_compared_mistake_requires_its_setting() {
     for (variant, setting) in [("long-lease", "lease"), ("wide-window", "alpha 2")] {
         let word = setting.trim_end_matches(" 2");
         let message = format!(
-            "“{variant}” is a mistake that nobody can make without the setting “{word}”: the run beside would be the same. Did you mean to set “{word}” too?"
+            "“{variant}” has no effect without the setting “{word}”, so both runs would be the same. Did you mean to set “{word}” too?"
         );
         check_log(&format!("seed 1\nbeside {variant}"), &format!("line 4, column 8: {message}"));
         let both = format!("paxos 1\nprotocol multipaxos\nbeside {variant}\n{setting}");
@@ -68,8 +62,7 @@ fn a_compared_mistake_requires_its_setting() {
 /// The other protocol would make every node a voter, so the clusters would differ.
 #[test]
 fn voter_settings_are_rejected_when_comparing_protocols() {
-    let nothing =
-        |word: &str, protocol: &str| format!("“{word}” means nothing in a scenario of the protocol “{protocol}”.");
+    let nothing = |word: &str, protocol: &str| format!("“{word}” is not supported by the protocol “{protocol}”.");
     let alpha = nothing("alpha", "zab");
     check("paxos 1\nprotocol multipaxos\nbeside zab\nalpha 2", &format!("line 4, column 1: {alpha}"));
     let observers = nothing("observers", "multipaxos");
@@ -80,10 +73,10 @@ fn voter_settings_are_rejected_when_comparing_protocols() {
 #[test]
 fn lines_of_two_protocols_name_neither_timers_nor_connections() {
     let two = "paxos 1\nprotocol zab\nbeside multipaxos\n";
-    let nothing = |word: &str| format!("“{word}” means nothing in a scenario of the protocol “zab”.");
+    let nothing = |word: &str| format!("“{word}” is not supported by the protocol “zab”.");
     check(
         &format!("{two}fire n1 ping"),
-        "line 4, column 9: “ping” is out of place. Expected crashing or the end of the line.",
+        "line 4, column 9: “ping” is not expected here. Expected crashing or the end of the line.",
     );
     check(&format!("{two}notice n1 lost n2"), &format!("line 4, column 1: {}", nothing("notice")));
     check(&format!("{two}break n1--n2"), &format!("line 4, column 7: {}", nothing("break")));

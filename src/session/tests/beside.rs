@@ -226,15 +226,15 @@ fn invalid_comparisons_are_rejected() {
     let twice = "paxos 1\nprotocol zab\nnodes 3\nseed 1\nbeside zab";
     assert_eq!(
         error(twice),
-        "line 5, column 8: “zab” is out of place. Expected multipaxos, ack-epoch-unwritten, commit-without-quorum, ack-unwritten, skip-trunc, \
+        "line 5, column 8: “zab” is not expected here. Expected multipaxos, ack-epoch-unwritten, commit-without-quorum, ack-unwritten, skip-trunc, \
          active-unsynchronized, old-epoch-proposal, forget-late-joiner, apply-twice, epoch-first or snapshot-in-memory."
     );
     let message = "paxos 1\nprotocol zab\nnodes 3\nseed 1\nbeside multipaxos\n\nat 5 drop n1->n2 ping 0.n1";
     assert_eq!(
         error(message),
-        "line 7, column 11: this scenario is played under two protocols, whose messages are not the same: name nodes, links and times \
+        "line 7, column 11: this scenario compares two protocols with different messages: name nodes, links and times \
          instead."
     );
     let alone = "paxos 1\nprotocol zab\nnodes 3\nseed 1\n\nexpect beside n1 up";
-    assert!(error(alone).starts_with("line 6, column 8: “beside” is out of place."), "{}", error(alone));
+    assert!(error(alone).starts_with("line 6, column 8: “beside” is not expected here."), "{}", error(alone));
 }

@@ -13,26 +13,26 @@ use std::collections::{BTreeMap, BTreeSet};
 pub const VERB: Verb = Verb {
     name: "zookeeper",
     usage: "zookeeper FILE",
-    summary: "Plays recorded answers of a real ZooKeeper, and says where this one answers otherwise.",
+    summary: "Replays commands recorded from a real ZooKeeper and reports where the answers differ.",
     help: &[HELP],
     options: &["--help"],
     main,
 };
 
-const HELP: &str = "\
-A line of FILE is a case: {\"name\": ..., \"steps\": [...]}. A case begins with a new tree, to which each client in it is connected.
-A JSON array of cases works too. - is what comes on stdin. A step has
+const HELP: &str = r#"FILE has one case per line, or a JSON array of cases; - reads stdin.
+A case is {"name": ..., "steps": [...]} and starts with a new tree and all its clients connected.
+Each step has these fields:
 
-  client       who: c1, c2, ...
-  do           what is typed in zkCli; also `multi op ; op`, and @cut, @back and @expire for the connection
-  prints       what zkCli printed, without the Stat
-  stat         the Stat, if one was printed: by zkCli's names, without ctime and mtime. Transactions are counted from the
-               beginning of the case, and ephemeralOwner is a client, or 0x0
-  events       what clients were told until the next step: client by client, each in order
-  zxid_delta   how many transactions it took
+  client       the client that runs the step: c1, c2, ...
+  do           a zkCli command, `multi op ; op`, or @cut, @back or @expire for the connection
+  prints       the output of zkCli, without the Stat
+  stat         the Stat, with zkCli's field names but without ctime and mtime. Transactions are
+               counted from the start of the case, and ephemeralOwner is a client or 0x0.
+  events       the events received before the next step, grouped by client and in order
+  zxid_delta   the number of transactions that the step took
 
-Of each case that differs the first difference is printed. The exit status is 1 if there is one.
-";
+The first difference in each case is printed. The exit status is 1 if any case differs.
+"#;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -66,15 +66,15 @@ fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
     }
     let (name, text) = input::text(&file.ok_or_else(|| VERB.missing("FILE"))?)?;
     let cases = read(&name, &text)?;
-    let (mut printed, mut alike) = (String::new(), 0);
+    let (mut printed, mut matching) = (String::new(), 0);
     for case in &cases {
         match first_difference(case) {
-            None => alike += 1,
+            None => matching += 1,
             Some(difference) => printed += &format!("{}: {difference}\n", case.name),
         }
     }
-    output::print(&format!("{printed}{alike} of {} cases alike\n", cases.len()))?;
-    Ok(if alike == cases.len() { CliOutcome::Success } else { CliOutcome::Refuted })
+    output::print(&format!("{printed}{matching} of {} cases match\n", cases.len()))?;
+    Ok(if matching == cases.len() { CliOutcome::Success } else { CliOutcome::Refuted })
 }
 
 fn read(name: &str, text: &str) -> Result<Vec<RecordedCase>, CliError> {
@@ -83,8 +83,8 @@ fn read(name: &str, text: &str) -> Result<Vec<RecordedCase>, CliError> {
         true => serde_json::from_str(text),
         false => serde_json::Deserializer::from_str(text).into_iter().collect(),
     };
-    let cases = cases.map_err(|error| CliError(format!("{name}:{}: this is no case: {error}", error.line())))?;
-    if cases.is_empty() { Err(CliError(format!("{name}: there is no case in it."))) } else { Ok(cases) }
+    let cases = cases.map_err(|error| CliError(format!("{name}:{}: invalid case: {error}", error.line())))?;
+    if cases.is_empty() { Err(CliError(format!("{name}: the file has no cases."))) } else { Ok(cases) }
 }
 
 /// Describes the first step at which the model differs from the recording.
@@ -96,11 +96,11 @@ fn first_difference(case: &RecordedCase) -> Option<String> {
         let index = clients.iter().position(|client| *client == step.client)?;
         let before = ensemble.last();
         let difference = match play(&mut ensemble, index, &step.line) {
-            Err(left_out) => Some(left_out),
+            Err(unsupported) => Some(unsupported),
             Ok(printed) => {
                 let used = ensemble.last() - before;
-                let told = take_events(&mut ensemble, &clients, &step.line);
-                compare(step, &printed, &told, used, |session| {
+                let events = take_events(&mut ensemble, &clients, &step.line);
+                compare(step, &printed, &events, used, |session| {
                     ensemble.client_of(session).map_or("0x0", |index| clients[index])
                 })
             }
@@ -116,38 +116,46 @@ fn play(ensemble: &mut Ensemble, index: usize, line: &str) -> Result<ConsoleOutp
         "@back" => ensemble.reconnect(index),
         "@expire" => ensemble.expire(index),
         _ => {
-            let left_out = |name: String| format!("“{name}” is a command of zkCli that is left out here");
-            return ensemble.type_line(index, line).map_err(left_out);
+            let unsupported =
+                |name: String| format!("“{name}” is a zkCli command that the playground does not support");
+            return ensemble.type_line(index, line).map_err(unsupported);
         }
     };
-    if happened { Ok(ConsoleOutput::default()) } else { Err("its connection is in no state for that".to_owned()) }
+    if happened {
+        Ok(ConsoleOutput::default())
+    } else {
+        Err("the state of the client's connection does not allow this step".to_owned())
+    }
 }
 
 /// Takes the events that clients received, grouped by client. Sorts consecutive znode events after commands for which a
 /// real server's order is arbitrary.
 fn take_events(ensemble: &mut Ensemble, clients: &[&str], line: &str) -> Vec<String> {
-    const BY_CHANCE: [&str; 6] = ["close", "connect", "@expire", "@back", "removewatches", "deleteall"];
-    let mut told = ensemble.take_notifications();
-    told.sort_by_key(|(index, _)| *index);
-    let is_by_chance = line.split_whitespace().next().is_some_and(|word| BY_CHANCE.contains(&word));
-    let mut told: Vec<String> = told.into_iter().map(|(index, event)| format!("{} {event}", clients[index])).collect();
-    if is_by_chance {
+    const UNORDERED: [&str; 6] = ["close", "connect", "@expire", "@back", "removewatches", "deleteall"];
+    let mut events = ensemble.take_notifications();
+    events.sort_by_key(|(index, _)| *index);
+    let is_unordered = line.split_whitespace().next().is_some_and(|word| UNORDERED.contains(&word));
+    let mut events: Vec<String> =
+        events.into_iter().map(|(index, event)| format!("{} {event}", clients[index])).collect();
+    if is_unordered {
         let of_one = |one: &String, next: &String| {
             one.contains('/') && next.contains('/') && one.split(' ').next() == next.split(' ').next()
         };
-        told.chunk_by_mut(of_one).for_each(<[String]>::sort_unstable);
+        events.chunk_by_mut(of_one).for_each(<[String]>::sort_unstable);
     }
-    told
+    events
 }
 
 fn compare<'a>(
     step: &RecordedStep,
     printed: &ConsoleOutput,
-    told: &[String],
+    events: &[String],
     used: u64,
     owner: impl Fn(u64) -> &'a str,
 ) -> Option<String> {
-    let texts = |what: &str, there: &str, here: &str| format!("{what} {there:?} there, and {here:?} here");
+    let texts = |what: &str, there: &str, here: &str| {
+        format!("{what} {there:?} in the recording, but {here:?} in the playground")
+    };
     // Recordings omit the trailing blank line that empty data produces.
     let here = printed.text.trim_end_matches('\n');
     if let Some(there) = step.prints.as_deref().filter(|there| there.trim_end_matches('\n') != here) {
@@ -158,14 +166,14 @@ fn compare<'a>(
         let there = there.as_str().map_or_else(|| there.to_string(), str::to_owned);
         let here = here.get(name.as_str()).map_or("nothing", String::as_str);
         if there != here {
-            return Some(format!("{name} is {there} there, and {here} here"));
+            return Some(format!("{name} is {there} in the recording, but {here} in the playground"));
         }
     }
-    if step.events != told {
-        return Some(texts("events", &step.events.join(", "), &told.join(", ")));
+    if step.events != events {
+        return Some(texts("events", &step.events.join(", "), &events.join(", ")));
     }
     let there = step.zxid_delta.filter(|there| *there != used)?;
-    Some(format!("it took {there} transactions there, and {used} here"))
+    Some(format!("it took {there} transactions in the recording, but {used} in the playground"))
 }
 
 /// A Stat by zkCli's names.
