@@ -70,6 +70,9 @@
 //! - What was chosen is judged on the [`crate::engine::world::Ledger`], not on what nodes believe.
 //! - Everything that can grow has a bound, and whoever reaches it is told.
 
+// The derive macros refer to this crate by name.
+extern crate self as paxos_playground;
+
 #[cfg(any(feature = "api", feature = "checker"))]
 pub mod api;
 pub mod chaos;

@@ -2,7 +2,7 @@
 
 use paxos_playground::engine::node::{
     Ballot, Canonical, Channel, Effect, Effects, Input, Kind, Label, NodeId, Observation, Projection, Protocol,
-    Relabeling, Renamed, TimerPurpose, Value,
+    Renamed, TimerPurpose, Value,
 };
 
 pub fn node(number: u8) -> NodeId {
@@ -17,45 +17,20 @@ pub fn value(text: &str) -> Value {
 /// - `n2 text` sends `text` over the connection to n2.
 /// - `n2 ~text` sends a datagram.
 /// - `n2 close` closes the connection.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Renamed)]
+#[renamed(keep)]
 pub struct TextProtocol {
     pub heard: Vec<(NodeId, String)>,
 }
 
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical, Renamed)]
 pub struct TextMessage(pub Value);
 
-impl Canonical for TextMessage {
-    fn project(&self, out: &mut Projection) {
-        self.0.project(out);
-    }
-}
-
-impl Renamed for TextMessage {
-    fn renamed(&self, _: &Relabeling) -> Self {
-        self.clone()
-    }
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical)]
 pub struct NoTimer;
 
-impl Canonical for NoTimer {
-    fn project(&self, _: &mut Projection) {}
-}
-
-#[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Default, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub struct NoDisk;
-
-impl Canonical for NoDisk {
-    fn project(&self, _: &mut Projection) {}
-}
-
-impl Renamed for NoDisk {
-    fn renamed(&self, _: &Relabeling) -> Self {
-        Self
-    }
-}
 
 impl Canonical for TextProtocol {
     fn project(&self, out: &mut Projection) {
@@ -63,12 +38,6 @@ impl Canonical for TextProtocol {
             from.project(out);
             out.text(text);
         }
-    }
-}
-
-impl Renamed for TextProtocol {
-    fn renamed(&self, _: &Relabeling) -> Self {
-        self.clone()
     }
 }
 

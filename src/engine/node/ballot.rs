@@ -1,11 +1,11 @@
 //! Ballot numbers, which order the attempts to choose a value.
 
-use super::{Canonical, NodeId, Projection};
+use super::{Canonical, NodeId};
 use std::fmt;
 
 /// A ballot, written `round.node`. Ballots are ordered by round, then by owner. Each ballot has exactly one owner, so
 /// proposals have distinct numbers (Paxos Made Simple, section 2.2).
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical)]
 pub struct Ballot {
     /// The round number, starting at 1.
     pub round: u32,
@@ -31,13 +31,6 @@ impl Ballot {
 impl fmt::Display for Ballot {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}.{}", self.round, self.node)
-    }
-}
-
-impl Canonical for Ballot {
-    fn project(&self, out: &mut Projection) {
-        out.u32(self.round);
-        self.node.project(out);
     }
 }
 

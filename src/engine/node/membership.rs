@@ -43,8 +43,8 @@ impl MembershipChange {
 }
 
 /// The known voter sets, each with its first slot, in slot order. Empty if membership is fixed.
-#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct VoterHistory(Vec<(Slot, Vec<NodeId>)>);
+#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical)]
+pub struct VoterHistory(#[canonical(with = Projection::unprefixed)] Vec<(Slot, Vec<NodeId>)>);
 
 impl VoterHistory {
     /// Starts with the initial voters.
@@ -110,16 +110,6 @@ impl Renamed for VoterHistory {
             members
         };
         Self(self.0.iter().map(|(from, members)| (*from, renamed(members))).collect())
-    }
-}
-
-impl Canonical for VoterHistory {
-    /// Adds no bytes if membership is fixed, which keeps existing digests stable.
-    fn project(&self, out: &mut Projection) {
-        for (from, members) in &self.0 {
-            out.u64(*from);
-            out.all(members.iter());
-        }
     }
 }
 

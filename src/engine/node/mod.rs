@@ -68,17 +68,10 @@ pub use variant::{Variant, Variants};
 pub type Slot = u64;
 
 /// An acceptor's vote for a value in a ballot.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical, Renamed)]
 pub struct Vote {
     /// The ballot in which the vote was cast.
     pub ballot: Ballot,
     /// The value voted for.
     pub value: Value,
-}
-
-impl Canonical for Vote {
-    fn project(&self, out: &mut Projection) {
-        self.ballot.project(out);
-        self.value.project(out);
-    }
 }

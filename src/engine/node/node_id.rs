@@ -1,6 +1,6 @@
 //! Identifiers of nodes and clients.
 
-use super::{Canonical, Projection};
+use super::Canonical;
 use std::fmt;
 
 /// The maximum number of nodes in a cluster.
@@ -13,7 +13,7 @@ pub const MAX_CLIENTS: u8 = 20;
 const CLIENT_OFFSET: u8 = 100;
 
 /// Identifies a node (`n1` to `n99`) or a client (`c1` to `c20`). Clients sort after nodes.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical)]
 pub struct NodeId(u8);
 
 impl NodeId {
@@ -97,11 +97,5 @@ impl Roster {
 impl fmt::Display for NodeId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}{}", if self.is_client() { 'c' } else { 'n' }, self.number())
-    }
-}
-
-impl Canonical for NodeId {
-    fn project(&self, out: &mut Projection) {
-        out.u8(self.0);
     }
 }

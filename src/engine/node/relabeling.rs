@@ -1,6 +1,9 @@
 //! Relabeling of states. The checker uses it to recognize states that differ only in node ids or round numbers.
 
-use super::{Ballot, Map, NodeId, Set, Vote};
+pub use paxos_playground_derive::Renamed;
+
+use super::{Ballot, ChunkedMap, Map, NodeId, PersistentVec, Set};
+use rpds::RedBlackTreeSetSync;
 
 /// A permutation of node ids, or a shift of ballot rounds.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -35,6 +38,12 @@ impl Relabeling {
 }
 
 /// A type that contains node ids or ballots.
+///
+/// Most types [derive](macro@Renamed) this trait. Plain numbers stay unchanged, so a field that holds the round of a
+/// ballot needs `#[renamed(with = Relabeling::round)]`, and an attempt counter needs [`Relabeling::attempts`].
+///
+/// `Box` and `Arc` do not implement the trait, so `pointer.renamed(..)` returns the value behind the pointer. Such a
+/// field needs `#[renamed(boxed)]`.
 pub trait Renamed {
     /// Returns a copy with all node ids and ballots relabeled.
     #[must_use]
@@ -52,12 +61,6 @@ impl Renamed for NodeId {
 impl Renamed for Ballot {
     fn renamed(&self, renaming: &Relabeling) -> Self {
         Self { round: renaming.round(self.round), node: self.node }
-    }
-}
-
-impl Renamed for Vote {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self { ballot: self.ballot.renamed(renaming), value: self.value.clone() }
     }
 }
 
@@ -83,11 +86,53 @@ impl<K: Renamed + Ord, V: Renamed> Renamed for Map<K, V> {
     }
 }
 
-impl Renamed for u8 {
-    fn renamed(&self, _: &Relabeling) -> Self {
-        *self
+impl<K: Renamed + Ord + Clone, V: Renamed + Clone> Renamed for ChunkedMap<K, V> {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
+        self.iter().map(|(key, value)| (key.renamed(renaming), value.renamed(renaming))).collect()
     }
 }
+
+impl<T: Renamed> Renamed for Vec<T> {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
+        self.iter().map(|item| item.renamed(renaming)).collect()
+    }
+}
+
+impl<T: Renamed + Clone> Renamed for PersistentVec<T> {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
+        self.iter().map(|item| item.renamed(renaming)).collect()
+    }
+}
+
+impl<T: Renamed + Ord> Renamed for RedBlackTreeSetSync<T> {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
+        self.iter().map(|item| item.renamed(renaming)).collect()
+    }
+}
+
+impl<A: Renamed, B: Renamed> Renamed for (A, B) {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
+        (self.0.renamed(renaming), self.1.renamed(renaming))
+    }
+}
+
+impl<A: Renamed, B: Renamed, C: Renamed> Renamed for (A, B, C) {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
+        (self.0.renamed(renaming), self.1.renamed(renaming), self.2.renamed(renaming))
+    }
+}
+
+macro_rules! never_relabeled {
+    ($($primitive:ty),*) => {$(
+        impl Renamed for $primitive {
+            fn renamed(&self, _: &Relabeling) -> Self {
+                *self
+            }
+        }
+    )*};
+}
+
+never_relabeled!((), bool, u8, u16, u32, u64, usize);
 
 #[cfg(test)]
 mod tests {

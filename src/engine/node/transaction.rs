@@ -1,10 +1,10 @@
 //! Transactions as the ledger records them.
 
-use super::Value;
+use super::{Renamed, Value};
 use std::fmt;
 
 /// A transaction of a primary-backup protocol. Its identity includes the value as well as the epoch and counter.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Renamed)]
 pub struct Transaction {
     /// The epoch of the primary that broadcast it.
     pub epoch: u32,

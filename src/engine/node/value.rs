@@ -1,6 +1,6 @@
 //! The values that clients propose.
 
-use super::{Canonical, NodeId, Projection};
+use super::{Canonical, NodeId, Renamed};
 use std::fmt;
 use std::sync::Arc;
 
@@ -8,7 +8,8 @@ use std::sync::Arc;
 pub const MAX_VALUE_CHARS: usize = 40;
 
 /// A value that a client may propose: some short text. Cheap to clone.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical, Renamed)]
+#[renamed(keep)]
 pub struct Value(Arc<str>);
 
 /// The reason why a text is not a valid value.
@@ -75,12 +76,6 @@ impl Value {
 impl fmt::Display for Value {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.0)
-    }
-}
-
-impl Canonical for Value {
-    fn project(&self, out: &mut Projection) {
-        out.text(&self.0);
     }
 }
 

@@ -1,6 +1,6 @@
 //! The commands that a user or a scenario can apply to a run.
 
-use crate::engine::node::{Label, NodeId, TimerName, Value};
+use crate::engine::node::{Canonical, Label, NodeId, TimerName, Value};
 use std::fmt;
 
 /// The name of a message in scenarios: `n1->n3 accept 2.n1`, or `n1->n3 accept 2.n1 #2` for its second occurrence.
@@ -56,7 +56,7 @@ impl fmt::Display for Percentage {
 pub const MAX_SPAN_TICKS: u32 = 100_000;
 
 /// A range of ticks, both ends included; written `8..12`, or `10` where both ends are equal.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Canonical)]
 pub struct Span {
     pub(super) low_ticks: u32,
     pub(super) high_ticks: u32,

@@ -20,12 +20,13 @@ fn key_rotation(load: Option<Load>) -> (u32, u32) {
 }
 
 /// For each client, the number of generated requests and the due tick of the next one.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct LoadGenerator(Map<NodeId, ClientLoad>);
+#[derive(Clone, PartialEq, Eq, Debug, Canonical)]
+pub(super) struct LoadGenerator(#[canonical(with = Projection::unprefixed)] Map<NodeId, ClientLoad>);
 
-#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug, Canonical)]
 struct ClientLoad {
     asked: u32,
+    #[canonical(with = Projection::or_max)]
     due_tick: Option<u64>,
 }
 
@@ -77,15 +78,5 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
             self.event_queue.remove(&(due_tick, Due::Demand(client)));
         }
         value
-    }
-}
-
-impl Canonical for LoadGenerator {
-    fn project(&self, out: &mut Projection) {
-        for (client, demand) in &self.0 {
-            client.project(out);
-            out.u32(demand.asked);
-            out.u64(demand.due_tick.unwrap_or(u64::MAX));
-        }
     }
 }

@@ -101,13 +101,6 @@ impl FaultProfile {
     }
 }
 
-impl Canonical for Span {
-    fn project(&self, out: &mut Projection) {
-        out.u32(self.low_ticks());
-        out.u32(self.high_ticks());
-    }
-}
-
 impl Canonical for FaultProfile {
     fn project(&self, out: &mut Projection) {
         out.u32(u32::from(self.loss.basis_points()));

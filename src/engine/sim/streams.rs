@@ -316,7 +316,7 @@ impl Canonical for StreamQueues {
     /// Encodes the due ticks of close notifications, and their counts, which key future draws. The world encodes the
     /// queued messages.
     fn project(&self, out: &mut Projection) {
-        out.u32(u32::try_from(self.queues.len()).unwrap_or(u32::MAX));
+        self.queues.len().project(out);
         for (ends, queue) in &self.queues {
             ends.project(out);
             for queued in queue {
@@ -325,7 +325,7 @@ impl Canonical for StreamQueues {
                 }
             }
         }
-        out.u32(u32::try_from(self.closed.len()).unwrap_or(u32::MAX));
+        self.closed.len().project(out);
         for (ends, count) in &self.closed {
             ends.project(out);
             out.u32(*count);

@@ -2,9 +2,7 @@
 
 use super::numbered::{SequenceNumber, number_of_command};
 use super::{Chosen, Ledger, NumberedSet, OfSlot, SlotSet};
-use crate::engine::node::{
-    Ballot, NodeId, Observation, Relabeling, Renamed, Slot, StateFlaw, Transaction, Value, Vote,
-};
+use crate::engine::node::{Ballot, NodeId, Observation, Renamed, Slot, StateFlaw, Transaction, Value, Vote};
 use rpds::RedBlackTreeSetSync;
 use std::fmt;
 
@@ -12,7 +10,7 @@ use std::fmt;
 const MAX_SERVERS: usize = 100;
 
 /// A transaction that a server delivered, or acknowledged to a client.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Renamed)]
 pub struct Delivered {
     /// The slot of the transaction.
     pub place: u64,
@@ -24,6 +22,7 @@ pub struct Delivered {
     /// does not affect it.
     pub state: u64,
     /// An inconsistency within the resulting state.
+    #[renamed(keep)]
     pub flaw: Option<StateFlaw>,
 }
 
@@ -34,7 +33,7 @@ impl fmt::Display for Delivered {
 }
 
 /// A snapshot that a server installed.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Renamed)]
 pub struct InstalledSnapshot {
     /// The number of entries that the snapshot covers.
     pub up_to: Slot,
@@ -44,7 +43,7 @@ pub struct InstalledSnapshot {
 }
 
 /// A server that became the primary of an epoch.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Renamed)]
 pub struct Established {
     pub epoch: u32,
     pub primary: NodeId,
@@ -53,7 +52,7 @@ pub struct Established {
 }
 
 /// An entry that was acknowledged to a client and later lost.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Renamed)]
 pub struct LostEntry {
     /// The slot of the entry.
     pub place: Slot,
@@ -62,7 +61,7 @@ pub struct LostEntry {
 }
 
 /// A transaction that a primary broadcast.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Renamed)]
 pub struct Broadcast {
     pub transaction: Transaction,
     pub primary: NodeId,
@@ -72,7 +71,7 @@ pub struct Broadcast {
 
 /// All primaries, and all transactions that were broadcast, persisted, delivered or acknowledged, without order or
 /// time. Cloning takes constant time.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Renamed)]
 pub struct Broadcasts {
     /// Indexed by epoch and counter.
     broadcast: NumberedSet<Broadcast>,
@@ -332,37 +331,4 @@ pub fn delivered_in(place: Slot, ledger: &Ledger) -> Vec<Chosen> {
         Chosen { slot: place, vote, voters: facts.logged_by(transaction) }
     };
     found.into_iter().map(chosen).collect()
-}
-
-impl Renamed for Delivered {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self { server: self.server.renamed(renaming), ..self.clone() }
-    }
-}
-
-impl Renamed for Broadcasts {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        let renamed = |id: &NodeId| id.renamed(renaming);
-        Self {
-            broadcast: (self.broadcast.iter())
-                .map(|(number, one)| (number, Broadcast { primary: renamed(&one.primary), ..one.clone() }))
-                .collect(),
-            logged: (self.logged.iter()).map(|(number, (what, by))| (number, (what.clone(), renamed(by)))).collect(),
-            delivered: self.delivered.renamed(renaming),
-            answered: self.answered.renamed(renaming),
-            done: (self.done.iter())
-                .map(|(number, (by, what, place))| (number, (renamed(by), what.clone(), *place)))
-                .collect(),
-            snapshots: (self.snapshots.iter())
-                .map(|took_over| InstalledSnapshot { server: renamed(&took_over.server), ..*took_over })
-                .collect(),
-            established: (self.established.iter())
-                .map(|established| Established { primary: renamed(&established.primary), ..*established })
-                .collect(),
-            established_again: (self.established_again.iter()).map(|(epoch, by)| (*epoch, renamed(by))).collect(),
-            lost: (self.lost.iter())
-                .map(|lost| LostEntry { leader: lost.leader.as_ref().map(renamed), ..*lost })
-                .collect(),
-        }
-    }
 }

@@ -1,10 +1,10 @@
 //! One node and its disk. The result of an input depends only on this state, which lets the checker cache it.
 
 use super::{Performed, StepOutcome};
-use crate::engine::node::{Canonical, Effect, Effects, Input, NodeId, Projection, Protocol, Relabeling, Renamed, Set};
+use crate::engine::node::{Canonical, Effect, Effects, Input, NodeId, Protocol, Renamed, Set};
 
 /// The machine that runs a node: its disk and, while the node is up, its memory and timers.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub struct NodeHost<P: Protocol> {
     /// The state that survives a crash.
     pub disk: P::Durable,
@@ -13,11 +13,12 @@ pub struct NodeHost<P: Protocol> {
 }
 
 /// The state that a node loses in a crash.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub struct VolatileState<P: Protocol> {
     /// The node's memory.
     pub node: P,
     /// The armed timers.
+    #[renamed(keep)]
     pub timers: Set<P::Timer>,
 }
 
@@ -126,27 +127,5 @@ impl<P: Protocol> NodeHost<P> {
             _ => {}
         }
         inner
-    }
-}
-
-impl<P: Protocol> Renamed for NodeHost<P> {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        let running = self.running.as_ref();
-        Self {
-            disk: self.disk.renamed(renaming),
-            running: running
-                .map(|running| VolatileState { node: running.node.renamed(renaming), timers: running.timers.clone() }),
-        }
-    }
-}
-
-impl<P: Protocol> Canonical for NodeHost<P> {
-    fn project(&self, out: &mut Projection) {
-        self.disk.project(out);
-        out.u8(u8::from(self.running.is_some()));
-        if let Some(running) = &self.running {
-            running.node.project(out);
-            out.all(running.timers.iter());
-        }
     }
 }

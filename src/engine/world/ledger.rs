@@ -7,11 +7,11 @@ use super::numbered::{SequenceNumber, number_of_command};
 use super::{Broadcasts, Chosen, LocalRead, LostEntry, NumberedSet, OfSlot, Reads, SessionViews, SlotSet};
 use crate::engine::node::{
     Ballot, Canonical, Effect, Map, Membership, MembershipChange, NodeId, Observation, Projection, Protocol, Quorums,
-    Relabeling, Renamed, Set, Slot, Value, Vote, VoterHistory,
+    Renamed, Set, Slot, Value, Vote, VoterHistory,
 };
 
 /// A vote with the acceptor that cast it.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical, Renamed)]
 pub struct CastVote {
     pub slot: Slot,
     pub vote: Vote,
@@ -19,7 +19,7 @@ pub struct CastVote {
 }
 
 /// A value that a node believed to be chosen.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Renamed)]
 pub struct LearnedValue {
     pub slot: Slot,
     pub value: Value,
@@ -28,20 +28,24 @@ pub struct LearnedValue {
 
 /// All requests, promises, votes, learned values and broadcasts of a run, without order or time. Cloning is cheap
 /// however long the run is.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Renamed)]
 pub struct Ledger {
     /// The requested values, indexed by client and sequence number.
+    #[renamed(keep)]
     asked: NumberedSet<Value>,
     votes: SlotSet<CastVote>,
     highest: Map<NodeId, Ballot>,
     learned: SlotSet<LearnedValue>,
     broadcasts: Broadcasts,
     reads: Reads,
+    #[renamed(keep)]
     sights: SessionViews,
     /// The settings for membership changes. They are constant during a run.
+    #[renamed(keep)]
     membership: Option<Membership>,
     /// The slots that can affect membership: those with a vote for a change, and earlier ones with a vote for a command
     /// that supersedes a change. This index saves a scan of the log on each lookup of voters.
+    #[renamed(keep)]
     membership_slots: Set<Slot>,
 }
 
@@ -271,51 +275,14 @@ impl Ledger {
     }
 }
 
-impl Renamed for CastVote {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self { slot: self.slot, vote: self.vote.renamed(renaming), acceptor: self.acceptor.renamed(renaming) }
-    }
-}
-
-impl Renamed for LearnedValue {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self { slot: self.slot, value: self.value.clone(), node: self.node.renamed(renaming) }
-    }
-}
-
-impl Renamed for Ledger {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self {
-            asked: self.asked.clone(),
-            votes: self.votes.renamed(renaming),
-            highest: self.highest.renamed(renaming),
-            learned: self.learned.renamed(renaming),
-            broadcasts: self.broadcasts.renamed(renaming),
-            reads: self.reads.renamed(renaming),
-            // Relabeling does not affect clients.
-            sights: self.sights.clone(),
-            membership: self.membership,
-            membership_slots: self.membership_slots.clone(),
-        }
-    }
-}
-
-impl Canonical for CastVote {
-    fn project(&self, out: &mut Projection) {
-        out.u64(self.slot);
-        self.vote.project(out);
-        self.acceptor.project(out);
-    }
-}
-
 impl Canonical for Ledger {
     /// Omits learned values, transactions and reads. They cannot affect the rest of a run, and including them would
     /// change existing digests.
     fn project(&self, out: &mut Projection) {
         out.all(self.asked().into_iter());
-        out.u32(u32::try_from(self.votes.len()).unwrap_or(u32::MAX));
+        self.votes.len().project(out);
         self.votes.iter().for_each(|cast| cast.project(out));
-        out.u32(u32::try_from(self.highest.len()).unwrap_or(u32::MAX));
+        self.highest.len().project(out);
         for (acceptor, ballot) in &self.highest {
             acceptor.project(out);
             ballot.project(out);

@@ -39,18 +39,20 @@ pub(crate) use streams::{break_both, can_break, close, crash, send};
 pub use touched::slots_touched;
 pub use voting::{IllegalVote, VOTING_STEP, misvote};
 
-use crate::engine::node::{Canonical, Channel, Effect, Input, NodeId, Projection, Protocol, Set, Slot};
+use crate::engine::node::{Canonical, Channel, Effect, Input, NodeId, Protocol, Set, Slot};
 use std::sync::Arc;
 
 /// The state of a whole cluster. Cloning is cheap because hosts, network and ledger are copied on write.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Canonical)]
 pub struct World<P: Protocol> {
+    #[canonical(skip)]
     config: Arc<P::Config>,
     hosts: Vec<Arc<NodeHost<P>>>,
     network: Arc<Network<P::Message>>,
     cuts: Arc<Set<(NodeId, NodeId)>>,
     ledger: Arc<Ledger>,
     /// Whether a forged message has been delivered. Node invariants are no longer checked after that.
+    #[canonical(skip_if = std::ops::Not::not)]
     forgery_delivered: bool,
 }
 
@@ -408,19 +410,6 @@ impl<P: Protocol> World<P> {
         let disk = |id: NodeId| &self.hosts[self.host_index(id)].disk;
         if let Some(lost) = find_lost_entry::<P>(&self.config, &self.ledger, lead, disk) {
             Arc::make_mut(&mut self.ledger).record_loss(lost);
-        }
-    }
-}
-
-impl<P: Protocol> Canonical for World<P> {
-    /// Encodes the hosts in node order, then the network, the cut network links and the ledger.
-    fn project(&self, out: &mut Projection) {
-        out.all(self.hosts.iter().map(|place| &**place));
-        self.network.project(out);
-        out.all(self.cuts.iter().copied());
-        self.ledger.project(out);
-        if self.forgery_delivered {
-            out.u8(1);
         }
     }
 }

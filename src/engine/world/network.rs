@@ -1,35 +1,18 @@
 //! The messages in flight between nodes.
 
 use super::Streams;
-use crate::engine::node::{Canonical, ChunkedMap, NodeId, Projection, Relabeling, Renamed};
+use crate::engine::node::{Canonical, ChunkedMap, NodeId, Renamed};
 
 /// A message with its sender and receiver.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical, Renamed)]
 pub struct Envelope<M> {
     pub from: NodeId,
     pub to: NodeId,
     pub message: M,
 }
 
-impl<M: Renamed> Renamed for Envelope<M> {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self {
-            from: self.from.renamed(renaming),
-            to: self.to.renamed(renaming),
-            message: self.message.renamed(renaming),
-        }
-    }
-}
-
-impl<M: Renamed + Ord + Clone> Renamed for Network<M> {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        let copies = self.copies.iter().map(|(envelope, count)| (envelope.renamed(renaming), *count));
-        Self { kind: self.kind, copies: copies.collect(), streams: self.streams.renamed(renaming) }
-    }
-}
-
 /// The network model for datagrams.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub enum NetworkKind {
     /// Used in simulation. The network counts copies, and delivering or dropping a message removes one copy.
     Bag,
@@ -39,10 +22,13 @@ pub enum NetworkKind {
 
 /// The datagrams in flight, sorted by sender, receiver and content, and the connections. The [`NetworkKind`] does not
 /// affect connections.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
+#[canonical(bound(M: Canonical + Clone))]
+#[renamed(bound(M: Renamed + Clone))]
 pub struct Network<M: Ord> {
     kind: NetworkKind,
     copies: ChunkedMap<Envelope<M>, u32>,
+    #[canonical(skip_if = Streams::is_empty)]
     pub(super) streams: Streams<M>,
 }
 
@@ -93,26 +79,6 @@ impl<M: Ord + Clone> Network<M> {
     pub(super) fn deliver(&mut self, envelope: &Envelope<M>) {
         if self.kind == NetworkKind::Bag {
             self.remove(envelope);
-        }
-    }
-}
-
-impl<M: Ord + Clone + Canonical> Canonical for Network<M> {
-    /// Encodes the kind, the datagrams, and the connections if there are any.
-    fn project(&self, out: &mut Projection) {
-        out.u8(match self.kind {
-            NetworkKind::Bag => 0,
-            NetworkKind::Set => 1,
-        });
-        out.u32(u32::try_from(self.copies.len()).unwrap_or(u32::MAX));
-        for (envelope, count) in self.copies.iter() {
-            envelope.from.project(out);
-            envelope.to.project(out);
-            envelope.message.project(out);
-            out.u32(*count);
-        }
-        if !self.streams.is_empty() {
-            self.streams.project(out);
         }
     }
 }

@@ -1,6 +1,6 @@
 //! A set of facts indexed by transaction number or command number.
 
-use crate::engine::node::{BlockMap, Set, Value};
+use crate::engine::node::{BlockMap, Relabeling, Renamed, Set, Value};
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
@@ -101,6 +101,12 @@ impl<T: Clone + Ord> FromIterator<(SequenceNumber, T)> for NumberedSet<T> {
         let mut all = Self::default();
         facts.into_iter().for_each(|(number, fact)| all.insert(number, fact));
         all
+    }
+}
+
+impl<T: Clone + Ord + Renamed> Renamed for NumberedSet<T> {
+    fn renamed(&self, renaming: &Relabeling) -> Self {
+        self.iter().map(|(number, fact)| (number, fact.renamed(renaming))).collect()
     }
 }
 

@@ -1,11 +1,11 @@
 //! The ledger's record of read-only commands, used to detect stale reads.
 
 use super::{Broadcasts, Delivered, OfSlot, SlotSet};
-use crate::engine::node::{NodeId, Relabeling, Renamed, Slot, Value};
+use crate::engine::node::{NodeId, Renamed, Slot, Value};
 use rpds::RedBlackTreeMapSync;
 
 /// A read that a server answered from its local state.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Renamed)]
 pub struct LocalRead {
     /// The number of entries that the server had applied.
     pub place: Slot,
@@ -16,9 +16,10 @@ pub struct LocalRead {
 
 /// All read-only commands and local replies. The ledger has no timestamps, so it stores how much of the log had been
 /// acknowledged when each read was first requested.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Renamed)]
 pub struct Reads {
     /// The number of entries that each read must reflect.
+    #[renamed(keep)]
     asked: RedBlackTreeMapSync<Value, Slot>,
     answered: SlotSet<LocalRead>,
 }
@@ -68,17 +69,5 @@ impl Reads {
         let mut own = self.answered.of(place).filter(|read| misses(&read.value)).cloned();
         let mut log = told.answered().of(place).filter(|told| misses(&told.transaction.value)).map(through_log);
         own.next().or_else(|| log.next())
-    }
-}
-
-impl Renamed for LocalRead {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self { server: self.server.renamed(renaming), ..self.clone() }
-    }
-}
-
-impl Renamed for Reads {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self { asked: self.asked.clone(), answered: self.answered.renamed(renaming) }
     }
 }

@@ -1,10 +1,10 @@
 //! The steps of a world and their outcomes.
 
 use super::Envelope;
-use crate::engine::node::{Effect, NodeId, Protocol, Relabeling, Renamed};
+use crate::engine::node::{Effect, NodeId, Protocol, Renamed};
 
 /// An action, optionally interrupted by a crash of the node that handles it.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Renamed)]
 pub struct Step<P: Protocol> {
     pub action: Action<P>,
     /// Crashes the node after this number of writes and sends, or after the last one if there are fewer. Applies only
@@ -13,7 +13,7 @@ pub struct Step<P: Protocol> {
 }
 
 /// A transition of the world.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Renamed)]
 pub enum Action<P: Protocol> {
     /// Delivers a message. The network link must be intact and the receiver up. On a connection, the message must be
     /// first in the queue.
@@ -25,9 +25,9 @@ pub enum Action<P: Protocol> {
     /// Duplicates a datagram.
     Duplicate(Envelope<P::Message>),
     /// Fires an armed timer.
-    Fire(NodeId, P::Timer),
+    Fire(NodeId, #[renamed(keep)] P::Timer),
     /// Submits a request to a running node.
-    Request(NodeId, P::Request),
+    Request(NodeId, #[renamed(keep)] P::Request),
     /// Crashes a running node, which keeps only its disk.
     Crash(NodeId),
     /// Restarts a crashed node from its disk.
@@ -87,35 +87,6 @@ impl<P: Protocol> Action<P> {
             | Action::Break(node, _) => *node,
             Action::Notice { to, .. } => *to,
         }
-    }
-}
-
-impl<P: Protocol> Renamed for Action<P> {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        let node = |node: &NodeId| node.renamed(renaming);
-        match self {
-            Action::Deliver(envelope) => Action::Deliver(envelope.renamed(renaming)),
-            Action::DeliverAltered(envelope, message) => {
-                Action::DeliverAltered(envelope.renamed(renaming), message.renamed(renaming))
-            }
-            Action::Drop(envelope) => Action::Drop(envelope.renamed(renaming)),
-            Action::Duplicate(envelope) => Action::Duplicate(envelope.renamed(renaming)),
-            Action::Fire(of, timer) => Action::Fire(node(of), *timer),
-            Action::Request(of, request) => Action::Request(node(of), request.clone()),
-            Action::Crash(of) => Action::Crash(node(of)),
-            Action::Restart(of) => Action::Restart(node(of)),
-            Action::RestartWiped(of) => Action::RestartWiped(node(of)),
-            Action::Cut(from, to) => Action::Cut(node(from), node(to)),
-            Action::Heal(from, to) => Action::Heal(node(from), node(to)),
-            Action::Notice { from, to } => Action::Notice { from: node(from), to: node(to) },
-            Action::Break(one, other) => Action::Break(node(one), node(other)),
-        }
-    }
-}
-
-impl<P: Protocol> Renamed for Step<P> {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self { action: self.action.renamed(renaming), crash_after: self.crash_after }
     }
 }
 

@@ -25,7 +25,7 @@ use rpds::QueueSync;
 use std::hash::Hash;
 
 /// An item in a connection's queue.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Canonical)]
 pub enum StreamItem<M> {
     Message(M),
     /// A pending notification that the connection has closed.
@@ -263,23 +263,14 @@ impl<M: Clone + Renamed> Renamed for Streams<M> {
     }
 }
 
-impl<M: Canonical> Canonical for StreamItem<M> {
-    fn project(&self, out: &mut Projection) {
-        out.u8(u8::from(matches!(self, StreamItem::Closed)));
-        if let StreamItem::Message(message) = self {
-            message.project(out);
-        }
-    }
-}
-
 impl<M: Canonical> Canonical for Streams<M> {
     /// Encodes each queue's endpoints, open flag and items. The other fields are derived from the items.
     fn project(&self, out: &mut Projection) {
-        out.u32(u32::try_from(self.queues.len()).unwrap_or(u32::MAX));
+        self.queues.len().project(out);
         for (ends, way) in &self.queues {
             ends.project(out);
             out.u8(u8::from(way.open));
-            out.u32(u32::try_from(way.items.len()).unwrap_or(u32::MAX));
+            way.items.len().project(out);
             way.items.iter().for_each(|item| item.project(out));
         }
     }

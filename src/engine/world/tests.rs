@@ -9,7 +9,7 @@ mod states;
 mod voting;
 
 use super::*;
-use crate::engine::node::{Ballot, Effect, Quorums, Value, Vote};
+use crate::engine::node::{Ballot, Effect, Projection, Quorums, Value, Vote};
 use crate::protocols::synod::{BallotCause, Config, Learning, Message, Reason, Synod, Write};
 use std::collections::{BTreeMap, BTreeSet};
 use voting::{holds, is_voting_step, safe_at};

@@ -1,7 +1,7 @@
 //! A client that sends one command at a time and retries at the next server after a timeout.
 
 use super::{Applied, ClientCommand, StateMachine};
-use crate::engine::node::{Canonical, Effects, NodeId, Projection, Protocol, Relabeling, Renamed, Value};
+use crate::engine::node::{Canonical, Effects, NodeId, Protocol, Relabeling, Renamed, Value};
 
 /// A protocol that serves a [`LogClient`]. Maps the client's actions to the protocol's own types.
 pub trait ClientProtocol: Protocol<Request = Value> {
@@ -41,13 +41,14 @@ pub enum ClientReason {
 }
 
 /// A client's in-memory state. The sequence number is also persisted, so that a restart never reuses one.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub struct LogClient {
     id: NodeId,
     sequence: u32,
     /// The server for the next request. A reply sets it to the sender, and a timeout advances it.
     server: NodeId,
     waits_for: Option<ClientCommand>,
+    #[renamed(with = Relabeling::attempts)]
     attempts: u32,
 }
 
@@ -123,27 +124,5 @@ impl LogClient {
         self.server = from;
         out.cancel_timer(P::retry());
         out.explain(P::explain(ClientReason::Answered { command, answer }));
-    }
-}
-
-impl Renamed for LogClient {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self {
-            id: self.id.renamed(renaming),
-            sequence: self.sequence,
-            server: self.server.renamed(renaming),
-            waits_for: self.waits_for.renamed(renaming),
-            attempts: renaming.attempts(self.attempts),
-        }
-    }
-}
-
-impl Canonical for LogClient {
-    fn project(&self, out: &mut Projection) {
-        self.id.project(out);
-        out.u32(self.sequence);
-        self.server.project(out);
-        self.waits_for.project(out);
-        out.u32(self.attempts);
     }
 }

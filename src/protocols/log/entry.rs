@@ -1,14 +1,14 @@
 //! Log entries.
 
 use super::ClientCommand;
-use crate::engine::node::{Canonical, Projection, Relabeling, Renamed, Value};
+use crate::engine::node::{Canonical, Renamed, Value};
 use std::fmt;
 
 /// The ledger value of a no-op.
 const NO_OP: &str = "no-op";
 
 /// The content of a log slot.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical, Renamed)]
 pub enum LogEntry {
     /// Fills a gap without changing the state, so that later slots can be applied (Paxos Made Simple, section 3).
     NoOp,
@@ -45,27 +45,6 @@ impl fmt::Display for LogEntry {
         match self {
             LogEntry::NoOp => f.write_str(NO_OP),
             LogEntry::Command(command) => command.fmt(f),
-        }
-    }
-}
-
-impl Renamed for LogEntry {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        match self {
-            LogEntry::NoOp => LogEntry::NoOp,
-            LogEntry::Command(command) => LogEntry::Command(command.renamed(renaming)),
-        }
-    }
-}
-
-impl Canonical for LogEntry {
-    fn project(&self, out: &mut Projection) {
-        match self {
-            LogEntry::NoOp => out.u8(0),
-            LogEntry::Command(command) => {
-                out.u8(1);
-                command.project(out);
-            }
         }
     }
 }

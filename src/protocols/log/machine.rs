@@ -2,7 +2,7 @@
 //! (Paxos Made Simple, section 3).
 
 use super::ClientCommand;
-use crate::engine::node::{Canonical, Map, MembershipChange, NodeId, Projection, Relabeling, Renamed, Value};
+use crate::engine::node::{Canonical, Map, MembershipChange, NodeId, Projection, Renamed, Value};
 use std::fmt::Debug;
 use std::hash::Hash;
 
@@ -24,7 +24,7 @@ pub trait StateMachine: Clone + Default + Ord + Hash + Debug + Canonical {
 ///
 /// `key=value` sets a key and `key=` removes it; both return the previous value. `key?` or a bare `key` returns the
 /// current value. Spaces around `=` and `?` are ignored.
-#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical)]
 pub struct KeyValue(Map<Value, Value>);
 
 impl KeyValue {
@@ -109,18 +109,20 @@ impl Misread {
 }
 
 /// A state machine with each client's last answer, so that a retried command is answered but not applied again.
-#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical, Renamed)]
+#[renamed(bound(S: Clone))]
 pub struct Applied<S> {
+    #[renamed(keep)]
     machine: S,
     sessions: LastAnswers,
 }
 
 /// The last answer for each client.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical, Renamed)]
 struct LastAnswers(Map<NodeId, LastAnswer>);
 
 /// The sequence number and result of an applied command.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical, Renamed)]
 pub struct LastAnswer {
     pub sequence: u32,
     pub answer: Option<Value>,
@@ -172,33 +174,6 @@ impl<S: StateMachine> Applied<S> {
         }
         self.apply_unchecked(command);
         true
-    }
-}
-
-impl<S: StateMachine> Renamed for Applied<S> {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        let sessions = self.sessions.0.iter().map(|(client, answered)| (client.renamed(renaming), answered.clone()));
-        Self { machine: self.machine.clone(), sessions: LastAnswers(sessions.collect()) }
-    }
-}
-
-impl Canonical for KeyValue {
-    fn project(&self, out: &mut Projection) {
-        out.all(self.0.iter());
-    }
-}
-
-impl Canonical for LastAnswer {
-    fn project(&self, out: &mut Projection) {
-        out.u32(self.sequence);
-        self.answer.project(out);
-    }
-}
-
-impl<S: StateMachine> Canonical for Applied<S> {
-    fn project(&self, out: &mut Projection) {
-        self.machine.project(out);
-        out.all(self.sessions.0.iter());
     }
 }
 

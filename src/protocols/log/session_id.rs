@@ -1,11 +1,11 @@
 //! The ids of client sessions.
 
-use crate::engine::node::{NodeId, Relabeling, Renamed};
+use crate::engine::node::{Canonical, NodeId, Renamed};
 use std::fmt;
 
 /// A session id. The top byte is the issuing server, as in ZooKeeper. Bits 32 to 39 are the client, and the
 /// low 32 bits are the sequence number of its connect request.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical, Renamed)]
 pub struct SessionId(pub u64);
 
 impl SessionId {
@@ -26,12 +26,5 @@ impl SessionId {
 impl fmt::Display for SessionId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{:#x}", self.0)
-    }
-}
-
-/// A session id never changes once it is issued.
-impl Renamed for SessionId {
-    fn renamed(&self, _: &Relabeling) -> Self {
-        *self
     }
 }

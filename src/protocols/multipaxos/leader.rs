@@ -3,9 +3,7 @@
 use super::lease::Lease;
 use super::server::{MultiPaxosRole, Server};
 use super::{ClientCommand, Config, LogEntry, LogSnapshot, Message, MultiPaxos, Reason, SlotVote, StateMachine, Timer};
-use crate::engine::node::{
-    Ballot, Canonical, Effects, Map, NodeId, Projection, Relabeling, Renamed, Set, Slot, Variant, majority,
-};
+use crate::engine::node::{Ballot, Canonical, Effects, Map, NodeId, Projection, Renamed, Set, Slot, Variant, majority};
 use std::sync::Arc;
 
 /// The maximum number of commands waiting for a slot.
@@ -15,7 +13,7 @@ pub const MAX_WAITING: usize = 1_000;
 pub(super) const CATCH_UP_SLOTS: Slot = 32;
 
 /// The state of a server in phase 1.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub struct Candidate {
     pub ballot: Ballot,
     pub promises: Set<NodeId>,
@@ -24,7 +22,7 @@ pub struct Candidate {
 }
 
 /// The state of a server in phase 2.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub struct Leader {
     pub ballot: Ballot,
     /// The next slot to propose in.
@@ -37,13 +35,15 @@ pub struct Leader {
     pub open: Map<Slot, OpenSlot>,
     /// The commands waiting for a slot, oldest first.
     pub waiting: Vec<ClientCommand>,
+    #[canonical(skip_if = Lease::is_unused)]
     pub lease: Lease,
     /// The servers that have promised. Kept only with reconfiguration, because later slots may have other voters.
+    #[canonical(skip_if = Set::is_empty)]
     pub promises: Set<NodeId>,
 }
 
 /// A proposal that is not applied yet.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub struct OpenSlot {
     pub entry: LogEntry,
     /// The servers that have voted for the entry.
@@ -51,6 +51,7 @@ pub struct OpenSlot {
     /// Whether the slot was open at the last heartbeat. If so, the next heartbeat requests the missing votes again.
     pub overdue: bool,
     /// The servers entitled to vote in the slot, as known at the time of the proposal. Empty without reconfiguration.
+    #[canonical(with = Projection::unprefixed)]
     pub electorate: Vec<NodeId>,
 }
 
@@ -428,84 +429,5 @@ impl Leader {
         self.waiting.contains(command)
             || self.open.values().any(|open| is_same(&open.entry))
             || self.reported.iter().any(|(slot, vote)| *slot >= self.next && is_same(&vote.entry))
-    }
-}
-
-impl Renamed for Candidate {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        let reported = self.reported.iter().map(|(slot, vote)| (*slot, vote.renamed(renaming)));
-        Self {
-            ballot: self.ballot.renamed(renaming),
-            promises: self.promises.renamed(renaming),
-            reported: reported.collect(),
-        }
-    }
-}
-
-impl Renamed for Leader {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        let reported = self.reported.iter().map(|(slot, vote)| (*slot, vote.renamed(renaming)));
-        let open = self.open.iter().map(|(slot, open)| (*slot, open.renamed(renaming)));
-        Self {
-            ballot: self.ballot.renamed(renaming),
-            next: self.next,
-            reported: reported.collect(),
-            reported_end: self.reported_end,
-            open: open.collect(),
-            waiting: self.waiting.iter().map(|command| command.renamed(renaming)).collect(),
-            lease: self.lease.renamed(renaming),
-            promises: self.promises.renamed(renaming),
-        }
-    }
-}
-
-impl Renamed for OpenSlot {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self {
-            entry: self.entry.renamed(renaming),
-            voters: self.voters.renamed(renaming),
-            overdue: self.overdue,
-            electorate: self.electorate.iter().map(|voter| voter.renamed(renaming)).collect(),
-        }
-    }
-}
-
-fn project_slots<T>(slots: &Map<Slot, T>, out: &mut Projection, project: impl Fn(&T, &mut Projection)) {
-    out.u32(u32::try_from(slots.len()).unwrap_or(u32::MAX));
-    for (slot, thing) in slots {
-        out.u64(*slot);
-        project(thing, out);
-    }
-}
-
-impl Canonical for Candidate {
-    fn project(&self, out: &mut Projection) {
-        self.ballot.project(out);
-        self.promises.project(out);
-        project_slots(&self.reported, out, Canonical::project);
-    }
-}
-
-impl Canonical for Leader {
-    fn project(&self, out: &mut Projection) {
-        self.ballot.project(out);
-        out.u64(self.next);
-        project_slots(&self.reported, out, Canonical::project);
-        out.u64(self.reported_end);
-        project_slots(&self.open, out, |open, out| {
-            open.entry.project(out);
-            open.voters.project(out);
-            out.u8(u8::from(open.overdue));
-            // An empty electorate, like empty promises, adds no bytes. This keeps existing digests stable.
-            open.electorate.iter().for_each(|voter| voter.project(out));
-        });
-        out.all(self.waiting.iter());
-        // An unused lease adds no bytes, which keeps existing digests stable.
-        if self.lease.asked > 0 {
-            self.lease.project(out);
-        }
-        if !self.promises.is_empty() {
-            self.promises.project(out);
-        }
     }
 }

@@ -14,23 +14,24 @@
 use super::leader::Leader;
 use super::server::{MultiPaxosRole, Server};
 use super::{ClientCommand, Config, Message, MultiPaxos, Reason, StateMachine, Timer};
-use crate::engine::node::{Ballot, Canonical, Effects, NodeId, Projection, Relabeling, Renamed, Set, Variant};
+use crate::engine::node::{Ballot, Canonical, Effects, NodeId, Projection, Renamed, Set, Variant};
 
 /// A leader's lease.
-#[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Default, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub struct Lease {
     /// The last round requested, starting at 1. Zero before the first request.
     pub asked: u32,
     /// The servers that have granted round `asked`, including the leader. Cleared when the round expires.
     pub granted_by: Set<NodeId>,
     /// The last round granted by a quorum, until it expires.
+    #[canonical(with = Projection::or_zero)]
     pub held: Option<u32>,
     /// Whether the leader still relies on an expired lease. Set only by the mistake [`Variant::LongLease`].
     pub overdue: bool,
 }
 
 /// A lease that a server has granted. It binds the server until the grant timer fires.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub struct Grant {
     /// The leader's ballot, or `None` after a restart.
     pub ballot: Option<Ballot>,
@@ -39,6 +40,11 @@ pub struct Grant {
 }
 
 impl Lease {
+    /// Whether the leader has never asked for a lease.
+    pub(super) fn is_unused(&self) -> bool {
+        self.asked == 0
+    }
+
     /// Returns whether the timer of `round` or an earlier round is running. An overdue lease does not count.
     fn runs_up_to(&self, round: u32) -> bool {
         (self.is_pending() && self.asked <= round) || (!self.overdue && self.held.is_some_and(|held| held <= round))
@@ -251,33 +257,5 @@ impl<S: StateMachine> Server<S> {
             out.cancel_timer(Timer::OddLease);
             out.cancel_timer(Timer::EvenLease);
         }
-    }
-}
-
-impl Renamed for Lease {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self { granted_by: self.granted_by.renamed(renaming), ..self.clone() }
-    }
-}
-
-impl Renamed for Grant {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self { ballot: self.ballot.renamed(renaming), ..*self }
-    }
-}
-
-impl Canonical for Lease {
-    fn project(&self, out: &mut Projection) {
-        out.u32(self.asked);
-        self.granted_by.project(out);
-        out.u32(self.held.unwrap_or(0));
-        out.u8(u8::from(self.overdue));
-    }
-}
-
-impl Canonical for Grant {
-    fn project(&self, out: &mut Projection) {
-        self.ballot.project(out);
-        out.u32(self.round);
     }
 }

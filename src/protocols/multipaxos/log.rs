@@ -1,12 +1,13 @@
 //! A server's durable log: a snapshot, followed by the votes in later slots.
 
 use super::{Applied, SlotVote, StateMachine};
-use crate::engine::node::{Ballot, Canonical, PersistentVec, Projection, Relabeling, Renamed, Slot, VoterHistory};
+use crate::engine::node::{Ballot, Canonical, PersistentVec, Renamed, Slot, VoterHistory};
 use std::hash::Hash;
 use std::sync::Arc;
 
 /// The state after applying all slots below `up_to`.
-#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical, Renamed)]
+#[renamed(bound(S: Clone))]
 pub struct LogSnapshot<S> {
     pub up_to: Slot,
     pub applied: Applied<S>,
@@ -15,12 +16,13 @@ pub struct LogSnapshot<S> {
 }
 
 /// The state on a node's disk. Clones share structure, so cloning is cheap even for a long log.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub struct Durable<S: StateMachine> {
     /// The highest ballot promised or voted in, for all slots at once.
     pub promised: Option<Ballot>,
     /// Clients only: the sequence number of the last command.
     pub asked: u32,
+    #[renamed(boxed)]
     snapshot: Arc<LogSnapshot<S>>,
     /// The highest vote in each slot after the snapshot.
     votes: PersistentVec<Option<SlotVote>>,
@@ -101,41 +103,6 @@ impl<S: StateMachine> Durable<S> {
         let covered = usize::try_from(snapshot.up_to.saturating_sub(self.first())).unwrap_or(usize::MAX);
         self.votes = self.votes.iter().skip(covered).cloned().collect();
         self.snapshot = snapshot;
-    }
-}
-
-impl<S: StateMachine> Renamed for LogSnapshot<S> {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self { up_to: self.up_to, applied: self.applied.renamed(renaming), voters: self.voters.renamed(renaming) }
-    }
-}
-
-impl<S: StateMachine> Renamed for Durable<S> {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self {
-            promised: self.promised.renamed(renaming),
-            asked: self.asked,
-            snapshot: Arc::new(self.snapshot.renamed(renaming)),
-            votes: self.votes.iter().map(|vote| vote.renamed(renaming)).collect(),
-        }
-    }
-}
-
-impl<S: StateMachine> Canonical for LogSnapshot<S> {
-    fn project(&self, out: &mut Projection) {
-        out.u64(self.up_to);
-        self.applied.project(out);
-        self.voters.project(out);
-    }
-}
-
-impl<S: StateMachine> Canonical for Durable<S> {
-    fn project(&self, out: &mut Projection) {
-        self.promised.project(out);
-        out.u32(self.asked);
-        self.snapshot.project(out);
-        out.u32(u32::try_from(self.votes.len()).unwrap_or(u32::MAX));
-        self.votes.iter().for_each(|vote| vote.project(out));
     }
 }
 

@@ -4,14 +4,16 @@ use super::{ClientCommand, LogEntry, LogSnapshot, SlotVote, StateMachine};
 use crate::engine::node::{Ballot, Canonical, Projection, Relabeling, Renamed, Slot, Value};
 use std::sync::Arc;
 
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical, Renamed)]
 pub enum Message<S: StateMachine> {
     /// Phase 1a for all slots: asks for a promise and for the votes in slot `from` and later.
+    #[canonical(tag = 1)]
     Prepare { ballot: Ballot, from: Slot },
     /// Phase 1b for all slots: promises `ballot` and reports earlier votes.
     Promise {
         ballot: Ballot,
         /// Covers requested slots that are no longer in the log or, with reconfiguration, are already applied.
+        #[renamed(with = relabel_snapshot)]
         snapshot: Option<Arc<LogSnapshot<S>>>,
         /// The highest vote in each requested slot that has one.
         votes: Vec<(Slot, SlotVote)>,
@@ -27,14 +29,21 @@ pub enum Message<S: StateMachine> {
         ballot: Ballot,
         commit: Slot,
         /// The lease round requested, if any.
+        #[canonical(with = Projection::unprefixed)]
         lease: Option<u32>,
     },
     /// Grants a lease round to the leader of `ballot`.
+    #[canonical(tag = 11)]
     Granted { ballot: Ballot, round: u32 },
     /// Asks for the entries chosen in slot `from` and later.
+    #[canonical(tag = 7)]
     Fetch { ballot: Ballot, from: Slot },
     /// Transfers a snapshot to a lagging server.
-    Install { ballot: Ballot, snapshot: Arc<LogSnapshot<S>> },
+    Install {
+        ballot: Ballot,
+        #[renamed(boxed)]
+        snapshot: Arc<LogSnapshot<S>>,
+    },
     /// Asks a server to execute a command.
     Request {
         command: ClientCommand,
@@ -59,101 +68,6 @@ impl<S: StateMachine> Message<S> {
     }
 }
 
-impl<S: StateMachine> Renamed for Message<S> {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        let mut message = self.clone();
-        match &mut message {
-            Message::Prepare { ballot, .. }
-            | Message::Heartbeat { ballot, .. }
-            | Message::Granted { ballot, .. }
-            | Message::Fetch { ballot, .. } => *ballot = ballot.renamed(renaming),
-            Message::Promise { ballot, snapshot, votes } => {
-                *ballot = ballot.renamed(renaming);
-                *snapshot = snapshot.as_ref().map(|snapshot| Arc::new(snapshot.renamed(renaming)));
-                votes.iter_mut().for_each(|(_, vote)| *vote = vote.renamed(renaming));
-            }
-            Message::Refuse { ballot, promised } => {
-                *ballot = ballot.renamed(renaming);
-                *promised = promised.renamed(renaming);
-            }
-            Message::Accept { ballot, entry, .. } | Message::Accepted { ballot, entry, .. } => {
-                *ballot = ballot.renamed(renaming);
-                *entry = entry.renamed(renaming);
-            }
-            Message::Install { ballot, snapshot } => {
-                *ballot = ballot.renamed(renaming);
-                *snapshot = Arc::new(snapshot.renamed(renaming));
-            }
-            Message::Request { command, .. } => *command = command.renamed(renaming),
-            Message::Reply { .. } => {}
-        }
-        message
-    }
-}
-
-impl<S: StateMachine> Canonical for Message<S> {
-    fn project(&self, out: &mut Projection) {
-        let mut tagged = |tag: u8, ballot: &Ballot| {
-            out.u8(tag);
-            ballot.project(out);
-        };
-        match self {
-            Message::Prepare { ballot, from } => {
-                tagged(1, ballot);
-                out.u64(*from);
-            }
-            Message::Promise { ballot, snapshot, votes } => {
-                tagged(2, ballot);
-                snapshot.as_deref().project(out);
-                out.u32(u32::try_from(votes.len()).unwrap_or(u32::MAX));
-                for (slot, vote) in votes {
-                    out.u64(*slot);
-                    vote.project(out);
-                }
-            }
-            Message::Refuse { ballot, promised } => {
-                tagged(3, ballot);
-                promised.project(out);
-            }
-            Message::Accept { ballot, slot, entry, commit } => {
-                tagged(4, ballot);
-                out.u64(*slot);
-                entry.project(out);
-                out.u64(*commit);
-            }
-            Message::Accepted { ballot, slot, entry } => {
-                tagged(5, ballot);
-                out.u64(*slot);
-                entry.project(out);
-            }
-            Message::Heartbeat { ballot, commit, lease } => {
-                tagged(6, ballot);
-                out.u64(*commit);
-                // An absent lease adds no bytes, which keeps existing digests stable.
-                lease.iter().for_each(|round| out.u32(*round));
-            }
-            Message::Granted { ballot, round } => {
-                tagged(11, ballot);
-                out.u32(*round);
-            }
-            Message::Fetch { ballot, from } => {
-                tagged(7, ballot);
-                out.u64(*from);
-            }
-            Message::Install { ballot, snapshot } => {
-                tagged(8, ballot);
-                snapshot.project(out);
-            }
-            Message::Request { command, forwarded } => {
-                out.u8(9);
-                command.project(out);
-                out.u8(u8::from(*forwarded));
-            }
-            Message::Reply { sequence, answer } => {
-                out.u8(10);
-                out.u32(*sequence);
-                answer.project(out);
-            }
-        }
-    }
+fn relabel_snapshot<T: Renamed>(renaming: &Relabeling, snapshot: Option<Arc<T>>) -> Option<Arc<T>> {
+    snapshot.map(|snapshot| Arc::new(snapshot.renamed(renaming)))
 }

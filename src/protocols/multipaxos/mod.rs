@@ -65,8 +65,8 @@ pub use vote::SlotVote;
 
 use super::log::{ClientProtocol, ClientReason};
 use crate::engine::node::{
-    Ballot, Canonical, Effect, Effects, Input, Kind, Label, Membership, NodeId, Observation, Projection, Protocol,
-    Quorums, Relabeling, Renamed, Set, Slot, TimerName, TimerPurpose, Transaction, Value, Variant, Variants,
+    Ballot, Canonical, Effect, Effects, Input, Kind, Label, Membership, NodeId, Observation, Protocol, Quorums,
+    Renamed, Set, Slot, TimerName, TimerPurpose, Transaction, Value, Variant, Variants,
 };
 
 /// The configuration shared by all nodes.
@@ -114,15 +114,17 @@ impl Config {
 }
 
 /// A Multi-Paxos node.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub enum MultiPaxos<S: StateMachine> {
-    Server(Box<Server<S>>),
+    #[canonical(tag = 1)]
+    Server(#[renamed(boxed)] Box<Server<S>>),
     Client(LogClient),
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical)]
 pub enum Timer {
     /// A server has not heard from a leader, or has not collected enough promises, in time.
+    #[canonical(tag = 1)]
     Election,
     /// The leader's next heartbeat is due.
     Heartbeat,
@@ -396,42 +398,5 @@ impl<S: StateMachine> ClientProtocol for MultiPaxos<S> {
 
     fn explain(why: ClientReason) -> Reason {
         Reason::Client(why)
-    }
-}
-
-impl<S: StateMachine> Renamed for MultiPaxos<S> {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        match self {
-            MultiPaxos::Server(server) => MultiPaxos::Server(Box::new(server.renamed(renaming))),
-            MultiPaxos::Client(client) => MultiPaxos::Client(client.renamed(renaming)),
-        }
-    }
-}
-
-impl<S: StateMachine> Canonical for MultiPaxos<S> {
-    fn project(&self, out: &mut Projection) {
-        match self {
-            MultiPaxos::Server(server) => {
-                out.u8(1);
-                server.project(out);
-            }
-            MultiPaxos::Client(client) => {
-                out.u8(2);
-                client.project(out);
-            }
-        }
-    }
-}
-
-impl Canonical for Timer {
-    fn project(&self, out: &mut Projection) {
-        out.u8(match self {
-            Timer::Election => 1,
-            Timer::Heartbeat => 2,
-            Timer::Retry => 3,
-            Timer::OddLease => 4,
-            Timer::EvenLease => 5,
-            Timer::Grant => 6,
-        });
     }
 }

@@ -12,7 +12,7 @@ use crate::engine::node::{
 use std::sync::Arc;
 
 /// A server's in-memory state, including a copy of its disk.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub struct Server<S: StateMachine> {
     pub(super) id: NodeId,
     pub(super) disk: Durable<S>,
@@ -22,18 +22,22 @@ pub struct Server<S: StateMachine> {
     pub(super) role: MultiPaxosRole,
     /// The ballot of the last known leader.
     pub(super) leader: Option<Ballot>,
+    #[renamed(with = Relabeling::round)]
     pub(super) highest_round: u32,
     /// The number of ballots started since the server last heard from a leader.
+    #[renamed(with = Relabeling::attempts)]
     pub(super) attempts: u32,
     /// The end of the batch being fetched. Reaching it triggers the next fetch.
+    #[canonical(with = Projection::unprefixed)]
     pub(super) fetch_end: Option<Slot>,
+    #[canonical(with = Projection::unprefixed)]
     pub(super) grant: Option<Grant>,
     /// The voters as determined by the applied slots. Empty without reconfiguration.
     pub(super) voters: VoterHistory,
 }
 
 /// A server's role. Servers act as acceptors in every role.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub enum MultiPaxosRole {
     Follower,
     /// Running phase 1.
@@ -385,60 +389,5 @@ impl MultiPaxosRole {
             MultiPaxosRole::Candidate(candidate) => Some(candidate.ballot),
             MultiPaxosRole::Leader(leader) => Some(leader.ballot),
         }
-    }
-}
-
-impl Renamed for MultiPaxosRole {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        match self {
-            MultiPaxosRole::Follower => MultiPaxosRole::Follower,
-            MultiPaxosRole::Candidate(candidate) => MultiPaxosRole::Candidate(candidate.renamed(renaming)),
-            MultiPaxosRole::Leader(leader) => MultiPaxosRole::Leader(leader.renamed(renaming)),
-        }
-    }
-}
-
-impl<S: StateMachine> Renamed for Server<S> {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self {
-            id: self.id.renamed(renaming),
-            disk: self.disk.renamed(renaming),
-            commit: self.commit,
-            applied: self.applied.renamed(renaming),
-            role: self.role.renamed(renaming),
-            leader: self.leader.renamed(renaming),
-            highest_round: renaming.round(self.highest_round),
-            attempts: renaming.attempts(self.attempts),
-            fetch_end: self.fetch_end,
-            grant: self.grant.renamed(renaming),
-            voters: self.voters.renamed(renaming),
-        }
-    }
-}
-
-impl<S: StateMachine> Canonical for Server<S> {
-    fn project(&self, out: &mut Projection) {
-        self.id.project(out);
-        self.disk.project(out);
-        out.u64(self.commit);
-        self.applied.project(out);
-        match &self.role {
-            MultiPaxosRole::Follower => out.u8(0),
-            MultiPaxosRole::Candidate(candidate) => {
-                out.u8(1);
-                candidate.project(out);
-            }
-            MultiPaxosRole::Leader(leader) => {
-                out.u8(2);
-                leader.project(out);
-            }
-        }
-        self.leader.project(out);
-        out.u32(self.highest_round);
-        out.u32(self.attempts);
-        // Absent values add no bytes, which keeps existing digests stable.
-        self.fetch_end.iter().for_each(|end| out.u64(*end));
-        self.grant.iter().for_each(|grant| grant.project(out));
-        self.voters.project(out);
     }
 }

@@ -1,18 +1,16 @@
 //! The acceptor promises and votes. It persists each promise and vote before it replies, unless a mistake is enabled.
 
 use super::{Config, Learning, Message, Mistake, Reason, Synod};
-use crate::engine::node::{
-    Ballot, Canonical, Effects, NodeId, Projection, Relabeling, Renamed, Value, Variant, Variants, Vote,
-};
+use crate::engine::node::{Ballot, Canonical, Effects, NodeId, Renamed, Value, Variant, Variants, Vote};
 
 /// An acceptor's in-memory state. It equals the state on disk unless a mistake skips a write.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub struct Acceptor {
     memory: Durable,
 }
 
 /// The state on a node's disk.
-#[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Default, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub struct Durable {
     /// The highest ballot promised or voted in (`maxBal`).
     pub promised: Option<Ballot>,
@@ -124,31 +122,6 @@ fn write_vote(variants: Variants, moved: bool, vote: Vote, out: &mut Effects<Syn
         out.persist(if variants.has(Variant::NoRaise) { Write::VoteAlone(vote) } else { Write::Voted(vote) });
     } else if moved && !variants.has(Variant::LosePromise) {
         out.persist(Write::Promised(vote.ballot));
-    }
-}
-
-impl Renamed for Acceptor {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self { memory: self.memory.renamed(renaming) }
-    }
-}
-
-impl Renamed for Durable {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self { promised: self.promised.renamed(renaming), vote: self.vote.renamed(renaming) }
-    }
-}
-
-impl Canonical for Acceptor {
-    fn project(&self, out: &mut Projection) {
-        self.memory.project(out);
-    }
-}
-
-impl Canonical for Durable {
-    fn project(&self, out: &mut Projection) {
-        self.promised.project(out);
-        self.vote.project(out);
     }
 }
 

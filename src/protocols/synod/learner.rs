@@ -1,21 +1,20 @@
 //! The learner counts votes. It learns a value once a quorum has voted for it in one ballot.
 
 use super::{Config, Learning, Message, Mistake, ONLY_SLOT, Reason, Synod};
-use crate::engine::node::{
-    Canonical, Effects, Map, NodeId, Projection, Relabeling, Renamed, Set, Variant, Variants, Vote,
-};
+use crate::engine::node::{Canonical, Effects, Map, NodeId, Projection, Renamed, Set, Variant, Variants, Vote};
 
 /// A learner's state. None of it survives a crash.
-#[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Default, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub struct Learner {
     votes: Map<Vote, Set<NodeId>>,
     /// The number of duplicates counted per vote, up to a quorum. Used only by the mistake [`Variant::DuplicateVote`].
+    #[canonical(with = project_repeats)]
     repeats: Map<Vote, u8>,
     learned: Option<LearnedDecision>,
 }
 
 /// The decision that a learner knows.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub struct LearnedDecision {
     /// The value and the ballot in which it was chosen.
     pub vote: Vote,
@@ -24,11 +23,13 @@ pub struct LearnedDecision {
 }
 
 /// How a learner found out about the decision.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub enum DecisionSource {
     /// The learner counted a quorum of votes.
     ByVotes,
     /// The given node sent a `Chosen` message.
+    // A node id is never 0, so it serves as the tag.
+    #[canonical(untagged)]
     By(NodeId),
 }
 
@@ -143,53 +144,11 @@ impl Learner {
     }
 }
 
-impl Renamed for Learner {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self {
-            votes: self.votes.renamed(renaming),
-            repeats: self.repeats.renamed(renaming),
-            learned: self.learned.renamed(renaming),
-        }
-    }
-}
-
-impl Renamed for LearnedDecision {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        let told = match self.told {
-            DecisionSource::ByVotes => DecisionSource::ByVotes,
-            DecisionSource::By(node) => DecisionSource::By(node.renamed(renaming)),
-        };
-        Self { vote: self.vote.renamed(renaming), told }
-    }
-}
-
-impl Canonical for Learner {
-    fn project(&self, out: &mut Projection) {
-        out.u32(u32::try_from(self.votes.len()).unwrap_or(u32::MAX));
-        for (vote, voters) in &self.votes {
-            vote.project(out);
-            out.all(voters.iter());
-        }
-        if !self.repeats.is_empty() {
-            // Tag 2 is unambiguous because the encoding of `learned` starts with 0 or 1.
-            out.u8(2);
-            out.u32(u32::try_from(self.repeats.len()).unwrap_or(u32::MAX));
-            for (vote, count) in &self.repeats {
-                vote.project(out);
-                out.u8(*count);
-            }
-        }
-        self.learned.project(out);
-    }
-}
-
-impl Canonical for LearnedDecision {
-    fn project(&self, out: &mut Projection) {
-        self.vote.project(out);
-        match self.told {
-            DecisionSource::ByVotes => out.u8(0),
-            DecisionSource::By(node) => node.project(out),
-        }
+fn project_repeats(out: &mut Projection, repeats: &Map<Vote, u8>) {
+    if !repeats.is_empty() {
+        // Tag 2 is unambiguous because the encoding of the next field starts with 0 or 1.
+        out.u8(2);
+        repeats.project(out);
     }
 }
 

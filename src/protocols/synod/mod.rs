@@ -56,8 +56,8 @@ pub use proposer::{Phase, Promises, Proposer, Timer};
 pub use reason::{BallotCause, Reason};
 
 use crate::engine::node::{
-    Ballot, Canonical, Effect, Effects, Input, Kind, Label, NodeId, Observation, Projection, Protocol, PruningContext,
-    Quorums, Relabeling, Renamed, Set, Slot, TimerPurpose, Value, Variant, Variants, Vote,
+    Ballot, Canonical, Effect, Effects, Input, Kind, Label, NodeId, Observation, Protocol, PruningContext, Quorums,
+    Renamed, Set, Slot, TimerPurpose, Value, Variant, Variants, Vote,
 };
 
 /// The slot under which the single decision is recorded.
@@ -96,7 +96,7 @@ pub enum Learning {
 }
 
 /// A node of the Synod protocol.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub struct Synod {
     id: NodeId,
     proposer: Proposer,
@@ -282,26 +282,6 @@ impl Protocol for Synod {
         Self: 'a,
     {
         pruning::is_irrelevant(config, to, message, outlook)
-    }
-}
-
-impl Renamed for Synod {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self {
-            id: self.id.renamed(renaming),
-            proposer: self.proposer.renamed(renaming),
-            acceptor: self.acceptor.renamed(renaming),
-            learner: self.learner.renamed(renaming),
-        }
-    }
-}
-
-impl Canonical for Synod {
-    fn project(&self, out: &mut Projection) {
-        self.id.project(out);
-        self.proposer.project(out);
-        self.acceptor.project(out);
-        self.learner.project(out);
     }
 }
 

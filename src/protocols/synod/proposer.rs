@@ -9,16 +9,18 @@ use crate::engine::node::{
 pub type Promises = Map<NodeId, Option<Vote>>;
 
 /// A proposer's state. None of it survives a crash.
-#[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Default, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub struct Proposer {
     wants: Option<Value>,
+    #[renamed(with = Relabeling::round)]
     highest_round: u32,
+    #[renamed(with = Relabeling::attempts)]
     attempts: u32,
     phase: Phase,
 }
 
 /// The progress of a proposer's current ballot.
-#[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Default, PartialEq, Eq, Hash, Debug, Renamed)]
 pub enum Phase {
     #[default]
     Idle,
@@ -41,9 +43,10 @@ pub enum Phase {
 }
 
 /// The timers of a proposer; at most one is armed.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical)]
 pub enum Timer {
     /// Set when a ballot starts. Fires when the replies are overdue.
+    #[canonical(tag = 1)]
     Timeout,
     /// Set when a ballot is refused. Fires when it is time to retry.
     BackOff,
@@ -278,70 +281,14 @@ fn choose_by_mistake(variants: Variants, promises: &Promises, wants: &Value) -> 
     Some(MistakenChoice { variant, value, used })
 }
 
-impl Renamed for Proposer {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self {
-            wants: self.wants.clone(),
-            highest_round: renaming.round(self.highest_round),
-            attempts: renaming.attempts(self.attempts),
-            phase: self.phase.renamed(renaming),
-        }
-    }
-}
-
-impl Renamed for Phase {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
+impl Canonical for Phase {
+    fn project(&self, out: &mut Projection) {
         match self {
-            Phase::Idle => Phase::Idle,
-            Phase::Preparing { ballot, promises, repeats } => Phase::Preparing {
-                ballot: ballot.renamed(renaming),
-                promises: promises.renamed(renaming),
-                repeats: *repeats,
-            },
-            Phase::Proposing { vote, promises } => {
-                Phase::Proposing { vote: vote.renamed(renaming), promises: promises.renamed(renaming) }
-            }
-            Phase::BackingOff { ballot, higher } => {
-                Phase::BackingOff { ballot: ballot.renamed(renaming), higher: higher.renamed(renaming) }
-            }
-        }
-    }
-}
-
-impl Canonical for Timer {
-    fn project(&self, out: &mut Projection) {
-        out.u8(match self {
-            Timer::Timeout => 1,
-            Timer::BackOff => 2,
-        });
-    }
-}
-
-impl Canonical for Proposer {
-    fn project(&self, out: &mut Projection) {
-        self.wants.project(out);
-        out.u32(self.highest_round);
-        out.u32(self.attempts);
-        match &self.phase {
             Phase::Idle => out.u8(0),
-            Phase::Preparing { ballot, promises, repeats } => {
-                out.u8(if *repeats == 0 { 1 } else { 4 });
-                ballot.project(out);
-                out.all(promises.iter());
-                if *repeats > 0 {
-                    out.u8(*repeats);
-                }
-            }
-            Phase::Proposing { vote, promises } => {
-                out.u8(2);
-                vote.project(out);
-                out.all(promises.iter());
-            }
-            Phase::BackingOff { ballot, higher } => {
-                out.u8(3);
-                ballot.project(out);
-                higher.project(out);
-            }
+            Phase::Preparing { ballot, promises, repeats: 0 } => (1_u8, ballot, promises).project(out),
+            Phase::Proposing { vote, promises } => (2_u8, vote, promises).project(out),
+            Phase::BackingOff { ballot, higher } => (3_u8, ballot, higher).project(out),
+            Phase::Preparing { ballot, promises, repeats } => (4_u8, ballot, (promises, repeats)).project(out),
         }
     }
 }

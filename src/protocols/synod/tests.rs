@@ -1,6 +1,7 @@
 //! Compares a node's effects with and without each bug lab mistake.
 
 use super::*;
+use crate::engine::node::Projection;
 use crate::engine::node::Variant;
 
 fn node(number: u8) -> NodeId {

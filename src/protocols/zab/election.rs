@@ -7,10 +7,10 @@
 use super::server::{Server, ZabRole};
 use super::service::Service;
 use super::{Config, Election, ElectionVote, Message, PeerState, Reason, Timer, Zab, Zxid};
-use crate::engine::node::{Canonical, Effects, Map, NodeId, Projection, Relabeling, Renamed, majority};
+use crate::engine::node::{Canonical, Effects, Map, NodeId, Renamed, majority};
 
 /// The state of a server during an election.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub struct Looking {
     /// This server's current vote.
     pub vote: ElectionVote,
@@ -250,41 +250,5 @@ impl Config {
     /// Returns the number of voters in a quorum.
     pub fn quorum(&self) -> u8 {
         majority(self.voters())
-    }
-}
-
-impl Renamed for Looking {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        let settled = self.settled.iter();
-        let early = self.early.iter();
-        Self {
-            vote: self.vote.renamed(renaming),
-            received: self.received.renamed(renaming),
-            settled: settled
-                .map(|(of, (leader, leads, round))| (of.renamed(renaming), (leader.renamed(renaming), *leads, *round)))
-                .collect(),
-            early: early.map(|(of, accepted)| (of.renamed(renaming), *accepted)).collect(),
-            finalizing: self.finalizing,
-        }
-    }
-}
-
-impl Canonical for Looking {
-    fn project(&self, out: &mut Projection) {
-        self.vote.project(out);
-        out.all(self.received.iter());
-        out.u32(u32::try_from(self.settled.len()).unwrap_or(u32::MAX));
-        for (of, (leader, leads, round)) in &self.settled {
-            of.project(out);
-            leader.project(out);
-            out.u8(u8::from(*leads));
-            out.u32(*round);
-        }
-        out.u32(u32::try_from(self.early.len()).unwrap_or(u32::MAX));
-        for (of, accepted) in &self.early {
-            of.project(out);
-            out.u32(*accepted);
-        }
-        out.u8(u8::from(self.finalizing));
     }
 }

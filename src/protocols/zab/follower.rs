@@ -4,23 +4,24 @@ use super::reason::ElectionCause;
 use super::server::{Server, ZabRole};
 use super::service::Service;
 use super::{Config, Election, ElectionVote, Message, Reason, Timer, Zab, Zxid};
-use crate::engine::node::{Canonical, Effects, NodeId, Projection, Relabeling, Renamed, Variant};
+use crate::engine::node::{Canonical, Effects, NodeId, Projection, Renamed, Variant};
 
 /// The state of a follower or observer.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub struct Following {
     /// The vote that ended the election.
     pub vote: ElectionVote,
     pub leader: NodeId,
     pub stage: FollowerPhase,
     /// The leader's epoch, once LEADERINFO has arrived.
+    #[canonical(with = Projection::plus_one)]
     pub epoch: Option<u32>,
     /// The highest zxid announced by COMMIT or INFORM, or zero.
     pub committed: Zxid,
 }
 
 /// A learner's own view of its progress.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical, Renamed)]
 pub enum FollowerPhase {
     /// Phase 1: agreeing on the epoch.
     Discovery,
@@ -127,21 +128,5 @@ impl<S: Service> Server<S> {
             _ if config.variants.has(Variant::OldEpochProposal) => out.explain(Reason::Stale { from }),
             _ => self.hang_up(from, out),
         }
-    }
-}
-
-impl Renamed for Following {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self { vote: self.vote.renamed(renaming), leader: self.leader.renamed(renaming), ..self.clone() }
-    }
-}
-
-impl Canonical for Following {
-    fn project(&self, out: &mut Projection) {
-        self.vote.project(out);
-        self.leader.project(out);
-        out.u8(self.stage as u8);
-        out.u32(self.epoch.map_or(0, |epoch| epoch.saturating_add(1)));
-        self.committed.project(out);
     }
 }

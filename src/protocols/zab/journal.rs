@@ -6,10 +6,10 @@
 use super::server::{Server, ZabRole};
 use super::service::Service;
 use super::{Config, FollowerPhase, Message, Reason, Timer, Write, Zab, ZabTxn, Zxid};
-use crate::engine::node::{Canonical, Effects, Projection, Relabeling, Renamed, Variant};
+use crate::engine::node::{Canonical, Effects, Renamed, Variant};
 
 /// The transactions that are in a server's in-memory log but not yet on disk.
-#[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Default, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub struct Journal {
     /// The unwritten transactions, oldest first.
     waiting: Vec<ZabTxn>,
@@ -99,18 +99,5 @@ impl<S: Service> Server<S> {
         }
         out.cancel_timer(Timer::Disk);
         waiting.into_iter().for_each(|txn| out.persist(Write::Logged(txn)));
-    }
-}
-
-impl Renamed for Journal {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self { waiting: self.waiting.iter().map(|txn| txn.renamed(renaming)).collect(), writing: self.writing }
-    }
-}
-
-impl Canonical for Journal {
-    fn project(&self, out: &mut Projection) {
-        out.all(self.waiting.iter());
-        out.u32(self.writing as u32);
     }
 }

@@ -4,18 +4,19 @@ use super::reason::ElectionCause;
 use super::server::{Server, ZabRole};
 use super::service::Service;
 use super::{Config, Election, ElectionVote, Message, Reason, Timer, Zab, ZabTxn, Zxid};
-use crate::engine::node::{Canonical, Effects, Map, NodeId, Projection, Relabeling, Renamed, Set};
+use crate::engine::node::{Canonical, Effects, Map, NodeId, Projection, Renamed, Set};
 
 /// The number of quorum checks after which a leader that is not yet established steps down.
 const MAX_ESTABLISH_CHECKS: u8 = 3;
 
 /// The state of an elected leader.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub struct Leading {
     /// The vote that ended the election.
     pub vote: ElectionVote,
     pub stage: LeaderPhase,
     /// The new epoch, once a quorum has reported its accepted epochs.
+    #[canonical(with = Projection::plus_one)]
     pub epoch: Option<u32>,
     /// The accepted epochs reported by FOLLOWERINFO, plus the leader's own.
     pub infos: Map<NodeId, u32>,
@@ -36,7 +37,7 @@ pub struct Leading {
 }
 
 /// The phase that a leader is in.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical, Renamed)]
 pub enum LeaderPhase {
     /// Phase 1: getting a quorum to accept a new epoch.
     Discovery,
@@ -47,7 +48,7 @@ pub enum LeaderPhase {
 }
 
 /// The leader's view of a learner's progress.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Renamed)]
 pub enum LearnerProgress {
     /// FOLLOWERINFO has arrived.
     Connected,
@@ -64,7 +65,7 @@ pub enum LearnerProgress {
 }
 
 /// A proposal that is not committed yet.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub struct OutstandingProposal {
     pub txn: ZabTxn,
     /// The voters that have persisted the transaction.
@@ -179,27 +180,6 @@ impl<S: Service> Server<S> {
     }
 }
 
-impl Renamed for OutstandingProposal {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self { txn: self.txn.renamed(renaming), acks: self.acks.renamed(renaming) }
-    }
-}
-
-impl Renamed for Leading {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self {
-            vote: self.vote.renamed(renaming),
-            infos: self.infos.iter().map(|(id, accepted)| (id.renamed(renaming), *accepted)).collect(),
-            epoch_acks: self.epoch_acks.renamed(renaming),
-            history_acks: self.history_acks.renamed(renaming),
-            learners: self.learners.iter().map(|(id, learner)| (id.renamed(renaming), *learner)).collect(),
-            outstanding: self.outstanding.iter().map(|one| one.renamed(renaming)).collect(),
-            heard: self.heard.renamed(renaming),
-            ..self.clone()
-        }
-    }
-}
-
 impl Canonical for LearnerProgress {
     fn project(&self, out: &mut Projection) {
         let (tag, last) = match self {
@@ -212,29 +192,5 @@ impl Canonical for LearnerProgress {
         };
         out.u8(tag);
         last.project(out);
-    }
-}
-
-impl Canonical for Leading {
-    fn project(&self, out: &mut Projection) {
-        self.vote.project(out);
-        out.u8(self.stage as u8);
-        out.u32(self.epoch.map_or(0, |epoch| epoch.saturating_add(1)));
-        out.u32(u32::try_from(self.infos.len()).unwrap_or(u32::MAX));
-        for (id, accepted) in &self.infos {
-            id.project(out);
-            out.u32(*accepted);
-        }
-        self.epoch_acks.project(out);
-        self.history_acks.project(out);
-        out.all(self.learners.iter());
-        out.u32(self.counter);
-        out.u32(u32::try_from(self.outstanding.len()).unwrap_or(u32::MAX));
-        for outstanding in &self.outstanding {
-            outstanding.txn.project(out);
-            outstanding.acks.project(out);
-        }
-        self.heard.project(out);
-        out.u8(self.waited);
     }
 }

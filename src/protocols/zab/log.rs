@@ -5,14 +5,14 @@
 
 use super::Zxid;
 use super::service::Service;
-use crate::engine::node::{Canonical, PersistentVec, Projection, Relabeling, Renamed, Transaction};
+use crate::engine::node::{Canonical, PersistentVec, Projection, Renamed, Transaction};
 use crate::protocols::log::ClientCommand;
 use std::fmt;
 use std::hash::Hash;
 use std::sync::Arc;
 
 /// A command with the zxid under which the primary broadcast it.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical, Renamed)]
 pub struct ZabTxn {
     pub zxid: Zxid,
     pub command: ClientCommand,
@@ -33,7 +33,7 @@ impl fmt::Display for ZabTxn {
 }
 
 /// The state after applying the first `count` transactions.
-#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical, Renamed)]
 pub struct ZabSnapshot<S: Service> {
     pub count: u64,
     /// The zxid of the last transaction included.
@@ -42,7 +42,7 @@ pub struct ZabSnapshot<S: Service> {
 }
 
 /// The history that a leader transfers in a SNAP message.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical, Renamed)]
 pub struct SnapPayload<S: Service> {
     /// The leader's applied state.
     pub snapshot: ZabSnapshot<S>,
@@ -58,7 +58,7 @@ impl<S: Service> SnapPayload<S> {
 }
 
 /// The state on a node's disk. Cloning is cheap even for a long log.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Renamed)]
 pub struct Durable<S: Service> {
     /// `acceptedEpoch` (f.p in the paper): the highest epoch accepted from a LEADERINFO. Lower epochs are refused.
     pub accepted_epoch: u32,
@@ -66,6 +66,7 @@ pub struct Durable<S: Service> {
     pub current_epoch: u32,
     /// Clients only: the sequence number of the last command.
     pub asked: u32,
+    #[renamed(boxed)]
     snapshot: Arc<ZabSnapshot<S>>,
     /// The number of transactions before the log, and the zxid of the last one.
     before: (u64, Zxid),
@@ -170,58 +171,6 @@ impl<S: Service> Durable<S> {
             }
             Write::Asked(sequence) => self.asked = *sequence,
         }
-    }
-}
-
-impl Renamed for ZabTxn {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self { zxid: self.zxid, command: self.command.renamed(renaming) }
-    }
-}
-
-impl<S: Service> Renamed for ZabSnapshot<S> {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self { applied: self.applied.renamed(renaming), ..self.clone() }
-    }
-}
-
-impl<S: Service> Renamed for SnapPayload<S> {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        let log = self.log.iter().map(|txn| txn.renamed(renaming)).collect();
-        Self { snapshot: self.snapshot.renamed(renaming), log }
-    }
-}
-
-impl<S: Service> Renamed for Durable<S> {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self {
-            snapshot: Arc::new(self.snapshot.renamed(renaming)),
-            log: self.log.iter().map(|txn| txn.renamed(renaming)).collect(),
-            ..self.clone()
-        }
-    }
-}
-
-impl Canonical for ZabTxn {
-    fn project(&self, out: &mut Projection) {
-        self.zxid.project(out);
-        self.command.project(out);
-    }
-}
-
-impl<S: Service> Canonical for ZabSnapshot<S> {
-    fn project(&self, out: &mut Projection) {
-        out.u64(self.count);
-        self.last.project(out);
-        self.applied.project(out);
-    }
-}
-
-impl<S: Service> Canonical for SnapPayload<S> {
-    fn project(&self, out: &mut Projection) {
-        self.snapshot.project(out);
-        out.u32(u32::try_from(self.log.len()).unwrap_or(u32::MAX));
-        self.log.iter().for_each(|txn| txn.project(out));
     }
 }
 

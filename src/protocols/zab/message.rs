@@ -2,11 +2,11 @@
 
 use super::service::Service;
 use super::{SnapPayload, ZabTxn, Zxid};
-use crate::engine::node::{Canonical, NodeId, Projection, Relabeling, Renamed};
+use crate::engine::node::{Canonical, NodeId, Projection, Renamed};
 use std::sync::Arc;
 
 /// A vote in a leader election. Votes are ordered by epoch, then by zxid, then by server id.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical, Renamed)]
 pub struct ElectionVote {
     /// The candidate's current epoch.
     pub epoch: u32,
@@ -17,7 +17,7 @@ pub struct ElectionVote {
 }
 
 /// The role that a server reports in election notifications.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical, Renamed)]
 pub enum PeerState {
     Looking,
     /// Following or observing a leader.
@@ -25,9 +25,10 @@ pub enum PeerState {
     Leading,
 }
 
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical, Renamed)]
 pub enum Message<S: Service> {
     /// Election: reports the sender's round, role and vote.
+    #[canonical(tag = 1)]
     Notification { round: u32, state: PeerState, vote: ElectionVote },
     /// Discovery (CEPOCH in the paper): a learner connects and reports its `acceptedEpoch`.
     FollowerInfo { accepted: u32 },
@@ -36,6 +37,7 @@ pub enum Message<S: Service> {
     /// Discovery (ACK-E in the paper): a learner accepts the epoch and will reject lower ones.
     AckEpoch {
         /// The learner's `currentEpoch`, or `None` if it had already accepted the new epoch and must not be counted.
+        #[canonical(with = Projection::plus_one)]
         current: Option<u32>,
         /// The learner's last zxid.
         last: Zxid,
@@ -46,6 +48,7 @@ pub enum Message<S: Service> {
     Trunc { to: Zxid },
     /// Synchronization: replaces the learner's history.
     Snap {
+        #[renamed(boxed)]
         history: Arc<SnapPayload<S>>,
         /// The last zxid in the history, or `epoch:0` if the epoch has no transactions yet.
         to: Zxid,
@@ -65,6 +68,8 @@ pub enum Message<S: Service> {
     /// A leader's heartbeat, or a learner's reply to it.
     Ping,
     /// A message of the [`Service`], sent to, by or on behalf of a client.
+    // Service messages write their own tags, starting at 15.
+    #[canonical(untagged)]
     Talk(S::Talk),
 }
 
@@ -78,80 +83,4 @@ impl<S: Service> Message<S> {
         }
         Some(altered)
     }
-}
-
-impl Renamed for ElectionVote {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self { leader: self.leader.renamed(renaming), ..*self }
-    }
-}
-
-impl<S: Service> Renamed for Message<S> {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        let mut message = self.clone();
-        match &mut message {
-            Message::Notification { vote, .. } => *vote = vote.renamed(renaming),
-            Message::Snap { history, .. } => *history = Arc::new(history.renamed(renaming)),
-            Message::Proposal { txn } | Message::Inform { txn } => *txn = txn.renamed(renaming),
-            Message::Talk(talk) => *talk = talk.renamed(renaming),
-            _ => {}
-        }
-        message
-    }
-}
-
-impl Canonical for ElectionVote {
-    fn project(&self, out: &mut Projection) {
-        out.u32(self.epoch);
-        self.zxid.project(out);
-        self.leader.project(out);
-    }
-}
-
-impl Canonical for PeerState {
-    fn project(&self, out: &mut Projection) {
-        out.u8(*self as u8);
-    }
-}
-
-impl<S: Service> Canonical for Message<S> {
-    fn project(&self, out: &mut Projection) {
-        let mut numbered = |tag: u8, number: u32| {
-            out.u8(tag);
-            out.u32(number);
-        };
-        match self {
-            Message::Notification { round, state, vote } => {
-                numbered(1, *round);
-                state.project(out);
-                vote.project(out);
-            }
-            Message::FollowerInfo { accepted } => numbered(2, *accepted),
-            Message::LeaderInfo { epoch } => numbered(3, *epoch),
-            Message::AckEpoch { current, last } => {
-                numbered(4, current.map_or(0, |current| current.saturating_add(1)));
-                last.project(out);
-            }
-            Message::Diff { to } => tagged(5, to, out),
-            Message::Trunc { to } => tagged(6, to, out),
-            Message::Snap { history, to } => {
-                tagged(7, &**history, out);
-                to.project(out);
-            }
-            Message::NewLeader { epoch } => numbered(8, *epoch),
-            Message::Ack { zxid } => tagged(9, zxid, out),
-            Message::UpToDate { committed } => tagged(10, committed, out),
-            Message::Proposal { txn } => tagged(11, txn, out),
-            Message::Commit { zxid } => tagged(12, zxid, out),
-            Message::Inform { txn } => tagged(13, txn, out),
-            Message::Ping => out.u8(14),
-            // Service messages write their own tags, starting at 15.
-            Message::Talk(talk) => talk.project(out),
-        }
-    }
-}
-
-fn tagged(tag: u8, thing: &impl Canonical, out: &mut Projection) {
-    out.u8(tag);
-    thing.project(out);
 }

@@ -97,7 +97,7 @@ pub use zxid::Zxid;
 use super::log::{ClientProtocol, ClientReason, SessionId};
 use crate::engine::node::{
     Ballot, Canonical, Channel, Dialing, Effect, Effects, Input, Kind, Label, NodeId, Observation, Projection,
-    Protocol, Relabeling, Renamed, Set, Slot, TimerName, TimerPurpose, Value, Variants,
+    Protocol, Renamed, Set, Slot, TimerName, TimerPurpose, Value, Variants,
 };
 
 /// How servers select a leader.
@@ -164,9 +164,10 @@ impl Config {
 }
 
 /// A Zab node.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub enum Zab<S: Service> {
-    Server(Box<Server<S>>),
+    #[canonical(tag = 1)]
+    Server(#[renamed(boxed)] Box<Server<S>>),
     Client(S::Client),
 }
 
@@ -460,30 +461,6 @@ impl<S: StateMachine> ClientProtocol for Zab<S> {
 
     fn explain(why: ClientReason) -> Reason {
         Reason::Client(why)
-    }
-}
-
-impl<S: Service> Renamed for Zab<S> {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        match self {
-            Zab::Server(server) => Zab::Server(Box::new(server.renamed(renaming))),
-            Zab::Client(client) => Zab::Client(client.renamed(renaming)),
-        }
-    }
-}
-
-impl<S: Service> Canonical for Zab<S> {
-    fn project(&self, out: &mut Projection) {
-        match self {
-            Zab::Server(server) => {
-                out.u8(1);
-                server.project(out);
-            }
-            Zab::Client(client) => {
-                out.u8(2);
-                client.project(out);
-            }
-        }
     }
 }
 

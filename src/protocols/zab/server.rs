@@ -9,11 +9,11 @@ use super::service::Service;
 use super::{
     Config, Durable, Election, ElectionVote, Message, PeerState, Reason, Timer, Write, Zab, ZabSnapshot, Zxid,
 };
-use crate::engine::node::{Canonical, Effects, NodeId, Projection, Relabeling, Renamed, Variant};
+use crate::engine::node::{Canonical, Effects, NodeId, Projection, Renamed, Variant};
 use std::sync::Arc;
 
 /// A server's in-memory state, including a copy of its disk.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Renamed)]
 pub struct Server<S: Service> {
     pub(crate) id: NodeId,
     /// The state of the disk once the writes in `journal` complete.
@@ -31,13 +31,13 @@ pub struct Server<S: Service> {
     pub(crate) role: ZabRole,
 }
 
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Renamed)]
 pub enum ZabRole {
     /// Electing a leader.
     Looking(Looking),
     /// Following or observing a leader.
     Following(Following),
-    Leading(Box<Leading>),
+    Leading(#[renamed(boxed)] Box<Leading>),
 }
 
 impl<S: Service> Server<S> {
@@ -246,32 +246,6 @@ impl<S: Service> Server<S> {
             Message::Ack { zxid } => self.on_ack(config, from, zxid, out),
             Message::Ping if matches!(self.role, ZabRole::Leading(_)) => self.on_pong(from, out),
             message => self.on_leader_message(config, from, message, out),
-        }
-    }
-}
-
-impl Renamed for ZabRole {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        match self {
-            ZabRole::Looking(looking) => ZabRole::Looking(looking.renamed(renaming)),
-            ZabRole::Following(following) => ZabRole::Following(following.renamed(renaming)),
-            ZabRole::Leading(leading) => ZabRole::Leading(Box::new(leading.renamed(renaming))),
-        }
-    }
-}
-
-impl<S: Service> Renamed for Server<S> {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        Self {
-            id: self.id.renamed(renaming),
-            disk: self.disk.renamed(renaming),
-            journal: self.journal.renamed(renaming),
-            delivered: self.delivered,
-            applied: self.applied.renamed(renaming),
-            desk: self.desk.renamed(renaming),
-            begun_epoch: self.begun_epoch,
-            round: self.round,
-            role: self.role.renamed(renaming),
         }
     }
 }

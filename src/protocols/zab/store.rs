@@ -5,15 +5,14 @@ use super::leader::{LeaderPhase, OutstandingProposal};
 use super::server::{Server, ZabRole};
 use super::service::Service;
 use super::{Config, FollowerPhase, MAX_OUTSTANDING, Message, Reason, Zab, ZabTxn};
-use crate::engine::node::{
-    Ballot, Canonical, Channel, Effects, Input, Kind, Label, NodeId, Projection, Relabeling, Renamed, Value, Variant,
-};
+use crate::engine::node::{Ballot, Canonical, Channel, Effects, Input, Kind, Label, NodeId, Renamed, Value, Variant};
 use crate::protocols::log::{Applied, ClientCommand, LastAnswer, LogClient, StateMachine};
 
 /// A datagram between a client and the servers.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical, Renamed)]
 pub enum StoreMessage {
     /// Asks a server to execute a command. `forwarded` is set when a learner relays it to the leader.
+    #[canonical(tag = 15)]
     Request { command: ClientCommand, forwarded: bool },
     /// Answers the client's command with this sequence number.
     Reply { sequence: u32, answer: Option<Value> },
@@ -127,42 +126,6 @@ impl<M: StateMachine> Server<M> {
     fn reply(&self, command: &ClientCommand, out: &mut Effects<Zab<M>>) {
         if let Some(LastAnswer { sequence, answer }) = self.applied.last_answer(command).cloned() {
             out.send(command.client, Message::Talk(StoreMessage::Reply { sequence, answer }));
-        }
-    }
-}
-
-impl Renamed for () {
-    fn renamed(&self, _: &Relabeling) -> Self {}
-}
-
-impl Renamed for StoreMessage {
-    fn renamed(&self, renaming: &Relabeling) -> Self {
-        match self {
-            StoreMessage::Request { command, forwarded } => {
-                StoreMessage::Request { command: command.renamed(renaming), forwarded: *forwarded }
-            }
-            reply @ StoreMessage::Reply { .. } => reply.clone(),
-        }
-    }
-}
-
-impl Canonical for () {
-    fn project(&self, _: &mut Projection) {}
-}
-
-impl Canonical for StoreMessage {
-    fn project(&self, out: &mut Projection) {
-        match self {
-            StoreMessage::Request { command, forwarded } => {
-                out.u8(15);
-                command.project(out);
-                out.u8(u8::from(*forwarded));
-            }
-            StoreMessage::Reply { sequence, answer } => {
-                out.u8(16);
-                out.u32(*sequence);
-                answer.project(out);
-            }
         }
     }
 }

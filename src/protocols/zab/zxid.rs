@@ -1,10 +1,10 @@
 //! Transaction ids.
 
-use crate::engine::node::{Canonical, Projection};
+use crate::engine::node::{Canonical, Renamed};
 use std::fmt;
 
 /// A transaction id, ordered by epoch and then by counter (Zab, section IV). Displayed as `2:1`.
-#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical, Renamed)]
 pub struct Zxid {
     /// The epoch of the primary that proposed the transaction.
     pub epoch: u32,
@@ -37,12 +37,5 @@ impl From<u64> for Zxid {
 impl fmt::Display for Zxid {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}:{}", self.epoch, self.counter)
-    }
-}
-
-impl Canonical for Zxid {
-    fn project(&self, out: &mut Projection) {
-        out.u32(self.epoch);
-        out.u32(self.counter);
     }
 }

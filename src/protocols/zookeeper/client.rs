@@ -534,7 +534,7 @@ impl Canonical for ZooKeeperClient {
         out.u8(self.connection as u8);
         out.u64(self.handle.session);
         out.u64(self.handle.last);
-        out.u32(u32::try_from(self.waiting.len()).unwrap_or(u32::MAX));
+        self.waiting.len().project(out);
         for waiting in &self.waiting {
             out.u32(waiting.number);
             out.u8(waiting.sent.into());

@@ -7,11 +7,11 @@ use super::{
     BroadcastReason, Config, Message, Out, Prepared, Reason, Server, SessionId, Timer, ZooKeeperMessage,
     ZooKeeperService, Zxid, because,
 };
-use crate::engine::node::{NodeId, Variant};
+use crate::engine::node::{Canonical, NodeId, Variant};
 use crate::protocols::log::ClientCommand;
 
 /// The leader's record of a session.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Canonical)]
 pub struct TrackedSession {
     /// The last known server of the session's client.
     pub server: Option<NodeId>,

@@ -3,10 +3,12 @@
 use super::console::{ZkReply, ZkRequest};
 use super::tree::{AuthId, WatchEvent, WriteRequest};
 use super::{SessionId, Zxid};
-use crate::engine::node::{Ballot, Canonical, Kind, Label, NodeId, Projection, Relabeling, Renamed};
+use crate::engine::node::{Ballot, Canonical, Kind, Label, NodeId, Projection, Renamed};
 
 /// A message sent to, by or on behalf of a client. `number` is the client's sequence number for the request.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Renamed)]
+// The messages name only clients, which are never relabeled.
+#[renamed(keep)]
 pub enum ZooKeeperMessage {
     /// Resumes `session`, or opens a new one if it is `None`. `last` is the last zxid that the client has seen.
     Connect { session: Option<SessionId>, number: u32, last: Zxid },
@@ -80,13 +82,6 @@ impl ZooKeeperMessage {
             ZooKeeperMessage::Pass(passed) => Some(passed.wish.to_string()),
             _ => None,
         }
-    }
-}
-
-impl Renamed for ZooKeeperMessage {
-    /// The messages name only clients, which are never relabeled.
-    fn renamed(&self, _: &Relabeling) -> Self {
-        self.clone()
     }
 }
 

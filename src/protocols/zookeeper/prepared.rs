@@ -1,21 +1,17 @@
 //! Tree transactions as the payload of log commands.
 
 use super::tree::TreeTxn;
-use crate::engine::node::{Canonical, NodeId, Projection};
+use crate::engine::node::{Canonical, NodeId};
 use crate::protocols::log::{ClientCommand, Payload};
 use std::fmt;
 
 /// A ZooKeeper transaction and the session that requested it.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical)]
 pub struct Prepared {
     pub session: u64,
+    // The command encodes the text of the transaction.
+    #[canonical(skip)]
     pub txn: TreeTxn,
-}
-
-impl Canonical for Prepared {
-    fn project(&self, out: &mut Projection) {
-        out.u64(self.session);
-    }
 }
 
 impl fmt::Display for Prepared {

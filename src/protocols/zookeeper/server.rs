@@ -13,18 +13,23 @@ use super::{
     Server, ServerRole, ServiceState, SessionId, Timer, TrackedSession, ZooKeeperMessage, ZooKeeperService, Zxid,
     because,
 };
-use crate::engine::node::{Canonical, Map, NodeId, Projection, Relabeling, Renamed, Set, Variant};
+use crate::engine::node::{Canonical, Map, NodeId, Projection, Renamed, Set, Variant};
 
 /// A server's in-memory state about its clients and, on the leader, about all sessions.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
+// Clients are never relabeled. Neither are servers, because they are not symmetric.
+#[renamed(keep)]
 pub struct ServerSessions {
     /// The connected clients.
     pub(super) visits: Map<NodeId, ConnectedClient>,
     /// The watches, keyed by client number.
+    #[canonical(with = project_watches)]
     pub(super) watches: Watches,
     /// The sessions heard from since the last report to the leader.
     pub(super) heard: Set<SessionId>,
     /// Leader only: the changes that are prepared but not applied yet.
+    // Follows from the uncommitted proposals.
+    #[canonical(skip)]
     pub(super) outstanding: OutstandingChanges,
     /// Leader only: all live sessions.
     pub(super) tracked: Map<SessionId, TrackedSession>,
@@ -33,7 +38,7 @@ pub struct ServerSessions {
 }
 
 /// A server's state for one connected client.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Canonical)]
 pub struct ConnectedClient {
     pub session: SessionId,
     /// Whether the session has been opened or revalidated on this connection.
@@ -45,9 +50,10 @@ pub struct ConnectedClient {
 }
 
 /// An unanswered request with the client's sequence number.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Canonical)]
 pub struct QueuedRequest {
     pub number: u32,
+    #[canonical(skip)]
     pub request: ZkRequest,
 }
 
@@ -459,42 +465,6 @@ impl Server<ZooKeeperService> {
     }
 }
 
-impl Renamed for ServerSessions {
-    /// Clients are never relabeled. Neither are Zab servers, because they are not symmetric.
-    fn renamed(&self, _: &Relabeling) -> Self {
-        self.clone()
-    }
-}
-
-impl Canonical for ServerSessions {
-    /// Omits `outstanding`, which follows from the uncommitted proposals.
-    fn project(&self, out: &mut Projection) {
-        let count = |count: usize, out: &mut Projection| out.u32(u32::try_from(count).unwrap_or(u32::MAX));
-        count(self.visits.len(), out);
-        for (client, visit) in &self.visits {
-            client.project(out);
-            out.u64(visit.session.0);
-            out.u8(visit.is_in.into());
-            count(visit.shown.len(), out);
-            visit.shown.iter().for_each(|shown| out.text(shown));
-            count(visit.queue.len(), out);
-            visit.queue.iter().for_each(|queued| out.u32(queued.number));
-        }
-        self.watches.iter().for_each(|(watch, mode)| out.text(&format!("{watch:?} {mode:?}")));
-        count(self.heard.len(), out);
-        self.heard.iter().for_each(|session| out.u64(session.0));
-        count(self.tracked.len(), out);
-        for (session, tracked) in &self.tracked {
-            out.u64(session.0);
-            tracked.server.project(out);
-            out.u8(tracked.is_closing.into());
-        }
-        count(self.syncs.len(), out);
-        for (zxid, learner, (client, number)) in &self.syncs {
-            zxid.project(out);
-            learner.project(out);
-            client.project(out);
-            out.u32(*number);
-        }
-    }
+fn project_watches(out: &mut Projection, watches: &Watches) {
+    watches.iter().for_each(|(watch, mode)| out.text(&format!("{watch:?} {mode:?}")));
 }

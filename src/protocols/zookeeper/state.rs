@@ -2,11 +2,13 @@
 
 use super::tree::{DataTree, TreeTxn, TxnHeader, TxnResult, ZnodeChange};
 use super::{ServiceState, SessionId};
-use crate::engine::node::{Canonical, Projection, Relabeling, Renamed, Set, StateFlaw};
+use crate::engine::node::{Canonical, Projection, Renamed, Set, StateFlaw};
 
 /// The data tree and the open sessions, which together form a snapshot.
-#[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Default, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
+#[renamed(keep)]
 pub struct ReplicatedState {
+    #[canonical(with = project_tree)]
     tree: DataTree,
     sessions: Set<SessionId>,
 }
@@ -69,12 +71,6 @@ impl ServiceState for ReplicatedState {
     }
 }
 
-impl Renamed for ReplicatedState {
-    fn renamed(&self, _: &Relabeling) -> Self {
-        self.clone()
-    }
-}
-
 impl PartialOrd for ReplicatedState {
     fn partial_cmp(&self, other: &Self) -> Option<std::cmp::Ordering> {
         Some(self.cmp(other))
@@ -87,12 +83,8 @@ impl Ord for ReplicatedState {
     }
 }
 
-impl Canonical for ReplicatedState {
-    /// Encodes the tree by its digest, so that the cost does not depend on its size.
-    fn project(&self, out: &mut Projection) {
-        out.u64(self.tree.last());
-        out.u64(self.tree.digest());
-        out.u32(u32::try_from(self.sessions.len()).unwrap_or(u32::MAX));
-        self.sessions.iter().for_each(|session| out.u64(session.0));
-    }
+/// Encodes the tree by its digest, so that the cost does not depend on its size.
+fn project_tree(out: &mut Projection, tree: &DataTree) {
+    out.u64(tree.last());
+    out.u64(tree.digest());
 }

@@ -20,18 +20,18 @@ impl<P: Protocol> Canonical for Simulation<P> {
         out.u64(self.setup.seed);
         out.u64(self.now.tick);
         out.u32(self.now.events);
-        project_count(self.flights.len(), out);
+        self.flights.len().project(out);
         for flight in self.flights.values() {
             flight.project(out);
         }
         self.sends.project(out);
-        project_count(self.timers.len(), out);
+        self.timers.len().project(out);
         for (timer, armed) in &self.timers {
             timer.project(out);
             out.u64(armed.set_tick);
             out.u64(armed.due_tick);
         }
-        project_count(self.timer_counts.len(), out);
+        self.timer_counts.len().project(out);
         for (timer, count) in &self.timer_counts {
             timer.project(out);
             out.u32(*count);
@@ -46,10 +46,6 @@ impl<P: Protocol> Canonical for Simulation<P> {
     }
 }
 
-fn project_count(count: usize, out: &mut Projection) {
-    out.u32(u32::try_from(count).unwrap_or(u32::MAX));
-}
-
 impl<M: Canonical> Canonical for Flight<M> {
     fn project(&self, out: &mut Projection) {
         self.name.from.project(out);
@@ -61,8 +57,8 @@ impl<M: Canonical> Canonical for Flight<M> {
         out.u32(self.copy);
         out.u64(self.sent_tick);
         out.u64(self.due_tick);
-        out.u64(self.loss_tick.unwrap_or(u64::MAX));
-        out.u64(self.held_since_tick.unwrap_or(u64::MAX));
+        out.or_max(&self.loss_tick);
+        out.or_max(&self.held_since_tick);
         // An unaltered message adds no bytes, which keeps existing digests stable.
         self.altered.iter().for_each(|altered| altered.project(out));
     }

@@ -1,6 +1,6 @@
 //! Checks that `EqualStates` detects a nondeterministic state machine.
 
-use crate::engine::node::{Canonical, NodeId, Projection, Value};
+use crate::engine::node::{Canonical, NodeId, Value};
 use crate::engine::world::{Action, Envelope, NetworkKind, Property, Step, Violation, World};
 use crate::protocols::ProtocolName;
 use crate::protocols::log::{ClientProtocol, KeyValue, StateMachine};
@@ -12,7 +12,7 @@ thread_local! {
 }
 
 /// A state machine that reaches a different state on every call.
-#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical)]
 struct Nondeterministic(u64);
 
 impl StateMachine for Nondeterministic {
@@ -23,12 +23,6 @@ impl StateMachine for Nondeterministic {
     fn apply(&mut self, _operation: &Value) -> Option<Value> {
         self.0 = DONE.replace(DONE.get() + 1);
         None
-    }
-}
-
-impl Canonical for Nondeterministic {
-    fn project(&self, out: &mut Projection) {
-        out.u64(self.0);
     }
 }
 
