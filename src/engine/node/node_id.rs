@@ -55,10 +55,10 @@ impl NodeId {
     }
 
     /// The inverse of [`NodeId::host_index`].
-    pub fn from_host_index(place: u8, node_count: u8) -> Option<Self> {
-        match place.checked_sub(node_count) {
+    pub fn from_host_index(index: u8, node_count: u8) -> Option<Self> {
+        match index.checked_sub(node_count) {
             Some(client) => Self::client(client.checked_add(1)?),
-            None => Self::new(place + 1),
+            None => Self::new(index + 1),
         }
     }
 

@@ -2,7 +2,7 @@
 
 use super::Fingerprint;
 use hashbrown::HashTable;
-use hashbrown::hash_table::Entry as Slot;
+use hashbrown::hash_table::Entry;
 
 /// The parent of an initial state.
 const NO_PARENT: u32 = u32::MAX;
@@ -51,7 +51,7 @@ impl VisitedSet {
         self.table.try_reserve(1, fingerprint_of).map_err(|_| Full)?;
         let number = u32::try_from(self.table.len()).ok().filter(|index| *index != NO_PARENT);
         let same = |index: &u32| fingerprint_of(index) == fingerprint;
-        let Slot::Vacant(slot) = self.table.entry(fingerprint, same, fingerprint_of) else { return Ok(None) };
+        let Entry::Vacant(slot) = self.table.entry(fingerprint, same, fingerprint_of) else { return Ok(None) };
         let index = number.ok_or(Full)?;
         if self.entries.last().is_none_or(|chunk| chunk.len() == CHUNK_LEN) {
             let mut chunk = Vec::new();

@@ -57,8 +57,8 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
             Command::Notice { node, peer, .. } => {
                 self.directions(&NetworkLink { from: *peer, to: *node, both_ways: false })?;
                 self.require_unpaused(*node)?;
-                let way = self.world().network().streams().way(*peer, *node);
-                match way.and_then(|way| way.head()) {
+                let queue = self.world().network().streams().way(*peer, *node);
+                match queue.and_then(|queue| queue.head()) {
                     Some(StreamItem::Closed) => Ok(()),
                     _ => Err(CommandError::NothingToNotice(*node, *peer)),
                 }
@@ -210,8 +210,8 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
                 self.event(moment, None, SimEventKind::Set(command.clone()), StepOutcome::default())
             }
             Command::SetLinkLoss(link, loss) => {
-                for way in link_directions(link) {
-                    self.profile.link_loss.insert(way, *loss);
+                for direction in link_directions(link) {
+                    self.profile.link_loss.insert(direction, *loss);
                 }
                 self.event(moment, None, SimEventKind::Set(command.clone()), StepOutcome::default())
             }
@@ -259,8 +259,8 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
                 self.profile.link_latency.clear();
             }
             Some(link) => {
-                for way in link_directions(link) {
-                    self.profile.link_latency.insert(way, latency);
+                for direction in link_directions(link) {
+                    self.profile.link_latency.insert(direction, latency);
                 }
             }
         }
@@ -272,7 +272,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         match command {
             Command::Cut(link) => {
                 let all = self.directions(link)?;
-                let cut: Vec<_> = all.into_iter().filter(|way| !cuts.contains(way)).collect();
+                let cut: Vec<_> = all.into_iter().filter(|direction| !cuts.contains(direction)).collect();
                 match cut.is_empty() {
                     true => Err(CommandError::AlreadyCut(link.from, link.to)),
                     false => Ok(Rewiring { cut, healed: Vec::new() }),
@@ -280,7 +280,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
             }
             Command::Heal(link) => {
                 let all = self.directions(link)?;
-                let healed: Vec<_> = all.into_iter().filter(|way| cuts.contains(way)).collect();
+                let healed: Vec<_> = all.into_iter().filter(|direction| cuts.contains(direction)).collect();
                 match healed.is_empty() {
                     true => Err(CommandError::NotCut(link.from, link.to)),
                     false => Ok(Rewiring { cut: Vec::new(), healed }),
@@ -350,7 +350,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
 
     fn is_up(&self, node: NodeId) -> Result<bool, CommandError> {
         let missing = CommandError::NoSuchNode(node, self.world().node_count());
-        self.world().host(node).map(|place| place.running.is_some()).ok_or(missing)
+        self.world().host(node).map(|host| host.running.is_some()).ok_or(missing)
     }
 
     fn require_up(&self, node: NodeId) -> Result<(), CommandError> {

@@ -48,7 +48,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
     /// left, and cancels it if the client is busy or down.
     pub(super) fn schedule_load(&mut self, client: NodeId, tick: u64) {
         let Some(load) = self.setup().load.filter(|_| client.is_client()) else { return };
-        let running = self.world.host(client).and_then(|place| place.running.as_ref());
+        let running = self.world.host(client).and_then(|host| host.running.as_ref());
         let idle = running.is_some_and(|running| running.node.is_idle_client());
         let demand = self.load_generator.0.entry(client).or_default();
         match demand.due_tick {

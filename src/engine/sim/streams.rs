@@ -194,16 +194,16 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
 
     /// Returns one flag per item in the world's queue, which is `true` for a close notification.
     fn close_flags_in_world(&self, (from, to): (NodeId, NodeId)) -> impl Iterator<Item = bool> {
-        let way = self.world.network().streams().way(from, to);
-        way.into_iter().flat_map(|way| way.items().map(|item| matches!(item, StreamItem::Closed)))
+        let queue = self.world.network().streams().way(from, to);
+        queue.into_iter().flat_map(|queue| queue.items().map(|item| matches!(item, StreamItem::Closed)))
     }
 
     fn queue_matches_world(&self, ends: (NodeId, NodeId)) -> bool {
         let known = self.stream_queues.queues.get(&ends).map_or(&[][..], Vec::as_slice);
-        let way = self.world.network().streams().way(ends.0, ends.1);
-        known.len() == way.map_or(0, StreamQueue::len)
+        let queue = self.world.network().streams().way(ends.0, ends.1);
+        known.len() == queue.map_or(0, StreamQueue::len)
             // Fast path: most queues contain no close notification.
-            && match way.is_some_and(StreamQueue::is_closing) {
+            && match queue.is_some_and(StreamQueue::is_closing) {
                 false => !known.iter().any(is_closed),
                 true => known.iter().map(is_closed).eq(self.close_flags_in_world(ends)),
             }

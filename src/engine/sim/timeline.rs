@@ -180,7 +180,7 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         let base_before = self.frontier.entry_base();
         match self.frontier.advance(&self.script, until) {
             None => return false,
-            Some(Advance::Reached(place)) => self.record_reached(place, base_before),
+            Some(Advance::Reached(index)) => self.record_reached(index, base_before),
             Some(Advance::Event(event)) => {
                 self.moments.push(event.moment);
                 self.last = Some(event);
@@ -217,18 +217,18 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         let base_before = self.frontier.entry_base();
         let start = self.keyframes.is_empty().then(|| self.frontier.clone());
         match self.frontier.advance_entry(&self.script, until) {
-            Some(place) => {
+            Some(index) => {
                 self.keyframes.extend(start.map(|start| (0, Arc::new(start))));
-                self.record_reached(place, base_before);
+                self.record_reached(index, base_before);
                 true
             }
             None => false,
         }
     }
 
-    fn record_reached(&mut self, place: usize, base_before: Moment) {
+    fn record_reached(&mut self, index: usize, base_before: Moment) {
         let (moment, events_before) = (self.frontier.entry_base(), self.moments.len());
-        self.reached.push(Reached { place, moment, events_before, base_before });
+        self.reached.push(Reached { place: index, moment, events_before, base_before });
     }
 
     /// Returns the number of events up to and including this moment.
@@ -277,15 +277,15 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         }
         let block = block_before(position);
         let mut state = self.start_of(block).expect("what has happened has a keyframe before it");
-        let Some(place) = position.checked_sub(1) else { return state };
-        self.replay_events(&mut state, place - block * KEYFRAME_EVENTS, &mut each);
+        let Some(index) = position.checked_sub(1) else { return state };
+        self.replay_events(&mut state, index - block * KEYFRAME_EVENTS, &mut each);
         let before = state.clone();
         let mut last = None;
         self.replay_events(&mut state, 1, |event, after| {
             each(event, after);
             last = Some(event.clone());
         });
-        let step = last.map(|event| ReplayedStep { place, event, before, after: state.clone() });
+        let step = last.map(|event| ReplayedStep { place: index, event, before, after: state.clone() });
         self.step.replace(step);
         state
     }

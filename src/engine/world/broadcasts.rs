@@ -129,7 +129,7 @@ impl Broadcasts {
     /// Returns the slots in which the server executed the command, in order. A correct run has at most one.
     pub(super) fn executed_slots<'a>(&'a self, server: NodeId, value: &'a Value) -> impl Iterator<Item = u64> + 'a {
         let same = move |(other, done, _): &&(NodeId, Value, u64)| (*other, done) == (server, value);
-        self.done.of(number_of_command(value)).filter(same).map(|(.., place)| *place)
+        self.done.of(number_of_command(value)).filter(same).map(|(.., slot)| *slot)
     }
 
     /// Returns the server's executions of this command number and of the same client's next executed command, each with
@@ -138,7 +138,7 @@ impl Broadcasts {
         let its = |facts: &(NodeId, Value, u64)| facts.0 == server;
         // Each server executes a command once, or twice with a mistake, which bounds the scan.
         let next = self.done.above_within(number).take(2 * MAX_SERVERS).find(|fact| its(fact));
-        self.done.of(number).filter(|fact| its(fact)).chain(next).map(|(_, value, place)| (value, *place)).collect()
+        self.done.of(number).filter(|fact| its(fact)).chain(next).map(|(_, value, slot)| (value, *slot)).collect()
     }
 
     /// Returns the epoch and id of each server that was established as primary or has broadcast. May contain
@@ -197,10 +197,10 @@ impl Broadcasts {
     }
 
     /// Whether the server has delivered the previous slot or installed a snapshot that ends there.
-    pub fn has_reached(&self, server: NodeId, place: u64) -> bool {
+    pub fn has_reached(&self, server: NodeId, slot: u64) -> bool {
         let delivered = |before: u64| self.delivered.of(before).any(|delivered| delivered.server == server);
-        let took_over = || self.snapshots_at(place).any(|took_over| took_over.server == server);
-        place.checked_sub(1).is_none_or(delivered) || took_over()
+        let took_over = || self.snapshots_at(slot).any(|took_over| took_over.server == server);
+        slot.checked_sub(1).is_none_or(delivered) || took_over()
     }
 
     /// Returns the installed snapshots that cover exactly `up_to` entries.
@@ -210,27 +210,27 @@ impl Broadcasts {
     }
 
     /// Returns each server's state digest after this slot.
-    pub fn states_at(&self, place: u64) -> impl Iterator<Item = (NodeId, u64)> {
-        let delivered = self.delivered.of(place).map(|delivered| (delivered.server, delivered.state));
-        delivered.chain(self.snapshots_at(place + 1).map(|took_over| (took_over.server, took_over.state)))
+    pub fn states_at(&self, slot: u64) -> impl Iterator<Item = (NodeId, u64)> {
+        let delivered = self.delivered.of(slot).map(|delivered| (delivered.server, delivered.state));
+        delivered.chain(self.snapshots_at(slot + 1).map(|took_over| (took_over.server, took_over.state)))
     }
 
     /// Returns two servers whose states differ after this slot but agreed before it. Both may be the same server.
-    pub(super) fn diverged_at(&self, place: u64) -> Option<[NodeId; 2]> {
-        let differ = |place| {
-            let mut all = self.states_at(place);
+    pub(super) fn diverged_at(&self, slot: u64) -> Option<[NodeId; 2]> {
+        let differ = |slot| {
+            let mut all = self.states_at(slot);
             let (one, state) = all.next()?;
             all.find(|(_, other)| *other != state).map(|(other, _)| [one, other])
         };
         // Report only the slot in which the divergence starts.
-        differ(place).filter(|_| place.checked_sub(1).is_none_or(|before| differ(before).is_none()))
+        differ(slot).filter(|_| slot.checked_sub(1).is_none_or(|before| differ(before).is_none()))
     }
 
     /// Returns the execution of this command with the highest slot, on any server.
     pub fn done(&self, value: &Value) -> Option<&Delivered> {
         let is_it = |delivered: &&Delivered| delivered.done && delivered.transaction.value == *value;
         let places = self.done.of(number_of_command(value)).filter(|(_, done, _)| done == value);
-        self.delivered.of(places.map(|(.., place)| *place).max()?).find(is_it)
+        self.delivered.of(places.map(|(.., slot)| *slot).max()?).find(is_it)
     }
 
     /// Returns the execution that an acknowledgement refers to. If the client reused a sequence number, this can be a
@@ -241,10 +241,10 @@ impl Broadcasts {
     }
 
     /// Returns the transactions broadcast for a slot, newest epoch first. Only the last eight epochs are searched.
-    pub fn broadcast_at(&self, place: u64) -> impl Iterator<Item = &Transaction> {
+    pub fn broadcast_at(&self, slot: u64) -> impl Iterator<Item = &Transaction> {
         const MOST_EPOCHS: usize = 8;
         let at = move |one: &Established| {
-            let counter = place.checked_sub(one.history)?.checked_add(1)?;
+            let counter = slot.checked_sub(one.history)?.checked_add(1)?;
             Some((one.epoch, u32::try_from(counter).ok()?))
         };
         let numbers = self.established.iter().rev().take(MOST_EPOCHS).filter_map(at);
@@ -284,20 +284,20 @@ impl Broadcasts {
             }
             Observation::Logged(transaction) => self.note_logged(server, transaction),
             Observation::LoggedAll(all) => all.into_iter().for_each(|one| self.note_logged(server, one)),
-            Observation::Delivered { place, transaction, done, state, flaw } => {
+            Observation::Delivered { place: slot, transaction, done, state, flaw } => {
                 if done {
                     let value = transaction.value.clone();
-                    self.done.insert(number_of_command(&value), (server, value, place));
+                    self.done.insert(number_of_command(&value), (server, value, slot));
                 }
-                self.delivered.insert(Delivered { place, transaction, server, done, state, flaw });
+                self.delivered.insert(Delivered { place: slot, transaction, server, done, state, flaw });
             }
-            Observation::Answered { place, transaction } => {
-                self.answered.insert(Delivered { place, transaction, server, done: true, state: 0, flaw: None });
+            Observation::Answered { place: slot, transaction } => {
+                self.answered.insert(Delivered { place: slot, transaction, server, done: true, state: 0, flaw: None });
             }
             Observation::Told(value) => {
-                if let Some(told) = self.acknowledged_execution(&value).cloned() {
-                    let transaction = Transaction { value, ..told.transaction };
-                    self.answered.insert(Delivered { server, state: 0, transaction, ..told });
+                if let Some(acknowledged) = self.acknowledged_execution(&value).cloned() {
+                    let transaction = Transaction { value, ..acknowledged.transaction };
+                    self.answered.insert(Delivered { server, state: 0, transaction, ..acknowledged });
                 }
             }
             Observation::TookOver { up_to, state } => {
@@ -321,14 +321,14 @@ impl Broadcasts {
 
 /// Returns the transactions delivered in a slot as chosen values. The epoch and primary form the ballot, and the
 /// servers that ever persisted the transaction are the voters.
-pub fn delivered_in(place: Slot, ledger: &Ledger) -> Vec<Chosen> {
+pub fn delivered_in(slot: Slot, ledger: &Ledger) -> Vec<Chosen> {
     let facts = ledger.broadcasts();
-    let mut found: Vec<&Transaction> = facts.delivered().of(place).map(|delivered| &delivered.transaction).collect();
+    let mut found: Vec<&Transaction> = facts.delivered().of(slot).map(|delivered| &delivered.transaction).collect();
     found.dedup();
     let chosen = |transaction: &Transaction| {
         let ballot = Ballot::new(transaction.epoch, facts.primary_of(transaction).unwrap_or(NodeId::FIRST));
         let vote = Vote { ballot, value: transaction.value.clone() };
-        Chosen { slot: place, vote, voters: facts.logged_by(transaction) }
+        Chosen { slot: slot, vote, voters: facts.logged_by(transaction) }
     };
     found.into_iter().map(chosen).collect()
 }

@@ -19,17 +19,16 @@ where
     P::Durable: 'a,
 {
     let acknowledged = ledger.broadcasts().answered();
-    let lacks = |id: &NodeId, place: Slot| !P::has_entry(disk(*id), place);
-    let is_gone = |place: Slot| match lead {
-        None => NodeId::all(P::node_count(config)).all(|id| lacks(&id, place)),
+    let lacks = |id: &NodeId, slot: Slot| !P::has_entry(disk(*id), slot);
+    let is_gone = |slot: Slot| match lead {
+        None => NodeId::all(P::node_count(config)).all(|id| lacks(&id, slot)),
         Some(_) => {
-            let electorate = ledger.electorate(place, P::quorums(config));
+            let electorate = ledger.electorate(slot, P::quorums(config));
             let voters = NodeId::all(P::acceptor_count(config)).filter(|id| electorate.has(*id));
-            voters.filter(|id| lacks(id, place)).count() >= usize::from(electorate.quorums.phase1)
+            voters.filter(|id| lacks(id, slot)).count() >= usize::from(electorate.quorums.phase1)
         }
     };
     let known = lead.map_or(0, |(_, known)| known);
-    let place =
-        (known..acknowledged.end()).find(|place| acknowledged.of(*place).next().is_some() && is_gone(*place))?;
-    Some(LostEntry { place, leader: lead.map(|(leader, _)| leader) })
+    let slot = (known..acknowledged.end()).find(|slot| acknowledged.of(*slot).next().is_some() && is_gone(*slot))?;
+    Some(LostEntry { place: slot, leader: lead.map(|(leader, _)| leader) })
 }

@@ -114,7 +114,7 @@ impl<P: Protocol> World<P> {
 
     /// Returns the disk and volatile state of a node, or `None` for an unknown id.
     pub fn host(&self, id: NodeId) -> Option<&NodeHost<P>> {
-        self.hosts.get(self.host_index(id)).map(|place| &**place)
+        self.hosts.get(self.host_index(id)).map(|host| &**host)
     }
 
     pub fn network(&self) -> &Network<P::Message> {
@@ -151,8 +151,8 @@ impl<P: Protocol> World<P> {
                 out.push(whole(Action::Duplicate(envelope.clone())));
             }
         }
-        for (id, place) in self.ids().zip(&self.hosts) {
-            let timers = place.running.iter().flat_map(|running| &running.timers);
+        for (id, host) in self.ids().zip(&self.hosts) {
+            let timers = host.running.iter().flat_map(|running| &running.timers);
             let may = |timer: &&P::Timer| self.may_fire(id, **timer);
             out.extend(timers.filter(may).map(|timer| whole(Action::Fire(id, *timer))));
         }
@@ -161,8 +161,8 @@ impl<P: Protocol> World<P> {
                 out.push(whole(Action::Request(*id, request.clone())));
             }
         }
-        for (id, place) in self.ids().zip(&self.hosts) {
-            match place.running {
+        for (id, host) in self.ids().zip(&self.hosts) {
+            match host.running {
                 Some(_) => out.push(whole(Action::Crash(id))),
                 None => out.extend([whole(Action::Restart(id)), whole(Action::RestartWiped(id))]),
             }
@@ -181,15 +181,15 @@ impl<P: Protocol> World<P> {
         if !P::CLOCKS {
             return true;
         }
-        let node = |id: NodeId| self.host(id).and_then(|place| place.running.as_ref()).map(|running| &running.node);
+        let node = |id: NodeId| self.host(id).and_then(|host| host.running.as_ref()).map(|running| &running.node);
         P::may_run_out(&self.config, (id, timer), &node)
     }
 
     fn enabled_on_streams(&self, out: &mut Vec<Step<P>>) {
         let whole = |action| Step { action, crash_after: None };
         let streams = self.network.streams();
-        for (from, to, way) in streams.iter() {
-            match way.head() {
+        for (from, to, queue) in streams.iter() {
+            match queue.head() {
                 Some(StreamItem::Message(message)) => {
                     let envelope = Envelope { from, to, message: message.clone() };
                     if self.can_deliver(&envelope).is_ok() {
@@ -238,8 +238,8 @@ impl<P: Protocol> World<P> {
             }
             Action::Crash(id) => {
                 self.running(*id)?;
-                let place = self.host_index(*id);
-                Arc::make_mut(&mut self.hosts[place]).running = None;
+                let index = self.host_index(*id);
+                Arc::make_mut(&mut self.hosts[index]).running = None;
                 self.close_connections(*id);
                 Ok(StepOutcome::default())
             }
@@ -263,16 +263,16 @@ impl<P: Protocol> World<P> {
     }
 
     fn running(&self, id: NodeId) -> Result<&VolatileState<P>, NotEnabled> {
-        let place = self.host(id).ok_or(NotEnabled::NoSuchNode(id))?;
-        place.running.as_ref().ok_or(NotEnabled::NodeDown(id))
+        let host = self.host(id).ok_or(NotEnabled::NoSuchNode(id))?;
+        host.running.as_ref().ok_or(NotEnabled::NodeDown(id))
     }
 
     fn can_deliver(&self, envelope: &Envelope<P::Message>) -> Result<(), NotEnabled> {
         let under_way = match P::channel(&envelope.message) {
             Channel::Datagram => self.network.contains(envelope),
             Channel::Stream => {
-                let way = self.network.streams().way(envelope.from, envelope.to);
-                let next = way.and_then(StreamQueue::head);
+                let queue = self.network.streams().way(envelope.from, envelope.to);
+                let next = queue.and_then(StreamQueue::head);
                 matches!(next, Some(StreamItem::Message(message)) if *message == envelope.message)
             }
         };
@@ -314,14 +314,14 @@ impl<P: Protocol> World<P> {
     }
 
     fn restart(&mut self, id: NodeId, wiped: bool) -> Result<StepOutcome<P>, NotEnabled> {
-        let place = self.host(id).ok_or(NotEnabled::NoSuchNode(id))?;
-        if place.running.is_some() {
+        let host = self.host(id).ok_or(NotEnabled::NoSuchNode(id))?;
+        if host.running.is_some() {
             return Err(NotEnabled::NodeUp(id));
         }
-        let place = self.host_index(id);
-        let outcome = Arc::make_mut(&mut self.hosts[place]).restart(id, &self.config, wiped);
+        let index = self.host_index(id);
+        let outcome = Arc::make_mut(&mut self.hosts[index]).restart(id, &self.config, wiped);
         if !self.forgery_delivered {
-            self.hosts[place].assert_invariants(id, &self.config);
+            self.hosts[index].assert_invariants(id, &self.config);
         }
         if wiped && !id.is_client() {
             self.detect_lost_entry(None);
@@ -369,10 +369,10 @@ impl<P: Protocol> World<P> {
     }
 
     fn handle(&mut self, id: NodeId, input: Input<P>, crash_after: Option<u16>) -> StepOutcome<P> {
-        let place = self.host_index(id);
-        let outcome = Arc::make_mut(&mut self.hosts[place]).handle(id, &self.config, input, crash_after);
+        let index = self.host_index(id);
+        let outcome = Arc::make_mut(&mut self.hosts[index]).handle(id, &self.config, input, crash_after);
         if !self.forgery_delivered {
-            self.hosts[place].assert_invariants(id, &self.config);
+            self.hosts[index].assert_invariants(id, &self.config);
         }
         self.publish_effects(id, outcome)
     }

@@ -48,11 +48,11 @@ impl Reads {
     }
 
     /// Records a read request and ignores retries. An entry counts as acknowledged as soon as the reply is sent.
-    pub(super) fn record_request(&mut self, value: Value, told: &Broadcasts) {
+    pub(super) fn record_request(&mut self, value: Value, broadcasts: &Broadcasts) {
         if !self.asked.contains_key(&value) {
             // An earlier read reveals all entries that its server had applied.
             let read = self.answered.end().saturating_sub(1);
-            self.asked.insert_mut(value, read.max(told.answered().end()));
+            self.asked.insert_mut(value, read.max(broadcasts.answered().end()));
         }
     }
 
@@ -61,13 +61,17 @@ impl Reads {
         self.answered.insert(read);
     }
 
-    /// Returns a stale read that saw exactly `place` entries, whether it was answered locally or through the log.
-    pub(super) fn stale(&self, place: Slot, told: &Broadcasts) -> Option<LocalRead> {
-        let misses = |value: &Value| self.required_entries(value) > place;
-        let through_log =
-            |told: &Delivered| LocalRead { place, value: told.transaction.value.clone(), server: told.server };
-        let mut own = self.answered.of(place).filter(|read| misses(&read.value)).cloned();
-        let mut log = told.answered().of(place).filter(|told| misses(&told.transaction.value)).map(through_log);
+    /// Returns a stale read that saw exactly `slot` entries, whether it was answered locally or through the log.
+    pub(super) fn stale(&self, slot: Slot, broadcasts: &Broadcasts) -> Option<LocalRead> {
+        let misses = |value: &Value| self.required_entries(value) > slot;
+        let through_log = |delivery: &Delivered| LocalRead {
+            place: slot,
+            value: delivery.transaction.value.clone(),
+            server: delivery.server,
+        };
+        let mut own = self.answered.of(slot).filter(|read| misses(&read.value)).cloned();
+        let mut log =
+            broadcasts.answered().of(slot).filter(|delivery| misses(&delivery.transaction.value)).map(through_log);
         own.next().or_else(|| log.next())
     }
 }

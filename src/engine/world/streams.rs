@@ -171,7 +171,7 @@ pub(crate) fn crash<M: Clone>(out: &mut StreamQueue<M>, back: &mut StreamQueue<M
 
 /// Whether breaking the connection would change anything.
 pub(crate) fn can_break<M: Clone>(one: &StreamQueue<M>, other: &StreamQueue<M>) -> bool {
-    [one, other].iter().any(|way| way.has_messages() || (way.open && !way.is_closing()))
+    [one, other].iter().any(|queue| queue.has_messages() || (queue.open && !queue.is_closing()))
 }
 
 /// Breaks the connection in both directions.
@@ -196,7 +196,7 @@ impl<M> Default for Streams<M> {
 impl<M: Clone> Streams<M> {
     /// Returns the queues in use, sorted by sender and receiver.
     pub fn iter(&self) -> impl Iterator<Item = (NodeId, NodeId, &StreamQueue<M>)> {
-        self.queues.iter().map(|((from, to), way)| (*from, *to, way))
+        self.queues.iter().map(|((from, to), queue)| (*from, *to, queue))
     }
 
     /// Returns the queue of one direction, if it is in use.
@@ -210,23 +210,23 @@ impl<M: Clone> Streams<M> {
 
     /// Whether breaking the connection between these nodes would change anything.
     pub fn can_break(&self, one: NodeId, other: NodeId) -> bool {
-        let way = |from, to| self.queues.get(&(from, to)).cloned().unwrap_or_default();
-        can_break(&way(one, other), &way(other, one))
+        let queue = |from, to| self.queues.get(&(from, to)).cloned().unwrap_or_default();
+        can_break(&queue(one, other), &queue(other, one))
     }
 
     /// Replaces the queue of one direction.
-    pub(crate) fn put(&mut self, from: NodeId, to: NodeId, way: StreamQueue<M>) {
-        match way.is_blank() {
+    pub(crate) fn put(&mut self, from: NodeId, to: NodeId, queue: StreamQueue<M>) {
+        match queue.is_blank() {
             true => self.queues.remove(&(from, to)),
-            false => self.queues.insert((from, to), way),
+            false => self.queues.insert((from, to), queue),
         };
     }
 
     /// Delivers the head of one queue.
     pub(super) fn arrive(&mut self, from: NodeId, to: NodeId) {
-        let mut way = self.queues.remove(&(from, to)).unwrap_or_default();
-        way.arrive();
-        self.put(from, to, way);
+        let mut queue = self.queues.remove(&(from, to)).unwrap_or_default();
+        queue.arrive();
+        self.put(from, to, queue);
     }
 
     /// Calls `change` with the outgoing and incoming queues of `node`'s connection to `peer`.
@@ -255,9 +255,9 @@ impl<M: Clone> Streams<M> {
 impl<M: Clone + Renamed> Renamed for Streams<M> {
     fn renamed(&self, renaming: &Relabeling) -> Self {
         let mut renamed = Self::default();
-        for (from, to, way) in self.iter() {
-            let way = way.map(|message| message.renamed(renaming));
-            renamed.put(from.renamed(renaming), to.renamed(renaming), way);
+        for (from, to, queue) in self.iter() {
+            let queue = queue.map(|message| message.renamed(renaming));
+            renamed.put(from.renamed(renaming), to.renamed(renaming), queue);
         }
         renamed
     }
@@ -267,11 +267,11 @@ impl<M: Canonical> Canonical for Streams<M> {
     /// Encodes each queue's endpoints, open flag and items. The other fields are derived from the items.
     fn project(&self, out: &mut Projection) {
         self.queues.len().project(out);
-        for (ends, way) in &self.queues {
+        for (ends, queue) in &self.queues {
             ends.project(out);
-            out.u8(u8::from(way.open));
-            way.items.len().project(out);
-            way.items.iter().for_each(|item| item.project(out));
+            out.u8(u8::from(queue.open));
+            queue.items.len().project(out);
+            queue.items.iter().for_each(|item| item.project(out));
         }
     }
 }

@@ -35,7 +35,7 @@ pub fn slots_touched<P: Protocol>(performed: &[Performed<P>], ledger: &Ledger) -
                     slots.extend(history..facts.answered().end());
                 }
                 Some(Observation::Told(value)) => {
-                    slots.extend(facts.acknowledged_execution(&value).map(|told| told.place))
+                    slots.extend(facts.acknowledged_execution(&value).map(|acknowledged| acknowledged.place))
                 }
                 Some(Observation::Read { place, .. }) => slots.push(place),
                 // The order of replies and watch events is checked in slot 0.

@@ -138,9 +138,9 @@ impl Learner {
         }
     }
 
-    fn learn(&mut self, vote: Vote, told: DecisionSource, out: &mut Effects<Synod>) {
+    fn learn(&mut self, vote: Vote, source: DecisionSource, out: &mut Effects<Synod>) {
         out.decide(ONLY_SLOT, vote.value.clone());
-        self.learned = Some(LearnedDecision { vote, told });
+        self.learned = Some(LearnedDecision { vote, told: source });
     }
 }
 
@@ -275,10 +275,10 @@ mod tests {
     #[test]
     fn a_conflicting_value_is_reported_and_the_learned_value_is_kept() {
         let (blue, red) = (vote(1, 2, "blue"), vote(4, 3, "red"));
-        let told = vec![Received::Chosen(2, blue.clone()), Received::Chosen(3, red.clone())];
+        let notifications = vec![Received::Chosen(2, blue.clone()), Received::Chosen(3, red.clone())];
         let contradicted =
             |from| Effect::Explain(Reason::Contradicted { from: node(from), vote: red.clone(), known: blue.clone() });
-        let learner = check(Learning::Notification, told, false, vec![contradicted(3)]);
+        let learner = check(Learning::Notification, notifications, false, vec![contradicted(3)]);
         assert_eq!(learner.learned().map(|learned| &learned.vote), Some(&blue));
         let voted =
             vec![Received::Chosen(2, blue.clone()), Received::Vote(1, red.clone()), Received::Vote(2, red.clone())];

@@ -66,18 +66,24 @@ impl<M: StateMachine> Service for M {
         }
     }
 
-    fn deliver(server: &mut Server<M>, config: &Config, place: u64, txn: ZabTxn, out: &mut Effects<Zab<M>>) {
+    fn deliver(server: &mut Server<M>, config: &Config, slot: u64, txn: ZabTxn, out: &mut Effects<Zab<M>>) {
         let mut done = server.applied.apply(&txn.command);
         if !done && config.variants.has(Variant::ApplyTwice) {
             out.explain(Reason::Mistake(Variant::ApplyTwice));
             server.applied.apply_unchecked(&txn.command);
             done = true;
         }
-        out.explain(Reason::Delivered { place, txn: txn.clone(), done, state: server.applied.digest(), flaw: None });
-        out.decide(place, txn.transaction().value);
+        out.explain(Reason::Delivered {
+            place: slot,
+            txn: txn.clone(),
+            done,
+            state: server.applied.digest(),
+            flaw: None,
+        });
+        out.decide(slot, txn.transaction().value);
         if matches!(server.role, ZabRole::Leading(_)) && server.applied.last_answer(&txn.command).is_some() {
             server.reply(&txn.command, out);
-            out.explain(Reason::Answers { place, txn });
+            out.explain(Reason::Answers { place: slot, txn });
         }
     }
 }

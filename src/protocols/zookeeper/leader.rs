@@ -44,12 +44,12 @@ impl Server<ZooKeeperService> {
     /// Turns a write into a transaction and proposes it. A failed write also consumes a zxid.
     pub(super) fn prepare(&mut self, config: &Config, from: NodeId, passed: ForwardedWrite, out: &mut Out) {
         let Some(zxid) = self.next_zxid() else { return };
-        let ForwardedWrite { client, number, session, known, wish } = passed;
+        let ForwardedWrite { client, number, session, known, wish: write } = passed;
         let header = TxnHeader { session: session.0, zxid: zxid.into(), time: 0, lax: !config.variants.is_empty() };
-        let depends_on = self.desk.outstanding.depends_on(&wish).map(Zxid::from);
-        let txn = match self.check_session(session, from, &wish) {
+        let depends_on = self.desk.outstanding.depends_on(&write).map(Zxid::from);
+        let txn = match self.check_session(session, from, &write) {
             Some(code) => TreeTxn::Error(Some(code)),
-            None => self.transaction(config, &header, &known, &wish, out),
+            None => self.transaction(config, &header, &known, &write, out),
         };
         let error = match &txn {
             TreeTxn::Error(code) => *code,
@@ -59,11 +59,11 @@ impl Server<ZooKeeperService> {
             }),
             _ => None,
         };
-        if wish == WriteRequest::OpenSession {
+        if write == WriteRequest::OpenSession {
             self.renew(session, out);
         }
-        let wish = wish.to_string().into();
-        out.explain(because(Reason::Prepares { client, wish, zxid, error, depends_on }));
+        let write = write.to_string().into();
+        out.explain(because(Reason::Prepares { client, wish: write, zxid, error, depends_on }));
         let prepared = Prepared { session: session.0, txn };
         self.propose(config, ClientCommand::of_prepared(client, number, prepared), out);
     }
@@ -73,27 +73,27 @@ impl Server<ZooKeeperService> {
         config: &Config,
         header: &TxnHeader,
         known: &[AuthId],
-        wish: &WriteRequest,
+        write: &WriteRequest,
         out: &mut Out,
     ) -> TreeTxn {
         let (tree, outstanding) = (self.applied.tree(), &mut self.desk.outstanding);
-        match wish {
+        match write {
             WriteRequest::CloseSession if config.variants.has(Variant::CloseApplied) => {
                 out.explain(BroadcastReason::Mistake(Variant::CloseApplied));
-                OutstandingChanges::default().prepare(tree, header, known, wish)
+                OutstandingChanges::default().prepare(tree, header, known, write)
             }
             WriteRequest::Multi(ops) if config.variants.has(Variant::TornMulti) => {
                 out.explain(BroadcastReason::Mistake(Variant::TornMulti));
                 let one = |op: &WriteOp| outstanding.prepare(tree, header, known, &WriteRequest::One(op.clone()));
                 TreeTxn::Multi(ops.iter().map(one).collect())
             }
-            _ => outstanding.prepare(tree, header, known, wish),
+            _ => outstanding.prepare(tree, header, known, write),
         }
     }
 
     /// Returns an error code if the session has expired or moved. Also records sessions that open or start closing.
-    fn check_session(&mut self, session: SessionId, from: NodeId, wish: &WriteRequest) -> Option<ErrorCode> {
-        if *wish == WriteRequest::OpenSession {
+    fn check_session(&mut self, session: SessionId, from: NodeId, write: &WriteRequest) -> Option<ErrorCode> {
+        if *write == WriteRequest::OpenSession {
             self.desk.tracked.insert(session, TrackedSession { server: Some(from), is_closing: false });
             return None;
         }
@@ -103,7 +103,7 @@ impl Server<ZooKeeperService> {
         if *tracked.server.get_or_insert(from) != from {
             return Some(ErrorCode::SessionMoved);
         }
-        tracked.is_closing = *wish == WriteRequest::CloseSession;
+        tracked.is_closing = *write == WriteRequest::CloseSession;
         None
     }
 
@@ -148,9 +148,9 @@ impl Server<ZooKeeperService> {
         let Some(tracked) = self.desk.tracked.get(&session).filter(|tracked| !tracked.is_closing) else { return };
         let (from, client) = (tracked.server.unwrap_or(self.id), session.client());
         out.explain(because(Reason::Expires { session }));
-        let wish = WriteRequest::CloseSession;
+        let write = WriteRequest::CloseSession;
         if let Some(client) = client {
-            let passed = ForwardedWrite { client, number: session.number(), session, known: Vec::new(), wish };
+            let passed = ForwardedWrite { client, number: session.number(), session, known: Vec::new(), wish: write };
             self.prepare(config, from, passed, out);
         }
     }

@@ -293,7 +293,7 @@ impl Server<ZooKeeperService> {
         visit.queue.push(queued);
         let leader = self.serving_leader().unwrap_or(self.id);
         match request {
-            ZkRequest::Write(wish) => self.forward_write(config, client, number, wish, out),
+            ZkRequest::Write(write) => self.forward_write(config, client, number, write, out),
             // The leader treats its own clients' syncs like reads.
             ZkRequest::Sync(_) if leader != self.id && !config.variants.has(Variant::SkipSync) => {
                 out.explain(because(Reason::AsksSync { client, leader }));
@@ -308,10 +308,10 @@ impl Server<ZooKeeperService> {
     }
 
     /// Forwards a write to the leader, or prepares it if this server is the leader.
-    fn forward_write(&mut self, config: &Config, client: NodeId, number: u32, wish: WriteRequest, out: &mut Out) {
+    fn forward_write(&mut self, config: &Config, client: NodeId, number: u32, write: WriteRequest, out: &mut Out) {
         let Some(visit) = self.desk.visits.get(&client) else { return };
         let known = auth_ids(&address(client), &visit.shown);
-        let passed = ForwardedWrite { client, number, session: visit.session, known, wish };
+        let passed = ForwardedWrite { client, number, session: visit.session, known, wish: write };
         match self.serving_leader() {
             Some(leader) if leader != self.id => {
                 out.explain(because(Reason::Passes { client, wish: passed.wish.to_string().into(), leader }));
@@ -338,10 +338,10 @@ impl Server<ZooKeeperService> {
         {
             let (QueuedRequest { number, request }, session) = (next.clone(), visit.session);
             let answer = self.execute_locally(client, session, &request, out);
-            let (last, place) = (self.last_applied(), self.delivered());
+            let (last, slot) = (self.last_applied(), self.delivered());
             if matches!(request, ZkRequest::Read(_) | ZkRequest::Sync(_)) {
                 let request = request.to_string().into();
-                out.explain(because(Reason::Reads { client, request, last, place }));
+                out.explain(because(Reason::Reads { client, request, last, place: slot }));
             }
             out.send(client, Message::Talk(ZooKeeperMessage::Reply { number, answer, last }));
             if let Some(visit) = self.desk.visits.get_mut(&client) {
@@ -389,7 +389,7 @@ impl Server<ZooKeeperService> {
     // ----- what is committed
 
     /// Applies a committed transaction, fires its watches, and then answers its client.
-    pub(super) fn apply(&mut self, config: &Config, place: u64, txn: &LoggedTxn, out: &mut Out) {
+    pub(super) fn apply(&mut self, config: &Config, slot: u64, txn: &LoggedTxn, out: &mut Out) {
         let Some(Prepared { session, txn: prepared }) = txn.command.prepared().cloned() else { return };
         let header = TxnHeader { session, zxid: txn.zxid.into(), time: 0, lax: !config.variants.is_empty() };
         let mut changes = Vec::new();
@@ -397,16 +397,16 @@ impl Server<ZooKeeperService> {
         self.desk.outstanding.applied(header.zxid);
         let (state, flaw) = (self.applied.digest(), self.applied.flaw(&header, &prepared, &done));
         debug_assert!(flaw.is_none() || !config.variants.is_empty(), "{flaw:?}");
-        out.explain(BroadcastReason::Delivered { place, txn: txn.clone(), done: true, state, flaw });
-        out.decide(place, txn.transaction().value);
+        out.explain(BroadcastReason::Delivered { place: slot, txn: txn.clone(), done: true, state, flaw });
+        out.decide(slot, txn.transaction().value);
         let is_late = config.variants.has(Variant::LateEvent) && !changes.is_empty();
         if is_late {
             out.explain(BroadcastReason::Mistake(Variant::LateEvent));
-            self.answer_writer(config, place, txn, done.clone(), out);
+            self.answer_writer(config, slot, txn, done.clone(), out);
         }
         changes.iter().for_each(|change| self.fire_watches(change, txn.zxid, out));
         if !is_late {
-            self.answer_writer(config, place, txn, done, out);
+            self.answer_writer(config, slot, txn, done, out);
         }
         match prepared {
             // Learners report the new session, so its timeout runs from the commit rather than from the request.
@@ -435,7 +435,7 @@ impl Server<ZooKeeperService> {
     }
 
     /// Answers the transaction's client if it is connected to this server.
-    fn answer_writer(&mut self, config: &Config, place: u64, txn: &LoggedTxn, done: TxnResult, out: &mut Out) {
+    fn answer_writer(&mut self, config: &Config, slot: u64, txn: &LoggedTxn, done: TxnResult, out: &mut Out) {
         let (client, number) = (txn.command.client, txn.command.sequence);
         let session = txn.command.prepared().map(|prepared| SessionId(prepared.session));
         let is_first = |visit: &&ConnectedClient| {
@@ -445,7 +445,7 @@ impl Server<ZooKeeperService> {
         if matches!(done, TxnResult::Failed(Some(ErrorCode::SessionMoved))) {
             return self.disconnect_client(client, out);
         }
-        out.explain(BroadcastReason::Answers { place, txn: txn.clone() });
+        out.explain(BroadcastReason::Answers { place: slot, txn: txn.clone() });
         if visit.is_in {
             return self.answer_first(config, client, ZkReply::Done(done), out);
         }

@@ -38,24 +38,24 @@ impl<P: Protocol> LivenessProbe<P> {
         &mut self,
         config: &P::Config,
         requests: &[(NodeId, P::Request)],
-        places: &[u32],
+        hosts: &[u32],
         tables: &Tables<P>,
     ) -> bool {
-        let sum = mix(places.iter().fold(0, |sum, place| sum.wrapping_add(tables.hosts.hash(*place))));
+        let sum = mix(hosts.iter().fold(0, |sum, host_id| sum.wrapping_add(tables.hosts.hash(*host_id))));
         if let Some((_, answer)) = self.answers.find(sum, |(known, _)| *known == sum) {
             return *answer;
         }
         for number in self.host_ids.len()..tables.hosts.len() {
-            let place = self.tables.hosts.intern(tables.hosts.get(number as u32).clone());
-            self.host_ids.push(place);
+            let host_id = self.tables.hosts.intern(tables.hosts.get(number as u32).clone());
+            self.host_ids.push(host_id);
         }
-        let mut places: Vec<u32> = places.iter().map(|place| self.host_ids[*place as usize]).collect();
+        let mut hosts: Vec<u32> = hosts.iter().map(|host_id| self.host_ids[*host_id as usize]).collect();
         for (at, node) in NodeId::all(P::node_count(config)).enumerate() {
-            if self.tables.hosts.get(places[at]).1.running.is_none() {
-                self.take(config, &mut places, Action::Restart(node), &mut Vec::new());
+            if self.tables.hosts.get(hosts[at]).1.running.is_none() {
+                self.take(config, &mut hosts, Action::Restart(node), &mut Vec::new());
             }
         }
-        let answer = requests.iter().any(|request| self.leads_to_decision(config, request, places.clone()));
+        let answer = requests.iter().any(|request| self.leads_to_decision(config, request, hosts.clone()));
         self.answers.insert_unique(sum, (sum, answer), |(sum, _)| *sum);
         answer
     }
@@ -65,25 +65,24 @@ impl<P: Protocol> LivenessProbe<P> {
         &mut self,
         config: &P::Config,
         (leader, request): &(NodeId, P::Request),
-        mut places: Vec<u32>,
+        mut hosts: Vec<u32>,
     ) -> bool {
         (0..MAX_BALLOTS).any(|_| {
-            let running =
-                self.tables.hosts.get(places[usize::from(self.tables.host_index(*leader))]).1.running.as_ref();
+            let running = self.tables.hosts.get(hosts[usize::from(self.tables.host_index(*leader))]).1.running.as_ref();
             let timer = running.and_then(|running| running.timers.first().copied());
             let begin =
                 timer.map_or_else(|| Action::Request(*leader, request.clone()), |timer| Action::Fire(*leader, timer));
-            self.play_out(config, &mut places, begin)
+            self.play_out(config, &mut hosts, begin)
         })
     }
 
     /// Applies the action and delivers all resulting messages. Returns whether a node learned a value.
-    fn play_out(&mut self, config: &P::Config, places: &mut [u32], action: Action<P>) -> bool {
+    fn play_out(&mut self, config: &P::Config, hosts: &mut [u32], action: Action<P>) -> bool {
         let (mut waiting, mut refusals) = (VecDeque::new(), VecDeque::new());
         let mut next = Some(action);
         while let Some(action) = next {
             let mut sent = Vec::new();
-            if self.take(config, places, action, &mut sent) {
+            if self.take(config, hosts, action, &mut sent) {
                 return true;
             }
             for message in sent {
@@ -100,12 +99,12 @@ impl<P: Protocol> LivenessProbe<P> {
     }
 
     /// Applies one action and appends its messages to `sent`. Returns whether the node learned a value.
-    fn take(&mut self, config: &P::Config, places: &mut [u32], action: Action<P>, sent: &mut Vec<u32>) -> bool {
+    fn take(&mut self, config: &P::Config, hosts: &mut [u32], action: Action<P>, sent: &mut Vec<u32>) -> bool {
         let at = usize::from(self.tables.host_index(action.node()));
         let action = self.tables.actions.intern(action);
-        let local = self.tables.local(config, (places[at], action, 0));
+        let local = self.tables.local(config, (hosts[at], action, 0));
         let local = self.tables.get(local);
-        places[at] = local.host;
+        hosts[at] = local.host;
         sent.extend_from_slice(&local.sent);
         local.ledger_effects.iter().any(|effect| matches!(effect, Effect::Decide { .. }))
     }

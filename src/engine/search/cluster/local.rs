@@ -102,20 +102,20 @@ impl<P: Protocol> Tables<P> {
     }
 
     /// Returns the id of the host state after [`Protocol::settle`] has normalized it.
-    pub fn normalized(&mut self, config: &P::Config, place: u32, spent: bool) -> u32 {
+    pub fn normalized(&mut self, config: &P::Config, host_id: u32, spent: bool) -> u32 {
         let known = &mut self.normalized[usize::from(spent)];
-        if known.len() <= place as usize {
-            known.resize(place as usize + 1, u32::MAX);
+        if known.len() <= host_id as usize {
+            known.resize(host_id as usize + 1, u32::MAX);
         }
-        if known[place as usize] != u32::MAX {
-            return known[place as usize];
+        if known[host_id as usize] != u32::MAX {
+            return known[host_id as usize];
         }
-        let (index, mut after) = self.hosts.get(place).clone();
+        let (index, mut after) = self.hosts.get(host_id).clone();
         if let Some(running) = &mut after.running {
             running.node.settle(config, &mut running.timers, spent);
         }
         let after = self.hosts.intern((index, after));
-        self.normalized[usize::from(spent)][place as usize] = after;
+        self.normalized[usize::from(spent)][host_id as usize] = after;
         after
     }
 
@@ -127,10 +127,10 @@ impl<P: Protocol> Tables<P> {
     fn compute_transition(
         &mut self,
         config: &P::Config,
-        (place, action, crash_after): TransitionKey,
+        (host_id, action, crash_after): TransitionKey,
     ) -> LocalTransition<P> {
         let action = self.actions.get(action).clone();
-        let (index, mut after) = self.hosts.get(place).clone();
+        let (index, mut after) = self.hosts.get(host_id).clone();
         let node = action.node();
         let crash_after = Some(crash_after).filter(|after| *after > 0);
         let outcome = match &action {
@@ -159,7 +159,7 @@ impl<P: Protocol> Tables<P> {
         let after = self.hosts.intern((index, after));
         let asked = matches!(action, Action::Request(..));
         LocalTransition {
-            is_no_op: after == place && sent.is_empty() && doings.is_empty() && !asked,
+            is_no_op: after == host_id && sent.is_empty() && doings.is_empty() && !asked,
             host: after,
             sent: sent.into(),
             stream_ops: doings.into(),
@@ -233,6 +233,6 @@ impl<P: Protocol> Tables<P> {
     }
 }
 
-fn sum_of((place, action, crash_after): TransitionKey) -> u64 {
-    mix(mix(u64::from(place) << 32 | u64::from(action)) ^ u64::from(crash_after))
+fn sum_of((host_id, action, crash_after): TransitionKey) -> u64 {
+    mix(mix(u64::from(host_id) << 32 | u64::from(action)) ^ u64::from(crash_after))
 }

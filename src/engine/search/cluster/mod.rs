@@ -225,12 +225,12 @@ impl<P: Protocol> Cluster<P> {
 
     /// Unpacks a state into a world.
     pub fn world(&self, state: &PackedState) -> World<P> {
-        let places = state.hosts(self.node_count()).iter().map(|place| self.tables.hosts.get(*place).1.clone());
+        let hosts = state.hosts(self.node_count()).iter().map(|host_id| self.tables.hosts.get(*host_id).1.clone());
         let sent: Vec<_> =
             state.messages(self.node_count()).map(|message| self.tables.messages.get(message).clone()).collect();
         let ledger = self.tables.ledgers.get(state.ledger(self.node_count())).clone();
         let streams = self.tables.streams(state, self.node_count());
-        World::from_parts(self.config.clone(), places.collect(), &sent, ledger).with_streams(streams)
+        World::from_parts(self.config.clone(), hosts.collect(), &sent, ledger).with_streams(streams)
     }
 
     fn node_count(&self) -> usize {
@@ -240,18 +240,18 @@ impl<P: Protocol> Cluster<P> {
     /// Extends the derived caches to cover newly interned host states, messages and ledgers.
     fn update_caches(&mut self) {
         for number in self.host_actions.len()..self.tables.hosts.len() {
-            let (index, place) = self.tables.hosts.get(number as u32).clone();
+            let (index, host) = self.tables.hosts.get(number as u32).clone();
             let node = self.start.ids().nth(index.into()).expect("every host belongs to a node");
-            let prospect = self.actions_of_host(node, &place);
+            let prospect = self.actions_of_host(node, &host);
             self.host_actions.push(prospect);
         }
         self.property_cache.catch_up(&self.tables.ledgers);
         self.symmetry.catch_up(&self.tables);
     }
 
-    fn actions_of_host(&mut self, node: NodeId, place: &NodeHost<P>) -> HostActions {
+    fn actions_of_host(&mut self, node: NodeId, host: &NodeHost<P>) -> HostActions {
         let actions = &mut self.tables.actions;
-        match &place.running {
+        match &host.running {
             Some(running) => HostActions {
                 up: true,
                 fires: running.timers.iter().map(|timer| actions.intern(Action::Fire(node, *timer))).collect(),
@@ -269,8 +269,8 @@ impl<P: Protocol> Cluster<P> {
     /// this preserves both reachability and the lengths of shortest schedules.
     fn normalize(&mut self, change: &mut StateBuilder, before: &PackedState, node: u8, local: u32) {
         let spent = self.is_spent(change, node);
-        let place = self.tables.normalized(&self.config, change.host(node), spent);
-        change.set_host(node, place, &self.tables);
+        let host_id = self.tables.normalized(&self.config, change.host(node), spent);
+        change.set_host(node, host_id, &self.tables);
         self.update_caches();
         let mut doubtful = std::mem::take(&mut self.to_recheck);
         doubtful.clear();
@@ -321,9 +321,9 @@ impl<P: Protocol> Cluster<P> {
 
     /// Whether the node has started its last ballot.
     fn is_spent(&self, change: &StateBuilder, node: u8) -> bool {
-        let asked = |place: usize| self.tables.host_index(self.requests[place].0) == node;
+        let asked = |index: usize| self.tables.host_index(self.requests[index].0) == node;
         let requests = change.requests();
-        let to_come = (0..self.requests.len()).any(|place| requests & 1 << place != 0 && asked(place));
+        let to_come = (0..self.requests.len()).any(|index| requests & 1 << index != 0 && asked(index));
         change.begun(node) >= self.allowance.ballots && !to_come
     }
 
@@ -334,10 +334,10 @@ impl<P: Protocol> Cluster<P> {
         let outlook = |node: NodeId| {
             let index = self.tables.host_index(node);
             looked_at.set(looked_at.get() | 1 << index);
-            let place = &self.tables.hosts.get(change.host(index)).1;
+            let host = &self.tables.hosts.get(change.host(index)).1;
             PruningContext {
-                disk: &place.disk,
-                node: place.running.as_ref().map(|running| &running.node),
+                disk: &host.disk,
+                node: host.running.as_ref().map(|running| &running.node),
                 spent: self.is_spent(change, index),
                 may_crash: change.crashes() > 0,
                 may_be_wiped: change.wipes() > 0,
@@ -350,10 +350,10 @@ impl<P: Protocol> Cluster<P> {
     /// Whether the bound on clock drift lets this timer fire.
     fn may_fire(&self, state: &PackedState, action: u32) -> bool {
         let Action::Fire(id, timer) = self.tables.actions.get(action) else { return true };
-        let places = state.hosts(self.node_count());
-        let place = |id: NodeId| places.get(usize::from(self.tables.host_index(id)));
+        let hosts = state.hosts(self.node_count());
+        let host_id = |id: NodeId| hosts.get(usize::from(self.tables.host_index(id)));
         let node = |id: NodeId| {
-            let running = self.tables.hosts.get(*place(id)?).1.running.as_ref();
+            let running = self.tables.hosts.get(*host_id(id)?).1.running.as_ref();
             running.map(|running| &running.node)
         };
         P::may_run_out(&self.config, (*id, *timer), &node)
@@ -362,8 +362,8 @@ impl<P: Protocol> Cluster<P> {
     /// Appends a move, unless it changes nothing. If crashes remain in the budget, also appends each variant that
     /// crashes midway.
     fn push_with_crash_points(&mut self, state: &PackedState, a_move: Move, out: &mut Vec<Move>) {
-        let place = state.hosts(self.node_count())[usize::from(a_move.node)];
-        let local = self.tables.local(&self.config, (place, a_move.action, 0));
+        let host_id = state.hosts(self.node_count())[usize::from(a_move.node)];
+        let local = self.tables.local(&self.config, (host_id, a_move.action, 0));
         let LocalTransition { is_no_op: nothing, writes_and_sends: lasting, .. } = *self.tables.get(local);
         if nothing && a_move.kind == MoveKind::Free {
             return;
@@ -383,10 +383,10 @@ impl<P: Protocol> Cluster<P> {
     fn steps_on_streams(&mut self, state: &PackedState, out: &mut Vec<Move>) {
         let ids: Vec<NodeId> = self.start.ids().collect();
         let (count, nodes) = (ids.len(), ids.len() as u8);
-        let way = |from: u8, to: u8| state.ways()[usize::from(from) * count + usize::from(to)];
+        let queue = |from: u8, to: u8| state.ways()[usize::from(from) * count + usize::from(to)];
         let free = |action, node, kind| Move { action, node, crash_after: 0, kind, local: UNKNOWN };
         for (from, to) in (0..nodes).flat_map(|from| (0..nodes).map(move |to| (from, to))) {
-            let Some(head) = self.tables.head(way(from, to)) else { continue };
+            let Some(head) = self.tables.head(queue(from, to)) else { continue };
             if self.host_actions[state.hosts(count)[usize::from(to)] as usize].up {
                 let notice = Action::Notice { from: ids[usize::from(from)], to: ids[usize::from(to)] };
                 let action = match head {
@@ -398,7 +398,7 @@ impl<P: Protocol> Cluster<P> {
         }
         if state.breaks(count) > 0 {
             for (one, other) in (0..nodes).flat_map(|one| (one + 1..nodes).map(move |other| (one, other))) {
-                if self.tables.can_break(way(one, other), way(other, one)) {
+                if self.tables.can_break(queue(one, other), queue(other, one)) {
                     let action = Action::Break(ids[usize::from(one)], ids[usize::from(other)]);
                     out.push(free(self.tables.actions.intern(action), one, MoveKind::Break(other)));
                 }
@@ -427,9 +427,9 @@ impl<P: Protocol> Cluster<P> {
         if lead.is_none() && (a_move.kind != MoveKind::Wipe || node.is_client()) {
             return ledger;
         }
-        let mut places = state.hosts(count).to_vec();
-        places[usize::from(a_move.node)] = self.tables.get(local).host;
-        self.tables.after_loss(&self.config, ledger, &places, lead)
+        let mut hosts = state.hosts(count).to_vec();
+        hosts[usize::from(a_move.node)] = self.tables.get(local).host;
+        self.tables.after_loss(&self.config, ledger, &hosts, lead)
     }
 
     /// Returns the state after a connection breaks.
@@ -451,17 +451,17 @@ impl<P: Protocol> Model for Cluster<P> {
 
     fn initial_states(&mut self) -> Vec<PackedState> {
         let start = self.start.clone();
-        let places: Vec<u32> = (0..)
+        let hosts: Vec<u32> = (0..)
             .zip(start.ids())
             .filter_map(|(index, id)| Some((index, start.host(id)?.clone())))
-            .map(|place| self.tables.hosts.intern(place))
+            .map(|host| self.tables.hosts.intern(host))
             .collect();
         let messages: Vec<u32> =
             start.network().distinct().map(|envelope| self.tables.message(envelope.clone())).collect();
         let messages: Vec<u32> = messages.into_iter().filter(|message| self.may_matter(*message)).collect();
         let ledger = self.tables.ledgers.intern(start.ledger().clone());
         self.update_caches();
-        let row = PackedState::new(&places, ledger, self.requests.len(), self.allowance, &messages, &self.tables);
+        let row = PackedState::new(&hosts, ledger, self.requests.len(), self.allowance, &messages, &self.tables);
         let row = self.with_initial_streams(row);
         self.start_sum = row.sum;
         vec![row]
@@ -478,9 +478,9 @@ impl<P: Protocol> Model for Cluster<P> {
                 self.push_with_crash_points(state, free(action, receiver), out);
             }
         }
-        for (node, place) in (0_u8..).zip(state.hosts(count)) {
-            for at in 0..self.host_actions[*place as usize].fires.len() {
-                let action = self.host_actions[*place as usize].fires[at];
+        for (node, host_id) in (0_u8..).zip(state.hosts(count)) {
+            for at in 0..self.host_actions[*host_id as usize].fires.len() {
+                let action = self.host_actions[*host_id as usize].fires[at];
                 if !P::CLOCKS || self.may_fire(state, action) {
                     self.push_with_crash_points(state, free(action, node), out);
                 }
@@ -493,8 +493,8 @@ impl<P: Protocol> Model for Cluster<P> {
                 self.push_with_crash_points(state, Move { kind, ..free(self.request_actions[request], node) }, out);
             }
         }
-        for (node, place) in (0_u8..).zip(state.hosts(count)) {
-            let HostActions { up, others: [first, second], .. } = self.host_actions[*place as usize];
+        for (node, host_id) in (0_u8..).zip(state.hosts(count)) {
+            let HostActions { up, others: [first, second], .. } = self.host_actions[*host_id as usize];
             if up && state.crashes(count) > 0 {
                 out.push(Move { kind: MoveKind::Crash, ..free(first, node) });
             }
@@ -512,12 +512,12 @@ impl<P: Protocol> Model for Cluster<P> {
 
     fn next(&mut self, state: &PackedState, a_move: &Move) -> Option<PackedState> {
         let count = self.node_count();
-        let place = state.hosts(count)[usize::from(a_move.node)];
+        let host_id = state.hosts(count)[usize::from(a_move.node)];
         if let MoveKind::Break(other) = a_move.kind {
             return self.after_break(state, a_move, other);
         }
         let number = match a_move.local {
-            UNKNOWN => self.tables.local(&self.config, (place, a_move.action, a_move.crash_after)),
+            UNKNOWN => self.tables.local(&self.config, (host_id, a_move.action, a_move.crash_after)),
             known => known,
         };
         let begun = self.tables.get(number).begun;

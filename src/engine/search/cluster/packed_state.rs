@@ -46,22 +46,22 @@ const fn messages_at(nodes: usize) -> usize {
 
 impl PackedState {
     pub(super) fn new<P: Protocol>(
-        places: &[u32],
+        hosts: &[u32],
         ledger: u32,
         requests: usize,
         allowance: SearchBudget,
         messages: &[u32],
         tables: &Tables<P>,
     ) -> Self {
-        let nodes = places.len();
+        let nodes = hosts.len();
         let mut words = vec![0; messages_at(nodes)];
-        words[..nodes].copy_from_slice(places);
+        words[..nodes].copy_from_slice(hosts);
         words[ledger_at(nodes)] = ledger;
         words[requests_at(nodes)] = ((1_u64 << requests) - 1) as u32;
         words[budget_at(nodes)] = u32::from(allowance.crashes) | u32::from(allowance.wipes) << 8;
         let mut change = StateBuilder { before: u64::MAX, sum: 0, nodes, words, ways: Vec::new() };
         change.sum = change.sum.wrapping_add(change.budget_hash());
-        change.sum = places.iter().fold(change.sum, |sum, place| sum.wrapping_add(tables.hosts.hash(*place)));
+        change.sum = hosts.iter().fold(change.sum, |sum, host_id| sum.wrapping_add(tables.hosts.hash(*host_id)));
         change.sum = change.sum.wrapping_add(mix(tables.ledgers.hash(ledger)));
         messages.iter().for_each(|message| change.add_message(*message, tables.messages.hash(*message)));
         Self { sum: change.sum, words: change.words.into(), ways: Box::default() }
@@ -162,20 +162,20 @@ impl StateBuilder {
         usize::from(from) * self.nodes + usize::from(to)
     }
 
-    pub fn queue(&self, place: usize) -> u32 {
-        self.ways[place]
+    pub fn queue(&self, index: usize) -> u32 {
+        self.ways[index]
     }
 
     /// Replaces a queue. `old` and `new` are its contributions to the hash before and after.
-    pub fn set_queue(&mut self, place: usize, way: u32, old: u64, new: u64) {
-        self.ways[place] = way;
+    pub fn set_queue(&mut self, index: usize, queue: u32, old: u64, new: u64) {
+        self.ways[index] = queue;
         self.sum = self.sum.wrapping_sub(old).wrapping_add(new);
     }
 
-    pub fn set_host<P: Protocol>(&mut self, node: u8, place: u32, tables: &Tables<P>) {
+    pub fn set_host<P: Protocol>(&mut self, node: u8, host_id: u32, tables: &Tables<P>) {
         let word = &mut self.words[usize::from(node)];
-        let (old, new) = (tables.hosts.hash(*word), tables.hosts.hash(place));
-        *word = place;
+        let (old, new) = (tables.hosts.hash(*word), tables.hosts.hash(host_id));
+        *word = host_id;
         self.sum = self.sum.wrapping_sub(old).wrapping_add(new);
     }
 

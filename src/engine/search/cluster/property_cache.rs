@@ -3,7 +3,7 @@
 use super::interned::Interner;
 use super::{Question, mix};
 use crate::engine::node::Quorums;
-use crate::engine::world::{Ledger, chosen, misvote};
+use crate::engine::world::{Ledger, Property, chosen, misvote};
 use hashbrown::HashTable;
 
 /// The maximum number of questions in one search.
@@ -35,7 +35,7 @@ impl PropertyCache {
     pub fn new(questions: Vec<Question>, quorums: Quorums, node_count: u8) -> Self {
         let questions: Vec<_> = questions.into_iter().take(MAX_QUESTIONS).collect();
         let of_nodes = questions.contains(&Question::CanDecide);
-        let learned = Question::Holds(crate::engine::world::Property::LearnedChosen);
+        let learned = Question::Holds(Property::LearnedChosen);
         let of_learning = of_nodes || questions.contains(&learned);
         Self { questions, of_nodes, of_learning, quorums, node_count, ledgers: Vec::new(), steps: HashTable::new() }
     }

@@ -16,15 +16,15 @@ pub(super) enum StreamOp {
 }
 
 /// Returns a queue's contribution to the state hash, which is 0 for an unused queue.
-fn hash_of<P: Protocol>(tables: &Tables<P>, index: usize, way: u32) -> u64 {
-    if tables.queues.get(way).is_blank() { 0 } else { mix(tables.queues.hash(way) ^ mix(index as u64 + 1)) }
+fn hash_of<P: Protocol>(tables: &Tables<P>, index: usize, queue: u32) -> u64 {
+    if tables.queues.get(queue).is_blank() { 0 } else { mix(tables.queues.hash(queue) ^ mix(index as u64 + 1)) }
 }
 
 impl<P: Protocol> Tables<P> {
     /// Returns the head of a queue: a message id, `Some(None)` for a close notification, or `None` if the queue is
     /// empty.
-    pub fn head(&self, way: u32) -> Option<Option<u32>> {
-        self.queues.get(way).head().map(|item| match item {
+    pub fn head(&self, queue: u32) -> Option<Option<u32>> {
+        self.queues.get(queue).head().map(|item| match item {
             StreamItem::Message(message) => Some(*message),
             StreamItem::Closed => None,
         })
@@ -35,9 +35,9 @@ impl<P: Protocol> Tables<P> {
         can_break(self.queues.get(one), self.queues.get(other))
     }
 
-    fn put(&mut self, change: &mut StateBuilder, (from, to): (u8, u8), way: StreamQueue<u32>) {
+    fn put(&mut self, change: &mut StateBuilder, (from, to): (u8, u8), queue: StreamQueue<u32>) {
         let index = change.queue_index(from, to);
-        let (before, after) = (change.queue(index), self.queues.intern(way));
+        let (before, after) = (change.queue(index), self.queues.intern(queue));
         if before != after {
             change.set_queue(index, after, hash_of(self, index, before), hash_of(self, index, after));
         }
@@ -45,9 +45,9 @@ impl<P: Protocol> Tables<P> {
 
     /// Delivers the head of a queue.
     pub fn arrive(&mut self, change: &mut StateBuilder, from: u8, to: u8) {
-        let mut way = self.queues.get(change.queue(change.queue_index(from, to))).clone();
-        way.arrive();
-        self.put(change, (from, to), way);
+        let mut queue = self.queues.get(change.queue(change.queue_index(from, to))).clone();
+        queue.arrive();
+        self.put(change, (from, to), queue);
     }
 
     /// Calls `act` with the outgoing and incoming queues of `one`'s connection to `other`.
@@ -96,10 +96,10 @@ impl<P: Protocol> Tables<P> {
         let mut streams = Streams::default();
         let id = |index: usize| NodeId::from_host_index(u8::try_from(index).ok()?, self.node_count);
         let ids: Vec<NodeId> = (0..nodes).filter_map(id).collect();
-        for (index, way) in row.ways().iter().enumerate() {
+        for (index, queue) in row.ways().iter().enumerate() {
             let (from, to) = (ids[index / nodes], ids[index % nodes]);
-            let way = self.queues.get(*way).map(|message| self.messages.get(*message).message.clone());
-            streams.put(from, to, way);
+            let queue = self.queues.get(*queue).map(|message| self.messages.get(*message).message.clone());
+            streams.put(from, to, queue);
         }
         streams
     }
@@ -116,10 +116,10 @@ impl<P: Protocol> Cluster<P> {
         let mut change = row.change(count);
         change.connect(vec![blank; count * count], self.allowance.breaks);
         let start: Vec<_> =
-            self.start.network().streams().iter().map(|(from, to, way)| (from, to, way.clone())).collect();
-        for (from, to, way) in start {
-            let way = way.map(|message| self.tables.message(Envelope { from, to, message: message.clone() }));
-            self.tables.put(&mut change, (self.tables.host_index(from), self.tables.host_index(to)), way);
+            self.start.network().streams().iter().map(|(from, to, queue)| (from, to, queue.clone())).collect();
+        for (from, to, queue) in start {
+            let queue = queue.map(|message| self.tables.message(Envelope { from, to, message: message.clone() }));
+            self.tables.put(&mut change, (self.tables.host_index(from), self.tables.host_index(to)), queue);
         }
         change.build()
     }

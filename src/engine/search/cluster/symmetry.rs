@@ -55,11 +55,11 @@ impl Symmetry {
         if orders.is_empty() {
             return;
         }
-        extend(places, &tables.hosts, orders, |(index, place), renaming| {
+        extend(places, &tables.hosts, orders, |(index, host), renaming| {
             let node = NodeId::from_host_index(*index, tables.node_count)
                 .expect("every host belongs to a node")
                 .renamed(renaming);
-            hash(&(tables.host_index(node), place.renamed(renaming)))
+            hash(&(tables.host_index(node), host.renamed(renaming)))
         });
         extend(messages, &tables.messages, orders, |message, renaming| mix(hash(&message.renamed(renaming))));
         extend(ledgers, &tables.ledgers, orders, |ledger, renaming| mix(hash(&ledger.renamed(renaming))));
@@ -76,7 +76,7 @@ impl Symmetry {
             let hashes = &hashes[number as usize * count..][..count];
             sums.iter_mut().zip(hashes).for_each(|(sum, hash)| *sum = sum.wrapping_add(*hash));
         };
-        row.hosts(nodes).iter().for_each(|place| add(&self.places, *place));
+        row.hosts(nodes).iter().for_each(|host| add(&self.places, *host));
         row.messages(nodes).for_each(|message| add(&self.messages, message));
         add(&self.ledgers, row.ledger(nodes));
         sums[..count].iter().fold(row.sum, |least, sum| least.min(*sum))
