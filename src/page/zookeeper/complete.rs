@@ -1,7 +1,7 @@
 //! Tab completion of ZooKeeper commands and existing paths.
 
-use crate::protocols::zookeeper::console::COMMANDS;
-use crate::protocols::zookeeper::tree::{DataTree, parent_of};
+use crate::protocols::zookeeper::console::{command_words, completions};
+use crate::protocols::zookeeper::tree::DataTree;
 
 const MAX_CANDIDATES: usize = 12;
 
@@ -16,17 +16,15 @@ pub struct Completion {
 /// Returns the list of all commands if none starts with the line's first word.
 pub fn unknown_command_hint(line: &str) -> Option<String> {
     let first = line.split_whitespace().next()?;
-    (!COMMANDS.iter().any(|name| name.starts_with(first))).then(|| COMMANDS.join("  "))
+    let names = command_words();
+    (!names.iter().any(|name| name.starts_with(first))).then(|| names.join("  "))
 }
 
 /// Completes the last word of a line.
 pub fn complete(line: &str, tree: Option<&DataTree>) -> Completion {
     let start = line.rfind(char::is_whitespace).map_or(0, |at| at + 1);
     let (before, word) = line.split_at(start);
-    let mut all: Vec<String> = match before.trim().is_empty() {
-        true => COMMANDS.iter().filter(|name| name.starts_with(word)).map(|name| (*name).to_owned()).collect(),
-        false => tree.map(|tree| paths(tree, word)).unwrap_or_default(),
-    };
+    let mut all = completions(before, word, tree);
     let common = all.iter().skip(1).fold(all.first().cloned().unwrap_or_default(), |common, next| {
         common.chars().zip(next.chars()).take_while(|(one, other)| one == other).map(|(one, _)| one).collect()
     });
@@ -40,23 +38,16 @@ pub fn complete(line: &str, tree: Option<&DataTree>) -> Completion {
     Completion { line, candidates: all }
 }
 
-/// Returns the paths that start with `word` and have the same depth.
-fn paths(tree: &DataTree, word: &str) -> Vec<String> {
-    if !word.starts_with('/') {
-        return Vec::new();
-    }
-    let above = parent_of(word);
-    let names = tree.node(above).map(|node| node.children.iter()).into_iter().flatten();
-    names.map(|name| format!("{above}/{name}")).filter(|path| path.starts_with(word)).collect()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::protocols::zookeeper::console::COMMANDS;
 
     #[test]
     fn an_unknown_command_lists_all_commands() {
-        assert!(unknown_command_hint("help").is_some_and(|all| all.starts_with("addWatch") && all.ends_with("sync")));
+        let hint = unknown_command_hint("help").expect("a hint");
+        let names: Vec<&str> = hint.split("  ").collect();
+        assert!(names.is_sorted() && COMMANDS.iter().all(|name| names.contains(name)), "{hint}");
         for line in ["", "get", "cre", "delete /a"] {
             assert_eq!(unknown_command_hint(line), None, "{line}");
         }

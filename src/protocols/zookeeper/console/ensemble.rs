@@ -120,21 +120,21 @@ impl Ensemble {
             Some(connection) => self.serve(index, connection, request),
             None => ZkReply::Failed(ErrorCode::ConnectionLoss),
         };
-        let (last, mut told) = (self.tree.last(), Vec::new());
+        let (last, mut notifications) = (self.tree.last(), Vec::new());
         let handle = &mut self.clients[index].handle;
-        let answer = handle.answered(request, answer, last, &mut |what| told.push(what));
-        told.iter().for_each(|what| self.push_notification(index, what));
+        let answer = handle.answered(request, answer, last, &mut |what| notifications.push(what));
+        notifications.iter().for_each(|what| self.push_notification(index, what));
         answer
     }
 
     fn serve(&mut self, index: usize, connection: u64, request: &ZkRequest) -> ZkReply {
         let (known, session) = (self.client_ids(index), self.clients[index].handle.session);
-        let visitor = Requester { connection, session, known: &known };
+        let requester = Requester { connection, session, known: &known };
         match request {
             ZkRequest::Write(request) => ZkReply::Done(self.write(index, request)),
-            ZkRequest::Read(read) => visitor.read(&self.tree, &mut self.watches, read),
+            ZkRequest::Read(read) => requester.read(&self.tree, &mut self.watches, read),
             ZkRequest::WatchAgain(watched, last) => {
-                let missed = visitor.watch_again(&self.tree, &mut self.watches, watched, *last);
+                let missed = requester.watch_again(&self.tree, &mut self.watches, watched, *last);
                 missed.iter().for_each(|event| self.notify(connection, event));
                 ZkReply::Ok
             }
@@ -157,11 +157,11 @@ impl Ensemble {
         let known: Vec<(Option<u64>, Vec<AuthId>)> =
             (0..self.clients.len()).map(|index| (self.connection(index), self.client_ids(index))).collect();
         for change in changes {
-            let told = self.watches.fire(&change, |connection, acl| {
+            let notifications = self.watches.fire(&change, |connection, acl| {
                 let ids = known.iter().find(|(other, _)| *other == Some(connection)).map(|(_, ids)| ids);
                 ids.is_some_and(|ids| acl.allows(Perms::READ, ids))
             });
-            told.into_iter().for_each(|(connection, event)| self.notify(connection, &event));
+            notifications.into_iter().for_each(|(connection, event)| self.notify(connection, &event));
         }
         done
     }

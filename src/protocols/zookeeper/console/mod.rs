@@ -4,12 +4,16 @@
 //! which `paxos-playground zookeeper` replays.
 //!
 //! - A [`Console`] parses a line into a [`ZkCommand`] and starts a [`ConsoleTask`].
+//! - Each command has one file in `commands/`, with its syntax, its requests and its output.
 //! - The task sends one [`ZkRequest`] at a time and prints the result.
 //! - A [`ClientHandle`] holds the client library's session, credentials, watches and last seen zxid.
 //! - A [`Program`] runs a [`Recipe`]: a lock, an election, a barrier or a queue.
 //! - An [`Ensemble`] connects several clients to one tree, which models ZooKeeper without replication lag.
 
+mod arguments;
 mod command;
+mod commands;
+mod definition;
 mod ensemble;
 mod library;
 mod options;
@@ -17,10 +21,13 @@ mod recipe;
 mod report;
 mod request;
 mod shell;
+mod subtree;
 mod task;
+mod write;
 
 pub(crate) use crate::protocols::zookeeper::tree::check_path;
-pub use command::{COMMANDS, ZkCommand, ZkCommandError};
+pub use arguments::ZkArguments;
+pub use command::{COMMANDS, ZkCommand, ZkCommandError, command_words, completions};
 pub use ensemble::Ensemble;
 pub use library::{ClientHandle, Watched, auth_ids};
 pub use recipe::{Habits, Program, RECIPES, Recipe, RecipeAction};

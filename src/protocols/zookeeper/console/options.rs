@@ -30,7 +30,7 @@ pub(super) fn words(line: &str) -> Vec<String> {
 /// An option's letter, and whether the option takes a value.
 pub(super) type OptionSpec = (char, bool);
 
-#[derive(Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) struct ParsedOptions {
     /// The positional arguments, starting with the command's name.
     pub arguments: Vec<String>,
@@ -58,6 +58,11 @@ impl ParsedOptions {
         Ok(parsed)
     }
 
+    /// Treats every word as a positional argument.
+    pub fn positional(words: &[String]) -> Self {
+        Self { arguments: words.to_vec(), options: Vec::new() }
+    }
+
     fn parse_option<'a>(
         &mut self,
         known: &[OptionSpec],
@@ -83,10 +88,6 @@ impl ParsedOptions {
             break;
         }
         Ok(())
-    }
-
-    pub fn has(&self, letter: char) -> bool {
-        self.value(letter).is_some()
     }
 
     /// Returns an option's value, if the option was given. A flag has an empty value.

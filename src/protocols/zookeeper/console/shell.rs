@@ -1,7 +1,7 @@
 //! The `zkCli` shell. It answers local commands itself and starts a task for commands that need a server.
 
 use super::command::{ZkCommand, ZkCommandError};
-use super::options::words;
+use super::definition::Execution;
 use super::task::{ConsoleTask, TaskAction};
 use crate::protocols::zookeeper::tree::{Stat, Text, WatchMode};
 use rpds::VectorSync;
@@ -44,9 +44,9 @@ impl ConsoleOutput {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Console {
     /// The command history.
-    lines: VectorSync<Text>,
+    pub(super) lines: VectorSync<Text>,
     /// The default mode of `addWatch`. As in ZooKeeper 3.8, it is the mode that was last given.
-    mode: WatchMode,
+    pub(super) mode: WatchMode,
 }
 
 /// The action that results from an entered line.
@@ -70,6 +70,12 @@ pub enum ConsoleAction {
     ConnectTo(Text),
 }
 
+impl ConsoleAction {
+    pub(super) fn print(text: impl Into<String>) -> Self {
+        Self::Printed(ConsoleOutput::text(text))
+    }
+}
+
 impl Default for Console {
     fn default() -> Self {
         Self { lines: VectorSync::new_sync(), mode: WatchMode::Recursive }
@@ -86,60 +92,21 @@ impl Console {
         self.run(line, is_closed)
     }
 
-    fn run(&mut self, line: &str, is_closed: bool) -> ConsoleAction {
-        let (command, warnings) = match ZkCommand::read(line) {
-            Ok((ZkCommand::Connect, _)) => return ConsoleAction::Connect,
-            Ok((ZkCommand::ConnectTo(hosts), _)) => return ConsoleAction::ConnectTo(hosts),
-            Ok((ZkCommand::Redo(number), _)) => return self.redo(number, is_closed),
-            // `zkCli` checks the connection only after it has printed the history.
-            Ok((ZkCommand::History, _)) if is_closed => {
-                return ConsoleAction::Printed(ConsoleOutput::text(self.history() + "\nNot connected"));
-            }
-            _ if is_closed => return ConsoleAction::Printed(ConsoleOutput::text("Not connected")),
-            Err(ZkCommandError::Said(lines)) => return ConsoleAction::Printed(ConsoleOutput::text(lines.join("\n"))),
-            Err(ZkCommandError::LeftOut(name)) => return ConsoleAction::LeftOut(name),
-            Ok(read) => read,
+    pub(super) fn run(&mut self, line: &str, is_closed: bool) -> ConsoleAction {
+        let (mut command, warnings) = match ZkCommand::read(line) {
+            Ok((command, warnings)) if !is_closed || !command.definition().needs_session => (command, warnings),
+            Err(ZkCommandError::Said(lines)) if !is_closed => return ConsoleAction::print(lines.join("\n")),
+            Err(ZkCommandError::LeftOut(name)) if !is_closed => return ConsoleAction::LeftOut(name),
+            _ => return ConsoleAction::print("Not connected"),
         };
-        match command {
-            ZkCommand::Close => ConsoleAction::Close(ConsoleOutput::default()),
-            ZkCommand::History => ConsoleAction::Printed(ConsoleOutput::text(self.history())),
-            ZkCommand::AddAuth { scheme, auth } => match scheme.as_str() {
-                "digest" => ConsoleAction::Show(auth.into()),
-                "ip" => ConsoleAction::Printed(ConsoleOutput::default()),
-                _ => ConsoleAction::ShowUnknown,
-            },
-            command => {
-                let (task, next) = ConsoleTask::begin(self.with_mode(command), warnings);
-                ConsoleAction::Begun(Box::new(task), next)
+        let definition = command.definition();
+        (definition.apply_defaults)(&mut command, self);
+        match definition.execution {
+            Execution::Local(run) => run(&command, self, is_closed),
+            Execution::Remote(_) => {
+                let (task, action) = ConsoleTask::begin(command, warnings);
+                ConsoleAction::Begun(Box::new(task), action)
             }
-        }
-    }
-
-    fn with_mode(&mut self, command: ZkCommand) -> ZkCommand {
-        let ZkCommand::AddWatch { path, mode } = command else { return command };
-        self.mode = mode.unwrap_or(self.mode);
-        ZkCommand::AddWatch { path, mode: Some(self.mode) }
-    }
-
-    fn history(&self) -> String {
-        let first = self.lines.len().saturating_sub(11);
-        let lines = self.lines.iter().enumerate().skip(first);
-        lines.map(|(number, line)| format!("{number} - {line}")).collect::<Vec<_>>().join("\n")
-    }
-
-    fn redo(&mut self, number: usize, is_closed: bool) -> ConsoleAction {
-        let now = self.lines.len() - 1;
-        let Some(line) = self.lines.get(number).filter(|_| number < now).cloned() else {
-            return ConsoleAction::Printed(ConsoleOutput::text("Command index out of range"));
-        };
-        if words(&line).first().is_some_and(|name| name == "redo") {
-            return ConsoleAction::Printed(ConsoleOutput::text("No redoing redos"));
-        }
-        self.lines.set_mut(now, line.clone());
-        match self.run(&line, is_closed) {
-            // `zkCli` checks the connection again after the repeated command.
-            ConsoleAction::Close(_) => ConsoleAction::Close(ConsoleOutput::text("Not connected")),
-            typed => typed,
         }
     }
 }

@@ -167,6 +167,8 @@ pub(super) fn record(client: NodeId, line: &Value, about_rights: bool, servers: 
             resolve_hosts(&hosts, servers).map_or_else(|_| alone("nothing"), |hosts| connect(&hosts))
         }
         ZkCommand::History => alone("nothing"),
+        // TLC must stop here, because ignoring the command would check a different scenario.
+        ZkCommand::Other(_) => format!("Assert(FALSE, \"The specification does not model {}\")", command.word()),
     }
 }
 

@@ -1,0 +1,29 @@
+//! `stat` prints a znode's metadata.
+
+use crate::protocols::zookeeper::console::arguments::{Warnings, ZkArguments, ZkParseResult};
+use crate::protocols::zookeeper::console::definition::{Definition, Execution, OldSyntax};
+use crate::protocols::zookeeper::console::task::{DONE, Step, TaskState, read_request, succeeded, valid};
+use crate::protocols::zookeeper::console::{ReadRequest, ZkCommand, ZkReply};
+
+pub(super) const COMMAND: Definition = Definition {
+    options: Some(&[('w', false)]),
+    old_syntax: Some(OldSyntax {
+        warning: "'stat path [watch]' has been deprecated. Please use 'stat [-w] path' instead.",
+        replacement: Some("-w"),
+    }),
+    parse,
+    ..Definition::new("stat [-w] path", Execution::Remote(run))
+};
+
+fn parse(arguments: &ZkArguments, _: &mut Warnings) -> ZkParseResult<ZkCommand> {
+    Ok(ZkCommand::Stat { path: arguments.path(), watch: arguments.has('w') })
+}
+
+fn run(command: &ZkCommand, task: &mut TaskState, reply: Option<ZkReply>) -> Step {
+    let ZkCommand::Stat { path, watch } = command else { return DONE };
+    let Some(reply) = reply else { return read_request(ReadRequest::Exists { path: valid(path)?, watch: *watch }) };
+    if let ZkReply::Exists(stat) = succeeded(reply, path)? {
+        task.stat = Some(stat);
+    }
+    DONE
+}
