@@ -6,7 +6,7 @@ use crate::engine::world::Property;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::sequence::SequenceWords;
-use crate::protocols::multipaxos::LogEntry;
+use crate::protocols::log::LogEntry;
 use crate::session::{EventKind, EventView, TraceView};
 
 fn words(chinese: bool) -> &'static SequenceWords {

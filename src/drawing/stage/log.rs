@@ -7,8 +7,8 @@ use crate::i18n::Lang;
 use crate::i18n::faults::FaultWords;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::shortened;
+use crate::protocols::log::LogEntry;
 use crate::protocols::log::words::LogWords;
-use crate::protocols::multipaxos::LogEntry;
 use crate::session::{CandidateView, ClientView, MessageContent, RoleView, ServerView};
 
 #[doc(hidden)]
