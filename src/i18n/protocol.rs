@@ -42,6 +42,7 @@ pub(crate) struct KindRow {
     /// The CSS class. `kind-accept`, `kind-accepted` and `kind-chosen` are filled, and all others are hollow.
     pub class: &'static str,
     pub is_thin: bool,
+    #[cfg_attr(not(feature = "export"), allow(dead_code, reason = "only the page and the pictures draw signs"))]
     pub shows_sign: bool,
     pub has_ballot: bool,
     pub colors_marker: bool,
