@@ -202,3 +202,9 @@ fn a_leader_goes_on_when_a_newcomer_has_accepted_a_higher_epoch() {
         assert!(!passing_transcript(&HIGHER_EPOCH.replace("zab", protocol)).contains("n3->n1 ackepoch"));
     }
 }
+
+#[test]
+fn a_client_of_a_large_healthy_cluster_reconnects_at_its_first_attempt() {
+    let transcript = play("nodes 9", r#"break c1--n1; run 400; expect c1 told "SyncConnected" 2 times"#);
+    assert!(!transcript.contains("gives up its attempt"));
+}

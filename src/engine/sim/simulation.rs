@@ -519,19 +519,23 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
     fn silence_ticks(&self, id: NodeId) -> u64 {
         /// Client to follower, to leader, proposal, acknowledgement, commit, answer.
         const HOPS_TO_OPEN_A_SESSION: u64 = 6;
+        /// Client to follower, to leader, and back.
+        const HOPS_TO_RECONNECT: u64 = 4;
         let session = u64::from(self.setup.session_ticks);
         let connected = session * 2 / 3;
         let dialing = self.world.host(id).and_then(|place| place.running.as_ref()?.node.dialing());
         let Some(dialing) = dialing else { return connected };
         let share = session / u64::from(dialing.servers.max(1));
-        if !dialing.opens_session {
-            return share;
-        }
         // A real session lasts thousands of round trips, and ours a dozen. With seven servers and the default
-        // settings, the share alone would end every attempt before a healthy cluster can commit a new session.
-        let FaultProfile { latency, disk, .. } = &self.profile;
-        let writes = disk.map_or(0, |disk| 2 * u64::from(disk.high_ticks));
-        share.max(connected.min(HOPS_TO_OPEN_A_SESSION * u64::from(latency.high_ticks) + writes))
+        // settings, the share alone would end every attempt before a healthy cluster can answer.
+        let handshake = if dialing.opens_session {
+            let writes = self.profile.disk.map_or(0, |disk| 2 * u64::from(disk.high_ticks));
+            HOPS_TO_OPEN_A_SESSION * u64::from(self.profile.latency.high_ticks) + writes
+        } else {
+            // The initial latency, so that a network that turns slow can still cost a client its session.
+            HOPS_TO_RECONNECT * u64::from(self.setup.profile.latency.high_ticks)
+        };
+        share.max(connected.min(handshake))
     }
 
     /// Returns the time for which a leader relies on its lease, by its own clock. With the margin, the lease ends no
