@@ -12,11 +12,13 @@ const MAX_CHUNK_LEN: usize = 128;
 pub(crate) struct ChunkedMap<K, V> {
     /// In the order of their keys. A chunk is empty only if it is the only one.
     chunks: Vec<Arc<Vec<(K, V)>>>,
+    /// A lower bound of the keys of each chunk after the first. A lookup searches these, and so reads only one chunk.
+    bounds: Vec<K>,
 }
 
 impl<K, V> Default for ChunkedMap<K, V> {
     fn default() -> Self {
-        Self { chunks: vec![Arc::default()] }
+        Self { chunks: vec![Arc::default()], bounds: Vec::new() }
     }
 }
 
@@ -45,7 +47,7 @@ impl<K, V> ChunkedMap<K, V> {
 impl<K: Ord + Clone, V: Clone> ChunkedMap<K, V> {
     /// The key's chunk, and its index there or the index at which it belongs.
     fn locate(&self, key: &K) -> (usize, Result<usize, usize>) {
-        let chunk = self.chunks[1..].partition_point(|chunk| chunk[0].0 <= *key);
+        let chunk = self.bounds.partition_point(|bound| bound <= key);
         (chunk, self.chunks[chunk].binary_search_by(|(other, _)| other.cmp(key)))
     }
 
@@ -63,6 +65,17 @@ impl<K: Ord + Clone, V: Clone> ChunkedMap<K, V> {
         index.ok().map(|index| &mut Arc::make_mut(&mut self.chunks[chunk])[index].1)
     }
 
+    pub fn get_or_default(&mut self, key: K) -> &mut V
+    where
+        V: Default,
+    {
+        if let (chunk, Ok(index)) = self.locate(&key) {
+            return &mut Arc::make_mut(&mut self.chunks[chunk])[index].1;
+        }
+        self.insert(key.clone(), V::default());
+        self.get_mut(&key).expect("the key was just inserted")
+    }
+
     pub fn insert(&mut self, key: K, value: V) {
         let (chunk, index) = self.locate(&key);
         let entries = Arc::make_mut(&mut self.chunks[chunk]);
@@ -72,6 +85,7 @@ impl<K: Ord + Clone, V: Clone> ChunkedMap<K, V> {
         }
         if entries.len() >= MAX_CHUNK_LEN {
             let upper = entries.split_off(MAX_CHUNK_LEN / 2);
+            self.bounds.insert(chunk, upper[0].0.clone());
             self.chunks.insert(chunk + 1, Arc::new(upper));
         }
     }
@@ -82,6 +96,7 @@ impl<K: Ord + Clone, V: Clone> ChunkedMap<K, V> {
         let (_, value) = Arc::make_mut(&mut self.chunks[chunk]).remove(index);
         if self.chunks[chunk].is_empty() && self.chunks.len() > 1 {
             self.chunks.remove(chunk);
+            self.bounds.remove(chunk.saturating_sub(1));
         }
         Some(value)
     }

@@ -1,6 +1,6 @@
 //! Send counters, which determine the occurrence number and the random draws of each message.
 
-use crate::engine::node::{Ballot, BlockMap, Canonical, Kind, Label, NodeId, Projection, Slot};
+use crate::engine::node::{Ballot, BlockMap, Canonical, ChunkedMap, Kind, Label, NodeId, Projection, Slot};
 use rpds::RedBlackTreeMapSync;
 
 /// The sender, receiver and label of a message.
@@ -8,6 +8,13 @@ pub(super) type Description = (NodeId, NodeId, Label);
 
 /// The number of consecutive slots or rounds in a block of counters.
 const BLOCK: usize = 32;
+
+/// Rounds below this are counted one by one. An election of `n` servers starts up to `n³` series that never get past
+/// their first rounds, and a block for each would cost most of the run's time and memory.
+const EARLY_ROUNDS: u32 = 4;
+
+/// The sender, kind, ballot and receiver. The receiver comes last, so that a broadcast changes adjacent entries.
+type EarlyKey = (NodeId, Kind, Ballot, NodeId);
 
 /// The counters of one description.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
@@ -27,10 +34,11 @@ struct MessageSeries {
     of_slots: bool,
 }
 
-/// The counters of all descriptions. Cloning takes constant time, as does counting a send near the latest slot. Each
-/// slot needs only a few bytes.
+/// The counters of all descriptions. Neither cloning nor counting a send near the latest slot gets slower as a log
+/// grows. Each slot needs only a few bytes.
 #[derive(Clone, Debug)]
 pub(super) struct SendCounters {
+    early: ChunkedMap<EarlyKey, Count>,
     counts: BlockMap<MessageSeries, [Count; BLOCK]>,
     /// The number of duplicates, by description and send number. Sends without duplicates are omitted.
     copies: RedBlackTreeMapSync<(Description, u32), u32>,
@@ -38,7 +46,7 @@ pub(super) struct SendCounters {
 
 impl Default for SendCounters {
     fn default() -> Self {
-        Self { counts: BlockMap::default(), copies: RedBlackTreeMapSync::new_sync() }
+        Self { early: ChunkedMap::default(), counts: BlockMap::default(), copies: RedBlackTreeMapSync::new_sync() }
     }
 }
 
@@ -68,11 +76,17 @@ impl SendCounters {
 
     /// Returns the number of messages sent with this description, including duplicates.
     pub fn occurrences(&self, description: Description) -> u32 {
+        if let Some(key) = early_key(description) {
+            return self.early.get(&key).map_or(0, |count| count.all);
+        }
         let (series, number, index) = locate(description);
         self.counts.get(series, number).map_or(0, |block| block[index].all)
     }
 
     fn change(&mut self, description: Description, change: impl FnOnce(&mut Count) -> u32) -> u32 {
+        if let Some(key) = early_key(description) {
+            return change(self.early.get_or_default(key));
+        }
         let (series, number, index) = locate(description);
         self.counts.change(series, number, |block| change(&mut block[index]))
     }
@@ -84,9 +98,16 @@ impl SendCounters {
             sent.map(move |(index, count)| (description(series, number, index), count)).collect::<Vec<_>>()
         };
         let mut all: Vec<_> = self.counts.iter().flat_map(of_block).collect();
+        for (&(from, kind, ballot, to), count) in self.early.iter() {
+            all.push(((from, to, Label::of_ballot(kind, ballot)), *count));
+        }
         all.sort_unstable_by_key(|(description, _)| *description);
         all
     }
+}
+
+fn early_key((from, to, label): Description) -> Option<EarlyKey> {
+    (label.slot.is_none() && label.ballot.round < EARLY_ROUNDS).then_some((from, label.kind, label.ballot, to))
 }
 
 /// Returns the series, block number and index of a description's counters.
