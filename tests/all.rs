@@ -21,6 +21,7 @@ mod common {
     pub mod zab_walk;
 }
 
+mod architecture;
 mod channels;
 mod chaos;
 mod cli;
@@ -36,7 +37,6 @@ mod export;
 mod gallery;
 mod holds;
 mod lab;
-mod layering;
 mod mistake_examples;
 mod multipaxos;
 mod multipaxos_check;

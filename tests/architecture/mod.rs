@@ -1,0 +1,234 @@
+//! The rules of the guide in `src/lib.rs`. The compiler cannot enforce them inside one crate, so these tests read the
+//! sources.
+
+mod source;
+
+use source::{Source, defining_file};
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::path::{Path, PathBuf};
+
+/// A folder may import only the folders of earlier rows. `protocols` and `compat` have rules of their own.
+const LAYERS: &[&[&str]] = &[
+    &["engine/node"],
+    &["engine/world"],
+    &["engine/sim", "engine/search"],
+    &["scenario"],
+    &["chaos"],
+    &["session"],
+    &["i18n"],
+    &["explain", "drawing"],
+    &["export"],
+    &["page", "api"],
+    &["bin"],
+];
+
+const REGISTRY: &str = "protocols/mod.rs";
+
+/// The files besides the registry that name a protocol outside its folder. Remove entries; never add one.
+const EXCEPTIONS: &[(&str, &[&str])] = &[];
+
+/// Includes the registry.
+const MAX_FILES_NAMING_A_PROTOCOL: usize = 5;
+
+const BROWSER: &[&str] = &["yew", "web_sys", "js_sys", "wasm_bindgen", "wasm_bindgen_futures", "serde_wasm_bindgen"];
+
+const IMPURE: &[&str] = &[
+    "HashMap",
+    "HashSet",
+    "RandomState",
+    "Instant",
+    "SystemTime",
+    "thread_rng",
+    "rand",
+    "getrandom",
+    "println!",
+    "print!",
+    "eprintln!",
+    "eprint!",
+    "dbg!",
+];
+
+const MAX_LINES: usize = 600;
+
+fn root() -> &'static Path {
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+}
+
+fn files(folder: &Path, extensions: &[&str]) -> Vec<PathBuf> {
+    let mut found: Vec<PathBuf> = fs::read_dir(folder)
+        .expect("a folder")
+        .map(|entry| entry.expect("an entry").path())
+        .filter(|path| !path.ends_with("target") && !path.ends_with("node_modules"))
+        .flat_map(|path| if path.is_dir() { files(&path, extensions) } else { vec![path] })
+        .filter(|path| path.extension().is_some_and(|extension| extensions.iter().any(|known| extension == *known)))
+        .collect();
+    found.sort();
+    found
+}
+
+/// Returns all files of `src/` except tests.
+fn sources() -> Vec<Source> {
+    let src = root().join("src");
+    let read = |path: &PathBuf| {
+        let file = path.strip_prefix(&src).expect("a source").to_string_lossy().replace('\\', "/");
+        Source::parse(&file, &fs::read_to_string(path).expect("a text"))
+    };
+    files(&src, &["rs"]).iter().map(read).filter(|source| !source.file.contains("tests")).collect()
+}
+
+/// Returns the names of the folders that have a `spec.rs`.
+fn protocols(sources: &[Source]) -> Vec<&str> {
+    sources.iter().filter_map(|source| source.file.strip_prefix("protocols/")?.strip_suffix("/spec.rs")).collect()
+}
+
+fn belongs_to(file: &str, protocol: &str) -> bool {
+    file.contains(&format!("/{protocol}/"))
+}
+
+/// Maps each file to the files that it imports. The re-exports of released names don't count.
+fn import_graph(sources: &[Source]) -> BTreeMap<&str, BTreeSet<&str>> {
+    let imports = |source: &Source| {
+        let files = source.paths.iter().filter_map(|path| defining_file(sources, path));
+        files.map(|index| sources[index].file.as_str()).filter(|file| !file.starts_with("compat/")).collect()
+    };
+    sources.iter().map(|source| (source.file.as_str(), imports(source))).collect()
+}
+
+fn layer(file: &str) -> Option<(usize, &'static str)> {
+    let folder_in = |row: &[&'static str]| row.iter().copied().find(|folder| file.starts_with(folder));
+    LAYERS.iter().enumerate().find_map(|(rank, row)| Some((rank, folder_in(row)?)))
+}
+
+fn upward_imports(sources: &[Source]) -> Vec<String> {
+    let is_upward = |from: &str, to: &str| match (layer(from), layer(to)) {
+        (Some((from_rank, from)), Some((to_rank, to))) => from != to && to_rank >= from_rank,
+        _ => from.starts_with("engine/") && to.starts_with("protocols/"),
+    };
+    let edges = import_graph(sources).into_iter().flat_map(|(from, all)| all.into_iter().map(move |to| (from, to)));
+    edges.filter(|(from, to)| is_upward(from, to)).map(|(from, to)| format!("{from} imports {to}")).collect()
+}
+
+/// Returns a shortest chain of imports.
+fn chain(graph: &BTreeMap<&str, BTreeSet<&str>>, from: &str, to: &str) -> Option<String> {
+    let (mut queue, mut seen) = (std::collections::VecDeque::from([(from, from.to_owned())]), BTreeSet::from([from]));
+    while let Some((file, chain)) = queue.pop_front() {
+        if file == to {
+            return Some(chain);
+        }
+        queue.extend(
+            graph[file].iter().filter(|next| seen.insert(next)).map(|next| (*next, format!("{chain} -> {next}"))),
+        );
+    }
+    None
+}
+
+fn cycles_through_protocols(sources: &[Source]) -> Vec<String> {
+    let (graph, protocols) = (import_graph(sources), protocols(sources));
+    let is_shared = |file: &str| !protocols.iter().any(|protocol| belongs_to(file, protocol));
+    let mut cycles = Vec::new();
+    for (shared, imports) in graph.iter().filter(|(file, _)| is_shared(file)) {
+        let chains = imports.iter().filter(|file| !is_shared(file)).filter_map(|file| chain(&graph, file, shared));
+        cycles.extend(chains.map(|chain| format!("{shared} -> {chain}")));
+    }
+    cycles
+}
+
+/// Whether a word contains the name at the start of one of its parts: `ZabWords` does, `linearizable` doesn't.
+fn mentions(word: &str, protocol: &str) -> bool {
+    let mut previous = ' ';
+    word.char_indices().any(|(index, letter)| {
+        let starts_part = !previous.is_ascii_alphabetic() || previous.is_lowercase() && letter.is_uppercase();
+        previous = letter;
+        let letters = word[index..].chars().filter(|sign| !"-_".contains(*sign)).map(|sign| sign.to_ascii_lowercase());
+        starts_part && letters.take(protocol.len()).eq(protocol.chars())
+    })
+}
+
+fn misplaced_words(source: &Source) -> Vec<String> {
+    let is_in = |folders: &[&str]| folders.iter().any(|folder| source.file.starts_with(folder));
+    let is_misplaced = |word: &&String| {
+        BROWSER.contains(&word.as_str()) && !is_in(&["page", "api", "bin"])
+            || IMPURE.contains(&word.as_str()) && is_in(&["engine", "protocols", "chaos"])
+    };
+    source.words.iter().filter(is_misplaced).map(|word| format!("{} uses {word}", source.file)).collect()
+}
+
+/// The markers are assembled here so that this file contains none.
+fn untidy(text: &str) -> Vec<String> {
+    let markers = [["TO", "DO"], ["FIX", "ME"], ["XX", "X"]].map(|parts| parts.concat());
+    let too_long = (text.lines().count() > MAX_LINES).then(|| format!("more than {MAX_LINES} lines"));
+    markers.into_iter().filter(|marker| text.contains(marker)).chain(too_long).collect()
+}
+
+#[track_caller]
+fn assert_none(problems: impl IntoIterator<Item = String>) {
+    let problems: Vec<String> = problems.into_iter().collect();
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
+}
+
+#[test]
+fn a_folder_imports_only_lower_layers() {
+    let sources = sources();
+    let is_exempt =
+        |file: &str| ["protocols/", "compat/", "engine/mod.rs", "lib.rs"].iter().any(|name| file.starts_with(name));
+    let unknown = sources.iter().filter(|source| layer(&source.file).is_none() && !is_exempt(&source.file));
+    assert_none(unknown.map(|source| format!("{} is in no layer", source.file)));
+    assert_none(upward_imports(&sources));
+}
+
+#[test]
+fn no_import_cycle_joins_a_protocol_and_shared_code() {
+    assert_none(cycles_through_protocols(&sources()));
+}
+
+#[test]
+fn only_the_listed_files_name_a_protocol_outside_its_folder() {
+    let sources = sources();
+    assert!(protocols(&sources).contains(&"zab"));
+    for protocol in protocols(&sources) {
+        let outside = sources.iter().filter(|source| !belongs_to(&source.file, protocol));
+        let naming = outside.filter(|source| source.words.iter().any(|word| mentions(word, protocol)));
+        let found: BTreeSet<&str> = naming.map(|source| source.file.as_str()).collect();
+        let exceptions = EXCEPTIONS.iter().filter(|(_, protocols)| protocols.contains(&protocol));
+        let allowed: BTreeSet<&str> = exceptions.map(|(file, _)| *file).chain([REGISTRY]).collect();
+        assert_none(found.difference(&allowed).map(|file| format!("{file} names {protocol}: use a trait instead")));
+        assert_none(
+            allowed.difference(&found).map(|file| format!("{file} no longer needs its exception for {protocol}")),
+        );
+        assert!(allowed.len() <= MAX_FILES_NAMING_A_PROTOCOL, "{protocol} has too many exceptions");
+    }
+}
+
+#[test]
+fn the_core_uses_no_browser_clock_chance_or_hash_order() {
+    assert_none(sources().iter().flat_map(misplaced_words));
+}
+
+#[test]
+fn files_are_short_and_finished() {
+    for folder in ["src", "tests", "benches", "derive", "e2e", "xtask", "www", "npm"] {
+        for path in files(&root().join(folder), &["rs", "js", "mjs", "ts"]) {
+            let problems = untidy(&fs::read_to_string(&path).expect("a text"));
+            assert_none(problems.iter().map(|problem| format!("{}: {problem}", path.display())));
+        }
+    }
+}
+
+#[test]
+fn each_rule_finds_a_violation() {
+    let sources = [
+        ("engine/node/mod.rs", "use crate::session::View; use std::collections::HashMap;"),
+        ("session/mod.rs", "pub use view::View; use yew::html;"),
+        ("session/view.rs", "use crate::protocols::toy::spec::SPEC;"),
+        ("protocols/toy/spec.rs", "use crate::session::View;"),
+    ]
+    .map(|(file, text)| Source::parse(file, text));
+    assert_eq!(upward_imports(&sources), ["engine/node/mod.rs imports session/view.rs"]);
+    assert_eq!(cycles_through_protocols(&sources), ["session/view.rs -> protocols/toy/spec.rs -> session/view.rs"]);
+    assert_eq!(misplaced_words(&sources[0]), ["engine/node/mod.rs uses HashMap"]);
+    assert_eq!(misplaced_words(&sources[1]), ["session/mod.rs uses yew"]);
+    assert!(mentions("OfZab", "zab") && mentions("\"Multi-Paxos\"", "multipaxos") && !mentions("linearizable", "zab"));
+    assert_eq!(untidy(&["// TO", "DO"].concat()).len(), 1);
+    assert_eq!([MAX_LINES, MAX_LINES + 1].map(|lines| untidy(&"\n".repeat(lines)).len()), [0, 1]);
+}
