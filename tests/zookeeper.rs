@@ -3,8 +3,8 @@
 use crate::common::long::usual_or_long;
 use paxos_playground::chaos::{ChaosSearch, ChaosVerdict};
 use paxos_playground::engine::node::Variant;
+use paxos_playground::protocols::zookeeper::operations::{OperationOutcome, client_operations};
 use paxos_playground::scenario::{Scenario, gallery, parse};
-use paxos_playground::session::witness::{OperationOutcome, client_operations};
 use paxos_playground::session::{Session, View};
 
 fn scenario(text: &str) -> Scenario {

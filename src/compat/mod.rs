@@ -312,15 +312,16 @@ pub mod scenario_link {
     pub use crate::scenario::link::RunLink as Link;
 }
 pub mod session {
+    pub use crate::protocols::zookeeper::view::{RecipeView as RunsView, ZooKeeperClientView as ProgramView};
     pub use crate::session::view::{DeliveryObstacle as Obstacle, EventKind as Happening};
     pub use crate::session::{
-        DifferenceKind as Differing, NotableEvent as Noted, OpenedLink as Opened, RecipeView as RunsView,
-        RunDifference as Difference, RunHistory as History, SessionCheck as Check, ZooKeeperClientView as ProgramView,
+        DifferenceKind as Differing, NotableEvent as Noted, OpenedLink as Opened, RunDifference as Difference,
+        RunHistory as History, SessionCheck as Check,
     };
-}
-pub mod session_witness {
-    pub use crate::session::witness::{
-        ClientOperation as Asked, MAX_SCANNED_EVENTS as MOST_EVENTS, OperationOutcome as End, StaleReadEvidence as Old,
-        client_operations as asked,
-    };
+    pub mod witness {
+        pub use crate::protocols::zookeeper::operations::{
+            ClientOperation as Asked, MAX_SCANNED_EVENTS as MOST_EVENTS, OperationOutcome as End,
+            StaleReadEvidence as Old, client_operations as asked,
+        };
+    }
 }

@@ -2,9 +2,7 @@
 
 use super::{ExpectationView, NodeView, RoleView, ServerView, Session, View};
 use crate::engine::node::{Ballot, NodeId, Value};
-use crate::protocols::multipaxos::LogEntry;
-use crate::protocols::synod::Phase;
-use crate::protocols::zab::LeaderPhase;
+use crate::protocols::log::LogEntry;
 use crate::scenario::{Expectation, SlotContent};
 
 /// A run may have thousands of chosen commands or watch events.
@@ -19,6 +17,13 @@ impl Session {
             }
             _ => Vec::new(),
         }
+    }
+
+    /// Returns how many commands the client has completed and accepted after `position` events, or `None` if the client
+    /// is down.
+    pub fn commands_answered(&self, client: NodeId, position: usize) -> Option<(u64, u32)> {
+        let state = self.branch().timeline.state_at(position, self.last_moment(position));
+        Some((state.progress(client)?, state.commands_accepted(client)?))
     }
 
     fn actual_values_at(&self, expectation: &Expectation, position: usize) -> Option<Vec<Expectation>> {
@@ -111,15 +116,11 @@ fn led_ballot(node: &NodeView) -> Option<Ballot> {
     if let Some(server) = &node.server {
         return match server.role.as_ref()? {
             RoleView::Leader(ballot, _) => Some(*ballot),
-            RoleView::Leading(leading) if leading.stage == LeaderPhase::Broadcast => leading.ballot,
+            RoleView::Leading(leading) => leading.established_ballot(),
             _ => None,
         };
     }
-    match &node.memory.as_ref()?.phase {
-        Phase::Preparing { ballot, .. } => Some(*ballot),
-        Phase::Proposing { vote, .. } => Some(vote.ballot),
-        Phase::Idle | Phase::BackingOff { .. } => None,
-    }
+    node.memory.as_ref()?.active_ballot()
 }
 
 /// The key of `pair` with the value that the server has for it.

@@ -14,10 +14,7 @@ use crate::engine::sim::{
     Simulation, Timeline, block_before,
 };
 use crate::engine::world::Property;
-use crate::protocols::ProtocolName;
-use crate::protocols::log::KeyValue;
-use crate::protocols::synod::Synod;
-use crate::protocols::zookeeper::ZooKeeperService;
+use crate::protocols::with_protocol;
 use crate::scenario::{Expectation, Settings};
 use std::any::Any;
 use std::fmt;
@@ -92,6 +89,7 @@ pub(crate) trait AnyState {
     fn holds(&self, expectation: &Expectation) -> bool;
     /// See [`ScenarioProtocol::progress`](crate::scenario::ScenarioProtocol::progress).
     fn progress(&self, node: NodeId) -> Option<u64>;
+    fn commands_accepted(&self, client: NodeId) -> Option<u32>;
     /// Builds the view, with its messages sampled down to about `most_messages`.
     fn view(&self, most_messages: usize) -> StateView;
     /// Returns the slot in which some server has applied `command`.
@@ -137,12 +135,7 @@ impl Clone for Box<dyn AnyTimeline> {
 
 /// Creates an unplayed timeline for the scenario's protocol.
 pub(super) fn new_timeline(settings: &Settings, script: Vec<ScriptEntry>) -> Box<dyn AnyTimeline> {
-    match settings.protocol {
-        ProtocolName::Synod => Box::new(TrackedTimeline::<Synod>::new(settings.config(), settings, script)),
-        ProtocolName::MultiPaxos => crate::protocols::multipaxos::inspect::multipaxos(settings, script),
-        ProtocolName::Zab => crate::protocols::zab::inspect::zab::<KeyValue>(settings, script),
-        ProtocolName::ZooKeeper => crate::protocols::zab::inspect::zab::<ZooKeeperService>(settings, script),
-    }
+    with_protocol!(settings.protocol, P => TrackedTimeline::<P>::boxed(settings, script))
 }
 
 /// A timeline with the trackers that detect what each event changes.
@@ -154,10 +147,12 @@ pub(crate) struct TrackedTimeline<P: Viewable> {
 }
 
 impl<P: Viewable> TrackedTimeline<P> {
-    pub fn new(config: P::Config, settings: &Settings, script: Vec<ScriptEntry>) -> Self {
-        let timeline = Timeline::new(config, settings.setup(), script);
+    // Not inlined, so that the first screen loads only the protocol that it shows.
+    #[inline(never)]
+    fn boxed(settings: &Settings, script: Vec<ScriptEntry>) -> Box<dyn AnyTimeline> {
+        let timeline = Timeline::new(P::config(settings), settings.setup(), script);
         let judged = PropertyTracker::new(timeline.frontier().world());
-        Self { timeline, properties: judged, lost: P::Lost::default() }
+        Box::new(Self { timeline, properties: judged, lost: P::Lost::default() })
     }
 
     /// Adds the last event to the index.
@@ -350,6 +345,12 @@ impl<P: Viewable> AnyState for Simulation<P> {
 
     fn holds(&self, expectation: &Expectation) -> bool {
         P::holds(expectation, self.world())
+    }
+
+    fn commands_accepted(&self, client: NodeId) -> Option<u32> {
+        let host = self.world().host(client)?;
+        let requests = || Some(P::node_details(client, host, self.world().config(), &[]).client?.asked);
+        host.running.as_ref()?.node.commands_accepted().or_else(requests)
     }
 
     fn progress(&self, node: NodeId) -> Option<u64> {

@@ -12,7 +12,6 @@ use crate::engine::search::{
 use crate::engine::sim::{Command, CommandError, Moment, Percentage};
 use crate::engine::world::{NetworkKind, Property, World};
 use crate::protocols::ProtocolName;
-use crate::protocols::synod::Learning;
 use crate::protocols::with_protocol;
 use crate::scenario::{
     Checked, CheckedOutcome, CheckedQuestion, Expectation, Limit, MAX_CHECKED, Scenario, ScenarioProtocol, Scheduled,
@@ -256,7 +255,7 @@ fn project_cluster(settings: &Settings, subject: &mut Projection) {
     subject.u8(settings.node_count);
     subject.u8(quorums.phase1);
     subject.u8(quorums.phase2);
-    subject.u8(u8::from(settings.learning == Learning::Votes));
+    subject.u8(settings.learning as u8);
     subject.u32(settings.variants.iter().count() as u32);
     settings.variants.iter().for_each(|variant| subject.text(variant.word()));
 }

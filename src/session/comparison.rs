@@ -7,8 +7,7 @@ use super::any_timeline::AnyState;
 use super::{EntryView, EventView, NodeView, RunHistory, Session, View};
 use crate::engine::node::{NodeId, Slot, Value};
 use crate::engine::sim::Moment;
-use crate::protocols::multipaxos::inspect as log;
-use crate::protocols::multipaxos::{ClientCommand, LogEntry};
+use crate::protocols::log::{ClientCommand, LogEntry};
 use crate::scenario::{ComparisonMode, Expectation, MAX_TICK, Scenario, ScriptLine, Statement};
 use std::rc::Rc;
 
@@ -222,7 +221,7 @@ fn unanswered_request(
     }
     let command = LogEntry::Command(ClientCommand::new(waiting.id, sequence, operation)).value();
     let done = other_state.applied_slot(&command)?;
-    Some(DifferenceKind::Unanswered { beside, client: waiting.id, entry: log::entry_from_value(&command)?, done })
+    Some(DifferenceKind::Unanswered { beside, client: waiting.id, entry: EntryView::from_value(&command)?, done })
 }
 
 impl ChosenPrefix {
@@ -232,7 +231,7 @@ impl ChosenPrefix {
             let (tick, value) = history.first_chosen(self.end)?;
             self.end += 1;
             self.since_tick = self.since_tick.max(tick);
-            if !log::is_no_op(value) {
+            if !LogEntry::is_no_op(value) {
                 self.count += 1;
                 return Some((value, self));
             }
@@ -264,8 +263,8 @@ fn differing_command([here, beside]: [RunHistory<'_>; 2], [one, other]: [ChosenP
     }
     let what = DifferenceKind::Command {
         number: here.count - 1,
-        here: (here.slot(), log::entry_from_value(one)?),
-        beside: (beside.slot(), log::entry_from_value(other)?),
+        here: (here.slot(), EntryView::from_value(one)?),
+        beside: (beside.slot(), EntryView::from_value(other)?),
     };
     Some(RunDifference { tick: here.since_tick.max(beside.since_tick), what })
 }
@@ -286,7 +285,7 @@ fn lost_commands<'a>(
             return None;
         }
         let what =
-            DifferenceKind::Lost { beside, entry: log::entry_from_value(value)?, done: there.slot(), stood: lost.slot };
+            DifferenceKind::Lost { beside, entry: EntryView::from_value(value)?, done: there.slot(), stood: lost.slot };
         Some(RunDifference { tick, what })
     })
 }

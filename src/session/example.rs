@@ -1,17 +1,23 @@
 //! For each mistake of the bug lab, a cluster and bounds in which the search finds it quickly.
 
-mod table;
-
 use super::{CheckFrom, Session};
 use crate::engine::node::{NodeId, Value, Variant};
 use crate::engine::search::{Question, SearchBudget};
 use crate::engine::sim::Percentage;
 use crate::engine::world::Property;
-use crate::protocols::ProtocolName;
+use crate::protocols::{ProtocolName, with_protocol};
 use crate::scenario::{Scenario, Settings, allowance_of, parse};
 
 /// Pairs of a node or client and its request.
-type ExampleRequests = &'static [(&'static str, &'static str)];
+pub(crate) type ExampleRequests = &'static [(&'static str, &'static str)];
+
+pub(crate) const ONE_WRITE: ExampleRequests = &[("c1", "x=1")];
+pub(crate) const TWO_WRITES: ExampleRequests = &[("c1", "x=1"), ("c2", "x=2")];
+
+pub(crate) trait MistakeExamples {
+    /// Returns an example for each of the protocol's mistakes that breaks a property.
+    fn examples() -> impl Iterator<Item = &'static Example>;
+}
 
 /// A search setup that exposes a mistake.
 #[derive(PartialEq, Eq, Debug)]
@@ -49,12 +55,26 @@ pub enum Need {
     Property(Property),
 }
 
+pub(crate) const fn example(
+    protocol: ProtocolName,
+    variant: Variant,
+    property: Property,
+    head: &'static str,
+    requests: ExampleRequests,
+) -> Example {
+    Example { protocol, variant, property, head, opening: &[], requests }
+}
+
 impl Example {
+    /// Starts the search after these commands.
+    pub(crate) const fn after(self, opening: &'static [&'static str]) -> Self {
+        Self { opening, ..self }
+    }
+
     /// The example of a mistake, or `None` if the mistake breaks no property. ZooKeeper shares Zab's examples for the
     /// mistakes of the broadcast.
     pub fn of(protocol: ProtocolName, variant: Variant) -> Option<&'static Example> {
-        let fits = |other: ProtocolName| other == protocol || (other.broadcasts() && protocol.broadcasts());
-        table::EXAMPLES.iter().find(|example| example.variant == variant && fits(example.protocol))
+        with_protocol!(protocol, P => P::examples().find(|example| example.variant == variant))
     }
 
     pub fn variant(&self) -> Variant {

@@ -34,7 +34,7 @@ mod build_view;
 mod chaos;
 mod check;
 mod comparison;
-mod example;
+pub(crate) mod example;
 mod expectation;
 mod forks;
 mod history;
@@ -51,7 +51,6 @@ mod undo;
 mod until;
 pub(crate) mod view;
 pub(crate) mod viewable;
-pub mod witness;
 
 pub use crate::engine::sim::digest_text;
 pub use check::{

@@ -2,7 +2,6 @@
 
 use super::{EventKind, EventView, ReasonView};
 use crate::engine::node::{NodeId, Value};
-use crate::protocols::{zab, zookeeper};
 
 /// Each list is in event order. An entry starts with the event index and the client.
 #[derive(Clone, Default, Debug)]
@@ -29,13 +28,8 @@ impl ResponseIndex {
         if matches!(event.what, EventKind::Proposed(_)) {
             self.commands.push((index, client, ()));
         }
-        for reason in &event.reasons {
-            if let ReasonView::Zab(zab::Reason::ZooKeeper(reason)) = reason
-                && let zookeeper::Reason::IsTold { event, .. } = &**reason
-            {
-                self.notifications.push((index, client, Value::new_unchecked(event)));
-            }
-        }
+        let notifications = event.reasons.iter().filter_map(ReasonView::notification);
+        self.notifications.extend(notifications.map(|text| (index, client, text)));
     }
 
     /// Forgets event `index` and all later ones.

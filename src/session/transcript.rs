@@ -1,10 +1,9 @@
 //! Formats a run as text, with one block per event. Tests compare each gallery scenario with its stored transcript, so
 //! that any change in behaviour shows up as a diff.
 
-use super::{EventKind, EventView, ExpectationView, ReasonView, RunHistory, Session, WrittenView, digest_text};
+use super::{EventKind, EventView, ExpectationView, RunHistory, Session, WrittenView, digest_text};
 use crate::engine::node::{Kind, Slot, TimerName, TimerPurpose, Vote};
 use crate::engine::sim::LossCause;
-use crate::protocols::zab;
 use crate::scenario::{Expectation, format_command};
 use std::fmt::Write;
 
@@ -79,7 +78,7 @@ fn is_ping(history: RunHistory<'_>, event: &EventView) -> bool {
         EventKind::Delivered(id) => keeps_alive(id),
         _ => {
             matches!(event.timer, Some(TimerName::Ping | TimerName::Heartbeat))
-                || matches!(event.reasons[..], [ReasonView::Zab(zab::Reason::HasQuorum { .. })])
+                || matches!(&event.reasons[..], [reason] if reason.is_keep_alive())
         }
     };
     let has_effect = !event.written.is_empty() || !event.decided.is_empty() || !event.sent.iter().all(keeps_alive);

@@ -1,19 +1,22 @@
 //! Plain-data views of a run, for the page, the command line and the JavaScript API.
 //!
 //! A [`View`] describes the state at the cursor. [`EventView`] and [`TraceView`] describe the events and messages of a
-//! [`History`](super::History).
+//! [`RunHistory`](super::RunHistory).
 
 mod log;
 
+pub use crate::protocols::synod::view::MemoryView;
+pub use crate::protocols::zab::view::{EpochsView, LeadingView, LearningView, LookingView};
+pub use crate::protocols::zookeeper::view::{RecipeView, TreeView, ZooKeeperClientView};
 pub use log::*;
 
 use crate::engine::node::{Ballot, Label, NodeId, Quorums, Slot, TimerName, TimerPurpose, Value, Variant, Vote};
 use crate::engine::sim::{Command, LossCause, MessageName, Moment, Percentage, Span};
 use crate::engine::world::{Property, Violation};
-use crate::protocols::log::{ClientReason, FixedMembership};
-use crate::protocols::synod::{self, DecisionSource, Phase};
+use crate::protocols::log::FixedMembership;
+use crate::protocols::synod;
 use crate::protocols::zab::{self, ElectionVote, Zxid};
-use crate::protocols::{ProtocolName, multipaxos, zookeeper};
+use crate::protocols::{ProtocolName, multipaxos};
 
 /// The state at the cursor.
 #[derive(Clone, PartialEq, Debug)]
@@ -113,23 +116,18 @@ pub struct NodeView {
     pub paused_until: Option<u64>,
 }
 
-/// The memory of a running node of the Synod protocol; all of it is lost in a crash.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct MemoryView {
-    /// Acceptor: the highest ballot promised or voted in.
-    pub promised: Option<Ballot>,
-    /// Acceptor: the vote of the highest ballot.
-    pub vote: Option<Vote>,
-    /// Proposer: the requested value.
-    pub wants: Option<Value>,
-    /// Proposer: the current phase, with the promises received.
-    pub phase: Phase,
-    /// Proposer: the number of ballots started for the requested value.
-    pub attempts: u32,
-    /// Learner: the chosen vote and how the node learned it.
-    pub learned: Option<(Vote, DecisionSource)>,
-    /// Learner: the votes it has heard of, with the voters.
-    pub votes_heard: Vec<(Vote, Vec<NodeId>)>,
+pub struct ClientView {
+    /// The number of requests made.
+    pub asked: u32,
+    /// The sequence number and operation of the pending request.
+    pub waits_for: Option<(u32, Value)>,
+    /// The server that receives the client's requests.
+    pub server: Option<NodeId>,
+    /// Whether the pending request has timed out and been retried.
+    pub asks_again: bool,
+    /// ZooKeeper only.
+    pub program: Option<ZooKeeperClientView>,
 }
 
 /// An armed timer.
@@ -338,32 +336,6 @@ pub enum ReasonView {
     MultiPaxos(multipaxos::Reason),
     /// Also used by ZooKeeper.
     Zab(zab::Reason),
-}
-
-impl ReasonView {
-    pub(crate) fn zookeeper(&self) -> Option<&zookeeper::Reason> {
-        if let ReasonView::Zab(zab::Reason::ZooKeeper(reason)) = self { Some(reason) } else { None }
-    }
-
-    pub fn synod(&self) -> Option<&synod::Reason> {
-        match self {
-            ReasonView::Synod(reason) => Some(reason),
-            ReasonView::MultiPaxos(_) | ReasonView::Zab(_) => None,
-        }
-    }
-
-    /// Returns the answer that a client received, if this reason reports one.
-    pub fn told(&self) -> Option<&Option<Value>> {
-        match self {
-            ReasonView::MultiPaxos(multipaxos::Reason::Client(ClientReason::Answered { answer, .. }))
-            | ReasonView::Zab(zab::Reason::Client(ClientReason::Answered { answer, .. })) => Some(answer),
-            ReasonView::Zab(zab::Reason::ZooKeeper(reason)) => match &**reason {
-                zookeeper::Reason::Prints { text } | zookeeper::Reason::Runs { text, .. } => Some(text),
-                _ => None,
-            },
-            _ => None,
-        }
-    }
 }
 
 /// A message's payload.

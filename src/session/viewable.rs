@@ -1,10 +1,10 @@
-//! The trait that converts a protocol's types to views, and its implementation for Synod.
+//! The trait that converts a protocol's types to views.
 
 use super::lost::LossTracker;
 use super::{ClientView, LogView, MemoryView, MessageContent, QuorumView, ReasonView, ServerView, WrittenView};
-use crate::engine::node::{Ballot, NodeId, Vote};
+use crate::engine::node::{Ballot, NodeId, Value, Vote};
 use crate::engine::world::{NodeHost, World};
-use crate::protocols::synod::{Message, Phase, Synod, Write};
+use crate::protocols::{ProtocolName, with_protocol};
 use crate::scenario::ScenarioProtocol;
 
 /// A protocol that can be displayed.
@@ -16,7 +16,7 @@ pub(crate) trait Viewable: ScenarioProtocol {
         NodeId::all(world.node_count()).collect()
     }
     /// Describes a node's disk and memory.
-    fn node_details(id: NodeId, place: &NodeHost<Self>, config: &Self::Config, voters: &[NodeId]) -> NodeDetails;
+    fn node_details(id: NodeId, host: &NodeHost<Self>, config: &Self::Config, voters: &[NodeId]) -> NodeDetails;
     /// Describes a message's payload.
     fn content(message: &Self::Message) -> MessageContent;
     fn reason(reason: &Self::Reason) -> ReasonView;
@@ -25,6 +25,39 @@ pub(crate) trait Viewable: ScenarioProtocol {
     /// Returns the quorum behind each current leader.
     fn leader_quorums(world: &World<Self>) -> Vec<QuorumView>;
     fn log(world: &World<Self>) -> Option<LogView>;
+
+    /// Returns the answer that a client received, if the reason reports one.
+    fn answer(_reason: &ReasonView) -> Option<&Option<Value>> {
+        None
+    }
+    /// Returns a message that a client received without asking, such as a watch event, if the reason reports one.
+    fn notification(_reason: &ReasonView) -> Option<Value> {
+        None
+    }
+    /// Whether the reason reports only a routine liveness check. `--no-pings` hides such events.
+    fn is_keep_alive(_reason: &ReasonView) -> bool {
+        false
+    }
+    /// Returns the number of commands that this client has accepted, if a command can take several requests.
+    fn commands_accepted(&self) -> Option<u32> {
+        None
+    }
+}
+
+// Each protocol recognizes only its own reasons.
+impl ReasonView {
+    /// Returns the answer that a client received, if this reason reports one.
+    pub fn told(&self) -> Option<&Option<Value>> {
+        ProtocolName::ALL.into_iter().find_map(|name| with_protocol!(name, P => <P as Viewable>::answer(self)))
+    }
+
+    pub(super) fn notification(&self) -> Option<Value> {
+        ProtocolName::ALL.into_iter().find_map(|name| with_protocol!(name, P => P::notification(self)))
+    }
+
+    pub(super) fn is_keep_alive(&self) -> bool {
+        ProtocolName::ALL.into_iter().any(|name| with_protocol!(name, P => P::is_keep_alive(self)))
+    }
 }
 
 /// The protocol-specific fields of a [`NodeView`](super::NodeView).
@@ -35,76 +68,4 @@ pub(crate) struct NodeDetails {
     pub memory: Option<MemoryView>,
     pub server: Option<ServerView>,
     pub client: Option<ClientView>,
-}
-
-impl Viewable for Synod {
-    type Lost = ();
-
-    fn node_details(_id: NodeId, place: &NodeHost<Self>, _config: &Self::Config, _voters: &[NodeId]) -> NodeDetails {
-        NodeDetails {
-            disk_promised: place.disk.promised,
-            disk_vote: place.disk.vote.clone(),
-            memory: place.running.as_ref().map(|running| memory(&running.node)),
-            ..NodeDetails::default()
-        }
-    }
-
-    fn content(message: &Message) -> MessageContent {
-        MessageContent {
-            value: message.value().cloned(),
-            reported: match message {
-                Message::Promise { vote, .. } => vote.clone(),
-                _ => None,
-            },
-            higher: match message {
-                Message::Refuse { promised, .. } => Some(*promised),
-                _ => None,
-            },
-            ..MessageContent::default()
-        }
-    }
-
-    fn reason(reason: &Self::Reason) -> ReasonView {
-        ReasonView::Synod(reason.clone())
-    }
-
-    fn written(write: &Write) -> Option<WrittenView> {
-        Some(match write {
-            Write::Promised(ballot) => WrittenView::Promised(*ballot),
-            Write::Voted(vote) | Write::VoteAlone(vote) => WrittenView::Voted(None, vote.clone()),
-        })
-    }
-
-    fn leader_quorums(world: &World<Self>) -> Vec<QuorumView> {
-        let mut quorums = Vec::new();
-        for id in world.ids() {
-            let running = world.host(id).and_then(|place| place.running.as_ref());
-            if let Some(Phase::Proposing { vote, promises }) = running.map(|running| running.node.proposer().phase())
-                // A promise may have been counted twice.
-                && promises.len() >= usize::from(world.config().quorums.phase1)
-            {
-                let members = promises.keys().copied().collect();
-                let voter_count = world.node_count();
-                quorums.push(QuorumView { ballot: vote.ballot, votes: false, members, voter_count });
-            }
-        }
-        quorums
-    }
-
-    fn log(_world: &World<Self>) -> Option<LogView> {
-        None
-    }
-}
-
-fn memory(node: &Synod) -> MemoryView {
-    let heard = node.learner().votes().iter();
-    MemoryView {
-        promised: node.acceptor().promised(),
-        vote: node.acceptor().vote().cloned(),
-        wants: node.proposer().wants().cloned(),
-        phase: node.proposer().phase().clone(),
-        attempts: node.proposer().attempts(),
-        learned: node.learner().learned().map(|learned| (learned.vote.clone(), learned.told)),
-        votes_heard: heard.map(|(vote, voters)| (vote.clone(), voters.iter().copied().collect())).collect(),
-    }
 }

@@ -10,9 +10,11 @@ use crate::i18n::naming::shortened;
 use crate::page::measure::use_size;
 use crate::page::model::{HistoryHandle, Shared};
 use crate::protocols::ProtocolName;
+use crate::protocols::zookeeper::operations::{
+    ClientOperation, OperationOutcome, StaleReadEvidence, client_operations,
+};
 use crate::protocols::zookeeper::words::observed::ClientHistoryWords;
 use crate::session::View;
-use crate::session::witness::{ClientOperation, OperationOutcome, StaleReadEvidence, client_operations};
 use yew::prelude::*;
 
 /// The number of most recent requests that are drawn.

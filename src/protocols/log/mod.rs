@@ -6,6 +6,7 @@
 mod client;
 mod command;
 mod entry;
+pub(crate) mod inspect;
 mod machine;
 mod payload;
 mod session_id;

@@ -1,28 +1,23 @@
 //! Builds the views of Multi-Paxos.
 
-use crate::engine::node::{NodeId, Slot, Value, majority};
-use crate::engine::sim;
-use crate::engine::world::{self, Ledger, NodeHost, World};
-use crate::protocols::multipaxos::{
-    Applied, Candidate, ClientCommand, Config, Durable, KeyValue, LogClient, LogEntry, Message, MultiPaxos,
-    MultiPaxosRole, Server, SlotVote, Write,
+use super::{
+    Candidate, ClientCommand, Config, Durable, KeyValue, Message, MultiPaxos, MultiPaxosRole, Reason, Server, SlotVote,
+    Write,
 };
-use crate::scenario::Settings;
-pub(crate) use crate::session::any_timeline::{AnyTimeline, TrackedTimeline};
-pub(crate) use crate::session::lost::{KeepsLog, LogLossTracker};
+use crate::engine::node::{NodeId, Slot, Value, majority};
+use crate::engine::world::{self, Ledger, NodeHost, World};
+use crate::protocols::log::ClientReason;
+use crate::protocols::log::inspect::{client, store};
+use crate::session::lost::{KeepsLog, LogLossTracker};
 use crate::session::view::first_shown;
-pub(crate) use crate::session::viewable::{NodeDetails, Viewable};
+use crate::session::viewable::{NodeDetails, Viewable};
 use crate::session::{
-    CandidateView, CellView, ClientView, EntryView, LeaseView, LogView, MessageContent, QuorumView, ReasonView,
-    RoleView, ServerView, SlotView, WrittenView,
+    CandidateView, CellView, EntryView, LeaseView, LogView, MessageContent, QuorumView, ReasonView, RoleView,
+    ServerView, SlotView, WrittenView,
 };
 
 /// Multi-Paxos with a key-value store as its state machine.
 type KeyValuePaxos = MultiPaxos<KeyValue>;
-
-pub(crate) fn multipaxos(settings: &Settings, script: Vec<sim::ScriptEntry>) -> Box<dyn AnyTimeline> {
-    Box::new(TrackedTimeline::<KeyValuePaxos>::new(settings.multipaxos(), settings, script))
-}
 
 impl KeepsLog for KeyValuePaxos {
     fn first_slot(disk: &Durable<KeyValue>) -> Slot {
@@ -52,7 +47,7 @@ impl KeepsLog for KeyValuePaxos {
             Some(Write::Snapshot(snapshot)) => first..snapshot.up_to,
             _ => 0..ledger.votes().end(),
         };
-        let here = |slot| world.host(server).and_then(|place| place.disk.vote(slot)).map(|vote| vote.entry.value());
+        let here = |slot| world.host(server).and_then(|host| host.disk.vote(slot)).map(|vote| vote.entry.value());
         let taken = |slot: Slot| {
             let here = here(slot);
             let cast = ledger.votes().of(slot).filter(move |cast| cast.acceptor == server);
@@ -81,15 +76,15 @@ impl Viewable for KeyValuePaxos {
         if known.is_empty() { NodeId::all(world.node_count()).collect() } else { known.to_vec() }
     }
 
-    fn node_details(id: NodeId, place: &NodeHost<Self>, config: &Config, voters: &[NodeId]) -> NodeDetails {
-        let node = place.running.as_ref().map(|running| &running.node);
+    fn node_details(id: NodeId, host: &NodeHost<Self>, config: &Config, voters: &[NodeId]) -> NodeDetails {
+        let node = host.running.as_ref().map(|running| &running.node);
         NodeDetails {
-            disk_promised: place.disk.promised,
+            disk_promised: host.disk.promised,
             server: (!id.is_client()).then(|| ServerView {
                 votes: voters.contains(&id),
-                ..server(config, &place.disk, node.and_then(Self::server))
+                ..server(config, &host.disk, node.and_then(Self::server))
             }),
-            client: id.is_client().then(|| client(place.disk.asked, node.and_then(Self::client))),
+            client: id.is_client().then(|| client(host.disk.asked, node.and_then(Self::client))),
             ..NodeDetails::default()
         }
     }
@@ -120,6 +115,11 @@ impl Viewable for KeyValuePaxos {
 
     fn reason(reason: &Self::Reason) -> ReasonView {
         ReasonView::MultiPaxos(reason.clone())
+    }
+
+    fn answer(reason: &ReasonView) -> Option<&Option<Value>> {
+        let ReasonView::MultiPaxos(Reason::Client(ClientReason::Answered { answer, .. })) = reason else { return None };
+        Some(answer)
     }
 
     fn written(write: &Write<KeyValue>) -> Option<WrittenView> {
@@ -154,18 +154,14 @@ impl Viewable for KeyValuePaxos {
 
     fn log(world: &World<Self>) -> Option<LogView> {
         let servers: Vec<_> = NodeId::all(world.node_count()).filter_map(|id| Some((id, world.host(id)?))).collect();
-        let end = servers
-            .iter()
-            .map(|(_, place)| place.disk.end())
-            .max()
-            .unwrap_or_default()
-            .max(world.ledger().votes().end());
+        let end =
+            servers.iter().map(|(_, host)| host.disk.end()).max().unwrap_or_default().max(world.ledger().votes().end());
         let from = first_shown(end);
         let slot = |slot: Slot| SlotView {
             chosen: world::chosen_in(slot, world.ledger(), world.config().quorums)
                 .first()
-                .and_then(|chosen| entry_from_value(&chosen.vote.value)),
-            servers: servers.iter().map(|(id, place)| cell(place, *id, slot, world.ledger())).collect(),
+                .and_then(|chosen| EntryView::from_value(&chosen.vote.value)),
+            servers: servers.iter().map(|(id, host)| cell(host, *id, slot, world.ledger())).collect(),
         };
         Some(LogView { from, slots: (from..end).map(slot).collect() })
     }
@@ -213,31 +209,17 @@ fn lease(server: &Server<KeyValue>) -> Option<LeaseView> {
     }
 }
 
-/// Returns the key-value pairs of the state machine.
-pub(crate) fn store(applied: &Applied<KeyValue>) -> Vec<(Value, Value)> {
-    applied.machine().iter().map(|(key, value)| (key.clone(), value.clone())).collect()
-}
-
-/// `asked` is the client's request count. `client` is `None` while the client is down.
-pub(crate) fn client(asked: u32, client: Option<&LogClient>) -> ClientView {
-    let waits_for = client.and_then(LogClient::waits_for);
-    ClientView {
-        asked,
-        waits_for: waits_for.map(|command| (command.sequence, command.operation.clone())),
-        server: client.map(LogClient::server),
-        asks_again: client.is_some_and(LogClient::asks_again),
-        program: None,
-    }
-}
-
-fn cell(place: &NodeHost<KeyValuePaxos>, id: NodeId, slot: Slot, ledger: &Ledger) -> CellView {
-    let server = place.running.as_ref().and_then(|running| running.node.server());
-    let commit = server.map_or(place.disk.first(), |server| server.commit());
-    match place.disk.vote(slot) {
-        _ if slot < place.disk.first() => CellView::Snapshot,
-        Some(vote) => {
-            CellView::Vote { ballot: vote.ballot, counter: None, entry: entry(&vote.entry), applied: slot < commit }
-        }
+fn cell(host: &NodeHost<KeyValuePaxos>, id: NodeId, slot: Slot, ledger: &Ledger) -> CellView {
+    let server = host.running.as_ref().and_then(|running| running.node.server());
+    let commit = server.map_or(host.disk.first(), |server| server.commit());
+    match host.disk.vote(slot) {
+        _ if slot < host.disk.first() => CellView::Snapshot,
+        Some(vote) => CellView::Vote {
+            ballot: vote.ballot,
+            counter: None,
+            entry: EntryView::from_entry(&vote.entry),
+            applied: slot < commit,
+        },
         None => removed_cell(id, slot, ledger).unwrap_or(CellView::Empty),
     }
 }
@@ -246,25 +228,5 @@ fn cell(place: &NodeHost<KeyValuePaxos>, id: NodeId, slot: Slot, ledger: &Ledger
 fn removed_cell(id: NodeId, slot: Slot, ledger: &Ledger) -> Option<CellView> {
     let votes = ledger.votes().of(slot).filter(|cast| cast.acceptor == id).map(|cast| &cast.vote);
     let vote = votes.max_by_key(|vote| vote.ballot)?;
-    Some(CellView::Gone { ballot: vote.ballot, counter: None, entry: entry_from_value(&vote.value)? })
-}
-
-pub(crate) fn is_no_op(value: &Value) -> bool {
-    LogEntry::is_no_op(value)
-}
-
-/// Decodes a ledger value as a log entry.
-pub(crate) fn entry_from_value(value: &Value) -> Option<EntryView> {
-    LogEntry::of_value(value).as_ref().map(entry)
-}
-
-fn entry(entry: &LogEntry) -> EntryView {
-    match entry {
-        LogEntry::NoOp => EntryView::NoOp,
-        LogEntry::Command(command) => entry_from_command(command),
-    }
-}
-
-pub(crate) fn entry_from_command(command: &ClientCommand) -> EntryView {
-    EntryView::Command { client: command.client, sequence: command.sequence, operation: command.operation.clone() }
+    Some(CellView::Gone { ballot: vote.ballot, counter: None, entry: EntryView::from_value(&vote.value)? })
 }

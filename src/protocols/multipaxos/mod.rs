@@ -32,9 +32,10 @@
 //! as its leader, or depose one leader after another as a candidate. A lease keeps the other servers from promising
 //! such a candidate.
 
+mod examples;
 #[cfg(any(feature = "page", feature = "cli"))]
 pub(crate) mod explain;
-pub(crate) mod inspect;
+mod inspect;
 mod invariants;
 #[cfg(feature = "api")]
 mod json;

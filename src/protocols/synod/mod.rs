@@ -28,8 +28,10 @@
 
 mod acceptor;
 pub mod duel;
+mod examples;
 #[cfg(any(feature = "page", feature = "cli"))]
 pub(crate) mod explain_mistakes;
+mod inspect;
 mod invariants;
 #[cfg(feature = "api")]
 mod json;
@@ -47,6 +49,7 @@ mod reason;
 mod stage;
 #[cfg(feature = "export")]
 mod tla;
+pub(crate) mod view;
 
 pub use acceptor::{Acceptor, Durable, Write};
 pub use learner::{DecisionSource, LearnedDecision, Learner};

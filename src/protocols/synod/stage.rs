@@ -43,7 +43,7 @@ impl Faces for Synod {
     }
 
     fn complete_face(face: &mut NodeFace, node: &NodeView, _lang: Lang) {
-        face.leads = node.memory.as_ref().and_then(ballot_led);
+        face.leads = node.memory.as_ref().and_then(MemoryView::active_ballot);
     }
 
     fn spoken_state(node: &NodeView, lang: Lang, need: u8) -> Vec<String> {
@@ -59,14 +59,6 @@ impl Faces for Synod {
 }
 
 impl ClientFaces for Synod {}
-
-fn ballot_led(memory: &MemoryView) -> Option<Ballot> {
-    match &memory.phase {
-        Phase::Preparing { ballot, .. } => Some(*ballot),
-        Phase::Proposing { vote, .. } => Some(vote.ballot),
-        Phase::Idle | Phase::BackingOff { .. } => None,
-    }
-}
 
 fn voted_text(node: &NodeView, words: &StageWords, lang: Lang) -> String {
     match &node.disk_vote {

@@ -1,21 +1,20 @@
 //! Builds the views of Zab.
 
-use crate::engine::node::{Ballot, NodeId, Protocol, Slot, Transaction, Value};
-use crate::engine::sim;
-use crate::engine::world::{Broadcasts, NodeHost, World};
-use crate::protocols::log::{Applied, LogClient};
-use crate::protocols::multipaxos::inspect::{entry_from_command, store};
-use crate::protocols::zab::{
-    Config, Durable, KeyValue, LeaderPhase, Leading, Message, Server, StoreMessage, Write, Zab, ZabRole, ZabTxn, Zxid,
+use super::{
+    Config, Durable, KeyValue, LeaderPhase, Leading, Message, Reason, Server, StoreMessage, Write, Zab, ZabRole,
+    ZabTxn, Zxid,
 };
-use crate::scenario::{ScenarioProtocol, ScenarioService, Settings};
-pub(crate) use crate::session::any_timeline::{AnyTimeline, TrackedTimeline};
-pub(crate) use crate::session::lost::{KeepsLog, LogLossTracker};
+use crate::engine::node::{Ballot, NodeId, Protocol, Slot, Transaction, Value};
+use crate::engine::world::{Broadcasts, NodeHost, World};
+use crate::protocols::log::inspect::{self as log, store};
+use crate::protocols::log::{Applied, ClientReason, LogClient};
+use crate::scenario::{ScenarioProtocol, ScenarioService};
+use crate::session::lost::{KeepsLog, LogLossTracker};
 use crate::session::view::first_shown;
-pub(crate) use crate::session::viewable::{NodeDetails, Viewable};
+use crate::session::viewable::{NodeDetails, Viewable};
 use crate::session::{
-    CellView, ClientView, EpochsView, LeadingView, LearningView, LogView, LookingView, MessageContent, QuorumView,
-    ReasonView, RoleView, ServerView, SlotView, TreeView, WrittenView,
+    CellView, ClientView, EntryView, EpochsView, LeadingView, LearningView, LogView, LookingView, MessageContent,
+    QuorumView, ReasonView, RoleView, ServerView, SlotView, TreeView, WrittenView,
 };
 
 /// A service on top of Zab that can be displayed.
@@ -24,6 +23,16 @@ pub(crate) trait ViewableService: ScenarioService {
     /// `asked` is the client's request count. `client` is `None` while the client is down.
     fn client(asked: u32, client: Option<&Self::Client>) -> ClientView;
     fn content(talk: &Self::Talk) -> MessageContent;
+    /// See [`Viewable::answer`].
+    fn answer(reason: &ReasonView) -> Option<&Option<Value>>;
+    /// See [`Viewable::notification`].
+    fn notification(_reason: &ReasonView) -> Option<Value> {
+        None
+    }
+    /// See [`Viewable::commands_accepted`].
+    fn commands_accepted(_client: &Self::Client) -> Option<u32> {
+        None
+    }
 }
 
 /// The service-specific fields of a [`ServerView`].
@@ -33,8 +42,11 @@ pub(crate) struct ServiceData {
     pub tree: Option<TreeView>,
 }
 
-pub(crate) fn zab<S: ViewableService>(settings: &Settings, script: Vec<sim::ScriptEntry>) -> Box<dyn AnyTimeline> {
-    Box::new(TrackedTimeline::<Zab<S>>::new(settings.zab(), settings, script))
+impl ReasonView {
+    /// Returns the reason of the broadcast layer, which contains those of its services.
+    pub(crate) fn broadcast(&self) -> Option<&Reason> {
+        if let Self::Zab(reason) = self { Some(reason) } else { None }
+    }
 }
 
 impl ViewableService for KeyValue {
@@ -43,7 +55,12 @@ impl ViewableService for KeyValue {
     }
 
     fn client(asked: u32, client: Option<&LogClient>) -> ClientView {
-        crate::protocols::multipaxos::inspect::client(asked, client)
+        log::client(asked, client)
+    }
+
+    fn answer(reason: &ReasonView) -> Option<&Option<Value>> {
+        let Reason::Client(ClientReason::Answered { answer, .. }) = reason.broadcast()? else { return None };
+        Some(answer)
     }
 
     fn content(talk: &StoreMessage) -> MessageContent {
@@ -146,6 +163,22 @@ impl<S: ViewableService> Viewable for Zab<S> {
         ReasonView::Zab(reason.clone())
     }
 
+    fn answer(reason: &ReasonView) -> Option<&Option<Value>> {
+        S::answer(reason)
+    }
+
+    fn notification(reason: &ReasonView) -> Option<Value> {
+        S::notification(reason)
+    }
+
+    fn is_keep_alive(reason: &ReasonView) -> bool {
+        matches!(reason.broadcast(), Some(Reason::HasQuorum { .. }))
+    }
+
+    fn commands_accepted(&self) -> Option<u32> {
+        S::commands_accepted(self.client()?)
+    }
+
     fn written(write: &Write<S>) -> Option<WrittenView> {
         Some(match write {
             Write::AcceptedEpoch(epoch) => WrittenView::AcceptedEpoch(*epoch),
@@ -194,7 +227,7 @@ impl<S: ViewableService> Viewable for Zab<S> {
         let slot = |place: Slot| SlotView {
             chosen: Self::chosen_in(place, world.ledger(), Self::quorums(world.config()))
                 .first()
-                .and_then(|chosen| crate::protocols::multipaxos::inspect::entry_from_value(&chosen.vote.value)),
+                .and_then(|chosen| EntryView::from_value(&chosen.vote.value)),
             servers: servers.iter().map(|(id, server)| cell(server, *id, place, facts)).collect(),
         };
         Some(LogView { from, slots: (from..end).map(slot).collect() })
@@ -284,14 +317,14 @@ fn cell<S: ViewableService>(place: &NodeHost<Zab<S>>, id: NodeId, at: Slot, fact
         Some(txn) => CellView::Vote {
             ballot: ballot(&txn.transaction(), facts),
             counter: Some(txn.zxid.counter),
-            entry: entry_from_command(&txn.command),
+            entry: EntryView::from_command(&txn.command),
             applied: at < delivered,
         },
         None => match server.and_then(|server| server.disk().at(at)) {
             Some(txn) => CellView::Late {
                 ballot: ballot(&txn.transaction(), facts),
                 counter: Some(txn.zxid.counter),
-                entry: entry_from_command(&txn.command),
+                entry: EntryView::from_command(&txn.command),
                 applied: at < delivered,
             },
             None => removed_cell(place, id, at, facts).unwrap_or(CellView::Empty),
@@ -318,6 +351,6 @@ fn removed_cell<S: ViewableService>(
     Some(CellView::Gone {
         ballot: ballot(transaction, facts),
         counter,
-        entry: crate::protocols::multipaxos::inspect::entry_from_value(&transaction.value)?,
+        entry: EntryView::from_value(&transaction.value)?,
     })
 }

@@ -54,6 +54,7 @@
 mod broadcast;
 mod discovery;
 mod election;
+pub(crate) mod examples;
 #[cfg(any(feature = "page", feature = "cli"))]
 pub(crate) mod explain;
 mod follower;
@@ -77,6 +78,7 @@ mod store;
 mod sync;
 #[cfg(feature = "export")]
 mod tla;
+pub(crate) mod view;
 pub mod words;
 mod zxid;
 

@@ -1,25 +1,16 @@
 //! Builds the views of ZooKeeper's tree and clients.
 
-use crate::engine::node::{NodeId, Value};
-use crate::engine::sim::Simulation;
-use crate::protocols::zab::inspect::{ServiceData, ViewableService};
-use crate::protocols::zookeeper::tree::{Text, Watches};
-use crate::protocols::zookeeper::{
-    PendingRequest, ReplicatedState, ServerSessions, ZooKeeper, ZooKeeperClient, ZooKeeperMessage, ZooKeeperService,
+use super::tree::{Text, Watches};
+use super::{
+    BroadcastReason, PendingRequest, Reason, ReplicatedState, ServerSessions, ServiceData, ViewableService,
+    ZooKeeperClient, ZooKeeperMessage, ZooKeeperService,
 };
-use crate::session::{ClientView, MessageContent, RecipeView, Session, TreeView, ZooKeeperClientView};
+use crate::engine::node::Value;
+use crate::session::{ClientView, MessageContent, ReasonView, RecipeView, TreeView, ZooKeeperClientView};
 
-impl Session {
-    /// Returns how many commands the client has completed and accepted after `position` events, or `None` if the client
-    /// is down.
-    pub fn commands_answered(&self, client: NodeId, position: usize) -> Option<(u64, u32)> {
-        let state = self.branch().timeline.state_at(position, self.last_moment(position));
-        let taken = match state.as_any().downcast_ref::<Simulation<ZooKeeper>>() {
-            // The view counts requests, which include those of ZooKeeper's library.
-            Some(state) => state.world().host(client)?.running.as_ref()?.node.client()?.commands_typed(),
-            None => state.view(1).nodes.iter().find(|node| node.id == client)?.client.as_ref()?.asked,
-        };
-        Some((state.progress(client)?, taken))
+impl ReasonView {
+    pub(crate) fn zookeeper(&self) -> Option<&Reason> {
+        if let BroadcastReason::ZooKeeper(reason) = self.broadcast()? { Some(reason) } else { None }
     }
 }
 
@@ -48,6 +39,20 @@ impl ViewableService for ZooKeeperService {
                     .map(|program| RecipeView { path: program.recipe().path().clone(), holds: program.holds() }),
             }),
         }
+    }
+
+    fn answer(reason: &ReasonView) -> Option<&Option<Value>> {
+        let (Reason::Prints { text } | Reason::Runs { text, .. }) = reason.zookeeper()? else { return None };
+        Some(text)
+    }
+
+    fn notification(reason: &ReasonView) -> Option<Value> {
+        let Reason::IsTold { event, .. } = reason.zookeeper()? else { return None };
+        Some(Value::new_unchecked(event))
+    }
+
+    fn commands_accepted(client: &ZooKeeperClient) -> Option<u32> {
+        Some(client.commands_typed())
     }
 
     fn content(talk: &ZooKeeperMessage) -> MessageContent {

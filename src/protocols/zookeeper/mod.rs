@@ -28,16 +28,18 @@
 
 mod client;
 pub mod console;
+mod examples;
 #[cfg(any(feature = "page", feature = "cli"))]
 pub(crate) mod explain;
 mod hosts;
-pub(crate) mod inspect;
+mod inspect;
 #[cfg(feature = "api")]
 mod json;
 mod leader;
 mod marks;
 mod message;
 mod names;
+pub mod operations;
 mod prepared;
 mod program;
 mod reason;
@@ -47,6 +49,7 @@ mod state;
 #[cfg(feature = "export")]
 mod tla;
 pub mod tree;
+pub(crate) mod view;
 pub mod words;
 
 pub use super::log::SessionId;
@@ -61,6 +64,8 @@ pub use state::ReplicatedState;
 
 // The interface of the broadcast layer. The other files of this folder import it from here.
 pub(crate) use super::zab::Zxid;
+use super::zab::examples::{N1_IS_PRIMARY, N2_IS_PRIMARY};
+use super::zab::inspect::{ServiceData, ViewableService};
 use super::zab::{
     Config, FollowerPhase, LeaderPhase, Message, Reason as BroadcastReason, Server, Service, ServiceState, Timer,
     Write, Zab, ZabRole as ServerRole, ZabTxn as LoggedTxn,
@@ -76,7 +81,6 @@ pub struct ZooKeeperService;
 pub type ZooKeeper = Zab<ZooKeeperService>;
 
 /// The protocol that ZooKeeper builds on. Adapters delegate to it where the service makes no difference.
-#[cfg(feature = "export")]
 pub(crate) type BroadcastLayer = Zab<super::log::KeyValue>;
 
 type Out = Effects<ZooKeeper>;

@@ -1,10 +1,8 @@
-//! Views of the servers, clients and entries of a replicated log.
+//! Views of the servers and entries of a replicated log.
 
+use super::{EpochsView, LeadingView, LearningView, LookingView, TreeView};
 use crate::engine::node::{Ballot, NodeId, Slot, Value};
-use crate::protocols::zab::{ElectionVote, FollowerPhase, LeaderPhase, LearnerProgress, Zxid};
-use crate::protocols::zookeeper::tree::{DataTree, Text, Watches};
-use crate::protocols::zookeeper::{Connection, ConsoleLine, SessionId};
-use rpds::QueueSync;
+use crate::protocols::log::{ClientCommand, LogEntry};
 
 /// A server of a protocol that keeps a log.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -33,48 +31,6 @@ pub struct ServerView {
     pub lease: Option<LeaseView>,
 }
 
-/// A server's ZooKeeper data. The view shares the server's tree, so its cost does not depend on the tree's size.
-#[derive(Clone, Debug)]
-pub struct TreeView {
-    pub tree: DataTree,
-    /// The watches registered at this server. Empty while the server is down.
-    pub watches: Watches,
-}
-
-/// Compares trees by last zxid and digest, to avoid walking them.
-impl PartialEq for TreeView {
-    fn eq(&self, other: &Self) -> bool {
-        let of = |view: &Self| (view.tree.last(), view.tree.digest(), view.watches.len());
-        of(self) == of(other) && (self.watches.is_empty() || self.watches == other.watches)
-    }
-}
-
-impl Eq for TreeView {}
-
-/// A ZooKeeper client.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ZooKeeperClientView {
-    pub session: Option<SessionId>,
-    pub connection: Connection,
-    /// The unanswered requests, in order.
-    pub waiting: Vec<Text>,
-    /// The number of active watches.
-    pub watches: usize,
-    /// The last lines of the client's console.
-    pub lines: QueueSync<ConsoleLine>,
-    /// The running recipe, if any.
-    pub runs: Option<RecipeView>,
-}
-
-/// A recipe that a client runs.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct RecipeView {
-    /// The znode through which the recipe's clients coordinate.
-    pub path: Text,
-    /// Whether the client holds the lock or the leadership.
-    pub holds: bool,
-}
-
 /// A server's part in a lease.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LeaseView {
@@ -85,17 +41,6 @@ pub enum LeaseView {
     /// The server has granted a lease to this ballot's leader and makes no promises to others. The ballot is `None`
     /// after a restart.
     Granted(Option<Ballot>),
-}
-
-/// The epochs on a Zab server's disk.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct EpochsView {
-    /// `acceptedEpoch`: the server rejects lower epochs.
-    pub accepted: u32,
-    /// `currentEpoch`: the epoch of the last leader that the server synchronized with.
-    pub current: u32,
-    /// The last logged transaction.
-    pub last: Zxid,
 }
 
 impl ServerView {
@@ -110,7 +55,7 @@ impl ServerView {
     }
 }
 
-/// A server's role. The first three variants belong to Multi-Paxos.
+/// A server's role. The first three variants suit any protocol that elects by ballots or terms.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum RoleView {
     Follower,
@@ -125,7 +70,7 @@ pub enum RoleView {
     Leading(LeadingView),
 }
 
-/// A server that wants to lead under Multi-Paxos.
+/// A server that wants to lead.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct CandidateView {
     pub ballot: Ballot,
@@ -136,57 +81,6 @@ pub struct CandidateView {
     pub have: u8,
     /// The quorum size of the voter set that `have` refers to.
     pub need: u8,
-}
-
-/// A server that looks for a leader.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct LookingView {
-    /// The round of the election.
-    pub round: u32,
-    pub vote: ElectionVote,
-    /// The servers with the same vote in this round, including this one.
-    pub agreeing: Vec<NodeId>,
-    /// Whether the server is a non-voting observer.
-    pub observes: bool,
-}
-
-/// A server that follows a leader, or observes one.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct LearningView {
-    pub leader: NodeId,
-    /// The leader's epoch, once known.
-    pub epoch: Option<u32>,
-    pub progress: FollowerPhase,
-    /// Whether the server is a non-voting observer.
-    pub observes: bool,
-}
-
-/// An established or prospective Zab leader.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct LeadingView {
-    /// The epoch and the leader's ID, once the epoch is determined.
-    pub ballot: Option<Ballot>,
-    pub stage: LeaderPhase,
-    /// The voters that support the leader in this stage, including the leader.
-    pub with_it: Vec<NodeId>,
-    /// The progress of each follower and observer.
-    pub learners: Vec<(NodeId, LearnerProgress)>,
-    /// The number of transactions proposed but not yet committed.
-    pub outstanding: usize,
-}
-
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ClientView {
-    /// The number of requests made.
-    pub asked: u32,
-    /// The sequence number and operation of the pending request.
-    pub waits_for: Option<(u32, Value)>,
-    /// The server that receives the client's requests.
-    pub server: Option<NodeId>,
-    /// Whether the pending request has timed out and been retried.
-    pub asks_again: bool,
-    /// ZooKeeper only.
-    pub program: Option<ZooKeeperClientView>,
 }
 
 /// The maximum number of slots in a view, counted from the end of the log.
@@ -226,6 +120,24 @@ pub enum EntryView {
         sequence: u32,
         operation: Value,
     },
+}
+
+impl EntryView {
+    /// Decodes a value of the ledger.
+    pub(crate) fn from_value(value: &Value) -> Option<Self> {
+        LogEntry::of_value(value).as_ref().map(Self::from_entry)
+    }
+
+    pub(crate) fn from_entry(entry: &LogEntry) -> Self {
+        match entry {
+            LogEntry::NoOp => Self::NoOp,
+            LogEntry::Command(command) => Self::from_command(command),
+        }
+    }
+
+    pub(crate) fn from_command(command: &ClientCommand) -> Self {
+        Self::Command { client: command.client, sequence: command.sequence, operation: command.operation.clone() }
+    }
 }
 
 /// The content of one slot at one server.

@@ -4,16 +4,12 @@
 //! response. Zxids already order the writes. A read is therefore stale if it misses a change to its znode that some
 //! client had observed, directly or through a dependent change, before the read began. ZooKeeper allows such reads.
 
-use super::{EventView, ReasonView, RunHistory};
+use super::tree::{Text, TreeTxn};
+use super::{BroadcastReason, Reason, Zxid};
 use crate::engine::node::{NodeId, Set};
 use crate::engine::sim::Moment;
-use crate::protocols::zab::{self, Zxid};
-use crate::protocols::zookeeper::Reason;
-use crate::protocols::zookeeper::tree::{Text, TreeTxn};
+use crate::session::{EventView, RunHistory};
 use std::collections::BTreeMap;
-
-#[doc(hidden)]
-pub use crate::compat::session_witness::*;
 
 /// The maximum number of recent events to scan.
 pub const MAX_SCANNED_EVENTS: usize = 2_000;
@@ -73,25 +69,25 @@ struct OperationCollector {
 /// Returns the client operations in the [`MAX_SCANNED_EVENTS`] events before index `until`, in request order.
 pub fn client_operations(history: RunHistory<'_>, until: usize) -> Vec<ClientOperation> {
     let until = until.min(history.event_count());
-    let mut witness = OperationCollector::default();
+    let mut collector = OperationCollector::default();
     for index in until.saturating_sub(MAX_SCANNED_EVENTS)..until {
         if let Some(event) = history.event(index) {
-            witness.record_event(&event);
+            collector.record_event(&event);
         }
     }
-    witness.operations
+    collector.operations
 }
 
 impl OperationCollector {
     fn record_event(&mut self, event: &EventView) {
         for reason in &event.reasons {
-            match reason {
-                ReasonView::Zab(zab::Reason::Delivered { txn, .. }) => {
+            match reason.broadcast() {
+                Some(BroadcastReason::Delivered { txn, .. }) => {
                     if let Some(prepared) = txn.command.prepared() {
                         self.txns.entry(txn.zxid).or_insert_with(|| prepared.txn.clone());
                     }
                 }
-                ReasonView::Zab(zab::Reason::ZooKeeper(reason)) => {
+                Some(BroadcastReason::ZooKeeper(reason)) => {
                     if let Some(client) = event.node {
                         self.record_reason(client, event.moment, reason);
                     }
@@ -116,7 +112,10 @@ impl OperationCollector {
                 });
             }
             Reason::IsAnswered { number, last, about, answer, shown, .. } => {
-                let index = self.operations.iter().rposition(|asked| (asked.client, asked.number) == (client, *number));
+                let index = self
+                    .operations
+                    .iter()
+                    .rposition(|operation| (operation.client, operation.number) == (client, *number));
                 let Some(index) = index else { return };
                 // Skip the client library's internal requests.
                 if shown.is_none() {
@@ -125,18 +124,18 @@ impl OperationCollector {
                 }
                 let old =
                     about.as_ref().and_then(|about| self.find_missed_change(about, *last, self.operations[index].from));
-                let asked = &mut self.operations[index];
-                (asked.to, asked.answer) = (Some(now), Some(answer.clone()));
-                asked.end = old.map_or(OperationOutcome::Answered(*last), OperationOutcome::Old);
+                let operation = &mut self.operations[index];
+                (operation.to, operation.answer) = (Some(now), Some(answer.clone()));
+                operation.end = old.map_or(OperationOutcome::Answered(*last), OperationOutcome::Old);
                 self.mark_observed(about.as_ref(), *last, client, now);
             }
             Reason::LosesConnection { .. } | Reason::IsOver { .. } => {
-                for asked in self
+                for operation in self
                     .operations
                     .iter_mut()
-                    .filter(|asked| asked.client == client && asked.end == OperationOutcome::Waits)
+                    .filter(|operation| operation.client == client && operation.end == OperationOutcome::Waits)
                 {
-                    (asked.to, asked.end) = (Some(now), OperationOutcome::Lost);
+                    (operation.to, operation.end) = (Some(now), OperationOutcome::Lost);
                 }
             }
             _ => {}

@@ -1,0 +1,22 @@
+//! Builds the views of the key-value store and its clients.
+
+use super::{Applied, KeyValue, LogClient};
+use crate::engine::node::Value;
+use crate::session::ClientView;
+
+/// Returns the key-value pairs of the state machine.
+pub(crate) fn store(applied: &Applied<KeyValue>) -> Vec<(Value, Value)> {
+    applied.machine().iter().map(|(key, value)| (key.clone(), value.clone())).collect()
+}
+
+/// `asked` is the client's request count. `client` is `None` while the client is down.
+pub(crate) fn client(asked: u32, client: Option<&LogClient>) -> ClientView {
+    let waits_for = client.and_then(LogClient::waits_for);
+    ClientView {
+        asked,
+        waits_for: waits_for.map(|command| (command.sequence, command.operation.clone())),
+        server: client.map(LogClient::server),
+        asks_again: client.is_some_and(LogClient::asks_again),
+        program: None,
+    }
+}
