@@ -11,7 +11,7 @@ use crate::engine::world::Property;
 use crate::export::FORMATS;
 use crate::export::events::EventWord;
 use crate::protocols::{ProtocolName, with_protocol};
-use crate::scenario::{BODY_WORDS, parse};
+use crate::scenario::{ExpectedInput, parse};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::{env, fs};
@@ -139,7 +139,8 @@ fn simple_commands(hand_written: &str) -> String {
             .iter()
             .any(|name| parse(&format!("paxos 1\nprotocol {}\n{word} {operand}", name.word())).is_ok())
     };
-    let commands = BODY_WORDS.into_iter().filter(|word| !["run", "caption", "expect"].contains(word));
+    let commands =
+        ExpectedInput::BodyLine.words().into_iter().filter(|word| !["run", "caption", "expect"].contains(word));
     let undeclared = commands.filter(|word| !hand_written.contains(&format!("command: {word:?}")));
     let (on_nodes, on_messages): (Vec<_>, Vec<_>) = undeclared.partition(|word| takes(word, "n1"));
     for word in &on_messages {

@@ -165,8 +165,9 @@ impl<'a> Sequence<'a> {
     fn notes(&self, event: &EventView) -> Vec<SequenceRow> {
         let mut notes = Vec::new();
         match &event.what {
-            EventKind::Rewired { command, .. } | EventKind::Set(command) => {
-                notes.push(self.over_all(format_command(command)))
+            EventKind::Rewired { command, .. } => notes.push(self.over_all(format_command(command))),
+            EventKind::Set(command) if event.node.is_none() => {
+                notes.push(self.over_all(words::applied(command, self.chinese)))
             }
             EventKind::Altered(id) => notes.extend(self.stretch.history.message(*id).map(|trace| {
                 let text = words::altered(&trace, self.chinese);

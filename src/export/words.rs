@@ -2,15 +2,22 @@
 
 use crate::drawing::diagram::marks::is_routine;
 use crate::engine::node::{Slot, TimerName, TimerPurpose, Value};
+use crate::engine::sim::Command;
 use crate::engine::world::Property;
 use crate::i18n::Lang;
+use crate::i18n::faults::describe;
 use crate::i18n::fill::fill;
 use crate::i18n::sequence::SequenceWords;
 use crate::protocols::log::LogEntry;
+use crate::scenario::format_command;
 use crate::session::{EventKind, EventView, TraceView};
 
+fn lang(chinese: bool) -> Lang {
+    if chinese { Lang::Zh } else { Lang::En }
+}
+
 fn words(chinese: bool) -> &'static SequenceWords {
-    SequenceWords::of(if chinese { Lang::Zh } else { Lang::En })
+    SequenceWords::of(lang(chinese))
 }
 
 /// Describes a message, such as `accept 1.n1 “blue”`.
@@ -53,6 +60,11 @@ pub(super) fn altered(trace: &TraceView, chinese: bool) -> String {
     fill(words(chinese).altered, &[("label", &trace.name.label)])
 }
 
+/// Returns the note for a command's general event.
+pub(super) fn applied(command: &Command, chinese: bool) -> String {
+    describe(lang(chinese), command).mark.unwrap_or_else(|| format_command(command))
+}
+
 /// Returns the note for a broken connection.
 pub(super) fn broken(chinese: bool) -> &'static str {
     words(chinese).connection_breaks
@@ -73,6 +85,7 @@ pub(super) fn of_node(event: &EventView, chinese: bool) -> Option<String> {
         EventKind::Fired(wait) => return fired(*wait, event.timer, words),
         EventKind::Noticed(peer) => fill(words.notices, &[("peer", peer)]),
         EventKind::Paused(until) => fill(words.stands_still, &[("tick", until)]),
+        EventKind::Set(command) => applied(command, chinese),
         EventKind::Woke => words.goes_on.to_owned(),
         EventKind::Crashed => words.crashes.to_owned(),
         EventKind::Restarted => words.restarts.to_owned(),

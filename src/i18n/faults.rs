@@ -1,11 +1,19 @@
 //! Texts for the less common faults: pauses, slow disks, forged messages and loss on a single network link.
+//!
+//! A new fault brings its own catalogue, an entry in `describe`, and an entry in one of the menus below.
 
 use super::Lang;
 use super::fill::{catalogue, fill};
 use super::naming::{link_text, message_title};
+use super::why::StepWords;
 use crate::engine::node::NodeId;
 use crate::engine::sim::{Command, CommandError, Span};
 use crate::session::MessageContent;
+#[cfg(feature = "page")]
+use crate::{
+    engine::sim::MessageName,
+    session::{NodeView, View},
+};
 
 catalogue! {
     pub struct FaultWords {
@@ -45,25 +53,92 @@ catalogue! {
     }
 }
 
+/// The texts from which every view renders a command and its general event.
+#[derive(Default)]
+pub struct FaultDescription {
+    /// A short phrase for the command, such as `pause n1 for 40 ticks`.
+    pub name: String,
+    /// A sentence that says what happened.
+    pub lead: String,
+    /// The explanation after the lead.
+    pub why: &'static str,
+    /// The label in diagrams. Without one, sequence diagrams show the scenario line.
+    pub mark: Option<String>,
+}
+
+/// Describes one of these faults. A fault that has an event of its own needs only a name.
+#[inline(never)]
+pub fn describe(lang: Lang, command: &Command) -> FaultDescription {
+    let words = FaultWords::of(lang);
+    let named = |name| FaultDescription { name, ..FaultDescription::default() };
+    match command {
+        Command::Pause { node, ticks } => named(fill(words.command_pause, &[("node", node), ("ticks", ticks)])),
+        Command::Alter(message) => {
+            let title = message_title(lang, message, &MessageContent::default());
+            named(fill(words.command_alter, &[("message", &title)]))
+        }
+        Command::SetLinkLoss(link, share) => {
+            let name = fill(words.command_link_loss, &[("link", &link_text(link)), ("share", share)]);
+            FaultDescription { lead: name.clone(), name, why: StepWords::of(lang).set_why, mark: None }
+        }
+        Command::SetDisk { node, ticks } => {
+            let name = match node {
+                Some(node) => fill(words.command_node_disk, &[("node", node), ("span", ticks)]),
+                None => fill(words.command_disk, &[("span", ticks)]),
+            };
+            let (lead, why) = disk_set(lang, *node, *ticks);
+            FaultDescription { name, lead, why, mark: None }
+        }
+        // `naming` names the common commands. They are listed so that a new fault cannot go without texts.
+        Command::Propose { .. }
+        | Command::Deliver { .. }
+        | Command::Drop(_)
+        | Command::Duplicate(_)
+        | Command::Hold(_)
+        | Command::Release(_)
+        | Command::Fire { .. }
+        | Command::FireOf { .. }
+        | Command::Notice { .. }
+        | Command::Crash(_)
+        | Command::Restart(_)
+        | Command::Wipe(_)
+        | Command::Cut(_)
+        | Command::Heal(_)
+        | Command::HealAll
+        | Command::Partition(_)
+        | Command::Isolate(_)
+        | Command::Break(..)
+        | Command::SetLoss(_)
+        | Command::SetDuplication(_)
+        | Command::SetLatency { .. } => FaultDescription::default(),
+    }
+}
+
+/// Returns the faults in a node's menu, with their labels.
+#[cfg(feature = "page")]
+pub(crate) fn node_menu(lang: Lang, node: &NodeView, view: &View) -> Vec<(String, Command)> {
+    let mut menu = Vec::new();
+    if node.up && node.paused_until.is_none() {
+        let ticks = view.network.pause_ticks;
+        menu.push((pause_word(lang, ticks), Command::Pause { node: node.id, ticks }));
+    }
+    menu
+}
+
+/// Returns the faults in a message's menu, with their labels.
+#[cfg(feature = "page")]
+pub(crate) fn message_menu(lang: Lang, message: MessageName) -> Vec<(String, Command)> {
+    let mut menu = Vec::new();
+    if message.label.kind.carries_value() {
+        menu.push((alter_word(lang).to_owned(), Command::Alter(message)));
+    }
+    menu
+}
+
 /// Formats a command for one of these faults as a short phrase.
 #[inline(never)]
 pub fn command_name(lang: Lang, command: &Command) -> String {
-    let words = FaultWords::of(lang);
-    match command {
-        Command::Pause { node, ticks } => fill(words.command_pause, &[("node", node), ("ticks", ticks)]),
-        Command::SetLinkLoss(link, share) => {
-            fill(words.command_link_loss, &[("link", &link_text(link)), ("share", share)])
-        }
-        Command::SetDisk { node: Some(node), ticks } => {
-            fill(words.command_node_disk, &[("node", node), ("span", ticks)])
-        }
-        Command::Alter(name) => {
-            let title = message_title(lang, name, &MessageContent::default());
-            fill(words.command_alter, &[("message", &title)])
-        }
-        Command::SetDisk { node: None, ticks } => fill(words.command_disk, &[("span", ticks)]),
-        _ => String::new(),
-    }
+    describe(lang, command).name
 }
 
 /// Explains a refusal that involves one of these faults.
@@ -74,7 +149,8 @@ pub fn refusal_text(lang: Lang, error: &CommandError) -> String {
         CommandError::Paused(node, until) => fill(words.is_paused, &[("node", node), ("until", until)]),
         CommandError::Refused(said) => fill(words.refused, &[("said", said)]),
         CommandError::NothingToAlter(_) => words.nothing_to_alter.to_owned(),
-        _ => words.disks_at_once.to_owned(),
+        CommandError::DisksAtOnce => words.disks_at_once.to_owned(),
+        other => other.to_string(),
     }
 }
 

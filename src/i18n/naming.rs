@@ -186,15 +186,13 @@ pub fn command_name(lang: Lang, command: &Command) -> String {
         Command::Break(one, other) => zab::command_break(lang, one, other),
         Command::FireOf { node, timer, .. } => zab::command_fire_of(lang, node, *timer),
         Command::Notice { node, peer, .. } => zab::command_notice(lang, node, peer),
-        Command::Alter(_) | Command::Pause { .. } | Command::SetLinkLoss(..) | Command::SetDisk { .. } => {
-            faults::command_name(lang, command)
-        }
         Command::SetLoss(share) => fill(labels.command_loss, &[("share", share)]),
         Command::SetDuplication(share) => fill(labels.command_duplication, &[("share", share)]),
         Command::SetLatency { link: None, latency } => fill(labels.command_latency, &[("span", latency)]),
         Command::SetLatency { link: Some(link), latency } => {
             fill(labels.command_link_latency, &[("link", &link_text(link)), ("span", latency)])
         }
+        _ => faults::command_name(lang, command),
     }
 }
 
@@ -212,10 +210,6 @@ pub fn refusal_text(lang: Lang, error: &CommandError) -> String {
         }
         CommandError::NodeDown(which) => node(labels.node_is_down, which),
         CommandError::NodeUp(which) => node(labels.node_is_up, which),
-        CommandError::Paused(..)
-        | CommandError::DisksAtOnce
-        | CommandError::Refused(_)
-        | CommandError::NothingToAlter(_) => faults::refusal_text(lang, error),
         CommandError::NotAsked(which) => node(labels.node_not_asked, which),
         CommandError::NoTimer(which) => node(labels.no_timer, which),
         CommandError::LinkCut(from, to) => link(labels.link_is_cut, from, to),
@@ -237,6 +231,7 @@ pub fn refusal_text(lang: Lang, error: &CommandError) -> String {
         CommandError::TooManyBranches(count) => fill(labels.too_many_branches, &[("count", count)]),
         CommandError::TooManyCommands(count) => fill(labels.too_many_commands, &[("count", count)]),
         CommandError::TextFull(bytes) => fill(labels.text_full, &[("bytes", bytes)]),
+        _ => faults::refusal_text(lang, error),
     }
 }
 

@@ -1,14 +1,15 @@
 //! Parses the part of a script line after its time: a command, `run`, caption or expectation.
 
+pub(super) mod commands;
 mod expect;
 
 use super::ast::{Settings, Statement};
 use super::cursor::{ColumnError, ParseResult, TokenCursor};
-use super::error::{BODY_WORDS, ExpectedInput, Problem, Quantity, TextRole};
+use super::error::{ExpectedInput, Problem, Quantity, TextRole};
 use super::limits::{MAX_CAPTION_CHARS, MAX_CRASH_AFTER, MAX_RUN_TICKS};
 use super::reveal_blanks;
 use crate::engine::node::{Kind, Label, NodeId, Roster, TimerName, Value};
-use crate::engine::sim::{Command, MAX_SPAN_TICKS, MessageName, Moment, NetworkLink, RunLength};
+use crate::engine::sim::{Command, MessageName, Moment, NetworkLink, RunLength};
 use crate::protocols::ProtocolName;
 use crate::protocols::synod::Learning;
 use crate::protocols::zookeeper::console::{ZkCommandError, check_line};
@@ -16,9 +17,14 @@ use crate::protocols::zookeeper::console::{ZkCommandError, check_line};
 const END: &[ExpectedInput] = &[ExpectedInput::EndOfLine];
 const ADDRESS: &[ExpectedInput] = &[ExpectedInput::BallotAndSlot];
 
+/// Returns the keywords that start a script line, after its optional time.
+pub(super) fn body_words() -> impl Iterator<Item = &'static str> {
+    commands::WORDS.iter().copied().chain(["run", "caption", "expect"])
+}
+
 /// Returns the keyword if `word` can start a script line.
 pub(super) fn body_word(word: &str) -> Option<&'static str> {
-    BODY_WORDS.into_iter().find(|first| *first == word)
+    body_words().find(|first| *first == word)
 }
 
 enum MessageEnd {
@@ -51,7 +57,7 @@ impl<'s> BodyReader<'s> {
             "run" => Statement::Run(self.run(rest)?),
             "caption" => Statement::Caption(rest.bilingual(TextRole::Caption, MAX_CAPTION_CHARS)?),
             "expect" => Statement::Expect(self.expectation(rest)?),
-            _ => Statement::Command(self.command(first, rest)?),
+            _ => Statement::Command(commands::parse(self, first, rest)?),
         };
         rest.end(END)?;
         Ok(what)
@@ -72,42 +78,18 @@ impl<'s> BodyReader<'s> {
         Ok(RunLength::Ticks(word.number_among(HOW_LONG, Quantity::RunTicks, 0, MAX_RUN_TICKS)?))
     }
 
-    fn command(self, first: &str, rest: &mut TokenCursor<'_>) -> ParseResult<Command> {
-        Ok(match first {
-            "propose" => {
-                let node = self.request_target(rest)?;
-                let column = rest.column();
-                let value = self.value(rest, &[ExpectedInput::Text])?;
-                self.check_client_command(&value, column)?;
-                Command::Propose { node, value, crash_after: crash_after(rest, AFTER_STEP)? }
-            }
-            "fire" => self.fire_command(rest)?,
-            "notice" => self.notice_command(rest)?,
-            "deliver" => {
-                let (message, counted) = self.message(rest)?;
-                let also = if counted { AFTER_STEP } else { AFTER_UNCOUNTED_DELIVERY };
-                Command::Deliver { message, crash_after: crash_after(rest, also)? }
-            }
-            "drop" => Command::Drop(self.message_at_end(rest)?),
-            "duplicate" => Command::Duplicate(self.message_at_end(rest)?),
-            "alter" => Command::Alter(self.message_at_end(rest)?),
-            "hold" => Command::Hold(self.message_at_end(rest)?),
-            "release" => Command::Release(self.message_at_end(rest)?),
-            "crash" => Command::Crash(rest.node(self.nodes())?),
-            "restart" => Command::Restart(rest.node(self.nodes())?),
-            "wipe" => Command::Wipe(rest.node(self.nodes())?),
-            "break" => self.break_command(rest)?,
-            "isolate" => Command::Isolate(rest.node(self.nodes())?),
-            "pause" => {
-                let node = rest.node(self.nodes())?;
-                let ticks = rest.word(&[ExpectedInput::Number])?.small_number(Quantity::Pause, 1, MAX_SPAN_TICKS)?;
-                Command::Pause { node, ticks }
-            }
-            "cut" => Command::Cut(rest.link(self.nodes(), &[ExpectedInput::Link])?.0),
-            "heal" => self.heal_command(rest)?,
-            "partition" => self.partition(rest)?,
-            _ => self.set(rest)?,
-        })
+    fn propose_command(self, rest: &mut TokenCursor<'_>) -> ParseResult<Command> {
+        let node = self.request_target(rest)?;
+        let column = rest.column();
+        let value = self.value(rest, &[ExpectedInput::Text])?;
+        self.check_client_command(&value, column)?;
+        Ok(Command::Propose { node, value, crash_after: crash_after(rest, AFTER_STEP)? })
+    }
+
+    fn deliver_command(self, rest: &mut TokenCursor<'_>) -> ParseResult<Command> {
+        let (message, counted) = self.message(rest)?;
+        let also = if counted { AFTER_STEP } else { AFTER_UNCOUNTED_DELIVERY };
+        Ok(Command::Deliver { message, crash_after: crash_after(rest, also)? })
     }
 
     /// Parses the rest of `heal` or `heal n1--n2`.

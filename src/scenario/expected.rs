@@ -1,5 +1,6 @@
 //! The vocabulary of parse errors: expected tokens, and the names of numbers and strings.
 
+use super::body::body_words;
 use crate::engine::node::{Kind, TimerName, Variant};
 use crate::engine::search::SearchBudget;
 use crate::engine::world::Property;
@@ -13,7 +14,7 @@ pub enum ExpectedInput {
     Word(&'static str),
     /// One of [`SETTING_WORDS`].
     Setting,
-    /// One of [`BODY_WORDS`].
+    /// A keyword that starts a script line.
     BodyLine,
     /// `at` or `branch`.
     Placed,
@@ -85,7 +86,8 @@ pub const SETTING_WORDS: [&str; 31] = [
     "checked",
 ];
 
-/// The keywords that start a script line, after its optional time.
+/// The keywords that started a script line in the first release. The array cannot grow, so use
+/// `ExpectedInput::BodyLine.words()`.
 pub const BODY_WORDS: [&str; 22] = [
     "propose",
     "deliver",
@@ -117,7 +119,7 @@ impl ExpectedInput {
         match self {
             ExpectedInput::Word(word) => vec![word],
             ExpectedInput::Setting => SETTING_WORDS.to_vec(),
-            ExpectedInput::BodyLine => BODY_WORDS.to_vec(),
+            ExpectedInput::BodyLine => body_words().collect(),
             ExpectedInput::Placed => vec!["at", "branch"],
             ExpectedInput::Kind(protocol) => Kind::of(protocol).iter().map(|kind| kind.word()).collect(),
             ExpectedInput::Protocol => ProtocolName::ALL.map(ProtocolName::word).to_vec(),

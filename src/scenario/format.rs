@@ -4,6 +4,7 @@
 //! words, and one empty line precedes the body and each branch.
 
 use super::ast::{Bilingual, Expectation, Scenario, ScriptLine, Settings, SlotContent, Statement};
+use super::body::commands;
 use super::parse::FORMAT_VERSION;
 use super::settings::{allowance_words, election_word, learning_word};
 use crate::engine::node::{Ballot, Membership, NodeId};
@@ -61,40 +62,8 @@ pub fn format_what(what: &Statement) -> String {
 
 /// Formats a command, such as `drop n1->n3 accept 2.n1`.
 pub fn format_command(command: &Command) -> String {
-    match command {
-        Command::Propose { node, value, crash_after } => {
-            format!("propose {node} {}{}", quoted(value.as_str()), crashing(*crash_after))
-        }
-        Command::Deliver { message, crash_after } => format!("deliver {message}{}", crashing(*crash_after)),
-        Command::Drop(message) => format!("drop {message}"),
-        Command::Duplicate(message) => format!("duplicate {message}"),
-        Command::Alter(message) => format!("alter {message}"),
-        Command::Hold(message) => format!("hold {message}"),
-        Command::Release(message) => format!("release {message}"),
-        Command::Fire { node, crash_after } => format!("fire {node}{}", crashing(*crash_after)),
-        Command::FireOf { node, timer, crash_after } => format!("fire {node} {timer}{}", crashing(*crash_after)),
-        Command::Notice { node, peer, crash_after } => format!("notice {node} lost {peer}{}", crashing(*crash_after)),
-        Command::Crash(node) => format!("crash {node}"),
-        Command::Restart(node) => format!("restart {node}"),
-        Command::Wipe(node) => format!("wipe {node}"),
-        Command::Pause { node, ticks } => format!("pause {node} {ticks}"),
-        Command::Cut(link) => format!("cut {link}"),
-        Command::Heal(link) => format!("heal {link}"),
-        Command::HealAll => "heal".to_owned(),
-        Command::Partition(groups) => {
-            let groups: Vec<String> = groups.iter().map(|group| nodes(group)).collect();
-            format!("partition {}", groups.join(" | "))
-        }
-        Command::Break(one, other) => format!("break {one}--{other}"),
-        Command::Isolate(node) => format!("isolate {node}"),
-        Command::SetLoss(share) => format!("set loss {share}"),
-        Command::SetLinkLoss(link, share) => format!("set loss {link} {share}"),
-        Command::SetDisk { node: Some(node), ticks } => format!("set disk {node} {ticks}"),
-        Command::SetDisk { node: None, ticks } => format!("set disk {ticks}"),
-        Command::SetDuplication(share) => format!("set duplication {share}"),
-        Command::SetLatency { link: None, latency } => format!("set latency {latency}"),
-        Command::SetLatency { link: Some(link), latency } => format!("set latency {link} {latency}"),
-    }
+    let (word, arguments) = commands::print(command);
+    if arguments.is_empty() { word.to_owned() } else { format!("{word} {arguments}") }
 }
 
 /// Formats an expectation, such as `expect n2 promised 3.n1`.
@@ -165,17 +134,13 @@ fn bilingual(words: &Bilingual) -> String {
     }
 }
 
-fn nodes(group: &[NodeId]) -> String {
+pub(super) fn nodes(group: &[NodeId]) -> String {
     let names: Vec<String> = group.iter().map(NodeId::to_string).collect();
     names.join(" ")
 }
 
 fn quorums(settings: &Settings) -> String {
     format!("{} {}", settings.quorums.phase1, settings.quorums.phase2)
-}
-
-fn crashing(after: Option<u16>) -> String {
-    after.map_or_else(String::new, |count| format!(" crashing after {count}"))
 }
 
 fn push_line(text: &mut String, line: &str) {

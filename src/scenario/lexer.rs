@@ -3,6 +3,7 @@
 //! Invalid input becomes a final [`TokenKind::Bad`] token instead of an immediate error. The parser therefore reports
 //! the leftmost error, whether it is lexical or syntactic.
 
+use super::body::commands;
 use super::error::Problem;
 use super::spelling::{Quotes, next_normalized, normalize_char, normalize_word};
 use std::borrow::Cow;
@@ -44,9 +45,6 @@ pub(super) struct TokenizedLine<'a> {
     pub end_column: u32,
 }
 
-/// The commands that name a message and may therefore contain `#2`.
-const MESSAGE_COMMANDS: [&str; 6] = ["deliver", "drop", "duplicate", "alter", "hold", "release"];
-
 impl<'a> TokenizedLine<'a> {
     /// Tokenizes a line. Errors become [`TokenKind::Bad`] tokens.
     pub fn read(text: &'a str) -> Self {
@@ -72,7 +70,7 @@ impl<'a> TokenizedLine<'a> {
     /// Whether the text after a `#` is a message's occurrence number rather than a comment.
     fn starts_occurrence(&self, after_hash: &str) -> bool {
         // `at TIME` may precede the command.
-        let is_of_message = self.tokens.iter().take(3).any(|token| MESSAGE_COMMANDS.contains(&&*token.text));
+        let is_of_message = self.tokens.iter().take(3).any(|token| commands::names_message(&token.text));
         is_of_message && after_hash.chars().next().and_then(normalize_char).is_some_and(|first| first.is_ascii_digit())
     }
 }

@@ -1,5 +1,7 @@
 //! "Did you mean" suggestions.
 
+use super::body::commands;
+
 /// Longer words get no suggestion: no keyword is that long, and edit distance takes quadratic time.
 const MAX_WORD_CHARS: usize = 24;
 
@@ -20,23 +22,11 @@ pub fn closest(word: &str, candidates: &[&'static str]) -> Option<&'static str> 
 /// Maps a common synonym to its command.
 pub(super) fn command_for(word: &str) -> Option<&'static str> {
     Some(match word {
-        "kill" | "stop" | "fail" | "down" | "shutdown" | "halt" => "crash",
-        "start" | "reboot" | "recover" | "revive" | "resume" | "up" => "restart",
         "wait" | "sleep" | "tick" | "step" | "advance" | "play" => "run",
         "delay" | "slow" | "lag" => "set latency",
-        "freeze" | "hang" | "suspend" | "stall" => "pause",
-        "disconnect" | "unplug" => "isolate",
-        "reconnect" | "repair" | "restore" | "rejoin" | "unblock" => "heal",
-        "block" | "sever" => "cut",
-        "split" => "partition",
-        "lose" | "discard" => "drop",
-        "copy" | "resend" => "duplicate",
-        "corrupt" | "forge" | "tamper" => "alter",
-        "erase" | "reset" | "format" => "wipe",
-        "send" | "request" | "write" | "submit" | "put" => "propose",
         "assert" | "verify" => "expect",
         "say" | "print" | "echo" => "caption",
-        _ => return None,
+        _ => return commands::word_for_synonym(word),
     })
 }
 

@@ -6,7 +6,7 @@ use crate::drawing::stage::geometry::Point;
 use crate::engine::node::NodeId;
 use crate::engine::sim::Command;
 use crate::i18n::Lang;
-use crate::i18n::faults::FaultWords;
+use crate::i18n::faults::{FaultWords, describe};
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{group_list, link_list, property_name, shortened};
 use crate::i18n::spacetime::SpaceTimeWords;
@@ -61,6 +61,7 @@ pub fn label_of(event: &EventView, lang: Lang) -> Option<EventLabel> {
         EventKind::Restarted => return label(words.restarts.to_owned(), Tone::Dim, 2),
         EventKind::Wiped => return label(words.wiped.to_owned(), Tone::Bad, 1),
         EventKind::Rewired { command, cut, healed } => return network_change_label(words, lang, command, cut, healed),
+        EventKind::Set(command) if let Some(mark) = describe(lang, command).mark => return label(mark, Tone::Bad, 1),
         EventKind::Broken(one, other) => return broken_label(*one, *other, lang),
         _ => {}
     }

@@ -4,7 +4,7 @@ use crate::engine::node::{NodeId, Value};
 use crate::engine::sim::{Command, MessageName, NetworkLink};
 use crate::i18n::Lang;
 use crate::i18n::actions::ActionLabels;
-use crate::i18n::faults::{alter_word, pause_word};
+use crate::i18n::faults::{message_menu, node_menu};
 use crate::i18n::fill::fill;
 use crate::page::model::Selection;
 use crate::page::protocol::PageHooks;
@@ -50,9 +50,7 @@ fn message_actions(name: MessageName, held: bool, protocol: ProtocolName, lang: 
         destructive_action(words.drop_it, Command::Drop(name)),
         if held { offer(words.release, Command::Release(name)) } else { offer(words.hold, Command::Hold(name)) },
     ];
-    if name.label.kind.carries_value() {
-        offers.push(destructive_action(alter_word(lang), Command::Alter(name)));
-    }
+    offers.extend(message_menu(lang, name).into_iter().map(|(label, fault)| destructive_action(&label, fault)));
     // Connections never duplicate messages.
     if !name.label.kind.is_on_connection(protocol) {
         offers.insert(2, offer(words.duplicate, Command::Duplicate(name)));
@@ -70,10 +68,7 @@ fn node_actions(node: &NodeView, view: &View, lang: Lang) -> Vec<SelectionAction
             offer(words.restart, Command::Restart(id))
         },
     ];
-    if node.up && node.paused_until.is_none() {
-        let ticks = view.network.pause_ticks;
-        offers.push(destructive_action(&pause_word(lang, ticks), Command::Pause { node: id, ticks }));
-    }
+    offers.extend(node_menu(lang, node, view).into_iter().map(|(label, fault)| destructive_action(&label, fault)));
     let commands = isolate_or_rejoin(id, view);
     if !commands.is_empty() {
         let label = if node.isolated { words.rejoin } else { words.isolate };
