@@ -1,9 +1,12 @@
 //! Released methods and functions that have a new name or signature.
+#![allow(non_camel_case_types, non_upper_case_globals)]
+
+mod catalogues;
 
 use crate::drawing::stage::face::{NodeFace, RoleCaption, face_in_ring};
 use crate::drawing::stage::geometry::Ring;
 use crate::drawing::stage::protocol::{Faces, client_caption, log_summary};
-use crate::engine::node::{Label, NodeId, Protocol, Quorums, Slot, Value};
+use crate::engine::node::{Label, NodeId, Protocol, Quorums, Slot, TimerPurpose, Value};
 use crate::engine::search::{Cluster, Model, Question, Search};
 use crate::engine::sim::{Command, Event, Moment, ReplayedStep, Simulation, Timeline};
 use crate::engine::world::{
@@ -11,11 +14,15 @@ use crate::engine::world::{
     Violation, World,
 };
 use crate::i18n::Lang;
+use crate::i18n::glossary::Term;
+use crate::i18n::order::order_verdict;
+use crate::i18n::protocol::Names;
+use crate::i18n::sessions::guarantee_verdict;
 use crate::protocols::zookeeper::console::{ClientHandle, Ensemble, ZkRequest};
 use crate::protocols::zookeeper::tree::{Acl, AclEntry, AuthId, DataTree, ErrorCode};
 use crate::protocols::{ProtocolName, with_protocol};
 use crate::scenario::Settings;
-use crate::session::{CheckFrom, ClientView, NodeView, ServerView, Session};
+use crate::session::{CheckFrom, ClientView, NodeView, ServerView, Session, TimerView};
 use std::cell::Ref;
 
 #[doc(hidden)]
@@ -24,6 +31,41 @@ impl Acl {
     pub fn asked_for(entries: &[AclEntry], known: &[AuthId]) -> Result<Self, ErrorCode> {
         Self::from_request(entries, known)
     }
+}
+
+pub type i18n_check_CheckWords = catalogues::ReleasedCheckWords;
+pub type i18n_beside_BesideWords = catalogues::ReleasedComparisonWords;
+pub type i18n_dialogs_DialogWords = catalogues::ReleasedDialogWords;
+pub type i18n_lab_LabStepWords = catalogues::ReleasedLabStepWords;
+pub type i18n_lab_LabWords = catalogues::ReleasedLabWords;
+pub type i18n_log_LogRuleWords = catalogues::ReleasedLogRuleWords;
+pub type i18n_log_LogStepWords = catalogues::ReleasedLogStepWords;
+pub type i18n_log_LogWords = catalogues::ReleasedLogWords;
+pub type i18n_why_RuleWords = catalogues::ReleasedRuleWords;
+pub type i18n_shell_ShellWords = catalogues::ReleasedShellWords;
+pub type i18n_why_StateWords = catalogues::ReleasedStateWords;
+pub type i18n_why_StepWords = catalogues::ReleasedStepWords;
+pub type i18n_zab_ZabRuleWords = catalogues::ReleasedZabRuleWords;
+pub type i18n_zab_ZabStepWords = catalogues::ReleasedZabStepWords;
+pub type i18n_zab_ZabWords = catalogues::ReleasedZabWords;
+pub const i18n_glossary_GLOSSARY: &[Term] = catalogues::GLOSSARY;
+
+#[deprecated = "use `guarantee_verdict`"]
+pub fn i18n_promises_verdict(lang: Lang, broken: SessionGuarantee) -> String {
+    guarantee_verdict(lang, broken)
+}
+
+#[deprecated = "use `order_verdict`"]
+pub fn i18n_zab_verdict(lang: Lang, broken: Option<PrimaryOrder>) -> String {
+    order_verdict(lang, broken)
+}
+
+pub fn i18n_log_timer_words(lang: Lang, node: &NodeView, timer: &TimerView) -> (&'static str, &'static str) {
+    let is_session_timer = node.client.is_none() && timer.waits == TimerPurpose::Session;
+    let with_sessions = ProtocolName::ALL.into_iter().find(|protocol| protocol.keeps_log() && !protocol.keeps_store());
+    let inferred = protocol_of(node.server.as_ref(), node.client.as_ref());
+    let protocol = with_sessions.filter(|_| is_session_timer).unwrap_or(inferred);
+    with_protocol!(protocol, P => <P as Names>::timer_words(node, timer, lang))
 }
 
 /// Infers the protocol from a node's views, for the released drawing functions that have no protocol parameter.

@@ -81,7 +81,8 @@ pub mod export_picture_moment {
 }
 pub mod i18n {
     pub mod beside {
-        pub use crate::i18n::comparison::{ComparisonWords as BesideWords, both_runs, no_messages};
+        pub use crate::compat::forwards::i18n_beside_BesideWords as BesideWords;
+        pub use crate::i18n::comparison::{both_runs, no_messages};
     }
     pub mod deeds {
         pub use crate::i18n::actions::ActionLabels as DeedWords;
@@ -90,13 +91,17 @@ pub mod i18n {
         pub use crate::i18n::storage::StorageWords as KeepingWords;
     }
     pub mod log {
+        pub use crate::compat::forwards::{
+            i18n_log_LogRuleWords as LogRuleWords, i18n_log_LogStepWords as LogStepWords,
+            i18n_log_LogWords as LogWords, i18n_log_timer_words as timer_words,
+        };
         pub use crate::protocols::log::words::{
-            LogPropertyWords, LogRuleWords, LogStepWords, LogWords, cluster_text, entry_text, granted, log_property,
-            nothing_yet, timer_words,
+            LogPropertyWords, cluster_text, entry_text, granted, log_property, nothing_yet,
         };
     }
     pub mod promises {
-        pub use crate::protocols::zookeeper::words::guarantees::{PromiseWords, broken_text, promise, verdict};
+        pub use crate::compat::forwards::i18n_promises_verdict as verdict;
+        pub use crate::i18n::sessions::{PromiseWords, broken_text, promise};
     }
     pub mod recipes {
         pub use crate::protocols::zookeeper::words::recipes::{RecipeWords, recipe_step_words as says_words};
@@ -108,12 +113,17 @@ pub mod i18n {
         pub use crate::i18n::sharing::SharingWords as TakingWords;
     }
     pub mod zab {
-        pub use crate::i18n::naming::{kind_sign, kind_word};
-        pub use crate::protocols::zab::words::{
-            OrderWords, ZabRuleWords, ZabStepWords, ZabWords, break_word, command_break, command_fire_of,
-            command_notice, delivered_at, mark_disconnected, no_connection, no_such_timer, nothing_to_notice,
-            order_name, subject_text as place_text, timer_words, verdict, zxid_text,
+        pub use crate::compat::forwards::{
+            i18n_zab_ZabRuleWords as ZabRuleWords, i18n_zab_ZabStepWords as ZabStepWords,
+            i18n_zab_ZabWords as ZabWords, i18n_zab_verdict as verdict,
         };
+        pub use crate::i18n::connections::{
+            break_word, command_break, command_fire_of, command_notice, mark_disconnected, no_connection,
+            no_such_timer, nothing_to_notice,
+        };
+        pub use crate::i18n::naming::{kind_sign, kind_word};
+        pub use crate::i18n::order::{OrderWords, order_name};
+        pub use crate::protocols::zab::words::{delivered_at, subject_text as place_text, timer_words, zxid_text};
     }
     pub mod zookeeper {
         pub use crate::i18n::naming::kind_word;
@@ -123,8 +133,28 @@ pub mod i18n {
         };
     }
 }
+pub mod i18n_check {
+    pub use crate::compat::forwards::i18n_check_CheckWords as CheckWords;
+}
+pub mod i18n_dialogs {
+    pub use crate::compat::forwards::i18n_dialogs_DialogWords as DialogWords;
+}
+pub mod i18n_glossary {
+    pub use crate::compat::forwards::i18n_glossary_GLOSSARY as GLOSSARY;
+}
+pub mod i18n_lab {
+    pub use crate::compat::forwards::{i18n_lab_LabStepWords as LabStepWords, i18n_lab_LabWords as LabWords};
+}
 pub mod i18n_naming {
     pub use crate::i18n::naming::{with_route as with_way, with_thousands_separators as grouped};
+}
+pub mod i18n_shell {
+    pub use crate::compat::forwards::i18n_shell_ShellWords as ShellWords;
+}
+pub mod i18n_why {
+    pub use crate::compat::forwards::{
+        i18n_why_RuleWords as RuleWords, i18n_why_StateWords as StateWords, i18n_why_StepWords as StepWords,
+    };
 }
 pub mod root {
     pub mod check {

@@ -1,26 +1,28 @@
 //! Describes the evidence that a property is violated.
 
+use super::event::Placeholders;
 use crate::engine::node::{Value, Vote};
-use crate::engine::world::{CastVote, Violation};
+use crate::engine::world::{CastVote, Delivered, OrderViolation, Violation};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{entry_name, node_list};
-use crate::i18n::why::{StepWords, WhyWords};
-use crate::protocols::multipaxos::explain::log_breach;
-use crate::protocols::zookeeper::words::guarantees::broken_text;
+use crate::i18n::order::{OrderWords, transaction_number};
+use crate::i18n::sessions::broken_text;
+use crate::i18n::why::{EventWords, WhyWords};
+use crate::protocols::log::words::LogPropertyWords;
 
 /// Describes a violation by naming the votes or transactions that prove it.
 pub fn breach_text(lang: Lang, breach: &Violation) -> String {
-    let words = StepWords::of(lang);
-    let said = |value: &Value| entry_name(lang, value);
+    let words = EventWords::of(lang);
+    let name = |value: &Value| entry_name(lang, value);
     match breach {
         Violation::TwoChosen(one, other) => fill(
             words.breach_two_chosen,
             &[
-                ("value", &said(&one.vote.value)),
+                ("value", &name(&one.vote.value)),
                 ("ballot", &one.vote.ballot),
                 ("voters", &node_list(lang, &one.voters)),
-                ("other", &said(&other.vote.value)),
+                ("other", &name(&other.vote.value)),
                 ("other_ballot", &other.vote.ballot),
                 ("other_voters", &node_list(lang, &other.voters)),
             ],
@@ -28,7 +30,7 @@ pub fn breach_text(lang: Lang, breach: &Violation) -> String {
         Violation::NeverAsked(chosen) => fill(
             words.breach_never_asked,
             &[
-                ("value", &said(&chosen.vote.value)),
+                ("value", &name(&chosen.vote.value)),
                 ("ballot", &chosen.vote.ballot),
                 ("voters", &node_list(lang, &chosen.voters)),
             ],
@@ -38,15 +40,15 @@ pub fn breach_text(lang: Lang, breach: &Violation) -> String {
             &[
                 ("ballot", &one.vote.ballot),
                 ("acceptor", &one.acceptor),
-                ("value", &said(&one.vote.value)),
+                ("value", &name(&one.vote.value)),
                 ("other_acceptor", &other.acceptor),
-                ("other", &said(&other.vote.value)),
+                ("other", &name(&other.vote.value)),
             ],
         ),
         Violation::Unsafe { vote, below, others, undecided } => {
-            let gaps: super::event::Placeholders<'_> = &[
+            let gaps: Placeholders<'_> = &[
                 ("acceptor", &vote.acceptor),
-                ("value", &said(&vote.vote.value)),
+                ("value", &name(&vote.vote.value)),
                 ("ballot", &vote.vote.ballot),
                 ("below", below),
             ];
@@ -62,9 +64,9 @@ pub fn breach_text(lang: Lang, breach: &Violation) -> String {
             }
             text
         }
-        Violation::Order(disorder) => crate::protocols::zab::explain::disorder_text(lang, disorder),
+        Violation::Order(violation) => order_violation_text(lang, violation),
         Violation::NotChosen { learned, votes } => {
-            let lead = fill(words.breach_not_chosen, &[("node", &learned.node), ("value", &said(&learned.value))]);
+            let lead = fill(words.breach_not_chosen, &[("node", &learned.node), ("value", &name(&learned.value))]);
             let cast = match votes.is_empty() {
                 true => words.breach_no_votes.to_owned(),
                 false => fill(words.breach_votes, &[("votes", &cast_list(lang, votes))]),
@@ -85,4 +87,97 @@ fn cast_list(lang: Lang, votes: &[CastVote]) -> String {
 /// Formats a vote. A log entry is shown as its operation.
 fn cast_text(lang: Lang, vote: &Vote) -> String {
     fill(WhyWords::of(lang).vote, &[("ballot", &vote.ballot), ("value", &entry_name(lang, &vote.value))])
+}
+
+/// Describes the evidence that a log property is violated.
+fn log_breach(lang: Lang, breach: &Violation) -> String {
+    let words = LogPropertyWords::of(lang);
+    match breach {
+        Violation::Skipped(done) => {
+            let (entry, below) = (entry_name(lang, &done.transaction.value), done.place.saturating_sub(1));
+            let gaps: Placeholders<'_> =
+                &[("node", &done.server), ("entry", &entry), ("slot", &done.place), ("below", &below)];
+            fill(words.skipped, gaps)
+        }
+        Violation::Stale { read, told } => {
+            let (entry, slot) = (entry_name(lang, &read.value), told.saturating_sub(1));
+            let gaps: Placeholders<'_> =
+                &[("node", &read.server), ("entry", &entry), ("place", &read.place), ("told", &slot)];
+            fill(words.stale, gaps)
+        }
+        Violation::TwoStates { place, servers: [one, other] } => {
+            let text = if one == other { words.two_states_of_one } else { words.two_states };
+            fill(text, &[("one", one), ("other", other), ("count", &(place + 1))])
+        }
+        // `breach_text` handles the other violations.
+        _ => String::new(),
+    }
+}
+
+/// Describes the evidence that an ordering property is violated.
+fn order_violation_text(lang: Lang, violation: &OrderViolation) -> String {
+    let words = OrderWords::of(lang);
+    let describe = |delivered: &Delivered| delivered_text(lang, delivered);
+    let two = |text: &str, one: &Delivered, other: &Delivered| {
+        fill(text, &[("one", &describe(one)), ("other", &describe(other))])
+    };
+    match violation {
+        OrderViolation::NeverBroadcast(one) => fill(words.never_broadcast, &[("one", &describe(one))]),
+        OrderViolation::Reordered(one, other) => two(words.reordered, one, other),
+        OrderViolation::Diverged(one, other) => two(words.diverged, one, other),
+        OrderViolation::EpochsReversed(one, other) => two(words.epochs_reversed, one, other),
+        OrderViolation::DoneTwice(one, other) => two(words.done_twice, one, other),
+        OrderViolation::Overwritten(one, other) => two(words.overwritten, one, other),
+        OrderViolation::WithoutPredecessor(one, missed) => {
+            let zxid = transaction_number(missed.epoch, missed.counter);
+            fill(words.without_predecessor, &[("one", &describe(one)), ("zxid", &zxid)])
+        }
+        OrderViolation::NotDelivered { broadcast, primary, delivered, missed } => {
+            let gaps: Placeholders<'_> = &[
+                ("primary", primary),
+                ("operation", &entry_name(lang, &broadcast.value)),
+                ("zxid", &transaction_number(broadcast.epoch, broadcast.counter)),
+                ("count", delivered),
+                ("one", &describe(missed)),
+            ];
+            fill(words.not_delivered, gaps)
+        }
+        OrderViolation::TwoPrimaries(epoch, one, other) if one == other => {
+            fill(words.primary_twice, &[("epoch", epoch), ("one", one)])
+        }
+        OrderViolation::TwoPrimaries(epoch, one, other) => {
+            fill(words.two_primaries, &[("epoch", epoch), ("one", one), ("other", other)])
+        }
+        OrderViolation::NoQuorum(one, nodes) => {
+            let nodes = if nodes.is_empty() { words.nobody.to_owned() } else { node_list(lang, nodes) };
+            fill(words.no_quorum, &[("one", &describe(one)), ("nodes", &nodes)])
+        }
+        OrderViolation::Lost(one, Some(leader)) => {
+            fill(words.lost_by_quorum, &[("one", &describe(one)), ("leader", leader)])
+        }
+        OrderViolation::Lost(one, None) => fill(words.lost_by_all, &[("one", &describe(one))]),
+        OrderViolation::Forgotten(one, later) => {
+            let gaps: Placeholders<'_> = &[
+                ("one", &describe(one)),
+                ("primary", &later.primary),
+                ("epoch", &later.epoch),
+                ("count", &later.history),
+            ];
+            fill(words.forgotten, gaps)
+        }
+    }
+}
+
+fn delivered_text(lang: Lang, delivered: &Delivered) -> String {
+    let Delivered { place, transaction, server, .. } = delivered;
+    let words = OrderWords::of(lang);
+    // Epoch 0 marks an entry of a protocol that does not number its transactions.
+    let text = if transaction.epoch == 0 { words.delivered_slot } else { words.delivered };
+    let gaps: Placeholders<'_> = &[
+        ("operation", &entry_name(lang, &transaction.value)),
+        ("zxid", &transaction_number(transaction.epoch, transaction.counter)),
+        ("place", place),
+        ("server", server),
+    ];
+    fill(text, gaps)
 }

@@ -1,14 +1,13 @@
 //! Builds the table of a node's state, with the changes since the previous event.
 
-use crate::engine::node::{NodeId, TimerPurpose, Vote};
+use super::protocol::Explain;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
-use crate::i18n::naming::{node_list, vote_text};
-use crate::i18n::why::{StateWords, WhyWords};
-use crate::protocols::log::words::{LogWords, timer_words};
-use crate::protocols::multipaxos::explain as log;
-use crate::protocols::synod::{DecisionSource, Phase};
-use crate::session::{MemoryView, NodeView};
+use crate::i18n::protocol::Names;
+use crate::i18n::why::{StateLabels, WhyWords};
+use crate::protocols::log::words::LogWords;
+use crate::protocols::{ProtocolName, with_protocol};
+use crate::session::{NodeView, TimerView, TraceView};
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct StateRow {
@@ -32,10 +31,10 @@ pub struct StateTable {
 
 impl StateTable {
     /// Builds the table for `node`. `before` is the same node one event earlier.
-    pub fn of(node: &NodeView, before: Option<&NodeView>, lang: Lang) -> StateTable {
-        let disk = compared(disk(node, lang), before.map(|node| disk_texts(node, lang)));
-        let memory = memory(node, lang).map(|rows| {
-            let earlier = before.and_then(|before| memory(before, lang)).map(texts);
+    pub fn of(protocol: ProtocolName, node: &NodeView, before: Option<&NodeView>, lang: Lang) -> StateTable {
+        let disk = compared(disk(protocol, node, lang), before.map(|node| texts(disk(protocol, node, lang))));
+        let memory = memory(protocol, node, lang).map(|rows| {
+            let earlier = before.and_then(|before| memory(protocol, before, lang)).map(texts);
             let rows = compared(rows, earlier);
             // Hide rows that are empty and unchanged.
             rows.into_iter().filter(|row| !row.now.is_empty() || row.before.is_some()).collect::<Vec<_>>()
@@ -51,10 +50,6 @@ fn texts(rows: Rows) -> Vec<String> {
     rows.into_iter().map(|(_, text)| text).collect()
 }
 
-fn disk_texts(node: &NodeView, lang: Lang) -> Vec<String> {
-    texts(disk(node, lang))
-}
-
 fn compared(rows: Rows, before: Option<Vec<String>>) -> Vec<StateRow> {
     let mut before = before.map(Vec::into_iter);
     rows.into_iter()
@@ -65,89 +60,39 @@ fn compared(rows: Rows, before: Option<Vec<String>>) -> Vec<StateRow> {
         .collect()
 }
 
-fn disk(node: &NodeView, lang: Lang) -> Rows {
-    let (words, nothing) = (StateWords::of(lang), WhyWords::of(lang).nothing);
-    if let Some(client) = &node.client {
-        return vec![(LogWords::of(lang).row_asked, client.asked.to_string())];
+fn disk(protocol: ProtocolName, node: &NodeView, lang: Lang) -> Rows {
+    match &node.client {
+        Some(client) => vec![(LogWords::of(lang).row_asked, client.asked.to_string())],
+        None => with_protocol!(protocol, P => <P as Explain>::disk_rows(node, lang)).unwrap_or_default(),
     }
-    let promised = node.disk_promised.map_or(nothing.to_owned(), |ballot| ballot.to_string());
-    if let Some(server) = &node.server {
-        return log::disk_rows(server, (words.row_promised, promised), lang);
-    }
-    let vote = node.disk_vote.as_ref().map_or(nothing.to_owned(), |vote| vote_text(lang, vote));
-    vec![(words.row_promised, promised), (words.row_vote, vote)]
 }
 
 /// Returns the rows for a node's memory, or `None` while the node is down.
-fn memory(node: &NodeView, lang: Lang) -> Option<Rows> {
+fn memory(protocol: ProtocolName, node: &NodeView, lang: Lang) -> Option<Rows> {
     if !node.up {
         return None;
     }
-    let timers = || timers(node, lang);
-    let of_server = node.server.as_ref().map(|server| log::server_rows(server, timers(), lang));
-    let of_client = || node.client.as_ref().map(|client| log::client_rows(client, timers(), lang));
-    let of_synod = || node.memory.as_ref().map(|memory| memory_rows(memory, node, lang));
-    of_server.or_else(of_client).or_else(of_synod)
-}
-
-fn memory_rows(memory: &MemoryView, node: &NodeView, lang: Lang) -> Rows {
-    let words = StateWords::of(lang);
-    let quoted = |value: &crate::engine::node::Value| fill(WhyWords::of(lang).quoted, &[("value", value)]);
-    let list = |nodes: Vec<NodeId>| node_list(lang, &nodes);
-    let (mut leads, mut promises, mut proposes, mut gave_up) = Default::default();
-    match &memory.phase {
-        Phase::Idle => {}
-        Phase::Preparing { ballot, promises: who, .. } => {
-            leads = ballot.to_string();
-            promises = list(who.keys().copied().collect());
-        }
-        Phase::Proposing { vote, promises: who } => {
-            leads = vote.ballot.to_string();
-            promises = list(who.keys().copied().collect());
-            proposes = quoted(&vote.value);
-        }
-        Phase::BackingOff { ballot, higher } => {
-            gave_up = fill(words.for_higher, &[("ballot", ballot), ("higher", higher)]);
-        }
-    }
-    vec![
-        (words.row_wants, memory.wants.as_ref().map(quoted).unwrap_or_default()),
-        (words.row_leads, leads),
-        (words.row_promises, promises),
-        (words.row_proposes, proposes),
-        (words.row_gave_up, gave_up),
-        (words.row_attempts, if memory.attempts > 1 { memory.attempts.to_string() } else { String::new() }),
-        (words.row_votes, votes_heard(&memory.votes_heard, lang)),
-        (words.row_learned, memory.learned.as_ref().map(|learned| learned_text(learned, lang)).unwrap_or_default()),
-        (words.row_timer, timers(node, lang)),
-    ]
-}
-
-fn votes_heard(votes: &[(Vote, Vec<NodeId>)], lang: Lang) -> String {
-    let words = StateWords::of(lang);
-    let one = |(vote, who): &(Vote, Vec<NodeId>)| {
-        fill(words.heard_from, &[("vote", &vote_text(lang, vote)), ("voters", &node_list(lang, who))])
-    };
-    votes.iter().map(one).collect::<Vec<_>>().join(words.semicolon)
-}
-
-fn learned_text((vote, told): &(Vote, DecisionSource), lang: Lang) -> String {
-    let words = StateWords::of(lang);
-    let value = &vote.value;
-    match told {
-        DecisionSource::ByVotes => fill(words.learned_by_votes, &[("value", value)]),
-        DecisionSource::By(node) => fill(words.learned_from, &[("value", value), ("node", node)]),
+    let timers = timers(protocol, node, lang);
+    match &node.client {
+        Some(client) => Some(with_protocol!(protocol, P => <P as Explain>::client_rows(client, timers, lang))),
+        None => with_protocol!(protocol, P => <P as Explain>::memory_rows(node, timers, lang)),
     }
 }
 
-fn timers(node: &NodeView, lang: Lang) -> String {
-    let words = StateWords::of(lang);
-    let one = |timer: &crate::session::TimerView| {
-        let text = match timer.waits {
-            _ if node.server.is_some() || node.client.is_some() => timer_words(lang, node, timer).0,
-            TimerPurpose::BackOff => words.timer_backoff,
-            _ => words.timer_timeout,
-        };
+/// Returns the row for the ballot that an acceptor has promised on disk.
+pub(crate) fn promise_row(node: &NodeView, lang: Lang) -> (&'static str, String) {
+    let promised = node.disk_promised.map_or(WhyWords::of(lang).nothing.to_owned(), |ballot| ballot.to_string());
+    (StateLabels::of(lang).row_promised, promised)
+}
+
+/// Returns the rows for the message fields that depend on the protocol.
+pub(crate) fn message_rows(protocol: ProtocolName, message: &TraceView, lang: Lang) -> Rows {
+    with_protocol!(protocol, P => <P as Explain>::message_rows(message, lang))
+}
+
+fn timers(protocol: ProtocolName, node: &NodeView, lang: Lang) -> String {
+    let one = |timer: &TimerView| {
+        let (text, _) = with_protocol!(protocol, P => <P as Names>::timer_words(node, timer, lang));
         fill(text, &[("tick", &timer.due_tick), ("client", &timer.about(node))])
     };
     node.timers.iter().map(one).collect::<Vec<_>>().join(WhyWords::of(lang).comma)
@@ -167,7 +112,7 @@ mod tests {
             for tick in [100, 300, 500, 900, 1_300] {
                 session.play_to(tick);
                 for (node, lang) in session.view().nodes.iter().flat_map(|node| Lang::ALL.map(|lang| (node, lang))) {
-                    let text = timers(node, lang);
+                    let text = timers(session.view().protocol, node, lang);
                     assert!(!text.contains('{'), "{}: {text}", entry.name);
                 }
             }

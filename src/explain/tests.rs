@@ -2,7 +2,7 @@
 
 use super::{occasion, sentences};
 use crate::i18n::Lang;
-use crate::i18n::why::StepWords;
+use crate::i18n::why::EventWords;
 use crate::scenario::{gallery, parse};
 use crate::session::{EventKind, Session};
 
@@ -26,7 +26,7 @@ fn leads(text: &str, lang: Lang) -> Vec<String> {
     for (index, event) in history.events().enumerate() {
         let told = sentences(lang, &event, history, &session.view_at(index + 1));
         assert!(!told.is_empty(), "{:?}", event.what);
-        assert!(told.iter().all(|sentence| sentence.why != StepWords::of(lang).delivered_none), "{told:?}");
+        assert!(told.iter().all(|sentence| sentence.why != EventWords::of(lang).delivered_none), "{told:?}");
         for sentence in &told {
             for text in [&sentence.lead, &sentence.why] {
                 assert!(!text.contains('{') && !text.is_empty(), "{sentence:?} in {:?}", event.what);

@@ -2,8 +2,11 @@
 
 use super::fill::catalogue;
 
+#[doc(hidden)]
+pub use crate::compat::i18n_check::*;
+
 catalogue! {
-    pub struct CheckWords {
+    pub struct CheckerWords {
         title: "Can it ever go wrong?" | "会出错吗？",
         about: "Every schedule of this cluster within the bounds below is tried: each message delivered at once, late, twice or never, each timer at any time, each proposal whenever it does most harm." | "在下面的范围内尝试这个集群的每一种调度：消息可以立即、延迟或重复送达，也可以永不送达；定时器可以在任何时候触发；提案可以在最糟的时刻到来。",
         about_log: "Every schedule of this cluster within the bounds below is tried: each message delivered at once or late, each that travels on its own also twice or never, each timer at any time that clocks allow, each command whenever it does most harm." | "在下面的范围内尝试这个集群的每一种调度：消息可以立即或延迟送达，不走连接的消息还可以重复送达或永不送达；定时器可以在时钟允许的任何时候触发；命令可以在最糟的时刻到来。",
@@ -52,7 +55,6 @@ catalogue! {
         asked_start: "From the start" | "从头开始",
         asked_here: "From t = {moment}" | "从 t = {moment} 开始",
         allowed: "ballots per node {ballots}, crashes {crashes}, wiped disks {wipes}" | "每个节点 {ballots} 个提案编号，崩溃 {crashes} 次，清空磁盘 {wipes} 次",
-        allowed_zab: "new elections per server {ballots}, crashes {crashes}, wiped disks {wipes}" | "每台服务器重新选举 {ballots} 次，崩溃 {crashes} 次，清空磁盘 {wipes} 次",
         another_run: "of another run: {title}" | "属于另一次运行：{title}",
         kept: "Kept with this scenario" | "随场景保存的结果",
         kept_wipes: "Found nothing within these bounds, but older versions did not try every wipe: check again." | "在此范围之内没有发现问题，但旧版本并未尝试每一次磁盘清空：请重新检查。",
@@ -112,6 +114,5 @@ catalogue! {
         sample_nothing: "nothing is chosen" | "没有选定任何值",
         untold: "The run before it is too long for a text or cannot be repeated by hand, so it cannot be played." | "在它之前的运行太长而无法写成文本，或无法手动重演，因此不能播放。",
         next: "Try more ballots or crashes, or switch on a mistake and find out what it breaks." | "可以增加提案编号或崩溃次数，或者打开一个错误，看看它会破坏什么。",
-        next_zab: "Try more elections or crashes, or switch on a mistake and find out what it breaks." | "可以增加选举或崩溃次数，或者打开一个错误，看看它会破坏什么。",
     }
 }

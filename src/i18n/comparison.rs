@@ -5,8 +5,7 @@ use super::fill::catalogue;
 
 catalogue! {
     /// The names of the two runs, and descriptions of their differences.
-    pub struct ComparisonWords {
-        synod: "Synod" | "Synod",
+    pub struct ComparisonLabels {
         with: "With “{mistake}”" | "含“{mistake}”",
         without: "Without “{mistake}”" | "不含“{mistake}”",
         look: "Why, diagram and keys are about this run" | "“为什么”、时空图与按键都针对这次运行",
@@ -26,11 +25,11 @@ catalogue! {
 /// Returns the label for a caption that applies to both runs.
 #[inline(never)]
 pub fn both_runs(lang: Lang) -> &'static str {
-    ComparisonWords::of(lang).both
+    ComparisonLabels::of(lang).both
 }
 
 /// Explains why a command cannot name a message when two protocols are compared.
 #[inline(never)]
 pub fn no_messages(lang: Lang) -> &'static str {
-    ComparisonWords::of(lang).no_messages
+    ComparisonLabels::of(lang).no_messages
 }

@@ -2,8 +2,11 @@
 
 use super::fill::catalogue;
 
+#[doc(hidden)]
+pub use crate::compat::i18n_dialogs::*;
+
 catalogue! {
-    pub struct DialogWords {
+    pub struct DialogLabels {
         close: "Close" | "关闭",
         cancel: "Cancel" | "取消",
         copy: "Copy" | "复制",
@@ -16,18 +19,11 @@ catalogue! {
         gallery_current: "open now" | "当前打开",
         gallery_new: "A new run instead" | "改为新建运行",
         gallery_single: "One decision" | "单个决议",
-        gallery_multipaxos: "A log under Multi-Paxos" | "Multi-Paxos 下的日志",
-        gallery_zab: "A log under Zab, as ZooKeeper keeps it" | "Zab 下的日志，即 ZooKeeper 的做法",
-        gallery_zookeeper: "ZooKeeper itself" | "ZooKeeper 本身",
 
         new_run: "New run" | "新建运行",
         new_nodes: "Nodes" | "节点数",
         new_what: "What they agree on" | "就什么达成一致",
         new_single: "One value, once" | "一个值，一次",
-        new_log: "A log of commands, under Multi-Paxos" | "一份命令日志，用 Multi-Paxos",
-        new_zab: "A log of commands, under Zab" | "一份命令日志，用 Zab",
-        new_zookeeper: "A tree of small nodes, with ZooKeeper" | "一棵小节点的树，用 ZooKeeper",
-        new_zab_about: "Zab is how ZooKeeper’s servers agree. The rest is simpler here: a read goes through the log like a write, a command that is asked for again is done once, and the leader itself answers the client." | "ZooKeeper 的服务器用 Zab 达成一致。其余部分这里较为简单：读取与写入一样经过日志，重复请求的命令只执行一次，并由领导者直接答复客户端。",
         new_clients: "Clients" | "客户端数",
         new_clients_hint: "1 to 20. Pick one on the stage to have it ask for something." | "1 到 20。在舞台上点选客户端，让它提出请求。",
         new_wrong_clients: "A whole number from 1 to 20." | "请输入 1 到 20 的整数。",

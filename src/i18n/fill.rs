@@ -71,7 +71,7 @@ pub fn placeholder_names(text: &str) -> Vec<&str> {
 }
 
 /// Defines a struct of texts with the constants `EN` and `ZH`, from entries of the form `field: "English" | "中文",`. A
-/// missing translation does not compile. Add the struct to the test below to check that the placeholders match.
+/// missing translation does not compile. A test named after the struct checks that the placeholders match.
 macro_rules! catalogue {
     ($(#[$meta:meta])* $vis:vis struct $name:ident { $($field:ident: $en:literal | $zh:literal,)* }) => {
         $(#[$meta])*
@@ -97,6 +97,16 @@ macro_rules! catalogue {
             #[cfg(test)]
             pub fn all() -> Vec<(&'static str, &'static str, &'static str)> {
                 vec![$((stringify!($field), $en, $zh),)*]
+            }
+        }
+
+        #[test]
+        #[allow(non_snake_case)]
+        fn $name() {
+            use $crate::i18n::fill::placeholder_names;
+            for (field, en, zh) in $name::all() {
+                assert_eq!(placeholder_names(en), placeholder_names(zh), "{field}");
+                assert!(!en.is_empty() && !zh.is_empty(), "{field}");
             }
         }
     };
@@ -134,44 +144,5 @@ mod tests {
         assert_eq!(filled("n1 和自己"), "收到 n1 和自己的承诺");
         assert_eq!(filled("“blue”"), "收到“blue”的承诺");
         assert_eq!(fill("n1 {what} done", &[("what", &"空操作")]), "n1 空操作 done");
-    }
-
-    #[test]
-    fn both_languages_have_the_same_placeholders() {
-        let all = [
-            crate::i18n::why::WhyWords::all(),
-            crate::i18n::why::StepWords::all(),
-            crate::i18n::why::StateWords::all(),
-            crate::i18n::why::RuleWords::all(),
-            crate::i18n::stage::StageWords::all(),
-            crate::i18n::spacetime::SpaceTimeWords::all(),
-            crate::i18n::shell::ShellWords::all(),
-            crate::i18n::dialogs::DialogWords::all(),
-            crate::i18n::comparison::ComparisonWords::all(),
-            crate::protocols::log::words::LogWords::all(),
-            crate::protocols::log::words::LogStepWords::all(),
-            crate::protocols::log::words::LogPropertyWords::all(),
-            crate::protocols::log::words::LogRuleWords::all(),
-            crate::protocols::zab::words::ZabWords::all(),
-            crate::protocols::zab::words::ZabStepWords::all(),
-            crate::protocols::zab::words::OrderWords::all(),
-            crate::protocols::zab::words::ZabRuleWords::all(),
-            crate::i18n::lab::LabWords::all(),
-            crate::i18n::lab::LabDialogWords::all(),
-            crate::i18n::lab::LabStepWords::all(),
-            crate::i18n::check::CheckWords::all(),
-            crate::i18n::omission::OmissionWords::all(),
-            crate::i18n::chaos::ChaosWords::all(),
-            crate::i18n::guide::GuideWords::all(),
-            crate::i18n::panels::PanelWords::all(),
-            #[cfg(feature = "page")]
-            crate::protocols::zookeeper::words::release::ReleaseWords::all(),
-            #[cfg(feature = "page")]
-            crate::i18n::verdict::VerdictWords::all(),
-        ];
-        for (field, en, zh) in all.into_iter().flatten() {
-            assert_eq!(placeholder_names(en), placeholder_names(zh), "{field}");
-            assert!(!en.is_empty() && !zh.is_empty(), "{field}");
-        }
     }
 }

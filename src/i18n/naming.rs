@@ -2,16 +2,16 @@
 
 use super::actions::ActionLabels;
 use super::fill::fill;
+use super::order::order_name;
 use super::protocol::{Names, kind_row, kind_style, subject};
 use super::stage::StageWords;
-use super::why::{StepWords, WhyWords};
-use super::{Lang, faults};
+use super::why::{EventWords, WhyWords};
+use super::{Lang, connections, faults};
 use crate::engine::node::{Kind, Label, NodeId, Value, Vote};
 use crate::engine::sim::{Command, CommandError, LossCause, MessageName, NetworkLink};
 use crate::engine::world::Property;
 use crate::protocols::log::LogEntry;
 use crate::protocols::log::words::{LogWords, log_property};
-use crate::protocols::zab::words as zab;
 use crate::protocols::{ProtocolName, with_protocol};
 use crate::session::{MessageContent, MessageView, TraceView};
 use std::fmt::Display;
@@ -183,9 +183,9 @@ pub fn command_name(lang: Lang, command: &Command) -> String {
         Command::HealAll => labels.command_heal_all.to_owned(),
         Command::Partition(groups) => fill(labels.command_partition, &[("groups", &group_list(groups))]),
         Command::Isolate(which) => node(labels.command_isolate, which),
-        Command::Break(one, other) => zab::command_break(lang, one, other),
-        Command::FireOf { node, timer, .. } => zab::command_fire_of(lang, node, *timer),
-        Command::Notice { node, peer, .. } => zab::command_notice(lang, node, peer),
+        Command::Break(one, other) => connections::command_break(lang, one, other),
+        Command::FireOf { node, timer, .. } => connections::command_fire_of(lang, node, *timer),
+        Command::Notice { node, peer, .. } => connections::command_notice(lang, node, peer),
         Command::SetLoss(share) => fill(labels.command_loss, &[("share", share)]),
         Command::SetDuplication(share) => fill(labels.command_duplication, &[("share", share)]),
         Command::SetLatency { link: None, latency } => fill(labels.command_latency, &[("span", latency)]),
@@ -218,10 +218,10 @@ pub fn refusal_text(lang: Lang, error: &CommandError) -> String {
         CommandError::MessageOfTwo => super::comparison::no_messages(lang).to_owned(),
         CommandError::AlreadyHeld(_) => labels.already_held.to_owned(),
         CommandError::NotHeld(_) => labels.not_held.to_owned(),
-        CommandError::NoConnection(one, other) => zab::no_connection(lang, one, other),
-        CommandError::NoSuchTimer(node, timer) => zab::no_such_timer(lang, node, *timer),
+        CommandError::NoConnection(one, other) => connections::no_connection(lang, one, other),
+        CommandError::NoSuchTimer(node, timer) => connections::no_such_timer(lang, node, *timer),
         CommandError::BoundByLease(which) => node(labels.bound_by_lease, which),
-        CommandError::NothingToNotice(node, peer) => zab::nothing_to_notice(lang, node, peer),
+        CommandError::NothingToNotice(node, peer) => connections::nothing_to_notice(lang, node, peer),
         CommandError::AlreadyCut(from, to) => link(labels.already_cut, from, to),
         CommandError::NotCut(from, to) => link(labels.not_cut, from, to),
         CommandError::NothingCut => labels.nothing_cut.to_owned(),
@@ -243,21 +243,21 @@ pub fn loss_word(lang: Lang, cause: LossCause) -> &'static str {
         LossCause::Network => words.mark_lost,
         LossCause::LinkCut => words.mark_cut,
         LossCause::ReceiverDown => words.mark_down,
-        LossCause::Disconnected => zab::mark_disconnected(lang),
+        LossCause::Disconnected => connections::mark_disconnected(lang),
         LossCause::Forged => faults::forged_mark(lang),
     }
 }
 
 /// Returns a property's display name.
 pub fn property_name(lang: Lang, property: Property) -> &'static str {
-    let words = StepWords::of(lang);
+    let words = EventWords::of(lang);
     match property {
         Property::Agreement => words.property_agreement,
         Property::Validity => words.property_validity,
         Property::OneValuePerBallot => words.property_one_value,
         Property::VotesSafe => words.property_votes_safe,
         Property::LearnedChosen => words.property_learned_chosen,
-        Property::Order(order) => zab::order_name(lang, order).0,
+        Property::Order(order) => order_name(lang, order).0,
         Property::NothingSkipped | Property::FreshReads | Property::EqualStates | Property::Session(_) => {
             log_property(lang, property).0
         }

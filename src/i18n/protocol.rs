@@ -1,10 +1,13 @@
 //! The names of the protocols, and the name and appearance of each kind of message.
 
 use super::Lang;
-use crate::engine::node::{Kind, Label, NodeId};
+use super::glossary::Term;
+use crate::engine::node::{Kind, Label, NodeId, Variant};
+use crate::protocols::log::words::{cluster_text, log_timer_words};
 use crate::protocols::{ProtocolName, with_protocol};
+use crate::session::{NodeView, TimerView, View};
 
-/// Names a protocol and its messages.
+/// Names a protocol and its messages, timers, mistakes and technical terms.
 pub(crate) trait Names {
     /// Returns the protocol's display name.
     fn title(lang: Lang) -> &'static str;
@@ -20,6 +23,26 @@ pub(crate) trait Names {
     /// Like [`Names::subject`], but for the label next to a message on the stage.
     fn short_subject(label: &Label, lang: Lang) -> Option<String> {
         Self::subject(label, lang)
+    }
+
+    /// Returns the short name and the origin of a mistake that this protocol introduces.
+    fn mistake(_variant: Variant, _lang: Lang) -> Option<(&'static str, &'static str)> {
+        None
+    }
+
+    /// Returns the technical terms that this protocol introduces.
+    fn glossary() -> &'static [Term] {
+        &[]
+    }
+
+    /// Returns a timer's templates: one with the due tick and one with the remaining time.
+    fn timer_words(node: &NodeView, timer: &TimerView, lang: Lang) -> (&'static str, &'static str) {
+        log_timer_words(lang, node, timer)
+    }
+
+    /// Returns the text of the chip that summarizes the cluster.
+    fn cluster_text(view: &View, lang: Lang) -> String {
+        cluster_text(lang, view)
     }
 }
 

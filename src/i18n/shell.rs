@@ -2,15 +2,20 @@
 
 use super::Lang;
 use super::fill::{catalogue, fill};
+use super::order::order_verdict;
+use super::protocol::Names;
+use super::sessions::guarantee_verdict;
 use crate::engine::sim::Moment;
 use crate::engine::world::Property;
-use crate::protocols::log::words as log;
-use crate::protocols::zab::words as zab;
+use crate::protocols::with_protocol;
 use crate::scenario::Bilingual;
 use crate::session::{View, Words};
 
+#[doc(hidden)]
+pub use crate::compat::i18n_shell::*;
+
 catalogue! {
-    pub struct ShellWords {
+    pub struct ShellLabels {
         name: "Paxos Playground" | "Paxos Playground",
         language_name: "English" | "简体中文",
         skip: "Skip to the stage" | "跳到舞台",
@@ -24,9 +29,6 @@ catalogue! {
 
         untitled: "A run of your own" | "你自己的运行",
         choose_scenario: "Choose a scenario. Now open: {title}" | "选择场景。当前：{title}",
-        cluster: "Synod · {nodes} nodes · quorum {quorum} of {nodes}" | "Synod · {nodes} 个节点 · 法定人数 {quorum}/{nodes}",
-        cluster_plain: "Synod · {nodes} nodes" | "Synod · {nodes} 个节点",
-        cluster_one: "Synod · 1 node" | "Synod · 1 个节点",
         agreement_holds: "Agreement holds so far" | "一致性目前成立",
         broken_agreement: "Agreement is broken" | "一致性已被破坏",
         broken_validity: "Validity is broken" | "有效性已被破坏",
@@ -74,20 +76,10 @@ catalogue! {
     }
 }
 
-impl ShellWords {
+impl ShellLabels {
     /// Returns the text of the chip that summarizes the cluster.
     pub fn cluster_text(&self, view: &View, lang: Lang) -> String {
-        if view.protocol.keeps_log() {
-            return log::cluster_text(lang, view);
-        }
-        match view.nodes.len() {
-            1 => self.cluster_one.to_owned(),
-            // A separate chip shows the quorum sizes if they differ between phases.
-            nodes if view.quorum_sizes.phase1 != view.quorum_sizes.phase2 => {
-                fill(self.cluster_plain, &[("nodes", &nodes)])
-            }
-            nodes => fill(self.cluster, &[("nodes", &nodes), ("quorum", &view.quorum_sizes.phase2)]),
-        }
+        with_protocol!(view.protocol, P => <P as Names>::cluster_text(view, lang))
     }
 
     /// Returns whether all properties hold, and the text of the verdict chip.
@@ -99,7 +91,7 @@ impl ShellWords {
     /// Like [`Self::verdict`], given the most important broken property.
     pub(crate) fn verdict_on(&self, broken: Option<Property>, view: &View, lang: Lang) -> (bool, String) {
         let text = match broken {
-            None if view.protocol.keeps_log() => return (true, zab::verdict(lang, None)),
+            None if view.protocol.keeps_log() => return (true, order_verdict(lang, None)),
             None => return (true, self.agreement_holds.to_owned()),
             Some(Property::Agreement) => self.broken_agreement,
             Some(Property::Validity) => self.broken_validity,
@@ -110,9 +102,9 @@ impl ShellWords {
             Some(Property::FreshReads) => self.broken_stale,
             Some(Property::EqualStates) => self.broken_states,
             Some(Property::Session(promise)) => {
-                return (false, crate::protocols::zookeeper::words::guarantees::verdict(lang, promise));
+                return (false, guarantee_verdict(lang, promise));
             }
-            Some(Property::Order(order)) => return (false, zab::verdict(lang, Some(order))),
+            Some(Property::Order(order)) => return (false, order_verdict(lang, Some(order))),
         };
         (false, text.to_owned())
     }

@@ -29,7 +29,7 @@ use super::{look_ahead, verdict};
 use crate::engine::node::Quorums;
 use crate::engine::sim::Command;
 use crate::i18n::Lang;
-use crate::i18n::shell::{ShellWords, bilingual};
+use crate::i18n::shell::{ShellLabels, bilingual};
 use crate::session::digest_text;
 use std::rc::Rc;
 use yew::{Callback, Html, MouseEvent, Properties, UseReducerHandle};
@@ -90,7 +90,7 @@ pub fn App(props: &AppProps) -> Html {
             {stage(&playground, &page, &rested, &picks, embed)}
             <Announcer shown={rested.clone()} playing={page.playing} notice={page.notice.clone()} lang={page.lang} />
             if full {
-                {section_nav(&playground, ShellWords::of(page.lang), !embedded)}
+                {section_nav(&playground, ShellLabels::of(page.lang), !embedded)}
             }
             {(*panel).clone()}
             {(*diagram).clone()}
@@ -165,9 +165,9 @@ fn stage(
     let shown = &page.shown;
     let read_only = embed.is_some_and(|embed| embed.read_only);
     html! {
-        <main class="stage-area" aria-label={ShellWords::of(page.lang).stage}>
+        <main class="stage-area" aria-label={ShellLabels::of(page.lang).stage}>
             if embed.is_some() {
-                <h1 class="visually-hidden">{ShellWords::of(page.lang).name}</h1>
+                <h1 class="visually-hidden">{ShellLabels::of(page.lang).name}</h1>
             }
             {active_lab_chips(shown, page.lang, embed.is_none_or(Embed::has_lab).then_some(playground))}
             if shown.revision > 0 || shown.standing.edition > 0 {
@@ -293,7 +293,7 @@ fn panel(
 ) -> Html {
     let shown = inspected_run(page, shown);
     html! {
-        <aside class="side" id="why" tabindex="0" aria-label={ShellWords::of(page.lang).why}>
+        <aside class="side" id="why" tabindex="0" aria-label={ShellLabels::of(page.lang).why}>
             {run_name(page)}
             {inspector(&InspectorProps {
                 view: shown.view.clone(),
@@ -328,7 +328,7 @@ fn use_diagram(
 fn diagram(playground: &RunController, page: &PageState, picks: &SharedCallbacks, shown: &Rc<DisplayedRun>) -> Html {
     let shown = inspected_run(page, shown);
     html! {
-        <section class="diagram" id="diagram" tabindex="-1" aria-label={ShellWords::of(page.lang).diagram}>
+        <section class="diagram" id="diagram" tabindex="-1" aria-label={ShellLabels::of(page.lang).diagram}>
             {run_name(page)}
             <SpaceTime view={shown.view.clone()} history={shown.history.clone()} lang={page.lang}
                 selection={page.selection.clone()} on_select={picks.on_select.clone()} on_seek={picks.on_seek.clone()}
@@ -349,7 +349,7 @@ fn skip_link(lang: Lang) -> Html {
         event.prevent_default();
         platform::focus("stage");
     });
-    html! { <a class="skip-link" href="#stage" {onclick}>{ShellWords::of(lang).skip}</a> }
+    html! { <a class="skip-link" href="#stage" {onclick}>{ShellLabels::of(lang).skip}</a> }
 }
 
 /// The page publishes no state digest for runs with more events than this.
@@ -378,7 +378,7 @@ fn use_settled_clock(playground: &RunController, page: &PageState) {
 
 #[hook]
 fn use_title(page: &UseReducerHandle<PageState>) {
-    let words = ShellWords::of(page.lang);
+    let words = ShellLabels::of(page.lang);
     let title = bilingual(page.lang, &page.shown.facts.title).map(str::to_owned);
     use_effect_with((title, page.lang), move |(title, _)| match title {
         Some(title) => platform::set_page_title(&format!("{title} · {}", words.name)),

@@ -8,7 +8,7 @@ use super::playground::RunController;
 use super::store::{Departure, DisplayedRun, PageState, PauseReason};
 use crate::i18n::comparison::both_runs;
 use crate::i18n::guide::GuideWords;
-use crate::i18n::shell::{ShellWords, bilingual, words};
+use crate::i18n::shell::{ShellLabels, bilingual, words};
 use yew::{Html, classes, html};
 
 /// Whether the user can resume paused playback. A frame without controls has no button for that.
@@ -55,7 +55,7 @@ fn warning(page: &PageState, commanded: bool) -> Option<&'static str> {
     let (words, view) = (GuideWords::of(page.lang), &page.shown.view);
     let departure = page.shown.standing.departure;
     if commanded || departure == Some(Departure::Undone) {
-        Some(ShellWords::of(page.lang).before_your_change)
+        Some(ShellLabels::of(page.lang).before_your_change)
     } else if departure == Some(Departure::Lab) && guide::has_mistake(view) {
         Some(words.without_mistake)
     } else {

@@ -9,7 +9,7 @@ use crate::engine::search::SearchBudget;
 use crate::engine::sim::Moment;
 use crate::engine::world::Property;
 use crate::i18n::Lang;
-use crate::i18n::check::CheckWords;
+use crate::i18n::check::CheckerWords;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::property_name;
 use crate::protocols::ProtocolName;
@@ -379,7 +379,7 @@ fn titled(schedule: ReportedSchedule) -> ReportedSchedule {
 }
 
 fn name(lang: Lang, schedule: &ReportedSchedule) -> String {
-    let words = CheckWords::of(lang);
+    let words = CheckerWords::of(lang);
     let length = schedule.length;
     match (schedule.covered, schedule.property, &schedule.chosen) {
         (false, Some(property), _) => {
@@ -402,7 +402,7 @@ fn open_with_title_suffix(link: &str, name: impl Fn(Lang) -> String) -> Option<S
 }
 
 fn append_to_title(lang: Lang, of: Option<&str>, name: String) -> String {
-    let between = CheckWords::of(lang).title_behind;
+    let between = CheckerWords::of(lang).title_behind;
     let room = MAX_TITLE_CHARS.saturating_sub(name.chars().count() + between.chars().count());
     let of: String = of.unwrap_or_default().chars().take(room).collect();
     if of.is_empty() { name } else { format!("{of}{between}{name}") }

@@ -10,7 +10,7 @@ use crate::engine::node::Slot;
 use crate::engine::sim::Command;
 use crate::explain::sentences;
 use crate::i18n::Lang;
-use crate::i18n::comparison::ComparisonWords;
+use crate::i18n::comparison::ComparisonLabels;
 use crate::i18n::fill::fill;
 use crate::i18n::lab::variant_name;
 use crate::i18n::naming::protocol_title;
@@ -98,7 +98,7 @@ fn side(
     different: Option<Slot>,
 ) -> Html {
     let StagesProps { playground, page, on_command, refusal, read_only, .. } = props;
-    let words = ComparisonWords::of(page.lang);
+    let words = ComparisonLabels::of(page.lang);
     let looks = page.looks_beside == is_beside;
     let look = {
         let playground = (*playground).clone();
@@ -149,12 +149,12 @@ fn side(
 pub fn inspected_run_name(page: &PageState, beside: &DisplayedComparison) -> String {
     let [name, other] = names(page.lang, page.shown.view.protocol, beside);
     let name = if page.looks_beside { other } else { name };
-    fill(ComparisonWords::of(page.lang).about, &[("name", &name)])
+    fill(ComparisonLabels::of(page.lang).about, &[("name", &name)])
 }
 
 /// Returns the names of the main run and the comparison run.
 pub fn names(lang: Lang, protocol: ProtocolName, beside: &DisplayedComparison) -> [String; 2] {
-    let words = ComparisonWords::of(lang);
+    let words = ComparisonLabels::of(lang);
     match beside.beside {
         ComparisonMode::Protocol(other) => [protocol, other].map(|protocol| protocol_title(lang, protocol).to_owned()),
         ComparisonMode::Variant(variant) => {
@@ -195,7 +195,7 @@ fn first_conflicting_slot(here: &View, beside: &View) -> Option<Slot> {
 }
 
 fn difference_text(page: &PageState, beside: &DisplayedComparison, [name, other]: [&String; 2]) -> String {
-    let words = ComparisonWords::of(page.lang);
+    let words = ComparisonLabels::of(page.lang);
     let Some(RunDifference { tick, what }) = &beside.difference else {
         // Runs of different protocols are compared only by their commands.
         let is_of_commands = matches!(beside.beside, ComparisonMode::Protocol(_));
@@ -244,6 +244,6 @@ fn event_text(lang: Lang, leads: &[String], others: &[String]) -> String {
     match (own.is_empty(), leads.first()) {
         (false, _) => own.join(lang.pick(" ", "")),
         (true, Some(first)) => first.clone(),
-        (true, None) => ComparisonWords::of(lang).nothing.to_owned(),
+        (true, None) => ComparisonLabels::of(lang).nothing.to_owned(),
     }
 }

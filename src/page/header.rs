@@ -9,7 +9,7 @@ use super::verdict;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::command_name;
-use crate::i18n::shell::{ShellWords, bilingual};
+use crate::i18n::shell::{ShellLabels, bilingual};
 use std::rc::Rc;
 use yew::{Callback, Html, classes, html};
 
@@ -23,7 +23,7 @@ pub struct HeaderProps {
 }
 
 pub fn header(props: &HeaderProps) -> Html {
-    let words = ShellWords::of(props.lang);
+    let words = ShellLabels::of(props.lang);
     let title = bilingual(props.lang, &props.shown.facts.title).unwrap_or(words.untitled).to_owned();
     let opens = |dialog: Dialog| {
         let playground = props.playground.clone();
@@ -55,12 +55,12 @@ pub fn header(props: &HeaderProps) -> Html {
 }
 
 /// Summarizes the cluster. Glossary terms are marked only after the first event.
-fn cluster_text(words: &ShellWords, props: &HeaderProps) -> Html {
+fn cluster_text(words: &ShellLabels, props: &HeaderProps) -> Html {
     let text = words.cluster_text(&props.shown.view, props.lang);
     if props.shown.view.position > 0 { with_glossary(props.lang, &text) } else { text.into() }
 }
 
-fn verdict_chip(words: &ShellWords, props: &HeaderProps, onclick: Callback<yew::MouseEvent>) -> Html {
+fn verdict_chip(words: &ShellLabels, props: &HeaderProps, onclick: Callback<yew::MouseEvent>) -> Html {
     // Before the first event there is no history to consult, so the first screen does without that code.
     let (holds, text) = match props.shown.view.position {
         0 => words.verdict(&props.shown.view, props.lang),
@@ -77,7 +77,7 @@ fn verdict_chip(words: &ShellWords, props: &HeaderProps, onclick: Callback<yew::
 
 /// Renders undo and redo, each labelled with the command that it affects.
 fn undo_buttons(props: &HeaderProps) -> Html {
-    let words = ShellWords::of(props.lang);
+    let words = ShellLabels::of(props.lang);
     let view = &props.shown.view;
     let name = |command: &Option<crate::engine::sim::Command>, of: &str, plain: &str| match command {
         Some(command) => fill(of, &[("command", &command_name(props.lang, command))]),

@@ -5,17 +5,17 @@ use crate::engine::node::NodeId;
 use crate::explain::event::{occasion, sentences};
 use crate::explain::proof::breach_text;
 use crate::explain::rules::RuleLine;
-use crate::explain::state::{StateRow, StateTable};
+use crate::explain::state::{StateRow, StateTable, message_rows};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{entry_name, loss_word, property_name, trace_title, vote_text};
 use crate::i18n::stage::StageWords;
 use crate::i18n::verdict::VerdictWords;
-use crate::i18n::why::{StateWords, StepWords, WhyWords};
+use crate::i18n::why::{EventWords, StateLabels, WhyWords};
 use crate::page::guide::GlossaryMarker;
 use crate::page::model::{HistoryHandle, Selection, Shared};
 use crate::page::verdict::broken_at;
-use crate::protocols::multipaxos::explain as log;
+use crate::protocols::log::words::nothing_yet;
 use crate::session::{EventView, PropertyView, View};
 use yew::prelude::*;
 
@@ -65,7 +65,7 @@ fn breach_section(props: &InspectorProps, judged: &PropertyView) -> Option<Html>
     };
     Some(html! {
         <section class="breach" key={property.word()}>
-            <h2>{ fill(StepWords::of(lang).broken, &[("property", &property_name(lang, property))]) }</h2>
+            <h2>{ fill(EventWords::of(lang).broken, &[("property", &property_name(lang, property))]) }</h2>
             <p>{ text }</p>
         </section>
     })
@@ -76,7 +76,7 @@ fn why(props: &InspectorProps) -> Html {
     let Some(event) = &props.event else {
         let what_to_do = match props.view.next_tick {
             _ if props.read_only => "",
-            _ if props.view.log.is_some() => crate::protocols::log::words::nothing_yet(props.lang),
+            _ if props.view.log.is_some() => nothing_yet(props.lang),
             Some(_) => words.nothing_yet_why,
             None => words.nothing_due_why,
         };
@@ -94,7 +94,7 @@ fn why(props: &InspectorProps) -> Html {
 #[inline(never)]
 fn event_explanation(props: &InspectorProps, event: &EventView) -> Html {
     let words = WhyWords::of(props.lang);
-    let (occasion, told) = props
+    let (occasion, sentences) = props
         .history
         .read(|history| (occasion(props.lang, event, history), sentences(props.lang, event, history, &props.view)));
     let occasion = occasion.filter(|_| !event.reasons.is_empty());
@@ -114,16 +114,16 @@ fn event_explanation(props: &InspectorProps, event: &EventView) -> Html {
             if let Some(occasion) = occasion {
                 <p class="why-occasion">{ marks.explain(&occasion) }</p>
             }
-            if let Some(first) = told.first() {
+            if let Some(first) = sentences.first() {
                 <p class={classes!(first.bad.then_some("is-bad"))}><b>{ marks.explain(&first.lead) }</b>{ between }{ marks.explain(&first.why) }</p>
                 if let Some(line) = first.line {
                     { rule(line, props.lang, &mut marks) }
                 }
             }
-            if told.len() > 1 {
+            if sentences.len() > 1 {
                 <h3>{ words.also }</h3>
                 <ul class="why-also">
-                    for sentence in told.iter().skip(1) {
+                    for sentence in sentences.iter().skip(1) {
                         <li class={classes!(sentence.bad.then_some("is-bad"))}><b>{ &sentence.lead }</b>{ between }{ &sentence.why }</li>
                     }
                 </ul>
@@ -175,12 +175,12 @@ fn selection_state(props: &InspectorProps) -> Html {
 
 #[inline(never)]
 fn node_state(props: &InspectorProps, id: NodeId) -> Html {
-    let words = StateWords::of(props.lang);
+    let words = StateLabels::of(props.lang);
     let Some(node) = props.view.node(id) else {
         return Html::default();
     };
     let before = props.before.as_ref().and_then(|view| view.node(id));
-    let state = StateTable::of(node, before, props.lang);
+    let state = StateTable::of(props.view.protocol, node, before, props.lang);
     let heading = if state.changed { words.state_changed } else { words.state };
     // The section has no key, so its elements are reused when the node changes.
     html! {
@@ -237,7 +237,7 @@ fn message_state(props: &InspectorProps, id: u32) -> Html {
         return Html::default();
     };
     let lang = props.lang;
-    let (words, why) = (StateWords::of(lang), WhyWords::of(lang));
+    let (words, why) = (StateLabels::of(lang), WhyWords::of(lang));
     let end = match &trace.end {
         // Events after the cursor have not happened yet.
         Some(end) if end.event < props.view.position => match end.lost {
@@ -262,7 +262,7 @@ fn message_state(props: &InspectorProps, id: u32) -> Html {
     if let Some(value) = trace.content.value.as_ref().filter(|_| trace.content.reported.is_none()) {
         rows.push((words.message_value, fill(why.quoted, &[("value", &entry_name(lang, value))])));
     }
-    rows.extend(log::message_rows(&trace, lang));
+    rows.extend(message_rows(props.view.protocol, &trace, lang));
     html! {
         <section class={classes!("state", message_class(&name.label))}>
             <h2>{ words.message }</h2>
@@ -278,7 +278,7 @@ fn message_state(props: &InspectorProps, id: u32) -> Html {
 
 /// Renders a button for each node. Shown when neither the selection nor the last event names a node.
 fn overview(props: &InspectorProps) -> Html {
-    let words = StateWords::of(props.lang);
+    let words = StateLabels::of(props.lang);
     html! {
         <section class="state">
             <h2>{ words.all_nodes }</h2>

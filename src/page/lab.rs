@@ -5,7 +5,7 @@ use super::store::Dialog;
 use crate::engine::node::{Quorums, Variant};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
-use crate::i18n::lab::{LabWords, variant_about, variant_name};
+use crate::i18n::lab::{LabLabels, variant_about, variant_name};
 use crate::i18n::why::WhyWords;
 use crate::session::View;
 use yew::{Callback, Html, MouseEvent, classes, html};
@@ -28,7 +28,7 @@ pub fn lab_chips(lang: Lang, view: &View, node_count: u8, playground: Option<&Ru
 
 /// Describes the active bug lab settings in short sentences.
 pub fn lab_sentences(lang: Lang, view: &View) -> Vec<String> {
-    let (words, quorums) = (LabWords::of(lang), view.quorum_sizes);
+    let (words, quorums) = (LabLabels::of(lang), view.quorum_sizes);
     let node_count = view.voter_count;
     let count = view.variants.len();
     let text = if view.variants == [Variant::NoFencing] { words.plain_lock_on } else { words.mistakes_on };
@@ -62,7 +62,7 @@ fn chip(text: &str, about: &str, bad: bool, opens: Option<Callback<MouseEvent>>)
 fn mistakes_text(lang: Lang, variants: &[Variant]) -> String {
     let names: Vec<_> = variants.iter().map(|variant| variant_name(lang, *variant)).collect();
     let list = names.join(WhyWords::of(lang).comma);
-    let words = LabWords::of(lang);
+    let words = LabLabels::of(lang);
     fill(
         if variants == [Variant::NoFencing] { words.plain_lock } else { words.mistakes },
         &[("count", &names.len()), ("names", &list)],
@@ -75,12 +75,12 @@ fn mistakes_about(lang: Lang, variants: &[Variant]) -> String {
 }
 
 fn quorums_text(lang: Lang, quorums: Quorums) -> String {
-    fill(LabWords::of(lang).quorums, &[("phase1", &quorums.phase1), ("phase2", &quorums.phase2)])
+    fill(LabLabels::of(lang).quorums, &[("phase1", &quorums.phase1), ("phase2", &quorums.phase2)])
 }
 
 /// Explains whether quorums of these sizes intersect, and the consequence.
 pub fn quorums_about(lang: Lang, quorums: Quorums, node_count: u8) -> String {
-    let words = LabWords::of(lang);
+    let words = LabLabels::of(lang);
     let text = if quorums.intersect(node_count) { words.quorums_meet } else { words.quorums_apart };
     fill(text, &[("phase1", &quorums.phase1), ("phase2", &quorums.phase2), ("nodes", &node_count)])
 }

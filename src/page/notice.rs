@@ -11,7 +11,7 @@ use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{command_name, refusal_text};
 use crate::i18n::panels::PanelWords;
-use crate::i18n::shell::{ShellWords, bilingual};
+use crate::i18n::shell::{ShellLabels, bilingual};
 use crate::i18n::storage::StorageWords;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -59,7 +59,7 @@ fn reserve_height(pixels: f64) {
 }
 
 fn render_notice(props: &NoticeProps, number: u32, notice: &Notice) -> Html {
-    let words = ShellWords::of(props.lang);
+    let words = ShellLabels::of(props.lang);
     let panels = PanelWords::of(props.lang);
     let dismiss = {
         let (number, playground) = (number, props.playground.clone());
@@ -89,7 +89,7 @@ fn render_notice(props: &NoticeProps, number: u32, notice: &Notice) -> Html {
 }
 
 pub fn notice_text(lang: Lang, notice: &Notice, shown: &DisplayedRun) -> String {
-    let words = ShellWords::of(lang);
+    let words = ShellLabels::of(lang);
     let panels = PanelWords::of(lang);
     match notice {
         Notice::Refused(error) => refusal_text(lang, error),

@@ -6,7 +6,7 @@ use crate::engine::node::{Slot, Variant};
 use crate::engine::sim::Command;
 use crate::i18n::Lang;
 use crate::i18n::actions::ActionLabels;
-use crate::i18n::check::CheckWords;
+use crate::i18n::check::CheckerWords;
 use crate::i18n::protocol::Names;
 use crate::protocols::{ProtocolName, with_protocol};
 use crate::scenario::Settings;
@@ -39,7 +39,7 @@ pub(crate) trait PageHooks: Names {
     }
 
     fn budget_words(lang: Lang) -> BudgetWords {
-        let words = CheckWords::of(lang);
+        let words = CheckerWords::of(lang);
         BudgetWords { ballots: words.ballots, summary: words.allowed, advice: words.next }
     }
 

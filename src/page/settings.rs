@@ -6,7 +6,7 @@ use super::menu::{Menu, Panel};
 use super::store::{Dialog, PageAction, Theme};
 use crate::i18n::Lang;
 use crate::i18n::panels::PanelWords;
-use crate::i18n::shell::ShellWords;
+use crate::i18n::shell::ShellLabels;
 use yew::{Callback, Event, Html, TargetCast, html};
 
 pub fn settings(props: &HeaderProps) -> Html {
@@ -15,13 +15,13 @@ pub fn settings(props: &HeaderProps) -> Html {
         Panel::new(move || panel(&props))
     };
     html! {
-        <Menu id="settings" name={ShellWords::of(props.lang).settings} face={icon(Icon::Settings)} class="icon-button" panel={inside} />
+        <Menu id="settings" name={ShellLabels::of(props.lang).settings} face={icon(Icon::Settings)} class="icon-button" panel={inside} />
     }
 }
 
 #[inline(never)]
 fn panel(props: &HeaderProps) -> Html {
-    let words = ShellWords::of(props.lang);
+    let words = ShellLabels::of(props.lang);
     let panels = PanelWords::of(props.lang);
     let opens = |dialog: Dialog| {
         let playground = props.playground.clone();
@@ -42,7 +42,7 @@ fn panel(props: &HeaderProps) -> Html {
             <fieldset class="choices">
                 <legend>{panels.language}</legend>
                 for lang in Lang::ALL {
-                    {choice(props, "language", ShellWords::of(lang).language_name, lang == props.lang, Some(lang.tag()), move || PageAction::Lang(lang))}
+                    {choice(props, "language", ShellLabels::of(lang).language_name, lang == props.lang, Some(lang.tag()), move || PageAction::Lang(lang))}
                 }
             </fieldset>
             <fieldset class="choices">

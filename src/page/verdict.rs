@@ -7,7 +7,7 @@ use crate::engine::sim::Moment;
 use crate::engine::world::Property;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
-use crate::i18n::shell::ShellWords;
+use crate::i18n::shell::ShellLabels;
 use crate::i18n::verdict::VerdictWords;
 use crate::session::{RunHistory, View};
 use yew::{Callback, Html, MouseEvent, classes, html};
@@ -29,7 +29,7 @@ pub fn first_broken(shown: &DisplayedRun) -> Option<Property> {
 
 /// Returns whether every property has held up to the cursor, and the verdict's text.
 pub fn of_run(shown: &DisplayedRun, lang: Lang) -> (bool, String) {
-    ShellWords::of(lang).verdict_on(first_broken(shown), &shown.view, lang)
+    ShellLabels::of(lang).verdict_on(first_broken(shown), &shown.view, lang)
 }
 
 /// Returns the verdict of the main run if it violated a property, and otherwise that of the comparison run, if any.

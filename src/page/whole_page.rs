@@ -3,7 +3,7 @@
 use super::platform;
 use super::playground::RunController;
 use crate::i18n::Lang;
-use crate::i18n::shell::ShellWords;
+use crate::i18n::shell::ShellLabels;
 use web_sys::HtmlAnchorElement;
 use yew::{Callback, Html, NodeRef, Properties, component, html, use_node_ref};
 
@@ -16,7 +16,7 @@ pub struct WholePageProps {
 /// Opens the frame's run at the current moment in a new tab.
 #[component]
 pub fn WholePageLink(props: &WholePageProps) -> Html {
-    let words = ShellWords::of(props.lang);
+    let words = ShellLabels::of(props.lang);
     let link = use_node_ref();
     let (on_press, on_menu, on_click) = (
         update_href(&props.playground, &link),

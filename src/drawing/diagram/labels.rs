@@ -6,11 +6,11 @@ use crate::drawing::stage::geometry::Point;
 use crate::engine::node::NodeId;
 use crate::engine::sim::Command;
 use crate::i18n::Lang;
+use crate::i18n::connections::ConnectionWords;
 use crate::i18n::faults::{FaultWords, describe};
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{group_list, link_list, property_name, shortened};
 use crate::i18n::spacetime::SpaceTimeWords;
-use crate::protocols::zab::words::ZabWords;
 use crate::session::{EventKind, EventView};
 
 #[doc(hidden)]
@@ -70,7 +70,7 @@ pub fn label_of(event: &EventView, lang: Lang) -> Option<EventLabel> {
 
 #[inline(never)]
 fn broken_label(one: NodeId, other: NodeId, lang: Lang) -> Option<EventLabel> {
-    label(fill(ZabWords::of(lang).label_broken, &[("one", &one), ("other", &other)]), Tone::Bad, 1)
+    label(fill(ConnectionWords::of(lang).label_broken, &[("one", &one), ("other", &other)]), Tone::Bad, 1)
 }
 
 fn network_change_label(

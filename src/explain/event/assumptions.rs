@@ -2,14 +2,13 @@
 //! no crash interrupts.
 
 use super::{EventExplainer, Placeholders, Sentence};
-use crate::engine::node::{Slot, Variant, Vote};
-use crate::explain::rules::Rule;
+use crate::engine::node::{Ballot, Slot, Variant, Vote};
+use crate::explain::rules::CommonRule;
 use crate::i18n::fill::fill;
-use crate::i18n::lab::LabStepWords;
+use crate::i18n::lab::{LabLabels, variant_name};
 use crate::i18n::naming::{entry_name, node_list};
 use crate::protocols::log::words::LogStepWords;
-use crate::protocols::{ProtocolName, multipaxos, synod};
-use crate::session::{EventView, ReasonView, RunHistory, WrittenView};
+use crate::session::{EventView, RunHistory, WrittenView};
 
 /// Faults that no protocol here tolerates, up to and including an event.
 #[derive(Clone, Copy, Default)]
@@ -37,6 +36,13 @@ impl UntoleratedFaults {
         }
         faults
     }
+}
+
+/// What an acceptor must write before it answers.
+pub(crate) enum AcceptorWrite {
+    Promise,
+    /// A vote, with its slot if the protocol keeps a log.
+    Vote(Option<Slot>),
 }
 
 impl EventExplainer<'_> {
@@ -92,40 +98,18 @@ impl EventExplainer<'_> {
         match rival {
             Some(_) => fill(self.words.chosen_second, gaps),
             None if self.guarantees_apply => fill(usual, gaps),
-            None if self.has_wrong_rules() => fill(LabStepWords::of(self.lang).chosen_why, gaps),
+            None if self.has_wrong_rules() => fill(self.words.chosen_wrong_rules, gaps),
             None => self.with_caveat(fill(self.words.chosen_unsure, gaps)),
-        }
-    }
-
-    pub(super) fn why_wiped(&self) -> &'static str {
-        let observes = self.node.is_some_and(|node| node.number() > self.view.voter_count);
-        match (self.is_client(), self.zab) {
-            (true, _) if self.view.protocol == ProtocolName::ZooKeeper => self.words.wiped_session,
-            (true, _) => self.words.wiped_client,
-            (false, true) if observes => self.words.wiped_observer,
-            (false, true) => self.words.wiped_zab,
-            (false, false) => self.words.wiped_why,
         }
     }
 
     /// Explains a promise or a vote that a crash prevented. An acceptor gives its reason before it writes, so the
     /// reason alone does not prove that the write happened.
-    pub(super) fn interrupted(&self, reason: &ReasonView) -> Option<Sentence> {
+    pub(crate) fn interrupted(&self, write: AcceptorWrite, ballot: Ballot) -> Option<Sentence> {
         let effects = self.event.crashed_after?;
-        let (is_vote, slot, ballot) = match reason {
-            ReasonView::Synod(synod::Reason::Promised { ballot, before, .. })
-            | ReasonView::MultiPaxos(multipaxos::Reason::Promised { ballot, before, .. })
-                if *before != Some(*ballot) =>
-            {
-                (false, None, *ballot)
-            }
-            ReasonView::Synod(synod::Reason::Voted { vote, again: false, .. }) => (true, None, vote.ballot),
-            ReasonView::MultiPaxos(multipaxos::Reason::Voted { slot, vote, before })
-                if before.as_ref() != Some(vote) =>
-            {
-                (true, Some(*slot), vote.ballot)
-            }
-            _ => return None,
+        let (is_vote, slot) = match write {
+            AcceptorWrite::Promise => (false, None),
+            AcceptorWrite::Vote(slot) => (true, slot),
         };
         let is_written = self.event.written.iter().any(|write| match write {
             WrittenView::Promised(promised) => !is_vote && *promised == ballot,
@@ -137,7 +121,26 @@ impl EventExplainer<'_> {
             false => (self.words.promise_interrupted, Variant::LosePromise),
         };
         let may_have_answered = is_written || (effects > 0 && self.variants.has(skips_write));
-        (!may_have_answered)
-            .then(|| self.sentence(lead, self.words.interrupted_why, &[("ballot", &ballot)], Rule::Crash, 1, 45))
+        (!may_have_answered).then(|| {
+            self.sentence((lead, self.words.interrupted_why), &[("ballot", &ballot)], CommonRule::Crash, 1, 45)
+        })
+    }
+
+    pub(crate) fn mistake_name(&self, variant: Variant) -> String {
+        fill(LabLabels::of(self.lang).mistake, &[("name", &variant_name(self.lang, variant))])
+    }
+
+    /// Whether a mistake makes nodes forget promises or votes in a crash.
+    pub(crate) fn forgets(&self) -> bool {
+        self.variants.has(Variant::LosePromise) || self.variants.has(Variant::LoseVote)
+    }
+
+    /// Says whether the vote just cast is on disk.
+    pub(crate) fn vote_durability(&self) -> String {
+        let words = self.words;
+        match self.variants.has(Variant::LoseVote) {
+            true => fill(words.vote_unwritten, &[("mistake", &self.mistake_name(Variant::LoseVote))]),
+            false => words.vote_written.to_owned(),
+        }
     }
 }

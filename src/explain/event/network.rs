@@ -1,28 +1,35 @@
-//! Explains late and duplicated messages. The receiver's protection against them depends on the kind of message.
+//! Explains late and duplicated messages, and broken connections.
 
-use super::{EventExplainer, Sentence};
-use crate::engine::node::{Kind, NodeId};
-use crate::i18n::lab::LabStepWords;
-use crate::session::{RoleView, TraceView};
+use super::{EventExplainer, Placeholders, Sentence};
+use crate::engine::node::{Kind, Label, NodeId};
+use crate::engine::sim::LossCause;
+use crate::explain::protocol::Explain;
+use crate::explain::rules::CommonRule;
+use crate::i18n::connections::ConnectionWords;
+use crate::i18n::naming::label_title;
+use crate::protocols::with_protocol;
+use crate::session::TraceView;
 
 impl EventExplainer<'_> {
     pub(super) fn released(&self, trace: &TraceView) -> Sentence {
-        let (words, no_claim) = (self.words, LabStepWords::of(self.lang).released_why);
+        if let Some(sentence) = with_protocol!(self.view.protocol, P => <P as Explain>::released(self, trace)) {
+            return sentence;
+        }
+        let words = self.words;
         let why = match trace.name.label.kind {
-            // The leader's answer is of the same kind, and moves no session.
-            Kind::Revalidate if self.is_zab_leader(trace.name.to) => words.released_revalidate,
             kind if kind.is_on_connection(self.view.protocol) => words.released_on_connection,
-            Kind::Notification => words.released_notification,
             Kind::Request | Kind::Reply if !self.faults.client_wiped => words.released_command,
-            _ if !self.guarantees_apply => no_claim,
-            Kind::Chosen => return self.guarantee(self.on_message(trace, words.released, words.released_chosen, 3)),
-            Kind::Granted => words.released_grant,
+            _ if !self.guarantees_apply => words.released_unsure,
             Kind::Prepare | Kind::Promise | Kind::Refuse | Kind::Accept | Kind::Accepted | Kind::Heartbeat => {
                 words.released_why
             }
-            _ => no_claim,
+            _ => words.released_unsure,
         };
-        self.on_message(trace, words.released, why, 3)
+        self.released_because(trace, why)
+    }
+
+    pub(crate) fn released_because(&self, trace: &TraceView, why: &str) -> Sentence {
+        self.on_message(trace, self.words.released, why, 3)
     }
 
     pub(super) fn duplicated(&self, trace: &TraceView) -> Sentence {
@@ -31,13 +38,33 @@ impl EventExplainer<'_> {
             Kind::Prepare | Kind::Promise | Kind::Accept | Kind::Accepted if self.guarantees_apply => {
                 self.words.duplicated_why
             }
-            _ => LabStepWords::of(self.lang).duplicated_why,
+            _ => self.words.duplicated_unsure,
         };
         self.on_message(trace, self.words.duplicated, why, 2)
     }
 
-    fn is_zab_leader(&self, node: NodeId) -> bool {
-        let role = self.view.node(node).and_then(|node| node.server.as_ref()?.role.as_ref());
-        matches!(role, Some(RoleView::Leading(_)))
+    pub(super) fn connection_broken(&self, one: &NodeId, other: &NodeId) -> Sentence {
+        let words = ConnectionWords::of(self.lang);
+        let gaps: Placeholders<'_> = &[("one", one), ("other", other)];
+        self.sentence((words.broken, words.broken_why), gaps, CommonRule::Connection, 2, 60)
+    }
+
+    /// Explains a loss on a connection, which also loses every message queued behind it.
+    pub(super) fn lost_on_connection(&self, message: &str, cause: LossCause, sentence: Sentence) -> Sentence {
+        let words = ConnectionWords::of(self.lang);
+        match cause {
+            LossCause::Disconnected => {
+                self.sentence((words.lost, words.lost_why), &[("message", &message)], CommonRule::Connection, 2, 60)
+            }
+            _ => Sentence { why: self.joined(&[sentence.why, words.stream_lost_also.to_owned()]), ..sentence },
+        }
+    }
+
+    /// Explains a message that was sent on a broken connection.
+    pub(super) fn vanished(&self, to: NodeId, label: Label) -> Sentence {
+        let words = ConnectionWords::of(self.lang);
+        let message = self.node.map(|from| label_title(self.lang, from, to, label)).unwrap_or_default();
+        let gaps: Placeholders<'_> = &[("message", &message), ("to", &to)];
+        self.sentence((words.vanished, words.vanished_why), gaps, CommonRule::Connection, 2, 25)
     }
 }

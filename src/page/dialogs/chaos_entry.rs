@@ -6,7 +6,7 @@ use super::copy_field::CopyField;
 use crate::chaos::ChaosFailure;
 use crate::i18n::Lang;
 use crate::i18n::chaos::ChaosWords;
-use crate::i18n::check::CheckWords;
+use crate::i18n::check::CheckerWords;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{property_name, with_thousands_separators};
 use crate::page::checks::chaos::{
@@ -27,7 +27,7 @@ pub fn describe_chaos_params(lang: Lang, question: &ChaosParams) -> Vec<String> 
 }
 
 /// Renders the progress of running or shrinking.
-pub fn chaos_progress(props: &DialogProps, common: &CheckWords, entry: &CheckEntry, far: &ChaosUpdate) -> Html {
+pub fn chaos_progress(props: &DialogProps, common: &CheckerWords, entry: &CheckEntry, far: &ChaosUpdate) -> Html {
     let words = ChaosWords::of(props.lang);
     let ChaosCounters { runs, events, decided, trials, seconds, .. } = far.played;
     let rate = if seconds > 0.0 { runs / seconds } else { 0.0 };
@@ -63,7 +63,7 @@ fn has_log(entry: &CheckEntry) -> bool {
     chaos_params(entry).is_some_and(|question| question.of_log)
 }
 
-pub fn chaos_result(props: &DialogProps, common: &CheckWords, entry: &CheckEntry, told: &FinishedChaos) -> Html {
+pub fn chaos_result(props: &DialogProps, common: &CheckerWords, entry: &CheckEntry, told: &FinishedChaos) -> Html {
     let words = ChaosWords::of(props.lang);
     let ChaosCounters { events, cut_short, max_events, seconds, .. } = told.played;
     let (sign, lead, about) = verdict(props.lang, common, told, has_log(entry));
@@ -104,7 +104,7 @@ pub fn chaos_result(props: &DialogProps, common: &CheckWords, entry: &CheckEntry
 }
 
 /// Returns the icon, headline and details of the verdict. Only a conclusive verdict has an icon.
-fn verdict(lang: Lang, common: &CheckWords, told: &FinishedChaos, of_log: bool) -> (Option<Icon>, String, String) {
+fn verdict(lang: Lang, common: &CheckerWords, told: &FinishedChaos, of_log: bool) -> (Option<Icon>, String, String) {
     let words = ChaosWords::of(lang);
     let ChaosCounters { runs, decided, within_ticks, .. } = told.played;
     let values: [(&str, &dyn std::fmt::Display); 3] = [
@@ -185,7 +185,7 @@ mod tests {
     #[test]
     fn describes_each_verdict() {
         let said = |verdict_: ReportedChaosVerdict| {
-            let (sign, lead, about) = verdict(Lang::En, CheckWords::of(Lang::En), &told(verdict_), false);
+            let (sign, lead, about) = verdict(Lang::En, CheckerWords::of(Lang::En), &told(verdict_), false);
             (sign.is_some(), format!("{lead} {about}"))
         };
         let nothing = "Found nothing in 12,345 runs. No property was broken. After everything had healed, 12,344 of 12,345 decided within 6,128 ticks.";
@@ -198,7 +198,7 @@ mod tests {
         let stopped = "Called off. Nothing was found in 12,345 runs; of others nothing is known.";
         assert_eq!(said(ReportedChaosVerdict::Stopped), (false, stopped.to_owned()));
         let lead =
-            |failure: ChaosFailure| verdict(Lang::En, CheckWords::of(Lang::En), &told(found(failure, true)), true).1;
+            |failure: ChaosFailure| verdict(Lang::En, CheckerWords::of(Lang::En), &told(found(failure, true)), true).1;
         assert_eq!(
             lead(ChaosFailure::NoAnswer),
             "A client had no answer 6,128 ticks after everything had healed, in run 12,345, with seed 77."

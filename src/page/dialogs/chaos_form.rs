@@ -4,8 +4,8 @@ use super::check::{choices, limit_select, parse_count};
 use crate::engine::search::SearchBudget;
 use crate::i18n::Lang;
 use crate::i18n::chaos::ChaosWords;
-use crate::i18n::check::CheckWords;
-use crate::i18n::dialogs::DialogWords;
+use crate::i18n::check::CheckerWords;
+use crate::i18n::dialogs::DialogLabels;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::with_thousands_separators;
 use crate::page::checks::chaos::ChaosParams;
@@ -42,7 +42,7 @@ impl ChaosForm {
 }
 
 pub fn chaos_form(playground: &RunController, lang: Lang, form: &UseStateHandle<ChaosForm>) -> Html {
-    let (words, common) = (ChaosWords::of(lang), CheckWords::of(lang));
+    let (words, common) = (ChaosWords::of(lang), CheckerWords::of(lang));
     let terms = playground.chaos_config();
     let within = match (form.of_log, terms.demands_progress()) {
         (true, true) => words.within_log,
@@ -75,7 +75,7 @@ fn run_limit_field(words: &ChaosWords, form: &UseStateHandle<ChaosForm>) -> Html
 }
 
 fn first_seed(lang: Lang, form: &UseStateHandle<ChaosForm>) -> Html {
-    let (words, common) = (ChaosWords::of(lang), DialogWords::of(lang));
+    let (words, common) = (ChaosWords::of(lang), DialogLabels::of(lang));
     let draw = {
         let form = form.clone();
         Callback::from(move |_| {
@@ -98,7 +98,7 @@ fn first_seed(lang: Lang, form: &UseStateHandle<ChaosForm>) -> Html {
 
 /// `own` is the number of wipes in the run's commands, which are allowed in addition.
 fn wipes(lang: Lang, form: &UseStateHandle<ChaosForm>, own: u8) -> Html {
-    let (words, common) = (ChaosWords::of(lang), CheckWords::of(lang));
+    let (words, common) = (ChaosWords::of(lang), CheckerWords::of(lang));
     let wrong = parse_count(&form.wipes).is_none();
     let note = match wrong {
         true => Some(fill(common.wrong_count, &[("most", &SearchBudget::MAX)])),

@@ -12,7 +12,7 @@ use crate::engine::search::SearchBudget;
 use crate::engine::sim::Command;
 use crate::i18n::Lang;
 use crate::i18n::chaos::ChaosWords;
-use crate::i18n::check::CheckWords;
+use crate::i18n::check::CheckerWords;
 use crate::i18n::fill::fill;
 use crate::i18n::lab::LabDialogWords;
 use crate::i18n::naming::with_thousands_separators;
@@ -45,7 +45,7 @@ pub struct CheckDialogProps {
 #[component]
 pub fn CheckDialog(props: &CheckDialogProps) -> Html {
     let DialogProps { playground, lang, on_close, .. } = &props.dialog;
-    let (words, chaos_words) = (CheckWords::of(*lang), ChaosWords::of(*lang));
+    let (words, chaos_words) = (CheckerWords::of(*lang), ChaosWords::of(*lang));
     let with_chaos = use_state(|| false);
     let chaos = use_state(|| ChaosForm::new(playground));
     let run = use_memo(props.dialog.shown.revision, |_| playground.scenario());
@@ -131,8 +131,8 @@ fn about(lang: Lang, with_chaos: bool, of_log: bool) -> &'static str {
     match (with_chaos, of_log) {
         (true, true) => ChaosWords::of(lang).about_log,
         (true, false) => ChaosWords::of(lang).about,
-        (false, true) => CheckWords::of(lang).about_log,
-        (false, false) => CheckWords::of(lang).about,
+        (false, true) => CheckerWords::of(lang).about_log,
+        (false, false) => CheckerWords::of(lang).about,
     }
 }
 
@@ -143,7 +143,7 @@ fn schedules_form(
     question: &UseStateHandle<SearchParams>,
     typed: &UseStateHandle<AllowanceFields>,
 ) -> Html {
-    let words = CheckWords::of(props.lang);
+    let words = CheckerWords::of(props.lang);
     let example = question.example.map(Example::session);
     let (searched, to_come) = match &example {
         Some(session) => (session.scenario(), session.remaining_commands(question.from)),
@@ -236,7 +236,7 @@ fn question_field(
     askable: Vec<CheckedQuestion>,
     of_log: bool,
 ) -> Html {
-    let words = CheckWords::of(lang);
+    let words = CheckerWords::of(lang);
     let text = |asked: &CheckedQuestion| (asked_text(lang, asked, of_log), *asked == question.asked);
     let texts: Vec<_> = askable.iter().map(text).collect();
     let onchange = {
@@ -301,7 +301,7 @@ pub(super) fn radio_group(
     }
 }
 
-fn proposed(words: &CheckWords, to_come: &[Command], of_log: bool) -> String {
+fn proposed(words: &CheckerWords, to_come: &[Command], of_log: bool) -> String {
     let (some, none) = match of_log {
         true => (words.asked_for, words.asked_for_none),
         false => (words.proposed, words.proposed_none),
@@ -315,7 +315,7 @@ fn proposed(words: &CheckWords, to_come: &[Command], of_log: bool) -> String {
 }
 
 /// Returns a note that the crashes in the upcoming commands are allowed in addition.
-fn more_crashes(words: &CheckWords, to_come: &[Command]) -> Option<String> {
+fn more_crashes(words: &CheckerWords, to_come: &[Command]) -> Option<String> {
     let crashes = allowance_of(SearchBudget::NOTHING, to_come).crashes;
     (crashes > 0).then(|| fill(words.more_crashes, &[("crashes", &crashes)]))
 }
@@ -341,7 +341,7 @@ pub(super) fn parse_count(text: &str) -> Option<u8> {
 }
 
 fn allowance_field(
-    words: &CheckWords,
+    words: &CheckerWords,
     typed: &UseStateHandle<AllowanceFields>,
     index: usize,
     name: &'static str,
@@ -372,7 +372,7 @@ fn allowance_field(
     }
 }
 
-fn state_limit_field(words: &CheckWords, question: &UseStateHandle<SearchParams>) -> Html {
+fn state_limit_field(words: &CheckerWords, question: &UseStateHandle<SearchParams>) -> Html {
     let chosen = question.max_states;
     let question = question.clone();
     let choose = move |max_states| question.set(SearchParams { max_states, ..(*question).clone() });

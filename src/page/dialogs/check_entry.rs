@@ -8,10 +8,10 @@ use crate::engine::search::SearchBudget;
 use crate::engine::sim::Moment;
 use crate::engine::world::Property;
 use crate::i18n::Lang;
-use crate::i18n::check::CheckWords;
+use crate::i18n::check::CheckerWords;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{property_name, with_thousands_separators};
-use crate::i18n::shell::{ShellWords, bilingual};
+use crate::i18n::shell::{ShellLabels, bilingual};
 use crate::i18n::storage::StorageWords;
 use crate::page::checks::{
     CheckControl, CheckEntry, CheckState, CheckTask, FinishedSearch, ReportedSchedule, ReportedVerdict, SearchCounters,
@@ -28,7 +28,7 @@ use std::rc::Rc;
 use yew::{Callback, Html, html};
 
 pub fn check_entry(props: &DialogProps, entry: &Rc<CheckEntry>) -> Html {
-    let words = CheckWords::of(props.lang);
+    let words = CheckerWords::of(props.lang);
     html! {
         <article class="check-entry">
             <p class="check-asked dim">{asked(props, words, entry)}</p>
@@ -45,20 +45,20 @@ pub fn check_entry(props: &DialogProps, entry: &Rc<CheckEntry>) -> Html {
     }
 }
 
-fn asked(props: &DialogProps, words: &CheckWords, entry: &CheckEntry) -> String {
+fn asked(props: &DialogProps, words: &CheckerWords, entry: &CheckEntry) -> String {
     let mut parts = match &entry.task {
         CheckTask::Schedules(question) => describe_search_params(props.lang, entry, question),
         CheckTask::Chaos(question) => describe_chaos_params(props.lang, question),
     };
     if entry.run != props.shown.facts.run {
-        let title = bilingual(props.lang, &entry.title).unwrap_or(ShellWords::of(props.lang).untitled);
+        let title = bilingual(props.lang, &entry.title).unwrap_or(ShellLabels::of(props.lang).untitled);
         parts.push(fill(words.another_run, &[("title", &title)]));
     }
     parts.join(" · ")
 }
 
 fn describe_search_params(lang: Lang, entry: &CheckEntry, question: &SearchParams) -> Vec<String> {
-    let (words, protocol) = (CheckWords::of(lang), entry.protocol);
+    let (words, protocol) = (CheckerWords::of(lang), entry.protocol);
     let from = (question.from == CheckFrom::Here).then_some(entry.moment);
     let asked = asked_text(lang, &question.asked, protocol.keeps_log());
     let example = question.example.map(|example| example_name(lang, example));
@@ -66,21 +66,21 @@ fn describe_search_params(lang: Lang, entry: &CheckEntry, question: &SearchParam
 }
 
 /// Describes the starting point of a search. `None` is the start of the run.
-pub(super) fn from_text(words: &CheckWords, from: Option<Moment>) -> String {
+pub(super) fn from_text(words: &CheckerWords, from: Option<Moment>) -> String {
     from.map_or_else(|| words.asked_start.to_owned(), |moment| fill(words.asked_here, &[("moment", &moment)]))
 }
 
 /// Describes the ballots and faults allowed in addition to the commands.
 pub(super) fn allowed_text(lang: Lang, allow: SearchBudget, protocol: ProtocolName) -> String {
     let SearchBudget { ballots, crashes, wipes, breaks } = allow;
-    let (words, text) = (CheckWords::of(lang), budget_words(protocol, lang).summary);
+    let (words, text) = (CheckerWords::of(lang), budget_words(protocol, lang).summary);
     let allowed = fill(text, &[("ballots", &ballots), ("crashes", &crashes), ("wipes", &wipes)]);
     // Most protocols have no connections, so omit a count of zero.
     if breaks > 0 { allowed + &fill(words.allowed_breaks, &[("breaks", &breaks)]) } else { allowed }
 }
 
 pub fn asked_text(lang: Lang, asked: &CheckedQuestion, of_log: bool) -> String {
-    let words = CheckWords::of(lang);
+    let words = CheckerWords::of(lang);
     match asked {
         CheckedQuestion::Holds(Property::Agreement) if of_log => words.asked_agreement_in_slots.to_owned(),
         CheckedQuestion::Holds(Property::Agreement) => words.asked_agreement.to_owned(),
@@ -92,7 +92,7 @@ pub fn asked_text(lang: Lang, asked: &CheckedQuestion, of_log: bool) -> String {
     }
 }
 
-fn waiting(props: &DialogProps, words: &CheckWords, id: u32) -> Html {
+fn waiting(props: &DialogProps, words: &CheckerWords, id: u32) -> Html {
     html! {
         <>
             <p>{words.waiting}</p>
@@ -101,7 +101,7 @@ fn waiting(props: &DialogProps, words: &CheckWords, id: u32) -> Html {
     }
 }
 
-fn running(props: &DialogProps, words: &CheckWords, id: u32, far: &SearchUpdate) -> Html {
+fn running(props: &DialogProps, words: &CheckerWords, id: u32, far: &SearchUpdate) -> Html {
     let SearchCounters { distinct, depth, bytes, seconds, .. } = far.covered;
     let rate = if seconds > 0.0 { distinct / seconds } else { 0.0 };
     let values: [(&str, &dyn std::fmt::Display); 5] = [
@@ -122,7 +122,7 @@ fn running(props: &DialogProps, words: &CheckWords, id: u32, far: &SearchUpdate)
 /// Renders the counters and buttons of a running check.
 pub(super) fn running_controls(
     props: &DialogProps,
-    words: &CheckWords,
+    words: &CheckerWords,
     id: u32,
     paused: bool,
     numbers: String,
@@ -148,13 +148,13 @@ fn control_button(props: &DialogProps, id: u32, op: CheckControl, name: &'static
     html! { <button type="button" class="button" {onclick}>{name}</button> }
 }
 
-pub(super) fn remove_button(props: &DialogProps, words: &CheckWords, id: u32) -> Html {
+pub(super) fn remove_button(props: &DialogProps, words: &CheckerWords, id: u32) -> Html {
     let playground = props.playground.clone();
     let onclick = Callback::from(move |_| playground.dispatch(PageAction::Forget(id)));
     html! { <button type="button" class="button quiet" {onclick}>{words.forget}</button> }
 }
 
-fn failed(props: &DialogProps, words: &CheckWords, id: u32, problem: &str) -> Html {
+fn failed(props: &DialogProps, words: &CheckerWords, id: u32, problem: &str) -> Html {
     html! {
         <>
             <p class="wrong" role="status">{fill(words.failed, &[("problem", &problem)])}</p>
@@ -164,7 +164,7 @@ fn failed(props: &DialogProps, words: &CheckWords, id: u32, problem: &str) -> Ht
 }
 
 /// Reports that the checker failed to load. Offers a retry if the same run and moment are still shown.
-fn unloaded(props: &DialogProps, words: &CheckWords, entry: &CheckEntry) -> Html {
+fn unloaded(props: &DialogProps, words: &CheckerWords, entry: &CheckEntry) -> Html {
     let keeping = StorageWords::of(props.lang);
     let again = {
         let (playground, task, id) = (props.playground.clone(), entry.task.clone(), entry.id);
@@ -187,7 +187,7 @@ fn unloaded(props: &DialogProps, words: &CheckWords, entry: &CheckEntry) -> Html
     }
 }
 
-fn done(props: &DialogProps, words: &CheckWords, entry: &CheckEntry, told: &FinishedSearch) -> Html {
+fn done(props: &DialogProps, words: &CheckerWords, entry: &CheckEntry, told: &FinishedSearch) -> Html {
     let (sign, lead, about) = verdict(props.lang, words, told);
     let is_complete = told.not_searched.is_empty();
     let (sign, lead) = if is_complete { (sign, lead) } else { (None, qualified(props.lang, words, told)) };
@@ -244,7 +244,7 @@ pub(super) fn headline(sign: Option<Icon>, lead: String, answer: Option<&'static
 }
 
 /// Returns the icon, headline and details of the verdict. Only a conclusive verdict has an icon.
-fn verdict(lang: Lang, words: &CheckWords, told: &FinishedSearch) -> (Option<Icon>, String, String) {
+fn verdict(lang: Lang, words: &CheckerWords, told: &FinishedSearch) -> (Option<Icon>, String, String) {
     let values: [(&str, &dyn std::fmt::Display); 2] =
         [("distinct", &with_thousands_separators(told.covered.distinct)), ("depth", &told.covered.depth)];
     let with = |text: &str| fill(text, &values);
@@ -273,7 +273,7 @@ fn verdict(lang: Lang, words: &CheckWords, told: &FinishedSearch) -> (Option<Ico
 }
 
 /// Returns the headline for a search that found nothing but omitted features of the scenario.
-fn qualified(lang: Lang, words: &CheckWords, told: &FinishedSearch) -> String {
+fn qualified(lang: Lang, words: &CheckerWords, told: &FinishedSearch) -> String {
     let (text, bound) = match &told.verdict {
         ReportedVerdict::HoldsWithin(kind, most) => (words.within_but, bound_text(words, kind, *most)),
         ReportedVerdict::Unreachable => (words.unreachable_but, String::new()),
@@ -283,7 +283,7 @@ fn qualified(lang: Lang, words: &CheckWords, told: &FinishedSearch) -> String {
     fill(text, &[("bound", &bound), ("list", &list.join(lang.pick("; ", "；")))])
 }
 
-pub(super) fn bound_text(words: &CheckWords, kind: &str, most: f64) -> String {
+pub(super) fn bound_text(words: &CheckerWords, kind: &str, most: f64) -> String {
     match kind {
         "states" => fill(words.bound_states, &[("count", &with_thousands_separators(most))]),
         "steps" => fill(words.bound_depth, &[("count", &with_thousands_separators(most))]),
@@ -300,7 +300,7 @@ fn holds(verdict: &ReportedVerdict) -> Option<bool> {
     }
 }
 
-pub(super) fn guess_feedback(words: &CheckWords, guess: Option<bool>, safe: Option<bool>) -> Option<&'static str> {
+pub(super) fn guess_feedback(words: &CheckerWords, guess: Option<bool>, safe: Option<bool>) -> Option<&'static str> {
     let guess = guess?;
     Some(match safe {
         Some(safe) if safe == guess => words.guessed_right,
@@ -310,7 +310,7 @@ pub(super) fn guess_feedback(words: &CheckWords, guess: Option<bool>, safe: Opti
 }
 
 /// Renders a schedule's steps, the reason why it is the shortest, and its link.
-fn schedule(props: &DialogProps, words: &CheckWords, found: &ReportedSchedule) -> Html {
+fn schedule(props: &DialogProps, words: &CheckerWords, found: &ReportedSchedule) -> Html {
     let fewer = (found.length - 1.0).max(0.0);
     html! {
         <>
@@ -344,7 +344,7 @@ pub(super) fn steps(lines: &[String]) -> Html {
 }
 
 /// Renders the sampled runs, each with a play button.
-fn sample(props: &DialogProps, words: &CheckWords, runs: &[ReportedSchedule]) -> Html {
+fn sample(props: &DialogProps, words: &CheckerWords, runs: &[ReportedSchedule]) -> Html {
     let run = |(number, run): (usize, &ReportedSchedule)| {
         let end = match &run.chosen {
             Some(value) => fill(words.sample_chosen, &[("value", value)]),
@@ -369,7 +369,7 @@ fn sample(props: &DialogProps, words: &CheckWords, runs: &[ReportedSchedule]) ->
 /// Renders a button that opens and plays `link`. The user can return to the previous run.
 pub(super) fn play_button(
     props: &DialogProps,
-    words: &CheckWords,
+    words: &CheckerWords,
     link: &str,
     class: &'static str,
     which: Option<&str>,
@@ -398,7 +398,7 @@ mod tests {
 
     #[test]
     fn only_a_conclusive_verdict_settles_a_guess() {
-        let words = CheckWords::of(Lang::En);
+        let words = CheckerWords::of(Lang::En);
         let guessed = |guess, verdict| guess_feedback(words, guess, holds(verdict));
         assert_eq!(guessed(Some(true), &ReportedVerdict::Holds), Some(words.guessed_right));
         assert_eq!(guessed(Some(false), &ReportedVerdict::Holds), Some(words.guessed_wrong));
@@ -408,7 +408,7 @@ mod tests {
 
     #[test]
     fn a_bound_is_shown_with_its_unit() {
-        let words = CheckWords::of(Lang::En);
+        let words = CheckerWords::of(Lang::En);
         assert_eq!(bound_text(words, "states", 1_000_000.0), "1,000,000 states");
         assert_eq!(bound_text(words, "bytes", 1_073_741_824.0), "1,024 MB of memory");
     }

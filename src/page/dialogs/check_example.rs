@@ -4,7 +4,7 @@ use super::check_entry::steps;
 use crate::engine::search::SearchBudget;
 use crate::engine::world::Property;
 use crate::i18n::Lang;
-use crate::i18n::check::CheckWords;
+use crate::i18n::check::CheckerWords;
 use crate::i18n::fill::fill;
 use crate::i18n::lab::variant_name;
 use crate::page::checks::SearchParams;
@@ -49,12 +49,12 @@ pub fn params_for_mistake(run: &Scenario, max_states: u32) -> Option<SearchParam
 }
 
 pub fn example_name(lang: Lang, example: &Example) -> String {
-    fill(CheckWords::of(lang).example, &[("name", &variant_name(lang, example.variant()))])
+    fill(CheckerWords::of(lang).example, &[("name", &variant_name(lang, example.variant()))])
 }
 
 /// Renders the choice between the run and the examples of its mistakes.
 pub fn cluster_field(lang: Lang, run: &Scenario, current: &SearchParams, choose: Callback<SearchParams>) -> Html {
-    let (words, examples) = (CheckWords::of(lang), examples(&run.settings));
+    let (words, examples) = (CheckerWords::of(lang), examples(&run.settings));
     if examples.is_empty() {
         return html! {};
     }
@@ -87,7 +87,7 @@ pub fn about_example(lang: Lang, example: &Example) -> Html {
     let lines: Vec<String> = text.lines().filter(|line| !line.is_empty()).map(str::to_owned).collect();
     html! {
         <details>
-            <summary>{fill(CheckWords::of(lang).example_about, &[("nodes", &nodes), ("played", &played)])}</summary>
+            <summary>{fill(CheckerWords::of(lang).example_about, &[("nodes", &nodes), ("played", &played)])}</summary>
             {steps(&lines)}
         </details>
     }

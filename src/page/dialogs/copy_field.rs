@@ -1,7 +1,7 @@
 //! A read-only text field with a copy button.
 
 use crate::i18n::Lang;
-use crate::i18n::dialogs::DialogWords;
+use crate::i18n::dialogs::DialogLabels;
 use crate::page::platform::{self, Timeout};
 use web_sys::HtmlTextAreaElement;
 use yew::{AttrValue, Callback, FocusEvent, Html, Properties, TargetCast, component, html, use_effect_with, use_state};
@@ -27,7 +27,7 @@ pub struct CopyFieldProps {
 
 #[component]
 pub fn CopyField(props: &CopyFieldProps) -> Html {
-    let words = DialogWords::of(props.lang);
+    let words = DialogLabels::of(props.lang);
     let answer = use_state(|| None::<bool>);
     use_effect_with(*answer, {
         let answer = answer.clone();

@@ -2,7 +2,7 @@
 
 use super::{DialogProps, Modal};
 use crate::engine::sim::Moment;
-use crate::i18n::dialogs::DialogWords;
+use crate::i18n::dialogs::DialogLabels;
 use crate::i18n::fill::fill;
 use crate::i18n::verdict::VerdictWords;
 use crate::page::icons::{Icon, icon};
@@ -12,7 +12,7 @@ use crate::session::{ExpectationView, Session};
 use yew::{Callback, Html, classes, html};
 
 pub fn expectations_dialog(props: &DialogProps, page: &PageState) -> Html {
-    let (title, words) = (DialogWords::of(props.lang).expectations, VerdictWords::of(props.lang));
+    let (title, words) = (DialogLabels::of(props.lang).expectations, VerdictWords::of(props.lang));
     html! {
         <Modal key="expectations" {title} lang={props.lang} on_close={props.on_close.clone()} class="modal-wide">
             <p class="dim">{words.about}</p>
@@ -38,7 +38,7 @@ pub fn expectation_list(props: &DialogProps, page: &PageState) -> Html {
 }
 
 fn row(props: &DialogProps, session: &Session, expected: &ExpectationView) -> Html {
-    let words = DialogWords::of(props.lang);
+    let words = DialogLabels::of(props.lang);
     let (class, sign, verdict) = match expected.held {
         Some(true) => ("ok", Some(Icon::Check), words.expectation_met),
         Some(false) => ("bad", Some(Icon::Cross), words.expectation_failed),

@@ -5,7 +5,7 @@ use super::choice::choice;
 use super::copy_field::CopyField;
 use crate::export::{ExportOptions, FORMATS, Format};
 use crate::i18n::Lang;
-use crate::i18n::dialogs::DialogWords;
+use crate::i18n::dialogs::DialogLabels;
 use crate::i18n::fill::fill;
 use crate::i18n::sharing::SharingWords;
 use crate::page::platform;
@@ -29,7 +29,7 @@ fn format_label(format: &Format, words: &SharingWords) -> &'static str {
 /// Exports only on a click, because exporting a long run is slow.
 #[component]
 pub fn Formats(props: &DialogProps) -> Html {
-    let (words, taking) = (DialogWords::of(props.lang), SharingWords::of(props.lang));
+    let (words, taking) = (DialogLabels::of(props.lang), SharingWords::of(props.lang));
     let chosen = use_state(|| FORMATS[0].word);
     let written = use_state(|| None::<Result<String, String>>);
     let format = Format::of(*chosen).unwrap_or(FORMATS[0]);
@@ -71,7 +71,7 @@ pub fn Formats(props: &DialogProps) -> Html {
     }
 }
 
-fn save_button(words: &DialogWords, format: &'static Format, text: &str) -> Html {
+fn save_button(words: &DialogLabels, format: &'static Format, text: &str) -> Html {
     let text = text.to_owned();
     let onclick = Callback::from(move |_| {
         platform::save_file(&format!("run.{}", format.ending), format.media, &text);

@@ -3,7 +3,7 @@
 use super::choice::choice;
 use super::copy_field::CopyField;
 use crate::i18n::Lang;
-use crate::i18n::dialogs::DialogWords;
+use crate::i18n::dialogs::DialogLabels;
 use crate::i18n::panels::PanelWords;
 use crate::i18n::sharing::SharingWords;
 use crate::page::platform::{self, Listener};
@@ -66,7 +66,7 @@ impl FrameOptions {
 
 #[component]
 pub fn FrameCode(props: &FrameCodeProps) -> Html {
-    let (words, taking) = (DialogWords::of(props.lang), SharingWords::of(props.lang));
+    let (words, taking) = (DialogLabels::of(props.lang), SharingWords::of(props.lang));
     let wanted = use_state(FrameOptions::default);
     let frame = use_node_ref();
     let asked = use_reported_height(&frame);

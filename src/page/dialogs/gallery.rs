@@ -2,7 +2,7 @@
 
 use super::saved_runs::{saved_runs, saved_runs_jump};
 use super::{DialogProps, Modal};
-use crate::i18n::dialogs::DialogWords;
+use crate::i18n::dialogs::DialogLabels;
 use crate::i18n::fill::fill;
 use crate::i18n::guide::GuideWords;
 use crate::i18n::shell::bilingual;
@@ -16,7 +16,7 @@ use crate::scenario::{PATH, Scenario, gallery_of, parse};
 use yew::{Callback, Html, html};
 
 pub fn gallery_dialog(props: &DialogProps) -> Html {
-    let words = DialogWords::of(props.lang);
+    let words = DialogLabels::of(props.lang);
     let is_on_path = |name: &str| PATH.iter().any(|step| step.name == name);
     // Tests ensure that every gallery scenario parses.
     let entries = |protocol| {
@@ -89,7 +89,7 @@ fn path(props: &DialogProps) -> Html {
 
 /// Renders a button that opens a scenario. On the learning path, `step` holds its question and whether it is completed.
 fn entry(props: &DialogProps, name: &'static str, scenario: &Scenario, step: Option<(&'static str, bool)>) -> Html {
-    let words = DialogWords::of(props.lang);
+    let words = DialogLabels::of(props.lang);
     let onclick = {
         let (playground, scenario, on_close) = (props.playground.clone(), scenario.clone(), props.on_close.clone());
         Callback::from(move |_| {

@@ -1,11 +1,11 @@
 //! The dialog that lists the keyboard shortcuts.
 
 use super::{DialogProps, Modal};
-use crate::i18n::dialogs::DialogWords;
+use crate::i18n::dialogs::DialogLabels;
 use yew::{Html, html};
 
 pub fn keys_dialog(props: &DialogProps) -> Html {
-    let words = DialogWords::of(props.lang);
+    let words = DialogLabels::of(props.lang);
     html! {
         <Modal key="keys" title={words.keys} lang={props.lang} on_close={props.on_close.clone()} class="modal-wide">
             <p class="dim">{words.keys_about}</p>
@@ -31,7 +31,7 @@ pub fn keys_dialog(props: &DialogProps) -> Html {
 /// The keys, separated by `|`, and their description.
 type ShortcutRow = (&'static str, &'static str);
 
-fn groups(words: &DialogWords) -> Vec<(&'static str, Vec<ShortcutRow>)> {
+fn groups(words: &DialogLabels) -> Vec<(&'static str, Vec<ShortcutRow>)> {
     vec![
         (
             words.keys_time,

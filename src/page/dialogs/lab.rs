@@ -8,7 +8,7 @@ use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::lab::{LabDialogWords, variant_about, variant_name};
 use crate::i18n::problems::problem_text;
-use crate::i18n::shell::ShellWords;
+use crate::i18n::shell::ShellLabels;
 use crate::i18n::why::WhyWords;
 use crate::page::lab::quorums_about;
 use crate::page::protocol::{MistakeGroup, PageHooks};
@@ -30,7 +30,7 @@ pub fn LabDialog(props: &DialogProps) -> Html {
     let unaware = shown.facts.captioned && LabForm::of(&run.settings) == LabForm::none(run.settings.node_count);
     let makes = |variant: &Variant| is_offered(&run.settings, *variant);
     html! {
-        <Modal title={ShellWords::of(*lang).lab} lang={*lang} on_close={on_close.clone()} class="modal-wide" foot={buttons(props, &switches, &run, &changed)}>
+        <Modal title={ShellLabels::of(*lang).lab} lang={*lang} on_close={on_close.clone()} class="modal-wide" foot={buttons(props, &switches, &run, &changed)}>
             <p class="dim">{words.about}if unaware {{lang.pick(" ", "")}{words.captions}}</p>
             {more_proposals(*lang, &switches, &run)}
             for (name, variants) in groups(run.settings.protocol, *lang).into_iter().filter(|(_, variants)| variants.iter().any(makes)) {

@@ -2,14 +2,14 @@
 
 use super::copy_field::CopyField;
 use super::{DialogProps, Modal};
-use crate::i18n::dialogs::DialogWords;
+use crate::i18n::dialogs::DialogLabels;
 use crate::i18n::problems::link_problem_text;
 use crate::i18n::storage::StorageWords;
 use crate::page::store::LinkProblem;
 use yew::{Html, html};
 
 pub fn link_problem_dialog(props: &DialogProps, trouble: &LinkProblem) -> Html {
-    let words = DialogWords::of(props.lang);
+    let words = DialogLabels::of(props.lang);
     let LinkProblem { link, error, kept_run, .. } = trouble;
     let (safe, then) = match kept_run {
         true => (words.trouble_kept_safe, StorageWords::of(props.lang).aside),

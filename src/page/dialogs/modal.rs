@@ -3,7 +3,7 @@
 //! close.
 
 use crate::i18n::Lang;
-use crate::i18n::dialogs::DialogWords;
+use crate::i18n::dialogs::DialogLabels;
 use crate::page::icons::{Icon, icon};
 use crate::page::platform;
 use wasm_bindgen::JsCast;
@@ -81,7 +81,7 @@ pub fn Modal(props: &ModalProps) -> Html {
             }
         })
     };
-    let words = DialogWords::of(props.lang);
+    let words = DialogLabels::of(props.lang);
     html! {
         <dialog ref={dialog} class={classes!("modal", props.class.clone())} aria-labelledby="modal-title" oncancel={on_cancel}
             onclose={on_closed} onmousedown={on_press}>

@@ -5,7 +5,7 @@ use super::{DialogProps, Modal};
 use crate::engine::node::{MAX_CLIENTS, MAX_NODES, NodeId, Value, majority};
 use crate::engine::sim::{Command, Moment};
 use crate::i18n::Lang;
-use crate::i18n::dialogs::DialogWords;
+use crate::i18n::dialogs::DialogLabels;
 use crate::i18n::fill::fill;
 use crate::page::icons::{Icon, icon};
 use crate::page::platform;
@@ -17,7 +17,7 @@ use yew::{Callback, Html, InputEvent, SubmitEvent, TargetCast, UseStateHandle, c
 
 #[component]
 pub fn NewRun(props: &DialogProps) -> Html {
-    let words = DialogWords::of(props.lang);
+    let words = DialogLabels::of(props.lang);
     let protocol = use_state(|| props.shown.view.protocol);
     let nodes = use_state(|| props.shown.view.node_count.to_string());
     let proposers = use_state(|| "1".to_owned());
@@ -77,7 +77,7 @@ fn protocol_choices(selected: &UseStateHandle<ProtocolName>, lang: Lang) -> Html
         let setter = selected.setter();
         (text.to_owned(), **selected == protocol, Callback::from(move |_| setter.set(protocol)))
     };
-    radio_group("new-what", DialogWords::of(lang).new_what, ProtocolName::ALL.map(button).into())
+    radio_group("new-what", DialogLabels::of(lang).new_what, ProtocolName::ALL.map(button).into())
 }
 
 fn field(
@@ -144,7 +144,7 @@ impl NewRunForm {
             settings.timeout_ticks = LOG_TIMEOUT_TICKS;
         }
         let mut scenario = Scenario::new(settings);
-        let title = |lang| fill(DialogWords::of(lang).new_title, &[("nodes", &nodes), ("seed", &seed)]);
+        let title = |lang| fill(DialogLabels::of(lang).new_title, &[("nodes", &nodes), ("seed", &seed)]);
         scenario.title = Bilingual { en: Some(title(Lang::En)), zh: Some(title(Lang::Zh)) };
         for node in NodeId::all(asked).filter(|_| !self.protocol.keeps_log()) {
             let value = Value::new(&format!("value{}", node.number())).ok()?;

@@ -4,21 +4,21 @@ use super::expectations::{expectation_list, go_to};
 use super::{DialogProps, Modal};
 use crate::engine::world::Property;
 use crate::explain::breach_text;
-use crate::i18n::dialogs::DialogWords;
+use crate::i18n::dialogs::DialogLabels;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{node_list, vote_text};
+use crate::i18n::order::order_name;
 use crate::i18n::verdict::VerdictWords;
 use crate::page::comparison::names;
 use crate::page::icons::{Icon, icon};
 use crate::page::store::{DisplayedRun, PageState};
 use crate::page::verdict::{broken_at, first_broken};
 use crate::protocols::log::words::log_property;
-use crate::protocols::zab::words::order_name;
 use crate::session::PropertyView;
 use yew::{Html, classes, html};
 
 pub fn properties_dialog(props: &DialogProps, page: &PageState) -> Html {
-    let words = DialogWords::of(props.lang);
+    let words = DialogLabels::of(props.lang);
     let expectations = props.playground.read(|session| session.expectations());
     html! {
         <Modal key="properties" title={words.properties} lang={props.lang} on_close={props.on_close.clone()} class="modal-wide">
@@ -49,7 +49,7 @@ fn runs(props: &DialogProps) -> Vec<(Option<String>, &DisplayedRun)> {
 
 fn run(props: &DialogProps, name: Option<String>, shown: &DisplayedRun) -> Html {
     let (lang, view) = (props.lang, &shown.view);
-    let words = DialogWords::of(lang);
+    let words = DialogLabels::of(lang);
     let chosen = view.chosen.iter().map(|chosen| {
         let values: [(&str, &dyn std::fmt::Display); 2] =
             [("vote", &vote_text(lang, &chosen.vote)), ("voters", &node_list(lang, &chosen.voters))];
@@ -78,7 +78,7 @@ fn run(props: &DialogProps, name: Option<String>, shown: &DisplayedRun) -> Html 
 }
 
 fn property(props: &DialogProps, shown: &DisplayedRun, judged: &PropertyView) -> Html {
-    let (lang, words) = (props.lang, DialogWords::of(props.lang));
+    let (lang, words) = (props.lang, DialogLabels::of(props.lang));
     let (name, about) = match judged.property {
         Property::Agreement => (words.agreement, words.agreement_about),
         Property::Validity => (words.validity, words.validity_about),

@@ -2,7 +2,7 @@
 
 use super::DialogProps;
 use super::check_entry::{allowed_text, asked_text, bound_text, from_text};
-use crate::i18n::check::CheckWords;
+use crate::i18n::check::CheckerWords;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{property_name, with_thousands_separators};
 use crate::page::checks::{CheckEntry, CheckState, CheckTask, SearchParams};
@@ -19,7 +19,7 @@ pub fn kept_checks(
     max_states: u32,
     ask: Option<&Callback<CheckTask>>,
 ) -> Html {
-    let words = CheckWords::of(props.lang);
+    let words = CheckerWords::of(props.lang);
     let told = |kept: &Checked| {
         checks
             .iter()
@@ -41,7 +41,7 @@ pub fn kept_checks(
 
 fn kept_check(
     props: &DialogProps,
-    words: &CheckWords,
+    words: &CheckerWords,
     checked: Checked,
     max_states: u32,
     ask: Option<&Callback<CheckTask>>,
@@ -81,7 +81,7 @@ fn kept_check(
 }
 
 /// Returns the icon and headline. Only a conclusive result has an icon.
-fn verdict(props: &DialogProps, words: &CheckWords, checked: &Checked) -> (Option<Icon>, String) {
+fn verdict(props: &DialogProps, words: &CheckerWords, checked: &Checked) -> (Option<Icon>, String) {
     match checked.outcome {
         // The line may come from a version that needed an allowed crash for each wipe.
         CheckedOutcome::Holds | CheckedOutcome::NeverChosen if checked.allow.wipes > 0 => {
@@ -106,7 +106,7 @@ fn verdict(props: &DialogProps, words: &CheckWords, checked: &Checked) -> (Optio
 }
 
 fn rerun_button(
-    words: &CheckWords,
+    words: &CheckerWords,
     checked: &Checked,
     from: CheckFrom,
     max_states: u32,
@@ -118,7 +118,7 @@ fn rerun_button(
     html! { <button type="button" class="button" {onclick}>{words.again}</button> }
 }
 
-fn remove_button(props: &DialogProps, words: &CheckWords, checked: Checked) -> Html {
+fn remove_button(props: &DialogProps, words: &CheckerWords, checked: Checked) -> Html {
     let playground = props.playground.clone();
     let onclick = Callback::from(move |_| playground.forget_check(&checked));
     html! { <button type="button" class="button quiet" {onclick}>{words.forget}</button> }

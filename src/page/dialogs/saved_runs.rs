@@ -3,7 +3,7 @@
 use super::DialogProps;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
-use crate::i18n::shell::{ShellWords, bilingual};
+use crate::i18n::shell::{ShellLabels, bilingual};
 use crate::i18n::storage::StorageWords;
 use crate::page::platform;
 use crate::page::storage::browser::{self, SavedRun};
@@ -47,7 +47,7 @@ fn entry(props: &DialogProps, run: SavedRun) -> Html {
     let words = StorageWords::of(props.lang);
     let title = match link::decode(&run.link) {
         Ok(link) => {
-            bilingual(props.lang, &link.scenario.title).unwrap_or(ShellWords::of(props.lang).untitled).to_owned()
+            bilingual(props.lang, &link.scenario.title).unwrap_or(ShellLabels::of(props.lang).untitled).to_owned()
         }
         Err(_) => words.unreadable.to_owned(),
     };

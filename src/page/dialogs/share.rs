@@ -4,7 +4,7 @@ use super::copy_field::CopyField;
 use super::formats::Formats;
 use super::frame_code::FrameCode;
 use super::{DialogProps, Modal};
-use crate::i18n::dialogs::DialogWords;
+use crate::i18n::dialogs::DialogLabels;
 use crate::i18n::fill::fill;
 use crate::page::platform;
 use crate::session::digest_text;
@@ -17,7 +17,7 @@ const FILE_KIND: &str = "text/plain;charset=utf-8";
 
 #[component]
 pub fn ShareDialog(props: &DialogProps) -> Html {
-    let words = DialogWords::of(props.lang);
+    let words = DialogLabels::of(props.lang);
     let several = props.shown.view.branches.len() > 1;
     let all_branches = use_state(|| several);
     let here = use_state(|| props.shown.view.position > 0);
@@ -58,7 +58,7 @@ pub fn ShareDialog(props: &DialogProps) -> Html {
     }
 }
 
-fn end_state(words: &DialogWords, digest: &str) -> Html {
+fn end_state(words: &DialogLabels, digest: &str) -> Html {
     let (before, after) = words.share_end_state.split_once("{digest}").unwrap_or((words.share_end_state, ""));
     html! { <p class="dim">{before}<code>{digest.to_owned()}</code>{after}</p> }
 }
@@ -90,7 +90,7 @@ fn radio_pair(
     }
 }
 
-fn save_button(words: &DialogWords, text: &str) -> Html {
+fn save_button(words: &DialogLabels, text: &str) -> Html {
     let text = text.to_owned();
     let onclick = Callback::from(move |_| {
         platform::save_file(FILE_NAME, FILE_KIND, &text);

@@ -2,10 +2,10 @@
 
 use super::{DialogProps, Modal};
 use crate::i18n::Lang;
-use crate::i18n::dialogs::DialogWords;
+use crate::i18n::dialogs::DialogLabels;
 use crate::i18n::fill::fill;
 use crate::i18n::problems::{link_problem_text, problem_text};
-use crate::i18n::shell::{ShellWords, bilingual};
+use crate::i18n::shell::{ShellLabels, bilingual};
 use crate::page::import::{Import, ImportError};
 use crate::scenario::{ScenarioError, lines};
 use std::rc::Rc;
@@ -25,7 +25,7 @@ pub struct TextProps {
 
 #[component]
 pub fn TextDialog(TextProps { dialog: props, dropped }: &TextProps) -> Html {
-    let words = DialogWords::of(props.lang);
+    let words = DialogLabels::of(props.lang);
     let playground = props.playground.clone();
     let several = props.shown.view.branches.len() > 1;
     let all_branches = use_state(|| several);
@@ -126,7 +126,7 @@ pub fn TextDialog(TextProps { dialog: props, dropped }: &TextProps) -> Html {
 
 /// Renders the errors in the text, or a choice among its scenarios.
 fn explain(lang: Lang, obstacle: &ImportError, open: &Callback<Import>) -> Html {
-    let words = DialogWords::of(lang);
+    let words = DialogLabels::of(lang);
     let scenarios = match obstacle {
         ImportError::Errors(errors) => {
             return errors.iter().map(|error| html! { <p>{problem_text(lang, error)}</p> }).collect();
@@ -135,7 +135,7 @@ fn explain(lang: Lang, obstacle: &ImportError, open: &Callback<Import>) -> Html 
         ImportError::Several(scenarios) => scenarios,
     };
     let choices = scenarios.iter().cloned().map(|(line, scenario)| {
-        let title = bilingual(lang, &scenario.title).unwrap_or(ShellWords::of(lang).untitled);
+        let title = bilingual(lang, &scenario.title).unwrap_or(ShellLabels::of(lang).untitled);
         let name = fill(words.text_choice, &[("line", &line), ("title", &title)]);
         let onclick = open.reform(move |_| scenario.clone().into());
         html! { <button type="button" class="button" {onclick}><span class="ellipsis">{name}</span></button> }

@@ -1,7 +1,7 @@
 //! Marks the first use of each glossary term in a text, and shows its definition on hover, focus or tap.
 
 use crate::i18n::Lang;
-use crate::i18n::glossary::{GLOSSARY, Term};
+use crate::i18n::glossary::{Term, all_terms};
 use crate::page::platform::{self, Listener, Timeout};
 use std::ops::Range;
 use wasm_bindgen::JsCast;
@@ -15,7 +15,7 @@ pub fn with_glossary(lang: Lang, text: &str) -> Html {
 
 /// Returns the definition of the first term in `text`. Used in SVG, which cannot contain the term buttons.
 pub fn first_meaning(lang: Lang, text: &str) -> Option<&'static str> {
-    terms_in(lang, text).first().and_then(|(_, number)| Some(GLOSSARY.get(*number)?.meaning(lang)))
+    terms_in(lang, text).first().and_then(|(_, number)| Some(all_terms().nth(*number)?.meaning(lang)))
 }
 
 /// Marks each term only once across a sequence of texts.
@@ -56,7 +56,7 @@ fn with_terms(text: &str, terms: Vec<(Range<usize>, usize)>) -> Html {
 /// Returns the byte range and glossary index of each term's first occurrence, in text order.
 fn terms_in(lang: Lang, text: &str) -> Vec<(Range<usize>, usize)> {
     let mut found: Vec<(Range<usize>, usize)> = Vec::new();
-    for (number, term) in GLOSSARY.iter().enumerate() {
+    for (number, term) in all_terms().enumerate() {
         let is_free =
             |place: &Range<usize>| found.iter().all(|(taken, _)| place.end <= taken.start || taken.end <= place.start);
         if let Some(place) = occurrences(lang, text, term).find(is_free) {
@@ -148,7 +148,7 @@ pub fn TermTip(props: &TermTipProps) -> Html {
 
 /// Writes to the DOM directly, so that a screen reader finds the text as soon as the term gets focus.
 fn show_definition(tip: &HtmlElement, number: usize, lang: Lang) {
-    tip.set_text_content(GLOSSARY.get(number).map(|term| term.meaning(lang)));
+    tip.set_text_content(all_terms().nth(number).map(|term| term.meaning(lang)));
     let _ = tip.remove_attribute("hidden");
 }
 

@@ -14,7 +14,7 @@ use super::store::{Departure, Dialog, DisplayedRun, PageAction, PageState, Pause
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::guide::GuideWords;
-use crate::i18n::shell::{ShellWords, bilingual};
+use crate::i18n::shell::{ShellLabels, bilingual};
 use crate::scenario::{Bilingual, PATH, PathStep, Scenario, next_step, parse};
 use crate::session::View;
 use std::sync::LazyLock;
@@ -47,7 +47,7 @@ pub fn end_of_run_notice(playground: &RunController, page: &PageState, embed: Op
         Callback::from(move |_| call(&playground))
     };
     let why = if shown.view.manual { words.over_manual } else { words.over_why };
-    let dismiss = ShellWords::of(page.lang).dismiss;
+    let dismiss = ShellLabels::of(page.lang).dismiss;
     let main = |is_main: bool| yew::classes!("button", is_main.then_some("primary"));
     html! {
         <div class="notice over" role="status">

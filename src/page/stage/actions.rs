@@ -4,11 +4,11 @@ use crate::engine::node::{NodeId, Value};
 use crate::engine::sim::{Command, MessageName, NetworkLink};
 use crate::i18n::Lang;
 use crate::i18n::actions::ActionLabels;
+use crate::i18n::connections::break_word;
 use crate::i18n::faults::{message_menu, node_menu};
 use crate::i18n::fill::fill;
 use crate::page::model::Selection;
 use crate::page::protocol::PageHooks;
-use crate::protocols::zab::words::break_word;
 use crate::protocols::{ProtocolName, with_protocol};
 use crate::session::{NodeView, View};
 

@@ -6,12 +6,12 @@ use crate::drawing::stage::message::label;
 use crate::drawing::stage::shapes::{kind_class, outline, overlay};
 use crate::engine::node::Kind;
 use crate::i18n::Lang;
+use crate::i18n::connections::ConnectionWords;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{kind_sign, message_view_title, with_route};
 use crate::i18n::protocol::kind_style;
 use crate::i18n::stage::StageWords;
 use crate::page::guide::first_meaning;
-use crate::protocols::zab::words::ZabWords;
 use crate::session::{DeliveryObstacle, MessageView};
 use yew::prelude::*;
 
@@ -66,7 +66,7 @@ pub fn status_phrases(message: &MessageView, lang: Lang, now: Option<u64>) -> Ve
     match message.undeliverable {
         Some(DeliveryObstacle::LinkCut) => parts.push(words.at_cut.to_owned()),
         Some(DeliveryObstacle::ReceiverDown) => parts.push(fill(words.at_down, &[("to", &message.name.to)])),
-        Some(DeliveryObstacle::NotNext) => parts.push(ZabWords::of(lang).not_next.to_owned()),
+        Some(DeliveryObstacle::NotNext) => parts.push(ConnectionWords::of(lang).not_next.to_owned()),
         None => {}
     }
     parts

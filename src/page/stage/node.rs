@@ -11,8 +11,8 @@ use crate::engine::node::TimerPurpose;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::shortened;
+use crate::i18n::protocol::Names;
 use crate::i18n::stage::StageWords;
-use crate::protocols::log::words::timer_words;
 use crate::protocols::{ProtocolName, with_protocol};
 use crate::session::{NodeView, TimerView};
 use yew::prelude::*;
@@ -32,19 +32,14 @@ pub fn accessible_name(protocol: ProtocolName, node: &NodeView, lang: Lang, need
         parts.push(words.node_isolated.to_owned());
     }
     if let Some(now) = now {
-        parts.extend(node.timers.iter().take(TIMERS_SHOWN).map(|timer| timer_text(node, timer, lang, now)));
+        parts.extend(node.timers.iter().take(TIMERS_SHOWN).map(|timer| timer_text(protocol, node, timer, lang, now)));
     }
     fill(words.node_name, &[("node", &node.id), ("state", &parts.join(words.separator))])
 }
 
 /// Describes a timer's purpose and remaining time.
-fn timer_text(node: &NodeView, timer: &TimerView, lang: Lang, now: u64) -> String {
-    let words = StageWords::of(lang);
-    let text = match timer.waits {
-        _ if node.server.is_some() || node.client.is_some() => timer_words(lang, node, timer).1,
-        TimerPurpose::BackOff => words.timer_backoff,
-        _ => words.timer_timeout,
-    };
+fn timer_text(protocol: ProtocolName, node: &NodeView, timer: &TimerView, lang: Lang, now: u64) -> String {
+    let (_, text) = with_protocol!(protocol, P => <P as Names>::timer_words(node, timer, lang));
     fill(text, &[("ticks", &timer.due_tick.saturating_sub(now)), ("client", &timer.about(node))])
 }
 

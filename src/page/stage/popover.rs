@@ -8,7 +8,7 @@ use crate::engine::node::{NodeId, Value};
 use crate::engine::sim::Command;
 use crate::i18n::Lang;
 use crate::i18n::actions::ActionLabels;
-use crate::i18n::comparison::ComparisonWords;
+use crate::i18n::comparison::ComparisonLabels;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{message_view_title, node_list, refusal_text};
 use crate::i18n::stage::StageWords;
@@ -113,7 +113,7 @@ pub fn Popover(props: &PopoverProps) -> Html {
                 <p class="popover-line">{ marks.explain(&line) }</p>
             }
             if props.paired && matches!(props.selection, Selection::Message(_)) {
-                <p class="popover-line">{ ComparisonWords::of(props.lang).no_messages }</p>
+                <p class="popover-line">{ ComparisonLabels::of(props.lang).no_messages }</p>
             } else if props.read_only {
                 <p class="popover-line">{ labels.read_only }</p>
             } else {

@@ -4,14 +4,14 @@ use super::TransportProps;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::command_name;
 use crate::i18n::panels::PanelWords;
-use crate::i18n::shell::ShellWords;
+use crate::i18n::shell::ShellLabels;
 use crate::page::icons::{Icon, icon};
 use crate::page::menu::{Menu, Panel};
 use crate::session::BranchView;
 use yew::{Callback, Html, classes, html};
 
 pub fn branches(props: &TransportProps) -> Html {
-    let words = ShellWords::of(props.lang);
+    let words = ShellLabels::of(props.lang);
     let view = &props.shown.view;
     let (current, count) = (view.branch + 1, view.branches.len());
     let number = if count > 1 { format!("{current}/{count}") } else { String::new() };

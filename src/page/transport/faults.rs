@@ -5,7 +5,7 @@ use super::slider::Slider;
 use crate::engine::sim::{Command, MAX_SPAN_TICKS, Percentage, Span};
 use crate::i18n::fill::fill;
 use crate::i18n::panels::PanelWords;
-use crate::i18n::shell::ShellWords;
+use crate::i18n::shell::ShellLabels;
 use crate::page::icons::{Icon, icon};
 use crate::page::menu::{Menu, Panel};
 use yew::{Callback, Html, classes, html};
@@ -15,7 +15,7 @@ const SLIDER_TICKS: u32 = 100;
 
 /// Renders the menu. Its button is highlighted while the network has faults.
 pub fn faults(props: &TransportProps) -> Html {
-    let words = ShellWords::of(props.lang);
+    let words = ShellLabels::of(props.lang);
     let view = &props.shown.view;
     let network = &view.network;
     let faulty =

@@ -18,7 +18,7 @@ use super::playground::RunController;
 use super::store::{Dialog, DisplayedRun, NORMAL_SPEED, SPEEDS};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
-use crate::i18n::shell::{ShellWords, speed_text};
+use crate::i18n::shell::{ShellLabels, speed_text};
 use branches::branches;
 use faults::faults;
 use readout::Readout;
@@ -41,7 +41,7 @@ pub struct TransportProps {
 }
 
 pub fn transport(props: &TransportProps) -> Html {
-    let words = ShellWords::of(props.lang);
+    let words = ShellLabels::of(props.lang);
     let TransportProps { playground, shown, lang, .. } = props;
     let full = props.controls == Controls::Full;
     html! {
@@ -65,7 +65,7 @@ pub fn transport(props: &TransportProps) -> Html {
     }
 }
 
-fn buttons(props: &TransportProps, words: &ShellWords) -> Html {
+fn buttons(props: &TransportProps, words: &ShellLabels) -> Html {
     let view = &props.shown.view;
     let at_start = view.position == 0 && view.moment.tick == 0;
     let at_end = view.position >= view.event_count && view.moment >= view.frontier;
@@ -96,7 +96,7 @@ fn buttons(props: &TransportProps, words: &ShellWords) -> Html {
     }
 }
 
-fn check_button(props: &TransportProps, words: &ShellWords) -> Html {
+fn check_button(props: &TransportProps, words: &ShellLabels) -> Html {
     let playground = props.playground.clone();
     let onclick = Callback::from(move |_| playground.open_dialog(Dialog::Check));
     html! {
@@ -107,7 +107,7 @@ fn check_button(props: &TransportProps, words: &ShellWords) -> Html {
 }
 
 fn speed(props: &TransportProps) -> Html {
-    let words = ShellWords::of(props.lang);
+    let words = ShellLabels::of(props.lang);
     let text = speed_text(SPEEDS.get(props.speed).copied().unwrap_or(SPEEDS[NORMAL_SPEED]));
     let oninput = {
         let playground = props.playground.clone();

@@ -2,7 +2,7 @@
 
 use crate::engine::sim::Moment;
 use crate::i18n::Lang;
-use crate::i18n::shell::ShellWords;
+use crate::i18n::shell::ShellLabels;
 use crate::page::model::DisplayClock;
 use crate::page::store::DisplayedRun;
 use std::cell::Cell;
@@ -26,7 +26,7 @@ pub fn Readout(props: &ReadoutProps) -> Html {
     use_effect_with(
         (element.clone(), props.clock.clone(), props.playing, still, props.lang),
         |(element, clock, playing, still, lang)| {
-            let words = ShellWords::of(*lang);
+            let words = ShellLabels::of(*lang);
             let element = element.cast::<Element>();
             let write = move |moment: Moment| {
                 if let Some(element) = &element {

@@ -3,7 +3,7 @@
 
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
-use crate::i18n::shell::ShellWords;
+use crate::i18n::shell::ShellLabels;
 use crate::page::clock::Time;
 use crate::page::model::HistoryHandle;
 use crate::page::playground::RunController;
@@ -23,7 +23,7 @@ pub struct ScrubberProps {
 
 #[component]
 pub fn Scrubber(props: &ScrubberProps) -> Html {
-    let words = ShellWords::of(props.lang);
+    let words = ShellLabels::of(props.lang);
     let view = &props.shown.view;
     let by_events = view.manual || view.frontier.tick == 0;
     let (now, end) = match by_events {

@@ -4,9 +4,9 @@ use super::ZooKeeperPanel;
 use crate::engine::node::Variant;
 use crate::i18n::Lang;
 use crate::i18n::actions::ActionLabels;
-use crate::i18n::dialogs::DialogWords;
 use crate::i18n::lab::LabDialogWords;
 use crate::page::protocol::{BudgetWords, LogPanelProps, MistakeGroup, PageHooks};
+use crate::protocols::zookeeper::words::ZooKeeperDialogWords;
 use crate::protocols::zookeeper::{BroadcastLayer, ZooKeeper};
 use crate::scenario::Settings;
 use crate::session::CheckFrom;
@@ -27,11 +27,11 @@ impl PageHooks for ZooKeeper {
     }
 
     fn gallery_heading(lang: Lang) -> &'static str {
-        DialogWords::of(lang).gallery_zookeeper
+        ZooKeeperDialogWords::of(lang).gallery
     }
 
     fn new_run_choice(lang: Lang) -> &'static str {
-        DialogWords::of(lang).new_zookeeper
+        ZooKeeperDialogWords::of(lang).new_run
     }
 
     fn budget_words(lang: Lang) -> BudgetWords {

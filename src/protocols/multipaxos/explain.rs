@@ -1,24 +1,24 @@
-//! Explains the steps of Multi-Paxos servers and of the clients of a replicated log.
+//! Explains the steps of Multi-Paxos servers.
 
 mod lease;
 mod rows;
+mod rules;
 
-pub(crate) use self::rows::{client_rows, disk_rows, message_rows, server_rows};
-
-use crate::engine::node::{Kind, MembershipChange, NodeId, Slot, Variant, Vote};
-use crate::engine::world::Violation;
-use crate::explain::event::{EventExplainer, Placeholders, Sentence};
-pub(crate) use crate::explain::rules::{LogRule, Rule, RuleLine};
+use self::rules::MultiPaxosRule;
+use crate::engine::node::{Kind, MembershipChange, Slot, TimerPurpose, Variant, Vote};
+use crate::explain::event::{AcceptorWrite, EventExplainer, Placeholders, Sentence};
+use crate::explain::protocol::{Explain, explainer};
+use crate::explain::rules::{CommonRule, Pseudocode};
+use crate::explain::state::{Rows, promise_row};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::lab::variant_name;
 use crate::i18n::naming::{entry_name, node_list};
 use crate::i18n::why::WhyWords;
-use crate::protocols::log::ClientReason;
-use crate::protocols::log::words::{LogPropertyWords, LogStepWords, LogWords};
-use crate::protocols::multipaxos::{ClientCommand, KeyValue, LogEntry, Reason, StateMachine};
-use crate::protocols::zab;
-use crate::session::{EventKind, LeaseView, ReasonView, ServerView, View};
+use crate::protocols::log::words::{LogStepWords, LogWords};
+use crate::protocols::multipaxos::words::MultiPaxosStepWords;
+use crate::protocols::multipaxos::{ClientCommand, KeyValue, LogEntry, MultiPaxos, Reason};
+use crate::session::{EventKind, LeaseView, NodeView, ReasonView, TraceView, View};
 
 fn entry_text(lang: Lang, entry: &LogEntry) -> String {
     match entry {
@@ -27,9 +27,73 @@ fn entry_text(lang: Lang, entry: &LogEntry) -> String {
     }
 }
 
-impl EventExplainer<'_> {
+impl Explain for MultiPaxos<KeyValue> {
+    fn reason(context: &EventExplainer<'_>, reason: &ReasonView) -> Option<Sentence> {
+        let ReasonView::MultiPaxos(reason) = reason else { return None };
+        let explainer = MultiPaxosExplainer(context);
+        let interrupted = match reason {
+            Reason::Answers { .. } if explainer.has_reason(|other| matches!(other, Reason::AnsweredBefore { .. })) => {
+                return None;
+            }
+            Reason::Promised { ballot, before, .. } if *before != Some(*ballot) => {
+                context.interrupted(AcceptorWrite::Promise, *ballot)
+            }
+            Reason::Voted { slot, vote, before } if before.as_ref() != Some(vote) => {
+                context.interrupted(AcceptorWrite::Vote(Some(*slot)), vote.ballot)
+            }
+            _ => None,
+        };
+        Some(interrupted.unwrap_or_else(|| explainer.explain(reason)))
+    }
+
+    fn chosen(context: &EventExplainer<'_>, slot: Slot, vote: &Vote) -> Sentence {
+        MultiPaxosExplainer(context).chosen_in_log(slot, vote)
+    }
+
+    fn routine_step(context: &EventExplainer<'_>) -> Option<Sentence> {
+        let explainer = MultiPaxosExplainer(context);
+        match context.event.what {
+            EventKind::Fired(TimerPurpose::Heartbeat) if !explainer.resigns() => Some(explainer.heartbeat()),
+            _ if context.received_kind(Kind::Heartbeat) && context.event.reasons.is_empty() => {
+                Some(explainer.hears_leader())
+            }
+            _ => None,
+        }
+    }
+
+    fn released(context: &EventExplainer<'_>, message: &TraceView) -> Option<Sentence> {
+        (message.name.label.kind == Kind::Granted && context.guarantees_apply)
+            .then(|| context.released_because(message, MultiPaxosStepWords::of(context.lang).released_grant))
+    }
+
+    fn disk_summary(node: &NodeView, lang: Lang) -> Option<String> {
+        let server = node.server.as_ref()?;
+        let (words, log) = (MultiPaxosStepWords::of(lang), log_text(lang, server.first, server.end));
+        Some(match node.disk_promised {
+            Some(promised) => fill(words.crashed_kept, &[("promised", &promised), ("log", &log)]),
+            None => fill(words.crashed_kept_log, &[("log", &log)]),
+        })
+    }
+
+    fn disk_rows(node: &NodeView, lang: Lang) -> Option<Rows> {
+        let server = node.server.as_ref()?;
+        Some(vec![promise_row(node, lang), (LogWords::of(lang).row_log, log_text(lang, server.first, server.end))])
+    }
+
+    fn memory_rows(node: &NodeView, timers: String, lang: Lang) -> Option<Rows> {
+        Some(rows::server_rows(node.server.as_ref()?, timers, lang))
+    }
+
+    fn message_rows(message: &TraceView, lang: Lang) -> Rows {
+        rows::message_rows(message, lang)
+    }
+}
+
+explainer!(MultiPaxosExplainer);
+
+impl MultiPaxosExplainer<'_> {
     /// Explains a reason given by a Multi-Paxos server or client.
-    pub(crate) fn explain_multipaxos(&self, reason: &Reason) -> Sentence {
+    fn explain(&self, reason: &Reason) -> Sentence {
         match reason {
             Reason::Began { .. }
             | Reason::Promised { .. }
@@ -80,52 +144,26 @@ impl EventExplainer<'_> {
         }
     }
 
-    /// Whether the event happened at a client.
-    pub(crate) fn is_client(&self) -> bool {
-        self.node.is_some_and(NodeId::is_client)
-    }
-
     /// Whether another server forwarded the request. A request is forwarded at most once.
     fn is_forwarded(&self) -> bool {
         self.received.is_some_and(|(from, _)| !from.is_client())
     }
 
     /// Whether any Multi-Paxos reason of this event matches.
-    fn has_multipaxos_reason(&self, predicate: fn(&Reason) -> bool) -> bool {
+    fn has_reason(&self, predicate: fn(&Reason) -> bool) -> bool {
         self.event.reasons.iter().any(|reason| matches!(reason, ReasonView::MultiPaxos(reason) if predicate(reason)))
     }
 
     /// Whether a leader resigns in this event because it is no longer a voter. A non-voter that was not leading polls
     /// the other servers instead.
-    pub(crate) fn resigns(&self) -> bool {
-        self.has_multipaxos_reason(|reason| matches!(reason, Reason::IsNoMember { .. }))
-            && !self.has_multipaxos_reason(|reason| matches!(reason, Reason::AsksAround { .. }))
+    fn resigns(&self) -> bool {
+        self.has_reason(|reason| matches!(reason, Reason::IsNoMember { .. }))
+            && !self.has_reason(|reason| matches!(reason, Reason::AsksAround { .. }))
     }
 
     /// Whether this event queued a new request.
     fn queued_request(&self) -> bool {
-        self.has_multipaxos_reason(|reason| matches!(reason, Reason::Queued { .. }))
-    }
-
-    /// Whether the event delivered a message of this kind.
-    fn received_kind(&self, kind: Kind) -> bool {
-        self.received.is_some_and(|(_, came)| came == kind)
-    }
-
-    /// Whether another reason already covers this one. `AnsweredBefore` implies `Answers`.
-    pub(crate) fn is_redundant(&self, reason: &ReasonView) -> bool {
-        let is_again = |reason: &ReasonView| {
-            matches!(
-                reason,
-                ReasonView::MultiPaxos(Reason::AnsweredBefore { .. })
-                    | ReasonView::Zab(zab::Reason::AnsweredBefore { .. })
-            )
-        };
-        let answers = matches!(
-            reason,
-            ReasonView::MultiPaxos(Reason::Answers { .. }) | ReasonView::Zab(zab::Reason::Answers { .. })
-        );
-        answers && self.event.reasons.iter().any(is_again)
+        self.has_reason(|reason| matches!(reason, Reason::Queued { .. }))
     }
 
     /// Whether the server has restarted and must assume that it granted a lease before the crash.
@@ -134,28 +172,8 @@ impl EventExplainer<'_> {
         server.is_some_and(|server| server.lease == Some(LeaseView::Granted(None)))
     }
 
-    /// Explains the restart of a client or Zab server that gave no reason itself.
-    pub(crate) fn restarted_in_log(&self) -> Option<&'static str> {
-        match (self.is_client(), self.zab) {
-            (true, _) => Some(LogStepWords::of(self.lang).restarted_client),
-            (false, true) => Some(self.restarted_under_zab()),
-            (false, false) => None,
-        }
-    }
-
-    fn log_sentence(
-        &self,
-        (lead, why): (&str, &str),
-        gaps: Placeholders<'_>,
-        rule: LogRule,
-        line: u8,
-        weight: u8,
-    ) -> Sentence {
-        self.sentence(lead, why, gaps, Rule::Log(rule), line, weight)
-    }
-
     fn explain_election(&self, reason: &Reason) -> Sentence {
-        let words = LogStepWords::of(self.lang);
+        let words = MultiPaxosStepWords::of(self.lang);
         match reason {
             Reason::Began { ballot, from, missed, again } => {
                 let first = match missed {
@@ -164,12 +182,15 @@ impl EventExplainer<'_> {
                     None => words.began_first.to_owned(),
                 };
                 let why = self.joined(&[first, fill(words.began_why, &[("ballot", ballot), ("from", from)])]);
-                Sentence { why, ..self.log_sentence((words.began, ""), &[("ballot", ballot)], LogRule::Begin, 1, 65) }
+                Sentence {
+                    why,
+                    ..self.sentence((words.began, ""), &[("ballot", ballot)], MultiPaxosRule::Begin, 1, 65)
+                }
             }
-            Reason::Promised { ballot, before, .. } if *before == Some(*ballot) => self.log_sentence(
+            Reason::Promised { ballot, before, .. } if *before == Some(*ballot) => self.sentence(
                 (words.promised, words.promised_again),
                 &[("ballot", ballot)],
-                LogRule::Promise,
+                MultiPaxosRule::Promise,
                 4,
                 45,
             ),
@@ -180,20 +201,21 @@ impl EventExplainer<'_> {
                 };
                 let second = if *snapshot { words.promised_snapshot } else { words.promised_why };
                 let why = self.joined(&[first, fill(second, &[("votes", votes)])]);
-                let sentence = self.log_sentence((words.promised, ""), &[("ballot", ballot)], LogRule::Promise, 2, 45);
+                let sentence =
+                    self.sentence((words.promised, ""), &[("ballot", ballot)], MultiPaxosRule::Promise, 2, 45);
                 Sentence { why, ..sentence }
             }
             Reason::AlreadyPromised { ballot } => {
                 let texts = (words.already_promised, words.already_promised_why);
-                self.log_sentence(texts, &[("ballot", ballot)], LogRule::Promise, 4, 25)
+                self.sentence(texts, &[("ballot", ballot)], MultiPaxosRule::Promise, 4, 25)
             }
             Reason::Refused { from, ballot, promised } => {
                 let gaps: Placeholders<'_> = &[("from", from), ("ballot", ballot), ("promised", promised)];
-                let sentence = self.log_sentence((words.refused, words.refused_why), gaps, LogRule::Promise, 5, 55);
+                let sentence = self.sentence((words.refused, words.refused_why), gaps, MultiPaxosRule::Promise, 5, 55);
                 let line = match self.received.map(|(_, kind)| kind) {
                     Some(Kind::Prepare) => sentence.line,
-                    Some(Kind::Accept) => Some(RuleLine { rule: Rule::Log(LogRule::Vote), line: 1 }),
-                    Some(Kind::Heartbeat) => Some(RuleLine { rule: Rule::Log(LogRule::Heartbeat), line: 5 }),
+                    Some(Kind::Accept) => Some(MultiPaxosRule::Vote.line(1)),
+                    Some(Kind::Heartbeat) => Some(MultiPaxosRule::Heartbeat.line(5)),
                     _ => None,
                 };
                 Sentence { line, ..sentence }
@@ -201,10 +223,10 @@ impl EventExplainer<'_> {
             Reason::PromiseCounted { from, have, need } => {
                 let lead = if self.is_about(*from) { words.promise_counted_own } else { words.promise_counted };
                 let gaps: Placeholders<'_> = &[("from", from), ("have", have), ("need", need)];
-                self.caveat_if_wrong_rules(self.log_sentence(
+                self.caveat_if_wrong_rules(self.sentence(
                     (lead, words.promise_counted_why),
                     gaps,
-                    LogRule::Lead,
+                    MultiPaxosRule::Lead,
                     1,
                     28,
                 ))
@@ -218,7 +240,7 @@ impl EventExplainer<'_> {
                 let (nodes, slots) = (node_list(self.lang, promised_by), slots_text(self.lang, *from, *end));
                 let gaps: Placeholders<'_> =
                     &[("ballot", ballot), ("nodes", &nodes), ("slots", &slots), ("mistake", &mistake)];
-                let mut sentence = self.log_sentence((words.leads, why), gaps, LogRule::Lead, 2, 90);
+                let mut sentence = self.sentence((words.leads, why), gaps, MultiPaxosRule::Lead, 2, 90);
                 if self.view.voters_fixed.is_none() {
                     sentence.why = self.joined(&[sentence.why, words.leads_until_change.to_owned()]);
                 }
@@ -228,23 +250,23 @@ impl EventExplainer<'_> {
                 let voters = node_list(self.lang, voters);
                 let gaps: Placeholders<'_> = &[("slot", from), ("voters", &voters)];
                 let texts = (words.voters_change, words.voters_change_why);
-                self.caveat_if_wrong_rules(self.log_sentence(texts, gaps, LogRule::Voters, 1, 88))
+                self.caveat_if_wrong_rules(self.sentence(texts, gaps, MultiPaxosRule::Voters, 1, 88))
             }
             Reason::VotersStay { change } => {
                 let (why, node) = match change {
                     MembershipChange::Add(node) => (words.voters_stay_add, node),
                     MembershipChange::Remove(node) => (words.voters_stay_remove, node),
                 };
-                self.log_sentence((words.voters_stay, why), &[("who", node)], LogRule::Voters, 2, 70)
+                self.sentence((words.voters_stay, why), &[("who", node)], MultiPaxosRule::Voters, 2, 70)
             }
             Reason::AsksNewVoters { ballot, slot } => {
                 let gaps: Placeholders<'_> = &[("slot", slot), ("ballot", ballot)];
-                self.log_sentence((words.asks_voters, words.asks_voters_why), gaps, LogRule::Voters, 4, 74)
+                self.sentence((words.asks_voters, words.asks_voters_why), gaps, MultiPaxosRule::Voters, 4, 74)
             }
-            Reason::PromisedLater { from } => self.log_sentence(
+            Reason::PromisedLater { from } => self.sentence(
                 (words.promised_later, words.promised_later_why),
                 &[("from", from)],
-                LogRule::Voters,
+                MultiPaxosRule::Voters,
                 5,
                 60,
             ),
@@ -253,26 +275,30 @@ impl EventExplainer<'_> {
                     true => ((words.resigns, words.resigns_why), 6),
                     false => ((words.no_member, words.no_member_why), 7),
                 };
-                self.log_sentence(texts, &[("slot", slot)], LogRule::Voters, line, 66)
+                self.sentence(texts, &[("slot", slot)], MultiPaxosRule::Voters, line, 66)
             }
-            Reason::AsksAround { from } => {
-                self.log_sentence((words.asks_around, words.asks_around_why), &[("from", from)], LogRule::Voters, 7, 67)
-            }
+            Reason::AsksAround { from } => self.sentence(
+                (words.asks_around, words.asks_around_why),
+                &[("from", from)],
+                MultiPaxosRule::Voters,
+                7,
+                67,
+            ),
             Reason::AsksBack { of, slot } => {
                 let gaps: Placeholders<'_> = &[("of", of), ("slot", slot)];
-                self.log_sentence((words.asks_back, words.asks_back_why), gaps, LogRule::Voters, 8, 66)
+                self.sentence((words.asks_back, words.asks_back_why), gaps, MultiPaxosRule::Voters, 8, 66)
             }
-            Reason::AsksAgain { slot } => self.log_sentence(
+            Reason::AsksAgain { slot } => self.sentence(
                 (words.asks_votes_again, words.asks_votes_again_why),
                 &[("slot", slot)],
-                LogRule::Heartbeat,
+                MultiPaxosRule::Heartbeat,
                 4,
                 64,
             ),
             Reason::NotNeeded { from } => self.ignored((words.not_needed, words.not_needed_why), &[("from", from)]),
             Reason::GivesUp { ballot, higher, led } => {
                 let gaps: Placeholders<'_> = &[("ballot", ballot), ("higher", higher)];
-                let build = |why: &str| self.log_sentence((words.gives_up, why), gaps, LogRule::Refused, 2, 70);
+                let build = |why: &str| self.sentence((words.gives_up, why), gaps, MultiPaxosRule::Refused, 2, 70);
                 match led {
                     true => self.guarantee(build(words.gives_up_why)),
                     false => build(words.gives_up_candidate),
@@ -281,10 +307,14 @@ impl EventExplainer<'_> {
             Reason::Follows { ballot } => {
                 let gaps: Placeholders<'_> = &[("ballot", ballot), ("leader", &ballot.node)];
                 match self.received_kind(Kind::Install) {
-                    true => {
-                        self.log_sentence((words.follows_state, words.follows_state_why), gaps, LogRule::CatchUp, 5, 40)
-                    }
-                    false => self.log_sentence((words.follows, words.follows_why), gaps, LogRule::Heartbeat, 2, 40),
+                    true => self.sentence(
+                        (words.follows_state, words.follows_state_why),
+                        gaps,
+                        MultiPaxosRule::CatchUp,
+                        5,
+                        40,
+                    ),
+                    false => self.sentence((words.follows, words.follows_why), gaps, MultiPaxosRule::Heartbeat, 2, 40),
                 }
             }
             _ => self.explain_command(reason),
@@ -292,31 +322,32 @@ impl EventExplainer<'_> {
     }
 
     fn explain_slot(&self, reason: &Reason) -> Sentence {
-        let words = LogStepWords::of(self.lang);
+        let words = MultiPaxosStepWords::of(self.lang);
         match reason {
             Reason::ProposesReported { slot, vote } => {
                 let entry = entry_text(self.lang, &vote.entry);
                 let gaps: Placeholders<'_> = &[("slot", slot), ("entry", &entry), ("ballot", &vote.ballot)];
-                self.log_sentence((words.reported, words.reported_why), gaps, LogRule::Lead, 3, 80)
+                self.sentence((words.reported, words.reported_why), gaps, MultiPaxosRule::Lead, 3, 80)
             }
-            Reason::FillsGap { slot } => self.guarantee(self.log_sentence(
+            Reason::FillsGap { slot } => self.guarantee(self.sentence(
                 (words.fills, words.fills_why),
                 &[("slot", slot)],
-                LogRule::Lead,
+                MultiPaxosRule::Lead,
                 4,
                 80,
             )),
             Reason::Proposes { slot, command } => {
                 let gaps: Placeholders<'_> = &[("slot", slot), ("entry", &command.operation)];
-                let (rule, line) = if self.queued_request() { (LogRule::Request, 3) } else { (LogRule::Lead, 5) };
-                self.caveat_if_unsafe(self.log_sentence((words.proposes, words.proposes_why), gaps, rule, line, 75))
+                let (rule, line) =
+                    if self.queued_request() { (MultiPaxosRule::Request, 3) } else { (MultiPaxosRule::Lead, 5) };
+                self.caveat_if_unsafe(self.sentence((words.proposes, words.proposes_why), gaps, rule, line, 75))
             }
             Reason::HasToWait { slot, is_full } => {
                 let (why, rule, line) = match is_full {
-                    true => (words.has_to_wait_full, LogRule::Lead, 5),
-                    false => (words.has_to_wait_voters, LogRule::Voters, 3),
+                    true => (words.has_to_wait_full, MultiPaxosRule::Lead, 5),
+                    false => (words.has_to_wait_voters, MultiPaxosRule::Voters, 3),
                 };
-                self.log_sentence((words.has_to_wait, why), &[("slot", slot)], rule, line, 76)
+                self.sentence((words.has_to_wait, why), &[("slot", slot)], rule, line, 76)
             }
             Reason::VoteNotNeeded { from, slot } => {
                 let texts = (words.vote_not_needed, words.vote_not_needed_why);
@@ -325,16 +356,16 @@ impl EventExplainer<'_> {
             Reason::Voted { slot, vote, .. } => {
                 let entry = entry_text(self.lang, &vote.entry);
                 let gaps: Placeholders<'_> = &[("slot", slot), ("entry", &entry), ("ballot", &vote.ballot)];
-                let sentence = self.log_sentence((words.voted, words.voted_why), gaps, LogRule::Vote, 2, 56);
+                let sentence = self.sentence((words.voted, words.voted_why), gaps, MultiPaxosRule::Vote, 2, 56);
                 Sentence { why: self.joined(&[sentence.why, self.vote_durability()]), ..sentence }
             }
             Reason::VoteCounted { from, slot, have, need } => {
                 let lead = if self.is_about(*from) { words.vote_counted_own } else { words.vote_counted };
                 let gaps: Placeholders<'_> = &[("from", from), ("slot", slot), ("have", have), ("need", need)];
-                self.caveat_if_wrong_rules(self.log_sentence(
+                self.caveat_if_wrong_rules(self.sentence(
                     (lead, words.vote_counted_why),
                     gaps,
-                    LogRule::Count,
+                    MultiPaxosRule::Count,
                     1,
                     30,
                 ))
@@ -347,7 +378,7 @@ impl EventExplainer<'_> {
                 };
                 let entry = entry_text(self.lang, entry);
                 let gaps: Placeholders<'_> = &[("slot", slot), ("entry", &entry)];
-                self.log_sentence(texts, gaps, LogRule::Count, 2, 85)
+                self.sentence(texts, gaps, MultiPaxosRule::Count, 2, 85)
             }
             Reason::Applied { slot, entry, idle, .. } => {
                 let texts = match entry {
@@ -359,29 +390,33 @@ impl EventExplainer<'_> {
                 let entry = entry_text(self.lang, entry);
                 let line = if *idle { 1 } else { 2 };
                 let gaps: Placeholders<'_> = &[("slot", slot), ("entry", &entry)];
-                let sentence = self.log_sentence(texts, gaps, LogRule::Apply, line, 60);
+                let sentence = self.sentence(texts, gaps, MultiPaxosRule::Apply, line, 60);
                 if texts.1 == words.applied_why { self.guarantee(sentence) } else { sentence }
             }
             Reason::PassesOver { slot } => {
                 let texts = (words.passes_over, words.passes_over_why);
-                Sentence { bad: true, line: None, ..self.log_sentence(texts, &[("slot", slot)], LogRule::Apply, 0, 90) }
+                Sentence {
+                    bad: true,
+                    line: None,
+                    ..self.sentence(texts, &[("slot", slot)], MultiPaxosRule::Apply, 0, 90)
+                }
             }
             _ => self.explain_command(reason),
         }
     }
 
     fn explain_catch_up(&self, reason: &Reason) -> Sentence {
-        let words = LogStepWords::of(self.lang);
+        let words = MultiPaxosStepWords::of(self.lang);
         match reason {
             Reason::Recovered { promised, log: (first, end) } => {
                 let promised = promised.map_or(WhyWords::of(self.lang).nothing.to_owned(), |ballot| ballot.to_string());
                 let log = log_text(self.lang, *first, *end);
                 let gaps: Placeholders<'_> = &[("promised", &promised), ("log", &log)];
-                self.sentence(words.recovered, words.recovered_why, gaps, Rule::Restart, 1, 60)
+                self.sentence((words.recovered, words.recovered_why), gaps, CommonRule::Restart, 1, 60)
             }
             Reason::LagsBehind { from, commit } => {
                 let gaps: Placeholders<'_> = &[("from", from), ("commit", commit)];
-                self.log_sentence((words.lags, words.lags_why), gaps, LogRule::Heartbeat, 3, 62)
+                self.sentence((words.lags, words.lags_why), gaps, MultiPaxosRule::Heartbeat, 3, 62)
             }
             Reason::CatchesUp { to, from, snapshot } => {
                 let texts = match snapshot {
@@ -389,15 +424,15 @@ impl EventExplainer<'_> {
                     false => (words.catches_up, words.catches_up_why),
                 };
                 let line = if *snapshot { 3 } else { 2 };
-                let sentence = self.log_sentence(texts, &[("to", to), ("from", from)], LogRule::CatchUp, line, 66);
+                let sentence = self.sentence(texts, &[("to", to), ("from", from)], MultiPaxosRule::CatchUp, line, 66);
                 self.highlight_if_fetched(if *snapshot { sentence } else { self.guarantee(sentence) })
             }
             Reason::SendsState { to, from } => {
                 let texts = (words.sends_state, words.sends_state_why);
-                self.highlight_if_fetched(self.log_sentence(
+                self.highlight_if_fetched(self.sentence(
                     texts,
                     &[("to", to), ("from", from)],
-                    LogRule::CatchUp,
+                    MultiPaxosRule::CatchUp,
                     4,
                     66,
                 ))
@@ -406,127 +441,59 @@ impl EventExplainer<'_> {
                 let server = self.node.and_then(|node| self.view.node(node)?.server.as_ref());
                 let voters_change = server.is_some_and(|server| server.voters.iter().any(|(from, _)| from == up_to));
                 let why = if voters_change { words.snapshot_voters_why } else { words.snapshot_why };
-                self.log_sentence((words.snapshot, why), &[("slot", up_to)], LogRule::Apply, 3, 64)
+                self.sentence((words.snapshot, why), &[("slot", up_to)], MultiPaxosRule::Apply, 3, 64)
             }
             Reason::InstalledSnapshot { up_to, .. } => {
                 let texts = (words.installed, words.installed_why);
-                self.caveat_if_unsafe(self.log_sentence(texts, &[("slot", up_to)], LogRule::CatchUp, 5, 82))
+                self.caveat_if_unsafe(self.sentence(texts, &[("slot", up_to)], MultiPaxosRule::CatchUp, 5, 82))
             }
-            Reason::KnowsNoMore { from } => self.ignored((words.stale, words.knows_no_more), &[("from", from)]),
+            Reason::KnowsNoMore { from } => {
+                self.ignored((LogStepWords::of(self.lang).stale, words.knows_no_more), &[("from", from)])
+            }
             Reason::KnowsAll { from } => self.ignored((words.knows_all, words.knows_all_why), &[("from", from)]),
             _ => self.explain_command(reason),
         }
     }
 
     fn explain_command(&self, reason: &Reason) -> Sentence {
-        let words = LogStepWords::of(self.lang);
+        let (words, log) = (MultiPaxosStepWords::of(self.lang), LogStepWords::of(self.lang));
         let of = |texts: (&str, &str), command: &ClientCommand, line: u8, weight: u8| {
             let gaps: Placeholders<'_> = &[("operation", &command.operation), ("client", &command.client)];
-            self.log_sentence(texts, gaps, LogRule::Request, line, weight)
+            self.sentence(texts, gaps, MultiPaxosRule::Request, line, weight)
         };
         match reason {
             Reason::Queued { command } => of((words.queued, words.queued_why), command, 3, 50),
             Reason::Forwards { command, to } => {
                 let gaps: Placeholders<'_> =
                     &[("operation", &command.operation), ("client", &command.client), ("to", to)];
-                self.log_sentence((words.forwards, words.forwards_why), gaps, LogRule::Request, 4, 50)
+                self.sentence((words.forwards, words.forwards_why), gaps, MultiPaxosRule::Request, 4, 50)
             }
             Reason::KnowsNoLeader { command } => {
                 let why = if self.is_forwarded() { words.no_leader_passed_on } else { words.no_leader_why };
                 of((words.no_leader, why), command, 5, 50)
             }
             Reason::UnderWay { command } => of((words.under_way, words.under_way_why), command, 2, 50),
-            Reason::AnsweredBefore { command } => {
-                of((words.answered_before, words.answered_before_why), command, 1, 70)
-            }
+            Reason::AnsweredBefore { command } => of((log.answered_before, log.answered_before_why), command, 1, 70),
             Reason::Answers { command } => {
                 let gaps: Placeholders<'_> = &[("operation", &command.operation), ("client", &command.client)];
-                self.log_sentence((words.answers, words.answers_why), gaps, LogRule::Count, 4, 58)
+                self.sentence((words.answers, words.answers_why), gaps, MultiPaxosRule::Count, 4, 58)
             }
-            Reason::TooManyWait { command } => of((words.too_many, words.too_many_why), command, 5, 50),
+            Reason::TooManyWait { command } => of((log.too_many, log.too_many_why), command, 5, 50),
             Reason::Mistake(variant) => self.mistake_made(*variant),
             Reason::Stale { from } => self.stale(from),
-            Reason::Client(asking) => self.explain_client(asking),
-            // `of_log` routes the other reasons elsewhere.
-            _ => self.log_sentence(("", ""), &[], LogRule::Client, 0, 0),
-        }
-    }
-
-    /// Says that a mistake took effect.
-    pub(crate) fn mistake_made(&self, variant: Variant) -> Sentence {
-        let words = LogStepWords::of(self.lang);
-        let name = variant_name(self.lang, variant);
-        let sentence =
-            self.log_sentence((words.mistake, words.mistake_why), &[("mistake", &name)], LogRule::Vote, 0, 100);
-        Sentence { bad: true, line: None, ..sentence }
-    }
-
-    /// Explains an outdated message, or the closing of an outdated connection.
-    pub(crate) fn stale(&self, from: &NodeId) -> Sentence {
-        let words = LogStepWords::of(self.lang);
-        let why =
-            if matches!(self.event.what, EventKind::Noticed(_)) { words.stale_connection } else { words.stale_why };
-        self.ignored((words.stale, why), &[("from", from)])
-    }
-
-    /// Builds a sentence about an input that the node ignores.
-    pub(crate) fn ignored(&self, texts: (&str, &str), gaps: Placeholders<'_>) -> Sentence {
-        self.log_sentence(texts, gaps, LogRule::PassOver, 2, 21)
-    }
-
-    pub(crate) fn explain_client(&self, asking: &ClientReason) -> Sentence {
-        let words = LogStepWords::of(self.lang);
-        match asking {
-            ClientReason::Asks { command, server, attempt } => {
-                let texts = match attempt {
-                    1 => (words.asks, words.asks_why),
-                    _ => (words.asks_again, words.asks_again_why),
-                };
-                let gaps: Placeholders<'_> =
-                    &[("operation", &command.operation), ("server", server), ("sequence", &command.sequence)];
-                let sentence = self.log_sentence(texts, gaps, LogRule::Client, if *attempt == 1 { 1 } else { 2 }, 65);
-                if *attempt == 1 { sentence } else { self.guarantee(sentence) }
-            }
-            ClientReason::Answered { command, answer } => {
-                let answer = match answer {
-                    Some(answer) => fill(WhyWords::of(self.lang).quoted, &[("value", answer)]),
-                    None => words.answer_nothing.to_owned(),
-                };
-                let gaps: Placeholders<'_> = &[("operation", &command.operation), ("answer", &answer)];
-                let changes_voters =
-                    self.view.voters_fixed.is_none() && MembershipChange::of(&command.operation).is_some();
-                let (lead, before) = match KeyValue::only_reads(&command.operation) {
-                    true if changes_voters => (words.answered_done, String::new()),
-                    true => (words.answered, String::new()),
-                    // A write returns the value that it replaced.
-                    false => (words.answered_done, fill(words.answered_before_it, gaps)),
-                };
-                let why = if self.zab { self.answered_under_zab() } else { words.answered_why };
-                let build = |why: &str| self.log_sentence((lead, why), gaps, LogRule::Client, 3, 88);
-                if self.faults.node_wiped {
-                    return build(words.answered_wiped);
-                }
-                let sentence = self.guarantee(build(why));
-                Sentence { why: self.joined(&[before, sentence.why]), ..sentence }
-            }
-            ClientReason::Busy { asked, waits_for } => {
-                let gaps: Placeholders<'_> = &[("operation", asked), ("waits", &waits_for.operation)];
-                self.log_sentence((words.busy, words.busy_why), gaps, LogRule::Client, 0, 50)
-            }
-            ClientReason::Stale { from } => self.stale(from),
+            Reason::Client(reason) => self.explain_client(reason, words.answered_why),
+            // `explain` routes the other reasons elsewhere.
+            _ => self.sentence(("", ""), &[], CommonRule::Client, 0, 0),
         }
     }
 
     /// Explains that an entry became chosen in `slot`.
-    pub(crate) fn chosen_in_log(&self, slot: Slot, vote: &Vote) -> Sentence {
-        if self.zab {
-            return self.committed(slot, vote);
-        }
-        let words = LogStepWords::of(self.lang);
+    fn chosen_in_log(&self, slot: Slot, vote: &Vote) -> Sentence {
+        let words = MultiPaxosStepWords::of(self.lang);
         let why = self.why_chosen(slot, vote, voters_of(self.view, slot), words.chosen_why);
         let gaps: Placeholders<'_> = &[("slot", &slot), ("value", &entry_name(self.lang, &vote.value))];
         // Highlight the acceptor's rule, because the entry is chosen by the vote, before the leader counts it.
-        Sentence { why, ..self.log_sentence((words.chosen, ""), gaps, LogRule::Vote, 2, 95) }
+        Sentence { why, ..self.sentence((words.chosen, ""), gaps, MultiPaxosRule::Vote, 2, 95) }
     }
 
     /// Keeps the highlighted catch-up rule only if the lagging server sent a `Fetch`.
@@ -535,27 +502,15 @@ impl EventExplainer<'_> {
     }
 
     /// Explains that a leader sends a heartbeat.
-    pub(crate) fn heartbeat(&self) -> Sentence {
-        let words = LogStepWords::of(self.lang);
-        self.log_sentence((words.heartbeat, words.heartbeat_why), &[], LogRule::Heartbeat, 1, 30)
+    fn heartbeat(&self) -> Sentence {
+        let words = MultiPaxosStepWords::of(self.lang);
+        self.sentence((words.heartbeat, words.heartbeat_why), &[], MultiPaxosRule::Heartbeat, 1, 30)
     }
 
     /// Explains that a follower receives its leader's heartbeat.
-    pub(crate) fn hears_leader(&self) -> Sentence {
-        let words = LogStepWords::of(self.lang);
-        self.log_sentence((words.hears_leader, words.hears_leader_why), &[], LogRule::Heartbeat, 2, 20)
-    }
-
-    /// Describes the disk contents that survive a crash.
-    pub(crate) fn kept_log(&self, server: &ServerView, promised: Option<crate::engine::node::Ballot>) -> String {
-        if let Some(epochs) = &server.epochs {
-            return self.kept_history(epochs);
-        }
-        let (words, log) = (LogStepWords::of(self.lang), log_text(self.lang, server.first, server.end));
-        match promised {
-            Some(promised) => fill(words.crashed_kept, &[("promised", &promised), ("log", &log)]),
-            None => fill(words.crashed_kept_log, &[("log", &log)]),
-        }
+    fn hears_leader(&self) -> Sentence {
+        let words = MultiPaxosStepWords::of(self.lang);
+        self.sentence((words.hears_leader, words.hears_leader_why), &[], MultiPaxosRule::Heartbeat, 2, 20)
     }
 }
 
@@ -582,30 +537,5 @@ fn log_text(lang: Lang, first: Slot, end: Slot) -> String {
         (0, true) => slots_text(lang, first, end),
         (_, false) => snapshot(),
         (_, true) => fill(words.row_log_and, &[("snapshot", &snapshot()), ("slots", &slots_text(lang, first, end))]),
-    }
-}
-
-/// Describes the evidence that a log property is violated.
-pub(crate) fn log_breach(lang: Lang, breach: &Violation) -> String {
-    let words = LogPropertyWords::of(lang);
-    match breach {
-        Violation::Skipped(done) => {
-            let (entry, below) = (entry_name(lang, &done.transaction.value), done.place.saturating_sub(1));
-            let gaps: Placeholders<'_> =
-                &[("node", &done.server), ("entry", &entry), ("slot", &done.place), ("below", &below)];
-            fill(words.skipped, gaps)
-        }
-        Violation::Stale { read, told } => {
-            let (entry, slot) = (entry_name(lang, &read.value), told.saturating_sub(1));
-            let gaps: Placeholders<'_> =
-                &[("node", &read.server), ("entry", &entry), ("place", &read.place), ("told", &slot)];
-            fill(words.stale, gaps)
-        }
-        Violation::TwoStates { place, servers: [one, other] } => {
-            let text = if one == other { words.two_states_of_one } else { words.two_states };
-            fill(text, &[("one", one), ("other", other), ("count", &(place + 1))])
-        }
-        // `breach_text` handles the other violations.
-        _ => String::new(),
     }
 }

@@ -34,7 +34,7 @@
 
 mod examples;
 #[cfg(any(feature = "page", feature = "cli"))]
-pub(crate) mod explain;
+mod explain;
 mod inspect;
 mod invariants;
 #[cfg(feature = "api")]
@@ -54,6 +54,7 @@ mod stage;
 #[cfg(feature = "export")]
 mod tla;
 mod vote;
+pub mod words;
 
 pub use super::log::{Applied, ClientCommand, KeyValue, LastAnswer, LogClient, LogEntry, StateMachine};
 pub use leader::{Candidate, Leader, MAX_WAITING, OpenSlot};

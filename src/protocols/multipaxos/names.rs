@@ -1,17 +1,21 @@
 //! The names and shapes of the messages that Multi-Paxos adds to single-decree Paxos.
 
 use super::MultiPaxos;
-use crate::engine::node::Kind;
+use super::words::MultiPaxosWords;
+use super::words::glossary::TERMS;
+use super::words::mistakes::mistake_words;
+use crate::engine::node::{Kind, Variant};
 use crate::i18n::Lang;
+use crate::i18n::glossary::Term;
 use crate::i18n::protocol::Outline::{Round, Square};
 use crate::i18n::protocol::{KindRow, Names};
 use crate::i18n::stage::StageWords;
 use crate::protocols::log::KeyValue;
-use crate::protocols::log::words::{LogWords, granted};
+use crate::protocols::log::words::granted;
 
 impl Names for MultiPaxos<KeyValue> {
     fn title(lang: Lang) -> &'static str {
-        LogWords::of(lang).multipaxos
+        MultiPaxosWords::of(lang).name
     }
 
     #[inline(never)]
@@ -26,5 +30,13 @@ impl Names for MultiPaxos<KeyValue> {
             Kind::Reply => KindRow::new(words.kind_reply, "✓", Round, "kind-reply").leaderless(),
             _ => return None,
         })
+    }
+
+    fn mistake(variant: Variant, lang: Lang) -> Option<(&'static str, &'static str)> {
+        mistake_words(variant, lang)
+    }
+
+    fn glossary() -> &'static [Term] {
+        TERMS
     }
 }

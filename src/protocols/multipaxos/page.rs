@@ -1,9 +1,9 @@
 //! The entries of Multi-Paxos in the page's dialogs.
 
 use super::MultiPaxos;
+use super::words::MultiPaxosWords;
 use crate::engine::node::Variant;
 use crate::i18n::Lang;
-use crate::i18n::dialogs::DialogWords;
 use crate::i18n::lab::LabDialogWords;
 use crate::page::protocol::{MistakeGroup, PageHooks};
 use crate::protocols::log::KeyValue;
@@ -25,10 +25,10 @@ impl PageHooks for MultiPaxos<KeyValue> {
     }
 
     fn gallery_heading(lang: Lang) -> &'static str {
-        DialogWords::of(lang).gallery_multipaxos
+        MultiPaxosWords::of(lang).gallery
     }
 
     fn new_run_choice(lang: Lang) -> &'static str {
-        DialogWords::of(lang).new_log
+        MultiPaxosWords::of(lang).new_run
     }
 }

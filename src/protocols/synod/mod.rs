@@ -30,7 +30,7 @@ mod acceptor;
 pub mod duel;
 mod examples;
 #[cfg(any(feature = "page", feature = "cli"))]
-pub(crate) mod explain_mistakes;
+mod explain;
 mod inspect;
 mod invariants;
 #[cfg(feature = "api")]
@@ -50,6 +50,7 @@ mod stage;
 #[cfg(feature = "export")]
 mod tla;
 pub(crate) mod view;
+pub mod words;
 
 pub use acceptor::{Acceptor, Durable, Write};
 pub use learner::{DecisionSource, LearnedDecision, Learner};

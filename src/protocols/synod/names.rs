@@ -1,16 +1,21 @@
 //! The names and shapes of Synod's messages. Phase 1 is hollow and phase 2 is filled.
 
 use super::Synod;
-use crate::engine::node::Kind;
+use super::words::glossary::TERMS;
+use super::words::mistakes::mistake_words;
+use super::words::{SynodStateWords, SynodWords};
+use crate::engine::node::{Kind, TimerPurpose, Variant};
 use crate::i18n::Lang;
-use crate::i18n::comparison::ComparisonWords;
+use crate::i18n::fill::fill;
+use crate::i18n::glossary::Term;
 use crate::i18n::protocol::Outline::{CrossedOctagon, Round, Square, Star};
 use crate::i18n::protocol::{KindRow, Names};
 use crate::i18n::stage::StageWords;
+use crate::session::{NodeView, TimerView, View};
 
 impl Names for Synod {
     fn title(lang: Lang) -> &'static str {
-        ComparisonWords::of(lang).synod
+        SynodWords::of(lang).name
     }
 
     fn kind_row(kind: Kind, lang: Lang) -> Option<KindRow> {
@@ -24,5 +29,33 @@ impl Names for Synod {
             Kind::Chosen => KindRow::new(words.kind_chosen, "★", Star, "kind-chosen").without_sign(),
             _ => return None,
         })
+    }
+
+    fn mistake(variant: Variant, lang: Lang) -> Option<(&'static str, &'static str)> {
+        mistake_words(variant, lang)
+    }
+
+    fn glossary() -> &'static [Term] {
+        TERMS
+    }
+
+    fn timer_words(_node: &NodeView, timer: &TimerView, lang: Lang) -> (&'static str, &'static str) {
+        let (state, stage) = (SynodStateWords::of(lang), StageWords::of(lang));
+        match timer.waits {
+            TimerPurpose::BackOff => (state.timer_backoff, stage.timer_backoff),
+            _ => (state.timer_timeout, stage.timer_timeout),
+        }
+    }
+
+    fn cluster_text(view: &View, lang: Lang) -> String {
+        let words = SynodWords::of(lang);
+        match view.nodes.len() {
+            1 => words.cluster_one.to_owned(),
+            // A separate chip shows the quorum sizes if they differ between phases.
+            nodes if view.quorum_sizes.phase1 != view.quorum_sizes.phase2 => {
+                fill(words.cluster_plain, &[("nodes", &nodes)])
+            }
+            nodes => fill(words.cluster, &[("nodes", &nodes), ("quorum", &view.quorum_sizes.phase2)]),
+        }
     }
 }

@@ -3,7 +3,7 @@
 use super::Synod;
 use crate::engine::node::Variant;
 use crate::i18n::Lang;
-use crate::i18n::dialogs::DialogWords;
+use crate::i18n::dialogs::DialogLabels;
 use crate::i18n::lab::LabDialogWords;
 use crate::page::protocol::{MistakeGroup, PageHooks};
 
@@ -22,10 +22,10 @@ impl PageHooks for Synod {
     }
 
     fn gallery_heading(lang: Lang) -> &'static str {
-        DialogWords::of(lang).gallery_single
+        DialogLabels::of(lang).gallery_single
     }
 
     fn new_run_choice(lang: Lang) -> &'static str {
-        DialogWords::of(lang).new_single
+        DialogLabels::of(lang).new_single
     }
 }

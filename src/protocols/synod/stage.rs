@@ -3,7 +3,7 @@
 use super::{Phase, Synod};
 use crate::drawing::stage::face::{NodeFace, RoleCaption};
 use crate::drawing::stage::protocol::{ClientFaces, Faces};
-use crate::engine::node::{Ballot, Kind};
+use crate::engine::node::Kind;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{kind_sign, shortened, vote_text};

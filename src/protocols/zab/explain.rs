@@ -1,36 +1,97 @@
 //! Explains the steps of Zab servers.
 
 mod lost;
-pub(crate) mod lost_commit;
+mod lost_commit;
 mod rows;
+mod rules;
 mod sync;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use self::rows::{disk_rows, message_rows, server_rows};
-
-use crate::engine::node::{Kind, Label, NodeId, Slot, Variant, Vote};
-use crate::engine::sim::LossCause;
-use crate::engine::world::{Delivered, OrderViolation};
+use self::rules::ZabRule;
+use crate::engine::node::{Kind, NodeId, Slot, Variant, Vote};
 use crate::explain::event::{EventExplainer, Placeholders, Sentence};
-pub(crate) use crate::explain::rules::{Rule, ZabRule};
+use crate::explain::protocol::{Explain, FaultReasons, explainer};
+use crate::explain::rules::CommonRule;
+use crate::explain::state::Rows;
 use crate::i18n::Lang;
+use crate::i18n::faults::FaultWords;
 use crate::i18n::fill::fill;
 use crate::i18n::lab::variant_name;
-use crate::i18n::naming::{entry_name, label_title, node_list};
+use crate::i18n::naming::{entry_name, node_list};
 use crate::i18n::why::WhyWords;
+use crate::protocols::log::KeyValue;
 use crate::protocols::log::words::LogStepWords;
-use crate::protocols::zab::words::{OrderWords, ZabStepWords, delivered_at, zxid_text};
-use crate::protocols::zab::{ClientCommand, ElectionCause, NotCounted, Reason, ZabTxn, Zxid};
-use crate::session::{EpochsView, ReasonView};
+use crate::protocols::zab::words::{ZabStepWords, delivered_at, zxid_text};
+use crate::protocols::zab::{ClientCommand, ElectionCause, NotCounted, Reason, Zab, ZabTxn, Zxid};
+use crate::scenario::ScenarioService;
+use crate::session::{NodeView, ReasonView, TraceView};
 
-impl EventExplainer<'_> {
-    /// Explains a reason given by a Zab server or client.
-    pub(crate) fn explain_zab(&self, reason: &Reason) -> Sentence {
-        self.unless_commit_lost(reason, self.zab_by_phase(reason))
+impl<S: ScenarioService> Zab<S> {
+    /// Explains a reason of the broadcast layer below the service `S`.
+    pub(crate) fn explain_broadcast(context: &EventExplainer<'_>, reason: &ReasonView) -> Option<Sentence> {
+        let ReasonView::Zab(reason) = reason else { return None };
+        let explainer = ZabExplainer(context);
+        let is_redundant = matches!(reason, Reason::Answers { .. })
+            && explainer.has_reason(|other| matches!(other, Reason::AnsweredBefore { .. }));
+        (!is_redundant).then(|| explainer.unless_commit_lost::<S>(reason, explainer.explain(reason)))
+    }
+}
+
+impl Explain for Zab<KeyValue> {
+    fn reason(context: &EventExplainer<'_>, reason: &ReasonView) -> Option<Sentence> {
+        Self::explain_broadcast(context, reason)
     }
 
-    fn zab_by_phase(&self, reason: &Reason) -> Sentence {
+    fn chosen(context: &EventExplainer<'_>, slot: Slot, vote: &Vote) -> Sentence {
+        ZabExplainer(context).committed(slot, vote)
+    }
+
+    fn released(context: &EventExplainer<'_>, message: &TraceView) -> Option<Sentence> {
+        (message.name.label.kind == Kind::Notification)
+            .then(|| context.released_because(message, ZabStepWords::of(context.lang).released_notification))
+    }
+
+    fn fault_reasons(context: &EventExplainer<'_>) -> FaultReasons {
+        let words = ZabStepWords::of(context.lang);
+        let common = FaultReasons {
+            healed: context.words.healed_connections,
+            cut_guarantee: Some(words.cut_why),
+            ..FaultReasons::of_log(context)
+        };
+        if context.is_client() {
+            return common;
+        }
+        let observes = context.node.is_some_and(|node| !ZabExplainer(context).is_voter(node));
+        let wiped = if observes { words.wiped_observer } else { words.wiped_why };
+        FaultReasons { restarted: words.restarted_blank, wiped, ..common }
+    }
+
+    fn disk_summary(node: &NodeView, lang: Lang) -> Option<String> {
+        let epochs = node.server.as_ref()?.epochs?;
+        let last = zxid_text(lang, epochs.last);
+        let gaps: Placeholders<'_> = &[("accepted", &epochs.accepted), ("current", &epochs.current), ("last", &last)];
+        Some(fill(ZabStepWords::of(lang).kept, gaps))
+    }
+
+    fn disk_rows(node: &NodeView, lang: Lang) -> Option<Rows> {
+        let server = node.server.as_ref()?;
+        Some(rows::disk_rows(server, &server.epochs?, lang))
+    }
+
+    fn memory_rows(node: &NodeView, timers: String, lang: Lang) -> Option<Rows> {
+        Some(rows::server_rows(node.server.as_ref()?, timers, lang))
+    }
+
+    fn message_rows(message: &TraceView, lang: Lang) -> Rows {
+        rows::message_rows(message, lang)
+    }
+}
+
+explainer!(ZabExplainer);
+
+impl ZabExplainer<'_> {
+    fn explain(&self, reason: &Reason) -> Sentence {
         match reason {
             Reason::Looks { .. }
             | Reason::TellsVote { .. }
@@ -42,7 +103,7 @@ impl EventExplainer<'_> {
             | Reason::QuorumAgrees { .. }
             | Reason::CountsSettled { .. }
             | Reason::Follows { .. }
-            | Reason::Leads { .. } => self.zab_election(reason),
+            | Reason::Leads { .. } => self.explain_election(reason),
             Reason::KeepsForLater { .. }
             | Reason::DoesNotLead { .. }
             | Reason::InfoCounted { .. }
@@ -51,38 +112,27 @@ impl EventExplainer<'_> {
             | Reason::AcceptsEpoch { .. }
             | Reason::AcceptedBefore { .. }
             | Reason::EpochAckCounted { .. }
-            | Reason::EpochAckNotCounted { .. } => self.zab_discovery(reason),
+            | Reason::EpochAckNotCounted { .. } => self.explain_discovery(reason),
             Reason::TakesEpoch { .. }
             | Reason::Synchronizes { .. }
             | Reason::QueuesOutstanding { .. }
             | Reason::NewLeaderAcked { .. }
             | Reason::Established { .. }
-            | Reason::TellsUpToDate { .. } => self.zab_leader_synchronizes(reason),
+            | Reason::TellsUpToDate { .. } => self.explain_leader_synchronizes(reason),
             Reason::IsBroughtTo { .. }
             | Reason::Truncates { .. }
             | Reason::InstallsSnapshot { .. }
             | Reason::TakesHistory { .. }
             | Reason::TakesInformed { .. }
             | Reason::TakesNewLeader { .. }
-            | Reason::IsUpToDate { .. } => self.zab_learner_synchronizes(reason),
+            | Reason::IsUpToDate { .. } => self.explain_learner_synchronizes(reason),
             Reason::Pings
             | Reason::AnswersPing
             | Reason::Heard { .. }
             | Reason::HasQuorum { .. }
-            | Reason::LearnerGone { .. } => self.zab_failure_detection(reason),
-            _ => self.zab_broadcast(reason),
+            | Reason::LearnerGone { .. } => self.explain_failure_detection(reason),
+            _ => self.explain_broadcast(reason),
         }
-    }
-
-    fn zab_sentence(
-        &self,
-        (lead, why): (&str, &str),
-        gaps: Placeholders<'_>,
-        rule: ZabRule,
-        line: u8,
-        weight: u8,
-    ) -> Sentence {
-        self.sentence(lead, why, gaps, Rule::Zab(rule), line, weight)
     }
 
     /// Whether the server is a voter. Observers have the highest node numbers.
@@ -96,34 +146,21 @@ impl EventExplainer<'_> {
     }
 
     /// Whether any Zab reason of this event matches.
-    fn has_zab_reason(&self, predicate: fn(&Reason) -> bool) -> bool {
+    fn has_reason(&self, predicate: fn(&Reason) -> bool) -> bool {
         self.event.reasons.iter().any(|reason| matches!(reason, ReasonView::Zab(reason) if predicate(reason)))
-    }
-
-    /// Explains a restart with a blank disk, for which the server gives no reason itself.
-    pub(crate) fn restarted_under_zab(&self) -> &'static str {
-        ZabStepWords::of(self.lang).restarted_blank
     }
 
     fn zxid(&self, zxid: Zxid) -> String {
         zxid_text(self.lang, zxid)
     }
 
-    pub(crate) fn cut_under_zab(&self) -> &'static str {
-        ZabStepWords::of(self.lang).cut_why
-    }
-
-    pub(crate) fn answered_under_zab(&self) -> &'static str {
-        ZabStepWords::of(self.lang).answered_why
-    }
-
-    fn zab_election(&self, reason: &Reason) -> Sentence {
+    fn explain_election(&self, reason: &Reason) -> Sentence {
         let words = ZabStepWords::of(self.lang);
         match reason {
-            Reason::Looks { round, cause, by_oracle } => self.zab_looks(*round, cause, *by_oracle),
+            Reason::Looks { round, cause, by_oracle } => self.explain_looks(*round, cause, *by_oracle),
             Reason::TellsVote { round, vote } => {
                 let gaps: Placeholders<'_> = &[("round", round), ("leader", &vote.leader)];
-                self.zab_sentence((words.tells_vote, words.tells_vote_why), gaps, ZabRule::Look, 3, 30)
+                self.sentence((words.tells_vote, words.tells_vote_why), gaps, ZabRule::Look, 3, 30)
             }
             Reason::TakesVote { from, vote, before } => {
                 let gaps: Placeholders<'_> = &[
@@ -136,26 +173,26 @@ impl EventExplainer<'_> {
                     ("before_zxid", &before.zxid),
                 ];
                 let why = if self.is_voter(before.leader) { words.takes_vote_why } else { words.takes_vote_first };
-                self.zab_sentence((words.takes_vote, why), gaps, ZabRule::Vote, 3, 50)
+                self.sentence((words.takes_vote, why), gaps, ZabRule::Vote, 3, 50)
             }
             Reason::CountsVote { from, vote, have, need } => {
                 let gaps: Placeholders<'_> =
                     &[("from", from), ("leader", &vote.leader), ("have", have), ("need", need)];
-                self.zab_sentence((words.counts_vote, words.counts_vote_why), gaps, ZabRule::Vote, 0, 40)
+                self.sentence((words.counts_vote, words.counts_vote_why), gaps, ZabRule::Vote, 0, 40)
             }
             Reason::JoinsRound { from, round } => {
                 let gaps: Placeholders<'_> = &[("from", from), ("round", round)];
-                self.zab_sentence((words.joins_round, words.joins_round_why), gaps, ZabRule::Vote, 1, 45)
+                self.sentence((words.joins_round, words.joins_round_why), gaps, ZabRule::Vote, 1, 45)
             }
             Reason::OldRound { from, round } => {
                 let gaps: Placeholders<'_> = &[("from", from), ("round", round)];
-                let sentence = self.zab_sentence((words.old_round, words.old_round_why), gaps, ZabRule::Vote, 2, 35);
+                let sentence = self.sentence((words.old_round, words.old_round_why), gaps, ZabRule::Vote, 2, 35);
                 match self.node.is_some_and(|node| self.is_voter(node)) {
                     true => sentence,
                     // An observer does not reply with its own round, so the rule does not apply.
                     false => {
                         let silent =
-                            self.zab_sentence((words.old_round, words.old_round_observer), gaps, ZabRule::Vote, 0, 35);
+                            self.sentence((words.old_round, words.old_round_observer), gaps, ZabRule::Vote, 0, 35);
                         Sentence { line: None, ..silent }
                     }
                 }
@@ -163,11 +200,11 @@ impl EventExplainer<'_> {
             Reason::TellsState { to } => {
                 // Replies to observers have their own line, because servers that are still looking send them too.
                 let line = if self.is_voter(*to) { 4 } else { 5 };
-                self.zab_sentence((words.tells_state, words.tells_state_why), &[("to", to)], ZabRule::Settled, line, 35)
+                self.sentence((words.tells_state, words.tells_state_why), &[("to", to)], ZabRule::Settled, line, 35)
             }
             Reason::QuorumAgrees { vote, have, need } => {
                 let gaps: Placeholders<'_> = &[("leader", &vote.leader), ("have", have), ("need", need)];
-                self.zab_sentence((words.quorum_agrees, words.quorum_agrees_why), gaps, ZabRule::Vote, 4, 60)
+                self.sentence((words.quorum_agrees, words.quorum_agrees_why), gaps, ZabRule::Vote, 4, 60)
             }
             Reason::CountsSettled { from, leader, have, need, confirmed } => {
                 let why = match confirmed {
@@ -178,7 +215,7 @@ impl EventExplainer<'_> {
                 };
                 let lead = if from == leader { words.counts_settled_own } else { words.counts_settled };
                 let gaps: Placeholders<'_> = &[("from", from), ("leader", leader), ("have", have), ("need", need)];
-                self.zab_sentence((lead, why), gaps, ZabRule::Settled, 1, 45)
+                self.sentence((lead, why), gaps, ZabRule::Settled, 1, 45)
             }
             Reason::Follows { leader, accepted, named } => {
                 let why = if *named { words.follows_named } else { words.follows_why };
@@ -189,19 +226,19 @@ impl EventExplainer<'_> {
                 let why = if *named { words.leads_named } else { words.leads_why };
                 self.election_ended((words.leads, why), &[("round", round)], *named, 85)
             }
-            _ => self.zab_broadcast(reason),
+            _ => self.explain_broadcast(reason),
         }
     }
 
     /// Explains the end of an election. Highlights no rule if an oracle `named` the leader.
     fn election_ended(&self, texts: (&str, &str), gaps: Placeholders<'_>, named: bool, weight: u8) -> Sentence {
-        let by_settled = self.has_zab_reason(|reason| matches!(reason, Reason::CountsSettled { .. }));
+        let by_settled = self.has_reason(|reason| matches!(reason, Reason::CountsSettled { .. }));
         let (rule, line) = if by_settled { (ZabRule::Settled, 3) } else { (ZabRule::Vote, 5) };
-        let sentence = self.zab_sentence(texts, gaps, rule, line, weight);
+        let sentence = self.sentence(texts, gaps, rule, line, weight);
         Sentence { line: sentence.line.filter(|_| !named), ..sentence }
     }
 
-    fn zab_looks(&self, round: u32, cause: &ElectionCause, by_oracle: bool) -> Sentence {
+    fn explain_looks(&self, round: u32, cause: &ElectionCause, by_oracle: bool) -> Sentence {
         let words = ZabStepWords::of(self.lang);
         let recency = |(epoch, zxid): &(u32, Zxid)| fill(words.recency, &[("epoch", epoch), ("zxid", zxid)]);
         let why = match cause {
@@ -226,7 +263,7 @@ impl EventExplainer<'_> {
             true => self.joined(&[why, words.looks_hangs_up.to_owned()]),
             false => why,
         };
-        let sentence = self.zab_sentence((words.looks, ""), &[("round", &round)], ZabRule::Look, 1, 72);
+        let sentence = self.sentence((words.looks, ""), &[("round", &round)], ZabRule::Look, 1, 72);
         match by_oracle {
             true if *cause == ElectionCause::Oracle => Sentence { why, line: None, ..sentence },
             true => Sentence { why: self.joined(&[why, words.looks_oracle_names.to_owned()]), line: None, ..sentence },
@@ -237,23 +274,23 @@ impl EventExplainer<'_> {
         }
     }
 
-    fn zab_discovery(&self, reason: &Reason) -> Sentence {
+    fn explain_discovery(&self, reason: &Reason) -> Sentence {
         let words = ZabStepWords::of(self.lang);
         match reason {
             Reason::KeepsForLater { from } => {
                 let texts = (words.keeps_for_later, words.keeps_for_later_why);
-                self.zab_sentence(texts, &[("from", from)], ZabRule::Discover, 0, 40)
+                self.sentence(texts, &[("from", from)], ZabRule::Discover, 0, 40)
             }
             Reason::DoesNotLead { from } => {
                 let why = match self.received {
                     None | Some((_, Kind::FollowerInfo | Kind::Notification)) => words.does_not_lead_why,
                     Some(_) => words.not_of_leader_why,
                 };
-                self.zab_sentence((words.does_not_lead, why), &[("from", from)], ZabRule::Connection, 3, 45)
+                self.sentence((words.does_not_lead, why), &[("from", from)], CommonRule::Connection, 3, 45)
             }
             Reason::InfoCounted { from, accepted, have, need } => {
                 let gaps: Placeholders<'_> = &[("from", from), ("accepted", accepted), ("have", have), ("need", need)];
-                let build = |texts| self.zab_sentence(texts, gaps, ZabRule::Discover, 0, 45);
+                let build = |texts| self.sentence(texts, gaps, ZabRule::Discover, 0, 45);
                 match self.is_voter(*from) {
                     true => self.guarantee(build((words.info_counted, words.info_counted_why))),
                     false => build((words.info_noted, words.info_noted_why)),
@@ -261,7 +298,7 @@ impl EventExplainer<'_> {
             }
             Reason::TellsEpoch { to, epoch } => {
                 let gaps: Placeholders<'_> = &[("to", to), ("epoch", epoch)];
-                self.zab_sentence((words.tells_epoch, words.tells_epoch_why), gaps, ZabRule::Discover, 3, 55)
+                self.sentence((words.tells_epoch, words.tells_epoch_why), gaps, ZabRule::Discover, 3, 55)
             }
             Reason::NewEpoch { epoch, accepted } => {
                 let text =
@@ -269,14 +306,14 @@ impl EventExplainer<'_> {
                 let list: Vec<_> = accepted.iter().map(text).collect();
                 let list = list.join(WhyWords::of(self.lang).comma);
                 let gaps: Placeholders<'_> = &[("epoch", epoch), ("list", &list)];
-                self.zab_sentence((words.new_epoch, words.new_epoch_why), gaps, ZabRule::Discover, 1, 80)
+                self.sentence((words.new_epoch, words.new_epoch_why), gaps, ZabRule::Discover, 1, 80)
             }
             Reason::AcceptsEpoch { epoch, before } => {
                 let why = match self.variants.has(Variant::AckEpochUnwritten) {
                     true => words.accepts_epoch_unwritten,
                     false => words.accepts_epoch_why,
                 };
-                self.zab_sentence(
+                self.sentence(
                     (words.accepts_epoch, why),
                     &[("epoch", epoch), ("before", before)],
                     ZabRule::Accept,
@@ -286,12 +323,12 @@ impl EventExplainer<'_> {
             }
             Reason::AcceptedBefore { epoch } => {
                 let texts = (words.accepted_before, words.accepted_before_why);
-                self.zab_sentence(texts, &[("epoch", epoch)], ZabRule::Accept, 2, 60)
+                self.sentence(texts, &[("epoch", epoch)], ZabRule::Accept, 2, 60)
             }
             Reason::EpochAckCounted { from, have, need } => {
                 let gaps: Placeholders<'_> = &[("from", from), ("have", have), ("need", need)];
                 let texts = (words.epoch_ack_counted, words.epoch_ack_counted_why);
-                self.guarantee(self.zab_sentence(texts, gaps, ZabRule::Discover, 4, 50))
+                self.guarantee(self.sentence(texts, gaps, ZabRule::Discover, 4, 50))
             }
             Reason::EpochAckNotCounted { from, because } => {
                 let why = match because {
@@ -299,44 +336,44 @@ impl EventExplainer<'_> {
                     NotCounted::AcceptedBefore => words.epoch_ack_before,
                     NotCounted::Late => words.epoch_ack_late,
                 };
-                self.zab_sentence((words.epoch_ack_not_counted, why), &[("from", from)], ZabRule::Discover, 4, 40)
+                self.sentence((words.epoch_ack_not_counted, why), &[("from", from)], ZabRule::Discover, 4, 40)
             }
-            _ => self.zab_broadcast(reason),
+            _ => self.explain_broadcast(reason),
         }
     }
 
-    fn zab_failure_detection(&self, reason: &Reason) -> Sentence {
+    fn explain_failure_detection(&self, reason: &Reason) -> Sentence {
         let words = ZabStepWords::of(self.lang);
         match reason {
-            Reason::Pings => self.zab_sentence((words.pings, words.pings_why), &[], ZabRule::Ping, 1, 30),
+            Reason::Pings => self.sentence((words.pings, words.pings_why), &[], ZabRule::Ping, 1, 30),
             Reason::AnswersPing => {
-                self.zab_sentence((words.answers_ping, words.answers_ping_why), &[], ZabRule::Ping, 2, 30)
+                self.sentence((words.answers_ping, words.answers_ping_why), &[], ZabRule::Ping, 2, 30)
             }
             Reason::Heard { from } => {
                 let why = if self.is_voter(*from) { words.heard_why } else { words.observes };
-                self.zab_sentence((words.heard, why), &[("from", from)], ZabRule::Ping, 1, 20)
+                self.sentence((words.heard, why), &[("from", from)], ZabRule::Ping, 1, 20)
             }
             Reason::HasQuorum { have, need } => {
                 let gaps: Placeholders<'_> = &[("have", have), ("need", need)];
-                self.zab_sentence((words.has_quorum, words.has_quorum_why), gaps, ZabRule::Ping, 1, 30)
+                self.sentence((words.has_quorum, words.has_quorum_why), gaps, ZabRule::Ping, 1, 30)
             }
             Reason::LearnerGone { learner } => {
                 let texts = (words.learner_gone, words.learner_gone_why);
-                self.zab_sentence(texts, &[("learner", learner)], ZabRule::Connection, 3, 60)
+                self.sentence(texts, &[("learner", learner)], CommonRule::Connection, 3, 60)
             }
-            _ => self.zab_broadcast(reason),
+            _ => self.explain_broadcast(reason),
         }
     }
 
-    fn zab_txn(&self, texts: (&str, &str), txn: &ZabTxn, rule: ZabRule, line: u8, weight: u8) -> Sentence {
+    fn explain_txn(&self, texts: (&str, &str), txn: &ZabTxn, rule: ZabRule, line: u8, weight: u8) -> Sentence {
         let gaps: Placeholders<'_> = &[("zxid", &txn.zxid), ("operation", &txn.command.operation)];
-        self.zab_sentence(texts, gaps, rule, line, weight)
+        self.sentence(texts, gaps, rule, line, weight)
     }
 
-    fn zab_logs(&self, txn: &ZabTxn) -> Sentence {
+    fn explain_logs(&self, txn: &ZabTxn) -> Sentence {
         let words = ZabStepWords::of(self.lang);
-        let build = |why| self.zab_txn((words.logs, why), txn, ZabRule::Log, 2, 56);
-        if self.has_zab_reason(|reason| matches!(reason, Reason::Mistake(Variant::OldEpochProposal))) {
+        let build = |why| self.explain_txn((words.logs, why), txn, ZabRule::Log, 2, 56);
+        if self.has_reason(|reason| matches!(reason, Reason::Mistake(Variant::OldEpochProposal))) {
             build(words.logs_stranger)
         } else if self.variants.has(Variant::AckUnwritten) {
             build(words.logs_unwritten)
@@ -345,32 +382,32 @@ impl EventExplainer<'_> {
         }
     }
 
-    fn zab_broadcast(&self, reason: &Reason) -> Sentence {
+    fn explain_broadcast(&self, reason: &Reason) -> Sentence {
         let words = ZabStepWords::of(self.lang);
         match reason {
-            Reason::Proposes { txn, .. } => self.caveat_if_unsafe(self.zab_txn(
+            Reason::Proposes { txn, .. } => self.caveat_if_unsafe(self.explain_txn(
                 (words.proposes, words.proposes_why),
                 txn,
                 ZabRule::Broadcast,
                 3,
                 80,
             )),
-            Reason::Logs { txn } => self.zab_logs(txn),
+            Reason::Logs { txn } => self.explain_logs(txn),
             Reason::NotOnDisk { zxid } => self.not_on_disk(*zxid),
             Reason::OnDisk { count, last } => self.on_disk(*count, *last),
             Reason::Duplicate { zxid } => {
                 let texts = (words.duplicate, words.duplicate_why);
-                self.caveat_if_unsafe(self.zab_sentence(texts, &[("zxid", zxid)], ZabRule::Log, 0, 35))
+                self.caveat_if_unsafe(self.sentence(texts, &[("zxid", zxid)], ZabRule::Log, 0, 35))
             }
             Reason::NotOfEpoch { from, zxid, hangs_up, .. } => {
                 let why = if *hangs_up { words.not_of_leader_why } else { words.not_of_epoch_why };
                 let gaps: Placeholders<'_> = &[("from", from), ("zxid", zxid)];
-                self.zab_sentence((words.not_of_epoch, why), gaps, ZabRule::Log, 1, 55)
+                self.sentence((words.not_of_epoch, why), gaps, ZabRule::Log, 1, 55)
             }
             Reason::AckCounted { from, zxid, have, need } => {
                 let gaps: Placeholders<'_> = &[("from", from), ("zxid", zxid), ("have", have), ("need", need)];
                 let lead = if self.is_about(*from) { words.ack_counted_own } else { words.ack_counted };
-                self.zab_sentence((lead, words.ack_counted_why), gaps, ZabRule::Commit, 0, 40)
+                self.sentence((lead, words.ack_counted_why), gaps, ZabRule::Commit, 0, 40)
             }
             Reason::AckNotNeeded { from, zxid } => {
                 let texts = (words.ack_not_needed, words.ack_not_needed_why);
@@ -378,7 +415,7 @@ impl EventExplainer<'_> {
             }
             Reason::WaitsForOrder { zxid, first } => {
                 let gaps: Placeholders<'_> = &[("zxid", zxid), ("first", first)];
-                self.zab_sentence((words.waits_for_order, words.waits_for_order_why), gaps, ZabRule::Commit, 1, 62)
+                self.sentence((words.waits_for_order, words.waits_for_order_why), gaps, ZabRule::Commit, 1, 62)
             }
             Reason::Commits { zxid, by } => {
                 let early = by.len() < usize::from(self.quorums.phase2);
@@ -392,24 +429,20 @@ impl EventExplainer<'_> {
                     ("need", &self.quorums.phase2),
                     ("mistake", &mistake),
                 ];
-                self.zab_sentence((words.commits, why), gaps, ZabRule::Commit, 2, 88)
+                self.sentence((words.commits, why), gaps, ZabRule::Commit, 2, 88)
             }
-            Reason::NotesCommit { zxid } => self.zab_sentence(
-                (words.notes_commit, words.notes_commit_why),
-                &[("zxid", zxid)],
-                ZabRule::Deliver,
-                0,
-                40,
-            ),
+            Reason::NotesCommit { zxid } => {
+                self.sentence((words.notes_commit, words.notes_commit_why), &[("zxid", zxid)], ZabRule::Deliver, 0, 40)
+            }
             Reason::Delivered { txn, done, .. } => {
                 let why = if *done { words.delivered_why } else { words.delivered_idle };
-                let sentence = self.zab_txn((words.delivered, why), txn, ZabRule::Deliver, 1, 60);
+                let sentence = self.explain_txn((words.delivered, why), txn, ZabRule::Deliver, 1, 60);
                 if *done { self.guarantee(sentence) } else { sentence }
             }
             Reason::Answers { txn, .. } => {
-                self.guarantee(self.zab_txn((words.answers, words.answers_why), txn, ZabRule::Commit, 3, 50))
+                self.guarantee(self.explain_txn((words.answers, words.answers_why), txn, ZabRule::Commit, 3, 50))
             }
-            Reason::TookSnapshot { count } => self.zab_sentence(
+            Reason::TookSnapshot { count } => self.sentence(
                 (words.took_snapshot, words.took_snapshot_why),
                 &[("count", count)],
                 ZabRule::Deliver,
@@ -419,42 +452,41 @@ impl EventExplainer<'_> {
             Reason::Recovered { accepted, current, last } => {
                 let last = self.zxid(*last);
                 let gaps: Placeholders<'_> = &[("accepted", accepted), ("current", current), ("last", &last)];
-                self.sentence(words.recovered, words.recovered_why, gaps, Rule::Restart, 1, 60)
+                self.sentence((words.recovered, words.recovered_why), gaps, CommonRule::Restart, 1, 60)
             }
-            _ => self.zab_command(reason),
+            _ => self.explain_command(reason),
         }
     }
 
-    fn zab_command(&self, reason: &Reason) -> Sentence {
+    fn explain_command(&self, reason: &Reason) -> Sentence {
         let (words, log) = (ZabStepWords::of(self.lang), LogStepWords::of(self.lang));
         let of = |texts: (&str, &str), command: &ClientCommand, line: u8, weight: u8| {
             let gaps: Placeholders<'_> = &[("operation", &command.operation), ("client", &command.client)];
-            self.zab_sentence(texts, gaps, ZabRule::Broadcast, line, weight)
+            self.sentence(texts, gaps, ZabRule::Broadcast, line, weight)
         };
         match reason {
             Reason::Forwards { command, to } => {
                 let gaps: Placeholders<'_> =
                     &[("operation", &command.operation), ("client", &command.client), ("to", to)];
-                self.zab_sentence((words.forwards, words.forwards_why), gaps, ZabRule::Broadcast, 5, 50)
+                self.sentence((words.forwards, words.forwards_why), gaps, ZabRule::Broadcast, 5, 50)
             }
             Reason::KnowsNoLeader { command } => of((words.no_leader, words.no_leader_why), command, 6, 50),
             Reason::UnderWay { command } => of((words.under_way, words.under_way_why), command, 1, 50),
             Reason::AnsweredBefore { command } => of((log.answered_before, log.answered_before_why), command, 1, 70),
             Reason::TooManyWait { command } => of((log.too_many, log.too_many_why), command, 0, 50),
             Reason::Mistake(variant) => self.mistake_made(*variant),
-            Reason::Client(asking) => self.explain_client(asking),
-            Reason::ZooKeeper(reason) => self.explain_zookeeper(reason),
+            Reason::Client(reason) => self.explain_client(reason, words.answered_why),
             Reason::Stale { from } => self.stale(from),
-            // The function for each phase handles the other reasons.
-            _ => self.zab_sentence(("", ""), &[], ZabRule::Deliver, 0, 0),
+            // The service and the function for each phase handle the other reasons.
+            _ => self.sentence(("", ""), &[], ZabRule::Deliver, 0, 0),
         }
     }
 
     /// Explains the first delivery of a transaction by any server.
-    pub(crate) fn committed(&self, place: Slot, vote: &Vote) -> Sentence {
+    fn committed(&self, slot: Slot, vote: &Vote) -> Sentence {
         let (words, view) = (ZabStepWords::of(self.lang), self.view);
-        let zxid = delivered_at(self.event, place).map(|zxid| zxid.to_string());
-        let found = view.chosen.iter().find(|chosen| chosen.slot == place && chosen.vote == *vote);
+        let zxid = delivered_at(self.event, slot).map(|zxid| zxid.to_string());
+        let found = view.chosen.iter().find(|chosen| chosen.slot == slot && chosen.vote == *vote);
         let mut voters = found.map(|chosen| chosen.voters.clone()).unwrap_or_default();
         voters.retain(|voter| voter.number() <= view.voter_count);
         let gaps: Placeholders<'_> = &[
@@ -465,7 +497,7 @@ impl EventExplainer<'_> {
             ("total", &view.voter_count),
         ];
         // A transaction commits either with a new epoch's history or through its own acknowledgements.
-        let (rule, line) = match self.has_zab_reason(|reason| matches!(reason, Reason::Established { .. })) {
+        let (rule, line) = match self.has_reason(|reason| matches!(reason, Reason::Established { .. })) {
             true => (ZabRule::Synchronize, 6),
             false => (ZabRule::Commit, 2),
         };
@@ -477,106 +509,21 @@ impl EventExplainer<'_> {
             }
             Some(_) => (words.committed, words.committed_why),
         };
-        self.zab_sentence(texts, gaps, rule, line, 95)
+        self.sentence(texts, gaps, rule, line, 95)
     }
 
-    pub(crate) fn connection_broken(&self, one: &NodeId, other: &NodeId) -> Sentence {
-        let words = ZabStepWords::of(self.lang);
-        let gaps: Placeholders<'_> = &[("one", one), ("other", other)];
-        self.zab_sentence((words.broken, words.broken_why), gaps, ZabRule::Connection, 2, 60)
+    /// Explains that `count` transactions, ending with `last`, have reached the disk.
+    fn on_disk(&self, count: usize, last: Zxid) -> Sentence {
+        let words = FaultWords::of(self.lang);
+        let lead = if count == 1 { words.on_disk } else { words.on_disk_several };
+        let gaps: Placeholders<'_> = &[("last", &last), ("count", &count)];
+        self.sentence((lead, words.on_disk_why), gaps, ZabRule::Log, 2, 55)
     }
 
-    /// Explains a loss on a connection, which also loses every message queued behind it.
-    pub(crate) fn lost_on_connection(&self, message: &str, cause: LossCause, sentence: Sentence) -> Sentence {
-        let words = ZabStepWords::of(self.lang);
-        match cause {
-            LossCause::Disconnected => {
-                self.zab_sentence((words.lost, words.lost_why), &[("message", &message)], ZabRule::Connection, 2, 60)
-            }
-            _ => Sentence { why: self.joined(&[sentence.why, words.stream_lost_also.to_owned()]), ..sentence },
-        }
+    /// Explains that a transaction is still waiting for the disk.
+    fn not_on_disk(&self, zxid: Zxid) -> Sentence {
+        let words = FaultWords::of(self.lang);
+        let gaps: Placeholders<'_> = &[("zxid", &zxid)];
+        self.sentence((words.not_on_disk, words.not_on_disk_why), gaps, ZabRule::Log, 2, 54)
     }
-
-    /// Explains a message that was sent on a broken connection.
-    pub(crate) fn vanished(&self, to: NodeId, label: Label) -> Sentence {
-        let words = ZabStepWords::of(self.lang);
-        let message = self.node.map(|from| label_title(self.lang, from, to, label)).unwrap_or_default();
-        let gaps: Placeholders<'_> = &[("message", &message), ("to", &to)];
-        self.zab_sentence((words.vanished, words.vanished_why), gaps, ZabRule::Connection, 2, 25)
-    }
-
-    /// Describes the disk contents that survive a crash.
-    pub(crate) fn kept_history(&self, epochs: &EpochsView) -> String {
-        let last = self.zxid(epochs.last);
-        let gaps: Placeholders<'_> = &[("accepted", &epochs.accepted), ("current", &epochs.current), ("last", &last)];
-        fill(ZabStepWords::of(self.lang).kept, gaps)
-    }
-}
-
-/// Describes the evidence that one of Zab's ordering properties is violated.
-pub(crate) fn disorder_text(lang: Lang, disorder: &OrderViolation) -> String {
-    let words = OrderWords::of(lang);
-    let describe = |delivered: &Delivered| delivered_text(lang, delivered);
-    let two = |text: &str, one: &Delivered, other: &Delivered| {
-        fill(text, &[("one", &describe(one)), ("other", &describe(other))])
-    };
-    match disorder {
-        OrderViolation::NeverBroadcast(one) => fill(words.never_broadcast, &[("one", &describe(one))]),
-        OrderViolation::Reordered(one, other) => two(words.reordered, one, other),
-        OrderViolation::Diverged(one, other) => two(words.diverged, one, other),
-        OrderViolation::EpochsReversed(one, other) => two(words.epochs_reversed, one, other),
-        OrderViolation::DoneTwice(one, other) => two(words.done_twice, one, other),
-        OrderViolation::Overwritten(one, other) => two(words.overwritten, one, other),
-        OrderViolation::WithoutPredecessor(one, missed) => {
-            let zxid = Zxid::new(missed.epoch, missed.counter);
-            fill(words.without_predecessor, &[("one", &describe(one)), ("zxid", &zxid)])
-        }
-        OrderViolation::NotDelivered { broadcast, primary, delivered, missed } => {
-            let gaps: Placeholders<'_> = &[
-                ("primary", primary),
-                ("operation", &entry_name(lang, &broadcast.value)),
-                ("zxid", &Zxid::new(broadcast.epoch, broadcast.counter)),
-                ("count", delivered),
-                ("one", &describe(missed)),
-            ];
-            fill(words.not_delivered, gaps)
-        }
-        OrderViolation::TwoPrimaries(epoch, one, other) if one == other => {
-            fill(words.primary_twice, &[("epoch", epoch), ("one", one)])
-        }
-        OrderViolation::TwoPrimaries(epoch, one, other) => {
-            fill(words.two_primaries, &[("epoch", epoch), ("one", one), ("other", other)])
-        }
-        OrderViolation::NoQuorum(one, nodes) => {
-            let nodes = if nodes.is_empty() { words.nobody.to_owned() } else { node_list(lang, nodes) };
-            fill(words.no_quorum, &[("one", &describe(one)), ("nodes", &nodes)])
-        }
-        OrderViolation::Lost(one, Some(leader)) => {
-            fill(words.lost_by_quorum, &[("one", &describe(one)), ("leader", leader)])
-        }
-        OrderViolation::Lost(one, None) => fill(words.lost_by_all, &[("one", &describe(one))]),
-        OrderViolation::Forgotten(one, later) => {
-            let gaps: Placeholders<'_> = &[
-                ("one", &describe(one)),
-                ("primary", &later.primary),
-                ("epoch", &later.epoch),
-                ("count", &later.history),
-            ];
-            fill(words.forgotten, gaps)
-        }
-    }
-}
-
-fn delivered_text(lang: Lang, delivered: &Delivered) -> String {
-    let Delivered { place, transaction, server, .. } = delivered;
-    let words = OrderWords::of(lang);
-    // Epoch 0 marks a Multi-Paxos entry, which has no zxid.
-    let text = if transaction.epoch == 0 { words.delivered_slot } else { words.delivered };
-    let gaps: Placeholders<'_> = &[
-        ("operation", &entry_name(lang, &transaction.value)),
-        ("zxid", &Zxid::new(transaction.epoch, transaction.counter)),
-        ("place", place),
-        ("server", server),
-    ];
-    fill(text, gaps)
 }

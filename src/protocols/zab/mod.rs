@@ -56,7 +56,7 @@ mod discovery;
 mod election;
 pub(crate) mod examples;
 #[cfg(any(feature = "page", feature = "cli"))]
-pub(crate) mod explain;
+mod explain;
 mod follower;
 pub(crate) mod inspect;
 mod invariants;

@@ -4,17 +4,21 @@
 //! and discovery messages are hollow.
 
 use super::Zab;
-use super::words::{ZabWords, subject_text};
-use crate::engine::node::{Kind, Label};
+use super::words::glossary::TERMS;
+use super::words::mistakes::mistake_words;
+use super::words::{ZabWords, subject_text, timer_words};
+use crate::engine::node::{Kind, Label, Variant};
 use crate::i18n::Lang;
+use crate::i18n::glossary::Term;
 use crate::i18n::protocol::Outline::{Diamond, Round, Square};
 use crate::i18n::protocol::{KindRow, Names};
 use crate::protocols::log::KeyValue;
-use crate::protocols::log::words::LogWords;
+use crate::protocols::log::words::log_timer_words;
+use crate::session::{NodeView, TimerView};
 
 impl Names for Zab<KeyValue> {
     fn title(lang: Lang) -> &'static str {
-        LogWords::of(lang).zab
+        ZabWords::of(lang).name
     }
 
     #[inline(never)]
@@ -48,5 +52,17 @@ impl Names for Zab<KeyValue> {
     fn short_subject(label: &Label, lang: Lang) -> Option<String> {
         // An election vote only has space for its candidate. The message's title has the details.
         if label.kind == Kind::Notification { Some(label.ballot.node.to_string()) } else { subject_text(lang, label) }
+    }
+
+    fn mistake(variant: Variant, lang: Lang) -> Option<(&'static str, &'static str)> {
+        mistake_words(variant, lang)
+    }
+
+    fn glossary() -> &'static [Term] {
+        TERMS
+    }
+
+    fn timer_words(node: &NodeView, timer: &TimerView, lang: Lang) -> (&'static str, &'static str) {
+        if node.client.is_some() { log_timer_words(lang, node, timer) } else { timer_words(lang, timer.name) }
     }
 }

@@ -1,10 +1,10 @@
 //! Zab's entries in the page's dialogs.
 
+use super::words::ZabDialogWords;
 use super::{Election, Zab};
 use crate::engine::node::Variant;
 use crate::i18n::Lang;
-use crate::i18n::check::CheckWords;
-use crate::i18n::dialogs::DialogWords;
+use crate::i18n::check::CheckerWords;
 use crate::i18n::lab::LabDialogWords;
 use crate::page::protocol::{BudgetWords, MistakeGroup, PageHooks};
 use crate::protocols::log::KeyValue;
@@ -25,24 +25,24 @@ impl PageHooks for Zab<KeyValue> {
     }
 
     fn gallery_heading(lang: Lang) -> &'static str {
-        DialogWords::of(lang).gallery_zab
+        ZabDialogWords::of(lang).gallery
     }
 
     fn new_run_choice(lang: Lang) -> &'static str {
-        DialogWords::of(lang).new_zab
+        ZabDialogWords::of(lang).new_run
     }
 
     fn new_run_note(lang: Lang) -> Option<&'static str> {
-        Some(DialogWords::of(lang).new_zab_about)
+        Some(ZabDialogWords::of(lang).new_run_note)
     }
 
     fn budget_words(lang: Lang) -> BudgetWords {
-        let words = CheckWords::of(lang);
-        BudgetWords { ballots: words.given_up, summary: words.allowed_zab, advice: words.next_zab }
+        let (words, own) = (CheckerWords::of(lang), ZabDialogWords::of(lang));
+        BudgetWords { ballots: words.given_up, summary: own.budget, advice: own.budget_advice }
     }
 
     fn search_note(settings: &Settings, from: CheckFrom, lang: Lang) -> Option<&'static str> {
-        let words = CheckWords::of(lang);
+        let words = CheckerWords::of(lang);
         let by_oracle = from == CheckFrom::Start || settings.election == Election::Oracle;
         Some(if by_oracle { words.oracle } else { words.oracle_not })
     }

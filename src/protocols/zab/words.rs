@@ -9,8 +9,10 @@
 //! | connection, to hang up | 连接、挂断 |
 //! | delivered, committed | 交付、提交 |
 
-use crate::engine::node::{Kind, Label, NodeId, Slot, TimerName};
-use crate::engine::world::PrimaryOrder;
+pub(crate) mod glossary;
+pub(crate) mod mistakes;
+
+use crate::engine::node::{Kind, Label, Slot, TimerName};
 use crate::i18n::fill::{catalogue, fill};
 use crate::i18n::{Lang, faults};
 use crate::protocols::zab::{Reason, Zxid};
@@ -97,19 +99,6 @@ catalogue! {
         label_delivers: "delivers {entry}" | "交付 {entry}",
         label_committed: "{zxid} “{value}” is committed" | "{zxid}“{value}”已提交",
         label_serves: "serves" | "提供服务",
-        label_broken: "{one} – {other} breaks" | "{one} – {other} 断开",
-        break_connection: "Break the connection" | "断开连接",
-        command_break: "break {one}–{other}" | "断开 {one}–{other}",
-        no_connection: "{one} and {other} have no connection that could break." | "{one} 与 {other} 之间没有可断开的连接。",
-        command_naming: "name {leader} to {node} as its leader" | "向 {node} 指定领导者 {leader}",
-        command_fire_of: "fire {node}’s timer “{timer}”" | "触发 {node} 的定时器“{timer}”",
-        command_notice: "{node} notices that its connection with {peer} is gone" | "{node} 察觉它与 {peer} 的连接已断",
-        no_such_timer: "{node}’s timer “{timer}” is not running." | "{node} 的定时器“{timer}”没有在运行。",
-        no_naming: "No leader can be named to {node} now: it does not look for one, or no oracle elects." | "此刻不能向 {node} 指定领导者：它没有在寻找领导者，或者选举不由预言者决定。",
-        nothing_to_notice: "{node} has nothing to notice of its connection with {peer} now." | "{node} 与 {peer} 的连接此刻没有什么可察觉的。",
-        not_next: "on its connection others come first" | "它的连接上还有别的消息排在前面",
-        mark_disconnected: "connection gone" | "连接已断",
-        connection: "connection" | "连接",
         timer_notify: "tells its vote at {tick}" | "{tick} 时告知选票",
         timer_notify_in: "tells its vote in {ticks}" | "{ticks} 拍后告知选票",
         timer_finalize: "settles on its vote at {tick}" | "{tick} 时认定当前选票",
@@ -121,6 +110,7 @@ catalogue! {
         timer_silence: "gives its leader up at {tick}, if it hears nothing" | "若一直没有消息，{tick} 时放弃领导者",
         timer_silence_in: "gives its leader up in {ticks}, if it hears nothing" | "若一直没有消息，{ticks} 拍后放弃领导者",
         timer_naming: "waits for the oracle to name a leader" | "等待预言者指定领导者",
+        name: "Zab" | "Zab",
     }
 }
 
@@ -302,13 +292,6 @@ catalogue! {
         under_way: "{node} has “{operation}” of {client} under way already." | "{node} 已经在处理 {client} 的“{operation}”。",
         under_way_why: "It came again; one transaction is enough." | "它又来了一次；一个事务就够了。",
 
-        broken: "The connection of {one} and {other} breaks." | "{one} 与 {other} 的连接断开。",
-        broken_why: "All that was under way on it is lost: the end of what each has sent, never something from the middle. Both will notice." | "途中的一切都丢失了：丢的是各自所发内容的末尾，绝不会是中间。双方都会察觉。",
-        lost: "{message} is lost with its connection." | "{message} 随连接一起丢失。",
-        lost_why: "A connection that is gone loses what was last sent on it." | "连接一断，最后在它上面发送的就丢失了。",
-        vanished: "{message} for {to} goes nowhere." | "发给 {to} 的 {message} 无法送达。",
-        vanished_why: "The connection of {node} and {to} is gone already. {node} does not know that yet, and what it sends before it notices is lost." | "{node} 与 {to} 的连接已断。{node} 还不知道；在察觉之前，它发送的都会丢失。",
-        stream_lost_also: "With it the connection breaks, and everything behind it is lost too." | "连接随之断开，其后的一切也都丢失。",
         kept: "acceptedEpoch {accepted}, currentEpoch {current} and its history up to {last}" | "acceptedEpoch {accepted}、currentEpoch {current}，以及止于 {last} 的历史",
         committed: "“{value}” is committed ({zxid})." | "“{value}”已提交（{zxid}）。",
         committed_why: "Written to disk by {voters}: {have} of {total:1 voter|# voters}. It is delivered for the first time now." | "{voters} 曾把它写盘（{have}/{total} 个投票者）。现在它第一次被交付。",
@@ -317,6 +300,9 @@ catalogue! {
         committed_early_why: "{have} of {total:1 voter|# voters} wrote it to disk. A commit needs a quorum." | "把它写盘的投票者只有 {have}/{total}，而提交需要法定人数。",
         cut_why: "What is sent over a cut link is lost, and a connection over it breaks: both ends notice. Whoever does not reach a quorum commits nothing, so nothing that clients were told is lost." | "经过已切断链路的消息会丢失，其上的连接会断开，两端都会察觉。不足法定人数的一侧什么都提交不了，所以告诉过客户端的不会丢失。",
         answered_why: "What a client was told is committed, and will not be lost." | "告诉过客户端的都已提交，不会丢失。",
+        wiped_why: "Its epochs and its history are gone, but it still votes. A committed transaction can be lost if servers that lack it now form a quorum." | "它的纪元和历史都没有了，却仍有投票权。如果缺少某个已提交事务的服务器现在达到法定人数，该事务就可能丢失。",
+        wiped_observer: "An observer counts towards no quorum, so no commit depends on its disk. It can fetch the history from a leader." | "观察者不计入法定人数，所以没有哪次提交依赖它的磁盘。它可以从领导者那里取回历史。",
+        released_notification: "It carries the round and the vote that {from} had when it was sent. Both may have changed since." | "它带的是 {from} 发送时的轮次和选票，两者此后都可能已经改变。",
     }
 }
 
@@ -335,53 +321,6 @@ catalogue! {
         commit: "3. primary: on ACK(z)\n  a quorum has it, all before committed:\n    COMMIT(z); INFORM to observers\n    deliver, tell the client" | "3. 主服务器：收到 ACK(z)\n  达到法定人数，且之前的都已提交：\n    COMMIT(z)；INFORM 发给观察者\n    交付，答复客户端",
         deliver: "up to what is committed, in order:\n  not done before: do it\n  the log is long: take a snapshot" | "按序，直到已提交之处：\n  没有执行过：执行\n  日志太长：做快照",
         ping: "leader and learners, now and then:\n  leader: ping; no quorum heard: give up\n  learner: answer; leader not heard: look" | "领导者与学习者，定期：\n  领导者：ping；不足法定人数：放弃\n  学习者：回应；收不到领导者：寻找",
-        connection: "on a connection:\n  all in order, each once\n  gone: what was last sent is lost\n  both ends notice" | "在连接上：\n  全部按序，各一次\n  断开：最后发送的丢失\n  两端都会察觉",
-    }
-}
-
-catalogue! {
-    /// Names, definitions and violation texts for Zab's ordering properties.
-    pub struct OrderWords {
-        answered_kept: "What clients were told stays" | "已告知客户端的结果不会丢失",
-        answered_kept_about: "What a client was told to be done is in the history of every later primary, at its place, and some disk has it." | "告诉客户端已完成的，都在以后每个主服务器的历史之中，位置不变，且总有磁盘保存着它。",
-        agreement: "Agreement on what is delivered" | "交付的一致性",
-        agreement_about: "If one server delivers a and another delivers b, one of the two delivers both." | "若一台服务器交付了 a，另一台交付了 b，则其中一台两者都交付了。",
-        total_order: "Total order" | "全序",
-        total_order_about: "If one server delivers a before b, whoever delivers b delivers a before it." | "若某台服务器先交付 a 再交付 b，则凡交付 b 的都先交付 a。",
-        integrity: "Integrity" | "完整性",
-        integrity_about: "Only what was broadcast is delivered." | "只有广播过的才会被交付。",
-        local_primary_order: "Local primary order" | "局部主服务器次序",
-        local_primary_order_about: "If a primary broadcasts a before b, whoever delivers b delivers a before it." | "若主服务器先广播 a 再广播 b，则凡交付 b 的都先交付 a。",
-        global_primary_order: "Global primary order" | "全局主服务器次序",
-        global_primary_order_about: "Transactions of a lower epoch are delivered before those of a higher one." | "低纪元的事务先于高纪元的事务交付。",
-        primary_integrity: "Primary integrity" | "主服务器完整性",
-        primary_integrity_about: "A primary that broadcasts has delivered whatever anybody delivers of lower epochs." | "主服务器广播之前，已交付任何服务器会交付的更低纪元的事务。",
-        one_primary: "One primary per epoch" | "每个纪元一个主服务器",
-        one_primary_about: "No epoch has two primaries, or the same one twice." | "没有哪个纪元有两个主服务器，也没有哪个主服务器在同一纪元中确立两次。",
-        done_once: "A command is done once" | "命令只执行一次",
-        done_once_about: "No server does a client’s command twice." | "没有服务器把客户端的命令执行两次。",
-        quorum_logged: "A quorum has what is delivered" | "交付的都在法定人数的磁盘上",
-        quorum_logged_about: "What is delivered is on the disks of a quorum, or was." | "交付的内容在（或曾在）法定人数的磁盘上。",
-
-        holds: "All properties hold so far" | "目前所有性质都成立",
-        broken: "Broken: {property}" | "被破坏：{property}",
-        delivered: "“{operation}” ({zxid}) at place {place} on {server}" | "“{operation}”（{zxid}，在 {server} 的位置 {place}）",
-        delivered_slot: "“{operation}” in slot {place} on {server}" | "{server} 的槽位 {place} 的“{operation}”",
-        never_broadcast: "Delivered, and never broadcast: {one}." | "交付了，却从未广播：{one}。",
-        reordered: "Two orders: {one}, and {other}; one of the two servers delivers both." | "两种次序：{one}，以及 {other}；其中一台服务器两个都交付了。",
-        diverged: "Two histories: {one}, and {other}; neither server delivers the other’s." | "两种历史：{one}，以及 {other}；两台服务器都没有交付对方的。",
-        without_predecessor: "{one} was delivered without {zxid}, which its primary had broadcast right before." | "{one} 被交付，却没有其主服务器在它之前广播的 {zxid}。",
-        epochs_reversed: "{one} came before {other}, which is of a lower epoch." | "{one} 先于 {other}，而后者属于更低的纪元。",
-        not_delivered: "{primary} broadcast “{operation}” ({zxid}) when it had delivered {count:nothing|1 transaction|# transactions}, and had missed: {one}." | "{primary} 广播“{operation}”（{zxid}）时，{count:什么都没有交付|只交付了 1 个事务|只交付了 # 个事务}，漏掉了：{one}。",
-        two_primaries: "Epoch {epoch} has two primaries: {one} and {other}." | "纪元 {epoch} 有两个主服务器：{one} 与 {other}。",
-        primary_twice: "{one} became the primary of epoch {epoch} twice: epochs were counted anew." | "{one} 两次成为纪元 {epoch} 的主服务器：纪元又从头计数。",
-        no_quorum: "Delivered, while only {nodes} ever had it on disk: {one}." | "交付了，但只有 {nodes} 曾把它写盘：{one}。",
-        nobody: "nobody" | "无人",
-        done_twice: "Done twice: {one}, and {other}." | "执行了两次：{one}，以及 {other}。",
-        overwritten: "A client was told of {one}; now there is {other}." | "曾告诉客户端 {one}；现在却是 {other}。",
-        forgotten: "A client was told of {one}; the history of {primary}, primary of epoch {epoch}, {count:is empty|has only 1 transaction|has only # transactions}." | "曾告诉客户端 {one}；而纪元 {epoch} 的主服务器 {primary} 的历史{count:是空的|只有 1 个事务|只有 # 个事务}。",
-        lost_by_quorum: "A client was told of {one}; {leader} has come to lead without it, and a quorum lacks it too." | "曾告诉客户端 {one}；而 {leader} 领导时并没有它，达到法定人数的服务器也都缺少它。",
-        lost_by_all: "A client was told of {one}; no disk has it any more." | "曾告诉客户端 {one}；而现在没有任何磁盘上还有它。",
     }
 }
 
@@ -411,9 +350,9 @@ pub fn subject_text(lang: Lang, label: &Label) -> Option<String> {
 
 /// Returns the zxid that the event delivers in this slot, if any.
 #[inline(never)]
-pub fn delivered_at(event: &EventView, place: Slot) -> Option<Zxid> {
+pub fn delivered_at(event: &EventView, slot: Slot) -> Option<Zxid> {
     event.reasons.iter().find_map(|reason| match reason {
-        ReasonView::Zab(Reason::Delivered { place: at, txn, .. }) if *at == place => Some(txn.zxid),
+        ReasonView::Zab(Reason::Delivered { place: at, txn, .. }) if *at == slot => Some(txn.zxid),
         _ => None,
     })
 }
@@ -429,89 +368,18 @@ pub fn timer_words(lang: Lang, name: Option<TimerName>) -> (&'static str, &'stat
         Some(TimerName::Quorum) => (words.timer_quorum, words.timer_quorum_in),
         Some(TimerName::Disk) => faults::timer_words(lang),
         Some(TimerName::Naming(_)) => (words.timer_naming, words.timer_naming),
-        // The remaining Zab timer detects a silent leader. Multi-Paxos timers do not reach this function.
+        // The remaining Zab timer detects a silent leader.
         _ => (words.timer_silence, words.timer_silence_in),
     }
 }
 
-/// Formats the command that breaks a connection.
-#[inline(never)]
-pub fn command_break(lang: Lang, one: &NodeId, other: &NodeId) -> String {
-    fill(ZabWords::of(lang).command_break, &[("one", one), ("other", other)])
-}
-
-/// Says that there is no connection to break.
-#[inline(never)]
-pub fn no_connection(lang: Lang, one: &NodeId, other: &NodeId) -> String {
-    fill(ZabWords::of(lang).no_connection, &[("one", one), ("other", other)])
-}
-
-/// Formats the command that fires a named timer.
-#[inline(never)]
-pub fn command_fire_of(lang: Lang, node: &NodeId, timer: TimerName) -> String {
-    match timer {
-        TimerName::Naming(leader) => fill(ZabWords::of(lang).command_naming, &[("node", node), ("leader", &leader)]),
-        timer => fill(ZabWords::of(lang).command_fire_of, &[("node", node), ("timer", &timer)]),
-    }
-}
-
-/// Formats the command that makes a node notice a closed connection.
-#[inline(never)]
-pub fn command_notice(lang: Lang, node: &NodeId, peer: &NodeId) -> String {
-    fill(ZabWords::of(lang).command_notice, &[("node", node), ("peer", peer)])
-}
-
-/// Says that the named timer is not running.
-#[inline(never)]
-pub fn no_such_timer(lang: Lang, node: &NodeId, timer: TimerName) -> String {
-    match timer {
-        TimerName::Naming(_) => fill(ZabWords::of(lang).no_naming, &[("node", node)]),
-        timer => fill(ZabWords::of(lang).no_such_timer, &[("node", node), ("timer", &timer)]),
-    }
-}
-
-/// Says that the node has no closed connection to notice.
-#[inline(never)]
-pub fn nothing_to_notice(lang: Lang, node: &NodeId, peer: &NodeId) -> String {
-    fill(ZabWords::of(lang).nothing_to_notice, &[("node", node), ("peer", peer)])
-}
-
-/// Returns the marker shown where a message was lost with its connection.
-#[inline(never)]
-pub fn mark_disconnected(lang: Lang) -> &'static str {
-    ZabWords::of(lang).mark_disconnected
-}
-
-/// Returns the text of the verdict chip.
-#[inline(never)]
-pub fn verdict(lang: Lang, broken: Option<PrimaryOrder>) -> String {
-    let words = OrderWords::of(lang);
-    match broken {
-        None => words.holds.to_owned(),
-        Some(property) => fill(words.broken, &[("property", &order_name(lang, property).0)]),
-    }
-}
-
-/// Returns the label for breaking a connection.
-#[inline(never)]
-pub fn break_word(lang: Lang) -> &'static str {
-    ZabWords::of(lang).break_connection
-}
-
-/// Returns an ordering property's name and definition.
-#[inline(never)]
-pub fn order_name(lang: Lang, property: PrimaryOrder) -> (&'static str, &'static str) {
-    let words = OrderWords::of(lang);
-    match property {
-        PrimaryOrder::AnsweredKept => (words.answered_kept, words.answered_kept_about),
-        PrimaryOrder::Agreement => (words.agreement, words.agreement_about),
-        PrimaryOrder::TotalOrder => (words.total_order, words.total_order_about),
-        PrimaryOrder::Integrity => (words.integrity, words.integrity_about),
-        PrimaryOrder::LocalPrimaryOrder => (words.local_primary_order, words.local_primary_order_about),
-        PrimaryOrder::GlobalPrimaryOrder => (words.global_primary_order, words.global_primary_order_about),
-        PrimaryOrder::PrimaryIntegrity => (words.primary_integrity, words.primary_integrity_about),
-        PrimaryOrder::OnePrimary => (words.one_primary, words.one_primary_about),
-        PrimaryOrder::DoneOnce => (words.done_once, words.done_once_about),
-        PrimaryOrder::QuorumLogged => (words.quorum_logged, words.quorum_logged_about),
+catalogue! {
+    /// Zab's entries in dialogs.
+    pub struct ZabDialogWords {
+        gallery: "A log under Zab, as ZooKeeper keeps it" | "Zab 下的日志，即 ZooKeeper 的做法",
+        new_run: "A log of commands, under Zab" | "一份命令日志，用 Zab",
+        new_run_note: "Zab is how ZooKeeper’s servers agree. The rest is simpler here: a read goes through the log like a write, a command that is asked for again is done once, and the leader itself answers the client." | "ZooKeeper 的服务器用 Zab 达成一致。其余部分这里较为简单：读取与写入一样经过日志，重复请求的命令只执行一次，并由领导者直接答复客户端。",
+        budget: "new elections per server {ballots}, crashes {crashes}, wiped disks {wipes}" | "每台服务器重新选举 {ballots} 次，崩溃 {crashes} 次，清空磁盘 {wipes} 次",
+        budget_advice: "Try more elections or crashes, or switch on a mistake and find out what it breaks." | "可以增加选举或崩溃次数，或者打开一个错误，看看它会破坏什么。",
     }
 }

@@ -1,34 +1,89 @@
 //! Explains ZooKeeper's sessions, requests and watches, and builds the table of a client's state.
 
-pub(crate) mod recipes;
+mod recipes;
+mod rules;
 
-use crate::engine::node::{NodeId, Variant};
+use self::rules::ZooKeeperRule;
+use crate::engine::node::{Kind, NodeId, Slot, Variant, Vote};
 use crate::explain::event::{EventExplainer, Placeholders, Sentence};
-pub(crate) use crate::explain::rules::{Rule, ZooKeeperRule};
+use crate::explain::protocol::{Explain, FaultReasons, explainer};
 use crate::explain::state::Rows;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::node_list;
-use crate::i18n::why::StateWords;
-use crate::protocols::zab::Zxid;
+use crate::i18n::why::StateLabels;
+use crate::protocols::log::words::LogWords;
 use crate::protocols::zookeeper::words::{ZooKeeperStepWords, ZooKeeperWords, connection_text, recipe_status_text};
-use crate::protocols::zookeeper::{ConnectRefusal, DisconnectCause, Reason};
-use crate::session::{ClientView, ServerView, ZooKeeperClientView};
+use crate::protocols::zookeeper::{BroadcastLayer, ConnectRefusal, DisconnectCause, Reason, ZooKeeper, Zxid};
+use crate::session::{
+    ClientView, NodeView, ReasonView, RoleView, ServerView, TraceView, TreeView, ZooKeeperClientView,
+};
 
-impl EventExplainer<'_> {
-    pub(crate) fn zookeeper_sentence(
-        &self,
-        (lead, why): (&str, &str),
-        gaps: Placeholders<'_>,
-        rule: ZooKeeperRule,
-        line: u8,
-        weight: u8,
-    ) -> Sentence {
-        self.sentence(lead, why, gaps, Rule::ZooKeeper(rule), line, weight)
+impl Explain for ZooKeeper {
+    fn reason(context: &EventExplainer<'_>, reason: &ReasonView) -> Option<Sentence> {
+        match reason.zookeeper() {
+            Some(reason) => Some(ZooKeeperExplainer(context).explain(reason)),
+            None => Self::explain_broadcast(context, reason),
+        }
     }
 
+    fn chosen(context: &EventExplainer<'_>, slot: Slot, vote: &Vote) -> Sentence {
+        BroadcastLayer::chosen(context, slot, vote)
+    }
+
+    fn released(context: &EventExplainer<'_>, message: &TraceView) -> Option<Sentence> {
+        let role = context.view.node(message.name.to).and_then(|node| node.server.as_ref()?.role.as_ref());
+        // The leader's answer is of the same kind, and moves no session.
+        if message.name.label.kind == Kind::Revalidate && matches!(role, Some(RoleView::Leading(_))) {
+            return Some(context.released_because(message, ZooKeeperStepWords::of(context.lang).released_revalidate));
+        }
+        BroadcastLayer::released(context, message)
+    }
+
+    fn fault_reasons(context: &EventExplainer<'_>) -> FaultReasons {
+        let mut reasons = BroadcastLayer::fault_reasons(context);
+        if context.is_client() {
+            reasons.wiped = ZooKeeperStepWords::of(context.lang).wiped_session;
+        }
+        reasons
+    }
+
+    fn disk_summary(node: &NodeView, lang: Lang) -> Option<String> {
+        BroadcastLayer::disk_summary(node, lang)
+    }
+
+    fn disk_rows(node: &NodeView, lang: Lang) -> Option<Rows> {
+        BroadcastLayer::disk_rows(node, lang)
+    }
+
+    fn memory_rows(node: &NodeView, timers: String, lang: Lang) -> Option<Rows> {
+        let mut rows = BroadcastLayer::memory_rows(node, timers, lang)?;
+        let store_row = rows.iter_mut().find(|(head, _)| *head == LogWords::of(lang).row_store);
+        if let (Some(row), Some(TreeView { tree, .. })) = (store_row, &node.server.as_ref()?.tree) {
+            let words = ZooKeeperWords::of(lang);
+            let gaps: Placeholders<'_> = &[("count", &tree.len()), ("zxid", &Zxid::from(tree.last()))];
+            *row = (words.row_tree, fill(words.row_tree_text, gaps));
+        }
+        Some(rows)
+    }
+
+    fn client_rows(client: &ClientView, timers: String, lang: Lang) -> Rows {
+        match &client.program {
+            Some(program) => program_rows(client, program, timers, lang),
+            None => BroadcastLayer::client_rows(client, timers, lang),
+        }
+    }
+
+    fn message_rows(message: &TraceView, lang: Lang) -> Rows {
+        BroadcastLayer::message_rows(message, lang)
+    }
+}
+
+explainer!(ZooKeeperExplainer);
+
+impl ZooKeeperExplainer<'_> {
     /// Explains a reason from the layer above Zab.
-    pub(crate) fn explain_zookeeper(&self, reason: &Reason) -> Sentence {
+    fn explain(&self, reason: &Reason) -> Sentence {
         match reason {
             Reason::Runs { says, .. } => self.explain_recipe(says),
             Reason::Types { .. }
@@ -62,7 +117,7 @@ impl EventExplainer<'_> {
             | Reason::HearsName { .. }
             | Reason::RestoresPersistentWatches { .. }
             | Reason::WatchesAgain { .. } => self.explain_request(reason),
-            _ => self.explain_zookeeper_leader(reason),
+            _ => self.explain_leader(reason),
         }
     }
 
@@ -70,36 +125,27 @@ impl EventExplainer<'_> {
         use ZooKeeperRule::Library;
         let words = ZooKeeperStepWords::of(self.lang);
         match reason {
-            Reason::Types { line } => {
-                self.zookeeper_sentence((words.types, words.types_why), &[("line", line)], Library, 0, 25)
-            }
+            Reason::Types { line } => self.sentence((words.types, words.types_why), &[("line", line)], Library, 0, 25),
             Reason::TooMany { line } => {
-                self.zookeeper_sentence((words.too_many, words.too_many_why), &[("line", line)], Library, 1, 70)
+                self.sentence((words.too_many, words.too_many_why), &[("line", line)], Library, 1, 70)
             }
             Reason::Prints { text: Some(text) } => {
-                self.zookeeper_sentence((words.prints, words.prints_why), &[("text", text)], Library, 0, 80)
+                self.sentence((words.prints, words.prints_why), &[("text", text)], Library, 0, 80)
             }
             Reason::Prints { text: None } => {
-                self.zookeeper_sentence((words.prints_nothing, words.prints_nothing_why), &[], Library, 0, 50)
+                self.sentence((words.prints_nothing, words.prints_nothing_why), &[], Library, 0, 50)
             }
             Reason::Keeps { request } => {
-                let sentence =
-                    self.zookeeper_sentence((words.keeps, words.keeps_why), &[("request", request)], Library, 1, 60);
+                let sentence = self.sentence((words.keeps, words.keeps_why), &[("request", request)], Library, 1, 60);
                 if self.variants.has(Variant::RetryLost) { self.caveat_if_unsafe(sentence) } else { sentence }
             }
             Reason::Asks { request, server, .. } => {
                 let gaps: Placeholders<'_> = &[("request", request), ("server", server)];
-                self.zookeeper_sentence((words.asks, words.asks_why), gaps, Library, 1, 60)
+                self.sentence((words.asks, words.asks_why), gaps, Library, 1, 60)
             }
             Reason::IsAnswered { request, server, last, .. } => {
                 let gaps: Placeholders<'_> = &[("request", request), ("server", server), ("last", last)];
-                self.caveat_if_unsafe(self.zookeeper_sentence(
-                    (words.is_answered, words.is_answered_why),
-                    gaps,
-                    Library,
-                    1,
-                    40,
-                ))
+                self.caveat_if_unsafe(self.sentence((words.is_answered, words.is_answered_why), gaps, Library, 1, 40))
             }
             Reason::IsTold { event, .. } => {
                 let (why, line) = match &**event {
@@ -109,16 +155,12 @@ impl EventExplainer<'_> {
                     event if event.contains("WatchRemoved") => (words.told_removed_why, 5),
                     _ => (words.told_watch_why, 5),
                 };
-                self.zookeeper_sentence((words.is_told, why), &[("event", event)], Library, line, 75)
+                self.sentence((words.is_told, why), &[("event", event)], Library, line, 75)
             }
-            Reason::NobodyWatches { event } => self.zookeeper_sentence(
-                (words.nobody_watches, words.nobody_watches_why),
-                &[("event", event)],
-                Library,
-                5,
-                30,
-            ),
-            _ => self.explain_zookeeper_leader(reason),
+            Reason::NobodyWatches { event } => {
+                self.sentence((words.nobody_watches, words.nobody_watches_why), &[("event", event)], Library, 5, 30)
+            }
+            _ => self.explain_leader(reason),
         }
     }
 
@@ -128,17 +170,16 @@ impl EventExplainer<'_> {
         match reason {
             Reason::Connects { server, session } => {
                 let why = if session.is_some() { words.connects_again } else { words.connects_new };
-                self.zookeeper_sentence((words.connects, why), &[("server", server)], Library, 4, 60)
+                self.sentence((words.connects, why), &[("server", server)], Library, 4, 60)
             }
-            Reason::IsOver { .. } => self.zookeeper_sentence((words.is_over, words.is_over_why), &[], Library, 0, 90),
-            Reason::LosesConnection { server, was_up: false, left: DisconnectCause::Silent, .. } => self
-                .zookeeper_sentence(
-                    (words.attempt_timed_out, words.attempt_timed_out_why),
-                    &[("server", server)],
-                    Library,
-                    4,
-                    85,
-                ),
+            Reason::IsOver { .. } => self.sentence((words.is_over, words.is_over_why), &[], Library, 0, 90),
+            Reason::LosesConnection { server, was_up: false, left: DisconnectCause::Silent, .. } => self.sentence(
+                (words.attempt_timed_out, words.attempt_timed_out_why),
+                &[("server", server)],
+                Library,
+                4,
+                85,
+            ),
             Reason::LosesConnection { server, was_up, failed, .. } => {
                 let why = match failed {
                     0 if self.has_session() => words.loses_why,
@@ -146,30 +187,22 @@ impl EventExplainer<'_> {
                     _ => words.loses_failed,
                 };
                 let lead = if *was_up { words.loses } else { words.not_let_in };
-                self.zookeeper_sentence((lead, why), &[("server", server), ("failed", failed)], Library, 3, 85)
+                self.sentence((lead, why), &[("server", server), ("failed", failed)], Library, 3, 85)
             }
-            Reason::ClosesUnanswered { server } => self.zookeeper_sentence(
+            Reason::ClosesUnanswered { server } => self.sentence(
                 (words.closes_unanswered, words.closes_unanswered_why),
                 &[("server", server)],
                 Library,
                 3,
                 85,
             ),
-            Reason::TellsServer { server } => self.zookeeper_sentence(
-                (words.tells_server, words.tells_server_why),
-                &[("server", server)],
-                Library,
-                2,
-                30,
-            ),
-            Reason::HearsServer { server } => self.zookeeper_sentence(
-                (words.hears_server, words.hears_server_why),
-                &[("server", server)],
-                Library,
-                2,
-                20,
-            ),
-            _ => self.explain_zookeeper_leader(reason),
+            Reason::TellsServer { server } => {
+                self.sentence((words.tells_server, words.tells_server_why), &[("server", server)], Library, 2, 30)
+            }
+            Reason::HearsServer { server } => {
+                self.sentence((words.hears_server, words.hears_server_why), &[("server", server)], Library, 2, 20)
+            }
+            _ => self.explain_leader(reason),
         }
     }
 
@@ -179,16 +212,16 @@ impl EventExplainer<'_> {
         match reason {
             Reason::Receives { client, session } => {
                 let (why, line) = if session.is_some() { (words.receives_again, 4) } else { (words.receives_new, 3) };
-                self.zookeeper_sentence((words.receives, why), &[("client", client)], Admit, line, 50)
+                self.sentence((words.receives, why), &[("client", client)], Admit, line, 50)
             }
             Reason::Refuses { client, refusal: ConnectRefusal::ServesNobody } => {
-                self.zookeeper_sentence((words.refuses, words.refuses_nobody), &[("client", client)], Admit, 1, 60)
+                self.sentence((words.refuses, words.refuses_nobody), &[("client", client)], Admit, 1, 60)
             }
             Reason::Refuses { client, refusal: ConnectRefusal::Behind { last, own } } => {
                 let gaps: Placeholders<'_> = &[("client", client), ("last", last), ("own", own)];
-                self.zookeeper_sentence((words.refuses, words.refuses_behind), gaps, Admit, 2, 80)
+                self.sentence((words.refuses, words.refuses_behind), gaps, Admit, 2, 80)
             }
-            Reason::LetsIn { client, session } => self.zookeeper_sentence(
+            Reason::LetsIn { client, session } => self.sentence(
                 (words.lets_in, words.lets_in_why),
                 &[("client", client), ("session", session)],
                 Admit,
@@ -196,36 +229,22 @@ impl EventExplainer<'_> {
                 65,
             ),
             Reason::TellsOver { client, .. } => {
-                self.zookeeper_sentence((words.tells_over, words.tells_over_why), &[("client", client)], Admit, 4, 65)
+                self.sentence((words.tells_over, words.tells_over_why), &[("client", client)], Admit, 4, 65)
             }
-            Reason::NobodyWaits { session } => self.zookeeper_sentence(
-                (words.nobody_waits, words.nobody_waits_why),
-                &[("session", session)],
-                Admit,
-                4,
-                30,
-            ),
+            Reason::NobodyWaits { session } => {
+                self.sentence((words.nobody_waits, words.nobody_waits_why), &[("session", session)], Admit, 4, 30)
+            }
             Reason::ClientGone { client, .. } => {
-                self.zookeeper_sentence((words.client_gone, words.client_gone_why), &[("client", client)], Track, 2, 60)
+                self.sentence((words.client_gone, words.client_gone_why), &[("client", client)], Track, 2, 60)
             }
             Reason::ClosesAll { clients } => {
                 let clients = node_list(self.lang, clients);
-                self.zookeeper_sentence(
-                    (words.closes_all, words.closes_all_why),
-                    &[("clients", &clients)],
-                    Admit,
-                    5,
-                    65,
-                )
+                self.sentence((words.closes_all, words.closes_all_why), &[("clients", &clients)], Admit, 5, 65)
             }
-            Reason::AnswersPing { client } => self.zookeeper_sentence(
-                (words.answers_ping, words.answers_ping_why),
-                &[("client", client)],
-                Track,
-                1,
-                25,
-            ),
-            _ => self.explain_zookeeper_leader(reason),
+            Reason::AnswersPing { client } => {
+                self.sentence((words.answers_ping, words.answers_ping_why), &[("client", client)], Track, 1, 25)
+            }
+            _ => self.explain_leader(reason),
         }
     }
 
@@ -260,59 +279,53 @@ impl EventExplainer<'_> {
         match reason {
             Reason::Passes { client, wish, leader } => {
                 let gaps: Placeholders<'_> = &[("client", client), ("wish", wish), ("leader", leader)];
-                self.zookeeper_sentence((words.passes, words.passes_why), gaps, Serve, 1, 60)
+                self.sentence((words.passes, words.passes_why), gaps, Serve, 1, 60)
             }
             Reason::Reads { client, request, last, place } => {
                 let why = self.freshness(*place);
                 let gaps: Placeholders<'_> = &[("client", client), ("request", request), ("last", last)];
-                self.zookeeper_sentence((words.reads, why), gaps, Serve, 3, 65)
+                self.sentence((words.reads, why), gaps, Serve, 3, 65)
             }
             Reason::Waits { client, request, behind } => {
                 let gaps: Placeholders<'_> = &[("client", client), ("request", request), ("behind", behind)];
-                self.zookeeper_sentence((words.waits, words.waits_why), gaps, Serve, 4, 70)
+                self.sentence((words.waits, words.waits_why), gaps, Serve, 4, 70)
             }
             Reason::AsksSync { client, leader } => {
                 let gaps: Placeholders<'_> = &[("client", client), ("leader", leader)];
-                self.zookeeper_sentence((words.asks_sync, words.asks_sync_why), gaps, Serve, 2, 65)
+                self.sentence((words.asks_sync, words.asks_sync_why), gaps, Serve, 2, 65)
             }
             Reason::CompletesSync { client } => {
-                self.zookeeper_sentence((words.sync_done, words.sync_done_why), &[("client", client)], Serve, 2, 60)
+                self.sentence((words.sync_done, words.sync_done_why), &[("client", client)], Serve, 2, 60)
             }
             Reason::TellsWatcher { client, event } => {
                 let gaps: Placeholders<'_> = &[("client", client), ("event", event)];
-                self.caveat_if_unsafe(self.zookeeper_sentence(
-                    (words.tells_watcher, words.tells_watcher_why),
-                    gaps,
-                    Serve,
-                    5,
-                    68,
-                ))
+                self.caveat_if_unsafe(self.sentence((words.tells_watcher, words.tells_watcher_why), gaps, Serve, 5, 68))
             }
             Reason::HearsName { client, name } => {
                 let gaps: Placeholders<'_> = &[("client", client), ("name", name)];
-                self.zookeeper_sentence((words.hears_name, words.hears_name_why), gaps, Serve, 3, 45)
+                self.sentence((words.hears_name, words.hears_name_why), gaps, Serve, 3, 45)
             }
             Reason::RestoresPersistentWatches { client, changed } => {
                 let why = if changed.is_some() { words.restores_changed } else { words.restores_why };
                 let path = changed.as_deref().unwrap_or_default();
-                self.zookeeper_sentence((words.restores, why), &[("client", client), ("path", &path)], Serve, 5, 66)
+                self.sentence((words.restores, why), &[("client", client), ("path", &path)], Serve, 5, 66)
             }
             Reason::WatchesAgain { client, missed } => {
                 let gaps: Placeholders<'_> = &[("client", client), ("missed", missed)];
-                self.zookeeper_sentence((words.watches_again, words.watches_again_why), gaps, Serve, 5, 65)
+                self.sentence((words.watches_again, words.watches_again_why), gaps, Serve, 5, 65)
             }
-            _ => self.explain_zookeeper_leader(reason),
+            _ => self.explain_leader(reason),
         }
     }
 
-    fn explain_zookeeper_leader(&self, reason: &Reason) -> Sentence {
+    fn explain_leader(&self, reason: &Reason) -> Sentence {
         use ZooKeeperRule::{Prepare, Serve, Track};
         let words = ZooKeeperStepWords::of(self.lang);
         match reason {
             Reason::Prepares { client, wish, zxid, error: Some(error), .. } => {
                 let gaps: Placeholders<'_> =
                     &[("client", client), ("wish", wish), ("zxid", zxid), ("error", &error.name())];
-                self.zookeeper_sentence((words.cannot, words.cannot_why), gaps, Prepare, 5, 90)
+                self.sentence((words.cannot, words.cannot_why), gaps, Prepare, 5, 90)
             }
             Reason::Prepares { client, wish, zxid, depends_on, error: None } => {
                 let depends = depends_on.unwrap_or(Zxid::ZERO);
@@ -320,41 +333,41 @@ impl EventExplainer<'_> {
                     &[("client", client), ("wish", wish), ("zxid", zxid), ("depends", &depends)];
                 let (why, line) =
                     if depends_on.is_some() { (words.prepares_depends, 3) } else { (words.prepares_why, 4) };
-                self.zookeeper_sentence((words.prepares, why), gaps, Prepare, line, 86)
+                self.sentence((words.prepares, why), gaps, Prepare, line, 86)
             }
             Reason::Revalidates { session, server, lives, .. } => {
                 let texts = match lives {
                     true => (words.revalidates, words.revalidates_why),
                     false => (words.revalidates_not, words.revalidates_not_why),
                 };
-                self.zookeeper_sentence(texts, &[("session", session), ("server", server)], Track, 4, 60)
+                self.sentence(texts, &[("session", session), ("server", server)], Track, 4, 60)
             }
             Reason::HearsOf { sessions } => {
                 let gaps: Placeholders<'_> = &[("count", &sessions.len())];
-                self.zookeeper_sentence((words.hears_of, words.hears_of_why), gaps, Track, 1, 25)
+                self.sentence((words.hears_of, words.hears_of_why), gaps, Track, 1, 25)
             }
             Reason::Expires { session } => {
                 let client = session.client().unwrap_or(NodeId::FIRST);
-                self.zookeeper_sentence((words.expires, words.expires_why), &[("client", &client)], Track, 2, 95)
+                self.sentence((words.expires, words.expires_why), &[("client", &client)], Track, 2, 95)
             }
             Reason::SyncAsked { learner, client, last } => {
                 let known = last.unwrap_or(Zxid::ZERO);
                 let why = if last.is_some() { words.sync_asked_wait } else { words.sync_asked_now };
                 let gaps: Placeholders<'_> = &[("learner", learner), ("client", client), ("last", &known)];
-                self.zookeeper_sentence((words.sync_asked, why), gaps, Serve, 2, 65)
+                self.sentence((words.sync_asked, why), gaps, Serve, 2, 65)
             }
             Reason::TellsSynced { learner, client, zxid } => {
                 let gaps: Placeholders<'_> = &[("learner", learner), ("client", client), ("zxid", zxid)];
-                self.zookeeper_sentence((words.tells_synced, words.tells_synced_why), gaps, Serve, 2, 55)
+                self.sentence((words.tells_synced, words.tells_synced_why), gaps, Serve, 2, 55)
             }
-            // `of_zookeeper` routes the other reasons elsewhere.
-            _ => self.zookeeper_sentence(("", ""), &[], Serve, 0, 0),
+            // `explain` routes the other reasons elsewhere.
+            _ => self.sentence(("", ""), &[], Serve, 0, 0),
         }
     }
 }
 
 /// Returns the rows for a client's memory.
-pub(crate) fn program_rows(client: &ClientView, program: &ZooKeeperClientView, timers: String, lang: Lang) -> Rows {
+fn program_rows(client: &ClientView, program: &ZooKeeperClientView, timers: String, lang: Lang) -> Rows {
     let words = ZooKeeperWords::of(lang);
     let session = program.session.map_or_else(|| words.row_session_none.to_owned(), |session| session.to_string());
     vec![
@@ -369,6 +382,6 @@ pub(crate) fn program_rows(client: &ClientView, program: &ZooKeeperClientView, t
                 .as_ref()
                 .map_or_else(|| words.row_waits_none.to_owned(), |runs| recipe_status_text(runs, lang)),
         ),
-        (StateWords::of(lang).row_timer, timers),
+        (StateLabels::of(lang).row_timer, timers),
     ]
 }

@@ -30,7 +30,7 @@ mod client;
 pub mod console;
 mod examples;
 #[cfg(any(feature = "page", feature = "cli"))]
-pub(crate) mod explain;
+mod explain;
 mod hosts;
 mod inspect;
 #[cfg(feature = "api")]

@@ -1,11 +1,13 @@
 //! The names and shapes of ZooKeeper's session messages.
 
-use super::ZooKeeper;
-use super::words::ZooKeeperWords;
-use crate::engine::node::Kind;
+use super::words::mistakes::mistake_words;
+use super::words::{ZooKeeperWords, timer_words};
+use super::{BroadcastLayer, ZooKeeper};
+use crate::engine::node::{Kind, TimerPurpose, Variant};
 use crate::i18n::Lang;
 use crate::i18n::protocol::Outline::{Round, Square, Star};
 use crate::i18n::protocol::{KindRow, Names};
+use crate::session::{NodeView, TimerView};
 
 impl Names for ZooKeeper {
     fn title(lang: Lang) -> &'static str {
@@ -23,5 +25,17 @@ impl Names for ZooKeeper {
             Kind::Revalidate => KindRow::new("REVALIDATE", "RV", Square, "kind-fetch").thin(),
             _ => return None,
         })
+    }
+
+    fn mistake(variant: Variant, lang: Lang) -> Option<(&'static str, &'static str)> {
+        mistake_words(variant, lang)
+    }
+
+    fn timer_words(node: &NodeView, timer: &TimerView, lang: Lang) -> (&'static str, &'static str) {
+        if node.client.is_some() || timer.waits == TimerPurpose::Session {
+            timer_words(lang, timer.name, timer.waits)
+        } else {
+            BroadcastLayer::timer_words(node, timer, lang)
+        }
     }
 }

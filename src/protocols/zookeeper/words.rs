@@ -7,7 +7,7 @@
 //! | request, to answer | 请求、答复 |
 //! | wish, to prepare | 请求、预处理 |
 
-pub mod guarantees;
+pub(crate) mod mistakes;
 pub mod observed;
 pub mod recipes;
 #[cfg(feature = "page")]
@@ -201,6 +201,8 @@ catalogue! {
         sync_asked_now: "Nothing is under way: the answer follows at once. Nobody else is asked, so a leader that was deposed without knowing it answers as well." | "没有在途的事务：立即回答。这里不询问别人，因此已被取代却不自知的领导者同样会回答。",
         tells_synced: "{node} answers the sync that {learner} sent for {client}." | "{node} 答复 {learner} 代 {client} 发来的 sync。",
         tells_synced_why: "{zxid} is committed, and {learner} hears of that first." | "{zxid} 已提交，{learner} 会先得知此事。",
+        wiped_session: "It starts without a session. Any session that it had lives on until it expires." | "它启动时没有会话。原先若有会话，那个会话会一直存在到过期为止。",
+        released_revalidate: "The leader cannot tell how old it is. If the session still lives, it gives it to {from}, and so takes it away from any server that the client has moved to." | "领导者看不出它是多久以前发出的。只要会话还在，就把会话交给 {from}；即使客户端已转到别的服务器，会话也会从那里被夺走。",
     }
 }
 
@@ -247,4 +249,13 @@ pub fn connection_text(connection: Connection, server: Option<NodeId>, lang: Lan
         Connection::Over => words.over,
     };
     fill(text, &[("server", &server.unwrap_or(NodeId::FIRST))])
+}
+
+catalogue! {
+    /// ZooKeeper's entries in dialogs.
+    pub struct ZooKeeperDialogWords {
+        gallery: "ZooKeeper itself" | "ZooKeeper 本身",
+
+        new_run: "A tree of small nodes, with ZooKeeper" | "一棵小节点的树，用 ZooKeeper",
+    }
 }

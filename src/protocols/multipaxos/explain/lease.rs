@@ -1,17 +1,18 @@
 //! Explains how Multi-Paxos requests, grants and uses leases.
 
+use super::MultiPaxosExplainer;
+use super::rules::MultiPaxosRule;
 use crate::engine::node::Variant;
-use crate::explain::event::{EventExplainer, Placeholders, Sentence};
-pub(crate) use crate::explain::rules::LogRule;
+use crate::explain::event::{Placeholders, Sentence};
 use crate::i18n::lab::variant_name;
-use crate::protocols::log::words::LogStepWords;
 use crate::protocols::multipaxos::Reason;
+use crate::protocols::multipaxos::words::MultiPaxosStepWords;
 
-impl EventExplainer<'_> {
+impl MultiPaxosExplainer<'_> {
     pub(super) fn explain_lease(&self, reason: &Reason) -> Sentence {
-        let words = LogStepWords::of(self.lang);
+        let words = MultiPaxosStepWords::of(self.lang);
         let build = |texts: (&str, &str), gaps: Placeholders<'_>, line: u8, weight: u8| {
-            self.log_sentence(texts, gaps, LogRule::Lease, line, weight)
+            self.sentence(texts, gaps, MultiPaxosRule::Lease, line, weight)
         };
         let mistake = [Variant::LongLease, Variant::NoLeaseMargin].into_iter().find(|made| self.variants.has(*made));
         let mistake_name = mistake.map_or("", |made| variant_name(self.lang, made));

@@ -1,11 +1,13 @@
 //! Explains synchronization in runs that lost a committed transaction, where Zab's usual argument is false.
 
+use super::ZabExplainer;
 use crate::engine::node::NodeId;
-use crate::explain::event::{EventExplainer, Placeholders, Sentence};
+use crate::explain::event::{Placeholders, Sentence};
 use crate::i18n::fill::fill;
 use crate::i18n::naming::entry_name;
 use crate::protocols::zab::words::ZabStepWords;
 use crate::protocols::zab::{Reason, SyncMethod};
+use crate::scenario::ScenarioService;
 use crate::session::EventKind;
 
 /// The event in which a leader chose its epoch's history, or how to synchronize a learner.
@@ -15,13 +17,13 @@ struct Decision {
     learner: Option<NodeId>,
 }
 
-impl EventExplainer<'_> {
+impl ZabExplainer<'_> {
     /// Replaces the usual explanation if the ledger shows that the step leaves out a commit.
-    pub(super) fn unless_commit_lost(&self, reason: &Reason, usual: Sentence) -> Sentence {
-        if self.guarantees_apply { usual } else { self.commit_lost(reason, &usual).unwrap_or(usual) }
+    pub(super) fn unless_commit_lost<S: ScenarioService>(&self, reason: &Reason, usual: Sentence) -> Sentence {
+        if self.guarantees_apply { usual } else { self.commit_lost::<S>(reason, &usual).unwrap_or(usual) }
     }
 
-    fn commit_lost(&self, reason: &Reason, usual: &Sentence) -> Option<Sentence> {
+    fn commit_lost<S: ScenarioService>(&self, reason: &Reason, usual: &Sentence) -> Option<Sentence> {
         let words = ZabStepWords::of(self.lang);
         let (decision, lead, outcome) = match reason {
             Reason::TakesEpoch { .. } => (self.own_decision(None)?, None, words.lost_unnoticed),
@@ -38,7 +40,7 @@ impl EventExplainer<'_> {
             _ => return None,
         };
         let Decision { event, leader, learner } = decision;
-        let lost = self.history.lost_commit(event, leader, learner)?;
+        let lost = self.history.lost_commit::<S>(event, leader, learner)?;
         let gaps: Placeholders<'_> = &[
             ("value", &entry_name(self.lang, &lost.value)),
             ("zxid", &lost.zxid),

@@ -3,8 +3,7 @@
 use crate::engine::node::{NodeId, Slot, Transaction, Value};
 use crate::engine::sim::Simulation;
 use crate::engine::world::World;
-use crate::protocols::zab::{Durable, KeyValue, Reason, Zab, Zxid};
-use crate::protocols::zookeeper::ZooKeeperService;
+use crate::protocols::zab::{Durable, Reason, Zab, Zxid};
 use crate::scenario::ScenarioService;
 use crate::session::{EventKind, ReasonView, RunHistory, TraceView};
 use std::cell::LazyCell;
@@ -12,15 +11,13 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// A committed transaction that a leader and a quorum no longer have, after wiped disks or a mistake.
-#[cfg_attr(not(any(feature = "page", feature = "cli")), allow(dead_code))]
-pub(crate) struct LostCommit {
+pub(super) struct LostCommit {
     pub zxid: Zxid,
     pub value: Value,
     /// Whether a server reported success to the client.
     pub answered: bool,
 }
 
-#[cfg_attr(not(any(feature = "page", feature = "cli")), allow(dead_code))]
 impl RunHistory<'_> {
     /// Returns a message with its content after `position` events. [`Self::message`] returns the content as sent.
     pub(crate) fn message_at(self, id: u32, position: usize) -> Option<Rc<TraceView>> {
@@ -37,12 +34,14 @@ impl RunHistory<'_> {
 
     /// Returns the last commit that `leader` has lost after the event at index `event`. With a `learner`, only commits
     /// in that server's history count.
-    pub(crate) fn lost_commit(self, event: usize, leader: NodeId, learner: Option<NodeId>) -> Option<LostCommit> {
+    pub(super) fn lost_commit<S: ScenarioService>(
+        self,
+        event: usize,
+        leader: NodeId,
+        learner: Option<NodeId>,
+    ) -> Option<LostCommit> {
         let state = self.timeline.state_at(event + 1, *self.moments().get(event)?);
-        if let Some(run) = state.as_any().downcast_ref::<Simulation<Zab<ZooKeeperService>>>() {
-            return self.last_lost(run.world(), event, leader, learner);
-        }
-        self.last_lost(state.as_any().downcast_ref::<Simulation<Zab<KeyValue>>>()?.world(), event, leader, learner)
+        self.last_lost(state.as_any().downcast_ref::<Simulation<Zab<S>>>()?.world(), event, leader, learner)
     }
 
     fn last_lost<S: ScenarioService>(
@@ -117,9 +116,9 @@ impl RunHistory<'_> {
 
 /// Returns a server's history, including writes that have not reached its disk yet.
 fn history_of<S: ScenarioService>(world: &World<Zab<S>>, server: NodeId) -> Option<&Durable<S>> {
-    let place = world.host(server)?;
-    let running = place.running.as_ref().and_then(|running| running.node.server());
-    Some(running.map_or(&place.disk, |server| server.disk()))
+    let host = world.host(server)?;
+    let running = host.running.as_ref().and_then(|running| running.node.server());
+    Some(running.map_or(&host.disk, |server| server.disk()))
 }
 
 /// Compares contents, because wiped servers reuse zxids. A snapshot records only its last zxid.

@@ -5,14 +5,13 @@ use crate::explain::state::Rows;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::node_list;
-use crate::i18n::why::{StateWords, WhyWords};
+use crate::i18n::why::{StateLabels, WhyWords};
 use crate::protocols::log::words::LogWords;
 use crate::protocols::zab::words::{ZabWords, zxid_text};
-use crate::protocols::zab::{ElectionVote, FollowerPhase, LeaderPhase, LearnerProgress, PeerState, Zxid};
-use crate::protocols::zookeeper::words::ZooKeeperWords;
-use crate::session::{EpochsView, LeadingView, LearningView, LookingView, RoleView, ServerView, TraceView, TreeView};
+use crate::protocols::zab::{ElectionVote, FollowerPhase, LeaderPhase, LearnerProgress, PeerState};
+use crate::session::{EpochsView, LeadingView, LearningView, LookingView, RoleView, ServerView, TraceView};
 
-pub(crate) fn disk_rows(server: &ServerView, epochs: &EpochsView, lang: Lang) -> Rows {
+pub(super) fn disk_rows(server: &ServerView, epochs: &EpochsView, lang: Lang) -> Rows {
     let words = ZabWords::of(lang);
     let text = match (server.first, server.end) {
         (_, 0) => words.row_history_none,
@@ -28,7 +27,7 @@ pub(crate) fn disk_rows(server: &ServerView, epochs: &EpochsView, lang: Lang) ->
 }
 
 /// Returns the rows for a server's memory.
-pub(crate) fn server_rows(server: &ServerView, timers: String, lang: Lang) -> Rows {
+pub(super) fn server_rows(server: &ServerView, timers: String, lang: Lang) -> Rows {
     let (words, log) = (ZabWords::of(lang), LogWords::of(lang));
     let (role, with_it, learners) = match &server.role {
         Some(RoleView::Looking(looking)) => (looking_text(looking, lang), String::new(), String::new()),
@@ -42,22 +41,13 @@ pub(crate) fn server_rows(server: &ServerView, timers: String, lang: Lang) -> Ro
         _ => Default::default(),
     };
     let store: Vec<String> = server.store.iter().map(|(key, value)| format!("{key}={value}")).collect();
-    let held = match &server.tree {
-        None => (log.row_store, store.join(WhyWords::of(lang).comma)),
-        Some(TreeView { tree, .. }) => {
-            let words = ZooKeeperWords::of(lang);
-            let gaps: [(&str, &dyn std::fmt::Display); 2] =
-                [("count", &tree.len()), ("zxid", &Zxid::from(tree.last()))];
-            (words.row_tree, fill(words.row_tree_text, &gaps))
-        }
-    };
     vec![
         (log.row_role, role),
         (words.row_with_it, with_it),
         (words.row_learners, learners),
         (words.row_delivered, fill(words.row_delivered_text, &[("commit", &server.commit)])),
-        held,
-        (StateWords::of(lang).row_timer, timers),
+        (log.row_store, store.join(WhyWords::of(lang).comma)),
+        (StateLabels::of(lang).row_timer, timers),
     ]
 }
 
@@ -104,7 +94,7 @@ fn learner_text(learner: LearnerProgress, lang: Lang) -> &'static str {
     }
 }
 
-pub(crate) fn message_rows(trace: &TraceView, lang: Lang) -> Rows {
+pub(super) fn message_rows(trace: &TraceView, lang: Lang) -> Rows {
     let words = ZabWords::of(lang);
     let content = &trace.content;
     let mut rows = Vec::new();

@@ -1,19 +1,20 @@
 //! Explains Zab's synchronization phase, at the leader and at its learners.
 
+use super::ZabExplainer;
+use super::rules::ZabRule;
 use crate::engine::node::Variant;
-use crate::explain::event::{EventExplainer, Placeholders, Sentence};
-pub(crate) use crate::explain::rules::ZabRule;
+use crate::explain::event::{Placeholders, Sentence};
 use crate::i18n::lab::variant_name;
 use crate::protocols::zab::words::ZabStepWords;
 use crate::protocols::zab::{Reason, SnapshotCause, SyncMethod, Zxid};
 
-impl EventExplainer<'_> {
-    pub(super) fn zab_leader_synchronizes(&self, reason: &Reason) -> Sentence {
+impl ZabExplainer<'_> {
+    pub(super) fn explain_leader_synchronizes(&self, reason: &Reason) -> Sentence {
         let words = ZabStepWords::of(self.lang);
         match reason {
             Reason::TakesEpoch { epoch, history } => {
                 let gaps: Placeholders<'_> = &[("epoch", epoch), ("history", history)];
-                self.caveat_if_unsafe(self.zab_sentence(
+                self.caveat_if_unsafe(self.sentence(
                     (words.takes_epoch, words.takes_epoch_why),
                     gaps,
                     ZabRule::Discover,
@@ -43,16 +44,16 @@ impl EventExplainer<'_> {
                 let weight = if *by == SyncMethod::Nothing { 52 } else { 78 };
                 let (last, to) = (self.zxid(*last), self.zxid(*to));
                 let gaps: Placeholders<'_> = &[("learner", learner), ("last", &last), ("to", &to)];
-                let sentence = self.zab_sentence(texts, gaps, ZabRule::Synchronize, line, weight);
+                let sentence = self.sentence(texts, gaps, ZabRule::Synchronize, line, weight);
                 if *by == SyncMethod::Truncation { self.caveat_if_unsafe(sentence) } else { sentence }
             }
             Reason::QueuesOutstanding { learner, count } => {
                 let gaps: Placeholders<'_> = &[("learner", learner), ("count", count)];
-                self.zab_sentence((words.queues, words.queues_why), gaps, ZabRule::Synchronize, 5, 55)
+                self.sentence((words.queues, words.queues_why), gaps, ZabRule::Synchronize, 5, 55)
             }
             Reason::NewLeaderAcked { from, have, need } => {
                 let gaps: Placeholders<'_> = &[("from", from), ("have", have), ("need", need)];
-                let build = |texts| self.zab_sentence(texts, gaps, ZabRule::Synchronize, 5, 52);
+                let build = |texts| self.sentence(texts, gaps, ZabRule::Synchronize, 5, 52);
                 match self.is_voter(*from) {
                     true => self.guarantee(build((words.new_leader_acked, words.new_leader_acked_why))),
                     false => build((words.new_leader_noted, words.observes)),
@@ -62,7 +63,7 @@ impl EventExplainer<'_> {
                 let early = Variant::ActiveUnsynchronized;
                 let mistake = variant_name(self.lang, early);
                 let gaps: Placeholders<'_> = &[("epoch", epoch), ("history", history), ("mistake", &mistake)];
-                let build = |why: &str| self.zab_sentence((words.established, why), gaps, ZabRule::Synchronize, 6, 92);
+                let build = |why: &str| self.sentence((words.established, why), gaps, ZabRule::Synchronize, 6, 92);
                 match self.variants.has(early) {
                     true => build(words.established_early),
                     false => self.caveat_if_unsafe(build(words.established_why)),
@@ -71,30 +72,24 @@ impl EventExplainer<'_> {
             Reason::TellsUpToDate { to, committed } => {
                 let committed = self.zxid(*committed);
                 let gaps: Placeholders<'_> = &[("to", to), ("committed", &committed)];
-                self.zab_sentence(
-                    (words.tells_up_to_date, words.tells_up_to_date_why),
-                    gaps,
-                    ZabRule::Synchronize,
-                    6,
-                    50,
-                )
+                self.sentence((words.tells_up_to_date, words.tells_up_to_date_why), gaps, ZabRule::Synchronize, 6, 50)
             }
-            _ => self.zab_broadcast(reason),
+            _ => self.explain_broadcast(reason),
         }
     }
 
-    pub(super) fn zab_learner_synchronizes(&self, reason: &Reason) -> Sentence {
+    pub(super) fn explain_learner_synchronizes(&self, reason: &Reason) -> Sentence {
         let words = ZabStepWords::of(self.lang);
         match reason {
             Reason::IsBroughtTo { to } => {
                 let (is_there, to) = (self.last_zxid() == Some(*to), self.zxid(*to));
                 let why = if is_there { words.is_there_why } else { words.is_brought_to_why };
-                self.zab_sentence((words.is_brought_to, why), &[("to", &to)], ZabRule::Take, 0, 50)
+                self.sentence((words.is_brought_to, why), &[("to", &to)], ZabRule::Take, 0, 50)
             }
             Reason::Truncates { to, lost } => {
                 let to = self.zxid(*to);
                 let gaps: Placeholders<'_> = &[("to", &to), ("lost", lost)];
-                self.zab_sentence((words.truncates, words.truncates_why), gaps, ZabRule::Take, 1, 84)
+                self.sentence((words.truncates, words.truncates_why), gaps, ZabRule::Take, 1, 84)
             }
             Reason::InstallsSnapshot { count, last, behind, .. } => {
                 let gaps: Placeholders<'_> = &[("count", count), ("last", last), ("behind", behind)];
@@ -104,23 +99,23 @@ impl EventExplainer<'_> {
                     (0, _) => words.installs_why,
                     _ => words.installs_behind,
                 };
-                self.caveat_if_unsafe(self.zab_sentence((lead, why), gaps, ZabRule::Take, 1, 82))
+                self.caveat_if_unsafe(self.sentence((lead, why), gaps, ZabRule::Take, 1, 82))
             }
             Reason::TakesHistory { txn } => {
-                self.zab_txn((words.takes_history, words.takes_history_why), txn, ZabRule::Take, 1, 56)
+                self.explain_txn((words.takes_history, words.takes_history_why), txn, ZabRule::Take, 1, 56)
             }
             Reason::TakesInformed { txn } => {
-                self.zab_txn((words.takes_history, words.takes_informed), txn, ZabRule::Log, 4, 56)
+                self.explain_txn((words.takes_history, words.takes_informed), txn, ZabRule::Log, 4, 56)
             }
             Reason::TakesNewLeader { epoch } => {
                 let texts = (words.takes_new_leader, words.takes_new_leader_why);
-                self.caveat_if_wrong_rules(self.zab_sentence(texts, &[("epoch", epoch)], ZabRule::Take, 2, 70))
+                self.caveat_if_wrong_rules(self.sentence(texts, &[("epoch", epoch)], ZabRule::Take, 2, 70))
             }
             Reason::IsUpToDate { committed } => {
                 let texts = (words.is_up_to_date, words.is_up_to_date_why);
-                self.zab_sentence(texts, &[("committed", &self.zxid(*committed))], ZabRule::Take, 3, 75)
+                self.sentence(texts, &[("committed", &self.zxid(*committed))], ZabRule::Take, 3, 75)
             }
-            _ => self.zab_broadcast(reason),
+            _ => self.explain_broadcast(reason),
         }
     }
 }

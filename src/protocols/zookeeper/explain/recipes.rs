@@ -1,24 +1,25 @@
 //! Explains the steps of ZooKeeper recipes: locks, elections, barriers and queues.
 
-use crate::explain::event::{EventExplainer, Placeholders, Sentence};
-pub(crate) use crate::explain::rules::ZooKeeperRule;
+use super::ZooKeeperExplainer;
+use super::rules::ZooKeeperRule;
+use crate::explain::event::{Placeholders, Sentence};
 use crate::protocols::zookeeper::console::RecipeReport;
 use crate::protocols::zookeeper::words::recipes::recipe_step_words;
 
-impl EventExplainer<'_> {
-    pub(crate) fn explain_recipe(&self, says: &RecipeReport) -> Sentence {
-        let (lead, why, argument) = recipe_step_words(self.lang, says);
+impl ZooKeeperExplainer<'_> {
+    pub(super) fn explain_recipe(&self, report: &RecipeReport) -> Sentence {
+        let (lead, why, argument) = recipe_step_words(self.lang, report);
         let gaps: Placeholders<'_> =
             &["path", "own", "before", "count", "data", "error"].map(|gap| (gap, &argument as _));
-        let (rule, line) = rule_of(says);
-        self.zookeeper_sentence((lead, why), gaps, rule, line, 88)
+        let (rule, line) = rule_of(report);
+        self.sentence((lead, why), gaps, rule, line, 88)
     }
 }
 
 /// Returns the recipe's rule and the line to highlight.
-fn rule_of(says: &RecipeReport) -> (ZooKeeperRule, u8) {
+fn rule_of(report: &RecipeReport) -> (ZooKeeperRule, u8) {
     use ZooKeeperRule::{Barrier, Queue, TakeFrom};
-    match says {
+    match report {
         RecipeReport::Begins(_) | RecipeReport::BeginsAnew | RecipeReport::GivesUp(_) => (Queue, 0),
         RecipeReport::Queues(_) => (Queue, 1),
         RecipeReport::Has(_) => (Queue, 3),

@@ -56,9 +56,9 @@ catalogue! {
 }
 
 /// Returns a recipe step's lead template, its reason template, and the one value that fills their placeholders.
-pub fn recipe_step_words(lang: Lang, says: &RecipeReport) -> (&'static str, &'static str, String) {
+pub fn recipe_step_words(lang: Lang, report: &RecipeReport) -> (&'static str, &'static str, String) {
     let words = RecipeWords::of(lang);
-    match says {
+    match report {
         RecipeReport::Begins(path) => (words.begins, words.begins_why, path.to_string()),
         RecipeReport::Queues(own) => (words.queues, words.queues_why, own.to_string()),
         RecipeReport::Comes(own) => (words.comes, words.comes_why, own.to_string()),

@@ -1,30 +1,28 @@
 //! Explains steps when Paxos's guarantees do not apply: a mistake is on, quorums may not intersect, a disk was wiped or
 //! a message was forged. These sentences name any faulty rule and claim no guarantee.
 
+use super::SynodExplainer;
+use super::rules::SynodRule;
 use crate::engine::node::{Ballot, Variant, Vote};
-use crate::explain::event::{EventExplainer, Placeholders, Sentence};
-pub(crate) use crate::explain::rules::Rule;
+use crate::explain::event::{Placeholders, Sentence};
+use crate::explain::rules::CommonRule;
 use crate::i18n::fill::fill;
-use crate::i18n::lab::{LabStepWords, LabWords, variant_name};
 use crate::i18n::naming::{node_list, vote_text};
+use crate::protocols::synod::words::{SynodLabWords, SynodStepWords};
 use crate::protocols::synod::{BallotCause, Mistake, Reason};
 
-impl EventExplainer<'_> {
-    fn lab_words(&self) -> &'static LabStepWords {
-        LabStepWords::of(self.lang)
-    }
-
-    fn mistake_name(&self, variant: Variant) -> String {
-        fill(LabWords::of(self.lang).mistake, &[("name", &variant_name(self.lang, variant))])
+impl SynodExplainer<'_> {
+    fn lab_words(&self) -> &'static SynodLabWords {
+        SynodLabWords::of(self.lang)
     }
 
     /// Builds a warning about a faulty rule, which has no line in the pseudocode.
     fn faulty_rule(&self, lead: &str, why: &str, gaps: Placeholders<'_>, weight: u8) -> Sentence {
-        Sentence { line: None, bad: true, ..self.sentence(lead, why, gaps, Rule::Network, 0, weight) }
+        Sentence { line: None, bad: true, ..self.sentence((lead, why), gaps, CommonRule::Network, 0, weight) }
     }
 
     /// Adapts `sentence`, the explanation for a correct run, to a run without guarantees.
-    pub(crate) fn without_guarantees(&self, reason: &Reason, sentence: Sentence) -> Sentence {
+    pub(super) fn without_guarantees(&self, reason: &Reason, sentence: Sentence) -> Sentence {
         let words = self.lab_words();
         let why = |why: String| Sentence { why, ..sentence.clone() };
         match reason {
@@ -67,7 +65,7 @@ impl EventExplainer<'_> {
     fn learned_in_lab(&self, reason: &Reason, sentence: Sentence) -> Sentence {
         let words = self.lab_words();
         let both = |lead: &str, why: &str, gaps: Placeholders<'_>| {
-            let Sentence { lead, why, .. } = self.sentence(lead, why, gaps, Rule::Learn, 0, 0);
+            let Sentence { lead, why, .. } = self.sentence((lead, why), gaps, SynodRule::Learn, 0, 0);
             Sentence { lead, why, ..sentence.clone() }
         };
         match reason {
@@ -104,7 +102,7 @@ impl EventExplainer<'_> {
                 let gaps: Placeholders<'_> = &[("value", &vote.value), ("known", &known.value)];
                 let is_chosen = |vote: &Vote| self.view.chosen.iter().any(|chosen| chosen.vote.value == vote.value);
                 let why = if is_chosen(vote) && is_chosen(known) {
-                    self.words.contradicted_why
+                    SynodStepWords::of(self.lang).contradicted_why
                 } else {
                     words.contradicted_why
                 };
@@ -114,15 +112,10 @@ impl EventExplainer<'_> {
         }
     }
 
-    /// Whether a mistake makes nodes forget promises or votes in a crash.
-    pub(crate) fn forgets(&self) -> bool {
-        self.variants.has(Variant::LosePromise) || self.variants.has(Variant::LoseVote)
-    }
-
     fn kept_in_lab(&self, promised: Option<Ballot>, vote: Option<&Vote>) -> String {
         let words = self.lab_words();
         let text = match (promised, vote) {
-            (None, _) => self.words.recovered_vote_alone,
+            (None, _) => SynodStepWords::of(self.lang).recovered_vote_alone,
             (_, Some(_)) => words.recovered_vote,
             (_, None) => words.recovered_promise,
         };
@@ -193,18 +186,9 @@ impl EventExplainer<'_> {
         Sentence { why: self.joined(&parts), line, bad: wrong, ..sentence }
     }
 
-    /// Says whether the vote just cast is on disk.
-    pub(crate) fn vote_durability(&self) -> String {
-        let words = self.lab_words();
-        match self.variants.has(Variant::LoseVote) {
-            true => fill(words.vote_unwritten, &[("mistake", &self.mistake_name(Variant::LoseVote))]),
-            false => words.vote_written.to_owned(),
-        }
-    }
-
     /// Explains the effect of a faulty rule.
-    pub(crate) fn mistake(&self, mistake: &Mistake) -> Sentence {
-        let (words, steps) = (self.lab_words(), self.words);
+    pub(super) fn mistake(&self, mistake: &Mistake) -> Sentence {
+        let (words, steps) = (self.lab_words(), SynodStepWords::of(self.lang));
         let name = self.mistake_name(mistake.variant());
         match mistake {
             Mistake::BallotNotAbove { ballot, promised } => {
@@ -238,7 +222,7 @@ impl EventExplainer<'_> {
                 self.faulty_rule(steps.promise_counted, words.promise_stale_why, gaps, 58)
             }
             Mistake::Proposes { vote, used, forced: (who, highest), .. } => {
-                let (highest_said, right) = (vote_text(self.lang, highest), &highest.value);
+                let (highest_name, right) = (vote_text(self.lang, highest), &highest.value);
                 let (other_who, other) = used
                     .as_ref()
                     .map_or_else(Default::default, |(who, vote)| (who.to_string(), vote_text(self.lang, vote)));
@@ -247,7 +231,7 @@ impl EventExplainer<'_> {
                     ("value", &vote.value),
                     ("ballot", &vote.ballot),
                     ("who", who),
-                    ("vote", &highest_said),
+                    ("vote", &highest_name),
                     ("right", right),
                     ("other", &other),
                     ("other_who", &other_who),

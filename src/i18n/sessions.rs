@@ -1,10 +1,10 @@
-//! Texts for ZooKeeper's session guarantees.
+//! Texts for the guarantees of client sessions.
 
 use crate::engine::world::{MisorderedObservation, SessionGuarantee, SessionViolation};
 use crate::i18n::Lang;
 use crate::i18n::fill::{catalogue, fill};
 use crate::i18n::naming::entry_name;
-use crate::protocols::zab::Zxid;
+use crate::i18n::order::transaction_number;
 
 catalogue! {
     /// Names, definitions and violation texts for the guarantees.
@@ -44,16 +44,17 @@ pub fn promise(lang: Lang, promise: SessionGuarantee) -> (&'static str, &'static
 
 /// Returns the short verdict for a violated guarantee.
 #[inline(never)]
-pub fn verdict(lang: Lang, broken: SessionGuarantee) -> String {
+pub fn guarantee_verdict(lang: Lang, broken: SessionGuarantee) -> String {
     fill(PromiseWords::of(lang).broken, &[("name", &promise(lang, broken).0)])
 }
 
 /// Describes the evidence that a guarantee is violated.
 pub fn broken_text(lang: Lang, broken: &SessionViolation) -> String {
     let words = PromiseWords::of(lang);
-    let of_sight = |text: &str, sight: &MisorderedObservation| {
-        let [last, before] = [sight.shown.last, sight.before].map(|(epoch, counter)| Zxid::new(epoch, counter));
-        fill(text, &[("client", &sight.client), ("last", &last), ("before", &before)])
+    let describe = |text: &str, observation: &MisorderedObservation| {
+        let [last, before] =
+            [observation.shown.last, observation.before].map(|(epoch, counter)| transaction_number(epoch, counter));
+        fill(text, &[("client", &observation.client), ("last", &last), ("before", &before)])
     };
     match broken {
         SessionViolation::OutOfOrder(first, second) => {
@@ -61,8 +62,8 @@ pub fn broken_text(lang: Lang, broken: &SessionViolation) -> String {
             let text = if broken.is_done_twice() { words.done_twice } else { words.out_of_order };
             fill(text, &[("node", &first.server), ("first", &one), ("second", &other)])
         }
-        SessionViolation::Older(sight) => of_sight(words.older, sight),
-        SessionViolation::Late(sight) => of_sight(words.late, sight),
+        SessionViolation::Older(observation) => describe(words.older, observation),
+        SessionViolation::Late(observation) => describe(words.late, observation),
         SessionViolation::Torn(done) | SessionViolation::Outlives(done) => {
             let text = if matches!(broken, SessionViolation::Torn(_)) { words.torn } else { words.outlives };
             fill(text, &[("node", &done.server), ("entry", &entry_name(lang, &done.transaction.value))])

@@ -1,0 +1,87 @@
+//! Texts for connections, and for the commands that fire a named timer.
+
+use crate::engine::node::{NodeId, TimerName};
+use crate::i18n::Lang;
+use crate::i18n::fill::{catalogue, fill};
+
+catalogue! {
+    /// Labels, commands, refusals and explanations.
+    pub struct ConnectionWords {
+        label_broken: "{one} – {other} breaks" | "{one} – {other} 断开",
+        break_connection: "Break the connection" | "断开连接",
+        command_break: "break {one}–{other}" | "断开 {one}–{other}",
+        no_connection: "{one} and {other} have no connection that could break." | "{one} 与 {other} 之间没有可断开的连接。",
+        command_naming: "name {leader} to {node} as its leader" | "向 {node} 指定领导者 {leader}",
+        command_fire_of: "fire {node}’s timer “{timer}”" | "触发 {node} 的定时器“{timer}”",
+        command_notice: "{node} notices that its connection with {peer} is gone" | "{node} 察觉它与 {peer} 的连接已断",
+        no_such_timer: "{node}’s timer “{timer}” is not running." | "{node} 的定时器“{timer}”没有在运行。",
+        no_naming: "No leader can be named to {node} now: it does not look for one, or no oracle elects." | "此刻不能向 {node} 指定领导者：它没有在寻找领导者，或者选举不由预言者决定。",
+        nothing_to_notice: "{node} has nothing to notice of its connection with {peer} now." | "{node} 与 {peer} 的连接此刻没有什么可察觉的。",
+        not_next: "on its connection others come first" | "它的连接上还有别的消息排在前面",
+        mark_disconnected: "connection gone" | "连接已断",
+        connection: "connection" | "连接",
+        broken: "The connection of {one} and {other} breaks." | "{one} 与 {other} 的连接断开。",
+        broken_why: "All that was under way on it is lost: the end of what each has sent, never something from the middle. Both will notice." | "途中的一切都丢失了：丢的是各自所发内容的末尾，绝不会是中间。双方都会察觉。",
+        lost: "{message} is lost with its connection." | "{message} 随连接一起丢失。",
+        lost_why: "A connection that is gone loses what was last sent on it." | "连接一断，最后在它上面发送的就丢失了。",
+        vanished: "{message} for {to} goes nowhere." | "发给 {to} 的 {message} 无法送达。",
+        vanished_why: "The connection of {node} and {to} is gone already. {node} does not know that yet, and what it sends before it notices is lost." | "{node} 与 {to} 的连接已断。{node} 还不知道；在察觉之前，它发送的都会丢失。",
+        stream_lost_also: "With it the connection breaks, and everything behind it is lost too." | "连接随之断开，其后的一切也都丢失。",
+    }
+}
+
+/// Formats the command that breaks a connection.
+#[inline(never)]
+pub fn command_break(lang: Lang, one: &NodeId, other: &NodeId) -> String {
+    fill(ConnectionWords::of(lang).command_break, &[("one", one), ("other", other)])
+}
+
+/// Says that there is no connection to break.
+#[inline(never)]
+pub fn no_connection(lang: Lang, one: &NodeId, other: &NodeId) -> String {
+    fill(ConnectionWords::of(lang).no_connection, &[("one", one), ("other", other)])
+}
+
+/// Formats the command that fires a named timer.
+#[inline(never)]
+pub fn command_fire_of(lang: Lang, node: &NodeId, timer: TimerName) -> String {
+    match timer {
+        TimerName::Naming(leader) => {
+            fill(ConnectionWords::of(lang).command_naming, &[("node", node), ("leader", &leader)])
+        }
+        timer => fill(ConnectionWords::of(lang).command_fire_of, &[("node", node), ("timer", &timer)]),
+    }
+}
+
+/// Formats the command that makes a node notice a closed connection.
+#[inline(never)]
+pub fn command_notice(lang: Lang, node: &NodeId, peer: &NodeId) -> String {
+    fill(ConnectionWords::of(lang).command_notice, &[("node", node), ("peer", peer)])
+}
+
+/// Says that the named timer is not running.
+#[inline(never)]
+pub fn no_such_timer(lang: Lang, node: &NodeId, timer: TimerName) -> String {
+    match timer {
+        TimerName::Naming(_) => fill(ConnectionWords::of(lang).no_naming, &[("node", node)]),
+        timer => fill(ConnectionWords::of(lang).no_such_timer, &[("node", node), ("timer", &timer)]),
+    }
+}
+
+/// Says that the node has no closed connection to notice.
+#[inline(never)]
+pub fn nothing_to_notice(lang: Lang, node: &NodeId, peer: &NodeId) -> String {
+    fill(ConnectionWords::of(lang).nothing_to_notice, &[("node", node), ("peer", peer)])
+}
+
+/// Returns the marker shown where a message was lost with its connection.
+#[inline(never)]
+pub fn mark_disconnected(lang: Lang) -> &'static str {
+    ConnectionWords::of(lang).mark_disconnected
+}
+
+/// Returns the label for breaking a connection.
+#[inline(never)]
+pub fn break_word(lang: Lang) -> &'static str {
+    ConnectionWords::of(lang).break_connection
+}

@@ -1,0 +1,54 @@
+//! The blocks of pseudocode for single-decree Paxos.
+
+use crate::explain::rules::Pseudocode;
+use crate::i18n::Lang;
+use crate::protocols::synod::words::SynodRuleWords;
+
+#[derive(Clone, Copy)]
+pub(super) enum SynodRule {
+    /// A client's request arrives.
+    Request,
+    /// Phase 1a.
+    Begin,
+    /// Phase 1b.
+    Promise,
+    /// Phase 2a.
+    Propose,
+    /// Phase 2b.
+    Vote,
+    /// A learner counts votes.
+    Learn,
+    /// A learner receives a `Chosen` message.
+    Told,
+    /// A proposer receives a refusal.
+    Refused,
+    Timer,
+}
+
+impl Pseudocode for SynodRule {
+    fn text(self, lang: Lang) -> &'static str {
+        let words = SynodRuleWords::of(lang);
+        match self {
+            SynodRule::Request => words.rule_request,
+            SynodRule::Begin => words.rule_begin,
+            SynodRule::Promise => words.rule_promise,
+            SynodRule::Propose => words.rule_propose,
+            SynodRule::Vote => words.rule_vote,
+            SynodRule::Learn => words.rule_learn,
+            SynodRule::Told => words.rule_told,
+            SynodRule::Refused => words.rule_refused,
+            SynodRule::Timer => words.rule_timer,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::explain::rules::assert_rules_fit;
+
+    #[test]
+    fn rules_fit_the_panel() {
+        assert_rules_fit(SynodRuleWords::all());
+    }
+}
