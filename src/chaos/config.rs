@@ -4,7 +4,7 @@ use crate::engine::node::{NodeId, Value};
 use crate::engine::sim::{Command, MAX_SPAN_TICKS};
 use crate::protocols::ProtocolName;
 use crate::protocols::zab::Election;
-use crate::scenario::{Scenario, Settings, Statement};
+use crate::scenario::{Scenario, Settings, Statement, command_word};
 
 /// The number of ballots that a proposer may lose after healing.
 ///
@@ -126,7 +126,9 @@ fn not_tried(scenario: &Scenario) -> Vec<String> {
     let settings = &scenario.settings;
     let (is_zookeeper, wipes) = (settings.protocol == ProtocolName::ZooKeeper, scenario.allowance().wipes);
     let fault = |what: &Statement| match what {
-        Statement::Command(Command::Alter(_)) if !settings.signed => Some("alter".to_owned()),
+        // An altered message with a signature is only a lost message.
+        Statement::Command(Command::Alter(_)) if settings.signed => None,
+        Statement::Command(command) if !command.facts().is_in_chaos => Some(command_word(command).to_owned()),
         Statement::Command(Command::Pause { .. }) if !is_zookeeper => Some("pause".to_owned()),
         Statement::Command(Command::SetDisk { .. }) if !is_zookeeper => Some("set disk".to_owned()),
         Statement::Command(Command::Wipe(node)) if node.is_client() || wipes == 0 => Some(format!("wipe {node}")),

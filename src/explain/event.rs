@@ -46,8 +46,11 @@ pub fn sentences(lang: Lang, event: &EventView, history: RunHistory<'_>, view: &
     let variants: Variants = view.variants.iter().copied().collect();
     let quorums = view.quorum_sizes;
     let faults = UntoleratedFaults::up_to(event, history);
-    let guarantees_apply =
-        variants.is_empty() && quorums.intersect(view.voter_count) && !faults.server_wiped && !faults.forged;
+    let guarantees_apply = variants.is_empty()
+        && quorums.intersect(view.voter_count)
+        && !faults.server_wiped
+        && !faults.forged
+        && !faults.other;
     let words = EventWords::of(lang);
     let node = event.node;
     let explainer = EventExplainer {
@@ -318,11 +321,16 @@ impl EventExplainer<'_> {
                 let link = format!("{from} {arrow} {to}");
                 fill(words.set_link_latency, &[("link", &link), ("span", latency)])
             }
-            Command::SetDisk { node, ticks } => {
-                let (lead, why) = faults::disk_set(self.lang, *node, *ticks);
-                return Sentence { lead, why: why.to_owned(), line: None, weight: 60, bad: false };
+            other => {
+                let faults::FaultDescription { lead, why, .. } = faults::describe(self.lang, other);
+                return Sentence {
+                    lead,
+                    why: why.to_owned(),
+                    line: None,
+                    weight: 60,
+                    bad: !other.facts().is_tolerated,
+                };
             }
-            other => command_name(self.lang, other),
         };
         Sentence { lead, why: words.set_why.to_owned(), line: None, weight: 60, bad: false }
     }

@@ -66,6 +66,11 @@ pub fn format_command(command: &Command) -> String {
     if arguments.is_empty() { word.to_owned() } else { format!("{word} {arguments}") }
 }
 
+/// Returns the keyword that starts a command's line.
+pub(crate) fn command_word(command: &Command) -> &'static str {
+    commands::print(command).0
+}
+
 /// Formats an expectation, such as `expect n2 promised 3.n1`.
 pub fn format_expectation(expectation: &Expectation) -> String {
     let ballot = |ballot: &Option<Ballot>| ballot.map_or_else(|| "nothing".to_owned(), |ballot| ballot.to_string());

@@ -123,6 +123,11 @@ impl<'a> RunHistory<'a> {
         delivered.filter_map(|(_, id)| self.ended_by(*id)).min()
     }
 
+    /// Returns the index of the first general event whose command the protocols do not tolerate.
+    pub fn first_untolerated_command(self) -> Option<usize> {
+        self.event_index.first_untolerated
+    }
+
     /// Returns the notable events in order.
     pub fn noted(self) -> &'a [NotableEvent] {
         &self.event_index.noted
@@ -241,6 +246,7 @@ pub(crate) struct EventIndex {
     holds: Vec<(usize, u32)>,
     /// The event index and message ID of each `alter`.
     altered: Vec<(usize, u32)>,
+    first_untolerated: Option<usize>,
     noted: Vec<NotableEvent>,
     /// Indexed by slot.
     first_chosen: Vec<Option<FirstChosen>>,
@@ -353,6 +359,9 @@ impl EventIndex {
         if let EventKind::Altered(id) = event.what {
             self.altered.push((place, id));
         }
+        if matches!(&event.what, EventKind::Set(command) if !command.facts().is_tolerated) {
+            self.first_untolerated.get_or_insert(place);
+        }
         let goes_down = event.what == EventKind::Crashed || event.crashed_after.is_some();
         let comes_up = matches!(event.what, EventKind::Restarted | EventKind::Wiped);
         let turned = event.node.filter(|_| goes_down || comes_up).map(|node| (node, !goes_down));
@@ -461,6 +470,7 @@ impl EventIndex {
         self.partial_block.take();
         self.noted.retain(|noted| noted.place < position);
         self.altered.retain(|(place, _)| *place < position);
+        self.first_untolerated.take_if(|index| *index >= position);
         self.holds.retain(|(place, _)| *place < position);
         self.broken.retain(|(place, ..)| *place < position);
         self.responses.truncate(position);
@@ -507,7 +517,6 @@ impl MessageFate {
 }
 
 fn is_fault(event: &EventView) -> bool {
-    use crate::engine::sim::Command::{SetDuplication, SetLinkLoss, SetLoss};
     match &event.what {
         EventKind::Crashed
         | EventKind::Paused(_)
@@ -516,7 +525,7 @@ fn is_fault(event: &EventView) -> bool {
         | EventKind::Altered(_)
         | EventKind::Duplicated(..) => true,
         EventKind::Rewired { cut, .. } => !cut.is_empty(),
-        EventKind::Set(command) => matches!(command, SetLoss(_) | SetLinkLoss(..) | SetDuplication(_)),
+        EventKind::Set(command) => command.facts().is_fault,
         _ => event.crashed_after.is_some(),
     }
 }

@@ -11,10 +11,10 @@ use super::example::{Example, Need};
 use super::{CheckFrom, Session};
 use crate::engine::node::{NodeId, Value, Variant};
 use crate::engine::search::{Question, SearchBudget};
-use crate::engine::sim::{Moment, ScriptEntry};
+use crate::engine::sim::{Command, Moment, ScriptEntry};
 use crate::engine::world::Property;
 use crate::protocols::with_protocol;
-use crate::scenario::{ComparisonMode, Scenario, Statement, allowance_of, requests_of};
+use crate::scenario::{ComparisonMode, Scenario, Statement, allowance_of, command_word, requests_of};
 use std::rc::Rc;
 
 /// The maximum number of replayed events, divided equally among the branches.
@@ -51,6 +51,8 @@ pub enum Omission {
     Mistake(Variant, Vec<Need>),
     /// No property describes the harm of this mistake.
     Harm(Variant),
+    /// The script contains the fault with this keyword, which no search covers.
+    Fault(&'static str),
 }
 
 impl Omission {
@@ -60,6 +62,7 @@ impl Omission {
             Omission::Run(_) => "run",
             Omission::Property(_) => "property",
             Omission::Alter => "alter",
+            Omission::Fault(word) => word,
             Omission::Clocks => "clocks",
             Omission::Ballots(_) => "ballots",
             Omission::Crashes(_) => "crashes",
@@ -88,6 +91,8 @@ pub(super) struct Scope {
     requests: Vec<(NodeId, Value)>,
     allowance: SearchBudget,
     runs: Vec<OwnRun>,
+    /// The keywords of the scripts' faults that no search covers.
+    unsearched: Vec<&'static str>,
 }
 
 struct OwnRun {
@@ -120,9 +125,24 @@ impl Session {
             state,
             requests: requests_of(&to_come),
             allowance: allowance_of(allow, &to_come),
+            unsearched: unsearched_faults(branches),
             runs: branches.iter().map(run).collect(),
         }
     }
+}
+
+/// Includes faults before the start of the search, because their effects may last.
+fn unsearched_faults(branches: &[Branch]) -> Vec<&'static str> {
+    let lines = branches.iter().flat_map(|branch| branch.lines.iter());
+    let mut words = Vec::from_iter(lines.filter_map(|line| match &line.item.what {
+        // The replay decides whether an altered message matters.
+        Statement::Command(Command::Alter(_)) => None,
+        Statement::Command(command) if !command.facts().is_searched => Some(command_word(command)),
+        _ => None,
+    }));
+    words.sort_unstable();
+    words.dedup();
+    words
 }
 
 /// The branch's script. Only playing the branch tells when each `run until` ends, so a copy plays up to the last one.
@@ -147,6 +167,7 @@ impl Scope {
         let mut omissions =
             Vec::from_iter(asked.map(Omission::Run).or_else(|| broken().next().map(Omission::Property)));
         omissions.extend(beyond);
+        omissions.extend(self.unsearched.iter().copied().map(Omission::Fault));
         omissions.extend(settings.load.map(|_| Omission::Load));
         omissions.extend(settings.beside.map(Omission::Beside));
         if questions.iter().any(|question| matches!(question, Question::Holds(_) | Question::VotingStep)) {

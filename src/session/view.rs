@@ -323,7 +323,7 @@ pub enum EventKind {
     },
     /// The connection between these nodes broke.
     Broken(NodeId, NodeId),
-    /// A setting of the network changed.
+    /// The general event of a command that has no event of its own, such as a change of a network or disk setting.
     Set(Command),
     /// A scripted command failed.
     Impossible(Command, crate::engine::sim::CommandError),

@@ -1,4 +1,16 @@
 //! The commands that a user or a scenario can apply to a run.
+//!
+//! # Adding a fault
+//!
+//! Add a variant to [`Command`]. The compiler then asks for each of these:
+//!
+//! 1. Its entry in `Command::facts`, in this file.
+//! 2. Its precondition and its effect, in `engine/sim/execute.rs`. End the effect with `self.applied(…)`.
+//! 3. Its keyword, parser and printer: one row in `scenario/body/commands.rs`.
+//! 4. Its description in both languages, in `i18n/faults.rs`. That file also lists the faults in the page's menus.
+//!
+//! Links, the JavaScript API, transcripts, explanations, the diagram, exports and verdicts follow from those four.
+//! Finally, update `www/paxos.d.ts` with the command that is named in that file.
 
 use crate::engine::node::{Canonical, Label, NodeId, TimerName, Value};
 use std::fmt;
@@ -173,16 +185,80 @@ pub enum Command {
     },
 }
 
+/// The part of a run that a command acts on.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum CommandTarget {
+    Node(NodeId),
+    Message,
+    NamedTimer,
+    Connection,
+    /// Network links, or the settings of the network and the disks.
+    Environment,
+}
+
+/// The facts that other modules ask about a command instead of matching on it.
+#[derive(Clone, Copy)]
+pub(crate) struct CommandFacts {
+    pub target: CommandTarget,
+    /// Whether the timeline marks the command's general event as a fault.
+    pub is_fault: bool,
+    /// Whether the protocols stay safe after the command. Otherwise explanations stop promising safety.
+    pub is_tolerated: bool,
+    /// Whether a search covers the command's effect. Otherwise its verdict names the command as not searched.
+    pub is_searched: bool,
+    /// Whether chaos runs can produce the command's effect. Otherwise their report names the command as not tried.
+    pub is_in_chaos: bool,
+}
+
+impl CommandFacts {
+    /// The cautious default for a new fault: it is not tolerated, not searched and not part of chaos runs.
+    fn fault(target: CommandTarget) -> Self {
+        Self { target, is_fault: true, is_tolerated: false, is_searched: false, is_in_chaos: false }
+    }
+
+    fn covered_fault(target: CommandTarget) -> Self {
+        Self { target, is_fault: true, is_tolerated: true, is_searched: true, is_in_chaos: true }
+    }
+
+    fn ordinary(target: CommandTarget) -> Self {
+        Self { is_fault: false, ..Self::covered_fault(target) }
+    }
+}
+
 impl Command {
+    pub(crate) fn facts(&self) -> CommandFacts {
+        use CommandTarget::{Connection, Environment, Message, NamedTimer, Node};
+        match *self {
+            Self::Propose { node, .. } | Self::Fire { node, .. } | Self::Restart(node) => {
+                CommandFacts::ordinary(Node(node))
+            }
+            Self::Deliver { .. } | Self::Hold(_) | Self::Release(_) => CommandFacts::ordinary(Message),
+            Self::FireOf { .. } => CommandFacts::ordinary(NamedTimer),
+            Self::Notice { .. } => CommandFacts::ordinary(Connection),
+            Self::Heal(_) | Self::HealAll | Self::SetLatency { .. } | Self::SetDisk { .. } => {
+                CommandFacts::ordinary(Environment)
+            }
+            Self::Crash(node) | Self::Pause { node, .. } => CommandFacts::covered_fault(Node(node)),
+            Self::Drop(_) | Self::Duplicate(_) => CommandFacts::covered_fault(Message),
+            Self::Break(..) => CommandFacts::covered_fault(Connection),
+            Self::Cut(_)
+            | Self::Partition(_)
+            | Self::Isolate(_)
+            | Self::SetLoss(_)
+            | Self::SetLinkLoss(..)
+            | Self::SetDuplication(_) => CommandFacts::covered_fault(Environment),
+            Self::Wipe(node) => CommandFacts { is_tolerated: false, ..CommandFacts::covered_fault(Node(node)) },
+            Self::Alter(_) => CommandFacts::fault(Message),
+        }
+    }
+
     /// Whether the command names a message, connection or timer, which makes it specific to one protocol.
     pub fn is_of_one_protocol(&self) -> bool {
-        self.names_message() || matches!(self, Command::FireOf { .. } | Command::Break(..) | Command::Notice { .. })
+        matches!(self.facts().target, CommandTarget::Message | CommandTarget::NamedTimer | CommandTarget::Connection)
     }
 
     /// Whether the command names a message.
     pub fn names_message(&self) -> bool {
-        let moved =
-            matches!(self, Command::Deliver { .. } | Command::Drop(_) | Command::Duplicate(_) | Command::Alter(_));
-        moved || matches!(self, Command::Hold(_) | Command::Release(_))
+        self.facts().target == CommandTarget::Message
     }
 }

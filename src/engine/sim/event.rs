@@ -68,7 +68,7 @@ pub enum SimEventKind<P: Protocol> {
     },
     /// The connection between these nodes was broken.
     Broken(NodeId, NodeId),
-    /// A network or disk setting changed.
+    /// The general event of a command that has no event of its own, such as a change of a network or disk setting.
     Set(Command),
     /// A command could not be carried out.
     Impossible(Command, CommandError),

@@ -1,7 +1,8 @@
 //! Validation and execution of commands.
 
 use super::{
-    Command, CommandError, Event, LossCause, MessageName, Moment, NetworkLink, SimEventKind, Simulation, Span,
+    Command, CommandError, CommandTarget, Event, LossCause, MessageName, Moment, NetworkLink, SimEventKind, Simulation,
+    Span,
 };
 use crate::engine::node::{NodeId, Protocol, TimerName, Value};
 use crate::engine::world::{StepOutcome, StreamItem};
@@ -199,21 +200,21 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
             Command::SetLoss(loss) => {
                 self.profile.loss = *loss;
                 self.profile.link_loss.clear();
-                self.event(moment, None, SimEventKind::Set(command.clone()), StepOutcome::default())
+                self.applied(command, moment, StepOutcome::default())
             }
             Command::SetDuplication(duplication) => {
                 self.profile.duplication = *duplication;
-                self.event(moment, None, SimEventKind::Set(command.clone()), StepOutcome::default())
+                self.applied(command, moment, StepOutcome::default())
             }
             Command::SetLatency { link, latency } => {
                 self.set_latency(link.as_ref(), *latency);
-                self.event(moment, None, SimEventKind::Set(command.clone()), StepOutcome::default())
+                self.applied(command, moment, StepOutcome::default())
             }
             Command::SetLinkLoss(link, loss) => {
                 for direction in link_directions(link) {
                     self.profile.link_loss.insert(direction, *loss);
                 }
-                self.event(moment, None, SimEventKind::Set(command.clone()), StepOutcome::default())
+                self.applied(command, moment, StepOutcome::default())
             }
             Command::SetDisk { node, ticks } => {
                 match node {
@@ -223,9 +224,18 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
                         self.profile.node_disk.clear();
                     }
                 }
-                self.event(moment, None, SimEventKind::Set(command.clone()), StepOutcome::default())
+                self.applied(command, moment, StepOutcome::default())
             }
         }
+    }
+
+    /// Builds the general event for a command. `outcome` holds the effects of the command's node, if it took a step.
+    fn applied(&mut self, command: &Command, moment: Moment, outcome: StepOutcome<P>) -> Event<P> {
+        let node = match command.facts().target {
+            CommandTarget::Node(node) => Some(node),
+            _ => None,
+        };
+        self.event(moment, node, SimEventKind::Set(command.clone()), outcome)
     }
 
     fn fired(&mut self, node: NodeId, timer: P::Timer, crash_after: Option<u16>, moment: Moment) -> Event<P> {

@@ -4,11 +4,17 @@
 use super::{EventExplainer, Placeholders, Sentence};
 use crate::engine::node::{Ballot, Slot, Variant, Vote};
 use crate::explain::rules::CommonRule;
-use crate::i18n::fill::fill;
+use crate::i18n::fill::{catalogue, fill};
 use crate::i18n::lab::{LabLabels, variant_name};
 use crate::i18n::naming::{entry_name, node_list};
 use crate::protocols::log::words::LogStepWords;
 use crate::session::{EventView, RunHistory, WrittenView};
+
+catalogue! {
+    pub(crate) struct CaveatWords {
+        untolerated: "But this run had a fault that the protocol does not tolerate, so that is not guaranteed." | "但此次运行中出现了协议无法容忍的故障，所以不能保证如此。",
+    }
+}
 
 /// Faults that no protocol here tolerates, up to and including an event.
 #[derive(Clone, Copy, Default)]
@@ -19,13 +25,16 @@ pub(crate) struct UntoleratedFaults {
     pub node_wiped: bool,
     /// An altered message was delivered.
     pub forged: bool,
+    /// Any other command ran that the protocols do not tolerate.
+    pub other: bool,
 }
 
 impl UntoleratedFaults {
     pub(super) fn up_to(event: &EventView, history: RunHistory<'_>) -> Self {
         let end = history.moments().partition_point(|moment| *moment <= event.moment);
         let forged = history.first_forged_delivery().is_some_and(|place| place < end);
-        let mut faults = Self { forged, ..Self::default() };
+        let other = history.first_untolerated_command().is_some_and(|index| index < end);
+        let mut faults = Self { forged, other, ..Self::default() };
         for noted in history.noted().iter().take_while(|noted| noted.place < end).filter(|noted| noted.fault) {
             // A wipe is the only fault that brings a node up.
             if let Some((node, true)) = noted.turned {
@@ -74,6 +83,7 @@ impl EventExplainer<'_> {
             _ if self.has_wrong_rules() => LogStepWords::of(self.lang).unsure,
             UntoleratedFaults { server_wiped: true, .. } => self.words.unsure_wiped,
             UntoleratedFaults { forged: true, .. } => self.words.unsure_forged,
+            UntoleratedFaults { other: true, .. } => CaveatWords::of(self.lang).untolerated,
             _ => return claim,
         };
         self.joined(&[claim, caveat.to_owned()])
