@@ -28,8 +28,8 @@ fn object(arguments: &[&str], stdin: &str) -> (Option<i32>, Value) {
     (status, serde_json::from_str(&stdout).unwrap_or_else(|error| panic!("{error}: {stdout:?}")))
 }
 
-const WIPED: &str = "src/scenario/gallery/wiped-disk.paxos";
-const DUEL: &str = "src/scenario/gallery/duel.paxos";
+const WIPED: &str = "src/protocols/synod/lessons/wiped-disk.paxos";
+const DUEL: &str = "src/protocols/synod/lessons/duel.paxos";
 
 #[test]
 fn a_safe_scenario_holds_and_reports_its_allowance() {

@@ -20,8 +20,8 @@ const MIN_CAPTIONS: usize = 3;
 /// The minimum duration of a caption: just over a second at speed 1.
 const CAPTION_TICKS: u64 = 12;
 
-fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("src/scenario/gallery")
+fn folder(entry: &GalleryEntry) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("src/protocols/{}/lessons", entry.protocol.word()))
 }
 
 fn parsed(entry: &GalleryEntry) -> Result<Scenario, String> {
@@ -86,13 +86,13 @@ fn there_are_enough_lessons_and_their_names_are_unique() {
 
 #[test]
 fn every_file_of_the_folder_belongs_to_a_scenario() {
-    let files = fs::read_dir(folder()).expect("the gallery's folder");
+    let files = gallery().iter().flat_map(|entry| fs::read_dir(folder(entry)).expect("a folder of lessons"));
     let found: BTreeSet<String> =
         files.map(|file| file.expect("a file").file_name().to_string_lossy().into_owned()).collect();
     let endings = ["paxos", "transcript"];
     let expected: BTreeSet<String> =
         gallery().iter().flat_map(|entry| endings.map(|ending| format!("{}.{ending}", entry.name))).collect();
-    let strange: Vec<_> = found.difference(&expected).collect();
+    let strange: Vec<_> = found.difference(&expected).filter(|file| *file != "mod.rs").collect();
     assert!(strange.is_empty(), "in the folder and not in the gallery: {strange:?}");
 }
 
@@ -213,7 +213,7 @@ fn transcripts_are_as_recorded() {
     let update = std::env::var_os("UPDATE_TRANSCRIPTS").is_some();
     check_each(|entry| {
         let transcript = played_out(entry)?.transcript();
-        let path = folder().join(entry.name).with_extension("transcript");
+        let path = folder(entry).join(entry.name).with_extension("transcript");
         if update {
             return fs::write(&path, transcript).map_err(|error| format!("{}: {error}", path.display()));
         }

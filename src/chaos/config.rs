@@ -1,10 +1,11 @@
 //! Derives the permitted faults and the progress deadline from a scenario.
 
+use super::liveness::Liveness;
 use crate::engine::node::{NodeId, Value};
 use crate::engine::sim::{Command, MAX_SPAN_TICKS};
-use crate::protocols::ProtocolName;
-use crate::protocols::zab::Election;
-use crate::scenario::{Scenario, Settings, Statement, command_word};
+use crate::protocols::spec::Workload;
+use crate::protocols::with_protocol;
+use crate::scenario::{Election, Scenario, Settings, Statement, command_word};
 
 /// The number of ballots that a proposer may lose after healing.
 ///
@@ -19,13 +20,6 @@ const LONGEST_ELECTION: u64 = 2;
 const LONGEST_BACKOFF: u64 = 8;
 /// The highest latency that chaos sets, as a multiple of the scenario's.
 const MAX_LATENCY_FACTOR: u32 = 4;
-/// The number of distinct generated ZooKeeper requests.
-const ZOOKEEPER_REQUEST_KINDS: u32 = 10;
-/// Returns the minimum number of distinct values. Disagreement needs two, and ZooKeeper should see every kind of
-/// request.
-fn min_value_count(protocol: ProtocolName) -> usize {
-    if protocol == ProtocolName::ZooKeeper { ZOOKEEPER_REQUEST_KINDS as usize } else { 2 }
-}
 
 /// The configuration shared by all chaos runs of a scenario.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -53,10 +47,11 @@ impl ChaosConfig {
         asked.sort_unstable();
         asked.dedup();
         let values = requests.into_iter().map(|(_, value)| value).collect();
-        let own = value_generator(scenario.settings.protocol);
+        let (count, sample): (u32, fn(u32) -> String) =
+            with_protocol!(scenario.settings.protocol, P => (P::SAMPLE_REQUESTS, P::sample_request));
         Self {
             settings: Settings { manual: false, beside: None, load: None, ..scenario.settings.clone() },
-            values: pad_values(values, asked.len().max(min_value_count(scenario.settings.protocol)), own),
+            values: pad_values(values, asked.len().max(count as usize), sample),
             asked,
             wipes: scenario.allowance().wipes,
             not_tried: not_tried(scenario),
@@ -107,13 +102,11 @@ impl ChaosConfig {
     pub fn patience_ticks(&self) -> u64 {
         let Settings { timeout_ticks, backoff, node_count, .. } = &self.settings;
         let timeout_ticks = u64::from(*timeout_ticks);
-        let demanded = match self.settings.protocol {
-            ProtocolName::Synod => ATTEMPTS * (timeout_ticks + LONGEST_BACKOFF * u64::from(backoff.high_ticks())),
-            ProtocolName::MultiPaxos | ProtocolName::Zab => {
-                (ELECTIONS * LONGEST_ELECTION + u64::from(*node_count)) * timeout_ticks
-            }
+        let demanded = match self.settings.protocol.spec().workload {
+            Workload::OneValue => ATTEMPTS * (timeout_ticks + LONGEST_BACKOFF * u64::from(backoff.high_ticks())),
+            Workload::KeyValue => (ELECTIONS * LONGEST_ELECTION + u64::from(*node_count)) * timeout_ticks,
             // A client waits up to one session timeout for each server.
-            ProtocolName::ZooKeeper => {
+            Workload::Tree => {
                 let session_ticks = u64::from(self.settings.negotiated_session_ticks());
                 ELECTIONS * LONGEST_ELECTION * timeout_ticks + u64::from(*node_count) * session_ticks
             }
@@ -124,13 +117,13 @@ impl ChaosConfig {
 
 fn not_tried(scenario: &Scenario) -> Vec<String> {
     let settings = &scenario.settings;
-    let (is_zookeeper, wipes) = (settings.protocol == ProtocolName::ZooKeeper, scenario.allowance().wipes);
+    let (slowdowns, wipes) = (with_protocol!(settings.protocol, P => P::SLOWDOWNS), scenario.allowance().wipes);
     let fault = |what: &Statement| match what {
         // An altered message with a signature is only a lost message.
         Statement::Command(Command::Alter(_)) if settings.signed => None,
         Statement::Command(command) if !command.facts().is_in_chaos => Some(command_word(command).to_owned()),
-        Statement::Command(Command::Pause { .. }) if !is_zookeeper => Some("pause".to_owned()),
-        Statement::Command(Command::SetDisk { .. }) if !is_zookeeper => Some("set disk".to_owned()),
+        Statement::Command(Command::Pause { .. }) if !slowdowns => Some("pause".to_owned()),
+        Statement::Command(Command::SetDisk { .. }) if !slowdowns => Some("set disk".to_owned()),
         Statement::Command(Command::Wipe(node)) if node.is_client() || wipes == 0 => Some(format!("wipe {node}")),
         _ => None,
     };
@@ -141,27 +134,6 @@ fn not_tried(scenario: &Scenario) -> Vec<String> {
     words.sort_unstable();
     words.dedup();
     words
-}
-
-/// Returns a function that generates the nth value or operation for `protocol`.
-fn value_generator(protocol: ProtocolName) -> fn(u32) -> String {
-    match protocol {
-        ProtocolName::Synod => |number| format!("value{number}"),
-        ProtocolName::MultiPaxos | ProtocolName::Zab => |number| format!("x={number}"),
-        // Covers persistent and ephemeral znodes, dependent operations, watches and new sessions.
-        ProtocolName::ZooKeeper => |number| match number % ZOOKEEPER_REQUEST_KINDS {
-            1 => "create /a".to_owned(),
-            2 => format!("set /a {number}"),
-            3 => "create -e -s /a/e-".to_owned(),
-            4 => "ls -w /a".to_owned(),
-            5 => "multi create /a/m ; set /a m ; delete /a/m".to_owned(),
-            6 => "sync /a".to_owned(),
-            7 => "deleteall /a".to_owned(),
-            8 => "connect".to_owned(),
-            9 => "multi create /m ; create /m".to_owned(),
-            _ => "get -w /a".to_owned(),
-        },
-    }
 }
 
 /// Deduplicates `values` and adds generated ones until there are at least `count`.

@@ -121,9 +121,8 @@ impl<'a> FaultGenerator<'a> {
     pub fn new<P: Liveness>(terms: &'a ChaosConfig, dice: &mut SeededRng) -> Self {
         let is_known = |kind: FaultKind| match kind {
             FaultKind::Break => P::STREAMS,
-            // Enabling these for other protocols would change the runs of existing seeds.
-            FaultKind::Pause | FaultKind::SetLinkLoss => P::NAME == ProtocolName::ZooKeeper,
-            FaultKind::SetDisk => P::NAME == ProtocolName::ZooKeeper && terms.settings().disk.is_some(),
+            FaultKind::Pause | FaultKind::SetLinkLoss => P::SLOWDOWNS,
+            FaultKind::SetDisk => P::SLOWDOWNS && terms.settings().disk.is_some(),
             _ => true,
         };
         let mut has = |kind: FaultKind| is_known(kind) && (kind.is_always_enabled() || !dice.once_in(OMIT_ONE_IN));
@@ -340,10 +339,10 @@ impl<'a> FaultGenerator<'a> {
 }
 
 fn intensity_of(protocol: ProtocolName) -> Intensity {
-    match protocol {
-        ProtocolName::Synod => DECISION,
-        ProtocolName::MultiPaxos => LOG,
-        ProtocolName::Zab | ProtocolName::ZooKeeper => CONNECTED,
+    match (protocol.keeps_log(), protocol.has_connections()) {
+        (false, _) => DECISION,
+        (true, false) => LOG,
+        (true, true) => CONNECTED,
     }
 }
 

@@ -21,7 +21,7 @@
 
 mod config;
 mod faults;
-mod liveness;
+pub(crate) mod liveness;
 mod rng;
 mod run;
 mod runner;

@@ -71,7 +71,7 @@ pub fn i18n_log_timer_words(lang: Lang, node: &NodeView, timer: &TimerView) -> (
 /// Infers the protocol from a node's views, for the released drawing functions that have no protocol parameter.
 fn protocol_of(server: Option<&ServerView>, client: Option<&ClientView>) -> ProtocolName {
     let fits = |protocol: &ProtocolName| match (server, client) {
-        (Some(server), _) => protocol.keeps_log() && protocol.broadcasts() == server.epochs.is_some(),
+        (Some(server), _) => protocol.keeps_log() && protocol.has_connections() == server.epochs.is_some(),
         (None, Some(client)) => protocol.keeps_log() && protocol.keeps_store() == client.program.is_none(),
         (None, None) => !protocol.keeps_log(),
     };
@@ -327,5 +327,13 @@ impl Settings {
     #[deprecated = "use `compares_protocols`"]
     pub fn is_of_two_protocols(&self) -> bool {
         self.compares_protocols()
+    }
+}
+
+#[doc(hidden)]
+impl ProtocolName {
+    #[deprecated = "use `has_connections` or `has_leader_oracle`"]
+    pub fn broadcasts(self) -> bool {
+        self.has_connections()
     }
 }

@@ -332,10 +332,10 @@ pub mod root {
     }
 }
 pub mod scenario {
+    pub use crate::protocols::zab::scenario::ScenarioService as Used;
     pub use crate::scenario::{
         CheckedOutcome as Outcome, CheckedQuestion as Asked, ComparisonMode as Beside, ExpectedInput as Expected,
-        FoundInput as Found, ScenarioProtocol as Judging, ScenarioService as Used, ScriptLine as Item,
-        Statement as What,
+        FoundInput as Found, ScenarioProtocol as Judging, ScriptLine as Item, Statement as What,
     };
 }
 pub mod scenario_link {

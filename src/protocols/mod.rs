@@ -1,10 +1,66 @@
-mod dispatch;
+//! The protocols, one folder each, and the registry that lists them. [`log`] holds what the replicated logs share.
+//!
+//! The [guide](crate#a-protocol) describes the files of a protocol's folder.
+
 pub mod log;
+mod lookup;
 pub mod multipaxos;
-mod registry;
+pub(crate) mod spec;
 pub mod synod;
 pub mod zab;
 pub mod zookeeper;
 
-pub(crate) use dispatch::with_protocol;
-pub use registry::ProtocolName;
+macro_rules! registry {
+    ($($(#[$about:meta])* $variant:ident in $folder:ident,)*) => {
+        #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+        pub enum ProtocolName { $($(#[$about])* $variant,)* }
+
+        impl ProtocolName {
+            pub const ALL: [Self; [$(stringify!($variant)),*].len()] = [$(Self::$variant),*];
+
+            /// Returns the keyword used in scenarios.
+            pub const fn word(self) -> &'static str {
+                match self { $(Self::$variant => stringify!($folder),)* }
+            }
+
+            pub(crate) const fn spec(self) -> &'static spec::Spec {
+                match self { $(Self::$variant => &$folder::spec::SPEC,)* }
+            }
+        }
+
+        /// Evaluates an expression with the node type of a protocol: `with_protocol!(name, P => P::config(settings))`.
+        macro_rules! with_protocol {
+            ($name:expr, $protocol:ident => $body:expr) => {
+                match $name {
+                    $($crate::protocols::ProtocolName::$variant => {
+                        type $protocol = $crate::protocols::$folder::spec::Node;
+                        $body
+                    })*
+                }
+            };
+        }
+        pub(crate) use with_protocol;
+    };
+}
+
+// Add a new protocol at the end: users see the protocols in this order.
+registry! {
+    /// Single-decree Paxos: one value is chosen, once.
+    #[default]
+    Synod in synod,
+    /// A leader replicates a log of commands.
+    MultiPaxos in multipaxos,
+    /// ZooKeeper's atomic broadcast: a primary replicates a log of transactions.
+    Zab in zab,
+    /// The ZooKeeper service on top of Zab.
+    ZooKeeper in zookeeper,
+}
+
+/// A protocol's explanation of a node's action.
+#[derive(Clone, PartialEq, Debug)]
+pub enum ReasonView {
+    Synod(synod::Reason),
+    MultiPaxos(multipaxos::Reason),
+    /// Also used by ZooKeeper.
+    Zab(zab::Reason),
+}

@@ -7,8 +7,8 @@ use crate::engine::sim::{Command, Load, Moment, Percentage, RunLength, Span};
 use crate::engine::world::Property;
 use crate::protocols::ProtocolName;
 use crate::protocols::log::FixedMembership;
-use crate::protocols::synod::Learning;
-use crate::protocols::zab::Election;
+pub(crate) use crate::protocols::synod::Learning;
+pub(crate) use crate::protocols::zab::Election;
 
 /// A text in English, Chinese or both.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
@@ -216,7 +216,7 @@ pub enum SlotContent {
 impl Settings {
     /// Returns the default settings for Synod.
     pub fn defaults(node_count: u8) -> Self {
-        Self::defaults_of(ProtocolName::Synod, node_count)
+        Self::defaults_of(ProtocolName::default(), node_count)
     }
 
     /// Returns the default settings for `protocol`.
@@ -291,9 +291,9 @@ impl Settings {
 
     /// Returns the reason why membership is fixed, or `None` if it can change.
     pub fn voters_fixed(&self) -> Option<FixedMembership> {
-        match self.protocol {
-            ProtocolName::MultiPaxos => self.membership.is_none().then_some(FixedMembership::ByScenario),
-            ProtocolName::Synod | ProtocolName::Zab | ProtocolName::ZooKeeper => Some(FixedMembership::ByProtocol),
+        match self.protocol.has_setting("alpha") {
+            true => self.membership.is_none().then_some(FixedMembership::ByScenario),
+            false => Some(FixedMembership::ByProtocol),
         }
     }
 
@@ -310,7 +310,7 @@ impl Settings {
     /// Returns the quorum sizes in effect. Zab always uses majorities of the voters, and `half-quorum` overrides the
     /// setting.
     pub fn effective_quorums(&self) -> Quorums {
-        if self.protocol.broadcasts() {
+        if !self.protocol.has_setting("quorums") {
             return Quorums::majorities(self.voter_count());
         }
         if self.variants.has(Variant::HalfQuorum) { Quorums::halves(self.node_count) } else { self.quorums }

@@ -3,16 +3,15 @@
 pub(super) mod commands;
 mod expect;
 
+use super::Learning;
 use super::ast::{Settings, Statement};
 use super::cursor::{ColumnError, ParseResult, TokenCursor};
 use super::error::{ExpectedInput, Problem, Quantity, TextRole};
 use super::limits::{MAX_CAPTION_CHARS, MAX_CRASH_AFTER, MAX_RUN_TICKS};
-use super::reveal_blanks;
 use crate::engine::node::{Kind, Label, NodeId, Roster, TimerName, Value};
 use crate::engine::sim::{Command, MessageName, Moment, NetworkLink, RunLength};
-use crate::protocols::ProtocolName;
-use crate::protocols::synod::Learning;
-use crate::protocols::zookeeper::console::{ZkCommandError, check_line};
+use crate::protocols::with_protocol;
+use crate::scenario::ScenarioProtocol;
 
 const END: &[ExpectedInput] = &[ExpectedInput::EndOfLine];
 const ADDRESS: &[ExpectedInput] = &[ExpectedInput::BallotAndSlot];
@@ -126,14 +125,9 @@ impl<'s> BodyReader<'s> {
         }
         let (link, to_column) = rest.link(self.nodes(), &[ExpectedInput::Message])?;
         let protocol = self.settings.protocol;
-        let kinds: &[ExpectedInput] = match protocol {
-            ProtocolName::Synod => &[ExpectedInput::Kind(ProtocolName::Synod)],
-            ProtocolName::MultiPaxos => &[ExpectedInput::Kind(ProtocolName::MultiPaxos)],
-            ProtocolName::Zab => &[ExpectedInput::Kind(ProtocolName::Zab)],
-            ProtocolName::ZooKeeper => &[ExpectedInput::Kind(ProtocolName::ZooKeeper)],
-        };
+        let kinds: &[ExpectedInput] = with_protocol!(protocol, P => &[ExpectedInput::Kind(P::NAME)]);
         let kind = rest.choice(kinds, |word| Kind::from_word(protocol, word))?;
-        let least = u32::from(!protocol.broadcasts());
+        let least = protocol.spec().first_round;
         let label = if protocol.keeps_log() && kind.has_slot() {
             let (ballot, slot) = rest.word(ADDRESS)?.ballot_and_slot(least, self.nodes(), ADDRESS)?;
             Label { kind, ballot, slot: Some(slot) }
@@ -215,14 +209,12 @@ impl<'s> BodyReader<'s> {
         if !is_named || !protocol.keeps_log() || self.settings.compares_protocols() {
             return Ok(Command::Fire { node, crash_after: crash_after(rest, AFTER_STEP)? });
         }
-        let expected = match protocol {
-            ProtocolName::Zab => AFTER_FIRED_ZAB,
-            ProtocolName::ZooKeeper => AFTER_FIRED_ZOOKEEPER,
-            ProtocolName::Synod | ProtocolName::MultiPaxos => AFTER_FIRED,
-        };
-        let timer = if protocol.broadcasts() && rest.accept(TimerName::NAMING) {
+        let expected = with_protocol!(protocol, P => {
+            &[ExpectedInput::Timer(P::NAME), ExpectedInput::Word("crashing"), ExpectedInput::EndOfLine]
+        });
+        let timer = if protocol.has_leader_oracle() && rest.accept(TimerName::NAMING) {
             TimerName::Naming(self.server(rest)?)
-        } else if protocol == ProtocolName::ZooKeeper && rest.accept(TimerName::SESSION) {
+        } else if protocol.has_setting("session") && rest.accept(TimerName::SESSION) {
             TimerName::Session(self.request_target(rest)?)
         } else {
             rest.choice(expected, |word| TimerName::from_word(protocol, word))?
@@ -245,10 +237,9 @@ impl<'s> BodyReader<'s> {
         if !self.allows_connections() {
             return Err(self.unsupported("notice", 1));
         }
-        // ZooKeeper clients have connections too.
-        let end = |rest: &mut TokenCursor<'_>| match self.settings.protocol {
-            ProtocolName::ZooKeeper => rest.node(self.nodes()),
-            _ => self.server(rest),
+        let end = |rest: &mut TokenCursor<'_>| match Kind::Request.is_on_connection(self.settings.protocol) {
+            true => rest.node(self.nodes()),
+            false => self.server(rest),
         };
         let node = end(rest)?;
         rest.require("lost", &[ExpectedInput::Word("lost")])?;
@@ -302,7 +293,7 @@ impl<'s> BodyReader<'s> {
             ExpectedInput::Word("latency"),
             ExpectedInput::Word("disk"),
         ];
-        let has_disks = self.settings.protocol.broadcasts();
+        let has_disks = self.settings.protocol.has_setting("disk");
         let what = if has_disks { WHAT } else { &WHAT[..3] };
         const LOSS: &[ExpectedInput] = &[ExpectedInput::Share, ExpectedInput::Link];
         const DISK: &[ExpectedInput] = &[ExpectedInput::Span, ExpectedInput::Node];
@@ -338,20 +329,9 @@ impl<'s> BodyReader<'s> {
         }
     }
 
-    /// Under ZooKeeper, checks that the request is a valid client command.
     fn check_client_command(self, line: &Value, column: u32) -> ParseResult<()> {
-        if self.settings.protocol != ProtocolName::ZooKeeper {
-            return Ok(());
-        }
-        let revealed = reveal_blanks(line.as_str());
-        let problem = |refused| match refused {
-            ZkCommandError::Said(lines) if revealed != line.as_str() => {
-                Problem::NoCommand(format!("{} ({revealed})", lines.join("; ")))
-            }
-            ZkCommandError::Said(lines) => Problem::NoCommand(lines.join("; ")),
-            ZkCommandError::LeftOut(name) => Problem::CommandLeftOut(name),
-        };
-        check_line(line.as_str()).map_err(|refused| ColumnError { column, problem: problem(refused) })
+        let result = with_protocol!(self.settings.protocol, P => P::validate_request(line));
+        result.map_err(|problem| ColumnError { column, problem })
     }
 
     /// Parses a quoted value within the protocol's length limit.
@@ -361,7 +341,7 @@ impl<'s> BodyReader<'s> {
 
     /// Whether lines may name connections, which requires Zab and no comparison with another protocol.
     fn allows_connections(self) -> bool {
-        self.settings.protocol.broadcasts() && !self.settings.compares_protocols()
+        self.settings.protocol.has_connections() && !self.settings.compares_protocols()
     }
 
     fn unsupported(self, word: &'static str, column: u32) -> ColumnError {
@@ -369,12 +349,6 @@ impl<'s> BodyReader<'s> {
     }
 }
 
-const AFTER_FIRED: &[ExpectedInput] =
-    &[ExpectedInput::Timer(ProtocolName::MultiPaxos), ExpectedInput::Word("crashing"), ExpectedInput::EndOfLine];
-const AFTER_FIRED_ZAB: &[ExpectedInput] =
-    &[ExpectedInput::Timer(ProtocolName::Zab), ExpectedInput::Word("crashing"), ExpectedInput::EndOfLine];
-const AFTER_FIRED_ZOOKEEPER: &[ExpectedInput] =
-    &[ExpectedInput::Timer(ProtocolName::ZooKeeper), ExpectedInput::Word("crashing"), ExpectedInput::EndOfLine];
 const AFTER_STEP: &[ExpectedInput] = &[ExpectedInput::Word("crashing"), ExpectedInput::EndOfLine];
 const AFTER_UNCOUNTED_DELIVERY: &[ExpectedInput] =
     &[ExpectedInput::Occurrence, ExpectedInput::Word("crashing"), ExpectedInput::EndOfLine];

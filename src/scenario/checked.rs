@@ -13,6 +13,8 @@ use crate::engine::search::SearchBudget;
 use crate::engine::sim::{Moment, digest_text};
 use crate::engine::world::Property;
 use crate::protocols::ProtocolName;
+use crate::protocols::with_protocol;
+use crate::scenario::ScenarioProtocol;
 use std::fmt;
 
 /// A saved search result.
@@ -118,24 +120,15 @@ fn beginning(rest: &mut TokenCursor<'_>) -> ParseResult<Option<Moment>> {
 }
 
 fn asked(protocol: Option<ProtocolName>, rest: &mut TokenCursor<'_>) -> ParseResult<CheckedQuestion> {
-    const SYNOD: &[ExpectedInput] =
-        &[ExpectedInput::Property(ProtocolName::Synod), ExpectedInput::Word(STATES), ExpectedInput::Word(CAN_CHOOSE)];
-    const MULTIPAXOS: &[ExpectedInput] =
-        &[ExpectedInput::Property(ProtocolName::MultiPaxos), ExpectedInput::Word(STATES)];
-    const ZAB: &[ExpectedInput] = &[ExpectedInput::Property(ProtocolName::Zab), ExpectedInput::Word(STATES)];
-    const ZOOKEEPER: &[ExpectedInput] =
-        &[ExpectedInput::Property(ProtocolName::ZooKeeper), ExpectedInput::Word(STATES)];
     if rest.accept(STATES) {
         Ok(CheckedQuestion::States)
     } else if protocol.is_none_or(|protocol| !protocol.keeps_log()) && rest.accept(CAN_CHOOSE) {
         Ok(CheckedQuestion::CanChoose(rest.value(&[ExpectedInput::Text])?))
     } else {
-        let expected = match protocol.unwrap_or_default() {
-            ProtocolName::Synod => SYNOD,
-            ProtocolName::MultiPaxos => MULTIPAXOS,
-            ProtocolName::Zab => ZAB,
-            ProtocolName::ZooKeeper => ZOOKEEPER,
-        };
+        let expected: &[ExpectedInput] = with_protocol!(protocol.unwrap_or_default(), P => match P::NAME.keeps_log() {
+            true => &[ExpectedInput::Property(P::NAME), ExpectedInput::Word(STATES)],
+            false => &[ExpectedInput::Property(P::NAME), ExpectedInput::Word(STATES), ExpectedInput::Word(CAN_CHOOSE)],
+        });
         Ok(CheckedQuestion::Holds(rest.choice(expected, property_of(protocol))?))
     }
 }
@@ -180,12 +173,8 @@ fn outcome(protocol: Option<ProtocolName>, rest: &mut TokenCursor<'_>) -> ParseR
         return Ok(CheckedOutcome::Within(limit, count(rest)?));
     }
     if rest.accept("broken") {
-        let expected: &[ExpectedInput] = match protocol.unwrap_or_default() {
-            ProtocolName::Synod => &[ExpectedInput::Property(ProtocolName::Synod)],
-            ProtocolName::MultiPaxos => &[ExpectedInput::Property(ProtocolName::MultiPaxos)],
-            ProtocolName::Zab => &[ExpectedInput::Property(ProtocolName::Zab)],
-            ProtocolName::ZooKeeper => &[ExpectedInput::Property(ProtocolName::ZooKeeper)],
-        };
+        let expected: &[ExpectedInput] =
+            with_protocol!(protocol.unwrap_or_default(), P => &[ExpectedInput::Property(P::NAME)]);
         let property = rest.choice(expected, property_of(protocol))?;
         return Ok(CheckedOutcome::Broken(property, steps(rest)?));
     }

@@ -1,55 +1,14 @@
-//! Converts a scenario to node configurations, a simulation setup and a model for the search.
+//! Converts a scenario to a simulation setup and a model for the search.
 
 use super::ScenarioProtocol;
-use super::ast::{Scenario, Settings, Statement};
+use super::ast::{Election, Scenario, Settings, Statement};
 use crate::engine::node::{NodeId, Value};
 use crate::engine::search::{Cluster, MAX_REQUESTS, Question, SearchBudget};
-use crate::engine::sim::{Command, FaultProfile, Percentage, Setup};
+use crate::engine::sim::{Command, FaultProfile, Setup};
 use crate::engine::world::{NetworkKind, World};
-use crate::protocols::synod::{Config, Synod};
-use crate::protocols::zab::Election;
-use crate::protocols::{multipaxos, zab};
 use std::borrow::Cow;
 
 impl Settings {
-    /// Returns the node configuration for Synod.
-    pub fn config(&self) -> Config {
-        Config {
-            node_count: self.node_count,
-            quorums: self.effective_quorums(),
-            learning: self.learning,
-            variants: self.variants,
-        }
-    }
-
-    /// Returns the node configuration for Multi-Paxos.
-    pub fn multipaxos(&self) -> multipaxos::Config {
-        multipaxos::Config {
-            servers: self.node_count,
-            clients: self.client_count,
-            quorums: self.effective_quorums(),
-            window: self.window,
-            snapshot_every: self.snapshot_every,
-            lease: self.lease,
-            drift: self.drift != Percentage::default(),
-            alpha: self.membership.map(|membership| membership.alpha),
-            members: self.membership.map_or(self.node_count, |membership| membership.first),
-            variants: self.variants,
-        }
-    }
-
-    /// Returns the node configuration for Zab and ZooKeeper.
-    pub fn zab(&self) -> zab::Config {
-        zab::Config {
-            observers: self.observer_count,
-            election: self.election,
-            late_disks: self.disk.is_some(),
-            snapshot_every: self.snapshot_every,
-            variants: self.variants,
-            ..zab::Config::majorities(self.node_count, self.client_count)
-        }
-    }
-
     /// Returns the initial simulation parameters.
     pub fn setup(&self) -> Setup {
         Setup {
@@ -119,17 +78,12 @@ impl Scenario {
     /// Zab's election is replaced by the leader oracle of the Zab paper, which may name any leader to any server, or
     /// make the server give up, at any time. This covers every successful or failed election in far fewer steps.
     pub fn searched(&self) -> Cow<'_, Scenario> {
-        if !self.settings.protocol.broadcasts() || self.settings.election == Election::Oracle {
+        if !self.settings.protocol.has_leader_oracle() || self.settings.election == Election::Oracle {
             return Cow::Borrowed(self);
         }
         let mut searched = self.clone();
         searched.settings.election = Election::Oracle;
         Cow::Owned(searched)
-    }
-
-    /// [`Self::model_of`] for Synod.
-    pub fn model(&self) -> Option<Cluster<Synod>> {
-        self.model_of()
     }
 
     /// Builds the model for a [search from the start](Self::searched). Returns `None` if the protocol is not `P` or

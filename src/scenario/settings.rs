@@ -6,12 +6,13 @@ use super::checked::Checked;
 use super::cursor::{ColumnError, ParseResult, TokenCursor, UncheckedNode, UncheckedNumber, shortened};
 use super::error::{ExpectedInput, FoundInput, Problem, Quantity, SETTING_WORDS, ScenarioError, TextRole};
 use super::limits::{MAX_ABOUT_CHARS, MAX_CHECKED, MAX_LOAD, MAX_SNAPSHOT_EVERY, MAX_TITLE_CHARS};
+use super::{Election, Learning};
 use crate::engine::node::{MAX_CLIENTS, MAX_NODES, Membership, NodeId, Quorums, Roster, Variant, Variants};
 use crate::engine::search::SearchBudget;
 use crate::engine::sim::{Load, MAX_SPAN_TICKS, Percentage, Span};
 use crate::protocols::ProtocolName;
-use crate::protocols::synod::Learning;
-use crate::protocols::zab::Election;
+use crate::protocols::with_protocol;
+use crate::scenario::ScenarioProtocol;
 
 const DEFAULT_NODE_COUNT: u8 = 3;
 
@@ -432,34 +433,35 @@ struct UncheckedComparison {
 
 /// Returns the valid arguments of `beside`.
 fn expected_comparisons(protocol: ProtocolName) -> &'static [ExpectedInput] {
-    match protocol {
-        ProtocolName::Synod => &[ExpectedInput::Variant(ProtocolName::Synod)],
-        ProtocolName::MultiPaxos => &[ExpectedInput::Word("zab"), ExpectedInput::Variant(ProtocolName::MultiPaxos)],
-        ProtocolName::Zab => &[ExpectedInput::Word("multipaxos"), ExpectedInput::Variant(ProtocolName::Zab)],
-        ProtocolName::ZooKeeper => &[ExpectedInput::Variant(ProtocolName::ZooKeeper)],
+    // Errors hold static lists, so each protocol's list and its length are computed at compile time.
+    const fn list(protocol: ProtocolName) -> ([ExpectedInput; ProtocolName::ALL.len()], usize) {
+        let mut list = [ExpectedInput::Variant(protocol); ProtocolName::ALL.len()];
+        let (mut index, mut others) = (0, 0);
+        while index < list.len() {
+            let other = ProtocolName::ALL[index];
+            if index != protocol as usize && protocol.keeps_store() && other.keeps_store() {
+                list[others] = ExpectedInput::Word(other.word());
+                others += 1;
+            }
+            index += 1;
+        }
+        (list, others + 1)
     }
+    let (list, length) = with_protocol!(protocol, P => const { &list(P::NAME) });
+    &list[..*length]
 }
 
 /// Returns the valid arguments of `variant`.
 fn expected_mistakes(protocol: ProtocolName) -> &'static [ExpectedInput] {
-    match protocol {
-        ProtocolName::Synod => &[ExpectedInput::Variant(ProtocolName::Synod)],
-        ProtocolName::MultiPaxos => &[ExpectedInput::Variant(ProtocolName::MultiPaxos)],
-        ProtocolName::Zab => &[ExpectedInput::Variant(ProtocolName::Zab)],
-        ProtocolName::ZooKeeper => &[ExpectedInput::Variant(ProtocolName::ZooKeeper)],
-    }
+    with_protocol!(protocol, P => &[ExpectedInput::Variant(P::NAME)])
 }
 
 /// Whether the protocol supports this setting or mistake.
 fn is_supported(word: &str, protocol: ProtocolName) -> bool {
-    match word {
-        "proposers" | "learning" => !protocol.keeps_log(),
-        "clients" | "load" | "snapshots" => protocol.keeps_log(),
-        "session" => protocol == ProtocolName::ZooKeeper,
-        "window" | "alpha" | "lease" => protocol == ProtocolName::MultiPaxos,
-        "observers" | "election" | "breaks" | "disk" => protocol.broadcasts(),
-        "quorums" => !protocol.broadcasts(),
-        _ => Variant::from_word(word).is_none_or(|variant| protocol.makes(variant)),
+    match Variant::from_word(word) {
+        Some(variant) => protocol.makes(variant),
+        // No spec lists the common settings.
+        None => protocol.has_setting(word) || !ProtocolName::ALL.iter().any(|other| other.has_setting(word)),
     }
 }
 

@@ -143,7 +143,7 @@ impl Session {
         let SearchBudget { crashes, wipes, breaks, .. } = allowance_of(SearchBudget::NOTHING, &to_come);
         subject.u8(crashes);
         subject.u8(wipes);
-        if self.scenario.settings.protocol.broadcasts() {
+        if self.scenario.settings.protocol.has_leader_oracle() {
             subject.u8(breaks);
         }
         // Adding a property to a log protocol must invalidate saved results. Synod's properties have never changed.

@@ -94,7 +94,7 @@ impl Example {
     /// The cluster, its bounds, the opening and the requests.
     pub fn scenario(&self) -> Scenario {
         let Self { protocol, variant, head, opening, requests, .. } = self;
-        let election = if protocol.broadcasts() { "election oracle\n" } else { "" };
+        let election = if protocol.has_leader_oracle() { "election oracle\n" } else { "" };
         let (protocol, variant, opening) = (protocol.word(), variant.word(), opening.join("\n"));
         let mut text =
             format!("paxos 1\nprotocol {protocol}\n{election}variant {variant}\n{head}\nmanual\n{opening}\n");

@@ -5,6 +5,7 @@
 
 mod log;
 
+pub use crate::protocols::ReasonView;
 pub use crate::protocols::synod::view::MemoryView;
 pub use crate::protocols::zab::view::{EpochsView, LeadingView, LearningView, LookingView};
 pub use crate::protocols::zookeeper::view::{RecipeView, TreeView, ZooKeeperClientView};
@@ -13,10 +14,9 @@ pub use log::*;
 use crate::engine::node::{Ballot, Label, NodeId, Quorums, Slot, TimerName, TimerPurpose, Value, Variant, Vote};
 use crate::engine::sim::{Command, LossCause, MessageName, Moment, Percentage, Span};
 use crate::engine::world::{Property, Violation};
+use crate::protocols::ProtocolName;
 use crate::protocols::log::FixedMembership;
-use crate::protocols::synod;
 use crate::protocols::zab::{self, ElectionVote, Zxid};
-use crate::protocols::{ProtocolName, multipaxos};
 
 /// The state at the cursor.
 #[derive(Clone, PartialEq, Debug)]
@@ -327,15 +327,6 @@ pub enum EventKind {
     Set(Command),
     /// A scripted command failed.
     Impossible(Command, crate::engine::sim::CommandError),
-}
-
-/// A protocol's explanation of a node's action.
-#[derive(Clone, PartialEq, Debug)]
-pub enum ReasonView {
-    Synod(synod::Reason),
-    MultiPaxos(multipaxos::Reason),
-    /// Also used by ZooKeeper.
-    Zab(zab::Reason),
 }
 
 /// A message's payload.

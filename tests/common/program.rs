@@ -49,7 +49,8 @@ pub fn file(name: &str, content: impl AsRef<[u8]>) -> String {
 }
 
 pub fn gallery_file(name: &str) -> String {
-    format!("src/scenario/gallery/{name}.paxos")
+    let entry = paxos_playground::scenario::gallery().iter().find(|entry| entry.name == name).expect("a lesson");
+    format!("src/protocols/{}/lessons/{name}.paxos", entry.protocol.word())
 }
 
 pub fn session(text: &str) -> Session {

@@ -33,7 +33,7 @@ scripted![
 ];
 
 const SCRIPT: &str = include_str!("api.js");
-const FIRST: &str = include_str!("../../../src/scenario/gallery/first-run.paxos");
+const FIRST: &str = include_str!("../../../src/protocols/synod/lessons/first-run.paxos");
 const DECLARATIONS: &str = include_str!("../../../www/paxos.d.ts");
 
 /// Written by the native test `determinism::golden_values_are_handed_to_the_browsers`.

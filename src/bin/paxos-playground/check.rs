@@ -316,7 +316,7 @@ const ELECTED: &str = "An oracle picks the leader: at any time it may name any l
 /// Describes the requests and faults that the search allowed.
 fn allowed(scenario: &Scenario) -> String {
     let SearchBudget { ballots, crashes, wipes, breaks } = scenario.allowance();
-    let is_connected = scenario.settings.protocol.broadcasts();
+    let is_connected = scenario.settings.protocol.has_connections();
     let network = match is_connected {
         false => "any loss, delay and duplication".to_owned(),
         true => format!("connection breaks: {breaks}; any delay, and any loss and duplication outside connections"),

@@ -39,10 +39,10 @@ mod persistent_vec;
 mod protocol;
 mod quorum;
 mod relabeling;
-mod timer_name;
 mod transaction;
 mod value;
 mod variant;
+mod vocabulary;
 
 pub use ballot::Ballot;
 pub use block_map::BlockMap;
@@ -51,7 +51,7 @@ pub use channel::Channel;
 pub(crate) use chunked::ChunkedMap;
 pub use collections::{Map, Set};
 pub use effects::{Effect, Effects};
-pub use label::{Kind, Label};
+pub use label::Label;
 pub use membership::{Membership, MembershipChange, VoterHistory};
 pub use node_id::{MAX_CLIENTS, MAX_NODES, NodeId, Roster};
 pub use observation::{Observation, SessionObservation, StateFlaw};
@@ -59,10 +59,10 @@ pub use persistent_vec::PersistentVec;
 pub use protocol::{Dialing, Input, Protocol, PruningContext, TimerPurpose};
 pub use quorum::{Quorums, half, majority};
 pub use relabeling::{Relabeling, Renamed};
-pub use timer_name::TimerName;
 pub use transaction::Transaction;
 pub use value::{MAX_VALUE_CHARS, Value, ValueError};
-pub use variant::{Variant, Variants};
+pub use variant::Variants;
+pub use vocabulary::{Kind, TimerName, Variant};
 
 /// A position in the log. Single-decree protocols use only slot 0.
 pub type Slot = u64;

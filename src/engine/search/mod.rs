@@ -8,8 +8,7 @@
 //! [`Question`] selects a property to check. The model merges states that differ only in the ids of symmetric nodes or
 //! in irrelevant data. Both reductions preserve the length of the shortest counterexample.
 //!
-//! [`spec`] models Lamport's specification, so that the checker's results can be compared with TLC's. [`duel()`]
-//! constructs a livelock of two proposers directly, without a search.
+//! [`spec`] models Lamport's specification, so that the checker's results can be compared with TLC's.
 
 mod breadth_first;
 mod cluster;
@@ -18,7 +17,6 @@ mod model;
 pub mod spec;
 mod visited;
 
-pub use crate::protocols::synod::duel::duel;
 pub use breadth_first::{Bound, Bounds, Coverage, Search, SearchVerdict};
 pub use cluster::{Cluster, MAX_QUESTIONS, MAX_REQUESTS, Move, PackedState, Question, SearchBudget};
 pub use fingerprint::{Fingerprint, collision_chance, mix};

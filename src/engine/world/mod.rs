@@ -117,6 +117,15 @@ impl<P: Protocol> World<P> {
         self.hosts.get(self.host_index(id)).map(|host| &**host)
     }
 
+    /// Returns a node's memory, or `None` if the node is down.
+    pub(crate) fn running_node(&self, id: NodeId) -> Option<&P> {
+        self.host(id)?.running.as_ref().map(|running| &running.node)
+    }
+
+    pub(crate) fn disk(&self, id: NodeId) -> Option<&P::Durable> {
+        self.host(id).map(|host| &host.disk)
+    }
+
     pub fn network(&self) -> &Network<P::Message> {
         &self.network
     }

@@ -6,7 +6,6 @@ use super::{
     SessionViolation,
 };
 use crate::engine::node::{Ballot, Map, NodeId, Quorums, Slot, Vote};
-use crate::protocols::ProtocolName;
 
 /// An invariant that must hold in every state.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -76,43 +75,6 @@ impl Property {
         Property::FreshReads,
         Property::EqualStates,
     ];
-
-    /// The properties of atomic broadcast, plus [`Property::EqualStates`].
-    pub const ZAB: [Property; 11] = {
-        let mut all = [Property::EqualStates; 11];
-        let mut index = 0;
-        while index < Self::ORDER.len() {
-            all[index] = Self::ORDER[index];
-            index += 1;
-        }
-        all
-    };
-
-    /// The properties of Zab, plus the session guarantees.
-    pub const ZOOKEEPER: [Property; 16] = {
-        let mut all = [Property::EqualStates; 16];
-        let mut index = 0;
-        while index < all.len() {
-            let of_zab = Self::ZAB.len();
-            all[index] = if index < of_zab {
-                Self::ZAB[index]
-            } else {
-                Property::Session(SessionGuarantee::ALL[index - of_zab])
-            };
-            index += 1;
-        }
-        all
-    };
-
-    /// Returns the properties that the protocol must satisfy.
-    pub fn of(protocol: ProtocolName) -> &'static [Property] {
-        match protocol {
-            ProtocolName::Synod => &Self::VOTES,
-            ProtocolName::MultiPaxos => &Self::LOG,
-            ProtocolName::Zab => &Self::ZAB,
-            ProtocolName::ZooKeeper => &Self::ZOOKEEPER,
-        }
-    }
 
     pub fn all() -> impl Iterator<Item = Property> + Clone {
         let of_logs =

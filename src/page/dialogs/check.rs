@@ -154,7 +154,7 @@ fn schedules_form(
         with_protocol!(protocol, P => <P as PageHooks>::search_note(&searched.settings, question.from, props.lang));
     let proposals =
         if example.is_some() { to_come.clone() } else { props.playground.upcoming_commands(CheckFrom::Start) };
-    let is_connected = protocol.broadcasts();
+    let is_connected = protocol.has_connections();
     let legend = match question.from {
         CheckFrom::Start => words.allowed_legend,
         CheckFrom::Here => words.allowed_legend_here,

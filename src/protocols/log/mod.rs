@@ -9,6 +9,7 @@ mod entry;
 pub(crate) mod inspect;
 mod machine;
 mod payload;
+pub(crate) mod scenario;
 mod session_id;
 pub mod words;
 

@@ -32,6 +32,7 @@
 //! as its leader, or depose one leader after another as a candidate. A lease keeps the other servers from promising
 //! such a candidate.
 
+mod chaos;
 mod examples;
 #[cfg(any(feature = "page", feature = "cli"))]
 mod explain;
@@ -41,6 +42,7 @@ mod invariants;
 mod json;
 mod leader;
 mod lease;
+mod lessons;
 mod log;
 mod marks;
 mod members;
@@ -49,7 +51,9 @@ mod names;
 #[cfg(feature = "page")]
 mod page;
 mod reason;
+mod scenario;
 mod server;
+pub(crate) mod spec;
 mod stage;
 #[cfg(feature = "export")]
 mod tla;

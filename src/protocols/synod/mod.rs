@@ -27,6 +27,7 @@
 //! A disabled mistake has no influence on effects or state.
 
 mod acceptor;
+mod chaos;
 pub mod duel;
 mod examples;
 #[cfg(any(feature = "page", feature = "cli"))]
@@ -36,6 +37,7 @@ mod invariants;
 #[cfg(feature = "api")]
 mod json;
 mod learner;
+mod lessons;
 pub mod livelock;
 mod marks;
 mod message;
@@ -46,6 +48,8 @@ mod page;
 mod proposer;
 mod pruning;
 mod reason;
+mod scenario;
+pub(crate) mod spec;
 mod stage;
 #[cfg(feature = "export")]
 mod tla;

@@ -22,9 +22,9 @@ use crate::i18n::naming::{entry_name, node_list};
 use crate::i18n::why::WhyWords;
 use crate::protocols::log::KeyValue;
 use crate::protocols::log::words::LogStepWords;
+use crate::protocols::zab::scenario::ScenarioService;
 use crate::protocols::zab::words::{ZabStepWords, delivered_at, zxid_text};
 use crate::protocols::zab::{ClientCommand, ElectionCause, NotCounted, Reason, Zab, ZabTxn, Zxid};
-use crate::scenario::ScenarioService;
 use crate::session::{NodeView, ReasonView, TraceView};
 
 impl<S: ScenarioService> Zab<S> {

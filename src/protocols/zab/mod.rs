@@ -52,6 +52,7 @@
 //! elected repeatedly, and nothing commits until its network links recover or it goes down.
 
 mod broadcast;
+pub(crate) mod chaos;
 mod discovery;
 mod election;
 pub(crate) mod examples;
@@ -64,6 +65,7 @@ mod journal;
 #[cfg(feature = "api")]
 mod json;
 mod leader;
+mod lessons;
 mod log;
 mod marks;
 mod message;
@@ -71,8 +73,10 @@ mod names;
 #[cfg(feature = "page")]
 mod page;
 mod reason;
+pub(crate) mod scenario;
 mod server;
 mod service;
+pub(crate) mod spec;
 pub mod stage;
 mod store;
 mod sync;

@@ -1,6 +1,7 @@
 //! For each mistake, a small scenario in which the search finds a violation.
 
-use super::{BroadcastLayer, N1_IS_PRIMARY, N2_IS_PRIMARY, ZooKeeper};
+use super::broadcast::{N1_IS_PRIMARY, N2_IS_PRIMARY};
+use super::{BroadcastLayer, ZooKeeper};
 use crate::engine::node::Variant;
 use crate::engine::world::Property::{EqualStates, Session};
 use crate::engine::world::SessionGuarantee::{EventFirst, MultiWhole, NeverOlder, NothingOutlives, SessionOrder};

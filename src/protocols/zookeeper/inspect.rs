@@ -1,9 +1,10 @@
 //! Builds the views of ZooKeeper's tree and clients.
 
+use super::broadcast::{ServiceData, ViewableService};
 use super::tree::{Text, Watches};
 use super::{
-    BroadcastReason, PendingRequest, Reason, ReplicatedState, ServerSessions, ServiceData, ViewableService,
-    ZooKeeperClient, ZooKeeperMessage, ZooKeeperService,
+    BroadcastReason, PendingRequest, Reason, ReplicatedState, ServerSessions, ZooKeeperClient, ZooKeeperMessage,
+    ZooKeeperService,
 };
 use crate::engine::node::Value;
 use crate::session::{ClientView, MessageContent, ReasonView, RecipeView, TreeView, ZooKeeperClientView};

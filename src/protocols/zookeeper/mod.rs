@@ -26,6 +26,8 @@
 //! Not modelled: timestamps in Stat, automatic removal of container and TTL znodes, quotas, local sessions and
 //! read-only servers. A session expires exactly at its timeout rather than at the next tick.
 
+mod broadcast;
+mod chaos;
 mod client;
 pub mod console;
 mod examples;
@@ -36,6 +38,7 @@ mod inspect;
 #[cfg(feature = "api")]
 mod json;
 mod leader;
+mod lessons;
 mod marks;
 mod message;
 mod names;
@@ -43,7 +46,9 @@ pub mod operations;
 mod prepared;
 mod program;
 mod reason;
+mod scenario;
 mod server;
+pub(crate) mod spec;
 mod stage;
 mod state;
 #[cfg(feature = "export")]
@@ -62,26 +67,23 @@ pub use reason::{ConnectRefusal, DisconnectCause, Reason};
 pub use server::{ConnectedClient, QueuedRequest, ServerSessions, address};
 pub use state::ReplicatedState;
 
-// The interface of the broadcast layer. The other files of this folder import it from here.
-pub(crate) use super::zab::Zxid;
-use super::zab::examples::{N1_IS_PRIMARY, N2_IS_PRIMARY};
-use super::zab::inspect::{ServiceData, ViewableService};
-use super::zab::{
-    Config, FollowerPhase, LeaderPhase, Message, Reason as BroadcastReason, Server, Service, ServiceState, Timer,
-    Write, Zab, ZabRole as ServerRole, ZabTxn as LoggedTxn,
-};
 use crate::engine::node::{Channel, Dialing, Effects, Input, Label, NodeId, Value};
 use crate::protocols::zookeeper::console::{ZkCommand, ZkCommandError, check_line};
+pub(crate) use broadcast::Zxid;
+use broadcast::{
+    BroadcastNode, BroadcastReason, Config, FollowerPhase, LeaderPhase, LoggedTxn, Message, Server, ServerRole,
+    Service, ServiceState, Timer, Write,
+};
 
 /// The Zab [`Service`] that implements ZooKeeper.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct ZooKeeperService;
 
 /// A ZooKeeper server or client.
-pub type ZooKeeper = Zab<ZooKeeperService>;
+pub type ZooKeeper = BroadcastNode<ZooKeeperService>;
 
 /// The protocol that ZooKeeper builds on. Adapters delegate to it where the service makes no difference.
-pub(crate) type BroadcastLayer = Zab<super::log::KeyValue>;
+pub(crate) type BroadcastLayer = BroadcastNode<super::log::KeyValue>;
 
 type Out = Effects<ZooKeeper>;
 

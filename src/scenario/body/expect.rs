@@ -3,8 +3,8 @@
 use super::BodyReader;
 use crate::engine::node::{NodeId, Value};
 use crate::engine::world::Property;
-use crate::protocols::ProtocolName;
-use crate::protocols::zookeeper::console::check_path;
+use crate::protocols::with_protocol;
+use crate::scenario::ScenarioProtocol;
 use crate::scenario::cursor::{ColumnError, ParseResult, TokenCursor};
 use crate::scenario::{Expectation, ExpectedInput, MAX_SLOT, Problem, Quantity, SlotContent};
 
@@ -20,12 +20,11 @@ impl BodyReader<'_> {
 
     /// Parses an expectation without `beside`.
     pub(super) fn own_expectation(self, rest: &mut TokenCursor<'_>) -> ParseResult<Expectation> {
-        let subject_words = match self.settings.protocol {
-            ProtocolName::Synod => SUBJECT,
-            ProtocolName::MultiPaxos => MULTIPAXOS_SUBJECT,
-            ProtocolName::Zab => ZAB_SUBJECT,
-            ProtocolName::ZooKeeper => ZOOKEEPER_SUBJECT,
-        };
+        use ExpectedInput::{Node, Word};
+        let subject_words = with_protocol!(self.settings.protocol, P => self.decision_or_log(
+            &[Word("chosen"), Word("nothing"), Node, ExpectedInput::Property(P::NAME)],
+            &[Word("chosen"), Word("nothing"), Word("slot"), Node, ExpectedInput::Property(P::NAME)],
+        ));
         if rest.accept("chosen") {
             return Ok(Expectation::Chosen(self.value(rest, &[ExpectedInput::Text])?));
         }
@@ -73,8 +72,12 @@ impl BodyReader<'_> {
         Ok(Expectation::Slot(slot, content))
     }
 
-    fn synod_or_log(self, synod: &'static [ExpectedInput], log: &'static [ExpectedInput]) -> &'static [ExpectedInput] {
-        if self.settings.protocol.keeps_log() { log } else { synod }
+    fn decision_or_log(
+        self,
+        decision: &'static [ExpectedInput],
+        log: &'static [ExpectedInput],
+    ) -> &'static [ExpectedInput] {
+        if self.settings.protocol.keeps_log() { log } else { decision }
     }
 
     /// Rejects `word` unless the protocol keeps a log.
@@ -129,7 +132,8 @@ impl BodyReader<'_> {
     fn path(self, rest: &mut TokenCursor<'_>) -> ParseResult<Value> {
         let column = rest.column();
         let path = self.value(rest, &[ExpectedInput::Text])?;
-        check_path(path.as_str()).map_err(|reason| ColumnError { column, problem: Problem::InvalidPath(reason) })?;
+        with_protocol!(self.settings.protocol, P => P::validate_path(&path))
+            .map_err(|problem| ColumnError { column, problem })?;
         Ok(path)
     }
 
@@ -137,8 +141,8 @@ impl BodyReader<'_> {
     fn expectation_of(self, node: NodeId, rest: &mut TokenCursor<'_>) -> ParseResult<Expectation> {
         let column = rest.column();
         let verb = |word: &str| VERBS.iter().chain(TREE_VERBS).flat_map(|verb| verb.words()).find(|verb| *verb == word);
-        let has_tree = self.settings.protocol == ProtocolName::ZooKeeper;
-        let verb = rest.choice(if has_tree { TREE_VERBS } else { self.synod_or_log(VERBS, LOG_VERBS) }, verb)?;
+        let has_tree = self.settings.protocol.keeps_tree();
+        let verb = rest.choice(if has_tree { TREE_VERBS } else { self.decision_or_log(VERBS, LOG_VERBS) }, verb)?;
         Ok(match verb {
             "up" => Expectation::Up(node, true),
             "down" => Expectation::Up(node, false),
@@ -171,33 +175,6 @@ impl BodyReader<'_> {
     }
 }
 
-const SUBJECT: &[ExpectedInput] = &[
-    ExpectedInput::Word("chosen"),
-    ExpectedInput::Word("nothing"),
-    ExpectedInput::Node,
-    ExpectedInput::Property(ProtocolName::Synod),
-];
-const MULTIPAXOS_SUBJECT: &[ExpectedInput] = &[
-    ExpectedInput::Word("chosen"),
-    ExpectedInput::Word("nothing"),
-    ExpectedInput::Word("slot"),
-    ExpectedInput::Node,
-    ExpectedInput::Property(ProtocolName::MultiPaxos),
-];
-const ZAB_SUBJECT: &[ExpectedInput] = &[
-    ExpectedInput::Word("chosen"),
-    ExpectedInput::Word("nothing"),
-    ExpectedInput::Word("slot"),
-    ExpectedInput::Node,
-    ExpectedInput::Property(ProtocolName::Zab),
-];
-const ZOOKEEPER_SUBJECT: &[ExpectedInput] = &[
-    ExpectedInput::Word("chosen"),
-    ExpectedInput::Word("nothing"),
-    ExpectedInput::Word("slot"),
-    ExpectedInput::Node,
-    ExpectedInput::Property(ProtocolName::ZooKeeper),
-];
 const VERBS: &[ExpectedInput] = &[
     ExpectedInput::Word("learned"),
     ExpectedInput::Word("promised"),

@@ -88,7 +88,7 @@ fn two_protocols_diverge_at_the_first_differing_command() {
 
 #[test]
 fn two_protocols_diverge_when_one_loses_a_command_that_the_other_chose() {
-    let text = include_str!("../../scenario/gallery/log-dependent.paxos");
+    let text = include_str!("../../protocols/multipaxos/lessons/log-dependent.paxos");
     let mut session = session(text);
     session.play_to(1_406);
     assert_eq!(session.difference(), None, "one run is only ahead of the other");

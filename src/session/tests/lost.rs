@@ -101,7 +101,7 @@ fn tracked_losses_match_the_disks_under_random_faults() {
 #[test]
 fn rewinding_discards_later_losses() {
     let alone = |protocol: &str| {
-        let text = include_str!("../../scenario/gallery/log-dependent.paxos").replace("beside zab\n", "");
+        let text = include_str!("../../protocols/multipaxos/lessons/log-dependent.paxos").replace("beside zab\n", "");
         let own = |line: &&str| !line.contains("expect") && !line.contains("caption");
         let text: Vec<&str> = text.lines().filter(own).collect();
         Session::new(scenario(&text.join("\n").replace("protocol multipaxos", &format!("protocol {protocol}"))))

@@ -5,9 +5,9 @@ use crate::engine::node::NodeId;
 use crate::explain::event::{Placeholders, Sentence};
 use crate::i18n::fill::fill;
 use crate::i18n::naming::entry_name;
+use crate::protocols::zab::scenario::ScenarioService;
 use crate::protocols::zab::words::ZabStepWords;
 use crate::protocols::zab::{Reason, SyncMethod};
-use crate::scenario::ScenarioService;
 use crate::session::EventKind;
 
 /// The event in which a leader chose its epoch's history, or how to synchronize a learner.

@@ -3,8 +3,8 @@
 use crate::engine::node::{NodeId, Slot, Transaction, Value};
 use crate::engine::sim::Simulation;
 use crate::engine::world::World;
+use crate::protocols::zab::scenario::ScenarioService;
 use crate::protocols::zab::{Durable, Reason, Zab, Zxid};
-use crate::scenario::ScenarioService;
 use crate::session::{EventKind, ReasonView, RunHistory, TraceView};
 use std::cell::LazyCell;
 use std::collections::BTreeMap;

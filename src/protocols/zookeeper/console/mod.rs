@@ -25,7 +25,6 @@ mod subtree;
 mod task;
 mod write;
 
-pub(crate) use crate::protocols::zookeeper::tree::check_path;
 pub use arguments::ZkArguments;
 pub use command::{COMMANDS, ZkCommand, ZkCommandError, command_words, completions};
 pub use ensemble::Ensemble;

@@ -1,0 +1,159 @@
+//! Answers questions about a protocol from its spec.
+
+use super::ProtocolName;
+use super::spec::Workload;
+use crate::engine::node::{Kind, TimerName, Variant};
+use crate::engine::search::Question;
+use crate::engine::world::Property;
+
+impl ProtocolName {
+    /// Parses a scenario keyword.
+    pub fn from_word(word: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|name| name.word() == word)
+    }
+
+    /// Whether the protocol replicates a log of client commands.
+    pub fn keeps_log(self) -> bool {
+        !matches!(self.spec().workload, Workload::OneValue)
+    }
+
+    /// Whether clients use the key-value store. A request means the same in all such protocols.
+    pub const fn keeps_store(self) -> bool {
+        matches!(self.spec().workload, Workload::KeyValue)
+    }
+
+    /// Whether clients have sessions and use a tree.
+    pub(crate) fn keeps_tree(self) -> bool {
+        matches!(self.spec().workload, Workload::Tree)
+    }
+
+    /// Returns the maximum length of a request in characters.
+    pub fn longest_value(self) -> usize {
+        self.spec().longest_value
+    }
+
+    /// Whether messages travel in order on connections, which can break.
+    pub fn has_connections(self) -> bool {
+        self.spec().connections_except.is_some()
+    }
+
+    /// Whether an oracle can replace the election. A search then counts elections instead of ballots.
+    pub fn has_leader_oracle(self) -> bool {
+        self.has_setting("election")
+    }
+
+    /// Whether the protocol's spec lists this setting.
+    pub(crate) fn has_setting(self, word: &str) -> bool {
+        self.spec().settings.contains(&word)
+    }
+
+    /// Whether the protocol implements this mistake.
+    pub fn makes(self, variant: Variant) -> bool {
+        self.spec().mistakes.contains(&variant)
+    }
+}
+
+impl Kind {
+    pub fn of(protocol: ProtocolName) -> &'static [Kind] {
+        protocol.spec().kinds
+    }
+
+    /// Parses a scenario keyword of the given protocol.
+    pub fn from_word(protocol: ProtocolName, word: &str) -> Option<Kind> {
+        Self::of(protocol).iter().copied().find(|kind| kind.word() == word)
+    }
+
+    /// Whether the protocol sends this kind over a connection.
+    pub fn is_on_connection(self, protocol: ProtocolName) -> bool {
+        protocol.spec().connections_except.is_some_and(|outside| !outside.contains(&self))
+    }
+}
+
+impl TimerName {
+    /// Returns the protocol's timer keywords.
+    pub fn words(protocol: ProtocolName) -> Vec<&'static str> {
+        let naming = protocol.has_leader_oracle().then_some(Self::NAMING);
+        let session = protocol.has_setting("session").then_some(Self::SESSION);
+        protocol.spec().timers.iter().map(|name| name.word()).chain(naming).chain(session).collect()
+    }
+
+    /// Parses the name of a timer that takes no argument.
+    pub fn from_word(protocol: ProtocolName, word: &str) -> Option<Self> {
+        protocol.spec().timers.iter().copied().find(|name| name.word() == word)
+    }
+}
+
+impl Property {
+    /// Returns the properties that the protocol must satisfy.
+    pub fn of(protocol: ProtocolName) -> &'static [Property] {
+        protocol.spec().properties
+    }
+}
+
+impl Question {
+    /// Parses the keyword of a question that takes no argument.
+    pub fn from_word(protocol: ProtocolName, word: &str) -> Option<Question> {
+        Self::without_argument(protocol).into_iter().find(|question| question.word() == word)
+    }
+
+    /// Whether the question applies to this protocol.
+    pub fn is_of(&self, protocol: ProtocolName) -> bool {
+        match self {
+            Question::Holds(property) => Property::of(protocol).contains(property),
+            Question::VotingStep => protocol.spec().refines_voting,
+            Question::CanChoose(_) | Question::CanDecide => !protocol.keeps_log(),
+        }
+    }
+
+    /// Returns the protocol's state invariants, most important first.
+    pub fn states_of(protocol: ProtocolName) -> Vec<Question> {
+        Property::of(protocol).iter().copied().map(Question::Holds).collect()
+    }
+
+    /// Returns all questions for this protocol that take no argument.
+    pub fn without_argument(protocol: ProtocolName) -> Vec<Question> {
+        let mut questions = Self::all_of(protocol);
+        // Chaos runs check the liveness of log protocols instead.
+        questions.extend((!protocol.keeps_log()).then_some(Question::CanDecide));
+        questions
+    }
+
+    /// Returns all safety properties of this protocol.
+    pub fn all_of(protocol: ProtocolName) -> Vec<Question> {
+        let mut all = Self::states_of(protocol);
+        all.extend(Some(Question::VotingStep).filter(|step| step.is_of(protocol)));
+        all
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::engine::node::NodeId;
+
+    #[test]
+    fn timer_keywords_round_trip() {
+        for (protocol, count) in [(ProtocolName::Synod, 0), (ProtocolName::MultiPaxos, 5), (ProtocolName::Zab, 6)] {
+            let words = TimerName::words(protocol);
+            assert_eq!(words.len(), count);
+            for word in words.into_iter().filter(|word| *word != TimerName::NAMING) {
+                let name = TimerName::from_word(protocol, word).map(|name| name.to_string());
+                assert_eq!(name.as_deref(), Some(word));
+            }
+        }
+        assert_eq!(TimerName::from_word(ProtocolName::MultiPaxos, "ping"), None);
+        assert_eq!(TimerName::from_word(ProtocolName::Zab, TimerName::NAMING), None, "needs an argument");
+        assert_eq!(TimerName::Naming(NodeId::FIRST).to_string(), "naming n1");
+    }
+
+    #[test]
+    fn question_keywords_round_trip() {
+        for protocol in ProtocolName::ALL {
+            for question in Question::without_argument(protocol) {
+                assert_eq!(Question::from_word(protocol, question.word()), Some(question));
+            }
+            assert_eq!(Question::from_word(protocol, "can-choose"), None, "needs a value");
+        }
+        assert_eq!(Question::from_word(ProtocolName::Zab, "agreement"), None, "Zab has no Paxos votes");
+    }
+}

@@ -1,0 +1,26 @@
+//! What chaos runs request, and the progress that they expect once all faults have healed.
+
+use super::{MultiPaxos, MultiPaxosRole};
+use crate::chaos::liveness::Liveness;
+use crate::engine::node::NodeId;
+use crate::engine::world::World;
+use crate::protocols::log::KeyValue;
+
+/// Every client must get its answer.
+impl Liveness for MultiPaxos<KeyValue> {
+    const SLOWDOWNS: bool = false;
+
+    fn busy(world: &World<Self>, _asked: &[NodeId]) -> Vec<NodeId> {
+        let leads = |id: &NodeId| {
+            world
+                .running_node(*id)
+                .and_then(Self::server)
+                .is_some_and(|server| matches!(server.role(), MultiPaxosRole::Leader(_)))
+        };
+        NodeId::all(world.node_count()).filter(leads).collect()
+    }
+
+    fn is_content(world: &World<Self>, asked: NodeId) -> bool {
+        world.running_node(asked).and_then(Self::client).is_some_and(|client| client.waits_for().is_none())
+    }
+}

@@ -1,0 +1,52 @@
+//! The plain facts about a protocol. Each protocol's `spec.rs` defines them as `SPEC`, and its node type as `Node`.
+
+use crate::engine::node::{Kind, MAX_VALUE_CHARS, TimerName, Variant};
+use crate::engine::world::Property;
+
+/// What users ask a protocol for.
+#[derive(Clone, Copy)]
+pub(crate) enum Workload {
+    /// One decision. Users propose values at the nodes.
+    OneValue,
+    /// Clients read and write a key-value store.
+    KeyValue,
+    /// Clients with sessions read and write a tree.
+    Tree,
+}
+
+pub(crate) struct Spec {
+    pub workload: Workload,
+    /// The maximum length of a request, in characters.
+    pub longest_value: usize,
+    pub kinds: &'static [Kind],
+    /// The timers that `fire` can name without an argument.
+    pub timers: &'static [TimerName],
+    pub mistakes: &'static [Variant],
+    /// Most important first.
+    pub properties: &'static [Property],
+    /// The settings that this protocol accepts in addition to the common ones. `election` also gives the protocol a
+    /// leader oracle, which searches use.
+    pub settings: &'static [&'static str],
+    /// If the protocol uses connections, the kinds that travel outside them.
+    pub connections_except: Option<&'static [Kind]>,
+    /// Whether every step must refine Lamport's Voting specification.
+    pub refines_voting: bool,
+    /// The lowest round that a message's label can have.
+    pub first_round: u32,
+}
+
+impl Spec {
+    /// The defaults of a replicated log without connections.
+    pub const LOG: Self = Self {
+        workload: Workload::KeyValue,
+        longest_value: MAX_VALUE_CHARS,
+        kinds: &[],
+        timers: &[],
+        mistakes: &[],
+        properties: &Property::LOG,
+        settings: &["clients", "load"],
+        connections_except: None,
+        refines_voting: false,
+        first_round: 1,
+    };
+}

@@ -1,0 +1,34 @@
+//! What chaos runs request, and the progress that they expect once all faults have healed.
+
+use super::Synod;
+use crate::chaos::ChaosFailure;
+use crate::chaos::liveness::Liveness;
+use crate::engine::node::NodeId;
+use crate::engine::world::World;
+use crate::scenario::Expectation;
+
+/// The node that received the last request must learn the decision.
+impl Liveness for Synod {
+    const LATE: ChaosFailure = ChaosFailure::NoDecision;
+    const SLOWDOWNS: bool = false;
+
+    fn sample_request(number: u32) -> String {
+        format!("value{number}")
+    }
+
+    fn busy(_world: &World<Self>, asked: &[NodeId]) -> Vec<NodeId> {
+        asked.to_vec()
+    }
+
+    fn is_content(world: &World<Self>, asked: NodeId) -> bool {
+        world.running_node(asked).is_some_and(|node| node.learner().learned().is_some())
+    }
+
+    fn is_done(world: &World<Self>, asked: NodeId) -> bool {
+        Self::is_content(world, asked)
+    }
+
+    fn late(_world: &World<Self>, asked: NodeId) -> Expectation {
+        Expectation::Learned(asked, None)
+    }
+}

@@ -1,0 +1,78 @@
+//! Reads the protocol's settings from a scenario, and evaluates expectations.
+
+use super::{Config, Phase, Synod};
+use crate::engine::search::Cluster;
+use crate::engine::world::{self, World};
+use crate::protocols::ProtocolName;
+use crate::scenario::{Expectation, Scenario, ScenarioProtocol, Settings};
+
+impl Settings {
+    /// Returns the node configuration for Synod.
+    pub fn config(&self) -> Config {
+        Config {
+            node_count: self.node_count,
+            quorums: self.effective_quorums(),
+            learning: self.learning,
+            variants: self.variants,
+        }
+    }
+}
+
+impl Scenario {
+    /// [`Self::model_of`] for Synod.
+    pub fn model(&self) -> Option<Cluster<Synod>> {
+        self.model_of()
+    }
+}
+
+impl ScenarioProtocol for Synod {
+    const NAME: ProtocolName = ProtocolName::Synod;
+
+    fn config(settings: &Settings) -> Self::Config {
+        settings.config()
+    }
+
+    fn end_of(world: &World<Self>) -> Expectation {
+        let chosen = world::chosen(world.ledger(), world.config().quorums).into_iter().next();
+        chosen.map_or(Expectation::NothingChosen, |chosen| Expectation::Chosen(chosen.vote.value))
+    }
+
+    fn holds(expectation: &Expectation, world: &World<Self>) -> bool {
+        let all_chosen = || world::chosen(world.ledger(), world.config().quorums).into_iter();
+        match expectation {
+            Expectation::Chosen(value) => all_chosen().any(|chosen| chosen.vote.value == *value),
+            Expectation::NothingChosen => all_chosen().next().is_none(),
+            Expectation::Learned(node, value) => {
+                let learner = world.running_node(*node).map(|node| node.learner());
+                let learned = learner.and_then(|learner| learner.learned()).map(|learned| &learned.vote.value);
+                learned == value.as_ref()
+            }
+            Expectation::Promised(node, ballot) => world.disk(*node).is_some_and(|disk| disk.promised == *ballot),
+            Expectation::Accepted(node, vote) => world.disk(*node).is_some_and(|disk| {
+                let held = disk.vote.as_ref().map(|vote| (vote.ballot, &vote.value));
+                held == vote.as_ref().map(|(ballot, value)| (*ballot, value))
+            }),
+            Expectation::Leads(node, ballot) => {
+                let led = world.running_node(*node).and_then(|node| match node.proposer().phase() {
+                    Phase::Preparing { ballot, .. } => Some(*ballot),
+                    Phase::Proposing { vote, .. } => Some(vote.ballot),
+                    Phase::Idle | Phase::BackingOff { .. } => None,
+                });
+                led == *ballot
+            }
+            Expectation::Up(node, up) => world.running_node(*node).is_some() == *up,
+            Expectation::Property(property, holds) => {
+                let breach = property.check(world.ledger(), world.config().quorums, world.node_count());
+                breach.is_none() == *holds
+            }
+            Expectation::Slot(..)
+            | Expectation::Applied(..)
+            | Expectation::Store(..)
+            | Expectation::Answered(..)
+            | Expectation::Told(..)
+            | Expectation::ToldTimes(..)
+            | Expectation::Exists(..)
+            | Expectation::Beside(_) => false,
+        }
+    }
+}

@@ -1,0 +1,51 @@
+//! What chaos runs request, and the progress that they expect once all faults have healed.
+
+use super::scenario::ScenarioService;
+use super::{Service, Zab, ZabRole};
+use crate::chaos::liveness::Liveness;
+use crate::engine::node::NodeId;
+use crate::engine::world::World;
+use crate::protocols::log::{KeyValue, LogClient};
+
+/// The items of [`Liveness`] that depend on the service.
+pub(crate) trait ServiceLiveness: ScenarioService {
+    const SLOWDOWNS: bool;
+    const SAMPLE_REQUESTS: u32;
+    fn sample_request(number: u32) -> String;
+    fn is_content(client: &Self::Client) -> bool;
+}
+
+impl ServiceLiveness for KeyValue {
+    const SLOWDOWNS: bool = false;
+    const SAMPLE_REQUESTS: u32 = 2;
+
+    fn sample_request(number: u32) -> String {
+        format!("x={number}")
+    }
+
+    fn is_content(client: &LogClient) -> bool {
+        <Self as Service>::is_idle(client)
+    }
+}
+
+/// Every client must get its answer.
+impl<S: ServiceLiveness> Liveness for Zab<S> {
+    const SLOWDOWNS: bool = S::SLOWDOWNS;
+    const SAMPLE_REQUESTS: u32 = S::SAMPLE_REQUESTS;
+
+    fn sample_request(number: u32) -> String {
+        S::sample_request(number)
+    }
+
+    fn busy(world: &World<Self>, _asked: &[NodeId]) -> Vec<NodeId> {
+        let leads = |id: &NodeId| {
+            let server = world.running_node(*id).and_then(Self::server);
+            server.is_some_and(|server| matches!(server.role(), ZabRole::Leading(_)))
+        };
+        NodeId::all(world.node_count()).filter(leads).collect()
+    }
+
+    fn is_content(world: &World<Self>, asked: NodeId) -> bool {
+        world.running_node(asked).and_then(Self::client).is_some_and(S::is_content)
+    }
+}

@@ -1,0 +1,30 @@
+//! What chaos runs request, and the progress that they expect once all faults have healed.
+
+use super::broadcast::ServiceLiveness;
+use super::{Connection, ZooKeeperClient, ZooKeeperService};
+
+impl ServiceLiveness for ZooKeeperService {
+    const SLOWDOWNS: bool = true;
+    const SAMPLE_REQUESTS: u32 = 10;
+
+    /// Covers persistent and ephemeral znodes, dependent operations, watches and new sessions.
+    fn sample_request(number: u32) -> String {
+        match number % Self::SAMPLE_REQUESTS {
+            1 => "create /a".to_owned(),
+            2 => format!("set /a {number}"),
+            3 => "create -e -s /a/e-".to_owned(),
+            4 => "ls -w /a".to_owned(),
+            5 => "multi create /a/m ; set /a m ; delete /a/m".to_owned(),
+            6 => "sync /a".to_owned(),
+            7 => "deleteall /a".to_owned(),
+            8 => "connect".to_owned(),
+            9 => "multi create /m ; create /m".to_owned(),
+            _ => "get -w /a".to_owned(),
+        }
+    }
+
+    /// The client must also be connected, unless its session has ended.
+    fn is_content(client: &ZooKeeperClient) -> bool {
+        client.waiting().is_empty() && matches!(client.connection(), Connection::Up | Connection::Over)
+    }
+}
