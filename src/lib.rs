@@ -1,74 +1,78 @@
-//! # Paxos Playground: the guide to the house
+//! Paxos Playground runs a consensus cluster and lets users break it. This page is the guide to the code.
 //!
-//! A page in which a consensus cluster runs, visibly, and lets itself be broken. Everything in it is one idea: a cluster is a **transition
-//! system**, a [`crate::engine::world::World`] that lists the steps it allows and takes one. Who chooses the next step is another matter, and there are several who do:
+//! A cluster is a state machine, the [`World`](engine::world::World). It lists the steps that are possible, such as
+//! delivering a message or crashing a node, and applies one. The simulator picks steps by virtual time, the user picks
+//! them with commands, and the model checker tries all of them. A run is therefore fully described by its settings,
+//! its seed and its commands. That description is a *scenario*, and a link is a compressed scenario.
 //!
-//! | driver | chooses by | for |
-//! | --- | --- | --- |
-//! | scheduler ([`sim`]) | virtual time, latencies and faults drawn from a seed | playing |
-//! | hand ([`session`], from the page) | the person | clicks, keys |
-//! | replay ([`session`]) | a recorded script | links, time travel, tests |
-//! | search ([`check`]) | every choice | the page's *Check*, the command line's `check` |
-//! | chaos ([`chaos`]) | draws from a seed, every fault among them | the page's *Check*, the command line's `chaos` |
+//! # The folders, in reading order
 //!
-//! So whatever a person did *is* a script, a script *is* a link, and a link *is* a test.
+//! | folder | contents |
+//! | --- | --- |
+//! | [`engine::node`] | the trait [`Protocol`](engine::node::Protocol): a node turns an input into effects |
+//! | [`engine::world`] | nodes, disks and the network; the ledger of all votes, and the safety properties |
+//! | [`engine::sim`] | virtual time, seeded latencies, commands and faults, and the timeline of one branch |
+//! | [`engine::search`] | the model checker, a breadth-first search of all schedules |
+//! | [`protocols`] | the registry and one folder per protocol; start with [`protocols::synod`] |
+//! | [`scenario`] | the text format, links and the gallery |
+//! | [`chaos`] | random runs with faults, and the shrinking of a failed run |
+//! | [`session`] | one run with its cursor, branches and undo: commands go in, plain-data views come out |
+//! | [`i18n`] | the shared texts, in English and Chinese |
+//! | `explain` | the sentences that say why an event happened |
+//! | [`drawing`] | the geometry of the stage (the picture of the cluster) and of the space-time diagram |
+//! | `export` | one module per file format |
+//! | `page`, `api` | the Yew page; the JavaScript API and the checker's worker |
+//! | `bin` | the entry points of three WebAssembly files, and the command line |
 //!
-//! ## The rooms, in reading order
+//! A folder imports only folders above it in this table, except for the protocols' [adapters](#a-protocol). `compat`
+//! keeps released names alive for other people's programs; don't use it.
 //!
-//! - [`protocol`]: what one node does with one input: single-decree Paxos ([`crate::engine::node::synod`]), and a replicated log, under Multi-Paxos
-//!   ([`crate::engine::node::multipaxos`]) and under Zab ([`crate::engine::node::zab`]); what clients of a log do is in
-//!   [`crate::engine::node::clients`]. [`crate::engine::node::zookeeper`] is a second use of Zab's broadcast, beside the small store. It does not know that time exists, nor a network, nor chance, nor any other node's state.
-//! - [`tree`]: ZooKeeper's data: nodes, versions, rights and watches, and how a wish becomes a transaction. It does not know that there are several servers.
-//! - [`zookeeper`]: what ZooKeeper's users type, see and are told: a command line, what the client library keeps, and the recipes that clients can run by themselves, over a tree on which all servers agree.
-//! - [`world`]: nodes, disks, the network (a bag or a set of messages, and connections in order) and the ghost ledger; `enabled`, `apply`, and the
-//!   properties. It does not know when anything happens, nor who decides it.
-//! - [`check`]: every schedule of a model, by a breadth-first search: of a world ([`crate::engine::search::Cluster`]), and of Lamport's specification, to hold the
-//!   engine against TLC; what is asked of them, and what is taken for one. It does not know what a scenario is.
-//! - [`sim`]: virtual time over a world: the clock, the scheduler, keyed draws, the record of one branch. It does not know
-//!   captions, branches or people.
-//! - [`scenario`]: the text format, the link codec, the gallery. It does not know how a run is looked at.
-//! - [`chaos`]: runs with every fault, seed by seed, until one fails, and that one shrunk. A run of chaos is a scenario, and what it
-//!   finds is offered as one, so it stands above `scenario`; it does not know sessions, which play what it found.
-//! - [`session`]: the facade: commands in, views out; the cursor, branches, undo. It plays whatever protocol a scenario names: behind two traits, of a
-//!   timeline and of a state, stand the protocols' own types (`session/reel.rs`), and each protocol says how it is looked at (`session/shown.rs`,
-//!   `session/log.rs`, `session/zab.rs`). A second run may stand beside it on the same clock (`session/beside.rs`). It does not know any interface: the page, the JavaScript API and the tests use the same.
-//! - [`i18n`]: all words that a person reads on the page and in pictures, in two languages.
-//! - [`drawing`]: what is drawn of a run, and where: nodes, messages, the space-time diagram. The page and the pictures of `export` share it; it knows no browser.
-//! - [`export`]: a run in formats that others read, pictures among them. It does not know who asks for them.
-//! - `ui`: the page. It reads views and sends commands, and holds no rule of any protocol.
-//! - `api`: the JavaScript API, and the checker for the page's worker (the search, and chaos), with boundary types of their own. It does not know the page.
-//! - `src/bin`: where the page, the API and the checker start; a few lines each. They are three WebAssembly files, so that the page's first screen does not
-//!   carry what only other people's scripts use or what is fetched when somebody asks for a check, and the other way round. (The page speaks with
-//!   the checker in messages: `www/checker.js`, `www/checking.js`.) And the command line, `paxos-playground`, which is native: a file for
-//!   each verb, with words of its own for what the session says in types.
+//! Outside `src/`, `www/` has the styles and scripts, `derive/` the derive macros, `xtask/` the program behind `./dev`,
+//! `e2e/` the browser tests and `npm/` the package of the API.
 //!
-//! What makes files for a browser of this stands beside it: `site/` builds and serves the page as `Trunk.toml` and `index.html` describe it (so does
-//! Trunk), `npm/` packs the API for those who install it, and `e2e/` tries what was built in three browsers.
+//! # Following a dropped message
 //!
-//! The page's own file is split in two once it is built: what the first screen needs, and the rest, which `www/boot.js` fetches once
-//! that stands. Nothing in here knows of it: a function that moved leaves a stub that fetches it (the program in `split/`;
-//! its `later.txt` names what moves). `./dev build` weighs the first screen and fails above its limit.
+//! 1. The user clicks a message and chooses *Drop*. `page/stage/actions.rs` has attached a
+//!    [`Command::Drop`](engine::sim::Command::Drop) to that button.
+//! 2. `page/playground.rs` passes the command to [`Session::execute`](session::Session::execute). The session adds a
+//!    line to the script of the current branch. If the cursor is in the past, it opens a new branch first.
+//! 3. The [`Timeline`](engine::sim::Timeline) advances to that line. `engine/sim/execute.rs` finds the message by its
+//!    name and calls `Simulation::lose`.
+//! 4. The world removes the message from its network, and no node is told. If the message was on a connection, the
+//!    whole connection breaks instead, and both ends notice later.
+//! 5. `session/build_view.rs` turns the event into an [`EventView`](session::EventView), and the new state into a
+//!    [`View`](session::View). The page renders both. `explain` supplies the sentence, and `drawing` places the cross.
 //!
-//! Arrows point one way: `tree <- zookeeper <- protocol <- world <- check, sim <- scenario <- chaos <- session <- i18n <- drawing <- export <- ui, api <- bin`; `ui` and `api` never import each other.
-//! `tests/layering.rs` holds that, and that the pure rooms read no clock, draw no chance and iterate over no hash map.
+//! # Following an opened link
 //!
-//! ## How data walks through
+//! 1. `www/boot.js` loads the page. `page/storage.rs` passes the address's fragment to
+//!    [`Session::open`](session::Session::open).
+//! 2. [`scenario::link`] verifies the checksum and inflates the text, and [`scenario::parse()`] reads it.
+//! 3. `session/any_timeline.rs` creates a timeline for the scenario's protocol. The rest of the session uses it through
+//!    a trait object.
+//! 4. The session replays each branch and moves the cursor to the moment in the link. The timeline keeps occasional
+//!    copies of the state, called keyframes, so a later seek replays only from the nearest one.
 //!
-//! A click becomes a [`crate::engine::sim::Command`]; [`session::Session::execute`] adds it to the script of the branch shown; the [`crate::engine::sim::Timeline`] takes the
-//! next step of the [`crate::engine::world::World`]; effects and reasons become events; a [`session::View`] of the new state goes back to the components.
-//! There is no way back but through a command. To go to another moment the session takes the nearest keyframe and replays from there.
+//! # Rules
 //!
-//! Long runs: clients may ask by themselves (`src/sim/demand.rs`), and a run may have a million events. Of an event the timeline keeps only its moment;
-//! what it looked like is worked out again, a block of events at a time, where somebody looks (`src/session/history.rs`). So the page asks a history for events one by one, and
-//! draws a stretch of it.
+//! - The engine, the protocols and chaos use no clock, system randomness, I/O or hash order. A scenario has the same
+//!   digest on every platform and in every release, so the bytes that [`Canonical`](engine::node::Canonical) writes
+//!   must never change.
+//! - Properties are checked on the [`Ledger`](engine::world::Ledger), which records every vote even if a node forgets.
+//! - Shared code names no protocol. It asks the protocol's spec, or calls a trait through `with_protocol!`.
+//! - Everything that can grow has a limit, and a message for the user who reaches it.
 //!
-//! ## Things that hold everywhere
+//! `tests/architecture` checks the imports, the purity and the naming of protocols.
 //!
-//! - Nothing in `protocol`, `world`, `check`, `sim` and `chaos` depends on a clock, on chance, on input or output, or on the order of a hash. The same
-//!   scenario gives the same digest natively and in wasm, for ever: [`crate::engine::node::Canonical`] projections are written by hand, and draws are
-//!   SipHash under the seed. Golden values stand in the tests.
-//! - What was chosen is judged on the [`crate::engine::world::Ledger`], not on what nodes believe.
-//! - Everything that can grow has a bound, and whoever reaches it is told.
+//! # After an edit
+//!
+//! `./dev test src/engine/sim/sends.rs` runs the tests of one file, and `./dev test` runs everything.
+//!
+//! The build splits the page's WebAssembly in two, so that the first screen loads quickly. If the first screen exceeds
+//! its size limit or waits for the second file, run `./dev record`. Reach large texts through functions, because the
+//! first screen includes everything that its statics point to.
+//!
+#![doc = include_str!("extending.md")]
 
 // The derive macros refer to this crate by name.
 extern crate self as paxos_playground;

@@ -12,9 +12,9 @@
 //!    limit their number (zero by default). All other faults must be harmless, so the limits on crashes and ballots are
 //!    ignored.
 //! 2. **Safety.** After every event, each [`Property`] of the protocol is checked on the slots that the event touched.
-//! 3. **Progress.** All faults are healed and one more request is sent. Within [`ChaosConfig::patience_ticks`], its proposer
-//!    must learn a decision, or, for a log, every client must get its answer. Runs with an election oracle are exempt.
-//!    Safety checks continue to the end.
+//! 3. **Progress.** All faults are healed and one more request is sent. Within [`ChaosConfig::patience_ticks`], its
+//!    proposer must learn a decision, or, for a log, every client must get its answer. Runs with an election oracle are
+//!    exempt. Safety checks continue to the end.
 //!
 //! [`ChaosSearch`] runs seeds in batches, so that a worker can report progress and be cancelled. Finding nothing proves
 //! nothing.

@@ -200,7 +200,7 @@ fn only_messages_of_paxos_are_explained_by_ballots() {
                 continue;
             }
             seen.push((entry.protocol, kind));
-            let has_ballot = !entry.protocol.broadcasts() && !matches!(kind, Kind::Request | Kind::Reply);
+            let has_ballot = !entry.protocol.has_connections() && !matches!(kind, Kind::Request | Kind::Reply);
             let view = session.view_at(trace.sent_by + 1);
             let sent = history.event(trace.sent_by).expect("the sending event");
             for what in [

@@ -252,7 +252,8 @@ mod tests {
     /// `run` is the playground's own command, so zkCli cannot have refused it.
     #[test]
     fn a_refused_recipe_is_not_blamed_on_zkcli() {
-        let error = crate::scenario::parse("paxos 1\nprotocol zookeeper\npropose c1 \"run lock\"").unwrap_err();
+        let error = crate::scenario::parse("paxos 1\nprotocol zookeeper\npropose c1 \"run lock\"")
+            .expect_err("an invalid command");
         assert!(matches!(error.problem, Problem::NoCommand(_)), "{error}");
         for lang in Lang::ALL {
             assert!(!problem_text(lang, &error).contains("zkCli"));

@@ -120,8 +120,8 @@ impl DisplayClock {
         }
     }
 
-    /// Lets time run at a constant rate. Painters run at the next [`DisplayClock::settle`], and whenever the driver wakes, to
-    /// update whatever the browser cannot animate.
+    /// Lets time run at a constant rate. Painters run at the next [`DisplayClock::settle`], and whenever the driver
+    /// wakes, to update whatever the browser cannot animate.
     pub fn flow(&self, flow: Flow) {
         // Keep an equivalent mapping bit for bit, so that running animations need no restart.
         let same = self.0.flow.get().filter(|old| old.continues(&flow));

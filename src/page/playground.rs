@@ -1,5 +1,5 @@
-//! Owns the run. Each user action is a method that changes the [`Session`], updates the [`DisplayClock`] and sends a fresh
-//! [`DisplayedRun`] to the store.
+//! Owns the run. Each user action is a method that changes the [`Session`], updates the [`DisplayClock`] and sends a
+//! fresh [`DisplayedRun`] to the store.
 
 mod output;
 mod pacing;

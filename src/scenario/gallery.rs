@@ -26,6 +26,17 @@ pub fn gallery_of(protocol: ProtocolName) -> impl Iterator<Item = &'static Galle
     gallery().iter().filter(move |entry| entry.protocol == protocol)
 }
 
+pub(crate) trait Lessons {
+    /// The name and text of each scenario, easiest first.
+    const LESSONS: &[(&str, &str)];
+}
+
+/// Includes the `.paxos` files with these names from the caller's folder.
+macro_rules! lessons {
+    ($($name:literal),* $(,)?) => { &[$(($name, include_str!(concat!($name, ".paxos")))),*] };
+}
+pub(crate) use lessons;
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -39,14 +50,3 @@ mod tests {
         }
     }
 }
-
-pub(crate) trait Lessons {
-    /// The name and text of each scenario, easiest first.
-    const LESSONS: &[(&str, &str)];
-}
-
-/// Includes the `.paxos` files with these names from the caller's folder.
-macro_rules! lessons {
-    ($($name:literal),* $(,)?) => { &[$(($name, include_str!(concat!($name, ".paxos")))),*] };
-}
-pub(crate) use lessons;

@@ -22,7 +22,7 @@ use std::rc::Rc;
 
 /// The result of [`AnyTimeline::advance`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Advanced {
+pub(super) enum Advanced {
     /// Nothing was due.
     Nothing,
     /// An event happened and was added to the history.
@@ -32,7 +32,7 @@ pub(crate) enum Advanced {
 }
 
 /// A [`Timeline`] of any protocol.
-pub(crate) trait AnyTimeline {
+pub(super) trait AnyTimeline {
     fn clone_box(&self) -> Box<dyn AnyTimeline>;
     /// Returns the latest simulated state.
     fn frontier(&self) -> &dyn AnyState;
@@ -75,7 +75,7 @@ pub(crate) trait AnyTimeline {
 }
 
 /// A [`Simulation`] of any protocol.
-pub(crate) trait AnyState {
+pub(super) trait AnyState {
     /// Returns the moment right after the last event.
     fn now(&self) -> Moment;
     /// Returns the index of the next line to execute.
@@ -102,7 +102,7 @@ pub(crate) trait AnyState {
 }
 
 /// The parts of a [`View`](super::View) that depend only on the state.
-pub(crate) struct StateView {
+pub(super) struct StateView {
     pub nodes: Vec<NodeView>,
     pub messages: Vec<MessageView>,
     pub cuts: Vec<(NodeId, NodeId)>,
@@ -140,7 +140,7 @@ pub(super) fn new_timeline(settings: &Settings, script: Vec<ScriptEntry>) -> Box
 
 /// A timeline with the trackers that detect what each event changes.
 #[derive(Clone, Debug)]
-pub(crate) struct TrackedTimeline<P: Viewable> {
+pub(super) struct TrackedTimeline<P: Viewable> {
     timeline: Timeline<P>,
     properties: PropertyTracker,
     lost: P::Lost,

@@ -10,7 +10,7 @@ use std::rc::Rc;
 
 /// A script line and its origin.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) struct BranchLine {
+pub(super) struct BranchLine {
     pub item: ScriptLine,
     /// Whether the user entered the line during the run, as opposed to the scenario's author.
     pub is_manual: bool,
@@ -19,7 +19,7 @@ pub(crate) struct BranchLine {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct Branch {
+pub(super) struct Branch {
     /// The parent's index and the moment of the fork.
     pub parent: Option<(usize, Moment)>,
     /// All lines from the start, including those shared with the parent.

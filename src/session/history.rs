@@ -27,7 +27,7 @@ const IN_FLIGHT: u32 = u32::MAX;
 #[derive(Clone, Copy)]
 pub struct RunHistory<'a> {
     event_index: &'a EventIndex,
-    pub(crate) timeline: &'a dyn AnyTimeline,
+    pub(super) timeline: &'a dyn AnyTimeline,
 }
 
 /// A notable event: a command, a fault or a restart.
@@ -230,7 +230,7 @@ impl fmt::Debug for RunHistory<'_> {
 }
 
 /// An event's view, the messages it sent and the violations it caused.
-pub(crate) struct EventRecord {
+pub(super) struct EventRecord {
     pub event: EventView,
     pub sent: Vec<TraceView>,
     pub broken: Vec<(Property, Slot)>,
@@ -238,7 +238,7 @@ pub(crate) struct EventRecord {
 
 /// The permanent index of a branch's history, plus its cache of views.
 #[derive(Clone, Default, Debug)]
-pub(crate) struct EventIndex {
+pub(super) struct EventIndex {
     fates: Vec<MessageFate>,
     /// Messages that were ever held, by ID.
     held: Map<u32, HoldStatus>,
@@ -273,7 +273,7 @@ struct MessageFate {
 
 /// The due tick of a message that was held, and its current hold, if any.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) struct HoldStatus {
+pub(super) struct HoldStatus {
     pub due_tick: u64,
     pub held: Option<TraceHold>,
 }

@@ -28,7 +28,7 @@
 
 mod actual;
 mod any_search;
-pub(crate) mod any_timeline;
+mod any_timeline;
 mod branch;
 mod build_view;
 mod chaos;
@@ -40,6 +40,8 @@ mod forks;
 mod history;
 pub(crate) mod lost;
 mod omission;
+#[cfg(any(feature = "page", feature = "cli"))]
+mod past;
 #[cfg(feature = "page")]
 mod progress;
 mod property_tracker;
@@ -383,7 +385,7 @@ impl Session {
 
     // ----- helpers
 
-    pub(crate) fn branch(&self) -> &Branch {
+    fn branch(&self) -> &Branch {
         &self.branches[self.current_branch]
     }
 

@@ -5,7 +5,7 @@ use crate::engine::node::{NodeId, Value};
 
 /// Each list is in event order. An entry starts with the event index and the client.
 #[derive(Clone, Default, Debug)]
-pub(crate) struct ResponseIndex {
+pub(super) struct ResponseIndex {
     answers: Vec<(usize, NodeId, Option<Value>)>,
     /// The second and later answers of one event, such as a lost connection that fails several commands.
     further_answers: Vec<(usize, NodeId, Option<Value>)>,

@@ -1,7 +1,7 @@
 //! Delivery guarantees of messages.
 
-/// The transport of a message. [`Network`](crate::engine::world::Network) and [`Streams`](crate::engine::world::Streams) describe the
-/// guarantees in detail.
+/// The transport of a message. [`Network`](crate::engine::world::Network) and
+/// [`Streams`](crate::engine::world::Streams) describe the guarantees in detail.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Channel {
     /// The message may be lost, delayed, duplicated or reordered.

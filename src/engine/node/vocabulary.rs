@@ -182,48 +182,48 @@ impl fmt::Display for TimerName {
 keywords! {
     /// A mistake that the user can enable. The property checks show whether it causes harm in a given run.
     pub enum Variant {
-        /// Both phases accept ceil(n/2) acceptors as a quorum. A published article does this, as do student solutions that
-        /// test `acks * 2 >= n - 1`. It is harmless if n is odd.
+        /// Both phases accept ceil(n/2) acceptors as a quorum. A published article does this, as do student solutions
+        /// that test `acks * 2 >= n - 1`. It is harmless if n is odd.
         HalfQuorum = "half-quorum",
-        /// An acceptor does not persist its promise, like a replica that replies without syncing. Persistence was optional
-        /// in efficient/epaxos (issue 28).
+        /// An acceptor does not persist its promise, like a replica that replies without syncing. Persistence was
+        /// optional in efficient/epaxos (issue 28).
         LosePromise = "lose-promise",
-        /// An acceptor does not persist its vote, although it persists the raised promise. A replaced disk has a similar
-        /// effect, and *Paxos Made Live*, section 5.1, has a recovery procedure for it.
+        /// An acceptor does not persist its vote, although it persists the raised promise. A replaced disk has a
+        /// similar effect, and *Paxos Made Live*, section 5.1, has a recovery procedure for it.
         LoseVote = "lose-vote",
-        /// The proposer ignores the votes reported in promises and proposes its own value. A published article omits this
-        /// rule.
+        /// The proposer ignores the votes reported in promises and proposes its own value. A published article omits
+        /// this rule.
         IgnorePromises = "ignore-promises",
         /// The proposer takes any reported value, here the one from the lowest-numbered acceptor. This follows from an
         /// incomplete reading of *Paxos Made Simple*.
         AnyValue = "any-value",
-        /// The proposer takes the reported value with the lowest ballot. Published code has such a reversed comparison in
-        /// its prepare phase.
+        /// The proposer takes the reported value with the lowest ballot. Published code has such a reversed comparison
+        /// in its prepare phase.
         LowestBallotValue = "lowest-ballot-value",
         /// The proposer takes the greatest reported value. Published code compares values instead of ballots.
         GreatestValue = "greatest-value",
-        /// An acceptor votes without checking its promise, and lowers the promise to the ballot of the vote. Published code
-        /// omits this check in `accept`.
+        /// An acceptor votes without checking its promise, and lowers the promise to the ballot of the vote. Published
+        /// code omits this check in `accept`.
         AcceptUnchecked = "accept-unchecked",
-        /// Voting does not raise the promise. M. Brooker warned of this reading ("The Bug in Paxos Made Simple", 2021), and
-        /// apache/cassandra debated it (pull request 1327).
+        /// Voting does not raise the promise. M. Brooker warned of this reading ("The Bug in Paxos Made Simple", 2021),
+        /// and apache/cassandra debated it (pull request 1327).
         NoRaise = "no-raise",
-        /// An acceptor promises any ballot, even if that lowers its promise. Published code reverses the check and accepts
-        /// *lower* numbers.
+        /// An acceptor promises any ballot, even if that lowers its promise. Published code reverses the check and
+        /// accepts *lower* numbers.
         PromiseUnchecked = "promise-unchecked",
-        /// The proposer counts a duplicated promise twice. The tutorial *Neat Algorithms: Paxos* says: "Proposers simply
-        /// count the number of promise messages".
+        /// The proposer counts a duplicated promise twice. The tutorial *Neat Algorithms: Paxos* says: "Proposers
+        /// simply count the number of promise messages".
         DuplicatePromise = "duplicate-promise",
-        /// A learner counts a duplicated vote twice. In jjzhang/booth (pull request 47), the vote count exceeded the number
-        /// of acceptors.
+        /// A learner counts a duplicated vote twice. In jjzhang/booth (pull request 47), the vote count exceeded the
+        /// number of acceptors.
         DuplicateVote = "duplicate-vote",
         /// The proposer counts promises for its older ballots towards the current one (luohaha/MyPaxos, issue 18).
         StalePromises = "stale-promises",
         /// Votes from different ballots count together, per value or, in a log, per slot. The messages of jjzhang/booth
         /// (pull request 47) had no ballot number.
         VotesAcrossBallots = "votes-across-ballots",
-        /// A proposer keeps its round only in memory and reuses a ballot after a restart. Tencent/phxpaxos was suspected of
-        /// this (issue 145), but it correctly consults its acceptor.
+        /// A proposer keeps its round only in memory and reuses a ballot after a restart. Tencent/phxpaxos was
+        /// suspected of this (issue 145), but it correctly consults its acceptor.
         BallotReuse = "ballot-reuse",
         /// A prepare carries a value, which the acceptor immediately stores as its vote. A published article describes
         /// phase 1 this way.
@@ -232,14 +232,16 @@ keywords! {
         AckEpochUnwritten = "ack-epoch-unwritten",
         /// A primary commits without waiting for its followers, as in asynchronous replication.
         CommitWithoutQuorum = "commit-without-quorum",
-        /// A follower acknowledges a transaction before persisting it, so a crash can lose a copy that the leader counted.
-        /// ZooKeeper with `forceSync=no` does this for speed.
+        /// A follower acknowledges a transaction before persisting it, so a crash can lose a copy that the leader
+        /// counted. ZooKeeper with `forceSync=no` does this for speed.
         AckUnwritten = "ack-unwritten",
         /// A learner does not truncate its log on TRUNC.
         SkipTrunc = "skip-trunc",
-        /// A leader becomes active as soon as a quorum accepts its epoch, without waiting for synchronization (phase 2).
+        /// A leader becomes active as soon as a quorum accepts its epoch, without waiting for synchronization (phase
+        /// 2).
         ActiveUnsynchronized = "active-unsynchronized",
-        /// A follower stays connected to its former leader and accepts that leader's proposals regardless of their epoch.
+        /// A follower stays connected to its former leader and accepts that leader's proposals regardless of their
+        /// epoch.
         OldEpochProposal = "old-epoch-proposal",
         /// The leader sends no proposals to followers that have been sent the history but have not yet acknowledged
         /// NEWLEADER. The authors of ZooKeeper's specification list this mistake.
@@ -255,16 +257,16 @@ keywords! {
         /// A leader relies on its lease for the full granted time, although clocks may drift. *Leases* (C. Gray and D.
         /// Cheriton, 1989) subtracts a margin from the holder's term.
         NoLeaseMargin = "no-lease-margin",
-        /// A leader's window exceeds alpha, so it proposes in slots whose voters are still undecided. It uses the latest
-        /// voter set that it knows.
+        /// A leader's window exceeds alpha, so it proposes in slots whose voters are still undecided. It uses the
+        /// latest voter set that it knows.
         WideWindow = "wide-window",
         /// A learner persists the leader's epoch before the leader's history. After a crash in between, its old history
         /// looks current (ZOOKEEPER-4643).
         EpochFirst = "epoch-first",
         /// A learner acknowledges a snapshot without persisting it.
         SnapshotInMemory = "snapshot-in-memory",
-        /// A server accepts a client that has seen a newer state than its own. ZooKeeper prevents this by comparing zxids
-        /// in `ZooKeeperServer.processConnectRequest`.
+        /// A server accepts a client that has seen a newer state than its own. ZooKeeper prevents this by comparing
+        /// zxids in `ZooKeeperServer.processConnectRequest`.
         AdmitBehind = "admit-behind",
         /// A server replies from the new state before it sends the watch events.
         LateEvent = "late-event",

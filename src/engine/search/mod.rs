@@ -1,8 +1,8 @@
 //! The model checker: a resumable breadth-first search over all schedules of a [`Model`].
 //!
-//! [`Search`] takes initial states, steps and properties, and produces a [`SearchVerdict`] that says whether a bound cut the
-//! search short. For each state it stores only a fingerprint, the parent and the index of the step. It drops full
-//! states once they are expanded, and reconstructs a counterexample by replay.
+//! [`Search`] takes initial states, steps and properties, and produces a [`SearchVerdict`] that says whether a bound
+//! cut the search short. For each state it stores only a fingerprint, the parent and the index of the step. It drops
+//! full states once they are expanded, and reconstructs a counterexample by replay.
 //!
 //! [`Cluster`] models a [`World`](crate::engine::world::World) of any protocol, with the same steps as the simulator. A
 //! [`Question`] selects a property to check. The model merges states that differ only in the ids of symmetric nodes or

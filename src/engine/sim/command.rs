@@ -1,16 +1,6 @@
 //! The commands that a user or a scenario can apply to a run.
 //!
-//! # Adding a fault
-//!
-//! Add a variant to [`Command`]. The compiler then asks for each of these:
-//!
-//! 1. Its entry in `Command::facts`, in this file.
-//! 2. Its precondition and its effect, in `engine/sim/execute.rs`. End the effect with `self.applied(…)`.
-//! 3. Its keyword, parser and printer: one row in `scenario/body/commands.rs`.
-//! 4. Its description in both languages, in `i18n/faults.rs`. That file also lists the faults in the page's menus.
-//!
-//! Links, the JavaScript API, transcripts, explanations, the diagram, exports and verdicts follow from those four.
-//! Finally, update `www/paxos.d.ts` with the command that is named in that file.
+//! To add a fault, follow `src/extending.md`.
 
 use crate::engine::node::{Canonical, Label, NodeId, TimerName, Value};
 use std::fmt;

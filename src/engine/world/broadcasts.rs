@@ -328,7 +328,7 @@ pub fn delivered_in(slot: Slot, ledger: &Ledger) -> Vec<Chosen> {
     let chosen = |transaction: &Transaction| {
         let ballot = Ballot::new(transaction.epoch, facts.primary_of(transaction).unwrap_or(NodeId::FIRST));
         let vote = Vote { ballot, value: transaction.value.clone() };
-        Chosen { slot: slot, vote, voters: facts.logged_by(transaction) }
+        Chosen { slot, vote, voters: facts.logged_by(transaction) }
     };
     found.into_iter().map(chosen).collect()
 }

@@ -1,9 +1,9 @@
 //! TCP-like connections between pairs of nodes.
 //!
 //! A [`Stream`](crate::engine::node::Channel::Stream) message uses the connection between its sender and receiver. Each
-//! direction is a queue, a [`StreamQueue`], that delivers in order and at most once. Only a *suffix* of the messages can be
-//! lost, and both ends find out: an [`StreamItem::Closed`] is queued like a message and notifies the receiver when it reaches
-//! the head.
+//! direction is a queue, a [`StreamQueue`], that delivers in order and at most once. Only a *suffix* of the messages
+//! can be lost, and both ends find out: an [`StreamItem::Closed`] is queued like a message and notifies the receiver
+//! when it reaches the head.
 //!
 //! - **Send:** the message is appended. If the sender has a pending `Closed`, the message is discarded instead.
 //! - **Close:** outgoing messages still arrive, followed by a `Closed`. Incoming messages are lost, up to the peer's

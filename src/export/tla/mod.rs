@@ -1,8 +1,8 @@
 //! Exports a cluster as a TLA+ module, so that TLC can search clusters that are too large for one machine.
 //!
 //! Each protocol has a template that restates the model that [`check`](crate::engine::search) searches: the steps of a
-//! [`World`](crate::engine::world::World) and the properties of its ledger. Rust code fills in the parts that depend on the
-//! scenario. The TLA+ integration tests run TLC on the result and compare it with the built-in search.
+//! [`World`](crate::engine::world::World) and the properties of its ledger. Rust code fills in the parts that depend on
+//! the scenario. The TLA+ integration tests run TLC on the result and compare it with the built-in search.
 
 pub(crate) mod requests;
 mod template;

@@ -1,4 +1,5 @@
-//! A line-based template language. A line that starts with [`DIRECTIVE_PREFIX`] is a directive and is not copied to the output.
+//! A line-based template language. A line that starts with [`DIRECTIVE_PREFIX`] is a directive and is not copied to the
+//! output.
 //!
 //! | directive | effect |
 //! | --- | --- |

@@ -96,7 +96,8 @@ pub struct Config {
     pub alpha: Option<u8>,
     /// With reconfiguration, servers 1 to `members` are the initial voters.
     pub members: u8,
-    /// The enabled mistakes. This protocol supports those in [`Variant::MULTIPAXOS`](crate::engine::node::Variant::MULTIPAXOS).
+    /// The enabled mistakes. This protocol supports those in
+    /// [`Variant::MULTIPAXOS`](crate::engine::node::Variant::MULTIPAXOS).
     pub variants: Variants,
 }
 

@@ -54,12 +54,12 @@ fn settings(protocol: ProtocolName) -> impl Strategy<Value = Settings> {
             Settings {
                 client_count: clients,
                 // Settings that the protocol does not support keep their defaults.
-                window: if protocol.broadcasts() { 8 } else { drawn },
+                window: if protocol.has_connections() { 8 } else { drawn },
                 session_ticks: if protocol == ProtocolName::ZooKeeper { drawn.into() } else { 240 },
                 lease: lease && protocol == ProtocolName::MultiPaxos && alpha.is_none(),
                 membership: alpha,
                 drift: Percentage::from_basis_points(drift).unwrap_or_default(),
-                observer_count: if protocol.broadcasts() { drawn % nodes } else { 0 },
+                observer_count: if protocol.has_connections() { drawn % nodes } else { 0 },
                 snapshot_every,
                 load: load.map(|(commands, pause_ticks)| Load {
                     commands,
@@ -100,7 +100,7 @@ fn slot() -> impl Strategy<Value = Slot> {
 fn message(protocol: ProtocolName, roster: Roster) -> impl Strategy<Value = MessageName> {
     let servers = prop::sample::subsequence(NodeId::all(roster.nodes).collect::<Vec<_>>(), 2);
     let kind = prop::sample::select(Kind::of(protocol).to_vec());
-    let least = u32::from(!protocol.broadcasts());
+    let least = u32::from(!protocol.has_connections());
     (servers, client(roster), kind, slot(), least..=1_000_000_000u32, 1..5u32).prop_map(
         move |(servers, client, kind, slot, round, occurrence)| {
             let (one, other) = (servers[0], servers[1]);
@@ -168,7 +168,7 @@ fn command(protocol: ProtocolName, roster: Roster) -> impl Strategy<Value = Comm
         any_node(roster).prop_map(Command::Restart),
         any_node(roster).prop_map(Command::Isolate),
         link(roster).prop_map(move |link| match protocol {
-            protocol if protocol.broadcasts() && link.both_ways => Command::Break(link.from, link.to),
+            protocol if protocol.has_connections() && link.both_ways => Command::Break(link.from, link.to),
             _ => Command::Cut(link),
         }),
         groups,

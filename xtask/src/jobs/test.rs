@@ -137,7 +137,7 @@ fn native_build() -> Result<()> {
 fn cargo_test(option: &str) -> Result<()> {
     let product = command("cargo test --all-features").arg(option).run();
     // The dev profile reuses the dependencies that were compiled for this program.
-    product.and(command("cargo test --profile dev -p xtask").arg(option).run())
+    product.and(command("cargo test --profile dev -p xtask -p paxos-playground-derive").arg(option).run())
 }
 
 fn stage(name: &str) -> Result<&'static Stage> {

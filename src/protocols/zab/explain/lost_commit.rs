@@ -1,7 +1,6 @@
-//! Recovers facts that no server can know: commits that Zab lost, and the contents of forged messages.
+//! Finds commits that Zab lost. No server can know of them.
 
 use crate::engine::node::{NodeId, Slot, Transaction, Value};
-use crate::engine::sim::Simulation;
 use crate::engine::world::World;
 use crate::protocols::zab::scenario::ScenarioService;
 use crate::protocols::zab::{Durable, Reason, Zab, Zxid};
@@ -19,19 +18,6 @@ pub(super) struct LostCommit {
 }
 
 impl RunHistory<'_> {
-    /// Returns a message with its content after `position` events. [`Self::message`] returns the content as sent.
-    pub(crate) fn message_at(self, id: u32, position: usize) -> Option<Rc<TraceView>> {
-        let sent = self.message(id)?;
-        let end = self.ended_by(id).map_or(position, |end| end.min(position));
-        let since_sent = &self.noted()[self.noted().partition_point(|noted| noted.place <= sent.sent_by)..];
-        let alteration = (since_sent.iter().take_while(|noted| noted.place < end).filter(|noted| noted.commanded))
-            .find(|noted| self.event(noted.place).is_some_and(|event| event.what == EventKind::Altered(id)));
-        let Some(index) = alteration.map(|noted| noted.place) else { return Some(sent) };
-        let look = self.timeline.state_at(index + 1, self.moments()[index]).view(self.message_count());
-        let content = look.messages.iter().find(|message| message.id == id)?.content.clone();
-        Some(Rc::new(TraceView { content, ..(*sent).clone() }))
-    }
-
     /// Returns the last commit that `leader` has lost after the event at index `event`. With a `learner`, only commits
     /// in that server's history count.
     pub(super) fn lost_commit<S: ScenarioService>(
@@ -40,8 +26,7 @@ impl RunHistory<'_> {
         leader: NodeId,
         learner: Option<NodeId>,
     ) -> Option<LostCommit> {
-        let state = self.timeline.state_at(event + 1, *self.moments().get(event)?);
-        self.last_lost(state.as_any().downcast_ref::<Simulation<Zab<S>>>()?.world(), event, leader, learner)
+        self.last_lost(&self.world_after::<Zab<S>>(event)?, event, leader, learner)
     }
 
     fn last_lost<S: ScenarioService>(
@@ -91,9 +76,8 @@ impl RunHistory<'_> {
         let own = history_of(world, server).map(|history| (event, server, history.clone()));
         let chain = std::iter::successors(own, |(event, server, history)| {
             let snap = self.installed_snap(*event, *server, history.first())?;
-            let state = self.timeline.state_at(snap.sent_by + 1, self.moments()[snap.sent_by]);
-            let earlier = state.as_any().downcast_ref::<Simulation<Zab<S>>>()?.world();
-            Some((snap.sent_by, snap.name.from, history_of(earlier, snap.name.from)?.clone()))
+            let earlier = self.world_after::<Zab<S>>(snap.sent_by)?;
+            Some((snap.sent_by, snap.name.from, history_of(&earlier, snap.name.from)?.clone()))
         });
         chain.skip(1).map(|(.., history)| history).collect()
     }

@@ -2,7 +2,7 @@
 
 use super::arguments::{Warnings, ZkArguments, ZkParseResult};
 use super::options::OptionSpec;
-use super::task::{Step, TaskState};
+use super::task::{NextRequest, TaskState};
 use super::{Console, ConsoleAction, ZkCommand, ZkCommandError, ZkReply};
 use crate::protocols::zookeeper::tree::{DataTree, parent_of};
 
@@ -31,7 +31,7 @@ pub(super) enum Execution {
     /// The console answers without a request. The flag says whether the session has ended.
     Local(fn(&ZkCommand, &mut Console, bool) -> ConsoleAction),
     /// The function is called first without a reply, and then with the reply to each request that it returns.
-    Remote(fn(&ZkCommand, &mut TaskState, Option<ZkReply>) -> Step),
+    Remote(fn(&ZkCommand, &mut TaskState, Option<ZkReply>) -> NextRequest),
 }
 
 /// A deprecated form with a second positional argument, such as `get /a true`.

@@ -1,6 +1,6 @@
 //! Traverses a subtree with one request at a time, for the recursive commands.
 
-use super::task::{DONE, Step, TaskState, read_request, succeeded, valid};
+use super::task::{DONE, NextRequest, TaskState, read_request, succeeded, valid};
 use super::{ReadRequest, ZkReply};
 use crate::protocols::zookeeper::tree::{Text, WriteOp};
 
@@ -25,8 +25,8 @@ pub(super) fn walk(
     watch: bool,
     task: &mut TaskState,
     reply: Option<ZkReply>,
-    visit: impl Fn(&Text, &mut TaskState, Option<ZkReply>) -> Step,
-) -> Step {
+    visit: impl Fn(&Text, &mut TaskState, Option<ZkReply>) -> NextRequest,
+) -> NextRequest {
     let Some(reply) = reply else {
         task.to_do.push(TraversalStep::Begin(root.clone()));
         return read_request(ReadRequest::Data { path: valid(root)?, watch });

@@ -45,9 +45,9 @@ impl TaskError {
 }
 
 /// A command's next request, or [`DONE`].
-pub(super) type Step = Result<Option<ZkRequest>, TaskError>;
+pub(super) type NextRequest = Result<Option<ZkRequest>, TaskError>;
 
-pub(super) const DONE: Step = Ok(None);
+pub(super) const DONE: NextRequest = Ok(None);
 
 /// The next action of a task.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -137,7 +137,7 @@ impl ConsoleTask {
     }
 }
 
-pub(super) fn read_request(request: ReadRequest) -> Step {
+pub(super) fn read_request(request: ReadRequest) -> NextRequest {
     Ok(Some(ZkRequest::Read(request)))
 }
 

@@ -1,10 +1,10 @@
 //! Sends a single write operation, for `create`, `set`, `setAcl` and `delete`.
 
-use super::task::{DONE, Step, TaskError, TaskState, succeeded, valid};
+use super::task::{DONE, NextRequest, TaskError, TaskState, succeeded, valid};
 use super::{ZkCommand, ZkReply, ZkRequest};
 use crate::protocols::zookeeper::tree::{ErrorCode, TxnResult, WriteOp, WriteRequest, ZnodeKind};
 
-pub(super) fn run_write(command: &ZkCommand, task: &mut TaskState, reply: Option<ZkReply>) -> Step {
+pub(super) fn run_write(command: &ZkCommand, task: &mut TaskState, reply: Option<ZkReply>) -> NextRequest {
     let ZkCommand::Write { op, stat } = command else { return DONE };
     let Some(reply) = reply else {
         check_op(op)?;

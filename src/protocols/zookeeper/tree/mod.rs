@@ -3,9 +3,9 @@
 //! The behaviour follows the source of ZooKeeper 3.8 (`PrepRequestProcessor`, `DataTree`, `WatchManager`) and the
 //! replies of a running server. As in ZooKeeper, a write has two phases:
 //!
-//! 1. The leader calls [`OutstandingChanges::prepare`] to turn a request into a [`TreeTxn`]. The transaction records results, such
-//!    as the final name and the new version, or an error. The request is validated against the tree and against all
-//!    transactions that are prepared but not yet applied.
+//! 1. The leader calls [`OutstandingChanges::prepare`] to turn a request into a [`TreeTxn`]. The transaction records
+//!    results, such as the final name and the new version, or an error. The request is validated against the tree and
+//!    against all transactions that are prepared but not yet applied.
 //! 2. Every server calls [`DataTree::apply`] in zxid order. This phase cannot fail. It reports the changes, which
 //!    [`Watches::fire`] turns into watch events.
 

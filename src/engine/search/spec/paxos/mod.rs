@@ -52,7 +52,8 @@ pub enum ConstantsError {
     NoValue,
     /// A quorum size is 0 or exceeds the number of acceptors.
     Quorum(u8),
-    /// Symmetry reduction would need too many permutations, because there are more than [`MAX_SYMMETRIC_VALUES`] values.
+    /// Symmetry reduction would need too many permutations, because there are more than [`MAX_SYMMETRIC_VALUES`]
+    /// values.
     TooManyOrders,
     /// The possible messages do not fit into a state's bit sets.
     TooManyMessages,

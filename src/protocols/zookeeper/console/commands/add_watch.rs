@@ -2,7 +2,7 @@
 
 use crate::protocols::zookeeper::console::arguments::{Warnings, ZkArguments, ZkParseResult, invalid};
 use crate::protocols::zookeeper::console::definition::{Definition, Execution};
-use crate::protocols::zookeeper::console::task::{DONE, Step, TaskState, read_request, succeeded, valid};
+use crate::protocols::zookeeper::console::task::{DONE, NextRequest, TaskState, read_request, succeeded, valid};
 use crate::protocols::zookeeper::console::{Console, ReadRequest, ZkCommand, ZkReply};
 use crate::protocols::zookeeper::tree::WatchMode;
 
@@ -29,7 +29,7 @@ fn parse(arguments: &ZkArguments, _: &mut Warnings) -> ZkParseResult<ZkCommand> 
     Ok(ZkCommand::AddWatch { path: arguments.path(), mode })
 }
 
-fn run(command: &ZkCommand, _: &mut TaskState, reply: Option<ZkReply>) -> Step {
+fn run(command: &ZkCommand, _: &mut TaskState, reply: Option<ZkReply>) -> NextRequest {
     let ZkCommand::AddWatch { path, mode } = command else { return DONE };
     let mode = mode.unwrap_or(WatchMode::Recursive);
     let Some(reply) = reply else { return read_request(ReadRequest::AddWatch { path: valid(path)?, mode }) };

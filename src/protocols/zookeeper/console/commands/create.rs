@@ -2,7 +2,7 @@
 
 use crate::protocols::zookeeper::console::arguments::{Warnings, ZkArguments, ZkParseResult, invalid, parse_acl};
 use crate::protocols::zookeeper::console::definition::{Definition, Execution};
-use crate::protocols::zookeeper::console::task::{Step, TaskError, TaskState};
+use crate::protocols::zookeeper::console::task::{NextRequest, TaskError, TaskState};
 use crate::protocols::zookeeper::console::write::run_write;
 use crate::protocols::zookeeper::console::{ZkCommand, ZkReply};
 use crate::protocols::zookeeper::tree::{Acl, ErrorCode, WriteOp, ZnodeKind};
@@ -40,7 +40,7 @@ fn parse(arguments: &ZkArguments, warnings: &mut Warnings) -> ZkParseResult<ZkCo
     Ok(ZkCommand::Write { op: WriteOp::Create { path, data, acl, kind, sequential }, stat: false })
 }
 
-fn run(command: &ZkCommand, task: &mut TaskState, reply: Option<ZkReply>) -> Step {
+fn run(command: &ZkCommand, task: &mut TaskState, reply: Option<ZkReply>) -> NextRequest {
     let step = run_write(command, task, reply);
     // `zkCli` reports an invalid ACL twice.
     if let Err(error @ TaskError::Code(ErrorCode::InvalidAcl, _)) = &step {

@@ -3,7 +3,7 @@
 use crate::protocols::zookeeper::console::arguments::{Warnings, ZkArguments, ZkParseResult, invalid};
 use crate::protocols::zookeeper::console::definition::{Definition, Execution};
 use crate::protocols::zookeeper::console::subtree::{TraversalStep, child_paths};
-use crate::protocols::zookeeper::console::task::{DONE, Step, TaskState, read_request, succeeded, valid};
+use crate::protocols::zookeeper::console::task::{DONE, NextRequest, TaskState, read_request, succeeded, valid};
 use crate::protocols::zookeeper::console::{ReadRequest, ZkCommand, ZkReply, ZkRequest};
 use crate::protocols::zookeeper::tree::{Text, TxnResult, WriteOp, WriteRequest};
 
@@ -19,7 +19,7 @@ fn parse(arguments: &ZkArguments, _: &mut Warnings) -> ZkParseResult<ZkCommand> 
     Ok(ZkCommand::DeleteAll { path: arguments.path(), batch })
 }
 
-fn run(command: &ZkCommand, task: &mut TaskState, reply: Option<ZkReply>) -> Step {
+fn run(command: &ZkCommand, task: &mut TaskState, reply: Option<ZkReply>) -> NextRequest {
     let ZkCommand::DeleteAll { path: root, batch } = command else { return DONE };
     match (task.to_do.pop(), reply) {
         (_, None) => task.to_do.push(TraversalStep::List(root.clone())),

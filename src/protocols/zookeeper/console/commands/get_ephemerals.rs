@@ -2,7 +2,7 @@
 
 use crate::protocols::zookeeper::console::arguments::{Warnings, ZkArguments, ZkParseResult};
 use crate::protocols::zookeeper::console::definition::{Definition, Execution};
-use crate::protocols::zookeeper::console::task::{DONE, Step, TaskState, read_request, succeeded, valid};
+use crate::protocols::zookeeper::console::task::{DONE, NextRequest, TaskState, read_request, succeeded, valid};
 use crate::protocols::zookeeper::console::{ReadRequest, ZkCommand, ZkReply};
 
 pub(super) const COMMAND: Definition =
@@ -12,7 +12,7 @@ fn parse(arguments: &ZkArguments, _: &mut Warnings) -> ZkParseResult<ZkCommand> 
     Ok(ZkCommand::GetEphemerals(arguments.get(1).map(Into::into)))
 }
 
-fn run(command: &ZkCommand, task: &mut TaskState, reply: Option<ZkReply>) -> Step {
+fn run(command: &ZkCommand, task: &mut TaskState, reply: Option<ZkReply>) -> NextRequest {
     let ZkCommand::GetEphemerals(prefix) = command else { return DONE };
     let prefix = prefix.clone().unwrap_or_else(|| "/".into());
     let Some(reply) = reply else { return read_request(ReadRequest::Ephemerals(valid(&prefix)?)) };

@@ -3,7 +3,7 @@
 use crate::protocols::zookeeper::console::arguments::{Warnings, ZkArguments, ZkParseResult};
 use crate::protocols::zookeeper::console::definition::{Definition, Execution, OldSyntax};
 use crate::protocols::zookeeper::console::subtree::walk;
-use crate::protocols::zookeeper::console::task::{DONE, Step, TaskState, read_request, succeeded, valid};
+use crate::protocols::zookeeper::console::task::{DONE, NextRequest, TaskState, read_request, succeeded, valid};
 use crate::protocols::zookeeper::console::{ReadRequest, ZkCommand, ZkReply};
 
 pub(super) const COMMAND: Definition = Definition {
@@ -25,7 +25,7 @@ fn parse(arguments: &ZkArguments, _: &mut Warnings) -> ZkParseResult<ZkCommand> 
     })
 }
 
-fn run(command: &ZkCommand, task: &mut TaskState, reply: Option<ZkReply>) -> Step {
+fn run(command: &ZkCommand, task: &mut TaskState, reply: Option<ZkReply>) -> NextRequest {
     let ZkCommand::Ls { path, watch, stat, below } = command else { return DONE };
     if *below {
         return walk(path, *watch, task, reply, |path, task, _| {

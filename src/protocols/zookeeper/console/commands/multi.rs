@@ -3,7 +3,7 @@
 use super::{create, delete, set};
 use crate::protocols::zookeeper::console::arguments::{Warnings, ZkArguments, ZkParseResult, invalid};
 use crate::protocols::zookeeper::console::definition::{Definition, Execution};
-use crate::protocols::zookeeper::console::task::{DONE, Step, TaskState, succeeded};
+use crate::protocols::zookeeper::console::task::{DONE, NextRequest, TaskState, succeeded};
 use crate::protocols::zookeeper::console::write::check_op;
 use crate::protocols::zookeeper::console::{ZkCommand, ZkReply, ZkRequest};
 use crate::protocols::zookeeper::tree::{ErrorCode, Text, TxnResult, WriteOp, WriteRequest};
@@ -21,7 +21,7 @@ fn parse(arguments: &ZkArguments, warnings: &mut Warnings) -> ZkParseResult<ZkCo
     Ok(ZkCommand::Multi(ops.collect::<ZkParseResult<_>>()?))
 }
 
-fn run(command: &ZkCommand, task: &mut TaskState, reply: Option<ZkReply>) -> Step {
+fn run(command: &ZkCommand, task: &mut TaskState, reply: Option<ZkReply>) -> NextRequest {
     let ZkCommand::Multi(ops) = command else { return DONE };
     let Some(reply) = reply else {
         ops.iter().try_for_each(check_op)?;

@@ -2,7 +2,7 @@
 
 use crate::protocols::zookeeper::console::arguments::{Warnings, ZkArguments, ZkParseResult};
 use crate::protocols::zookeeper::console::definition::{Definition, Execution};
-use crate::protocols::zookeeper::console::task::{DONE, Step, TaskState, read_request, succeeded, valid};
+use crate::protocols::zookeeper::console::task::{DONE, NextRequest, TaskState, read_request, succeeded, valid};
 use crate::protocols::zookeeper::console::{ReadRequest, ZkCommand, ZkReply};
 
 pub(super) const COMMAND: Definition = Definition {
@@ -17,7 +17,7 @@ fn parse(arguments: &ZkArguments, _: &mut Warnings) -> ZkParseResult<ZkCommand> 
     Ok(ZkCommand::RemoveWatches { path: arguments.path(), only, local: arguments.has('l') })
 }
 
-fn run(command: &ZkCommand, _: &mut TaskState, reply: Option<ZkReply>) -> Step {
+fn run(command: &ZkCommand, _: &mut TaskState, reply: Option<ZkReply>) -> NextRequest {
     let ZkCommand::RemoveWatches { path, only, local } = command else { return DONE };
     let Some(reply) = reply else {
         return read_request(ReadRequest::RemoveWatches { path: valid(path)?, only: *only, local: *local });

@@ -3,7 +3,7 @@
 use crate::protocols::zookeeper::console::arguments::{Warnings, ZkArguments, ZkParseResult, parse_acl};
 use crate::protocols::zookeeper::console::definition::{Definition, Execution};
 use crate::protocols::zookeeper::console::subtree::walk;
-use crate::protocols::zookeeper::console::task::{DONE, Step, TaskState};
+use crate::protocols::zookeeper::console::task::{DONE, NextRequest, TaskState};
 use crate::protocols::zookeeper::console::write::run_write;
 use crate::protocols::zookeeper::console::{ZkCommand, ZkReply};
 use crate::protocols::zookeeper::tree::WriteOp;
@@ -24,7 +24,7 @@ fn parse(arguments: &ZkArguments, warnings: &mut Warnings) -> ZkParseResult<ZkCo
     })
 }
 
-fn run(command: &ZkCommand, task: &mut TaskState, reply: Option<ZkReply>) -> Step {
+fn run(command: &ZkCommand, task: &mut TaskState, reply: Option<ZkReply>) -> NextRequest {
     let ZkCommand::SetAclBelow { path: root, acl, version } = command else { return run_write(command, task, reply) };
     walk(root, false, task, reply, |path, task, reply| {
         let op = WriteOp::SetAcl { path: path.clone(), acl: acl.clone(), version: *version };

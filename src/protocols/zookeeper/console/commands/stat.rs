@@ -2,7 +2,7 @@
 
 use crate::protocols::zookeeper::console::arguments::{Warnings, ZkArguments, ZkParseResult};
 use crate::protocols::zookeeper::console::definition::{Definition, Execution, OldSyntax};
-use crate::protocols::zookeeper::console::task::{DONE, Step, TaskState, read_request, succeeded, valid};
+use crate::protocols::zookeeper::console::task::{DONE, NextRequest, TaskState, read_request, succeeded, valid};
 use crate::protocols::zookeeper::console::{ReadRequest, ZkCommand, ZkReply};
 
 pub(super) const COMMAND: Definition = Definition {
@@ -19,7 +19,7 @@ fn parse(arguments: &ZkArguments, _: &mut Warnings) -> ZkParseResult<ZkCommand> 
     Ok(ZkCommand::Stat { path: arguments.path(), watch: arguments.has('w') })
 }
 
-fn run(command: &ZkCommand, task: &mut TaskState, reply: Option<ZkReply>) -> Step {
+fn run(command: &ZkCommand, task: &mut TaskState, reply: Option<ZkReply>) -> NextRequest {
     let ZkCommand::Stat { path, watch } = command else { return DONE };
     let Some(reply) = reply else { return read_request(ReadRequest::Exists { path: valid(path)?, watch: *watch }) };
     if let ZkReply::Exists(stat) = succeeded(reply, path)? {

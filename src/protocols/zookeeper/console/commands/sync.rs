@@ -2,7 +2,7 @@
 
 use crate::protocols::zookeeper::console::arguments::{Warnings, ZkArguments, ZkParseResult};
 use crate::protocols::zookeeper::console::definition::{Definition, Execution};
-use crate::protocols::zookeeper::console::task::{DONE, Step, TaskState, valid};
+use crate::protocols::zookeeper::console::task::{DONE, NextRequest, TaskState, valid};
 use crate::protocols::zookeeper::console::{ZkCommand, ZkReply, ZkRequest};
 
 pub(super) const COMMAND: Definition = Definition { parse, ..Definition::new("sync path", Execution::Remote(run)) };
@@ -11,7 +11,7 @@ fn parse(arguments: &ZkArguments, _: &mut Warnings) -> ZkParseResult<ZkCommand> 
     Ok(ZkCommand::Sync(arguments.path()))
 }
 
-fn run(command: &ZkCommand, task: &mut TaskState, reply: Option<ZkReply>) -> Step {
+fn run(command: &ZkCommand, task: &mut TaskState, reply: Option<ZkReply>) -> NextRequest {
     let ZkCommand::Sync(path) = command else { return DONE };
     match reply {
         None => return Ok(Some(ZkRequest::Sync(valid(path)?))),
