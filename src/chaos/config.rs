@@ -119,7 +119,7 @@ fn not_tried(scenario: &Scenario) -> Vec<String> {
     let settings = &scenario.settings;
     let (slowdowns, wipes) = (with_protocol!(settings.protocol, P => P::SLOWDOWNS), scenario.allowance().wipes);
     let fault = |what: &Statement| match what {
-        // An altered message with a signature is only a lost message.
+        // The receiver discards an altered signed message, so random loss covers this case.
         Statement::Command(Command::Alter(_)) if settings.signed => None,
         Statement::Command(command) if !command.facts().is_in_chaos => Some(command_word(command).to_owned()),
         Statement::Command(Command::Pause { .. }) if !slowdowns => Some("pause".to_owned()),

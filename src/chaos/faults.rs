@@ -118,29 +118,29 @@ pub struct FaultGenerator<'a> {
 
 impl<'a> FaultGenerator<'a> {
     /// Draws the enabled faults, the length and the pace of a run.
-    pub fn new<P: Liveness>(terms: &'a ChaosConfig, dice: &mut SeededRng) -> Self {
+    pub fn new<P: Liveness>(config: &'a ChaosConfig, rng: &mut SeededRng) -> Self {
         let is_known = |kind: FaultKind| match kind {
             FaultKind::Break => P::STREAMS,
             FaultKind::Pause | FaultKind::SetLinkLoss => P::SLOWDOWNS,
-            FaultKind::SetDisk => P::SLOWDOWNS && terms.settings().disk.is_some(),
+            FaultKind::SetDisk => P::SLOWDOWNS && config.settings().disk.is_some(),
             _ => true,
         };
-        let mut has = |kind: FaultKind| is_known(kind) && (kind.is_always_enabled() || !dice.once_in(OMIT_ONE_IN));
+        let mut has = |kind: FaultKind| is_known(kind) && (kind.is_always_enabled() || !rng.once_in(OMIT_ONE_IN));
         let measure = intensity_of(P::NAME);
         let weight =
             |(kind, weight)| (kind, if kind == FaultKind::Propose { weight * measure.request_factor } else { weight });
         let weights = WEIGHTS.into_iter().filter(|(kind, _)| has(*kind)).map(weight).collect();
-        let quarters = dice.pick(&measure.gaps_quarters).copied().unwrap_or_default();
-        let Settings { latency, timeout_ticks, .. } = terms.settings();
+        let quarters = rng.pick(&measure.gaps_quarters).copied().unwrap_or_default();
+        let Settings { latency, timeout_ticks, .. } = config.settings();
         let longest_ticks = if P::NAME.keeps_log() { *timeout_ticks } else { latency.high_ticks() };
         Self {
-            terms,
+            terms: config,
             weights,
-            asked: random_subset(terms.asked(), dice),
-            count: measure.count.0 + dice.below(measure.count.1),
+            asked: random_subset(config.asked(), rng),
+            count: measure.count.0 + rng.below(measure.count.1),
             // Time must be able to pass between commands even with zero latency.
             longest_gap_ticks: (u64::from(longest_ticks) * quarters / 4).max(1),
-            wipes_left: terms.wipes(),
+            wipes_left: config.wipes(),
             measure,
         }
     }
@@ -156,26 +156,26 @@ impl<'a> FaultGenerator<'a> {
     }
 
     /// Returns the commands for tick 0, which degrade the network and send the first request.
-    pub fn initial_commands(&self, dice: &mut SeededRng) -> Vec<Command> {
+    pub fn initial_commands(&self, rng: &mut SeededRng) -> Vec<Command> {
         let has = |kind| self.weights.iter().any(|(other, _)| *other == kind);
         let settings = [FaultKind::SetLoss, FaultKind::SetDuplication, FaultKind::SetLatency]
             .into_iter()
             .filter(|kind| has(*kind));
-        let mut commands: Vec<_> = settings.filter_map(|kind| self.setting(kind, dice)).collect();
+        let mut commands: Vec<_> = settings.filter_map(|kind| self.setting(kind, rng)).collect();
         if has(FaultKind::SetLinkLatency) {
-            for _ in 0..dice.below(u64::from(self.terms.settings().node_count) + 1) {
-                commands.extend(self.setting(FaultKind::SetLinkLatency, dice));
+            for _ in 0..rng.below(u64::from(self.terms.settings().node_count) + 1) {
+                commands.extend(self.setting(FaultKind::SetLinkLatency, rng));
             }
         }
-        commands.extend(self.propose(dice, None));
+        commands.extend(self.propose(rng, None));
         commands
     }
 
     /// Draws a command that is currently possible. Gives up after [`TRIES`] draws.
-    pub fn next<P: Liveness>(&mut self, dice: &mut SeededRng, state: &Simulation<P>) -> Option<Command> {
+    pub fn next<P: Liveness>(&mut self, rng: &mut SeededRng, state: &Simulation<P>) -> Option<Command> {
         for _ in 0..TRIES {
-            let kind = self.kind(dice)?;
-            let drawn = self.command(kind, dice, state);
+            let kind = self.kind(rng)?;
+            let drawn = self.command(kind, rng, state);
             if let Some(command) = drawn.filter(|command| state.refusal(command).is_none()) {
                 self.wipes_left -= u8::from(kind == FaultKind::Wipe);
                 return Some(command);
@@ -184,9 +184,9 @@ impl<'a> FaultGenerator<'a> {
         None
     }
 
-    fn kind(&self, dice: &mut SeededRng) -> Option<FaultKind> {
+    fn kind(&self, rng: &mut SeededRng) -> Option<FaultKind> {
         let all: u64 = self.weights.iter().map(|(_, weight)| weight).sum();
-        let mut left = dice.below(all);
+        let mut left = rng.below(all);
         let drawn = self.weights.iter().find(|(_, weight)| match left.checked_sub(*weight) {
             Some(rest) => {
                 left = rest;
@@ -197,49 +197,49 @@ impl<'a> FaultGenerator<'a> {
         drawn.map(|(kind, _)| *kind)
     }
 
-    fn command<P: Liveness>(&self, kind: FaultKind, dice: &mut SeededRng, state: &Simulation<P>) -> Option<Command> {
+    fn command<P: Liveness>(&self, kind: FaultKind, rng: &mut SeededRng, state: &Simulation<P>) -> Option<Command> {
         match kind {
-            FaultKind::Propose => self.propose(dice, None),
+            FaultKind::Propose => self.propose(rng, None),
             FaultKind::ProposeCrashing => {
-                let crash_after = crash_after(dice);
-                self.propose(dice, crash_after)
+                let crash_after = crash_after(rng);
+                self.propose(rng, crash_after)
             }
             FaultKind::Deliver
             | FaultKind::DeliverCrashing
             | FaultKind::Drop
             | FaultKind::Duplicate
             | FaultKind::Hold
-            | FaultKind::Release => message_command(kind, dice, state),
+            | FaultKind::Release => message_command(kind, rng, state),
             FaultKind::Fire
             | FaultKind::FireCrashing
             | FaultKind::Crash
             | FaultKind::Restart
             | FaultKind::Wipe
             | FaultKind::Isolate
-            | FaultKind::Pause => self.node_command(kind, dice, state),
-            FaultKind::Cut | FaultKind::Heal => self.link_command(kind, dice, state),
-            FaultKind::Break => connection_command(dice, state),
+            | FaultKind::Pause => self.node_command(kind, rng, state),
+            FaultKind::Cut | FaultKind::Heal => self.link_command(kind, rng, state),
+            FaultKind::Break => connection_command(rng, state),
             FaultKind::HealAll => Some(Command::HealAll),
-            FaultKind::Partition => Some(self.partition(dice)),
+            FaultKind::Partition => Some(self.partition(rng)),
             FaultKind::SetLoss
             | FaultKind::SetDuplication
             | FaultKind::SetLatency
             | FaultKind::SetLinkLatency
             | FaultKind::SetLinkLoss
-            | FaultKind::SetDisk => self.setting(kind, dice),
+            | FaultKind::SetDisk => self.setting(kind, rng),
         }
     }
 
-    fn propose(&self, dice: &mut SeededRng, crash_after: Option<u16>) -> Option<Command> {
-        let node = *dice.pick(&self.asked)?;
-        let value = dice.pick(self.terms.values())?.clone();
+    fn propose(&self, rng: &mut SeededRng, crash_after: Option<u16>) -> Option<Command> {
+        let node = *rng.pick(&self.asked)?;
+        let value = rng.pick(self.terms.values())?.clone();
         Some(Command::Propose { node, value, crash_after })
     }
 
     fn node_command<P: Liveness>(
         &self,
         kind: FaultKind,
-        dice: &mut SeededRng,
+        rng: &mut SeededRng,
         state: &Simulation<P>,
     ) -> Option<Command> {
         let world = state.world();
@@ -255,15 +255,15 @@ impl<'a> FaultGenerator<'a> {
             matches!(kind, FaultKind::Fire | FaultKind::FireCrashing | FaultKind::Restart | FaultKind::Pause);
         let nodes: Vec<_> = world.ids().filter(|node| with_clients || !node.is_client()).filter(fits).collect();
         let busy: Vec<_> = P::busy(world, &self.asked).into_iter().filter(fits).collect();
-        let of_busy = dice.once_in(2) && !busy.is_empty();
-        let node = *dice.pick(if of_busy { &busy } else { &nodes })?;
+        let of_busy = rng.once_in(2) && !busy.is_empty();
+        let node = *rng.pick(if of_busy { &busy } else { &nodes })?;
         Some(match kind {
             FaultKind::Fire => Command::Fire { node, crash_after: None },
-            FaultKind::FireCrashing => Command::Fire { node, crash_after: crash_after(dice) },
+            FaultKind::FireCrashing => Command::Fire { node, crash_after: crash_after(rng) },
             FaultKind::Crash => Command::Crash(node),
             FaultKind::Restart => Command::Restart(node),
             FaultKind::Wipe => Command::Wipe(node),
-            FaultKind::Pause => Command::Pause { node, ticks: self.pause_ticks(dice) },
+            FaultKind::Pause => Command::Pause { node, ticks: self.pause_ticks(rng) },
             _ => Command::Isolate(node),
         })
     }
@@ -271,66 +271,66 @@ impl<'a> FaultGenerator<'a> {
     fn link_command<P: Liveness>(
         &self,
         kind: FaultKind,
-        dice: &mut SeededRng,
+        rng: &mut SeededRng,
         state: &Simulation<P>,
     ) -> Option<Command> {
-        let both_ways = dice.once_in(2);
+        let both_ways = rng.once_in(2);
         if kind == FaultKind::Heal {
             let cuts: Vec<_> = state.world().cuts().iter().copied().collect();
-            let (from, to) = *dice.pick(&cuts)?;
+            let (from, to) = *rng.pick(&cuts)?;
             return Some(Command::Heal(NetworkLink { from, to, both_ways }));
         }
-        self.link(dice).map(|link| Command::Cut(NetworkLink { both_ways, ..link }))
+        self.link(rng).map(|link| Command::Cut(NetworkLink { both_ways, ..link }))
     }
 
     /// Draws a one-way network link.
-    fn link(&self, dice: &mut SeededRng) -> Option<NetworkLink> {
+    fn link(&self, rng: &mut SeededRng) -> Option<NetworkLink> {
         let nodes: Vec<_> = self.nodes().collect();
-        let from = *dice.pick(&nodes)?;
+        let from = *rng.pick(&nodes)?;
         let others: Vec<_> = nodes.into_iter().filter(|node| *node != from).collect();
-        let to = *dice.pick(&others)?;
+        let to = *rng.pick(&others)?;
         Some(NetworkLink { from, to, both_ways: false })
     }
 
     /// Splits the nodes into two random groups and omits an empty one.
-    fn partition(&self, dice: &mut SeededRng) -> Command {
-        let (one, other): (Vec<_>, Vec<_>) = self.nodes().partition(|_| dice.once_in(2));
+    fn partition(&self, rng: &mut SeededRng) -> Command {
+        let (one, other): (Vec<_>, Vec<_>) = self.nodes().partition(|_| rng.once_in(2));
         Command::Partition([one, other].into_iter().filter(|group| !group.is_empty()).collect())
     }
 
-    fn setting(&self, kind: FaultKind, dice: &mut SeededRng) -> Option<Command> {
+    fn setting(&self, kind: FaultKind, rng: &mut SeededRng) -> Option<Command> {
         match kind {
-            FaultKind::SetLoss => share(dice, &self.measure.losses_basis_points).map(Command::SetLoss),
-            FaultKind::SetDuplication => share(dice, &DUPLICATIONS_BASIS_POINTS).map(Command::SetDuplication),
-            FaultKind::SetLatency => self.latency(dice).map(|latency| Command::SetLatency { link: None, latency }),
+            FaultKind::SetLoss => share(rng, &self.measure.losses_basis_points).map(Command::SetLoss),
+            FaultKind::SetDuplication => share(rng, &DUPLICATIONS_BASIS_POINTS).map(Command::SetDuplication),
+            FaultKind::SetLatency => self.latency(rng).map(|latency| Command::SetLatency { link: None, latency }),
             FaultKind::SetLinkLoss => {
-                let link = self.link(dice)?;
-                share(dice, &LINK_LOSSES_BASIS_POINTS).map(|loss| Command::SetLinkLoss(link, loss))
+                let link = self.link(rng)?;
+                share(rng, &LINK_LOSSES_BASIS_POINTS).map(|loss| Command::SetLinkLoss(link, loss))
             }
             FaultKind::SetDisk => {
-                let node = dice.pick(&self.nodes().collect::<Vec<_>>()).copied();
-                self.latency(dice).map(|ticks| Command::SetDisk { node, ticks })
+                let node = rng.pick(&self.nodes().collect::<Vec<_>>()).copied();
+                self.latency(rng).map(|ticks| Command::SetDisk { node, ticks })
             }
             _ => {
-                let link = self.link(dice)?;
-                self.latency(dice).map(|latency| Command::SetLatency { link: Some(link), latency })
+                let link = self.link(rng)?;
+                self.latency(rng).map(|latency| Command::SetLatency { link: Some(link), latency })
             }
         }
     }
 
     /// Draws a latency range. The lower end is the scenario's or a quarter of that. The upper end is the scenario's or
     /// [`ChaosConfig::widest_latency_ticks`].
-    fn latency(&self, dice: &mut SeededRng) -> Option<Span> {
+    fn latency(&self, rng: &mut SeededRng) -> Option<Span> {
         let own = self.terms.settings().latency;
-        let low_ticks = if dice.once_in(2) { own.low_ticks() / 4 } else { own.low_ticks() };
-        let high_ticks = if dice.once_in(3) { own.high_ticks() } else { self.terms.widest_latency_ticks() };
+        let low_ticks = if rng.once_in(2) { own.low_ticks() / 4 } else { own.low_ticks() };
+        let high_ticks = if rng.once_in(3) { own.high_ticks() } else { self.terms.widest_latency_ticks() };
         Span::new(low_ticks, high_ticks)
     }
 
     /// Draws a pause of up to twice the timeout.
-    fn pause_ticks(&self, dice: &mut SeededRng) -> u32 {
+    fn pause_ticks(&self, rng: &mut SeededRng) -> u32 {
         let longest_ticks = self.terms.settings().timeout_ticks.saturating_mul(2).max(1);
-        u32::try_from(dice.below(longest_ticks.into())).unwrap_or(longest_ticks) + 1
+        u32::try_from(rng.below(longest_ticks.into())).unwrap_or(longest_ticks) + 1
     }
 
     fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
@@ -356,15 +356,15 @@ impl FaultKind {
     }
 }
 
-fn message_command<P: Liveness>(kind: FaultKind, dice: &mut SeededRng, state: &Simulation<P>) -> Option<Command> {
+fn message_command<P: Liveness>(kind: FaultKind, rng: &mut SeededRng, state: &Simulation<P>) -> Option<Command> {
     let held = |held: Option<u64>| held.is_some() == (kind == FaultKind::Release);
     let fits = |held_since| !matches!(kind, FaultKind::Hold | FaultKind::Release) || held(held_since);
     let flights = state.flights.values().filter(|flight| fits(flight.held_since_tick));
     let names: Vec<MessageName> = flights.map(|flight| flight.name).collect();
-    let message = *dice.pick(&names)?;
+    let message = *rng.pick(&names)?;
     Some(match kind {
         FaultKind::Deliver => Command::Deliver { message, crash_after: None },
-        FaultKind::DeliverCrashing => Command::Deliver { message, crash_after: crash_after(dice) },
+        FaultKind::DeliverCrashing => Command::Deliver { message, crash_after: crash_after(rng) },
         FaultKind::Drop => Command::Drop(message),
         FaultKind::Duplicate => Command::Duplicate(message),
         FaultKind::Hold => Command::Hold(message),
@@ -372,26 +372,26 @@ fn message_command<P: Liveness>(kind: FaultKind, dice: &mut SeededRng, state: &S
     })
 }
 
-fn connection_command<P: Liveness>(dice: &mut SeededRng, state: &Simulation<P>) -> Option<Command> {
+fn connection_command<P: Liveness>(rng: &mut SeededRng, state: &Simulation<P>) -> Option<Command> {
     let mut connected: Vec<_> = state.world().network().streams().iter().map(|(from, to, _)| (from, to)).collect();
     connected.retain(|(from, to)| from < to);
-    dice.pick(&connected).map(|(one, other)| Command::Break(*one, *other))
+    rng.pick(&connected).map(|(one, other)| Command::Break(*one, *other))
 }
 
 /// Draws a non-empty subset.
-fn random_subset(of: &[NodeId], dice: &mut SeededRng) -> Vec<NodeId> {
-    if dice.once_in(2) {
+fn random_subset(of: &[NodeId], rng: &mut SeededRng) -> Vec<NodeId> {
+    if rng.once_in(2) {
         return of.to_vec();
     }
-    let sure = dice.place(of.len());
-    let places = of.iter().enumerate();
-    places.filter(|(place, _)| Some(*place) == sure || dice.once_in(2)).map(|(_, node)| *node).collect()
+    let required = rng.place(of.len());
+    let indexed = of.iter().enumerate();
+    indexed.filter(|(index, _)| Some(*index) == required || rng.once_in(2)).map(|(_, node)| *node).collect()
 }
 
-fn crash_after(dice: &mut SeededRng) -> Option<u16> {
-    u16::try_from(dice.below(CRASHES_BEFORE)).ok()
+fn crash_after(rng: &mut SeededRng) -> Option<u16> {
+    u16::try_from(rng.below(CRASHES_BEFORE)).ok()
 }
 
-fn share(dice: &mut SeededRng, of: &[u16]) -> Option<Percentage> {
-    dice.pick(of).copied().and_then(Percentage::from_basis_points)
+fn share(rng: &mut SeededRng, of: &[u16]) -> Option<Percentage> {
+    rng.pick(of).copied().and_then(Percentage::from_basis_points)
 }

@@ -44,7 +44,7 @@ fn waiting<P: Liveness>(world: &World<P>) -> Option<NodeId> {
     NodeId::clients(P::client_count(world.config())).find(|client| !P::is_content(world, *client))
 }
 
-/// Expects the current answer count of the first waiting client, or of `asked` if none is waiting.
+/// Returns an expectation of the answer count of the first waiting client, or of `asked` if none is waiting.
 fn unanswered<P: Liveness>(world: &World<P>, asked: NodeId) -> Expectation {
     let client = waiting(world).unwrap_or(asked);
     Expectation::Answered(client, P::progress(client, world).unwrap_or(0) as u32)

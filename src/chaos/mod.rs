@@ -18,6 +18,11 @@
 //!
 //! [`ChaosSearch`] runs seeds in batches, so that a worker can report progress and be cancelled. Finding nothing proves
 //! nothing.
+//!
+//! # Modules
+//!
+//! `search` tries seeds, and `run` plays the three phases of one seed with a `runner`. `faults` draws commands from
+//! `rng` within the limits of `config`, and `liveness` defines progress. `shrink` minimizes the `script` of a failure.
 
 mod config;
 mod faults;

@@ -22,19 +22,19 @@ impl SeededRng {
         sim::scale(sim::draw(self.seed, DrawPurpose::Chaos, &key), below)
     }
 
-    /// Returns true with probability `1 / throws`.
-    pub fn once_in(&mut self, throws: u64) -> bool {
-        self.below(throws) == 0
+    /// Returns true with probability `1 / n`.
+    pub fn once_in(&mut self, n: u64) -> bool {
+        self.below(n) == 0
     }
 
     /// Returns a random index in `0..length`, or `None` if `length` is 0.
     pub fn place(&mut self, length: usize) -> Option<usize> {
-        let place = usize::try_from(self.below(length as u64)).ok()?;
-        (place < length).then_some(place)
+        let index = usize::try_from(self.below(length as u64)).ok()?;
+        (index < length).then_some(index)
     }
 
     /// Returns a random element, or `None` if the slice is empty.
-    pub fn pick<'a, T>(&mut self, things: &'a [T]) -> Option<&'a T> {
-        self.place(things.len()).map(|place| &things[place])
+    pub fn pick<'a, T>(&mut self, items: &'a [T]) -> Option<&'a T> {
+        self.place(items.len()).map(|index| &items[index])
     }
 }

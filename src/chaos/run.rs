@@ -24,73 +24,73 @@ pub struct ChaosRun {
 }
 
 /// Executes the run for `seed`. The result depends only on the arguments.
-pub fn run(terms: &ChaosConfig, seed: u64) -> ChaosRun {
-    with_protocol!(terms.settings().protocol, P => run_of::<P>(terms, seed))
+pub fn run(config: &ChaosConfig, seed: u64) -> ChaosRun {
+    with_protocol!(config.settings().protocol, P => run_of::<P>(config, seed))
 }
 
-fn run_of<P: Liveness>(terms: &ChaosConfig, seed: u64) -> ChaosRun {
-    let settings = Settings { seed, ..terms.settings().clone() };
+fn run_of<P: Liveness>(config: &ChaosConfig, seed: u64) -> ChaosRun {
+    let settings = Settings { seed, ..config.settings().clone() };
     let mut script = Script { settings, entries: Vec::new() };
-    let mut course = Runner::<P>::new(&script, Property::of(P::NAME));
-    let mut dice = SeededRng::new(seed);
-    let ended = inject_faults(&mut course, terms, &mut dice)
-        .and_then(|tick| require_progress(&mut course, terms, &mut dice, tick));
+    let mut runner = Runner::<P>::new(&script, Property::of(P::NAME));
+    let mut rng = SeededRng::new(seed);
+    let ended = inject_faults(&mut runner, config, &mut rng)
+        .and_then(|tick| require_progress(&mut runner, config, &mut rng, tick));
     let decided = ended.is_ok_and(|decided| decided);
     let failed =
-        ended.err().map(|failure| TimedFailure { failure, moment: course.moment_of(failure, terms.patience_ticks()) });
-    let events = course.events();
-    script.entries = course.into_entries();
+        ended.err().map(|failure| TimedFailure { failure, moment: runner.moment_of(failure, config.patience_ticks()) });
+    let events = runner.events();
+    script.entries = runner.into_entries();
     ChaosRun { script, events, decided, failed, cut_short: events >= MAX_EVENTS }
 }
 
 /// Runs the fault phase and returns the tick at which it ended.
 fn inject_faults<P: Liveness>(
-    course: &mut Runner<P>,
-    terms: &ChaosConfig,
-    dice: &mut SeededRng,
+    runner: &mut Runner<P>,
+    config: &ChaosConfig,
+    rng: &mut SeededRng,
 ) -> Result<u64, ChaosFailure> {
-    let mut faults = FaultGenerator::new::<P>(terms, dice);
+    let mut faults = FaultGenerator::new::<P>(config, rng);
     let mut tick = 0;
-    for command in faults.initial_commands(dice) {
-        course.execute(tick, command)?;
+    for command in faults.initial_commands(rng) {
+        runner.execute(tick, command)?;
     }
     for _ in 0..faults.count() {
-        tick += dice.below(faults.longest_gap_ticks() + 1);
-        course.run_until(tick, |_| false)?;
-        if let Some(command) = faults.next(dice, course.state()) {
-            course.execute(tick, command)?;
+        tick += rng.below(faults.longest_gap_ticks() + 1);
+        runner.run_until(tick, |_| false)?;
+        if let Some(command) = faults.next(rng, runner.state()) {
+            runner.execute(tick, command)?;
         }
     }
     // Give the last faults time to take effect before healing.
-    tick += dice.below(2 * u64::from(terms.settings().timeout_ticks));
-    course.run_until(tick, |_| false)?;
+    tick += rng.below(2 * u64::from(config.settings().timeout_ticks));
+    runner.run_until(tick, |_| false)?;
     // A paused node cannot take a request, so wait until all have resumed.
-    let state = course.state();
+    let state = runner.state();
     let awake = state.world().ids().filter_map(|node| state.paused_until(node)).fold(tick, u64::max);
-    course.run_until(awake, |state| state.world().ids().all(|node| state.paused_until(node).is_none()))?;
+    runner.run_until(awake, |state| state.world().ids().all(|node| state.paused_until(node).is_none()))?;
     Ok(awake)
 }
 
 /// Heals all faults and sends one request, preferably to a node that is still waiting. Returns whether the cluster made
 /// progress in time.
 fn require_progress<P: Liveness>(
-    course: &mut Runner<P>,
-    terms: &ChaosConfig,
-    dice: &mut SeededRng,
+    runner: &mut Runner<P>,
+    config: &ChaosConfig,
+    rng: &mut SeededRng,
     tick: u64,
 ) -> Result<bool, ChaosFailure> {
-    for command in healing_commands(course.state(), terms.settings()) {
-        course.execute(tick, command)?;
+    for command in healing_commands(runner.state(), config.settings()) {
+        runner.execute(tick, command)?;
     }
-    let asked = terms.asked().iter().copied();
-    let waiting: Vec<_> = asked.filter(|node| !P::is_content(course.state().world(), *node)).collect();
-    let candidates = if waiting.is_empty() { terms.asked() } else { &waiting };
-    let (Some(node), Some(value)) = (dice.pick(candidates).copied(), dice.pick(terms.values()).cloned()) else {
+    let asked = config.asked().iter().copied();
+    let waiting: Vec<_> = asked.filter(|node| !P::is_content(runner.state().world(), *node)).collect();
+    let candidates = if waiting.is_empty() { config.asked() } else { &waiting };
+    let (Some(node), Some(value)) = (rng.pick(candidates).copied(), rng.pick(config.values()).cloned()) else {
         return Ok(false);
     };
-    course.execute(tick, Command::Propose { node, value, crash_after: None })?;
-    course.run_until(tick + terms.patience_ticks(), |state| P::is_done(state.world(), node))?;
+    runner.execute(tick, Command::Propose { node, value, crash_after: None })?;
+    runner.run_until(tick + config.patience_ticks(), |state| P::is_done(state.world(), node))?;
     // A run that hit the event limit might still have made progress, so it does not fail.
-    let decided = P::is_done(course.state().world(), node);
-    if !decided && terms.demands_progress() && course.events() < MAX_EVENTS { Err(P::LATE) } else { Ok(decided) }
+    let decided = P::is_done(runner.state().world(), node);
+    if !decided && config.demands_progress() && runner.events() < MAX_EVENTS { Err(P::LATE) } else { Ok(decided) }
 }

@@ -136,5 +136,5 @@ pub fn healing_commands<P: ScenarioProtocol>(state: &Simulation<P>, settings: &S
 }
 
 pub fn is_up<P: Protocol>(world: &World<P>, node: NodeId) -> bool {
-    world.host(node).is_some_and(|place| place.running.is_some())
+    world.host(node).is_some_and(|host| host.running.is_some())
 }

@@ -30,9 +30,9 @@ impl Script {
             ChaosFailure::Broken(property) => vec![property],
             ChaosFailure::NoDecision | ChaosFailure::NoAnswer => Vec::new(),
         };
-        let mut course = Runner::<P>::new(self, &watched);
-        let broken = course.run_until(deadline(&self.entries, patience_ticks), |_| false).is_err();
-        let state = course.state();
+        let mut runner = Runner::<P>::new(self, &watched);
+        let broken = runner.run_until(deadline(&self.entries, patience_ticks), |_| false).is_err();
+        let state = runner.state();
         let fails = match failure {
             ChaosFailure::Broken(_) => broken,
             ChaosFailure::NoDecision | ChaosFailure::NoAnswer => {
@@ -40,7 +40,7 @@ impl Script {
                 self.last_request_target().is_some_and(|node| !P::is_done(state.world(), node) && healed())
             }
         };
-        fails.then(|| (course.moment_of(failure, patience_ticks), state.next_entry()))
+        fails.then(|| (runner.moment_of(failure, patience_ticks), state.next_entry()))
     }
 
     /// Returns the target of the last command, if that command is a request.
@@ -57,10 +57,10 @@ impl Script {
     }
 
     fn stall_expectation_of<P: Liveness>(&self, moment: Moment) -> Option<Expectation> {
-        let mut course = Runner::<P>::new(self, &[]);
+        let mut runner = Runner::<P>::new(self, &[]);
         let asked = self.last_request_target()?;
-        course.run_until(moment.tick, |_| false).ok()?;
-        Some(P::late(course.state().world(), asked))
+        runner.run_until(moment.tick, |_| false).ok()?;
+        Some(P::late(runner.state().world(), asked))
     }
 
     /// Converts the script to a scenario. A failure becomes an expectation at the moment when it occurred.

@@ -13,7 +13,7 @@ use crate::scenario::{ScenarioProtocol, Settings, format_command, gallery_of, pa
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-fn terms(head: &str) -> ChaosConfig {
+fn config_of(head: &str) -> ChaosConfig {
     let text = format!("paxos 1\n{head}\n");
     ChaosConfig::of(&parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}")))
 }
@@ -25,16 +25,16 @@ fn commands(script: &Script) -> impl Iterator<Item = &Command> {
     })
 }
 
-/// Replays a script up to `until` and calls `look` after every event.
+/// Replays a script up to `until` and calls `on_event` after every event.
 fn play<P: ScenarioProtocol>(
     script: &Script,
     until: Moment,
-    mut look: impl FnMut(&Simulation<P>, &SimEventKind<P>),
+    mut on_event: impl FnMut(&Simulation<P>, &SimEventKind<P>),
 ) -> Simulation<P> {
     let mut state = Simulation::new(P::config(&script.settings), Arc::new(script.settings.setup()));
     while let Some(advance) = state.advance(&script.entries, until) {
         if let Advance::Event(event) = advance {
-            look(&state, &event.what);
+            on_event(&state, &event.what);
         }
     }
     state
@@ -48,14 +48,14 @@ fn texts(run: &ChaosRun) -> Vec<String> {
 #[test]
 fn mistakes_violate_node_invariants() {
     fn violates_invariant<P: ScenarioProtocol>(head: &str) -> bool {
-        let terms = terms(head);
+        let config = config_of(head);
         (0..1_000).any(|seed| {
-            let script = run(&terms, seed).script;
+            let script = run(&config, seed).script;
             let sound = P::config(&Settings { variants: Variants::default(), ..script.settings.clone() });
             let mut violated = false;
             play::<P>(&script, Moment::after_tick(2_000), |state, _| {
-                let places = state.world().ids().filter_map(|id| state.world().host(id));
-                let mut nodes = places.filter_map(|place| place.running.as_ref());
+                let hosts = state.world().ids().filter_map(|id| state.world().host(id));
+                let mut nodes = hosts.filter_map(|host| host.running.as_ref());
                 violated |= nodes.any(|running| running.node.doubt(&sound).is_some());
             });
             violated
@@ -70,15 +70,16 @@ fn mistakes_violate_node_invariants() {
 
 #[test]
 fn proposers_and_values_come_from_the_scenario() {
-    let terms = terms("nodes 5\nproposers n4\n\nat 0 propose n2 \"red\"\npropose n4 \"blue\"\npropose n2 \"blue\"");
+    let config =
+        config_of("nodes 5\nproposers n4\n\nat 0 propose n2 \"red\"\npropose n4 \"blue\"\npropose n2 \"blue\"");
     let names = |things: Vec<String>| things.join(" ");
-    assert_eq!(names(terms.asked().iter().map(ToString::to_string).collect()), "n2 n4");
-    assert_eq!(names(terms.values().iter().map(ToString::to_string).collect()), "blue red");
+    assert_eq!(names(config.asked().iter().map(ToString::to_string).collect()), "n2 n4");
+    assert_eq!(names(config.values().iter().map(ToString::to_string).collect()), "blue red");
 }
 
 #[test]
 fn values_are_padded_to_one_per_proposer() {
-    let values = |head: &str| terms(head).values().iter().map(ToString::to_string).collect::<Vec<_>>();
+    let values = |head: &str| config_of(head).values().iter().map(ToString::to_string).collect::<Vec<_>>();
     assert_eq!(values("nodes 3"), ["value1", "value2", "value3"]);
     assert_eq!(values("nodes 1"), ["value1", "value2"], "one value cannot disagree");
     assert_eq!(values("nodes 3\n\nat 0 propose n1 \"value2\""), ["value2", "value1", "value3"]);
@@ -86,44 +87,44 @@ fn values_are_padded_to_one_per_proposer() {
 
 #[test]
 fn wipe_limit_counts_the_allow_line_and_the_body() {
-    assert_eq!(terms("nodes 3").wipes(), 0);
-    assert_eq!(terms("nodes 3\nallow wipes 2\n\nat 5 wipe n1").wipes(), 3);
+    assert_eq!(config_of("nodes 3").wipes(), 0);
+    assert_eq!(config_of("nodes 3\nallow wipes 2\n\nat 5 wipe n1").wipes(), 3);
 }
 
 /// 4 * 12 for the slowest message, plus 16 * (60 + 8 * 40) for ballots.
 #[test]
 fn decision_deadline_matches_its_formula() {
-    assert_eq!(terms("nodes 3").patience_ticks(), 6_128);
-    assert_eq!(terms("nodes 3\nlatency 0\ntimeout 1\nbackoff 0").patience_ticks(), 20);
-    assert_eq!(terms("nodes 3\nlatency 100000").widest_latency_ticks(), 100_000, "no setting may be longer");
+    assert_eq!(config_of("nodes 3").patience_ticks(), 6_128);
+    assert_eq!(config_of("nodes 3\nlatency 0\ntimeout 1\nbackoff 0").patience_ticks(), 20);
+    assert_eq!(config_of("nodes 3\nlatency 100000").widest_latency_ticks(), 100_000, "no setting may be longer");
 }
 
 /// 4 * 12 for the slowest message, 16 * 120 for elections, and 60 per server for client timeouts.
 #[test]
 fn log_deadline_covers_elections_and_client_timeouts() {
-    assert_eq!(terms("protocol multipaxos\nnodes 3").patience_ticks(), 2_148);
-    assert_eq!(terms("protocol zab\nnodes 5").patience_ticks(), 2_268);
+    assert_eq!(config_of("protocol multipaxos\nnodes 3").patience_ticks(), 2_148);
+    assert_eq!(config_of("protocol zab\nnodes 5").patience_ticks(), 2_268);
 }
 
 #[test]
 fn every_log_client_gets_requests() {
-    let terms = terms("protocol zab\nnodes 3\nclients 3\n\nat 0 propose c2 \"y=7\"");
-    assert_eq!(terms.asked(), NodeId::clients(3).collect::<Vec<_>>());
-    assert_eq!(terms.values().iter().map(ToString::to_string).collect::<Vec<_>>(), ["y=7", "x=1", "x=2"]);
+    let config = config_of("protocol zab\nnodes 3\nclients 3\n\nat 0 propose c2 \"y=7\"");
+    assert_eq!(config.asked(), NodeId::clients(3).collect::<Vec<_>>());
+    assert_eq!(config.values().iter().map(ToString::to_string).collect::<Vec<_>>(), ["y=7", "x=1", "x=2"]);
 }
 
 #[test]
 fn manual_mode_is_turned_off() {
-    assert!(!terms("nodes 3\nmanual").settings().manual);
+    assert!(!config_of("nodes 3\nmanual").settings().manual);
 }
 
 // ----- runs
 
 #[test]
 fn a_run_is_a_function_of_the_seed() {
-    let terms = terms("nodes 3");
-    assert_eq!(run(&terms, 7), run(&terms, 7));
-    assert_ne!(texts(&run(&terms, 7)), texts(&run(&terms, 8)));
+    let config = config_of("nodes 3");
+    assert_eq!(run(&config, 7), run(&config, 7));
+    assert_ne!(texts(&run(&config, 7)), texts(&run(&config, 8)));
 }
 
 #[test]
@@ -136,10 +137,10 @@ fn every_kind_of_command_is_drawn() {
 /// Asserts that runs draw exactly the common kinds of command plus `more`.
 #[track_caller]
 fn check_kinds(head: &str, more: &str) {
-    let terms = terms(head);
+    let config = config_of(head);
     let mut words = BTreeSet::new();
     let mut crashing = BTreeSet::new();
-    for text in (0..200).flat_map(|seed| texts(&run(&terms, seed))) {
+    for text in (0..200).flat_map(|seed| texts(&run(&config, seed))) {
         let mut parts = text.split(' ');
         let first = parts.next().unwrap_or_default().to_owned();
         if text.contains("crashing after") {
@@ -158,9 +159,9 @@ fn check_kinds(head: &str, more: &str) {
 #[test]
 fn no_run_wipes_more_disks_than_are_allowed() {
     for (head, allowed) in [("nodes 3", 0), ("nodes 3\nallow wipes 2", 2)] {
-        let terms = terms(head);
+        let config = config_of(head);
         let wipes =
-            |seed| commands(&run(&terms, seed).script).filter(|command| matches!(command, Command::Wipe(_))).count();
+            |seed| commands(&run(&config, seed).script).filter(|command| matches!(command, Command::Wipe(_))).count();
         assert_eq!((0..200).map(wipes).max(), Some(allowed), "{head}");
     }
 }
@@ -169,20 +170,20 @@ fn no_run_wipes_more_disks_than_are_allowed() {
 #[test]
 fn clusters_of_any_size_are_played() {
     for head in ["nodes 1", "nodes 2", "nodes 99\nproposers n1 n99", "nodes 3\nlatency 0", "nodes 7\nquorums 6 2"] {
-        let terms = terms(head);
+        let config = config_of(head);
         for seed in 0..5 {
-            let run = run(&terms, seed);
+            let run = run(&config, seed);
             assert_eq!((run.failed, run.cut_short), (None, false), "{head} with the seed {seed}");
         }
     }
 }
 
 #[test]
-fn every_command_of_a_run_is_possible_and_in_the_end_everything_is_healed() {
+fn runs_use_only_possible_commands_and_end_healed() {
     for entry in gallery_of(ProtocolName::Synod) {
-        let terms = ChaosConfig::of(&parse(entry.text).expect("a scenario of the gallery"));
+        let config = ChaosConfig::of(&parse(entry.text).expect("a scenario of the gallery"));
         for seed in 0..20 {
-            let run = run(&terms, seed);
+            let run = run(&config, seed);
             if run.failed.is_some() {
                 continue;
             }
@@ -196,8 +197,8 @@ fn every_command_of_a_run_is_possible_and_in_the_end_everything_is_healed() {
             assert!(state.flights().values().all(|flight| flight.held_since_tick.is_none()));
             let profile = state.profile();
             assert_eq!((profile.loss.basis_points(), profile.duplication.basis_points()), (0, 0));
-            assert_eq!((profile.latency, profile.link_latency.len()), (terms.settings().latency, 0));
-            assert!(healing_commands(&state, terms.settings()).is_empty());
+            assert_eq!((profile.latency, profile.link_latency.len()), (config.settings().latency, 0));
+            assert!(healing_commands(&state, config.settings()).is_empty());
         }
     }
 }
@@ -205,22 +206,22 @@ fn every_command_of_a_run_is_possible_and_in_the_end_everything_is_healed() {
 /// Chaos checks only the slots that an event touches. A full check after every event must find the same first failure.
 #[test]
 fn incremental_and_full_checks_agree() {
-    let synod = Variant::SYNOD.map(|variant| check_judged::<Synod>("nodes 4\nlearning votes", variant, 120));
+    let synod = Variant::SYNOD.map(|variant| compare_checks::<Synod>("nodes 4\nlearning votes", variant, 120));
     assert!(synod.into_iter().sum::<usize>() > 100, "{synod:?}");
-    let zab = Variant::ZAB.map(|variant| check_judged::<Zab<KeyValue>>("protocol zab\nnodes 3", variant, 12));
+    let zab = Variant::ZAB.map(|variant| compare_checks::<Zab<KeyValue>>("protocol zab\nnodes 3", variant, 12));
     assert!(zab.into_iter().sum::<usize>() > 20, "{zab:?}");
     let harmful = [Variant::LoseVote, Variant::IgnorePromises, Variant::HalfQuorum];
     let head = "protocol multipaxos\nnodes 4\nclients 2";
-    let multipaxos = harmful.map(|variant| check_judged::<MultiPaxos<KeyValue>>(head, variant, 50));
+    let multipaxos = harmful.map(|variant| compare_checks::<MultiPaxos<KeyValue>>(head, variant, 50));
     assert!(multipaxos.into_iter().sum::<usize>() > 10, "{multipaxos:?}");
 }
 
 /// Returns the number of failing runs.
-fn check_judged<P: ScenarioProtocol>(head: &str, variant: Variant, seeds: u64) -> usize {
+fn compare_checks<P: ScenarioProtocol>(head: &str, variant: Variant, seeds: u64) -> usize {
     let mut failures = 0;
-    let terms = terms(&format!("{head}\nvariant {}", variant.word()));
+    let config = config_of(&format!("{head}\nvariant {}", variant.word()));
     for seed in 0..seeds {
-        let run = run(&terms, seed);
+        let run = run(&config, seed);
         let mut first = None;
         let last = run.script.entries.last().and_then(|entry| entry.at).map_or(0, |at| at.tick);
         let until = run.failed.map_or(Moment::after_tick(last), |failed| failed.moment);
@@ -244,8 +245,8 @@ fn check_judged<P: ScenarioProtocol>(head: &str, variant: Variant, seeds: u64) -
 /// With a timeout of 1, each proposer starts a ballot in every tick.
 #[test]
 fn a_run_stops_at_the_event_limit() {
-    let terms = terms("nodes 20\ntimeout 1");
-    let run = (0..100).map(|seed| run(&terms, seed)).find(|run| run.cut_short).expect("a run that is cut short");
+    let config = config_of("nodes 20\ntimeout 1");
+    let run = (0..100).map(|seed| run(&config, seed)).find(|run| run.cut_short).expect("a run that is cut short");
     assert_eq!((run.events, run.failed), (MAX_EVENTS, None));
 }
 
@@ -255,22 +256,22 @@ fn a_run_stops_at_the_event_limit() {
 const HASTY: &str = "nodes 3\nlatency 30..40\ntimeout 60";
 
 fn undecided_script() -> Script {
-    let terms = terms(HASTY);
+    let config = config_of(HASTY);
     let failing =
-        (0..100).map(|seed| run(&terms, seed)).find(|run| run.failed.is_some()).expect("no ballot can be finished");
+        (0..100).map(|seed| run(&config, seed)).find(|run| run.failed.is_some()).expect("no ballot can be finished");
     assert_eq!(failing.failed.map(|failed| failed.failure), Some(ChaosFailure::NoDecision));
     failing.script
 }
 
 #[test]
 fn a_cluster_that_cannot_decide_is_found() {
-    let terms = terms(HASTY);
-    assert!(undecided_script().replay(ChaosFailure::NoDecision, terms.patience_ticks()).is_some());
+    let config = config_of(HASTY);
+    assert!(undecided_script().replay(ChaosFailure::NoDecision, config.patience_ticks()).is_some());
 }
 
 #[test]
 fn missing_progress_counts_only_after_healing_and_a_final_request() {
-    let patience_ticks = terms(HASTY).patience_ticks();
+    let patience_ticks = config_of(HASTY).patience_ticks();
     let mut script = undecided_script();
     let ask = script.entries.pop().expect("the last command");
     assert_eq!(script.replay(ChaosFailure::NoDecision, patience_ticks), None, "the final request is missing");
@@ -284,15 +285,15 @@ fn missing_progress_counts_only_after_healing_and_a_final_request() {
 /// Servers that forget their votes can choose two commands for one slot. `EqualStates` alone must detect that.
 #[test]
 fn diverging_server_states_are_found() {
-    let terms = terms("protocol multipaxos\nnodes 3\nvariant lose-vote");
+    let config = config_of("protocol multipaxos\nnodes 3\nvariant lose-vote");
     let failure = ChaosFailure::Broken(Property::EqualStates);
     let fails = |seed| {
-        let run = run(&terms, seed);
-        let (moment, _) = run.script.replay(failure, terms.patience_ticks())?;
+        let run = run(&config, seed);
+        let (moment, _) = run.script.replay(failure, config.patience_ticks())?;
         Some(ChaosRun { failed: Some(TimedFailure { failure, moment }), ..run })
     };
     let found = (0..200).find_map(fails).expect("a run in which two servers come to different states");
-    let shrink = shrunk(&(terms.clone(), found), 500);
+    let shrink = shrunk(&(config.clone(), found), 500);
     let (script, failed) = (shrink.script(), shrink.failed());
     let state = play::<MultiPaxos<KeyValue>>(script, failed.moment, |_, _| {});
     let (world, quorums) = (state.world(), state.world().config().quorums);
@@ -309,14 +310,14 @@ fn diverging_server_states_are_found() {
 
 /// Returns the configuration and its first failing run.
 fn failing(head: &str) -> (ChaosConfig, ChaosRun) {
-    let terms = terms(head);
-    let run = (0..10_000).map(|seed| run(&terms, seed)).find(|run| run.failed.is_some()).expect("a run that fails");
-    (terms, run)
+    let config = config_of(head);
+    let run = (0..10_000).map(|seed| run(&config, seed)).find(|run| run.failed.is_some()).expect("a run that fails");
+    (config, run)
 }
 
-fn shrunk((terms, run): &(ChaosConfig, ChaosRun), max_trials: u32) -> Shrinker {
+fn shrunk((config, run): &(ChaosConfig, ChaosRun), max_trials: u32) -> Shrinker {
     let failed = run.failed.expect("a failure");
-    let mut shrink = Shrinker::new(run.script.clone(), failed, terms.patience_ticks(), max_trials);
+    let mut shrink = Shrinker::new(run.script.clone(), failed, config.patience_ticks(), max_trials);
     while shrink.step() {}
     shrink
 }
@@ -337,13 +338,13 @@ fn a_shrunk_run_is_minimal() {
         assert!(script.entries.len() < found.1.script.entries.len(), "{head}: nothing could be left out");
         let replayed = script.replay(failed.failure, found.0.patience_ticks());
         assert_eq!(replayed, Some((failed.moment, script.entries.len())), "{head}");
-        for place in 0..script.entries.len() {
+        for index in 0..script.entries.len() {
             let mut without = script.clone();
-            without.entries.remove(place);
+            without.entries.remove(index);
             assert_eq!(
                 without.replay(failed.failure, found.0.patience_ticks()),
                 None,
-                "{head}: {place} can be left out"
+                "{head}: command {index} can be left out"
             );
         }
     }
@@ -363,7 +364,7 @@ fn shrinking_keeps_a_failing_run_at_the_trial_limit() {
     let shrink = shrunk(&found, 3);
     assert_eq!((shrink.trials(), shrink.is_minimal()), (3, false));
     let failed = shrink.failed();
-    assert!(shrink.script().replay(failed.failure, found.0.patience_ticks()).is_some(), "it still fails");
+    assert!(shrink.script().replay(failed.failure, found.0.patience_ticks()).is_some(), "the shrunk run still fails");
 }
 
 // ----- the search
@@ -427,7 +428,7 @@ fn runs_that_decide_are_counted() {
 #[test]
 fn oracle_elections_require_no_progress() {
     let head = "protocol zab\nclients 1\nelection oracle";
-    assert!(!terms(head).demands_progress() && terms("protocol zab").demands_progress());
+    assert!(!config_of(head).demands_progress() && config_of("protocol zab").demands_progress());
     let mut chaos = search(head, 50);
     while !chaos.advance(100) {}
     let ChaosProgress { decided, .. } = chaos.progress();
@@ -451,7 +452,7 @@ fn cancelling_keeps_a_partly_shrunk_counterexample() {
     chaos.stop();
     let Some(ChaosVerdict::Found(found)) = chaos.verdict() else { panic!("{:?}", chaos.verdict()) };
     assert!(!found.minimal && found.commands <= found.commands_before);
-    let told = found.clone();
+    let finding = found.clone();
     chaos.stop();
-    assert_eq!(chaos.verdict(), Some(&ChaosVerdict::Found(told)), "a second stop changes nothing");
+    assert_eq!(chaos.verdict(), Some(&ChaosVerdict::Found(finding)), "a second stop changes nothing");
 }

@@ -318,7 +318,7 @@ impl Settings {
 }
 
 impl Scenario {
-    /// An empty scenario with these settings.
+    /// Creates an empty scenario with these settings.
     pub fn new(settings: Settings) -> Self {
         Self {
             title: Bilingual::default(),

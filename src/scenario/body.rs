@@ -339,7 +339,7 @@ impl<'s> BodyReader<'s> {
         rest.value_up_to(self.settings.protocol.longest_value(), expected)
     }
 
-    /// Whether lines may name connections, which requires Zab and no comparison with another protocol.
+    /// Whether lines may name connections. The protocol must have them, and must not be compared with another protocol.
     fn allows_connections(self) -> bool {
         self.settings.protocol.has_connections() && !self.settings.compares_protocols()
     }

@@ -256,9 +256,9 @@ impl<'a> SourceWord<'a> {
         let ends = ["..", "……", "…"].iter().find_map(|dots| self.split(dots));
         let (low, high) = ends.unwrap_or((self, self));
         if !low.is_digits() || !high.is_digits() {
-            let meant = self.split("-").filter(|(low, high)| low.is_digits() && high.is_digits());
-            let meant = meant.map(|(low, high)| format!("{}..{}", shortened(low.text), shortened(high.text)));
-            return Err(self.unexpected(&[ExpectedInput::Span], meant));
+            let suggestion = self.split("-").filter(|(low, high)| low.is_digits() && high.is_digits());
+            let suggestion = suggestion.map(|(low, high)| format!("{}..{}", shortened(low.text), shortened(high.text)));
+            return Err(self.unexpected(&[ExpectedInput::Span], suggestion));
         }
         let low_ticks = low.small_number(Quantity::SpanEnd, 0, MAX_SPAN_TICKS)?;
         let high_ticks = high.small_number(Quantity::SpanEnd, 0, MAX_SPAN_TICKS)?;

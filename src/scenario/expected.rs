@@ -86,8 +86,8 @@ pub const SETTING_WORDS: [&str; 31] = [
     "checked",
 ];
 
-/// The keywords that started a script line in the first release. The array cannot grow, so use
-/// `ExpectedInput::BodyLine.words()`.
+/// The keywords that started a script line in the first release. The length is part of the public type, so new keywords
+/// appear only in `ExpectedInput::BodyLine.words()`.
 pub const BODY_WORDS: [&str; 22] = [
     "propose",
     "deliver",
@@ -128,8 +128,8 @@ impl ExpectedInput {
                 Property::of(protocol).iter().map(|property| property.word()).collect()
             }
             ExpectedInput::Variant(protocol) => {
-                let made = Variant::ALL.into_iter().filter(|variant| protocol.makes(*variant));
-                made.map(Variant::word).collect()
+                let supported = Variant::ALL.into_iter().filter(|variant| protocol.makes(*variant));
+                supported.map(Variant::word).collect()
             }
             ExpectedInput::Allowance => SearchBudget::WORDS.to_vec(),
             ExpectedInput::Timer(protocol) => TimerName::words(protocol),

@@ -205,5 +205,5 @@ fn word_bytes(rest: &str) -> usize {
             || matches!(character, '」' | '』' | '〞')
             || (normalize_char(character).is_some() && sign(&rest[at..]).is_some())
     };
-    rest.char_indices().find(|place| ends(*place)).map_or(rest.len(), |(at, _)| at)
+    rest.char_indices().find(|entry| ends(*entry)).map_or(rest.len(), |(at, _)| at)
 }

@@ -2,6 +2,17 @@
 //!
 //! A scenario has a *header* with the settings of the cluster and the network, a *body* with a script of timed
 //! commands, and optional further branches. Users write scenarios, links carry them and tests replay them.
+//!
+//! # Modules
+//!
+//! - `ast` defines a [`Scenario`], and `limits` bounds its size.
+//! - `parse` reads a text line by line. `spelling` normalizes characters, `lexer` makes tokens, and `cursor` turns them
+//!   into values. `settings` and `checked` parse the header, and `body` parses the script.
+//! - `error`, `expected` and `suggest` build the parser's error messages.
+//! - `format` writes the canonical text, and `link` packs that text into a URL fragment.
+//! - `expectation` defines [`ScenarioProtocol`], which every protocol implements. `visitor` dispatches on it.
+//! - `model` turns a scenario into the input of a search, and `schedule` turns the result back into a scenario.
+//! - `gallery` lists the built-in scenarios, `path` orders some as a course, and `first` builds the opening one.
 
 mod ast;
 mod body;

@@ -98,7 +98,7 @@ impl Scenario {
         is_supported.then(|| Cluster::new(start(), requests, quorums, self.allowance()).with_questions(questions()))
     }
 
-    /// The commands of the body.
+    /// Iterates over the commands of the body.
     pub fn commands(&self) -> impl Iterator<Item = &Command> {
         self.body.iter().filter_map(|item| match &item.what {
             Statement::Command(command) => Some(command),

@@ -100,7 +100,7 @@ fn line_of_body(number: u32, text: &str, settings: &Settings) -> Result<Option<(
     }
     let column = cursor.column();
     let item = read_item(&mut cursor, settings, Moment::default());
-    item.map(|(at, what)| Some((column, ScriptLine { at, what, line: number }))).map_err(|fault| on_line(number, fault))
+    item.map(|(at, what)| Some((column, ScriptLine { at, what, line: number }))).map_err(|error| on_line(number, error))
 }
 
 /// Parses a saved search result, without the leading `checked`.
@@ -114,7 +114,7 @@ pub fn parse_checked(text: &str) -> Result<Checked, ScenarioError> {
     let checked = Checked::read(None, &mut cursor);
     checked
         .and_then(|checked| cursor.end(&[ExpectedInput::EndOfLine]).map(|()| checked))
-        .map_err(|fault| on_line(1, fault))
+        .map_err(|error| on_line(1, error))
 }
 
 /// Parses a moment: `58` or `58+2`.
@@ -127,11 +127,11 @@ pub fn parse_moment(text: &str) -> Result<Moment, ScenarioError> {
     let mut cursor = TokenCursor::new(&read);
     let moment = cursor.word(&[ExpectedInput::Moment]).and_then(SourceWord::moment);
     let moment = moment.and_then(|moment| cursor.end(&[ExpectedInput::EndOfLine]).map(|()| moment));
-    moment.map_err(|fault| on_line(1, fault))
+    moment.map_err(|error| on_line(1, error))
 }
 
-fn on_line(line: u32, fault: ColumnError) -> ScenarioError {
-    ScenarioError { line, column: fault.column, problem: fault.problem }
+fn on_line(line: u32, error: ColumnError) -> ScenarioError {
+    ScenarioError { line, column: error.column, problem: error.problem }
 }
 
 /// Enforces the size limit. The error points at the first character beyond it.
@@ -187,7 +187,7 @@ impl Parser {
         }
         let mut cursor = TokenCursor::new(line);
         if !self.versioned {
-            read_version(&mut cursor).map_err(|fault| on_line(number, fault))?;
+            read_version(&mut cursor).map_err(|error| on_line(number, error))?;
             self.versioned = true;
             self.pending.extend(comment);
             self.pending_to_head();
@@ -216,8 +216,8 @@ impl Parser {
             let problem = Problem::SettingTooLate { setting };
             return Err(ScenarioError { line, column: first.column, problem });
         }
-        cursor.word(&[ExpectedInput::Setting]).map_err(|fault| on_line(line, fault))?;
-        self.head.read(setting, first.column, line, cursor).map_err(|fault| on_line(line, fault))
+        cursor.word(&[ExpectedInput::Setting]).map_err(|error| on_line(line, error))?;
+        self.head.read(setting, first.column, line, cursor).map_err(|error| on_line(line, error))
     }
 
     fn body_line(
@@ -232,21 +232,20 @@ impl Parser {
             let expected = if self.script.is_some() { IN_BODY } else { IN_HEAD };
             return Err(on_line(number, cursor.unexpected(expected)));
         }
-        let started = match self.script.take() {
-            Some(started) => started,
+        let script = match self.script.take() {
+            Some(script) => script,
             None => ParsedScript::new(self.head.settings()?),
         };
-        let started = self.script.insert(started);
-        started.add(self.pending.drain(..), number)?;
+        let script = self.script.insert(script);
+        script.add(self.pending.drain(..), number)?;
         if cursor.accept("branch") {
-            started.open_branch(number, cursor).map_err(|fault| on_line(number, fault))?;
-            return started.add(comment, number);
+            script.open_branch(number, cursor).map_err(|error| on_line(number, error))?;
+            return script.add(comment, number);
         }
-        let (at, what) =
-            read_item(cursor, &started.settings, started.reached).map_err(|fault| on_line(number, fault))?;
+        let (at, what) = read_item(cursor, &script.settings, script.reached).map_err(|error| on_line(number, error))?;
         let item = ScriptLine { at, what, line: number };
-        started.reached = item.reaches(started.reached);
-        started.add(comment.into_iter().chain([item]), number)
+        script.reached = item.reaches(script.reached);
+        script.add(comment.into_iter().chain([item]), number)
     }
 
     /// Returns a line's errors, except those that an earlier error may have caused.
@@ -260,7 +259,7 @@ impl Parser {
         match &mut self.script {
             None => self.uses_fallback_settings |= has_error,
             // The intended time is unknown, so accept any time on the next line.
-            Some(started) if has_error => started.reached = Moment::default(),
+            Some(script) if has_error => script.reached = Moment::default(),
             Some(_) => {}
         }
         let line_error =
@@ -272,9 +271,9 @@ impl Parser {
     fn start_anyway(&mut self) -> Option<ScenarioError> {
         let settings = self.head.settings();
         self.uses_fallback_settings |= settings.is_err();
-        let guessed = self.uses_fallback_settings.then(|| self.head.fallback_settings());
+        let fallback = self.uses_fallback_settings.then(|| self.head.fallback_settings());
         let (settings, error) = match settings {
-            Ok(settings) => (guessed.unwrap_or(settings), None),
+            Ok(settings) => (fallback.unwrap_or(settings), None),
             Err(error) => (self.head.fallback_settings(), Some(error)),
         };
         self.script = Some(ParsedScript::new(settings));
@@ -289,7 +288,7 @@ impl Parser {
     }
 
     fn check_pending(&self, line: u32) -> Result<(), ScenarioError> {
-        let before = self.script.as_ref().map_or(0, |started| started.item_count);
+        let before = self.script.as_ref().map_or(0, |script| script.item_count);
         check_item_count(before + self.pending.len(), line)
     }
 
@@ -298,19 +297,19 @@ impl Parser {
             let problem = Problem::NoVersion { found: FoundInput::EndOfText };
             return Err(ScenarioError { line: last_line, column: 1, problem });
         }
-        let mut started = match self.script.take() {
-            Some(started) => started,
+        let mut script = match self.script.take() {
+            Some(script) => script,
             None => ParsedScript::new(self.head.settings()?),
         };
-        started.add(self.pending, last_line)?;
+        script.add(self.pending, last_line)?;
         Ok(Scenario {
             title: self.head.title,
             about: self.head.about,
-            settings: started.settings,
+            settings: script.settings,
             checked: self.head.checked,
             head_comments: self.head_comments,
-            body: started.body,
-            branches: started.branches,
+            body: script.body,
+            branches: script.branches,
         })
     }
 }
@@ -333,9 +332,9 @@ impl ParsedScript {
     fn open_branch(&mut self, line: u32, rest: &mut TokenCursor<'_>) -> ParseResult<()> {
         rest.require("from", &[ExpectedInput::Word("from")])?;
         let word = rest.word(&[ExpectedInput::Number])?;
-        let parent = word.branch(self.branches.len() + 1).map_err(|fault| match word.moment() {
-            Ok(at) if rest.is_at_end() => ColumnError { column: fault.column, problem: Problem::BranchOfNone { at } },
-            _ => fault,
+        let parent = word.branch(self.branches.len() + 1).map_err(|error| match word.moment() {
+            Ok(at) if rest.is_at_end() => ColumnError { column: error.column, problem: Problem::BranchOfNone { at } },
+            _ => error,
         })?;
         rest.require("at", &[ExpectedInput::Word("at")])?;
         let from = rest.word(&[ExpectedInput::Moment])?.moment()?;
@@ -365,12 +364,12 @@ fn check_item_count(count: usize, line: u32) -> Result<(), ScenarioError> {
 fn read_version(line: &mut TokenCursor<'_>) -> ParseResult<()> {
     const VERSION: &[ExpectedInput] = &[ExpectedInput::Word("1")];
     if !line.accept("paxos") {
-        let fault = line.unexpected(&[ExpectedInput::Word("paxos")]);
-        return Err(match fault.problem {
+        let error = line.unexpected(&[ExpectedInput::Word("paxos")]);
+        return Err(match error.problem {
             Problem::Unexpected { found, .. } => {
-                ColumnError { column: fault.column, problem: Problem::NoVersion { found } }
+                ColumnError { column: error.column, problem: Problem::NoVersion { found } }
             }
-            problem => ColumnError { column: fault.column, problem },
+            problem => ColumnError { column: error.column, problem },
         });
     }
     let word = line.peek_word().ok_or_else(|| line.unexpected(VERSION))?;

@@ -94,7 +94,7 @@ pub struct Scheduled {
 impl Scheduled {
     /// Formats each step as a command.
     pub fn lines(&self) -> Vec<String> {
-        let line = |place: &usize| match &self.scenario.body[*place].what {
+        let line = |index: &usize| match &self.scenario.body[*index].what {
             Statement::Command(command) => Some(format_command(command)),
             _ => None,
         };
@@ -136,10 +136,10 @@ fn play<P: ScenarioProtocol>(
         player.execute(Command::HealAll).map_err(Unplayable::Before)?;
     }
     let mut places = Vec::with_capacity(steps.len());
-    for (place, step) in steps.iter().enumerate() {
-        let stuck = |error| Unplayable::Step(place + 1, error);
+    for (index, step) in steps.iter().enumerate() {
+        let stuck = |error| Unplayable::Step(index + 1, error);
         let command = player.command(step).ok_or_else(|| stuck(None))?;
-        if let (true, Command::Deliver { message, .. }) = (copies.contains(&place), &command) {
+        if let (true, Command::Deliver { message, .. }) = (copies.contains(&index), &command) {
             player.execute(Command::Duplicate(*message)).map_err(|error| stuck(Some(error)))?;
         }
         places.push(player.commands.len());

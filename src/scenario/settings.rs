@@ -1,5 +1,5 @@
 //! Parses and validates a scenario's header. Settings may appear in any order. Each may appear once, except for
-//! `variant` (once per mistake) and `checked`.
+//! `variant` (once per mistake) and `checked`. A `checked` line must follow `protocol`, which defines its properties.
 
 use super::ast::{Bilingual, ComparisonMode, Settings};
 use super::checked::Checked;
@@ -239,10 +239,10 @@ impl ScenarioHeader {
         self.check_alpha_conflicts(beside)?;
         self.check_load_conflict()?;
         let defaults = Settings::defaults_of(self.protocol, self.node_count.unwrap_or(DEFAULT_NODE_COUNT));
-        let at = |fault: ColumnError| ScenarioError {
+        let at = |error: ColumnError| ScenarioError {
             line: self.proposers_line,
-            column: fault.column,
-            problem: fault.problem,
+            column: error.column,
+            problem: error.problem,
         };
         let named = self.proposers(defaults.node_count).map_err(at)?;
         Ok(Settings {
@@ -341,10 +341,10 @@ impl ScenarioHeader {
     fn quorums(&self, node_count: u8) -> Result<Option<Quorums>, ScenarioError> {
         let Some((phase1, phase2)) = &self.quorums else { return Ok(None) };
         let size = |number: &UncheckedNumber| {
-            let at = |fault: ColumnError| ScenarioError {
+            let at = |error: ColumnError| ScenarioError {
                 line: self.quorums_line,
-                column: fault.column,
-                problem: fault.problem,
+                column: error.column,
+                problem: error.problem,
             };
             number.up_to(Quantity::Quorum, node_count).map_err(at)
         };
@@ -357,8 +357,8 @@ impl ScenarioHeader {
         let protocol = ProtocolName::from_word(found);
         let other_log =
             protocol.filter(|other| other.keeps_store() && self.protocol.keeps_store() && *other != self.protocol);
-        let made = || Variant::from_word(found).filter(|variant| self.protocol.makes(*variant));
-        let beside = other_log.map(ComparisonMode::Protocol).or_else(|| made().map(ComparisonMode::Variant));
+        let mistake = || Variant::from_word(found).filter(|variant| self.protocol.makes(*variant));
+        let beside = other_log.map(ComparisonMode::Protocol).or_else(|| mistake().map(ComparisonMode::Variant));
         let problem = Problem::Unexpected {
             found: FoundInput::Word(shortened(found)),
             expected: expected_comparisons(self.protocol),
@@ -370,18 +370,18 @@ impl ScenarioHeader {
     fn membership(&self, node_count: u8) -> Result<Option<Membership>, ScenarioError> {
         let Some(alpha) = self.alpha else { return Ok(None) };
         let at =
-            |fault: ColumnError| ScenarioError { line: self.alpha_line, column: fault.column, problem: fault.problem };
+            |error: ColumnError| ScenarioError { line: self.alpha_line, column: error.column, problem: error.problem };
         let first = self.members.as_ref().map_or(Ok(node_count), |number| number.up_to(Quantity::Members, node_count));
         Ok(Some(Membership { alpha, first: first.map_err(at)?, servers: node_count }))
     }
 
-    /// At least one node must remain a voter.
+    /// Returns the observer count, which must leave at least one voter.
     fn observers(&self, node_count: u8) -> Result<u8, ScenarioError> {
         let Some(number) = &self.observers else { return Ok(0) };
-        let at = |fault: ColumnError| ScenarioError {
+        let at = |error: ColumnError| ScenarioError {
             line: self.observers_line,
-            column: fault.column,
-            problem: fault.problem,
+            column: error.column,
+            problem: error.problem,
         };
         number.between(Quantity::Observers, 0, node_count - 1).map_err(at)
     }
@@ -460,7 +460,7 @@ fn expected_mistakes(protocol: ProtocolName) -> &'static [ExpectedInput] {
 fn is_supported(word: &str, protocol: ProtocolName) -> bool {
     match Variant::from_word(word) {
         Some(variant) => protocol.makes(variant),
-        // No spec lists the common settings.
+        // A setting that no protocol lists as its own is common to all of them.
         None => protocol.has_setting(word) || !ProtocolName::ALL.iter().any(|other| other.has_setting(word)),
     }
 }

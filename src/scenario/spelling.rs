@@ -37,8 +37,8 @@ fn is_invisible(character: char) -> bool {
     )
 }
 
-/// Spells out the characters that look like a space or like nothing, so that two different texts never look the same
-/// in a message.
+/// Writes invisible characters and unusual spaces as code points, so that an error message shows how two similar texts
+/// differ.
 pub fn reveal_blanks(text: &str) -> String {
     let reveal = |character: char| match character {
         '\u{a0}' => "<U+00A0 no-break space>".to_owned(),

@@ -30,7 +30,7 @@ pub(super) fn command_for(word: &str) -> Option<&'static str> {
     })
 }
 
-/// The one candidate that begins with `word`, if there is exactly one.
+/// Returns the candidate that begins with `word`, if there is exactly one.
 fn only_continuation(word: &str, candidates: &[&'static str]) -> Option<&'static str> {
     let mut continuations = candidates.iter().filter(|candidate| candidate.starts_with(word));
     match (continuations.next(), continuations.next()) {

@@ -5,7 +5,7 @@ use crate::engine::node::{Ballot, NodeId, Value};
 use crate::protocols::log::LogEntry;
 use crate::scenario::{Expectation, SlotContent};
 
-/// A run may have thousands of chosen commands or watch events.
+/// The maximum number of values listed. A run may have thousands of chosen commands or watch events.
 const MAX_LISTED: usize = 8;
 
 impl Session {
@@ -59,11 +59,11 @@ impl Session {
                 ToldTimes(id, text.clone(), self.history().times_told(id, text, position).try_into().ok()?)
             }
             Told(id, _) => {
-                let mut told = self.recent_responses(id, position);
-                if told.is_empty() {
-                    told = self.actual_values_at(&Answered(id, 0), position)?;
+                let mut responses = self.recent_responses(id, position);
+                if responses.is_empty() {
+                    responses = self.actual_values_at(&Answered(id, 0), position)?;
                 }
-                return Some(told);
+                return Some(responses);
             }
             Up(id, up) => Up(id, !up),
             Property(property, holds) => Property(property, !holds),
@@ -71,14 +71,14 @@ impl Session {
         Some(vec![found])
     }
 
-    /// A client's last answer, then its recent events.
+    /// Returns the client's last answer, followed by its recent notifications.
     fn recent_responses(&self, client: NodeId, position: usize) -> Vec<Expectation> {
         let answer = self.history().last_told(client, position).cloned();
         let events = self.history().recent_notifications(client, position).cloned().map(Some);
         answer.into_iter().chain(events).take(MAX_LISTED).map(|text| Expectation::Told(client, text)).collect()
     }
 
-    /// Asks the state, because a view has only the last slots of a long log.
+    /// Whether nothing is chosen in `slot`. Reads the state, because a view has only the last slots of a long log.
     fn is_slot_empty(&self, slot: crate::engine::node::Slot, view: &View) -> bool {
         self.branch()
             .timeline
@@ -105,7 +105,7 @@ fn slot_content(value: &Value) -> SlotContent {
     }
 }
 
-/// Under Zab only the ballot's round counts: it is the accepted epoch.
+/// Returns the node's promise. Zab stores only the accepted epoch, so the ballot's owner is taken from `expected`.
 fn promised(node: &NodeView, expected: Option<Ballot>) -> Option<Ballot> {
     let Some(epochs) = node.server.as_ref().and_then(|server| server.epochs) else { return node.disk_promised };
     let ballot = expected.unwrap_or(Ballot::new(1, node.id));
@@ -123,7 +123,7 @@ fn led_ballot(node: &NodeView) -> Option<Ballot> {
     node.memory.as_ref()?.active_ballot()
 }
 
-/// The key of `pair` with the value that the server has for it.
+/// Returns `key=value` for the key of `pair` and the value that the server stores under it.
 fn stored(server: &ServerView, pair: &Value) -> Value {
     let key = pair.as_str().split('=').next().unwrap_or_default().trim();
     let value = match &server.tree {

@@ -43,14 +43,14 @@ pub(super) struct SearchInput<'a> {
     pub questions: Vec<Question>,
 }
 
-pub(super) fn new_search(subject: SearchInput<'_>, bounds: Bounds) -> Box<dyn AnySearch> {
-    with_protocol!(subject.scenario.settings.protocol, P => Box::new(cluster_search::<P>(subject, bounds)))
+pub(super) fn new_search(input: SearchInput<'_>, bounds: Bounds) -> Box<dyn AnySearch> {
+    with_protocol!(input.scenario.settings.protocol, P => Box::new(cluster_search::<P>(input, bounds)))
 }
 
 struct ClusterSearch<P: ScenarioProtocol>(Search<Cluster<P>>);
 
-fn cluster_search<P: ScenarioProtocol>(subject: SearchInput<'_>, bounds: Bounds) -> ClusterSearch<P> {
-    let SearchInput { scenario, state, requests, allowance, questions } = subject;
+fn cluster_search<P: ScenarioProtocol>(input: SearchInput<'_>, bounds: Bounds) -> ClusterSearch<P> {
+    let SearchInput { scenario, state, requests, allowance, questions } = input;
     let config = P::config(&scenario.settings);
     let quorums = P::quorums(&config);
     let here = state.and_then(|state| state.as_any().downcast_ref::<Simulation<P>>());

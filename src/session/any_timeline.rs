@@ -90,8 +90,8 @@ pub(super) trait AnyState {
     /// See [`ScenarioProtocol::progress`](crate::scenario::ScenarioProtocol::progress).
     fn progress(&self, node: NodeId) -> Option<u64>;
     fn commands_accepted(&self, client: NodeId) -> Option<u32>;
-    /// Builds the view, with its messages sampled down to about `most_messages`.
-    fn view(&self, most_messages: usize) -> StateView;
+    /// Builds the view, with its messages sampled down to about `max_messages`.
+    fn view(&self, max_messages: usize) -> StateView;
     /// Returns the slot in which some server has applied `command`.
     fn applied_slot(&self, command: &Value) -> Option<Slot>;
     /// Returns the status of every property. Only violations recorded in the index are rechecked.
@@ -151,8 +151,8 @@ impl<P: Viewable> TrackedTimeline<P> {
     #[inline(never)]
     fn boxed(settings: &Settings, script: Vec<ScriptEntry>) -> Box<dyn AnyTimeline> {
         let timeline = Timeline::new(P::config(settings), settings.setup(), script);
-        let judged = PropertyTracker::new(timeline.frontier().world());
-        Box::new(Self { timeline, properties: judged, lost: P::Lost::default() })
+        let properties = PropertyTracker::new(timeline.frontier().world());
+        Box::new(Self { timeline, properties, lost: P::Lost::default() })
     }
 
     /// Adds the last event to the index.
@@ -217,12 +217,12 @@ fn event_record<P: Viewable>(
     event: &Event<P>,
     state: &Simulation<P>,
     index: usize,
-    judged: &mut PropertyTracker,
+    tracker: &mut PropertyTracker,
 ) -> EventRecord {
     let flights = event.sent.iter().filter_map(|id| state.flights.get(id));
     let sent = flights.map(|flight| build_view::trace::<P>(flight, event.moment, index)).collect();
     let mut view = build_view::event(event);
-    let broken = judged.judge(event, state.world(), &mut view);
+    let broken = tracker.judge(event, state.world(), &mut view);
     EventRecord { event: view, sent, broken }
 }
 
@@ -252,17 +252,17 @@ impl<P: Viewable> AnyTimeline for TrackedTimeline<P> {
     }
 
     fn replay_block(&self, block: usize, event_index: &EventIndex) -> Vec<EventRecord> {
-        let Some(mut seeing) = self.start_replay(block, event_index) else { return Vec::new() };
-        self.timeline.replay_block(block, |event, state| seeing.push(event, state));
-        seeing.all
+        let Some(mut replay) = self.start_replay(block, event_index) else { return Vec::new() };
+        self.timeline.replay_block(block, |event, state| replay.push(event, state));
+        replay.all
     }
 
     fn replayed_event(&self, index: usize, event_index: &EventIndex) -> Option<EventView> {
         let step = self.timeline.last_replayed_step();
         let ReplayedStep { event, before, after, .. } = step.as_ref().filter(|step| step.place == index)?;
-        let mut judged =
+        let mut tracker =
             PropertyTracker::for_replay(before, event_index.broken_before(index), event_index.broken_before(index + 1));
-        Some(event_record(event, after, index, &mut judged).event)
+        Some(event_record(event, after, index, &mut tracker).event)
     }
 
     fn replayed_message(&self, id: u32, sent_by: usize) -> Option<TraceView> {
@@ -282,11 +282,11 @@ impl<P: Viewable> AnyTimeline for TrackedTimeline<P> {
 
     fn state_at_caching_views(&self, position: usize, moment: Moment, event_index: &EventIndex) -> Rc<dyn AnyState> {
         let block = block_before(position);
-        let Some(mut seeing) = self.start_replay(block, event_index).filter(|_| !event_index.is_cached(block)) else {
+        let Some(mut replay) = self.start_replay(block, event_index).filter(|_| !event_index.is_cached(block)) else {
             return self.state_at(position, moment);
         };
-        let state = self.timeline.state_at_with(position, moment, |event, state| seeing.push(event, state));
-        event_index.cache_partial_block(block, seeing.all, self.moments());
+        let state = self.timeline.state_at_with(position, moment, |event, state| replay.push(event, state));
+        event_index.cache_partial_block(block, replay.all, self.moments());
         Rc::new(state)
     }
 
@@ -357,8 +357,8 @@ impl<P: Viewable> AnyState for Simulation<P> {
         P::progress(node, self.world())
     }
 
-    fn view(&self, most_messages: usize) -> StateView {
-        build_view::state(self, most_messages)
+    fn view(&self, max_messages: usize) -> StateView {
+        build_view::state(self, max_messages)
     }
 
     fn applied_slot(&self, command: &Value) -> Option<Slot> {
@@ -369,11 +369,8 @@ impl<P: Viewable> AnyState for Simulation<P> {
         let mut properties: Vec<PropertyView> =
             Property::of(P::NAME).iter().map(|property| PropertyView { property: *property, breach: None }).collect();
         for (property, _, breach) in broken(self, event_index.broken_before(usize::MAX)) {
-            let judged = properties.iter_mut().find(|judged| judged.property == property);
-            judged
-                .into_iter()
-                .filter(|judged| judged.breach.is_none())
-                .for_each(|judged| judged.breach = Some(breach.clone()));
+            let view = properties.iter_mut().find(|view| view.property == property);
+            view.into_iter().filter(|view| view.breach.is_none()).for_each(|view| view.breach = Some(breach.clone()));
         }
         properties
     }

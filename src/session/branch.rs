@@ -56,12 +56,12 @@ pub(super) fn entries(lines: &[BranchLine]) -> Vec<ScriptEntry> {
 
 impl Branch {
     pub fn new(settings: &Settings, lines: Vec<BranchLine>) -> Self {
-        let reel = any_timeline::new_timeline(settings, entries(&lines));
+        let timeline = any_timeline::new_timeline(settings, entries(&lines));
         let mut branch = Self {
             parent: None,
             lines,
             shared: 0,
-            timeline: reel,
+            timeline,
             event_index: EventIndex::default(),
             digest: Cell::default(),
             verdicts: Vec::new(),
@@ -73,8 +73,7 @@ impl Branch {
 
     /// Rewinds to `position` events and time `moment`, then replaces the lines.
     ///
-    /// The new lines must match the old ones that were executed by then. Lines from index `same` on may differ in any
-    /// case.
+    /// At most the first `same` lines stay executed. The old and new lines must agree on those that do.
     pub fn rewrite(&mut self, position: usize, moment: Moment, same: usize, lines: Vec<BranchLine>) {
         self.digest.take();
         self.timeline.rewrite(position, moment, same, entries(&lines), &mut self.event_index);
@@ -87,7 +86,7 @@ impl Branch {
         };
         self.event_index.captions.truncate(self.timeline.reached().iter().filter(is_caption).count());
         let done = self.timeline.frontier().next_entry();
-        self.verdicts.retain(|(place, _)| *place < done);
+        self.verdicts.retain(|(index, _)| *index < done);
         // A link records only the frontier, so the frontier must determine which lines have been executed.
         self.execute_due_lines(self.frontier());
     }
@@ -99,7 +98,7 @@ impl Branch {
 
     /// Returns the state at `moment`. Simulates a copy of the branch if `moment` is beyond the frontier.
     pub fn state_at_moment(&self, moment: Moment) -> Rc<dyn AnyState> {
-        let state = |reel: &dyn AnyTimeline| reel.state_at(reel.position_at(moment), moment);
+        let state = |timeline: &dyn AnyTimeline| timeline.state_at(timeline.position_at(moment), moment);
         if self.frontier() >= moment {
             return state(&*self.timeline);
         }
@@ -154,16 +153,16 @@ impl Branch {
     }
 
     fn record_reached(&mut self) {
-        let Some(Reached { place, moment, events_before, .. }) = self.timeline.reached().last().copied() else {
+        let Some(Reached { place: index, moment, events_before, .. }) = self.timeline.reached().last().copied() else {
             return;
         };
-        match self.lines.get(place).map(|line| &line.item.what) {
+        match self.lines.get(index).map(|line| &line.item.what) {
             Some(Statement::Caption(words)) => {
                 let caption = (events_before, moment, build_view::words(words));
                 self.event_index.captions.push(caption);
             }
-            Some(Statement::Expect(expectation)) => self.verdicts.push((place, self.holds(expectation))),
-            Some(Statement::RunUntil(goal)) => self.verdicts.push((place, self.meets(goal))),
+            Some(Statement::Expect(expectation)) => self.verdicts.push((index, self.holds(expectation))),
+            Some(Statement::RunUntil(goal)) => self.verdicts.push((index, self.meets(goal))),
             _ => {}
         }
         self.watch_goal(false);

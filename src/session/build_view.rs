@@ -94,7 +94,7 @@ fn event_kind<P: Protocol<Request = Value>>(event: &Event<P>) -> EventKind {
     }
 }
 
-pub(super) fn state<P: Viewable>(state: &Simulation<P>, most_messages: usize) -> StateView {
+pub(super) fn state<P: Viewable>(state: &Simulation<P>, max_messages: usize) -> StateView {
     let world = state.world();
     let chosen = chosen(world);
     let log = P::log(world);
@@ -108,7 +108,7 @@ pub(super) fn state<P: Viewable>(state: &Simulation<P>, most_messages: usize) ->
     });
     StateView {
         nodes: nodes(state),
-        messages: messages(state, most_messages),
+        messages: messages(state, max_messages),
         cuts: world.cuts().iter().copied().collect(),
         connections: connections(world),
         groups: groups(world),
@@ -119,10 +119,10 @@ pub(super) fn state<P: Viewable>(state: &Simulation<P>, most_messages: usize) ->
     }
 }
 
-/// Returns the messages in flight, in sending order. If there are more than `most`, returns a sample plus all held
+/// Returns the messages in flight, in sending order. If there are more than `limit`, returns a sample plus all held
 /// messages.
-fn messages<P: Viewable>(state: &Simulation<P>, most: usize) -> Vec<MessageView> {
-    let sample = Sample::new(state.flights.len(), most);
+fn messages<P: Viewable>(state: &Simulation<P>, limit: usize) -> Vec<MessageView> {
+    let sample = Sample::new(state.flights.len(), limit);
     state
         .flights
         .iter()
@@ -134,7 +134,7 @@ fn messages<P: Viewable>(state: &Simulation<P>, most: usize) -> Vec<MessageView>
 fn message<P: Viewable>(id: u32, flight: &Flight<P::Message>, state: &Simulation<P>) -> MessageView {
     let world = state.world();
     let name = flight.name;
-    let receiver_up = world.host(name.to).is_some_and(|place| place.running.is_some());
+    let receiver_up = world.host(name.to).is_some_and(|host| host.running.is_some());
     MessageView {
         id,
         name,
@@ -160,12 +160,12 @@ fn nodes<P: Viewable>(state: &Simulation<P>) -> Vec<NodeView> {
     world
         .ids()
         .filter_map(|id| {
-            let place = world.host(id)?;
+            let host = world.host(id)?;
             let NodeDetails { disk_promised, disk_vote, memory, server, client } =
-                P::node_details(id, place, world.config(), &voters);
+                P::node_details(id, host, world.config(), &voters);
             Some(NodeView {
                 id,
-                up: place.running.is_some(),
+                up: host.running.is_some(),
                 disk_promised,
                 disk_vote,
                 memory,
@@ -205,7 +205,7 @@ fn groups<P: Viewable>(world: &World<P>) -> Vec<Vec<NodeId>> {
     if world.cuts().is_empty() {
         return Vec::new();
     }
-    let whole = |a: NodeId, b: NodeId| !world.cuts().contains(&(a, b)) && !world.cuts().contains(&(b, a));
+    let connected = |a: NodeId, b: NodeId| !world.cuts().contains(&(a, b)) && !world.cuts().contains(&(b, a));
     let mut left: Vec<NodeId> = world.ids().collect();
     let mut groups = Vec::new();
     while !left.is_empty() {
@@ -213,7 +213,7 @@ fn groups<P: Viewable>(world: &World<P>) -> Vec<Vec<NodeId>> {
         let mut next = 0;
         while let Some(node) = group.get(next).copied() {
             next += 1;
-            let (near, far) = left.into_iter().partition(|other| whole(node, *other));
+            let (near, far) = left.into_iter().partition(|other| connected(node, *other));
             left = far;
             group.extend::<Vec<_>>(near);
         }
@@ -223,9 +223,9 @@ fn groups<P: Viewable>(world: &World<P>) -> Vec<Vec<NodeId>> {
     if groups.len() > 1 { groups } else { Vec::new() }
 }
 
-/// Pairs of nodes whose connection is open at both ends.
+/// Returns the pairs of nodes whose connection is open at both ends.
 fn connections<P: Viewable>(world: &World<P>) -> Vec<(NodeId, NodeId)> {
-    let open = world.network().streams().iter().filter(|(_, _, way)| way.is_open());
+    let open = world.network().streams().iter().filter(|(_, _, queue)| queue.is_open());
     let mut open: Vec<(NodeId, NodeId)> = open.map(|(from, to, _)| (from, to)).collect();
     open.sort_unstable();
     let both = |(from, to): &&(NodeId, NodeId)| from < to && open.binary_search(&(*to, *from)).is_ok();

@@ -129,29 +129,29 @@ impl Session {
     /// Returns a digest that identifies a search's input: the cluster and its mistakes, the starting state, and the
     /// remaining requests and faults.
     pub fn search_digest(&self, from: CheckFrom) -> u64 {
-        let to_come = self.remaining_commands(from);
-        let mut subject = Projection::default();
-        project_cluster(&self.scenario.settings, &mut subject);
+        let remaining = self.remaining_commands(from);
+        let mut out = Projection::default();
+        project_cluster(&self.scenario.settings, &mut out);
         match from {
-            CheckFrom::Start => project_start(&self.scenario.settings, &mut subject),
-            CheckFrom::Here => self.cursor.state.project_world(&mut subject),
+            CheckFrom::Start => project_start(&self.scenario.settings, &mut out),
+            CheckFrom::Here => self.cursor.state.project_world(&mut out),
         }
-        for (node, value) in requests_of(&to_come) {
-            node.project(&mut subject);
-            value.project(&mut subject);
+        for (node, value) in requests_of(&remaining) {
+            node.project(&mut out);
+            value.project(&mut out);
         }
-        let SearchBudget { crashes, wipes, breaks, .. } = allowance_of(SearchBudget::NOTHING, &to_come);
-        subject.u8(crashes);
-        subject.u8(wipes);
+        let SearchBudget { crashes, wipes, breaks, .. } = allowance_of(SearchBudget::NOTHING, &remaining);
+        out.u8(crashes);
+        out.u8(wipes);
         if self.scenario.settings.protocol.has_leader_oracle() {
-            subject.u8(breaks);
+            out.u8(breaks);
         }
         // Adding a property to a log protocol must invalidate saved results. Synod's properties have never changed.
         let count = Property::of(self.scenario.settings.protocol).len();
         if self.scenario.settings.protocol.keeps_log() {
-            subject.u32(u32::try_from(count).unwrap_or(u32::MAX));
+            out.u32(u32::try_from(count).unwrap_or(u32::MAX));
         }
-        subject.digest()
+        out.digest()
     }
 
     /// Saves a search result in the scenario. It replaces an earlier result of the same search, or the oldest result if
@@ -161,13 +161,13 @@ impl Session {
     /// Fails without changing the scenario if its text would grow too large.
     pub fn keep_check(&mut self, checked: Checked) -> Result<(), CommandError> {
         let before = Rc::clone(&self.scenario);
-        let kept = &mut Rc::make_mut(&mut self.scenario).checked;
+        let saved = &mut Rc::make_mut(&mut self.scenario).checked;
         let asked = |checked: &Checked| (checked.asked.clone(), checked.from, checked.allow, checked.of);
-        kept.retain(|known| asked(known) != asked(&checked));
-        if kept.len() >= MAX_CHECKED {
-            kept.remove(0);
+        saved.retain(|known| asked(known) != asked(&checked));
+        if saved.len() >= MAX_CHECKED {
+            saved.remove(0);
         }
-        kept.push(checked);
+        saved.push(checked);
         self.check_text_capacity().inspect_err(|_| self.scenario = before)
     }
 
@@ -176,7 +176,7 @@ impl Session {
         Rc::make_mut(&mut self.scenario).checked.retain(|known| known != checked);
     }
 
-    /// Prepares a search. `allow` replaces the scenario's allowance, and each crash or wipe among the remaining
+    /// Prepares a search. `allow` replaces the scenario's allowance, and each crash, wipe or break among the remaining
     /// commands allows one more.
     ///
     /// # Errors
@@ -194,22 +194,22 @@ impl Session {
         }
         let mut scenario = (*self.scenario).clone();
         scenario.settings.allow = allow;
-        let (moment, done, state) = match from {
+        let (moment, earlier_commands, state) = match from {
             CheckFrom::Start => (None, Vec::new(), None),
             CheckFrom::Here => {
-                let done = commands_of(self.branch(), self.cursor.position);
-                (Some(self.cursor.moment), done, Some(&*self.cursor.state))
+                let earlier_commands = commands_of(self.branch(), self.cursor.position);
+                (Some(self.cursor.moment), earlier_commands, Some(&*self.cursor.state))
             }
         };
         if from == CheckFrom::Start {
             scenario = scenario.searched().into_owned();
         }
-        let to_come = self.remaining_commands(from);
-        let requests = requests_of(&to_come);
+        let remaining = self.remaining_commands(from);
+        let requests = requests_of(&remaining);
         if requests.len() > MAX_REQUESTS {
             return Err(CheckRefusal::TooManyProposals(requests.len()));
         }
-        let allowance = allowance_of(allow, &to_come);
+        let allowance = allowance_of(allow, &remaining);
         let asked = questions.clone();
         let search =
             new_search(SearchInput { scenario: &scenario, state, requests, allowance, questions: asked }, bounds);
@@ -220,7 +220,7 @@ impl Session {
             questions,
             bounds,
             scenario,
-            earlier_commands: done,
+            earlier_commands,
             from: moment,
             subject,
             allow,
@@ -231,33 +231,33 @@ impl Session {
 }
 
 /// Appends the initial state to the digest.
-fn project_start(settings: &Settings, subject: &mut Projection) {
+fn project_start(settings: &Settings, out: &mut Projection) {
     let kind = NetworkKind::Set;
-    with_protocol!(settings.protocol, P => World::<P>::new(P::config(settings), kind).project(subject));
+    with_protocol!(settings.protocol, P => World::<P>::new(P::config(settings), kind).project(out));
 }
 
 /// Appends the settings that affect a search to the digest.
-fn project_cluster(settings: &Settings, subject: &mut Projection) {
+fn project_cluster(settings: &Settings, out: &mut Projection) {
     if settings.protocol.keeps_log() {
-        subject.text(settings.protocol.word());
-        subject.u8(settings.client_count);
-        subject.u8(settings.observer_count);
-        subject.u8(settings.window);
-        subject.u32(settings.snapshot_every.unwrap_or_default());
-        subject.u8(u8::from(settings.lease));
+        out.text(settings.protocol.word());
+        out.u8(settings.client_count);
+        out.u8(settings.observer_count);
+        out.u8(settings.window);
+        out.u32(settings.snapshot_every.unwrap_or_default());
+        out.u8(u8::from(settings.lease));
         // Clock drift affects a search only if leases have no margin.
         let drifts = settings.drift != Percentage::default() && settings.variants.has(Variant::NoLeaseMargin);
-        subject.u8(u8::from(drifts));
-        subject.u8(settings.membership.map_or(0, |membership| membership.alpha));
-        subject.u8(settings.membership.map_or(0, |membership| membership.first));
+        out.u8(u8::from(drifts));
+        out.u8(settings.membership.map_or(0, |membership| membership.alpha));
+        out.u8(settings.membership.map_or(0, |membership| membership.first));
     }
     let quorums = settings.effective_quorums();
-    subject.u8(settings.node_count);
-    subject.u8(quorums.phase1);
-    subject.u8(quorums.phase2);
-    subject.u8(settings.learning as u8);
-    subject.u32(settings.variants.iter().count() as u32);
-    settings.variants.iter().for_each(|variant| subject.text(variant.word()));
+    out.u8(settings.node_count);
+    out.u8(quorums.phase1);
+    out.u8(quorums.phase2);
+    out.u8(settings.learning as u8);
+    out.u32(settings.variants.iter().count() as u32);
+    settings.variants.iter().for_each(|variant| out.text(variant.word()));
 }
 
 impl SessionCheck {
@@ -350,8 +350,8 @@ impl SessionCheck {
 
     /// Draws the `nth` sample run.
     fn sample_run(&mut self, nth: usize) -> CheckSchedule {
-        let mut dice = SeededRng::new(self.scenario.settings.seed.wrapping_add(nth as u64));
-        let (script, end) = self.search.random_walk(SAMPLE_STEPS, &mut |among| dice.place(among).unwrap_or_default());
+        let mut rng = SeededRng::new(self.scenario.settings.seed.wrapping_add(nth as u64));
+        let (script, end) = self.search.random_walk(SAMPLE_STEPS, &mut |count| rng.place(count).unwrap_or_default());
         self.build_schedule(COVERED, &script, Some(end))
     }
 

@@ -139,7 +139,7 @@ impl Session {
         other.session.simulate_next_event();
         let (here, beside) = (self.history(), other.session.history());
         let both = here.event_count().min(beside.event_count());
-        let same = |place: &usize| here.event(*place) == beside.event(*place);
+        let same = |index: &usize| here.event(*index) == beside.event(*index);
         other.equal_events += (other.equal_events..both).take_while(same).count();
         if matches!(self.scenario.settings.beside, Some(ComparisonMode::Protocol(_))) && other.divergence.is_none() {
             let pair = [self.history(), other.session.history()];
@@ -166,7 +166,7 @@ impl Session {
         let (here, beside) = (events(self), events(&other.session));
         let tick = |event: &Option<Rc<EventView>>| event.as_ref().map(|event| event.moment.tick);
         let first = tick(&here).into_iter().chain(tick(&beside)).min()?;
-        // A missing event is no difference while the run may still produce it.
+        // A missing event does not count as a difference while the run may still produce it.
         let known = |session: &Session, event: &Option<Rc<EventView>>| {
             event.is_some()
                 || session.cursor.moment.tick > first

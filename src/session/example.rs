@@ -71,8 +71,8 @@ impl Example {
         Self { opening, ..self }
     }
 
-    /// The example of a mistake, or `None` if the mistake breaks no property. ZooKeeper shares Zab's examples for the
-    /// mistakes of the broadcast.
+    /// Returns the example of a mistake, or `None` if the mistake violates no property. ZooKeeper uses Zab's examples
+    /// for mistakes in the broadcast protocol.
     pub fn of(protocol: ProtocolName, variant: Variant) -> Option<&'static Example> {
         with_protocol!(protocol, P => P::examples().find(|example| example.variant == variant))
     }
@@ -86,12 +86,12 @@ impl Example {
         self.property
     }
 
-    /// Where the search of [`Self::session`] begins.
+    /// Returns where the search of [`Self::session`] begins.
     pub fn from(&self) -> CheckFrom {
         if self.opening.is_empty() { CheckFrom::Start } else { CheckFrom::Here }
     }
 
-    /// The cluster, its bounds, the opening and the requests.
+    /// Builds a manual scenario from the settings, the opening commands and the requests.
     pub fn scenario(&self) -> Scenario {
         let Self { protocol, variant, head, opening, requests, .. } = self;
         let election = if protocol.has_leader_oracle() { "election oracle\n" } else { "" };
@@ -102,7 +102,7 @@ impl Example {
         parse(&text).expect("the tests parse every example")
     }
 
-    /// The scenario, played to the end of the opening.
+    /// Returns a run of the scenario, played to the end of the opening commands.
     pub fn session(&self) -> Session {
         let mut session = Session::new(self.scenario());
         for _ in self.opening.iter().flat_map(|commands| commands.lines()) {
@@ -126,7 +126,7 @@ impl Example {
     pub(super) fn needs(&self, run: &Scenario, allowance: SearchBudget, questions: &[Question]) -> Vec<Need> {
         let own = self.scenario();
         let (nodes, has_nodes) = (own.settings.node_count, run.settings.node_count);
-        // Half of an odd number, rounded up, is a majority.
+        // `half-quorum` needs an even node count, because half of an odd count, rounded up, is still a majority.
         let lacks_nodes = if self.variant == Variant::HalfQuorum { has_nodes % 2 == 1 } else { has_nodes < nodes };
         let SearchBudget { ballots, crashes, breaks, .. } = own.allowance();
         let needs = [
@@ -142,7 +142,7 @@ impl Example {
     }
 }
 
-/// The keywords of the optional settings that are on.
+/// Returns the keywords of the enabled optional settings.
 fn features(settings: &Settings) -> impl Iterator<Item = &'static str> {
     let features = [
         ("lease", settings.lease),

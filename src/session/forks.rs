@@ -22,7 +22,7 @@ pub(super) struct BranchPatch {
     branch: usize,
     parent: Option<(usize, Moment)>,
     shared: usize,
-    /// The index at which `lines` replace the next `others` lines.
+    /// The index at which `lines` replace the next `replaced_count` lines.
     start: usize,
     lines: Vec<BranchLine>,
     replaced_count: usize,
@@ -44,18 +44,11 @@ impl Session {
                 return None;
             }
             let alike = |pair: &(&BranchLine, &BranchLine)| pair.0 == pair.1;
-            let place = now.lines.iter().zip(&lines).take_while(alike).count();
-            let after = now.lines[place..].iter().rev().zip(lines[place..].iter().rev()).take_while(alike).count();
+            let start = now.lines.iter().zip(&lines).take_while(alike).count();
+            let after = now.lines[start..].iter().rev().zip(lines[start..].iter().rev()).take_while(alike).count();
             lines.truncate(lines.len() - after);
-            let others = now.lines.len() - after - place;
-            Some(BranchPatch {
-                branch: number,
-                parent,
-                shared,
-                start: place,
-                lines: lines.split_off(place),
-                replaced_count: others,
-            })
+            let replaced_count = now.lines.len() - after - start;
+            Some(BranchPatch { branch: number, parent, shared, start, lines: lines.split_off(start), replaced_count })
         };
         changes.filter_map(change).collect()
     }
@@ -98,25 +91,25 @@ impl Session {
         self.clamp_executed_lines(parent, shared, fork);
     }
 
-    /// Moves forks back after undo has removed line `place` from the current branch. That command ran after `position`
-    /// events, at moment `before`. Children that forked later now fork before the command.
-    pub(super) fn move_child_forks_back(&mut self, position: usize, before: Moment, place: usize) {
-        let shown = self.branch();
-        let leaves_later = |branch: &Branch| {
+    /// Moves forks back after undo has removed line `line_index` from the current branch. That command ran after
+    /// `position` events, at moment `before`. Children that forked later now fork before the command.
+    pub(super) fn move_child_forks_back(&mut self, position: usize, before: Moment, line_index: usize) {
+        let current = self.branch();
+        let forks_later = |branch: &Branch| {
             let (_, fork) = branch.parent.filter(|(parent, _)| *parent == self.current_branch)?;
             // Non-event lines that followed the command may now run exactly at the fork.
             (fork > before
                 || fork == before
                     && fork > Moment::default()
-                    && shown.state_at_moment(fork).next_entry() > branch.shared)
+                    && current.state_at_moment(fork).next_entry() > branch.shared)
                 .then_some(())
         };
-        let children = (0..self.branches.len()).filter(|child| leaves_later(&self.branches[*child]).is_some());
+        let children = (0..self.branches.len()).filter(|child| forks_later(&self.branches[*child]).is_some());
         let children: Vec<usize> = children.collect();
         if children.is_empty() {
             return;
         }
-        let (fork, shared) = self.fork_before(position, place);
+        let (fork, shared) = self.fork_before(position, line_index);
         for child in &children {
             // Update every child first, because propagating shared lines relies on correct `shared` counts.
             self.branches[*child].shared = shared;
@@ -131,26 +124,26 @@ impl Session {
         self.propagate_shared_lines();
     }
 
-    /// Finds a fork within the first `position` events at which at most `place` lines have been executed. Returns its
-    /// moment and the number of executed lines.
-    fn fork_before(&self, mut position: usize, mut place: usize) -> (Moment, usize) {
+    /// Finds a fork within the first `position` events at which at most `line_index` lines have been executed. Returns
+    /// its moment and the number of executed lines.
+    fn fork_before(&self, mut position: usize, mut line_index: usize) -> (Moment, usize) {
         loop {
             let fork = self.last_moment(position);
             if fork == Moment::default() {
                 return (fork, 0);
             }
             let done = self.branch().timeline.state_at(position, fork).next_entry();
-            if done <= place {
+            if done <= line_index {
                 return (fork, done);
             }
             // A later non-event line runs at the same moment and would count as shared, so try before the previous
             // command.
-            let lines = &self.branch().lines[..place];
+            let lines = &self.branch().lines[..line_index];
             let last = lines.iter().rposition(|line| matches!(line.item.what, Statement::Command(_)));
             let Some((command, event)) = last.and_then(|last| Some((last, self.event_of_line(last)?.0))) else {
                 return (Moment::default(), 0);
             };
-            (position, place) = (event, command);
+            (position, line_index) = (event, command);
         }
     }
 
@@ -196,14 +189,14 @@ impl Session {
             let (before, rest) = self.branches.split_at_mut(number);
             let branch = &mut rest[0];
             let Some(parent) = branch.parent.and_then(|(parent, _)| before.get(parent)) else { continue };
-            let mut reworded = false;
+            let mut changed = false;
             for (own, inherited) in branch.lines[..branch.shared].iter_mut().zip(&parent.lines) {
                 if own.item != inherited.item {
                     own.item = inherited.item.clone();
-                    reworded = true;
+                    changed = true;
                 }
             }
-            if reworded {
+            if changed {
                 branch.sync_script();
             }
         }

@@ -60,18 +60,18 @@ impl<'a> RunHistory<'a> {
     }
 
     /// Returns the event with this index.
-    pub fn event(self, place: usize) -> Option<Rc<EventView>> {
+    pub fn event(self, index: usize) -> Option<Rc<EventView>> {
         // After a seek, callers often need only the last event, which is available without replaying its block.
-        let again = || self.timeline.replayed_event(place, self.event_index).map(Rc::new);
-        if let Some(event) = self.cached_block(place).is_none().then(again).flatten() {
+        let replayed = || self.timeline.replayed_event(index, self.event_index).map(Rc::new);
+        if let Some(event) = self.cached_block(index).is_none().then(replayed).flatten() {
             return Some(event);
         }
-        let block = self.block(place)?;
-        block.events.get(place % KEYFRAME_EVENTS).cloned()
+        let block = self.block(index)?;
+        block.events.get(index % KEYFRAME_EVENTS).cloned()
     }
 
     pub fn events(self) -> impl DoubleEndedIterator<Item = Rc<EventView>> + 'a {
-        (0..self.event_count()).filter_map(move |place| self.event(place))
+        (0..self.event_count()).filter_map(move |index| self.event(index))
     }
 
     pub fn last_event(self) -> Option<Rc<EventView>> {
@@ -85,8 +85,9 @@ impl<'a> RunHistory<'a> {
 
     pub fn message(self, id: u32) -> Option<Rc<TraceView>> {
         let sent_by = self.event_index.fates.get(id as usize)?.sent_by as usize;
-        let again = || self.timeline.replayed_message(id, sent_by).filter(|_| !self.event_index.held.contains_key(&id));
-        if let Some(mut trace) = self.cached_block(sent_by).is_none().then(again).flatten() {
+        let replayed =
+            || self.timeline.replayed_message(id, sent_by).filter(|_| !self.event_index.held.contains_key(&id));
+        if let Some(mut trace) = self.cached_block(sent_by).is_none().then(replayed).flatten() {
             self.event_index.fill_trace_end(id, &mut trace, self.moments());
             return Some(Rc::new(trace));
         }
@@ -100,8 +101,8 @@ impl<'a> RunHistory<'a> {
     }
 
     /// Returns the number of messages sent before the event with this index.
-    pub fn sent_before(self, place: usize) -> usize {
-        self.event_index.sent_before(place)
+    pub fn sent_before(self, index: usize) -> usize {
+        self.event_index.sent_before(index)
     }
 
     /// Returns the number of messages in flight after `position` events.
@@ -123,7 +124,7 @@ impl<'a> RunHistory<'a> {
         delivered.filter_map(|(_, id)| self.ended_by(*id)).min()
     }
 
-    /// Returns the index of the first general event whose command the protocols do not tolerate.
+    /// Returns the index of the first [`EventKind::Set`] whose command the protocols do not tolerate.
     pub fn first_untolerated_command(self) -> Option<usize> {
         self.event_index.first_untolerated
     }
@@ -143,15 +144,15 @@ impl<'a> RunHistory<'a> {
         &self.event_index.captions
     }
 
-    /// The events that commands caused.
+    /// Iterates over the events that commands caused.
     pub fn commanded(self) -> impl Iterator<Item = &'a NotableEvent> {
         self.noted().iter().filter(|noted| noted.commanded)
     }
 
-    /// The commands that could not be carried out, each with its index among all commands.
+    /// Iterates over the failed commands, each with its index among all commands.
     pub fn impossible(self) -> impl Iterator<Item = (usize, &'a EventView)> {
-        let index = move |place: usize| self.commanded().take_while(|noted| noted.place < place).count();
-        self.event_index.impossible.iter().map(move |(place, event)| (index(*place), event))
+        let command_index = move |index: usize| self.commanded().take_while(|noted| noted.place < index).count();
+        self.event_index.impossible.iter().map(move |(index, event)| (command_index(*index), event))
     }
 
     /// Returns the moment at which `vote` was chosen in `slot`.
@@ -169,19 +170,19 @@ impl<'a> RunHistory<'a> {
     }
 
     /// Returns the client's last answer before the event with this index.
-    pub fn last_told(self, client: NodeId, place: usize) -> Option<&'a Option<Value>> {
-        self.event_index.responses.last_answer(client, place)
+    pub fn last_told(self, client: NodeId, index: usize) -> Option<&'a Option<Value>> {
+        self.event_index.responses.last_answer(client, index)
     }
 
     /// Returns the watch events and session states that `expect … told` accepts before the event with this index,
     /// newest first.
-    pub fn recent_notifications(self, client: NodeId, place: usize) -> impl Iterator<Item = &'a Value> {
-        self.event_index.responses.recent_notifications(client, place)
+    pub fn recent_notifications(self, client: NodeId, index: usize) -> impl Iterator<Item = &'a Value> {
+        self.event_index.responses.recent_notifications(client, index)
     }
 
     /// Counts how often the client received this answer or notification before the event with this index.
-    pub fn times_told(self, client: NodeId, text: &Value, place: usize) -> usize {
-        self.event_index.responses.count(client, text, place)
+    pub fn times_told(self, client: NodeId, text: &Value, index: usize) -> usize {
+        self.event_index.responses.count(client, text, index)
     }
 
     /// Returns the commands that vanished from every disk at some point.
@@ -190,25 +191,25 @@ impl<'a> RunHistory<'a> {
     }
 
     /// Returns the block that contains the event, replaying it if it is not cached.
-    fn block(self, place: usize) -> Option<Rc<EventBlock>> {
-        if place >= self.event_count() {
+    fn block(self, index: usize) -> Option<Rc<EventBlock>> {
+        if index >= self.event_count() {
             return None;
         }
-        self.cached_block(place).or_else(|| {
-            let number = place / KEYFRAME_EVENTS;
-            let seen = self.timeline.replay_block(number, self.event_index);
-            let block = Rc::new(self.event_index.block_of(number, seen, self.moments()));
+        self.cached_block(index).or_else(|| {
+            let number = index / KEYFRAME_EVENTS;
+            let records = self.timeline.replay_block(number, self.event_index);
+            let block = Rc::new(self.event_index.block_of(number, records, self.moments()));
             self.event_index.blocks.borrow_mut().put(number, Rc::clone(&block));
             Some(block)
         })
     }
 
     /// Returns a cached block, whole or partial, that contains the event.
-    fn cached_block(self, place: usize) -> Option<Rc<EventBlock>> {
-        let number = place / KEYFRAME_EVENTS;
-        let kept = self.event_index.blocks.borrow().get(number);
-        kept.or_else(|| match &*self.event_index.partial_block.borrow() {
-            Some((cached, block)) if *cached == number && place % KEYFRAME_EVENTS < block.events.len() => {
+    fn cached_block(self, index: usize) -> Option<Rc<EventBlock>> {
+        let number = index / KEYFRAME_EVENTS;
+        let whole = self.event_index.blocks.borrow().get(number);
+        whole.or_else(|| match &*self.event_index.partial_block.borrow() {
+            Some((cached, block)) if *cached == number && index % KEYFRAME_EVENTS < block.events.len() => {
                 Some(Rc::clone(block))
             }
             _ => None,
@@ -307,7 +308,7 @@ impl BlockCache {
     }
 
     fn put(&mut self, number: usize, block: Rc<EventBlock>) {
-        let messages = |kept: &Self| kept.0.iter().map(|(_, block)| block.messages.len()).sum::<usize>();
+        let messages = |cache: &Self| cache.0.iter().map(|(_, block)| block.messages.len()).sum::<usize>();
         while self.0.len() >= MAX_CACHED_BLOCKS || messages(self) > MAX_CACHED_MESSAGES {
             self.0.pop_front();
         }
@@ -316,36 +317,36 @@ impl BlockCache {
 }
 
 impl EventIndex {
-    pub fn history<'a>(&'a self, reel: &'a dyn AnyTimeline) -> RunHistory<'a> {
-        RunHistory { event_index: self, timeline: reel }
+    pub fn history<'a>(&'a self, timeline: &'a dyn AnyTimeline) -> RunHistory<'a> {
+        RunHistory { event_index: self, timeline }
     }
 
     /// Returns the violations that began before the event with this index.
-    pub fn broken_before(&self, place: usize) -> &[(usize, Property, Slot)] {
-        &self.broken[..self.broken.partition_point(|(broken, ..)| *broken < place)]
+    pub fn broken_before(&self, index: usize) -> &[(usize, Property, Slot)] {
+        &self.broken[..self.broken.partition_point(|(broken, ..)| *broken < index)]
     }
 
-    fn sent_before(&self, place: usize) -> usize {
-        self.fates.partition_point(|fate| (fate.sent_by as usize) < place)
+    fn sent_before(&self, index: usize) -> usize {
+        self.fates.partition_point(|fate| (fate.sent_by as usize) < index)
     }
 
-    pub fn append(&mut self, place: usize, seen: EventRecord) {
+    pub fn append(&mut self, index: usize, record: EventRecord) {
         self.partial_block.take();
-        let EventRecord { event, sent, broken } = seen;
-        self.note(place, &event);
+        let EventRecord { event, sent, broken } = record;
+        self.note(index, &event);
         if matches!(event.what, EventKind::Impossible(..)) {
-            self.impossible.push((place, event.clone()));
+            self.impossible.push((index, event.clone()));
         }
         for (slot, vote) in &event.newly_chosen {
-            self.note_chosen(*slot, FirstChosen { place, tick: event.moment.tick, vote: vote.clone() });
+            self.note_chosen(*slot, FirstChosen { place: index, tick: event.moment.tick, vote: vote.clone() });
         }
-        self.responses.record(place, &event);
-        self.broken.extend(broken.into_iter().map(|(property, slot)| (place, property, slot)));
-        let (number, first_message) = (place / KEYFRAME_EVENTS, self.fates.len() as u32);
-        let under_way = MessageFate { sent_by: place as u32, ended_by: IN_FLIGHT, lost: None, progress_permille: 0 };
-        self.fates.extend(sent.iter().map(|_| under_way));
+        self.responses.record(index, &event);
+        self.broken.extend(broken.into_iter().map(|(property, slot)| (index, property, slot)));
+        let (number, first_message) = (index / KEYFRAME_EVENTS, self.fates.len() as u32);
+        let in_flight = MessageFate { sent_by: index as u32, ended_by: IN_FLIGHT, lost: None, progress_permille: 0 };
+        self.fates.extend(sent.iter().map(|_| in_flight));
         let blocks = self.blocks.get_mut();
-        if place.is_multiple_of(KEYFRAME_EVENTS) {
+        if index.is_multiple_of(KEYFRAME_EVENTS) {
             blocks.put(number, Rc::new(EventBlock { first_message, ..EventBlock::default() }));
         }
         // An evicted block is rebuilt on demand.
@@ -355,12 +356,12 @@ impl EventIndex {
         }
     }
 
-    fn note(&mut self, place: usize, event: &EventView) {
+    fn note(&mut self, index: usize, event: &EventView) {
         if let EventKind::Altered(id) = event.what {
-            self.altered.push((place, id));
+            self.altered.push((index, id));
         }
         if matches!(&event.what, EventKind::Set(command) if !command.facts().is_tolerated) {
-            self.first_untolerated.get_or_insert(place);
+            self.first_untolerated.get_or_insert(index);
         }
         let goes_down = event.what == EventKind::Crashed || event.crashed_after.is_some();
         let comes_up = matches!(event.what, EventKind::Restarted | EventKind::Wiped);
@@ -368,16 +369,16 @@ impl EventIndex {
         let fault = is_fault(event);
         let loss = matches!(event.what, EventKind::Lost(..) | EventKind::Broken(..));
         if event.commanded || fault || loss || turned.is_some() {
-            self.noted.push(NotableEvent { place, commanded: event.commanded, fault, loss, turned });
+            self.noted.push(NotableEvent { place: index, commanded: event.commanded, fault, loss, turned });
         }
     }
 
     fn note_chosen(&mut self, slot: Slot, first: FirstChosen) {
-        let place = usize::try_from(slot).unwrap_or(usize::MAX);
-        if self.first_chosen.len() <= place {
-            self.first_chosen.resize(place + 1, None);
+        let index = usize::try_from(slot).unwrap_or(usize::MAX);
+        if self.first_chosen.len() <= index {
+            self.first_chosen.resize(index + 1, None);
         }
-        match &mut self.first_chosen[place] {
+        match &mut self.first_chosen[index] {
             Some(_) => self.chosen_again.push((slot, first)),
             none => *none = Some(first),
         }
@@ -385,25 +386,25 @@ impl EventIndex {
 
     /// Records that an event delivered or lost a message. `lost` has the cause and the distance travelled, in
     /// thousandths.
-    pub fn record_end(&mut self, id: u32, (place, moment): (usize, Moment), lost: Option<(LossCause, u16)>) {
+    pub fn record_end(&mut self, id: u32, (index, moment): (usize, Moment), lost: Option<(LossCause, u16)>) {
         let Some(fate) = self.fates.get_mut(id as usize) else { return };
-        fate.ended_by = place as u32;
+        fate.ended_by = index as u32;
         (fate.lost, fate.progress_permille) =
             (lost.map(|(cause, _)| cause), lost.map_or(1000, |(_, progress)| progress));
-        if let Some(lateness) = self.held.get_mut(&id) {
-            lateness.held = None;
+        if let Some(status) = self.held.get_mut(&id) {
+            status.held = None;
         }
         let end = fate.end(moment);
         self.change_trace(id, |trace| (trace.end, trace.held) = (end, None));
     }
 
-    pub fn record_hold(&mut self, id: u32, place: usize) {
-        self.holds.push((place, id));
+    pub fn record_hold(&mut self, id: u32, index: usize) {
+        self.holds.push((index, id));
     }
 
     /// Returns the index of the last event that held the message.
     pub fn held_by(&self, id: u32) -> Option<usize> {
-        self.holds.iter().rev().find(|(_, held)| *held == id).map(|(place, _)| *place)
+        self.holds.iter().rev().find(|(_, held)| *held == id).map(|(index, _)| *index)
     }
 
     /// Updates the due tick and hold of a message in flight.
@@ -435,17 +436,17 @@ impl EventIndex {
     }
 
     /// Caches the first events of a block.
-    pub fn cache_partial_block(&self, block: usize, seen: Vec<EventRecord>, moments: &[Moment]) {
-        if !seen.is_empty() {
-            self.partial_block.replace(Some((block, Rc::new(self.block_of(block, seen, moments)))));
+    pub fn cache_partial_block(&self, block: usize, records: Vec<EventRecord>, moments: &[Moment]) {
+        if !records.is_empty() {
+            self.partial_block.replace(Some((block, Rc::new(self.block_of(block, records, moments)))));
         }
     }
 
     /// Builds a block from replayed events, adding the later fate of each message.
-    fn block_of(&self, number: usize, seen: Vec<EventRecord>, moments: &[Moment]) -> EventBlock {
+    fn block_of(&self, number: usize, records: Vec<EventRecord>, moments: &[Moment]) -> EventBlock {
         let first_message = self.sent_before(number * KEYFRAME_EVENTS) as u32;
         let mut block = EventBlock { first_message, ..EventBlock::default() };
-        for EventRecord { event, sent, .. } in seen {
+        for EventRecord { event, sent, .. } in records {
             block.events.push(Rc::new(event));
             for mut trace in sent {
                 let id = first_message + block.messages.len() as u32;
@@ -469,16 +470,16 @@ impl EventIndex {
     pub fn truncate(&mut self, position: usize) {
         self.partial_block.take();
         self.noted.retain(|noted| noted.place < position);
-        self.altered.retain(|(place, _)| *place < position);
+        self.altered.retain(|(index, _)| *index < position);
         self.first_untolerated.take_if(|index| *index >= position);
-        self.holds.retain(|(place, _)| *place < position);
-        self.broken.retain(|(place, ..)| *place < position);
+        self.holds.retain(|(index, _)| *index < position);
+        self.broken.retain(|(index, ..)| *index < position);
         self.responses.truncate(position);
         self.first_chosen.iter_mut().for_each(|first| {
             first.take_if(|first| first.place >= position);
         });
         self.chosen_again.retain(|(_, chosen)| chosen.place < position);
-        self.impossible.retain(|(place, _)| *place < position);
+        self.impossible.retain(|(index, _)| *index < position);
         let sent = self.sent_before(position);
         self.fates.truncate(sent);
         self.fates.iter_mut().filter(|fate| fate.ended_by as usize >= position).for_each(|fate| {

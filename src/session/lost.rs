@@ -25,24 +25,24 @@ pub(crate) struct LostCommand {
 impl LostCommand {
     /// Whether the command was missing from every disk at the end of `tick`.
     pub fn is_gone_at(&self, tick: u64) -> bool {
-        self.tick <= tick && self.restored.is_none_or(|(_, again)| again > tick)
+        self.tick <= tick && self.restored.is_none_or(|(_, restored_at)| restored_at > tick)
     }
 }
 
 /// Tracks lost commands event by event.
 pub(crate) trait LossTracker<P: Protocol>: Clone + Default + Debug {
     /// Records an event, given its index and the state after it.
-    fn note(&mut self, place: usize, event: &Event<P>, state: &Simulation<P>);
+    fn note(&mut self, index: usize, event: &Event<P>, state: &Simulation<P>);
     /// Forgets the events from this index on. `state` is the state after the remaining events.
-    fn truncate(&mut self, place: usize, state: &Simulation<P>);
+    fn truncate(&mut self, index: usize, state: &Simulation<P>);
     fn all(&self) -> &[LostCommand];
 }
 
 /// For protocols without a log.
 impl<P: Protocol> LossTracker<P> for () {
-    fn note(&mut self, _place: usize, _event: &Event<P>, _state: &Simulation<P>) {}
+    fn note(&mut self, _index: usize, _event: &Event<P>, _state: &Simulation<P>) {}
 
-    fn truncate(&mut self, _place: usize, _state: &Simulation<P>) {}
+    fn truncate(&mut self, _index: usize, _state: &Simulation<P>) {}
 
     fn all(&self) -> &[LostCommand] {
         &[]
@@ -77,25 +77,25 @@ pub(crate) struct LogLossTracker {
 }
 
 impl<P: KeepsLog> LossTracker<P> for LogLossTracker {
-    fn note(&mut self, place: usize, event: &Event<P>, state: &Simulation<P>) {
+    fn note(&mut self, index: usize, event: &Event<P>, state: &Simulation<P>) {
         let Some(server) = event.node.filter(|node| !node.is_client()) else { return };
         let tick = event.moment.tick;
         for performed in &event.performed {
             let Effect::Persist(write) = &performed.effect else { continue };
-            self.record_write::<P>(write, (place, tick));
+            self.record_write::<P>(write, (index, tick));
             if P::may_remove(write) {
-                self.record_removal(place, tick, server, Some(write), state);
+                self.record_removal(index, tick, server, Some(write), state);
             }
         }
         if matches!(event.what, SimEventKind::Wiped) {
-            self.record_removal(place, tick, server, None, state);
+            self.record_removal(index, tick, server, None, state);
         }
     }
 
-    fn truncate(&mut self, place: usize, state: &Simulation<P>) {
-        self.lost.retain(|lost| lost.event < place);
+    fn truncate(&mut self, index: usize, state: &Simulation<P>) {
+        self.lost.retain(|lost| lost.event < index);
         self.lost.iter_mut().for_each(|lost| {
-            lost.restored.take_if(|(again, _)| *again >= place);
+            lost.restored.take_if(|(restored_at, _)| *restored_at >= index);
         });
         self.first_slots = firsts(state.world());
     }
@@ -106,18 +106,18 @@ impl<P: KeepsLog> LossTracker<P> for LogLossTracker {
 }
 
 impl LogLossTracker {
-    fn record_write<P: KeepsLog>(&mut self, write: &P::Write, again: (usize, u64)) {
+    fn record_write<P: KeepsLog>(&mut self, write: &P::Write, restored_at: (usize, u64)) {
         let mut lost = self.lost.iter_mut().filter(|lost| lost.restored.is_none()).peekable();
         if lost.peek().is_none() {
             return;
         }
         let command = P::added_command(write);
-        lost.filter(|lost| Some(&lost.value) == command.as_ref()).for_each(|lost| lost.restored = Some(again));
+        lost.filter(|lost| Some(&lost.value) == command.as_ref()).for_each(|lost| lost.restored = Some(restored_at));
     }
 
     fn record_removal<P: KeepsLog>(
         &mut self,
-        place: usize,
+        index: usize,
         tick: u64,
         server: NodeId,
         by: Option<&P::Write>,
@@ -126,14 +126,14 @@ impl LogLossTracker {
         let world = state.world();
         let first = self.first_slots.get(&server).copied().unwrap_or_default();
         for (slot, value) in P::removed_commands(server, by, first, world) {
-            let mut disks = world.ids().filter_map(|id| world.host(id)).map(|place| &place.disk);
+            let mut disks = world.ids().filter_map(|id| world.host(id)).map(|host| &host.disk);
             let is_known = self.lost.iter().any(|lost| lost.restored.is_none() && lost.value == value);
             if !is_known && !disks.any(|disk| P::contains_command(disk, slot, &value)) {
-                self.lost.push(LostCommand { event: place, tick, slot, value, restored: None });
+                self.lost.push(LostCommand { event: index, tick, slot, value, restored: None });
             }
         }
-        if let Some(place) = world.host(server) {
-            self.first_slots.insert(server, P::first_slot(&place.disk));
+        if let Some(host) = world.host(server) {
+            self.first_slots.insert(server, P::first_slot(&host.disk));
         }
     }
 }

@@ -25,6 +25,17 @@
 //!
 //! A link restores the whole run except for the redo stack: the same branches, each played equally far. A text restores
 //! only the script: the run opens unplayed, and the user's commands become ordinary scenario lines.
+//!
+//! # Modules
+//!
+//! - `branch` holds one branch, and `until` evaluates its goals. `forks` and `undo` edit the tree of branches.
+//! - `any_timeline` and `any_search` hide the protocol type behind trait objects.
+//! - `history` indexes a branch's events, with help from `property_tracker`, `responses`, `lost` and `past`.
+//! - `view` defines the views. `build_view` fills them through each protocol's `viewable` trait, and `sampling` thins
+//!   them for large runs.
+//! - `expectation`, `actual` and `progress` report the script's results, and `comparison` drives the comparison run.
+//! - `check` and `chaos` start searches. `omission` lists a search's gaps, and `example` has a setup for each mistake.
+//! - `record` converts a run to and from texts and links, and `transcript` prints its events.
 
 mod actual;
 mod any_search;
@@ -110,9 +121,9 @@ impl Session {
     }
 
     /// Like [`Session::new`], with one flag per line that says whether the user entered it.
-    fn with_manual_lines(scenario: Scenario, by_hand: &[bool]) -> Self {
-        let by_hand = &mut by_hand.iter().copied();
-        let lines = record::lines_of(&scenario.body, by_hand);
+    fn with_manual_lines(scenario: Scenario, manual_flags: &[bool]) -> Self {
+        let manual_flags = &mut manual_flags.iter().copied();
+        let lines = record::lines_of(&scenario.body, manual_flags);
         let main = Branch::new(&scenario.settings, lines);
         let start = main.timeline.state_at(0, Moment::default());
         let mut session = Self {
@@ -123,7 +134,7 @@ impl Session {
             comparison: None,
             scenario: Rc::new(scenario),
         };
-        session.open_sections(by_hand);
+        session.open_sections(manual_flags);
         session.seek_position(0);
         session.restart_comparison();
         session
@@ -163,11 +174,11 @@ impl Session {
         RunCursor { moment, position, state }
     }
 
-    fn view_from(&self, cursor: &RunCursor, most_messages: usize) -> View {
+    fn view_from(&self, cursor: &RunCursor, max_messages: usize) -> View {
         let branch = self.branch();
         let settings = &self.scenario.settings;
         let StateView { nodes, messages, cuts, connections, groups, chosen, quorums, network, log } =
-            cursor.state.view(most_messages);
+            cursor.state.view(max_messages);
         View {
             moment: cursor.moment,
             position: cursor.position,
@@ -326,11 +337,11 @@ impl Session {
     /// Whether a simulated event or a fork lies after the cursor.
     fn in_the_past(&self) -> bool {
         let now = self.cursor.moment;
-        let leaves_later =
+        let forks_later =
             |branch: &Branch| branch.parent.is_some_and(|fork| fork.0 == self.current_branch && fork.1 > now);
         self.cursor.position < self.branch().event_count()
             || self.branch().parent.is_some_and(|(_, fork)| fork > now)
-            || self.branches.iter().any(leaves_later)
+            || self.branches.iter().any(forks_later)
     }
 
     fn check_limits(&self) -> Result<(), CommandError> {
@@ -344,7 +355,7 @@ impl Session {
     }
 
     /// Returns the branch's lines with `command` inserted at the cursor.
-    fn lines_with(&self, command: Command, keep_later_by_hand: bool) -> Vec<BranchLine> {
+    fn lines_with(&self, command: Command, keep_later_manual: bool) -> Vec<BranchLine> {
         let (branch, state, now) = (self.branch(), &self.cursor.state, self.cursor.moment);
         let done = state.next_entry();
         let mut lines = branch.lines[..done].to_vec();
@@ -353,7 +364,7 @@ impl Session {
             self.scenario.settings.manual && done == branch.lines.len() && now == state.now().max(state.entry_base());
         let item = ScriptLine { at: (!paced).then_some(now), what: Statement::Command(command), line: 0 };
         lines.push(BranchLine { item, is_manual: true, interrupted_run: None });
-        let later = branch.lines[done..].iter().filter(|line| keep_later_by_hand || !line.is_manual);
+        let later = branch.lines[done..].iter().filter(|line| keep_later_manual || !line.is_manual);
         lines.extend(later.cloned());
         if let Some(next) = lines.get_mut(done + 1) {
             let before = next.item.clone();

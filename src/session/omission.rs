@@ -49,7 +49,7 @@ pub enum Omission {
     LongRun,
     /// The mistake's [`Example`] exposes it with these features, which the search lacks.
     Mistake(Variant, Vec<Need>),
-    /// No property describes the harm of this mistake.
+    /// No property detects the effect of this mistake.
     Harm(Variant),
     /// The script contains the fault with this keyword, which no search covers.
     Fault(&'static str),
@@ -119,19 +119,20 @@ impl Session {
             script: timed_script(branch, position + MAX_EVENTS / branches.len()),
             played: branch.event_count() - position,
         };
-        let to_come = self.remaining_commands(from);
+        let remaining = self.remaining_commands(from);
         Scope {
             scenario: self.to_scenario(false),
             state,
-            requests: requests_of(&to_come),
-            allowance: allowance_of(allow, &to_come),
+            requests: requests_of(&remaining),
+            allowance: allowance_of(allow, &remaining),
             unsearched: unsearched_faults(branches),
             runs: branches.iter().map(run).collect(),
         }
     }
 }
 
-/// Includes faults before the start of the search, because their effects may last.
+/// Returns the keywords of scripted faults that no search covers. Faults before the start of the search count too,
+/// because their effects may last.
 fn unsearched_faults(branches: &[Branch]) -> Vec<&'static str> {
     let lines = branches.iter().flat_map(|branch| branch.lines.iter());
     let mut words = Vec::from_iter(lines.filter_map(|line| match &line.item.what {
@@ -145,7 +146,8 @@ fn unsearched_faults(branches: &[Branch]) -> Vec<&'static str> {
     words
 }
 
-/// The branch's script. Only playing the branch tells when each `run until` ends, so a copy plays up to the last one.
+/// Returns the branch's script with the end of each `run until` filled in. A copy of the branch is played to find those
+/// ends.
 fn timed_script(branch: &Branch, max_events: usize) -> Vec<ScriptEntry> {
     let Some(last) = branch.lines.iter().rposition(|line| matches!(line.item.what, Statement::RunUntil(_))) else {
         return branch.script();

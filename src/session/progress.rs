@@ -25,7 +25,7 @@ impl Session {
         })
     }
 
-    /// The scenario's own commands in the current branch.
+    /// Iterates over the scenario's own commands in the current branch.
     pub(crate) fn written_commands(&self) -> impl Iterator<Item = &Command> {
         self.branch().lines.iter().filter_map(|line| match &line.item.what {
             Statement::Command(command) if !line.is_manual => Some(command),
@@ -38,7 +38,7 @@ impl Session {
         self.branch().verdicts.len() + self.comparison().map_or(0, Session::verdict_count)
     }
 
-    /// Whether playing on would add a verdict.
+    /// Whether an `expect` or `run until` line of either run has yet to be evaluated.
     pub(crate) fn has_lines_to_judge(&self) -> bool {
         let mut remaining = self.branch().lines.iter().skip(self.branch().timeline.frontier().next_entry());
         remaining.any(|line| {
@@ -49,7 +49,7 @@ impl Session {
         }) || self.comparison().is_some_and(Session::has_lines_to_judge)
     }
 
-    /// One step of [`Session::play_out`]. False once every line is done.
+    /// Performs one step of [`Session::play_out`]. Returns false once neither run can advance through its script.
     pub(crate) fn simulate_step(&mut self) -> bool {
         let beside = self.comparison.as_mut().is_some_and(|other| other.session.simulate_step());
         let branch = self.branch_mut();

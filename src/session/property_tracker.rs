@@ -32,11 +32,11 @@ impl PropertyTracker {
 
     /// Starts from `state`, given the violations recorded before it.
     pub fn from_state<P: Viewable>(state: &Simulation<P>, before: &[(usize, Property, Slot)]) -> Self {
-        let mut judged = Self::new(state.world());
+        let mut tracker = Self::new(state.world());
         for (property, slot, _) in broken(state, before) {
-            judged.broken.insert((property, slot));
+            tracker.broken.insert((property, slot));
         }
-        judged
+        tracker
     }
 
     /// Starts a replay. `by_then` lists the violations up to the end of the replay; if it is empty, properties are not
@@ -103,7 +103,7 @@ pub(super) fn broken<'a, P: Viewable>(
 ) -> impl Iterator<Item = (Property, Slot, Violation)> + 'a {
     let (world, quorums) = (state.world(), P::quorums(state.world().config()));
     before.iter().filter_map(move |(_, property, slot)| {
-        let breach = property.check_slot(*slot, world.ledger(), quorums, world.acceptor_count())?;
-        Some((*property, *slot, breach))
+        let violation = property.check_slot(*slot, world.ledger(), quorums, world.acceptor_count())?;
+        Some((*property, *slot, violation))
     })
 }

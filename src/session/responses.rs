@@ -44,7 +44,8 @@ impl ResponseIndex {
         newest_first(&self.answers, client, index).next().map(|(_, answer)| answer)
     }
 
-    /// The client's notifications since its last command and its current session state, newest first.
+    /// Returns the client's notifications since its last command, newest first. Its current session state is included
+    /// even if it is older.
     pub fn recent_notifications(&self, client: NodeId, index: usize) -> impl Iterator<Item = &Value> {
         let since = newest_first(&self.commands, client, index).next().map_or(0, |(at, ())| at);
         let all = move || newest_first(&self.notifications, client, index);
@@ -53,8 +54,8 @@ impl ResponseIndex {
         all().take_while(move |(at, _)| *at >= since).chain(state).map(|(_, text)| text)
     }
 
-    /// Whether `expect CLIENT told TEXT` holds at the frontier. The last answer and recent notifications both count,
-    /// whichever came later.
+    /// Whether `expect CLIENT told TEXT` holds at the frontier. The text may match the last answer or any recent
+    /// notification.
     pub fn holds(&self, client: NodeId, text: &Option<Value>) -> bool {
         let is_answer = newest_first(&self.answers, client, usize::MAX).next().is_some_and(|(last, answer)| {
             let further = newest_first(&self.further_answers, client, usize::MAX);
@@ -66,7 +67,7 @@ impl ResponseIndex {
     pub fn count(&self, client: NodeId, text: &Value, index: usize) -> usize {
         let answers = [&self.answers, &self.further_answers].map(|list| newest_first(list, client, index));
         let answers = answers.into_iter().flatten().filter_map(|(_, answer)| answer.as_ref());
-        let notifications = newest_first(&self.notifications, client, index).map(|(_, told)| told);
-        answers.chain(notifications).filter(|told| *told == text).count()
+        let notifications = newest_first(&self.notifications, client, index).map(|(_, received)| received);
+        answers.chain(notifications).filter(|received| *received == text).count()
     }
 }

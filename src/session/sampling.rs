@@ -3,16 +3,16 @@
 use super::{Session, View};
 use crate::engine::sim::Moment;
 
-/// An even sample of messages. Membership depends on the message's number, so the sample is stable between frames.
+/// A uniform sample of messages. Membership depends on the message's ID, so the sample is stable between frames.
 #[derive(Clone, Copy)]
 pub(crate) struct Sample {
     threshold: u32,
 }
 
 impl Sample {
-    /// Takes all of `count` messages, or a half, a quarter and so on, to get down to about `most`.
-    pub fn new(count: usize, most: usize) -> Self {
-        Self { threshold: u32::MAX >> count.div_ceil(most.max(1)).next_power_of_two().ilog2() }
+    /// Keeps all of `count` messages, or a half, a quarter and so on, so that at most about `limit` remain.
+    pub fn new(count: usize, limit: usize) -> Self {
+        Self { threshold: u32::MAX >> count.div_ceil(limit.max(1)).next_power_of_two().ilog2() }
     }
 
     pub fn has(self, id: u32) -> bool {
@@ -23,19 +23,19 @@ impl Sample {
 
 impl Session {
     /// Returns the view after `position` events, or at the cursor, with its messages sampled down to about
-    /// `most_messages`.
-    pub fn sampled_view(&self, position: Option<usize>, most_messages: usize) -> View {
+    /// `max_messages`.
+    pub fn sampled_view(&self, position: Option<usize>, max_messages: usize) -> View {
         let other = position.map(|position| self.cursor_at(position));
-        self.view_from(other.as_ref().unwrap_or(&self.cursor), most_messages)
+        self.view_from(other.as_ref().unwrap_or(&self.cursor), max_messages)
     }
 
-    /// Like [`Session::play_to`], but stops early, even within a tick, once it has simulated `most_work` new events and
-    /// sends. Returns whether it got there.
-    pub fn play_towards(&mut self, tick: u64, most_work: usize) -> bool {
+    /// Like [`Session::play_to`], but stops early, even within a tick, once it has simulated `max_work` new events and
+    /// sends. Returns whether the cursor reached the end of `tick`.
+    pub fn play_towards(&mut self, tick: u64, max_work: usize) -> bool {
         let work = |session: &Self| session.history().event_count() + session.history().message_count();
         let (goal, before) = (Moment::after_tick(tick), work(self));
         while self.branch_mut().advance(goal) {
-            if work(self) - before >= most_work.max(1) {
+            if work(self) - before >= max_work.max(1) {
                 self.seek_position(usize::MAX);
                 return false;
             }

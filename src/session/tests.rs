@@ -138,7 +138,7 @@ fn seeking_beyond_the_frontier_simulates_nothing_beyond_the_moment() {
 }
 
 #[test]
-fn a_moment_too_late_for_the_format_is_not_reached() {
+fn seeking_is_clamped_to_the_maximum_tick() {
     let mut session = session("at 0 propose n1 \"blue\"");
     session.seek(at(u64::MAX, 0));
     give(&mut session, "crash n2");
@@ -222,7 +222,7 @@ fn showing_a_branch_does_not_advance_it() {
     assert_eq!(
         (view.event_count, view.frontier),
         (short.event_count, short.frontier),
-        "showing it simulated it further"
+        "switching to the branch advanced its frontier"
     );
     assert_eq!(view.moment, short.frontier);
 }
@@ -271,7 +271,7 @@ fn export_keeps_the_authors_run_to_line() {
 }
 
 #[test]
-fn expectations_are_judged_at_the_same_moment_after_a_round_trip() {
+fn expectations_are_evaluated_at_the_same_moment_after_a_round_trip() {
     let mut session =
         session("at 0 propose n1 \"blue\"\nrun to 20\nexpect nothing chosen\nrun to 90\nexpect chosen \"blue\"");
     session.play_to(200);

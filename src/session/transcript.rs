@@ -16,18 +16,18 @@ impl Session {
         self.transcript_with(usize::MAX, |_, _, _| Vec::new())
     }
 
-    /// Like [`Session::transcript`], but limited to `most_events` events. `explain` adds lines to each event, given its
+    /// Like [`Session::transcript`], but limited to `max_events` events. `explain` adds lines to each event, given its
     /// index.
-    pub fn transcript_with(&self, most_events: usize, explain: Explainer) -> String {
-        self.transcript_of(most_events, explain, true)
+    pub fn transcript_with(&self, max_events: usize, explain: Explainer) -> String {
+        self.transcript_of(max_events, explain, true)
     }
 
     /// Like [`Session::transcript_with`], without the pings and heartbeats that change nothing.
-    pub fn transcript_without_pings(&self, most_events: usize, explain: Explainer) -> String {
-        self.transcript_of(most_events, explain, false)
+    pub fn transcript_without_pings(&self, max_events: usize, explain: Explainer) -> String {
+        self.transcript_of(max_events, explain, false)
     }
 
-    fn transcript_of(&self, most_events: usize, explain: Explainer, with_pings: bool) -> String {
+    fn transcript_of(&self, max_events: usize, explain: Explainer, with_pings: bool) -> String {
         let history = self.history();
         let mut text = String::new();
         let mut captions = history.captions().iter().peekable();
@@ -37,7 +37,7 @@ impl Session {
             pings += usize::from(is_hidden);
             !is_hidden
         });
-        for (position, event) in shown.take(most_events) {
+        for (position, event) in shown.take(max_events) {
             while let Some((_, moment, words)) = captions.next_if(|(before, _, _)| *before <= position) {
                 line(&mut text, &format!("{:>8}  “{}”", moment.to_string(), words.en));
             }
@@ -47,7 +47,7 @@ impl Session {
         if pings > 0 {
             line(&mut text, &format!("{:>10}keep-alive events left out: {pings}", ""));
         }
-        if let more @ 1.. = (history.event_count() - pings).saturating_sub(most_events) {
+        if let more @ 1.. = (history.event_count() - pings).saturating_sub(max_events) {
             line(&mut text, &format!("{:>10}… and {more} more events", ""));
         }
         for (_, moment, words) in captions {
@@ -65,7 +65,7 @@ impl Session {
         line(&mut text, &format!("digest {}", digest_text(self.end_digest())));
         if let (Some(beside), Some(other)) = (self.scenario.settings.beside, self.comparison()) {
             line(&mut text, &format!("\nbeside {}", beside.word()));
-            text += &other.transcript_of(most_events, explain, with_pings);
+            text += &other.transcript_of(max_events, explain, with_pings);
         }
         text
     }
@@ -92,9 +92,9 @@ fn line(text: &mut String, content: &str) {
 
 fn describe(text: &mut String, history: RunHistory<'_>, event: &EventView, log: bool) {
     let in_slot = |slot: Slot| if log { format!(" in slot {slot}") } else { String::new() };
-    let by_hand = if event.commanded { "!" } else { " " };
+    let marker = if event.commanded { "!" } else { " " };
     let what = history.headline(event);
-    line(text, &format!("{:>8} {by_hand}{what}", event.moment.to_string()));
+    line(text, &format!("{:>8} {marker}{what}", event.moment.to_string()));
     let mut detail = |content: String| line(text, &format!("{:>10}{content}", ""));
     for written in &event.written {
         detail(match written {

@@ -27,7 +27,7 @@ impl Session {
     /// Removes the last executed command from the current branch and rewinds to before it. If the branch exists only
     /// because of that command, the branch is closed.
     ///
-    /// Returns the command, or `None` if there is none or [`Session::undo_refusal`] objects.
+    /// Returns the command, or `None` if there is none or [`Session::undo_refusal`] returns an error.
     pub fn undo(&mut self) -> Option<Command> {
         if self.undo_refusal().is_some() { None } else { self.undo_unchecked() }
     }
@@ -35,9 +35,9 @@ impl Session {
     /// Returns an error if undo would exceed a size limit. Undoing a shared command can grow the text, because each
     /// branch then needs its own copy of the lines that are no longer shared.
     pub fn undo_refusal(&self) -> Option<CommandError> {
-        let (place, _) = self.undoable()?;
+        let (index, _) = self.undoable()?;
         let shares = |branch: &Branch| branch.parent.is_some_and(|(parent, _)| parent == self.current_branch);
-        let shared = place < self.branch().shared || self.branches.iter().any(shares);
+        let shared = index < self.branch().shared || self.branches.iter().any(shares);
         if !shared || self.is_far_from_full() {
             return None;
         }
@@ -47,13 +47,13 @@ impl Session {
     }
 
     fn undo_unchecked(&mut self) -> Option<Command> {
-        let (place, command) = self.undoable().map(|(place, command)| (place, command.clone()))?;
-        let (position, before) = self.event_of_line(place)?;
+        let (index, command) = self.undoable().map(|(index, command)| (index, command.clone()))?;
+        let (position, before) = self.event_of_line(index)?;
         let moment = self.branch().timeline.moments()[position];
-        if self.undo_closes_branch(place) {
+        if self.undo_closes_branch(index) {
             self.close_branch(command.clone(), moment);
         } else {
-            self.remove_line(place, position, before, command.clone(), moment);
+            self.remove_line(index, position, before, command.clone(), moment);
         }
         debug_assert!(self.branches_are_consistent(), "{}", self.text(true));
         self.restart_comparison();
@@ -62,14 +62,14 @@ impl Session {
 
     /// Restores and returns the most recently undone command.
     pub fn redo(&mut self) -> Option<Command> {
-        let given = match self.undone.pop()? {
-            Undone::Line { branch, place, changes, command, moment } => {
+        let redone = match self.undone.pop()? {
+            Undone::Line { branch, place: index, changes, command, moment } => {
                 self.current_branch = branch;
                 self.seek(Moment { tick: moment.tick, events: moment.events.saturating_sub(1) });
                 let (position, now) = (self.cursor.position, self.cursor.moment);
                 self.apply_patches(&changes);
                 let lines = self.branch().lines.clone();
-                self.branch_mut().rewrite(position, now, place, lines);
+                self.branch_mut().rewrite(position, now, index, lines);
                 self.seek(moment);
                 command
             }
@@ -84,24 +84,24 @@ impl Session {
         };
         debug_assert!(self.branches_are_consistent(), "{}", self.text(true));
         self.restart_comparison();
-        Some(given)
+        Some(redone)
     }
 
     /// Returns the last executed command of the current branch, with its line index.
     pub(super) fn undoable(&self) -> Option<(usize, &Command)> {
         let branch = self.branch();
         let done = branch.timeline.frontier().next_entry().min(branch.lines.len());
-        branch.lines[..done].iter().enumerate().rev().find_map(|(place, line)| match &line.item.what {
-            Statement::Command(command) => Some((place, command)),
+        branch.lines[..done].iter().enumerate().rev().find_map(|(index, line)| match &line.item.what {
+            Statement::Command(command) => Some((index, command)),
             _ => None,
         })
     }
 
     /// For an executed command line, returns the index of its event and the moment right before that event.
-    pub(super) fn event_of_line(&self, place: usize) -> Option<(usize, Moment)> {
+    pub(super) fn event_of_line(&self, index: usize) -> Option<(usize, Moment)> {
         let branch = self.branch();
         let is_command = |line: &&BranchLine| matches!(line.item.what, Statement::Command(_));
-        let earlier = branch.lines[..place].iter().filter(is_command).count();
+        let earlier = branch.lines[..index].iter().filter(is_command).count();
         let position = branch.history().commanded().nth(earlier)?.place;
         let moment = branch.timeline.moments()[position];
         let before = Moment { tick: moment.tick, events: moment.events.saturating_sub(1) };
@@ -110,14 +110,14 @@ impl Session {
 
     /// Whether undoing this line should close the branch. That requires that the line is the branch's first own
     /// command, that the other lines match the parent's scripted lines, and that the branch has no children.
-    fn undo_closes_branch(&self, place: usize) -> bool {
+    fn undo_closes_branch(&self, index: usize) -> bool {
         let branch = self.branch();
-        let Some((parent, _)) = branch.parent.filter(|_| place >= branch.shared) else { return false };
+        let Some((parent, _)) = branch.parent.filter(|_| index >= branch.shared) else { return false };
         let is_command = |line: &BranchLine| matches!(line.item.what, Statement::Command(_));
-        if branch.lines[branch.shared..place].iter().any(is_command) {
+        if branch.lines[branch.shared..index].iter().any(is_command) {
             return false;
         }
-        let others = branch.lines.iter().enumerate().skip(branch.shared).filter(|(other, _)| *other != place);
+        let others = branch.lines.iter().enumerate().skip(branch.shared).filter(|(other, _)| *other != index);
         let scripted = self.branches[parent].lines.iter().skip(branch.shared).filter(|line| !line.is_manual);
         let what = |line: &BranchLine| match &line.item.what {
             // An interrupted `run` line was rewritten, so ignore its length.
@@ -139,15 +139,15 @@ impl Session {
         self.seek(fork);
     }
 
-    fn remove_line(&mut self, place: usize, position: usize, before: Moment, command: Command, moment: Moment) {
-        let (shown, cursor, outlines) = (self.current_branch, self.cursor.moment, self.outlines());
-        if place < self.branch().shared {
-            self.move_fork_back(shown, before, place);
+    fn remove_line(&mut self, index: usize, position: usize, before: Moment, command: Command, moment: Moment) {
+        let (current, cursor, outlines) = (self.current_branch, self.cursor.moment, self.outlines());
+        if index < self.branch().shared {
+            self.move_fork_back(current, before, index);
         }
         let base = self.branch().timeline.state_at(position, before).entry_base();
         let mut lines = self.branch().lines.clone();
-        let line = lines.remove(place);
-        let next = lines[place..]
+        let line = lines.remove(index);
+        let next = lines[index..]
             .iter_mut()
             .map(|next| &mut next.item)
             .find(|next| !matches!(next.what, Statement::Comment(_)));
@@ -160,14 +160,14 @@ impl Session {
             }
             _ => {}
         }
-        let lines = self.retime_own_lines(shown, lines);
-        self.branch_mut().rewrite(position, before, place, lines);
-        self.move_child_forks_back(position, before, place);
+        let lines = self.retime_own_lines(current, lines);
+        self.branch_mut().rewrite(position, before, index, lines);
+        self.move_child_forks_back(position, before, index);
         let changes = self.changes_since(outlines);
-        self.undone.push(Undone::Line { branch: shown, place, changes, command, moment });
+        self.undone.push(Undone::Line { branch: current, place: index, changes, command, moment });
         // The user entered an untimed command as soon as the previous one had finished.
-        let given = if line.item.at.is_none() { self.branch().frontier() } else { before };
-        self.seek(cursor.min(given));
+        let entered_at = if line.item.at.is_none() { self.branch().frontier() } else { before };
+        self.seek(cursor.min(entered_at));
     }
 
     fn renumber(&mut self, new_number: impl Fn(usize) -> usize) {

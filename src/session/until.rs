@@ -9,18 +9,18 @@ use crate::engine::sim::{RunLength, ScriptAction, ScriptEntry};
 use crate::scenario::{Expectation, Statement};
 
 impl Branch {
-    /// The script, with the end of every `run until` whose end is known.
+    /// Returns the simulation's script, in which each `run until` with a known end has become a `run to`.
     pub fn script(&self) -> Vec<ScriptEntry> {
         let mut script = entries(&self.lines);
         let ended = self.timeline.reached().iter().map(|reached| (reached.place, reached.moment));
-        for (place, end) in ended.chain(self.goal_met).filter(|(place, _)| self.goal_at(*place).is_some()) {
-            script[place].act = ScriptAction::Run(RunLength::To(end));
+        for (index, end) in ended.chain(self.goal_met).filter(|(index, _)| self.goal_at(*index).is_some()) {
+            script[index].act = ScriptAction::Run(RunLength::To(end));
         }
         script
     }
 
-    fn goal_at(&self, place: usize) -> Option<&Expectation> {
-        match &self.lines.get(place)?.item.what {
+    fn goal_at(&self, index: usize) -> Option<&Expectation> {
+        match &self.lines.get(index)?.item.what {
             Statement::RunUntil(goal) => Some(goal),
             _ => None,
         }
@@ -30,21 +30,21 @@ impl Branch {
     /// the last call.
     pub fn watch_goal(&mut self, after_event: bool) {
         let state = self.timeline.frontier();
-        let place = state.next_entry();
-        let Some(goal) = self.goal_at(place) else { return };
+        let index = state.next_entry();
+        let Some(goal) = self.goal_at(index) else { return };
         let is_unrelated = || self.history().last_event().is_some_and(|event| !may_meet(&event, goal));
         if after_event && self.goal_met.is_none() && is_unrelated() {
             return;
         }
-        let start = self.lines[place].item.at.unwrap_or(state.entry_base());
-        let met = self.meets(goal).then_some((place, start.max(self.frontier())));
+        let start = self.lines[index].item.at.unwrap_or(state.entry_base());
+        let met = self.meets(goal).then_some((index, start.max(self.frontier())));
         if met != self.goal_met {
             self.goal_met = met;
             self.sync_script();
         }
     }
 
-    /// One event can raise a count by more than one, so a count in a goal means "at least".
+    /// Whether the goal is met at the frontier. A count means "at least", because one event can raise it by several.
     pub fn meets(&self, goal: &Expectation) -> bool {
         match goal {
             Expectation::Applied(node, count) => self.timeline.frontier().progress(*node) >= Some(*count),
@@ -60,7 +60,7 @@ impl Branch {
 /// Whether the event could have met the goal. Some goals read the whole log, which is too slow to do after every event.
 fn may_meet(event: &EventView, goal: &Expectation) -> bool {
     match goal {
-        // The wait begins after a command.
+        // A command may start a new `run until` line, whose goal may hold already.
         _ if event.commanded => true,
         Expectation::Chosen(value) => {
             event.newly_chosen.iter().any(|(_, vote)| vote.value.as_str().contains(value.as_str()))

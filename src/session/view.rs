@@ -60,7 +60,8 @@ pub struct View {
     pub network: NetworkView,
     /// Whether events happen only on command.
     pub manual: bool,
-    /// The scenario's proposers, or its clients in a log protocol. The page features "propose" on these nodes.
+    /// The scenario's proposers, or its clients in a log protocol. The page offers "propose" prominently on these
+    /// nodes.
     pub proposers: Vec<NodeId>,
     /// The command that undo would remove.
     pub undo: Option<Command>,
@@ -323,7 +324,7 @@ pub enum EventKind {
     },
     /// The connection between these nodes broke.
     Broken(NodeId, NodeId),
-    /// The general event of a command that has no event of its own, such as a change of a network or disk setting.
+    /// A command without an event kind of its own, such as a change of a network or disk setting.
     Set(Command),
     /// A scripted command failed.
     Impossible(Command, crate::engine::sim::CommandError),

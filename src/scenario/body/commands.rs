@@ -10,7 +10,7 @@ use crate::scenario::cursor::{ParseResult, TokenCursor};
 use crate::scenario::error::{ExpectedInput, Quantity};
 use crate::scenario::format::{nodes, quoted};
 
-/// Expands to matches, so that a command without a row does not compile.
+/// Generates an exhaustive `match` for printing, so that a command without a row does not compile.
 macro_rules! commands {
     (|$reader:ident, $rest:ident| $($word:literal {
         $(synonyms: [$($synonym:literal),+],)?

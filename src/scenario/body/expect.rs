@@ -128,7 +128,7 @@ impl BodyReader<'_> {
         Ok(Expectation::ToldTimes(client, text, count))
     }
 
-    /// A quoted path. An invalid path is an error, because `absent` would always hold for it.
+    /// Parses a quoted path. An invalid path is an error, because `absent` would always hold for it.
     fn path(self, rest: &mut TokenCursor<'_>) -> ParseResult<Value> {
         let column = rest.column();
         let path = self.value(rest, &[ExpectedInput::Text])?;

@@ -10,14 +10,14 @@ const MAX_RESTORED_CHARS: usize = 4;
 
 /// Extracts the fragment, removing the URL, percent escapes, line wrapping and surrounding punctuation.
 pub(super) fn extract_fragment(pasted: &str) -> String {
-    // Twice, because a redirect escapes an escaped address again.
+    // Decode twice, because a redirect escapes an escaped URL again.
     let pasted = unescape(&unescape(pasted));
     let link = pasted.rsplit('#').next().unwrap_or_default();
     let link: String = link.chars().filter(|character| !is_filler(*character)).collect();
     link.trim_matches(|character: char| !is_link_character(character) || character == '.').to_owned()
 }
 
-/// White space, invisible break hints, the `>` of a quoted mail and the `\` of Markdown's `\_`.
+/// Whether this is white space, an invisible break hint, the `>` of a quoted mail or the `\` of Markdown's `\_`.
 fn is_filler(character: char) -> bool {
     character.is_whitespace() || matches!(character, '\u{ad}' | '\u{200b}' | '>' | '\\')
 }
@@ -34,7 +34,7 @@ fn unescape(mut text: &str) -> String {
     plain + text
 }
 
-/// The character whose UTF-8 bytes are escaped at the start of the text.
+/// Decodes the percent-escaped UTF-8 character at the start of `text`.
 fn escaped_character(text: &str) -> Option<char> {
     let byte = |escape: &[u8]| HEXLOWER_PERMISSIVE.decode(escape.strip_prefix(b"%")?).ok()?.pop();
     let bytes: Vec<u8> = text.as_bytes().chunks(3).take(4).map_while(byte).collect();

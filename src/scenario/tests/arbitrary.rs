@@ -222,12 +222,12 @@ fn message(nodes: u8, learning: Learning) -> impl Strategy<Value = MessageName> 
 }
 
 fn partition(nodes: u8) -> impl Strategy<Value = Command> {
-    let places = vec(0..4usize, usize::from(nodes));
-    places.prop_filter_map("at least one group", |places| {
+    let assignments = vec(0..4usize, usize::from(nodes));
+    assignments.prop_filter_map("at least one group", |assignments| {
         let mut groups = vec![Vec::new(); 3];
-        for (node, place) in NodeId::all(99).zip(places) {
+        for (node, index) in NodeId::all(99).zip(assignments) {
             // Nodes of the fourth group are omitted from the command.
-            groups.get_mut(place).into_iter().for_each(|group| group.push(node));
+            groups.get_mut(index).into_iter().for_each(|group| group.push(node));
         }
         groups.retain(|group| !group.is_empty());
         (!groups.is_empty()).then_some(Command::Partition(groups))

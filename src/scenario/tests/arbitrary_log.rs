@@ -30,8 +30,8 @@ pub fn scenario() -> impl Strategy<Value = Scenario> {
 }
 
 fn settings(protocol: ProtocolName) -> impl Strategy<Value = Settings> {
-    let made = Variant::ALL.into_iter().filter(move |variant| protocol.makes(*variant));
-    let variants = prop::sample::subsequence(made.collect::<Vec<_>>(), 0..3);
+    let supported = Variant::ALL.into_iter().filter(move |variant| protocol.makes(*variant));
+    let variants = prop::sample::subsequence(supported.collect::<Vec<_>>(), 0..3);
     let snapshots = option::of(1..=MAX_SNAPSHOT_EVERY);
     let clocks = (any::<bool>(), 0..=10_000u16, option::of((1..=255u8, any::<u8>())));
     let load = option::of((1..=MAX_LOAD, 1..=1_000u32));
@@ -138,10 +138,10 @@ fn request(protocol: ProtocolName) -> BoxedStrategy<Value> {
 
 fn command(protocol: ProtocolName, roster: Roster) -> impl Strategy<Value = Command> {
     let crash = option::of(0..=999u16);
-    let groups = vec(0..3usize, roster.ids().count()).prop_filter_map("at least one group", move |places| {
+    let groups = vec(0..3usize, roster.ids().count()).prop_filter_map("at least one group", move |assignments| {
         let mut groups = vec![Vec::new(); 2];
-        for (id, place) in roster.ids().zip(places) {
-            groups.get_mut(place).into_iter().for_each(|group| group.push(id));
+        for (id, index) in roster.ids().zip(assignments) {
+            groups.get_mut(index).into_iter().for_each(|group| group.push(id));
         }
         groups.retain(|group| !group.is_empty());
         (!groups.is_empty()).then_some(Command::Partition(groups))

@@ -156,7 +156,7 @@ fn mistakes_are_sorted() {
 }
 
 #[test]
-fn checks_are_kept_in_order_below_the_settings() {
+fn checked_lines_follow_the_settings_in_their_original_order() {
     let details = "allow ballots 1 crashes 0 wipes 99 of 00c8fd91a7d2be23 seen 1773";
     let lines = [
         format!("checked votes-safe from 58+2 {details} broken votes-safe in 7\n"),

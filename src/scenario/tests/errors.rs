@@ -172,7 +172,7 @@ fn proposers() {
 }
 
 #[test]
-fn spans_and_shares() {
+fn ranges_and_percentages() {
     let span = "is not a range of ticks. Expected a range of ticks (10 or 8..12).";
     check_head("latency fast", &format!("column 9: “fast” {span}"));
     check_head("latency 8-12", &format!("column 9: “8-12” {}", suggesting(span, "8..12")));

@@ -50,7 +50,7 @@ struct Usage {
     wipes: usize,
     breaks: usize,
     down: BTreeSet<NodeId>,
-    /// Messages that were sent on connections: losing one breaks its connection.
+    /// The IDs of messages sent on connections. Losing such a message breaks its connection.
     on_streams: BTreeSet<u32>,
 }
 
@@ -67,17 +67,18 @@ impl<P: ScenarioProtocol> Replay<'_, P> {
         self.usage.down = world.ids().filter(|node| is_down(world, *node)).collect();
         self.track(&self.state.flights.keys().copied().collect::<Vec<_>>());
 
-        let (mut events, most) = (0, MAX_EVENTS / self.scope.runs.len());
-        while events < most && (events < run.played || self.state.next_entry() < run.script.len()) {
+        let (mut events, max_events) = (0, MAX_EVENTS / self.scope.runs.len());
+        while events < max_events && (events < run.played || self.state.next_entry() < run.script.len()) {
             let Some(is_event) = self.advance(run, Moment::END) else { break };
             events += usize::from(is_event);
         }
-        self.findings.note_if(events == most, Omission::LongRun);
+        self.findings.note_if(events == max_events, Omission::LongRun);
         self.compare_ballots();
 
-        // Retries and lease renewals may go on for ever after the last line. They count only if they lead to harm.
+        // Retries and lease renewals may continue forever after the last line, so their ballots count only if a
+        // property is violated.
         let until = Moment::after_tick(self.state.entry_base().max(self.state.now()).tick + QUIET_LIMIT_TICKS);
-        for _ in 0..MAX_TRAILING_EVENTS.min(most - events) {
+        for _ in 0..MAX_TRAILING_EVENTS.min(max_events - events) {
             let broken = self.findings.broken.len();
             if self.advance(run, until).is_none() {
                 break;
@@ -107,8 +108,9 @@ impl<P: ScenarioProtocol> Replay<'_, P> {
         match &event.what {
             SimEventKind::Altered(_) => findings.note_if(!scope.scenario.settings.signed, Omission::Alter),
             SimEventKind::Requested(value) if event.commanded => {
-                let is_it = |(node, asked): &(NodeId, Value)| Some(*node) == event.node && asked == value;
-                let searched = usage.requests_left.iter().position(is_it).map(|at| usage.requests_left.remove(at));
+                let is_same_request = |(node, asked): &(NodeId, Value)| Some(*node) == event.node && asked == value;
+                let searched =
+                    usage.requests_left.iter().position(is_same_request).map(|at| usage.requests_left.remove(at));
                 findings.note_if(searched.is_none(), Omission::Branch);
             }
             SimEventKind::Crashed => usage.crashes += 1,
@@ -152,8 +154,8 @@ impl<P: ScenarioProtocol> Replay<'_, P> {
         let (ledger, quorums, acceptors) = (world.ledger(), P::quorums(world.config()), world.acceptor_count());
         let slots = slots_touched(&event.performed, ledger);
         for property in Property::of(P::NAME) {
-            let mut breaches = slots.iter().filter_map(|slot| property.check_slot(*slot, ledger, quorums, acceptors));
-            if !self.findings.broken.contains(property) && breaches.next().is_some() {
+            let mut violations = slots.iter().filter_map(|slot| property.check_slot(*slot, ledger, quorums, acceptors));
+            if !self.findings.broken.contains(property) && violations.next().is_some() {
                 self.findings.broken.insert(*property);
             }
         }
@@ -161,5 +163,5 @@ impl<P: ScenarioProtocol> Replay<'_, P> {
 }
 
 fn is_down<P: ScenarioProtocol>(world: &World<P>, node: NodeId) -> bool {
-    world.host(node).is_some_and(|place| place.running.is_none())
+    world.host(node).is_some_and(|host| host.running.is_none())
 }

@@ -93,7 +93,7 @@ fn two_protocols_diverge_when_one_loses_a_command_that_the_other_chose() {
     session.play_to(1_406);
     assert_eq!(session.difference(), None, "one run is only ahead of the other");
     session.play_to(1_407);
-    let difference = session.difference().expect("b=a+1 is cut off");
+    let difference = session.difference().expect("Zab has truncated b=a+1");
     let DifferenceKind::Lost { beside: true, entry, done: 1, stood: 1 } = &difference.what else {
         panic!("{difference:?}")
     };
@@ -129,12 +129,12 @@ fn a_client_answered_in_only_one_run_is_a_difference() {
 
 /// c3 skips a request in one run, so the same command has different sequence numbers.
 #[test]
-fn a_client_that_waits_in_both_runs_is_no_difference_whatever_its_numbers() {
+fn a_client_that_waits_in_both_runs_is_not_a_difference() {
     let mut session = session(DRIFTED);
     session.play_to(2_300);
     let beside = session.comparison().expect("a comparison run");
     let waits_for = |view: &View| view.nodes[5].client.as_ref().and_then(|client| client.waits_for.clone());
-    let [here, there] = [session.view(), beside.view()].map(|view| waits_for(&view).expect("it waits"));
+    let [here, there] = [session.view(), beside.view()].map(|view| waits_for(&view).expect("a pending request"));
     assert_eq!((here.0, there.0, here.1 == there.1), (2, 3, true));
     assert_eq!(session.unanswered(&session.view(), &beside.view()), None);
 }
@@ -164,7 +164,7 @@ fn a_toggled_mistake_diverges_at_the_first_differing_event() {
     session.play_to(420);
     assert_eq!(session.difference(), None);
     session.play_to(900);
-    let difference = session.difference().expect("one of them is answered");
+    let difference = session.difference().expect("only one run answers the client");
     let DifferenceKind::Event(Some(here), Some(beside)) = &difference.what else { panic!("{difference:?}") };
     assert!((430..=440).contains(&difference.tick), "the runs diverge when n3 receives the request: {difference:?}");
     assert_eq!((here.moment, here.node), (beside.moment, beside.node));

@@ -43,7 +43,7 @@ fn play(breach: &CheckSchedule) -> Session {
 }
 
 #[test]
-fn a_correct_run_holds_and_says_what_was_covered() {
+fn a_correct_run_passes_and_reports_its_coverage() {
     let session = session_of("nodes 3", "at 0 propose n1 \"a\"\nat 0 propose n2 \"b\"");
     let result = checked(&session, CheckFrom::Start);
     assert_eq!(result.verdict, CheckVerdict::Holds);
@@ -149,8 +149,8 @@ fn a_passing_search_yields_playable_sample_runs() {
             assert!(run.word == COVERED && run.length > 5, "{run:?}");
             play(run);
         }
-        assert!(result.sample.windows(2).any(|pair| pair[0] != pair[1]), "they differ");
-        assert_eq!(result.sample, checked(&session, from).sample, "the same seed, the same sample");
+        assert!(result.sample.windows(2).any(|pair| pair[0] != pair[1]), "all sample runs are equal");
+        assert_eq!(result.sample, checked(&session, from).sample, "the seed determines the sample");
     }
     let broken = session_of("nodes 4\nvariant half-quorum", "at 0 propose n1 \"a\"\nat 0 propose n2 \"b\"");
     assert_eq!(checked(&broken, CheckFrom::Start).sample, []);
@@ -364,7 +364,7 @@ fn a_zookeeper_write_is_searched_from_its_request() {
     };
     let whole = run("");
     assert!(matches!(whole.verdict, CheckVerdict::HoldsWithin(_)), "{:?}", whole.verdict);
-    assert_eq!(whole.covered.distinct, 137_618, "docs/checking.md says so");
+    assert_eq!(whole.covered.distinct, 137_618, "the count quoted in docs/checking.md");
     let torn = run("variant torn-multi\n");
     let CheckVerdict::Violated(breach) = torn.verdict else { panic!("{:?}", torn.verdict) };
     assert_eq!((breach.word, breach.length), ("multi-whole", 7));

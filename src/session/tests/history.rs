@@ -13,16 +13,16 @@ fn all_views(session: &Session) -> (Vec<Rc<EventView>>, Vec<Rc<TraceView>>) {
 /// Asserts that replay rebuilds exactly the views that were cached while playing.
 fn assert_replay_matches(session: &Session) {
     assert!(session.history().event_count() <= 64 * KEYFRAME_EVENTS, "the whole run fits in the cache");
-    let kept = all_views(session);
+    let cached = all_views(session);
     session.branch().event_index.forget_blocks();
     let (events, messages) = all_views(session);
-    for (place, (again, kept)) in events.iter().zip(&kept.0).enumerate() {
-        assert_eq!(again, kept, "event {place}");
+    for (index, (again, cached)) in events.iter().zip(&cached.0).enumerate() {
+        assert_eq!(again, cached, "event {index}");
     }
-    for (id, (again, kept)) in messages.iter().zip(&kept.1).enumerate() {
-        assert_eq!(again, kept, "message {id}");
+    for (id, (again, cached)) in messages.iter().zip(&cached.1).enumerate() {
+        assert_eq!(again, cached, "message {id}");
     }
-    assert_eq!((events.len(), messages.len()), (kept.0.len(), kept.1.len()));
+    assert_eq!((events.len(), messages.len()), (cached.0.len(), cached.1.len()));
 }
 
 /// Asserts that the last event and the messages in flight are correct after each seek with an empty cache.
@@ -36,7 +36,7 @@ fn assert_seeks_match(session: &mut Session) {
         let (history, event) = (session.history(), &events[position - 1]);
         // The seek cached the events since the keyframe.
         let passed = position - position.saturating_sub(1) % KEYFRAME_EVENTS - 1..position;
-        let again: Vec<_> = passed.clone().filter_map(|place| history.event(place)).collect();
+        let again: Vec<_> = passed.clone().filter_map(|index| history.event(index)).collect();
         assert!(again == events[passed.clone()], "events {passed:?}");
         let sent = history.sent_before(passed.start)..history.sent_before(passed.end);
         let again: Vec<_> = sent.clone().filter_map(|id| history.message(id as u32)).collect();
@@ -47,12 +47,12 @@ fn assert_seeks_match(session: &mut Session) {
         // Comparing two runs reads their histories, which fills the cache.
         let compared = session.scenario().settings.beside.is_some();
         assert!(compared || session.branch().event_index.has_no_blocks(), "event {}", position - 1);
-        let under_way = session.view().messages.into_iter().map(|message| message.id);
+        let in_flight = session.view().messages.into_iter().map(|message| message.id);
         let ended = match event.what {
             EventKind::Delivered(id) => Some(id),
             _ => None,
         };
-        for id in under_way.chain(ended) {
+        for id in in_flight.chain(ended) {
             assert_eq!(
                 history.message(id).as_ref(),
                 Some(&messages[id as usize]),
@@ -78,11 +78,11 @@ fn replay_rebuilds_lost_and_held_messages() {
     let head = "clients 2\nload 60\nseed 3\nloss 5%\nduplication 5%";
     let mut session = session_under("multipaxos", head, "at 200 crash n2\nat 300 restart n2");
     session.play_to(150);
-    let under_way = |session: &Session| session.view().messages.last().map(|message| message.name);
-    while under_way(&session).is_none() {
+    let in_flight = |session: &Session| session.view().messages.last().map(|message| message.name);
+    while in_flight(&session).is_none() {
         assert!(session.step());
     }
-    let name = under_way(&session).expect("a message in flight");
+    let name = in_flight(&session).expect("a message in flight");
     give(&mut session, &format!("hold {name}"));
     session.play_to(240);
     assert_replay_matches(&session);
@@ -106,11 +106,11 @@ fn replay_rebuilds_lost_and_held_messages() {
 #[test]
 fn replay_rebuilds_blocks_without_keyframes() {
     let mut session = session_under("zab", "nodes 30\nseed 1\ntimeout 400", "");
-    let under_way = (1..50).map(|tens| {
+    let in_flight = (1..50).map(|tens| {
         session.play_to(10 * tens);
         session.view().messages.len()
     });
-    assert!(under_way.max() > Some(4 * KEYFRAME_EVENTS), "too few messages in flight");
+    assert!(in_flight.max() > Some(4 * KEYFRAME_EVENTS), "too few messages in flight");
     session.play_to(500);
     assert_replay_matches(&session);
     let events = all_views(&session).0;

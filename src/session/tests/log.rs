@@ -115,7 +115,7 @@ fn a_truncated_entry_is_shown_as_gone() {
     };
     let before = loop {
         let before = session.view();
-        assert!(session.step(), "it ends without a TRUNC");
+        assert!(session.step(), "the run ends without a TRUNC");
         if cut(&session) {
             break before;
         }

@@ -91,9 +91,9 @@ fn tracked_losses_match_the_disks_in_the_gallery() {
 fn tracked_losses_match_the_disks_under_random_faults() {
     for head in ["protocol multipaxos\nsnapshots 2", "protocol zab\nsnapshots 2"] {
         let text = format!("paxos 1\n{head}\nnodes 3\nclients 3\nseed 1\nlatency 5..30\ntimeout 200\nallow wipes 1\n");
-        let terms = ChaosConfig::of(&scenario(&text));
+        let config = ChaosConfig::of(&scenario(&text));
         let lost: usize =
-            (0..150).map(|seed| check_against_disks(run(&terms, seed).script.to_scenario(None), 3_000).len()).sum();
+            (0..150).map(|seed| check_against_disks(run(&config, seed).script.to_scenario(None), 3_000).len()).sum();
         assert!(lost > 0, "{head}: {lost}");
     }
 }
@@ -117,7 +117,7 @@ fn rewinding_discards_later_losses() {
         assert!(session.history().lost().len() < all.len(), "{protocol}: {:?}", session.history().lost());
         session.show_branch(0);
         session.play_to(1_600);
-        assert_eq!(session.history().lost(), all, "{protocol}: the other branch is as it was");
+        assert_eq!(session.history().lost(), all, "{protocol}: the first branch is unchanged");
         session.play_to(1_200);
         give(&mut session, "isolate n2");
         session.undo();

@@ -38,7 +38,7 @@ fn undo_of_a_command_given_in_the_past_closes_the_branch() {
 fn undo_then_another_command_opens_no_branch() {
     let mut session = session("at 0 propose n1 \"blue\"");
     session.step();
-    let due = session.view().next_tick.expect("messages are under way");
+    let due = session.view().next_tick.expect("messages in flight");
     // Stop one tick before the first delivery.
     session.play_to(due - 1);
     give(&mut session, "crash n3");
@@ -107,7 +107,7 @@ fn undo_restores_an_interrupted_run_line() {
 }
 
 #[test]
-fn undo_of_a_release_takes_the_later_arrival_out_of_the_history() {
+fn undo_of_a_release_restores_the_hold_in_the_history() {
     let mut session = session_of("nodes 3\nseed 1\nlatency 10", "at 0 propose n1 \"blue\"");
     session.step();
     give(&mut session, "hold n1->n2 prepare 1.n1");
@@ -116,7 +116,7 @@ fn undo_of_a_release_takes_the_later_arrival_out_of_the_history() {
     give(&mut session, "release n1->n2 prepare 1.n1");
     session.undo();
     assert!(session.history().messages().eq(before.iter().cloned()));
-    let held = before.iter().find_map(|trace| trace.held.clone()).expect("one is held");
+    let held = before.iter().find_map(|trace| trace.held.clone()).expect("a held message");
     assert_eq!((held.event, held.progress_permille), (1, 0));
     session.undo();
     assert!(session.history().messages().all(|trace| trace.held.is_none()));
@@ -129,7 +129,7 @@ fn a_transcript_shows_the_original_due_tick_of_a_held_message() {
     give(&mut session, "hold n1->n2 prepare 1.n1");
     session.play_to(7);
     give(&mut session, "release n1->n2 prepare 1.n1");
-    assert_eq!(session.history().message(0).expect("it was sent").due_tick, 17);
+    assert_eq!(session.history().message(0).expect("the first message").due_tick, 17);
     assert!(session.transcript().contains("sends n1->n2 prepare 1.n1, due 10\n"), "{}", session.transcript());
 }
 
@@ -207,7 +207,7 @@ fn commands_before_a_line_that_is_due_at_the_same_tick_are_exported_in_order() {
 
 /// Undoing a shared command in the parent copies it into the text of every child.
 #[test]
-fn undo_is_refused_where_the_text_has_no_room_for_it() {
+fn undo_is_refused_if_the_text_would_grow_too_large() {
     let mut session = session("at 0 propose n1 \"blue\"");
     for text in ["isolate n1", "heal"].into_iter().cycle().take(900) {
         give(&mut session, text);
@@ -220,7 +220,7 @@ fn undo_is_refused_where_the_text_has_no_room_for_it() {
     }
     session.show_branch(0);
     let undone = (0..60).take_while(|_| session.undo().is_some()).count();
-    assert!((10..20).contains(&undone), "each takes a line from one branch and gives one to sixty: {undone}");
+    assert!((10..20).contains(&undone), "each undo copies a line into sixty branches: {undone}");
     let before = session.text(true);
     assert_eq!(session.undo_refusal(), Some(CommandError::TooManyCommands(MAX_ITEMS)));
     assert_eq!(session.undo(), None);
