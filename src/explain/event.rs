@@ -76,8 +76,8 @@ pub fn sentences(lang: Lang, event: &EventView, history: RunHistory<'_>, view: &
         all.push(with_protocol!(view.protocol, P => <P as Explain>::chosen(&explainer, *slot, vote)));
     }
     for property in &event.newly_broken {
-        let breach = view.properties.iter().find(|judged| judged.property == *property);
-        let why = breach.and_then(|judged| judged.breach.as_ref()).map(|breach| breach_text(lang, breach));
+        let breach = view.properties.iter().find(|status| status.property == *property);
+        let why = breach.and_then(|status| status.breach.as_ref()).map(|breach| breach_text(lang, breach));
         let name = property_name(lang, *property);
         let lead = fill(explainer.words.broken, &[("property", &name)]);
         all.push(Sentence { lead, why: why.unwrap_or_default(), line: None, weight: 110, bad: true });

@@ -1,4 +1,4 @@
-//! Explains what replicated logs share: clients, ignored messages and mistakes.
+//! Explanations shared by all replicated logs: client steps, ignored messages and mistakes.
 
 use super::event::{EventExplainer, Placeholders, Sentence};
 use super::rules::CommonRule;

@@ -1,7 +1,11 @@
 //! Explains events and states, as pure functions for the page's side panel and the command line's transcripts.
 //!
-//! This module covers the network, faults, clients and violations. Each protocol adds the rest through the `Explain`
-//! trait.
+//! - `event` turns an event into sentences. Start reading at [`sentences`].
+//! - `protocol` defines the `Explain` trait, which each protocol implements for its own steps and state.
+//! - `faults` explains pauses and forged messages, and `log` explains the steps that replicated logs share.
+//! - `proof` describes the evidence for a violation.
+//! - `rules` identifies the line of pseudocode that a sentence highlights.
+//! - `state` builds the table of a node's disk and memory.
 
 pub(crate) mod event;
 mod faults;

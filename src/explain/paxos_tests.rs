@@ -1,4 +1,4 @@
-//! Runs in which the usual explanation of Paxos, or of a fault, would be false.
+//! Tests the runs in which the usual explanation of Paxos, or of a fault, would be false.
 
 use super::{occasion, sentences};
 use crate::engine::node::Kind;
@@ -8,7 +8,7 @@ use crate::protocols::ProtocolName;
 use crate::scenario::{gallery, parse};
 use crate::session::{EventKind, EventView, Session};
 
-/// n1 has voted for "a", and its accept requests are under way.
+/// n1 has voted for "a", and its accept requests are in flight.
 const PROPOSED: &str = "manual; propose n1 \"a\"; deliver n1->n2 prepare 1.n1; deliver n2->n1 promise 1.n1";
 /// n1 leads, and proposes x=1 at tick 115.
 const LOG: &str = "protocol multipaxos; seed 42; latency 20..28; timeout 400; at 10 fire n1; at 90 propose c1 \"x=1\"";
@@ -40,10 +40,10 @@ impl PaxosExplanations {
             assert!(!matches!(event.what, EventKind::Impossible(..)), "{:?}", event.what);
             let view = session.view_at(index + 1);
             let [english, chinese] = Lang::ALL.map(|lang| sentences(lang, &event, history, &view));
-            for text in english.iter().chain(&chinese).flat_map(|told| [&told.lead, &told.why]) {
+            for text in english.iter().chain(&chinese).flat_map(|explained| [&explained.lead, &explained.why]) {
                 assert!(!text.is_empty() && !text.contains('{'), "{english:?} {chinese:?}");
             }
-            all.extend(english.into_iter().map(|told| (told.lead, told.why)));
+            all.extend(english.into_iter().map(|explained| (explained.lead, explained.why)));
         }
         Self(all)
     }
@@ -51,8 +51,8 @@ impl PaxosExplanations {
     /// Asserts that the last sentence whose lead contains `lead` has a reason that contains `why`.
     #[track_caller]
     fn says(&self, lead: &str, why: &str) -> &Self {
-        let found = self.0.iter().rfind(|told| told.0.contains(lead));
-        assert!(found.is_some_and(|told| told.1.contains(why)), "{lead}: {found:?}");
+        let found = self.0.iter().rfind(|explained| explained.0.contains(lead));
+        assert!(found.is_some_and(|explained| explained.1.contains(why)), "{lead}: {found:?}");
         self
     }
 

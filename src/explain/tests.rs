@@ -24,10 +24,10 @@ fn leads(text: &str, lang: Lang) -> Vec<String> {
     let history = session.history();
     let mut all = Vec::new();
     for (index, event) in history.events().enumerate() {
-        let told = sentences(lang, &event, history, &session.view_at(index + 1));
-        assert!(!told.is_empty(), "{:?}", event.what);
-        assert!(told.iter().all(|sentence| sentence.why != EventWords::of(lang).delivered_none), "{told:?}");
-        for sentence in &told {
+        let explained = sentences(lang, &event, history, &session.view_at(index + 1));
+        assert!(!explained.is_empty(), "{:?}", event.what);
+        assert!(explained.iter().all(|sentence| sentence.why != EventWords::of(lang).delivered_none), "{explained:?}");
+        for sentence in &explained {
             for text in [&sentence.lead, &sentence.why] {
                 assert!(!text.contains('{') && !text.is_empty(), "{sentence:?} in {:?}", event.what);
                 assert!(!is_clumsy(text), "{text}");
@@ -35,9 +35,9 @@ fn leads(text: &str, lang: Lang) -> Vec<String> {
             let lines = sentence.line.map(|line| (usize::from(line.line), line.rule.text(lang).lines().count()));
             assert!(lines.is_none_or(|(line, count)| line < count), "{sentence:?}");
         }
-        assert!(told.iter().all(|sentence| sentence.weight <= told[0].weight));
+        assert!(explained.iter().all(|sentence| sentence.weight <= explained[0].weight));
         assert!(occasion(lang, &event, history).is_none_or(|text| !text.contains('{')));
-        all.push(told[0].lead.clone());
+        all.push(explained[0].lead.clone());
     }
     all
 }
@@ -75,8 +75,8 @@ fn marked_in(texts: &mut dyn Iterator<Item = &str>, lead: &str) -> Option<&'stat
         session.play_out();
         let history = session.history();
         for (index, event) in history.events().enumerate() {
-            let told = sentences(Lang::En, &event, history, &session.view_at(index + 1));
-            if let Some(sentence) = told.iter().find(|sentence| sentence.lead.starts_with(lead)) {
+            let explained = sentences(Lang::En, &event, history, &session.view_at(index + 1));
+            if let Some(sentence) = explained.iter().find(|sentence| sentence.lead.starts_with(lead)) {
                 let line = sentence.line?;
                 return line.rule.text(Lang::En).lines().nth(line.line.into()).map(str::trim);
             }
@@ -86,7 +86,7 @@ fn marked_in(texts: &mut dyn Iterator<Item = &str>, lead: &str) -> Option<&'stat
 }
 
 #[test]
-fn the_line_marked_is_the_one_that_was_applied() {
+fn highlights_the_line_that_the_node_executed() {
     assert_eq!(marked("n1 needs no more promises for 1.n1."), Some("if I no longer collect for b: ignore it"));
     assert_eq!(marked("n2 learns from n1 that “value1” is chosen."), Some("learned ← v, and stop proposing"));
     assert_eq!(marked("n1 counts the promise of its own acceptor"), Some("add it to the promises; too few: wait"));
@@ -108,12 +108,12 @@ fn every_step_of_a_log_protocol_highlights_a_rule() {
         session.play_out();
         let history = session.history();
         for (index, event) in history.events().enumerate() {
-            let told = sentences(Lang::En, &event, history, &session.view_at(index + 1));
+            let explained = sentences(Lang::En, &event, history, &session.view_at(index + 1));
             let is_external = matches!(
                 event.what,
                 EventKind::Rewired { .. } | EventKind::Set(_) | EventKind::Paused(_) | EventKind::Woke
             );
-            assert!(is_external || told[0].line.is_some(), "{}: {:?}", entry.name, told[0]);
+            assert!(is_external || explained[0].line.is_some(), "{}: {:?}", entry.name, explained[0]);
         }
     }
 }
@@ -148,8 +148,8 @@ fn rare_events_highlight_their_rule() {
     };
     // n1 is removed from the voters and receives a request before it resigns.
     let voted_out = "alpha 1\nat 10 fire n1\nat 90 propose c1 \"-n1\"\nat 160 propose c4 \"x=2\"\nrun 140";
-    let told = marked("multipaxos", voted_out, "n1 cannot propose the command yet.");
-    assert_eq!(told, Some("the leader proposes where that is known"));
+    let explained = marked("multipaxos", voted_out, "n1 cannot propose the command yet.");
+    assert_eq!(explained, Some("the leader proposes where that is known"));
     // n2 becomes leader and learns from a promise that it was removed from the voters.
     let leads_not = "alpha 1\nat 10 fire n1\nat 80 cut n1--n2\nat 90 propose c1 \"-n2\"\nat 200 heal n1--n2\nat 201 fire n2\n\
                      at 226 hold n3->n2 promise 2.n2\nat 260 release n3->n2 promise 2.n2\nrun 120";
@@ -157,8 +157,8 @@ fn rare_events_highlight_their_rule() {
     // n1 is not in sync when x=2 is broadcast.
     let elected = "at 10 fire n1 notify\nfire n2 notify\nfire n3 notify\n";
     let cut_off = format!("{elected}at 300 propose c3 \"x=1\"\nat 400 break n1--n3\nat 526 propose c3 \"x=2\"\nrun 50");
-    let told = marked("zab", &cut_off, "n3 has nothing to bring n1 up with");
-    assert_eq!(told, Some("z is mine: DIFF, and what follows"));
+    let explained = marked("zab", &cut_off, "n3 has nothing to bring n1 up with");
+    assert_eq!(explained, Some("z is mine: DIFF, and what follows"));
     assert_eq!(marked("zab", elected, "n3 is elected"), Some("that is my leader (maybe I am)"));
     assert_eq!(marked("zab", elected, "n1 tells every voter"), Some("now and then: tell it again"));
 }
@@ -170,14 +170,17 @@ fn an_election_by_oracle_is_attributed_to_the_oracle() {
     );
     session.play_to(100);
     let history = session.history();
-    let told = |lang: Lang| -> Vec<String> {
+    let explained = |lang: Lang| -> Vec<String> {
         let word = lang.pick("oracle", "预言者");
         let all = history.events().enumerate();
         let all = all.flat_map(|(index, event)| sentences(lang, &event, history, &session.view_at(index + 1)));
         all.filter(|sentence| sentence.why.contains(word)).map(|sentence| sentence.lead).collect()
     };
-    assert_eq!(told(Lang::En)[..2], ["n1 is elected in round 1.", "n2 takes n1 for its leader, and connects to it."]);
-    assert_eq!(told(Lang::Zh).len(), told(Lang::En).len());
+    assert_eq!(
+        explained(Lang::En)[..2],
+        ["n1 is elected in round 1.", "n2 takes n1 for its leader, and connects to it."]
+    );
+    assert_eq!(explained(Lang::Zh).len(), explained(Lang::En).len());
 }
 
 #[test]
@@ -190,11 +193,11 @@ fn a_send_on_a_broken_connection_is_explained() {
     let vanishes = |index: &usize| history.event(*index).is_some_and(|event| !event.vanished.is_empty());
     let index = (0..history.event_count()).rev().find(vanishes).expect("a ping that went nowhere");
     let event = history.event(index).expect("an event");
-    let told = |lang| {
+    let explained = |lang| {
         let all = sentences(lang, &event, history, &session.view_at(index + 1));
         all.into_iter().find(|sentence| sentence.lead.contains("n1")).expect("a sentence")
     };
-    let (english, chinese) = (told(Lang::En), told(Lang::Zh));
+    let (english, chinese) = (explained(Lang::En), explained(Lang::Zh));
     assert!(
         english.lead.ends_with("for n1 goes nowhere.") && english.why.contains("n3 does not know that yet"),
         "{english:?}"

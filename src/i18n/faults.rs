@@ -1,6 +1,6 @@
 //! Texts for the less common faults: pauses, slow disks, forged messages and loss on a single network link.
 //!
-//! A new fault brings its own catalogue, an entry in `describe`, and an entry in one of the menus below.
+//! A new fault needs its own catalogue, an entry in `describe`, and an entry in one of the menus below.
 
 use super::Lang;
 use super::fill::{catalogue, fill};
@@ -53,7 +53,7 @@ catalogue! {
     }
 }
 
-/// The texts from which every view renders a command and its general event.
+/// The texts that all views use for a fault's command and for the resulting event.
 #[derive(Default)]
 pub struct FaultDescription {
     /// A short phrase for the command, such as `pause n1 for 40 ticks`.
@@ -89,7 +89,7 @@ pub fn describe(lang: Lang, command: &Command) -> FaultDescription {
             let (lead, why) = disk_set(lang, *node, *ticks);
             FaultDescription { name, lead, why, mark: None }
         }
-        // `naming` names the common commands. They are listed so that a new fault cannot go without texts.
+        // `naming` handles these commands. Listing them makes a new fault without texts a compile error.
         Command::Propose { .. }
         | Command::Deliver { .. }
         | Command::Drop(_)

@@ -1,7 +1,8 @@
 //! The texts of the user interface, in English and Simplified Chinese.
 //!
 //! Each part of the page has a catalogue, which is a struct of templates with one constant per language. A missing
-//! translation is a compile error.
+//! translation is a compile error. [`fill`](mod@fill) describes the template syntax. A protocol's own texts are in its
+//! `words` module.
 
 pub mod actions;
 pub mod chaos;

@@ -12,10 +12,10 @@ pub(crate) trait Names {
     /// Returns the protocol's display name.
     fn title(lang: Lang) -> &'static str;
 
-    /// Returns the row of a kind that this protocol introduces. A reused kind keeps the row of the earlier protocol.
+    /// Returns the name and appearance of a message kind that this protocol introduces, rather than reuses.
     fn kind_row(kind: Kind, lang: Lang) -> Option<KindRow>;
 
-    /// Returns the text that replaces the ballot and slot in a message's title, for a kind that has a row here.
+    /// Returns the text that replaces the ballot and slot in a message's title, for a kind introduced here.
     fn subject(_label: &Label, _lang: Lang) -> Option<String> {
         None
     }
@@ -97,7 +97,7 @@ impl KindRow {
     }
 }
 
-/// Returns a kind's row and the protocol that introduces the kind.
+/// Returns a message kind's name and appearance, and the protocol that introduces the kind.
 fn find_row(kind: Kind, lang: Lang) -> Option<(ProtocolName, KindRow)> {
     let row_in = |protocol| with_protocol!(protocol, P => <P as Names>::kind_row(kind, lang));
     ProtocolName::ALL.into_iter().find_map(|protocol| Some((protocol, row_in(protocol)?)))
@@ -107,7 +107,7 @@ pub(crate) fn kind_row(kind: Kind, lang: Lang) -> KindRow {
     find_row(kind, lang).map_or_else(|| KindRow::new(kind.word(), "•", Outline::Square, "kind-request"), |(_, row)| row)
 }
 
-/// Returns a kind's row for callers that do not need the translated name.
+/// Returns a message kind's appearance, for callers that do not need the translated name.
 pub(crate) fn kind_style(kind: Kind) -> KindRow {
     kind_row(kind, Lang::En)
 }

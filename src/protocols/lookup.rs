@@ -1,4 +1,4 @@
-//! Answers questions about a protocol from its spec.
+//! Looks up a protocol's features, message kinds, timers and properties in its spec.
 
 use super::ProtocolName;
 use super::spec::Workload;

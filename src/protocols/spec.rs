@@ -1,9 +1,9 @@
-//! The plain facts about a protocol. Each protocol's `spec.rs` defines them as `SPEC`, and its node type as `Node`.
+//! The static description of a protocol. Each protocol's `spec.rs` defines the constant `SPEC` and the type `Node`.
 
 use crate::engine::node::{Kind, MAX_VALUE_CHARS, TimerName, Variant};
 use crate::engine::world::Property;
 
-/// What users ask a protocol for.
+/// The kind of request that a protocol serves.
 #[derive(Clone, Copy)]
 pub(crate) enum Workload {
     /// One decision. Users propose values at the nodes.
@@ -22,12 +22,12 @@ pub(crate) struct Spec {
     /// The timers that `fire` can name without an argument.
     pub timers: &'static [TimerName],
     pub mistakes: &'static [Variant],
-    /// Most important first.
+    /// The safety properties, most important first.
     pub properties: &'static [Property],
     /// The settings that this protocol accepts in addition to the common ones. `election` also gives the protocol a
     /// leader oracle, which searches use.
     pub settings: &'static [&'static str],
-    /// If the protocol uses connections, the kinds that travel outside them.
+    /// The message kinds that are sent as datagrams, or `None` if the protocol uses no connections at all.
     pub connections_except: Option<&'static [Kind]>,
     /// Whether every step must refine Lamport's Voting specification.
     pub refines_voting: bool,

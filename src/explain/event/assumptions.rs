@@ -25,14 +25,14 @@ pub(crate) struct UntoleratedFaults {
     pub node_wiped: bool,
     /// An altered message was delivered.
     pub forged: bool,
-    /// Any other command ran that the protocols do not tolerate.
+    /// Whether another untolerated fault occurred.
     pub other: bool,
 }
 
 impl UntoleratedFaults {
     pub(super) fn up_to(event: &EventView, history: RunHistory<'_>) -> Self {
         let end = history.moments().partition_point(|moment| *moment <= event.moment);
-        let forged = history.first_forged_delivery().is_some_and(|place| place < end);
+        let forged = history.first_forged_delivery().is_some_and(|index| index < end);
         let other = history.first_untolerated_command().is_some_and(|index| index < end);
         let mut faults = Self { forged, other, ..Self::default() };
         for noted in history.noted().iter().take_while(|noted| noted.place < end).filter(|noted| noted.fault) {
@@ -47,7 +47,7 @@ impl UntoleratedFaults {
     }
 }
 
-/// What an acceptor must write before it answers.
+/// The write that an acceptor must persist before it replies.
 pub(crate) enum AcceptorWrite {
     Promise,
     /// A vote, with its slot if the protocol keeps a log.

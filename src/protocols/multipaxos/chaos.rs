@@ -1,4 +1,4 @@
-//! What chaos runs request, and the progress that they expect once all faults have healed.
+//! The progress that chaos runs expect of Multi-Paxos once all faults have healed.
 
 use super::{MultiPaxos, MultiPaxosRole};
 use crate::chaos::liveness::Liveness;

@@ -47,32 +47,33 @@ impl KeepsLog for KeyValuePaxos {
             Some(Write::Snapshot(snapshot)) => first..snapshot.up_to,
             _ => 0..ledger.votes().end(),
         };
-        let here = |slot| world.host(server).and_then(|host| host.disk.vote(slot)).map(|vote| vote.entry.value());
-        let taken = |slot: Slot| {
-            let here = here(slot);
+        let stored_value =
+            |slot| world.host(server).and_then(|host| host.disk.vote(slot)).map(|vote| vote.entry.value());
+        let removed_from = |slot: Slot| {
+            let stored_value = stored_value(slot);
             let cast = ledger.votes().of(slot).filter(move |cast| cast.acceptor == server);
-            let gone = cast.map(|cast| &cast.vote.value).filter(move |value| Some(*value) != here.as_ref());
-            let is_done = move |value: &Value| ledger.learned().of(slot).any(|learned| learned.value == *value);
-            let commands = gone.filter(move |value| !is_done(value) && ClientCommand::number_of(value).is_some());
+            let gone = cast.map(|cast| &cast.vote.value).filter(move |value| Some(*value) != stored_value.as_ref());
+            let is_learned = move |value: &Value| ledger.learned().of(slot).any(|learned| learned.value == *value);
+            let commands = gone.filter(move |value| !is_learned(value) && ClientCommand::number_of(value).is_some());
             commands.map(move |value| (slot, value.clone()))
         };
-        slots.flat_map(taken).collect()
+        slots.flat_map(removed_from).collect()
     }
 
     fn contains_command(disk: &Durable<KeyValue>, slot: Slot, command: &Value) -> bool {
-        let is_it = |vote: &SlotVote| vote.entry.value() == *command;
-        disk.vote(slot).is_some_and(is_it) || disk.votes_from(disk.first()).any(|(_, vote)| is_it(vote))
+        let has_command = |vote: &SlotVote| vote.entry.value() == *command;
+        disk.vote(slot).is_some_and(has_command) || disk.votes_from(disk.first()).any(|(_, vote)| has_command(vote))
     }
 }
 
 impl Viewable for KeyValuePaxos {
     type Lost = LogLossTracker;
 
-    /// Asks the server that has applied the most slots.
+    /// Returns the voters according to the running server that has applied the most slots.
     fn voters(world: &World<Self>) -> Vec<NodeId> {
         let servers = NodeId::all(world.node_count()).filter_map(|id| world.host(id)?.running.as_ref()?.node.server());
-        let most = servers.max_by_key(|server| server.commit());
-        let known = most.map_or(&[][..], |server| server.voters_of(server.commit()));
+        let most_advanced = servers.max_by_key(|server| server.commit());
+        let known = most_advanced.map_or(&[][..], |server| server.voters_of(server.commit()));
         if known.is_empty() { NodeId::all(world.node_count()).collect() } else { known.to_vec() }
     }
 
@@ -90,26 +91,26 @@ impl Viewable for KeyValuePaxos {
     }
 
     fn content(message: &Message<KeyValue>) -> MessageContent {
-        let nothing = MessageContent::default();
+        let empty = MessageContent::default();
         match message {
             Message::Prepare { from, .. } | Message::Fetch { from, .. } => {
-                MessageContent { slot: Some(*from), ..nothing }
+                MessageContent { slot: Some(*from), ..empty }
             }
             Message::Promise { snapshot, votes, .. } => MessageContent {
                 votes: Some(votes.len()),
                 snapshot: snapshot.as_ref().map(|snapshot| snapshot.up_to),
-                ..nothing
+                ..empty
             },
-            Message::Refuse { promised, .. } => MessageContent { higher: Some(*promised), ..nothing },
+            Message::Refuse { promised, .. } => MessageContent { higher: Some(*promised), ..empty },
             Message::Accept { entry, commit, .. } => {
-                MessageContent { value: Some(entry.value()), slot: Some(*commit), ..nothing }
+                MessageContent { value: Some(entry.value()), slot: Some(*commit), ..empty }
             }
-            Message::Accepted { entry, .. } => MessageContent { value: Some(entry.value()), ..nothing },
-            Message::Heartbeat { commit, .. } => MessageContent { slot: Some(*commit), ..nothing },
-            Message::Granted { .. } => nothing,
-            Message::Install { snapshot, .. } => MessageContent { snapshot: Some(snapshot.up_to), ..nothing },
-            Message::Request { command, .. } => MessageContent { value: Some(command.operation.clone()), ..nothing },
-            Message::Reply { answer, .. } => MessageContent { value: answer.clone(), ..nothing },
+            Message::Accepted { entry, .. } => MessageContent { value: Some(entry.value()), ..empty },
+            Message::Heartbeat { commit, .. } => MessageContent { slot: Some(*commit), ..empty },
+            Message::Granted { .. } => empty,
+            Message::Install { snapshot, .. } => MessageContent { snapshot: Some(snapshot.up_to), ..empty },
+            Message::Request { command, .. } => MessageContent { value: Some(command.operation.clone()), ..empty },
+            Message::Reply { answer, .. } => MessageContent { value: answer.clone(), ..empty },
         }
     }
 
@@ -139,17 +140,17 @@ impl Viewable for KeyValuePaxos {
             Some(_) => majority(voter_count),
             None => world.config().quorums.phase1,
         };
-        let led = |id: NodeId| match role(id)? {
+        let quorum_of = |id: NodeId| match role(id)? {
             MultiPaxosRole::Leader(leader) => {
-                let with_it = |id: &NodeId| world.ledger().highest(*id) == Some(leader.ballot);
-                let members: Vec<_> = voters.iter().copied().filter(with_it).collect();
+                let supports_leader = |id: &NodeId| world.ledger().highest(*id) == Some(leader.ballot);
+                let members: Vec<_> = voters.iter().copied().filter(supports_leader).collect();
                 // A deposed leader has no quorum once a majority has moved to a higher ballot.
                 let is_quorum = members.len() >= usize::from(need);
                 is_quorum.then_some(QuorumView { ballot: leader.ballot, votes: false, members, voter_count })
             }
             _ => None,
         };
-        world.ids().filter_map(led).collect()
+        world.ids().filter_map(quorum_of).collect()
     }
 
     fn log(world: &World<Self>) -> Option<LogView> {

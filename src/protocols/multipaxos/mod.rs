@@ -351,8 +351,8 @@ impl<S: StateMachine> Protocol for MultiPaxos<S> {
         }
     }
 
-    fn has_entry(disk: &Durable<S>, place: Slot) -> bool {
-        place < disk.first() || disk.vote(place).is_some()
+    fn has_entry(disk: &Durable<S>, slot: Slot) -> bool {
+        slot < disk.first() || disk.vote(slot).is_some()
     }
 
     fn membership(config: &Config) -> Option<Membership> {

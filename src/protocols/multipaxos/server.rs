@@ -185,7 +185,7 @@ impl<S: StateMachine> Server<S> {
         }
         out.send(from, Message::Accepted { ballot, slot, entry });
         self.raise_commit(config, ballot, commit, out);
-        // This also clears `fetched` once the server has caught up.
+        // This also clears `fetch_end` once the server has caught up.
         if self.fetch_end.is_some_and(|end| self.commit >= end.min(commit)) {
             self.fetch_missing(from, ballot, commit, out);
         }

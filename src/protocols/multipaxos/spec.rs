@@ -15,7 +15,7 @@ pub(crate) const SPEC: Spec = Spec {
 };
 
 impl Kind {
-    /// Every kind of Multi-Paxos.
+    /// The message kinds of Multi-Paxos.
     pub const MULTIPAXOS: [Kind; 11] = [
         Kind::Prepare,
         Kind::Promise,

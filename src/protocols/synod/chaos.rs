@@ -1,4 +1,4 @@
-//! What chaos runs request, and the progress that they expect once all faults have healed.
+//! Synod's requests for chaos runs, and the progress expected once all faults have healed.
 
 use super::Synod;
 use crate::chaos::ChaosFailure;

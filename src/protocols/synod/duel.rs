@@ -52,8 +52,8 @@ impl<P: Protocol> Lasso<P> {
 fn is_later<P: Protocol>(before: &World<P>, after: &World<P>, rounds: u32) -> bool {
     let at = |world: &World<P>, rounds| {
         let renaming = Relabeling::of_rounds(world.node_count(), rounds);
-        let places = world.ids().filter_map(|id| Some(world.host(id)?.renamed(&renaming)));
-        (places.collect::<Vec<_>>(), world.network().renamed(&renaming), world.cuts().clone())
+        let hosts = world.ids().filter_map(|id| Some(world.host(id)?.renamed(&renaming)));
+        (hosts.collect::<Vec<_>>(), world.network().renamed(&renaming), world.cuts().clone())
     };
     at(before, rounds) == at(after, 0)
 }

@@ -255,9 +255,9 @@ mod tests {
     fn a_repeated_notification_decides_only_once() {
         let blue = vote(1, 2, "blue");
         let decide = Effect::Decide { slot: ONLY_SLOT, value: blue.value.clone() };
-        let told = Effect::Explain(Reason::LearnedByNotification { from: node(2), vote: blue.clone() });
+        let notified = Effect::Explain(Reason::LearnedByNotification { from: node(2), vote: blue.clone() });
         let once = vec![Received::Chosen(2, blue.clone())];
-        let learner = check(Learning::Notification, once, true, vec![told, decide]);
+        let learner = check(Learning::Notification, once, true, vec![notified, decide]);
         assert_eq!(learner.learned(), Some(&LearnedDecision { vote: blue.clone(), told: DecisionSource::By(node(2)) }));
         let again = Effect::Explain(Reason::KnownAlready { from: node(3), vote: blue.clone() });
         let twice = vec![Received::Chosen(2, blue.clone()), Received::Chosen(3, blue)];

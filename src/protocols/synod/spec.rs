@@ -17,7 +17,7 @@ pub(crate) const SPEC: Spec = Spec {
 };
 
 impl Kind {
-    /// The kinds of the Synod protocol, in the order in which a ballot uses them.
+    /// The message kinds of the Synod protocol, in the order in which a ballot uses them.
     pub const SYNOD: [Kind; 6] =
         [Kind::Prepare, Kind::Promise, Kind::Refuse, Kind::Accept, Kind::Accepted, Kind::Chosen];
 }

@@ -1,4 +1,4 @@
-//! What chaos runs request, and the progress that they expect once all faults have healed.
+//! Zab's requests for chaos runs, and the progress expected once all faults have healed.
 
 use super::scenario::ScenarioService;
 use super::{Service, Zab, ZabRole};

@@ -477,7 +477,7 @@ impl ZabExplainer<'_> {
             Reason::Mistake(variant) => self.mistake_made(*variant),
             Reason::Client(reason) => self.explain_client(reason, words.answered_why),
             Reason::Stale { from } => self.stale(from),
-            // The service and the function for each phase handle the other reasons.
+            // Unreachable: the service explains its own reasons, and `explain` routes the rest by phase.
             _ => self.sentence(("", ""), &[], ZabRule::Deliver, 0, 0),
         }
     }

@@ -20,7 +20,7 @@ use crate::session::{
 
 /// A service on top of Zab that can be displayed.
 pub(crate) trait ViewableService: ScenarioService {
-    fn service_data(state: &Self::State, desk: Option<&Self::Desk>) -> ServiceData;
+    fn service_data(state: &Self::State, service_memory: Option<&Self::Desk>) -> ServiceData;
     /// `asked` is the client's request count. `client` is `None` while the client is down.
     fn client(asked: u32, client: Option<&Self::Client>) -> ClientView;
     fn content(talk: &Self::Talk) -> MessageContent;
@@ -44,14 +44,14 @@ pub(crate) struct ServiceData {
 }
 
 impl ReasonView {
-    /// Returns the reason of the broadcast layer, which contains those of its services.
+    /// Returns the Zab reason, if this is one. A service's reasons are wrapped in a Zab reason.
     pub(crate) fn broadcast(&self) -> Option<&Reason> {
         if let Self::Zab(reason) = self { Some(reason) } else { None }
     }
 }
 
 impl ViewableService for KeyValue {
-    fn service_data(state: &Applied<KeyValue>, _desk: Option<&()>) -> ServiceData {
+    fn service_data(state: &Applied<KeyValue>, _service_memory: Option<&()>) -> ServiceData {
         ServiceData { store: store(state), tree: None }
     }
 
@@ -95,24 +95,24 @@ impl<S: ViewableService> KeepsLog for Zab<S> {
         _first: Slot,
         world: &World<Self>,
     ) -> Vec<(Slot, Value)> {
-        let facts = world.ledger().broadcasts();
+        let broadcasts = world.ledger().broadcasts();
         // Installing a snapshot can discard transactions of any epoch.
-        let behind = match by {
+        let kept_up_to = match by {
             Some(Write::Truncated(zxid)) => *zxid,
             _ => Zxid::default(),
         };
         let has = |txn: &Transaction| {
             let zxid = Zxid::new(txn.epoch, txn.counter);
-            world.host(server).is_some_and(|place| place.disk.has(zxid))
+            world.host(server).is_some_and(|host| host.disk.has(zxid))
         };
-        let logged = facts.logged_above((behind.epoch, behind.counter)).filter(|(_, by)| *by == server);
-        let gone = logged.map(|(txn, _)| txn).filter(|txn| facts.done(&txn.value).is_none() && !has(txn));
-        gone.filter_map(|txn| Some((facts.place_of(txn)?, txn.value.clone()))).collect()
+        let logged = broadcasts.logged_above((kept_up_to.epoch, kept_up_to.counter)).filter(|(_, by)| *by == server);
+        let gone = logged.map(|(txn, _)| txn).filter(|txn| broadcasts.done(&txn.value).is_none() && !has(txn));
+        gone.filter_map(|txn| Some((broadcasts.place_of(txn)?, txn.value.clone()))).collect()
     }
 
     fn contains_command(disk: &Durable<S>, slot: Slot, command: &Value) -> bool {
-        let is_it = |txn: &ZabTxn| txn.command.value() == *command;
-        disk.at(slot).is_some_and(is_it) || disk.log().any(is_it)
+        let has_command = |txn: &ZabTxn| txn.command.value() == *command;
+        disk.at(slot).is_some_and(has_command) || disk.log().any(has_command)
     }
 }
 
@@ -123,39 +123,39 @@ impl<S: ViewableService> Viewable for Zab<S> {
         NodeId::all(world.node_count()).filter(|id| world.config().is_voter(*id)).collect()
     }
 
-    fn node_details(id: NodeId, place: &NodeHost<Self>, config: &Config, _voters: &[NodeId]) -> NodeDetails {
-        let node = place.running.as_ref().map(|running| &running.node);
+    fn node_details(id: NodeId, host: &NodeHost<Self>, config: &Config, _voters: &[NodeId]) -> NodeDetails {
+        let node = host.running.as_ref().map(|running| &running.node);
         NodeDetails {
-            server: (!id.is_client()).then(|| server(id, config, &place.disk, node.and_then(Self::server))),
-            client: id.is_client().then(|| S::client(place.disk.asked, node.and_then(Self::client))),
+            server: (!id.is_client()).then(|| server(id, config, &host.disk, node.and_then(Self::server))),
+            client: id.is_client().then(|| S::client(host.disk.asked, node.and_then(Self::client))),
             ..NodeDetails::default()
         }
     }
 
     fn content(message: &Message<S>) -> MessageContent {
-        let nothing = MessageContent::default();
+        let empty = MessageContent::default();
         let of_txn = |txn: &ZabTxn| MessageContent {
             value: Some(txn.transaction().value),
             zxid: Some(txn.zxid),
             ..MessageContent::default()
         };
         match message {
-            Message::Notification { state, vote, .. } => MessageContent { vote: Some((*state, *vote)), ..nothing },
+            Message::Notification { state, vote, .. } => MessageContent { vote: Some((*state, *vote)), ..empty },
             Message::AckEpoch { current, last } => {
-                MessageContent { current_epoch: Some(*current), zxid: Some(*last), ..nothing }
+                MessageContent { current_epoch: Some(*current), zxid: Some(*last), ..empty }
             }
             Message::Diff { to: zxid }
             | Message::Trunc { to: zxid }
             | Message::Ack { zxid }
             | Message::UpToDate { committed: zxid }
-            | Message::Commit { zxid } => MessageContent { zxid: Some(*zxid), ..nothing },
+            | Message::Commit { zxid } => MessageContent { zxid: Some(*zxid), ..empty },
             Message::Snap { history, to } => {
-                MessageContent { snapshot: Some(history.count()), zxid: Some(*to), ..nothing }
+                MessageContent { snapshot: Some(history.count()), zxid: Some(*to), ..empty }
             }
             Message::Proposal { txn } | Message::Inform { txn } => of_txn(txn),
             Message::Talk(talk) => S::content(talk),
             Message::FollowerInfo { .. } | Message::LeaderInfo { .. } | Message::NewLeader { .. } | Message::Ping => {
-                nothing
+                empty
             }
         }
     }
@@ -194,7 +194,7 @@ impl<S: ViewableService> Viewable for Zab<S> {
 
     /// Returns the quorum behind each leader's epoch.
     fn leader_quorums(world: &World<Self>) -> Vec<QuorumView> {
-        let led = |id: NodeId| {
+        let quorum_of = |id: NodeId| {
             let server = world.host(id)?.running.as_ref()?.node.server()?;
             let ZabRole::Leading(leading) = server.role() else { return None };
             let members = supporters(world.config(), id, leading);
@@ -208,30 +208,30 @@ impl<S: ViewableService> Viewable for Zab<S> {
                 voter_count,
             })
         };
-        NodeId::all(world.node_count()).filter_map(led).collect()
+        NodeId::all(world.node_count()).filter_map(quorum_of).collect()
     }
 
     fn log(world: &World<Self>) -> Option<LogView> {
-        let facts = world.ledger().broadcasts();
+        let broadcasts = world.ledger().broadcasts();
         let servers: Vec<_> = NodeId::all(world.node_count()).filter_map(|id| Some((id, world.host(id)?))).collect();
-        let count = |place: &NodeHost<Self>| {
-            let server = place.running.as_ref().and_then(|running| running.node.server());
-            server.map_or(place.disk.count(), |server| server.disk().count())
+        let count = |host: &NodeHost<Self>| {
+            let server = host.running.as_ref().and_then(|running| running.node.server());
+            server.map_or(host.disk.count(), |server| server.disk().count())
         };
-        let end = servers.iter().map(|(_, place)| count(place)).max().unwrap_or_default();
-        let mut end = end.max(facts.delivered().end());
+        let end = servers.iter().map(|(_, host)| count(host)).max().unwrap_or_default();
+        let mut end = end.max(broadcasts.delivered().end());
         // Truncated entries may lie past the end of every remaining log.
-        while servers.iter().any(|(id, server)| matches!(cell(server, *id, end, facts), CellView::Gone { .. })) {
+        while servers.iter().any(|(id, server)| matches!(cell(server, *id, end, broadcasts), CellView::Gone { .. })) {
             end += 1;
         }
         let from = first_shown(end);
-        let slot = |place: Slot| SlotView {
-            chosen: Self::chosen_in(place, world.ledger(), Self::quorums(world.config()))
+        let slot_view = |slot: Slot| SlotView {
+            chosen: Self::chosen_in(slot, world.ledger(), Self::quorums(world.config()))
                 .first()
                 .and_then(|chosen| EntryView::from_value(&chosen.vote.value)),
-            servers: servers.iter().map(|(id, server)| cell(server, *id, place, facts)).collect(),
+            servers: servers.iter().map(|(id, server)| cell(server, *id, slot, broadcasts)).collect(),
         };
-        Some(LogView { from, slots: (from..end).map(slot).collect() })
+        Some(LogView { from, slots: (from..end).map(slot_view).collect() })
     }
 }
 
@@ -310,47 +310,47 @@ fn role<S: ViewableService>(id: NodeId, config: &Config, server: &Server<S>) -> 
     }
 }
 
-fn cell<S: ViewableService>(place: &NodeHost<Zab<S>>, id: NodeId, at: Slot, facts: &Broadcasts) -> CellView {
-    let server = place.running.as_ref().and_then(|running| running.node.server());
-    let delivered = server.map_or(place.disk.snapshot().count, Server::delivered);
-    match place.disk.at(at) {
-        _ if at < place.disk.first() => CellView::Snapshot,
+fn cell<S: ViewableService>(host: &NodeHost<Zab<S>>, id: NodeId, slot: Slot, broadcasts: &Broadcasts) -> CellView {
+    let server = host.running.as_ref().and_then(|running| running.node.server());
+    let delivered = server.map_or(host.disk.snapshot().count, Server::delivered);
+    match host.disk.at(slot) {
+        _ if slot < host.disk.first() => CellView::Snapshot,
         Some(txn) => CellView::Vote {
-            ballot: ballot(&txn.transaction(), facts),
+            ballot: ballot(&txn.transaction(), broadcasts),
             counter: Some(txn.zxid.counter),
             entry: EntryView::from_command(&txn.command),
-            applied: at < delivered,
+            applied: slot < delivered,
         },
-        None => match server.and_then(|server| server.disk().at(at)) {
+        None => match server.and_then(|server| server.disk().at(slot)) {
             Some(txn) => CellView::Late {
-                ballot: ballot(&txn.transaction(), facts),
+                ballot: ballot(&txn.transaction(), broadcasts),
                 counter: Some(txn.zxid.counter),
                 entry: EntryView::from_command(&txn.command),
-                applied: at < delivered,
+                applied: slot < delivered,
             },
-            None => removed_cell(place, id, at, facts).unwrap_or(CellView::Empty),
+            None => removed_cell(host, id, slot, broadcasts).unwrap_or(CellView::Empty),
         },
     }
 }
 
-/// The epoch of a transaction and its primary.
-fn ballot(transaction: &Transaction, facts: &Broadcasts) -> Ballot {
-    Ballot::new(transaction.epoch, facts.primary_of(transaction).unwrap_or(NodeId::FIRST))
+/// Represents a transaction's epoch and primary as a ballot.
+fn ballot(transaction: &Transaction, broadcasts: &Broadcasts) -> Ballot {
+    Ballot::new(transaction.epoch, broadcasts.primary_of(transaction).unwrap_or(NodeId::FIRST))
 }
 
 /// Finds a transaction that the server once logged in this slot and no longer has.
 fn removed_cell<S: ViewableService>(
-    place: &NodeHost<Zab<S>>,
+    host: &NodeHost<Zab<S>>,
     id: NodeId,
-    at: Slot,
-    facts: &Broadcasts,
+    slot: Slot,
+    broadcasts: &Broadcasts,
 ) -> Option<CellView> {
     let zxid = |transaction: &Transaction| Zxid::new(transaction.epoch, transaction.counter);
-    let is_gone = |one: &&Transaction| facts.has_logged(id, one) && !place.disk.has(zxid(one));
-    let transaction = facts.broadcast_at(at).find(is_gone)?;
+    let is_gone = |one: &&Transaction| broadcasts.has_logged(id, one) && !host.disk.has(zxid(one));
+    let transaction = broadcasts.broadcast_at(slot).find(is_gone)?;
     let counter = Some(transaction.counter);
     Some(CellView::Gone {
-        ballot: ballot(transaction, facts),
+        ballot: ballot(transaction, broadcasts),
         counter,
         entry: EntryView::from_value(&transaction.value)?,
     })

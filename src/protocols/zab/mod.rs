@@ -400,8 +400,8 @@ impl<S: Service> Protocol for Zab<S> {
         }
     }
 
-    fn has_entry(disk: &Durable<S>, place: Slot) -> bool {
-        place < disk.count()
+    fn has_entry(disk: &Durable<S>, slot: Slot) -> bool {
+        slot < disk.count()
     }
 
     /// Discards client state that cannot affect a search, such as the attempt counter.

@@ -78,8 +78,8 @@ pub trait Service: Clone + Default + Ord + Hash + Debug {
     /// Handles a service message at a server.
     fn hear(server: &mut Server<Self>, config: &Config, from: NodeId, talk: Self::Talk, out: &mut Effects<Zab<Self>>);
 
-    /// Applies the committed transaction in slot `place`.
-    fn deliver(server: &mut Server<Self>, config: &Config, place: u64, txn: ZabTxn, out: &mut Effects<Zab<Self>>);
+    /// Applies the committed transaction in `slot`.
+    fn deliver(server: &mut Server<Self>, config: &Config, slot: u64, txn: ZabTxn, out: &mut Effects<Zab<Self>>);
 
     /// Called when a server starts serving, as the primary or as a learner.
     fn open(_server: &mut Server<Self>, _out: &mut Effects<Zab<Self>>) {}

@@ -19,7 +19,7 @@ pub(crate) const SPEC: Spec = Spec {
 };
 
 impl Kind {
-    /// Every kind of Zab, phase by phase.
+    /// The message kinds of Zab, ordered by phase.
     pub const ZAB: [Kind; 16] = [
         Kind::Notification,
         Kind::FollowerInfo,

@@ -1,4 +1,4 @@
-//! Everything that ZooKeeper uses of Zab. The other files of this folder import it from here.
+//! Re-exports the Zab items that ZooKeeper uses. ZooKeeper's other modules import them from here.
 
 pub(crate) use crate::protocols::zab::Zxid;
 pub(super) use crate::protocols::zab::chaos::ServiceLiveness;

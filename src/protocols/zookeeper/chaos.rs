@@ -1,4 +1,4 @@
-//! What chaos runs request, and the progress that they expect once all faults have healed.
+//! ZooKeeper's requests for chaos runs, and the progress expected once all faults have healed.
 
 use super::broadcast::ServiceLiveness;
 use super::{Connection, ZooKeeperClient, ZooKeeperService};
@@ -23,7 +23,7 @@ impl ServiceLiveness for ZooKeeperService {
         }
     }
 
-    /// The client must also be connected, unless its session has ended.
+    /// Whether the client has no pending request, and either is connected or has no session left to resume.
     fn is_content(client: &ZooKeeperClient) -> bool {
         client.waiting().is_empty() && matches!(client.connection(), Connection::Up | Connection::Over)
     }

@@ -33,7 +33,7 @@ impl Explain for ZooKeeper {
 
     fn released(context: &EventExplainer<'_>, message: &TraceView) -> Option<Sentence> {
         let role = context.view.node(message.name.to).and_then(|node| node.server.as_ref()?.role.as_ref());
-        // The leader's answer is of the same kind, and moves no session.
+        // Only the request to the leader can move a session. The reply has the same kind, so check the receiver's role.
         if message.name.label.kind == Kind::Revalidate && matches!(role, Some(RoleView::Leading(_))) {
             return Some(context.released_because(message, ZooKeeperStepWords::of(context.lang).released_revalidate));
         }

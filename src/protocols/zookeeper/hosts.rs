@@ -2,10 +2,10 @@
 
 use crate::engine::node::NodeId;
 
-/// The servers that a connection string names, in its order and without repeats.
+/// Returns the servers in a connection string, in order and without duplicates.
 ///
 /// # Errors
-/// The message for the console, if the string names anything but servers of this cluster.
+/// Returns a message for the console if a host is not a server of this cluster.
 pub(crate) fn resolve_hosts(text: &str, servers: u8) -> Result<Vec<NodeId>, String> {
     let text = text.strip_suffix('/').unwrap_or(text);
     if text.contains('/') {

@@ -16,8 +16,8 @@ impl ReasonView {
 }
 
 impl ViewableService for ZooKeeperService {
-    fn service_data(state: &ReplicatedState, desk: Option<&ServerSessions>) -> ServiceData {
-        let watches = desk.map_or_else(Watches::default, |desk| desk.watches().clone());
+    fn service_data(state: &ReplicatedState, sessions: Option<&ServerSessions>) -> ServiceData {
+        let watches = sessions.map_or_else(Watches::default, |sessions| sessions.watches().clone());
         ServiceData { store: Vec::new(), tree: Some(TreeView { tree: state.tree().clone(), watches }) }
     }
 

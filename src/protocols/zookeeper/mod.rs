@@ -158,8 +158,8 @@ impl Service for ZooKeeperService {
         server.on_service_message(config, from, talk, out);
     }
 
-    fn deliver(server: &mut Server<ZooKeeperService>, config: &Config, place: u64, txn: LoggedTxn, out: &mut Out) {
-        server.apply(config, place, &txn, out);
+    fn deliver(server: &mut Server<ZooKeeperService>, config: &Config, slot: u64, txn: LoggedTxn, out: &mut Out) {
+        server.apply(config, slot, &txn, out);
     }
 
     fn open(server: &mut Server<ZooKeeperService>, out: &mut Out) {

@@ -386,7 +386,7 @@ impl Server<ZooKeeperService> {
         }
     }
 
-    // ----- what is committed
+    // ----- committed transactions
 
     /// Applies a committed transaction, fires its watches, and then answers its client.
     pub(super) fn apply(&mut self, config: &Config, slot: u64, txn: &LoggedTxn, out: &mut Out) {

@@ -11,7 +11,7 @@ pub(crate) const SPEC: Spec = Spec {
     kinds: &Kind::ZOOKEEPER,
     mistakes: &Variant::ZOOKEEPER,
     workload: Workload::Tree,
-    // Commands carry data.
+    // Higher than the default, because a command line includes paths and znode data.
     longest_value: 400,
     timers: &[
         TimerName::Notify,
@@ -28,7 +28,7 @@ pub(crate) const SPEC: Spec = Spec {
 };
 
 impl Kind {
-    /// The kinds of ZooKeeper: Zab's kinds, followed by those for client sessions.
+    /// The message kinds of ZooKeeper: Zab's, followed by those for client sessions.
     pub const ZOOKEEPER: [Kind; 21] = {
         let mut all = [Kind::Connect; 21];
         let mut index = 0;

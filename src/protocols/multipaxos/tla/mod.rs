@@ -32,7 +32,7 @@ const MODULE: TlaModule = TlaModule {
         "multipaxos/properties" => include_str!("properties.tla").to_owned(),
         _ => requests_definition(session),
     },
-    constants: |settings, allowance| {
+    constants: |settings, budget| {
         let quorums = settings.effective_quorums();
         let mut constants = vec![
             ("Servers", usize::from(settings.node_count)),
@@ -40,9 +40,9 @@ const MODULE: TlaModule = TlaModule {
             ("PromisesNeeded", usize::from(quorums.phase1)),
             ("VotesNeeded", usize::from(quorums.phase2)),
             ("Window", usize::from(settings.window)),
-            ("Ballots", usize::from(allowance.ballots)),
-            ("Crashes", usize::from(allowance.crashes)),
-            ("Wipes", usize::from(allowance.wipes)),
+            ("Ballots", usize::from(budget.ballots)),
+            ("Crashes", usize::from(budget.crashes)),
+            ("Wipes", usize::from(budget.wipes)),
         ];
         constants.extend(settings.snapshot_every.map(|slots| ("SnapshotEvery", slots as usize)));
         if let Some(membership) = settings.membership {

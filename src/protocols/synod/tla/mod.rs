@@ -19,15 +19,15 @@ const MODULE: TlaModule = TlaModule {
         };
         if word == "requests" { requests::lines(session, fields) } else { values_line(&requests::all(session)) }
     },
-    constants: |settings, allowance| {
+    constants: |settings, budget| {
         let quorums = settings.effective_quorums();
         vec![
             ("Nodes", usize::from(settings.node_count)),
             ("PromisesNeeded", usize::from(quorums.phase1)),
             ("VotesNeeded", usize::from(quorums.phase2)),
-            ("Ballots", usize::from(allowance.ballots)),
-            ("Crashes", usize::from(allowance.crashes)),
-            ("Wipes", usize::from(allowance.wipes)),
+            ("Ballots", usize::from(budget.ballots)),
+            ("Crashes", usize::from(budget.crashes)),
+            ("Wipes", usize::from(budget.wipes)),
         ]
     },
 };

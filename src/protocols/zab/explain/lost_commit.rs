@@ -1,4 +1,4 @@
-//! Finds commits that Zab lost. No server can know of them.
+//! Finds committed transactions that Zab lost. This requires the ledger, because no server can detect the loss.
 
 use crate::engine::node::{NodeId, Slot, Transaction, Value};
 use crate::engine::world::World;

@@ -17,9 +17,9 @@ impl ZabExplanations {
         let history = session.history();
         let events = history.events().enumerate();
         let all = events.flat_map(|(index, event)| sentences(lang, &event, history, &session.view_at(index + 1)));
-        let told = Self(all.map(|sentence| format!("{} {}", sentence.lead, sentence.why)).collect());
-        told.never("{");
-        told
+        let explanations = Self(all.map(|sentence| format!("{} {}", sentence.lead, sentence.why)).collect());
+        explanations.never("{");
+        explanations
     }
 
     fn zab(lines: &str) -> Self {
@@ -61,31 +61,31 @@ fn outvoted(meanwhile: &str, lang: Lang) -> ZabExplanations {
 
 #[test]
 fn trunc_after_two_wipes_says_that_a_commit_was_lost() {
-    let told = outvoted("", Lang::En);
+    let explanations = outvoted("", Lang::En);
     for lead in ["n3 makes its history", "n3 tells n1 to cut off", "n1 cuts off"] {
-        told.says(lead, "(1:3) was committed and then lost: the history of n3 lacks it. A client was told");
+        explanations.says(lead, "(1:3) was committed and then lost: the history of n3 lacks it. A client was told");
     }
-    assert!(!told.starting("n3 makes its history")[0].contains(LOST), "nothing is lost before the wipes");
-    told.says("n3 has nothing to bring n2", "just where it is to be brought");
+    assert!(!explanations.starting("n3 makes its history")[0].contains(LOST), "nothing is lost before the wipes");
+    explanations.says("n3 has nothing to bring n2", "just where it is to be brought");
     outvoted("", Lang::Zh).says("n1 截去", "（1:3）曾经提交，后来丢失了");
 }
 
 #[test]
 fn diff_over_reused_zxids_says_that_the_histories_differ() {
     let writes = ["connect", "create /a", "create /b", "create /c"].map(|line| format!("propose c2 \"{line}\"\n"));
-    let told = outvoted(&format!("{}run 200\n", writes.concat()), Lang::En);
-    told.says("n3 takes the history of n1 for a part of its own", LOST);
-    told.says("n1 is to be brought to", "the two histories differ");
+    let explanations = outvoted(&format!("{}run 200\n", writes.concat()), Lang::En);
+    explanations.says("n3 takes the history of n1 for a part of its own", LOST);
+    explanations.says("n1 is to be brought to", "the two histories differ");
 }
 
 #[test]
 fn snap_over_a_commit_says_that_it_was_lost() {
-    let told = ZabExplanations::zab(
+    let explanations = ZabExplanations::zab(
         "run 300\npropose c1 \"x=1\"\nrun 80\ncrash n1\nwipe n2\nwipe n3\nrun 300\ncrash n3\nrestart n3\nrun 400\n\
          propose c1 \"y=1\"\nrun 400\nrestart n1\nrun 200",
     );
-    told.says("n3 sends n1 its state", "“x=1” (1:1) was committed and then lost");
-    told.says("n1 takes over", LOST);
+    explanations.says("n3 sends n1 its state", "“x=1” (1:1) was committed and then lost");
+    explanations.says("n1 takes over", LOST);
 }
 
 #[test]
@@ -100,16 +100,16 @@ fn the_ledger_decides_whether_a_truncated_transaction_was_committed() {
 
 #[test]
 fn one_wiped_follower_loses_no_commit() {
-    let told = ZabExplanations::zab("run 300\npropose c1 \"x=1\"\nrun 80\nwipe n2\nrun 300\ncrash n3\nrun 300");
-    told.says("n2 makes its history", "holds all that earlier epochs committed");
-    told.never(LOST);
+    let explanations = ZabExplanations::zab("run 300\npropose c1 \"x=1\"\nrun 80\nwipe n2\nrun 300\ncrash n3\nrun 300");
+    explanations.says("n2 makes its history", "holds all that earlier epochs committed");
+    explanations.never(LOST);
 }
 
 #[test]
 fn an_observer_does_not_stand_for_election() {
-    let told = ZabExplanations::zab("nodes 4\nobservers 1\nrun 300\ncrash n3\nrun 50");
-    told.says("n4 looks for a leader", "An observer cannot be elected");
-    told.says("n1 looks for a leader", "It votes for itself");
+    let explanations = ZabExplanations::zab("nodes 4\nobservers 1\nrun 300\ncrash n3\nrun 50");
+    explanations.says("n4 looks for a leader", "An observer cannot be elected");
+    explanations.says("n1 looks for a leader", "It votes for itself");
 }
 
 #[test]
@@ -138,10 +138,10 @@ fn a_lost_commit_is_found_when_the_leader_has_its_slot_only_in_a_snapshot() {
     let text = "paxos 1\nprotocol zab\nseed 1\nclients 2\nrun 300\npropose c1 \"x=1\"\nrun 80\n\
                 crash n1\nwipe n2\nwipe n3\nrun 300\ncrash n3\nrestart n3\nrun 400\npropose c2 \"y=1\"\nrun 400\n\
                 wipe n2\nrun 400\nwipe n3\nrun 400\nrestart n1\nrun 200";
-    let told = ZabExplanations::of(text, Lang::En);
+    let explanations = ZabExplanations::of(text, Lang::En);
     for lead in ["n2 makes its history", "n2 sends n1 its state", "n1 takes over"] {
-        told.says(lead, "“x=1” (1:1) was committed and then lost");
+        explanations.says(lead, "“x=1” (1:1) was committed and then lost");
     }
-    told.never("“y=1” (2:1) was committed and then lost");
+    explanations.never("“y=1” (2:1) was committed and then lost");
     ZabExplanations::of(text, Lang::Zh).says("n2 把自己的历史", "（1:1）曾经提交，后来丢失了");
 }

@@ -20,14 +20,14 @@ const MODULE: TlaModule = TlaModule {
         "requests" => {
             requests::lines(session, |client, value| requests::common_fields(client, value) + ", " + &fields(value))
         }
-        piece => broadcast(piece),
+        fragment => broadcast(fragment),
     },
     constants,
 };
 
 /// Returns the template fragment with this name.
-fn broadcast(piece: &str) -> String {
-    let text = match piece {
+fn broadcast(fragment: &str) -> String {
+    let text = match fragment {
         "broadcast/ground" => include_str!("broadcast/ground.tla"),
         "broadcast/histories" => include_str!("broadcast/histories.tla"),
         "broadcast/phases" => include_str!("broadcast/phases.tla"),
@@ -49,7 +49,7 @@ fn holds(session: &Session, word: &str) -> bool {
     }
 }
 
-fn constants(settings: &Settings, allowance: SearchBudget) -> Vec<(&'static str, usize)> {
+fn constants(settings: &Settings, budget: SearchBudget) -> Vec<(&'static str, usize)> {
     let mut constants = vec![
         ("Servers", usize::from(settings.node_count)),
         ("Observers", usize::from(settings.observer_count)),
@@ -57,10 +57,10 @@ fn constants(settings: &Settings, allowance: SearchBudget) -> Vec<(&'static str,
     ];
     constants.extend(settings.snapshot_every.map(|count| ("Snapshots", count as usize)));
     constants.extend([
-        ("Looks", usize::from(allowance.ballots)),
-        ("Crashes", usize::from(allowance.crashes)),
-        ("Wipes", usize::from(allowance.wipes)),
-        ("Breaks", usize::from(allowance.breaks)),
+        ("Looks", usize::from(budget.ballots)),
+        ("Crashes", usize::from(budget.crashes)),
+        ("Wipes", usize::from(budget.wipes)),
+        ("Breaks", usize::from(budget.breaks)),
     ]);
     constants
 }

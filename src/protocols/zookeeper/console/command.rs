@@ -6,7 +6,7 @@ use super::definition::{Definition, complete_path};
 use super::options::words;
 use crate::protocols::zookeeper::tree::{AclEntry, DataTree, Text, WatchMode, WriteOp};
 
-/// The command names of the first release. The array cannot grow, so use [`command_words`].
+/// A fixed list of command names, kept because its length is part of the public API. Prefer [`command_words`].
 pub const COMMANDS: [&str; 21] = [
     "addWatch",
     "addauth",
@@ -144,7 +144,7 @@ impl ZkCommand {
         }
     }
 
-    /// Returns the name of the command that executes this value.
+    /// Returns the command's name as typed in the console.
     pub(crate) fn word(&self) -> &str {
         match self {
             ZkCommand::Write { op: WriteOp::Create { .. }, .. } => "create",

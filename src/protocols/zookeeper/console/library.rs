@@ -57,7 +57,7 @@ impl ClientHandle {
         last: u64,
         notify: &mut impl FnMut(String),
     ) -> ZkReply {
-        // A failure without a server has no zxid and must not lower `self.last`.
+        // A locally generated error has no zxid and must not lower `self.last`.
         self.last = self.last.max(last);
         let ZkRequest::Read(read) = request else { return answer };
         match (read, &answer) {

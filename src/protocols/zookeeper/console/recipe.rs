@@ -363,8 +363,8 @@ impl Program {
         }
     }
 
-    /// Leaves a double barrier. The lowest node stays to the end: its owner watches the highest node, and all other
-    /// clients watch the lowest. So only the last deletion wakes more than one client.
+    /// Leaves a double barrier. The lowest znode is deleted last. Its owner watches the highest znode, and all other
+    /// clients watch the lowest, so only the last deletion wakes more than one client.
     fn leave_barrier(&mut self, mut names: Vec<Text>, report: &mut impl FnMut(RecipeReport)) -> RecipeAction {
         debug_assert!(names.is_sorted(), "all clients must agree on the lowest node");
         names.retain(|name| &**name != READY);
@@ -429,13 +429,13 @@ impl Program {
     /// that a deletion wakes only one client.
     fn acquire_or_wait(&mut self, path: &Text, names: &[Text], report: &mut impl FnMut(RecipeReport)) -> RecipeAction {
         let is_own = |name: &Text| self.own.as_deref() == Some(&*format!("{path}/{name}"));
-        let Some(place) = names.iter().position(is_own) else { return self.join() };
+        let Some(position) = names.iter().position(is_own) else { return self.join() };
         if let Some(other) = names.iter().find(|name| self.has_own_prefix(name) && !is_own(name)) {
             let other: Text = format!("{path}/{other}").into();
             report(RecipeReport::HasTwo(other.clone()));
             return self.transition(RecipeState::Tidies, delete(other));
         }
-        let Some(before) = place.checked_sub(1).and_then(|before| names.get(before)) else {
+        let Some(before) = position.checked_sub(1).and_then(|index| names.get(index)) else {
             report(RecipeReport::Has(path.clone()));
             self.stage = RecipeState::Works;
             return match &self.recipe {
@@ -547,8 +547,8 @@ impl Program {
         }
     }
 
-    /// The connection is lost. An elected client stops leading at once, because its session may expire unnoticed. It
-    /// checks the queue again once it has reconnected.
+    /// Handles a connection loss. An elected client stops leading at once, because its session may expire unnoticed.
+    /// The client checks the queue again once it has reconnected.
     pub(crate) fn suspended(&mut self, report: &mut impl FnMut(RecipeReport)) -> RecipeAction {
         match &self.recipe {
             Recipe::Election { path } if self.holds() => {

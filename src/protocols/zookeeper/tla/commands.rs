@@ -92,45 +92,45 @@ pub(super) fn needs_acls(requests: &ClientLines) -> bool {
 
 /// Defines `Addresses`, which pairs each `ip` ID in an ACL with the clients that it matches.
 pub(super) fn addresses(requests: &ClientLines, clients: u8) -> String {
-    let mut fitting = Vec::new();
+    let mut matching = Vec::new();
     for op in requests.iter().flat_map(|(_, line)| ops_of(line)) {
         let (WriteOp::Create { acl, .. } | WriteOp::SetAcl { acl, .. }) = op else { continue };
         for entry in acl.iter().filter(|entry| &*entry.id.scheme == "ip" && entry.id.is_valid()) {
             let fits = |client: &NodeId| entry.id.fits(&auth_ids(&address(*client), &[]));
-            fitting.extend(NodeId::clients(clients).filter(fits).map(|client| {
+            matching.extend(NodeId::clients(clients).filter(fits).map(|client| {
                 format!("[client |-> {}, id |-> {}]", 100 + u32::from(client.number()), id_of(&entry.id))
             }));
         }
     }
-    fitting.sort_unstable();
-    fitting.dedup();
-    format!("Addresses == {{{}}}\n", fitting.join(",\n  "))
+    matching.sort_unstable();
+    matching.dedup();
+    format!("Addresses == {{{}}}\n", matching.join(",\n  "))
 }
 
 /// Returns the TLA+ record for a command line.
-pub(super) fn record(client: NodeId, line: &Value, about_rights: bool, servers: u8) -> String {
+pub(super) fn record(client: NodeId, line: &Value, with_acls: bool, servers: u8) -> String {
     if let Some(Ok(recipe)) = Recipe::read(line.as_str()) {
         return program(client, &recipe);
     }
     let reads = |does: &str, path: &Text, watch: bool| {
         format!("[does |-> \"{does}\", path |-> {}, watches |-> {}]", path_of(path), boolean(watch))
     };
-    let alone = |does: &str| format!("[does |-> \"{does}\"]");
-    let about = |does: &str, path: &Text| format!("[does |-> \"{does}\", path |-> {}]", path_of(path));
+    let without_path = |does: &str| format!("[does |-> \"{does}\"]");
+    let with_path = |does: &str, path: &Text| format!("[does |-> \"{does}\", path |-> {}]", path_of(path));
     // The console rejects an invalid command without contacting a server.
-    let Ok((command, _)) = ZkCommand::read(line.as_str()) else { return alone("nothing") };
+    let Ok((command, _)) = ZkCommand::read(line.as_str()) else { return without_path("nothing") };
     match command {
-        ZkCommand::Write { op, .. } => op_record(&op, about_rights),
+        ZkCommand::Write { op, .. } => op_record(&op, with_acls),
         ZkCommand::Multi(ops) => {
-            let parts: Vec<String> = ops.iter().map(|op| op_record(op, about_rights)).collect();
+            let parts: Vec<String> = ops.iter().map(|op| op_record(op, with_acls)).collect();
             format!("[does |-> \"multi\", parts |-> <<{}>>]", parts.join(", "))
         }
         ZkCommand::Get { path, watch, .. } => reads("get", &path, watch),
         ZkCommand::Stat { path, watch } => reads("stat", &path, watch),
         ZkCommand::Ls { path, watch, below, .. } => reads(if below { "ls -R" } else { "ls" }, &path, watch),
-        ZkCommand::GetAcl { path, .. } => about("getAcl", &path),
-        ZkCommand::CountBelow(path) => about("getAllChildrenNumber", &path),
-        ZkCommand::Sync(path) => about("sync", &path),
+        ZkCommand::GetAcl { path, .. } => with_path("getAcl", &path),
+        ZkCommand::CountBelow(path) => with_path("getAllChildrenNumber", &path),
+        ZkCommand::Sync(path) => with_path("sync", &path),
         ZkCommand::GetEphemerals(below) => {
             format!("[does |-> \"getEphemerals\", below |-> {}]", string(below.as_deref().unwrap_or("/")))
         }
@@ -158,15 +158,15 @@ pub(super) fn record(client: NodeId, line: &Value, about_rights: bool, servers: 
         }
         ZkCommand::AddAuth { scheme, auth } => match scheme.as_str() {
             "digest" => format!("[does |-> \"show\", id |-> {}]", id_of(&digest(&auth))),
-            "ip" => alone("nothing"),
-            _ => alone("show nothing"),
+            "ip" => without_path("nothing"),
+            _ => without_path("show nothing"),
         },
-        ZkCommand::Close => alone("close"),
+        ZkCommand::Close => without_path("close"),
         ZkCommand::Connect => connect(&[]),
         ZkCommand::ConnectTo(hosts) => {
-            resolve_hosts(&hosts, servers).map_or_else(|_| alone("nothing"), |hosts| connect(&hosts))
+            resolve_hosts(&hosts, servers).map_or_else(|_| without_path("nothing"), |hosts| connect(&hosts))
         }
-        ZkCommand::History => alone("nothing"),
+        ZkCommand::History => without_path("nothing"),
         // TLC must stop here, because ignoring the command would check a different scenario.
         ZkCommand::Other(_) => format!("Assert(FALSE, \"The specification does not model {}\")", command.word()),
     }
@@ -198,8 +198,8 @@ fn program(client: NodeId, recipe: &Recipe) -> String {
 }
 
 /// Returns the TLA+ record for one write operation.
-fn op_record(op: &WriteOp, about_rights: bool) -> String {
-    let rights = |acl: &[AclEntry]| if about_rights { format!(", acl |-> {}", entries(acl)) } else { String::new() };
+fn op_record(op: &WriteOp, with_acls: bool) -> String {
+    let rights = |acl: &[AclEntry]| if with_acls { format!(", acl |-> {}", entries(acl)) } else { String::new() };
     let data_of = |data: &Option<Text>| data.as_deref().map_or("NoData".to_owned(), string);
     match op {
         WriteOp::Create { path, data, acl, kind, sequential } => {

@@ -26,9 +26,9 @@ const MODULE: TlaModule = TlaModule {
     },
     insert: |session, word| match word {
         "requests" => {
-            let about_rights = commands::needs_acls(&requests::all(session));
+            let with_acls = commands::needs_acls(&requests::all(session));
             requests::lines(session, |client, line| {
-                let record = commands::record(client, line, about_rights, session.scenario().settings.node_count);
+                let record = commands::record(client, line, with_acls, session.scenario().settings.node_count);
                 format!("{}, wish |-> {record}", requests::common_fields(client, line))
             })
         }
@@ -41,10 +41,10 @@ const MODULE: TlaModule = TlaModule {
         "zookeeper/programs" => include_str!("programs.tla").to_owned(),
         "zookeeper/errands" => include_str!("errands.tla").to_owned(),
         "zookeeper/clients" => include_str!("clients.tla").to_owned(),
-        piece => (BASE.insert)(session, piece),
+        fragment => (BASE.insert)(session, fragment),
     },
-    constants: |settings, allowance| {
-        let mut constants = (BASE.constants)(settings, allowance);
+    constants: |settings, budget| {
+        let mut constants = (BASE.constants)(settings, budget);
         constants.extend([("Steps", STEPS), ("Pings", 0)]);
         constants
     },
