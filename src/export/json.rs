@@ -64,8 +64,8 @@ fn write(session: &Session, options: &ExportOptions) -> Result<String, ExportErr
     Ok(text)
 }
 
-/// JSON on one line. A string may hold U+2028 unescaped, but a program that reads line by line would split the event
-/// there.
+/// Serializes to one line. Escapes Unicode line breaks such as U+2028, which JSON allows in strings, because a program
+/// that reads line by line would split the event there.
 fn json(object: &impl Serialize) -> Result<String, ExportError> {
     let text = serde_json::to_string(object).map_err(|error| ExportError::Unwritable(error.to_string()))?;
     let mut line = String::with_capacity(text.len());

@@ -82,8 +82,8 @@ impl<'a> Sequence<'a> {
         let length = |text: &str| text.encode_utf16().count();
         // The length of the text before each event.
         let mut lengths = vec![length(&text)];
-        let places = self.stretch.indices.clone();
-        for index in places.clone() {
+        let indices = self.stretch.indices.clone();
+        for index in indices.clone() {
             let lines = written(self.event_rows(index));
             lengths.push(lengths.last().unwrap_or(&0) + length(&lines));
             text.push_str(&lines);
@@ -91,15 +91,16 @@ impl<'a> Sequence<'a> {
                 break;
             }
         }
-        let fits =
-            |count: &usize| lengths[*count] + length(&written(self.final_rows(places.start + count))) <= MAX_CHARACTERS;
+        let fits = |count: &usize| {
+            lengths[*count] + length(&written(self.final_rows(indices.start + count))) <= MAX_CHARACTERS
+        };
         let most = (0..lengths.len()).rev().find(fits).unwrap_or_default();
-        if most < places.len() {
-            let last = (places.start + most).checked_sub(1).and_then(|last| self.stretch.history.moments().get(last));
+        if most < indices.len() {
+            let last = (indices.start + most).checked_sub(1).and_then(|last| self.stretch.history.moments().get(last));
             let last = last.copied().unwrap_or_default();
-            return Err(ExportError::TooMuchText { most: MAX_CHARACTERS, events: places.len(), last });
+            return Err(ExportError::TooMuchText { most: MAX_CHARACTERS, events: indices.len(), last });
         }
-        Ok(text + &written(self.final_rows(places.end)))
+        Ok(text + &written(self.final_rows(indices.end)))
     }
 
     /// Returns the rows for the event with this index, preceded by its captions.

@@ -60,7 +60,7 @@ pub(super) fn altered(trace: &TraceView, chinese: bool) -> String {
     fill(words(chinese).altered, &[("label", &trace.name.label)])
 }
 
-/// Returns the note for a command's general event.
+/// Returns the note for the command of an [`EventKind::Set`] event.
 pub(super) fn applied(command: &Command, chinese: bool) -> String {
     describe(lang(chinese), command).mark.unwrap_or_else(|| format_command(command))
 }

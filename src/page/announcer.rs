@@ -23,22 +23,22 @@ pub struct AnnouncerProps {
 
 #[component]
 pub fn Announcer(props: &AnnouncerProps) -> Html {
-    let said = use_state_eq(String::new);
+    let announced = use_state_eq(String::new);
     let waiting = use_mut_ref(|| None::<Timeout>);
     let latest = use_mut_ref(String::new);
     let text = text_now(props);
     use_effect_with((text, props.playing), {
-        let said = said.clone();
+        let announced = announced.clone();
         move |(text, playing): &(String, bool)| {
             latest.replace(text.clone());
             if !playing {
                 waiting.replace(None);
-                said.set(text.clone());
+                announced.set(text.clone());
             } else if waiting.borrow().is_none() {
                 let (again, slot) = (latest.clone(), waiting.clone());
-                let said = said.clone();
+                let announced = announced.clone();
                 let timeout = Timeout::new(PLAYING_MILLISECONDS, move || {
-                    said.set(again.borrow().clone());
+                    announced.set(again.borrow().clone());
                     slot.replace(None);
                 });
                 waiting.replace(timeout);
@@ -47,7 +47,7 @@ pub fn Announcer(props: &AnnouncerProps) -> Html {
     });
     html! {
         <>
-            <p class="announcer" role="status">{&*said}</p>
+            <p class="announcer" role="status">{&*announced}</p>
             <p class="visually-hidden" role="status">{notice_announcement(props)}</p>
         </>
     }
@@ -55,8 +55,8 @@ pub fn Announcer(props: &AnnouncerProps) -> Html {
 
 fn text_now(props: &AnnouncerProps) -> String {
     let DisplayedRun { view, event, history, .. } = &*props.shown;
-    let told = event.as_ref().map(|event| history.read(|history| sentence(props.lang, event, history, view).0));
-    told.unwrap_or_default()
+    let description = event.as_ref().map(|event| history.read(|history| sentence(props.lang, event, history, view).0));
+    description.unwrap_or_default()
 }
 
 /// Keyed by serial number, so that a repeated notice is announced again.

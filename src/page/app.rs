@@ -46,9 +46,9 @@ pub fn App(props: &AppProps) -> Html {
     let embed = props.embed;
     let embedded = embed.is_some();
     let start = use_memo((), |()| {
-        let opening = storage::initial_run(embedded);
-        let trouble = opening.trouble.clone();
-        (playground_of(opening, embed), trouble)
+        let initial = storage::initial_run(embedded);
+        let trouble = initial.trouble.clone();
+        (playground_of(initial, embed), trouble)
     });
     let playground = start.0.clone();
     let page = use_reducer_eq(|| {
@@ -67,14 +67,14 @@ pub fn App(props: &AppProps) -> Html {
     use_title(&page);
     use_dropped_files(&playground, embedded);
     use_look_ahead(&playground, page.shown.standing.edition);
-    let picks = use_shared_callbacks(&playground);
+    let callbacks = use_shared_callbacks(&playground);
     let digest = use_digest(&playground, &page);
     use_settled_clock(&playground, &page);
     let rested = use_deferred_run(&page.shown);
     let controls = embed.map_or(Controls::Full, |embed| embed.controls);
     let full = controls == Controls::Full;
-    let panel = use_panel(&playground, &page, &picks, read_only, full.then_some(&page.shown));
-    let diagram = use_diagram(&playground, &page, &picks, full.then_some(&page.shown));
+    let panel = use_panel(&playground, &page, &callbacks, read_only, full.then_some(&page.shown));
+    let diagram = use_diagram(&playground, &page, &callbacks, full.then_some(&page.shown));
     html! {
         <div class={classes!("app", embedded.then_some("embedded"), layout_class(controls))} data-digest={digest}>
             {skip_link(page.lang)}
@@ -87,7 +87,7 @@ pub fn App(props: &AppProps) -> Html {
                     pause_at_captions: page.pause_at_captions,
                 })}
             }
-            {stage(&playground, &page, &rested, &picks, embed)}
+            {stage(&playground, &page, &rested, &callbacks, embed)}
             <Announcer shown={rested.clone()} playing={page.playing} notice={page.notice.clone()} lang={page.lang} />
             if full {
                 {section_nav(&playground, ShellLabels::of(page.lang), !embedded)}
@@ -116,9 +116,9 @@ pub fn App(props: &AppProps) -> Html {
     }
 }
 
-fn playground_of(opening: InitialRun, embed: Option<Embed>) -> RunController {
-    let playground = RunController::new(opening.session, opening.is_first, initially_pauses_at_captions(embed));
-    if opening.kept {
+fn playground_of(initial: InitialRun, embed: Option<Embed>) -> RunController {
+    let playground = RunController::new(initial.session, initial.is_first, initially_pauses_at_captions(embed));
+    if initial.kept {
         playground.mark_changed();
     }
     playground
@@ -159,7 +159,7 @@ fn stage(
     playground: &RunController,
     page: &PageState,
     rested: &Rc<DisplayedRun>,
-    picks: &SharedCallbacks,
+    callbacks: &SharedCallbacks,
     embed: Option<Embed>,
 ) -> Html {
     let shown = &page.shown;
@@ -179,15 +179,15 @@ fn stage(
                     playground,
                     page,
                     rested,
-                    on_command: picks.on_command.clone(),
-                    refusal: (*picks.refusal).clone(),
+                    on_command: callbacks.on_command.clone(),
+                    refusal: (*callbacks.refusal).clone(),
                     read_only,
                 }, beside)}
             } else {
             <div class="stage-box" id="stage" tabindex="-1">
                 <Stage view={shown.view.clone()} history={shown.history.clone()} clock={playground.clock()} lang={page.lang}
-                    selection={page.selection.clone()} on_select={picks.on_select.clone()} on_command={picks.on_command.clone()}
-                    refusal={(*picks.refusal).clone()} {read_only} panel_asked={page.panel_asked} />
+                    selection={page.selection.clone()} on_select={callbacks.on_select.clone()} on_command={callbacks.on_command.clone()}
+                    refusal={(*callbacks.refusal).clone()} {read_only} panel_asked={page.panel_asked} />
             </div>
             if shown.view.log.is_some() {
                 {below_stage(LogPanelProps {
@@ -196,8 +196,8 @@ fn stage(
                     history: shown.history.clone(),
                     lang: page.lang,
                     selection: page.selection.clone(),
-                    on_command: picks.on_command.clone(),
-                    refusal: (*picks.refusal).clone(),
+                    on_command: callbacks.on_command.clone(),
+                    refusal: (*callbacks.refusal).clone(),
                     read_only,
                     different: None,
                 })}
@@ -273,21 +273,21 @@ fn use_deferred_run(shown: &Rc<DisplayedRun>) -> Rc<DisplayedRun> {
 fn use_panel(
     playground: &RunController,
     page: &PageState,
-    picks: &SharedCallbacks,
+    callbacks: &SharedCallbacks,
     read_only: bool,
     shown: Option<&Rc<DisplayedRun>>,
 ) -> Rc<Html> {
     // The callbacks never change, so they are not dependencies.
     let of = (shown.cloned(), page.looks_beside, page.lang, page.selection.clone(), page.tally());
     use_memo(of, |(shown, ..)| {
-        shown.as_ref().map(|shown| panel(playground, page, picks, read_only, shown)).unwrap_or_default()
+        shown.as_ref().map(|shown| panel(playground, page, callbacks, read_only, shown)).unwrap_or_default()
     })
 }
 
 fn panel(
     playground: &RunController,
     page: &PageState,
-    picks: &SharedCallbacks,
+    callbacks: &SharedCallbacks,
     read_only: bool,
     shown: &Rc<DisplayedRun>,
 ) -> Html {
@@ -302,7 +302,7 @@ fn panel(
                 history: shown.history.clone(),
                 lang: page.lang,
                 selection: page.selection.clone(),
-                on_select: picks.on_select.clone(),
+                on_select: callbacks.on_select.clone(),
                 read_only,
             })}
             if page.tally().total > 0 {
@@ -317,21 +317,28 @@ fn panel(
 fn use_diagram(
     playground: &RunController,
     page: &PageState,
-    picks: &SharedCallbacks,
+    callbacks: &SharedCallbacks,
     shown: Option<&Rc<DisplayedRun>>,
 ) -> Rc<Html> {
     // The playground and callbacks never change, so they are not dependencies.
     let of = (shown.cloned(), page.looks_beside, page.lang, page.selection.clone());
-    use_memo(of, |(shown, ..)| shown.as_ref().map(|shown| diagram(playground, page, picks, shown)).unwrap_or_default())
+    use_memo(of, |(shown, ..)| {
+        shown.as_ref().map(|shown| diagram(playground, page, callbacks, shown)).unwrap_or_default()
+    })
 }
 
-fn diagram(playground: &RunController, page: &PageState, picks: &SharedCallbacks, shown: &Rc<DisplayedRun>) -> Html {
+fn diagram(
+    playground: &RunController,
+    page: &PageState,
+    callbacks: &SharedCallbacks,
+    shown: &Rc<DisplayedRun>,
+) -> Html {
     let shown = inspected_run(page, shown);
     html! {
         <section class="diagram" id="diagram" tabindex="-1" aria-label={ShellLabels::of(page.lang).diagram}>
             {run_name(page)}
             <SpaceTime view={shown.view.clone()} history={shown.history.clone()} lang={page.lang}
-                selection={page.selection.clone()} on_select={picks.on_select.clone()} on_seek={picks.on_seek.clone()}
+                selection={page.selection.clone()} on_select={callbacks.on_select.clone()} on_seek={callbacks.on_seek.clone()}
                 clock={playground.clock()} />
         </section>
     }

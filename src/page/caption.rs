@@ -29,7 +29,7 @@ pub fn caption(playground: &RunController, page: &PageState, embed: Option<Embed
         };
     };
     // The opening caption needs no glossary, whose code loads after the first screen.
-    let told = if view.position > 0 || facts.run > 0 { guide::with_glossary(page.lang, text) } else { text.into() };
+    let content = if view.position > 0 || facts.run > 0 { guide::with_glossary(page.lang, text) } else { text.into() };
     let warning = caption.and_then(|caption| warning(page, caption.run_changed));
     let waits = page.rest == Some(PauseReason::Caption) && can_continue(embed);
     html! {
@@ -41,7 +41,7 @@ pub fn caption(playground: &RunController, page: &PageState, embed: Option<Embed
                 } else if beside.is_some() {
                     <small>{both_runs(page.lang)}</small>
                 }
-                {told}
+                {content}
             </p>
             if waits { {guide::continue_button(playground, page.lang)} }
         </div>

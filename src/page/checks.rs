@@ -59,7 +59,7 @@ pub enum CheckTask {
 #[derive(Clone, PartialEq, Debug)]
 pub struct CheckEntry {
     pub id: u32,
-    /// The checked run; see [`Facts::run`](super::store::Facts::run).
+    /// The checked run; see [`RunMetadata::run`](super::store::RunMetadata::run).
     pub run: u32,
     /// The title of that run.
     pub title: Bilingual,
@@ -301,15 +301,15 @@ fn handle_report(playground: &RunController, report: &JsValue) {
     };
     let id = number(report, "id") as u32;
     let kept = match &state {
-        CheckState::Done(told) => told.kept.clone(),
+        CheckState::Done(result) => result.kept.clone(),
         _ => None,
     };
     let ended = !matches!(state, CheckState::Running(_) | CheckState::Playing(_));
     playground.dispatch(PageAction::Heard(id, state));
     if ended {
         let run = ASKED.with_borrow_mut(|asked| {
-            let place = asked.iter().position(|(of, _)| *of == id)?;
-            Some(asked.swap_remove(place).1)
+            let index = asked.iter().position(|(of, _)| *of == id)?;
+            Some(asked.swap_remove(index).1)
         });
         if let (Some(run), Some(kept)) = (run, kept)
             && run == playground.shown().facts.run
@@ -360,14 +360,14 @@ fn parse_result(report: &JsValue) -> FinishedSearch {
     }
 }
 
-fn schedule(told: &JsValue) -> ReportedSchedule {
+fn schedule(result: &JsValue) -> ReportedSchedule {
     ReportedSchedule {
-        property: text(told, "word").and_then(|word| Property::from_word(&word)),
-        covered: text(told, "word").as_deref() == Some(COVERED),
-        length: number(told, "length"),
-        script: lines(told, "script"),
-        link: text(told, "link"),
-        chosen: text(told, "chosen"),
+        property: text(result, "word").and_then(|word| Property::from_word(&word)),
+        covered: text(result, "word").as_deref() == Some(COVERED),
+        length: number(result, "length"),
+        script: lines(result, "script"),
+        link: text(result, "link"),
+        chosen: text(result, "chosen"),
     }
 }
 

@@ -76,7 +76,7 @@ fn report_events(shown: &DisplayedRun, since: usize) {
     }
     let keeps_log = shown.view.log.is_some();
     shown.history.read(|history| {
-        for event in (since..now).filter_map(|place| history.event(place)) {
+        for event in (since..now).filter_map(|index| history.event(index)) {
             for (slot, vote) in &event.newly_chosen {
                 send_to_host("decided", &[&slot_text(*slot, keeps_log), &event.moment, &vote.value]);
             }

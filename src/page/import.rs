@@ -109,14 +109,14 @@ mod tests {
 
     #[test]
     fn errors_point_into_the_pasted_text() {
-        let place = |text: &str| match node_count(text) {
+        let position = |text: &str| match node_count(text) {
             Err(ImportError::Errors(errors)) => (errors[0].line, errors[0].column),
             other => panic!("{text}: {other:?}"),
         };
-        assert_eq!(place("Look:\n\n> ```paxos\n> paxos 1\n> nodes many\n> ```"), (5, 9));
-        assert_eq!(place("```paxos\nnodes 3\n```"), (2, 1));
-        assert_eq!(place(&format!("paxos 1\nnodes many\n# {}", link())), (2, 7));
-        assert_eq!(place("hello"), (1, 1));
+        assert_eq!(position("Look:\n\n> ```paxos\n> paxos 1\n> nodes many\n> ```"), (5, 9));
+        assert_eq!(position("```paxos\nnodes 3\n```"), (2, 1));
+        assert_eq!(position(&format!("paxos 1\nnodes many\n# {}", link())), (2, 7));
+        assert_eq!(position("hello"), (1, 1));
         assert!(matches!(node_count(&link()[..20]), Err(ImportError::Link(LinkError::Damaged(_)))));
     }
 

@@ -50,13 +50,13 @@ pub fn inspector(props: &InspectorProps) -> Html {
 /// Renders earlier violations with their evidence. The "Why" section covers those that `event` caused.
 #[inline(never)]
 fn breaches(props: &InspectorProps, event: &EventView) -> Html {
-    let old = props.view.properties.iter().filter(|judged| !event.newly_broken.contains(&judged.property));
-    old.filter_map(|judged| breach_section(props, judged)).collect()
+    let old = props.view.properties.iter().filter(|status| !event.newly_broken.contains(&status.property));
+    old.filter_map(|status| breach_section(props, status)).collect()
 }
 
-fn breach_section(props: &InspectorProps, judged: &PropertyView) -> Option<Html> {
-    let (lang, property) = (props.lang, judged.property);
-    let text = match &judged.breach {
+fn breach_section(props: &InspectorProps, status: &PropertyView) -> Option<Html> {
+    let (lang, property) = (props.lang, status.property);
+    let text = match &status.breach {
         Some(breach) => breach_text(lang, breach),
         None => {
             let moment = props.history.read(|history| broken_at(property, &props.view, history))?;

@@ -89,13 +89,13 @@ impl HistoryHandle {
         Self { source, stamp }
     }
 
-    /// Calls `look` with the current history. Returns the default value if the history is unavailable.
-    pub fn read<R: Default>(&self, look: impl FnOnce(RunHistory<'_>) -> R) -> R {
-        let mut look = Some(look);
+    /// Calls `reader` with the current history. Returns the default value if the history is unavailable.
+    pub fn read<R: Default>(&self, reader: impl FnOnce(RunHistory<'_>) -> R) -> R {
+        let mut reader = Some(reader);
         let mut found = R::default();
         self.source.read(&mut |history| {
-            if let Some(look) = look.take() {
-                found = look(history);
+            if let Some(reader) = reader.take() {
+                found = reader(history);
             }
         });
         found
@@ -115,8 +115,8 @@ type ValidateFn = dyn Fn(&Command) -> Option<CommandError>;
 pub struct CommandValidator(Rc<ValidateFn>);
 
 impl CommandValidator {
-    pub fn new(judge: impl Fn(&Command) -> Option<CommandError> + 'static) -> Self {
-        Self(Rc::new(judge))
+    pub fn new(validate: impl Fn(&Command) -> Option<CommandError> + 'static) -> Self {
+        Self(Rc::new(validate))
     }
 
     /// Returns the reason why the command is impossible, if it is.

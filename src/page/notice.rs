@@ -101,9 +101,9 @@ pub fn notice_text(lang: Lang, notice: &Notice, shown: &DisplayedRun) -> String 
         Notice::NothingCommanded => panels.nothing_commanded.to_owned(),
         Notice::Opened => {
             let title = bilingual(lang, &shown.facts.title).unwrap_or(words.untitled);
-            let mut said = vec![fill(panels.opened, &[("title", &title)])];
-            said.extend(lab_sentences(lang, &shown.view));
-            said.join(lang.pick(" ", ""))
+            let mut sentences = vec![fill(panels.opened, &[("title", &title)])];
+            sentences.extend(lab_sentences(lang, &shown.view));
+            sentences.join(lang.pick(" ", ""))
         }
         Notice::FileRefused(DroppedFileError::Several) => panels.file_several.to_owned(),
         Notice::FileRefused(DroppedFileError::TooLarge) => {

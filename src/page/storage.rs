@@ -61,22 +61,22 @@ pub fn initial_run(embedded: bool) -> InitialRun {
 /// it.
 #[inline(never)]
 fn restore_run(mut entry: TabEntry, embedded: bool) -> (Option<(Session, bool)>, Option<LinkProblem>) {
-    let left = entry.saved_run().filter(|_| !embedded);
+    let tab_run = entry.saved_run().filter(|_| !embedded);
     let linked = entry.link.clone().map(|link| TabRun { at: 0, changed: false, link });
     let last = browser::last().filter(|_| !embedded).map(|last| TabRun { at: last.at, changed: true, link: last.link });
     let mut trouble = None;
-    for (left, kept_run) in [(left, true), (linked, false), (last, true)] {
-        let Some(left) = left else { continue };
-        let (session, found) = open_link(&left.link, kept_run);
+    for (tab_run, kept_run) in [(tab_run, true), (linked, false), (last, true)] {
+        let Some(tab_run) = tab_run else { continue };
+        let (session, found) = open_link(&tab_run.link, kept_run);
         trouble = trouble.or(found);
         if let Some(session) = session {
-            browser::continue_from(0, left.at);
-            if left.changed {
+            browser::continue_from(0, tab_run.at);
+            if tab_run.changed {
                 // Save a copy for this tab, so that other tabs cannot displace it.
-                let _ = entry.save_run(&left);
+                let _ = entry.save_run(&tab_run);
                 entry.mark_shown();
             }
-            return (Some((session, left.changed)), trouble);
+            return (Some((session, tab_run.changed)), trouble);
         }
     }
     (None, trouble)
@@ -246,13 +246,13 @@ fn on_navigation(saver: &RunSaver) {
     if entry.has_same_run(&TabEntry::shown()) {
         return entry.mark_shown();
     }
-    let left = entry.saved_run().filter(|_| !saver.embedded);
-    let kept_run = left.is_some();
+    let tab_run = entry.saved_run().filter(|_| !saver.embedded);
+    let kept_run = tab_run.is_some();
     let linked = || entry.link.clone().map(|link| TabRun { at: 0, changed: false, link });
-    let (session, trouble, left) = match left.or_else(linked) {
-        Some(left) => {
-            let (session, trouble) = open_link(&left.link, kept_run);
-            (session, trouble, Some(left))
+    let (session, trouble, tab_run) = match tab_run.or_else(linked) {
+        Some(tab_run) => {
+            let (session, trouble) = open_link(&tab_run.link, kept_run);
+            (session, trouble, Some(tab_run))
         }
         None => (Some(Session::new(first_scenario())), None, None),
     };
@@ -262,9 +262,9 @@ fn on_navigation(saver: &RunSaver) {
         }
         entry.mark_shown();
         playground.open(session);
-        if let Some(left) = left.filter(|left| left.changed) {
+        if let Some(tab_run) = tab_run.filter(|tab_run| tab_run.changed) {
             playground.mark_changed();
-            browser::continue_from(playground.shown().facts.run, left.at);
+            browser::continue_from(playground.shown().facts.run, tab_run.at);
         }
     }
     if let Some(trouble) = trouble {
@@ -283,7 +283,7 @@ pub fn discard_broken_link(playground: &RunController, trouble: &LinkProblem) {
     }
     // Restore the URL of the current run.
     let mut entry = TabEntry::shown();
-    if entry.saved_run().is_some_and(|left| left.link == trouble.link) {
+    if entry.saved_run().is_some_and(|tab_run| tab_run.link == trouble.link) {
         entry.clear();
     }
     entry.link = entry.link.filter(|link| *link != trouble.link);

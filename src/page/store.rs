@@ -1,5 +1,5 @@
-//! The page state and its pure reducer. [`Playground`](super::playground::Playground) owns the run itself and sends a
-//! fresh [`DisplayedRun`] after each change.
+//! The page state and its pure reducer. [`RunController`](super::playground::RunController) owns the run itself and
+//! sends a fresh [`DisplayedRun`] after each change.
 
 use super::checks::{CheckEntry, CheckState};
 use super::comparison::DisplayedComparison;
@@ -366,7 +366,7 @@ impl Reducible for PageState {
             }
             PageAction::Rest(rest) => {
                 next.rest = rest;
-                // The end-of-run notice has its own navigation, so it replaces `OpenedLink`.
+                // The end-of-run notice has its own navigation, so it replaces `Notice::Opened`.
                 next.notice =
                     next.notice.filter(|(_, notice)| rest != Some(PauseReason::Over) || *notice != Notice::Opened);
             }
@@ -421,8 +421,8 @@ impl PageState {
         if gone {
             self.selection = None;
         }
-        let place = |shown: &DisplayedRun| (shown.view.position, shown.view.event_count, shown.view.branch);
-        if another_run || place(old) != place(new) {
+        let cursor = |shown: &DisplayedRun| (shown.view.position, shown.view.event_count, shown.view.branch);
+        if another_run || cursor(old) != cursor(new) {
             self.rest = None;
         }
         if old.standing.edition != new.standing.edition {

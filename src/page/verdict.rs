@@ -23,8 +23,8 @@ pub fn broken_at(property: Property, view: &View, history: RunHistory<'_>) -> Op
 pub fn first_broken(shown: &DisplayedRun) -> Option<Property> {
     let view = &shown.view;
     let was_broken = |property| shown.history.read(|history| broken_at(property, view, history)).is_some();
-    let broken = view.properties.iter().find(|judged| judged.breach.is_some() || was_broken(judged.property));
-    broken.map(|judged| judged.property)
+    let broken = view.properties.iter().find(|status| status.breach.is_some() || was_broken(status.property));
+    broken.map(|status| status.property)
 }
 
 /// Returns whether every property has held up to the cursor, and the verdict's text.

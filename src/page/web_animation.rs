@@ -48,7 +48,7 @@ pub struct Track<'a> {
 }
 
 /// Idle time appended to each animation. The end of an animation needlessly wakes the page, and the next event usually
-/// retransforms it within this time.
+/// replaces it within this time.
 const HOLD_MILLISECONDS: f64 = 300.0;
 
 /// Animates the element along `track` and holds it at the end. Returns `None` if the browser refuses.

@@ -136,10 +136,10 @@ mod tests {
 
     #[test]
     fn labels_never_overlap() {
-        let mut room = LabelPlacer::default();
+        let mut placer = LabelPlacer::default();
         let points = [Point::new(10.0, 20.0), Point::new(10.0, 40.0)];
-        assert_eq!(room.place("prepare 1.n1", &points), Some(points[0]));
-        assert_eq!(room.place("promises 1.n1", &points), Some(points[1]));
-        assert_eq!(room.place("one more", &points), None);
+        assert_eq!(placer.place("prepare 1.n1", &points), Some(points[0]));
+        assert_eq!(placer.place("promises 1.n1", &points), Some(points[1]));
+        assert_eq!(placer.place("one more", &points), None);
     }
 }

@@ -128,17 +128,17 @@ pub fn height(options: &DiagramOptions) -> f64 {
 
 /// Returns all items of the diagram, from back to front.
 pub fn layout(history: RunHistory<'_>, scale: &TimeScale, options: &DiagramOptions) -> Vec<DiagramItem> {
-    let mut sketch = DiagramBuilder { history, scale, options, items: Vec::new(), placer: LabelPlacer::default() };
+    let mut builder = DiagramBuilder { history, scale, options, items: Vec::new(), placer: LabelPlacer::default() };
     if !history.is_empty() {
-        sketch.reserve();
+        builder.reserve();
     }
-    sketch.axis();
-    sketch.omitted_counts();
-    sketch.lifelines();
+    builder.axis();
+    builder.omitted_counts();
+    builder.lifelines();
     if !history.is_empty() {
-        sketch.draw_events();
+        builder.draw_events();
     }
-    sketch.items
+    builder.items
 }
 
 /// An event marker's shape, style, owner and x coordinate.
@@ -279,12 +279,12 @@ impl DiagramBuilder<'_> {
         };
         let comes_in =
             |id: u32| id as usize >= first || self.history.ended_by(id).is_none_or(|end| end >= stretch.start);
-        let mut meeting: Vec<u32> =
+        let mut overlapping: Vec<u32> =
             (ids.start as u32..ids.end as u32).filter(|id| !ends_before(*id) && comes_in(*id)).collect();
         let is_live = self.options.until == usize::MAX;
-        let sample = Sample::new(meeting.len(), if is_live { MAX_MESSAGE_LINES } else { usize::MAX });
-        meeting.retain(|id| sample.has(*id));
-        meeting
+        let sample = Sample::new(overlapping.len(), if is_live { MAX_MESSAGE_LINES } else { usize::MAX });
+        overlapping.retain(|id| sample.has(*id));
+        overlapping
     }
 
     /// Returns a message's line. A message sent before the first displayed event starts at the left edge.
@@ -299,7 +299,7 @@ impl DiagramBuilder<'_> {
     }
 
     fn message_line_from(&self, trace: &TraceView, start: Point) -> Segment {
-        let goal = self.y(trace.name.to);
+        let receiver_y = self.y(trace.name.to);
         if let Some(held) = self.held_line(trace) {
             return Segment { start, end: held.start };
         }
@@ -307,11 +307,11 @@ impl DiagramBuilder<'_> {
             Some(end) => {
                 let x = self.scale.event(end.event);
                 let part = if end.lost.is_none() { 1.0 } else { self.drawn_fraction(end.progress_permille) };
-                Segment { start, end: Point::new(x.max(start.x + 2.0), start.y + (goal - start.y) * part) }
+                Segment { start, end: Point::new(x.max(start.x + 2.0), start.y + (receiver_y - start.y) * part) }
             }
             None if self.options.manual => Segment {
                 start,
-                end: Point::new(start.x.max(self.options.now) + 14.0, start.y + (goal - start.y) * 0.4),
+                end: Point::new(start.x.max(self.options.now) + 14.0, start.y + (receiver_y - start.y) * 0.4),
             },
             None => {
                 let due = match &trace.end {
@@ -319,7 +319,7 @@ impl DiagramBuilder<'_> {
                     Some(end) => self.scale.tick(end.moment.tick as f64),
                     None => self.scale.tick(trace.due_tick as f64),
                 };
-                let whole = Segment { start, end: Point::new(due.max(start.x + 2.0), goal) };
+                let whole = Segment { start, end: Point::new(due.max(start.x + 2.0), receiver_y) };
                 let part = ((self.options.now - start.x) / (whole.end.x - start.x)).clamp(0.04, 1.0);
                 Segment { start, end: whole.at(part) }
             }
@@ -330,9 +330,9 @@ impl DiagramBuilder<'_> {
     /// time.
     fn held_line(&self, trace: &TraceView) -> Option<Segment> {
         let hold = trace.held.as_ref().filter(|hold| hold.event < self.options.until)?;
-        let (from, goal) = (self.y(trace.name.from), self.y(trace.name.to));
+        let (from, receiver_y) = (self.y(trace.name.from), self.y(trace.name.to));
         let x = self.scale.event(hold.event).max(self.scale.event(trace.sent_by) + 2.0);
-        let y = from + (goal - from) * self.drawn_fraction(hold.progress_permille);
+        let y = from + (receiver_y - from) * self.drawn_fraction(hold.progress_permille);
         let happened = self.history.event_count().min(self.options.until);
         let last = self.scale.event(happened.saturating_sub(1)).max(x + MIN_HELD_LENGTH);
         Some(Segment { start: Point::new(x, y), end: Point::new(last, y) })
@@ -553,11 +553,11 @@ fn distance(way: Segment, at: Point) -> Option<f64> {
 
 /// Returns the ID of the closest message within clicking distance of `at`.
 pub fn message_at(history: RunHistory<'_>, scale: &TimeScale, options: &DiagramOptions, at: Point) -> Option<u32> {
-    let sketch = DiagramBuilder { history, scale, options, items: Vec::new(), placer: LabelPlacer::default() };
+    let builder = DiagramBuilder { history, scale, options, items: Vec::new(), placer: LabelPlacer::default() };
     let mut best: Option<(f64, u32)> = None;
-    for id in sketch.messages_within((at.x - CLICK_TOLERANCE, at.x + CLICK_TOLERANCE)) {
+    for id in builder.messages_within((at.x - CLICK_TOLERANCE, at.x + CLICK_TOLERANCE)) {
         let Some(trace) = history.message(id) else { continue };
-        for way in [Some(sketch.message_line(&trace)), sketch.held_line(&trace)].into_iter().flatten() {
+        for way in [Some(builder.message_line(&trace)), builder.held_line(&trace)].into_iter().flatten() {
             let distance = distance(way, at).filter(|distance| *distance < CLICK_TOLERANCE);
             if let Some(distance) = distance.filter(|distance| best.is_none_or(|(nearest, _)| *distance < nearest)) {
                 best = Some((distance, id));

@@ -17,11 +17,13 @@ const RINGS_WIDTH: f64 = 10.0;
 pub fn max_width(ring: &Ring) -> f64 {
     let half_height = height(ring.detail) / 2.0;
     let lines: Vec<(Point, f64)> = (ring.places.iter().enumerate())
-        .map(|(place, at)| (*at, at.y + ring.caption_way(place).y * (ring.radius + gap(ring.detail) + half_height)))
+        .map(|(host_index, at)| {
+            (*at, at.y + ring.caption_way(host_index).y * (ring.radius + gap(ring.detail) + half_height))
+        })
         .collect();
     let mut room = ring.width - 2.0 * EDGE_MARGIN;
-    for (place, (one, line)) in lines.iter().enumerate() {
-        for (_, (other, other_line)) in lines.iter().enumerate().filter(|(index, _)| *index != place) {
+    for (host_index, (one, line)) in lines.iter().enumerate() {
+        for (_, (other, other_line)) in lines.iter().enumerate().filter(|(index, _)| *index != host_index) {
             let aside = (one.x - other.x).abs();
             // A caption may extend by `reach` towards the other node. On the far side, the stage's edge pushes it
             // inwards.
@@ -40,7 +42,7 @@ pub fn max_width(ring: &Ring) -> f64 {
 
 /// Returns the longest form of the caption that fits, and its bounding box.
 pub fn caption_area<'a>(role: &'a RoleCaption, site: &NodePlacement) -> (&'a str, Area) {
-    let NodePlacement { at, radius, detail, caption_way: way, .. } = *site;
+    let NodePlacement { at, radius, detail, caption_way: direction, .. } = *site;
     let (font_size, gap) = (caption_size(detail), gap(detail));
     // A lone symbol gets less padding.
     let half = |text: &str| text_width(text, font_size) / 2.0 + if text == role.sign { 4.0 } else { 8.0 };
@@ -49,9 +51,10 @@ pub fn caption_area<'a>(role: &'a RoleCaption, site: &NodePlacement) -> (&'a str
     let text = texts.iter().skip(usize::from(!site.wordy)).find(fits).unwrap_or(&texts[2]);
     let (half, height) = (half(text), height(detail));
     // Stay outside the node's rings. On a diagonal, a corner of the caption may come closer.
-    let away = |way: f64, half: f64| way * (radius + gap) + (way * 1.4).clamp(-1.0, 1.0) * (half - 4.0);
-    let x = (at.x + away(way.x, half)).min(site.stage_width - half - EDGE_MARGIN).max(half + EDGE_MARGIN);
-    let y = at.y + way.y * (radius + gap + height / 2.0);
+    let away =
+        |direction: f64, half: f64| direction * (radius + gap) + (direction * 1.4).clamp(-1.0, 1.0) * (half - 4.0);
+    let x = (at.x + away(direction.x, half)).min(site.stage_width - half - EDGE_MARGIN).max(half + EDGE_MARGIN);
+    let y = at.y + direction.y * (radius + gap + height / 2.0);
     (text, Area::new(Point::new(x, y), half, height / 2.0))
 }
 
@@ -99,10 +102,13 @@ mod tests {
         {
             let role = role(text);
             let areas: Vec<Area> =
-                (0..usize::from(ring.nodes)).map(|place| caption_area(&role, &ring.site(place)).1).collect();
-            for (place, one) in areas.iter().enumerate() {
+                (0..usize::from(ring.nodes)).map(|host_index| caption_area(&role, &ring.site(host_index)).1).collect();
+            for (host_index, one) in areas.iter().enumerate() {
                 let clear = |other: usize| !one.meets(&areas[other]) && one.distance(ring.places[other]) >= ring.radius;
-                assert!((0..areas.len()).all(|other| other == place || clear(other)), "{text:?} at {place}: {ring:?}");
+                assert!(
+                    (0..areas.len()).all(|other| other == host_index || clear(other)),
+                    "{text:?} at {host_index}: {ring:?}"
+                );
             }
         }
     }
@@ -112,6 +118,6 @@ mod tests {
     fn uses_the_full_caption_if_it_fits() {
         let role = role(" · granted a lease");
         let ring = Ring::with_clients(947.0, 290.0, 3, 1);
-        assert!((0..3).all(|place| caption_area(&role, &ring.site(place)).0 == role.text), "{ring:?}");
+        assert!((0..3).all(|host_index| caption_area(&role, &ring.site(host_index)).0 == role.text), "{ring:?}");
     }
 }

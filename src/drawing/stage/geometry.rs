@@ -67,7 +67,7 @@ const STUB_LENGTH: f64 = 30.0;
 /// The number of curvatures to try for a route, and the number of points to sample on each.
 const BEND_STEPS: u8 = 20;
 const LARGEST_RADIUS: f64 = 54.0;
-/// Four nodes are arranged in two rows if a ring would make their radius smaller than this.
+/// On a wide, low stage, four nodes form two rows if their radius is at most this.
 const LOW_RADIUS: f64 = 40.0;
 const SMALLEST_RADIUS: f64 = 9.0;
 /// In larger clusters, the nodes alternate between two rings.

@@ -197,17 +197,17 @@ fn positions_along_outline(places: &[Point], reach: f64, half_width: f64) -> Vec
     let corners = hull(places);
     let mut spots = Vec::new();
     for (place, start) in corners.iter().enumerate() {
-        let way = Segment { start: *start, end: corners[(place + 1) % corners.len()] };
-        let length = way.length();
+        let segment = Segment { start: *start, end: corners[(place + 1) % corners.len()] };
+        let length = segment.length();
         // A single node has no edge to follow, so use the positions above and below it.
         let (dx, dy) = if length > 0.0 {
-            ((way.end.x - way.start.x) / length, (way.end.y - way.start.y) / length)
+            ((segment.end.x - segment.start.x) / length, (segment.end.y - segment.start.y) / length)
         } else {
             (1.0, 0.0)
         };
         let half = dy.abs() * half_width + dx.abs() * HALF_HEIGHT;
         for part in [0.5, 0.35, 0.65, 0.2, 0.8, 0.0, 1.0] {
-            let Point { x, y } = way.at(part);
+            let Point { x, y } = segment.at(part);
             let beside = |off: f64| Point::new(x - dy * off, y + dx * off);
             spots.extend(
                 [reach + half + 3.0, reach - half - 4.0].into_iter().flat_map(|off| [beside(off), beside(-off)]),

@@ -43,26 +43,26 @@ pub fn lines(ring: &Ring, cuts: &[(NodeId, NodeId)], wanted: impl Fn(NodeId, Nod
             (false, false) => {}
             (there, back) => {
                 for (is_cut, a, b) in [(there, from, to), (back, to, from)] {
-                    let way = side(ring, a, b);
+                    let link_line = side(ring, a, b);
                     if is_cut {
-                        lines.add_cut(way);
+                        lines.add_cut(link_line);
                     } else {
-                        lines.whole.push_str(&path(&[way.start, way.end], false));
+                        lines.whole.push_str(&path(&[link_line.start, link_line.end], false));
                     }
                 }
             }
         }
     }
-    for way in if cuts.is_empty() { Vec::new() } else { ring.client_stubs(cuts) } {
-        lines.add_cut(way);
+    for link_line in if cuts.is_empty() { Vec::new() } else { ring.client_stubs(cuts) } {
+        lines.add_cut(link_line);
     }
     lines
 }
 
 impl LinkLines {
-    fn add_cut(&mut self, way: Segment) {
-        self.cut.push_str(&path(&[way.start, way.end], false));
-        self.bars.push_str(&bar(way));
+    fn add_cut(&mut self, link_line: Segment) {
+        self.cut.push_str(&path(&[link_line.start, link_line.end], false));
+        self.bars.push_str(&bar(link_line));
     }
 }
 
@@ -73,11 +73,11 @@ fn side(ring: &Ring, from: NodeId, to: NodeId) -> Segment {
 }
 
 /// Returns the bar that marks a line as cut. A short line gets a short bar, so that a client's bars do not overlap.
-fn bar(way: Segment) -> String {
-    let at = way.at(0.56);
-    let length = way.length().max(1.0);
+fn bar(link_line: Segment) -> String {
+    let at = link_line.at(0.56);
+    let length = link_line.length().max(1.0);
     let half = (length * 0.13).min(8.0) / length;
-    let (dx, dy) = ((way.end.x - way.start.x) * half, (way.end.y - way.start.y) * half);
+    let (dx, dy) = ((link_line.end.x - link_line.start.x) * half, (link_line.end.y - link_line.start.y) * half);
     path(&[Point::new(at.x - dy, at.y + dx), Point::new(at.x + dy, at.y - dx)], false)
 }
 
@@ -93,14 +93,14 @@ pub fn connections(ring: &Ring, open: &[(NodeId, NodeId)]) -> String {
     for (one, other) in open {
         let straight =
             MessageRoute { line: Segment { start: ring.at(*one), end: ring.at(*other) }, bend: 0.0, peak: 0.5 };
-        let way = if is_crowded || one.is_client() == other.is_client() {
+        let link_line = if is_crowded || one.is_client() == other.is_client() {
             straight
         } else {
             ring.bend_around_servers(straight, [*one, *other])
         };
-        let points = (0..=PARTS).map(|part| way.at(f64::from(part) / f64::from(PARTS)));
-        data += &if way.bend == 0.0 {
-            path(&[way.line.start, way.line.end], false)
+        let points = (0..=PARTS).map(|part| link_line.at(f64::from(part) / f64::from(PARTS)));
+        data += &if link_line.bend == 0.0 {
+            path(&[link_line.line.start, link_line.line.end], false)
         } else {
             path(&points.collect::<Vec<_>>(), false)
         };
@@ -109,9 +109,9 @@ pub fn connections(ring: &Ring, open: &[(NodeId, NodeId)]) -> String {
 }
 
 /// Returns path data for an arrow from the edge of one node to the edge of another.
-pub fn arrow(ring: &Ring, way: Segment) -> String {
-    let margin = ((ring.radius + 15.0) / way.length().max(1.0)).min(0.45);
-    let (start, tip) = (way.at(margin), way.at(1.0 - margin));
+pub fn arrow(ring: &Ring, link_line: Segment) -> String {
+    let margin = ((ring.radius + 15.0) / link_line.length().max(1.0)).min(0.45);
+    let (start, tip) = (link_line.at(margin), link_line.at(1.0 - margin));
     let back = Segment { start, end: tip };
     let length = back.length().max(1.0);
     let barb = |side: f64| {

@@ -66,24 +66,24 @@ fn write(session: &Session, options: &ExportOptions) -> Result<String, ExportErr
     let stretch = stretch(session, options, MAX_EVENTS)?;
     let mut pen = Pen::new(options);
     let last = session.view_at(stretch.end);
-    let shots = timed_frames(&pen, session, stretch);
-    let lines = shots.iter().map(|shot| shot.heading.caption.len()).max().unwrap_or_default();
+    let frames = timed_frames(&pen, session, stretch);
+    let lines = frames.iter().map(|frame| frame.heading.caption.len()).max().unwrap_or_default();
     let (stage, table) = slide_layout(&last, Heading::height(lines));
-    let (parts, movers) = render_frames(&mut pen, session, &shots, &stage, table.as_ref());
-    let end = shots.last().map_or(END_SECONDS, |shot| shot.until);
-    let mut screen = AnimationWriter { film: CssAnimation::new(end), stock: SharedFragments::default(), end };
+    let (parts, tracks) = render_frames(&mut pen, session, &frames, &stage, table.as_ref());
+    let end = frames.last().map_or(END_SECONDS, |frame| frame.until);
+    let mut writer = AnimationWriter { film: CssAnimation::new(end), stock: SharedFragments::default(), end };
     let heading = Heading::new(&pen, session, &last, format!("t = {}", last.moment.tick), WIDTH);
     heading.draw_title(&mut pen);
     let (on_stage, around): (Vec<_>, Vec<_>) = parts.iter().partition(|((layer, _), _)| *layer >= STAGE_LAYER);
-    around.iter().for_each(|(_, part)| screen.put(&mut pen, part));
+    around.iter().for_each(|(_, part)| writer.put(&mut pen, part));
     stage.open(&mut pen);
-    on_stage.iter().for_each(|(_, part)| screen.put(&mut pen, part));
-    movers.values().for_each(|mover| screen.move_along(&mut pen, mover));
+    on_stage.iter().for_each(|(_, part)| writer.put(&mut pen, part));
+    tracks.values().for_each(|track| writer.move_along(&mut pen, track));
     pen.svg.close("g");
     progress(&mut pen);
     let drawn = pen.svg.take();
-    pen.svg.element("style", &[], Some(&screen.film.styles()));
-    screen.stock.write(&mut pen.svg);
+    pen.svg.element("style", &[], Some(&writer.film.styles()));
+    writer.stock.write(&mut pen.svg);
     pen.svg.put(&drawn);
     let svg = finish_slide(&mut pen, (WIDTH, HEIGHT), &heading);
     match svg.len() / 1000 {
@@ -105,7 +105,7 @@ fn timed_frames(pen: &Pen, session: &Session, stretch: Range<usize>) -> Vec<Anim
     let moments = session.history().moments();
     // Compress idle time in the same way as the diagram.
     let scale = TimeScale::new(moments, stretch.clone(), 1.0, 0.0).cut_out();
-    let mut shots: Vec<AnimationFrame> = Vec::with_capacity(stretch.len() + 1);
+    let mut frames: Vec<AnimationFrame> = Vec::with_capacity(stretch.len() + 1);
     let (mut now, mut passed) = (0.0, LEFT);
     for position in stretch.start..=stretch.end {
         let view = session.view_at(position);
@@ -115,15 +115,15 @@ fn timed_frames(pen: &Pen, session: &Session, stretch: Range<usize>) -> Vec<Anim
             passed = x;
         }
         let heading = Heading::new(pen, session, &view, format!("t = {}", view.moment.tick), WIDTH);
-        let is_new = shots.last().is_none_or(|before| before.heading.caption != heading.caption);
+        let is_new = frames.last().is_none_or(|before| before.heading.caption != heading.caption);
         let (per_em, least, most) = READING;
         let ems: f64 = heading.caption.iter().map(|line| text_width(line, 1.0)).sum();
         let reads = if is_new && ems > 0.0 { (ems * per_em).clamp(least, most) } else { 0.0 };
-        if let Some(before) = shots.last_mut() {
+        if let Some(before) = frames.last_mut() {
             (before.until, before.next_tick) = (now, view.moment.tick);
         }
         let next_tick = view.moment.tick;
-        shots.push(AnimationFrame {
+        frames.push(AnimationFrame {
             view,
             heading,
             from: now,
@@ -133,7 +133,7 @@ fn timed_frames(pen: &Pen, session: &Session, stretch: Range<usize>) -> Vec<Anim
         });
         now += reads;
     }
-    shots
+    frames
 }
 
 /// The lowest layer that belongs to the stage. Lower layers are drawn first.
@@ -143,27 +143,27 @@ const STAGE_LAYER: u8 = 10;
 fn render_frames(
     pen: &mut Pen,
     session: &Session,
-    shots: &[AnimationFrame],
+    frames: &[AnimationFrame],
     stage: &StagePicture,
     table: Option<&LogTableLayout>,
 ) -> (TimedFragments, BTreeMap<u32, MessageTrack>) {
-    let (mut parts, mut movers, mut lanes) = (TimedFragments::new(), BTreeMap::new(), Lanes::new());
-    for shot in shots.iter().filter(|shot| shot.until > shot.from) {
-        let view = &shot.view;
+    let (mut parts, mut tracks, mut lanes) = (TimedFragments::new(), BTreeMap::new(), Lanes::new());
+    for frame in frames.iter().filter(|frame| frame.until > frame.from) {
+        let view = &frame.view;
         lanes = updated_lanes(&lanes, view, &stage.ring);
         let mut part = |pen: &mut Pen, layer: u8, index: usize, draw: &dyn Fn(&mut Pen)| {
             draw(pen);
             let drawn = pen.svg.take();
             let seen = parts.entry((layer, index)).or_default();
             match seen.last_mut() {
-                Some((before, _, until)) if **before == *drawn && (*until - shot.from).abs() < 1e-9 => {
-                    *until = shot.until
+                Some((before, _, until)) if **before == *drawn && (*until - frame.from).abs() < 1e-9 => {
+                    *until = frame.until
                 }
-                _ => seen.push((drawn.into(), shot.from, shot.until)),
+                _ => seen.push((drawn.into(), frame.from, frame.until)),
             }
         };
-        part(pen, 0, 0, &|pen| shot.heading.draw_moment(pen));
-        part(pen, 1, 0, &|pen| shot.heading.draw_caption(pen));
+        part(pen, 0, 0, &|pen| frame.heading.draw_moment(pen));
+        part(pen, 1, 0, &|pen| frame.heading.draw_caption(pen));
         if let Some(table) = table {
             for (index, cell) in table.cells().enumerate() {
                 part(pen, 2, index, &|pen| table.cell(pen, view, cell));
@@ -175,9 +175,9 @@ fn render_frames(
         }
         let marks = marks(session.history(), view);
         part(pen, STAGE_LAYER + 2, 0, &|pen| stage.overlays(pen, view, (&marks, &lanes), &[]));
-        track_messages(pen, &mut movers, shot, stage, &lanes);
+        track_messages(pen, &mut tracks, frame, stage, &lanes);
     }
-    (parts, movers)
+    (parts, tracks)
 }
 
 /// A message's SVG fragment and its positions over time.
@@ -211,11 +211,11 @@ impl AnimationWriter {
         }
     }
 
-    fn move_along(&mut self, pen: &mut Pen, mover: &MessageTrack) {
-        let Some(class) = self.film.moving(&mover.places) else { return };
-        let last = mover.places.last().filter(|(second, _)| *second >= self.end).map_or(OFF_SCREEN, |(_, at)| *at);
+    fn move_along(&mut self, pen: &mut Pen, track: &MessageTrack) {
+        let Some(class) = self.film.moving(&track.places) else { return };
+        let last = track.places.last().filter(|(second, _)| *second >= self.end).map_or(OFF_SCREEN, |(_, at)| *at);
         pen.svg.open("g", &[("class", &class), ("transform", &translate(last))]);
-        self.stock.put(&mut pen.svg, &mover.drawn);
+        self.stock.put(&mut pen.svg, &track.drawn);
         pen.svg.close("g");
     }
 }
@@ -223,23 +223,23 @@ impl AnimationWriter {
 /// Records each message's positions during a frame. Messages wait during the caption's pause and then move.
 fn track_messages(
     pen: &mut Pen,
-    movers: &mut BTreeMap<u32, MessageTrack>,
-    shot: &AnimationFrame,
+    tracks: &mut BTreeMap<u32, MessageTrack>,
+    frame: &AnimationFrame,
     stage: &StagePicture,
     lanes: &Lanes,
 ) {
-    let messages = &shot.view.messages;
-    let files = MessageQueues::of(messages, &stage.ring);
-    let progress = |tick: u64| files.progress(messages, tick as f64, shot.view.manual);
-    let (now, then) = (progress(shot.view.moment.tick), progress(shot.next_tick));
+    let messages = &frame.view.messages;
+    let queues = MessageQueues::of(messages, &stage.ring);
+    let progress = |tick: u64| queues.progress(messages, tick as f64, frame.view.manual);
+    let (now, then) = (progress(frame.view.moment.tick), progress(frame.next_tick));
     for (index, message) in messages.iter().enumerate().filter(|(index, _)| then[*index] >= 0.0) {
-        let way = stage.route(message, lanes);
-        let (now, then) = (way.at(now[index].max(0.0)), way.at(then[index]));
+        let route = stage.route(message, lanes);
+        let (now, then) = (route.at(now[index].max(0.0)), route.at(then[index]));
         let small = stage.is_small(messages.len());
-        let mover = movers.entry(message.id).or_insert_with(|| {
+        let track = tracks.entry(message.id).or_insert_with(|| {
             message::token(pen, &MessageToken::of(message, small), stage.direction(message));
             MessageTrack { drawn: pen.svg.take().into(), places: Vec::new() }
         });
-        mover.places.extend([(shot.from, now), (shot.moves, now), (shot.until, then)]);
+        track.places.extend([(frame.from, now), (frame.moves, now), (frame.until, then)]);
     }
 }

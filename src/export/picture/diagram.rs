@@ -69,18 +69,18 @@ fn write(session: &Session, options: &ExportOptions) -> Result<String, ExportErr
     let heading = Heading::new(&pen, session, &view, format!("t = {}–{now}", options.from.tick), WIDTH);
     let top = Heading::height(heading.caption.len()) + 12.0;
     let room = (WIDTH - 2.0 * MARGIN, HEIGHT - top - MARGIN * 0.7);
-    let (plan, items, reach) = fit_to_slide(&pen, session, (&view, stretch, now), room);
-    let width = (reach * plan.zoom).max(room.0);
-    let high = (plan.height(&pen, &view, now) * plan.zoom).max(room.1);
+    let (sizing, items, reach) = fit_to_slide(&pen, session, (&view, stretch, now), room);
+    let width = (reach * sizing.zoom).max(room.0);
+    let high = (sizing.height(&pen, &view, now) * sizing.zoom).max(room.1);
     let whole = (width + 2.0 * MARGIN, top + high + MARGIN * 0.7);
     let heading = Heading { width: whole.0, ..heading };
     heading.draw_title(&mut pen);
     heading.draw_moment(&mut pen);
     heading.draw_caption(&mut pen);
     card(&mut pen, Point::new(MARGIN * 0.5, top), width + MARGIN, high);
-    let transform = zoom_transform(Point::new(MARGIN, top), plan.zoom);
+    let transform = zoom_transform(Point::new(MARGIN, top), sizing.zoom);
     pen.svg.open("g", &[("transform", &transform)]);
-    draw(&mut pen, &view, &items, &plan, now);
+    draw(&mut pen, &view, &items, &sizing, now);
     pen.svg.close("g");
     Ok(finish_slide(&mut pen, whole, &heading))
 }
@@ -93,22 +93,22 @@ fn fit_to_slide(
     (width, height): (f64, f64),
 ) -> (DiagramSizing, Vec<DiagramItem>, f64) {
     let planned = |behind: f64| {
-        let plan = DiagramSizing::new(session, view, (stretch.clone(), now), (width, height, behind));
-        let items = layout(session.history(), &plan.scale, &plan.options(pen, view, now));
+        let sizing = DiagramSizing::new(session, view, (stretch.clone(), now), (width, height, behind));
+        let items = layout(session.history(), &sizing.scale, &sizing.options(pen, view, now));
         // The last label may extend beyond all lines.
         let reach =
-            items.iter().map(right_edge).fold(plan.scale.tick(now as f64) + TRAILING_SPACE, f64::max) + NAMES_WIDTH;
-        (plan, items, reach)
+            items.iter().map(right_edge).fold(sizing.scale.tick(now as f64) + TRAILING_SPACE, f64::max) + NAMES_WIDTH;
+        (sizing, items, reach)
     };
-    let (mut plan, items, reach) = match planned(TRAILING_SPACE) {
-        (plan, _, reach) if reach * plan.zoom > width => planned(TRAILING_SPACE + reach - width / plan.zoom),
+    let (mut sizing, items, reach) = match planned(TRAILING_SPACE) {
+        (sizing, _, reach) if reach * sizing.zoom > width => planned(TRAILING_SPACE + reach - width / sizing.zoom),
         planned => planned,
     };
     // The tighter layout may include different labels, which can overflow slightly again.
-    if reach * plan.zoom < width * MAX_OVERFLOW {
-        plan.zoom = plan.zoom.min(width / reach);
+    if reach * sizing.zoom < width * MAX_OVERFLOW {
+        sizing.zoom = sizing.zoom.min(width / reach);
     }
-    (plan, items, reach)
+    (sizing, items, reach)
 }
 
 /// Draws the diagram's background.
@@ -126,16 +126,16 @@ fn card(pen: &mut Pen, at: Point, width: f64, height: f64) {
     pen.svg.element("rect", &attributes, None);
 }
 
-fn draw(pen: &mut Pen, view: &View, items: &[DiagramItem], plan: &DiagramSizing, now: u64) {
+fn draw(pen: &mut Pen, view: &View, items: &[DiagramItem], sizing: &DiagramSizing, now: u64) {
     pen.svg.open("g", &[("transform", &translate(Point::new(NAMES_WIDTH, 0.0)))]);
     for item in items {
         write_item(&mut pen.svg, item, pen.palette);
     }
     pen.svg.close("g");
-    let options = plan.options(pen, view, now);
+    let options = sizing.options(pen, view, now);
     for node in &view.nodes {
-        let letters = TextStyle::plain(13.0, pen.palette.ink).anchored("start").bold();
-        pen.text(Point::new(2.0, line_y(&options, node.id) + 4.5), &node.id.to_string(), letters);
+        let style = TextStyle::plain(13.0, pen.palette.ink).anchored("start").bold();
+        pen.text(Point::new(2.0, line_y(&options, node.id) + 4.5), &node.id.to_string(), style);
     }
 }
 

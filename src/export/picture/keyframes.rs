@@ -44,9 +44,9 @@ impl CssAnimation {
 
     /// Returns a class that moves an element linearly through (second, position) keyframes. Before the first and after
     /// the last keyframe, the element is outside the picture.
-    pub fn moving(&mut self, places: &[(f64, Point)]) -> Option<String> {
-        let places = simplify_keyframes(places);
-        let (first, last) = (places.first()?, places.last()?);
+    pub fn moving(&mut self, keyframes: &[(f64, Point)]) -> Option<String> {
+        let keyframes = simplify_keyframes(keyframes);
+        let (first, last) = (keyframes.first()?, keyframes.last()?);
         let (begin, end) = (self.part(first.0), self.part(last.0));
         if begin >= end {
             return None;
@@ -64,7 +64,7 @@ impl CssAnimation {
         if begin > 0 {
             at(&format!("0%,{}", percent(begin - 1)), OFF_SCREEN);
         }
-        for (second, place) in &places {
+        for (second, place) in &keyframes {
             at(&percent(self.part(*second)), *place);
         }
         if end < 10_000 {
@@ -140,12 +140,12 @@ fn percent(hundredths: u32) -> String {
 }
 
 /// Removes the keyframes that linear interpolation between their neighbours already reproduces.
-fn simplify_keyframes(places: &[(f64, Point)]) -> Vec<(f64, Point)> {
-    let mut kept: Vec<(f64, Point)> = Vec::with_capacity(places.len());
+fn simplify_keyframes(keyframes: &[(f64, Point)]) -> Vec<(f64, Point)> {
+    let mut kept: Vec<(f64, Point)> = Vec::with_capacity(keyframes.len());
     let mut since = 0;
-    for (place, next) in places.iter().enumerate() {
+    for (place, next) in keyframes.iter().enumerate() {
         let is_interpolated = |last: &(f64, Point)| {
-            places[since + 1..place].iter().all(|(second, at)| {
+            keyframes[since + 1..place].iter().all(|(second, at)| {
                 let part = (second - last.0) / (next.0 - last.0).max(1e-9);
                 last.1.towards(next.1, part).distance(*at) < 0.6
             })
@@ -169,19 +169,19 @@ mod tests {
     #[test]
     fn keeps_only_keyframes_where_the_velocity_changes() {
         let at = |second: f64, x: f64| (second, Point::new(x, 0.0));
-        let places = [at(0.0, 0.0), at(1.0, 10.0), at(2.0, 20.0), at(3.0, 20.0), at(4.0, 20.0), at(5.0, 30.0)];
+        let keyframes = [at(0.0, 0.0), at(1.0, 10.0), at(2.0, 20.0), at(3.0, 20.0), at(4.0, 20.0), at(5.0, 30.0)];
         let expected = [at(0.0, 0.0), at(2.0, 20.0), at(4.0, 20.0), at(5.0, 30.0)];
-        assert_eq!(simplify_keyframes(&places), expected);
-        assert_eq!(simplify_keyframes(&places[..1]), places[..1]);
+        assert_eq!(simplify_keyframes(&keyframes), expected);
+        assert_eq!(simplify_keyframes(&keyframes[..1]), keyframes[..1]);
     }
 
     #[test]
     fn only_temporarily_visible_elements_get_a_class() {
-        let mut film = CssAnimation::new(10.0);
-        assert_eq!(film.shown(0.0, 10.0), Some(String::new()));
-        assert_eq!(film.shown(3.0, 3.0), None);
-        assert_eq!(film.shown(1.0, 2.5), Some("s0".to_owned()));
-        assert_eq!(film.shown(1.0, 2.5), film.shown(1.0, 2.5));
-        assert!(film.styles().contains("@keyframes s0{10%{visibility:visible}25%{visibility:hidden}}"));
+        let mut animation = CssAnimation::new(10.0);
+        assert_eq!(animation.shown(0.0, 10.0), Some(String::new()));
+        assert_eq!(animation.shown(3.0, 3.0), None);
+        assert_eq!(animation.shown(1.0, 2.5), Some("s0".to_owned()));
+        assert_eq!(animation.shown(1.0, 2.5), animation.shown(1.0, 2.5));
+        assert!(animation.styles().contains("@keyframes s0{10%{visibility:visible}25%{visibility:hidden}}"));
     }
 }

@@ -57,7 +57,7 @@ impl LogTableLayout {
     fn name(&self, pen: &mut Pen, view: &View, row: usize) {
         let words = log_words(view.protocol, pen.lang);
         let dim = TextStyle::plain(14.0, pen.palette.dim).anchored("end");
-        let (text, letters) = match row {
+        let (text, style) = match row {
             0 => (words.slot.to_owned(), dim),
             1 => (words.chosen.to_owned(), dim),
             _ => {
@@ -68,7 +68,7 @@ impl LogTableLayout {
                 (text, TextStyle::plain(15.0, color).anchored("end").bold())
             }
         };
-        pen.text(Point::new(self.left + NAMES_WIDTH - 12.0, self.y(row) + 19.0), &text, letters);
+        pen.text(Point::new(self.left + NAMES_WIDTH - 12.0, self.y(row) + 19.0), &text, style);
     }
 
     fn y(&self, row: usize) -> f64 {
@@ -78,20 +78,20 @@ impl LogTableLayout {
     fn slot(&self, pen: &mut Pen, view: &View, row: usize, column: usize) {
         let Some(log) = &view.log else { return };
         let slot = self.first + column as Slot;
-        let seen = slot.checked_sub(log.from).and_then(|index| log.slots.get(usize::try_from(index).ok()?));
+        let slot_view = slot.checked_sub(log.from).and_then(|index| log.slots.get(usize::try_from(index).ok()?));
         let width = ((self.width - NAMES_WIDTH) / self.columns.max(1) as f64).min(MIN_COLUMN_WIDTH * 1.5);
         let at = Point::new(self.left + NAMES_WIDTH + width * column as f64, self.y(row));
         let middle = Point::new(at.x + width / 2.0, at.y + 19.0);
         match row {
             0 => pen.text(middle, &slot.to_string(), TextStyle::plain(14.0, pen.palette.dim)),
             1 => {
-                if let Some(entry) = seen.and_then(|seen| seen.chosen.as_ref()) {
+                if let Some(entry) = slot_view.and_then(|slot_view| slot_view.chosen.as_ref()) {
                     let text = truncated(&entry_text(pen, entry), 15.0, width - 8.0);
                     pen.text(middle, &text, TextStyle::plain(15.0, pen.palette.ok).bold());
                 }
             }
             _ => {
-                let cell = seen.and_then(|seen| seen.servers.get(row - 2)).unwrap_or(&CellView::Empty);
+                let cell = slot_view.and_then(|slot_view| slot_view.servers.get(row - 2)).unwrap_or(&CellView::Empty);
                 server_cell(pen, view.protocol, cell, at, width - 5.0);
             }
         }

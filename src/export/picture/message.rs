@@ -50,8 +50,8 @@ pub fn token(pen: &mut Pen, token: &MessageToken, direction: Point) {
         pen.path(over, &[("fill", "none"), ("stroke", color), ("stroke-width", "2.5"), ("stroke-linecap", "round")]);
     }
     if kind_style(kind).shows_sign {
-        let letters = TextStyle::plain(11.5, if filled { panel } else { color }).bold();
-        pen.text(Point::new(0.0, 4.0), kind_sign(kind), letters);
+        let style = TextStyle::plain(11.5, if filled { panel } else { color }).bold();
+        pen.text(Point::new(0.0, 4.0), kind_sign(kind), style);
     }
     pen.svg.close("g");
 }

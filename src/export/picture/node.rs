@@ -87,24 +87,24 @@ fn contents(pen: &mut Pen, face: &NodeFace, radius: f64, detail: Detail) {
     let name = |size| TextStyle::plain(size, if face.up { pen.palette.ink } else { pen.palette.dim }).bold();
     let line = |part: f64| Point::new(0.0, radius * part + 4.0);
     if face.id.is_client() {
-        let letters = name((radius * 0.75).clamp(8.0, 15.0));
-        return pen.text(Point::new(0.0, letters.size * 0.36), &face.id.to_string(), letters);
+        let style = name((radius * 0.75).clamp(8.0, 15.0));
+        return pen.text(Point::new(0.0, style.size * 0.36), &face.id.to_string(), style);
     }
     match detail {
         Detail::Dot => {
-            let letters = name((radius * 0.95).clamp(8.0, 12.0));
-            pen.text(Point::new(0.0, radius * 0.36), &face.id.number().to_string(), letters);
+            let style = name((radius * 0.95).clamp(8.0, 12.0));
+            pen.text(Point::new(0.0, radius * 0.36), &face.id.number().to_string(), style);
         }
         Detail::Brief => {
-            let letters = name((radius * 0.42).clamp(10.0, 13.0));
+            let style = name((radius * 0.42).clamp(10.0, 13.0));
             shade_disk(pen, radius - 1.5, -0.2);
-            pen.text(line(-0.5), &face.id.to_string(), letters);
+            pen.text(line(-0.5), &face.id.to_string(), style);
             brief(pen, face, radius);
         }
         Detail::Full => {
-            let letters = name((radius * 0.27).clamp(11.0, 15.0));
+            let style = name((radius * 0.27).clamp(11.0, 15.0));
             shade_disk(pen, radius - 2.2, -0.28);
-            pen.text(line(-0.56), &face.id.to_string(), letters);
+            pen.text(line(-0.56), &face.id.to_string(), style);
             full(pen, face, radius);
             let disk = format!("translate(0 {})", px(radius * 0.73));
             pen.path(
@@ -128,16 +128,16 @@ fn brief(pen: &mut Pen, face: &NodeFace, radius: f64) {
         fitted_line(pen, Point::new(0.0, radius * 0.08 + 4.0), &held, room, TextStyle::plain(size, color));
     }
     if let Some(vote) = &face.vote {
-        let letters = TextStyle::plain((radius * 0.34).clamp(7.0, 11.0), pen.owner(Some(vote.ballot.node)));
+        let style = TextStyle::plain((radius * 0.34).clamp(7.0, 11.0), pen.owner(Some(vote.ballot.node)));
         let value = shortened(vote.value.as_str(), 6);
-        fitted_line(pen, Point::new(0.0, radius * 0.5 + 4.0), &value, room * 0.85, letters);
+        fitted_line(pen, Point::new(0.0, radius * 0.5 + 4.0), &value, room * 0.85, style);
     }
 }
 
 /// Draws a line of text, shrinking the font by up to a quarter to fit `room` pixels.
-fn fitted_line(pen: &mut Pen, at: Point, text: &str, room: f64, letters: TextStyle) {
-    let fits = room / text_width(text, letters.size).max(1.0);
-    pen.text(at, text, TextStyle { size: letters.size * fits.clamp(0.75, 1.0), ..letters });
+fn fitted_line(pen: &mut Pen, at: Point, text: &str, room: f64, style: TextStyle) {
+    let fits = room / text_width(text, style.size).max(1.0);
+    pen.text(at, text, TextStyle { size: style.size * fits.clamp(0.75, 1.0), ..style });
 }
 
 fn full(pen: &mut Pen, face: &NodeFace, radius: f64) {

@@ -43,8 +43,8 @@ impl TextStyle {
     }
 
     #[must_use]
-    pub fn with_halo(self, ground: &'static str) -> Self {
-        Self { halo: Some(ground), ..self }
+    pub fn with_halo(self, background: &'static str) -> Self {
+        Self { halo: Some(background), ..self }
     }
 }
 
@@ -67,19 +67,19 @@ impl Pen {
     }
 
     /// Draws a text whose baseline passes through `at`.
-    pub fn text(&mut self, at: Point, text: &str, letters: TextStyle) {
-        let (x, y, size) = (px(at.x), px(at.y), px(letters.size));
+    pub fn text(&mut self, at: Point, text: &str, style: TextStyle) {
+        let (x, y, size) = (px(at.x), px(at.y), px(style.size));
         let attributes = [
             ("x", x.as_str()),
             ("y", &y),
             ("font-size", &size),
-            ("text-anchor", if letters.anchor == "start" { "" } else { letters.anchor }),
-            ("font-weight", if letters.bold { "700" } else { "" }),
+            ("text-anchor", if style.anchor == "start" { "" } else { style.anchor }),
+            ("font-weight", if style.bold { "700" } else { "" }),
         ];
-        if let Some(ground) = letters.halo {
-            self.svg.halo(&attributes, ground, letters.size * 0.32, text);
+        if let Some(background) = style.halo {
+            self.svg.halo(&attributes, background, style.size * 0.32, text);
         }
-        self.svg.text(&attributes, letters.color, text);
+        self.svg.text(&attributes, style.color, text);
     }
 
     /// Draws a path, unless `data` is empty.

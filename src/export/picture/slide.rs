@@ -58,16 +58,16 @@ impl Heading {
     }
 
     pub fn draw_title(&self, pen: &mut Pen) {
-        let letters = TextStyle::plain(TITLE, pen.palette.ink).anchored("start").bold();
+        let style = TextStyle::plain(TITLE, pen.palette.ink).anchored("start").bold();
         // Some renderers do not apply bold to characters from a fallback font.
         pen.svg.open("g", &[("font-family", pen.lang.pick("", CHINESE_FONTS))]);
-        pen.text(Point::new(MARGIN, MARGIN + TITLE * 0.75), &self.title, letters);
+        pen.text(Point::new(MARGIN, MARGIN + TITLE * 0.75), &self.title, style);
         pen.svg.close("g");
     }
 
     pub fn draw_moment(&self, pen: &mut Pen) {
-        let letters = TextStyle::plain(17.0, pen.palette.dim).anchored("end");
-        pen.text(Point::new(self.width - MARGIN, MARGIN + TITLE * 0.75), &self.moment, letters);
+        let style = TextStyle::plain(17.0, pen.palette.dim).anchored("end");
+        pen.text(Point::new(self.width - MARGIN, MARGIN + TITLE * 0.75), &self.moment, style);
     }
 
     pub fn draw_caption(&self, pen: &mut Pen) {

@@ -139,9 +139,9 @@ impl StagePicture {
         let hulls = hulls(view, pen.lang);
         let mut taken = captions(&self.ring, view, pen.lang);
         for (hull, area) in place_labels(&self.ring, &hulls, &mut taken) {
-            let letters = TextStyle::plain(12.0, pen.owner(hull.owner)).with_halo(pen.palette.bg);
-            let letters = if hull.class == "quorum is-votes" { letters.bold() } else { letters };
-            pen.text(Point::new(area.middle.x, area.middle.y + 4.0), &hull.label, letters);
+            let style = TextStyle::plain(12.0, pen.owner(hull.owner)).with_halo(pen.palette.bg);
+            let style = if hull.class == "quorum is-votes" { style.bold() } else { style };
+            pen.text(Point::new(area.middle.x, area.middle.y + 4.0), &hull.label, style);
         }
     }
 
@@ -216,8 +216,8 @@ impl StagePicture {
         let half = text_width(&text, 11.0) / 2.0;
         if let Some(shift) = room::label_shift(&self.ring, at, half, taken) {
             taken.push(room::label(at, half, shift));
-            let letters = TextStyle::plain(11.0, pen.owner(message::owner(&message.name))).with_halo(pen.palette.bg);
-            pen.text(Point::new(at.x + shift.x, at.y + shift.y + 26.0), &text, letters);
+            let style = TextStyle::plain(11.0, pen.owner(message::owner(&message.name))).with_halo(pen.palette.bg);
+            pen.text(Point::new(at.x + shift.x, at.y + shift.y + 26.0), &text, style);
         }
     }
 

@@ -88,17 +88,17 @@ pub fn write_item(svg: &mut Svg, item: &DiagramItem, palette: &Palette) {
             svg.text(&attributes, text_color(item.ink, owner, palette), text);
         }
         Shape::Path(data) => {
-            let look = path_style(item.ink, owner, palette);
+            let style = path_style(item.ink, owner, palette);
             let mut attributes = vec![
                 ("d", data.as_str()),
-                ("fill", look.fill),
-                ("stroke", look.stroke),
-                ("stroke-width", look.width),
+                ("fill", style.fill),
+                ("stroke", style.stroke),
+                ("stroke-width", style.width),
                 ("stroke-linecap", "round"),
                 ("stroke-linejoin", "round"),
             ];
-            if !look.dash.is_empty() {
-                attributes.push(("stroke-dasharray", look.dash));
+            if !style.dash.is_empty() {
+                attributes.push(("stroke-dasharray", style.dash));
             }
             svg.element("path", &attributes, None);
         }

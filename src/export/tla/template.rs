@@ -35,19 +35,19 @@ pub(super) fn fill(template: &str, holds: impl Fn(&str) -> bool, insert: impl Fn
             None => holds(word),
         })
     };
-    let (mut choices, mut text): (Vec<Conditional>, String) = (Vec::new(), String::new());
+    let (mut open_blocks, mut text): (Vec<Conditional>, String) = (Vec::new(), String::new());
     for line in template.lines() {
         let directive = line.strip_prefix(DIRECTIVE_PREFIX);
         if let Some(condition) = directive.and_then(|directive| directive.strip_prefix("if ")) {
             let holds = all_hold(condition);
-            choices.push(Conditional { branch_taken: holds, writes: holds });
-        } else if let (Some(directive), Some(choice)) =
-            (directive.filter(|directive| directive.starts_with("else")), choices.last_mut())
+            open_blocks.push(Conditional { branch_taken: holds, writes: holds });
+        } else if let (Some(directive), Some(block)) =
+            (directive.filter(|directive| directive.starts_with("else")), open_blocks.last_mut())
         {
-            choice.next_branch(directive.strip_prefix("else if ").is_none_or(all_hold));
+            block.next_branch(directive.strip_prefix("else if ").is_none_or(all_hold));
         } else if directive == Some("end") {
-            choices.pop();
-        } else if choices.iter().all(|choice| choice.writes) {
+            open_blocks.pop();
+        } else if open_blocks.iter().all(|block| block.writes) {
             match directive.and_then(|directive| directive.strip_prefix("insert ")) {
                 Some(word) => text += &insert(word),
                 None => text = text + line + "\n",

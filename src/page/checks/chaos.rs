@@ -122,16 +122,16 @@ fn parse_counters(report: &JsValue) -> ChaosCounters {
     }
 }
 
-fn finding(told: &JsValue) -> ReportedFinding {
+fn finding(object: &JsValue) -> ReportedFinding {
     ReportedFinding {
-        failure: failure(&text(told, "word").unwrap_or_default()),
-        seed: text(told, "seed").unwrap_or_default(),
-        commands_before: number(told, "commandsBefore"),
-        commands: number(told, "commands"),
-        minimal: get(told, "minimal").is_truthy(),
-        script: lines(told, "script"),
-        text: text(told, "text").unwrap_or_default(),
-        link: text(told, "link"),
+        failure: failure(&text(object, "word").unwrap_or_default()),
+        seed: text(object, "seed").unwrap_or_default(),
+        commands_before: number(object, "commandsBefore"),
+        commands: number(object, "commands"),
+        minimal: get(object, "minimal").is_truthy(),
+        script: lines(object, "script"),
+        text: text(object, "text").unwrap_or_default(),
+        link: text(object, "link"),
     }
 }
 

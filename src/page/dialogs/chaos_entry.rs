@@ -18,18 +18,18 @@ use crate::page::platform;
 use yew::{Html, html};
 
 /// Describes the parameters, one phrase each.
-pub fn describe_chaos_params(lang: Lang, question: &ChaosParams) -> Vec<String> {
+pub fn describe_chaos_params(lang: Lang, params: &ChaosParams) -> Vec<String> {
     let words = ChaosWords::of(lang);
-    let ChaosParams { runs, first_seed, wipes, .. } = question;
+    let ChaosParams { runs, first_seed, wipes, .. } = params;
     let runs = fill(words.asked, &[("runs", &with_thousands_separators(f64::from(*runs)))]);
     let wiped = (*wipes > 0).then(|| fill(words.asked_wipes, &[("wipes", wipes)]));
     [runs, fill(words.asked_seed, &[("seed", first_seed)])].into_iter().chain(wiped).collect()
 }
 
 /// Renders the progress of running or shrinking.
-pub fn chaos_progress(props: &DialogProps, common: &CheckerWords, entry: &CheckEntry, far: &ChaosUpdate) -> Html {
+pub fn chaos_progress(props: &DialogProps, common: &CheckerWords, entry: &CheckEntry, update: &ChaosUpdate) -> Html {
     let words = ChaosWords::of(props.lang);
-    let ChaosCounters { runs, events, decided, trials, seconds, .. } = far.played;
+    let ChaosCounters { runs, events, decided, trials, seconds, .. } = update.played;
     let rate = if seconds > 0.0 { runs / seconds } else { 0.0 };
     let values: [(&str, &dyn std::fmt::Display); 5] = [
         ("runs", &with_thousands_separators(runs)),
@@ -41,42 +41,42 @@ pub fn chaos_progress(props: &DialogProps, common: &CheckerWords, entry: &CheckE
     let shrinks = trials > 0.0;
     let progress = if has_log(entry) { words.progress_log } else { words.progress };
     let numbers = fill(if shrinks { words.shrinking } else { progress }, &values);
-    let most = chaos_params(entry).map(|question| question.runs.to_string());
+    let most = chaos_params(entry).map(|params| params.runs.to_string());
     // The duration of shrinking is unknown, so the bar is indeterminate.
     let value = (!shrinks).then(|| runs.to_string());
     html! {
         <>
             <progress max={most} {value} aria-label={words.progress_name}></progress>
-            {running_controls(props, common, entry.id, far.paused, numbers)}
+            {running_controls(props, common, entry.id, update.paused, numbers)}
         </>
     }
 }
 
 fn chaos_params(entry: &CheckEntry) -> Option<&ChaosParams> {
     match &entry.task {
-        CheckTask::Chaos(question) => Some(question),
+        CheckTask::Chaos(params) => Some(params),
         CheckTask::Schedules(_) => None,
     }
 }
 
 fn has_log(entry: &CheckEntry) -> bool {
-    chaos_params(entry).is_some_and(|question| question.of_log)
+    chaos_params(entry).is_some_and(|params| params.of_log)
 }
 
-pub fn chaos_result(props: &DialogProps, common: &CheckerWords, entry: &CheckEntry, told: &FinishedChaos) -> Html {
+pub fn chaos_result(props: &DialogProps, common: &CheckerWords, entry: &CheckEntry, finished: &FinishedChaos) -> Html {
     let words = ChaosWords::of(props.lang);
-    let ChaosCounters { events, cut_short, max_events, seconds, .. } = told.played;
-    let (sign, lead, about) = verdict(props.lang, common, told, has_log(entry));
-    let guess = chaos_params(entry).and_then(|question| question.guess);
+    let ChaosCounters { events, cut_short, max_events, seconds, .. } = finished.played;
+    let (sign, lead, about) = verdict(props.lang, common, finished, has_log(entry));
+    let guess = chaos_params(entry).and_then(|params| params.guess);
     // Finding nothing does not settle the user's guess.
-    let safe = matches!(told.verdict, ReportedChaosVerdict::Found(_)).then_some(false);
+    let safe = matches!(finished.verdict, ReportedChaosVerdict::Found(_)).then_some(false);
     let effort =
         fill(words.effort, &[("events", &with_thousands_separators(events)), ("seconds", &format!("{seconds:.1}"))]);
     let cut = fill(
         words.cut_short,
         &[("most", &with_thousands_separators(max_events)), ("cut", &with_thousands_separators(cut_short))],
     );
-    let found = match &told.verdict {
+    let found = match &finished.verdict {
         ReportedChaosVerdict::Found(found) => Some(found),
         ReportedChaosVerdict::FoundNothing | ReportedChaosVerdict::Stopped => None,
     };
@@ -90,7 +90,7 @@ pub fn chaos_result(props: &DialogProps, common: &CheckerWords, entry: &CheckEnt
             <p class="dim">{effort}</p>
             if let Some(found) = found {
                 {finding(props.lang, words, found)}
-            } else if told.verdict == ReportedChaosVerdict::FoundNothing {
+            } else if finished.verdict == ReportedChaosVerdict::FoundNothing {
                 <p class="dim">{words.nothing_proved}</p>
             }
             <div class="check-buttons">
@@ -104,19 +104,24 @@ pub fn chaos_result(props: &DialogProps, common: &CheckerWords, entry: &CheckEnt
 }
 
 /// Returns the icon, headline and details of the verdict. Only a conclusive verdict has an icon.
-fn verdict(lang: Lang, common: &CheckerWords, told: &FinishedChaos, of_log: bool) -> (Option<Icon>, String, String) {
+fn verdict(
+    lang: Lang,
+    common: &CheckerWords,
+    finished: &FinishedChaos,
+    of_log: bool,
+) -> (Option<Icon>, String, String) {
     let words = ChaosWords::of(lang);
-    let ChaosCounters { runs, decided, within_ticks, .. } = told.played;
+    let ChaosCounters { runs, decided, within_ticks, .. } = finished.played;
     let values: [(&str, &dyn std::fmt::Display); 3] = [
         ("runs", &with_thousands_separators(runs)),
         ("decided", &with_thousands_separators(decided)),
         ("ticks", &with_thousands_separators(within_ticks)),
     ];
-    match &told.verdict {
+    match &finished.verdict {
         ReportedChaosVerdict::FoundNothing => {
             let about = if of_log { words.nothing_about_log } else { words.nothing_about };
-            let lead = if told.not_tried.is_empty() { words.nothing } else { words.nothing_but };
-            let list = told.not_tried.join(lang.pick(", ", "、"));
+            let lead = if finished.not_tried.is_empty() { words.nothing } else { words.nothing_but };
+            let list = finished.not_tried.join(lang.pick(", ", "、"));
             (None, fill(lead, &[values[0], ("list", &list)]), fill(about, &values))
         }
         ReportedChaosVerdict::Stopped => (None, common.stopped.to_owned(), fill(words.stopped_about, &values)),
@@ -155,7 +160,7 @@ mod tests {
     use super::*;
     use crate::engine::world::Property;
 
-    fn told(verdict: ReportedChaosVerdict) -> FinishedChaos {
+    fn finished(verdict: ReportedChaosVerdict) -> FinishedChaos {
         let played = ChaosCounters {
             runs: 12_345.0,
             events: 700_000.0,
@@ -184,21 +189,22 @@ mod tests {
 
     #[test]
     fn describes_each_verdict() {
-        let said = |verdict_: ReportedChaosVerdict| {
-            let (sign, lead, about) = verdict(Lang::En, CheckerWords::of(Lang::En), &told(verdict_), false);
+        let describe = |verdict_: ReportedChaosVerdict| {
+            let (sign, lead, about) = verdict(Lang::En, CheckerWords::of(Lang::En), &finished(verdict_), false);
             (sign.is_some(), format!("{lead} {about}"))
         };
         let nothing = "Found nothing in 12,345 runs. No property was broken. After everything had healed, 12,344 of 12,345 decided within 6,128 ticks.";
-        assert_eq!(said(ReportedChaosVerdict::FoundNothing), (false, nothing.to_owned()));
+        assert_eq!(describe(ReportedChaosVerdict::FoundNothing), (false, nothing.to_owned()));
         let broken =
             "“Agreement” was broken in run 12,345, with seed 77. Shrunk to 1 of its 20 commands; none can be left out.";
-        assert_eq!(said(found(ChaosFailure::Broken(Property::Agreement), true)), (true, broken.to_owned()));
+        assert_eq!(describe(found(ChaosFailure::Broken(Property::Agreement), true)), (true, broken.to_owned()));
         let late = "No decision within 6,128 ticks after everything had healed, in run 12,345, with seed 77. Shrunk to 1 of its 20 commands; perhaps fewer would do.";
-        assert_eq!(said(found(ChaosFailure::NoDecision, false)), (true, late.to_owned()));
+        assert_eq!(describe(found(ChaosFailure::NoDecision, false)), (true, late.to_owned()));
         let stopped = "Called off. Nothing was found in 12,345 runs; of others nothing is known.";
-        assert_eq!(said(ReportedChaosVerdict::Stopped), (false, stopped.to_owned()));
-        let lead =
-            |failure: ChaosFailure| verdict(Lang::En, CheckerWords::of(Lang::En), &told(found(failure, true)), true).1;
+        assert_eq!(describe(ReportedChaosVerdict::Stopped), (false, stopped.to_owned()));
+        let lead = |failure: ChaosFailure| {
+            verdict(Lang::En, CheckerWords::of(Lang::En), &finished(found(failure, true)), true).1
+        };
         assert_eq!(
             lead(ChaosFailure::NoAnswer),
             "A client had no answer 6,128 ticks after everything had healed, in run 12,345, with seed 77."

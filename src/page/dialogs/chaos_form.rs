@@ -43,19 +43,19 @@ impl ChaosForm {
 
 pub fn chaos_form(playground: &RunController, lang: Lang, form: &UseStateHandle<ChaosForm>) -> Html {
     let (words, common) = (ChaosWords::of(lang), CheckerWords::of(lang));
-    let terms = playground.chaos_config();
-    let within = match (form.of_log, terms.demands_progress()) {
+    let config = playground.chaos_config();
+    let within = match (form.of_log, config.demands_progress()) {
         (true, true) => words.within_log,
         (true, false) => words.within_oracle,
         (false, _) => words.within,
     };
     html! {
         <>
-            <p>{fill(within, &[("ticks", &with_thousands_separators(terms.patience_ticks() as f64))])}</p>
+            <p>{fill(within, &[("ticks", &with_thousands_separators(config.patience_ticks() as f64))])}</p>
             <div class="check-numbers">
                 {run_limit_field(words, form)}
                 {first_seed(lang, form)}
-                {wipes(lang, form, terms.wipes() - playground.allowance().wipes)}
+                {wipes(lang, form, config.wipes() - playground.allowance().wipes)}
             </div>
             {choices(form, "check-guess", common.guess, vec![
                 (common.guess_safe.to_owned(), form.guess == Some(true), |form| ChaosForm { guess: Some(true), ..form }),

@@ -55,7 +55,7 @@ pub fn CheckDialog(props: &CheckDialogProps) -> Html {
     });
     let typed = use_state(|| typed(question.allow));
     let too_large = use_state(|| false);
-    // A click may come before the last keystroke is rendered, so it reads the form again.
+    // A click may come before the last keystroke is rendered, so read the form again.
     let task = {
         let (with_chaos, chaos, question, typed) = (with_chaos.clone(), chaos.clone(), question.clone(), typed.clone());
         move || match *with_chaos {
@@ -410,7 +410,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_allowance_is_read_only_where_every_field_holds_a_number() {
+    fn every_budget_field_must_be_valid() {
         let allow = SearchBudget { ballots: 2, crashes: 0, wipes: 99, breaks: 0 };
         assert_eq!(parse_allowance(&typed(allow)), Some(allow));
         for wrong in ["", "x", "-1", "100", "1.5"] {

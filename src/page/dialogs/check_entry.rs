@@ -34,10 +34,10 @@ pub fn check_entry(props: &DialogProps, entry: &Rc<CheckEntry>) -> Html {
             <p class="check-asked dim">{asked(props, words, entry)}</p>
             {match &entry.state {
                 CheckState::Waiting => waiting(props, words, entry.id),
-                CheckState::Running(far) => running(props, words, entry.id, far),
-                CheckState::Done(told) => done(props, words, entry, told),
-                CheckState::Playing(far) => chaos_progress(props, words, entry, far),
-                CheckState::Played(told) => chaos_result(props, words, entry, told),
+                CheckState::Running(update) => running(props, words, entry.id, update),
+                CheckState::Done(finished) => done(props, words, entry, finished),
+                CheckState::Playing(update) => chaos_progress(props, words, entry, update),
+                CheckState::Played(finished) => chaos_result(props, words, entry, finished),
                 CheckState::Failed(problem) => failed(props, words, entry.id, problem),
                 CheckState::Unloaded => unloaded(props, words, entry),
             }}
@@ -47,8 +47,8 @@ pub fn check_entry(props: &DialogProps, entry: &Rc<CheckEntry>) -> Html {
 
 fn asked(props: &DialogProps, words: &CheckerWords, entry: &CheckEntry) -> String {
     let mut parts = match &entry.task {
-        CheckTask::Schedules(question) => describe_search_params(props.lang, entry, question),
-        CheckTask::Chaos(question) => describe_chaos_params(props.lang, question),
+        CheckTask::Schedules(params) => describe_search_params(props.lang, entry, params),
+        CheckTask::Chaos(params) => describe_chaos_params(props.lang, params),
     };
     if entry.run != props.shown.facts.run {
         let title = bilingual(props.lang, &entry.title).unwrap_or(ShellLabels::of(props.lang).untitled);
@@ -57,12 +57,12 @@ fn asked(props: &DialogProps, words: &CheckerWords, entry: &CheckEntry) -> Strin
     parts.join(" · ")
 }
 
-fn describe_search_params(lang: Lang, entry: &CheckEntry, question: &SearchParams) -> Vec<String> {
+fn describe_search_params(lang: Lang, entry: &CheckEntry, params: &SearchParams) -> Vec<String> {
     let (words, protocol) = (CheckerWords::of(lang), entry.protocol);
-    let from = (question.from == CheckFrom::Here).then_some(entry.moment);
-    let asked = asked_text(lang, &question.asked, protocol.keeps_log());
-    let example = question.example.map(|example| example_name(lang, example));
-    example.into_iter().chain([asked, from_text(words, from), allowed_text(lang, question.allow, protocol)]).collect()
+    let from = (params.from == CheckFrom::Here).then_some(entry.moment);
+    let asked = asked_text(lang, &params.asked, protocol.keeps_log());
+    let example = params.example.map(|example| example_name(lang, example));
+    example.into_iter().chain([asked, from_text(words, from), allowed_text(lang, params.allow, protocol)]).collect()
 }
 
 /// Describes the starting point of a search. `None` is the start of the run.
@@ -101,20 +101,20 @@ fn waiting(props: &DialogProps, words: &CheckerWords, id: u32) -> Html {
     }
 }
 
-fn running(props: &DialogProps, words: &CheckerWords, id: u32, far: &SearchUpdate) -> Html {
-    let SearchCounters { distinct, depth, bytes, seconds, .. } = far.covered;
+fn running(props: &DialogProps, words: &CheckerWords, id: u32, update: &SearchUpdate) -> Html {
+    let SearchCounters { distinct, depth, bytes, seconds, .. } = update.covered;
     let rate = if seconds > 0.0 { distinct / seconds } else { 0.0 };
     let values: [(&str, &dyn std::fmt::Display); 5] = [
         ("distinct", &with_thousands_separators(distinct)),
         ("depth", &depth),
-        ("frontier", &with_thousands_separators(far.frontier)),
+        ("frontier", &with_thousands_separators(update.frontier)),
         ("rate", &with_thousands_separators(rate)),
         ("megabytes", &megabytes(bytes)),
     ];
     html! {
         <>
-            <progress max="1000" value={far.bound_permille.to_string()} aria-label={words.progress_name}></progress>
-            {running_controls(props, words, id, far.paused, fill(words.progress, &values))}
+            <progress max="1000" value={update.bound_permille.to_string()} aria-label={words.progress_name}></progress>
+            {running_controls(props, words, id, update.paused, fill(words.progress, &values))}
         </>
     }
 }
@@ -165,7 +165,7 @@ fn failed(props: &DialogProps, words: &CheckerWords, id: u32, problem: &str) -> 
 
 /// Reports that the checker failed to load. Offers a retry if the same run and moment are still shown.
 fn unloaded(props: &DialogProps, words: &CheckerWords, entry: &CheckEntry) -> Html {
-    let keeping = StorageWords::of(props.lang);
+    let storage_words = StorageWords::of(props.lang);
     let again = {
         let (playground, task, id) = (props.playground.clone(), entry.task.clone(), entry.id);
         Callback::from(move |_| {
@@ -176,10 +176,10 @@ fn unloaded(props: &DialogProps, words: &CheckerWords, entry: &CheckEntry) -> Ht
     let is_here = entry.run == props.shown.facts.run && entry.moment == props.shown.view.moment;
     html! {
         <>
-            <p class="wrong" role="status">{keeping.checker_unloaded}</p>
+            <p class="wrong" role="status">{storage_words.checker_unloaded}</p>
             <div class="check-buttons">
                 if is_here {
-                    <button type="button" class="button" onclick={again}>{keeping.again}</button>
+                    <button type="button" class="button" onclick={again}>{storage_words.again}</button>
                 }
                 {remove_button(props, words, entry.id)}
             </div>
@@ -187,35 +187,35 @@ fn unloaded(props: &DialogProps, words: &CheckerWords, entry: &CheckEntry) -> Ht
     }
 }
 
-fn done(props: &DialogProps, words: &CheckerWords, entry: &CheckEntry, told: &FinishedSearch) -> Html {
-    let (sign, lead, about) = verdict(props.lang, words, told);
-    let is_complete = told.not_searched.is_empty();
-    let (sign, lead) = if is_complete { (sign, lead) } else { (None, qualified(props.lang, words, told)) };
+fn done(props: &DialogProps, words: &CheckerWords, entry: &CheckEntry, finished: &FinishedSearch) -> Html {
+    let (sign, lead, about) = verdict(props.lang, words, finished);
+    let is_complete = finished.not_searched.is_empty();
+    let (sign, lead) = if is_complete { (sign, lead) } else { (None, qualified(props.lang, words, finished)) };
     let guess = match &entry.task {
-        CheckTask::Schedules(question) => question.guess,
-        CheckTask::Chaos(question) => question.guess,
+        CheckTask::Schedules(params) => params.guess,
+        CheckTask::Chaos(params) => params.guess,
     };
-    let chance = format!("{:.0e}", told.collision_chance);
-    let seconds = format!("{:.1}", told.covered.seconds);
+    let chance = format!("{:.0e}", finished.collision_chance);
+    let seconds = format!("{:.1}", finished.covered.seconds);
     html! {
         <>
-            {headline(sign, lead, guess_feedback(words, guess, holds(&told.verdict).filter(|_| is_complete)))}
+            {headline(sign, lead, guess_feedback(words, guess, holds(&finished.verdict).filter(|_| is_complete)))}
             // A search that was cancelled before it began has no statistics.
-            if told.covered.distinct > 0.0 {
+            if finished.covered.distinct > 0.0 {
                 <p>{about}</p>
-                if told.covered.dead_ends > 0.0 {
-                    <p>{fill(words.dead_ends, &[("count", &with_thousands_separators(told.covered.dead_ends))])}</p>
+                if finished.covered.dead_ends > 0.0 {
+                    <p>{fill(words.dead_ends, &[("count", &with_thousands_separators(finished.covered.dead_ends))])}</p>
                 }
                 <p class="dim">{fill(words.chance, &[("chance", &chance), ("seconds", &seconds)])}</p>
             }
-            if let ReportedVerdict::Violated(found) | ReportedVerdict::Reached(found) = &told.verdict {
+            if let ReportedVerdict::Violated(found) | ReportedVerdict::Reached(found) = &finished.verdict {
                 {schedule(props, words, found)}
-            } else if told.verdict == ReportedVerdict::Holds && is_complete {
+            } else if finished.verdict == ReportedVerdict::Holds && is_complete {
                 <p class="dim">{budget_words(entry.protocol, props.lang).advice}</p>
             }
-            {sample(props, words, &told.sample)}
+            {sample(props, words, &finished.sample)}
             <div class="check-buttons">
-                if let ReportedVerdict::Violated(found) | ReportedVerdict::Reached(found) = &told.verdict {
+                if let ReportedVerdict::Violated(found) | ReportedVerdict::Reached(found) = &finished.verdict {
                     if let Some(link) = &found.link {
                         {play_button(props, words, link, "primary", None)}
                     }
@@ -244,11 +244,11 @@ pub(super) fn headline(sign: Option<Icon>, lead: String, answer: Option<&'static
 }
 
 /// Returns the icon, headline and details of the verdict. Only a conclusive verdict has an icon.
-fn verdict(lang: Lang, words: &CheckerWords, told: &FinishedSearch) -> (Option<Icon>, String, String) {
+fn verdict(lang: Lang, words: &CheckerWords, finished: &FinishedSearch) -> (Option<Icon>, String, String) {
     let values: [(&str, &dyn std::fmt::Display); 2] =
-        [("distinct", &with_thousands_separators(told.covered.distinct)), ("depth", &told.covered.depth)];
+        [("distinct", &with_thousands_separators(finished.covered.distinct)), ("depth", &finished.covered.depth)];
     let with = |text: &str| fill(text, &values);
-    match &told.verdict {
+    match &finished.verdict {
         ReportedVerdict::Holds => (Some(Icon::Check), words.holds.to_owned(), with(words.holds_about)),
         ReportedVerdict::HoldsWithin(kind, most) => {
             let bound = bound_text(words, kind, *most);
@@ -273,13 +273,13 @@ fn verdict(lang: Lang, words: &CheckerWords, told: &FinishedSearch) -> (Option<I
 }
 
 /// Returns the headline for a search that found nothing but omitted features of the scenario.
-fn qualified(lang: Lang, words: &CheckerWords, told: &FinishedSearch) -> String {
-    let (text, bound) = match &told.verdict {
+fn qualified(lang: Lang, words: &CheckerWords, finished: &FinishedSearch) -> String {
+    let (text, bound) = match &finished.verdict {
         ReportedVerdict::HoldsWithin(kind, most) => (words.within_but, bound_text(words, kind, *most)),
         ReportedVerdict::Unreachable => (words.unreachable_but, String::new()),
         _ => (words.within_but, words.these_bounds.to_owned()),
     };
-    let list: Vec<_> = told.not_searched.iter().filter_map(|omission| bilingual(lang, omission)).collect();
+    let list: Vec<_> = finished.not_searched.iter().filter_map(|omission| bilingual(lang, omission)).collect();
     fill(text, &[("bound", &bound), ("list", &list.join(lang.pick("; ", "；")))])
 }
 
@@ -336,8 +336,8 @@ fn schedule(props: &DialogProps, words: &CheckerWords, found: &ReportedSchedule)
 pub(super) fn steps(lines: &[String]) -> Html {
     html! {
         <ol class="check-steps">
-            for (place, line) in lines.iter().enumerate() {
-                <li key={place}><code>{line.clone()}</code></li>
+            for (index, line) in lines.iter().enumerate() {
+                <li key={index}><code>{line.clone()}</code></li>
             }
         </ol>
     }

@@ -29,11 +29,11 @@ fn format_label(format: &Format, words: &SharingWords) -> &'static str {
 /// Exports only on a click, because exporting a long run is slow.
 #[component]
 pub fn Formats(props: &DialogProps) -> Html {
-    let (words, taking) = (DialogLabels::of(props.lang), SharingWords::of(props.lang));
+    let (words, sharing_words) = (DialogLabels::of(props.lang), SharingWords::of(props.lang));
     let chosen = use_state(|| FORMATS[0].word);
     let written = use_state(|| None::<Result<String, String>>);
     let format = Format::of(*chosen).unwrap_or(FORMATS[0]);
-    let options: Vec<_> = FORMATS.iter().map(|format| (format.word, format_label(format, taking))).collect();
+    let options: Vec<_> = FORMATS.iter().map(|format| (format.word, format_label(format, sharing_words))).collect();
     let choose = {
         let (chosen, written) = (chosen.setter(), written.setter());
         move |word| {
@@ -44,26 +44,29 @@ pub fn Formats(props: &DialogProps) -> Html {
     let write = {
         let (playground, lang, written) = (props.playground.clone(), props.lang, written.setter());
         Callback::from(move |_| {
-            let wish =
-                |wish: ExportOptions| ExportOptions { dark: platform::is_dark(), chinese: lang == Lang::Zh, ..wish };
-            written.set(Some(playground.export(format, wish).map_err(|error| error.to_string())));
+            let adjust = |defaults: ExportOptions| ExportOptions {
+                dark: platform::is_dark(),
+                chinese: lang == Lang::Zh,
+                ..defaults
+            };
+            written.set(Some(playground.export(format, adjust).map_err(|error| error.to_string())));
         })
     };
     html! {
         <section class="formats">
             <div class="share-options">
-                {choice("format", taking.formats, &options, *chosen, choose)}
-                <button type="button" class="button" onclick={write}>{taking.write}</button>
+                {choice("format", sharing_words.formats, &options, *chosen, choose)}
+                <button type="button" class="button" onclick={write}>{sharing_words.write}</button>
             </div>
-            <p class="dim">{fill(taking.up_to_here, &[("moment", &props.shown.view.moment)])}</p>
+            <p class="dim">{fill(sharing_words.up_to_here, &[("moment", &props.shown.view.moment)])}</p>
             if let Some(Err(error)) = &*written {
                 <p class="warning" role="alert" lang="en">{error.clone()}</p>
             }
             if let Some(Ok(text)) = &*written {
-                <CopyField name={format_label(format, taking)} text={text.clone()} rows={5} lang={props.lang}>
+                <CopyField name={format_label(format, sharing_words)} text={text.clone()} rows={5} lang={props.lang}>
                     {save_button(words, format, text)}
                     if matches!(format.word, "stage" | "diagram") {
-                        {png_button(taking, text, &written)}
+                        {png_button(sharing_words, text, &written)}
                     }
                 </CopyField>
             }

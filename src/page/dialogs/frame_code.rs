@@ -66,72 +66,73 @@ impl FrameOptions {
 
 #[component]
 pub fn FrameCode(props: &FrameCodeProps) -> Html {
-    let (words, taking) = (DialogLabels::of(props.lang), SharingWords::of(props.lang));
-    let wanted = use_state(FrameOptions::default);
+    let (words, sharing_words) = (DialogLabels::of(props.lang), SharingWords::of(props.lang));
+    let options = use_state(FrameOptions::default);
     let frame = use_node_ref();
     let asked = use_reported_height(&frame);
-    let height = wanted.height.unwrap_or(asked);
+    let height = options.height.unwrap_or(asked);
     let page = platform::address_of("embed.html");
-    let code = wanted.code(&page, &props.link, words.share_embed_title, height);
-    let src = wanted.address(&page, &props.link).replace("&amp;", "&");
+    let code = options.code(&page, &props.link, words.share_embed_title, height);
+    let src = options.address(&page, &props.link).replace("&amp;", "&");
     html! {
         <section class="frame-code">
             <CopyField name={words.share_embed} text={code} rows={3} lang={props.lang} />
             <div class="share-options">
-                {choices(props.lang, &wanted)}
-                {height_field(taking, &wanted, height)}
-                {sandbox_box(taking, &wanted)}
+                {choices(props.lang, &options)}
+                {height_field(sharing_words, &options, height)}
+                {sandbox_box(sharing_words, &options)}
             </div>
-            if wanted.sandbox {
-                <p class="dim">{taking.sandbox_needs}</p>
+            if options.sandbox {
+                <p class="dim">{sharing_words.sandbox_needs}</p>
             }
-            <h3>{taking.preview}</h3>
-            <iframe ref={frame.clone()} {src} title={taking.preview} height={height.to_string()} loading="lazy" onload={greet(frame)} />
+            <h3>{sharing_words.preview}</h3>
+            <iframe ref={frame.clone()} {src} title={sharing_words.preview} height={height.to_string()} loading="lazy" onload={greet(frame)} />
         </section>
     }
 }
 
-fn choices(lang: Lang, wanted: &UseStateHandle<FrameOptions>) -> Html {
-    let (taking, settings) = (SharingWords::of(lang), PanelWords::of(lang));
+fn choices(lang: Lang, options: &UseStateHandle<FrameOptions>) -> Html {
+    let (sharing_words, settings) = (SharingWords::of(lang), PanelWords::of(lang));
     let set = |change: fn(&mut FrameOptions, &'static str)| {
-        let wanted = wanted.clone();
+        let options = options.clone();
         move |value| {
-            let mut next = *wanted;
+            let mut next = *options;
             change(&mut next, value);
-            wanted.set(next);
+            options.set(next);
         }
     };
-    let themes = [("", taking.as_reader), ("light", settings.theme_light), ("dark", settings.theme_dark)];
-    let languages = [("", taking.as_reader), ("en", "English"), ("zh", "简体中文")];
-    let controls = [("", taking.controls_full), ("min", taking.controls_min), ("none", taking.controls_none)];
+    let themes = [("", sharing_words.as_reader), ("light", settings.theme_light), ("dark", settings.theme_dark)];
+    let languages = [("", sharing_words.as_reader), ("en", "English"), ("zh", "简体中文")];
+    let controls =
+        [("", sharing_words.controls_full), ("min", sharing_words.controls_min), ("none", sharing_words.controls_none)];
     html! {
         <>
-            {choice("frame-theme", taking.colours, &themes, wanted.theme, set(|wanted, theme| wanted.theme = theme))}
-            {choice("frame-lang", taking.language, &languages, wanted.lang, set(|wanted, lang| wanted.lang = lang))}
-            {choice("frame-controls", taking.controls, &controls, wanted.controls, set(|wanted, controls| wanted.controls = controls))}
+            {choice("frame-theme", sharing_words.colours, &themes, options.theme, set(|options, theme| options.theme = theme))}
+            {choice("frame-lang", sharing_words.language, &languages, options.lang, set(|options, lang| options.lang = lang))}
+            {choice("frame-controls", sharing_words.controls, &controls, options.controls, set(|options, controls| options.controls = controls))}
         </>
     }
 }
 
-fn height_field(taking: &SharingWords, wanted: &UseStateHandle<FrameOptions>, height: u32) -> Html {
-    let wanted = wanted.clone();
+fn height_field(sharing_words: &SharingWords, options: &UseStateHandle<FrameOptions>, height: u32) -> Html {
+    let options = options.clone();
     let oninput = Callback::from(move |event: InputEvent| {
         let typed = event.target_unchecked_into::<HtmlInputElement>().value();
         let height = typed.parse().ok().map(|height: u32| height.clamp(1, MAX_HEIGHT));
-        wanted.set(FrameOptions { height, ..*wanted });
+        options.set(FrameOptions { height, ..*options });
     });
     html! {
         <div class="field">
-            <label for="frame-height">{taking.height}</label>
+            <label for="frame-height">{sharing_words.height}</label>
             <input id="frame-height" type="number" min="1" max={MAX_HEIGHT.to_string()} step="10" value={height.to_string()} {oninput} />
         </div>
     }
 }
 
-fn sandbox_box(taking: &SharingWords, wanted: &UseStateHandle<FrameOptions>) -> Html {
-    let (setter, now) = (wanted.setter(), **wanted);
+fn sandbox_box(sharing_words: &SharingWords, options: &UseStateHandle<FrameOptions>) -> Html {
+    let (setter, now) = (options.setter(), **options);
     let onchange = Callback::from(move |_: Event| setter.set(FrameOptions { sandbox: !now.sandbox, ..now }));
-    html! { <label class="frame-sandbox"><input type="checkbox" checked={now.sandbox} {onchange} />{" "}{taking.sandbox}</label> }
+    html! { <label class="frame-sandbox"><input type="checkbox" checked={now.sandbox} {onchange} />{" "}{sharing_words.sandbox}</label> }
 }
 
 /// Sends `hello` on load, because the frame reports only to a host that has contacted it.
@@ -188,8 +189,8 @@ mod tests {
             plain,
             "<iframe src=\"https://example.org/embed.html#p1.x\" title=\"Run\" width=\"100%\" height=\"480\" style=\"box-sizing: border-box; border: 1px solid #8886; border-radius: 8px\" loading=\"lazy\" allow=\"clipboard-write\"></iframe>"
         );
-        let wanted = FrameOptions { theme: "dark", controls: "min", sandbox: true, ..FrameOptions::default() };
-        let code = wanted.code("embed.html", "p1.x", "Run", 300);
+        let options = FrameOptions { theme: "dark", controls: "min", sandbox: true, ..FrameOptions::default() };
+        let code = options.code("embed.html", "p1.x", "Run", 300);
         assert!(code.contains("src=\"embed.html?theme=dark&amp;controls=min#p1.x\""), "{code}");
         assert!(code.contains("sandbox=\"allow-scripts allow-popups allow-popups-to-escape-sandbox\""), "{code}");
     }

@@ -28,14 +28,14 @@ pub fn gallery_dialog(props: &DialogProps) -> Html {
         Callback::from(move |_| playground.dispatch(PageAction::Dialog(Some(Dialog::NewRun))))
     };
     let yours = saved_runs(props);
-    let shelves = ProtocolName::ALL
+    let sections = ProtocolName::ALL
         .map(|protocol| (protocol, with_protocol!(protocol, P => <P as PageHooks>::gallery_heading(props.lang))));
     html! {
         <Modal key="gallery" title={words.gallery} lang={props.lang} on_close={props.on_close.clone()} class="modal-wide">
             <p class="dim">{words.gallery_about}</p>
             <nav class="gallery-jump" aria-label={words.gallery}>
                 {jump(GuideWords::of(props.lang).path, "gallery-path".to_owned())}
-                for (protocol, heading) in shelves {
+                for (protocol, heading) in sections {
                     {jump(heading, heading_id(protocol))}
                 }
                 if yours.is_some() {
@@ -43,7 +43,7 @@ pub fn gallery_dialog(props: &DialogProps) -> Html {
                 }
             </nav>
             {path(props)}
-            for (protocol, heading) in shelves {
+            for (protocol, heading) in sections {
                 <h3 key={format!("{heading} of")} id={heading_id(protocol)} tabindex="-1">{heading}</h3>
                 <ul key={heading} class="gallery">
                     for (name, scenario) in entries(protocol) {

@@ -24,23 +24,23 @@ pub fn LabDialog(props: &DialogProps) -> Html {
     let DialogProps { playground, shown, lang, on_close } = props;
     let words = LabDialogWords::of(*lang);
     let run = use_memo(shown.revision, |_| playground.scenario());
-    let switches = use_state(|| LabForm::of(&run.settings));
-    let changed = switches.scenario(&run);
+    let form = use_state(|| LabForm::of(&run.settings));
+    let changed = form.scenario(&run);
     // The captions were written for a run without mistakes and with majority quorums.
     let unaware = shown.facts.captioned && LabForm::of(&run.settings) == LabForm::none(run.settings.node_count);
     let makes = |variant: &Variant| is_offered(&run.settings, *variant);
     html! {
-        <Modal title={ShellLabels::of(*lang).lab} lang={*lang} on_close={on_close.clone()} class="modal-wide" foot={buttons(props, &switches, &run, &changed)}>
+        <Modal title={ShellLabels::of(*lang).lab} lang={*lang} on_close={on_close.clone()} class="modal-wide" foot={buttons(props, &form, &run, &changed)}>
             <p class="dim">{words.about}if unaware {{lang.pick(" ", "")}{words.captions}}</p>
-            {more_proposals(*lang, &switches, &run)}
+            {more_proposals(*lang, &form, &run)}
             for (name, variants) in groups(run.settings.protocol, *lang).into_iter().filter(|(_, variants)| variants.iter().any(makes)) {
                 <fieldset key={name} class="lab-group">
                     <legend>{name}</legend>
                     for variant in variants.iter().filter(|variant| makes(variant)) {
-                        {mistake(*lang, &switches, *variant)}
+                        {mistake(*lang, &form, *variant)}
                     }
                     if variants.contains(&Variant::HalfQuorum) && makes(&Variant::HalfQuorum) {
-                        {sizes(*lang, &switches, &changed, run.settings.node_count)}
+                        {sizes(*lang, &form, &changed, run.settings.node_count)}
                     }
                 </fieldset>
             }
@@ -58,7 +58,7 @@ fn is_offered(settings: &Settings, variant: Variant) -> bool {
 
 fn buttons(
     props: &DialogProps,
-    switches: &UseStateHandle<LabForm>,
+    form: &UseStateHandle<LabForm>,
     run: &Scenario,
     changed: &Result<Scenario, LabFormError>,
 ) -> Html {
@@ -66,19 +66,19 @@ fn buttons(
     let node_count = run.settings.node_count;
     let none = LabForm::none(node_count);
     let off = {
-        let (switches, none) = (switches.clone(), none.clone());
-        Callback::from(move |_: MouseEvent| switches.set(none.clone()))
+        let (form, none) = (form.clone(), none.clone());
+        Callback::from(move |_: MouseEvent| form.set(none.clone()))
     };
     let disabled = changed.is_err();
     html! {
         <>
-            if **switches != none {
+            if **form != none {
                 <button type="button" class="button" onclick={off}>{words.none}</button>
             }
             <span class="grow"></span>
-            <button type="button" class="button" aria-haspopup="dialog" {disabled} onclick={on_apply(props, run, switches, true)}>{words.check}</button>
-            <button type="button" class="button primary" {disabled} onclick={on_apply(props, run, switches, false)}>
-                {run_text(words, switches, node_count)}
+            <button type="button" class="button" aria-haspopup="dialog" {disabled} onclick={on_apply(props, run, form, true)}>{words.check}</button>
+            <button type="button" class="button primary" {disabled} onclick={on_apply(props, run, form, false)}>
+                {run_text(words, form, node_count)}
             </button>
         </>
     }
@@ -99,50 +99,45 @@ fn switch(id: &str, on: bool, onchange: Callback<Event>, name: Html, about: &str
     }
 }
 
-fn mistake(lang: Lang, switches: &UseStateHandle<LabForm>, variant: Variant) -> Html {
-    let on = switches.variants.has(variant);
-    let onchange = on_checked(switches, move |switches, on| switches.with(variant, on));
+fn mistake(lang: Lang, form: &UseStateHandle<LabForm>, variant: Variant) -> Html {
+    let on = form.variants.has(variant);
+    let onchange = on_checked(form, move |form, on| form.with(variant, on));
     let name = html! { <b>{variant_name(lang, variant)}</b> };
     switch(variant.word(), on, onchange, name, variant_about(lang, variant))
 }
 
 /// Offers competing proposals, because a run with fewer than two values cannot disagree.
-fn more_proposals(lang: Lang, switches: &UseStateHandle<LabForm>, run: &Scenario) -> Html {
+fn more_proposals(lang: Lang, form: &UseStateHandle<LabForm>, run: &Scenario) -> Html {
     let words = LabDialogWords::of(lang);
     let said = |(node, value): &(NodeId, Value)| fill(words.rival, &[("node", node), ("value", value)]);
     let list: Vec<String> = rivals(run).iter().map(said).collect();
     if list.is_empty() || run.settings.protocol.keeps_log() {
         return html! {};
     }
-    let onchange = on_checked(switches, |switches, on| LabForm { rivals: on, ..switches });
+    let onchange = on_checked(form, |form, on| LabForm { rivals: on, ..form });
     let list = list.join(WhyWords::of(lang).comma);
     let name = html! { <b>{fill(words.rivals, &[("list", &list)])}</b> };
-    html! { <div class="warning">{switch("rivals", switches.rivals, onchange, name, words.rivals_about)}</div> }
+    html! { <div class="warning">{switch("rivals", form.rivals, onchange, name, words.rivals_about)}</div> }
 }
 
 /// Renders the quorum size fields and says whether the quorums intersect.
-fn sizes(
-    lang: Lang,
-    switches: &UseStateHandle<LabForm>,
-    changed: &Result<Scenario, LabFormError>,
-    node_count: u8,
-) -> Html {
+fn sizes(lang: Lang, form: &UseStateHandle<LabForm>, changed: &Result<Scenario, LabFormError>, node_count: u8) -> Html {
     let words = LabDialogWords::of(lang);
-    let (class, message) = sizes_text(lang, switches, changed, node_count);
+    let (class, message) = sizes_text(lang, form, changed, node_count);
     let field = |index: usize, id: &'static str, name: &'static str| {
-        let wrong = switches.parse_sizes(node_count)[index].is_none() || *changed == Err(LabFormError::SizesTwice);
+        let wrong = form.parse_sizes(node_count)[index].is_none() || *changed == Err(LabFormError::SizesTwice);
         let oninput = {
-            let switches = switches.clone();
+            let form = form.clone();
             Callback::from(move |event: InputEvent| {
-                let mut now = (*switches).clone();
+                let mut now = (*form).clone();
                 now.sizes[index] = event.target_unchecked_into::<HtmlInputElement>().value();
-                switches.set(now);
+                form.set(now);
             })
         };
         html! {
             <div class="field">
                 <label for={id}>{name}</label>
-                <input {id} type="text" inputmode="numeric" autocomplete="off" value={switches.sizes[index].clone()} {oninput}
+                <input {id} type="text" inputmode="numeric" autocomplete="off" value={form.sizes[index].clone()} {oninput}
                     aria-invalid={wrong.then_some("true")} aria-describedby="lab-sizes" />
             </div>
         }
@@ -158,43 +153,40 @@ fn sizes(
 
 fn sizes_text(
     lang: Lang,
-    switches: &LabForm,
+    form: &LabForm,
     changed: &Result<Scenario, LabFormError>,
     node_count: u8,
 ) -> (&'static str, String) {
     let words = LabDialogWords::of(lang);
     let half = variant_name(lang, Variant::HalfQuorum);
-    let Some(quorums) = switches.quorums(node_count) else {
+    let Some(quorums) = form.quorums(node_count) else {
         return ("wrong", fill(words.wrong_size, &[("nodes", &node_count)]));
     };
     if *changed == Err(LabFormError::SizesTwice) {
         return ("wrong", fill(words.half_says_already, &[("half", &half), ("majority", &majority(node_count))]));
     }
-    if switches.variants.has(Variant::HalfQuorum) {
+    if form.variants.has(Variant::HalfQuorum) {
         return ("dim", fill(words.half_says, &[("half", &half)]));
     }
     (if quorums.intersect(node_count) { "dim" } else { "warning" }, quorums_about(lang, quorums, node_count))
 }
 
-fn run_text(words: &LabDialogWords, switches: &LabForm, node_count: u8) -> &'static str {
-    let majorities = switches.quorums(node_count) == Some(Quorums::majorities(node_count));
-    match switches.variants.iter().count() {
+fn run_text(words: &LabDialogWords, form: &LabForm, node_count: u8) -> &'static str {
+    let majorities = form.quorums(node_count) == Some(Quorums::majorities(node_count));
+    match form.variants.iter().count() {
         0 if majorities => words.run_plain,
         0 => words.run_quorums,
-        1 if switches.variants.has(Variant::NoFencing) => words.run_plain_lock,
+        1 if form.variants.has(Variant::NoFencing) => words.run_plain_lock,
         1 => words.run_mistake,
         _ => words.run_mistakes,
     }
 }
 
-fn on_checked(
-    switches: &UseStateHandle<LabForm>,
-    change: impl Fn(LabForm, bool) -> LabForm + 'static,
-) -> Callback<Event> {
-    let switches = switches.clone();
+fn on_checked(form: &UseStateHandle<LabForm>, change: impl Fn(LabForm, bool) -> LabForm + 'static) -> Callback<Event> {
+    let form = form.clone();
     Callback::from(move |event: Event| {
         let on = event.target_unchecked_into::<HtmlInputElement>().checked();
-        switches.set(change((*switches).clone(), on));
+        form.set(change((*form).clone(), on));
     })
 }
 
@@ -203,14 +195,14 @@ fn on_checked(
 fn on_apply(
     props: &DialogProps,
     run: &Scenario,
-    switches: &UseStateHandle<LabForm>,
+    form: &UseStateHandle<LabForm>,
     to_check: bool,
 ) -> Callback<MouseEvent> {
     let (playground, on_close) = (props.playground.clone(), props.on_close.clone());
-    let (run, switches) = (run.clone(), switches.clone());
+    let (run, form) = (run.clone(), form.clone());
     Callback::from(move |_| {
-        // A click may come before the last keystroke is rendered, so it reads the form again.
-        let Ok(changed) = switches.scenario(&run) else { return };
+        // A click may come before the last keystroke is rendered, so read the form again.
+        let Ok(changed) = form.scenario(&run) else { return };
         let same = changed.clone().without_lines() == run.clone().without_lines();
         on_close.emit(());
         if !(to_check && same) {
@@ -252,8 +244,8 @@ mod tests {
         let run = crate::scenario::parse("paxos 1\nnodes 5").expect("a scenario");
         let message = |sizes: [&str; 2], variants: &[Variant]| {
             let variants = variants.iter().copied().collect();
-            let switches = LabForm { variants, sizes: sizes.map(str::to_owned), rivals: false };
-            sizes_text(Lang::En, &switches, &switches.scenario(&run), 5)
+            let form = LabForm { variants, sizes: sizes.map(str::to_owned), rivals: false };
+            sizes_text(Lang::En, &form, &form.scenario(&run), 5)
         };
         let half = &[Variant::HalfQuorum];
         assert!(message(["4", "2"], &[]).1.starts_with("4 + 2 is more than 5"));

@@ -59,8 +59,8 @@ fn run(props: &DialogProps, name: Option<String>, shown: &DisplayedRun) -> Html 
         <>
             { for name.map(|name| html! { <p class="run-name">{name}</p> }) }
             <ul class="judged-list">
-                for judged in view.properties.iter() {
-                    <li key={judged.property.word()}>{property(props, shown, judged)}</li>
+                for status in view.properties.iter() {
+                    <li key={status.property.word()}>{property(props, shown, status)}</li>
                 }
             </ul>
             <h3>{words.chosen}</h3>
@@ -77,9 +77,9 @@ fn run(props: &DialogProps, name: Option<String>, shown: &DisplayedRun) -> Html 
     }
 }
 
-fn property(props: &DialogProps, shown: &DisplayedRun, judged: &PropertyView) -> Html {
+fn property(props: &DialogProps, shown: &DisplayedRun, status: &PropertyView) -> Html {
     let (lang, words) = (props.lang, DialogLabels::of(props.lang));
-    let (name, about) = match judged.property {
+    let (name, about) = match status.property {
         Property::Agreement => (words.agreement, words.agreement_about),
         Property::Validity => (words.validity, words.validity_about),
         Property::OneValuePerBallot => (words.one_value, words.one_value_about),
@@ -87,11 +87,11 @@ fn property(props: &DialogProps, shown: &DisplayedRun, judged: &PropertyView) ->
         Property::LearnedChosen => (words.learned_chosen, words.learned_chosen_about),
         Property::Order(order) => order_name(lang, order),
         Property::NothingSkipped | Property::FreshReads | Property::EqualStates | Property::Session(_) => {
-            log_property(lang, judged.property)
+            log_property(lang, status.property)
         }
     };
-    let broken_at = shown.history.read(|history| broken_at(judged.property, &shown.view, history));
-    let holds = judged.breach.is_none() && broken_at.is_none();
+    let broken_at = shown.history.read(|history| broken_at(status.property, &shown.view, history));
+    let holds = status.breach.is_none() && broken_at.is_none();
     let (class, sign, verdict) = match holds {
         true => ("ok", Icon::Check, words.holds),
         false => ("bad", Icon::Cross, words.fails),
@@ -102,7 +102,7 @@ fn property(props: &DialogProps, shown: &DisplayedRun, judged: &PropertyView) ->
             <div>
                 <strong>{name}</strong>
                 <p class="dim">{about}</p>
-                if let Some(breach) = &judged.breach {
+                if let Some(breach) = &status.breach {
                     <p class="proof"><b>{words.proof}</b>{" "}{breach_text(lang, breach)}</p>
                 } else if let Some(moment) = broken_at {
                     <p class="proof with-button">{fill(VerdictWords::of(lang).broken_earlier, &[("moment", &moment)])}{go_to(props, moment)}</p>

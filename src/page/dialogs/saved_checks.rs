@@ -20,13 +20,14 @@ pub fn kept_checks(
     ask: Option<&Callback<CheckTask>>,
 ) -> Html {
     let words = CheckerWords::of(props.lang);
-    let told = |kept: &Checked| {
+    let is_listed = |kept: &Checked| {
         checks
             .iter()
             .filter(|entry| entry.run == props.shown.facts.run)
-            .any(|entry| matches!(&entry.state, CheckState::Done(told) if told.kept.as_ref() == Some(kept)))
+            .any(|entry| matches!(&entry.state, CheckState::Done(search) if search.kept.as_ref() == Some(kept)))
     };
-    let kept: Vec<Checked> = props.playground.saved_checks().into_iter().filter(|kept| !told(kept)).rev().collect();
+    let kept: Vec<Checked> =
+        props.playground.saved_checks().into_iter().filter(|kept| !is_listed(kept)).rev().collect();
     html! {
         if !kept.is_empty() {
             <h3>{words.kept}</h3>

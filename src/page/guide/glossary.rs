@@ -42,12 +42,12 @@ impl GlossaryMarker {
 fn with_terms(text: &str, terms: Vec<(Range<usize>, usize)>) -> Html {
     let mut rest = 0;
     let mut parts = Vec::new();
-    for (place, term) in terms {
-        parts.push(html! { {text[rest..place.start].to_owned()} });
+    for (range, term) in terms {
+        parts.push(html! { {text[rest..range.start].to_owned()} });
         parts.push(html! {
-            <button type="button" class="term" data-term={term.to_string()} aria-describedby="term-tip">{text[place.clone()].to_owned()}</button>
+            <button type="button" class="term" data-term={term.to_string()} aria-describedby="term-tip">{text[range.clone()].to_owned()}</button>
         });
-        rest = place.end;
+        rest = range.end;
     }
     parts.push(html! { {text[rest..].to_owned()} });
     parts.into_iter().collect()
@@ -58,12 +58,12 @@ fn terms_in(lang: Lang, text: &str) -> Vec<(Range<usize>, usize)> {
     let mut found: Vec<(Range<usize>, usize)> = Vec::new();
     for (number, term) in all_terms().enumerate() {
         let is_free =
-            |place: &Range<usize>| found.iter().all(|(taken, _)| place.end <= taken.start || taken.end <= place.start);
-        if let Some(place) = occurrences(lang, text, term).find(is_free) {
-            found.push((place, number));
+            |range: &Range<usize>| found.iter().all(|(taken, _)| range.end <= taken.start || taken.end <= range.start);
+        if let Some(range) = occurrences(lang, text, term).find(is_free) {
+            found.push((range, number));
         }
     }
-    found.sort_by_key(|(place, _)| place.start);
+    found.sort_by_key(|(range, _)| range.start);
     found
 }
 
@@ -183,7 +183,7 @@ mod tests {
     use super::*;
 
     fn found(lang: Lang, text: &str) -> Vec<&str> {
-        terms_in(lang, text).into_iter().map(|(place, _)| &text[place]).collect()
+        terms_in(lang, text).into_iter().map(|(range, _)| &text[range]).collect()
     }
 
     #[test]

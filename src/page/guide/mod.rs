@@ -41,7 +41,7 @@ pub fn end_of_run_notice(playground: &RunController, page: &PageState, embed: Op
     }
     let next = lesson.and_then(|lesson| next_step(PATH[lesson].name, &completed_lessons()));
     let checks = did_no_harm(shown) && embed.is_none_or(Embed::has_lab);
-    let said = if shown.view.next_tick.is_none() { words.over } else { words.told };
+    let headline = if shown.view.next_tick.is_none() { words.over } else { words.told };
     let calls = |call: fn(&RunController)| {
         let playground = playground.clone();
         Callback::from(move |_| call(&playground))
@@ -54,9 +54,9 @@ pub fn end_of_run_notice(playground: &RunController, page: &PageState, embed: Op
             <p>
                 if let Some(lesson) = lesson {
                     <b>{fill(words.lesson_done, &[("number", &(lesson + 1)), ("count", &PATH.len())])}</b>
-                    if shown.view.next_tick.is_none() { <span class="over-why">{page.lang.pick(" ", "")}{said}</span> }
+                    if shown.view.next_tick.is_none() { <span class="over-why">{page.lang.pick(" ", "")}{headline}</span> }
                 } else {
-                    <b>{said}</b>
+                    <b>{headline}</b>
                     if shown.view.next_tick.is_none() && !checks { <span class="over-why">{page.lang.pick(" ", "")}{why}</span> }
                 }
                 if checks { {page.lang.pick(" ", "")}{words.no_harm} }
@@ -92,7 +92,7 @@ fn next_button(playground: &RunController, lang: Lang, next: &'static PathStep, 
         let playground = playground.clone();
         Callback::from(move |_| {
             playground.open_scenario(scenario.clone());
-            // The lesson's introduction waits for Go on, like each caption after it.
+            // The lesson's introduction waits for the continue button, like each later caption.
             playground.dispatch(PageAction::Rest(Some(PauseReason::Caption)));
         })
     };

@@ -310,25 +310,25 @@ fn use_lanes(props: &SceneProps, ring: &Shared<Ring>) -> Shared<Lanes> {
 
 #[hook]
 fn use_motion(props: &SceneProps, ring: &Shared<Ring>, lanes: &Shared<Lanes>) {
-    let movers = use_mut_ref(|| None::<StageAnimator>);
+    let animator = use_mut_ref(|| None::<StageAnimator>);
     // Position new elements before the browser paints them.
     use_effect_with((props.view.clone(), ring.clone(), lanes.clone()), {
-        let (movers, clock, root) = (Rc::clone(&movers), props.clock.clone(), props.root.clone());
+        let (animator, clock, root) = (Rc::clone(&animator), props.clock.clone(), props.root.clone());
         let (history, lang) = (props.history.clone(), props.lang);
         move |(view, ring, lanes)| {
             if let Some(root) = root.cast::<Element>() {
-                let before = movers.take();
+                let before = animator.take();
                 let mut found = StageAnimator::find(&root, view, (ring, lanes), (&history, lang), before);
                 found.paint(clock.time());
-                movers.replace(Some(found));
+                animator.replace(Some(found));
             }
         }
     });
     use_effect_with(props.clock.clone(), move |clock: &DisplayClock| {
-        let movers: Rc<RefCell<Option<StageAnimator>>> = movers;
+        let animator: Rc<RefCell<Option<StageAnimator>>> = animator;
         let subscription = clock.on_frame(move |time| {
-            if let Some(movers) = movers.borrow_mut().as_mut() {
-                movers.paint(time);
+            if let Some(animator) = animator.borrow_mut().as_mut() {
+                animator.paint(time);
             }
         });
         move || drop(subscription)
@@ -424,8 +424,8 @@ fn anchor(selection: &Selection, props: &SceneProps, ring: &Ring, lanes: &Lanes)
             let progress = MessageQueues::of(messages, ring).progress(messages, props.clock.tick(), props.view.manual);
             let (message, progress) = (&messages[index], progress[index]);
             let lane = lanes.get(id).copied().unwrap_or(0);
-            let way = ring.lane(message.name.from, message.name.to, lane);
-            Some((way.at(progress.max(0.0)), 22.0))
+            let route = ring.lane(message.name.from, message.name.to, lane);
+            Some((route.at(progress.max(0.0)), 22.0))
         }
     }
 }

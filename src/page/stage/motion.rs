@@ -132,17 +132,17 @@ impl StageAnimator {
             // Both lists are sorted by id.
             while before.next_if(|gone| gone.id < message.id).is_some() {}
             let kept = before.next_if(|kept| kept.id == message.id);
-            let mut mover = kept.unwrap_or_else(|| AnimatedMessage::new(message.id, element(place), way));
-            mover.way = way;
-            let label = mover.label.take();
-            mover.label = mover.element.as_ref().filter(|_| labelled).and_then(|element| {
+            let mut animated = kept.unwrap_or_else(|| AnimatedMessage::new(message.id, element(place), way));
+            animated.way = way;
+            let label = animated.label.take();
+            animated.label = animated.element.as_ref().filter(|_| labelled).and_then(|element| {
                 let half_width = text_width(&message::label(message, lang), 11.0) / 2.0;
                 AnimatedLabel::find(element, half_width, label)
             });
-            self.messages.push(mover);
+            self.messages.push(animated);
         }
         self.files = MessageQueues::of(&self.view.messages, &self.ring);
-        if self.messages.iter().any(|mover| mover.label.is_some()) {
+        if self.messages.iter().any(|animated| animated.label.is_some()) {
             self.occupied = hulls::text_areas(&self.ring, &self.view, lang);
             let marks = history.read(|history| marks::marks(history, &self.view));
             let marks = MarksProps { ring: &self.ring, marks: &marks, lanes, manual: self.view.manual, lang };
@@ -174,8 +174,8 @@ impl StageAnimator {
     /// messages sent together do not overlap.
     fn positions(&self, tick: f64) -> Vec<Point> {
         let progress = self.files.progress(&self.view.messages, tick, self.view.manual);
-        let place = |(mover, progress): (&AnimatedMessage, f64)| {
-            if progress < 0.0 { OFFSCREEN } else { mover.way.at(progress) }
+        let place = |(animated, progress): (&AnimatedMessage, f64)| {
+            if progress < 0.0 { OFFSCREEN } else { animated.way.at(progress) }
         };
         self.messages.iter().zip(progress).map(place).collect()
     }
@@ -184,12 +184,12 @@ impl StageAnimator {
     fn paint_messages(&mut self, tick: f64) {
         let places = self.positions(tick);
         let mut has_moved = false;
-        for (mover, at) in self.messages.iter_mut().zip(&places) {
-            has_moved |= mover.move_to(*at);
+        for (animated, at) in self.messages.iter_mut().zip(&places) {
+            has_moved |= animated.move_to(*at);
         }
         if has_moved || self.labels().any(|(_, label)| label.shown.is_none()) {
             let shifts = self.label_offsets(&places);
-            for (label, shift) in self.messages.iter_mut().filter_map(|mover| mover.label.as_mut()).zip(shifts) {
+            for (label, shift) in self.messages.iter_mut().filter_map(|animated| animated.label.as_mut()).zip(shifts) {
                 label.move_to(shift);
             }
         }
@@ -217,7 +217,7 @@ impl StageAnimator {
             }
         }
         let shifts: Vec<Vec<Point>> = moments.iter().map(|places| self.label_offsets(places)).collect();
-        let labels = self.messages.iter_mut().filter_map(|mover| mover.label.as_mut());
+        let labels = self.messages.iter_mut().filter_map(|animated| animated.label.as_mut());
         for (place, label) in labels.enumerate() {
             let points: Vec<Point> = shifts.iter().map(|shifts| shifts[place]).collect();
             label.animate(&Track { from: tick, to: until, points: &points, jump: 2.0 * KEYFRAME_DISTANCE }, flow);
@@ -240,7 +240,7 @@ impl StageAnimator {
 
     /// Returns each label with the index of its message.
     fn labels(&self) -> impl Iterator<Item = (usize, &AnimatedLabel)> {
-        self.messages.iter().enumerate().filter_map(|(place, mover)| Some((place, mover.label.as_ref()?)))
+        self.messages.iter().enumerate().filter_map(|(place, animated)| Some((place, animated.label.as_ref()?)))
     }
 }
 
@@ -276,8 +276,8 @@ impl AnimatedMessage {
             return;
         }
         let Flow { zero, per_millisecond, .. } = *flow;
-        let course = Trajectory { way: self.way, sent_tick, due_tick, zero, per_millisecond };
-        if self.animation.as_ref().is_some_and(|(_, old)| *old == Some(course)) {
+        let trajectory = Trajectory { way: self.way, sent_tick, due_tick, zero, per_millisecond };
+        if self.animation.as_ref().is_some_and(|(_, old)| *old == Some(trajectory)) {
             return;
         }
         let bends = if self.way.bend == 0.0 { 1 } else { CURVE_SEGMENTS };
@@ -285,13 +285,13 @@ impl AnimatedMessage {
         let at = |bend: usize| self.way.at(begin + (1.0 - begin) * bend as f64 / bends as f64);
         let points: Vec<Point> = (0..=bends).map(at).collect();
         let track = Track { from: tick, to: due_tick as f64, points: &points, jump: JUMP_DISTANCE };
-        self.animate(&track, flow, Some(course));
+        self.animate(&track, flow, Some(trajectory));
     }
 
-    fn animate(&mut self, track: &Track<'_>, flow: &Flow, course: Option<Trajectory>) {
+    fn animate(&mut self, track: &Track<'_>, flow: &Flow, trajectory: Option<Trajectory>) {
         let several = self.element.as_ref().filter(|_| track.points.len() > 1);
         match several.and_then(|element| animate_along(element, track, flow)) {
-            Some(carried) => self.animation = Some((carried, course)),
+            Some(running) => self.animation = Some((running, trajectory)),
             None => {
                 self.move_to(track.points[0]);
             }

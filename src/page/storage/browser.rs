@@ -51,17 +51,17 @@ pub fn last() -> Option<SavedRun> {
 
 /// Returns all saved runs except the current one, newest first.
 pub fn others(playground: &RunController) -> Vec<SavedRun> {
-    let mine = current_timestamp(playground);
-    last().into_iter().chain(earlier()).filter(|kept| kept.at == 0 || kept.at != mine).collect()
+    let own_timestamp = current_timestamp(playground);
+    last().into_iter().chain(earlier()).filter(|kept| kept.at == 0 || kept.at != own_timestamp).collect()
 }
 
 /// Saves the current run as the last run.
 pub fn save(playground: &RunController, link: &str) -> Result<(), StorageError> {
-    let (last, mine, now) = (last(), current_timestamp(playground), platform::now_milliseconds());
-    let is_mine = |last: &SavedRun| last.at != 0 && last.at == mine;
+    let (last, own_timestamp, now) = (last(), current_timestamp(playground), platform::now_milliseconds());
+    let is_mine = |last: &SavedRun| last.at != 0 && last.at == own_timestamp;
     let displaced = last.clone().filter(|last| last.link != link && !is_mine(last));
     let before = earlier();
-    let runs = updated_list(before.clone(), displaced, mine);
+    let runs = updated_list(before.clone(), displaced, own_timestamp);
     let mut kept = write_earlier(&runs).and_then(|()| write_last(now, link));
     if kept == Err(StorageError::Full) {
         forget_last();

@@ -63,20 +63,20 @@ impl TabEntry {
     }
 
     /// Saves a run with this entry. Fails if the entry has no number and the browser has already navigated away.
-    pub fn save_run(&mut self, left: &TabRun) -> Result<(), StorageError> {
+    pub fn save_run(&mut self, run: &TabRun) -> Result<(), StorageError> {
         let here = Self::current() == *self;
         let number = self.number.clone().filter(|number| TabRun::read(number).is_none());
         let number =
             number.or_else(|| here.then(|| platform::now_milliseconds().to_string())).ok_or(StorageError::NoStorage)?;
-        let kept = store_with_eviction(&key(&number), &left.text());
-        if kept.is_err() {
+        let result = store_with_eviction(&key(&number), &run.text());
+        if result.is_err() {
             platform::session_remove(&key(&number));
         }
         if here {
             // `history.state` has its own quota, so it can take the run if session storage fails.
-            self.set_state(if kept.is_ok() { number } else { left.text() })
+            self.set_state(if result.is_ok() { number } else { run.text() })
         } else {
-            kept
+            result
         }
     }
 
@@ -108,9 +108,9 @@ fn key(number: &str) -> String {
 /// Writes to session storage, evicting the oldest runs if it is full.
 fn store_with_eviction(key: &str, text: &str) -> Result<(), StorageError> {
     loop {
-        let kept = platform::session_set(key, text);
-        if kept != Err(StorageError::Full) {
-            return kept;
+        let result = platform::session_set(key, text);
+        if result != Err(StorageError::Full) {
+            return result;
         }
         let others = platform::session_keys().into_iter().filter(|other| other.starts_with(KEY) && other != key);
         platform::session_remove(&others.min().ok_or(StorageError::Full)?);
@@ -136,8 +136,8 @@ mod tests {
     #[test]
     fn saved_runs_round_trip() {
         for changed in [true, false] {
-            let left = TabRun { at: 1_765_000_000_123, changed, link: "p1.a-b_c+".into() };
-            assert_eq!(TabRun::read(&left.text()), Some(left));
+            let run = TabRun { at: 1_765_000_000_123, changed, link: "p1.a-b_c+".into() };
+            assert_eq!(TabRun::read(&run.text()), Some(run));
         }
     }
 
@@ -149,13 +149,13 @@ mod tests {
 
     #[test]
     fn entries_are_identified_by_number_or_else_by_link() {
-        let place = |number: Option<&str>, link: Option<&str>| TabEntry {
+        let entry = |number: Option<&str>, link: Option<&str>| TabEntry {
             number: number.map(str::to_owned),
             link: link.map(str::to_owned),
         };
-        assert!(place(Some("1"), Some("p1.a")).has_same_run(&place(Some("1"), None)));
-        assert!(!place(Some("1"), None).has_same_run(&place(Some("2"), None)));
-        assert!(!place(None, None).has_same_run(&place(None, Some("p1.a"))));
-        assert!(place(None, Some("p1.a")).has_same_run(&place(None, Some("p1.a"))));
+        assert!(entry(Some("1"), Some("p1.a")).has_same_run(&entry(Some("1"), None)));
+        assert!(!entry(Some("1"), None).has_same_run(&entry(Some("2"), None)));
+        assert!(!entry(None, None).has_same_run(&entry(None, Some("p1.a"))));
+        assert!(entry(None, Some("p1.a")).has_same_run(&entry(None, Some("p1.a"))));
     }
 }

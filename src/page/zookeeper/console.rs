@@ -156,11 +156,11 @@ fn Lines(props: &LinesProps) -> Html {
             if props.lines.is_empty() {
                 <p class="dim">{ words.console_empty }</p>
             }
-            for (place, line) in props.lines.iter().enumerate().skip(before) {
+            for (line_index, line) in props.lines.iter().enumerate().skip(before) {
                 { match line {
-                    ConsoleLine::Typed(text) => html! { <p key={place} class="is-typed">{ text.to_string() }</p> },
-                    ConsoleLine::Printed(text) => html! { <p key={place}>{ text.to_string() }</p> },
-                    ConsoleLine::Event(text) => html! { <p key={place} class="is-event">{ text.to_string() }</p> },
+                    ConsoleLine::Typed(text) => html! { <p key={line_index} class="is-typed">{ text.to_string() }</p> },
+                    ConsoleLine::Printed(text) => html! { <p key={line_index}>{ text.to_string() }</p> },
+                    ConsoleLine::Event(text) => html! { <p key={line_index} class="is-event">{ text.to_string() }</p> },
                 } }
             }
         </div>

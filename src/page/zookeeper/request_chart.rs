@@ -62,7 +62,7 @@ pub fn RequestChart(props: &RequestChartProps) -> Html {
     let (bars, names, height) = bars(&all[first..], view, width);
     // Without a selection, explain the first stale read.
     let is_picked = |asked: &&ClientOperation| Some((asked.client, asked.number)) == *picked;
-    let told =
+    let explained =
         all.iter().find(is_picked).or_else(|| all.iter().find(|asked| matches!(asked.end, OperationOutcome::Old(_))));
     html! {
         <div class="seen" ref={root}>
@@ -73,15 +73,15 @@ pub fn RequestChart(props: &RequestChartProps) -> Html {
                         <text class={classes!("seen-name", client_class(client))} x="10" y={px(y + 13.0)}>{ client.to_string() }</text>
                     }
                     for bar in bars {
-                        { render_bar(&bar, told.is_some_and(|told| std::ptr::eq(told, bar.asked)), &picked, *lang) }
+                        { render_bar(&bar, explained.is_some_and(|explained| std::ptr::eq(explained, bar.asked)), &picked, *lang) }
                     }
                 </svg>
                 if all.is_empty() {
                     <p class="dim">{ words.nothing }</p>
                 }
             </div>
-            if let Some(told) = told {
-                <p class="seen-told">{ sentence(told, *lang) }</p>
+            if let Some(explained) = explained {
+                <p class="seen-told">{ sentence(explained, *lang) }</p>
             }
         </div>
     }
@@ -91,10 +91,10 @@ pub fn RequestChart(props: &RequestChartProps) -> Html {
 /// separate lanes.
 fn bars<'a>(all: &'a [ClientOperation], view: &View, width: f64) -> (Vec<Bar<'a>>, Vec<(NodeId, f64)>, f64) {
     let now = view.moment.tick;
-    let places = axis_offsets(all, now);
-    let whole = places.last().map_or(1.0, |(_, last)| last.max(1.0));
+    let offsets = axis_offsets(all, now);
+    let whole = offsets.last().map_or(1.0, |(_, last)| last.max(1.0));
     let x = |tick: u64| {
-        let place = places.binary_search_by_key(&tick, |(tick, _)| *tick).map_or(0.0, |at| places[at].1);
+        let place = offsets.binary_search_by_key(&tick, |(tick, _)| *tick).map_or(0.0, |at| offsets[at].1);
         LEFT_MARGIN + place / whole * (width - LEFT_MARGIN - RIGHT_MARGIN).max(60.0)
     };
     let (mut bars, mut names, mut y) = (Vec::new(), Vec::new(), 4.0);
@@ -125,15 +125,15 @@ fn axis_offsets(all: &[ClientOperation], now: u64) -> Vec<(u64, f64)> {
     ticks.dedup();
     let mut place = 0.0;
     let mut before = ticks.first().copied().unwrap_or_default();
-    let stands = |tick: u64| {
+    let with_offset = |tick: u64| {
         place += (tick - before).min(LONGEST_GAP_TICKS) as f64;
         before = tick;
         (tick, place)
     };
-    ticks.into_iter().map(stands).collect()
+    ticks.into_iter().map(with_offset).collect()
 }
 
-fn render_bar(bar: &Bar<'_>, is_told: bool, picked: &UseStateHandle<Option<(NodeId, u32)>>, lang: Lang) -> Html {
+fn render_bar(bar: &Bar<'_>, is_explained: bool, picked: &UseStateHandle<Option<(NodeId, u32)>>, lang: Lang) -> Html {
     let Bar { place, asked, x, width, y } = bar;
     let class = match asked.end {
         OperationOutcome::Waits => "is-waiting",
@@ -161,7 +161,7 @@ fn render_bar(bar: &Bar<'_>, is_told: bool, picked: &UseStateHandle<Option<(Node
     let spoken = format!("{shown} {}", sentence(asked, lang));
     html! {
         // A nested SVG clips the label to the bar.
-        <svg key={*place} class={classes!("seen-bar", class, client_class(asked.client), is_told.then_some("is-told"))} x={px(*x)} y={px(*y)} width={px(*width)} height={px(BAR_HEIGHT)}
+        <svg key={*place} class={classes!("seen-bar", class, client_class(asked.client), is_explained.then_some("is-told"))} x={px(*x)} y={px(*y)} width={px(*width)} height={px(BAR_HEIGHT)}
             role="button" tabindex="0" aria-label={spoken.trim_start().to_owned()} onclick={move |_| pick.emit(())} {onkeydown}>
             <rect x="0.75" y="0.75" width={px(width - 1.5)} height={px(BAR_HEIGHT - 1.5)} rx="4" />
             <text x="5" y="13">{ shown }</text>
