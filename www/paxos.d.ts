@@ -135,23 +135,23 @@ export type Command =
 
 /** The formats of `export()`. */
 export type ExportFormat =
-  /** a moment of the run as a picture for a slide */
+  /** an SVG image of the cluster at one moment */
   | "stage"
-  /** part of the space-time diagram as a picture for a slide */
+  /** an SVG image of the space-time diagram */
   | "diagram"
-  /** part of the run as a picture that plays by itself */
+  /** an animated SVG image of the run */
   | "animation"
-  /** a sequence diagram, for Markdown */
+  /** a Mermaid sequence diagram for Markdown */
   | "mermaid"
-  /** a sequence diagram, for PlantUML */
+  /** a PlantUML sequence diagram */
   | "plantuml"
-  /** a log with vector clocks, for ShiViz */
+  /** a ShiViz log with vector clocks */
   | "shiviz"
-  /** every event, for programs */
+  /** all events as JSON */
   | "json"
-  /** the cluster as a TLA+ module, for TLC to search: save it under the module's name */
+  /** a TLA+ module of the cluster for TLC (name the file after the module) */
   | "tla"
-  /** the TLC configuration for that module: save it under the same name */
+  /** the TLC configuration for that module (use the same base name) */
   | "tla-cfg";
 
 /** Why a command is not possible now. */
