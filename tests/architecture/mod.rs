@@ -159,6 +159,10 @@ fn mentions(word: &str, protocol: &str) -> bool {
     })
 }
 
+fn is_sentence(word: &str) -> bool {
+    word.contains([' ', '。'])
+}
+
 fn misplaced_words(source: &Source) -> Vec<String> {
     let is_in = |folders: &[&str]| folders.iter().any(|folder| source.file.starts_with(folder));
     let is_misplaced = |word: &&String| {
@@ -204,7 +208,7 @@ fn only_the_listed_files_name_a_protocol_outside_its_folder() {
         let outside =
             sources.iter().filter(|source| !belongs_to(&source.file, protocol) && !source.file.starts_with("compat/"));
         let naming =
-            outside.filter(|source| source.words.iter().any(|word| !word.contains(' ') && mentions(word, protocol)));
+            outside.filter(|source| source.words.iter().any(|word| !is_sentence(word) && mentions(word, protocol)));
         let found: BTreeSet<&str> = naming.map(|source| source.file.as_str()).collect();
         let exceptions = EXCEPTIONS.iter().filter(|(_, protocols)| protocols.contains(&protocol));
         let allowed: BTreeSet<&str> = exceptions.map(|(file, _)| *file).chain([REGISTRY]).collect();
