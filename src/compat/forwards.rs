@@ -1,7 +1,8 @@
 //! Released methods and functions that have a new name or signature.
-#![allow(non_camel_case_types, non_upper_case_globals)]
+//!
+//! A free function is named after its released path, under which the parent module re-exports it.
 
-mod catalogues;
+pub(super) mod catalogues;
 
 use crate::drawing::stage::face::{NodeFace, RoleCaption, face_in_ring};
 use crate::drawing::stage::geometry::Ring;
@@ -14,7 +15,6 @@ use crate::engine::world::{
     Violation, World,
 };
 use crate::i18n::Lang;
-use crate::i18n::glossary::Term;
 use crate::i18n::order::order_verdict;
 use crate::i18n::protocol::Names;
 use crate::i18n::sessions::guarantee_verdict;
@@ -32,23 +32,6 @@ impl Acl {
         Self::from_request(entries, known)
     }
 }
-
-pub type i18n_check_CheckWords = catalogues::ReleasedCheckWords;
-pub type i18n_beside_BesideWords = catalogues::ReleasedComparisonWords;
-pub type i18n_dialogs_DialogWords = catalogues::ReleasedDialogWords;
-pub type i18n_lab_LabStepWords = catalogues::ReleasedLabStepWords;
-pub type i18n_lab_LabWords = catalogues::ReleasedLabWords;
-pub type i18n_log_LogRuleWords = catalogues::ReleasedLogRuleWords;
-pub type i18n_log_LogStepWords = catalogues::ReleasedLogStepWords;
-pub type i18n_log_LogWords = catalogues::ReleasedLogWords;
-pub type i18n_why_RuleWords = catalogues::ReleasedRuleWords;
-pub type i18n_shell_ShellWords = catalogues::ReleasedShellWords;
-pub type i18n_why_StateWords = catalogues::ReleasedStateWords;
-pub type i18n_why_StepWords = catalogues::ReleasedStepWords;
-pub type i18n_zab_ZabRuleWords = catalogues::ReleasedZabRuleWords;
-pub type i18n_zab_ZabStepWords = catalogues::ReleasedZabStepWords;
-pub type i18n_zab_ZabWords = catalogues::ReleasedZabWords;
-pub const i18n_glossary_GLOSSARY: &[Term] = catalogues::GLOSSARY;
 
 #[deprecated = "use `guarantee_verdict`"]
 pub fn i18n_promises_verdict(lang: Lang, broken: SessionGuarantee) -> String {
@@ -335,5 +318,24 @@ impl ProtocolName {
     #[deprecated = "use `has_connections` or `has_leader_oracle`"]
     pub fn broadcasts(self) -> bool {
         self.has_connections()
+    }
+}
+
+/// Programs reach this type through `export::picture::moment::arranged`.
+#[cfg(feature = "export")]
+mod stage_picture {
+    use crate::drawing::stage::geometry::{MessageRoute, Point};
+    use crate::drawing::stage::lanes::Lanes;
+    use crate::session::MessageView;
+
+    impl crate::export::picture::stage::StagePicture {
+        #[deprecated = "use `route`"]
+        pub fn way(&self, message: &MessageView, lanes: &Lanes) -> MessageRoute {
+            self.route(message, lanes)
+        }
+        #[deprecated = "use `direction`"]
+        pub fn heading(&self, message: &MessageView) -> Point {
+            self.direction(message)
+        }
     }
 }

@@ -81,7 +81,7 @@ pub mod export_picture_moment {
 }
 pub mod i18n {
     pub mod beside {
-        pub use crate::compat::forwards::i18n_beside_BesideWords as BesideWords;
+        pub use crate::compat::forwards::catalogues::ReleasedComparisonWords as BesideWords;
         pub use crate::i18n::comparison::{both_runs, no_messages};
     }
     pub mod deeds {
@@ -92,8 +92,8 @@ pub mod i18n {
     }
     pub mod log {
         pub use crate::compat::forwards::{
-            i18n_log_LogRuleWords as LogRuleWords, i18n_log_LogStepWords as LogStepWords,
-            i18n_log_LogWords as LogWords, i18n_log_timer_words as timer_words,
+            catalogues::ReleasedLogRuleWords as LogRuleWords, catalogues::ReleasedLogStepWords as LogStepWords,
+            catalogues::ReleasedLogWords as LogWords, i18n_log_timer_words as timer_words,
         };
         pub use crate::protocols::log::words::{
             LogPropertyWords, cluster_text, entry_text, granted, log_property, nothing_yet,
@@ -114,8 +114,8 @@ pub mod i18n {
     }
     pub mod zab {
         pub use crate::compat::forwards::{
-            i18n_zab_ZabRuleWords as ZabRuleWords, i18n_zab_ZabStepWords as ZabStepWords,
-            i18n_zab_ZabWords as ZabWords, i18n_zab_verdict as verdict,
+            catalogues::ReleasedZabRuleWords as ZabRuleWords, catalogues::ReleasedZabStepWords as ZabStepWords,
+            catalogues::ReleasedZabWords as ZabWords, i18n_zab_verdict as verdict,
         };
         pub use crate::i18n::connections::{
             break_word, command_break, command_fire_of, command_notice, mark_disconnected, no_connection,
@@ -134,26 +134,29 @@ pub mod i18n {
     }
 }
 pub mod i18n_check {
-    pub use crate::compat::forwards::i18n_check_CheckWords as CheckWords;
+    pub use crate::compat::forwards::catalogues::ReleasedCheckWords as CheckWords;
 }
 pub mod i18n_dialogs {
-    pub use crate::compat::forwards::i18n_dialogs_DialogWords as DialogWords;
+    pub use crate::compat::forwards::catalogues::ReleasedDialogWords as DialogWords;
 }
 pub mod i18n_glossary {
-    pub use crate::compat::forwards::i18n_glossary_GLOSSARY as GLOSSARY;
+    pub use crate::compat::forwards::catalogues::GLOSSARY;
 }
 pub mod i18n_lab {
-    pub use crate::compat::forwards::{i18n_lab_LabStepWords as LabStepWords, i18n_lab_LabWords as LabWords};
+    pub use crate::compat::forwards::{
+        catalogues::ReleasedLabStepWords as LabStepWords, catalogues::ReleasedLabWords as LabWords,
+    };
 }
 pub mod i18n_naming {
     pub use crate::i18n::naming::{with_route as with_way, with_thousands_separators as grouped};
 }
 pub mod i18n_shell {
-    pub use crate::compat::forwards::i18n_shell_ShellWords as ShellWords;
+    pub use crate::compat::forwards::catalogues::ReleasedShellWords as ShellWords;
 }
 pub mod i18n_why {
     pub use crate::compat::forwards::{
-        i18n_why_RuleWords as RuleWords, i18n_why_StateWords as StateWords, i18n_why_StepWords as StepWords,
+        catalogues::ReleasedRuleWords as RuleWords, catalogues::ReleasedStateWords as StateWords,
+        catalogues::ReleasedStepWords as StepWords,
     };
 }
 pub mod root {
@@ -163,7 +166,7 @@ pub mod root {
             ModelProperty as Property, Move, PackedState as Row, Question, Search, SearchBudget as Allowance,
             SearchVerdict as Verdict, collision_chance, mix,
         };
-        pub use crate::protocols::synod::duel::Lasso;
+        pub use crate::protocols::synod::duel::{Lasso, duel};
         pub mod spec {
             pub mod paxos {
                 pub use crate::engine::search::spec::paxos::{
@@ -236,7 +239,7 @@ pub mod root {
             KEYFRAME_EVENTS, Load, LossCause, MANUAL_PACE_TICKS, MAX_EVENTS, MAX_SPAN_TICKS, MessageName, Moment,
             NetworkLink as Link, Percentage as Share, QUIET_LIMIT_TICKS, Reached, ReplayedStep as Step,
             RunLength as Run, ScriptAction as Act, ScriptEntry as Entry, Setup, SimEventKind as Occurrence, Simulation,
-            Span, Timeline, block_before, digest_text, scale,
+            Span, Timeline, block_before, digest_text, draw, scale,
         };
     }
     pub mod tree {
@@ -260,7 +263,7 @@ pub mod root {
         pub use crate::page::{mount, report_panics};
         #[cfg(feature = "page")]
         pub mod clock {
-            pub use crate::page::clock::{DisplayClock as Clock, Flow, Subscription, Time};
+            pub use crate::page::clock::{DisplayClock as Clock, Flow, Subscription, Time, page_now};
         }
         pub mod inspector {
             #[cfg(any(feature = "page", feature = "cli"))]

@@ -12,7 +12,7 @@ pub mod moment;
 mod node;
 mod pen;
 mod slide;
-mod stage;
+pub(crate) mod stage;
 mod strip;
 mod svg;
 

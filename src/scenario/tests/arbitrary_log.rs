@@ -161,7 +161,7 @@ fn command(protocol: ProtocolName, roster: Roster) -> impl Strategy<Value = Comm
             }
             ProtocolName::Zab | ProtocolName::ZooKeeper => Command::Notice { node, peer, crash_after },
             ProtocolName::MultiPaxos => Command::FireOf { node, timer: TimerName::Grant, crash_after },
-            ProtocolName::Synod => Command::Fire { node, crash_after },
+            _ => Command::Fire { node, crash_after },
         }),
         message(protocol, roster).prop_map(Command::Drop),
         any_node(roster).prop_map(Command::Crash),
