@@ -1,4 +1,4 @@
-//! Keeps the relocations in the page's WebAssembly, which `xtask/src/split` needs to divide the data.
+//! Keeps the relocations in the page's WebAssembly. `xtask/src/split` uses them to divide the data between two files.
 
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");

@@ -2,8 +2,8 @@
 //!
 //! A cluster is a state machine, the [`World`](engine::world::World). It lists the steps that are possible, such as
 //! delivering a message or crashing a node, and applies one. The simulator picks steps by virtual time, the user picks
-//! them with commands, and the model checker tries all of them. A run is therefore fully described by its settings,
-//! its seed and its commands. That description is a *scenario*, and a link is a compressed scenario.
+//! them with commands, and the model checker tries all of them. A run is therefore fully described by its settings, its
+//! seed and its commands. That description is a *scenario*, and a link is a compressed scenario.
 //!
 //! # The folders, in reading order
 //!
@@ -34,24 +34,27 @@
 //!
 //! 1. The user clicks a message and chooses *Drop*. `page/stage/actions.rs` has attached a
 //!    [`Command::Drop`](engine::sim::Command::Drop) to that button.
-//! 2. `page/playground.rs` passes the command to [`Session::execute`](session::Session::execute). The session adds a
-//!    line to the script of the current branch. If the cursor is in the past, it opens a new branch first.
+//! 2. `page/playground.rs` passes the command to [`Session::execute`](session::Session::execute). Unless the command is
+//!    impossible, the session adds a line to the current branch's script, its list of commands. If the user is looking
+//!    at the past, the session opens a new branch first.
 //! 3. The [`Timeline`](engine::sim::Timeline) advances to that line. `engine/sim/execute.rs` finds the message by its
-//!    name and calls `Simulation::lose`.
-//! 4. The world removes the message from its network, and no node is told. If the message was on a connection, the
-//!    whole connection breaks instead, and both ends notice later.
-//! 5. `session/build_view.rs` turns the event into an [`EventView`](session::EventView), and the new state into a
-//!    [`View`](session::View). The page renders both. `explain` supplies the sentence, and `drawing` places the cross.
+//!    name and calls `lose` in `engine/sim/simulation.rs`.
+//! 4. `lose` applies `Action::Drop` to the world, which removes the message and tells no node. If the message was on a
+//!    connection, the action is `Action::Break`: the whole connection breaks, and both ends notice later.
+//! 5. `session/build_view.rs` turns the resulting `SimEventKind::Lost` into an [`EventView`](session::EventView), and
+//!    `Session::view` returns the new state as a [`View`](session::View). The page renders both. `explain` supplies the
+//!    sentence, and `drawing` places the cross.
 //!
 //! # Following an opened link
 //!
-//! 1. `www/boot.js` loads the page. `page/storage.rs` passes the address's fragment to
-//!    [`Session::open`](session::Session::open).
+//! 1. `www/boot.js` loads the page. Unless the tab has a saved run to restore, `page/storage.rs` passes the address's
+//!    fragment to [`Session::open`](session::Session::open) in `session/record.rs`.
 //! 2. [`scenario::link`] verifies the checksum and inflates the text, and [`scenario::parse()`] reads it.
 //! 3. `session/any_timeline.rs` creates a timeline for the scenario's protocol. The rest of the session uses it through
 //!    a trait object.
-//! 4. The session replays each branch and moves the cursor to the moment in the link. The timeline keeps occasional
-//!    copies of the state, called keyframes, so a later seek replays only from the nearest one.
+//! 4. The session replays each branch and shows the moment in the link. It reports a digest that differs from the
+//!    link's. The timeline keeps occasional copies of the state, called keyframes, so a later seek replays only from
+//!    the nearest one.
 //!
 //! # Rules
 //!
@@ -69,8 +72,8 @@
 //! `./dev test src/engine/sim/sends.rs` runs the tests of one file, and `./dev test` runs everything.
 //!
 //! The build splits the page's WebAssembly in two, so that the first screen loads quickly. If the first screen exceeds
-//! its size limit or waits for the second file, run `./dev record`. Reach large texts through functions, because the
-//! first screen includes everything that its statics point to.
+//! its size limit or waits for the second file, run `./dev record`. Return large texts from functions instead of
+//! storing them in statics, because the first screen includes everything that its statics point to.
 //!
 #![doc = include_str!("extending.md")]
 

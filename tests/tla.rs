@@ -10,7 +10,7 @@ use paxos_playground::engine::world::Property;
 use paxos_playground::protocols::synod::Synod;
 use paxos_playground::scenario::gallery;
 
-/// The settings and proposers of a cluster that most mistakes affect.
+/// A cluster that exposes most mistakes, as (settings, proposers).
 const CRASHING: (&str, &[u8]) = ("nodes 2\nallow ballots 2 crashes 1", &[1]);
 
 /// (settings, proposers)
@@ -35,7 +35,7 @@ fn scenario((head, asked): (&str, &[u8]), variants: &[Variant]) -> String {
 
 /// Counts the states with our search. Returns `None` if there are too many.
 ///
-/// A reduced search checks `LearnedChosen`, because it would otherwise merge more states than the module does.
+/// Without `LearnedChosen`, a reduced search would merge states that the TLA+ module keeps apart.
 fn count_states(scenario: &str, reduced: bool) -> Option<SearchOutcome> {
     let asked = if reduced { vec![Question::Holds(Property::LearnedChosen)] } else { Vec::new() };
     check::<Synod>(scenario, reduced, asked, 2_000)
@@ -63,7 +63,7 @@ fn tlc_sees_as_many_states() {
     }
 }
 
-/// Covers each cluster whose result a mistake changes. `PAXOS_LONG=1` adds every pair of mistakes.
+/// Tests each mistake on every cluster where it changes the result. `PAXOS_LONG=1` adds every pair of mistakes.
 #[test]
 #[ignore = "needs TLC: ./dev tla"]
 fn tlc_sees_as_many_states_with_mistakes() {

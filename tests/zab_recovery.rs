@@ -13,7 +13,7 @@ fn an_observer_that_has_accepted_far_more_epochs_costs_one_election() {
     );
 }
 
-/// Here a voter has the high epoch. Its latency is high, so it is never in the quorum that determines the new epoch.
+/// A voter has the highest epoch, but is too slow to join the quorum that picks the next one.
 #[test]
 fn a_late_follower_that_has_accepted_far_more_epochs_costs_one_election() {
     assert_expectations(

@@ -1,4 +1,4 @@
-//! The parts of a view that each protocol converts to plain objects itself.
+//! Converts the protocol-specific parts of a view to JavaScript objects.
 
 use super::plain::ProposerPhase;
 use super::plain::log::{ClientObject, KeyValueObject, RoleObject};
@@ -13,7 +13,7 @@ use serde::{Serialize, Serializer};
 /// Converts the views of a protocol, or of the service that it replicates. The defaults suit a replicated key-value
 /// store with followers, candidates and a leader.
 pub(crate) trait JsonAdapter {
-    /// Returns the phase and ballot of a node that proposes for a single decision.
+    /// Returns a single-decree proposer's phase and ballot.
     fn proposer_phase(_node: &NodeView) -> Option<(ProposerPhase, Option<Ballot>)> {
         None
     }

@@ -106,8 +106,8 @@ const LINK_LOSSES_BASIS_POINTS: [u16; 3] = [200, 1_000, 5_000];
 
 /// Generates the commands of one run.
 pub struct FaultGenerator<'a> {
-    terms: &'a ChaosConfig,
-    measure: Intensity,
+    config: &'a ChaosConfig,
+    intensity: Intensity,
     weights: Vec<(FaultKind, u64)>,
     /// The nodes that receive requests.
     asked: Vec<NodeId>,
@@ -126,22 +126,23 @@ impl<'a> FaultGenerator<'a> {
             _ => true,
         };
         let mut has = |kind: FaultKind| is_known(kind) && (kind.is_always_enabled() || !rng.once_in(OMIT_ONE_IN));
-        let measure = intensity_of(P::NAME);
-        let weight =
-            |(kind, weight)| (kind, if kind == FaultKind::Propose { weight * measure.request_factor } else { weight });
+        let intensity = intensity_of(P::NAME);
+        let weight = |(kind, weight)| {
+            (kind, if kind == FaultKind::Propose { weight * intensity.request_factor } else { weight })
+        };
         let weights = WEIGHTS.into_iter().filter(|(kind, _)| has(*kind)).map(weight).collect();
-        let quarters = rng.pick(&measure.gaps_quarters).copied().unwrap_or_default();
+        let quarters = rng.pick(&intensity.gaps_quarters).copied().unwrap_or_default();
         let Settings { latency, timeout_ticks, .. } = config.settings();
         let longest_ticks = if P::NAME.keeps_log() { *timeout_ticks } else { latency.high_ticks() };
         Self {
-            terms: config,
+            config,
             weights,
             asked: random_subset(config.asked(), rng),
-            count: measure.count.0 + rng.below(measure.count.1),
+            count: intensity.count.0 + rng.below(intensity.count.1),
             // Time must be able to pass between commands even with zero latency.
             longest_gap_ticks: (u64::from(longest_ticks) * quarters / 4).max(1),
             wipes_left: config.wipes(),
-            measure,
+            intensity,
         }
     }
 
@@ -163,7 +164,7 @@ impl<'a> FaultGenerator<'a> {
             .filter(|kind| has(*kind));
         let mut commands: Vec<_> = settings.filter_map(|kind| self.setting(kind, rng)).collect();
         if has(FaultKind::SetLinkLatency) {
-            for _ in 0..rng.below(u64::from(self.terms.settings().node_count) + 1) {
+            for _ in 0..rng.below(u64::from(self.config.settings().node_count) + 1) {
                 commands.extend(self.setting(FaultKind::SetLinkLatency, rng));
             }
         }
@@ -232,7 +233,7 @@ impl<'a> FaultGenerator<'a> {
 
     fn propose(&self, rng: &mut SeededRng, crash_after: Option<u16>) -> Option<Command> {
         let node = *rng.pick(&self.asked)?;
-        let value = rng.pick(self.terms.values())?.clone();
+        let value = rng.pick(self.config.values())?.clone();
         Some(Command::Propose { node, value, crash_after })
     }
 
@@ -300,7 +301,7 @@ impl<'a> FaultGenerator<'a> {
 
     fn setting(&self, kind: FaultKind, rng: &mut SeededRng) -> Option<Command> {
         match kind {
-            FaultKind::SetLoss => share(rng, &self.measure.losses_basis_points).map(Command::SetLoss),
+            FaultKind::SetLoss => share(rng, &self.intensity.losses_basis_points).map(Command::SetLoss),
             FaultKind::SetDuplication => share(rng, &DUPLICATIONS_BASIS_POINTS).map(Command::SetDuplication),
             FaultKind::SetLatency => self.latency(rng).map(|latency| Command::SetLatency { link: None, latency }),
             FaultKind::SetLinkLoss => {
@@ -321,20 +322,20 @@ impl<'a> FaultGenerator<'a> {
     /// Draws a latency range. The lower end is the scenario's or a quarter of that. The upper end is the scenario's or
     /// [`ChaosConfig::widest_latency_ticks`].
     fn latency(&self, rng: &mut SeededRng) -> Option<Span> {
-        let own = self.terms.settings().latency;
+        let own = self.config.settings().latency;
         let low_ticks = if rng.once_in(2) { own.low_ticks() / 4 } else { own.low_ticks() };
-        let high_ticks = if rng.once_in(3) { own.high_ticks() } else { self.terms.widest_latency_ticks() };
+        let high_ticks = if rng.once_in(3) { own.high_ticks() } else { self.config.widest_latency_ticks() };
         Span::new(low_ticks, high_ticks)
     }
 
     /// Draws a pause of up to twice the timeout.
     fn pause_ticks(&self, rng: &mut SeededRng) -> u32 {
-        let longest_ticks = self.terms.settings().timeout_ticks.saturating_mul(2).max(1);
+        let longest_ticks = self.config.settings().timeout_ticks.saturating_mul(2).max(1);
         u32::try_from(rng.below(longest_ticks.into())).unwrap_or(longest_ticks) + 1
     }
 
     fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
-        NodeId::all(self.terms.settings().node_count)
+        NodeId::all(self.config.settings().node_count)
     }
 }
 

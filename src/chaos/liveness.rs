@@ -8,7 +8,7 @@ use crate::scenario::{Expectation, ScenarioProtocol};
 /// The protocol-specific part of a chaos run. The defaults suit a log in which every client must get its answer.
 pub(crate) trait Liveness: ScenarioProtocol {
     /// The failure to report when the cluster makes no progress.
-    const LATE: ChaosFailure = ChaosFailure::NoAnswer;
+    const STALLED: ChaosFailure = ChaosFailure::NoAnswer;
 
     /// Whether chaos also pauses nodes, slows disks and sets the loss of single links. Changing this for a released
     /// protocol would change the runs of existing seeds.
@@ -26,7 +26,7 @@ pub(crate) trait Liveness: ScenarioProtocol {
     fn busy(world: &World<Self>, asked: &[NodeId]) -> Vec<NodeId>;
 
     /// Whether the request of node `asked` has completed.
-    fn is_content(world: &World<Self>, asked: NodeId) -> bool;
+    fn is_answered(world: &World<Self>, asked: NodeId) -> bool;
 
     /// Whether the required progress was made. `asked` received the last request.
     fn is_done(world: &World<Self>, _asked: NodeId) -> bool {
@@ -34,14 +34,14 @@ pub(crate) trait Liveness: ScenarioProtocol {
     }
 
     /// Returns an expectation that shows the missing progress.
-    fn late(world: &World<Self>, asked: NodeId) -> Expectation {
+    fn stalled(world: &World<Self>, asked: NodeId) -> Expectation {
         unanswered(world, asked)
     }
 }
 
 /// Returns the first client that is still waiting.
 fn waiting<P: Liveness>(world: &World<P>) -> Option<NodeId> {
-    NodeId::clients(P::client_count(world.config())).find(|client| !P::is_content(world, *client))
+    NodeId::clients(P::client_count(world.config())).find(|client| !P::is_answered(world, *client))
 }
 
 /// Returns an expectation of the answer count of the first waiting client, or of `asked` if none is waiting.

@@ -83,7 +83,7 @@ fn require_progress<P: Liveness>(
         runner.execute(tick, command)?;
     }
     let asked = config.asked().iter().copied();
-    let waiting: Vec<_> = asked.filter(|node| !P::is_content(runner.state().world(), *node)).collect();
+    let waiting: Vec<_> = asked.filter(|node| !P::is_answered(runner.state().world(), *node)).collect();
     let candidates = if waiting.is_empty() { config.asked() } else { &waiting };
     let (Some(node), Some(value)) = (rng.pick(candidates).copied(), rng.pick(config.values()).cloned()) else {
         return Ok(false);
@@ -92,5 +92,5 @@ fn require_progress<P: Liveness>(
     runner.run_until(tick + config.patience_ticks(), |state| P::is_done(state.world(), node))?;
     // A run that hit the event limit might still have made progress, so it does not fail.
     let decided = P::is_done(runner.state().world(), node);
-    if !decided && config.demands_progress() && runner.events() < MAX_EVENTS { Err(P::LATE) } else { Ok(decided) }
+    if !decided && config.demands_progress() && runner.events() < MAX_EVENTS { Err(P::STALLED) } else { Ok(decided) }
 }

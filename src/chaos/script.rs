@@ -60,7 +60,7 @@ impl Script {
         let mut runner = Runner::<P>::new(self, &[]);
         let asked = self.last_request_target()?;
         runner.run_until(moment.tick, |_| false).ok()?;
-        Some(P::late(runner.state().world(), asked))
+        Some(P::stalled(runner.state().world(), asked))
     }
 
     /// Converts the script to a scenario. A failure becomes an expectation at the moment when it occurred.

@@ -51,7 +51,7 @@ pub struct ChaosFinding {
 /// A search for a seed whose run fails. Call [`ChaosSearch::advance`] until there is a verdict.
 pub struct ChaosSearch {
     title: Bilingual,
-    terms: ChaosConfig,
+    config: ChaosConfig,
     next_seed: u64,
     runs_left: u64,
     progress: ChaosProgress,
@@ -70,7 +70,7 @@ impl ChaosSearch {
     pub fn new(scenario: &Scenario, first_seed: u64, seeds: u64) -> Self {
         Self {
             title: scenario.title.clone(),
-            terms: ChaosConfig::of(scenario),
+            config: ChaosConfig::of(scenario),
             next_seed: first_seed,
             runs_left: seeds,
             progress: ChaosProgress::default(),
@@ -80,7 +80,7 @@ impl ChaosSearch {
     }
 
     pub fn terms(&self) -> &ChaosConfig {
-        &self.terms
+        &self.config
     }
 
     pub fn progress(&self) -> ChaosProgress {
@@ -120,14 +120,14 @@ impl ChaosSearch {
     fn run_next_seed(&mut self) {
         let seed = self.next_seed;
         (self.next_seed, self.runs_left) = (seed.wrapping_add(1), self.runs_left - 1);
-        let run = run(&self.terms, seed);
+        let run = run(&self.config, seed);
         self.progress.runs += 1;
         self.progress.events += run.events as u64;
         self.progress.decided += u64::from(run.decided);
         self.progress.cut_short += u64::from(run.cut_short);
         if let Some(failed) = run.failed {
             let commands_before = run.script.entries.len();
-            let shrink = Shrinker::new(run.script, failed, self.terms.patience_ticks(), MAX_TRIALS);
+            let shrink = Shrinker::new(run.script, failed, self.config.patience_ticks(), MAX_TRIALS);
             self.shrinking = Some(Shrinking { seed, commands_before, shrink });
         } else if self.runs_left == 0 {
             self.verdict = Some(ChaosVerdict::FoundNothing);

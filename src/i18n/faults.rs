@@ -1,6 +1,7 @@
 //! Texts for the less common faults: pauses, slow disks, forged messages and loss on a single network link.
 //!
-//! A new fault needs its own catalogue, an entry in `describe`, and an entry in one of the menus below.
+//! A new fault needs a catalogue of its own, because `FaultWords` is released. It also needs an entry in `describe` and
+//! an entry in one of the menus below.
 
 use super::Lang;
 use super::fill::{catalogue, fill};

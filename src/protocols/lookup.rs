@@ -1,4 +1,4 @@
-//! Looks up a protocol's features, message kinds, timers and properties in its spec.
+//! Looks up facts in a protocol's spec.
 
 use super::ProtocolName;
 use super::spec::Workload;
@@ -37,7 +37,8 @@ impl ProtocolName {
         self.spec().connections_except.is_some()
     }
 
-    /// Whether an oracle can replace the election. A search then counts elections instead of ballots.
+    /// Whether an oracle can pick the leader without election messages. A search then counts elections instead of
+    /// ballots.
     pub fn has_leader_oracle(self) -> bool {
         self.has_setting("election")
     }
@@ -113,7 +114,7 @@ impl Question {
     /// Returns all questions for this protocol that take no argument.
     pub fn without_argument(protocol: ProtocolName) -> Vec<Question> {
         let mut questions = Self::all_of(protocol);
-        // Chaos runs check the liveness of log protocols instead.
+        // Log protocols omit `CanDecide`, because chaos runs check their liveness.
         questions.extend((!protocol.keeps_log()).then_some(Question::CanDecide));
         questions
     }

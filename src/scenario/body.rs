@@ -178,14 +178,8 @@ impl<'s> BodyReader<'s> {
             Kind::Promise | Kind::Refuse | Kind::Accepted | Kind::Granted | Kind::Fetch | Kind::Reply => {
                 Some(MessageEnd::Receiver)
             }
-            // Any server can send a snapshot or forward a request.
-            Kind::Install | Kind::Request => None,
             Kind::Connect => Some(MessageEnd::Sender),
             Kind::Connected | Kind::Event => Some(MessageEnd::Receiver),
-            // Servers exchange these on behalf of a client.
-            Kind::Sync | Kind::Revalidate => None,
-            // An election vote can name any server.
-            Kind::Notification => None,
             Kind::FollowerInfo | Kind::AckEpoch | Kind::Ack => Some(MessageEnd::Receiver),
             Kind::LeaderInfo
             | Kind::Diff
@@ -197,6 +191,8 @@ impl<'s> BodyReader<'s> {
             | Kind::Commit
             | Kind::Inform
             | Kind::Ping => Some(MessageEnd::Sender),
+            // Snapshots, forwarded requests and election votes can name any node.
+            _ => None,
         }
     }
 

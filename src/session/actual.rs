@@ -9,7 +9,8 @@ use crate::scenario::{Expectation, SlotContent};
 const MAX_LISTED: usize = 8;
 
 impl Session {
-    /// Returns expectations that hold where `expected` failed. The list is empty if it did not fail.
+    /// Returns the actual values at the moment `expected` failed, written as expectations. The list is empty if it
+    /// held.
     pub fn actual_values(&self, expected: &ExpectationView) -> Vec<Expectation> {
         match (expected.held, expected.judged_at) {
             (Some(false), Some((position, _))) => {
@@ -144,7 +145,7 @@ mod tests {
         session
     }
 
-    /// A slower network makes many expectations of the gallery fail.
+    /// Slows the network so that many expectations of the gallery fail.
     #[test]
     fn the_actual_value_holds_in_place_of_the_failed_expectation() {
         let mut replaced = 0;

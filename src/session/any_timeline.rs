@@ -117,7 +117,7 @@ pub(super) struct StateView {
 /// Prints no contents, which would pull in the `Debug` code of every protocol.
 impl fmt::Debug for dyn AnyTimeline {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Reel")
+        f.write_str("AnyTimeline")
     }
 }
 

@@ -19,7 +19,7 @@ pub(super) struct ComparisonRun {
     equal_events: usize,
     /// The common prefix of chosen commands, in the main run and in the comparison run.
     common_prefix: [ChosenPrefix; 2],
-    /// The first difference between two protocols, cached once both runs are past its tick.
+    /// The first difference between runs of different protocols, cached once both runs have passed it.
     divergence: Option<RunDifference>,
 }
 
@@ -95,7 +95,7 @@ impl Session {
         difference.filter(|difference| difference.tick <= self.cursor.moment.tick)
     }
 
-    /// Whether nothing is due after the frontier in either the current branch or the comparison run.
+    /// Whether both the current branch and the comparison run have no events left to simulate.
     pub fn is_at_rest(&self) -> bool {
         self.branch().timeline.next_tick().is_none() && self.comparison().is_none_or(Session::is_at_rest)
     }
@@ -153,8 +153,7 @@ impl Session {
         self.comparison = Some(other);
     }
 
-    /// Simulates the next event without moving the cursor, so that the reported next tick does not depend on how far
-    /// the run was played before.
+    /// Simulates one event ahead without moving the cursor. The next tick is then the same on first play and on replay.
     fn simulate_next_event(&mut self) {
         while self.branch().event_count() <= self.cursor.position
             && self.branch_mut().advance(Moment::after_tick(MAX_TICK))
@@ -178,8 +177,8 @@ impl Session {
 
     /// Finds a client that has its answer in one run and still waits in the other, given the current views of both.
     ///
-    /// This applies only to two protocols. For a toggled mistake, [`Session::difference`] reports the first differing
-    /// event.
+    /// This applies only to runs of different protocols. For a toggled mistake, [`Session::difference`] reports the
+    /// first differing event.
     pub fn unanswered(&self, here: &View, beside: &View) -> Option<RunDifference> {
         let other =
             self.comparison().filter(|_| matches!(self.scenario.settings.beside, Some(ComparisonMode::Protocol(_))))?;
@@ -269,7 +268,7 @@ fn differing_command([here, beside]: [RunHistory<'_>; 2], [one, other]: [ChosenP
     Some(RunDifference { tick: here.since_tick.max(beside.since_tick), what })
 }
 
-/// Finds the commands that `choosing` chose and that `losing` lost without choosing them.
+/// Finds the commands that one run chose and the other lost before choosing them.
 fn lost_commands<'a>(
     losing: RunHistory<'a>,
     choosing: RunHistory<'a>,

@@ -4,8 +4,8 @@
 //! voted in maps to `maxBal`. Each step must either be a Voting step or leave that state unchanged.
 //!
 //! Refinement implies Voting's invariants: `VotesSafe`, `OneValuePerBallot` and, if quorums intersect, agreement. This
-//! check therefore fails no later than they do. It reports the first illegal vote, even if that vote turns out to be
-//! harmless.
+//! check therefore fails at the step that breaks one of them, or earlier. It reports the first illegal vote, even if
+//! that vote turns out to be harmless.
 //!
 //! Voting has two steps:
 //!
@@ -34,7 +34,7 @@ pub enum IllegalVote {
     NotShownSafe { vote: CastVote },
 }
 
-/// Returns the first vote added between two ledgers that Voting does not allow.
+/// Compares two ledgers and returns the first new vote that Voting forbids.
 ///
 /// One world step can contain several Voting steps of the same acceptor. For example, with a phase-1 quorum of one, a
 /// proposer promises and votes in a single step. Votes are checked in ballot order. Promises need no check, because the
@@ -65,8 +65,8 @@ fn vote_for(ledger: &Ledger, cast: &CastVote, quorums: Quorums, node_count: u8) 
     (!is_shown_safe(ledger, cast, &electorate, node_count)).then_some(IllegalVote::NotShownSafe { vote })
 }
 
-/// Whether `ShowsSafeAt(Q, b, v)` holds for some phase-1 quorum Q. Every member must have reached ballot b. If any
-/// member voted below b, the highest such ballot must have a member's vote for v.
+/// Whether `ShowsSafeAt(Q, b, v)` holds for some phase-1 quorum Q. Every member must have reached ballot b. Let c be
+/// the highest ballot below b in which a member voted. If c exists, a member must have voted for v in it.
 fn is_shown_safe(ledger: &Ledger, cast: &CastVote, electorate: &Electorate, node_count: u8) -> bool {
     let ballot = cast.vote.ballot;
     let below = || ledger.votes().of(cast.slot).filter(|other| other.vote.ballot < ballot);

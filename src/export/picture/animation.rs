@@ -71,7 +71,7 @@ fn write(session: &Session, options: &ExportOptions) -> Result<String, ExportErr
     let (stage, table) = slide_layout(&last, Heading::height(lines));
     let (parts, tracks) = render_frames(&mut pen, session, &frames, &stage, table.as_ref());
     let end = frames.last().map_or(END_SECONDS, |frame| frame.until);
-    let mut writer = AnimationWriter { film: CssAnimation::new(end), stock: SharedFragments::default(), end };
+    let mut writer = AnimationWriter { keyframes: CssAnimation::new(end), fragments: SharedFragments::default(), end };
     let heading = Heading::new(&pen, session, &last, format!("t = {}", last.moment.tick), WIDTH);
     heading.draw_title(&mut pen);
     let (on_stage, around): (Vec<_>, Vec<_>) = parts.iter().partition(|((layer, _), _)| *layer >= STAGE_LAYER);
@@ -82,8 +82,8 @@ fn write(session: &Session, options: &ExportOptions) -> Result<String, ExportErr
     pen.svg.close("g");
     progress(&mut pen);
     let drawn = pen.svg.take();
-    pen.svg.element("style", &[], Some(&writer.film.styles()));
-    writer.stock.write(&mut pen.svg);
+    pen.svg.element("style", &[], Some(&writer.keyframes.styles()));
+    writer.fragments.write(&mut pen.svg);
     pen.svg.put(&drawn);
     let svg = finish_slide(&mut pen, (WIDTH, HEIGHT), &heading);
     match svg.len() / 1000 {
@@ -188,8 +188,8 @@ struct MessageTrack {
 
 /// Writes animated elements and collects their styles and shared definitions.
 struct AnimationWriter {
-    film: CssAnimation,
-    stock: SharedFragments,
+    keyframes: CssAnimation,
+    fragments: SharedFragments,
     end: f64,
 }
 
@@ -197,13 +197,13 @@ impl AnimationWriter {
     /// Writes an element's successive fragments, each visible during its own interval.
     fn put(&mut self, pen: &mut Pen, part: &[(Rc<str>, f64, f64)]) {
         for (drawn, from, until) in part.iter().filter(|(drawn, ..)| !drawn.is_empty()) {
-            match self.film.shown(*from, *until) {
-                Some(class) if class.is_empty() => self.stock.put(&mut pen.svg, drawn),
+            match self.keyframes.shown(*from, *until) {
+                Some(class) if class.is_empty() => self.fragments.put(&mut pen.svg, drawn),
                 Some(class) => {
                     // Viewers without animation show the last frame.
                     let hidden = if *until < self.end { "hidden" } else { "" };
                     pen.svg.open("g", &[("class", &class), ("visibility", hidden)]);
-                    self.stock.put(&mut pen.svg, drawn);
+                    self.fragments.put(&mut pen.svg, drawn);
                     pen.svg.close("g");
                 }
                 None => {}
@@ -212,10 +212,10 @@ impl AnimationWriter {
     }
 
     fn move_along(&mut self, pen: &mut Pen, track: &MessageTrack) {
-        let Some(class) = self.film.moving(&track.places) else { return };
+        let Some(class) = self.keyframes.moving(&track.places) else { return };
         let last = track.places.last().filter(|(second, _)| *second >= self.end).map_or(OFF_SCREEN, |(_, at)| *at);
         pen.svg.open("g", &[("class", &class), ("transform", &translate(last))]);
-        self.stock.put(&mut pen.svg, &track.drawn);
+        self.fragments.put(&mut pen.svg, &track.drawn);
         pen.svg.close("g");
     }
 }

@@ -15,7 +15,7 @@ use yew::{Callback, Html, html};
 
 const HEADING: &str = "gallery-yours";
 
-/// Returns `None` in a frame, or if no run other than the current one is saved.
+/// Lists the saved runs. Returns `None` if the page is embedded or only the current run is saved.
 pub fn saved_runs(props: &DialogProps) -> Option<Html> {
     if platform::is_embedded() {
         return None;

@@ -70,7 +70,7 @@ impl RunController {
             let shown = self.shown();
             let gap = shown.view.next_tick.map_or(0, |due| due - shown.view.moment.tick) as f64;
             let ticks = if animations_enabled() { (gap / 2.0).min(CAPTION_DELAY_TICKS) } else { 0.0 };
-            let milliseconds = ticks / (TICKS_PER_SECOND / 1_000.0 * self.0.rate.get() * shown.tempo.hurry);
+            let milliseconds = ticks / (TICKS_PER_SECOND / 1_000.0 * self.0.rate.get() * shown.tempo.speedup);
             let playground = self.clone();
             let settling = (ticks >= 1.0).then(|| {
                 Timeout::new(milliseconds.min(CAPTION_DELAY_MILLISECONDS) as i32, move || playground.wait_for_reader())

@@ -58,7 +58,7 @@ pub fn SpaceTime(props: &SpaceTimeProps) -> Html {
     let zoom = use_state_eq(|| DEFAULT_SCALE);
     let apart = event_gap(view);
     let look = use_diagram_frame(props, crowded);
-    let DiagramInputs { history, first, position, .. } = &look.sighted;
+    let DiagramInputs { history, first, position, .. } = &look.inputs;
     let scale = use_memo((history.clone(), *first, *zoom, apart), |(history, first, zoom, apart)| {
         history.read(|history| {
             let end = history.event_count().min(first + MAX_DISPLAYED_EVENTS);

@@ -94,7 +94,7 @@ impl RenderCache {
 
 /// The inputs and scroll handler for the current render.
 pub struct DiagramFrame {
-    pub sighted: DiagramInputs,
+    pub inputs: DiagramInputs,
     pub onscroll: Callback<Event>,
     /// Whether the cursor has just made a large jump, so that off-screen content is deferred.
     far: bool,
@@ -109,7 +109,7 @@ impl DiagramFrame {
 
     /// Returns the part to render when the cursor's x coordinate is `here`.
     pub fn part(&self, sight: &Viewport, here: f64) -> RenderedRange {
-        sight.part(&self.sighted, here, self.far)
+        sight.part(&self.inputs, here, self.far)
     }
 }
 
@@ -138,8 +138,8 @@ pub fn use_diagram_frame(props: &SpaceTimeProps, crowded: bool) -> DiagramFrame 
             }
         })
     };
-    let sighted = kept.drawn.borrow().clone();
-    DiagramFrame { sighted, onscroll, far, kept }
+    let inputs = kept.drawn.borrow().clone();
+    DiagramFrame { inputs, onscroll, far, kept }
 }
 
 /// Rounds a scroll offset down to a large step, so that scrolling rarely causes a render.
@@ -164,21 +164,21 @@ impl Viewport {
     }
 
     /// Returns the viewport plus a margin, as it will be after following the cursor to `here`.
-    fn part(&self, sighted: &DiagramInputs, here: f64, far: bool) -> RenderedRange {
+    fn part(&self, inputs: &DiagramInputs, here: f64, far: bool) -> RenderedRange {
         let kept = &self.kept;
-        let follows = kept.followed.replace(sighted.position) != sighted.position;
+        let follows = kept.followed.replace(inputs.position) != inputs.position;
         let goes = self.offset_to_reveal(here).filter(|_| follows);
         let around = |left: f64, margin: f64| (left - margin, left + self.seen + margin);
         let part = match far {
             true if !follows => kept.part.get(),
             true => {
                 let left = goes.unwrap_or(kept.left.get());
-                RenderedRange { window: around(left, JUMP_MARGIN), most: sighted.position }
+                RenderedRange { window: around(left, JUMP_MARGIN), most: inputs.position }
             }
             false => {
-                kept.full_render_position.set(sighted.position);
+                kept.full_render_position.set(inputs.position);
                 RenderedRange {
-                    window: around(goes.map_or(sighted.scrolled, round_scroll_offset), MARGIN),
+                    window: around(goes.map_or(inputs.scrolled, round_scroll_offset), MARGIN),
                     most: usize::MAX,
                 }
             }

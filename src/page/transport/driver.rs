@@ -272,7 +272,7 @@ impl PlaybackDriver {
     fn schedule_next_frame(&self, playground: &RunController, now: f64) {
         let shown = playground.shown();
         let (clock, time, speed) = (&playground.0.clock, self.time.get(), self.speed.get());
-        self.tempo_factor.set(tempo(&shown).hurry);
+        self.tempo_factor.set(tempo(&shown).speedup);
         let rate = TICKS_PER_MILLISECOND * speed * self.tempo_factor.get();
         self.clock_running.set(false);
         if speed > MAX_ANIMATED_SPEED {

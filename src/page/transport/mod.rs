@@ -36,7 +36,7 @@ pub struct TransportProps {
     pub lang: Lang,
     pub controls: Controls,
     pub read_only: bool,
-    /// Whether the page has no header, so that this bar shows the Check button.
+    /// Whether this bar shows the Check button, as it does on pages without a header.
     pub without_header: bool,
 }
 

@@ -18,18 +18,18 @@ pub struct Tempo {
     /// The length of the pause, at speed 1.
     pub hold_milliseconds: f64,
     /// The speed factor from the end of the pause to the next event.
-    pub hurry: f64,
+    pub speedup: f64,
 }
 
 impl Tempo {
     /// Normal speed without a pause.
-    pub const EVEN: Tempo = Tempo { hold_milliseconds: 0.0, hurry: 1.0 };
+    pub const EVEN: Tempo = Tempo { hold_milliseconds: 0.0, speedup: 1.0 };
 
     /// Combines the tempos of two runs on one clock: the longer pause and the lower speed.
     pub fn slower(self, other: Tempo) -> Tempo {
         Tempo {
             hold_milliseconds: self.hold_milliseconds.max(other.hold_milliseconds),
-            hurry: self.hurry.min(other.hurry),
+            speedup: self.speedup.min(other.speedup),
         }
     }
 }
@@ -96,19 +96,19 @@ impl CaptionTimes {
     /// before the next event.
     fn tempo(&self, tick: u64, hold_milliseconds: f64, idle: bool) -> Tempo {
         let Some((from, to)) = self.section_at(tick) else {
-            let idle_hurry = if idle { IDLE_SPEEDUP } else { 1.0 };
+            let idle_speedup = if idle { IDLE_SPEEDUP } else { 1.0 };
             return match self.captions.is_empty() {
-                true => Tempo { hold_milliseconds, hurry: idle_hurry },
+                true => Tempo { hold_milliseconds, speedup: idle_speedup },
                 // After the last section, play the remaining events faster.
-                false => Tempo { hold_milliseconds: hold_milliseconds / 2.0, hurry: 1.5 * idle_hurry },
+                false => Tempo { hold_milliseconds: hold_milliseconds / 2.0, speedup: 1.5 * idle_speedup },
             };
         };
         // An event with a caption keeps its full hold, even in a long section.
         let share = if self.captions.contains(&tick) { 1.0 } else { (FULL_HOLD_TICKS / (to - from) as f64).min(1.0) };
-        let hurry = self.section_speed(tick, from, to);
-        let seconds = (to - from) as f64 / TICKS_PER_SECOND / hurry;
-        let idle_hurry = if idle { (seconds / SHORTEST_SECONDS).clamp(1.0, IDLE_SPEEDUP) } else { 1.0 };
-        Tempo { hold_milliseconds: hold_milliseconds * share, hurry: hurry * idle_hurry }
+        let speedup = self.section_speed(tick, from, to);
+        let seconds = (to - from) as f64 / TICKS_PER_SECOND / speedup;
+        let idle_speedup = if idle { (seconds / SHORTEST_SECONDS).clamp(1.0, IDLE_SPEEDUP) } else { 1.0 };
+        Tempo { hold_milliseconds: hold_milliseconds * share, speedup: speedup * idle_speedup }
     }
 
     /// Returns the speed factor that fits a section between its minimum and maximum duration.
@@ -165,7 +165,7 @@ mod tests {
             let end = stops.end.unwrap_or(u64::MAX);
             let Some(due) = view.next_tick.filter(|due| *due <= end) else { break };
             let captions = session.history().captions().len();
-            seconds += (due - view.moment.tick) as f64 / TICKS_PER_SECOND / tempo.hurry;
+            seconds += (due - view.moment.tick) as f64 / TICKS_PER_SECOND / tempo.speedup;
             session.play_to(due);
             let events = view.position..session.view().position;
             tempo = tempo_after(events, session.history(), &session.view(), &stops);

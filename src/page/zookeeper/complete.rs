@@ -22,7 +22,7 @@ pub fn unknown_command_hint(line: &str) -> Option<String> {
 
 /// Completes the last word of a line.
 pub fn complete(line: &str, tree: Option<&DataTree>) -> Completion {
-    let start = line.rfind(char::is_whitespace).map_or(0, |at| at + 1);
+    let start = line.trim_end_matches(|letter: char| !letter.is_whitespace()).len();
     let (before, word) = line.split_at(start);
     let mut all = completions(before, word, tree);
     let common = all.iter().skip(1).fold(all.first().cloned().unwrap_or_default(), |common, next| {
@@ -68,6 +68,7 @@ mod tests {
         check("add", "add", &["addWatch", "addauth"]);
         check("get /zoo", "get /zookeeper", &[]);
         check("ls /zookeeper/", "ls /zookeeper/", &["/zookeeper/config", "/zookeeper/quota"]);
+        check("get\u{3000}/zoo", "get\u{3000}/zookeeper", &[]);
         check("get nothing", "get nothing", &[]);
         check("set /zookeeper/q", "set /zookeeper/quota", &[]);
     }

@@ -21,7 +21,7 @@ const ROW_HEIGHT: f64 = 24.0;
 const OVERSCAN_ROWS: usize = 12;
 const MAX_COLUMNS: usize = 7;
 /// ZooKeeper's internal znodes are hidden.
-const INTERNAL_PREFIX: &str = "/zookeeper";
+const INTERNAL_ROOT: &str = "zookeeper";
 
 #[derive(Properties, PartialEq)]
 pub struct TreesProps {
@@ -131,7 +131,10 @@ fn paths(trees: &[&TreeView]) -> Vec<Text> {
         if !seen.contains(&held.tree.digest()) {
             seen.push(held.tree.digest());
             all.extend(
-                held.tree.iter().map(|(path, _)| path.clone()).filter(|path| !path.starts_with(INTERNAL_PREFIX)),
+                held.tree
+                    .iter()
+                    .map(|(path, _)| path.clone())
+                    .filter(|path| path.split('/').nth(1) != Some(INTERNAL_ROOT)),
             );
         }
     }

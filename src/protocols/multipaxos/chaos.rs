@@ -20,7 +20,7 @@ impl Liveness for MultiPaxos<KeyValue> {
         NodeId::all(world.node_count()).filter(leads).collect()
     }
 
-    fn is_content(world: &World<Self>, asked: NodeId) -> bool {
+    fn is_answered(world: &World<Self>, asked: NodeId) -> bool {
         world.running_node(asked).and_then(Self::client).is_some_and(|client| client.waits_for().is_none())
     }
 }

@@ -9,7 +9,7 @@ use crate::scenario::Expectation;
 
 /// The node that received the last request must learn the decision.
 impl Liveness for Synod {
-    const LATE: ChaosFailure = ChaosFailure::NoDecision;
+    const STALLED: ChaosFailure = ChaosFailure::NoDecision;
     const SLOWDOWNS: bool = false;
 
     fn sample_request(number: u32) -> String {
@@ -20,15 +20,15 @@ impl Liveness for Synod {
         asked.to_vec()
     }
 
-    fn is_content(world: &World<Self>, asked: NodeId) -> bool {
+    fn is_answered(world: &World<Self>, asked: NodeId) -> bool {
         world.running_node(asked).is_some_and(|node| node.learner().learned().is_some())
     }
 
     fn is_done(world: &World<Self>, asked: NodeId) -> bool {
-        Self::is_content(world, asked)
+        Self::is_answered(world, asked)
     }
 
-    fn late(_world: &World<Self>, asked: NodeId) -> Expectation {
+    fn stalled(_world: &World<Self>, asked: NodeId) -> Expectation {
         Expectation::Learned(asked, None)
     }
 }

@@ -12,7 +12,7 @@ pub(crate) trait ServiceLiveness: ScenarioService {
     const SLOWDOWNS: bool;
     const SAMPLE_REQUESTS: u32;
     fn sample_request(number: u32) -> String;
-    fn is_content(client: &Self::Client) -> bool;
+    fn is_answered(client: &Self::Client) -> bool;
 }
 
 impl ServiceLiveness for KeyValue {
@@ -23,7 +23,7 @@ impl ServiceLiveness for KeyValue {
         format!("x={number}")
     }
 
-    fn is_content(client: &LogClient) -> bool {
+    fn is_answered(client: &LogClient) -> bool {
         <Self as Service>::is_idle(client)
     }
 }
@@ -45,7 +45,7 @@ impl<S: ServiceLiveness> Liveness for Zab<S> {
         NodeId::all(world.node_count()).filter(leads).collect()
     }
 
-    fn is_content(world: &World<Self>, asked: NodeId) -> bool {
-        world.running_node(asked).and_then(Self::client).is_some_and(S::is_content)
+    fn is_answered(world: &World<Self>, asked: NodeId) -> bool {
+        world.running_node(asked).and_then(Self::client).is_some_and(S::is_answered)
     }
 }

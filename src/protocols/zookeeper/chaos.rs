@@ -24,7 +24,7 @@ impl ServiceLiveness for ZooKeeperService {
     }
 
     /// Whether the client has no pending request, and either is connected or has no session left to resume.
-    fn is_content(client: &ZooKeeperClient) -> bool {
+    fn is_answered(client: &ZooKeeperClient) -> bool {
         client.waiting().is_empty() && matches!(client.connection(), Connection::Up | Connection::Over)
     }
 }

@@ -43,7 +43,7 @@ pub enum Damage {
     CutOff {
         /// The number of characters after `p1.`.
         found_chars: usize,
-        /// The original number, if the length field survived.
+        /// The expected number of characters, if the length field is intact.
         expected_chars: Option<usize>,
     },
     /// The checksum does not match: a character was changed, added or removed.

@@ -16,7 +16,8 @@ pub enum Question {
     /// A weak form of liveness: from every state, some schedule lets a node learn a value. That schedule may heal the
     /// network, restart all nodes and use ballots beyond the budget.
     ///
-    /// Only a few favourable schedules are tried. Success is a proof, but failure rules out only those schedules.
+    /// Only a few favourable schedules are tried. Success proves the property. After a failure, an untried schedule
+    /// might still succeed.
     CanDecide,
 }
 
@@ -31,12 +32,12 @@ impl Question {
         }
     }
 
-    /// Returns the state invariants of votes, most important first.
+    /// Returns the invariants about votes, most important first.
     pub fn states() -> Vec<Question> {
         world::Property::VOTES.into_iter().map(Question::Holds).collect()
     }
 
-    /// Returns the default questions: the state invariants of votes, then [`Question::VotingStep`]. The latter fails at
+    /// Returns the default questions: the invariants about votes, then [`Question::VotingStep`]. The latter fails at
     /// the first illegal vote, but is reported only if the same step violates no state invariant.
     pub fn all() -> Vec<Question> {
         let mut all = Self::states();

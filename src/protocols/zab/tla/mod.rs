@@ -38,7 +38,7 @@ fn broadcast(fragment: &str) -> String {
     text.to_owned()
 }
 
-/// Evaluates a condition of the `broadcast` fragments.
+/// Evaluates a template condition used in the `broadcast` fragments.
 fn holds(session: &Session, word: &str) -> bool {
     let settings = &session.scenario().settings;
     match word {
