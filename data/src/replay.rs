@@ -7,7 +7,7 @@
 use crate::format::record::{Operation, Record};
 use crate::format::snapshot::Contents;
 use crate::tree::{Mode, Tree, VersionId};
-use crate::{Server, SessionId, Step, StepId, Time, Unknown, Zxid, ZxidRange};
+use crate::{Kind, Server, SessionId, Step, StepId, Time, Unknown, Zxid, ZxidRange};
 
 /// A whole snapshot that waits for the transactions that may be in it.
 pub(crate) struct Pending {
@@ -31,6 +31,9 @@ pub(crate) struct Replay {
     last_digest: Option<u64>,
     /// Whether the replay began with a new server's tree, and no snapshot has taken over yet.
     is_planted: bool,
+    is_after_3_4: bool,
+    /// The end of the previous epoch and the step after it, until a digest or a snapshot confirms the tree.
+    unconfirmed_end: Option<(Zxid, StepId)>,
 }
 
 impl Replay {
@@ -44,6 +47,8 @@ impl Replay {
             suspended_mismatch: None,
             last_digest: None,
             is_planted: false,
+            is_after_3_4: false,
+            unconfirmed_end: None,
         }
     }
 
@@ -78,8 +83,16 @@ impl Replay {
         }
         let mode = if self.unknown() == Some(Unknown::NoSnapshot) { Mode::Blind } else { Mode::Server };
         let step = Step { zxid, time, session, kind: Some(kind), first_version: self.server.tree.versions.len() };
-        self.server.tree.apply(record, operations, mode);
+        if let Some(end) = self.server.last_zxid().filter(|last| last.epoch() < zxid.epoch()) {
+            self.unconfirmed_end = Some((end, self.server.steps.len()));
+        }
+        let fits = self.server.tree.apply(record, operations, mode);
         self.last_digest = record.digest;
+        self.is_after_3_4 |= record.is_after_3_4;
+        // After a gap, the server's own tree and snapshots may be wrong, which would explain the record too.
+        if !fits && kind == Kind::Write && self.server.missing.is_empty() {
+            self.doubt_epoch_end();
+        }
         if let Some(digest) = record.digest.filter(|_| mode == Mode::Server) {
             self.compare_digest(zxid, digest);
         }
@@ -111,11 +124,19 @@ impl Replay {
         let suspended = self.suspended_mismatch.take();
         if self.server.tree.has_digest(digest) {
             self.server.digests_confirmed += 1;
+            self.unconfirmed_end = None;
         } else if self.server.digest_differs_from.is_none() {
-            let epoch_end = self.server.last_zxid().filter(|last| last.epoch() < zxid.epoch());
-            self.set_unknown(self.unknown().or(epoch_end.map(Unknown::EpochEnd)));
+            self.doubt_epoch_end();
             self.is_mismatch_doubtful = self.unknown().is_some();
             self.server.digest_differs_from = suspended.or(Some(zxid));
+        }
+    }
+
+    /// Blames a record that does not fit the tree on the end of an epoch, where a lost log leaves no gap.
+    fn doubt_epoch_end(&mut self) {
+        if let Some((end, step)) = self.unconfirmed_end.take().filter(|_| self.unknown().is_none()) {
+            self.server.doubts.push((step, Some(Unknown::EpochEnd(end))));
+            self.server.epoch_changes.pop_if(|(last, _)| *last == end);
         }
     }
 
@@ -126,6 +147,7 @@ impl Replay {
         if !self.server.tree.adopt(&snapshot.contents, &snapshot.bytes, max_bytes) {
             return false;
         }
+        self.unconfirmed_end = None;
         let unknown = self.repair(snapshot).map(Unknown::Gap);
         let is_continuous = self.unknown().is_none() && self.server.last_zxid() == Some(holds_to);
         let server = &mut self.server;
@@ -187,10 +209,10 @@ impl Replay {
     /// A deposed leader that catches up by snapshot keeps its last proposals in its log. The snapshot lacks them.
     fn find_never_committed(&mut self, snapshot: Zxid, first_version: VersionId) {
         let server = &mut self.server;
-        if server.last_zxid().is_none_or(|last| last.epoch() >= snapshot.epoch()) {
-            return;
-        }
-        if let Some(first) = server.tree.first_undone(first_version) {
+        let Some(last) = server.last_zxid().filter(|last| last.epoch() < snapshot.epoch()) else { return };
+        let deletion =
+            server.tree.undone_deletions(first_version).min().map(|id| server.steps[server.step_of(id)].zxid);
+        if let Some(first) = server.tree.first_undone(first_version, last).into_iter().chain(deletion).min() {
             let zxids = server.transactions().rev().map(|step| step.zxid).take_while(|zxid| *zxid >= first);
             let mut zxids: Vec<Zxid> = zxids.filter(|zxid| zxid.epoch() == first.epoch()).collect();
             zxids.reverse();
@@ -204,7 +226,7 @@ impl Replay {
             first.time = second.time;
         }
         // Without a snapshot, only the first tree of release 3.4 is fully known.
-        if self.server.paths().find("/zookeeper/config").is_none() {
+        if !self.is_after_3_4 && self.server.paths().find("/zookeeper/config").is_none() {
             self.server.planted_steps = 0;
         }
         assert!(self.server.steps.is_sorted_by_key(|step| step.zxid), "steps are found by binary search");

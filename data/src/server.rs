@@ -35,7 +35,7 @@ pub enum Unknown {
     FirstSnapshot,
     /// The logs lack these transactions, and no snapshot makes up for them.
     Gap(ZxidRange),
-    /// The next epoch's digests do not fit the tree at this zxid. So the logs lack the end of its epoch, or hold
+    /// The next epoch's records do not fit the tree at this zxid. So the logs lack the end of an epoch, or hold
     /// transactions that were never committed.
     EpochEnd(Zxid),
     /// The server's files end at this earlier zxid.
@@ -209,6 +209,10 @@ impl Server {
         self.tree_at(self.last_step())
     }
 
+    pub(crate) fn step_of(&self, version: VersionId) -> StepId {
+        self.steps.partition_point(|step| step.first_version <= version).saturating_sub(1)
+    }
+
     fn versions_end(&self, step: StepId) -> VersionId {
         self.steps.get(step + 1).map_or(self.tree.versions.len(), |next| next.first_version)
     }
@@ -237,9 +241,8 @@ impl Server {
 
     /// Returns everything that the files tell of a znode, oldest first.
     pub fn history(&self, node: NodeId) -> Vec<Event> {
-        let step_of = |id: VersionId| self.steps.partition_point(|step| step.first_version <= id).saturating_sub(1);
         let versions = self.tree.versions_of(node).filter(|(_, version)| version.cause != Cause::Child);
-        let mut versions: Vec<_> = versions.map(|(id, version)| (step_of(id), version)).collect();
+        let mut versions: Vec<_> = versions.map(|(id, version)| (self.step_of(id), version)).collect();
         // Only the last of a snapshot's versions is a state that the znode really had.
         versions.dedup_by(|(step, version), (later_step, _)| step == later_step && version.cause == Cause::Snapshot);
         let (mut events, mut told, mut existed) = (Vec::new(), BTreeSet::new(), false);

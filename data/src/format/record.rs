@@ -62,6 +62,8 @@ pub(crate) struct Record {
     pub time: Time,
     pub kind: Kind,
     pub digest: Option<u64>,
+    /// Whether the record has a type or a field that release 3.4 lacks.
+    pub is_after_3_4: bool,
 }
 
 impl Record {
@@ -71,7 +73,9 @@ impl Record {
         let mut bytes = Cursor(entry);
         let (session, cxid) = (SessionId(bytes.long()?), bytes.int()?);
         let (zxid, time) = (Zxid(bytes.long()?), Time(bytes.long()?.cast_signed()));
-        let kind = match bytes.int()? {
+        let code = bytes.int()?;
+        let lists_paths = code == code::CLOSE_SESSION && !bytes.0.is_empty();
+        let kind = match code {
             code::CREATE_SESSION => Kind::OpenSession { timeout: bytes.int()? },
             code::CLOSE_SESSION => {
                 ephemerals(&mut bytes, operations)?;
@@ -84,7 +88,9 @@ impl Record {
                 Kind::Write
             }
         };
-        Some(Self { session, zxid, time, kind, digest: digest(bytes) })
+        let digest = digest(bytes);
+        let is_after_3_4 = code >= code::CREATE2 || lists_paths || digest.is_some();
+        Some(Self { session, zxid, time, kind, digest, is_after_3_4 })
     }
 
     /// Returns the path that an entry's body starts with, without parsing the rest.
@@ -120,6 +126,8 @@ fn multi<'a>(bytes: &mut Cursor<'a>, session: SessionId, operations: &mut Vec<Op
         let (code, mut body) = (bytes.int()?, Cursor(bytes.string()?));
         match code {
             code::CHECK => {}
+            // A server that applies a failed multi before it logs it has turned the first parts' types into errors too.
+            code::ERROR if body.0.len() > size_of::<i32>() => error = error.or(Some(0)),
             code::ERROR => error = error.filter(|error| *error != 0).or(Some(body.int()?)),
             code => operations.push(operation(code, &mut body, session)?),
         }

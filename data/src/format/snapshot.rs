@@ -66,8 +66,11 @@ impl Contents {
         let first_node = offset(&rest);
         let (mut node_count, mut holds_to, mut newest_time) = (0, zxid, Time(0));
         while !rest.0.starts_with(END) {
-            let Stat { czxid, mzxid, pzxid, mtime, .. } = node(&mut rest)?.stat;
-            holds_to = holds_to.max(czxid).max(mzxid).max(pzxid);
+            let StoredNode { path, stat: Stat { czxid, mzxid, pzxid, mtime, .. }, .. } = node(&mut rest)?;
+            // A server sets its configuration without a transaction, and a new leader's has a zxid of the new epoch.
+            if path != b"/zookeeper/config" {
+                holds_to = holds_to.max(czxid).max(mzxid).max(pzxid);
+            }
             newest_time = newest_time.max(mtime);
             node_count += 1;
         }

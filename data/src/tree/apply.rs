@@ -4,7 +4,7 @@ use super::{Cause, NodeId, Stat, State, Tree, VersionId};
 use crate::format::record::{Operation, Record};
 use crate::format::snapshot::Contents;
 use crate::{Change, Kind, Zxid};
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 
 /// The ACL `world:anyone:cdrwa`, which a snapshot writes as the number -1.
 pub(crate) const OPEN_ACL: &[u8] = b"\0\0\0\x01\0\0\0\x1f\0\0\0\x05world\0\0\0\x06anyone";
@@ -30,9 +30,11 @@ impl Tree {
         }
     }
 
-    pub fn apply(&mut self, record: &Record, operations: &[Operation<'_>], mode: Mode) {
+    /// Returns whether the record fits: the tree had the znodes and the versions that the leader's must have had.
+    pub fn apply(&mut self, record: &Record, operations: &[Operation<'_>], mode: Mode) -> bool {
+        let mut fits = true;
         for operation in operations {
-            self.apply_operation(record, operation, mode);
+            fits &= self.apply_operation(record, operation, mode);
         }
         if matches!(record.kind, Kind::CloseSession | Kind::ExpireSession) {
             // Releases before 3.6 do not list the session's znodes.
@@ -42,16 +44,19 @@ impl Tree {
                 }
             }
         }
+        fits
     }
 
-    fn apply_operation(&mut self, record: &Record, operation: &Operation<'_>, mode: Mode) {
+    fn apply_operation(&mut self, record: &Record, operation: &Operation<'_>, mode: Mode) -> bool {
         let Record { zxid, time, .. } = *record;
         match *operation {
             Operation::Create { path, data, acl, owner, parent_cversion } => {
                 let (node, acl) = (self.paths.intern(path), self.acl_number(acl));
+                let mut is_next = false;
                 let has_parent = self.update_parent(node, |parent| {
-                    let cversion =
-                        if parent_cversion == -1 { parent.cversion.wrapping_add(1) } else { parent_cversion };
+                    let next = parent.cversion.wrapping_add(1);
+                    let cversion = if parent_cversion == -1 { next } else { parent_cversion };
+                    is_next = cversion == next;
                     (cversion > parent.cversion).then_some(Stat { cversion, pzxid: zxid, ..parent })
                 });
                 let state = match self.state(node) {
@@ -59,23 +64,30 @@ impl Tree {
                     _ => Some(self.new_state(path, data, acl, Stat::created(zxid, time, owner))),
                 };
                 self.push(node, mode.cause(Change::Created), state);
+                is_next
             }
             Operation::Delete { path } => {
                 let node = self.paths.intern(path);
+                let exists = self.exists(node);
                 self.delete(node, zxid, mode);
+                exists
             }
             Operation::SetData { path, data, version } => {
                 let node = self.paths.intern(path);
-                let state = self.state(node).map(|old| {
+                let old = self.state(node);
+                let state = old.map(|old| {
                     self.new_state(path, data, old.acl, Stat { mzxid: zxid, mtime: time, version, ..old.stat })
                 });
                 self.push(node, mode.cause(Change::Changed), state);
+                // A reconfig logs the version -1.
+                old.is_some_and(|old| version == old.stat.version.wrapping_add(1) || version == -1)
             }
             Operation::SetAcl { path, acl, version } => {
                 let (node, acl) = (self.paths.intern(path), self.acl_number(acl));
                 let state =
                     self.state(node).map(|old| State { acl, stat: Stat { aversion: version, ..old.stat }, ..old });
                 self.push(node, mode.cause(Change::Acl), state);
+                state.is_some()
             }
         }
     }
@@ -126,19 +138,41 @@ impl Tree {
         true
     }
 
-    /// Returns the first transaction that the versions from `first` on have undone. A znode's zxids only grow, so a
-    /// snapshot in which they are lower comes from a history without that transaction.
-    pub fn first_undone(&self, first: VersionId) -> Option<Zxid> {
+    /// Returns the first transaction that the versions from `first` on have undone. They come from a snapshot, and the
+    /// logs before it end at `last`. A znode's zxids and its cversion only grow, so a snapshot in which they are lower
+    /// comes from a history without that transaction.
+    pub fn first_undone(&self, first: VersionId, last: Zxid) -> Option<Zxid> {
+        let changed = || self.changed_since(first).filter(|node| !self.paths.is_internal(*node));
+        let mut new_children: BTreeMap<NodeId, i32> = BTreeMap::new();
+        for (child, parent) in changed().filter_map(|node| self.state(node).zip(self.paths.parent(node))) {
+            // The snapshot may have written the parent before the child was created.
+            let is_counted = self.state(parent).is_some_and(|parent| child.stat.czxid <= parent.stat.pzxid);
+            *new_children.entry(parent).or_default() += i32::from(child.stat.czxid > last && is_counted);
+        }
         let undone = |node: NodeId| {
-            let now = self.state(node)?.stat;
+            let now = self.state(node).filter(|now| now.stat.czxid <= last)?.stat;
+            let cversion = now.cversion.wrapping_sub(new_children.get(&node).copied().unwrap_or(0));
             let earlier = self.versions_of(node).filter(|(id, _)| *id < first).map_while(|(_, version)| version.state);
             let ahead = earlier.map_while(|State { stat, .. }| {
-                let zxids = [(stat.mzxid, now.mzxid), (stat.pzxid, now.pzxid)];
-                zxids.into_iter().filter(|(then, now)| then > now).map(|(then, _)| then).min()
+                let has_more_children = stat.pzxid > now.pzxid || stat.cversion.wrapping_sub(cversion) > 0;
+                let zxids = [(stat.mzxid, stat.mzxid > now.mzxid), (stat.pzxid, has_more_children)];
+                zxids.into_iter().filter(|(_, is_ahead)| *is_ahead).map(|(zxid, _)| zxid).min()
             });
             ahead.min()
         };
-        self.changed_since(first).filter(|node| !self.paths.is_internal(*node)).filter_map(undone).min()
+        changed().filter_map(undone).min()
+    }
+
+    /// Returns the deletions that the versions from `first` on have undone: the same znode is there again.
+    pub fn undone_deletions(&self, first: VersionId) -> impl Iterator<Item = VersionId> {
+        self.changed_since(first).filter_map(move |node| {
+            let czxid = self.state(node)?.stat.czxid;
+            let earlier = || self.versions_of(node).filter(|(id, _)| *id < first);
+            let is_it = |state: State| state.stat.czxid == czxid;
+            let mut pairs = earlier().zip(earlier().skip(1));
+            let ((id, after), _) = pairs.find(|(_, (_, before))| before.state.is_some_and(is_it))?;
+            (after.cause == Cause::Logged(Change::Deleted)).then_some(id)
+        })
     }
 }
 

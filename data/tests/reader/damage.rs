@@ -7,7 +7,7 @@ use paxos_playground_data::writer::{Compression, Release};
 use paxos_playground_data::{Ensemble, Fault, Finding, Limits, ReadError, Refusal, Server, Unknown, Zxid, ZxidRange};
 
 /// The size of a log's header, and of a record that creates one of the znodes below.
-const HEADER: usize = 16;
+pub const HEADER: usize = 16;
 const RECORD: usize = 101;
 
 fn zxid(counter: u32) -> Zxid {
@@ -32,6 +32,13 @@ fn damaged(name: &str, damage: impl FnOnce(&mut Vec<u8>)) -> Server {
     let mut files = files();
     damage(&mut files.iter_mut().find(|(other, _)| other == name).expect("such a file").1);
     server(&files)
+}
+
+/// Changes a number in a record, and corrects the checksum.
+pub fn overwrite(record: &mut [u8], offset: usize, number: i32) {
+    record[offset..][..4].copy_from_slice(&number.to_be_bytes());
+    let checksum = simd_adler32::adler32(&&record[12..record.len() - 1]);
+    record[4..8].copy_from_slice(&checksum.to_be_bytes());
 }
 
 fn starts_at(server: &Server) -> Option<u32> {
@@ -105,12 +112,7 @@ fn a_length_that_lies_costs_one_record() {
 #[test]
 fn a_length_that_lies_under_a_right_checksum_ends_the_log_or_stops_zookeeper() {
     for (length, fault, start) in [(5_000_i32, Fault::ShortRecord, Some(8)), (i32::MAX, Fault::Unreadable, None)] {
-        let server = damaged("log.100000008", |log| {
-            let record = &mut log[HEADER + RECORD..][..RECORD - 1];
-            record[44..48].copy_from_slice(&length.to_be_bytes());
-            let checksum = simd_adler32::adler32(&&record[12..]);
-            record[4..8].copy_from_slice(&checksum.to_be_bytes());
-        });
+        let server = damaged("log.100000008", |log| overwrite(&mut log[HEADER + RECORD..][..RECORD], 44, length));
         assert_eq!((server.logs[3].fault(), starts_at(&server)), (Some(fault), start));
     }
 }
@@ -147,6 +149,17 @@ fn without_the_first_snapshot_the_tree_is_known_from_the_next_one() {
     assert_eq!(tree(&server, zxid(3)), Err(Unknown::FirstSnapshot));
     assert_eq!(tree(&server, zxid(4)), tree(&super::server(&files()), zxid(4)));
     assert_eq!(server.digests_confirmed, 10);
+}
+
+#[test]
+fn a_newer_type_of_record_tells_logs_without_digests_from_those_of_release_3_4() {
+    const CREATE2: i32 = 15;
+    let mut writer = writer(Release::V3_4);
+    writer.roll_log();
+    writer.request(CLIENT, Create("/a", b""));
+    assert_eq!(tree(&server(&writer.files), zxid(2)), Ok(writer.rows()));
+    overwrite(&mut writer.files[1].1[HEADER..], 40, CREATE2);
+    assert_eq!(tree(&server(&writer.files), zxid(2)), Err(Unknown::FirstSnapshot));
 }
 
 #[test]

@@ -1,10 +1,11 @@
 //! Whole files: the reader's tree must equal the writer's at every zxid.
 
+use super::damage::{HEADER, overwrite};
 use super::{Files, Random, ensemble, server};
 use paxos_playground_data::report::{NodeRow, node_rows};
 use paxos_playground_data::writer::Request::{Create, CreateEphemeral, Delete, Set};
 use paxos_playground_data::writer::{Compression, Release, Request, Writer, example};
-use paxos_playground_data::{Change, Ending, Relation, Server, SessionId, Time, Unknown, Zxid, ZxidRange};
+use paxos_playground_data::{Change, Ending, Kind, Relation, Server, SessionId, Time, Unknown, Zxid, ZxidRange};
 
 pub const CLIENT: SessionId = SessionId(0xa100_0000_0000_0001);
 const PATHS: [&str; 9] = ["/a", "/a/x", "/a/x/1", "/a/y", "/b", "/b/x", "/b/文", "/c", "/c/x"];
@@ -145,9 +146,95 @@ fn a_lost_log_at_the_end_of_an_epoch_does_not_make_other_servers_records_uncommi
         let servers = ensemble(&files).servers;
         assert_eq!(servers[0].never_committed, []);
         assert_eq!(servers[1].difference_from(&servers[0]).relation, Relation::Differs(Zxid::new(1, 2)));
-        let doubt = (release == Release::V3_8).then_some(Unknown::EpochEnd(Zxid::new(1, 1)));
-        assert_eq!(tree(&servers[1], writer.zxid).err(), doubt);
+        assert_eq!(tree(&servers[1], writer.zxid), Err(Unknown::EpochEnd(Zxid::new(1, 1))));
     }
+}
+
+#[test]
+fn a_late_record_that_does_not_fit_makes_its_whole_epoch_unknown() {
+    let pairs = [(Create("/a/x", b""), Delete("/a/x")), (Set("/a", b"1"), Set("/a", b"2"))];
+    for (release, (lost, later)) in
+        [Release::V3_4, Release::V3_8].into_iter().flat_map(|one| pairs.map(|pair| (one, pair)))
+    {
+        let mut writer = writer(release);
+        writer.request(CLIENT, Create("/a", b""));
+        writer.roll_log();
+        writer.request(CLIENT, lost);
+        writer.roll_log();
+        writer.start_epoch(2);
+        // A refused request has no digest in any release.
+        writer.request(CLIENT, Delete("/missing"));
+        writer.request(CLIENT, later);
+        writer.files.retain(|(name, _)| name != "log.100000003");
+        let (server, end) = (server(&writer.files), Zxid::new(1, 2));
+        assert_eq!(tree(&server, Zxid::new(2, 1)), Err(Unknown::EpochEnd(end)), "{release:?}, {lost:?}");
+        assert!(tree(&server, end).is_ok());
+    }
+}
+
+#[test]
+fn a_deposed_leader_s_record_is_found_although_the_new_leader_changed_the_same_parent() {
+    for ghost in [Create("/a/ghost", b""), Delete("/a/old")] {
+        let mut leader = writer(Release::V3_8);
+        leader.request(CLIENT, Create("/a", b""));
+        leader.request(CLIENT, Create("/a/old", b""));
+        let (mut behind, mut deposed) = (leader.clone(), leader.clone());
+        deposed.request(CLIENT, ghost);
+        leader.start_epoch(2);
+        leader.request(CLIENT, Create("/a/new", b""));
+        deposed.catch_up_with(&leader);
+        behind.catch_up_with(&leader);
+        assert_eq!(server(&deposed.files).never_committed, [ZxidRange(Zxid::new(1, 4), Zxid::new(1, 4))], "{ghost:?}");
+        assert_eq!(server(&behind.files).never_committed, []);
+    }
+}
+
+#[test]
+fn a_follower_that_catches_up_by_snapshot_has_no_uncommitted_records() {
+    for seed in 0..200 {
+        let (mut random, mut leader) = (Random::new(seed), writer(Release::V3_8));
+        (0..30).for_each(|_| leader.request(CLIENT, request(&mut random)));
+        let mut follower = leader.clone();
+        (0..random.below(5)).for_each(|_| leader.request(CLIENT, request(&mut random)));
+        leader.start_epoch(2);
+        let mut snapshot = leader.begin_snapshot();
+        for _ in 0..30 {
+            leader.request(CLIENT, request(&mut random));
+            snapshot.write_nodes(&leader, random.below(4) / 3);
+        }
+        snapshot.finish(&mut leader, Compression::None);
+        follower.files.extend(leader.files.pop());
+        assert_eq!(server(&follower.files).never_committed, [], "seed {seed}");
+    }
+}
+
+#[test]
+fn a_failed_multi_is_the_same_on_a_server_that_applied_it_before_logging_it() {
+    const FIRST_PART: usize = 48;
+    const ERROR: i32 = -1;
+    const NO_NODE: i32 = -101;
+    let mut writer = writer(Release::V3_8);
+    writer.roll_log();
+    writer.multi(CLIENT, &[Create("/a", b""), Delete("/missing"), Delete("/a")]);
+    let usual = server(&writer.files);
+    overwrite(&mut writer.files[2].1[HEADER..], FIRST_PART, ERROR);
+    let early = server(&writer.files);
+    assert_eq!(early.steps.last().and_then(|step| step.kind), Some(Kind::FailedMulti(NO_NODE)));
+    assert_eq!(early.difference_from(&usual).relation, Relation::Same);
+}
+
+#[test]
+fn a_new_leader_s_configuration_does_not_extend_its_snapshot() {
+    let mut writer = writer(Release::V3_9);
+    let (last, files) = (writer.zxid, writer.files.len());
+    writer.roll_log();
+    writer.zxid = Zxid::new(1, u32::MAX);
+    writer.request(CLIENT, Set("/zookeeper/config", b"version=200000000"));
+    writer.files.truncate(files);
+    writer.zxid = last;
+    writer.snapshot(Compression::None);
+    let server = server(&writer.files);
+    assert_eq!((server.snapshots[1].holds_to, server.last_zxid()), (Some(last), Some(last)));
 }
 
 #[test]

@@ -58,8 +58,8 @@ catalogue! {
         unknown_snapshot: "No whole snapshot is old enough." | "没有足够早的完整快照。",
         unknown_config: "The first snapshot is missing, so the content of /zookeeper/config is unknown." | "缺少最初的快照，因此 /zookeeper/config 的内容未知。",
         unknown_gap: "The logs lack {range}." | "日志中缺少 {range}。",
-        unknown_epoch_end: "The digests do not fit after {zxid}. The logs lack the end of that epoch, or hold transactions that were never committed."
-            | "{zxid} 之后的摘要对不上。日志缺少该纪元的末尾，或者含有从未提交的事务。",
+        unknown_epoch_end: "The transactions after {zxid} do not fit the tree. The logs lack the end of an epoch, or hold transactions that were never committed."
+            | "{zxid} 之后的事务与树对不上。日志缺少某个纪元的末尾，或者含有从未提交的事务。",
         unknown_ends: "This server’s files end at {zxid}." | "这台服务器的文件到 {zxid} 为止。",
         unknown_zxid: "This server’s history has no such zxid." | "这台服务器的历史中没有这个 zxid。",
     }
