@@ -11,7 +11,11 @@ use paxos_playground_data::writer::example;
 use serde_json::json;
 use std::rc::Rc;
 
-pub const CASES: &[Case] = cases![a_dropped_folder_shows_who_deleted_a_znode, the_example_has_every_view];
+pub const CASES: &[Case] = cases![
+    a_dropped_folder_shows_who_deleted_a_znode,
+    the_example_has_every_view,
+    on_a_phone_the_details_make_room_for_the_tree,
+];
 
 const DELETER: &str = "0x20000421b30002f";
 
@@ -84,5 +88,18 @@ async fn the_example_has_every_view(fixture: Fixture) -> Result<()> {
     }
     page.click("button", "Close the files").await?;
     page.find("button", "Open a folder").await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn on_a_phone_the_details_make_room_for_the_tree(fixture: Fixture) -> Result<()> {
+    const SHARE: &str = "document.querySelector('.files-side').offsetHeight / innerHeight";
+    let page = open(&fixture, (390, 844)).await?;
+    page.click("button", "Try an example").await?;
+    page.click("button", starts_with("Deleted /shop/config/payments")).await?;
+    page.click("button", "Tree after it").await?;
+    page.until("the details fold", &format!("return {SHARE} < 0.1")).await?;
+    page.says("contains changes").await?;
+    page.click("button", "Show the details").await?;
+    page.until("the details unfold", &format!("return {SHARE} > 0.5")).await?;
     fixture.expect_no_errors(&page).await
 }

@@ -35,6 +35,8 @@ pub struct ViewerState {
     pub since: Option<StepId>,
     /// The details that the user has walked through. The last is shown.
     pub trail: Vec<Detail>,
+    /// Whether a narrow window shows only the bar of the details, which would otherwise cover the tree.
+    pub is_folded: bool,
     /// Counts the requests to show the tree, so that the tree can end a search and come into view.
     pub tree_requests: u32,
 }
@@ -60,6 +62,7 @@ pub enum ViewerAction {
         since: Option<StepId>,
     },
     Show(Detail),
+    Fold(bool),
     Back,
     Close,
 }
@@ -68,7 +71,7 @@ impl ViewerState {
     pub fn new(overview: &Overview) -> Self {
         let (server, view) = (overview.most_recent, &overview.servers[overview.most_recent]);
         let tab = if view.starts_well { ViewerTab::Tree } else { ViewerTab::Damage };
-        Self { server, tab, step: view.last_step, since: None, trail: Vec::new(), tree_requests: 0 }
+        Self { server, tab, step: view.last_step, since: None, trail: Vec::new(), is_folded: false, tree_requests: 0 }
     }
 
     /// Returns the znode that the user has looked at last.
@@ -82,6 +85,7 @@ impl Reducible for ViewerState {
 
     fn reduce(self: Rc<Self>, action: ViewerAction) -> Rc<Self> {
         let mut state = Rc::unwrap_or_clone(self);
+        state.is_folded &= !matches!(action, ViewerAction::Show(_) | ViewerAction::Back);
         match action {
             ViewerAction::Server { server, .. } if server == state.server => {}
             // Steps and znodes have other numbers on each server.
@@ -93,10 +97,12 @@ impl Reducible for ViewerState {
             ViewerAction::Seek(step) | ViewerAction::Located { step, .. } => state.step = step,
             ViewerAction::Since(since) => state.since = since,
             ViewerAction::Compare { step, since } => {
-                state = Self { step, since, tab: ViewerTab::Tree, tree_requests: state.tree_requests + 1, ..state };
+                let tree_requests = state.tree_requests + 1;
+                state = Self { step, since, tab: ViewerTab::Tree, is_folded: true, tree_requests, ..state };
             }
             ViewerAction::Show(detail) if state.trail.last() == Some(&detail) => {}
             ViewerAction::Show(detail) => state.trail.push(detail),
+            ViewerAction::Fold(is_folded) => state.is_folded = is_folded,
             ViewerAction::Back => drop(state.trail.pop()),
             ViewerAction::Close => state.trail.clear(),
         }

@@ -64,6 +64,8 @@ catalogue! {
         absent: "not there at this moment" | "此刻不存在",
         details: "Details" | "详情",
         back: "Back" | "返回",
+        fold: "Hide the details" | "收起详情",
+        unfold: "Show the details" | "展开详情",
         close: "Close the details" | "关闭详情",
         choose: "Click a znode to see who created, changed and deleted it. All times are in UTC." | "点击一个 znode，查看是谁创建、修改和删除了它。所有时间均为 UTC。",
         deletions: "Latest deletions" | "最近的删除",

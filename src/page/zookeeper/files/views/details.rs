@@ -16,7 +16,7 @@ const PANEL_ID: &str = "files-details";
 #[component]
 pub fn DetailPanel() -> Html {
     let viewer = use_viewer();
-    let (words, trail) = (viewer.words(), &viewer.state.trail);
+    let (words, trail, is_folded) = (viewer.words(), &viewer.state.trail, viewer.state.is_folded);
     // The button that led here is often gone, so the focus would fall back to the top of the page.
     use_effect_with(trail.last().copied(), |detail| {
         if detail.is_some() && !platform::has_focus() {
@@ -34,12 +34,15 @@ pub fn DetailPanel() -> Html {
     };
     let content = html! { <div key={format!("{:?}", trail.last())} class="files-detail">{content}</div> };
     html! {
-        <aside id={PANEL_ID} class="files-side" aria-label={words.details} tabindex="-1">
+        <aside id={PANEL_ID} class={classes!("files-side", is_folded.then_some("is-folded"))} aria-label={words.details} tabindex="-1">
             <div class="files-row files-side-bar">
                 if trail.len() > 1 {
                     <button type="button" class="button" onclick={viewer.on(ViewerAction::Back)}>{icon(Icon::Undo)}{words.back}</button>
                 }
                 <span class="dim files-fill">{kind}</span>
+                <button type="button" class="button quiet files-fold" onclick={viewer.on(ViewerAction::Fold(!is_folded))}>
+                    {if is_folded { words.unfold } else { words.fold }}
+                </button>
                 <button type="button" class="button quiet icon-button" aria-label={words.close} title={words.close}
                     onclick={viewer.on(ViewerAction::Close)}>{icon(Icon::Close)}</button>
             </div>

@@ -34,7 +34,7 @@ pub fn TreeTab() -> Html {
     use_effect_with(state.tree_requests, move |requests| {
         if seen.replace(*requests) != *requests {
             set_text.set(String::new());
-            // In a narrow window, the details cover the place of the tree.
+            // In a narrow window, the tree lies below the slider, and the button that led here is now hidden.
             if platform::media_matches("(max-width: 899px)") {
                 platform::bring_into_view(TREE_ID);
             }
@@ -42,7 +42,7 @@ pub fn TreeTab() -> Html {
     });
     let is_filtered = *only_changes;
     html! {
-        <section id={TREE_ID} aria-label={words.tree}>
+        <section id={TREE_ID} aria-label={words.tree} tabindex="-1">
             <div class="files-row files-tools">
                 {parts::search_field(&text, words.search)}
                 if let Some(since) = state.since {
