@@ -33,6 +33,9 @@ function beside(path) {
   return url.href;
 }
 
+/** The page and its worker run the same program. */
+const addresses = { script: beside("../data.js"), wasm: beside("../data_bg.wasm") };
+
 /** Stops the worker and shows a new status. @param {object} status */
 function reset(status) {
   worker?.terminate();
@@ -58,7 +61,7 @@ async function open(collect) {
       event.preventDefault();
       if (number === opening) reset({ kind: "crashed", message: event.message ?? address });
     });
-    worker.postMessage({ files });
+    worker.postMessage({ addresses, files });
   } catch (error) {
     if (number === opening) reset({ kind: "crashed", message: String(error) });
   }
@@ -187,5 +190,5 @@ Reflect.set(globalThis, "paxosData", {
   },
 });
 
-const program = await import(beside("../data.js"));
-await program.default({ module_or_path: beside("../data_bg.wasm") });
+const program = await import(addresses.script);
+await program.default({ module_or_path: addresses.wasm });

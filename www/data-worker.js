@@ -1,6 +1,6 @@
 // @ts-check
-// The worker of data.html. The first message brings the files, and each later one a question. The Rust side is in
-// src/page/zookeeper/files/desk.
+// The worker of data.html. The first message brings the program's addresses and the files, and each later one a
+// question. The Rust side is in src/page/zookeeper/files/desk.
 
 /** @type {File[]} */
 let files = [];
@@ -12,13 +12,6 @@ let copied = 0;
 
 /** Copying takes about this share of the time. Counting it makes the bar move before the first file is parsed. */
 const COPYING = 0.2;
-
-/** Returns the address of a file of this build. @param {string} path */
-function beside(path) {
-  const url = new URL(path, import.meta.url);
-  url.search = new URL(import.meta.url).search;
-  return url.href;
-}
 
 /** @param {number} done */
 function progress(done) {
@@ -50,14 +43,19 @@ Reflect.set(globalThis, "paxosFiles", {
   },
 });
 
-const loading = import(beside("../data.js")).then(async (program) => {
-  await program.default({ module_or_path: beside("../data_bg.wasm") });
+/** @param {{ script: string, wasm: string }} addresses */
+async function load({ script, wasm }) {
+  const program = await import(script);
+  await program.default({ module_or_path: wasm });
   return program;
-});
+}
+
+/** @type {ReturnType<typeof load> | undefined} */
+let loading;
 
 addEventListener("message", async ({ data }) => {
   try {
-    const program = await loading;
+    const program = await (loading ??= load(data.addresses));
     if ("question" in data) {
       postMessage({ kind: "answer", channel: data.channel, answer: program.answer(data.question) });
       return;
