@@ -21,6 +21,7 @@ mod jobs {
     pub mod fuzz;
     pub mod lint;
     pub mod module_tests;
+    pub mod mutants;
     pub mod package;
     pub mod recipes;
     pub mod record;
@@ -67,6 +68,7 @@ fn run(args: &[&str]) -> Result<()> {
         ["compare", options @ ..] => jobs::compare::run(options),
         ["formats"] => jobs::formats::run(),
         ["fuzz", options @ ..] => jobs::fuzz::run(options),
+        ["mutants", options @ ..] => jobs::mutants::run(options),
         // Trunk calls `stamp`, and `./dev test` calls `stage`.
         ["stamp"] => site::stamp::trunk_hook(),
         ["stage", name, options @ ..] => jobs::test::run_stage(name, options),
