@@ -7,7 +7,7 @@ use crate::format::snapshot::Contents;
 use crate::layout::{self, ServerFiles};
 use crate::replay::{Pending, Replay};
 use crate::server::Epochs;
-use crate::{Damage, Fault, LogFile, Server, SnapshotFile, Zxid, compare};
+use crate::{Damage, Fault, LogFile, Server, SnapshotFile, Zxid, compare, memory};
 
 const RECORDS_PER_BATCH: usize = 64;
 /// How many records are replayed between two reports of progress.
@@ -158,6 +158,7 @@ impl Reader<'_> {
         if bytes.capacity() < *size as usize {
             bytes = Vec::new();
             bytes.try_reserve_exact(*size as usize).map_err(|_| self.too_large())?;
+            memory::prepare(&mut bytes);
         }
         self.source.read(file, &mut bytes).map_err(|message| ReadError::Unreadable { path: path.clone(), message })?;
         Ok(bytes)

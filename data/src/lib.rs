@@ -9,6 +9,7 @@
 //! | `layout` | sorts the files into servers |
 //! | `format` | parses records, logs and snapshots; trusts no length |
 //! | `tree` | the znodes with all their versions, and ZooKeeper's digest |
+//! | `memory` | lets a second core map fresh memory |
 //! | `replay` | applies records and snapshots in order, and checks each digest |
 //! | `server` | the result for one server, and the questions that it answers |
 //! | `startup`, `findings` | whether ZooKeeper would start, and what is wrong |
@@ -23,6 +24,7 @@ mod findings;
 mod format;
 mod ids;
 mod layout;
+mod memory;
 mod replay;
 pub mod report;
 mod server;

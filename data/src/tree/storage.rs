@@ -1,38 +1,42 @@
 //! Storage that grows in chunks. Doubling a vector would need three times its size for a moment, and WebAssembly never
 //! returns that memory.
 
+use crate::memory::Supply;
 use std::ops::{Index, IndexMut};
 
 const CHUNK_ITEMS: usize = 1 << 14;
 const CHUNK_BYTES: usize = 1 << 20;
 
-pub(crate) struct Chunks<T>(Vec<Vec<T>>);
+pub(crate) struct Chunks<T> {
+    chunks: Vec<Vec<T>>,
+    supply: Supply<T>,
+}
 
-impl<T> Default for Chunks<T> {
+impl<T: Send + 'static> Default for Chunks<T> {
     fn default() -> Self {
-        Self(Vec::new())
+        Self { chunks: Vec::new(), supply: Supply::new(CHUNK_ITEMS) }
     }
 }
 
-impl<T> Chunks<T> {
+impl<T: Send + 'static> Chunks<T> {
     pub fn len(&self) -> u32 {
-        self.0.last().map_or(0, |last| (self.0.len() - 1) * CHUNK_ITEMS + last.len()) as u32
+        self.chunks.last().map_or(0, |last| (self.chunks.len() - 1) * CHUNK_ITEMS + last.len()) as u32
     }
 
     pub fn push(&mut self, item: T) {
-        match self.0.last_mut() {
+        match self.chunks.last_mut() {
             Some(last) if last.len() < CHUNK_ITEMS => last.push(item),
             first => {
-                let mut chunk = Vec::with_capacity(if first.is_none() { 1 } else { CHUNK_ITEMS });
+                let mut chunk = if first.is_none() { Vec::new() } else { self.supply.take() };
                 chunk.push(item);
-                self.0.push(chunk);
+                self.chunks.push(chunk);
             }
         }
     }
 
     pub fn pop(&mut self) -> Option<T> {
-        self.0.pop_if(|last| last.is_empty());
-        self.0.last_mut()?.pop()
+        self.chunks.pop_if(|last| last.is_empty());
+        self.chunks.last_mut()?.pop()
     }
 
     pub fn bytes(&self) -> usize {
@@ -44,13 +48,13 @@ impl<T> Index<u32> for Chunks<T> {
     type Output = T;
 
     fn index(&self, index: u32) -> &T {
-        &self.0[index as usize / CHUNK_ITEMS][index as usize % CHUNK_ITEMS]
+        &self.chunks[index as usize / CHUNK_ITEMS][index as usize % CHUNK_ITEMS]
     }
 }
 
 impl<T> IndexMut<u32> for Chunks<T> {
     fn index_mut(&mut self, index: u32) -> &mut T {
-        &mut self.0[index as usize / CHUNK_ITEMS][index as usize % CHUNK_ITEMS]
+        &mut self.chunks[index as usize / CHUNK_ITEMS][index as usize % CHUNK_ITEMS]
     }
 }
 
@@ -65,12 +69,13 @@ pub(crate) struct Span {
 pub(crate) struct Arena {
     chunks: Vec<Vec<u8>>,
     bytes: usize,
+    supply: Supply<u8>,
 }
 
 impl Default for Arena {
     fn default() -> Self {
         // The first chunk stays empty, so that the default span is valid.
-        Self { chunks: vec![Vec::new()], bytes: 0 }
+        Self { chunks: vec![Vec::new()], bytes: 0, supply: Supply::new(CHUNK_BYTES) }
     }
 }
 
@@ -78,7 +83,7 @@ impl Arena {
     pub fn push(&mut self, bytes: &[u8]) -> Span {
         if self.chunks.last().is_none_or(|last| last.capacity() - last.len() < bytes.len()) {
             let capacity = bytes.len().max(self.bytes.clamp(256, CHUNK_BYTES));
-            self.chunks.push(Vec::with_capacity(capacity));
+            self.chunks.push(if capacity == CHUNK_BYTES { self.supply.take() } else { Vec::with_capacity(capacity) });
             self.bytes += capacity;
         }
         let chunk = self.chunks.len() - 1;
