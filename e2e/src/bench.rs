@@ -16,6 +16,7 @@ e2e bench [options]     measures the states per second of the page's checker in 
   --turns N            the number of measurements (3)
   --largest            measures the largest clusters that a tab can search completely (slow)
   --only TEXT          with --largest: only clusters whose name contains TEXT
+  --chaos              measures chaos on one worker and on two
   --dir DIR            the folder that is served (dist)
 ";
 
@@ -26,6 +27,8 @@ const COMPARED: &str = include_str!("../../benches/checker/synod.paxos");
 /// tab's size at the memory limit.
 const LARGEST: [(u8, u8, u8); 8] =
     [(2, 1, 1), (3, 1, 0), (2, 2, 0), (3, 1, 1), (3, 1, 2), (2, 2, 1), (3, 1, 3), (2, 2, 2)];
+
+const CHAOS_SEEDS: u32 = 40_000;
 
 /// `e2e bench`.
 pub async fn run(mut options: Options) -> Result<()> {
@@ -38,6 +41,7 @@ pub async fn run(mut options: Options) -> Result<()> {
     let states: f64 = options.parsed("--states", 0.0)?;
     let turns: usize = options.parsed("--turns", 3)?;
     let largest = options.flag("--largest");
+    let chaos = options.flag("--chaos");
     let only = options.value("--only")?.unwrap_or_default();
     options.done()?;
     ensure!(folder.join("index.html").is_file(), "there is no build in {}: ./dev build first", folder.display());
@@ -45,6 +49,8 @@ pub async fn run(mut options: Options) -> Result<()> {
     let browsers = Browsers::new(Path::new("target/e2e"))?;
     if largest {
         search_largest(&browsers, &site, &only).await
+    } else if chaos {
+        measure_chaos(&browsers, &site, turns).await
     } else {
         measure_speed(&browsers, &site, turns, states, theirs).await
     }
@@ -82,6 +88,24 @@ async fn measure_speed(browsers: &Browsers, site: &Site, turns: usize, states: f
         println!("  stateright  {theirs:>10.0} states a second, native");
         println!("  ratio       {:>10.1} times; {:.1} at worst", best / theirs, worst / theirs);
     }
+    page.browser.close().await;
+    Ok(())
+}
+
+/// Plays the same seeds on one worker and on two in turn. The times include starting the workers.
+async fn measure_chaos(browsers: &Browsers, site: &Site, turns: usize) -> Result<()> {
+    let page = open(browsers, site).await?;
+    println!("chaos with {CHAOS_SEEDS} seeds: Synod, three nodes, two proposers, in Chromium");
+    let mut best = [f64::MAX; 2];
+    for _ in 0..turns.max(1) {
+        for (workers, best) in (1..).zip(&mut best) {
+            let found = search::chaos(&page, COMPARED, CHAOS_SEEDS, workers).await?;
+            ensure!(found.verdict == "found-nothing", "the checker says {}", found.verdict);
+            println!("  workers: {workers}  {:.2} s", found.wall);
+            *best = best.min(found.wall);
+        }
+    }
+    println!("  speedup     {:.2} times", best[0] / best[1]);
     page.browser.close().await;
     Ok(())
 }

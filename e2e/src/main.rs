@@ -32,8 +32,8 @@
 //! ## Modules
 //!
 //! `suite` runs the cases, `page` drives a page, `browser` starts the engines, `process` stops them, `server` serves
-//! the files and `axe` checks accessibility. `shot`, `measure`, `bench`, `data_files` and `record` are the other
-//! commands.
+//! the files and `axe` checks accessibility. `shot`, `measure`, `bench`, `soak`, `data_files` and `record` are the
+//! other commands.
 
 mod axe;
 mod bench;
@@ -52,6 +52,7 @@ mod record;
 mod search;
 mod server;
 mod shot;
+mod soak;
 mod suite;
 mod znodes;
 
@@ -64,6 +65,7 @@ e2e test    [--engine chromium|firefox|webkit] [--filter TEXT,…] [--at-a-time 
 e2e shot    [FILE][#LINK] [--actions '…'] [--out shot.png] …   takes a screenshot (`e2e shot --help`)
 e2e measure [FILE][#LINK] [--seconds N] …                      main-thread time and frame rate (`e2e measure --help`)
 e2e bench   [--stateright N] [--largest] …                     the checker's speed in the page (`e2e bench --help`)
+e2e soak    [--minutes N] [--seed N] …                         plays for an hour in one tab (`e2e soak --help`)
 e2e files   FOLDER [--dir dist]                                time and memory of opening ZooKeeper's files
 e2e record  FOLDER                                             the browser half of `./dev record`
 e2e serve   [--dir dist] [--prefix /some/where/] [--port N]    serves files as the tests do
@@ -102,6 +104,7 @@ async fn run() -> Result<bool> {
         Some("shot") => shot::run(options).await.map(|()| true),
         Some("measure") => measure::run(options).await.map(|()| true),
         Some("bench") => bench::run(options).await.map(|()| true),
+        Some("soak") => soak::run(options).await.map(|()| true),
         Some("files") => data_files::run(options).await.map(|()| true),
         Some("record") => record::run(options).await.map(|()| true),
         Some("serve") => server::run(options).await.map(|()| true),

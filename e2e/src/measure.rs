@@ -429,7 +429,7 @@ pub const FRAMES: &str = "
         else done({ rate: frames * 1000 / (now - start), longest, late });
     });";
 
-async fn metrics(page: &Page) -> Result<BTreeMap<String, f64>> {
+pub async fn metrics(page: &Page) -> Result<BTreeMap<String, f64>> {
     let answer = page.browser.devtools("Performance.getMetrics", json!({})).await?;
     let list = answer["metrics"].as_array().context("Chromium gives no metrics")?;
     let pair = |metric: &Value| Some((metric["name"].as_str()?.to_owned(), metric["value"].as_f64()?));

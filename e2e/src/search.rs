@@ -2,14 +2,15 @@
 
 use crate::page::Page;
 use anyhow::{Result, bail};
-use serde_json::json;
+use serde_json::{Value, json};
 use std::time::Duration;
 
 /// The highest limits that the page offers.
 const MAX_STATES: u32 = 50_000_000;
 const MAX_MEGABYTES: u32 = 1_300;
 
-const POLL_INTERVAL: Duration = Duration::from_millis(100);
+/// Each poll takes processor time from the search.
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 /// A search of a scenario's cluster for violations of any state property.
 pub struct SearchRequest {
@@ -27,20 +28,23 @@ pub struct SearchResult {
     pub wall: f64,
 }
 
-/// Starts a search without waiting for it. The bounds come from the scenario's `allow` line.
-pub async fn begin(page: &Page, asked: &SearchRequest) -> Result<()> {
+/// Searches to the end. The bounds come from the scenario's `allow` line.
+pub async fn run(page: &Page, asked: &SearchRequest) -> Result<SearchResult> {
     let numbers: Vec<u8> = ["ballots", "crashes", "wipes", "breaks"].map(|word| allowed(&asked.text, word)).into();
-    let arguments = vec![
-        json!(asked.text),
-        json!({ "allow": numbers, "maxStates": MAX_STATES, "maxMegabytes": MAX_MEGABYTES, "plain": asked.plain }),
-    ];
-    page.browser.client.execute_async(BEGIN, arguments).await?;
-    Ok(())
+    let message =
+        json!({ "allow": numbers, "maxStates": MAX_STATES, "maxMegabytes": MAX_MEGABYTES, "plain": asked.plain });
+    finish(page, &asked.text, message).await
 }
 
-/// Searches to the end.
-pub async fn run(page: &Page, asked: &SearchRequest) -> Result<SearchResult> {
-    begin(page, asked).await?;
+/// Plays chaos with the seeds from 1 to `runs`.
+pub async fn chaos(page: &Page, text: &str, runs: u32, workers: u32) -> Result<SearchResult> {
+    finish(page, text, json!({ "search": "chaos", "wipes": 0, "firstSeed": "1", "runs": runs, "workers": workers }))
+        .await
+}
+
+/// Starts a search with these fields in its message, and waits for the result.
+async fn finish(page: &Page, text: &str, message: Value) -> Result<SearchResult> {
+    page.browser.client.execute_async(BEGIN, vec![json!(text), message]).await?;
     loop {
         let result = page.script("return window.__search.result", vec![]).await?;
         if !result.is_null() {

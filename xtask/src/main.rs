@@ -69,6 +69,7 @@ fn run(args: &[&str]) -> Result<()> {
         ["formats"] => jobs::formats::run(),
         ["fuzz", options @ ..] => jobs::fuzz::run(options),
         ["mutants", options @ ..] => jobs::mutants::run(options),
+        ["soak", options @ ..] => jobs::e2e::soak(options),
         // Trunk calls `stamp`, and `./dev test` calls `stage`.
         ["stamp"] => site::stamp::trunk_hook(),
         ["stage", name, options @ ..] => jobs::test::run_stage(name, options),
