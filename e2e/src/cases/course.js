@@ -11,7 +11,7 @@ async function press(element) {
   await new Promise((done) => setTimeout(done));
 }
 
-/** Throws unless the stage, the text and the buttons fit the window, and the run plays as written. */
+/** Throws unless stage, text and buttons fit the window, trees are legible and the run plays as written. */
 function checkScreen() {
   const [text, stage, button] = ["#narration", ".stage-area", "#go-on"].map(one);
   const fits =
@@ -21,6 +21,9 @@ function checkScreen() {
     [stage, button].every((part) => part.getBoundingClientRect().bottom <= innerHeight + 1) &&
     document.documentElement.scrollWidth <= innerWidth;
   if (!fits) throw new Error(`${location.hash} does not fit: ${text?.textContent}`);
+  for (const part of document.querySelectorAll(".trees :is(small, span)")) {
+    if (parseFloat(getComputedStyle(part).fontSize) < 11) throw new Error(`${part.outerHTML} is too small`);
+  }
   if (one(".narrator-warning")) throw new Error(`${location.hash} does not play as written`);
 }
 

@@ -473,14 +473,14 @@ impl DiagramBuilder<'_> {
             }
         }
         wanted.sort_unstable_by_key(|(index, _, label)| (label.rank, *index));
-        let upper = self.options.nodes as f64 / 2.0;
+        // Most messages travel between the servers, so the last server's labels go below it.
+        let upper = (self.options.nodes / 2).min(usize::from(self.options.node_count).max(2) - 1);
         for (index, event, label) in wanted {
             let x = self.scale.event(index);
             let points = match event.node {
-                Some(node) => label_positions(
-                    Point::new(x, self.y(node)),
-                    (node.host_index(self.options.node_count) as f64) < upper - 0.5,
-                ),
+                Some(node) => {
+                    label_positions(Point::new(x, self.y(node)), node.host_index(self.options.node_count) < upper)
+                }
                 None => vec![Point::new(x + 4.0, TOP - 11.0), Point::new(x + 4.0, height(self.options) - 4.0)],
             };
             if let Some(at) = self.placer.place(&label.text, &points) {

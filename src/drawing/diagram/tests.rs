@@ -1,7 +1,7 @@
 //! Tests of the diagram layout, mostly on the gallery's scenarios.
 
 use super::event_gap;
-use super::layout::{DiagramItem, DiagramOptions, Shape, layout, message_at};
+use super::layout::{DiagramItem, DiagramOptions, Shape, layout, line_y, message_at};
 use super::time::TimeScale;
 use crate::drawing::draw::text_width;
 use crate::drawing::stage::geometry::Point;
@@ -93,4 +93,17 @@ fn a_held_message_stays_where_it_is() {
     let command = Command::Release(session.history().message(id).expect("the message is held").name);
     session.execute(command).expect("the message is held");
     assert_ne!(path(&session), held);
+}
+
+#[test]
+fn the_last_server_is_labelled_below_the_messages_between_servers() {
+    let text = "paxos 1\nprotocol multipaxos\nnodes 3\nclients 3\nat 10 crash n3\n";
+    let mut session = Session::new(parse(text).expect("a scenario"));
+    session.play_to(20);
+    let label = drawing(&session, Lang::En).into_iter().find_map(|item| match item.shape {
+        Shape::Text(at, text) if text == "crashes" => Some(at),
+        _ => None,
+    });
+    let lifeline = line_y(&options(&session, Lang::En), session.view().nodes[2].id);
+    assert!(label.expect("a label").y > lifeline);
 }

@@ -2,7 +2,7 @@
 
 use super::face::RoleCaption;
 use super::figure::MIN_FONT_SIZE;
-use super::geometry::{Detail, NodePlacement, Point, Ring};
+use super::geometry::{Detail, LARGEST_CLIENT_RADIUS, NodePlacement, Point, Ring};
 use super::room::Area;
 use crate::drawing::draw::text_width;
 
@@ -45,7 +45,9 @@ pub fn max_width(ring: &Ring) -> f64 {
 /// Returns the longest form of the caption that fits, and its bounding box.
 pub fn caption_area<'a>(role: &'a RoleCaption, site: &NodePlacement) -> (&'a str, Area) {
     let NodePlacement { at, radius, detail, caption_way: direction, .. } = *site;
-    let (font_size, gap) = (caption_size(detail), gap(detail));
+    // In a column of clients, a caption has to be nearer to its own client than to the next.
+    let is_in_column = radius <= LARGEST_CLIENT_RADIUS && direction.y > 0.0;
+    let (font_size, gap) = (caption_size(detail), gap(if is_in_column { Detail::Brief } else { detail }));
     // A lone symbol gets less padding.
     let padding = |text: &str| if text == role.sign && !text.starts_with('“') { 4.0 } else { 8.0 };
     let half = |text: &str| text_width(text, font_size) / 2.0 + padding(text);
@@ -113,6 +115,16 @@ mod tests {
                     "{text:?} at {host_index}: {ring:?}"
                 );
             }
+        }
+    }
+
+    #[test]
+    fn a_caption_is_nearer_to_its_client_than_to_the_next() {
+        for (height, clients) in (280..=500).step_by(10).flat_map(|height| [(height, 3), (height, 4)]) {
+            let ring = Ring::with_clients(390.0, f64::from(height), 3, clients);
+            let area = caption_area(&role(""), &ring.site(3)).1;
+            let [own, next] = [3, 4].map(|index| area.distance(ring.place(index)));
+            assert!(ring.crowded_clients || own < next, "{clients} clients, {height} high: {own} and {next}");
         }
     }
 

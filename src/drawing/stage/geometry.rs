@@ -65,7 +65,9 @@ const CAPTION_HEIGHT: f64 = 44.0;
 /// The drawn length of a client's cut network link.
 const STUB_LENGTH: f64 = 30.0;
 const LARGEST_RADIUS: f64 = 54.0;
-const LARGEST_CLIENT_RADIUS: f64 = 22.0;
+pub(super) const LARGEST_CLIENT_RADIUS: f64 = 22.0;
+/// On a narrow stage, smaller clients leave room for their captions and messages.
+const NARROW_CLIENT_RADIUS: f64 = 18.0;
 /// The largest radius that leaves space for messages between the top node and the clients in the corners.
 const CORNERED_RADIUS: f64 = 48.0;
 /// On a wide, low stage, four nodes form two rows if their radius is at most this.
@@ -148,7 +150,8 @@ impl Ring {
         let room = if beside { height - 24.0 } else { width } / clients.max(1) as f64;
         // If one row would be too crowded, the clients alternate between two or three rows.
         let rows = (1_u8..3).find(|rows| room * f64::from(*rows) >= CLIENT_SPACING).unwrap_or(3);
-        let largest = if rows > 1 { (room / 2.0).max(8.0) } else { LARGEST_CLIENT_RADIUS };
+        let usual = if width < SMALL_STAGE { NARROW_CLIENT_RADIUS } else { LARGEST_CLIENT_RADIUS };
+        let largest = if rows > 1 { (room / 2.0).max(8.0) } else { usual };
         ring.client_radius = (room * f64::from(rows) * 0.3).clamp(8.0, largest).min(ring.radius);
         ring.crowded_clients = room < if beside { 2.0 * ring.client_radius + CAPTION_HEIGHT } else { CLIENTS_WIDTH };
         let along = |place: usize| (place as f64 + 0.5) * room;

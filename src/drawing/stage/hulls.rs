@@ -53,7 +53,7 @@ fn sides(view: &View, lang: Lang) -> Vec<Hull> {
     if view.groups.len() < 2 {
         return Vec::new();
     }
-    // Clients are outside the ring, so a hull around them would enclose servers of other sides. Each gets an `arm`.
+    // Clients are outside the ring, so a hull around them would enclose servers of other sides. They get `arms`.
     let of_servers = |group: &Vec<NodeId>| group.iter().copied().filter(|id| !id.is_client()).collect::<Vec<_>>();
     let groups: Vec<Vec<NodeId>> = view.groups.iter().map(of_servers).filter(|group| !group.is_empty()).collect();
     if groups.len() < 2 {
@@ -153,28 +153,42 @@ pub fn outline(ring: &Ring, of: &Hull) -> (String, f64) {
 /// Returns the [`outline`] of a hull, and that of the arms that reach out to its clients.
 #[cfg(any(test, feature = "page", feature = "export"))]
 pub(crate) fn outlines(ring: &Ring, of: &Hull) -> Vec<(String, f64)> {
-    let half_width = ring.client_radius + 11.0;
-    // An outline around only some of the clients would put the others on the wrong side.
-    let arms: Option<String> = of.clients.iter().map(|client| arm(ring, of, *client, half_width)).collect();
-    let arms = arms.unwrap_or_default();
-    [outline(ring, of), (arms, 2.0 * half_width)].into_iter().filter(|(data, _)| !data.is_empty()).collect()
+    let arms: String = arms(ring, of).iter().map(|corners| path(corners, true)).collect();
+    [outline(ring, of), (arms, 2.0 * arm_radius(ring))].into_iter().filter(|(data, _)| !data.is_empty()).collect()
 }
 
-/// Returns path data from a client to the nearest server of its side that it can reach without touching another side.
-#[cfg(any(test, feature = "page", feature = "export"))]
-fn arm(ring: &Ring, of: &Hull, client: NodeId, half_width: f64) -> Option<String> {
+/// Returns the corners of each client's arm, which ends at the nearest server of its side that it can reach without
+/// touching another side. Neighbours that reach the same server share a triangle, because two arms would look like
+/// fingers.
+#[inline(never)]
+fn arms(ring: &Ring, of: &Hull) -> Vec<Vec<Point>> {
     const SAMPLES: u8 = 16;
-    let start = ring.at(client);
     let own: Vec<Point> = of.members.iter().chain(&of.clients).map(|id| ring.at(*id)).collect();
-    let edge = |index: usize| if index < usize::from(ring.nodes) { outline_radius(ring, of) } else { half_width };
+    let (servers, clients) = own.split_at(of.members.len());
+    let edge = |index: usize| if index < usize::from(ring.nodes) { outline_radius(ring, of) } else { arm_radius(ring) };
     let others = ring.places.iter().enumerate().filter(|(_, place)| !own.contains(place));
-    let others: Vec<(Point, f64)> = others.map(|(index, place)| (*place, edge(index) + half_width)).collect();
-    let is_clear = |at: Point| others.iter().all(|(place, least)| place.distance(at) >= *least);
-    let is_reachable =
-        |end: &Point| (0..SAMPLES).all(|step| is_clear(start.towards(*end, f64::from(step) / f64::from(SAMPLES))));
-    let servers = own[..of.members.len()].iter().copied().filter(is_reachable);
-    let end = servers.min_by(|one, other| one.distance(start).total_cmp(&other.distance(start)))?;
-    Some(path(&[start, end], false))
+    let others: Vec<(Point, f64)> = others.map(|(index, place)| (*place, edge(index) + arm_radius(ring))).collect();
+    let is_clear = |start: Point, end: Point| {
+        let mut samples = (0..SAMPLES).map(|step| start.towards(end, f64::from(step) / f64::from(SAMPLES)));
+        samples.all(|at| others.iter().all(|(place, least)| place.distance(at) >= *least))
+    };
+    let mut arms: Vec<Vec<Point>> = Vec::new();
+    for &client in clients {
+        let reachable = servers.iter().copied().filter(|server| is_clear(client, *server));
+        let Some(end) = reachable.min_by(|one, other| one.distance(client).total_cmp(&other.distance(client))) else {
+            // An outline around only some of the clients would put the others on the wrong side.
+            return Vec::new();
+        };
+        let neighbour = arms.last().filter(|arm| arm[1] == end).map(|arm| arm[0]);
+        let neighbour = neighbour.filter(|at| is_clear(*at, client) && is_clear(at.towards(client, 0.5), end));
+        arms.push([client, end].into_iter().chain(neighbour).collect());
+    }
+    arms
+}
+
+/// Returns the distance from a client's centre to the outline of its arm.
+fn arm_radius(ring: &Ring) -> f64 {
+    ring.client_radius + 11.0
 }
 
 /// Returns the distance from the members' centres to the hull's outline.
@@ -225,7 +239,8 @@ fn label_spot(ring: &Ring, of: &Hull, all: &[Hull], taken: &[Area]) -> Option<Ar
     };
     let is_free =
         |area: &Area| area.is_free(ring, &[]) && !taken.iter().any(|other| other.meets(&area.padded(LABEL_GAP)));
-    let free = areas.filter(is_free).map(|area| (cost(&area), area));
+    let is_on_other_side = other_sides(ring, of, all);
+    let free = areas.filter(is_free).filter(|area| !is_on_other_side(area)).map(|area| (cost(&area), area));
     free.min_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, area)| area)
 }
 
@@ -233,13 +248,28 @@ fn label_spot(ring: &Ring, of: &Hull, all: &[Hull], taken: &[Area]) -> Option<Ar
 fn band(ring: &Ring, of: &Hull) -> impl Fn(Point) -> bool + use<> {
     let places: Vec<Point> = of.members.iter().map(|node| ring.at(*node)).collect();
     let (corners, reach) = (hull(&places), outline_radius(ring, of));
-    move |at| {
-        corners.iter().zip(corners.iter().cycle().skip(1)).any(|(start, end)| {
-            let (x, y) = (end.x - start.x, end.y - start.y);
-            let part = ((at.x - start.x) * x + (at.y - start.y) * y) / (x * x + y * y).max(1.0);
-            start.towards(*end, part.clamp(0.0, 1.0)).distance(at) < reach
+    move |at| is_near_edge(&corners, reach, at)
+}
+
+/// Returns a test of whether a label lies on one of `all` sides other than its own, where "this side" would be wrong.
+fn other_sides(ring: &Ring, of: &Hull, all: &[Hull]) -> impl Fn(&Area) -> bool + use<> {
+    let sides = all.iter().filter(|hull| !of.clients.is_empty() && hull.ballot.is_none() && *hull != of);
+    let (sides, radius): (Vec<_>, _) =
+        (sides.map(|side| (band(ring, side), arms(ring, side))).collect(), arm_radius(ring));
+    move |area| {
+        let points = [-1.0, 0.0, 1.0].map(|part| Point::new(area.middle.x + part * area.half_width, area.middle.y));
+        sides.iter().any(|(covers, arms)| {
+            points.iter().any(|at| covers(*at) || arms.iter().any(|arm| is_near_edge(arm, radius, *at)))
         })
     }
+}
+
+fn is_near_edge(corners: &[Point], reach: f64, at: Point) -> bool {
+    corners.iter().zip(corners.iter().cycle().skip(1)).any(|(start, end)| {
+        let (x, y) = (end.x - start.x, end.y - start.y);
+        let part = ((at.x - start.x) * x + (at.y - start.y) * y) / (x * x + y * y).max(1.0);
+        start.towards(*end, part.clamp(0.0, 1.0)).distance(at) < reach
+    })
 }
 
 /// Returns the preferred position of a partition side's label, next to the caption of its outermost node.
@@ -339,6 +369,29 @@ mod tests {
             let text = format!("paxos 1\nprotocol multipaxos\nnodes 3\nclients 2\nat 0 partition {sides}\n");
             let counts: Vec<usize> = hulls_at(&text, 1).iter().map(|hull| outlines(&ring, hull).len()).collect();
             assert_eq!(counts, expected, "{sides}");
+        }
+    }
+
+    const THREE_CLIENTS: &str =
+        "paxos 1\nprotocol multipaxos\nnodes 3\nclients 3\nat 0 partition n1 n2 c1 c2 | n3 c3\n";
+
+    #[test]
+    fn neighbouring_clients_share_one_arm() {
+        let ring = Ring::with_clients(850.0, 440.0, 3, 3);
+        let arms = arms(&ring, &hulls_at(THREE_CLIENTS, 1)[0]);
+        assert_eq!(arms.last(), Some(&[4, 0, 3].map(|index| ring.place(index)).to_vec()));
+    }
+
+    #[test]
+    fn the_label_of_a_side_keeps_off_the_arms_of_another() {
+        let (ring, all) = (Ring::with_clients(390.0, 330.0, 3, 3), hulls_at(THREE_CLIENTS, 1));
+        let arms = arms(&ring, &all[0]);
+        assert!(!arms.is_empty());
+        // Each label blocks its own position, so the loop visits every position that is allowed.
+        let mut taken = Vec::new();
+        while let Some(area) = label_spot(&ring, &all[1], &all, &taken) {
+            assert!(!arms.iter().any(|arm| is_near_edge(arm, arm_radius(&ring), area.middle)), "{area:?}");
+            taken.push(area);
         }
     }
 

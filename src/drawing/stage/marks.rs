@@ -152,15 +152,21 @@ pub(crate) fn place_marks_among<'a>(props: &MarksProps<'a>, taken: &[Area]) -> V
 /// message's name alone.
 fn place_label(props: &MarksProps<'_>, mark: &LossMark, at: Point, taken: &[Area]) -> Option<(String, Area)> {
     // Try the sender's side first, because the receiver is often close on the other side.
-    let side = if props.ring.at(mark.to).x > props.ring.at(mark.from).x { -1.0 } else { 1.0 };
+    let (from, to) = (props.ring.at(mark.from), props.ring.at(mark.to));
+    let side = if to.x > from.x { -1.0 } else { 1.0 };
+    let mut ways = [(side, 0.0), (-side, 0.0), (0.0, 1.0), (0.0, -1.0)];
+    // A level link would strike through a label beside the cross.
+    if (to.y - from.y).abs() < 0.1 * (to.x - from.x).abs() {
+        ways = [(0.0, -side), (0.0, side), (side, 0.0), (-side, 0.0)];
+    }
     let name = mark.kind.map(|kind| kind_name(kind, props.lang)).unwrap_or_default();
     [word(props, mark, &name), name].into_iter().filter(|word| !word.is_empty()).find_map(|word| {
         let half = text_width(&word, 12.0) / 2.0;
         let at = |right: f64, down: f64| {
             Area::new(Point::new(at.x + right * (half + LABEL_OFFSET), at.y + down * 18.0), half, 7.0)
         };
-        let places = [at(side, 0.0), at(-side, 0.0), at(0.0, 1.0), at(0.0, -1.0)];
-        let area = places.into_iter().find(|area| area.is_free(props.ring, taken))?;
+        let area =
+            ways.into_iter().map(|(right, down)| at(right, down)).find(|area| area.is_free(props.ring, taken))?;
         Some((word, area))
     })
 }
@@ -190,6 +196,22 @@ fn word(props: &MarksProps<'_>, mark: &LossMark, name: &str) -> String {
 mod tests {
     use super::*;
 
+    fn loss(from: NodeId, to: NodeId, permille: u16) -> LossMark {
+        let (kind, cause) = (Some(Kind::Accepted), LossCause::Network);
+        LossMark { event: 0, message: Some(0), from, to, owner: from, kind, cause, permille, age: 0 }
+    }
+
+    #[test]
+    fn a_level_link_does_not_run_through_a_label() {
+        let (ring, lanes) = (Ring::new(760.0, 440.0, 3), Lanes::new());
+        let [n2, n3] = [2, 3].map(|number| NodeId::new(number).expect("a node"));
+        for mark in [loss(n2, n3, 500), loss(n3, n2, 500)] {
+            let props = MarksProps { ring: &ring, marks: &[mark], lanes: &lanes, manual: false, lang: Lang::En };
+            let (_, area) = place_marks(&props).remove(0).word.expect("a label");
+            assert!((area.middle.y - ring.at(n2).y).abs() > 20.0, "{area:?}");
+        }
+    }
+
     /// Also checks that most losses still get a label.
     #[test]
     fn labels_never_cover_a_node() {
@@ -203,17 +225,7 @@ mod tests {
                 .flat_map(|(from, to)| [0, 300, 600, 1000].map(|permille| (from, to, permille)))
                 .collect();
             let is_written = |(from, to, permille): &(NodeId, NodeId, u16)| {
-                let mark = LossMark {
-                    event: 0,
-                    message: Some(0),
-                    from: *from,
-                    to: *to,
-                    owner: *from,
-                    kind: Some(Kind::Accepted),
-                    cause: LossCause::Network,
-                    permille: *permille,
-                    age: 0,
-                };
+                let mark = loss(*from, *to, *permille);
                 let props = MarksProps { ring: &ring, marks: &[mark], lanes: &lanes, manual: false, lang: Lang::En };
                 let spot = &place_marks(&props)[0];
                 spot.word.as_ref().is_some_and(|(_, area)| {

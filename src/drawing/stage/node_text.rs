@@ -3,7 +3,7 @@
 use super::caption::{caption_area, caption_size};
 use super::face::{NodeFace, RoleCaption, face_in_ring};
 use super::figure::{Emphasis, MIN_FONT_SIZE, StageText};
-use super::geometry::{Detail, NodePlacement, Point, Ring};
+use super::geometry::{Detail, MAX_SMALL_CLUSTER, NodePlacement, Point, Ring};
 use super::protocol::{Faces, correct_client_caption};
 use super::room::{Area, rings_width};
 use crate::drawing::draw::text_width;
@@ -36,13 +36,14 @@ pub(crate) struct PlacedNode {
 /// Places all nodes and clients. Each caption takes the longest form that covers no node and no earlier caption.
 pub(crate) fn place_nodes(ring: &Ring, view: &View, colors: &ValueColors, lang: Lang) -> Vec<PlacedNode> {
     let mut taken = Vec::new();
+    let has_captions = ring.detail != Detail::Dot || usize::from(ring.nodes) <= MAX_SMALL_CLUSTER;
     let place = |(index, node): (usize, &NodeView)| {
         let mut face = face_in_ring(view.protocol, node, lang, view.quorum_sizes.phase1, ring);
         if node.id.is_client() {
             correct_client_caption(&mut face, node, view, lang);
         }
         let site = ring.site(index);
-        let role = face.role.as_ref().filter(|_| ring.detail != Detail::Dot);
+        let role = face.role.as_ref().filter(|_| has_captions);
         let caption = role.and_then(|role| free_caption(role, ring, &site, &taken)).map(|(text, area)| {
             taken.push(area);
             let value = with_protocol!(view.protocol, P => <P as Faces>::caption_value(node));
@@ -125,7 +126,8 @@ impl PlacedNode {
             Detail::Dot => [None, None],
             Detail::Full => [self.promise_line(-0.06, lang), self.vote_line(0.33, lang)],
             Detail::Brief if self.site.radius >= THREE_LINES_RADIUS => {
-                [self.promise_line(0.03, lang), self.vote_line(0.53, lang)]
+                // The progress through a log is too long for the lowest line, where it would touch the rim.
+                [self.promise_line(0.03, lang), self.vote_line(0.53, lang).filter(|_| self.face.progress.is_none())]
             }
             Detail::Brief if self.vote.is_some() => [self.vote_line(0.22, lang), None],
             Detail::Brief => [self.promise_line(0.22, lang), None],

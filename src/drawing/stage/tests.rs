@@ -297,6 +297,16 @@ fn a_small_node_shows_a_value_only_with_the_ballot_of_its_vote() {
 }
 
 #[test]
+fn five_servers_keep_their_captions_in_a_low_lecture() {
+    let session = played(course::lessons().find(|lesson| lesson.id == "three-copies").expect("a lesson").text);
+    let (view, colors) = (session.view(), session.history().value_colors());
+    for height in (160..200).step_by(10) {
+        let nodes = place_nodes(&ring(&view, (467.0, f64::from(height))), &view, &colors, Lang::En);
+        assert!(nodes[..5].iter().all(|node| node.caption.is_some()), "{height}");
+    }
+}
+
+#[test]
 fn a_count_on_the_stage_keeps_its_words() {
     for entry in gallery() {
         let session = played(entry.text);

@@ -89,8 +89,9 @@ struct OpenPopover {
 pub fn Stage(props: &StageProps) -> Html {
     let root = use_node_ref();
     let size = use_size(&root);
-    let zoom =
-        *use_memo((size, props.view.nodes.len()), |(size, nodes)| size.map_or(1.0, |size| zoom(size, *nodes, &root)));
+    let zoom = *use_memo((size, props.view.nodes.len(), props.paired), |(size, nodes, paired)| {
+        size.map_or(1.0, |size| zoom(size, *nodes, *paired, &root))
+    });
     let view = use_memo((props.view.clone(), props.scope), |(view, scope)| match scope {
         StageScope::Values => Shared::new(values_only(view)),
         StageScope::WithoutQuorums | StageScope::Everything => view.clone(),
@@ -119,11 +120,15 @@ pub fn Stage(props: &StageProps) -> Html {
 const LARGE_TYPE: f64 = 24.1;
 
 /// Returns the magnification for a stage of this size in pixels. A large cluster needs the room more than large type.
-fn zoom((width, height): (f64, f64), nodes: usize, root: &NodeRef) -> f64 {
+fn zoom((width, height): (f64, f64), nodes: usize, is_paired: bool, root: &NodeRef) -> f64 {
     let is_large = root.cast::<Element>().and_then(|root| root.closest("[data-large-type]").ok()?).is_some();
     // On a phone, large type would leave no room for the servers.
     let least = if is_large { (LARGE_TYPE / MIN_FONT_SIZE).min(width / 360.0).min(height / 160.0) } else { 1.0 };
-    let (needed_width, needed_height) = if nodes <= 7 { (760.0, 440.0) } else { (1200.0, 600.0) };
+    let (needed_width, needed_height) = match nodes {
+        ..=7 if is_paired => (540.0, 440.0),
+        ..=7 => (760.0, 440.0),
+        _ => (1200.0, 600.0),
+    };
     (width / needed_width).min(height / needed_height).max(least).max(1.0)
 }
 
