@@ -339,3 +339,11 @@ fn a_branch_stops_at_the_event_limit_with_a_note() {
     let expected = "stdin: note: the run hit the limit of 1500000 events, so its remaining lines were not played.\nstdin:9: expectation “expect nothing chosen” was not reached: the run hit the limit of 1500000 events.\n";
     assert_eq!((output.status, output.stderr.as_str()), (Some(EXPECTATION_FAILED), expected));
 }
+
+#[test]
+fn a_transcript_calls_a_ballot_reused_only_if_it_is_not_above_the_promise() {
+    let transcript =
+        |lines| passing_transcript(&format!("paxos 1\nvariant ballot-reuse\nmanual\npropose n1 \"red\"\n{lines}"));
+    assert!(transcript("crash n1\nrestart n1\npropose n1 \"blue\"").contains("n1 may have used 1.n1 before"));
+    assert!(!transcript("deliver n1->n2 prepare 1.n1\npropose n2 \"blue\"").contains("may have used"));
+}

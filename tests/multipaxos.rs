@@ -8,7 +8,7 @@ use multipaxos::MultiPaxosHarness;
 use paxos_playground::engine::node::{Ballot, Effect, Kind, Quorums, Variant, Variants};
 use paxos_playground::engine::world::{Action, Envelope, Property, Violation};
 use paxos_playground::protocols::multipaxos::{
-    ClientCommand, Config, KeyValue, LogEntry, Message, MultiPaxosRole, Timer,
+    ClientCommand, Config, KeyValue, LogEntry, Message, MultiPaxosRole, Reason, Timer,
 };
 
 /// Three servers and two clients.
@@ -58,6 +58,22 @@ fn each_phase_uses_its_configured_quorum() {
     play.deliver(5, 1, Kind::Accepted);
     assert_eq!((play.server(1).commit(), play.stored_value(1, "x").as_deref()), (1, Some("1")));
     play.check();
+}
+
+#[test]
+fn a_command_is_said_to_wait_only_if_the_window_is_full() {
+    let mut play = MultiPaxosHarness::new(Config { window: 1, ..Config::majorities(3, 2) });
+    play.lead(1);
+    let waits = [1, 2].map(|number| {
+        play.ask(number, "x=1");
+        let mut performed = Vec::new();
+        // c2 sends its request to n2, which forwards it.
+        while let Some(request) = play.find_in_flight(|sent| matches!(sent.message, Message::Request { .. })) {
+            performed.extend(play.take(Action::Deliver(request)).performed);
+        }
+        performed.iter().any(|done| matches!(done.effect, Effect::Explain(Reason::HasToWait { .. })))
+    });
+    assert_eq!(waits, [false, true]);
 }
 
 // ----- clients

@@ -347,6 +347,16 @@ fn a_new_leader_commits_its_no_op_before_it_answers_a_read() {
     }
 }
 
+/// n3 lacks n2's first entry, so its rejection confirms the read's round without committing the no-op.
+#[test]
+fn a_read_waits_for_the_no_op_even_if_every_inherited_entry_is_committed() {
+    let mut cluster = Cluster::new("clients 2; read-index");
+    cluster.campaign("n1 n2").settle_among("n1 n2").run("fire n1 heartbeat").settle_among("n1 n2");
+    cluster.campaign("n2 n3").expect("n2 log '1 2'; n2 applied 1").request("c2", "x?");
+    assert!(!cluster.run("deliver n2->n3 append 2.n2@1 #2; deliver n3->n2 reject 2.n2").is_sending(Kind::Reply));
+    cluster.settle_among("n2 n3 c2").expect("n2 applied 2; c2 answered 1");
+}
+
 #[test]
 fn a_lease_answers_reads_without_messages_until_it_expires() {
     let mut cluster = Cluster::led_by_n1("lease");

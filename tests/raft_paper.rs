@@ -2,13 +2,28 @@
 //! extended paper, *In Search of an Understandable Consensus Algorithm*.
 
 use crate::common::raft::{Cluster, play};
-use paxos_playground::engine::node::Kind;
+use paxos_playground::engine::node::{Ballot, Effects, Kind, LogEnd, NodeId, Protocol};
+use paxos_playground::protocols::log::LogEntry;
+use paxos_playground::protocols::raft::{Config, Durable, Entry, Raft, Write};
 
 // 3.3 Terms
 
 #[test]
 fn a_leader_that_sees_a_higher_term_reverts_to_follower() {
     Cluster::led_by_n1("").campaign("n2 n1").expect("n1 term 2; n1 leads nothing");
+}
+
+/// Runs without mistakes assert the node invariants after every step. This test shows that those assertions can fail.
+#[test]
+fn an_entry_newer_than_the_current_term_violates_an_invariant() {
+    let (config, mut disk) = (Config::basic(3, 1), Durable::default());
+    let doubt = |disk: &Durable| Raft::boot(NodeId::FIRST, &config, disk, &mut Effects::default()).doubt(&config);
+    let (leader, entries) =
+        (Ballot::new(1, NodeId::FIRST), vec![Entry { term: 1, content: LogEntry::NoOp, voters: None }]);
+    Raft::fold(&mut disk, &Write::Entries { leader, after: LogEnd::default(), entries, truncates: false });
+    assert_eq!(doubt(&disk), Some("no entry is newer than the current term"));
+    Raft::fold(&mut disk, &Write::Term(1, None));
+    assert_eq!(doubt(&disk), None);
 }
 
 #[test]

@@ -195,6 +195,34 @@ fn a_duplicate_proposal_is_tolerated() {
     assert!(effects.contains(&Effect::Send { to: node(1), message: Message::Ack { zxid: zxid(1, 1) } }));
 }
 
+#[test]
+fn a_duplicate_proposal_is_acknowledged_only_if_it_is_on_disk() {
+    let config = Config { late_disks: true, ..oracle(3, 2) };
+    let mut play = ZabHarness::new(config.clone());
+    play.lead(1, &[2]);
+    submit_to_leader(&mut play, 1, "x=1");
+    play.settle();
+    play.fire(2, Timer::Disk);
+    submit_to_leader(&mut play, 2, "y=1");
+    play.settle();
+    let acknowledges = |txn: &ZabTxn| {
+        let (mut server, mut out) = (play.running(2).expect("n2 runs").clone(), Effects::<Node>::default());
+        let message = Message::Proposal { txn: txn.clone() };
+        server.handle(&config, Input::Deliver { from: node(1), message }, &mut out);
+        out.into_vec().contains(&Effect::Send { to: node(1), message: Message::Ack { zxid: txn.zxid } })
+    };
+    assert_eq!(play.log(2), ["1:1"], "1:2 is not on disk yet");
+    assert_eq!(play.server(2).disk().log().map(acknowledges).collect::<Vec<_>>(), [true, false]);
+}
+
+#[test]
+fn a_transaction_prints_its_zxid_and_its_command() {
+    let mut play = three();
+    play.lead(1, &[2]);
+    complete_request(&mut play, 1, "x=1");
+    assert_eq!(play.server(2).disk().log().map(ToString::to_string).collect::<Vec<_>>(), ["1:1 x=1 #c1.1"]);
+}
+
 /// A follower acknowledges a proposal, reconnects and must truncate it. The leader must discard the acknowledgement.
 #[test]
 fn acknowledgements_from_before_a_reconnect_do_not_count() {

@@ -1,8 +1,8 @@
 //! Manually driven tests of ZooKeeper's handshake and of fast leader election, which the Zab paper leaves open.
 
 use crate::common::zab;
-use paxos_playground::protocols::zab::{Config, FollowerPhase, PeerState, Timer};
-use zab::{ZabHarness, complete_request, node, three};
+use paxos_playground::protocols::zab::{Config, FollowerPhase, NotCounted, PeerState, Reason, Timer};
+use zab::{ZabHarness, complete_request, node, oracle, reasons, three};
 
 // ----- handshake and election
 
@@ -110,4 +110,17 @@ fn a_leader_continues_when_a_follower_has_accepted_a_higher_epoch() {
     play.lead(1, &[3]);
     assert_eq!(play.leading(1).epoch, Some(3), "the next election goes above what n3 has accepted");
     assert_eq!(play.following(3).stage, FollowerPhase::UpToDate);
+}
+
+#[test]
+fn the_leader_tells_a_late_voter_from_an_observer_when_it_counts_neither() {
+    let mut play = ZabHarness::new(Config { observers: 1, ..oracle(4, 1) });
+    play.lead(1, &[2]);
+    for (learner, because) in [(3, NotCounted::Late), (4, NotCounted::Observes)] {
+        play.name_leader(learner, 1);
+        play.deliver_next(learner, 1);
+        play.deliver_next(1, learner);
+        let given = reasons(&play.deliver_next(learner, 1));
+        assert!(given.contains(&Reason::EpochAckNotCounted { from: node(learner), because }), "{given:?}");
+    }
 }

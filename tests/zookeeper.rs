@@ -2,8 +2,10 @@
 
 use crate::common::long::usual_or_long;
 use paxos_playground::chaos::{ChaosSearch, ChaosVerdict};
-use paxos_playground::engine::node::Variant;
+use paxos_playground::engine::node::{NodeId, Transaction, Value, Variant};
+use paxos_playground::engine::world::{Delivered, SessionViolation};
 use paxos_playground::protocols::zookeeper::operations::{OperationOutcome, client_operations};
+use paxos_playground::protocols::zookeeper::tree::{WatchMode, WatchTable, Watches};
 use paxos_playground::scenario::{Scenario, gallery, parse};
 use paxos_playground::session::{Session, View};
 
@@ -234,4 +236,27 @@ fn a_forgery_violates_a_property_unless_messages_are_signed() {
         assert!(broken(&played(&text(""), 2_000)).contains(&property), "{property}");
         assert_eq!(broken(&played(&text("signed\n"), 2_000)), [""; 0], "{property}");
     }
+}
+
+#[test]
+fn a_violation_of_session_order_tells_a_repeated_write_from_a_reordered_one() {
+    let delivered = |counter: u32, sequence: u32| {
+        let value = Value::new(&format!("create /a #c1.{sequence}")).expect("a value");
+        let transaction = Transaction { epoch: 1, counter, value };
+        Delivered { place: counter.into(), transaction, server: NodeId::FIRST, done: true, state: 0, flaw: None }
+    };
+    for (sequence, ending) in [(3, "although it was requested only once"), (2, "which was requested earlier")] {
+        let text = SessionViolation::OutOfOrder(delivered(1, 3), delivered(2, sequence)).to_string();
+        assert!(text.ends_with(ending), "{text}");
+    }
+}
+
+#[test]
+fn watches_are_empty_until_one_is_added_and_after_its_connection_closes() {
+    let mut watches = Watches::default();
+    assert!(watches.is_empty());
+    watches.add(1, WatchTable::Data, &"/a".into(), WatchMode::Recursive);
+    assert!(!watches.is_empty());
+    watches.forget(1);
+    assert!(watches.is_empty());
 }

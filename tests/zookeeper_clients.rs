@@ -121,6 +121,39 @@ fn a_program_still_creates_its_path_after_an_expired_session() {
     play("", r#"isolate c1; propose c1 "run lock /l 30 /d"; run 500; heal; run until n1 store "/d=c1""#);
 }
 
+/// n1's slow link makes the sync reach the leader after c3's write, and before any acknowledgement of that write.
+#[test]
+fn a_sync_waits_for_the_commit_of_an_outstanding_write() {
+    let slow = "set latency n1->n3 40; set latency n2->n3 40";
+    let requests = r#"propose c1 "sync /"; propose c1 "get /a"; propose c3 "create /a new""#;
+    let transcript = play("", &format!(r#"{slow}; {requests}; run 200; expect c1 told "new""#));
+    assert!(transcript.contains("1:6 is still pending, so the leader answers after committing it"), "{transcript}");
+}
+
+/// c1 reconnects twice before the leader's first answer arrives, so n1 gets two answers about the same session.
+#[test]
+fn a_client_is_admitted_once_when_its_session_is_revalidated_twice() {
+    let slow = r#"propose c1 "connect n1"; run 200; set latency n3->n1 50"#;
+    let transcript = play("", &format!("{slow}; break c1--n1; run 60; break c1--n1; run 200"));
+    let (_, after) = transcript.rsplit_once("the connection of c1 and n1 breaks").expect("a broken connection");
+    let count = |text| after.matches(text).count();
+    assert_eq!((count("  n3->n1 revalidate"), count("n1 accepts c1’s connection")), (2, 1), "{after}");
+}
+
+#[test]
+fn only_a_write_on_top_of_an_outstanding_one_is_said_to_depend_on_it() {
+    let transcript = play("", r#"propose c1 "create /a"; propose c1 "set /a 1"; propose c1 "set /me 1"; run 100"#);
+    assert!(transcript.contains("“set /a 1” into transaction 1:7. n3 computed this result on top of 1:6"));
+    assert_eq!(transcript.matches("computed this result on top of").count(), 1, "{transcript}");
+}
+
+#[test]
+fn the_leader_explains_a_failed_multi_with_the_error_of_its_failed_part() {
+    let multi = "propose c1 \"multi create /a ; create /me ; create /b\"\nrun 100";
+    let transcript = passing_transcript(&format!("{}{multi}", scenario("", "")));
+    assert!(transcript.contains("” fails: NodeExists. n3 detects this before proposing"), "{transcript}");
+}
+
 #[test]
 fn the_end_of_a_sync_is_explained() {
     assert!(play("", r#"propose c1 "sync /"; run 100"#).contains("n1 completes c1’s sync"));
