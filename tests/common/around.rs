@@ -54,7 +54,7 @@ impl<P: ScenarioProtocol> Walk<P> {
 
 fn model<P: ScenarioProtocol>(scenario: &str, questions: Vec<Question>) -> Cluster<P> {
     let model = parse(scenario).expect("a scenario").model_of::<P>().expect("the scenario uses this protocol");
-    model.without_symmetry().with_questions(questions)
+    model.without_symmetry().keeping_outdated_messages().with_questions(questions)
 }
 
 type State<P> = <Cluster<P> as Model>::State;

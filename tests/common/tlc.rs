@@ -102,7 +102,7 @@ pub fn check<P: ScenarioProtocol>(
     max_states: u32,
 ) -> Option<SearchOutcome> {
     let model = parse(scenario).expect("a scenario").model_of::<P>().expect("the scenario uses this protocol");
-    let model = model.without_symmetry().with_questions(questions.clone());
+    let model = model.without_symmetry().keeping_outdated_messages().with_questions(questions.clone());
     let bounds = Bounds { max_states, ..Bounds::default() };
     let mut search = Search::new(if reduced { model } else { model.unreduced() }, bounds);
     match search.run().clone() {

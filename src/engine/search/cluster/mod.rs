@@ -91,6 +91,7 @@ pub struct Cluster<P: Protocol> {
     requests: Vec<(NodeId, P::Request)>,
     allowance: SearchBudget,
     reduced: bool,
+    merges_outdated: bool,
     may_permute: bool,
     start: World<P>,
     properties: Vec<ModelProperty>,
@@ -157,6 +158,7 @@ impl<P: Protocol> Cluster<P> {
             requests,
             allowance,
             reduced: true,
+            merges_outdated: true,
             may_permute: true,
             property_cache: PropertyCache::new(Vec::new(), quorums, start.acceptor_count()),
             symmetry: Symmetry::default(),
@@ -212,6 +214,12 @@ impl<P: Protocol> Cluster<P> {
     #[must_use]
     pub fn unreduced(self) -> Self {
         Self { reduced: false, ..self }
+    }
+
+    /// Keeps all [outdated messages](Protocol::is_outdated), as the TLA+ export does. The state counts are then equal.
+    #[must_use]
+    pub fn keeping_outdated_messages(self) -> Self {
+        Self { merges_outdated: false, ..self }
     }
 
     /// Disables symmetry reduction.

@@ -34,7 +34,7 @@ impl<P: Protocol> Cluster<P> {
                 self.remove_if_irrelevant(change, *message);
             }
         }
-        if P::HAS_OUTDATED_MESSAGES {
+        if P::HAS_OUTDATED_MESSAGES && self.merges_outdated {
             let changed = 1 << node | self.tables.receivers(sent);
             self.keep_one_outdated(change, if rechecks_all { u128::MAX } else { changed });
         }

@@ -174,8 +174,8 @@ Hear(s, from, m) ==
 (* Terms can fall, so any message may have an effect later. *)
 IsFutile(envelope) == FALSE
 \*: else
-(* Whether a reply can never have an effect again. Without wipes, terms and command numbers never fall, and a server
-   never returns to its role as a term's candidate or leader. *)
+(* Whether a message can never have an effect again. Without wipes, terms and command numbers never fall, and a server
+   never returns to its role as a term's candidate or leader. Only a leader takes a forwarded request. *)
 IsFutile(envelope) ==
   LET m == envelope.message
       to == envelope.to
@@ -189,6 +189,10 @@ IsFutile(envelope) ==
           [] m.kind \in {"appended", "alive", "reject"} -> IsOver("leader")
           [] m.kind = "timeoutnow" -> m.term < disk[to].term
           [] m.kind = "reply" -> m.number <= disk[to] /\ (memory[to].up => memory[to].waitsFor.number # m.number)
+          [] m.kind = "request" ->
+               /\ m.isForwarded
+               /\ begun[to] >= Ballots
+               /\ (memory[to].up => memory[to].role.is \notin {"candidate", "leader"})
           [] OTHER -> FALSE
 \*: end
 
@@ -210,7 +214,7 @@ Title(envelope) ==
 
 \*: insert log/schedule
 
-(* Adds messages to the network and discards the futile ones. TLC needs the next disk, memory and wipes first. *)
+(* Adds messages to the network and discards the futile ones. TLC needs the nodes' next state first. *)
 Post(envelopes) ==
   /\ sent' = {envelope \in sent \cup {envelopes[i] : i \in DOMAIN envelopes} : ~ IsFutile(envelope)'}
   /\ posted' = posted \o envelopes
