@@ -2,9 +2,10 @@
 
 use crate::common::long::usual_or_long;
 use crate::common::raft::{Cluster, play};
-use paxos_playground::chaos::{ChaosConfig, run};
+use paxos_playground::chaos::{ChaosConfig, ChaosFailure, run};
 use paxos_playground::engine::node::Variant;
 use paxos_playground::engine::search::{Bounds, Question};
+use paxos_playground::engine::world::{Property, TermSafety};
 use paxos_playground::protocols::ProtocolName;
 use paxos_playground::scenario::{Scenario, format, parse};
 use paxos_playground::session::{CheckFrom, CheckVerdict, Example, Session};
@@ -18,7 +19,9 @@ fn search(session: &Session, from: CheckFrom, max_states: u32) -> CheckVerdict {
     let mut check =
         session.check(from, questions, allow, Bounds { max_states, ..Bounds::default() }).expect("a search");
     while !check.advance(10_000) {}
-    check.result().expect("the search has ended").verdict
+    let result = check.result().expect("the search has ended");
+    println!("{} states, {} steps deep: {:?}", result.covered.distinct, result.covered.depth, result.verdict);
+    result.verdict
 }
 
 #[test]
@@ -48,10 +51,29 @@ fn the_examples_break_nothing_without_their_mistakes() {
         for _ in 0..example.session().view().position {
             session.step();
         }
-        let verdict = search(&session, example.from(), usual_or_long(5_000, 250_000));
+        print!("{:?}: ", example.variant());
+        let verdict = search(&session, example.from(), usual_or_long(5_000, 400_000));
         assert!(!matches!(verdict, CheckVerdict::Violated(_)), "{:?}: {verdict:?}", example.variant());
     }
 }
+
+/// The commands for all faults but `wipe` and `alter`, which Raft's model excludes.
+const TOLERATED_FAULTS: [&str; 14] = [
+    "drop",
+    "duplicate",
+    "hold",
+    "deliver",
+    "fire",
+    "crash",
+    "restart",
+    "pause",
+    "cut",
+    "partition",
+    "isolate",
+    "set loss",
+    "set duplication",
+    "set latency",
+];
 
 /// Returns a cluster whose extensions are selected by the bits of `number`, with requests of every kind.
 fn mixed_cluster(number: u64) -> ChaosConfig {
@@ -67,10 +89,22 @@ fn mixed_cluster(number: u64) -> ChaosConfig {
 
 #[test]
 fn random_runs_with_every_combination_of_settings_are_safe_and_answer() {
+    let mut missing = TOLERATED_FAULTS.to_vec();
     for seed in 0..usual_or_long(256, 10_000) {
         let played = run(&mixed_cluster(seed), seed);
-        assert!(played.failed.is_none() && played.decided, "{}", format(&played.script.to_scenario(played.failed)));
+        let text = format(&played.script.to_scenario(played.failed));
+        assert!(played.failed.is_none() && played.decided, "{text}");
+        missing.retain(|fault| !text.contains(&format!(" {fault} ")));
     }
+    assert_eq!(missing, [""; 0]);
+}
+
+/// Raft assumes that a disk keeps what was written to it (3.8).
+#[test]
+fn random_runs_with_a_wiped_disk_lose_a_committed_entry() {
+    let wiping = ChaosConfig::of(&scenario("allow wipes 1"));
+    let lost = ChaosFailure::Broken(Property::Term(TermSafety::LeaderCompleteness));
+    assert!((0..500).any(|seed| run(&wiping, seed).failed.is_some_and(|failed| failed.failure == lost)));
 }
 
 #[cfg(feature = "cli")]
