@@ -2,8 +2,8 @@
 //!
 //! `cargo bench --bench checker` runs the native benchmarks. `./dev bench` also fetches TLC and measures in a browser.
 //!
-//! Each checker runs several times. The report shows the best and worst time of each, and two ratios: best against
-//! best, and our worst against the other checker's best.
+//! Our checker and stateright run several times. The report shows the best and worst time of each, and two ratios: best
+//! against best, and our worst against the other checker's best.
 #![cfg(not(target_arch = "wasm32"))]
 
 #[path = "../../tests/adapter/mod.rs"]

@@ -1,6 +1,7 @@
 //! Compares our checker with TLC on Lamport's specification.
 //!
-//! TLC is timed from its initial state to the end of its search, which excludes JVM startup and parsing.
+//! TLC is timed from its initial state to the end of its search, which excludes JVM startup and parsing. That takes
+//! over a minute, so it runs only once.
 
 use super::{Speed, TURNS, for_thread_counts, search, time};
 use paxos_playground::engine::node::Quorums;
@@ -56,13 +57,11 @@ pub fn compare() {
 fn measure(threads: usize, states: u64, depth: u32) -> Result<Speed, String> {
     let jar = std::env::var_os(JAR).filter(|jar| !jar.is_empty());
     let jar = jar.ok_or_else(|| format!("{JAR} names no tla2tools.jar (`./dev bench` fetches it)"))?;
+    let run = run(&jar, threads)?;
+    // With several workers, TLC's search is not strictly breadth first and can report a greater depth.
+    assert!(run.distinct == states && (run.depth == depth || threads > 1), "both see the same states");
     let mut speed = Speed::of(states);
-    for _ in 0..TURNS {
-        let run = run(&jar, threads)?;
-        // With several workers, TLC's search is not strictly breadth first and can report a greater depth.
-        assert!(run.distinct == states && (run.depth == depth || threads > 1), "both see the same states");
-        speed.add(run.seconds);
-    }
+    speed.add(run.seconds);
     Ok(speed)
 }
 

@@ -18,7 +18,9 @@ pub fn run(options: &[&str]) -> Result<()> {
     }
     let jar = tools::tlc_jar().inspect_err(|error| note(&format!("Skipping TLC: {error:#}"))).unwrap_or_default();
     let mut log = String::new();
-    command("cargo bench --quiet --bench checker").env("TLA2TOOLS", jar).stream(|line| {
+    // With the default features, cargo would also build the command line.
+    let mut bench = command("cargo bench --quiet --no-default-features --features threads --bench checker");
+    bench.env("TLA2TOOLS", jar).stream(|line| {
         println!("{line}");
         log.extend([line, "\n"]);
     })?;

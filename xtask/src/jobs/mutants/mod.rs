@@ -27,8 +27,8 @@ pub fn run(options: &[&str]) -> Result<()> {
     let workspace = Workspace::new()?;
     let mutants = timed("finding the mutants that compile", 120, || workspace.insert_viable(&drawn, count))?;
     let programs = timed("building the tests", 300, || workspace.build_tests())?;
-    let suite = timed("recording which tests reach which mutants", 180, || Suite::record(&workspace, &programs))?;
-    let verdicts = timed("trying each mutant", 4 * count as u64, || suite.try_all(&mutants))?;
+    let suite = timed("recording which tests reach which mutants", 300, || Suite::record(&workspace, &programs))?;
+    let verdicts = timed("trying each mutant", 20 * count as u64, || suite.try_all(&mutants))?;
     let skipped = mutants.last().map_or(0, |last| last.number + 1 - mutants.len());
     println!("\nSeed {seed}: {} of {total} mutants, after skipping {skipped} that do not compile.", mutants.len());
     report(&mutants, &verdicts);
