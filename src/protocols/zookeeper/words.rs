@@ -157,7 +157,7 @@ catalogue! {
         tells_over: "{node} tells {client} that its session has ended." | "{node} 告诉 {client}：会话已结束。",
         tells_over_why: "The session expired, was closed, or is missing from the leader’s history." | "会话已过期、已关闭，或不在领导者的历史中。",
         nobody_waits: "No client here is still waiting for session {session}." | "这里已没有客户端在等待会话 {session}。",
-        nobody_waits_why: "The connection that requested it has closed." | "发出请求的那条连接已断。",
+        nobody_waits_why: "The connection that requested it has closed, or an earlier answer has already admitted it." | "发出请求的那条连接已断，或已凭先前的答复获准接入。",
         client_gone: "{node} loses its connection to {client}." | "{node} 与 {client} 失去连接。",
         client_gone_why: "Losing a connection does not end a session. Ephemeral znodes stay until the session is closed or expires." | "连接断开不会结束会话。临时 znode 会保留到会话关闭或过期。",
         closes_all: "{node} disconnects its clients: {clients}." | "{node} 关闭与客户端的连接：{clients}。",
