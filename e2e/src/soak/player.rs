@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 
 const PROTOCOLS: u32 = 5;
 const ACTIONS_PER_RUN: u32 = 24;
-/// Steps of the speed slider: the highest that shows each event, 100 times and 1,000 times.
+/// Three steps of the speed slider: the fastest that still shows each event, speed 100 and speed 1,000.
 const ANIMATED: u32 = 18;
 const FAST: u32 = 19;
 const FASTER: u32 = 20;

@@ -15,7 +15,7 @@ use std::time::{Duration, Instant};
 
 /// These tests read the sources, so they would object to the switches.
 const SOURCE_TESTS: &str = "architecture::";
-/// The limits that end a mutant's endless loop. The time is multiplied by the test's usual seconds, plus one.
+/// These limits end a mutant's endless loop. A test gets this many times its usual seconds, rounded up.
 const CPU_SECONDS_FACTOR: u64 = 10;
 const MEMORY_KB: u64 = 8_000_000;
 
