@@ -1,15 +1,16 @@
 //! Reads the files of all servers, one file at a time.
 
+use crate::format::batch::{Batch, Parsed};
 use crate::format::compression::{UnpackError, unpack};
-use crate::format::log::{Entries, Entry};
-use crate::format::record::{Operation, Record};
+use crate::format::log::{self, Entries, Entry};
+use crate::format::record::Operation;
 use crate::format::snapshot::Contents;
 use crate::layout::{self, ServerFiles};
 use crate::replay::{Pending, Replay};
 use crate::server::Epochs;
-use crate::{Damage, Fault, LogFile, Server, SnapshotFile, Zxid, compare, memory};
+use crate::{Damage, LogFile, NodeId, Server, SnapshotFile, Zxid, compare, memory};
+use std::ops::Range;
 
-const RECORDS_PER_BATCH: usize = 64;
 /// How many records are replayed between two reports of progress.
 const RECORDS_PER_REPORT: usize = 1 << 14;
 
@@ -22,19 +23,19 @@ pub struct FileEntry {
 
 /// Supplies the bytes of the listed files.
 pub trait Source {
-    /// Appends the content of the file at this index to `bytes`, which is empty and has room for it.
+    /// Appends a range of the file at this index to `bytes`, which is empty and has room for it.
     ///
     /// # Errors
     /// Returns the system's message if the file cannot be read.
-    fn read(&mut self, file: usize, bytes: &mut Vec<u8>) -> Result<(), String>;
+    fn read(&mut self, file: usize, range: Range<usize>, bytes: &mut Vec<u8>) -> Result<(), String>;
 
     /// Reports how much of the work is done, from 0 to 1.
     fn progress(&mut self, _done: f64) {}
 }
 
 impl Source for &[(String, Vec<u8>)] {
-    fn read(&mut self, file: usize, bytes: &mut Vec<u8>) -> Result<(), String> {
-        bytes.extend_from_slice(&self[file].1);
+    fn read(&mut self, file: usize, range: Range<usize>, bytes: &mut Vec<u8>) -> Result<(), String> {
+        bytes.extend_from_slice(&self[file].1[range]);
         Ok(())
     }
 }
@@ -45,13 +46,15 @@ pub struct Limits {
     pub file_bytes: u64,
     /// The most memory that the trees and histories of all servers may take.
     pub memory_bytes: u64,
+    /// How much of a sound log is read at once. Small pieces stay in the processor's cache, but each read takes time.
+    pub piece_bytes: usize,
 }
 
 impl Limits {
     pub const MAX_FILES: usize = 10_000;
     /// WebAssembly addresses 4 GB, and the reader can hold a log and a snapshot beside its result.
-    pub const BROWSER: Self = Self { file_bytes: 800_000_000, memory_bytes: 1_500_000_000 };
-    pub const NATIVE: Self = Self { file_bytes: 8_000_000_000, memory_bytes: 16_000_000_000 };
+    pub const BROWSER: Self = Self { file_bytes: 800_000_000, memory_bytes: 1_500_000_000, piece_bytes: 8 << 20 };
+    pub const NATIVE: Self = Self { file_bytes: 8_000_000_000, memory_bytes: 16_000_000_000, piece_bytes: 512 << 10 };
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -92,7 +95,8 @@ impl Ensemble {
             return Err(ReadError::FileTooLarge { path: file.path.clone(), limit: limits.file_bytes });
         }
         let total = wanted.iter().map(|file| file.size).sum();
-        let mut reader = Reader { files, source, limits, total, done: 0, memory_used: 0, spare: Vec::new() };
+        let mut reader =
+            Reader { files, source, limits, total, done: 0, memory_used: 0, spare: Vec::new(), piece: Vec::new() };
         let servers = layout::servers(folder, files).into_iter().map(|files| reader.server(files));
         let mut servers = servers.collect::<Result<Vec<_>, _>>()?;
         compare::find_never_committed(&mut servers);
@@ -125,6 +129,8 @@ struct Reader<'a> {
     memory_used: u64,
     /// A buffer to use again, because fresh memory costs more time than reading into it.
     spare: Vec<u8>,
+    /// The same for the pieces of logs.
+    piece: Vec<u8>,
 }
 
 /// The state of reading one server.
@@ -151,16 +157,20 @@ impl Reader<'_> {
         Ok(server)
     }
 
-    fn bytes(&mut self, file: usize) -> Result<Vec<u8>, ReadError> {
-        let FileEntry { path, size } = &self.files[file];
-        let mut bytes = std::mem::take(&mut self.spare);
+    fn read(&mut self, file: usize, range: Range<usize>, bytes: &mut Vec<u8>) -> Result<(), ReadError> {
         bytes.clear();
-        if bytes.capacity() < *size as usize {
-            bytes = Vec::new();
-            bytes.try_reserve_exact(*size as usize).map_err(|_| self.too_large())?;
-            memory::prepare(&mut bytes);
+        if bytes.capacity() < range.len() {
+            *bytes = Vec::new();
+            bytes.try_reserve_exact(range.len()).map_err(|_| self.too_large())?;
+            memory::prepare(bytes);
         }
-        self.source.read(file, &mut bytes).map_err(|message| ReadError::Unreadable { path: path.clone(), message })?;
+        let unreadable = |message| ReadError::Unreadable { path: self.files[file].path.clone(), message };
+        self.source.read(file, range, bytes).map_err(unreadable)
+    }
+
+    fn bytes(&mut self, file: usize) -> Result<Vec<u8>, ReadError> {
+        let mut bytes = std::mem::take(&mut self.spare);
+        self.read(file, 0..self.files[file].size as usize, &mut bytes)?;
         Ok(bytes)
     }
 
@@ -184,65 +194,77 @@ impl Reader<'_> {
     fn log(&mut self, reading: &mut Reading, zxid: Zxid, file: usize) -> Result<LogFile, ReadError> {
         let FileEntry { path, size } = &self.files[file];
         let mut log = LogFile { name: layout::file_name(path).to_owned(), zxid, size: *size, ..LogFile::default() };
-        let bytes = self.bytes(file)?;
-        match Entries::new(&bytes) {
-            Ok(entries) => self.records(reading, entries, &mut log)?,
-            Err(damage) => log.damage = Some(damage),
+        let (mut bytes, size, piece) = (std::mem::take(&mut self.piece), *size as usize, self.limits.piece_bytes);
+        let mut range = 0..size.min(piece.max(log::HEADER_BYTES));
+        loop {
+            self.read(file, range.clone(), &mut bytes)?;
+            let entries = Entries::new(&bytes, range.start);
+            let Ok(mut entries) = entries.inspect_err(|damage| log.damage = Some(*damage)) else { break };
+            if range.end == size {
+                self.records(reading, &mut entries, &mut log)?;
+                log.readable_bytes = entries.readable_end();
+                break;
+            }
+            self.records(reading, &mut std::iter::from_fn(|| entries.next_sound().map(Ok)), &mut log)?;
+            // Only the whole rest of the file can tell a long record from damage or padding.
+            let start = entries.readable_end();
+            range = start..if start == range.start { size } else { size.min(start.saturating_add(piece)) };
         }
         if log.damage.is_some() {
             reading.replay.note_damage();
         }
-        (self.spare, self.done) = (bytes, self.done + size);
+        (self.piece, self.done) = (bytes, self.done + log.size);
         self.report(0);
         Ok(log)
     }
 
-    fn records(&mut self, reading: &mut Reading, mut entries: Entries<'_>, log: &mut LogFile) -> Result<(), ReadError> {
-        let (mut batch, mut operations) = (Vec::new(), Vec::new());
-        loop {
-            batch.extend(entries.by_ref().take(RECORDS_PER_BATCH));
-            if batch.is_empty() {
-                log.readable_bytes = entries.readable_bytes;
-                return Ok(());
-            }
-            reading
-                .replay
-                .server
-                .tree
-                .prefetch(batch.iter().flatten().filter_map(|entry| Record::first_path(entry.bytes)));
-            for entry in batch.drain(..) {
-                match entry.and_then(|entry| Ok((parse(&entry, &mut operations, log)?, entry))) {
-                    Ok((record, entry)) => {
+    fn records<'a>(
+        &mut self,
+        reading: &mut Reading,
+        entries: &mut dyn Iterator<Item = Result<Entry<'a>, Damage>>,
+        log: &mut LogFile,
+    ) -> Result<(), ReadError> {
+        let mut batch = Batch::default();
+        while batch.refill(&mut *entries, log.damage.is_some()) {
+            let nodes = reading.replay.server.tree.locate(&batch.operations);
+            for parsed in &batch.records {
+                match parsed {
+                    Ok(parsed @ Parsed { entry, record, .. }) => {
                         log.count(record.zxid, entry.bytes.len());
                         if log.transactions.is_multiple_of(RECORDS_PER_REPORT) {
                             self.report(entry.offset);
                         }
-                        self.record(reading, &record, &operations, entry.bytes)?;
+                        self.record(reading, parsed, &batch.operations, &nodes)?;
                     }
                     Err(damage) => {
-                        log.damage.get_or_insert(damage);
+                        log.damage.get_or_insert(*damage);
                         reading.replay.note_damage();
                     }
                 }
             }
+            if reading.replay.server.bytes() > self.memory_left() {
+                return Err(self.too_large());
+            }
         }
+        Ok(())
     }
 
+    /// `operations` and `nodes` are those of the whole batch.
     fn record(
         &mut self,
         reading: &mut Reading,
-        record: &Record,
+        Parsed { entry, record, operations: own }: &Parsed<'_>,
         operations: &[Operation<'_>],
-        entry: &[u8],
+        nodes: &[NodeId],
     ) -> Result<(), ReadError> {
         if !reading.replay.has_passed(record.zxid) {
             self.snapshots_before(reading, Some(record.zxid))?;
-            reading.replay.record(record, operations);
+            reading.replay.record(record, &operations[own.clone()], &nodes[own.clone()]);
             if let Some(pending) = reading.pending.as_mut().filter(|pending| pending.zxid < record.zxid) {
-                pending.entries.push(entry.to_vec());
+                pending.entries.push(entry.bytes.to_vec());
             }
         }
-        if reading.replay.server.bytes() > self.memory_left() { Err(self.too_large()) } else { Ok(()) }
+        Ok(())
     }
 
     /// Applies the snapshots that end before the next record, or all that are left.
@@ -290,12 +312,4 @@ impl Reader<'_> {
         self.done += size;
         Ok(contents.ok().map(|contents| Pending { zxid, contents, bytes, entries: Vec::new() }))
     }
-}
-
-fn parse<'a>(entry: &Entry<'a>, operations: &mut Vec<Operation<'a>>, log: &LogFile) -> Result<Record, Damage> {
-    Record::parse(entry.bytes, operations).ok_or_else(|| {
-        // Only a log's first damage is reported, so later records are not examined.
-        let is_short = log.damage.is_none() && Record::is_short(entry.bytes);
-        Damage { fault: if is_short { Fault::ShortRecord } else { Fault::Unreadable }, offset: entry.offset }
-    })
 }

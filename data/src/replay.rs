@@ -7,7 +7,7 @@
 use crate::format::record::{Operation, Record};
 use crate::format::snapshot::Contents;
 use crate::tree::{Mode, Tree, VersionId};
-use crate::{Kind, Server, SessionId, Step, StepId, Time, Unknown, Zxid, ZxidRange};
+use crate::{Kind, NodeId, Server, SessionId, Step, StepId, Time, Unknown, Zxid, ZxidRange};
 
 /// A whole snapshot that waits for the transactions that may be in it.
 pub(crate) struct Pending {
@@ -72,7 +72,7 @@ impl Replay {
         }
     }
 
-    pub fn record(&mut self, record: &Record, operations: &[Operation<'_>]) {
+    pub fn record(&mut self, record: &Record, operations: &[Operation<'_>], nodes: &[NodeId]) {
         let Record { zxid, time, session, kind, .. } = *record;
         if self.server.steps.is_empty() {
             self.start_without_snapshot(record);
@@ -86,7 +86,7 @@ impl Replay {
         if let Some(end) = self.server.last_zxid().filter(|last| last.epoch() < zxid.epoch()) {
             self.unconfirmed_end = Some((end, self.server.steps.len()));
         }
-        let fits = self.server.tree.apply(record, operations, mode);
+        let fits = self.server.tree.apply(record, operations, nodes, mode);
         self.last_digest = record.digest;
         self.is_after_3_4 |= record.is_after_3_4;
         // After a gap, the server's own tree and snapshots may be wrong, which would explain the record too.
@@ -110,7 +110,8 @@ impl Replay {
         tree.plant(first.digest.is_some());
         let is_new = first.digest.map_or(first.zxid.epoch() <= 1, |digest| tree.has_digest(digest));
         if first.zxid.counter() == 1 && is_new {
-            (self.server.tree, self.server.planted_steps, self.is_planted) = (tree, StepId::MAX, true);
+            self.server.tree.plant(first.digest.is_some());
+            (self.server.planted_steps, self.is_planted) = (StepId::MAX, true);
             self.set_unknown(None);
             self.push_snapshot_step(Zxid(0), first.time, 0);
         }
@@ -199,7 +200,8 @@ impl Replay {
         let (mut reached, mut gap, mut operations) = (snapshot.zxid, None, Vec::new());
         for entry in &snapshot.entries {
             let Some(record) = Record::parse(entry, &mut operations) else { continue };
-            self.server.tree.apply(&record, &operations, Mode::Repair);
+            let nodes = self.server.tree.locate(&operations);
+            self.server.tree.apply(&record, &operations, &nodes, Mode::Repair);
             gap = gap.or(reached.gap_before(record.zxid));
             reached = record.zxid;
         }

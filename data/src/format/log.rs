@@ -6,7 +6,7 @@ use crate::{Damage, Fault};
 
 pub(crate) const MAGIC: &[u8] = b"ZKLG";
 pub(crate) const END_MARK: u8 = b'B';
-const HEADER_BYTES: usize = 16;
+pub(crate) const HEADER_BYTES: usize = 16;
 /// The checksum and the length before an entry.
 const PREFIX_BYTES: usize = 12;
 /// The longest entry that ZooKeeper 3.8 reads by default: twice `jute.maxbuffer`.
@@ -21,18 +21,21 @@ pub(crate) struct Entry<'a> {
 /// Yields a log's entries and its damage in order. Unlike ZooKeeper, it goes on after damage.
 pub(crate) struct Entries<'a> {
     bytes: &'a [u8],
+    /// The offset of `bytes` in the file. The other fields count from there.
+    start: usize,
     /// Where the zeros at the end of the file begin.
     content_end: usize,
     position: usize,
-    /// The end of the last record whose framing is whole.
-    pub readable_bytes: usize,
+    readable_bytes: usize,
     /// How many more bytes the search for the next record may checksum. This keeps a crafted file from taking hours.
     search_budget: usize,
 }
 
 impl<'a> Entries<'a> {
-    pub fn new(bytes: &'a [u8]) -> Result<Self, Damage> {
+    /// `bytes` lie at offset `start` of the file, where the header or a record begins.
+    pub fn new(bytes: &'a [u8], start: usize) -> Result<Self, Damage> {
         let fault = match bytes.len() {
+            _ if start > 0 => None,
             0 => Some(Fault::Empty),
             _ if !bytes.starts_with(MAGIC) && !MAGIC.starts_with(bytes) => Some(Fault::WrongHeader),
             1..HEADER_BYTES => Some(Fault::CutOff),
@@ -41,8 +44,43 @@ impl<'a> Entries<'a> {
         if let Some(fault) = fault {
             return Err(Damage { fault, offset: 0 });
         }
-        let (content_end, position) = (content_end(bytes), HEADER_BYTES);
-        Ok(Self { bytes, content_end, position, readable_bytes: position, search_budget: bytes.len() })
+        let (content_end, position) = (content_end(bytes), HEADER_BYTES.saturating_sub(start));
+        Ok(Self { bytes, start, content_end, position, readable_bytes: position, search_budget: start + bytes.len() })
+    }
+
+    /// Returns the offset in the file at which the last record with whole framing ends.
+    pub fn readable_end(&self) -> usize {
+        self.start + self.readable_bytes
+    }
+
+    /// Returns the next record, but only if it is whole and its checksum is right. Unlike `next`, this method does not
+    /// need the end of the file.
+    pub fn next_sound(&mut self) -> Option<Entry<'a>> {
+        let offset = self.position;
+        let (_, bytes) = self.framed(offset).filter(|(checksum, bytes)| adler32(bytes) == *checksum)?;
+        self.position += PREFIX_BYTES + bytes.len() + 1;
+        self.readable_bytes = self.position;
+        Some(Entry { offset: self.start + offset, bytes })
+    }
+
+    /// Skips what `next_sound` has refused, and says what is wrong with it.
+    fn next_fault(&mut self) -> Option<Fault> {
+        let offset = self.position;
+        if offset >= self.content_end {
+            // A checksum begins with four zeros. Padding is always longer than that.
+            let is_torn = offset == self.readable_bytes && (1..=4).contains(&(self.bytes.len() - offset));
+            self.position = self.bytes.len();
+            return is_torn.then_some(Fault::Torn);
+        }
+        let Some((_, bytes)) = self.framed(offset) else { return Some(self.skip(offset)) };
+        self.position += PREFIX_BYTES + bytes.len() + 1;
+        if self.position < self.content_end {
+            // A wrong length can lead to a `B` by chance, and would then hide the records in between.
+            self.search_budget = self.search_budget.saturating_sub(bytes.len());
+            self.position = self.search(offset + 1, self.position).unwrap_or(self.position);
+        }
+        self.readable_bytes = self.position;
+        Some(Fault::WrongChecksum)
     }
 
     /// Returns the checksum and the entry of a record whose length leads to an end mark.
@@ -84,25 +122,8 @@ impl<'a> Iterator for Entries<'a> {
     type Item = Result<Entry<'a>, Damage>;
 
     fn next(&mut self) -> Option<Self::Item> {
-        let offset = self.position;
-        if offset >= self.content_end {
-            // A checksum begins with four zeros. Padding is always longer than that.
-            let is_torn = offset == self.readable_bytes && (1..=4).contains(&(self.bytes.len() - offset));
-            self.position = self.bytes.len();
-            return is_torn.then_some(Err(Damage { fault: Fault::Torn, offset }));
-        }
-        let Some((checksum, bytes)) = self.framed(offset) else {
-            return Some(Err(Damage { fault: self.skip(offset), offset }));
-        };
-        self.position += PREFIX_BYTES + bytes.len() + 1;
-        let is_right = adler32(bytes) == checksum;
-        if !is_right && self.position < self.content_end {
-            // A wrong length can lead to a `B` by chance, and would then hide the records in between.
-            self.search_budget = self.search_budget.saturating_sub(bytes.len());
-            self.position = self.search(offset + 1, self.position).unwrap_or(self.position);
-        }
-        self.readable_bytes = self.position;
-        Some(if is_right { Ok(Entry { offset, bytes }) } else { Err(Damage { fault: Fault::WrongChecksum, offset }) })
+        let offset = self.start + self.position;
+        self.next_sound().map(Ok).or_else(|| Some(Err(Damage { fault: self.next_fault()?, offset })))
     }
 }
 

@@ -1,5 +1,6 @@
 //! The bytes of ZooKeeper's files. Every length is checked against the bytes that are left before it is used.
 
+pub(crate) mod batch;
 pub(crate) mod compression;
 pub(crate) mod jute;
 pub(crate) mod log;

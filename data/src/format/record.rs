@@ -55,6 +55,16 @@ pub(crate) enum Operation<'a> {
     SetAcl { path: &'a [u8], acl: &'a [u8], version: i32 },
 }
 
+impl<'a> Operation<'a> {
+    pub fn path(&self) -> &'a [u8] {
+        let (Self::Create { path, .. }
+        | Self::Delete { path }
+        | Self::SetData { path, .. }
+        | Self::SetAcl { path, .. }) = self;
+        path
+    }
+}
+
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Record {
     pub session: SessionId,
@@ -91,11 +101,6 @@ impl Record {
         let digest = digest(bytes);
         let is_after_3_4 = code >= code::CREATE2 || lists_paths || digest.is_some();
         Some(Self { session, zxid, time, kind, digest, is_after_3_4 })
-    }
-
-    /// Returns the path that an entry's body starts with, without parsing the rest.
-    pub fn first_path(entry: &[u8]) -> Option<&[u8]> {
-        child_path(&mut Cursor(entry.get(HEADER_BYTES..)?))
     }
 
     /// Whether an entry that does not parse would parse if it went on, as far as ZooKeeper lets a length reach.

@@ -31,10 +31,12 @@ impl Tree {
     }
 
     /// Returns whether the record fits: the tree had the znodes and the versions that the leader's must have had.
-    pub fn apply(&mut self, record: &Record, operations: &[Operation<'_>], mode: Mode) -> bool {
+    /// `nodes` comes from [`Tree::locate`].
+    pub fn apply(&mut self, record: &Record, operations: &[Operation<'_>], nodes: &[NodeId], mode: Mode) -> bool {
+        assert_eq!(operations.len(), nodes.len());
         let mut fits = true;
-        for operation in operations {
-            fits &= self.apply_operation(record, operation, mode);
+        for (operation, node) in operations.iter().zip(nodes) {
+            fits &= self.apply_operation(record, operation, *node, mode);
         }
         if matches!(record.kind, Kind::CloseSession | Kind::ExpireSession) {
             // Releases before 3.6 do not list the session's znodes.
@@ -47,11 +49,11 @@ impl Tree {
         fits
     }
 
-    fn apply_operation(&mut self, record: &Record, operation: &Operation<'_>, mode: Mode) -> bool {
+    fn apply_operation(&mut self, record: &Record, operation: &Operation<'_>, node: NodeId, mode: Mode) -> bool {
         let Record { zxid, time, .. } = *record;
         match *operation {
             Operation::Create { path, data, acl, owner, parent_cversion } => {
-                let (node, acl) = (self.paths.intern(path), self.acl_number(acl));
+                let acl = self.acl_number(acl);
                 let mut is_next = false;
                 let has_parent = self.update_parent(node, |parent| {
                     let next = parent.cversion.wrapping_add(1);
@@ -66,14 +68,12 @@ impl Tree {
                 self.push(node, mode.cause(Change::Created), state);
                 is_next
             }
-            Operation::Delete { path } => {
-                let node = self.paths.intern(path);
+            Operation::Delete { .. } => {
                 let exists = self.exists(node);
                 self.delete(node, zxid, mode);
                 exists
             }
             Operation::SetData { path, data, version } => {
-                let node = self.paths.intern(path);
                 let old = self.state(node);
                 let state = old.map(|old| {
                     self.new_state(path, data, old.acl, Stat { mzxid: zxid, mtime: time, version, ..old.stat })
@@ -82,8 +82,8 @@ impl Tree {
                 // A reconfig logs the version -1.
                 old.is_some_and(|old| version == old.stat.version.wrapping_add(1) || version == -1)
             }
-            Operation::SetAcl { path, acl, version } => {
-                let (node, acl) = (self.paths.intern(path), self.acl_number(acl));
+            Operation::SetAcl { acl, version, .. } => {
+                let acl = self.acl_number(acl);
                 let state =
                     self.state(node).map(|old| State { acl, stat: Stat { aversion: version, ..old.stat }, ..old });
                 self.push(node, mode.cause(Change::Acl), state);

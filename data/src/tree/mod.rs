@@ -15,6 +15,7 @@ pub use paths::{Children, NodeId, Paths};
 pub(crate) use stat::content_crc;
 pub use stat::{Lifetime, Stat};
 
+use crate::format::record::Operation;
 use crate::{Change, SessionId, text};
 use std::collections::{BTreeMap, HashMap};
 use storage::{Arena, Chunks, Span};
@@ -93,18 +94,15 @@ impl Tree {
             + self.acls.len() * 64
     }
 
-    /// Pulls the znodes with these paths into the processor's cache. In a large tree, finding a znode waits for memory
-    /// six times in a row. These short loops let the processor wait for many znodes at once.
-    pub fn prefetch<'a>(&self, paths: impl Iterator<Item = &'a [u8]>) {
-        const FITS_IN_CACHE: usize = 100_000;
-        if self.paths.count() > FITS_IN_CACHE {
-            let nodes = self.paths.guess(paths);
-            let found: Vec<_> = nodes.iter().map(|node| (self.paths.name(*node), self.latest(*node))).collect();
-            for (name, version) in found {
-                let state = version.and_then(|id| self.versions[id].state.as_ref());
-                std::hint::black_box((name.last().copied(), state.map(|state| (state.stat.czxid, state.digest))));
-            }
+    /// Returns the id of each operation's path, and pulls those znodes into the processor's cache. Many operations at
+    /// once take less time than one after another.
+    pub fn locate(&mut self, operations: &[Operation<'_>]) -> Vec<NodeId> {
+        let nodes = self.paths.intern_all(operations.iter().map(Operation::path));
+        let versions: Vec<_> = nodes.iter().filter_map(|node| self.latest(*node)).collect();
+        for id in versions {
+            std::hint::black_box(self.versions[id].state.as_ref().map(|state| (state.stat.czxid, state.digest)));
         }
+        nodes
     }
 
     fn latest(&self, node: NodeId) -> Option<VersionId> {

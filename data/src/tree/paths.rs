@@ -6,6 +6,7 @@ use foldhash::fast::FixedState;
 use hashbrown::HashTable;
 use serde::{Deserialize, Serialize};
 use std::hash::{BuildHasher, Hasher};
+use std::hint::black_box;
 
 /// The number of a path within one server. A parent's number is lower than its children's.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Debug, Serialize, Deserialize)]
@@ -58,18 +59,38 @@ impl Paths {
 
     /// Returns the id of a path, and numbers the path and its ancestors if they are new. The root's path is empty.
     pub(super) fn intern(&mut self, path: &[u8]) -> NodeId {
-        let Some(slash) = path.iter().rposition(|byte| *byte == b'/') else { return NodeId::ROOT };
-        let (parent_path, name) = (&path[..slash], &path[slash + 1..]);
-        if self.last_parent.0 != parent_path {
-            let names = parent_path.split(|byte| *byte == b'/').skip(1);
-            self.last_parent.1 = names.fold(NodeId::ROOT, |parent, name| self.intern_child(parent, name));
-            parent_path.clone_into(&mut self.last_parent.0);
-        }
-        self.intern_child(self.last_parent.1, name)
+        self.split(path).map_or(NodeId::ROOT, |(parent, name)| self.intern_child(parent, name, hash(name)))
     }
 
-    fn intern_child(&mut self, parent: NodeId, name: &[u8]) -> NodeId {
-        let hash = hash(name);
+    /// Interns many paths. In a large tree, each lookup waits for memory several times in a row. Short loops let the
+    /// processor wait for many lookups at once.
+    pub(super) fn intern_all<'a>(&mut self, paths: impl Iterator<Item = &'a [u8]>) -> Vec<NodeId> {
+        let place = |path| self.split(path).map(|(parent, name)| (parent, name, hash(name)));
+        let places: Vec<_> = paths.map(place).collect();
+        let guess = |(parent, _, hash): &(NodeId, &[u8], u32)| {
+            self.table(*parent).find(spread(*hash), |(_, other)| other == hash).map(|(id, _)| *id)
+        };
+        let guesses: Vec<_> = places.iter().flatten().filter_map(guess).collect();
+        for id in guesses {
+            black_box(self.name(id).last().copied());
+        }
+        let mut intern = |(parent, name, hash)| self.intern_child(parent, name, hash);
+        places.into_iter().map(|place| place.map_or(NodeId::ROOT, &mut intern)).collect()
+    }
+
+    /// Interns the parent of a path, and returns it with the path's last name. The root has neither.
+    fn split<'a>(&mut self, path: &'a [u8]) -> Option<(NodeId, &'a [u8])> {
+        let slash = path.iter().rposition(|byte| *byte == b'/')?;
+        let parent_path = &path[..slash];
+        if self.last_parent.0 != parent_path {
+            let names = parent_path.split(|byte| *byte == b'/').skip(1);
+            self.last_parent.1 = names.fold(NodeId::ROOT, |parent, name| self.intern_child(parent, name, hash(name)));
+            parent_path.clone_into(&mut self.last_parent.0);
+        }
+        Some((self.last_parent.1, &path[slash + 1..]))
+    }
+
+    fn intern_child(&mut self, parent: NodeId, name: &[u8], hash: u32) -> NodeId {
         self.find_hashed(parent, name, hash).unwrap_or_else(|| {
             let (id, above) = (NodeId(self.entries.len()), &mut self.entries[parent.0]);
             if above.table == 0 {
@@ -84,23 +105,13 @@ impl Paths {
         })
     }
 
-    fn find_hashed(&self, parent: NodeId, name: &[u8], hash: u32) -> Option<NodeId> {
-        let matches = |(id, other): &(NodeId, u32)| *other == hash && self.name(*id) == name;
-        self.tables[self.entries[parent.0].table as usize].find(spread(hash), matches).map(|(id, _)| *id)
+    fn table(&self, parent: NodeId) -> &HashTable<(NodeId, u32)> {
+        &self.tables[self.entries[parent.0].table as usize]
     }
 
-    /// Returns the ids that the paths probably have. It compares only the hashes of the last names.
-    pub(super) fn guess<'a>(&self, paths: impl Iterator<Item = &'a [u8]>) -> Vec<NodeId> {
-        let locate = |path: &[u8]| {
-            let mut names = path.split(|byte| *byte == b'/');
-            let name = names.next_back()?;
-            let parent = names.skip(1).try_fold(NodeId::ROOT, |parent, name| self.child(parent, name))?;
-            Some((&self.tables[self.entries[parent.0].table as usize], hash(name)))
-        };
-        let places: Vec<_> = paths.filter_map(locate).collect();
-        let found =
-            places.into_iter().filter_map(|(table, hash)| table.find(spread(hash), |(_, other)| *other == hash));
-        found.map(|(id, _)| *id).collect()
+    fn find_hashed(&self, parent: NodeId, name: &[u8], hash: u32) -> Option<NodeId> {
+        let matches = |(id, other): &(NodeId, u32)| *other == hash && self.name(*id) == name;
+        self.table(parent).find(spread(hash), matches).map(|(id, _)| *id)
     }
 
     pub fn child(&self, parent: NodeId, name: &[u8]) -> Option<NodeId> {

@@ -23,6 +23,8 @@ impl<T: Send + 'static> Chunks<T> {
         self.chunks.last().map_or(0, |last| (self.chunks.len() - 1) * CHUNK_ITEMS + last.len()) as u32
     }
 
+    // Inlined for the same reason as `Arena::push`.
+    #[inline(always)]
     pub fn push(&mut self, item: T) {
         match self.chunks.last_mut() {
             Some(last) if last.len() < CHUNK_ITEMS => last.push(item),
@@ -80,6 +82,8 @@ impl Default for Arena {
 }
 
 impl Arena {
+    // A span that is returned through memory makes the processor wait for all earlier writes.
+    #[inline(always)]
     pub fn push(&mut self, bytes: &[u8]) -> Span {
         if self.chunks.last().is_none_or(|last| last.capacity() - last.len() < bytes.len()) {
             let capacity = bytes.len().max(self.bytes.clamp(256, CHUNK_BYTES));

@@ -193,8 +193,9 @@ fn zookeeper_refuses_logs_without_a_snapshot_and_an_old_epoch() {
 
 #[test]
 fn limits_refuse_large_files_also_after_unpacking() {
-    let read =
-        |files: &Files, file_bytes, memory_bytes| Ensemble::from_memory(files, Limits { file_bytes, memory_bytes });
+    let read = |files: &Files, file_bytes, memory_bytes| {
+        Ensemble::from_memory(files, Limits { file_bytes, memory_bytes, ..Limits::NATIVE })
+    };
     for compression in [Compression::None, Compression::Gzip, Compression::Snappy] {
         let mut writer = writer(Release::V3_8);
         writer.request(CLIENT, Create("/large", &[0; 100_000]));
@@ -209,6 +210,19 @@ fn limits_refuse_large_files_also_after_unpacking() {
     assert_eq!(read(&vec![("notes.txt".into(), Vec::new())], 1, 1).err(), Some(ReadError::NoFiles));
 }
 
+fn damage_twice(files: &mut Files, random: &mut Random) {
+    for _ in 0..2 {
+        let index = random.below(files.len());
+        let bytes = &mut files[index].1;
+        let place = random.below(bytes.len().max(1));
+        match random.below(3) {
+            0 => bytes.truncate(place),
+            1 => bytes.iter_mut().skip(place).take(4).for_each(|byte| *byte = random.below(256) as u8),
+            _ => drop(files.remove(index)),
+        }
+    }
+}
+
 #[test]
 fn a_tree_that_is_called_known_is_right_whatever_the_damage() {
     for seed in 0..300 {
@@ -217,19 +231,25 @@ fn a_tree_that_is_called_known_is_right_whatever_the_damage() {
         if files[0].0 != "snapshot.0" {
             continue;
         }
-        for _ in 0..2 {
-            let index = random.below(files.len());
-            let bytes = &mut files[index].1;
-            let place = random.below(bytes.len().max(1));
-            match random.below(3) {
-                0 => bytes.truncate(place),
-                1 => bytes.iter_mut().skip(place).take(4).for_each(|byte| *byte = random.below(256) as u8),
-                _ => drop(files.remove(index)),
-            }
-        }
+        damage_twice(&mut files, &mut random);
         let server = server(&files);
         for (zxid, rows) in trees {
             assert!(tree(&server, zxid).ok().is_none_or(|found| found == rows), "seed {seed}, {zxid}");
         }
+    }
+}
+
+#[test]
+fn the_size_of_the_pieces_changes_no_answer() {
+    for seed in 0..300 {
+        let ((mut files, trees), mut random) = (random_history(seed), Random::new(seed + 2_000));
+        damage_twice(&mut files, &mut random);
+        let answers = |piece_bytes| {
+            let server = Ensemble::from_memory(&files, Limits { piece_bytes, ..Limits::NATIVE }).ok()?.servers.pop()?;
+            let trees: Vec<_> = trees.iter().map(|(zxid, _)| tree(&server, *zxid)).collect();
+            Some((format!("{:?}", server.findings()), server.logs, trees))
+        };
+        let piece_bytes = random.below(600);
+        assert_eq!(answers(piece_bytes), answers(usize::MAX), "seed {seed}, pieces of {piece_bytes} bytes");
     }
 }

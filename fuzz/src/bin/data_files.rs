@@ -8,7 +8,7 @@
 use paxos_playground_data::report::{Questions, Report, Sentences};
 use paxos_playground_data::{Ensemble, Limits};
 
-const LIMITS: Limits = Limits { file_bytes: 10_000_000, memory_bytes: 100_000_000 };
+const LIMITS: Limits = Limits { file_bytes: 10_000_000, memory_bytes: 100_000_000, piece_bytes: 300 };
 const LOG_HEADER: usize = 16;
 
 libfuzzer_sys::fuzz_target!(|input: &[u8]| {

@@ -7,7 +7,8 @@ use paxos_playground::protocols::zookeeper::files::sentences;
 use paxos_playground_data::{Ensemble, FileEntry, Limits, Source, is_data_file};
 use std::collections::BTreeSet;
 use std::fs::{self, File};
-use std::io::{self, Read};
+use std::io::{self, Read, Seek, SeekFrom};
+use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 /// This stops a search that was started on a whole disk.
@@ -79,10 +80,11 @@ impl Folder {
 }
 
 impl Source for Folder {
-    fn read(&mut self, file: usize, bytes: &mut Vec<u8>) -> Result<(), String> {
-        // A running server may extend its log meanwhile.
-        let read =
-            File::open(&self.paths[file]).and_then(|opened| opened.take(self.entries[file].size).read_to_end(bytes));
+    fn read(&mut self, file: usize, range: Range<usize>, bytes: &mut Vec<u8>) -> Result<(), String> {
+        let read = File::open(&self.paths[file]).and_then(|mut opened| {
+            opened.seek(SeekFrom::Start(range.start as u64))?;
+            opened.take(range.len() as u64).read_to_end(bytes)
+        });
         read.map(drop).map_err(|error| error.to_string())
     }
 }

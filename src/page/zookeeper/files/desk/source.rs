@@ -1,6 +1,7 @@
 //! Reads the user's files through `www/data-worker.js`.
 
 use paxos_playground_data::{Ensemble, FileEntry, Limits, ReadError, Source};
+use std::ops::Range;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 /// The browser holds each piece in memory of its own while it is copied.
@@ -16,13 +17,13 @@ extern "C" {
     fn js_progress(done: f64);
 }
 
-struct DroppedFiles<'a>(&'a [FileEntry]);
+struct DroppedFiles;
 
-impl Source for DroppedFiles<'_> {
-    fn read(&mut self, file: usize, bytes: &mut Vec<u8>) -> Result<(), String> {
-        bytes.resize(self.0[file].size as usize, 0);
+impl Source for DroppedFiles {
+    fn read(&mut self, file: usize, range: Range<usize>, bytes: &mut Vec<u8>) -> Result<(), String> {
+        bytes.resize(range.len(), 0);
         let mut pieces = bytes.chunks_mut(PIECE_BYTES).enumerate();
-        pieces.find_map(|(index, piece)| js_read(file, index * PIECE_BYTES, piece)).map_or(Ok(()), Err)
+        pieces.find_map(|(index, piece)| js_read(file, range.start + index * PIECE_BYTES, piece)).map_or(Ok(()), Err)
     }
 
     fn progress(&mut self, done: f64) {
@@ -38,5 +39,5 @@ pub fn read(list: &str) -> Result<Ensemble, ReadError> {
     let folder = folder.filter(|folder| list.iter().all(|(path, _)| path.starts_with(folder))).unwrap_or_default();
     let entry = |(path, size): &(String, u64)| FileEntry { path: path[folder.len()..].to_owned(), size: *size };
     let files: Vec<FileEntry> = list.iter().map(entry).collect();
-    Ensemble::read(folder, &files, &mut DroppedFiles(&files), Limits::BROWSER)
+    Ensemble::read(folder, &files, &mut DroppedFiles, Limits::BROWSER)
 }

@@ -9,7 +9,7 @@ use paxos_playground_data::Limits;
 use yew::{Html, html};
 
 pub fn start_screen(lang: Lang, status: &ReaderStatus) -> Html {
-    let (words, Limits { file_bytes, memory_bytes }) = (ViewerWords::of(lang), Limits::BROWSER);
+    let (words, Limits { file_bytes, memory_bytes, .. }) = (ViewerWords::of(lang), Limits::BROWSER);
     let failure = match status {
         ReaderStatus::Refused { reasons } => reasons.get(lang.pick(0, 1)).cloned(),
         ReaderStatus::Crashed { message } => Some(fill(words.crashed, &[("message", message)])),
