@@ -42,6 +42,7 @@ fn a_search_finds_the_same_schedule() {
         ("--property voting-step", format!("variant any-value; allow ballots 2; {RIVALS}")),
         ("--can-choose green", format!("nodes 7; {RIVALS}")),
         ("--property election-safety", "protocol raft; variant vote-unwritten; allow crashes 1".to_owned()),
+        ("--max-timeouts 2 --no-late-messages", "protocol raft; variant vote-unwritten; allow crashes 1".to_owned()),
     ] {
         let found = same_on_all_threads(&format!("check - {options}"), &scenario);
         assert!(found["script"].is_array() && found["distinct"].as_u64() > Some(2_000), "{scenario}: {found}");

@@ -12,7 +12,9 @@ use super::verb::{Verb, word_list};
 use lexopt::Arg::{Long, Short, Value};
 use lexopt::Parser;
 use paxos_playground::engine::node::{self, MAX_VALUE_CHARS};
-use paxos_playground::engine::search::{Bounds, Cluster, MAX_REQUESTS, Question, Saturated, SearchBudget, ThreadSafe};
+use paxos_playground::engine::search::{
+    Bounds, Cluster, MAX_REQUESTS, Question, Saturated, ScheduleLimits, SearchBudget, ThreadSafe,
+};
 use paxos_playground::engine::world::Step;
 use paxos_playground::i18n::omission::Wording;
 use paxos_playground::protocols::ProtocolName;
@@ -37,6 +39,8 @@ pub const VERB: Verb = Verb {
         "--max-states",
         "--max-depth",
         "--max-memory",
+        "--max-timeouts",
+        "--no-late-messages",
         "--threads",
         "--no-symmetry",
         "--no-reduction",
@@ -63,6 +67,12 @@ const HELP: &str = r#"  --property WORD   checks only this property from the lis
   --max-states N    stops after N distinct states
   --max-depth N     searches at most N steps from the start
   --max-memory MB   stops at this memory use (default: 8192)
+  --max-timeouts N  tries only schedules in which timers fire at most N times in all
+  --no-late-messages
+                    tries only schedules in which each message arrives before the next timeout or
+                    request, or never. Messages on a connection may still be late.
+                    These two options reach deep violations sooner, but can miss others: the
+                    verdict is never "holds", and a shorter schedule may exist.
   --threads N       the number of threads (default: one for each core); changes only the time taken
   --no-symmetry     keeps states apart that differ only by swapping nodes that receive no requests
   --no-reduction    keeps states apart that differ only in details that no longer matter, or in
@@ -75,7 +85,8 @@ const HELP: &str = r#"  --property WORD   checks only this property from the lis
                     depth counts states, including the initial one. property, length and script are
                     null if nothing is violated. scenario replays the script, and duplicates any
                     message that is delivered more than once.
-                    "shortest": false is added if the search for the shortest schedule hit a bound.
+                    "shortest": false is added if the search for the shortest schedule hit a bound,
+                    or left out schedules.
                     With --can-choose, "holds" means reachable, "violated" means unreachable, and
                     "stopped" means not reached within the bounds.
                     If no schedule is found, the scenario's unsearched features are listed:
@@ -104,6 +115,7 @@ Exit status: 0 nothing was found; 1 a property is violated or the goal is unreac
 #[derive(Default)]
 struct CheckArgs {
     bounds: Bounds,
+    limits: ScheduleLimits,
     threads: Option<usize>,
     file: Option<OsString>,
     /// The values of `--property`.
@@ -150,6 +162,8 @@ fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
                 let option = format!("--{option}");
                 bound(&mut args.bounds, &option, &VERB, arguments)?;
             }
+            Long("max-timeouts") => args.limits.max_timeouts = Some(VERB.number("--max-timeouts", arguments)?),
+            Long("no-late-messages") => args.limits.no_late_messages = true,
             Long("threads") => args.threads = Some(threads::parse(&VERB, arguments)?),
             Long("goal") => args.seeks_expectations = true,
             Long("duel") => args.duel = true,
@@ -250,9 +264,9 @@ impl CheckArgs {
         };
         let allow = scenario.settings.allow;
         let omissions = || Session::new(scenario.clone()).omissions(CheckFrom::Start, questions, allow);
-        let found = found.with_omissions(Wording::with_keywords(P::NAME), omissions);
+        let found = found.with_omissions(Wording::with_keywords(P::NAME), omissions).with_limits(self.limits);
         let advice = if found.is_cut_short() { MANY_MACHINES } else { "" };
-        found.with_remark(&symmetry(order)).with_remark(&allowed(scenario)).with_remark(advice)
+        found.with_remark(&symmetry(order)).with_remark(&allowed(scenario, self.limits)).with_remark(advice)
     }
 
     /// Returns the properties or the goal that the options select. Fails if they do not apply to this protocol.
@@ -276,6 +290,9 @@ impl CheckArgs {
         if self.seeks_expectations && (self.duel || self.goal.is_some() || !self.questions.is_empty()) {
             return Err(VERB.failure("--goal cannot be combined with --property, --can-choose or --duel."));
         }
+        if !self.limits.allow_all() && (self.seeks_expectations || self.duel || self.goal.is_some()) {
+            return Err(VERB.failure(LIMITED_GOAL));
+        }
         match (self.duel, &self.goal, self.questions.is_empty()) {
             (true, Some(_), _) | (true, _, false) => {
                 Err(VERB.failure("--duel cannot be combined with --property or --can-choose."))
@@ -286,8 +303,9 @@ impl CheckArgs {
         }
     }
 
-    /// Applies `--no-symmetry` and `--no-reduction`.
+    /// Applies the limits on schedules, `--no-symmetry` and `--no-reduction`.
     fn configure<P: ScenarioProtocol>(&self, model: Cluster<P>) -> Cluster<P> {
+        let model = model.with_limits(self.limits);
         let model = if self.without_symmetry { model.without_symmetry() } else { model };
         if self.unreduced { model.unreduced() } else { model }
     }
@@ -314,6 +332,9 @@ fn never_decides(scenario: &Scenario) -> Result<CliSearchReport, CliError> {
 }
 
 const TWO_QUESTIONS: &str = "--can-choose and --property cannot be combined.";
+
+const LIMITED_GOAL: &str =
+    "--max-timeouts and --no-late-messages cannot be combined with --goal, --can-choose or --duel.";
 
 fn value_of(text: &str) -> Result<node::Value, CliError> {
     let no_value =
@@ -372,20 +393,28 @@ const MANY_MACHINES: &str =
 const ELECTED: &str = "An oracle picks the leader: at any time it may name any leader to any server.\n";
 
 /// Describes the requests and faults that the search allowed.
-fn allowed(scenario: &Scenario) -> String {
+fn allowed(scenario: &Scenario, limits: ScheduleLimits) -> String {
     let SearchBudget { ballots, crashes, wipes, breaks } = scenario.allowance();
     let is_connected = scenario.settings.protocol.has_connections();
-    let network = match is_connected {
-        false => "any loss, delay and duplication".to_owned(),
-        true => format!("connection breaks: {breaks}; any delay, and any loss and duplication outside connections"),
+    let network = match (is_connected, limits.no_late_messages) {
+        (false, false) => "any loss, delay and duplication".to_owned(),
+        (false, true) => "any loss; delay and duplication until the next timeout or request".to_owned(),
+        (true, false) => {
+            format!("connection breaks: {breaks}; any delay, and any loss and duplication outside connections")
+        }
+        (true, true) => format!(
+            "connection breaks: {breaks}; any delay on connections; outside them, any loss, and delay and duplication \
+             until the next timeout or request"
+        ),
     };
+    let timeouts = limits.max_timeouts.map_or_else(String::new, |max| format!("timeouts: {max}; "));
     let begun = ballots_name(scenario.settings.protocol);
     let elected = if is_connected { ELECTED } else { "" };
     let requests: Vec<String> =
         scenario.requests().iter().map(|(node, value)| format!("{node} {}", quoted(value.as_str()))).collect();
     let requests = if requests.is_empty() { "nothing".to_owned() } else { requests.join(", ") };
     format!(
-        "Allowed: proposing {requests}; {begun}: {ballots}; crashes: {crashes}; wiped disks: {wipes}; {network}.\n{elected}"
+        "Allowed: proposing {requests}; {begun}: {ballots}; crashes: {crashes}; wiped disks: {wipes}; {timeouts}{network}.\n{elected}"
     )
 }
 

@@ -7,7 +7,7 @@ use super::report::counted;
 use super::verb::Verb;
 use lexopt::Parser;
 use paxos_playground::engine::search::{
-    Bound, Bounds, Claim, Coverage, Model, Search, SearchVerdict, SharedModel, collision_chance,
+    Bound, Bounds, Claim, Coverage, Model, ScheduleLimits, Search, SearchVerdict, SharedModel, collision_chance,
 };
 use paxos_playground::i18n::omission::Wording;
 use paxos_playground::session::Omission;
@@ -48,6 +48,9 @@ pub struct CliSearchReport {
     not_searched: Vec<OmissionReport>,
     #[serde(skip)]
     bound: Option<Bound>,
+    /// Whether [`ScheduleLimits`] left out schedules.
+    #[serde(skip)]
+    is_limited: bool,
     /// Whether the user pressed Ctrl-C.
     #[serde(skip)]
     cancelled: bool,
@@ -169,6 +172,7 @@ fn build_report<M: Model>(
         cycle: None,
         not_searched: Vec::new(),
         bound,
+        is_limited: false,
         cancelled,
         shortest: None,
         ends: (terminal, dead_ends),
@@ -199,6 +203,7 @@ impl CliSearchReport {
             cycle: Some(cycle),
             not_searched: Vec::new(),
             bound: None,
+            is_limited: false,
             cancelled: false,
             shortest: None,
             ends: (0, 0),
@@ -241,6 +246,28 @@ impl CliSearchReport {
         self
     }
 
+    /// Weakens the verdict of a search that tried only the schedules within these limits.
+    pub fn with_limits(mut self, limits: ScheduleLimits) -> Self {
+        if limits.allow_all() {
+            return self;
+        }
+        if self.script.is_some() {
+            return Self { shortest: Some(false), is_limited: true, ..self };
+        }
+        if self.verdict == "holds" {
+            self.verdict = "holds-within";
+        }
+        if let Some(max) = limits.max_timeouts {
+            let text = format!("schedules with more than {}", counted(max.into(), "timeout"));
+            self.not_searched.push(OmissionReport { kind: "timeouts", text });
+        }
+        if limits.no_late_messages {
+            let text = "messages that arrive after the next timeout or request".to_owned();
+            self.not_searched.push(OmissionReport { kind: "late-messages", text });
+        }
+        self
+    }
+
     pub fn print(&self, json: bool) -> Result<CliOutcome, CliError> {
         match json {
             true => output::print_object(self)?,
@@ -268,6 +295,7 @@ impl CliSearchReport {
         let after = |script: &[String]| {
             let steps = (1..).zip(script).map(|(number, step)| format!("{number:>4}  {step}\n")).collect::<String>();
             let note = match self.shortest {
+                _ if self.is_limited => "the shortest of the schedules searched",
                 Some(false) => "the search for the shortest schedule did not finish",
                 _ => "the shortest schedule",
             };

@@ -8,7 +8,7 @@
 //! [`Cluster`] models a [`World`](crate::engine::world::World) of any protocol, with the same steps as the simulator. A
 //! [`Question`] selects a property to check. The model merges states that differ only in the ids of symmetric nodes or
 //! in irrelevant data. Both reductions preserve the length of the shortest counterexample. [`Saturated`] merges
-//! many more states of a log, but loses that length.
+//! many more states of a log, but loses that length. [`ScheduleLimits`] leave schedules out, to reach deep violations.
 //!
 //! [`spec`] models Lamport's specification, so that the checker's results can be compared with TLC's.
 
@@ -21,7 +21,8 @@ mod visited;
 
 pub use breadth_first::{Bound, Bounds, Coverage, Search, SearchVerdict};
 pub use cluster::{
-    Cluster, MAX_QUESTIONS, MAX_REQUESTS, Move, PackedState, Question, Saturated, SearchBudget, ThreadSafe,
+    Cluster, MAX_QUESTIONS, MAX_REQUESTS, Move, PackedState, Question, Saturated, ScheduleLimits, SearchBudget,
+    ThreadSafe,
 };
 pub(crate) use cluster::{GoalCondition, GoalModel, StateDetail};
 pub use fingerprint::{Fingerprint, collision_chance, mix};

@@ -7,6 +7,7 @@
 
 mod abstraction;
 mod goal;
+mod limits;
 mod liveness;
 mod local;
 mod normalize;
@@ -23,6 +24,7 @@ mod symmetry;
 mod tests;
 
 pub(crate) use self::goal::{GoalCondition, GoalModel, StateDetail};
+pub use self::limits::ScheduleLimits;
 use self::liveness::LivenessProbe;
 use self::local::{OrUnstored, Tables};
 pub use self::packed_state::PackedState;
@@ -90,6 +92,7 @@ pub struct Cluster<P: Protocol> {
     config: P::Config,
     requests: Vec<(NodeId, P::Request)>,
     allowance: SearchBudget,
+    limits: ScheduleLimits,
     reduced: bool,
     merges_outdated: bool,
     may_permute: bool,
@@ -157,6 +160,7 @@ impl<P: Protocol> Cluster<P> {
             config: start.config().clone(),
             requests,
             allowance,
+            limits: ScheduleLimits::default(),
             reduced: true,
             merges_outdated: true,
             may_permute: true,
@@ -328,7 +332,7 @@ impl<P: Protocol> Model for Cluster<P> {
     }
 
     fn next(&mut self, state: &PackedState, a_move: &Move) -> Option<PackedState> {
-        self.with_write_access(|cluster| cluster.successor(state, a_move))
+        self.with_write_access(|cluster| cluster.limited_successor(state, a_move))
     }
 
     fn fingerprint(&self, state: &PackedState) -> Fingerprint {
@@ -396,7 +400,7 @@ impl<P: ThreadSafe> SharedModel for Cluster<P> {
     }
 
     fn shared_next(&self, state: &PackedState, a_move: &Move) -> Result<Option<PackedState>, NeedsWriteAccess> {
-        self.successor(state, a_move).map_err(|_| NeedsWriteAccess)
+        self.limited_successor(state, a_move).map_err(|_| NeedsWriteAccess)
     }
 
     fn shared_holds(&self, property: usize, state: &PackedState) -> bool {

@@ -15,7 +15,7 @@ pub struct PackedState {
     /// 1. One host state id per node.
     /// 2. The ledger id.
     /// 3. The bit set of pending requests.
-    /// 4. The remaining crashes, wipes and breaks, one byte each.
+    /// 4. The remaining crashes, wipes and breaks, and the timeouts counted so far, one byte each.
     /// 5. The number of ballots started, one byte per node.
     /// 6. The bit set of sent messages.
     words: Box<[u32]>,
@@ -94,6 +94,24 @@ impl PackedState {
 
     pub(super) fn breaks(&self, nodes: usize) -> u8 {
         (self.words[budget_at(nodes)] >> 16) as u8
+    }
+
+    /// Returns the number of timers that have fired, or 0 if the model does not limit it.
+    pub(super) fn timeouts(&self, nodes: usize) -> u8 {
+        (self.words[budget_at(nodes)] >> 24) as u8
+    }
+
+    pub(super) fn with_another_timeout(mut self, nodes: usize) -> Self {
+        let old = self.budget_hash(nodes);
+        self.words[budget_at(nodes)] += 1 << 24;
+        Self { sum: self.sum.wrapping_sub(old).wrapping_add(self.budget_hash(nodes)), ..self }
+    }
+
+    /// Returns this state with no datagram in flight.
+    pub(super) fn without_messages<P: Protocol>(&self, nodes: usize, tables: &Tables<P>) -> Self {
+        let hashes = self.messages(nodes).map(|message| mix(tables.messages.hash(message)));
+        let sum = hashes.fold(self.sum, u64::wrapping_sub);
+        Self { sum, words: self.words[..messages_at(nodes)].into(), ways: self.ways.clone() }
     }
 
     pub(super) fn ways(&self) -> &[u32] {

@@ -24,9 +24,10 @@ pub struct Saturated<P: Protocol> {
 }
 
 impl<P: Protocol> Saturated<P> {
-    /// Returns `None` for a protocol with connections, where an extra message delays the messages behind it.
+    /// Returns `None` for a protocol with connections, where an extra message delays the messages behind it. Also
+    /// returns `None` under [limits](Cluster::with_limits), where a silent step can lose messages or use up a timeout.
     pub fn new(cluster: Cluster<P>) -> Option<Self> {
-        (!P::STREAMS).then(|| Self { abstraction: Abstraction::of(&cluster), cluster })
+        (!P::STREAMS && cluster.limits.allow_all()).then(|| Self { abstraction: Abstraction::of(&cluster), cluster })
     }
 
     #[cfg(test)]

@@ -1,0 +1,102 @@
+//! Repeats the searches in the tables of docs/raft.md. `PAXOS_LONG=1` includes the large ones.
+#![cfg(feature = "cli")]
+
+use crate::common::long::usual_or_long;
+use crate::common::program::{one_object, passing_transcript, run_cli_with};
+use paxos_playground::engine::node::Variant;
+use paxos_playground::protocols::ProtocolName;
+use serde_json::Value;
+
+/// Returns the cells of each row of the table whose header starts with this text.
+fn table(header: &str) -> Vec<Vec<&'static str>> {
+    let lines = include_str!("../docs/raft.md").lines().skip_while(|line| !line.starts_with(header));
+    let rows = lines.skip(2).take_while(|line| line.starts_with('|'));
+    let rows: Vec<_> = rows.map(|row| row.trim_matches('|').split('|').map(str::trim).collect()).collect();
+    assert!(!rows.is_empty(), "{header}");
+    rows
+}
+
+fn code_spans(cell: &str) -> impl Iterator<Item = &str> {
+    cell.split('`').skip(1).step_by(2)
+}
+
+fn number(cell: &str) -> u64 {
+    cell.replace(',', "").parse().unwrap_or_else(|_| panic!("“{cell}” is not a number"))
+}
+
+fn is_quick(states: &str) -> bool {
+    number(states) <= usual_or_long(130_000, u64::MAX)
+}
+
+/// Converts a cell with settings and requests to a scenario. The clients take turns to make the requests.
+fn scenario(cell: &str) -> String {
+    let (requests, settings): (Vec<_>, Vec<_>) =
+        code_spans(cell).partition(|span| span.starts_with(['x', '+', '-', '>']));
+    let clients = settings.iter().find_map(|line| line.strip_prefix("clients ")).map_or(1, number);
+    let propose = |(client, request)| format!("propose c{client} \"{request}\"\n");
+    let requests: String = (1..=clients).cycle().zip(requests).map(propose).collect();
+    format!("paxos 1\nprotocol raft\n{}\n{requests}", settings.join("\n"))
+}
+
+fn check(text: &str, options: &str) -> Value {
+    let arguments: Vec<_> = ["check", "-", "--json"].into_iter().chain(options.split_whitespace()).collect();
+    one_object(&run_cli_with(&arguments, text.as_bytes()).stdout)
+}
+
+#[track_caller]
+fn assert_found(mistake: &str, cell: &str, options: &str, [property, steps, states]: [&str; 3]) {
+    let (mistake, property) = (mistake.trim_matches('`'), property.trim_matches('`'));
+    let found = check(&scenario(&format!("`variant {mistake}`, {cell}")), &format!("{options} --property {property}"));
+    assert_eq!(found["verdict"], "violated", "{mistake}: {found}");
+    assert_eq!([&found["length"], &found["distinct"]], [number(steps), number(states)], "{mistake}");
+    passing_transcript(found["scenario"].as_str().expect("a scenario"));
+}
+
+const COMPLETE: &str = "| mistake | settings and requests | property |";
+const LIMITED: &str = "| mistake | settings and requests | timeouts |";
+
+#[test]
+fn every_mistake_has_a_search_from_the_start() {
+    let rows = [table(COMPLETE), table(LIMITED)].concat();
+    for mistake in Variant::ALL.into_iter().filter(|mistake| ProtocolName::Raft.makes(*mistake)) {
+        assert!(rows.iter().any(|row| row[0].trim_matches('`') == mistake.word()), "{mistake:?}");
+    }
+}
+
+#[test]
+fn searches_of_every_schedule_find_their_mistakes() {
+    for row in table(COMPLETE) {
+        let [mistake, cell, property, steps, states] = row[..] else { panic!("{row:?}") };
+        if is_quick(states) {
+            assert_found(mistake, cell, "", [property, steps, states]);
+        }
+    }
+}
+
+#[test]
+fn limited_searches_find_their_mistakes_and_nothing_without_them() {
+    for row in table(LIMITED) {
+        let [mistake, cell, timeouts, property, steps, states, without] = row[..] else { panic!("{row:?}") };
+        let options = format!("--no-late-messages --max-timeouts {timeouts}");
+        if is_quick(states) {
+            assert_found(mistake, cell, &options, [property, steps, states]);
+        }
+        let (states, depth) = without.split_once(" within ").unwrap_or((without, ""));
+        let depth = depth.strip_suffix(" steps").map_or_else(String::new, |steps| format!("--max-depth {steps}"));
+        if is_quick(states) {
+            let found = check(&scenario(cell), &format!("{options} {depth}"));
+            assert_eq!((&found["verdict"], &found["distinct"]), (&"holds-within".into(), &number(states).into()));
+        }
+    }
+}
+
+#[test]
+fn the_listed_clusters_hold_without_a_mistake() {
+    for row in table("| servers | settings and requests |") {
+        let [servers, cell, states] = row[..] else { panic!("{row:?}") };
+        if is_quick(states) {
+            let found = check(&scenario(&format!("`nodes {servers}`, {cell}")), "");
+            assert_eq!((&found["verdict"], &found["distinct"]), (&"holds".into(), &number(states).into()), "{cell}");
+        }
+    }
+}
