@@ -6,6 +6,7 @@ use crate::drawing::stage::caption::caption_area;
 use crate::drawing::stage::face::face_in_ring;
 use crate::drawing::stage::geometry::{Detail, Ring};
 use crate::drawing::stage::hulls::{hulls, place_labels};
+use crate::drawing::stage::log::slot_label;
 use crate::drawing::stage::marks::{MarksProps, PlacedMark, place_marks};
 use crate::drawing::stage::room::Area;
 use crate::engine::node::{Label, NodeId, Vote};
@@ -14,7 +15,7 @@ use crate::i18n::fill::fill;
 use crate::i18n::naming::shortened;
 use crate::i18n::protocol::message_owner;
 use crate::i18n::stage::StageWords;
-use crate::session::View;
+use crate::session::{MessageContent, View};
 
 /// Returns the boxes of all captions and hull labels, which message labels must avoid.
 pub fn written(ring: &Ring, view: &View, lang: Lang) -> Vec<Area> {
@@ -38,6 +39,11 @@ pub fn captions(ring: &Ring, view: &View, lang: Lang) -> Vec<Area> {
 /// Returns the boxes that the marks and their labels occupy. Message labels must avoid them.
 pub fn taken(props: &MarksProps<'_>) -> Vec<Area> {
     place_marks(props).iter().flat_map(PlacedMark::areas).collect()
+}
+
+/// Returns the label of a message about a slot, with a symbol for a no-op.
+pub fn message_label(slot: u64, content: &MessageContent) -> String {
+    slot_label(slot, content, "∅")
 }
 
 /// Formats a vote, shortening its value to fit `room` pixels.

@@ -58,6 +58,7 @@ pub mod drawing_stage_links {
     pub use crate::drawing::stage::links::{LinkLines as Lines, MAX_NODES_WITH_LINKS as MOST_NODES_DRAWN};
 }
 pub mod drawing_stage_log {
+    pub use crate::compat::drawing::message_label;
     pub use crate::compat::forwards::{
         drawing_stage_log_client_role as client_role, drawing_stage_log_progress as progress,
         drawing_stage_log_server_role as server_role,

@@ -13,6 +13,7 @@ pub const CASES: &[Case] = cases![
     every_lesson_is_open_and_brings_its_panels,
     a_summary_leads_to_exercises_and_remembers_them,
     a_phone_shows_the_console_whole_labels_and_the_stage,
+    the_diagram_of_a_lesson_keeps_its_start_and_its_cursor_in_view,
 ];
 
 const TO_THE_END: &str = "return document.querySelector('.takeaway')
@@ -99,5 +100,21 @@ async fn a_phone_shows_the_console_whole_labels_and_the_stage(fixture: Fixture) 
     page.goto(&fixture.site.url("index.html#course/ex-two-holders")).await?;
     page.find("button", "Hint").await?;
     page.until("the task leaves room for the stage", STAGE_IS_HIGH).await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn the_diagram_of_a_lesson_keeps_its_start_and_its_cursor_in_view(fixture: Fixture) -> Result<()> {
+    const SHOWS_START: &str = "return document.querySelector('.spacetime-scroll').scrollLeft === 0";
+    const SHOWS_CURSOR: &str = "const box = (name) => document.querySelector(name).getBoundingClientRect();
+        const cursor = box('.cursor-line').left;
+        return cursor > box('.spacetime-names').right && cursor < box('.spacetime-scroll').right";
+    let page = visit(&fixture, "#course/many-commands").await?;
+    page.resize(1280, 800).await?;
+    page.until("the lesson ends", TO_THE_END).await?;
+    page.until("the cursor is in view", SHOWS_CURSOR).await?;
+    page.until("the diagram still shows phase 1", SHOWS_START).await?;
+    page.resize(390, 844).await?;
+    page.until("the diagram scrolls", &SHOWS_START.replace("===", ">")).await?;
+    page.until("the cursor is in view again", SHOWS_CURSOR).await?;
     fixture.expect_no_errors(&page).await
 }

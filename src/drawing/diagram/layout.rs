@@ -4,15 +4,15 @@ use super::labels::{LABEL_SIZE, LabelPlacer, Tone, label_of};
 use super::marks::marker;
 use super::time::{LEFT, TimeScale};
 use crate::drawing::draw::{path, px};
-use crate::drawing::hues::{DrawnValue, event_hue};
+use crate::drawing::hues::{DrawnValue, event_hue, stored_hue};
 use crate::drawing::stage::geometry::{Point, Segment};
 use crate::drawing::stage::shapes::is_light;
-use crate::engine::node::{Kind, NodeId};
+use crate::engine::node::NodeId;
 use crate::engine::sim::LossCause;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{loss_word, with_thousands_separators};
-use crate::i18n::protocol::{Outline, kind_style, message_owner};
+use crate::i18n::protocol::{kind_style, message_owner};
 use crate::i18n::spacetime::SpaceTimeWords;
 use crate::session::value_colors::Hue;
 use crate::session::{EventKind, EventView, RunHistory, Sample, TraceView};
@@ -40,9 +40,9 @@ pub enum Ink {
     UnderWay,
     /// The path of a lost message, up to the point of loss.
     Lost,
-    /// The cross for a loss or a refusal.
+    /// The cross for a loss.
     Cross,
-    /// The hollow marker for a promise or a new epoch.
+    /// The hollow marker for a promise, a new epoch or a refusal.
     Hollow,
     /// The filled marker for a vote.
     Filled,
@@ -361,7 +361,7 @@ impl DiagramBuilder<'_> {
         let mut item = |shape, ink| self.items.push((DiagramItem { shape, ink, owner, x, message: Some(id) }, hue));
         match trace.end.as_ref().filter(|end| end.event < self.options.until) {
             Some(end) if end.lost.is_none() => {
-                item(Shape::Path(arrow(way, label.kind)), if is_light(label.kind) { Ink::Thin } else { Ink::Thick });
+                item(Shape::Path(arrow(way)), if is_light(label.kind) { Ink::Thin } else { Ink::Thick });
             }
             Some(end) => {
                 item(Shape::Path(path(&[way.start, way.end], false)), Ink::Lost);
@@ -389,7 +389,8 @@ impl DiagramBuilder<'_> {
         for (index, event) in self.events() {
             self.marks_of(index, &event, &mut marks);
             for (shape, ink, owner, x) in marks.drain(..) {
-                let hue = self.hue_if(matches!(ink, Ink::Filled | Ink::Star), &event);
+                let voted = if ink == Ink::Filled { stored_hue(&event, &self.history.value_colors()) } else { None };
+                let hue = voted.or_else(|| self.hue_if(matches!(ink, Ink::Filled | Ink::Star), &event));
                 self.items.push((DiagramItem { shape, ink, owner, x, message: None }, hue));
             }
         }
@@ -431,11 +432,12 @@ impl DiagramBuilder<'_> {
         let strongest = event.reasons.iter().filter_map(marker).min_by_key(|(rank, ..)| *rank);
         if let Some((_, ink, owner)) = strongest {
             let owner = owner.or_else(|| self.delivered_leader(event)).unwrap_or(node);
-            let shape = match ink {
-                Ink::Star => star(at),
-                Ink::Filled => square(at, 4.5),
-                Ink::Cross => cross(at, 4.0),
-                _ => disc(at, 4.5),
+            let (shape, ink) = match ink {
+                Ink::Star => (star(at), ink),
+                Ink::Filled => (square(at, 4.5), ink),
+                // A refusal looks as on the stage, because a red cross means a fault.
+                Ink::Cross => (disc(at, 6.5) + &cross(at, 2.2), Ink::Hollow),
+                _ => (disc(at, 4.5), ink),
             };
             found.push((Shape::Path(shape), ink, Some(owner), x));
         }
@@ -506,17 +508,14 @@ fn label_positions(at: Point, above_first: bool) -> Vec<Point> {
     if above_first { vec![above, below] } else { vec![below, above] }
 }
 
-/// Returns an arrow that stops just short of the lifeline. A refusal has a cross at its midpoint.
-fn arrow(way: Segment, kind: Kind) -> String {
+/// Returns an arrow that stops just short of the lifeline.
+fn arrow(way: Segment) -> String {
     let length = way.length().max(1.0);
     let (dx, dy) = ((way.end.x - way.start.x) / length, (way.end.y - way.start.y) / length);
     let tip = Point::new(way.end.x - dx * 5.0, way.end.y - dy * 5.0);
     let barb = |side: f64| Point::new(tip.x - dx * 7.0 - dy * 3.5 * side, tip.y - dy * 7.0 + dx * 3.5 * side);
     let mut data = path(&[way.start, tip], false);
     data.push_str(&path(&[barb(1.0), tip, barb(-1.0)], false));
-    if kind_style(kind).outline == Outline::CrossedOctagon {
-        data.push_str(&cross(way.at(0.5), 3.5));
-    }
     data
 }
 

@@ -3,7 +3,7 @@
 use super::bundles::MAX_LABELLED_MESSAGES;
 use super::figure::{Emphasis, Figure, StageText, Stroke};
 use super::geometry::Ring;
-use super::hulls::{Hull, hulls, place_labels};
+use super::hulls::{Hull, fit_label, hulls};
 use super::ladder::{Ladder, MAX_LADDERS};
 use super::node_text::PlacedNode;
 use super::protocol::Faces;
@@ -45,6 +45,13 @@ impl PlacedAnnotations {
     /// Returns the boxes that a label should keep off.
     pub fn obstacles(&self) -> Vec<Area> {
         [self.taken.as_slice(), &self.ties].concat()
+    }
+
+    /// Adds a text on a card, which keeps outlines and links from running through the letters.
+    fn add_label(&mut self, text: StageText, card: Area) {
+        self.quorums.paths.push((Stroke::Card, card.rounded_path(4.0), None));
+        self.quorums.texts.push(StageText { at: card.middle, ..text });
+        self.taken.push(card);
     }
 }
 
@@ -99,26 +106,27 @@ impl Annotations {
     fn place_among(&self, ring: &Ring, tokens: &[Area], lang: Lang) -> PlacedAnnotations {
         let mut placed = PlacedAnnotations { taken: [tokens, &self.captions].concat(), ..PlacedAnnotations::default() };
         for ladder in self.ladders.iter().filter(|_| ring.nodes <= MAX_ANNOTATED_SERVERS) {
-            if let Some((figure, area)) = ladder.place(ring, &placed.taken, &self.colors, lang) {
+            let is_overtaken = ladder.ballot < self.ladders[0].ballot;
+            if let Some((figure, area)) = ladder.place(ring, &placed.taken, is_overtaken, &self.colors, lang) {
                 placed.ladders.push(figure);
                 placed.taken.push(area);
                 placed.ties.extend(area.boxes_to_circle(ring.at(ladder.ballot.node), ring.radius + rings_width(ring)));
             }
         }
+        let with = |chosen: bool| self.hulls.iter().filter(move |hull| hull.chosen.is_some() == chosen);
+        with(true).for_each(|hull| self.label_hull(ring, hull, &mut placed));
         self.ring_shared_servers(ring, lang, &mut placed);
-        for (hull, area) in place_labels(ring, &self.hulls, &mut placed.obstacles()) {
-            placed.taken.push(area);
-            // The background keeps outlines and links from running through the letters.
-            let background = Area { half_height: area.half_height + 1.5, ..area };
-            placed.quorums.paths.push((Stroke::Card, background.rounded_path(4.0), None));
-            let emphasis = if hull.chosen.is_some() { Emphasis::Plain } else { Emphasis::Dim };
-            placed
-                .quorums
-                .texts
-                .push(StageText::new(area.middle, hull.label.clone(), 12.0, emphasis).naming(self.value_of(hull)));
-        }
+        with(false).for_each(|hull| self.label_hull(ring, hull, &mut placed));
         placed.taken.drain(..tokens.len());
         placed
+    }
+
+    fn label_hull(&self, ring: &Ring, hull: &Hull, placed: &mut PlacedAnnotations) {
+        if let Some((label, area)) = fit_label(ring, hull, &self.hulls, &placed.obstacles()) {
+            let emphasis = if hull.chosen.is_some() { Emphasis::Plain } else { Emphasis::Dim };
+            let text = StageText::new(area.middle, label.to_owned(), 12.0, emphasis).naming(self.value_of(hull));
+            placed.add_label(text, Area { half_height: area.half_height + 1.5, ..area });
+        }
     }
 
     fn ring_shared_servers(&self, ring: &Ring, lang: Lang, placed: &mut PlacedAnnotations) {
@@ -130,16 +138,17 @@ impl Annotations {
         let template = [words.one_in_both, words.two_in_both, words.many_in_both][self.shared.len().min(3) - 1];
         let label = fill(template, &[("nodes", &node_list(lang, &self.shared)), ("count", &self.shared.len())]);
         let text = StageText::new(last, label, 12.0, Emphasis::Strong);
-        let taken = placed.obstacles();
-        let spot =
-            |accepts: &dyn Fn(&Area) -> bool| spot_near(ring, last, (text.width() / 2.0 + 2.0, 9.0), &taken, accepts);
+        let (taken, half_size) = (placed.obstacles(), (text.width() / 2.0 + 4.0, 9.0));
+        let framed: Vec<Area> = placed.taken.iter().map(|area| area.padded(4.0)).collect();
         if let Some((area, _)) =
-            spot(&|area| area.has_clear_line_to(last, ring, &placed.taken)).or_else(|| spot(&|_| true))
+            spot_near(ring, last, half_size, &taken, &|area| area.has_clear_line_to(last, ring, &framed))
         {
             placed.ties.extend(area.boxes_to_circle(last, radius));
             placed.quorums.paths.push((Stroke::Shared, area.line_to_circle(last, radius), None));
-            placed.quorums.texts.push(StageText { at: area.middle, ..text });
-            placed.taken.push(area);
+            placed.add_label(text, area);
+        } else if let Some((area, _)) = spot_near(ring, last, half_size, &taken, &|_| true) {
+            // The text names its servers, so it can do without a line.
+            placed.add_label(text, area);
         }
     }
 }

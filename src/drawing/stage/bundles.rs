@@ -1,4 +1,4 @@
-//! Groups the messages that travel together on one link, and places one label beside each group.
+//! Groups the messages that travel together on one link, and keeps a label beside each moving group.
 
 use super::figure::{Emphasis, MIN_FONT_SIZE, StageText};
 use super::geometry::{Detail, Point, Ring, SMALL_STAGE};
@@ -10,6 +10,7 @@ use crate::drawing::hues::DrawnValue;
 use crate::engine::node::Kind;
 use crate::i18n::Lang;
 use crate::i18n::naming::shortened;
+use crate::i18n::protocol::{Outline, kind_style};
 use crate::session::value_colors::ValueColors;
 use crate::session::{MessageView, View};
 
@@ -24,10 +25,10 @@ pub(crate) const OFFSCREEN: Point = Point { x: -9999.0, y: -9999.0 };
 const LINE_HEIGHT: f64 = 13.5;
 /// A label lists at most this many kinds of message below each other.
 const MAX_LISTED_KINDS: usize = 4;
-/// A resting label is nearer to its own messages than to any other by this much.
-const NEARER_BY: f64 = 4.0;
+/// The distances from a moving token at which its label can go.
+const MOVING_GAPS: [f64; 4] = [0.5, 8.0, 16.0, 24.0];
 /// The sides of a token on which a label can go.
-const SIDES: [(f64, f64); 8] =
+pub(super) const SIDES: [(f64, f64); 8] =
     [(1.0, 0.0), (-1.0, 0.0), (0.0, 1.0), (0.0, -1.0), (1.0, 1.0), (-1.0, 1.0), (1.0, -1.0), (-1.0, -1.0)];
 
 /// One or more messages with a common label.
@@ -43,15 +44,41 @@ pub(crate) struct Bundle {
     half_widths: Vec<f64>,
     /// The direction away from the link's centre line.
     outwards: Point,
+    /// Whether other messages travel right next to a member.
+    pub is_crowded: bool,
+    pub(super) importance: Importance,
+}
+
+/// How much a label says about the run, from most to least.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) enum Importance {
+    /// A refusal, or a promise that reports a vote.
+    Decisive,
+    /// A message with a value, or a list of kinds.
+    Informative,
+    Routine,
+}
+
+impl Importance {
+    fn of(message: &MessageView) -> Self {
+        let is_refusal = kind_style(message.name.label.kind).outline == Outline::CrossedOctagon;
+        match &message.content {
+            content if is_refusal || content.reported.is_some() => Self::Decisive,
+            content if content.value.is_some() => Self::Informative,
+            _ => Self::Routine,
+        }
+    }
 }
 
 /// The position of a label.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct LabelSpot {
     /// The offset of the label's centre from the bundle's first message.
-    offset: Point,
+    pub(super) offset: Point,
     /// The number of lines that fit.
     lines: usize,
+    /// The index of the message to which a line ties the label, if any.
+    pub(super) tied_to: Option<usize>,
 }
 
 impl LabelSpot {
@@ -109,6 +136,31 @@ pub(crate) fn bundles(ring: &Ring, view: &View, scope: StageScope, colors: &Valu
     groups.into_iter().map(|members| Bundle::new(members, view, scope, ring, colors, lang)).collect()
 }
 
+/// Like [`bundles`], for messages at rest. A reader now has time to tell them apart, so each kind gets its own label.
+#[inline(never)]
+pub(crate) fn resting_bundles(
+    ring: &Ring,
+    view: &View,
+    scope: StageScope,
+    colors: &ValueColors,
+    lang: Lang,
+) -> Vec<Bundle> {
+    let mut all = Vec::new();
+    for mut bundle in bundles(ring, view, scope, colors, lang) {
+        // In a manual run, the label already has a line for each kind.
+        while let Some(first) = bundle.members.first().filter(|_| !view.manual) {
+            let kind = view.messages[*first].name.label.kind;
+            let members =
+                bundle.members.extract_if(.., |index| view.messages[*index].name.label.kind == kind).collect();
+            all.push(Bundle { is_crowded: bundle.is_crowded, ..Bundle::new(members, view, scope, ring, colors, lang) });
+        }
+        if view.manual {
+            all.push(bundle);
+        }
+    }
+    all
+}
+
 impl Bundle {
     fn new(members: Vec<usize>, view: &View, scope: StageScope, ring: &Ring, colors: &ValueColors, lang: Lang) -> Self {
         let messages: Vec<&MessageView> = members.iter().map(|index| &view.messages[*index]).collect();
@@ -133,7 +185,9 @@ impl Bundle {
         let (from, to) = (ring.at(messages[0].name.from), ring.at(messages[0].name.to));
         let length = from.distance(to).max(1.0);
         let outwards = Point::new((from.y - to.y) / length, (to.x - from.x) / length);
-        Self { members, lines, listed, half_widths, outwards }
+        let least = if listed.is_empty() { Importance::Routine } else { Importance::Informative };
+        let importance = messages.iter().map(|message| Importance::of(message)).fold(least, Importance::min);
+        Self { is_crowded: members.len() > 1, members, lines, listed, half_widths, outwards, importance }
     }
 
     /// Returns the ID of the message that a click on a line selects. Clicks select the line's messages in turn,
@@ -154,39 +208,41 @@ impl Bundle {
         self.lines.iter().enumerate().filter_map(placed).collect()
     }
 
-    fn area(&self, token: Point, LabelSpot { offset, lines }: LabelSpot) -> Area {
+    pub(super) fn area(&self, token: Point, LabelSpot { offset, lines, .. }: LabelSpot) -> Area {
         let middle = Point::new(token.x + offset.x, token.y + offset.y);
         Area::new(middle, self.half_widths[lines - 1], lines as f64 * LINE_HEIGHT / 2.0)
     }
 
-    /// Whether a reader would take a label in this box to be about the bundle, rather than about another message.
-    fn owns(&self, area: &Area, tokens: &[Area]) -> bool {
-        // A label that spans several tokens belongs to the one at its centre.
-        let remoteness = |token: &Area| area.distance(token.middle) + area.middle.distance(token.middle) / 4.0;
-        let own = self.members.iter().map(|index| remoteness(&tokens[*index])).fold(f64::INFINITY, f64::min);
-        let mut others = tokens.iter().enumerate().filter(|(index, _)| !self.members.contains(index));
-        others.all(|(_, token)| remoteness(token) >= own + NEARER_BY)
-    }
-
-    /// Finds room for this many lines next to any member, preferably close by and on the outer side of the link.
-    fn free_spot(&self, tokens: &[Area], lines: usize, fits: &dyn Fn(&Area) -> bool) -> Option<LabelSpot> {
+    /// Finds room for this many lines at one of the `gaps` and `sides` of any member, preferably close by and on the
+    /// outer side of the link. `rate` takes a spot and that member. It returns an extra cost and the final spot, if the
+    /// label fits.
+    pub(super) fn best_spot(
+        &self,
+        tokens: &[Area],
+        lines: usize,
+        (gaps, sides): (&[f64], &[(f64, f64)]),
+        rate: &dyn Fn(LabelSpot, usize) -> Option<(f64, LabelSpot)>,
+    ) -> Option<LabelSpot> {
         let first = tokens[self.members[0]].middle;
         let (half_width, half_height) = (self.half_widths[lines - 1], lines as f64 * LINE_HEIGHT / 2.0);
         let mut best: Option<(f64, LabelSpot)> = None;
-        for gap in [0.5, 8.0, 16.0, 24.0] {
-            for token in self.members.iter().map(|index| tokens[*index]) {
-                for (x, y) in SIDES {
-                    let is_corner = x != 0.0 && y != 0.0;
+        for &gap in gaps {
+            for (member, token) in self.members.iter().map(|index| (*index, tokens[*index])) {
+                for &(x, y) in sides {
+                    let is_corner = x.abs() + y.abs() >= 2.0;
                     let reach = token.half_width + gap;
                     let offset = Point::new(
                         token.middle.x - first.x + x * (half_width + if is_corner { gap - 4.0 } else { reach }),
                         token.middle.y - first.y + y * (half_height + reach),
                     );
                     let outwards = x * self.outwards.x + y * self.outwards.y;
-                    let cost = gap / 4.0 - if is_corner { outwards * 0.4 } else { outwards };
-                    let spot = LabelSpot { offset, lines };
-                    if best.is_none_or(|(least, _)| cost < least) && fits(&self.area(first, spot)) {
-                        best = Some((cost, spot));
+                    let cost = gap / 4.0 - if x != 0.0 && y != 0.0 { outwards * 0.4 } else { outwards };
+                    let beats = |cost: f64| best.is_none_or(|(least, _)| cost < least);
+                    if beats(cost)
+                        && let Some((extra, spot)) = rate(LabelSpot { offset, lines, tied_to: None }, member)
+                        && beats(cost + extra)
+                    {
+                        best = Some((cost + extra, spot));
                     }
                 }
             }
@@ -245,26 +301,8 @@ fn kinds_text(kinds: &[(Kind, usize)], messages: &[&MessageView], ring: &Ring, l
     }
 }
 
-/// Places each bundle's label, given the box of each resting message's token. A label loses its lines, from the last
-/// to the first, rather than cover anything or seem to belong to another message.
-pub(crate) fn resting_spots(
-    ring: &Ring,
-    bundles: &[Bundle],
-    tokens: &[Area],
-    taken: &[Area],
-) -> Vec<Option<LabelSpot>> {
-    let mut taken = [tokens, taken].concat();
-    let place = |bundle: &Bundle| {
-        let fits = |area: &Area| area.is_free(ring, &taken) && bundle.owns(area, tokens);
-        let spot = (1..=bundle.lines.len()).rev().find_map(|lines| bundle.free_spot(tokens, lines, &fits))?;
-        taken.push(bundle.area(tokens[bundle.members[0]].middle, spot));
-        Some(spot)
-    };
-    bundles.iter().map(place).collect()
-}
-
-/// Like [`resting_spots`], for moving messages. Their motion shows which label is whose, so a label keeps its spot
-/// while that is free and does not jump about.
+/// Places each bundle's label, given the box of each moving message's token. Their motion shows which label is whose,
+/// so a label keeps its spot while that is free and does not jump about.
 pub(crate) fn update_moving_spots(
     ring: &Ring,
     bundles: &[Bundle],
@@ -277,8 +315,10 @@ pub(crate) fn update_moving_spots(
         let token = tokens[bundle.members[0]].middle;
         let is_free = |area: &Area| area.is_free(ring, &taken);
         let kept = spot.filter(|spot| spot.lines <= bundle.lines.len() && is_free(&bundle.area(token, *spot)));
+        let rate = |spot, _| is_free(&bundle.area(token, spot)).then_some((0.0, spot));
         *spot = (1..=bundle.lines.len()).rev().find_map(|lines| {
-            kept.filter(|kept| kept.lines == lines).or_else(|| bundle.free_spot(tokens, lines, &is_free))
+            kept.filter(|kept| kept.lines == lines)
+                .or_else(|| bundle.best_spot(tokens, lines, (&MOVING_GAPS, &SIDES), &rate))
         });
         taken.extend(spot.map(|spot| bundle.area(token, spot)));
     }

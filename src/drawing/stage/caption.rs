@@ -49,7 +49,13 @@ pub fn caption_area<'a>(role: &'a RoleCaption, site: &NodePlacement) -> (&'a str
     let is_in_column = radius <= LARGEST_CLIENT_RADIUS && direction.y > 0.0;
     let (font_size, gap) = (caption_size(detail), gap(if is_in_column { Detail::Brief } else { detail }));
     // A lone symbol gets less padding.
-    let padding = |text: &str| if text == role.sign && !text.starts_with('“') { 4.0 } else { 8.0 };
+    let padding = |text: &str| {
+        if text == role.sign && !text.starts_with(|first: char| first == '“' || first.is_ascii_alphabetic()) {
+            4.0
+        } else {
+            8.0
+        }
+    };
     let half = |text: &str| text_width(text, font_size) / 2.0 + padding(text);
     let fits = |text: &&&String| 2.0 * half(text) <= site.caption_room;
     let texts = [&role.text, &role.short, &role.sign];

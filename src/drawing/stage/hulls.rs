@@ -22,6 +22,8 @@ pub struct Hull {
     pub members: Vec<NodeId>,
     /// Empty if the hull has no label.
     pub label: String,
+    /// The form of the label for a crowded stage. Empty if there is none.
+    short_label: String,
     /// The CSS class.
     pub class: &'static str,
     /// The owner of the quorum's ballot.
@@ -35,10 +37,28 @@ pub struct Hull {
     reach: f64,
 }
 
+impl Hull {
+    fn side(members: Vec<NodeId>, label: String) -> Self {
+        let (short_label, clients) = (String::new(), Vec::new());
+        Self {
+            members,
+            label,
+            short_label,
+            class: "side",
+            owner: None,
+            ballot: None,
+            chosen: None,
+            clients,
+            reach: SIDE_REACH,
+        }
+    }
+}
+
 /// Returns the hulls of a view's partition sides and quorums, in drawing order.
 #[inline(never)]
 pub fn hulls(view: &View, lang: Lang) -> Vec<Hull> {
     let mut all = sides(view, lang);
+    all.extend(lone_clients(view, lang));
     all.extend(quorums(view, lang));
     all
 }
@@ -73,11 +93,23 @@ fn sides(view: &View, lang: Lang) -> Vec<Hull> {
         } else {
             String::new()
         };
-        let clients = with_clients.into_iter().flatten().copied().filter(|id| id.is_client()).collect();
-        let (members, reach) = (group.clone(), SIDE_REACH);
-        Hull { members, label, class: "side", owner: None, ballot: None, chosen: None, clients, reach }
+        let clients: Vec<NodeId> = with_clients.into_iter().flatten().copied().filter(|id| id.is_client()).collect();
+        let short_label = match clients.len() {
+            1..MAX_NAMED_MEMBERS => {
+                fill(ChoiceWords::of(lang).side_with_short, &[("nodes", &node_list(lang, &clients))])
+            }
+            _ => String::new(),
+        };
+        Hull { short_label, clients, ..Hull::side(group.clone(), label) }
     };
     groups.iter().map(&mut side).collect()
+}
+
+/// Returns a side for each client that is cut off from everybody, unless there are many.
+fn lone_clients(view: &View, lang: Lang) -> Vec<Hull> {
+    let lone = view.groups.iter().filter(|group| matches!(group[..], [id] if id.is_client()));
+    let side = |group: &Vec<NodeId>| Hull::side(group.clone(), StageWords::of(lang).alone.to_owned());
+    if lone.clone().count() > MAX_NAMED_MEMBERS { Vec::new() } else { lone.map(side).collect() }
 }
 
 fn quorums(view: &View, lang: Lang) -> Vec<Hull> {
@@ -98,19 +130,20 @@ fn quorums(view: &View, lang: Lang) -> Vec<Hull> {
         .map(|quorum| {
             let (have, total) = (quorum.members.len(), quorum.voter_count);
             let chosen = if quorum.votes { chosen.next() } else { None };
-            let label = match chosen {
+            let [label, short_label] = match chosen {
                 Some(chosen) => {
                     let value = shortened(&entry_name(lang, &chosen.vote.value), 14);
                     let gaps: [(&str, &dyn std::fmt::Display); 4] =
                         [("have", &have), ("total", &total), ("value", &value), ("ballot", &quorum.ballot)];
-                    fill(words.quorum_voted, &gaps)
+                    [words.quorum_voted, ChoiceWords::of(lang).chose].map(|template| fill(template, &gaps))
                 }
-                None => with_protocol!(view.protocol, P => <P as Faces>::quorum_label(quorum, lang)),
+                None => [with_protocol!(view.protocol, P => <P as Faces>::quorum_label(quorum, lang)), String::new()],
             };
             let class = if quorum.votes { "quorum is-votes" } else { "quorum is-promises" };
             Hull {
                 members: quorum.members.clone(),
                 label,
+                short_label,
                 class,
                 owner: Some(quorum.ballot.node),
                 ballot: Some(quorum.ballot),
@@ -123,7 +156,12 @@ fn quorums(view: &View, lang: Lang) -> Vec<Hull> {
     // A choice is final, but a leader can no longer count on servers that it is cut off from.
     let is_cut = |one, other| [(one, other), (other, one)].iter().any(|link| view.cuts.binary_search(link).is_ok());
     let is_split = |hull: &Hull| hull.owner.is_some_and(|owner| hull.members.iter().any(|id| is_cut(owner, *id)));
-    found.retain(|hull| hull.chosen.is_some() || !is_split(hull));
+    // Nor can a proposer count on a server that has since promised a higher ballot.
+    let is_overtaken = |hull: &Hull| {
+        view.log.is_none()
+            && view.nodes.iter().any(|node| hull.members.contains(&node.id) && node.disk_promised > hull.ballot)
+    };
+    found.retain(|hull| hull.chosen.is_some() || !is_split(hull) && !is_overtaken(hull));
     // More than three hulls would hide each other, so keep only the latest.
     let surplus = found.len().saturating_sub(3);
     found.drain(..surplus);
@@ -157,9 +195,16 @@ pub(crate) fn outlines(ring: &Ring, of: &Hull) -> Vec<(String, f64)> {
     [outline(ring, of), (arms, 2.0 * arm_radius(ring))].into_iter().filter(|(data, _)| !data.is_empty()).collect()
 }
 
+/// Returns the straight parts of a hull's outline.
+pub(super) fn edges(ring: &Ring, of: &Hull) -> Vec<Segment> {
+    let corners = hull(&of.members.iter().map(|node| ring.at(*node)).collect::<Vec<_>>());
+    let edge = |(start, end): (&Point, &Point)| Segment { start: *start, end: *end }.shifted(-outline_radius(ring, of));
+    corners.iter().zip(corners.iter().cycle().skip(1)).map(edge).collect()
+}
+
 /// Returns the corners of each client's arm, which ends at the nearest server of its side that it can reach without
-/// touching another side. Neighbours that reach the same server share a triangle, because two arms would look like
-/// fingers.
+/// touching another side, or else at a client that has an arm. Neighbours that reach the same server share a triangle,
+/// because two arms would look like fingers.
 #[inline(never)]
 fn arms(ring: &Ring, of: &Hull) -> Vec<Vec<Point>> {
     const SAMPLES: u8 = 16;
@@ -172,16 +217,25 @@ fn arms(ring: &Ring, of: &Hull) -> Vec<Vec<Point>> {
         let mut samples = (0..SAMPLES).map(|step| start.towards(end, f64::from(step) / f64::from(SAMPLES)));
         samples.all(|at| others.iter().all(|(place, least)| place.distance(at) >= *least))
     };
-    let mut arms: Vec<Vec<Point>> = Vec::new();
+    let nearest = |client: Point, ends: &[Point]| {
+        let reachable = ends.iter().copied().filter(|end| is_clear(client, *end));
+        reachable.min_by(|one, other| one.distance(client).total_cmp(&other.distance(client)))
+    };
+    let (mut arms, mut blocked) = (Vec::<Vec<Point>>::new(), Vec::new());
     for &client in clients {
-        let reachable = servers.iter().copied().filter(|server| is_clear(client, *server));
-        let Some(end) = reachable.min_by(|one, other| one.distance(client).total_cmp(&other.distance(client))) else {
-            // An outline around only some of the clients would put the others on the wrong side.
-            return Vec::new();
+        let Some(end) = nearest(client, servers) else {
+            blocked.push(client);
+            continue;
         };
         let neighbour = arms.last().filter(|arm| arm[1] == end).map(|arm| arm[0]);
         let neighbour = neighbour.filter(|at| is_clear(*at, client) && is_clear(at.towards(client, 0.5), end));
         arms.push([client, end].into_iter().chain(neighbour).collect());
+    }
+    let joined: Vec<Point> = arms.iter().map(|arm| arm[0]).collect();
+    for client in blocked {
+        // An outline around only some of the clients would put the others on the wrong side.
+        let Some(end) = nearest(client, &joined) else { return Vec::new() };
+        arms.push(vec![client, end]);
     }
     arms
 }
@@ -193,19 +247,36 @@ fn arm_radius(ring: &Ring) -> f64 {
 
 /// Returns the distance from the members' centres to the hull's outline.
 fn outline_radius(ring: &Ring, of: &Hull) -> f64 {
+    if of.members.iter().all(|id| id.is_client()) {
+        return arm_radius(ring);
+    }
     ring.radius + if ring.detail == Detail::Full { of.reach } else { of.reach * 0.4 }
 }
 
 /// Positions the hull labels that fit, and adds their boxes to `taken`.
 pub fn place_labels<'a>(ring: &Ring, hulls: &'a [Hull], taken: &mut Vec<Area>) -> Vec<(&'a Hull, Area)> {
     let spot = |of: &'a Hull| {
-        let area = label_spot(ring, of, hulls, taken)?;
+        let area = label_spot(ring, of, &of.label, hulls, taken)?.0;
         taken.push(area);
         Some((of, area))
     };
     // Labels of chosen values get the best positions.
     let with = |chosen: bool| hulls.iter().filter(move |hull| hull.chosen.is_some() == chosen);
-    with(true).chain(with(false)).filter(|hull| !hull.label.is_empty()).filter_map(spot).collect()
+    with(true).chain(with(false)).filter_map(spot).collect()
+}
+
+/// Returns the longest form of a hull's label that fits, and its box. A position that is [`astray`] is the last resort.
+#[cfg_attr(not(any(feature = "page", feature = "export")), allow(dead_code, reason = "nothing draws a stage"))]
+pub(super) fn fit_label<'a>(ring: &Ring, of: &'a Hull, all: &[Hull], taken: &[Area]) -> Option<(&'a str, Area)> {
+    let mut last_resort = None;
+    for text in [&of.label, &of.short_label] {
+        match label_spot(ring, of, text, all, taken) {
+            Some((area, false)) => return Some((text, area)),
+            Some((area, true)) => last_resort = Some((text.as_str(), area)),
+            None => {}
+        }
+    }
+    last_resort
 }
 
 /// Half the height of a label.
@@ -217,11 +288,14 @@ const LABEL_GAP: f64 = 5.0;
 /// The horizontal padding of a label.
 const LABEL_MARGIN: f64 = 6.0;
 
-/// Returns a label's box at its preferred position, or at the nearest free position along the hull's outline. Returns
-/// `None` if no position is free. A position on another of `all` quorums is the last resort.
-fn label_spot(ring: &Ring, of: &Hull, all: &[Hull], taken: &[Area]) -> Option<Area> {
+/// Returns a label's box at its preferred position, or at the nearest free position along the hull's outline, and
+/// whether it is [`astray`]. Returns `None` if no position is free.
+fn label_spot(ring: &Ring, of: &Hull, text: &str, all: &[Hull], taken: &[Area]) -> Option<(Area, bool)> {
+    if text.is_empty() {
+        return None;
+    }
     let places: Vec<Point> = of.members.iter().map(|node| ring.at(*node)).collect();
-    let half_width = text_width(&of.label, 12.0) / 2.0 + LABEL_MARGIN;
+    let half_width = text_width(text, 12.0) / 2.0 + LABEL_MARGIN;
     let wanted = if of.class == "side" {
         side_label_position(ring, &places, half_width)
     } else {
@@ -229,47 +303,71 @@ fn label_spot(ring: &Ring, of: &Hull, all: &[Hull], taken: &[Area]) -> Option<Ar
     };
     let mut spots = positions_along_outline(&places, outline_radius(ring, of), half_width);
     spots.push(wanted);
-    let areas = spots.into_iter().map(|at| Area::new(at, half_width, HALF_HEIGHT));
-    let own = band(ring, of);
-    let others: Vec<_> =
-        all.iter().filter(|hull| hull.ballot.is_some() && *hull != of).map(|hull| band(ring, hull)).collect();
+    let areas = spots.into_iter().map(|at| Area::new(at, half_width, HALF_HEIGHT).moved_inside(ring));
+    let is_astray = astray(ring, of, all);
     let cost = |area: &Area| {
-        let is_astray = others.iter().any(|covers| covers(area.middle)) && !own(area.middle);
-        area.middle.distance(wanted) + area.traffic_cost(ring) + if is_astray { ring.width + ring.height } else { 0.0 }
+        area.middle.distance(wanted)
+            + area.traffic_cost(ring)
+            + if is_astray(area) { ring.width + ring.height } else { 0.0 }
     };
     let is_free =
         |area: &Area| area.is_free(ring, &[]) && !taken.iter().any(|other| other.meets(&area.padded(LABEL_GAP)));
     let is_on_other_side = other_sides(ring, of, all);
     let free = areas.filter(is_free).filter(|area| !is_on_other_side(area)).map(|area| (cost(&area), area));
-    free.min_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, area)| area)
+    free.min_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, area)| (area, is_astray(&area)))
+}
+
+/// Returns a test of whether a label would seem to name another hull, or a server outside its quorum.
+fn astray<'a>(ring: &'a Ring, of: &'a Hull, all: &[Hull]) -> impl Fn(&Area) -> bool + use<'a> {
+    /// A label that is nearer to a server's edge seems to touch its rings.
+    const TOUCHING: f64 = 22.0;
+    let (own, is_quorum) = (band(ring, of), of.class != "side");
+    let others = all.iter().filter(|hull| *hull != of && (is_quorum || hull.class != "side"));
+    let others: Vec<_> = others.map(|hull| band(ring, hull)).collect();
+    move |area| {
+        let touches = |server: NodeId| area.distance(ring.at(server)) < ring.radius + TOUCHING;
+        others.iter().any(|covers| covers(area.middle)) && !(is_quorum && own(area.middle))
+            || is_quorum && NodeId::all(ring.nodes).any(|server| touches(server) && !of.members.contains(&server))
+    }
 }
 
 /// Returns a test of whether a point lies on the band along a hull's outline.
 fn band(ring: &Ring, of: &Hull) -> impl Fn(Point) -> bool + use<> {
     let places: Vec<Point> = of.members.iter().map(|node| ring.at(*node)).collect();
     let (corners, reach) = (hull(&places), outline_radius(ring, of));
-    move |at| is_near_edge(&corners, reach, at)
+    move |at| distance_to_edge(&corners, at) < reach
 }
 
-/// Returns a test of whether a label lies on one of `all` sides other than its own, where "this side" would be wrong.
+/// Returns a test of whether the label of a side lies on or near another of `all` sides, and would seem to name that.
 fn other_sides(ring: &Ring, of: &Hull, all: &[Hull]) -> impl Fn(&Area) -> bool + use<> {
-    let sides = all.iter().filter(|hull| !of.clients.is_empty() && hull.ballot.is_none() && *hull != of);
-    let (sides, radius): (Vec<_>, _) =
-        (sides.map(|side| (band(ring, side), arms(ring, side))).collect(), arm_radius(ring));
+    /// A label is nearer to its own side than to any other by this much.
+    const NEARER_BY: f64 = 10.0;
+    let (mut own, mut others) = (Vec::new(), Vec::new());
+    for side in all.iter().filter(|hull| of.class == "side" && hull.class == "side") {
+        let shapes = if side == of { &mut own } else { &mut others };
+        let places: Vec<Point> = side.members.iter().map(|node| ring.at(*node)).collect();
+        shapes.push((hull(&places), outline_radius(ring, side)));
+        shapes.extend(arms(ring, side).into_iter().map(|arm| (arm, arm_radius(ring))));
+    }
     move |area| {
-        let points = [-1.0, 0.0, 1.0].map(|part| Point::new(area.middle.x + part * area.half_width, area.middle.y));
-        sides.iter().any(|(covers, arms)| {
-            points.iter().any(|at| covers(*at) || arms.iter().any(|arm| is_near_edge(arm, radius, *at)))
-        })
+        let gap = |shapes: &[(Vec<Point>, f64)]| {
+            let points = [-1.0, -0.5, 0.0, 0.5, 1.0]
+                .map(|part| Point::new(area.middle.x + part * area.half_width, area.middle.y));
+            let gaps =
+                shapes.iter().flat_map(|(corners, reach)| points.map(|at| distance_to_edge(corners, at) - reach));
+            gaps.fold(f64::INFINITY, f64::min)
+        };
+        !others.is_empty() && gap(&others) < gap(&own).max(0.0) + NEARER_BY
     }
 }
 
-fn is_near_edge(corners: &[Point], reach: f64, at: Point) -> bool {
-    corners.iter().zip(corners.iter().cycle().skip(1)).any(|(start, end)| {
+fn distance_to_edge(corners: &[Point], at: Point) -> f64 {
+    let distances = corners.iter().zip(corners.iter().cycle().skip(1)).map(|(start, end)| {
         let (x, y) = (end.x - start.x, end.y - start.y);
         let part = ((at.x - start.x) * x + (at.y - start.y) * y) / (x * x + y * y).max(1.0);
-        start.towards(*end, part.clamp(0.0, 1.0)).distance(at) < reach
-    })
+        start.towards(*end, part.clamp(0.0, 1.0)).distance(at)
+    });
+    distances.fold(f64::INFINITY, f64::min)
 }
 
 /// Returns the preferred position of a partition side's label, next to the caption of its outermost node.
@@ -336,6 +434,7 @@ mod tests {
         Hull {
             members,
             label: "3 of 5 promised 1.n1".to_owned(),
+            short_label: String::new(),
             class: "quorum is-promises",
             owner: None,
             ballot: None,
@@ -343,6 +442,10 @@ mod tests {
             clients: Vec::new(),
             reach: 12.0,
         }
+    }
+
+    fn label_spot(ring: &Ring, of: &Hull, all: &[Hull], taken: &[Area]) -> Option<Area> {
+        fit_label(ring, of, all, taken).map(|(_, area)| area)
     }
 
     fn hulls_at(text: &str, tick: u64) -> Vec<Hull> {
@@ -372,6 +475,19 @@ mod tests {
         }
     }
 
+    #[test]
+    fn a_blocked_client_joins_its_side_through_another_client() {
+        let all = hulls_at("paxos 1\nprotocol multipaxos\nnodes 3\nclients 2\nat 0 partition n1 c1 c2 | n2 n3\n", 1);
+        let ring = Ring::with_clients(800.0, 440.0, 3, 2);
+        assert_eq!(arms(&ring, &all[0]), [[3, 0], [4, 3]].map(|ends| ends.map(|index| ring.place(index))));
+    }
+
+    #[test]
+    fn a_higher_promise_removes_a_quorum_of_promises() {
+        let text = "paxos 1\nnodes 2\nlatency 10\nat 0 propose n1 \"a\"\nat 25 propose n2 \"b\"\n";
+        assert_eq!([24, 26].map(|tick| hulls_at(text, tick).len()), [1, 0]);
+    }
+
     const THREE_CLIENTS: &str =
         "paxos 1\nprotocol multipaxos\nnodes 3\nclients 3\nat 0 partition n1 n2 c1 c2 | n3 c3\n";
 
@@ -390,7 +506,7 @@ mod tests {
         // Each label blocks its own position, so the loop visits every position that is allowed.
         let mut taken = Vec::new();
         while let Some(area) = label_spot(&ring, &all[1], &all, &taken) {
-            assert!(!arms.iter().any(|arm| is_near_edge(arm, arm_radius(&ring), area.middle)), "{area:?}");
+            assert!(arms.iter().all(|arm| distance_to_edge(arm, area.middle) > arm_radius(&ring)), "{area:?}");
             taken.push(area);
         }
     }

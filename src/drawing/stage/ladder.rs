@@ -99,7 +99,15 @@ impl Ladder {
     }
 
     /// Draws the ladder in the free space nearest to its proposer. Returns `None` if not even the compact form fits.
-    pub fn place(&self, ring: &Ring, taken: &[Area], colors: &ValueColors, lang: Lang) -> Option<(Figure, Area)> {
+    /// The ladder of an overtaken ballot matters less, so it is drawn only where it clearly belongs to its proposer.
+    pub fn place(
+        &self,
+        ring: &Ring,
+        taken: &[Area],
+        is_overtaken: bool,
+        colors: &ValueColors,
+        lang: Lang,
+    ) -> Option<(Figure, Area)> {
         let forms = [(12.5, 20.0, false), (MIN_FONT_SIZE, 16.0, false), (MIN_FONT_SIZE, 14.0, true)];
         let proposer = ring.at(self.ballot.node);
         // A distant ladder seems to belong to another server, so a smaller form nearby is better. The next best is a
@@ -109,9 +117,11 @@ impl Ladder {
             _ => area.distance(proposer) <= ring.radius + MAX_TIE_LENGTH,
         };
         let is_tied = |area: &Area| area.has_clear_line_to(proposer, ring, taken);
+        let is_close = |area: &Area| area.distance(proposer) <= ring.radius + MAX_TIE_LENGTH / 2.0;
         let tests: [&dyn Fn(&Area) -> bool; 4] =
-            [&|area| is_near(area) && is_tied(area), &is_near, &is_tied, &|_| true];
-        let mut attempts = tests.into_iter().flat_map(|accepts| forms.map(|form| (accepts, form)));
+            [&|area| (is_close(area) || is_near(area)) && is_tied(area), &is_near, &is_tied, &|_| true];
+        let tests = tests.into_iter().take(if is_overtaken { 1 } else { usize::MAX });
+        let mut attempts = tests.flat_map(|accepts| forms.map(|form| (accepts, form)));
         attempts.find_map(|(accepts, (size, row_height, is_compact))| {
             let card =
                 Card { rows: self.rows(lang, is_compact), proposal: self.proposal.as_ref(), size, row_height, colors };

@@ -1,8 +1,10 @@
 //! The lines of network links, connections and election votes.
 
-use super::geometry::{Detail, MessageRoute, Point, Ring, Segment};
+use super::geometry::{Detail, MAX_SMALL_CLUSTER, MessageRoute, Point, Ring, Segment};
+use super::hulls::{Hull, edges};
 use crate::drawing::draw::path;
 use crate::engine::node::NodeId;
+use crate::session::View;
 
 #[doc(hidden)]
 pub use crate::compat::drawing_stage_links::*;
@@ -21,6 +23,9 @@ pub fn pairs(count: u8) -> Vec<(NodeId, NodeId)> {
 
 /// The largest cluster for which all intact network links are drawn.
 pub const MAX_NODES_WITH_LINKS: usize = 30;
+
+/// The fraction of a line at which its bar lies, if not in the middle.
+const OFF_MIDDLE: f64 = 0.56;
 
 /// SVG path data for the network links.
 #[derive(Default, Debug)]
@@ -48,25 +53,29 @@ pub(crate) fn lines_avoiding(
     let is_cut = |from: NodeId, to: NodeId| cuts.binary_search(&(from, to)).is_ok();
     let mut lines = LinkLines::default();
     for (from, to) in pairs(ring.nodes) {
+        // Links between opposite nodes cross in their middles. On other links, no message stops at the middle.
+        let part = if 2 * (to.number() - from.number()) == ring.nodes { OFF_MIDDLE } else { 0.5 };
         match (is_cut(from, to), is_cut(to, from)) {
             (false, false) if wanted(from, to) => lines.whole.push_str(&path(&[ring.at(from), ring.at(to)], false)),
             (false, false) => {}
             // One line serves both directions, because a partition cuts many links.
-            (true, true) => lines.add_cut(Segment { start: ring.at(from), end: ring.at(to) }),
+            (true, true) => lines.add_cut(Segment { start: ring.at(from), end: ring.at(to) }, part, 0.0),
             (there, back) => {
                 for (is_cut, a, b) in [(there, from, to), (back, to, from)] {
                     let link_line = side(ring, a, b);
                     if is_cut {
-                        lines.add_cut(link_line);
+                        // The bar stays out of the lane of the other direction.
+                        lines.add_cut(link_line, part, 4.0);
                     } else {
                         lines.whole.push_str(&path(&[link_line.start, link_line.end], false));
+                        lines.whole.push_str(&barbs(Segment { end: link_line.at(0.68), ..link_line }));
                     }
                 }
             }
         }
     }
     for link_line in if cuts.is_empty() { Vec::new() } else { stubs_avoiding(ring, cuts, open) } {
-        lines.add_cut(link_line);
+        lines.add_cut(link_line, OFF_MIDDLE, 0.0);
     }
     lines
 }
@@ -105,9 +114,10 @@ fn turn_away(stub: Segment, centre: Point, obstacle: Point) -> Segment {
 }
 
 impl LinkLines {
-    fn add_cut(&mut self, link_line: Segment) {
+    /// Adds a cut line, with a bar at the fraction `part` of it and `right` pixels to its right.
+    fn add_cut(&mut self, link_line: Segment, part: f64, right: f64) {
         self.cut.push_str(&path(&[link_line.start, link_line.end], false));
-        self.bars.push_str(&bar(link_line));
+        self.bars.push_str(&bar(link_line.shifted(right), part));
     }
 }
 
@@ -118,8 +128,8 @@ fn side(ring: &Ring, from: NodeId, to: NodeId) -> Segment {
 }
 
 /// Returns the bar that marks a line as cut. A short line gets a short bar, so that a client's bars do not overlap.
-fn bar(link_line: Segment) -> String {
-    let at = link_line.at(0.56);
+fn bar(link_line: Segment, part: f64) -> String {
+    let at = link_line.at(part);
     let length = link_line.length().max(1.0);
     let half = (length * 0.13).min(8.0) / length;
     let (dx, dy) = ((link_line.end.x - link_line.start.x) * half, (link_line.end.y - link_line.start.y) * half);
@@ -134,33 +144,97 @@ fn connection_curve(ring: &Ring, one: NodeId, other: NodeId) -> Option<MessageRo
     (!is_crowded).then(|| ring.link_route(one, other)).filter(|route| route.bend != 0.0)
 }
 
+/// Returns the corners of the line between two nodes.
+fn connection_points(ring: &Ring, one: NodeId, other: NodeId) -> Vec<Point> {
+    const PARTS: u8 = 24;
+    let mut points = vec![ring.at(one)];
+    if let Some(curve) = connection_curve(ring, one, other) {
+        points.extend((0..=PARTS).map(|part| curve.at(f64::from(part) / f64::from(PARTS))));
+    }
+    points.push(ring.at(other));
+    points
+}
+
 /// Returns path data for the open connections.
 pub fn connections(ring: &Ring, open: &[(NodeId, NodeId)]) -> String {
-    const PARTS: u8 = 24;
-    let mut data = String::new();
-    for &(one, other) in open {
-        let mut points = vec![ring.at(one)];
-        if let Some(curve) = connection_curve(ring, one, other) {
-            points.extend((0..=PARTS).map(|part| curve.at(f64::from(part) / f64::from(PARTS))));
+    open.iter().map(|&(one, other)| path(&connection_points(ring, one, other), false)).collect()
+}
+
+/// The pairs of nodes that get a line in addition to the network links between servers.
+#[derive(Clone, Default, PartialEq, Debug)]
+#[cfg_attr(not(any(feature = "page", feature = "export")), allow(dead_code, reason = "nothing draws a stage"))]
+pub(crate) struct ExtraLines {
+    /// The open connections on intact links.
+    pub open: Vec<(NodeId, NodeId)>,
+    /// The cut links of clients that have a connection or a message.
+    pub cut: Vec<(NodeId, NodeId)>,
+    /// The intact links of clients that have a message but no connection.
+    pub used: Vec<(NodeId, NodeId)>,
+}
+
+/// A straight piece of a link or an outline, with the cost of a label that it runs through.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) struct DrawnLine {
+    pub segment: Segment,
+    pub weight: f64,
+}
+
+#[cfg_attr(not(any(feature = "page", feature = "export")), allow(dead_code, reason = "nothing draws a stage"))]
+impl ExtraLines {
+    /// `messages` are the ends of the resting messages and marks. Without a line, a client's message would seem to
+    /// travel on the link between two servers that it happens to cross.
+    #[inline(never)]
+    pub fn new(view: &View, messages: &[(NodeId, NodeId)]) -> Self {
+        let mut lines = Self::default();
+        for (index, &(one, other)) in view.connections.iter().chain(messages).enumerate() {
+            let is_in = |links: &[(NodeId, NodeId)]| links.contains(&(one, other)) || links.contains(&(other, one));
+            let (is_connection, has_client) = (index < view.connections.len(), one.is_client() != other.is_client());
+            let is_cut = [(one, other), (other, one)].iter().any(|link| view.cuts.binary_search(link).is_ok());
+            let is_new = is_connection || ![&lines.open, &lines.cut, &lines.used].into_iter().any(|links| is_in(links));
+            match (is_cut, has_client) {
+                (false, _) if is_connection => lines.open.push((one, other)),
+                (false, true) if is_new => lines.used.push((one, other)),
+                (true, true) if is_new => lines.cut.push((one, other)),
+                _ => {}
+            }
         }
-        points.push(ring.at(other));
-        data += &path(&points, false);
+        lines
     }
-    data
+
+    /// Returns the links and outlines that labels should keep off. In a large cluster, no position avoids them all.
+    #[inline(never)]
+    pub fn obstacles(&self, ring: &Ring, hulls: &[Hull]) -> Vec<DrawnLine> {
+        let mut lines = Vec::new();
+        if usize::from(ring.nodes) > MAX_SMALL_CLUSTER {
+            return lines;
+        }
+        lines.extend(hulls.iter().flat_map(|hull| edges(ring, hull)).map(|segment| DrawnLine { segment, weight: 1.5 }));
+        for (links, weight) in [(&pairs(ring.nodes), 1.5), (&self.used, 1.5), (&self.cut, 1.5), (&self.open, 7.0)] {
+            for &(one, other) in links {
+                let corners: Vec<Point> = connection_points(ring, one, other);
+                // Every fifth corner of a curve is close enough.
+                let corners: Vec<Point> =
+                    corners[..corners.len() - 1].iter().step_by(5).chain(corners.last()).copied().collect();
+                lines.extend(
+                    corners
+                        .windows(2)
+                        .map(|ends| DrawnLine { segment: Segment { start: ends[0], end: ends[1] }, weight }),
+                );
+            }
+        }
+        lines
+    }
 }
 
 /// Returns path data for an arrow from the edge of one node to the edge of another.
 pub fn arrow(ring: &Ring, link_line: Segment) -> String {
     let margin = ((ring.radius + 15.0) / link_line.length().max(1.0)).min(0.45);
     let (start, tip) = (link_line.at(margin), link_line.at(1.0 - margin));
-    let back = Segment { start, end: tip };
-    let length = back.length().max(1.0);
-    let barb = |side: f64| {
-        let neck = back.at(1.0 - 8.0 / length);
-        let (dx, dy) = ((tip.x - start.x) / length, (tip.y - start.y) / length);
-        Point::new(neck.x - dy * 4.5 * side, neck.y + dx * 4.5 * side)
-    };
-    let mut data = path(&[start, tip], false);
-    data.push_str(&path(&[barb(1.0), tip, barb(-1.0)], false));
-    data
+    path(&[start, tip], false) + &barbs(Segment { start, end: tip })
+}
+
+/// Returns path data for an arrowhead at the end of a line.
+fn barbs(line: Segment) -> String {
+    let neck = 1.0 - 8.0 / line.length().max(1.0);
+    path(&[line.shifted(4.5).at(neck), line.end, line.shifted(-4.5).at(neck)], false)
 }

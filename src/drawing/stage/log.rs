@@ -86,7 +86,7 @@ pub fn aloud(role: &RoleCaption) -> String {
 }
 
 /// Returns the label of a message about a slot. The ballot is omitted to keep the label short.
-pub fn message_label(slot: u64, content: &MessageContent) -> String {
+pub(crate) fn slot_label(slot: u64, content: &MessageContent, no_op: &str) -> String {
     if let Some(zxid) = content.zxid.filter(|_| content.entries_after().is_none()) {
         return match content.value.as_ref().map(LogEntry::of_value) {
             Some(Some(LogEntry::Command(command))) => {
@@ -97,7 +97,7 @@ pub fn message_label(slot: u64, content: &MessageContent) -> String {
     }
     match content.value.as_ref().map(LogEntry::of_value) {
         Some(Some(LogEntry::Command(command))) => format!("@{slot} “{}”", shortened(command.operation.as_str(), 10)),
-        Some(Some(LogEntry::NoOp)) => format!("@{slot} ∅"),
+        Some(Some(LogEntry::NoOp)) => format!("@{slot} {no_op}"),
         _ => format!("@{slot}"),
     }
 }

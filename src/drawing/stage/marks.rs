@@ -1,8 +1,10 @@
 //! Marks for lost messages and broken connections. They are derived from the history, so they also appear after
 //! seeking.
 
-use super::geometry::{Point, Ring, SMALL_STAGE};
+use super::bundles::MAX_LABELLED_MESSAGES;
+use super::geometry::{MAX_SMALL_CLUSTER, Point, Ring, SMALL_STAGE, Segment};
 use super::lanes::{BEFORE_CUT, Lanes};
+use super::links::pairs;
 use super::message::kind_name;
 use super::room::Area;
 use crate::drawing::draw::text_width;
@@ -34,6 +36,15 @@ pub struct LossMark {
     permille: u16,
     /// 0 is fresh, 1 is fading and 2 is faint.
     pub age: u8,
+}
+
+/// Returns the sender and the receiver of each message and mark.
+#[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses it"))]
+#[inline(never)]
+pub(crate) fn message_ends(view: &View, marks: &[LossMark]) -> Vec<(NodeId, NodeId)> {
+    let messages = if view.messages.len() <= MAX_LABELLED_MESSAGES { view.messages.as_slice() } else { &[] };
+    let ends = messages.iter().map(|message| (message.name.from, message.name.to));
+    ends.chain(marks.iter().map(|mark| (mark.from, mark.to))).collect()
 }
 
 /// Returns the marks that are visible at the cursor.
@@ -107,9 +118,13 @@ pub struct PlacedMark<'a> {
 const LABEL_OFFSET: f64 = 13.0;
 
 impl PlacedMark<'_> {
+    pub(crate) fn cross(&self) -> Area {
+        cross(self.at)
+    }
+
     /// Returns the boxes of the cross and of the label.
     pub(crate) fn areas(&self) -> impl Iterator<Item = Area> + use<> {
-        [cross(self.at)].into_iter().chain(self.word.as_ref().map(|word| word.1))
+        [self.cross()].into_iter().chain(self.word.as_ref().map(|word| word.1))
     }
 
     /// Returns the label's offset from the cross and its SVG `text-anchor`. A label beside the cross is anchored at its
@@ -126,38 +141,70 @@ impl PlacedMark<'_> {
 
 /// Positions the marks, newest first.
 pub fn place_marks<'a>(props: &MarksProps<'a>) -> Vec<PlacedMark<'a>> {
-    place_marks_among(props, &[])
+    place_marks_among(props, &[], None)
 }
 
+/// The distances by which a cross may slide along its link.
+const SLIDES: [f64; 9] = [0.0, -8.0, 8.0, -16.0, 16.0, -24.0, 24.0, -32.0, -40.0];
+
 /// Like [`place_marks`], but avoids the boxes in `taken`. A cross that would cover a box or a newer cross is omitted.
+///
+/// In a pause, `resting` has the boxes of tokens and thin lines. A cross then first tries to slide clear of everything.
 #[inline(never)]
-pub(crate) fn place_marks_among<'a>(props: &MarksProps<'a>, taken: &[Area]) -> Vec<PlacedMark<'a>> {
-    let (mut taken, mut marks) = (taken.to_vec(), Vec::new());
+pub(crate) fn place_marks_among<'a>(
+    props: &MarksProps<'a>,
+    taken: &[Area],
+    resting: Option<&[Area]>,
+) -> Vec<PlacedMark<'a>> {
+    let (mut taken, mut marks) = (taken.to_vec(), Vec::<(&LossMark, Point)>::new());
     for mark in props.marks.iter().rev() {
-        let at = place(props, mark);
-        if !taken.iter().any(|other| other.meets(&cross(at))) {
+        let (place, is_clear) = (places(props, mark), |area: Area, of: &[Area]| !of.iter().any(|it| it.meets(&area)));
+        // One cross is enough for repeated losses on a link.
+        let is_first = || marks.iter().all(|(newer, _)| (newer.from, newer.to) != (mark.from, mark.to));
+        let slid = resting.filter(|_| is_first()).and_then(|resting| {
+            let fits =
+                |area| is_clear(area, &taken) && is_clear(area, resting) && !is_on_other_link(props.ring, mark, area);
+            SLIDES.into_iter().map(&place).find(|at| fits(cross(*at).padded(3.0)))
+        });
+        if let Some(at) = slid.or_else(|| Some(place(0.0)).filter(|at| is_clear(cross(*at), &taken))) {
             taken.push(cross(at));
             marks.push((mark, at));
         }
     }
+    // A label that touches another cross would seem to belong to it.
+    taken.extend(marks.iter().map(|(_, at)| Area::new(*at, LABEL_OFFSET - 0.5, 10.5)));
+    taken.extend(resting.into_iter().flatten());
     let spot = |(mark, at): (&'a LossMark, Point)| {
         let word = place_label(props, mark, at, &taken);
         taken.extend(word.as_ref().map(|(_, area)| *area));
         PlacedMark { mark, at, word }
     };
-    marks.into_iter().map(spot).collect()
+    // Without its label, a cross seems to be about the nearest message, so only a fresh loss on the way is worth one.
+    let is_clear = |PlacedMark { mark, word, .. }: &PlacedMark<'_>| {
+        resting.is_none() || word.is_some() || mark.age == 0 && mark.cause != LossCause::ReceiverDown
+    };
+    marks.into_iter().map(spot).filter(is_clear).collect()
 }
 
-/// Finds a free position for a mark's label beside, below or above its cross. If the full label does not fit, tries the
+/// Whether the cross of a client's message lies on a link between servers, and would seem to belong to that.
+fn is_on_other_link(ring: &Ring, mark: &LossMark, cross: Area) -> bool {
+    let crosses = |(one, other)| cross.is_crossed_by(Segment { start: ring.at(one), end: ring.at(other) });
+    mark.from.is_client() != mark.to.is_client()
+        && usize::from(ring.nodes) <= MAX_SMALL_CLUSTER
+        && pairs(ring.nodes).into_iter().any(crosses)
+}
+
+/// Finds a free position for a mark's label around its cross. If the full label does not fit, tries the
 /// message's name alone.
 fn place_label(props: &MarksProps<'_>, mark: &LossMark, at: Point, taken: &[Area]) -> Option<(String, Area)> {
-    // Try the sender's side first, because the receiver is often close on the other side.
+    // The cross lies to the right of its link, and the link would run into a label on the other side.
     let (from, to) = (props.ring.at(mark.from), props.ring.at(mark.to));
-    let side = if to.x > from.x { -1.0 } else { 1.0 };
-    let mut ways = [(side, 0.0), (-side, 0.0), (0.0, 1.0), (0.0, -1.0)];
+    let (x, y) = ((from.y - to.y).signum(), (to.x - from.x).signum());
+    let slant = 0.6 * y;
+    let mut ways = [(x, 0.0), (0.0, y), (x, slant), (x, -slant), (-x, slant), (-x, 0.0), (0.0, -y), (-x, -slant)];
     // A level link would strike through a label beside the cross.
     if (to.y - from.y).abs() < 0.1 * (to.x - from.x).abs() {
-        ways = [(0.0, -side), (0.0, side), (side, 0.0), (-side, 0.0)];
+        ways.swap(0, 1);
     }
     let name = mark.kind.map(|kind| kind_name(kind, props.lang)).unwrap_or_default();
     [word(props, mark, &name), name].into_iter().filter(|word| !word.is_empty()).find_map(|word| {
@@ -171,21 +218,25 @@ fn place_label(props: &MarksProps<'_>, mark: &LossMark, at: Point, taken: &[Area
     })
 }
 
-fn place(props: &MarksProps<'_>, mark: &LossMark) -> Point {
+/// Returns the position of a mark's cross, as a function of how far it slides towards the receiver.
+fn places(props: &MarksProps<'_>, mark: &LossMark) -> impl Fn(f64) -> Point + use<> {
     let lane = mark.message.and_then(|message| props.lanes.get(&message).copied()).unwrap_or(0);
     let part = if props.manual { 0.42 } else { f64::from(mark.permille) / 1000.0 };
     let farthest = if mark.cause == LossCause::LinkCut { BEFORE_CUT } else { 0.9 };
-    props.ring.lane(mark.from, mark.to, lane).at(part.clamp(0.08, farthest))
+    let route = props.ring.lane(mark.from, mark.to, lane);
+    // A short link has no room for a cross and a token on the same side of its bar.
+    let limit = if route.length() < 70.0 { 1.0 } else { farthest };
+    move |slide| route.at((part.clamp(0.08, farthest) + slide / route.length().max(1.0)).clamp(0.0, limit))
 }
 
 fn cross(at: Point) -> Area {
     Area::new(at, 8.0, 8.0)
 }
 
-/// Returns a label with the message's name and the cause of the loss. On a small stage, a message lost on a cut
-/// network link gets only its name, because the cut is already visible.
+/// Returns a label with the message's name and the cause of the loss. A small stage omits a cause that is already
+/// visible: a cut network link or a crashed receiver.
 fn word(props: &MarksProps<'_>, mark: &LossMark, name: &str) -> String {
-    if props.ring.width < SMALL_STAGE && mark.cause == LossCause::LinkCut {
+    if props.ring.width < SMALL_STAGE && matches!(mark.cause, LossCause::LinkCut | LossCause::ReceiverDown) {
         return name.to_owned();
     }
     let cause = loss_word(props.lang, mark.cause);

@@ -7,6 +7,7 @@ use crate::i18n::choice::ChoiceWords;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{kind_word, shortened};
 use crate::i18n::protocol::{kind_style, short_subject};
+use crate::protocols::log::words::LogWords;
 use crate::session::MessageView;
 
 /// Returns the second line of a message's label, with its ballot or slot and its value.
@@ -15,7 +16,7 @@ pub fn label(message: &MessageView, lang: Lang) -> String {
         return String::new();
     }
     if let Some(slot) = message.name.label.slot {
-        return log::message_label(slot, &message.content);
+        return log::slot_label(slot, &message.content, LogWords::of(lang).no_op);
     }
     if let Some(subject) = short_subject(&message.name.label, lang) {
         return subject;

@@ -4,7 +4,8 @@
 //! Messages travel in lanes along the network links and leave a mark when they are lost. Hulls enclose quorums and the
 //! sides of a partition. A label is drawn only where it covers nothing else.
 //!
-//! Texts claim their room in this order: `node_text`, `annotations` (with `ladder`), `marks` and `bundles`.
+//! Texts claim their room in this order: `node_text`, `annotations` (with `ladder`), `marks`, and `bundles` or
+//! `resting`.
 
 #[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses every item"))]
 pub(crate) mod annotations;
@@ -27,6 +28,8 @@ pub mod message;
 pub(crate) mod node_text;
 mod points;
 pub(crate) mod protocol;
+#[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses every item"))]
+pub(crate) mod resting;
 pub mod room;
 mod routes;
 #[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses every item"))]

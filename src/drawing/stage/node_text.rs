@@ -85,7 +85,7 @@ pub(crate) fn uncover_captions(ring: &Ring, nodes: &mut [PlacedNode], tokens: &[
         let taken: Vec<Area> = others.chain(tokens.iter().copied()).collect();
         let moved = |by: f64| Area { middle: Point::new(area.middle.x + by, area.middle.y), ..area };
         // A caption that moved farther would seem to belong to another node.
-        let steps = ((area.half_width + ring.radius) / STEP) as u32;
+        let steps = ((area.half_width + nodes[index].site.radius) / STEP) as u32;
         let mut shifts = (1..=steps).flat_map(|step| [STEP, -STEP].map(|by| by * f64::from(step)));
         let node = &mut nodes[index];
         node.caption = match shifts.find(|by| moved(*by).is_free(ring, &taken)) {

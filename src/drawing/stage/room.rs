@@ -1,6 +1,6 @@
 //! Finds free space for labels on the stage, using bounding boxes. A token is the shape that depicts a message.
 
-use super::geometry::{Detail, Point, Ring};
+use super::geometry::{Detail, Point, Ring, Segment};
 use crate::drawing::draw::{path, px};
 
 #[doc(hidden)]
@@ -31,6 +31,16 @@ impl Area {
     /// Returns the box with a margin on all sides.
     pub(crate) fn padded(&self, by: f64) -> Area {
         Area::new(self.middle, self.half_width + by, self.half_height + by)
+    }
+
+    /// Returns the box, shifted sideways if it sticks out of the stage.
+    pub(crate) fn moved_inside(&self, ring: &Ring) -> Area {
+        let least = self.half_width + STAGE_MARGIN + 0.5;
+        Area { middle: Point::new(self.middle.x.min(ring.width - least).max(least), self.middle.y), ..*self }
+    }
+
+    pub(crate) fn is_crossed_by(&self, line: Segment) -> bool {
+        self.gap_to_line(line.start, line.end) < 0.0
     }
 
     /// Whether the two boxes overlap.

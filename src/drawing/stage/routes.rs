@@ -37,10 +37,15 @@ impl Ring {
         }
     }
 
-    /// Shortens a route between two centres, to keep a message's token off the text inside the nodes.
+    /// Shortens a route between two centres, to keep a message's token off the nodes, and off their rings if
+    /// there is room.
     fn between_edges(&self, route: MessageRoute, from: NodeId, to: NodeId) -> MessageRoute {
         let length = route.length().max(1.0);
-        let edge = if self.detail == Detail::Full { 16.0 } else { 12.0 };
+        let edge = match self.detail {
+            Detail::Full if !from.is_client() && !to.is_client() && self.width >= SMALL_STAGE => 23.0,
+            Detail::Full => 16.0,
+            Detail::Brief | Detail::Dot => 12.0,
+        };
         let margin = |id: NodeId| (self.radius_of(id) + edge).min(length * 0.42) / length;
         route.between(margin(from), 1.0 - margin(to))
     }

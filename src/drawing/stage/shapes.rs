@@ -37,7 +37,7 @@ pub fn kind_class(kind: Kind) -> &'static str {
     kind_style(kind).class
 }
 
-/// Returns path data for a small arrowhead in front of the token.
+/// Returns path data for an open arrowhead in front of the token. Any corner of a triangle could pass for its tip.
 #[cfg_attr(not(feature = "export"), allow(dead_code, reason = "only the page and the pictures draw tokens"))]
 pub(crate) fn arrowhead(direction: Point) -> String {
     let length = direction.distance(Point::new(0.0, 0.0)).max(1e-9);
@@ -46,5 +46,5 @@ pub(crate) fn arrowhead(direction: Point) -> String {
         let (x, y) = (dx * along - dy * aside, dy * along + dx * aside);
         format!("{} {}", px(x), px(y))
     };
-    format!("M{}L{}L{}Z", corner(25.0, 0.0), corner(17.0, 5.5), corner(17.0, -5.5))
+    format!("M{}L{}L{}", corner(20.0, 5.5), corner(28.5, 0.0), corner(20.0, -5.5))
 }

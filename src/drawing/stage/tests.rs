@@ -1,12 +1,14 @@
 //! Lays out whole stages, as the page and the pictures do.
 
 use super::annotations::{Annotations, PlacedAnnotations};
-use super::bundles::{bundles, resting_spots, token_areas};
+use super::bundles::{Importance, bundles, resting_bundles, token_areas};
 use super::figure::{Emphasis, StageText, Stroke};
 use super::geometry::{Point, Ring};
 use super::lanes::{Lanes, updated_lanes};
-use super::marks::{MarksProps, PlacedMark, marks, place_marks_among};
+use super::links::ExtraLines;
+use super::marks::{MarksProps, PlacedMark, marks, message_ends, place_marks_among};
 use super::node_text::{PlacedNode, place_nodes, uncover_captions};
+use super::resting::resting_spots;
 use super::room::{Area, discs};
 use super::scope::{StageScope, values_only};
 use crate::course;
@@ -39,6 +41,8 @@ struct Layout {
     covered: usize,
     /// Captions and annotations that are too close to each other or to a server.
     cramped: Vec<String>,
+    /// The labels of choices, refusals and reported votes that found no room.
+    missing: Vec<String>,
 }
 
 fn layout(session: &Session, view: &View, ring: &Ring, lang: Lang) -> Layout {
@@ -63,11 +67,21 @@ fn layout(session: &Session, view: &View, ring: &Ring, lang: Lang) -> Layout {
     let cramped = cramped(ring, &nodes, &placed);
     texts.extend(placed.ladders.iter().chain([&placed.quorums]).flat_map(|figure| figure.texts.clone()));
     let marks = marks(history, view);
-    let marks =
-        place_marks_among(&MarksProps { ring, marks: &marks, lanes: &lanes, manual: view.manual, lang }, &placed.taken);
+    let links = ExtraLines::new(view, &message_ends(view, &marks)).obstacles(ring, &annotations.hulls);
+    let props = MarksProps { ring, marks: &marks, lanes: &lanes, manual: view.manual, lang };
+    let marks = place_marks_among(&props, &placed.taken, Some(&[tokens.as_slice(), &placed.ties].concat()));
     placed.taken.extend(marks.iter().flat_map(PlacedMark::areas));
-    let bundles = bundles(ring, view, StageScope::Everything, &colors, lang);
-    let spots = resting_spots(ring, &bundles, &tokens, &placed.obstacles());
+    let bundles = resting_bundles(ring, view, StageScope::Everything, &colors, lang);
+    let rivals: Vec<Area> = tokens.iter().copied().chain(marks.iter().map(PlacedMark::cross)).collect();
+    let spots = resting_spots(ring, &bundles, &rivals, &placed.obstacles(), &links);
+    let mut missing = Vec::new();
+    for (bundle, spot) in bundles.iter().zip(&spots).filter(|(bundle, _)| bundle.importance == Importance::Decisive) {
+        missing.extend(spot.is_none().then(|| bundle.lines[0].text.clone()));
+    }
+    for hull in annotations.hulls.iter().filter(|hull| hull.chosen.is_some()) {
+        let is_named = placed.quorums.texts.iter().any(|text| text.value == annotations.value_of(hull));
+        missing.extend((!is_named).then(|| hull.label.clone()));
+    }
     texts.extend(
         bundles.iter().zip(&spots).flat_map(|(bundle, spot)| bundle.texts(tokens[bundle.members[0]].middle, *spot)),
     );
@@ -78,6 +92,7 @@ fn layout(session: &Session, view: &View, ring: &Ring, lang: Lang) -> Layout {
         bundles: (spots.iter().flatten().count(), spots.len()),
         covered,
         cramped,
+        missing,
         ladders: (placed.ladders.len(), annotations.ladders.len()),
     }
 }
@@ -139,7 +154,11 @@ fn labels_are_readable_and_apart_at_every_caption_of_the_course() {
             // A phone with and without a question, one side of a comparison, and a laptop.
             for size in [(390.0, 330.0), (390.0, 416.0), (441.0, 440.0), (814.0, 440.0)] {
                 for lang in [Lang::En, Lang::Zh] {
-                    let found = layout(&session, &view, &ring(&view, size), lang).defects(view.node_count);
+                    let layout = layout(&session, &view, &ring(&view, size), lang);
+                    let mut found = layout.defects(view.node_count);
+                    // The first lesson shows only values.
+                    let missing = layout.missing.iter().filter(|_| id != "two-answers");
+                    found.extend(missing.map(|label| format!("no room for {label}")));
                     defects.extend(found.iter().map(|what| format!("{id} at {}, {size:?}: {what}", view.moment)));
                 }
             }
@@ -277,7 +296,7 @@ fn a_resting_label_is_not_centred_on_another_message() {
     let all = bundles(&ring, &view, StageScope::Everything, &colors, Lang::En);
     for (x, y) in [(30.0, 0.0), (-30.0, 0.0), (0.0, 30.0), (0.0, -30.0), (45.0, 28.0), (-45.0, 28.0)] {
         let places = [ring.middle(), Point::new(ring.middle().x + x, ring.middle().y + y)];
-        let spots = resting_spots(&ring, &all, &places.map(|at| Area::new(at, 13.0, 13.0)), &[]);
+        let spots = resting_spots(&ring, &all, &places.map(|at| Area::new(at, 13.0, 13.0)), &[], &[]);
         for own in 0..2 {
             let lines = all[own].texts(places[own], spots[own]);
             let centre = lines[0].at.towards(lines[lines.len() - 1].at, 0.5);
@@ -345,6 +364,8 @@ fn lesson_texts(id: &str, tick: u64) -> Vec<String> {
 fn a_phone_shows_the_point_of_a_lesson() {
     for (id, tick, part, is_shown) in [
         ("two-proposers", 92, "Reported to n", true),
+        ("two-proposers", 95, "refusal", true),
+        ("two-proposers", 95, "+1", false),
         ("sleeping-holder", 2630, "0…", false),
         ("read-after-write", 784, "PROPOSAL", true),
         ("watch", 730, "1 watch", true),
@@ -356,6 +377,19 @@ fn a_phone_shows_the_point_of_a_lesson() {
         let texts = lesson_texts(id, tick);
         assert_eq!(texts.iter().any(|text| text.contains(part)), is_shown, "{id} at {tick}: {texts:?}");
     }
+}
+
+#[test]
+fn a_cut_link_is_not_drawn_as_a_connection_and_a_resting_client_message_gets_a_link() {
+    let mut session = played(
+        "paxos 1\nprotocol zab\nnodes 3\nclients 1\nat 400 partition n1 n2 c1 | n3\nat 400 propose c1 \"x=1\"\n",
+    );
+    session.seek(Moment::after_tick(401));
+    let view = session.view();
+    let lines = ExtraLines::new(&view, &message_ends(&view, &[]));
+    assert!(view.connections.iter().any(|link| view.cuts.contains(link)));
+    assert!(!lines.open.iter().any(|link| view.cuts.contains(link)));
+    assert_eq!(lines.used.len() + lines.cut.len(), 1, "{lines:?}");
 }
 
 #[test]

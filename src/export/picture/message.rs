@@ -18,9 +18,9 @@ pub fn token(pen: &mut Pen, message: &MessageView, scale: f64, direction: Point)
     if message.held_since_tick.is_some() {
         let ring = [("fill", "none"), ("stroke", pen.palette.dim), ("stroke-width", "2"), ("stroke-dasharray", "4 3")];
         pen.circle(19.0, &ring);
-        pen.path("M11-18V-9M16-18V-9", &[("stroke", pen.palette.ink), ("stroke-width", "3")]);
+        pen.path("M17-27V-11M25-27V-11", &[("stroke", pen.palette.ink), ("stroke-width", "4")]);
     } else {
-        pen.path(&arrowhead(direction), &[("fill", color)]);
+        pen.path(&arrowhead(direction), &[("fill", "none"), ("stroke", color), ("stroke-width", "3")]);
     }
     let shape = [
         ("fill", if filled { color } else { panel }),

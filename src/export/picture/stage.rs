@@ -7,14 +7,15 @@ use super::pen::{Pen, TextStyle, zoom_transform};
 use crate::drawing::draw::{px, translate};
 use crate::drawing::hues::DrawnValue;
 use crate::drawing::stage::annotations::Annotations;
-use crate::drawing::stage::bundles::{OFFSCREEN, TOKEN_SCALE, bundles, resting_spots, token_areas, token_scale};
+use crate::drawing::stage::bundles::{OFFSCREEN, TOKEN_SCALE, resting_bundles, token_areas, token_scale};
 use crate::drawing::stage::geometry::{Detail, MessageRoute, Point, Ring, Segment};
 use crate::drawing::stage::hulls::{Hull, hulls, outlines};
 use crate::drawing::stage::lanes::Lanes;
-use crate::drawing::stage::links::{self, MAX_NODES_WITH_LINKS};
+use crate::drawing::stage::links::{self, ExtraLines, MAX_NODES_WITH_LINKS};
 use crate::drawing::stage::marks::{self, MarksProps};
 use crate::drawing::stage::node_text::{PlacedNode, place_nodes, uncover_captions};
 use crate::drawing::stage::protocol::supported_candidate;
+use crate::drawing::stage::resting::{resting_spots, ties};
 use crate::drawing::stage::room::Area;
 use crate::drawing::stage::scope::StageScope;
 use crate::session::{MessageView, RunHistory, View};
@@ -64,7 +65,8 @@ impl StagePicture {
             &lines.whole,
             &[("fill", "none"), ("stroke", dim), ("stroke-opacity", opacity), ("stroke-width", "1.3")],
         );
-        let open = links::connections(&self.ring, &view.connections);
+        let extra = ExtraLines::new(view, &[]);
+        let open = links::connections(&self.ring, &extra.open);
         pen.path(&open, &[("fill", "none"), ("stroke", dim), ("stroke-width", "2.2")]);
         let cut = [
             ("fill", "none"),
@@ -74,7 +76,7 @@ impl StagePicture {
             ("stroke-linecap", "round"),
             ("stroke-opacity", if is_many { ".4" } else { "" }),
         ];
-        pen.path(&lines.cut, &cut);
+        pen.path(&(lines.cut + &links::connections(&self.ring, &extra.cut)), &cut);
         let bars = [
             ("fill", "none"),
             ("stroke", bad),
@@ -147,7 +149,7 @@ impl StagePicture {
         }
         let marks = marks::marks(history, view);
         let props = MarksProps { ring: &self.ring, marks: &marks, lanes, manual: view.manual, lang: pen.lang };
-        for spot in marks::place_marks_among(&props, taken).iter().rev() {
+        for spot in marks::place_marks_among(&props, taken, None).iter().rev() {
             self.mark(pen, spot);
             taken.extend(spot.areas());
         }
@@ -184,17 +186,19 @@ impl StagePicture {
     /// Draws the messages, with labels where they fit.
     fn messages(&self, pen: &mut Pen, view: &View, tokens: &[Area], taken: &[Area]) {
         let scale = token_scale(&self.ring, tokens.len());
-        let bundles = bundles(&self.ring, view, StageScope::Everything, &pen.colors, pen.lang);
+        let bundles = resting_bundles(&self.ring, view, StageScope::Everything, &pen.colors, pen.lang);
         for (index, message) in view.messages.iter().enumerate().filter(|(index, _)| tokens[*index].middle != OFFSCREEN)
         {
             pen.svg.open("g", &[("transform", &translate(tokens[index].middle))]);
-            if bundles.iter().any(|bundle| bundle.members.len() > 1 && bundle.members.contains(&index)) {
+            if bundles.iter().any(|bundle| bundle.is_crowded && bundle.members.contains(&index)) {
                 pen.circle(23.0 * scale, &[("fill", pen.palette.ink), ("fill-opacity", ".1")]);
             }
             message::token(pen, message, scale, self.direction(message));
             pen.svg.close("g");
         }
-        let spots = resting_spots(&self.ring, &bundles, tokens, taken);
+        let links = ExtraLines::new(view, &[]).obstacles(&self.ring, &hulls(view, pen.lang));
+        let spots = resting_spots(&self.ring, &bundles, tokens, taken, &links);
+        pen.path(&ties(&bundles, tokens, &spots), &[("fill", "none"), ("stroke", pen.palette.ink)]);
         for (bundle, spot) in bundles.iter().zip(spots) {
             bundle.texts(tokens[bundle.members[0]].middle, spot).iter().for_each(|text| draw_text(pen, text, true));
         }

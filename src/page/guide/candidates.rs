@@ -18,8 +18,9 @@ use yew::{Html, Properties, classes, component, html, use_effect, use_force_upda
 const MEASURE_MILLISECONDS: i32 = 150;
 /// The gap between a candidate and its ring, in pixels.
 const PADDING: f64 = 2.0;
-/// The radius of the badge with an answer's number, in pixels: normally, and in lecture mode.
-const BADGE_RADII: [f64; 2] = [9.0, 15.0];
+/// The radius of the badge with an answer's number, in pixels: normally, in a wide window, and in lecture mode.
+const BADGE_RADII: [f64; 3] = [9.0, 12.0, 15.0];
+const WIDE_WINDOW: f64 = 1700.0;
 /// The places that can take a ring, least crowded first.
 const RING_PLACES: [&str; 6] = ["td, td *", ".nodes text", ".ladder text", ".role, .node-hit", "text", "*"];
 
@@ -91,10 +92,12 @@ pub fn Candidates(props: &CandidatesProps) -> Html {
 
 /// Puts each candidate's badge on the side of its ring where the badge covers the least text.
 fn badges(root: &Element, candidates: &[AnswerRing]) -> Vec<ViewportRect> {
-    let radius = BADGE_RADII[usize::from(root.matches("[data-large-type] *").unwrap_or_default())];
-    let mut taken: Vec<ViewportRect> =
-        elements(root, ".stage-drawing text, td[data-value], th").iter().map(ViewportRect::of).collect();
-    let frame = ViewportRect::of(root);
+    let (frame, is_lecture) = (ViewportRect::of(root), root.matches("[data-large-type] *").unwrap_or_default());
+    let radius = BADGE_RADII[if is_lecture { 2 } else { usize::from(frame.width >= WIDE_WINDOW) }];
+    let mut taken: Vec<ViewportRect> = elements(root, ".stage-drawing text, .message .shape, td[data-value], th")
+        .iter()
+        .map(ViewportRect::of)
+        .collect();
     let place = |AnswerRing { area, is_ringed, .. }: &AnswerRing| {
         let beside = |(right, down): (f64, f64)| ViewportRect {
             x: area.x + area.width / 2.0 + right * (area.width / 2.0 + PADDING + radius) - radius,
@@ -126,7 +129,7 @@ fn ring(props: &CandidatesProps, candidate: &AnswerRing, badge: ViewportRect, or
         <g class={classes!("candidate", is_ringed.then_some("is-ringed"))} {transform} {onclick}>
             <rect width={px(width)} height={px(height)} rx={px(if width > 1.2 * height { 5.0 } else { height / 2.0 })} />
             <circle cx={px(x)} cy={px(y)} r={px(radius)} />
-            <text x={px(x)} y={px(y)} dy=".35em">{*number}</text>
+            <text x={px(x)} y={px(y)} dy=".35em" font-size={px(radius * 4.0 / 3.0)}>{*number}</text>
         </g>
     }
 }
@@ -161,5 +164,10 @@ fn areas_of(root: &Element, target: &AnswerTarget, view: &View) -> Option<Vec<Vi
 /// Returns `None` if the element is hidden or scrolled out of its panel.
 fn visible_area(element: &Element) -> Option<ViewportRect> {
     let (area, panel) = (ViewportRect::of(element), element.closest(".log-scroll, .trees, .stage-area").ok()??);
-    (area.width > 0.0 && ViewportRect::of(&panel).has_center_of(area)).then_some(area)
+    // The box of a text includes the space between lines, but none beside the letters.
+    let (wider, lower) =
+        if element.matches("text").unwrap_or_default() { (2.0, 0.1 * area.height) } else { (0.0, 0.0) };
+    let ViewportRect { x, y, width, height } = area;
+    let ringed = ViewportRect { x: x - wider, y: y + lower, width: width + 2.0 * wider, height: height - 2.0 * lower };
+    (width > 0.0 && ViewportRect::of(&panel).has_center_of(area)).then_some(ringed)
 }

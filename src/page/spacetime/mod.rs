@@ -11,16 +11,16 @@ use crate::export::picture::{SvgOptions, spacetime_svg};
 
 use self::layout::{BOTTOM, DiagramOptions, TOP, colored_layout, height, line_y, message_at};
 use self::tiles::{Layer, render_layer, split_into_tiles};
-use self::viewport::{DiagramInputs, RenderedRange, use_cursor, use_diagram_frame};
+use self::viewport::{DiagramInputs, RenderedRange, rightmost_cursor, use_cursor, use_diagram_frame};
 use crate::drawing::diagram::time::{LEFT, MAX_DISPLAYED_EVENTS, TimeScale};
 use crate::drawing::draw::px;
-use crate::drawing::stage::geometry::Point;
+use crate::drawing::stage::geometry::{Point, SMALL_STAGE};
 use crate::i18n::Lang;
 use crate::i18n::spacetime::SpaceTimeWords;
 use crate::page::measure::{is_in_lesson, use_size};
 use crate::page::model::{DisplayClock, HistoryHandle, Selection, Shared};
 use crate::page::platform;
-use crate::session::View;
+use crate::session::{RunHistory, View};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -44,6 +44,10 @@ const DEFAULT_SCALE: usize = 3;
 const CROWD_THRESHOLD: usize = 60;
 /// The drawing grows in steps of this many pixels.
 const WIDTH_STEP: f64 = 480.0;
+/// A lesson with more events than this fits into no viewport.
+const MAX_FITTED_EVENTS: usize = 1_000;
+/// The cursor and the veil over the future begin below the numbers on the axis.
+const AXIS_HEIGHT: f64 = 14.0;
 /// The width of the column of node names, in pixels.
 const NAMES_WIDTH: f64 = 40.0;
 
@@ -53,13 +57,30 @@ fn first_scale() -> usize {
     DEFAULT_SCALE + usize::from(width >= 1500.0) + usize::from(width >= 1800.0)
 }
 
-/// Keeps the zoom level. A lesson starts zoomed out, because its captions compare several round trips.
+/// Returns the zoom level, and a setter for the user's own choice. A lesson zooms out as its run grows, because its
+/// captions compare several round trips.
 #[hook]
-fn use_zoom(is_lesson: bool) -> UseStateHandle<usize> {
-    let zoom = use_state_eq(first_scale);
-    let setter = zoom.setter();
-    use_effect_with(is_lesson, move |is_lesson| setter.set(if *is_lesson { first_scale() / 2 } else { first_scale() }));
-    zoom
+fn use_zoom(inputs: &DiagramInputs, is_lesson: bool, seen: f64, apart: f64) -> (usize, UseStateSetter<Option<usize>>) {
+    let (chosen, first) = (use_state_eq(|| None), *use_memo(is_lesson, |_| first_scale()));
+    let setter = chosen.setter();
+    use_effect_with(is_lesson, move |_| setter.set(None));
+    let usual =
+        || if is_lesson { inputs.history.read(|history| lesson_scale(history, first / 2, seen, apart)) } else { first };
+    (chosen.unwrap_or_else(usual), chosen.setter())
+}
+
+/// Returns the highest zoom level near `usual` at which a viewport `seen` pixels wide shows the whole run, or else
+/// `usual`.
+#[inline(never)]
+fn lesson_scale(history: RunHistory<'_>, usual: usize, seen: f64, apart: f64) -> usize {
+    let events = history.event_count().min(MAX_FITTED_EVENTS);
+    let fits = |level: &usize| {
+        let scale = TimeScale::new(history.moments(), 0..events, SCALES[*level], apart);
+        scale.event(events) + NAMES_WIDTH <= rightmost_cursor(seen, true)
+    };
+    // A narrow viewport cannot show a whole lesson at any level.
+    let lowest = if seen < SMALL_STAGE { usual } else { 0 };
+    (lowest..=usual + 1).rev().find(fits).unwrap_or(usual)
 }
 
 /// The diagram component, which fills its container.
@@ -71,11 +92,11 @@ pub fn SpaceTime(props: &SpaceTimeProps) -> Html {
     let root = use_node_ref();
     let size = use_size(&root).unwrap_or((800.0, 190.0));
     let is_lesson = is_in_lesson(&root);
-    let zoom = use_zoom(is_lesson);
     let apart = event_gap(view);
     let look = use_diagram_frame(props, crowded);
+    let (zoom, set_zoom) = use_zoom(&look.inputs, is_lesson, size.0, apart);
     let DiagramInputs { history, first, position, .. } = &look.inputs;
-    let scale = use_memo((history.clone(), *first, *zoom, apart), |(history, first, zoom, apart)| {
+    let scale = use_memo((history.clone(), *first, zoom, apart), |(history, first, zoom, apart)| {
         history.read(|history| {
             let end = history.event_count().min(first + MAX_DISPLAYED_EVENTS);
             TimeScale::new(history.moments(), *first.min(&end)..end, SCALES[*zoom], *apart)
@@ -116,8 +137,8 @@ pub fn SpaceTime(props: &SpaceTimeProps) -> Html {
                 <svg class={classes!("spacetime-drawing", crowded.then_some("is-crowded"))} width={px(width)} height={px(high)} role="img" aria-label={words.diagram} {onclick} {onmousemove}>
                     { render_layer(&tiles, Layer::Ground, picked, edges) }
                     <g ref={cursor} class="cursor" transform="translate(0 0)">
-                        <rect class="cursor-veil" width={px(width + 20_000.0)} height={px(high)} />
-                        <path class="cursor-line" d={format!("M0 2V{}", px(high - BOTTOM / 2.0))} />
+                        <rect class="cursor-veil" y={px(AXIS_HEIGHT)} width={px(width + 20_000.0)} height={px(high - AXIS_HEIGHT)} />
+                        <path class="cursor-line" d={format!("M0 {AXIS_HEIGHT}V{}", px(high - BOTTOM / 2.0))} />
                     </g>
                     { render_layer(&tiles, Layer::Labels(here), None, edges) }
                 </svg>
@@ -125,7 +146,7 @@ pub fn SpaceTime(props: &SpaceTimeProps) -> Html {
                     <p class="spacetime-empty">{ words.empty }</p>
                 }
             </div>
-            { tools(props, &zoom) }
+            { tools(props, zoom, &set_zoom) }
         </div>
     }
 }
@@ -180,14 +201,14 @@ fn on_hover(props: &SpaceTimeProps, scale: &Rc<TimeScale>, options: &DiagramOpti
     })
 }
 
-fn tools(props: &SpaceTimeProps, zoom: &UseStateHandle<usize>) -> Html {
+fn tools(props: &SpaceTimeProps, zoom: usize, set_zoom: &UseStateSetter<Option<usize>>) -> Html {
     let words = SpaceTimeWords::of(props.lang);
     let step = |by: isize| {
-        let (setter, now) = (zoom.setter(), **zoom);
-        Callback::from(move |_: MouseEvent| setter.set(now.saturating_add_signed(by).min(SCALES.len() - 1)))
+        let setter = set_zoom.clone();
+        Callback::from(move |_: MouseEvent| setter.set(Some(zoom.saturating_add_signed(by).min(SCALES.len() - 1))))
     };
     let svg = {
-        let (history, view, lang, zoom) = (props.history.clone(), props.view.clone(), props.lang, **zoom);
+        let (history, view, lang) = (props.history.clone(), props.view.clone(), props.lang);
         move || {
             let options = SvgOptions { lang, dark: platform::is_dark(), per_tick: SCALES[zoom] };
             history.read(|history| spacetime_svg(history, &view, &options))

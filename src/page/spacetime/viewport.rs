@@ -35,6 +35,12 @@ const LABEL_ROOM: f64 = 140.0;
 /// In a lesson, the cursor travels this many pixels before the diagram scrolls again.
 const LESSON_SCROLL_STEP: f64 = 80.0;
 
+/// Returns how far from the left edge the cursor can be before a viewport `seen` pixels wide scrolls. A lesson's
+/// captions look back, so the past gets more of a narrow viewport.
+pub fn rightmost_cursor(seen: f64, is_lesson: bool) -> f64 {
+    (seen - LABEL_ROOM).max(seen * if is_lesson { 0.75 } else { 0.6 })
+}
+
 /// The inputs of one render.
 #[derive(Clone)]
 pub struct DiagramInputs {
@@ -113,9 +119,9 @@ pub struct DiagramFrame {
 impl DiagramFrame {
     /// Returns the viewport of the scroll container `root`. `seen` is its visible width and `whole` its content width.
     pub fn viewport(&self, root: &NodeRef, seen: f64, whole: f64, is_lesson: bool) -> Viewport {
-        // A lesson's captions look back, so the past gets most of the room.
-        let least = if is_lesson { seen - LABEL_ROOM - LESSON_SCROLL_STEP } else { 0.0 };
-        Viewport { root: root.clone(), cache: Rc::clone(&self.cache), seen, whole, anchor: least.max(seen * 0.45) }
+        let anchor =
+            if is_lesson { rightmost_cursor(seen, true) - LESSON_SCROLL_STEP.min(seen / 8.0) } else { seen * 0.45 };
+        Viewport { root: root.clone(), cache: Rc::clone(&self.cache), seen, whole, anchor, is_lesson }
     }
 
     /// Returns the part to render when the cursor's x coordinate is `here`.
@@ -167,13 +173,18 @@ pub struct Viewport {
     whole: f64,
     /// The distance from the left edge at which scrolling puts the cursor.
     anchor: f64,
+    is_lesson: bool,
 }
 
 impl Viewport {
     /// Returns the scroll offset that reveals `x`, or `None` if `x` is already visible.
     fn offset_to_reveal(&self, x: f64) -> Option<f64> {
-        let left = self.cache.left.get();
-        let out = x < left + NAMES_WIDTH + 24.0 || x > left + (self.seen - LABEL_ROOM).max(self.seen * 0.6);
+        let (left, rightmost) = (self.cache.left.get(), rightmost_cursor(self.seen, self.is_lesson));
+        // A lesson shows its start whenever it can.
+        if self.is_lesson && x <= rightmost {
+            return (left > 0.0).then_some(0.0);
+        }
+        let out = x < left + NAMES_WIDTH + 24.0 || x > left + rightmost;
         out.then(|| (x - self.anchor).min(self.whole - self.seen).max(0.0).floor())
     }
 
@@ -226,7 +237,7 @@ pub fn use_cursor(props: &SpaceTimeProps, position: usize, scale: &Rc<TimeScale>
     let cursor = use_mut_ref(DiagramCursor::default);
     let shown = use_mut_ref(|| None::<(usize, Rc<TimeScale>, Viewport)>);
     let paint = {
-        let (element, shown) = (element.clone(), Rc::clone(&shown));
+        let (element, shown, cursor) = (element.clone(), Rc::clone(&shown), Rc::clone(&cursor));
         Rc::new(move |time: Time| {
             let (Some(element), Some((position, scale, viewport))) = (element.cast::<Element>(), &*shown.borrow())
             else {
@@ -244,7 +255,11 @@ pub fn use_cursor(props: &SpaceTimeProps, position: usize, scale: &Rc<TimeScale>
         let (paint, clock, scale, viewport) =
             (Rc::clone(&paint), props.clock.clone(), Rc::clone(scale), viewport.clone());
         move |_| {
-            shown.replace(Some((position, scale, viewport)));
+            let seen = viewport.seen;
+            // A resize can hide a cursor that has not moved, so treat the cursor as new.
+            if shown.replace(Some((position, scale, viewport))).is_some_and(|(.., before)| before.seen != seen) {
+                cursor.borrow_mut().shown = None;
+            }
             if !clock.is_turning() {
                 paint(clock.time());
             }

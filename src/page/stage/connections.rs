@@ -1,9 +1,8 @@
 //! Renders open connections and election votes.
 
 use crate::drawing::stage::geometry::{Ring, Segment};
-use crate::drawing::stage::links::{self, arrow};
+use crate::drawing::stage::links::{self, ExtraLines, arrow};
 use crate::drawing::stage::protocol::supported_candidate;
-use crate::engine::node::NodeId;
 use crate::page::model::Shared;
 use crate::session::{NodeView, View};
 use yew::prelude::*;
@@ -24,28 +23,28 @@ pub fn votes(ring: &Ring, view: &View) -> Html {
 #[derive(Properties, PartialEq)]
 struct ConnectionsProps {
     ring: Shared<Ring>,
-    open: Vec<(NodeId, NodeId)>,
-    /// The connections of clients that are open, although their network link is cut.
-    cut: Vec<(NodeId, NodeId)>,
+    lines: ExtraLines,
 }
 
-/// Draws the open connections. Routing them around nodes is slow and they rarely change, so this is a separate
-/// component.
+/// Draws the open connections and the links of clients. Routing them around nodes is slow and they rarely change, so
+/// this is a separate component.
 #[component]
-fn Connections(props: &ConnectionsProps) -> Html {
+fn Connections(ConnectionsProps { ring, lines }: &ConnectionsProps) -> Html {
     html! {
         <g aria-hidden="true">
-            <path class="connection" d={links::connections(&props.ring, &props.open)} />
-            <path class="link-cut" d={links::connections(&props.ring, &props.cut)} />
+            for (class, pairs) in [("connection", &lines.open), ("link-cut", &lines.cut), ("link-used", &lines.used)] {
+                <path {class} d={links::connections(ring, pairs)} />
+            }
         </g>
     }
 }
 
 #[inline(never)]
+pub(super) fn extra_lines(ring: &Shared<Ring>, lines: ExtraLines) -> Html {
+    html! { <Connections ring={ring.clone()} {lines} /> }
+}
+
+/// Renders a view's open connections.
 pub fn connections(ring: &Shared<Ring>, view: &View) -> Html {
-    let is_cut = |&(one, other): &(NodeId, NodeId)| {
-        one.is_client() != other.is_client() && [(one, other), (other, one)].iter().any(|link| view.cuts.contains(link))
-    };
-    let (cut, open): (Vec<_>, Vec<_>) = view.connections.iter().copied().partition(is_cut);
-    html! { <Connections ring={ring.clone()} {open} {cut} /> }
+    extra_lines(ring, ExtraLines::new(view, &[]))
 }

@@ -3,10 +3,10 @@
 //! A label is a child of its message and moves with it. It needs an animation of its own only to change sides.
 
 use crate::drawing::draw::translate;
-use crate::drawing::stage::bundles::{
-    Bundle, LabelSpot, OFFSCREEN, resting_spots, token_area, token_scale, update_moving_spots,
-};
+use crate::drawing::stage::bundles::{Bundle, LabelSpot, OFFSCREEN, token_area, token_scale, update_moving_spots};
 use crate::drawing::stage::geometry::{Point, Ring};
+use crate::drawing::stage::links::DrawnLine;
+use crate::drawing::stage::resting::{resting_spots, ties};
 use crate::drawing::stage::room::Area;
 use crate::page::clock::Flow;
 use crate::page::platform::elements;
@@ -19,6 +19,10 @@ use web_sys::Element;
 pub(super) struct LabelPlan {
     pub bundles: Vec<Bundle>,
     pub taken: Vec<Area>,
+    /// The links that resting labels prefer to keep off.
+    pub links: Vec<DrawnLine>,
+    /// The crosses that resting labels must not seem to name.
+    pub crosses: Vec<Area>,
     pub is_playing: bool,
 }
 
@@ -29,6 +33,8 @@ pub(super) struct MessageLabels {
     ids: Vec<u32>,
     spots: Vec<Option<LabelSpot>>,
     lines: Vec<Vec<AnimatedLine>>,
+    /// The path of the lines from resting labels to their messages.
+    ties: Option<Element>,
 }
 
 struct AnimatedLine {
@@ -41,11 +47,13 @@ impl MessageLabels {
     /// Finds the labels' elements, and reuses those of `before`. `message` returns the ID and element of the message
     /// with an index.
     pub fn find<'a>(
+        root: &Element,
         plan: &Rc<LabelPlan>,
         mut before: Self,
         message: impl Fn(usize) -> (u32, Option<&'a Element>),
     ) -> Self {
-        let mut found = Self { plan: Rc::clone(plan), ..Self::default() };
+        let ties = if plan.is_playing { None } else { root.query_selector(".label-ties").ok().flatten() };
+        let mut found = Self { plan: Rc::clone(plan), ties, ..Self::default() };
         for bundle in &plan.bundles {
             let (id, element) = message(bundle.members[0]);
             let kept =
@@ -74,11 +82,16 @@ impl MessageLabels {
         let place = |places: &Vec<Point>| {
             let scale = token_scale(ring, places.len());
             let tokens: Vec<Area> = places.iter().map(|at| token_area(*at, scale)).collect();
-            let LabelPlan { bundles, taken, is_playing } = &*self.plan;
+            let LabelPlan { bundles, taken, links, crosses, is_playing } = &*self.plan;
             if *is_playing {
                 update_moving_spots(ring, bundles, &tokens, taken, &mut self.spots);
             } else {
-                self.spots = resting_spots(ring, bundles, &tokens, taken);
+                self.spots = resting_spots(ring, bundles, &[tokens.as_slice(), crosses].concat(), taken, links);
+                if let Some(path) = &self.ties {
+                    // The lines are not animated, so they wait until the messages have come to rest.
+                    let data = if moments.len() == 1 { ties(bundles, &tokens, &self.spots) } else { String::new() };
+                    drop(path.set_attribute("d", &data));
+                }
             }
             self.spots.clone()
         };

@@ -1,6 +1,7 @@
 //! Renders the marks left by lost messages and broken connections.
 
 use crate::drawing::draw::{px, translate};
+use crate::drawing::stage::annotations::PlacedAnnotations;
 use crate::drawing::stage::bundles::{MAX_LABELLED_MESSAGES, token_areas};
 use crate::drawing::stage::marks::{MarksProps, PlacedMark, place_marks_among};
 use crate::drawing::stage::room::Area;
@@ -28,11 +29,18 @@ fn render_mark(spot: &PlacedMark<'_>) -> Html {
     }
 }
 
-/// Places the marks clear of `taken`. A label is hidden while a message passes over it.
+/// Places the marks clear of the annotations. `resting` has the tokens during a pause. Otherwise a label is hidden
+/// while a message passes over it.
 #[inline(never)]
-pub fn place<'a>(props: &MarksProps<'a>, view: &View, taken: &[Area]) -> Vec<PlacedMark<'a>> {
-    let mut marks = place_marks_among(props, taken);
-    if view.messages.len() <= MAX_LABELLED_MESSAGES {
+pub fn place<'a>(
+    props: &MarksProps<'a>,
+    view: &View,
+    placed: &PlacedAnnotations,
+    resting: Option<&[Area]>,
+) -> Vec<PlacedMark<'a>> {
+    let resting = resting.map(|tokens| [tokens, &placed.ties].concat());
+    let mut marks = place_marks_among(props, &placed.taken, resting.as_deref());
+    if resting.is_none() && view.messages.len() <= MAX_LABELLED_MESSAGES {
         let tokens = token_areas(props.ring, view, props.lanes, view.moment.tick);
         for mark in &mut marks {
             mark.word.take_if(|(_, area)| tokens.iter().any(|token| token.meets(area)));

@@ -23,7 +23,7 @@ pub struct MessageMarkProps {
     pub scale: f64,
     /// The vector from the sender to the receiver. Omitted, with the arrowhead, if there are many messages.
     pub direction: Option<Point>,
-    /// Whether the message shares its label with others.
+    /// Whether other messages travel right next to this one.
     pub is_bundled: bool,
     /// The lines of the label, if this message carries one, each with the ID of the message that a click selects.
     pub label: Vec<(StageText, u32)>,
@@ -133,7 +133,7 @@ fn token(props: &MessageMarkProps) -> Html {
                 <path class="arrowhead" d={arrowhead(direction)} />
             }
             if held {
-                <path class="pause" d="M11-18V-9M16-18V-9" />
+                <path class="pause" d="M17-27V-11M25-27V-11" />
             }
         </g>
     }

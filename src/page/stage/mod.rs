@@ -29,14 +29,18 @@ use self::popover::{InitialFocus, Popover};
 use crate::drawing::draw::px;
 use crate::drawing::hues::DrawnValue;
 use crate::drawing::stage::annotations::{Annotations, PlacedAnnotations};
-use crate::drawing::stage::bundles::{Bundle, MAX_LABELLED_MESSAGES, bundles, token_areas, token_scale};
+use crate::drawing::stage::bundles::{
+    Bundle, MAX_LABELLED_MESSAGES, bundles, resting_bundles, token_areas, token_scale,
+};
 use crate::drawing::stage::figure::MIN_FONT_SIZE;
 use crate::drawing::stage::geometry::{Detail, Point, Ring};
 use crate::drawing::stage::lanes::{Lanes, MessageQueues};
-use crate::drawing::stage::marks::{MarksProps, PlacedMark, marks};
+use crate::drawing::stage::links::{DrawnLine, ExtraLines};
+use crate::drawing::stage::marks::{MarksProps, PlacedMark, marks, message_ends};
 use crate::drawing::stage::node_text::{PlacedNode, place_nodes, uncover_captions};
 use crate::drawing::stage::room::Area;
 use crate::drawing::stage::scope::{StageScope, values_only};
+use crate::engine::node::NodeId;
 use crate::engine::sim::Command;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
@@ -292,21 +296,31 @@ fn Scene(props: &SceneProps) -> Html {
         resting = token_areas(&ring, view, &lanes, view.moment.tick);
         uncover_captions(&ring, &mut placed_nodes, &resting);
     }
-    let (annotations, placed) = use_annotations(props, &ring, &placed_nodes, resting);
+    let (annotations, placed) = use_annotations(props, &ring, &placed_nodes, resting.clone());
     let marks = match view.position {
         0 => Vec::new(),
         _ => props.history.read(|history| marks(history, view)),
     };
+    let ends = if is_playing || clients == 0 { Vec::new() } else { message_ends(view, &marks) };
+    let lines = if ends.is_empty() && view.connections.is_empty() {
+        ExtraLines::default()
+    } else {
+        ExtraLines::new(view, &ends)
+    };
+    let resting = (!is_playing).then_some(resting.as_slice());
     let marks = MarksProps { ring: &ring, marks: &marks, lanes: &lanes, manual: view.manual, lang };
-    let marks = if marks.marks.is_empty() { Vec::new() } else { marks::place(&marks, view, &placed.taken) };
+    let marks = if marks.marks.is_empty() { Vec::new() } else { marks::place(&marks, view, &placed, resting) };
     let plan = match view.messages.is_empty() {
         true => Rc::default(),
-        false => label_plan(props, &ring, &colors, &placed, &marks, is_playing),
+        false => {
+            let links = (!is_playing).then(|| lines.obstacles(&ring, &annotations.hulls));
+            label_plan(props, &ring, &colors, &placed, &marks, links)
+        }
     };
     use_motion(props, &ring, &lanes, &plan);
     let links = LinksProps {
         ring: ring.clone(),
-        cuts: view.cuts.clone(),
+        cuts: drawn_cuts(view),
         open: view.connections.clone(),
         selection: selection.clone(),
         lang,
@@ -321,8 +335,8 @@ fn Scene(props: &SceneProps) -> Html {
                     { hulls::shapes(&ring, &annotations) }
                 }
                 <Links ..links.clone() />
-                if !view.connections.is_empty() {
-                    { connections::connections(&ring, view) }
+                if lines != ExtraLines::default() {
+                    { connections::extra_lines(&ring, lines) }
                 }
                 <g role="group" aria-label={words.nodes} class="nodes">{ nodes(props, placed_nodes) }</g>
                 <LinkHandles ..links />
@@ -334,6 +348,9 @@ fn Scene(props: &SceneProps) -> Html {
                 }
                 if view.position > 0 {
                     { hulls::figures(&placed) }
+                }
+                if !is_playing && !plan.bundles.is_empty() {
+                    <path class="label-ties" />
                 }
                 <g role="group" aria-label={words.messages} class="messages">{ for messages(props, &ring, &plan.bundles, &colors) }</g>
             </svg>
@@ -347,6 +364,15 @@ fn Scene(props: &SceneProps) -> Html {
             }
         </>
     }
+}
+
+/// Returns the cut links, without those of crashed clients, whose stubs would only clutter the stage.
+fn drawn_cuts(view: &View) -> Vec<(NodeId, NodeId)> {
+    let mut cuts = view.cuts.clone();
+    for client in view.nodes[usize::from(view.node_count)..].iter().filter(|client| !client.up) {
+        cuts.retain(|(from, to)| *from != client.id && *to != client.id);
+    }
+    cuts
 }
 
 fn detail_class(detail: Detail) -> &'static str {
@@ -395,6 +421,7 @@ fn use_annotations(
     (annotations, Shared::from(placed))
 }
 
+/// `resting_links` is `None` while the run plays.
 #[inline(never)]
 fn label_plan(
     props: &SceneProps,
@@ -402,12 +429,18 @@ fn label_plan(
     colors: &ValueColors,
     placed: &PlacedAnnotations,
     marks: &[PlacedMark<'_>],
-    is_playing: bool,
+    resting_links: Option<Vec<DrawnLine>>,
 ) -> Rc<LabelPlan> {
+    let is_playing = resting_links.is_none();
     // A moving label only brushes a ladder's line, which is not worth the time to avoid.
     let mut taken = if is_playing { placed.taken.clone() } else { placed.obstacles() };
     taken.extend(marks.iter().flat_map(PlacedMark::areas));
-    Rc::new(LabelPlan { bundles: bundles(ring, &props.view, props.scope, colors, props.lang), taken, is_playing })
+    let SceneProps { view, scope, lang, .. } = props;
+    let (bundles, crosses) = match is_playing {
+        true => (bundles(ring, view, *scope, colors, *lang), Vec::new()),
+        false => (resting_bundles(ring, view, *scope, colors, *lang), marks.iter().map(PlacedMark::cross).collect()),
+    };
+    Rc::new(LabelPlan { bundles, taken, links: resting_links.unwrap_or_default(), crosses, is_playing })
 }
 
 #[hook]
@@ -493,7 +526,7 @@ fn messages<'a>(
             <MessageMark
                 key={message.id} message={message.clone()} value={DrawnValue::of_message(&message.content, colors)} {scale}
                 direction={bundle.map(|_| Point::new(to.x - from.x, to.y - from.y))}
-                is_bundled={bundle.is_some_and(|bundle| bundle.members.len() > 1)}
+                is_bundled={bundle.is_some_and(|bundle| bundle.is_crowded)}
                 label={label.unwrap_or_default()}
                 {now} picked={selected == Some(message.id)} tabbable={index == 0} lang={*lang}
             />

@@ -120,7 +120,8 @@ impl StageAnimator {
         }
         self.files = MessageQueues::of(&self.view.messages, &self.ring);
         let messages = &self.messages;
-        self.labels = MessageLabels::find(plan, labels, |index| (messages[index].id, messages[index].element.as_ref()));
+        self.labels =
+            MessageLabels::find(root, plan, labels, |index| (messages[index].id, messages[index].element.as_ref()));
     }
 
     /// Positions all elements for `time`, or animates them if time is running. Skips negligible movements.

@@ -33,7 +33,7 @@ impl Marks for Synod {
                 label(text, Tone::Owner(ballot.node), if vote.is_some() { 5 } else { 6 })
             }
             Reason::Refused { ballot, promised, .. } => {
-                label(fill(words.refuses, &[("ballot", ballot)]), Tone::Owner(promised.node), 5)
+                label(fill(words.refuses, &[("ballot", ballot)]), Tone::Owner(promised.node), 3)
             }
             Reason::Proposes { ballot, value, reported, .. } => {
                 let text = if reported.is_some() { words.adopts } else { words.proposes };

@@ -6,10 +6,11 @@ use crate::drawing::stage::ladder::Ladder;
 use crate::drawing::stage::protocol::{ClientFaces, Faces};
 use crate::engine::node::Value;
 use crate::i18n::Lang;
+use crate::i18n::choice::ChoiceWords;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{shortened, vote_text};
 use crate::i18n::stage::StageWords;
-use crate::session::{MemoryView, NodeView, RunHistory, View};
+use crate::session::{MemoryView, NodeView, QuorumView, RunHistory, View};
 
 impl Faces for Synod {
     fn caption(node: &NodeView, lang: Lang, need: u8) -> Option<RoleCaption> {
@@ -49,6 +50,13 @@ impl Faces for Synod {
     #[inline(never)]
     fn ladders(node: &NodeView, view: &View, _history: RunHistory<'_>) -> Vec<Ladder> {
         node.memory.as_ref().and_then(|memory| ladder(memory, view)).into_iter().collect()
+    }
+
+    /// The quorum has only the promises that arrived in time. More servers may have promised.
+    #[inline(never)]
+    fn quorum_label(quorum: &QuorumView, lang: Lang) -> String {
+        let (have, total) = (quorum.members.len(), quorum.voter_count);
+        fill(ChoiceWords::of(lang).got_promises, &[("node", &quorum.ballot.node), ("have", &have), ("total", &total)])
     }
 
     fn complete_face(face: &mut NodeFace, node: &NodeView, _lang: Lang) {
