@@ -109,6 +109,27 @@ fn captions_are_short() {
 }
 
 #[test]
+fn no_caption_describes_both_runs() {
+    // A phone shows one run at a time.
+    for (id, scenario) in lessons_and_quiz() {
+        for text in body_texts(&scenario).filter_map(|text| text.en.as_ref()) {
+            let runs = ["In Multi-Paxos", "In Raft", "In Zab"].into_iter().filter(|start| text.contains(start));
+            assert!(runs.count() < 2, "{id}: {text}");
+        }
+    }
+}
+
+#[test]
+fn a_reason_says_only_once_that_a_znode_is_missing() {
+    let text = lessons().find(|lesson| lesson.id == "quick-restart").expect("a lesson").text;
+    let (_, scenario) = parsed("quick-restart", text);
+    let settings = scenario.settings.clone();
+    let answers = played_out(scenario).questions().remove(0).answers;
+    let found: Vec<_> = answers.into_iter().flat_map(|answer| answer.facts).collect();
+    assert_eq!(facts::sentence(Lang::En, &settings, &found), "n2 has no znode /service.");
+}
+
+#[test]
 fn the_quiz_uses_runs_that_the_lessons_do_not() {
     // Another seed or other times would not make a run new to the reader.
     let plot = |id, text| {

@@ -35,8 +35,8 @@ const ONE_DECISION: Chapter = Chapter {
             "A value is chosen as soon as a majority votes for it in one ballot. The servers find out later."
             | "只要多数派在同一个提案编号下投票给某个值，它就被选定了；服务器要稍后才会知道。";
         "split-in-half", panels: [], path_step: Some(2),
-            "Any two majorities share a server, so they can’t decide independently. Two halves can."
-            | "任意两个多数派必有一台共同的服务器，所以不会各自作出决定；各占一半就没有这个保证。";
+            "Any two majorities share a server, so they can’t decide independently. That’s why half of the servers is not enough."
+            | "任意两个多数派必有一台共同的服务器，所以不会各自作出决定；只有一半的服务器不够，原因就在这里。";
         "second-proposer", panels: [], path_step: Some(3),
             "A proposer needs two majorities: promises reveal what may already be chosen, and votes choose that value."
             | "提案者需要两次多数派：先靠承诺查明哪个值可能已被选定，再靠投票选定这个值。";
@@ -109,7 +109,7 @@ pub(super) const COMPARISON: Chapter = Chapter {
 
 pub(super) const BROADCAST: Chapter = Chapter {
     number: 4,
-    title: Translated { en: "Zab: writes in order", zh: "Zab 与写入顺序" },
+    title: Translated { en: "Zab and the order of writes", zh: "Zab 与写入顺序" },
     summary: Translated {
         en: "Zab keeps a leader’s writes in order, even across crashes. A write never survives without the writes before it.",
         zh: "即使发生崩溃，Zab 也会保持领导者各次写入的顺序：一次写入要保留，它之前的写入必须都保留。",

@@ -25,7 +25,7 @@ catalogue! {
         next: "Next" | "下一节",
         next_task: "Next" | "下一题",
         progress: "Progress in this run" | "本次运行的进度",
-        on_stage: "Or click it in the picture." | "也可以直接在图中点选。",
+        on_stage: "Or pick it in the picture." | "也可以直接在图中点选。",
         skip: "Skip the question" | "跳过此题",
         watch: "Let’s see what happens…" | "看看接下来会发生什么……",
         right: "Right" | "答对了",
@@ -63,7 +63,7 @@ catalogue! {
         exercise: "Exercise {chapter}.{number}" | "练习 {chapter}.{number}",
         exercises: "Exercises" | "练习",
         exercises_about: "Now you control the cluster. Reach each goal in as few moves as you can." | "现在由你来操控集群。请用尽量少的操作达成目标。",
-        exercise_terms: "Exercises explain each step in the field’s own words. An acceptor is a server that votes, and a learner is one that finds out the result. Time is counted in ticks. You need “Hand in” only if a teacher set the exercise."
+        exercise_terms: "The exercises use a few technical terms. An acceptor is a server that votes, and a learner is one that finds out the result. Time is counted in ticks. You need “Hand in” only if a teacher set the exercise."
             | "练习会用术语解释每一步：接受者是投票的服务器，学习者是获知结果的服务器，时间以“拍”计。只有老师布置的练习才需要“交作业”。",
         solved_count: "{done} of {count} solved" | "已完成 {done}/{count}",
         skip_exercise: "Skip" | "跳过",
@@ -71,7 +71,7 @@ catalogue! {
         explain_steps: "Explain each step" | "解释每一步",
         new_transport: "New: the bar at the bottom rewinds the run or steps through it. Its clock counts ticks, and “+1” marks the first event of a tick."
             | "新功能：底部的控制条可以回退或单步运行。时间以“拍”计，“+1”表示这一拍的第一个事件。",
-        new_why: "New: once you have answered, “Explain each step” at the top shows the rule behind the latest event." | "新功能：作答之后，顶部的“解释每一步”会显示最近一个事件所依据的规则。",
+        new_why: "New in some lessons: once you have answered, “Explain each step” at the top shows the rule behind the latest event." | "新功能：在部分课程中，作答之后，顶部的“解释每一步”会显示最近一个事件所依据的规则。",
         takeaway: "Remember" | "记住这一点",
         takeaways: "What to remember" | "本章要点",
         up_next: "Up next: {title}" | "接下来：{title}",

@@ -61,7 +61,7 @@ pub fn sentence(lang: Lang, settings: &Settings, facts: &[Expectation]) -> Strin
     let mut sentences = Vec::new();
     let mut previous = None;
     let compares_protocols = settings.comparison_settings().is_some_and(|other| other.protocol != settings.protocol);
-    for fact in facts {
+    for fact in facts.iter().filter(|fact| !is_implied(fact, facts)) {
         let protocol = protocol_of(settings, fact);
         let is_named = compares_protocols && previous == Some(protocol);
         let text = if is_named { state(lang, protocol, fact) } else { clause(lang, settings, fact) };
@@ -69,6 +69,15 @@ pub fn sentence(lang: Lang, settings: &Settings, facts: &[Expectation]) -> Strin
         previous = Some(protocol);
     }
     sentences.join(lang.pick(" ", ""))
+}
+
+/// Whether `fact` says that a znode has no value, while another fact says that it doesn't exist.
+fn is_implied(fact: &Expectation, facts: &[Expectation]) -> bool {
+    let Expectation::Store(node, pair) = fact else { return false };
+    let path = pair.as_str().strip_suffix('=');
+    facts
+        .iter()
+        .any(|it| matches!(it, Expectation::Exists(on, absent, false) if on == node && Some(absent.as_str()) == path))
 }
 
 /// States one fact without a full stop. If the scenario has a comparison run, says which run the fact is about.

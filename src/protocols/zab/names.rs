@@ -33,8 +33,8 @@ const PROFILE: Profile = Profile {
         "先选举，再确定纪元 1 次、同步历史 1 次",
     ],
     promise: [
-        "The same as Raft. A leader also applies all surviving older writes before it proposes its own (primary order).",
-        "与 Raft 相同。此外，领导者先执行完所有保留下来的旧写入，才提出自己的写入（主服务器顺序）。",
+        "The same writes in the same order, with no gaps. A leader also applies all surviving older writes before it proposes its own (primary order).",
+        "写入相同，顺序相同，没有空洞。此外，领导者先执行完所有保留下来的旧写入，才提出自己的写入（主服务器顺序）。",
     ],
 };
 

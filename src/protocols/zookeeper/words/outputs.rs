@@ -12,7 +12,7 @@ catalogue! {
         latest: "{node} has {event}" | "{node} 已{event}",
         counted: "{node} has {count:never ||}{event}{count:| (once)| (# times)}" | "{node} {count:从未|已|已}{event}{count:|（1 次）|（# 次）}",
         holds: "{node} says that it holds {value}" | "{node} 自称持有 {value}",
-        first: "come first in the queue at {value}" | "排到 {value} 的队首",
+        first: "reached the front of the queue at {value}" | "排到 {value} 的队首",
         released: "released {value}" | "释放 {value}",
         took: "taken “{value}” from the queue" | "取走任务“{value}”",
         created: "been notified that {value} was created" | "收到 {value} 被创建的通知",
