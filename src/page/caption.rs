@@ -6,10 +6,23 @@ use super::guide;
 use super::icons::{Icon, icon};
 use super::playground::RunController;
 use super::store::{Departure, DisplayedRun, PageState, PauseReason};
+use crate::engine::node::NodeId;
 use crate::i18n::comparison::both_runs;
 use crate::i18n::guide::GuideWords;
 use crate::i18n::shell::{ShellLabels, bilingual, words};
+use crate::session::{RunHistory, View};
 use yew::{Html, classes, html};
+
+/// Returns the last running client that the captions so far name. Earlier captions count, because a reader can skip
+/// them faster than the console renders.
+pub fn client_in_captions(view: &View, history: RunHistory<'_>) -> Option<NodeId> {
+    let running = || view.nodes.iter().filter(|node| node.up && node.id.is_client()).map(|node| node.id);
+    let captions = history.captions().iter().rev();
+    captions.filter(|(position, moment, _)| *position <= view.position && *moment <= view.moment).find_map(|caption| {
+        let mut words = caption.2.en.rsplit(|it: char| !it.is_ascii_alphanumeric());
+        words.find_map(|word| running().find(|id| id.to_string() == word))
+    })
+}
 
 /// Whether the user can resume paused playback. An embedded page without controls has no button for that.
 pub fn can_continue(embed: Option<Embed>) -> bool {

@@ -1,5 +1,6 @@
 //! Shows the main run and its comparison run side by side on one clock, with their first difference.
 
+use super::caption::client_in_captions;
 use super::model::{CommandValidator, HistoryHandle, HistorySource, Selection};
 use super::playground::RunController;
 use super::protocol::{LogPanelProps, above_stage, below_stage};
@@ -112,6 +113,12 @@ fn side(
     };
     let (holds, verdict) = verdict::of_run(shown, page.lang);
     let selection = page.selection.clone().filter(|_| looks);
+    // The comparison run has no captions, so its console follows those of the main run.
+    let narrated = || {
+        let main =
+            Some(&page.shown).filter(|_| is_beside && *read_only && shown.view.protocol.has_setting("session"))?;
+        main.history.read(|history| client_in_captions(&main.view, history)).map(Selection::Node)
+    };
     html! {
         <section class={classes!("stage-side", looks.then_some("is-looked-at"))} aria-label={name.to_owned()}>
             <header class="stage-head">
@@ -135,7 +142,7 @@ fn side(
                     rested: rested.view.clone(),
                     history: shown.history.clone(),
                     lang: page.lang,
-                    selection: page.selection.clone(),
+                    selection: page.selection.clone().or_else(narrated),
                     on_command: on_command.clone(),
                     refusal: refusal.clone(),
                     read_only: *read_only,

@@ -24,6 +24,12 @@ function checkScreen() {
   for (const part of document.querySelectorAll(".trees :is(small, span)")) {
     if (parseFloat(getComputedStyle(part).fontSize) < 11) throw new Error(`${part.outerHTML} is too small`);
   }
+  for (const lines of document.querySelectorAll(".console-lines")) {
+    const count = lines.clientHeight / parseFloat(getComputedStyle(lines).lineHeight);
+    if (Math.abs(count - Math.round(count)) > 0.1) throw new Error(`${location.hash}: the console cuts a line`);
+  }
+  const clients = [...document.querySelectorAll(".console-head [aria-pressed=true]")].map((chip) => chip.textContent);
+  if (new Set(clients).size > 1) throw new Error(`${location.hash}: the two runs show the consoles of ${clients}`);
   if (one(".narrator-warning")) throw new Error(`${location.hash} does not play as written`);
 }
 

@@ -6,7 +6,7 @@ use crate::i18n::Lang;
 use crate::i18n::course::CourseWords;
 use crate::i18n::fill::fill;
 use crate::page::guide::tour::{StopKind, Tour};
-use crate::page::guide::{Ending, Narrator};
+use crate::page::guide::{Ending, Narrator, without_terms};
 use crate::page::playground::RunController;
 use crate::page::store::PageState;
 use std::rc::Rc;
@@ -86,7 +86,7 @@ fn ending(props: &LessonProps) -> Ending {
     let next = next_place(props.place, &props.tour);
     let content = html! {
         <>
-            <div class="takeaway"><strong>{heading}</strong><p>{text}</p></div>
+            <div class="takeaway"><strong>{heading}</strong><p>{without_terms(&text)}</p></div>
             <p class="narrator-links">
                 <span>{fill(words.up_next, &[("title", &next.title(lang))])}</span>
                 if props.place.shows(Panel::Transport) {

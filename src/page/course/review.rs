@@ -11,6 +11,7 @@ use crate::i18n::guide::GuideWords;
 use crate::i18n::profile::ProfileWords;
 use crate::i18n::shell::words;
 use crate::page::guide::tour::answer_key;
+use crate::page::guide::without_terms;
 use crate::page::icons::{Icon, icon};
 use crate::page::protocol_table::protocol_table;
 use crate::protocols::ProtocolName;
@@ -74,6 +75,10 @@ pub fn quiz_result(progress: &Progress, lang: Lang) -> Html {
                 <button type="button" class="button" onclick={|_| retake_quiz()}>{CourseWords::of(lang).retake}</button>
             </div>
             <ul class="course-cards">{for Place::quiz().map(|place| card(place, progress, lang))}</ul>
+            <p class="button-pair summary-links">
+                <a class="button" href={Place::Contents.href()}>{CourseWords::of(lang).contents}</a>
+                <a class="button" href={DATA_VIEWER}>{CourseWords::of(lang).data_viewer}</a>
+            </p>
         </>
     }
 }
@@ -89,7 +94,7 @@ fn card(place: Place, progress: &Progress, lang: Lang) -> Html {
         <li class="course-card review">
             <a href={place.href()}>{place.label(lang)}{" · "}{place.title(lang)}</a>
             if let Place::Lesson(_, lesson) = place {
-                <p class="review-takeaway">{lesson.takeaway.get(lang)}</p>
+                <p class="review-takeaway">{without_terms(lesson.takeaway.get(lang))}</p>
             }
             if let Some(first) = progress.first_answer(place) {
                 {marked_answer(place, first, lang)}

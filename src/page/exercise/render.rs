@@ -7,6 +7,7 @@ use crate::i18n::exercise::ExerciseWords;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::with_thousands_separators;
 use crate::i18n::{Lang, facts, shell};
+use crate::page::guide::without_terms;
 use crate::page::icons::{Icon, icon};
 use crate::scenario::Settings;
 use crate::session::{ExerciseView, GoalTiming, GoalView};
@@ -30,7 +31,7 @@ impl ExercisePanel {
                     if let Some(about) = shell::bilingual(lang, &props.shown.facts.about) {
                         <p class="dim">{about}</p>
                     }
-                    <p><strong>{words.exercise}</strong>{" "}{shell::words(lang, &exercise.words)}</p>
+                    <p><strong>{words.exercise}</strong>{" "}{without_terms(shell::words(lang, &exercise.words))}</p>
                 </div>
                 {goal_list(lang, &settings, &exercise.goals)}
                 <div class="exercise-actions">

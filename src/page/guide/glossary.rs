@@ -48,6 +48,9 @@ fn with_terms(text: &str, terms: Vec<(Range<usize>, usize)>) -> Html {
         // Browsers break lines around a button, which would strand the punctuation next to it.
         let start = rest + text[rest..range.start].trim_end_matches(['“', '(', '（']).len();
         let after = text[range.end..].trim_start_matches(|it: char| CLOSING_PUNCTUATION.contains(it));
+        // A number stays with its term, as in "slot 1".
+        let after =
+            after.strip_prefix(' ').filter(|it| it.starts_with(|it: char| it.is_ascii_digit())).unwrap_or(after);
         let end = text.len() - after.len();
         parts.push(without_terms(&text[rest..start]));
         parts.push(html! {
@@ -63,12 +66,13 @@ fn with_terms(text: &str, terms: Vec<(Range<usize>, usize)>) -> Html {
     parts.into_iter().collect()
 }
 
-/// Renders text without terms. Browsers break lines after a hyphen, which would split a sequential znode's name.
-pub(super) fn without_terms(text: &str) -> Html {
-    const NUMBER: &str = "-0000000";
-    match text.split_once(NUMBER) {
-        Some((before, after)) => {
-            html! { <>{before.to_owned()}<span class="term-word">{NUMBER}</span>{without_terms(after)}</> }
+/// Renders text without terms. Keeps hyphenated names, "slot 1" and "t = 40" on one line.
+pub fn without_terms(text: &str) -> Html {
+    const UNBROKEN: [&str; 9] =
+        ["-0000000", "no-op", "-Paxos", "t = ", "phase ", "slot ", "term ", "epoch ", "position "];
+    match UNBROKEN.into_iter().find_map(|part| Some((part, text.split_once(part)?))) {
+        Some((part, (before, after))) => {
+            html! { <>{without_terms(before)}<span class="term-word">{part}</span>{without_terms(after)}</> }
         }
         None => html! { {text.to_owned()} },
     }

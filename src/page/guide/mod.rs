@@ -7,7 +7,7 @@ mod question;
 pub mod tour;
 
 pub use candidates::Candidates;
-pub use glossary::{GlossaryMarker, TermTip, first_meaning, with_glossary};
+pub use glossary::{GlossaryMarker, TermTip, first_meaning, with_glossary, without_terms};
 pub use narrator::{Ending, Narrator, answer_by_key};
 pub use question::spoiler_cover;
 

@@ -236,16 +236,17 @@ pub fn answer_key(question: &QuestionView, answer: usize) -> u64 {
 
 /// Returns the answers' indices in display order. Authors tend to write the right answer first, so the order depends
 /// only on the wording. A whole class sees the same order, in either language. Nodes come first, in their own order,
-/// and answers such as "Both" follow the ones that they refer to.
+/// counts ascend, and answers such as "Both" follow the ones that they refer to.
 pub fn display_order(question: &QuestionView) -> Vec<usize> {
     let mut order: Vec<_> = (0..question.answers.len()).collect();
     order.sort_by_key(|index| {
         let answer = &question.answers[*index];
         let node = if let Some(AnswerTarget::Node(node)) = answer.target { Some(node) } else { None };
-        let first_word = answer.words.en.split([' ', ',']).next();
-        let refers_back =
-            ["Both", "Either", "Neither", "None", "Nothing"].iter().position(|word| Some(*word) == first_word);
-        (refers_back, node.is_none(), node, answer_key(question, *index))
+        let first_word = answer.words.en.split([' ', ',', ':']).next();
+        let rank = ["One", "Two", "Both", "Either", "Neither", "None", "Nothing"]
+            .iter()
+            .position(|word| Some(*word) == first_word);
+        (rank, node.is_none(), node, answer_key(question, *index))
     });
     order
 }
@@ -301,6 +302,12 @@ mod tests {
     fn nodes_keep_their_order_and_both_comes_last() {
         let [n1, n3, both] = ["n1", "n3", "\"Both\""].map(|label| format!("answer {label} expect n1 up"));
         assert_eq!(display_order(&planned([&both, &format!("{n3}\n{n1}")]).1.questions[0]), [2, 1, 0]);
+    }
+
+    #[test]
+    fn counts_ascend() {
+        let [one, two] = ["One", "Two"].map(|label| format!("answer \"{label}\" expect n1 up"));
+        assert_eq!(display_order(&planned([&two, &one]).1.questions[0]), [1, 0]);
     }
 
     #[test]

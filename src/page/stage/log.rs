@@ -80,7 +80,7 @@ pub fn LogStrip(props: &LogStripProps) -> Html {
         colors: colors.clone(),
     };
     html! {
-        <div class="log">
+        <div class={classes!("log", log.slots.is_empty().then_some("is-blank"))}>
             <div class="log-scroll" ref={root} tabindex="0" role="region" aria-label={words.caption} aria-busy={deferred.then_some("true")} {onscroll}>
                 { table(view, *lang, |row| html! {
                     <>
@@ -89,7 +89,11 @@ pub fn LogStrip(props: &LogStripProps) -> Html {
                     </>
                 }) }
             </div>
-            <p class="log-signs">{ with_glossary(*lang, words.legend) }{ " · " }{ LogColorWords::of(*lang).color_legend }</p>
+            <ul class="log-signs">
+                for sign in words.legend.split(" · ").chain([LogColorWords::of(*lang).color_legend]) {
+                    <li>{ with_glossary(*lang, sign) }</li>
+                }
+            </ul>
         </div>
     }
 }

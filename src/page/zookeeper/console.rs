@@ -6,6 +6,7 @@ use crate::engine::node::{NodeId, TimerName};
 use crate::engine::sim::Command;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
+use crate::page::caption::client_in_captions;
 use crate::page::measure::use_size;
 use crate::page::model::{CommandValidator, HistoryHandle, Selection, Shared};
 use crate::page::platform;
@@ -14,7 +15,7 @@ use crate::protocols::zookeeper::ConsoleLine;
 use crate::protocols::zookeeper::tree::DataTree;
 use crate::protocols::zookeeper::words::TreePanelWords;
 use crate::protocols::zookeeper::words::connection_text;
-use crate::session::{ClientView, RunHistory, View, ZooKeeperClientView};
+use crate::session::{ClientView, View, ZooKeeperClientView};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
@@ -62,26 +63,17 @@ pub fn Console(props: &ConsoleProps) -> Html {
                     <button key={other.to_string()} type="button" class={classes!("chip", client_class(other))} aria-pressed={(other == id).to_string()}
                         onclick={let client = client.setter(); move |_| client.set(Some(other))}>{ other.to_string() }</button>
                 }
-                <span class="console-state">{ program.map_or_else(|| words.down.to_owned(), |(client, program)| status_text(id, client, program, view, *lang)) }</span>
+                <span class="console-state">{ id.to_string() }{ lang.pick(": ", "：") }{ program.map_or_else(|| words.down.to_owned(), |(client, program)| status_text(id, client, program, view, *lang)) }</span>
             </div>
-            <Lines lines={program.map(|(_, program)| program.lines.iter().cloned().collect::<Vec<_>>()).unwrap_or_default()} lang={*lang}
-                read_only={props.read_only} />
+            <div class="console-window">
+                <Lines lines={program.map(|(_, program)| program.lines.iter().cloned().collect::<Vec<_>>()).unwrap_or_default()} lang={*lang}
+                    read_only={props.read_only} />
+            </div>
             if !props.read_only {
                 <CommandInput key={id.to_string()} {id} view={view.clone()} lang={*lang} on_command={props.on_command.clone()} refusal={props.refusal.clone()} />
             }
         </div>
     }
-}
-
-/// Returns the last running client that the captions so far name. Earlier captions count, because a reader can skip
-/// them faster than the console renders.
-fn client_in_captions(view: &View, history: RunHistory<'_>) -> Option<NodeId> {
-    let running = || view.nodes.iter().filter(|node| node.up && node.id.is_client()).map(|node| node.id);
-    let captions = history.captions().iter().rev();
-    captions.filter(|(position, moment, _)| *position <= view.position && *moment <= view.moment).find_map(|caption| {
-        let mut words = caption.2.en.rsplit(|it: char| !it.is_ascii_alphanumeric());
-        words.find_map(|word| running().find(|id| id.to_string() == word))
-    })
 }
 
 /// Describes the client's connection, the time until its session expires, and its pending request.

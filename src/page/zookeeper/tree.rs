@@ -85,7 +85,10 @@ pub fn Trees(props: &TreesProps) -> Html {
                         <tr>
                             <th scope="col" class="znode-path">{ words.path }</th>
                             for column in &columns {
-                                <th key={column.id.to_string()} scope="col" class={(!column.up).then_some("is-down")}>{ column.id.to_string() }</th>
+                                <th key={column.id.to_string()} scope="col">
+                                    { column.id.to_string() }
+                                    if !column.up { {" "}<span class="bad">{ words.down }</span> }
+                                </th>
                             }
                         </tr>
                     </thead>
@@ -231,7 +234,11 @@ fn cell(
     onpick: &Callback<(Text, NodeId)>,
     lang: Lang,
 ) -> Html {
-    let words = TreePanelWords::of(lang);
+    let (words, key) = (TreePanelWords::of(lang), column.id.to_string());
+    // The tree lives in memory, so a server that is down has none.
+    if !column.up {
+        return html! { <td {key} aria-label={words.down}></td> };
+    }
     // Ignore differences in children, which are highlighted in their own rows.
     let own = |node: &Znode| {
         let stat = node.stat();
@@ -239,13 +246,8 @@ fn cell(
     };
     let is_same = node.map(own) == newest.map(own);
     let which = (path.clone(), column.id);
-    let class = classes!(
-        "znode",
-        (!column.up).then_some("is-down"),
-        (!is_same).then_some("is-different"),
-        (picked == Some(&which)).then_some("is-picked"),
-    );
-    let key = column.id.to_string();
+    let class =
+        classes!("znode", (!is_same).then_some("is-different"), (picked == Some(&which)).then_some("is-picked"),);
     let Some(node) = node else {
         return html! { <td {key} {class} aria-label={words.absent}>{ if is_same { "" } else { "–" } }</td> };
     };

@@ -5,6 +5,7 @@ use crate::engine::node::NodeId;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::shortened;
+use crate::protocols::zookeeper::console::sequence_number;
 use crate::protocols::zookeeper::tree::name_of;
 use crate::protocols::zookeeper::words::subject::SubjectWords;
 use yew::prelude::*;
@@ -15,7 +16,7 @@ const HEIGHT: usize = 68;
 /// The top edge of the cards. The arrows arch above it.
 const TOP: usize = 26;
 /// The width for the label of mistaken clients.
-const MISTAKEN_WIDTH: usize = 140;
+const MISTAKEN_WIDTH: usize = 164;
 
 const PADLOCK: &str = "M-8 10h16v12h-16zM-4.5 10V6.5a4.5 4.5 0 0 1 9 0V10M0 14.5v3";
 const OPEN_PADLOCK: &str = "M-8 10h16v12h-16zM4.5 10V5a4.5 4.5 0 0 1 9 0v2M0 14.5v3";
@@ -44,17 +45,17 @@ pub fn picture(queue: &LockQueue, lang: Lang) -> Html {
                 <path class="queue-sign" d={sign} /><text y="38">{shortened(&queue.path, 9)}</text>
             </g>
             if queue.places.is_empty() {
-                {card(center(1), "is-empty", None, "", empty_text(queue, words))}
+                {card(center(1), "is-empty", None, Html::default(), empty_text(queue, words))}
             }
             for (index, place) in queue.places.iter().enumerate() {
-                {card(center(index + 1), place_class(place, index), place.client, &name(place), status_text(queue, place, words))}
+                {card(center(index + 1), place_class(place, index), place.client, ticket(place), status_text(queue, place, words))}
             }
             if queue.more > 0 {
-                {card(center(columns - 1), "is-empty", None, &format!("+{}", queue.more), "")}
+                {card(center(columns - 1), "is-empty", None, format!("+{}", queue.more).into(), "")}
             }
             if let [client, others @ ..] = queue.mistaken.as_slice() {
                 {card(columns * COLUMN + MISTAKEN_WIDTH / 2, "is-mistaken", Some(*client),
-                    &if others.is_empty() { client.to_string() } else { format!("{client} +{}", others.len()) }, belief_text(queue, words))}
+                    Html::from(if others.is_empty() { client.to_string() } else { format!("{client} +{}", others.len()) }), belief_text(queue, words))}
             }
             for (from, to) in &queue.watches {
                 {arrow(from + 1, to.map_or(0, |to| to + 1), words, queue.watches.iter().all(|(_, to)| to.is_some()))}
@@ -63,11 +64,11 @@ pub fn picture(queue: &LockQueue, lang: Lang) -> Html {
     }
 }
 
-fn card(x: usize, class: &'static str, client: Option<NodeId>, name: &str, status: &'static str) -> Html {
+fn card(x: usize, class: &'static str, client: Option<NodeId>, name: Html, status: &'static str) -> Html {
     html! {
         <g class={classes!("queue-card", class)} transform={format!("translate({x} {TOP})")}>
-            <rect x="-24" width="48" height="24" rx="7" data-pick={client.map(|id| id.to_string())} />
-            <text class="queue-name" y="17">{name.to_owned()}</text><text y="38">{status}</text>
+            <rect x="-27" width="54" height="24" rx="7" data-pick={client.map(|id| id.to_string())} />
+            <text class="queue-name" y="17">{name}</text><text y="38">{status}</text>
         </g>
     }
 }
@@ -90,6 +91,12 @@ fn arrow(from: usize, to: usize, words: &SubjectWords, labeled: bool) -> Html {
 
 fn name(place: &QueuePlace) -> String {
     place.client.map_or_else(|| shortened(name_of(&place.znode), 5), |client| client.to_string())
+}
+
+/// Renders the client's name and, if there is room, the sequence number of its znode.
+fn ticket(place: &QueuePlace) -> Html {
+    let number = sequence_number(&place.znode).parse::<u8>().ok().filter(|it| *it < 100 && place.client.is_some());
+    html! { <>{name(place)}if let Some(number) = number { <tspan dx="3">{format!("#{number}")}</tspan> }</> }
 }
 
 fn place_class(place: &QueuePlace, index: usize) -> &'static str {
