@@ -18,6 +18,9 @@ const FAST: u32 = 19;
 const FASTER: u32 = 20;
 
 const NODES: &str = ".node-hit";
+const LINKS: &str = ".link-handle";
+/// The fraction that selects the last match.
+const LAST: f64 = 0.999;
 const TO_END: &str = ".transport-buttons [title='To the latest step']";
 
 /// The names of the controls that inject faults, without their numbers.
@@ -155,7 +158,12 @@ impl<'a> Player<'a> {
             0..5 => self.play().await,
             5..8 => self.command(NODES, &before).await,
             8..12 => self.command(".message .hit", &before).await,
-            12..14 => self.command(".link-handle", &before).await,
+            12 => self.command(LINKS, &before).await,
+            13 => {
+                // A link's last command breaks its connection, if it has one. A random choice rarely gets there.
+                controls.try_click(LINKS, self.fraction()).await?;
+                self.give_command(LAST, &before).await
+            }
             14 => {
                 controls.try_click(NODES, self.fraction()).await?;
                 controls.try_shift_click(NODES, self.fraction()).await?;
@@ -191,7 +199,12 @@ impl<'a> Player<'a> {
     }
 
     async fn choose_command(&mut self, before: &Status) -> Result<()> {
-        let label = self.controls.try_click(".popover-row .popover-button", self.fraction()).await?;
+        let which = self.fraction();
+        self.give_command(which, before).await
+    }
+
+    async fn give_command(&mut self, which: f64, before: &Status) -> Result<()> {
+        let label = self.controls.try_click(".popover-row .popover-button", which).await?;
         self.controls.try_click(".popover-close", 0.0).await?;
         let Some(label) = label else { return Ok(()) };
         let name = match label.split_once(' ') {
@@ -204,7 +217,7 @@ impl<'a> Player<'a> {
 
     /// Sends the request that the page suggests. In a log, only the clients take requests; they come last.
     async fn request(&mut self, before: &Status) -> Result<()> {
-        self.controls.try_click(NODES, 0.999).await?;
+        self.controls.try_click(NODES, LAST).await?;
         self.controls.try_click(".popover-form button", 0.0).await?;
         self.controls.try_click(".popover-close", 0.0).await?;
         self.count_command("Request", before).await
