@@ -1,6 +1,7 @@
 //! Measures the checker's speed relative to stateright and TLC, on one thread and on every core, and its memory use.
 //!
-//! `cargo bench --bench checker` runs the native benchmarks. `./dev bench` also fetches TLC and measures in a browser.
+//! `cargo bench --bench checker [stateright|tlc|chaos|memory]` runs the native benchmarks, or one of them.
+//! `./dev bench` also fetches TLC and measures in a browser.
 //!
 //! Our checker and stateright run several times. The report shows the best and worst time of each, and two ratios: best
 //! against best, and our worst against the other checker's best.
@@ -21,10 +22,12 @@ use std::time::Instant;
 const TURNS: usize = 3;
 
 fn main() {
-    synod::compare();
-    tlc::compare();
-    chaos::compare();
-    memory::report();
+    let wanted = std::env::args().skip(1).find(|argument| !argument.starts_with('-'));
+    let parts: [(&str, fn()); 4] =
+        [("stateright", synod::compare), ("tlc", tlc::compare), ("chaos", chaos::compare), ("memory", memory::report)];
+    for (_, run) in parts.iter().filter(|(name, _)| wanted.as_deref().is_none_or(|wanted| wanted == *name)) {
+        run();
+    }
 }
 
 /// A checker's best and worst time, in seconds.

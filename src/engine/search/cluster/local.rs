@@ -126,6 +126,7 @@ impl<P: Protocol> Tables<P> {
     }
 
     /// Looks up a local transition, and computes it on first use.
+    #[inline(always)]
     pub fn local(&self, config: &P::Config, key: TransitionKey) -> OrUnstored<TransitionSummary, P> {
         match self.by_key.get(key) {
             Some(summary) => Ok(summary),

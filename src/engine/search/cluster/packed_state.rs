@@ -3,6 +3,11 @@
 use super::local::Tables;
 use super::{Move, MoveKind, SearchBudget, mix};
 use crate::engine::node::Protocol;
+use tinyvec::TinyVec;
+
+/// Holds a state of a few nodes and about 200 distinct messages without an allocation. Allocating and freeing states
+/// would take a fifth of a search on two threads.
+type Words = TinyVec<[u32; 13]>;
 
 /// A cluster state, packed as ids that are valid within one model. It holds the host states, the ledger, the remaining
 /// budget and the sent messages, with an incrementally updated hash of their contents.
@@ -18,7 +23,7 @@ pub struct PackedState {
     /// 4. The remaining crashes, wipes and breaks, and the timeouts counted so far, one byte each.
     /// 5. The number of ballots started, one byte per node.
     /// 6. The bit set of sent messages.
-    words: Box<[u32]>,
+    words: Words,
     /// The queue ids, by sender and receiver. Empty if the protocol has no connections.
     ways: Box<[u32]>,
 }
@@ -54,7 +59,7 @@ impl PackedState {
         tables: &Tables<P>,
     ) -> Self {
         let nodes = hosts.len();
-        let mut words = vec![0; messages_at(nodes)];
+        let mut words: Words = std::iter::repeat_n(0, messages_at(nodes)).collect();
         words[..nodes].copy_from_slice(hosts);
         words[ledger_at(nodes)] = ledger;
         words[requests_at(nodes)] = ((1_u64 << requests) - 1) as u32;
@@ -64,7 +69,7 @@ impl PackedState {
         change.sum = hosts.iter().fold(change.sum, |sum, host_id| sum.wrapping_add(tables.hosts.hash(*host_id)));
         change.sum = change.sum.wrapping_add(mix(tables.ledgers.hash(ledger)));
         messages.iter().for_each(|message| change.add_message(*message, tables.messages.hash(*message)));
-        Self { sum: change.sum, words: change.words.into(), ways: Box::default() }
+        change.build()
     }
 
     /// Returns the hash of the remaining budget and requests.
@@ -140,12 +145,14 @@ impl PackedState {
     }
 
     /// Returns a mutable copy from which to build a successor.
+    #[inline]
     pub(super) fn change(&self, nodes: usize) -> StateBuilder {
-        StateBuilder { before: self.sum, sum: self.sum, nodes, words: self.words.to_vec(), ways: self.ways.to_vec() }
+        StateBuilder { before: self.sum, sum: self.sum, nodes, words: self.words.clone(), ways: self.ways.to_vec() }
     }
 
     pub(super) fn bytes(&self) -> usize {
-        size_of::<Self>() + size_of_val(&*self.words) + size_of_val(&*self.ways)
+        let words = if self.words.is_heap() { size_of_val(&*self.words) } else { 0 };
+        size_of::<Self>() + words + size_of_val(&*self.ways)
     }
 }
 
@@ -176,7 +183,7 @@ pub(super) struct StateBuilder {
     before: u64,
     sum: u64,
     nodes: usize,
-    words: Vec<u32>,
+    words: Words,
     ways: Vec<u32>,
 }
 
@@ -299,11 +306,14 @@ impl StateBuilder {
         budget_hash(&self.words, self.nodes)
     }
 
-    pub fn build(self) -> PackedState {
-        PackedState { sum: self.sum, words: self.words.into(), ways: self.ways.into() }
+    #[inline]
+    pub fn build(mut self) -> PackedState {
+        self.words.shrink_to_fit();
+        PackedState { sum: self.sum, words: self.words, ways: self.ways.into() }
     }
 
     /// Returns the new state, or `None` if nothing changed.
+    #[inline]
     pub fn build_if_changed(self) -> Option<PackedState> {
         (self.sum != self.before).then(|| self.build())
     }

@@ -72,9 +72,20 @@ fn key_hash(key: &impl Hash) -> u64 {
 }
 
 impl<K: Copy + Eq + Hash, V: Copy> Memo<K, V> {
+    // A key that is passed through memory makes the processor wait for all earlier writes.
+    #[inline(always)]
     pub fn get(&self, key: K) -> Option<V> {
-        let find = |table: &HashTable<(K, V)>| Some(table.find(key_hash(&key), |entry| entry.0 == key)?.1);
-        find(&self.0.settled).or_else(|| find(&self.0.recent.lock()))
+        Self::find(&self.0.settled, key).or_else(|| self.get_recent(key))
+    }
+
+    #[cold]
+    fn get_recent(&self, key: K) -> Option<V> {
+        Self::find(&self.0.recent.lock(), key)
+    }
+
+    #[inline(always)]
+    fn find(table: &HashTable<(K, V)>, key: K) -> Option<V> {
+        Some(table.find(key_hash(&key), |entry| entry.0 == key)?.1)
     }
 
     /// Stores the result for a key that [`Memo::get`] did not find, unless another thread has stored it since. Returns
