@@ -366,5 +366,5 @@ fn the_table_of_what_was_searched_is_true() {
         assert_eq!(found["distinct"].as_u64(), Some(states), "{text}");
         assert!(depth.is_none_or(|depth| found["depth"].as_u64() == Some(depth + 1)), "{text}{found}");
     }
-    assert_eq!((count, searches), (24, usual_or_long(8, 24)));
+    assert_eq!((count, searches), (25, usual_or_long(8, 25)));
 }
