@@ -4,7 +4,7 @@
 
 use super::face::RoleCaption;
 use crate::engine::node::Slot;
-use crate::engine::world::Violation;
+use crate::engine::world::{TermViolation, Violation};
 use crate::i18n::Lang;
 use crate::i18n::faults::FaultWords;
 use crate::i18n::fill::fill;
@@ -106,7 +106,8 @@ pub(crate) fn slot_label(slot: u64, content: &MessageContent, no_op: &str) -> St
 #[cfg_attr(not(any(feature = "page", feature = "export")), allow(dead_code, reason = "nothing draws a log"))]
 #[inline(never)]
 pub(crate) fn rival_choice(view: &View, slot: Slot, first: &EntryView) -> Option<EntryView> {
-    view.properties.iter().find(|status| matches!(status.breach, Some(Violation::TwoChosen(..))))?;
+    let mut breaches = view.properties.iter().filter_map(|status| status.breach.as_ref());
+    breaches.find(|it| matches!(it, Violation::TwoChosen(..) | Violation::Term(TermViolation::TwoCommitted(..))))?;
     let chosen = view.chosen.iter().filter(|chosen| chosen.slot == slot);
     chosen.filter_map(|chosen| EntryView::from_value(&chosen.vote.value)).find(|entry| entry != first)
 }
