@@ -24,7 +24,7 @@ use std::sync::atomic::Ordering::Relaxed;
 /// The number of states in a chunk. Neighbours in the queue share many successors, which a chunk keeps only once.
 const CHUNK_LEN: usize = 128;
 /// With many chunks each, the threads wait only briefly for the last one. With few, a batch needs little memory.
-const CHUNKS_PER_THREAD: usize = 32;
+const CHUNKS_PER_THREAD: usize = 24;
 
 struct Successor<State> {
     state: State,
