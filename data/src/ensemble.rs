@@ -129,7 +129,7 @@ struct Reader<'a> {
     memory_used: u64,
     /// A buffer to use again, because fresh memory costs more time than reading into it.
     spare: Vec<u8>,
-    /// The same for the pieces of logs.
+    /// The buffer for the pieces of logs, which is also reused.
     piece: Vec<u8>,
 }
 

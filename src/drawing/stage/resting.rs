@@ -7,7 +7,7 @@ use super::room::Area;
 
 /// The distances from a token at which its label can go.
 const GAPS: [f64; 6] = [2.0, 7.0, 14.0, 24.0, 36.0, 50.0];
-/// The directions between the [`SIDES`], which a moving label has no time to try.
+/// The directions between the [`SIDES`]. Trying them during playback would take too long.
 const SLANTS: [(f64, f64); 8] =
     [(1.0, 0.4), (-1.0, 0.4), (1.0, -0.4), (-1.0, -0.4), (0.5, 1.0), (-0.5, 1.0), (0.5, -1.0), (-0.5, -1.0)];
 /// A label that is farther from its token needs a line to it.
@@ -21,8 +21,8 @@ const TIE_COST: f64 = 1.5;
 
 /// Places each bundle's label. `tokens` has the box of each message's token, followed by those of any crosses.
 ///
-/// The most important labels choose first. A label loses its lines, from the last to the first, rather than cover
-/// anything or seem to belong to another message.
+/// The most important labels are placed first. If a label would cover something or seem to belong to another message,
+/// it drops rows of text from the bottom until it fits.
 #[inline(never)]
 pub(crate) fn resting_spots(
     ring: &Ring,
@@ -62,7 +62,7 @@ struct Room<'a> {
 impl Room<'_> {
     fn claim(&mut self, bundle: &Bundle) -> Option<LabelSpot> {
         let spot = (1..=bundle.lines.len()).rev().find_map(|lines| {
-            // The details of a routine message are not worth a line.
+            // A routine message shows its details only if they fit right beside it.
             let (count, may_tie) = match bundle.importance {
                 Importance::Routine if lines > 1 => (2, false),
                 Importance::Routine => (4, true),
