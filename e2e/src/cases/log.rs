@@ -171,7 +171,7 @@ async fn two_runs_share_one_clock(fixture: Fixture) -> Result<()> {
     page.press("Space").await?;
     find_during_playback(&page, "button", "Play").await?;
     let parted = page.text_of(PARTED).await?;
-    let told = "t = 1407. By then, Multi-Paxos had committed “b=a+1”, command 1 of c6. Under Zab, it was no";
+    let told = "t = 1407. By then, Multi-Paxos had committed c6’s “b=a+1”. Under Zab, it was no";
     ensure!(parted.contains(told), "unexpected difference: {parted}");
     ensure!(parted.contains(" b=a+1, "), "the difference should be marked in both logs: {parted}");
     let link = shared_link(&page, true).await?;
