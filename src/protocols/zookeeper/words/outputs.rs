@@ -10,22 +10,23 @@ use crate::protocols::zookeeper::tree::Text;
 catalogue! {
     struct OutputWords {
         latest: "{node} has {event}" | "{node} 已{event}",
-        counted: "{node} has {count:never ||}{event}{count:| (once)| (# times)}" | "{node} {count:从未|已|已}{event}{count:|（1 次）|（# 次）}",
+        counted: "{node} has {count:never ||}{event}" | "{node} {count:从未||}{event}",
+        times: "{count:| exactly once| exactly # times}" | "{count:|恰好有 1 次|恰好有 # 次}",
         holds: "{node} says that it holds {value}" | "{node} 自称持有 {value}",
-        first: "reached the front of the queue at {value}" | "排到 {value} 的队首",
-        released: "released {value}" | "释放 {value}",
-        took: "taken “{value}” from the queue" | "取走任务“{value}”",
-        created: "been notified that {value} was created" | "收到 {value} 被创建的通知",
-        deleted: "been notified that {value} was deleted" | "收到 {value} 被删除的通知",
-        changed: "been notified that {value} changed" | "收到 {value} 被修改的通知",
-        children: "been notified that the list under {value} changed" | "收到 {value} 的子节点有变化的通知",
-        wrong_version: "failed to change {value} because of a wrong version" | "收到错误：{value} 的版本号不对",
-        exists: "failed to create {value} because it exists" | "收到错误：{value} 已存在",
-        missing: "failed to find {value}" | "收到错误：{value} 不存在",
-        no_reply: "lost its connection during a request for {value}" | "在请求 {value} 时断开连接",
-        connected: "connected to a server" | "连上服务器",
-        disconnected: "lost its connection" | "与服务器断开连接",
-        expired: "learned that its session expired" | "得知会话过期",
+        first: "reached the front of the queue at {value}{times}" | "{times}排到 {value} 的队首",
+        released: "released {value}{times}" | "{times}释放 {value}",
+        took: "taken “{value}” from the queue{times}" | "{times}取走任务“{value}”",
+        created: "been notified{times} that {value} was created" | "{times}收到 {value} 被创建的通知",
+        deleted: "been notified{times} that {value} was deleted" | "{times}收到 {value} 被删除的通知",
+        changed: "been notified{times} that {value} changed" | "{times}收到 {value} 被修改的通知",
+        children: "been notified{times} that the list under {value} changed" | "{times}收到 {value} 的子节点有变化的通知",
+        wrong_version: "failed{times} to change {value} because of a wrong version" | "{times}收到错误：{value} 的版本号不对",
+        exists: "failed{times} to create {value} because it exists" | "{times}收到错误：{value} 已存在",
+        missing: "failed{times} to find {value}" | "{times}收到错误：{value} 不存在",
+        no_reply: "lost its connection{times} during a request for {value}" | "{times}在请求 {value} 时断开连接",
+        connected: "connected to a server{times}" | "{times}连上服务器",
+        disconnected: "lost its connection{times}" | "{times}与服务器断开连接",
+        expired: "been told{times} that its session expired" | "{times}收到会话过期的通知",
     }
 }
 
@@ -39,9 +40,11 @@ pub(crate) fn output_in_words(lang: Lang, client: NodeId, line: &str, times: Opt
     };
     // The latest report of a lock holder can be out of date.
     let template = if event == words.first { words.holds } else { words.latest };
-    let event = fill(event, &[("value", &value)]);
+    let count = times.unwrap_or(0);
+    // Each event places the count itself, because a count after "that …" would seem to belong to that clause.
+    let event = fill(event, &[("value", &value), ("times", &fill(words.times, &[("count", &count)]))]);
     let template = if times.is_some() { words.counted } else { template };
-    Some(fill(template, &[("node", &client), ("event", &event), ("value", &value), ("count", &times.unwrap_or(0))]))
+    Some(fill(template, &[("node", &client), ("event", &event), ("value", &value), ("count", &count)]))
 }
 
 /// Returns the template for the event that `line` reports, and the path or data that fills it.
@@ -90,8 +93,13 @@ mod tests {
         for (line, times, expected) in [
             ("has /lock", None, ["c1 says that it holds /lock", "c1 自称持有 /lock"]),
             ("has taken A", Some(0), ["c1 has never taken “A” from the queue", "c1 从未取走任务“A”"]),
-            ("Expired", Some(1), ["c1 has learned that its session expired (once)", "c1 已得知会话过期（1 次）"]),
-            ("lets go of /lock", Some(2), ["c1 has released /lock (2 times)", "c1 已释放 /lock（2 次）"]),
+            ("Expired", None, ["c1 has been told that its session expired", "c1 已收到会话过期的通知"]),
+            (
+                "Expired",
+                Some(1),
+                ["c1 has been told exactly once that its session expired", "c1 恰好有 1 次收到会话过期的通知"],
+            ),
+            ("lets go of /lock", Some(2), ["c1 has released /lock exactly 2 times", "c1 恰好有 2 次释放 /lock"]),
             ("waits for /l/a", None, ["c1 waits for /l/a to be deleted", "c1 等待 /l/a 被删除"]),
             (
                 "may not write to /a: the lock is gone",
