@@ -57,10 +57,25 @@ fn glossary(lang: Lang) -> Html {
     }
 }
 
-/// Lists a term's spellings. Those that begin alike are inflections, of which only the shortest is listed.
+/// Lists a term's spellings. Those that begin alike are inflections, of which only the shortest is listed. A
+/// noun in "-ing" counts as a word of its own.
 fn headword(term: &Term, lang: Lang) -> String {
-    let stem = |form: &str| form.to_lowercase().chars().take(lang.pick(3, 1)).collect::<String>();
+    let start = |form: &str| form.to_lowercase().chars().take(lang.pick(3, 1)).collect::<String>();
+    let stem = |form: &str| (start(form), form.ends_with("ing"));
     let forms = || term.forms(lang).iter().copied();
     let shortest = |form| forms().filter(|other| stem(other) == stem(form)).min_by_key(|other| other.len());
     forms().filter(|form| shortest(*form) == Some(*form)).collect::<Vec<_>>().join(lang.pick(", ", "、"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_headword_omits_inflections_but_keeps_a_noun_in_ing() {
+        let headwords: Vec<_> = all_terms().map(|term| headword(term, Lang::En)).collect();
+        for expected in ["ballot", "quorum, majority", "fencing, fenced"] {
+            assert!(headwords.iter().any(|found| found == expected), "{expected}: {headwords:?}");
+        }
+    }
 }

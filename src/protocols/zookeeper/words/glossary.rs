@@ -21,7 +21,7 @@ pub(crate) const TERMS: &[Term] = glossary![
     ["sync"] ["sync"]
         "A request that makes the client’s server catch up with its leader before the next read."
         | "一种请求，让客户端所连的服务器在下一次读取之前追上它的领导者。",
-    ["fencing", "fenced"] ["防护"]
-        "A check that comes with each write and rejects it if the client has lost its lock."
-        | "随每次写入进行的检查：客户端已经失去锁，就拒绝写入。",
+    ["fencing", "fenced", "fences"] ["防护"]
+        "Fencing checks the lock and writes in one indivisible step. So a fenced write fails if the client has lost its lock."
+        | "把检查锁和写入合成不可分割的一步。客户端如果已经失去锁，有防护的写入就会失败。",
 ];
