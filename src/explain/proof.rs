@@ -80,9 +80,11 @@ pub fn breach_text(lang: Lang, breach: &Violation) -> String {
     }
 }
 
-/// Formats votes with their acceptors: `n1 1.n1 “blue”, n2 2.n2 “blue”`.
+/// Formats votes with their acceptors: `n1 (1.n1 “blue”), n2 (2.n2 “blue”)`.
 fn cast_list(lang: Lang, votes: &[CastVote]) -> String {
-    let all: Vec<_> = votes.iter().map(|cast| format!("{} {}", cast.acceptor, cast_text(lang, &cast.vote))).collect();
+    let (open, close) = lang.pick((" (", ")"), ("（", "）"));
+    let one = |cast: &CastVote| format!("{}{open}{}{close}", cast.acceptor, cast_text(lang, &cast.vote));
+    let all: Vec<_> = votes.iter().map(one).collect();
     all.join(WhyWords::of(lang).comma)
 }
 

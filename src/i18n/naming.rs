@@ -315,7 +315,10 @@ mod tests {
         };
         assert_eq!(title(Kind::Commit, Some(5)), ["COMMIT 2:5", "COMMIT 2:5"]);
         assert_eq!(title(Kind::NewLeader, None), ["NEWLEADER of epoch 2", "NEWLEADER 纪元 2"]);
-        assert_eq!(title(Kind::Notification, None), ["Notification for n3 in round 2", "选票（第 2 轮，投给 n3）"]);
+        assert_eq!(
+            title(Kind::Notification, None),
+            ["Notification (round 2, vote for n3)", "选票（第 2 轮，投给 n3）"]
+        );
         assert_eq!(title(Kind::Accept, Some(5))[0], "Accept 2.n3@5");
     }
 

@@ -77,7 +77,7 @@ async fn the_example_has_every_view(fixture: Fixture) -> Result<()> {
     for (tab, text) in [
         ("Sessions", "expired; 2 ephemeral znodes deleted"),
         ("Servers", "The logs of s1 and s2 first differ at"),
-        ("Space", "Click a block to walk into it."),
+        ("Space", "Click a block to zoom in."),
         ("Damage", "ends inside the record at byte"),
     ] {
         page.click("button", starts_with(tab)).await?;

@@ -198,7 +198,7 @@ mod tests {
         let broken =
             "“Agreement” was broken in run 12,345, with seed 77. Shrunk to 1 of its 20 commands; none can be left out.";
         assert_eq!(describe(found(ChaosFailure::Broken(Property::Agreement), true)), (true, broken.to_owned()));
-        let late = "No decision within 6,128 ticks of healing in run 12,345, with seed 77. Shrunk to 1 of its 20 commands; perhaps fewer would do.";
+        let late = "Run 12,345 (seed 77) reached no decision within 6,128 ticks of healing. Shrunk to 1 of its 20 commands; perhaps fewer would do.";
         assert_eq!(describe(found(ChaosFailure::NoDecision, false)), (true, late.to_owned()));
         let stopped = "Canceled. Found nothing in 12,345 runs. The rest were not played.";
         assert_eq!(describe(ReportedChaosVerdict::Stopped), (false, stopped.to_owned()));
@@ -207,7 +207,7 @@ mod tests {
         };
         assert_eq!(
             lead(ChaosFailure::NoAnswer),
-            "A client still had no reply 6,128 ticks after healing in run 12,345, with seed 77."
+            "In run 12,345 (seed 77), a client still had no reply 6,128 ticks after healing."
         );
     }
 }

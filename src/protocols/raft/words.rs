@@ -65,14 +65,14 @@ catalogue! {
         row_conflict: "Sender’s log" | "发送方的日志",
         entry_id: "slot {slot}, term {term}" | "槽位 {slot}，任期 {term}",
         no_entry: "none" | "无",
-        conflict_term: "term {term} from slot {slot}" | "从槽位 {slot} 起为任期 {term}",
-        conflict_empty: "empty from slot {slot}" | "从槽位 {slot} 起为空",
+        conflict_term: "entries of term {term}, starting at slot {slot}" | "从槽位 {slot} 起为任期 {term}",
+        conflict_empty: "nothing from slot {slot} on" | "从槽位 {slot} 起为空",
 
         new_run: "A log of commands (Raft)" | "命令日志（Raft）",
         group_votes: "Who gets a vote" | "投票给谁",
         group_reads: "When a leader answers a read" | "领导者何时答复读请求",
         elections: "Elections per server" | "每台服务器的选举次数",
-        allowed: "elections per server {ballots}, crashes {crashes}, wiped disks {wipes}" | "每台服务器选举 {ballots} 次，崩溃 {crashes} 次，清空磁盘 {wipes} 次",
+        allowed: "{ballots:no elections|1 election|# elections} per server, {crashes:no crashes|1 crash|# crashes}, {wipes:no wiped disks|1 wiped disk|# wiped disks}" | "每台服务器选举 {ballots} 次，崩溃 {crashes} 次，清空磁盘 {wipes} 次",
         advice: "Try more elections or crashes, or switch on a mistake and find out what it breaks." | "可以增加选举或崩溃次数，或者启用一个错误，看看它会破坏什么。",
     }
 }

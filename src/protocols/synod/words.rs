@@ -60,7 +60,7 @@ catalogue! {
         nothing_to_retry_why: "It has no ballot in progress, so there is nothing to retry." | "它没有进行中的提案，无需重试。",
 
         promise_counted: "{node} counts a promise from {from}: {have} of {need}." | "{node} 收到 {from} 的承诺，计为 {have}/{need}。",
-        promise_counted_vote: "The promise reports that {from} voted {vote}. The proposer must adopt “{value}” unless another promise reports a higher ballot." | "承诺中报告：{from} 投过 {vote}。除非其他承诺报告了编号更高的投票，否则提案者必须沿用“{value}”。",
+        promise_counted_vote: "It gets a report that {from} voted {vote}. The proposer must adopt “{value}” unless another promise reports a higher ballot." | "承诺中报告：{from} 投过 {vote}。除非其他承诺报告了编号更高的投票，否则提案者必须沿用“{value}”。",
         promise_counted_none: "The promise reports no vote. With {need:1 promise|# promises}, the proposer is sure to hear of any value chosen in a lower ballot." | "承诺中没有报告投票。只要集齐 {need} 个承诺，提案者就不会漏掉更低编号已选定的值。",
         promise_counted_before: "This acceptor was already counted, and each acceptor counts only once." | "这个接受者已经算过了：同一个接受者只算一次。",
         stale_promise: "{node} ignores a promise for {ballot}." | "{node} 忽略对 {ballot} 的承诺。",

@@ -51,7 +51,7 @@ fn files(server: &Server) -> Section {
     let mut lines =
         vec![sentences::span(En, server) + ".", sentences::start(En, server), sentences::digests(En, server)];
     lines.extend(first_few(findings.iter().map(|finding| format!("! {}", sentences::finding(En, finding)))));
-    lines.extend(findings.is_empty().then(|| "Each log and snapshot is whole, and the logs have no gap.".to_owned()));
+    lines.extend(findings.is_empty().then(|| "All logs and snapshots are intact. The logs have no gaps.".to_owned()));
     (format!("{}: {logs} and {snapshots}", server.name), lines)
 }
 

@@ -117,7 +117,7 @@ catalogue! {
         closed: "closed by the client" | "由客户端关闭",
         expired: "expired" | "已过期",
         expired_long: "expired, or ended by an administrator" | "已过期，或被管理员结束",
-        unknown_end: "ended in a gap of the logs" | "在日志的缺口中结束",
+        unknown_end: "ended in a gap in the logs" | "在日志的缺口中结束",
         at_time: "{time}, {how}" | "{time}，{how}",
         with_ephemerals: "{how}; {count:1 ephemeral znode|# ephemeral znodes} deleted" | "{how}；删除了 {count} 个临时 znode",
         ephemerals_gone: "Ephemeral znodes that ended with it" | "随会话删除的临时 znode",
@@ -135,11 +135,11 @@ catalogue! {
         znodes_differ: "Znodes that differ" | "内容不同的 znode",
         by_bytes: "By bytes" | "按字节",
         by_nodes: "By znodes" | "按 znode 数",
-        space_hint: "A block’s height is its share. Its children stand to its right. Click a block to walk into it."
+        space_hint: "A block’s height shows its share of the total. Its children are to its right. Click a block to zoom in."
             | "方块的高度代表它所占的比例，右侧是它的子节点。点击方块即可进入。",
         others: "{count} smaller" | "{count} 个较小的",
         nothing_below: "Nothing below this znode takes up space." | "这个 znode 之下没有占用空间的内容。",
-        no_damage: "Each log and snapshot is whole, and the logs have no gap." | "每个日志和快照都是完整的，日志之间也没有缺口。",
+        no_damage: "All logs and snapshots are intact. The logs have no gaps." | "每个日志和快照都是完整的，日志之间也没有缺口。",
         file: "File" | "文件",
         size: "Size" | "大小",
         content: "Content" | "内容",
@@ -154,7 +154,7 @@ catalogue! {
         run_holds: "The run has {count} of the {total} znodes outside /zookeeper." | "模拟包含 /zookeeper 之外的 {total} 个 znode 中的 {count} 个。",
         run_choice: "A run holds at most {nodes} znodes, and the ephemeral znodes of {sessions} sessions. The znode that you selected and its subtree come first."
             | "一次模拟最多容纳 {nodes} 个 znode，以及 {sessions} 个会话的临时 znode。你选中的 znode 及其子树优先。",
-        run_shortened: "A run keeps only plain text, up to {limit} characters. So {count:1 znode has|# znodes have} less data there."
+        run_shortened: "A run keeps only plain text, up to {limit} characters. So the data of {count:1 znode|# znodes} is incomplete there."
             | "模拟只保留纯文本数据，最多 {limit} 个字符，因此有 {count} 个 znode 的数据不完整。",
         run_fresh: "Versions, zxids and ACLs start anew. The run’s link contains the paths and the data, so look at them before you share it."
             | "版本号、zxid 和 ACL 都会重新开始。模拟的链接中含有路径和数据，分享前请先检查。",

@@ -124,7 +124,7 @@ catalogue! {
         transfer_answer_why: "The reply does not say who leads now. An election decides that." | "答复并不说明现在由谁领导，这取决于选举。",
         transfer_retry_why: "No reply came in time. A transfer leaves no log entry, so a retry can start it again." | "没有及时得到答复。移交不写日志，所以重试可能再次发起移交。",
         read_retry_why: "No reply came in time. A read changes nothing, so repeating it is safe." | "没有及时得到答复。读取不改变任何内容，可以放心重试。",
-        kept: "term {term} and {count:an empty log|1 entry|# entries}" | "任期 {term} 和 {count} 个条目",
-        kept_vote: "term {term}, its vote for {candidate} and {count:an empty log|1 entry|# entries}" | "任期 {term}、投给 {candidate} 的记录和 {count} 个条目",
+        kept: "term {term} and {count:an empty log|a log of 1 entry|a log of # entries}" | "任期 {term} 和{count:空的日志|含 1 个条目的日志|含 # 个条目的日志}",
+        kept_vote: "term {term}, its vote for {candidate}, and {count:an empty log|a log of 1 entry|a log of # entries}" | "任期 {term}、投给 {candidate} 的记录，以及{count:空的日志|含 1 个条目的日志|含 # 个条目的日志}",
     }
 }

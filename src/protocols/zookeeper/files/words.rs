@@ -5,7 +5,7 @@ use crate::i18n::fill::catalogue;
 catalogue! {
     /// Why files could not be opened, and what is wrong with them.
     pub(super) struct DamageWords {
-        no_files: "There are no ZooKeeper logs or snapshots here. Their names look like log.100000001 and snapshot.0, and they lie in a folder named version-2. Unpack an archive first."
+        no_files: "There are no ZooKeeper logs or snapshots here. Their names look like log.100000001 and snapshot.0, and they are in a folder named version-2. Unpack an archive first."
             | "这里没有 ZooKeeper 的日志或快照。它们的文件名形如 log.100000001 和 snapshot.0，位于 version-2 文件夹中。压缩包请先解压。",
         too_many_files: "There are more than {limit} logs and snapshots. Leave out the oldest ones." | "日志和快照超过 {limit} 个。请去掉最旧的那些。",
         file_too_large: "{path} holds more than {limit}, which is the limit for one file." | "{path} 的内容超过了单个文件的上限 {limit}。",
@@ -16,24 +16,24 @@ catalogue! {
         wrong_header: "{name} does not begin with ZooKeeper’s header, so nothing in it can be read." | "{name} 的开头不是 ZooKeeper 的文件头，因此无法读取。",
         cut_off: "{name} is cut off or has a damaged end, so nothing in it can be used." | "{name} 被截断或末尾损坏，其中的内容无法使用。",
         snapshot_checksum: "{name} has a wrong checksum, so nothing in it can be trusted." | "{name} 的校验和错误，其中的内容不可信。",
-        snapshot_unreadable: "{name} has the right checksum, but its content contradicts its own lengths." | "{name} 的校验和正确，但内容与其中记录的长度不符。",
+        snapshot_unreadable: "{name} has the right checksum, but its content does not match the lengths that it records." | "{name} 的校验和正确，但内容与其中记录的长度不符。",
         torn: "{name} ends inside the record at byte {offset}, as after a crash or an incomplete copy." | "{name} 的最后一条记录（从第 {offset} 字节开始）不完整，通常是因为崩溃或复制中断。",
         wrong_checksum: "The record at byte {offset} of {name} has a wrong checksum." | "{name} 第 {offset} 字节处的记录校验和错误。",
         broken_record: "The record at byte {offset} of {name} does not end where its length says." | "{name} 第 {offset} 字节处的记录与它声明的长度不符。",
         unreasonable_length: "The record at byte {offset} of {name} claims an unreasonable length of {length} bytes." | "{name} 第 {offset} 字节处的记录声明了不合理的长度：{length} 字节。",
         unreadable_record: "The record at byte {offset} of {name} has the right checksum, but an unknown type or impossible content."
             | "{name} 第 {offset} 字节处的记录校验和正确，但类型未知或内容不合法。",
-        whole_up_to: " The log is whole up to {zxid}." | "日志到 {zxid} 为止是完整的。",
+        whole_up_to: " The log is intact up to {zxid}." | "日志到 {zxid} 为止是完整的。",
         readable_after: " {count:One later transaction|# later transactions} can still be read." | "其后还有 {count} 个事务可以读取。",
         missing: "The logs lack {range}, so later trees may be wrong." | "日志中缺少 {range}，因此之后的树可能不正确。",
-        missing_covered: "The logs lack {range}. The tree is known again from a later snapshot on."
-            | "日志中缺少 {range}。从之后的快照起，树又是已知的。",
+        missing_covered: "The logs lack {range}. From a later snapshot onward, the tree is known again."
+            | "日志中缺少 {range}。从之后的一个快照起，又能还原出树。",
         digest_differs: "At {zxid}, the digest in the log first differs from the tree that these files produce."
             | "从 {zxid} 起，日志中的摘要与这些文件生成的树不符。",
         never_committed: "The log holds {range}, which the cluster never committed: a later leader’s history does not include {count:it|them}."
             | "日志中的 {range}（{count} 个事务）从未被集群提交：后来的领导者的历史中没有这些事务。",
         digests_match: "{count:One digest in the logs confirms|# digests in the logs confirm} the replayed tree." | "日志中有 {count} 个摘要证实了重放得到的树。",
-        digests_differ: "Not every digest in the logs fits the replayed tree." | "日志中的摘要并非都与重放得到的树相符。",
+        digests_differ: "Not every digest in the logs matches the replayed tree." | "日志中的摘要并非都与重放得到的树相符。",
         no_digests: "No digest could be checked. That needs a snapshot, and logs of release 3.6 or later." | "没有可以核对的摘要。核对需要一个快照，以及 3.6 或更新版本的日志。",
         starts: "ZooKeeper 3.8 would start at {zxid}, from {snapshot}." | "ZooKeeper 3.8 可以启动：从 {snapshot} 恢复到 {zxid}。",
         starts_empty: "ZooKeeper 3.8 would start with an empty tree." | "ZooKeeper 3.8 可以启动，但树是空的。",
@@ -55,7 +55,7 @@ catalogue! {
             | "{name} 中有一条 {size} 的记录。请调大 jute.maxbuffer，否则 ZooKeeper 会报“Unreasonable length”。",
         epoch_file: "The file {name} holds no number." | "文件 {name} 中没有数字。",
         old_epoch: "The file {name} holds epoch {epoch}, but must hold at least {needed}." | "文件 {name} 中的纪元是 {epoch}，但至少应为 {needed}。",
-        unknown_snapshot: "No whole snapshot is old enough." | "没有足够早的完整快照。",
+        unknown_snapshot: "No intact snapshot is old enough." | "没有足够早的完整快照。",
         unknown_config: "The first snapshot is missing, so the content of /zookeeper/config is unknown." | "缺少最初的快照，因此 /zookeeper/config 的内容未知。",
         unknown_gap: "The logs lack {range}." | "日志中缺少 {range}。",
         unknown_epoch_end: "The transactions after {zxid} do not fit the tree. The logs lack the end of an epoch, or hold transactions that were never committed."

@@ -16,9 +16,9 @@ catalogue! {
         label_over: "session ended" | "会话已结束",
         label_lost: "connection lost" | "失去连接",
         label_refuses: "refuses {client}" | "拒绝 {client}",
-        waits: "{client} sent “{request}” at {from} and is still waiting." | "{client} 在 t = {from} 请求“{request}”，正在等待。",
-        lost: "{client} sent “{request}” at {from} and lost its connection at {to}. It cannot tell whether the request was applied." | "{client} 在 t = {from} 请求“{request}”，在 t = {to} 失去连接。是否已执行，它无从得知。",
-        answered: "{client} sent “{request}” at {from} and got “{answer}” at {to}, as of {zxid}." | "{client} 在 t = {from} 请求“{request}”，在 t = {to} 得到答复“{answer}”，对应 {zxid}。",
-        old: "{client} sent “{request}” at {from} and got “{answer}”, as of {seen}. But {missed} had changed that data, and {other} had seen that change, or one that depends on it, at {at}." | "{client} 在 t = {from} 请求“{request}”，得到的“{answer}”是 {seen} 时的数据。但 {missed} 已修改了这份数据，而且 {other} 早在 t = {at} 就看到了该修改或依赖它的结果。",
+        waits: "{client} sent “{request}” at t = {from} and is still waiting." | "{client} 在 t = {from} 请求“{request}”，正在等待。",
+        lost: "{client} sent “{request}” at t = {from} and lost its connection at t = {to}. It cannot tell whether the request was applied." | "{client} 在 t = {from} 请求“{request}”，在 t = {to} 失去连接。是否已执行，它无从得知。",
+        answered: "{client} sent “{request}” at t = {from} and got “{answer}” at t = {to}, as of {zxid}." | "{client} 在 t = {from} 请求“{request}”，在 t = {to} 得到答复“{answer}”，对应 {zxid}。",
+        old: "{client} sent “{request}” at t = {from} and got “{answer}”, as of {seen}. But {missed} had changed that data. By t = {at}, {other} had already seen that change or one that depends on it." | "{client} 在 t = {from} 请求“{request}”，得到的“{answer}”是 {seen} 时的数据。但 {missed} 已修改了这份数据，而且 {other} 早在 t = {at} 就看到了该修改或依赖它的结果。",
     }
 }
