@@ -2,8 +2,9 @@
 
 use super::event::{EventExplainer, Sentence};
 use super::log::client_rows;
+use super::rules::RuleLine;
 use super::state::Rows;
-use crate::engine::node::{Slot, Vote};
+use crate::engine::node::{Slot, Variant, Vote};
 use crate::i18n::Lang;
 use crate::protocols::log::words::LogStepWords;
 use crate::session::{ClientView, NodeView, ReasonView, TraceView};
@@ -13,6 +14,9 @@ pub(crate) trait Explain {
     /// Turns the reason that a node gave for an action into a sentence. Returns `None` if another sentence of the event
     /// already covers it.
     fn reason(context: &EventExplainer<'_>, reason: &ReasonView) -> Option<Sentence>;
+
+    /// Returns the lines of pseudocode that a node with this mistake does not follow, the main one first.
+    fn broken_lines(mistake: Variant) -> Vec<RuleLine>;
 
     /// Explains that a value became chosen or committed.
     fn chosen(context: &EventExplainer<'_>, slot: Slot, vote: &Vote) -> Sentence;

@@ -1,7 +1,10 @@
-//! Identifies the pseudocode rules and lines that explanations highlight.
+//! Identifies the pseudocode rules and lines that explanations highlight and that mistakes break.
 
+use super::protocol::Explain;
+use crate::engine::node::Variant;
 use crate::i18n::Lang;
 use crate::i18n::why::CommonRuleWords;
+use crate::protocols::{ProtocolName, with_protocol};
 
 /// A block of pseudocode.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -32,6 +35,17 @@ pub(crate) trait Pseudocode: Copy {
     fn line(self, line: u8) -> RuleLine {
         RuleLine { rule: Rule { en: self.text(Lang::En), zh: self.text(Lang::Zh) }, line }
     }
+}
+
+pub(crate) fn lines_of(lines: &[(impl Pseudocode, u8)]) -> Vec<RuleLine> {
+    lines.iter().map(|(rule, index)| rule.line(*index)).collect()
+}
+
+/// Returns the lines of the protocol's pseudocode that a mistake breaks, the main one first.
+#[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page marks broken lines"))]
+#[inline(never)]
+pub(crate) fn broken_lines(protocol: ProtocolName, mistake: Variant) -> Vec<RuleLine> {
+    with_protocol!(protocol, P => <P as Explain>::broken_lines(mistake))
 }
 
 /// The rules that protocols share.
@@ -83,5 +97,34 @@ mod tests {
     #[test]
     fn rules_fit_the_panel() {
         assert_rules_fit(CommonRuleWords::all());
+    }
+
+    fn broken_texts(protocol: ProtocolName, mistake: Variant) -> Vec<&'static str> {
+        let text = |it: RuleLine| it.rule.text(Lang::En).lines().nth(it.line.into()).unwrap_or_default();
+        broken_lines(protocol, mistake).into_iter().map(text).collect()
+    }
+
+    #[test]
+    fn every_mistake_breaks_a_line_below_a_heading() {
+        for protocol in ProtocolName::ALL {
+            for mistake in protocol.spec().mistakes {
+                let texts = broken_texts(protocol, *mistake);
+                assert!(!texts.is_empty() && texts.iter().all(|text| text.starts_with("  ")), "{mistake:?}: {texts:?}");
+            }
+        }
+    }
+
+    #[test]
+    fn the_mistakes_of_the_exercises_break_the_lines_that_their_tasks_describe() {
+        for (protocol, mistake, words) in [
+            (ProtocolName::Synod, Variant::HalfQuorum, "quorum"),
+            (ProtocolName::Synod, Variant::IgnorePromises, "highest vote"),
+            (ProtocolName::Synod, Variant::LowestBallotValue, "highest vote"),
+            (ProtocolName::ZooKeeper, Variant::RetryLost, "fail pending requests"),
+            (ProtocolName::ZooKeeper, Variant::NoFencing, "fence"),
+        ] {
+            let texts = broken_texts(protocol, mistake);
+            assert!(texts.iter().all(|text| text.contains(words)), "{mistake:?}: {texts:?}");
+        }
     }
 }

@@ -29,6 +29,7 @@ catalogue! {
         heading: "Why" | "为什么",
         also: "In the same step" | "同一步中还有",
         rule: "The rule" | "规则",
+        rule_broken: "Broken by the mistake “{mistake}”" | "错误“{mistake}”违反了这一行",
         nothing_yet: "Nothing has happened yet." | "运行还没有开始。",
         nothing_due_why: "Select a server and propose a value to get started." | "选中一台服务器，让它提出一个值。",
         manual: "This run is manual. Select a message to deliver it, or select a node." | "此次运行需要手动推进：请选中一条消息让它送达，或选中一个节点。",

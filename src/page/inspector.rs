@@ -1,17 +1,19 @@
 //! Renders the inspector panel.
 
 use crate::engine::node::NodeId;
-use crate::explain::event::{occasion, sentences};
+use crate::explain::event::{Sentence, occasion, sentences};
 use crate::explain::proof::breach_text;
-use crate::explain::rules::RuleLine;
+use crate::explain::rules::{RuleLine, broken_lines};
 use crate::explain::state::{StateRow, StateTable, message_rows};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
+use crate::i18n::lab::variant_name;
 use crate::i18n::naming::{entry_name, loss_word, property_name, trace_title, vote_text};
 use crate::i18n::stage::StageWords;
 use crate::i18n::verdict::VerdictWords;
 use crate::i18n::why::{EventWords, StateLabels, WhyWords};
 use crate::page::guide::GlossaryMarker;
+use crate::page::icons::{Icon, icon};
 use crate::page::model::{HistoryHandle, Selection, Shared};
 use crate::protocols::log::words::nothing_yet;
 use crate::session::{EventView, PropertyView, View};
@@ -114,9 +116,7 @@ fn event_explanation(props: &InspectorProps, event: &EventView) -> Html {
             }
             if let Some(first) = sentences.first() {
                 <p class={classes!(first.bad.then_some("is-bad"))}><b>{ marks.explain(&first.lead) }</b>{ between }{ marks.explain(&first.why) }</p>
-                if let Some(line) = first.line {
-                    { rule(line, props.lang, &mut marks) }
-                }
+                { rule(first, &props.view, props.lang, &mut marks) }
             }
             if sentences.len() > 1 {
                 <h3>{ words.also }</h3>
@@ -133,21 +133,35 @@ fn event_explanation(props: &InspectorProps, event: &EventView) -> Html {
     }
 }
 
-/// Renders a rule with one line highlighted. Not inlined, so that the first screen does not load this code.
+/// Renders the sentence's rule, with the executed line highlighted and the lines that mistakes break crossed off.
+/// Not inlined, so that the first screen does not load this code.
 #[inline(never)]
-fn rule(line: RuleLine, lang: Lang, marks: &mut GlossaryMarker) -> Html {
+fn rule(sentence: &Sentence, view: &View, lang: Lang, marks: &mut GlossaryMarker) -> Html {
+    let words = WhyWords::of(lang);
+    let mut mistakes: Vec<_> = view.variants.iter().map(|it| (*it, broken_lines(view.protocol, *it))).collect();
+    let rule = match (sentence.line, &mistakes[..]) {
+        (Some(line), _) => line.rule,
+        // A faulty step follows no rule, so show the one that the run's only mistake breaks.
+        (None, [(_, lines)]) if sentence.bad && !lines.is_empty() => lines[0].rule,
+        (None, _) => return Html::default(),
+    };
+    mistakes.retain(|(_, lines)| lines.iter().any(|line| line.rule == rule));
+    let row = |(line, text): (u8, &'static str)| {
+        let here = RuleLine { rule, line };
+        let content = match mistakes.iter().any(|(_, lines)| lines.contains(&here)) {
+            true => html! { <s>{ icon(Icon::Cross) }{ text }</s> },
+            false if line == 0 && sentence.line != Some(here) => marks.explain(text),
+            false => text.into(),
+        };
+        html! { if sentence.line == Some(here) { <mark>{ content }</mark> } else { <span>{ content }</span> } }
+    };
     html! {
-        <pre class="rule" aria-label={WhyWords::of(lang).rule}>
-            for (index, text) in line.rule.text(lang).lines().enumerate() {
-                if index == usize::from(line.line) {
-                    <mark>{ text }</mark>
-                } else if index == 0 {
-                    <span>{ marks.explain(text) }</span>
-                } else {
-                    <span>{ text }</span>
-                }
+        <>
+            <pre class="rule" aria-label={words.rule}>{ for (0..).zip(rule.text(lang).lines()).map(row) }</pre>
+            for (mistake, _) in &mistakes {
+                <p class="rule-broken">{ icon(Icon::Cross) }{ fill(words.rule_broken, &[("mistake", &variant_name(lang, *mistake))]) }</p>
             }
-        </pre>
+        </>
     }
 }
 

@@ -8,7 +8,7 @@ use self::rules::MultiPaxosRule;
 use crate::engine::node::{Kind, MembershipChange, Slot, TimerPurpose, Variant, Vote};
 use crate::explain::event::{AcceptorWrite, EventExplainer, Placeholders, Sentence};
 use crate::explain::protocol::{Explain, explainer};
-use crate::explain::rules::{CommonRule, Pseudocode};
+use crate::explain::rules::{CommonRule, Pseudocode, RuleLine, lines_of};
 use crate::explain::state::{Rows, promise_row};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
@@ -44,6 +44,10 @@ impl Explain for MultiPaxos<KeyValue> {
             _ => None,
         };
         Some(interrupted.unwrap_or_else(|| explainer.explain(reason)))
+    }
+
+    fn broken_lines(mistake: Variant) -> Vec<RuleLine> {
+        lines_of(rules::broken_by(mistake))
     }
 
     fn chosen(context: &EventExplainer<'_>, slot: Slot, vote: &Vote) -> Sentence {

@@ -12,7 +12,7 @@ use super::{Raft, Reason};
 use crate::engine::node::{Slot, Variant, Vote};
 use crate::explain::event::{EventExplainer, Placeholders, Sentence};
 use crate::explain::protocol::{Explain, FaultReasons, explainer};
-use crate::explain::rules::CommonRule;
+use crate::explain::rules::{CommonRule, RuleLine, lines_of};
 use crate::explain::state::Rows;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
@@ -51,6 +51,10 @@ impl Explain for Raft {
     }
 
     /// The last entry that an event commits is committed directly, and it commits the ones before it.
+    fn broken_lines(mistake: Variant) -> Vec<RuleLine> {
+        lines_of(rules::broken_by(mistake))
+    }
+
     fn chosen(context: &EventExplainer<'_>, slot: Slot, vote: &Vote) -> Sentence {
         let words = RaftStepWords::of(context.lang);
         let is_last = context.event.newly_chosen.last().is_some_and(|(last, _)| *last == slot);

@@ -7,10 +7,10 @@ mod rules;
 use self::rules::SynodRule;
 use super::words::SynodStepWords;
 use super::{BallotCause, ONLY_SLOT, Reason, Synod};
-use crate::engine::node::{Ballot, Kind, NodeId, Slot, Vote};
+use crate::engine::node::{Ballot, Kind, NodeId, Slot, Variant, Vote};
 use crate::explain::event::{AcceptorWrite, EventExplainer, Placeholders, Sentence};
 use crate::explain::protocol::{Explain, FaultReasons, explainer};
-use crate::explain::rules::CommonRule;
+use crate::explain::rules::{CommonRule, RuleLine, lines_of};
 use crate::explain::state::Rows;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
@@ -29,6 +29,10 @@ impl Explain for Synod {
             _ => None,
         };
         Some(interrupted.unwrap_or_else(|| SynodExplainer(context).explain(reason)))
+    }
+
+    fn broken_lines(mistake: Variant) -> Vec<RuleLine> {
+        lines_of(rules::broken_by(mistake))
     }
 
     fn chosen(context: &EventExplainer<'_>, _slot: Slot, vote: &Vote) -> Sentence {

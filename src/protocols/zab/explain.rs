@@ -12,7 +12,7 @@ use self::rules::ZabRule;
 use crate::engine::node::{Kind, NodeId, Slot, Variant, Vote};
 use crate::explain::event::{EventExplainer, Placeholders, Sentence};
 use crate::explain::protocol::{Explain, FaultReasons, explainer};
-use crate::explain::rules::CommonRule;
+use crate::explain::rules::{CommonRule, RuleLine, lines_of};
 use crate::explain::state::Rows;
 use crate::i18n::Lang;
 use crate::i18n::faults::FaultWords;
@@ -41,6 +41,10 @@ impl<S: ScenarioService> Zab<S> {
 impl Explain for Zab<KeyValue> {
     fn reason(context: &EventExplainer<'_>, reason: &ReasonView) -> Option<Sentence> {
         Self::explain_broadcast(context, reason)
+    }
+
+    fn broken_lines(mistake: Variant) -> Vec<RuleLine> {
+        lines_of(rules::broken_by(mistake))
     }
 
     fn chosen(context: &EventExplainer<'_>, slot: Slot, vote: &Vote) -> Sentence {

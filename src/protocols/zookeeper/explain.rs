@@ -7,6 +7,7 @@ use self::rules::ZooKeeperRule;
 use crate::engine::node::{Kind, NodeId, Slot, Variant, Vote};
 use crate::explain::event::{EventExplainer, Placeholders, Sentence};
 use crate::explain::protocol::{Explain, FaultReasons, explainer};
+use crate::explain::rules::{RuleLine, lines_of};
 use crate::explain::state::Rows;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
@@ -25,6 +26,10 @@ impl Explain for ZooKeeper {
             Some(reason) => Some(ZooKeeperExplainer(context).explain(reason)),
             None => Self::explain_broadcast(context, reason),
         }
+    }
+
+    fn broken_lines(mistake: Variant) -> Vec<RuleLine> {
+        [lines_of(rules::broken_by(mistake)), BroadcastLayer::broken_lines(mistake)].concat()
     }
 
     fn chosen(context: &EventExplainer<'_>, slot: Slot, vote: &Vote) -> Sentence {

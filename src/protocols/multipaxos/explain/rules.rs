@@ -1,5 +1,6 @@
 //! The blocks of pseudocode for Multi-Paxos.
 
+use crate::engine::node::Variant;
 use crate::explain::rules::Pseudocode;
 use crate::i18n::Lang;
 use crate::protocols::multipaxos::words::MultiPaxosRuleWords;
@@ -49,6 +50,23 @@ impl Pseudocode for MultiPaxosRule {
             MultiPaxosRule::CatchUp => words.catch_up,
             MultiPaxosRule::Request => words.request,
         }
+    }
+}
+
+/// Returns the lines that a mistake breaks, each as a rule and an index.
+pub(super) fn broken_by(mistake: Variant) -> &'static [(MultiPaxosRule, u8)] {
+    use MultiPaxosRule::*;
+    match mistake {
+        Variant::HalfQuorum => &[(Lead, 1), (Count, 2)],
+        Variant::LosePromise => &[(Promise, 2)],
+        Variant::LoseVote => &[(Vote, 2)],
+        Variant::IgnorePromises => &[(Lead, 3)],
+        Variant::VotesAcrossBallots => &[(Count, 1)],
+        Variant::ApplyTwice => &[(Apply, 1), (Request, 1), (Request, 2)],
+        Variant::SkipGap => &[(Lead, 4), (Count, 3)],
+        Variant::LongLease | Variant::NoLeaseMargin => &[(Lease, 5)],
+        Variant::WideWindow => &[(Voters, 3)],
+        _ => &[],
     }
 }
 

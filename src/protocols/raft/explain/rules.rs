@@ -1,5 +1,6 @@
 //! The blocks of pseudocode for Raft, each with its sections in the dissertation.
 
+use crate::engine::node::Variant;
 use crate::explain::rules::Pseudocode;
 use crate::i18n::Lang;
 use crate::i18n::fill::catalogue;
@@ -63,6 +64,25 @@ impl Pseudocode for RaftRule {
             RaftRule::Members => words.members,
             RaftRule::Transfer => words.transfer,
         }
+    }
+}
+
+/// Returns the lines that a mistake breaks, each as a rule and an index.
+pub(super) fn broken_by(mistake: Variant) -> &'static [(RaftRule, u8)] {
+    use RaftRule::*;
+    match mistake {
+        Variant::CommitOldTerm => &[(Commit, 1)],
+        Variant::VoteTwice => &[(Vote, 1)],
+        Variant::VoteAnyLog | Variant::VoteLongerLog => &[(Vote, 2)],
+        Variant::VoteUnwritten | Variant::TermUnwritten => &[(Vote, 3)],
+        Variant::StaleVotes => &[(Elect, 2)],
+        Variant::TruncateAlways => &[(Append, 2)],
+        Variant::EarlyChange => &[(Members, 1)],
+        Variant::EarlyRead => &[(Read, 1)],
+        Variant::ReadUnconfirmed => &[(Read, 2)],
+        Variant::ApplyTwice => &[(Apply, 1), (Request, 2)],
+        Variant::NoLeaseMargin => &[(Lease, 3)],
+        _ => &[],
     }
 }
 

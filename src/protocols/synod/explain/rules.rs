@@ -1,5 +1,6 @@
 //! The blocks of pseudocode for single-decree Paxos.
 
+use crate::engine::node::Variant;
 use crate::explain::rules::Pseudocode;
 use crate::i18n::Lang;
 use crate::protocols::synod::words::SynodRuleWords;
@@ -39,6 +40,26 @@ impl Pseudocode for SynodRule {
             SynodRule::Refused => words.rule_refused,
             SynodRule::Timer => words.rule_timer,
         }
+    }
+}
+
+/// Returns the lines that a mistake breaks, each as a rule and an index.
+pub(super) fn broken_by(mistake: Variant) -> &'static [(SynodRule, u8)] {
+    use SynodRule::*;
+    match mistake {
+        Variant::HalfQuorum => &[(Propose, 2), (Learn, 2)],
+        Variant::LosePromise | Variant::PrepareStoresValue => &[(Promise, 2)],
+        Variant::PromiseUnchecked => &[(Promise, 1), (Promise, 5)],
+        Variant::LoseVote | Variant::NoRaise => &[(Vote, 2)],
+        Variant::AcceptUnchecked => &[(Vote, 1), (Vote, 4)],
+        Variant::IgnorePromises | Variant::AnyValue | Variant::LowestBallotValue | Variant::GreatestValue => {
+            &[(Propose, 3)]
+        }
+        Variant::StalePromises => &[(Propose, 1)],
+        Variant::DuplicatePromise => &[(Propose, 2)],
+        Variant::DuplicateVote | Variant::VotesAcrossBallots => &[(Learn, 1)],
+        Variant::BallotReuse => &[(Begin, 1)],
+        _ => &[],
     }
 }
 

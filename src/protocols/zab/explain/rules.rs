@@ -1,5 +1,6 @@
 //! The blocks of pseudocode for Zab.
 
+use crate::engine::node::Variant;
 use crate::explain::rules::Pseudocode;
 use crate::i18n::Lang;
 use crate::protocols::zab::words::ZabRuleWords;
@@ -49,6 +50,23 @@ impl Pseudocode for ZabRule {
             ZabRule::Deliver => words.deliver,
             ZabRule::Ping => words.ping,
         }
+    }
+}
+
+/// Returns the lines that a mistake breaks, each as a rule and an index.
+pub(super) fn broken_by(mistake: Variant) -> &'static [(ZabRule, u8)] {
+    use ZabRule::*;
+    match mistake {
+        Variant::AckEpochUnwritten => &[(Accept, 1)],
+        Variant::CommitWithoutQuorum => &[(Commit, 1)],
+        Variant::OldEpochProposal => &[(Log, 1)],
+        Variant::AckUnwritten => &[(Log, 2)],
+        Variant::SkipTrunc | Variant::SnapshotInMemory => &[(Take, 1)],
+        Variant::EpochFirst => &[(Take, 2)],
+        Variant::ActiveUnsynchronized => &[(Synchronize, 5)],
+        Variant::ForgetLateJoiner => &[(Broadcast, 3)],
+        Variant::ApplyTwice => &[(Broadcast, 1), (Deliver, 1)],
+        _ => &[],
     }
 }
 

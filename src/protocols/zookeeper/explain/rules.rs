@@ -1,5 +1,6 @@
 //! The blocks of pseudocode for ZooKeeper.
 
+use crate::engine::node::Variant;
 use crate::explain::rules::Pseudocode;
 use crate::i18n::Lang;
 use crate::protocols::zookeeper::words::ZooKeeperRuleWords;
@@ -38,6 +39,23 @@ impl Pseudocode for ZooKeeperRule {
             ZooKeeperRule::Barrier => RecipeWords::of(lang).rule_barrier,
             ZooKeeperRule::TakeFrom => RecipeWords::of(lang).rule_take,
         }
+    }
+}
+
+/// Returns the lines that a mistake breaks, each as a rule and an index.
+pub(super) fn broken_by(mistake: Variant) -> &'static [(ZooKeeperRule, u8)] {
+    use ZooKeeperRule::*;
+    match mistake {
+        Variant::AdmitBehind => &[(Admit, 2)],
+        Variant::SkipSync => &[(Serve, 2)],
+        Variant::LateEvent => &[(Serve, 5)],
+        Variant::ExpireAnywhere => &[(Track, 2)],
+        Variant::CloseApplied => &[(Track, 3)],
+        Variant::RetryLost => &[(Library, 3)],
+        Variant::TornMulti => &[(Prepare, 5)],
+        Variant::Herd => &[(Queue, 4)],
+        Variant::NoFencing => &[(Queue, 6)],
+        _ => &[],
     }
 }
 
