@@ -1,6 +1,7 @@
 //! A ZooKeeper client's console: its transcript and a command input.
 
 use super::complete::{complete, unknown_command_hint};
+use super::transcript::transcript;
 use crate::drawing::palette::client_class;
 use crate::engine::node::{NodeId, TimerName};
 use crate::engine::sim::Command;
@@ -163,13 +164,7 @@ fn Lines(props: &LinesProps) -> Html {
             if props.lines.is_empty() && !props.read_only {
                 <p class="dim">{ words.console_empty }</p>
             }
-            for (line_index, line) in props.lines.iter().enumerate().skip(before) {
-                { match line {
-                    ConsoleLine::Typed(text) => html! { <p key={line_index} class="is-typed">{ text.to_string() }</p> },
-                    ConsoleLine::Printed(text) => html! { <p key={line_index}>{ text.to_string() }</p> },
-                    ConsoleLine::Event(text) => html! { <p key={line_index} class="is-event">{ text.to_string() }</p> },
-                } }
-            }
+            { transcript(&props.lines, before, props.read_only, props.lang) }
         </div>
     }
 }

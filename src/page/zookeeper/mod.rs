@@ -7,6 +7,7 @@ mod hooks;
 mod release;
 mod request_chart;
 mod subject;
+mod transcript;
 mod tree;
 mod znode;
 

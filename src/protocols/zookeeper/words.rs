@@ -93,6 +93,8 @@ catalogue! {
         watched_by: "Watched here by" | "在此监听的客户端",
         console_of: "Console of {client}" | "{client} 的控制台",
         console_lines: "Input and output" | "输入与输出",
+        error: "Error" | "错误",
+        more_lines: "{count} more lines" | "另有 {count} 行",
         console_empty: "This client’s zkCli: create, get, set, ls, delete, multi, sync … Press Tab to complete; add -w to set a watch." | "这个客户端的 zkCli：create、get、set、ls、delete、multi、sync……Tab 键补全，-w 表示监听。",
         down: "down" | "宕机",
         session_left: "session: {ticks} ticks left" | "会话剩余 {ticks} 拍",
