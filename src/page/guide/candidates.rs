@@ -23,6 +23,8 @@ const BADGE_RADII: [f64; 3] = [9.0, 12.0, 15.0];
 const WIDE_WINDOW: f64 = 1700.0;
 /// The places that can take a ring, least crowded first.
 const RING_PLACES: [&str; 6] = ["td, td *", ".nodes text", ".ladder text", ".role, .node-hit", "text", "*"];
+/// Table cells have frames that mean something. Those serve as the rings, because a second frame would blur them.
+const FRAMED: &str = ".log-cell, .znode > button";
 
 #[derive(Properties, PartialEq)]
 pub struct CandidatesProps {
@@ -67,6 +69,8 @@ struct AnswerRing {
     /// Whether the ring is always visible. Each answer has one such ring, because the number of rings would be a hint.
     /// Its other rings appear on hover.
     is_ringed: bool,
+    /// Whether the element is one of [`FRAMED`].
+    is_framed: bool,
 }
 
 #[component]
@@ -118,7 +122,7 @@ fn badges(root: &Element, candidates: &[AnswerRing]) -> Vec<ViewportRect> {
 }
 
 fn ring(props: &CandidatesProps, candidate: &AnswerRing, badge: ViewportRect, origin: ViewportRect) -> Html {
-    let (question, AnswerRing { answer, number, area, is_ringed }) = (props.question, candidate);
+    let (question, AnswerRing { answer, number, area, is_ringed, is_framed }) = (props.question, candidate);
     let reply = Reply::Picked(*answer);
     let onclick = props.playground.callback(move |playground| playground.reply(question, reply));
     let (width, height) = (area.width + 2.0 * PADDING, area.height + 2.0 * PADDING);
@@ -126,7 +130,7 @@ fn ring(props: &CandidatesProps, candidate: &AnswerRing, badge: ViewportRect, or
     let (x, y) = (badge.x + radius - area.x + PADDING, badge.y + radius - area.y + PADDING);
     let transform = format!("translate({} {})", px(area.x - origin.x - PADDING), px(area.y - origin.y - PADDING));
     html! {
-        <g class={classes!("candidate", is_ringed.then_some("is-ringed"))} {transform} {onclick}>
+        <g class={classes!("candidate", is_ringed.then_some("is-ringed"), is_framed.then_some("is-framed"))} {transform} {onclick}>
             <rect width={px(width)} height={px(height)} rx={px(if width > 1.2 * height { 5.0 } else { height / 2.0 })} />
             <circle cx={px(x)} cy={px(y)} r={px(radius)} />
             <text x={px(x)} y={px(y)} dy=".35em" font-size={px(radius * 4.0 / 3.0)}>{*number}</text>
@@ -139,15 +143,21 @@ fn find(root: &Element, question: &QuestionView, view: &View) -> Vec<AnswerRing>
     let mut all = Vec::new();
     for (place, answer) in display_order(question).into_iter().enumerate() {
         let areas = question.answers[answer].target.as_ref().and_then(|target| areas_of(root, target, view));
-        let candidate = |(index, area)| AnswerRing { answer, number: place + 1, area, is_ringed: index == 0 };
+        let candidate = |(index, (area, is_framed))| AnswerRing {
+            answer,
+            number: place + 1,
+            area,
+            is_ringed: index == 0,
+            is_framed,
+        };
         all.extend(areas.into_iter().flatten().enumerate().map(candidate));
     }
     all.sort_by_key(|candidate| Reverse((candidate.area.width * candidate.area.height) as u64));
     all
 }
 
-/// Returns the areas that show the target, the best place for a ring first.
-fn areas_of(root: &Element, target: &AnswerTarget, view: &View) -> Option<Vec<ViewportRect>> {
+/// Returns the areas that show the target, the best place for a ring first, and whether each has a frame.
+fn areas_of(root: &Element, target: &AnswerTarget, view: &View) -> Option<Vec<(ViewportRect, bool)>> {
     let (attribute, wanted) = match target {
         AnswerTarget::Value(value) => ("data-value", value.as_str().to_owned()),
         AnswerTarget::Node(node) => ("data-pick", node.to_string()),
@@ -158,7 +168,8 @@ fn areas_of(root: &Element, target: &AnswerTarget, view: &View) -> Option<Vec<Vi
     let mut matching = elements(root, &format!("[{attribute}]"));
     matching.retain(|it| it.get_attribute(attribute).as_ref() == Some(&wanted));
     matching.sort_by_key(|element| RING_PLACES.iter().position(|place| element.matches(place).unwrap_or_default()));
-    Some(matching.iter().filter_map(visible_area).collect())
+    let area = |element: &Element| Some((visible_area(element)?, element.matches(FRAMED).unwrap_or_default()));
+    Some(matching.iter().filter_map(area).collect())
 }
 
 /// Returns `None` if the element is hidden or scrolled out of its panel.
