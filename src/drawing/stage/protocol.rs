@@ -122,8 +122,10 @@ pub(crate) struct LogTableWords {
     pub chosen: &'static str,
     /// The table's name for screen readers.
     pub caption: &'static str,
-    /// The explanation below the table.
+    /// The explanation below the table. Its items are separated by ` · `.
     pub legend: &'static str,
+    /// For each item of the legend, the class that names the cells that it explains.
+    pub legend_classes: &'static [&'static str],
     /// The summary of an empty log, shown inside the server's circle.
     pub empty: &'static str,
     /// The summary of any other log, with `{commit}` and `{end}`.
@@ -148,6 +150,7 @@ impl LogTableWords {
             chosen: words.strip_chosen,
             caption: words.strip,
             legend: words.strip_signs,
+            legend_classes: &["for-entry", "for-done", "for-snapshot", "for-gone"],
             empty: words.log_empty,
             progress: words.done,
             stored: words.cell_voted,

@@ -90,9 +90,10 @@ pub fn LogStrip(props: &LogStripProps) -> Html {
                 }) }
             </div>
             <ul class="log-signs">
-                for sign in words.legend.split(" · ").chain([LogColorWords::of(*lang).color_legend]) {
-                    <li>{ with_glossary(*lang, sign) }</li>
+                for (sign, class) in words.legend.split(" · ").zip(words.legend_classes) {
+                    <li class={*class}>{ with_glossary(*lang, sign) }</li>
                 }
+                <li class="for-entry for-color">{ LogColorWords::of(*lang).color_legend }</li>
             </ul>
         </div>
     }
@@ -246,5 +247,25 @@ fn entry_short(entry: &EntryView, lang: Lang) -> String {
     match entry {
         EntryView::NoOp => LogWords::of(lang).no_op.to_owned(),
         EntryView::Command { operation, .. } => operation.to_string(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_item_of_a_legend_names_the_cells_that_it_explains() {
+        let class_of = |item: &str| match item.split([':', '：']).next() {
+            Some("filled" | "实底") => "for-done",
+            Some("hatched" | "斜纹") => "for-snapshot",
+            Some("struck out" | "划去") => "for-gone",
+            _ => "for-entry",
+        };
+        for protocol in ProtocolName::ALL {
+            for words in Lang::ALL.map(|lang| log_words(protocol, lang)) {
+                assert_eq!(words.legend.split(" · ").map(class_of).collect::<Vec<_>>(), words.legend_classes);
+            }
+        }
     }
 }

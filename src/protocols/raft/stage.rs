@@ -96,6 +96,7 @@ impl Faces for Raft {
         LogTableWords {
             chosen: words.committed,
             legend: words.legend,
+            legend_classes: &["for-entry", "for-entry", "for-done", "for-snapshot"],
             stored: words.cell_stored,
             applied: words.cell_applied,
             ..LogTableWords::of_slots(lang)

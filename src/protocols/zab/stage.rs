@@ -72,6 +72,7 @@ impl<S: Service> Faces for Zab<S> {
             late: words.cell_late,
             late_applied: words.cell_late_delivered,
             gone: words.cell_gone,
+            ..LogTableWords::of_slots(lang)
         }
     }
 }
