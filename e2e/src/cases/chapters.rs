@@ -14,6 +14,10 @@ pub const CASES: &[Case] = cases![
     a_summary_leads_to_exercises_and_remembers_them,
     a_phone_shows_the_console_whole_labels_and_the_stage,
     the_diagram_of_a_lesson_keeps_its_start_and_its_cursor_in_view,
+    a_console_keeps_its_command_in_view_and_marks_errors,
+    an_answer_in_a_table_has_one_frame,
+    a_phone_has_a_legend_for_two_runs,
+    an_exercise_marks_the_line_that_its_mistake_breaks,
 ];
 
 const TO_THE_END: &str = "return document.querySelector('.takeaway')
@@ -116,5 +120,61 @@ async fn the_diagram_of_a_lesson_keeps_its_start_and_its_cursor_in_view(fixture:
     page.resize(390, 844).await?;
     page.until("the diagram scrolls", &SHOWS_START.replace("===", ">")).await?;
     page.until("the cursor is in view again", SHOWS_CURSOR).await?;
+    fixture.expect_no_errors(&page).await
+}
+
+/// Returns a script that walks through the lesson until an element matches `selector`.
+fn walk_to(selector: &str) -> String {
+    format!("if (document.querySelector('{selector}')) return true; {TO_THE_END}")
+}
+
+async fn a_console_keeps_its_command_in_view_and_marks_errors(fixture: Fixture) -> Result<()> {
+    const SHOWS_GET: &str = "const line = [...document.querySelectorAll('.console-lines .is-typed')].pop();
+        const { x, y, height } = line.getBoundingClientRect();
+        return line.textContent === 'get -s /count' && document.elementFromPoint(x + 5, y + height / 2) === line";
+    const ERRORS: &str = "return [...document.querySelectorAll('.console-lines p:has([aria-label=Error] svg)')]
+        .map((it) => it.textContent).join()";
+    let page = visit(&fixture, "#course/counter").await?;
+    page.says("dataVersion = 0").await?;
+    for (width, height) in [(1280, 800), (390, 844)] {
+        page.resize(width, height).await?;
+        page.until("the console shows the get", SHOWS_GET).await?;
+    }
+    page.until("the lesson ends", TO_THE_END).await?;
+    let errors = page.text_of(ERRORS).await?;
+    ensure!(errors == "version No is not valid : /count", "the errors are {errors}");
+    fixture.expect_no_errors(&page).await
+}
+
+async fn an_answer_in_a_table_has_one_frame(fixture: Fixture) -> Result<()> {
+    const RINGS: &str = "return String([...document.querySelectorAll('.is-ringed rect')]
+        .filter((it) => getComputedStyle(it).stroke !== 'none').length)";
+    // The answers are znodes, log cells and servers.
+    for (lesson, expected) in [("read-after-write", "0"), ("two-leaders", "0"), ("next-leader", "2")] {
+        let page = visit(&fixture, &format!("#course/{lesson}")).await?;
+        page.until("the lesson asks", &walk_to(".skip-question")).await?;
+        page.until("the answers are marked", "return document.querySelector('.candidates.is-marked')").await?;
+        let rings = page.text_of(RINGS).await?;
+        ensure!(rings == expected, "{lesson} draws {rings} rings");
+        fixture.expect_no_errors(&page).await?;
+    }
+    Ok(())
+}
+
+async fn a_phone_has_a_legend_for_two_runs(fixture: Fixture) -> Result<()> {
+    const LEGEND: &str =
+        "const items = [...document.querySelectorAll('.log-signs li')].filter((it) => it.offsetHeight);
+        return items.length === 3 && items[0].offsetTop === items[2].offsetTop";
+    let page = visit(&fixture, "#course/deaf-leader").await?;
+    page.resize(390, 844).await?;
+    page.until("Raft’s three signs share a line", LEGEND).await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn an_exercise_marks_the_line_that_its_mistake_breaks(fixture: Fixture) -> Result<()> {
+    let page = visit(&fixture, "#course/ex-one-wish").await?;
+    page.says("Broken by the mistake").await?;
+    let line = page.text_of("return document.querySelector('.rule s').textContent").await?;
+    ensure!(line.contains("fail pending requests"), "the marked line is {line}");
     fixture.expect_no_errors(&page).await
 }

@@ -11,6 +11,17 @@ async function press(element) {
   await new Promise((done) => setTimeout(done));
 }
 
+/** Throws unless each visible log explains exactly the kinds of cells that it has. */
+function checkLegends() {
+  const kinds = { entry: ".log-cell:not(.is-empty)", done: ".is-done", snapshot: ".is-snapshot", gone: ".is-gone" };
+  for (const log of [...document.querySelectorAll(".log")].filter((it) => it.clientHeight > 0)) {
+    for (const [kind, cells] of Object.entries(kinds)) {
+      const isExplained = Boolean(log.querySelector(`.for-${kind}`)?.clientHeight);
+      if (isExplained !== Boolean(log.querySelector(cells))) throw new Error(`${location.hash}: legend of ${cells}`);
+    }
+  }
+}
+
 /** Throws unless stage, text and buttons fit the window, trees are legible and the run plays as written. */
 function checkScreen() {
   const [text, stage, button] = ["#narration", ".stage-area", "#go-on"].map(one);
@@ -28,6 +39,7 @@ function checkScreen() {
     const count = lines.clientHeight / parseFloat(getComputedStyle(lines).lineHeight);
     if (Math.abs(count - Math.round(count)) > 0.1) throw new Error(`${location.hash}: the console cuts a line`);
   }
+  checkLegends();
   const clients = [...document.querySelectorAll(".console-head [aria-pressed=true]")].map((chip) => chip.textContent);
   if (new Set(clients).size > 1) throw new Error(`${location.hash}: the two runs show the consoles of ${clients}`);
   if (one(".narrator-warning")) throw new Error(`${location.hash} does not play as written`);
