@@ -14,8 +14,10 @@ use paxos_playground::session::Omission;
 use serde::Serialize;
 use std::time::{Duration, Instant};
 
-/// The number of states that each thread expands between checks of time and memory.
-const STATES_PER_BATCH: usize = 4_096;
+/// The least number of states that each thread expands between checks of time and memory.
+const MIN_STATES_PER_SLICE: usize = 4_096;
+/// The time between those checks in a fast search. The other threads wait during a check, so it must be rare.
+const SLICE: Duration = Duration::from_millis(25);
 /// The time between progress messages.
 pub const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
 /// The default for `--max-memory`.
@@ -102,7 +104,11 @@ pub fn search<M: SharedModel>(
     let mut last_progress = started;
     cancellation::listen();
     let before = memory::resident_bytes();
-    while !search.advance_in_parallel(STATES_PER_BATCH * rayon::current_num_threads()) {
+    let min_budget = MIN_STATES_PER_SLICE * rayon::current_num_threads();
+    let (mut budget, mut slice_started) = (min_budget, Instant::now());
+    while !search.advance_in_parallel(budget) {
+        budget = next_budget(budget, slice_started.elapsed()).max(min_budget);
+        slice_started = Instant::now();
         if is_cancelled() {
             search.stop();
         }
@@ -122,6 +128,11 @@ pub fn search<M: SharedModel>(
         }
     }
     build_report(search, started.elapsed(), describe)
+}
+
+/// Returns the number of states that would take one [`SLICE`] at the latest speed, but at most twice the last number.
+fn next_budget(budget: usize, elapsed: Duration) -> usize {
+    (budget as f64 * SLICE.div_duration_f64(elapsed).min(2.0)) as usize
 }
 
 /// Builds the report of a finished search.

@@ -102,7 +102,7 @@ pub struct Search<M: Model> {
     verdict: Option<SearchVerdict<M::Step>>,
     steps: Vec<M::Step>,
     #[cfg(feature = "threads")]
-    chunks: Vec<parallel::Chunk<M::State>>,
+    batches: [parallel::Batch<M::State>; 2],
 }
 
 impl<M: Model> Search<M> {
@@ -124,7 +124,7 @@ impl<M: Model> Search<M> {
             verdict: None,
             steps: Vec::new(),
             #[cfg(feature = "threads")]
-            chunks: Vec::new(),
+            batches: Default::default(),
         };
         for (choice, state) in (0_u32..).zip(initial) {
             search.visit(state, None, choice);
@@ -265,12 +265,16 @@ impl<M: Model> Search<M> {
         let mut steps = std::mem::take(&mut self.steps);
         steps.clear();
         self.model.steps(&state, &mut steps);
-        if self.covered.depth >= self.bounds.max_depth {
+        if self.is_at_depth_bound() {
             self.depth_cut = self.depth_cut || steps.iter().any(|step| self.leads_to_new_state(&state, step));
         } else {
             self.visit_successors(index, &state, &steps);
         }
         self.steps = steps;
+    }
+
+    fn is_at_depth_bound(&self) -> bool {
+        self.covered.depth >= self.bounds.max_depth
     }
 
     /// Whether the step leads to an unvisited state.

@@ -69,6 +69,12 @@ pub trait SharedModel: Model<State: Send + Sync, Step: Send + Sync> + Sync {
         true
     }
 
+    /// Reads a little of each allocation that the state owns, and returns any number that depends on the data. The
+    /// search calls this method for many states in a row, so that the processor fetches their memory all at once.
+    fn touch(&self, _state: &Self::State) -> u32 {
+        0
+    }
+
     /// Lets the model reorganize its caches before the threads expand a batch of states.
     fn prepare_for_threads(&mut self) {}
 }

@@ -411,6 +411,10 @@ impl<P: ThreadSafe> SharedModel for Cluster<P> {
         self.is_voting_step(before, after)
     }
 
+    fn touch(&self, state: &PackedState) -> u32 {
+        state.touch()
+    }
+
     fn prepare_for_threads(&mut self) {
         self.settle_caches();
     }

@@ -150,6 +150,12 @@ impl PackedState {
         StateBuilder { before: self.sum, sum: self.sum, nodes, words: self.words.clone(), ways: self.ways.to_vec() }
     }
 
+    /// See [`SharedModel::touch`](crate::engine::search::SharedModel::touch). Most parts span at most two cache lines.
+    pub(super) fn touch(&self) -> u32 {
+        let ends = |part: &[u32]| part.first().zip(part.last()).map_or(0, |(first, last)| first ^ last);
+        ends(&self.words) ^ ends(&self.ways)
+    }
+
     pub(super) fn bytes(&self) -> usize {
         let words = if self.words.is_heap() { size_of_val(&*self.words) } else { 0 };
         size_of::<Self>() + words + size_of_val(&*self.ways)

@@ -242,6 +242,10 @@ impl<P: ThreadSafe> SharedModel for Saturated<P> {
         self.cluster.shared_step_holds(property, before, a_move, after)
     }
 
+    fn touch(&self, state: &PackedState) -> u32 {
+        state.touch()
+    }
+
     fn prepare_for_threads(&mut self) {
         self.settle_caches();
     }

@@ -458,6 +458,10 @@ impl SharedModel for Paxos {
             SpecQuestion::CanDecide => chosen > 0 || self.can_decide(state.clone()),
         }
     }
+
+    fn touch(&self, state: &SpecState) -> u32 {
+        state.columns.iter().fold(0, |sum, column| sum ^ column.promises as u32 ^ u32::from(column.max_val))
+    }
 }
 
 impl Model for Paxos {

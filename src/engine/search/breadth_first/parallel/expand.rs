@@ -1,0 +1,121 @@
+//! Computes and checks the successors of a batch, without changing the search.
+
+use super::batch::{Batch, CHUNK_LEN, Chunk, Successor};
+use crate::engine::search::visited::Origin;
+use crate::engine::search::{Claim, Fingerprint, NeedsWriteAccess, SharedModel};
+use hashbrown::HashTable;
+use hashbrown::hash_table::Entry;
+use rayon::prelude::*;
+use std::hint::black_box;
+
+/// The parts of a search that expansion reads.
+pub(super) struct Expander<'a, M> {
+    pub model: &'a M,
+    pub claims: &'a [Claim],
+    pub reached: &'a [Option<u32>],
+}
+
+/// Buffers that a thread reuses from state to state.
+struct Scratch<M: SharedModel> {
+    steps: Vec<M::Step>,
+    /// The successors of one state, each with the index of its step.
+    successors: Vec<(u32, M::State)>,
+    /// The fingerprints of the chunk's successors.
+    known: HashTable<Fingerprint>,
+}
+
+impl<M: SharedModel> Scratch<M> {
+    fn new() -> Self {
+        Self { steps: Vec::new(), successors: Vec::new(), known: HashTable::with_capacity(8 * CHUNK_LEN) }
+    }
+}
+
+/// Expands the states that [`Expander::expand`] had to leave, up to the first finding. The model gets write access in
+/// the order of the queue, as it would on one thread.
+pub(super) fn finish_with_write_access<M: SharedModel>(
+    model: &mut M,
+    claims: &[Claim],
+    reached: &[Option<u32>],
+    batch: &mut Batch<M::State>,
+) {
+    let mut steps = Vec::new();
+    for chunk in batch.chunks_mut() {
+        while let Some(state) = chunk.next_parent().filter(|_| !chunk.tally.has_finding) {
+            model.steps(state, &mut steps);
+            steps.drain(..).for_each(|step| drop(model.next(state, &step)));
+            let before = chunk.tally.expanded;
+            Expander { model, claims, reached }.resume(chunk);
+            assert!(chunk.tally.expanded > before, "a model needs write access at most once for each state");
+        }
+        if chunk.tally.has_finding {
+            return;
+        }
+    }
+}
+
+impl<M: SharedModel> Expander<'_, M> {
+    pub fn expand(&self, batch: &mut Batch<M::State>) {
+        batch.chunks_mut().par_iter_mut().with_max_len(1).for_each(|chunk| self.resume(chunk));
+    }
+
+    /// Expands a chunk's remaining states, until the model needs write access or there is a finding.
+    fn resume(&self, chunk: &mut Chunk<M::State>) {
+        let mut scratch = Scratch::new();
+        // These states are often in another core's cache. Waiting for each in turn would take a fifth of the time.
+        let states = chunk.garbage.iter().chain(&chunk.parents);
+        black_box(states.fold(0, |sum, state| sum ^ self.model.touch(state)));
+        while chunk.next_parent().is_some() {
+            if chunk.tally.has_finding || self.expand_next(chunk, &mut scratch).is_err() {
+                return;
+            }
+        }
+        chunk.garbage.clear();
+        chunk.sort_by_shard();
+    }
+
+    /// Expands the chunk's next state. After an error, the chunk is unchanged.
+    fn expand_next(&self, chunk: &mut Chunk<M::State>, scratch: &mut Scratch<M>) -> Result<(), NeedsWriteAccess> {
+        let (model, tally) = (self.model, &mut chunk.tally);
+        let (state, number) = (&chunk.parents[tally.expanded], chunk.first_number + tally.expanded as u32);
+        scratch.steps.clear();
+        model.shared_steps(state, &mut scratch.steps)?;
+        for (choice, step) in (0..).zip(&scratch.steps) {
+            scratch.successors.extend(model.shared_next(state, step)?.map(|next| (choice, next)));
+        }
+        if scratch.successors.is_empty() {
+            tally.terminal += 1;
+            tally.dead_ends += u64::from(model.is_unfinished(state));
+        }
+        tally.expanded += 1;
+        tally.parent_bytes += model.state_bytes(state);
+        tally.generated += scratch.successors.len() as u64;
+        for (choice, next) in scratch.successors.drain(..) {
+            tally.has_finding |= self.is_forbidden(state, &scratch.steps[choice as usize], &next);
+            let fingerprint = model.fingerprint(&next);
+            if let Entry::Vacant(slot) = scratch.known.entry(fingerprint, |known| *known == fingerprint, |known| *known)
+            {
+                slot.insert(fingerprint);
+                tally.has_finding |= self.is_finding(&next);
+                tally.successor_bytes += model.state_bytes(&next);
+                let origin = Origin::new(Some(number), choice);
+                chunk.successors.push(Successor { state: next, origin, fingerprint, sorted_index: 0 });
+                chunk.garbage.pop();
+            }
+        }
+        Ok(())
+    }
+
+    fn is_forbidden(&self, before: &M::State, step: &M::Step, after: &M::State) -> bool {
+        let mut of_steps = (0..self.claims.len()).filter(|index| self.claims[*index] == Claim::EachStep);
+        of_steps.any(|index| !self.model.shared_step_holds(index, before, step, after))
+    }
+
+    /// Whether the state violates an invariant or reaches a goal for the first time.
+    fn is_finding(&self, state: &M::State) -> bool {
+        self.claims.iter().enumerate().any(|(index, claim)| match claim {
+            Claim::Always => !self.model.shared_holds(index, state),
+            Claim::Sometimes => self.reached[index].is_none() && self.model.shared_holds(index, state),
+            Claim::EachStep => false,
+        })
+    }
+}
