@@ -172,7 +172,7 @@ fn user_text_is_escaped_and_fits_the_picture() {
 #[test]
 fn a_halo_is_a_separate_text_under_its_label() {
     let session = played("paxos 1\nnodes 3\nlatency 10\nat 0 propose n1 \"blue\"\nrun\n");
-    for word in ["stage", "diagram", "animation"] {
+    for word in ["stage", "animation"] {
         let svg = picture(&session, word, &export_options(0, 35, false)).expect("a picture");
         assert!(!svg.contains("paint-order"), "{word}");
         let document = Document::parse(&svg).expect("XML");
@@ -189,6 +189,16 @@ fn a_halo_is_a_separate_text_under_its_label() {
             }
         }
     }
+}
+
+#[test]
+fn a_label_of_the_diagram_lies_on_a_plate() {
+    let session = played("paxos 1\nnodes 3\nlatency 10\nat 0 propose n1 \"blue\"\nrun\n");
+    let svg = picture(&session, "diagram", &export_options(0, 35, false)).expect("a picture");
+    let document = Document::parse(&svg).expect("XML");
+    let label = document.descendants().find(|node| node.text() == Some("prepare 1.n1")).expect("a label");
+    let plate = label.prev_sibling_element().expect("a plate");
+    assert!(plate.has_tag_name("path") && plate.has_attribute("fill") && !plate.has_attribute("stroke"));
 }
 
 #[test]

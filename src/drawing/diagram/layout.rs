@@ -1,9 +1,11 @@
 //! Lays out the space-time diagram as a list of paths and texts, which both the page and the SVG exports draw.
 
-use super::labels::{LABEL_SIZE, LabelPlacer, Tone, label_of};
+use super::glyphs::{arrow, cross, disc, pointer, square, star};
+use super::labels::{EventLabel, LABEL_SIZE, Tone, label_of};
 use super::marks::marker;
+use super::placer::{BASELINE, CROSSING_COST, LabelPlacer, PASSING_COST, positions};
 use super::time::{LEFT, TimeScale};
-use crate::drawing::draw::{path, px};
+use crate::drawing::draw::{path, text_width};
 use crate::drawing::hues::{DrawnValue, event_hue, stored_hue};
 use crate::drawing::stage::geometry::{Point, Segment};
 use crate::drawing::stage::shapes::is_light;
@@ -56,7 +58,7 @@ pub enum Ink {
     Start,
     /// The vertical line for a change to the network or to a setting.
     Fault,
-    /// A label for a step of a ballot.
+    /// A label for a step of a ballot, or the stem that joins any label to its event.
     Label,
     /// A label for a decision or another success.
     Good,
@@ -85,6 +87,14 @@ pub struct DiagramItem {
     pub x: f64,
     /// The ID of the message that the item depicts, if any.
     pub message: Option<u32>,
+}
+
+impl DiagramItem {
+    /// Returns the x coordinate to align a text with, and its SVG `text-anchor`. Widths are only estimated, so a label
+    /// to the left of its event is aligned by its end.
+    pub(crate) fn anchor(&self, at: Point, text: &str) -> (f64, Option<&'static str>) {
+        if at.x < self.x { (at.x + text_width(text, LABEL_SIZE), Some("end")) } else { (at.x, None) }
+    }
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -119,6 +129,12 @@ const MAX_EARLIER_MESSAGES: usize = 500;
 const MAX_MESSAGE_LINES: usize = 1_500;
 /// The space below the last lifeline.
 pub const BOTTOM: f64 = 22.0;
+/// The distance from a lifeline to the middle of its labels, if the rows are high enough.
+const LABEL_OFFSET: f64 = 13.5;
+/// Between lifelines that are far apart, labels keep this distance instead, which leaves the arrowheads visible.
+const FAR_LABEL_OFFSET: f64 = 20.0;
+/// An arrowhead lies within this distance of the message's end.
+const HEAD_LENGTH: f64 = 12.0;
 
 /// Returns the y coordinate of a node's lifeline.
 pub fn line_y(options: &DiagramOptions, node: NodeId) -> f64 {
@@ -139,10 +155,7 @@ pub fn layout(history: RunHistory<'_>, scale: &TimeScale, options: &DiagramOptio
 pub(crate) type ColoredItem = (DiagramItem, Option<Hue>);
 
 pub(crate) fn colored_layout(history: RunHistory<'_>, scale: &TimeScale, options: &DiagramOptions) -> Vec<ColoredItem> {
-    let mut builder = DiagramBuilder { history, scale, options, items: Vec::new(), placer: LabelPlacer::default() };
-    if !history.is_empty() {
-        builder.reserve();
-    }
+    let mut builder = DiagramBuilder::new(history, scale, options);
     builder.axis();
     builder.omitted_counts();
     builder.lifelines();
@@ -161,9 +174,15 @@ struct DiagramBuilder<'a> {
     options: &'a DiagramOptions,
     items: Vec<ColoredItem>,
     placer: LabelPlacer,
+    /// The crosses of lost messages, with the words for their causes.
+    losses: Vec<(Point, &'static str)>,
 }
 
-impl DiagramBuilder<'_> {
+impl<'a> DiagramBuilder<'a> {
+    fn new(history: RunHistory<'a>, scale: &'a TimeScale, options: &'a DiagramOptions) -> Self {
+        Self { history, scale, options, items: Vec::new(), placer: LabelPlacer::default(), losses: Vec::new() }
+    }
+
     fn y(&self, node: NodeId) -> f64 {
         line_y(self.options, node)
     }
@@ -192,9 +211,10 @@ impl DiagramBuilder<'_> {
 
     #[inline(never)]
     fn draw_events(&mut self) {
+        let events = self.events();
         self.messages();
-        self.marks();
-        self.labels();
+        self.marks(&events);
+        self.labels(&events);
     }
 
     fn axis(&mut self) {
@@ -217,12 +237,9 @@ impl DiagramBuilder<'_> {
         for (count, text, x) in [(stretch.start, words.earlier, LEFT + 4.0), (later, words.later, last)] {
             if count > 0 && self.is_visible(x, x + 160.0) && !self.scale.is_cut_out() {
                 let at = Point::new(x, TOP + self.options.row * 0.5 + 4.0);
-                self.put(
-                    Shape::Text(at, fill(text, &[("count", &with_thousands_separators(count as f64))])),
-                    Ink::Dim,
-                    None,
-                    x,
-                );
+                let text = fill(text, &[("count", &with_thousands_separators(count as f64))]);
+                self.placer.take(x, x + text_width(&text, LABEL_SIZE), at.y - LABEL_SIZE, at.y + BASELINE);
+                self.put(Shape::Text(at, text), Ink::Dim, None, x);
             }
         }
     }
@@ -255,6 +272,8 @@ impl DiagramBuilder<'_> {
                 None => (up_since[node], Ink::Life),
             };
             stretches.push((node, since, f64::INFINITY, ink));
+            let y = TOP + self.options.row * node as f64;
+            self.placer.take(0.0, f64::from(u32::MAX), y - 1.0, y + 1.0);
         }
         for (node, from, to, ink) in stretches {
             if self.is_visible(from, to) {
@@ -358,23 +377,25 @@ impl DiagramBuilder<'_> {
         let label = trace.name.label;
         let hue = DrawnValue::of_message(&trace.content, &self.history.value_colors()).and_then(|value| value.hue);
         let (owner, x) = (message_owner(&label), way.start.x);
+        self.placer.avoid(way, CROSSING_COST);
+        if let Some(end) = held_until {
+            self.placer.avoid(Segment { start: way.end, end }, CROSSING_COST);
+        }
         let mut item = |shape, ink| self.items.push((DiagramItem { shape, ink, owner, x, message: Some(id) }, hue));
         match trace.end.as_ref().filter(|end| end.event < self.options.until) {
             Some(end) if end.lost.is_none() => {
+                // A hidden head costs more than a hidden part of the shaft.
+                let start = way.at((1.0 - HEAD_LENGTH / way.length()).max(0.0));
+                self.placer.avoid(Segment { start, end: way.end }, CROSSING_COST);
                 item(Shape::Path(arrow(way)), if is_light(label.kind) { Ink::Thin } else { Ink::Thick });
             }
             Some(end) => {
                 item(Shape::Path(path(&[way.start, way.end], false)), Ink::Lost);
                 item(Shape::Path(cross(way.end, 5.0)), Ink::Cross);
+                self.placer.take_marker(way.end);
                 // The receiver's lifeline already shows that it is down.
                 if let Some(cause) = end.lost.filter(|cause| *cause != LossCause::ReceiverDown) {
-                    let word = loss_word(self.options.lang, cause);
-                    let (x, y) = (way.end.x + 9.0, way.end.y + 4.0);
-                    let at =
-                        self.placer.place(word, &[Point::new(x, y), Point::new(x, y + 10.0), Point::new(x, y - 10.0)]);
-                    if let Some(at) = at {
-                        self.put(Shape::Text(at, word.to_owned()), Ink::Bad, None, way.end.x);
-                    }
+                    self.losses.push((way.end, loss_word(self.options.lang, cause)));
                 }
             }
             None => {
@@ -384,13 +405,13 @@ impl DiagramBuilder<'_> {
         }
     }
 
-    fn marks(&mut self) {
+    fn marks(&mut self, events: &[(usize, Rc<EventView>)]) {
         let mut marks = Vec::new();
-        for (index, event) in self.events() {
-            self.marks_of(index, &event, &mut marks);
+        for (index, event) in events {
+            self.marks_of(*index, event, &mut marks);
             for (shape, ink, owner, x) in marks.drain(..) {
-                let voted = if ink == Ink::Filled { stored_hue(&event, &self.history.value_colors()) } else { None };
-                let hue = voted.or_else(|| self.hue_if(matches!(ink, Ink::Filled | Ink::Star), &event));
+                let voted = if ink == Ink::Filled { stored_hue(event, &self.history.value_colors()) } else { None };
+                let hue = voted.or_else(|| self.hue_if(matches!(ink, Ink::Filled | Ink::Star), event));
                 self.items.push((DiagramItem { shape, ink, owner, x, message: None }, hue));
             }
         }
@@ -400,15 +421,17 @@ impl DiagramBuilder<'_> {
         if shows_value { event_hue(event, &self.history.value_colors()) } else { None }
     }
 
-    fn marks_of(&self, index: usize, event: &EventView, found: &mut Vec<EventMarker>) {
+    fn marks_of(&mut self, index: usize, event: &EventView, found: &mut Vec<EventMarker>) {
         let x = self.scale.event(index);
         if let EventKind::Rewired { .. } | EventKind::Set(_) = event.what {
             let bottom = height(self.options) - BOTTOM + 8.0;
-            let line = path(&[Point::new(x, 16.0), Point::new(x, bottom)], false);
-            found.push((Shape::Path(line), Ink::Fault, None, x));
+            let line = upright(x, 16.0, bottom);
+            self.placer.avoid(line, CROSSING_COST);
+            found.push((Shape::Path(path(&[line.start, line.end], false)), Ink::Fault, None, x));
         }
         let Some(node) = event.node else { return };
         let at = Point::new(x, self.y(node));
+        self.placer.take_marker(at);
         match event.what {
             EventKind::Crashed => found.push((Shape::Path(cross(at, 6.0)), Ink::Crash, None, x)),
             EventKind::Restarted => found.push((Shape::Path(disc(at, 4.5)), Ink::Start, None, x)),
@@ -417,15 +440,8 @@ impl DiagramBuilder<'_> {
                 found.push((Shape::Path(cross(at, 6.0)), Ink::Crash, None, x));
             }
             EventKind::Fired(_) | EventKind::Proposed(_) => {
-                let tip = path(
-                    &[
-                        Point::new(at.x - 4.5, at.y - 11.0),
-                        Point::new(at.x + 4.5, at.y - 11.0),
-                        Point::new(at.x, at.y - 5.0),
-                    ],
-                    true,
-                );
-                found.push((Shape::Path(tip), Ink::Small, None, x));
+                self.placer.take_marker(Point::new(x, at.y - 6.0));
+                found.push((Shape::Path(pointer(at)), Ink::Small, None, x));
             }
             _ => {}
         }
@@ -453,100 +469,86 @@ impl DiagramBuilder<'_> {
         kind_style(label.kind).colors_marker.then_some(label.ballot.node)
     }
 
-    /// Reserves the space around event markers so that labels do not cover them.
-    #[inline(never)]
-    fn reserve(&mut self) {
-        let mut taken = Vec::new();
-        for (index, event) in self.events() {
-            if let Some(node) = event.node {
-                taken.push((self.scale.event(index), self.y(node)));
-            }
-        }
-        for (x, y) in taken {
-            self.placer.take(x - 5.0, x + 5.0, y - 5.0, y + 5.0);
-        }
-    }
-
-    fn labels(&mut self) {
+    /// Places the labels in order of importance, once all lines and markers are known.
+    fn labels(&mut self, events: &[(usize, Rc<EventView>)]) {
         let mut wanted = Vec::new();
-        for (index, event) in self.events() {
-            if let Some(label) = label_of(&event, self.options.lang) {
-                wanted.push((index, event, label));
+        for (index, event) in events {
+            let Some(label) = label_of(event, self.options.lang) else { continue };
+            if let Some(y) = event.node.map(|node| self.y(node)) {
+                self.placer.avoid(upright(self.scale.event(*index), y - 9.0, y + 9.0), PASSING_COST);
             }
+            wanted.push((*index, event, label));
         }
         wanted.sort_unstable_by_key(|(index, _, label)| (label.rank, *index));
-        // Most messages travel between the servers, so the last server's labels go below it.
-        let upper = (self.options.nodes / 2).min(usize::from(self.options.node_count).max(2) - 1);
         for (index, event, label) in wanted {
-            let x = self.scale.event(index);
-            let points = match event.node {
-                Some(node) => {
-                    label_positions(Point::new(x, self.y(node)), node.host_index(self.options.node_count) < upper)
-                }
-                None => vec![Point::new(x + 4.0, TOP - 11.0), Point::new(x + 4.0, height(self.options) - 4.0)],
-            };
-            if let Some(at) = self.placer.place(&label.text, &points) {
-                let (ink, owner) = match label.tone {
-                    Tone::Owner(owner) => (Ink::Label, Some(owner)),
-                    Tone::Good => (Ink::Good, None),
-                    Tone::Bad => (Ink::Bad, None),
-                    Tone::Dim => (Ink::Dim, None),
-                };
-                let hue = self.hue_if(ink == Ink::Good || ink == Ink::Label && label.text.contains('“'), &event);
-                self.items
-                    .push((DiagramItem { shape: Shape::Text(at, label.text), ink, owner, x, message: None }, hue));
+            if label.rank > 1 {
+                self.loss_labels();
+            }
+            self.event_label(self.scale.event(index), event, label);
+        }
+        self.loss_labels();
+    }
+
+    /// Labels the losses that have no label yet.
+    fn loss_labels(&mut self) {
+        for (cross, word) in std::mem::take(&mut self.losses) {
+            if let Some(at) = self.placer.place(word, &positions(word, cross, &[9.0], &[0.0, 5.0, -5.0, 9.0, -9.0])) {
+                self.put(Shape::Text(at, word.to_owned()), Ink::Bad, None, cross.x);
             }
         }
     }
-}
 
-/// Returns the positions above and below an event for its label, in order of preference. Callers prefer the side that
-/// faces the diagram's edge, where there are fewer messages.
-fn label_positions(at: Point, above_first: bool) -> Vec<Point> {
-    let above = Point::new(at.x + 3.0, at.y - 8.5);
-    let below = Point::new(at.x + 3.0, at.y + LABEL_SIZE + 5.0);
-    if above_first { vec![above, below] } else { vec![below, above] }
-}
-
-/// Returns an arrow that stops just short of the lifeline.
-fn arrow(way: Segment) -> String {
-    let length = way.length().max(1.0);
-    let (dx, dy) = ((way.end.x - way.start.x) / length, (way.end.y - way.start.y) / length);
-    let tip = Point::new(way.end.x - dx * 5.0, way.end.y - dy * 5.0);
-    let barb = |side: f64| Point::new(tip.x - dx * 7.0 - dy * 3.5 * side, tip.y - dy * 7.0 + dx * 3.5 * side);
-    let mut data = path(&[way.start, tip], false);
-    data.push_str(&path(&[barb(1.0), tip, barb(-1.0)], false));
-    data
-}
-
-fn cross(at: Point, reach: f64) -> String {
-    let corner = |x: f64, y: f64| Point::new(at.x + x * reach, at.y + y * reach);
-    let mut data = path(&[corner(-1.0, -1.0), corner(1.0, 1.0)], false);
-    data.push_str(&path(&[corner(1.0, -1.0), corner(-1.0, 1.0)], false));
-    data
-}
-
-fn square(at: Point, reach: f64) -> String {
-    let corner = |x: f64, y: f64| Point::new(at.x + x * reach, at.y + y * reach);
-    path(&[corner(-1.0, -1.0), corner(1.0, -1.0), corner(1.0, 1.0), corner(-1.0, 1.0)], true)
-}
-
-fn disc(at: Point, radius: f64) -> String {
-    let (r, w) = (px(radius), px(radius * 2.0));
-    format!("M{} {}a{r} {r} 0 1 1 {w} 0a{r} {r} 0 1 1-{w} 0Z", px(at.x - radius), px(at.y))
-}
-
-fn star(at: Point) -> String {
-    /// The cosine and sine of 36 degrees.
-    const STEP: (f64, f64) = (0.809_016_994_374_947_5, 0.587_785_252_292_473_2);
-    let mut points = Vec::with_capacity(10);
-    let mut way = Point::new(0.0, -1.0);
-    for corner in 0..10 {
-        let reach = if corner % 2 == 0 { 7.5 } else { 3.4 };
-        points.push(Point::new(at.x + reach * way.x, at.y + reach * way.y));
-        way = way.turned(STEP);
+    fn event_label(&mut self, x: f64, event: &EventView, label: EventLabel) {
+        let options = self.options;
+        let (y, offsets) = match event.node {
+            Some(node) => (self.y(node), label_offsets(options, node)),
+            None => (TOP, [-LABEL_OFFSET, height(options) - BOTTOM - TOP + LABEL_OFFSET]),
+        };
+        // The wider gap clears the event's own marker.
+        let points = positions(&label.text, Point::new(x, y), &[4.0, 8.0], &offsets);
+        let Some(at) = self.placer.place(&label.text, &points) else { return };
+        if event.node.is_some() {
+            let side = if at.y < y { -1.0 } else { 1.0 };
+            let stem = [Point::new(x, y + side * 6.0), Point::new(x, at.y - BASELINE + side * 5.0)];
+            self.put(Shape::Path(path(&stem, false)), Ink::Label, None, x);
+        }
+        let (ink, owner) = match label.tone {
+            Tone::Owner(owner) => (Ink::Label, Some(owner)),
+            Tone::Good => (Ink::Good, None),
+            Tone::Bad => (Ink::Bad, None),
+            Tone::Dim => (Ink::Dim, None),
+        };
+        let shows_value = ink == Ink::Good || ink == Ink::Label && label.text.contains('“');
+        let hue =
+            self.hue_if(shows_value, event).or_else(|| self.named_hue(event, &label.text).filter(|_| shows_value));
+        self.items.push((DiagramItem { shape: Shape::Text(at, label.text), ink, owner, x, message: None }, hue));
     }
-    path(&points, true)
+
+    /// Returns the colour of the value that an event chose or learned, if `text` names it. A follower often stores the
+    /// next value in the same event.
+    fn named_hue(&self, event: &EventView, text: &str) -> Option<Hue> {
+        let chosen = event.newly_chosen.first().map(|(_, vote)| &vote.value);
+        let value = chosen.or(event.decided.first().map(|(_, value)| value))?;
+        let value = DrawnValue::new(value, &self.history.value_colors());
+        value.hue.filter(|_| text.contains(value.name.as_str()))
+    }
+}
+
+/// Returns the vertical distances from a node's lifeline to the middle of its labels, in order of preference.
+fn label_offsets(options: &DiagramOptions, node: NodeId) -> [f64; 2] {
+    let index = node.host_index(options.node_count);
+    let is_roomy = options.row >= 2.0 * FAR_LABEL_OFFSET + 1.5 * LABEL_SIZE;
+    let inner = if is_roomy { FAR_LABEL_OFFSET } else { LABEL_OFFSET.min(options.row / 2.0) };
+    let above = if index == 0 { -LABEL_OFFSET } else { -inner };
+    let below = if index + 1 == options.nodes { LABEL_OFFSET } else { inner };
+    // The side that faces the diagram's edge has fewer messages. Most messages travel between the servers, so the last
+    // server's labels go below it.
+    let upper = (options.nodes / 2).min(usize::from(options.node_count).max(2) - 1);
+    if index < upper { [above, below] } else { [below, above] }
+}
+
+fn upright(x: f64, top: f64, bottom: f64) -> Segment {
+    Segment { start: Point::new(x, top), end: Point::new(x, bottom) }
 }
 
 /// The maximum distance at which a click hits a message's line, in pixels.
@@ -566,7 +568,7 @@ fn distance(way: Segment, at: Point) -> Option<f64> {
 
 /// Returns the ID of the closest message within clicking distance of `at`.
 pub fn message_at(history: RunHistory<'_>, scale: &TimeScale, options: &DiagramOptions, at: Point) -> Option<u32> {
-    let builder = DiagramBuilder { history, scale, options, items: Vec::new(), placer: LabelPlacer::default() };
+    let builder = DiagramBuilder::new(history, scale, options);
     let mut best: Option<(f64, u32)> = None;
     for id in builder.messages_within((at.x - CLICK_TOLERANCE, at.x + CLICK_TOLERANCE)) {
         let Some(trace) = history.message(id) else { continue };

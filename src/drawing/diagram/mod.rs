@@ -1,9 +1,11 @@
-//! The space-time diagram. `time` maps virtual time to x coordinates, `layout` builds the paths and texts, and `labels`
-//! positions the event labels. `marks` asks the protocols for their labels and markers.
+//! The space-time diagram. `time` maps virtual time to x coordinates, `layout` builds the paths and texts, `labels` words
+//! the event labels, and `placer` finds room for them. `marks` asks the protocols for their labels and markers.
 
+mod glyphs;
 pub mod labels;
 pub mod layout;
 pub(crate) mod marks;
+pub(crate) mod placer;
 #[cfg(test)]
 mod tests;
 pub mod time;

@@ -1,10 +1,11 @@
 //! Tests of the diagram layout, mostly on the gallery's scenarios.
 
 use super::event_gap;
-use super::layout::{DiagramItem, DiagramOptions, Shape, layout, line_y, message_at};
+use super::layout::{DiagramItem, DiagramOptions, Ink, Shape, colored_layout, height, layout, line_y, message_at};
+use super::placer::plate;
 use super::time::TimeScale;
-use crate::drawing::draw::text_width;
-use crate::drawing::stage::geometry::Point;
+use crate::drawing::stage::geometry::{Point, Segment};
+use crate::drawing::stage::room::Area;
 use crate::engine::sim::Command;
 use crate::i18n::Lang;
 use crate::scenario::{gallery, parse};
@@ -42,27 +43,85 @@ fn options(session: &Session, lang: Lang) -> DiagramOptions {
     }
 }
 
+fn plates(items: &[DiagramItem]) -> Vec<(Area, &str)> {
+    let texts = items.iter().filter_map(|item| match &item.shape {
+        Shape::Text(at, text) => Some((plate(*at, text), text.as_str())),
+        Shape::Path(_) => None,
+    });
+    texts.collect()
+}
+
+/// Returns the shafts of the delivered messages.
+fn arrows(items: &[DiagramItem]) -> Vec<Segment> {
+    let shaft = |data: &str| {
+        let numbers: Vec<f64> = data.split(['M', 'L', ' ']).filter_map(|number| number.parse().ok()).collect();
+        Segment { start: Point::new(numbers[0], numbers[1]), end: Point::new(numbers[2], numbers[3]) }
+    };
+    let shafts = items.iter().filter_map(|item| match &item.shape {
+        Shape::Path(data) if matches!(item.ink, Ink::Thin | Ink::Thick) => Some(shaft(data)),
+        _ => None,
+    });
+    shafts.collect()
+}
+
 #[test]
-fn every_message_is_drawn_and_no_labels_overlap() {
+fn every_message_is_drawn() {
     for session in played() {
         let items = drawing(&session, Lang::En);
         for id in 0..session.history().message_count() {
             assert!(items.iter().any(|item| item.message == Some(id as u32)), "message {id}");
         }
-        let labels: Vec<_> = items
-            .iter()
-            .filter_map(|item| match &item.shape {
-                Shape::Text(at, text) if at.y > 12.0 => Some((*at, text_width(text, 11.0))),
-                _ => None,
-            })
-            .collect();
-        for (index, (one, width)) in labels.iter().enumerate() {
-            for (other, _) in &labels[..index] {
-                let apart = (one.y - other.y).abs() >= 11.0 || other.x >= one.x + width || other.x <= one.x;
-                assert!(apart || other.x + 4.0 < one.x, "{one:?} {other:?}");
+    }
+}
+
+#[test]
+fn no_label_covers_another_label_or_a_lifeline_or_leaves_the_diagram() {
+    for session in played() {
+        for (lang, row) in [(Lang::En, 19.0), (Lang::Zh, 28.0), (Lang::En, 40.0), (Lang::Zh, 72.0)] {
+            let options = DiagramOptions { row, ..options(&session, lang) };
+            let items = layout(session.history(), &scale(&session), &options);
+            let (plates, nodes) = (plates(&items), session.view().nodes);
+            for (index, (area, text)) in plates.iter().enumerate() {
+                assert_eq!(plates[..index].iter().find(|(other, _)| other.meets(area)), None, "{text}");
+                let is_clear = |y: f64| (y - area.middle.y).abs() > area.half_height;
+                assert!(nodes.iter().all(|node| is_clear(line_y(&options, node.id))), "{text}");
+                assert!(area.middle.y + area.half_height <= height(&options), "{text}");
             }
         }
     }
+}
+
+#[test]
+fn most_labels_cross_no_arrow() {
+    let (mut labels, mut crossed) = (0, 0);
+    for session in played() {
+        let mut items = drawing(&session, Lang::En);
+        items.retain(|item| item.ink != Ink::Axis);
+        let arrows = arrows(&items);
+        for (area, _) in plates(&items) {
+            labels += 1;
+            crossed += usize::from(arrows.iter().any(|arrow| area.is_crossed_by(*arrow)));
+        }
+    }
+    assert!(crossed * 100 < labels * 23, "{crossed} of {labels}");
+}
+
+#[test]
+fn the_line_of_a_changed_setting_has_a_label() {
+    let mut session = Session::new(parse("paxos 1\nnodes 3\nat 10 set latency 60\n").expect("a scenario"));
+    session.play_to(20);
+    assert!(plates(&drawing(&session, Lang::En)).iter().any(|(_, text)| *text == "set latency 60"));
+}
+
+#[test]
+fn a_follower_that_stores_the_next_entry_applies_in_the_colour_of_the_last() {
+    let lesson = crate::course::lessons().find(|lesson| lesson.id == "many-commands").expect("a lesson");
+    let mut session = Session::new(parse(lesson.text).expect("a scenario"));
+    session.play_to(400);
+    let items = colored_layout(session.history(), &scale(&session), &options(&session, Lang::En));
+    let applies = items.iter().filter(|(item, _)| matches!(&item.shape, Shape::Text(_, text) if text == "applies x=1"));
+    let hues: Vec<_> = applies.map(|(_, hue)| *hue).collect();
+    assert!(hues.len() > 1 && hues[0].is_some() && hues.iter().all(|hue| *hue == hues[0]), "{hues:?}");
 }
 
 /// The line of a held message runs horizontally up to the latest event and never reaches the receiver.

@@ -150,13 +150,19 @@ impl TimeScale {
             if x > to {
                 break;
             }
-            if x >= from && tick >= self.start_tick && found.last().is_none_or(|(_, last)| x - last >= APART * 0.6) {
+            let is_clear = |(before, last): &(u64, f64)| x - last >= number_width(*before).max(APART * 0.6);
+            if x >= from && tick >= self.start_tick && found.last().is_none_or(is_clear) {
                 found.push((tick, x));
             }
             tick += step;
         }
         found
     }
+}
+
+/// Returns the width of a number on the axis, with the gap after it.
+fn number_width(tick: u64) -> f64 {
+    20.0 + 6.5 * f64::from(tick.checked_ilog10().unwrap_or(0))
 }
 
 fn duration_width(ticks: f64, per_tick: f64) -> f64 {
@@ -204,6 +210,13 @@ mod tests {
         assert_eq!(scale.cursor(3, 12.0) - LEFT, 64.0);
         assert_eq!(scale.cursor(4, 24.0) - LEFT, 124.0);
         assert_eq!(scale_of(&[]).cursor(0, 0.0), LEFT);
+    }
+
+    #[test]
+    fn long_numbers_on_the_axis_stay_apart() {
+        let scale = scale_of(&[1_000_000, 1_002_000]);
+        let axis = scale.axis(scale.event(0), scale.event(1));
+        assert!(axis.len() > 5 && axis.windows(2).all(|pair| pair[1].1 - pair[0].1 > 55.0), "{axis:?}");
     }
 
     #[test]

@@ -195,7 +195,7 @@ impl DiagramSizing {
     }
 }
 
-/// Returns the right edge of a text, including its halo and a margin. Returns 0 for a path.
+/// Returns the right edge of a text, including its plate and a margin. Returns 0 for a path.
 pub fn right_edge(item: &DiagramItem) -> f64 {
     match &item.shape {
         Shape::Text(at, text) => at.x + text_width(text, LABEL_SIZE) + 8.0,

@@ -5,6 +5,7 @@ use super::svg::Svg;
 use crate::drawing::diagram::event_gap;
 use crate::drawing::diagram::labels::LABEL_SIZE;
 use crate::drawing::diagram::layout::{ColoredItem, DiagramOptions, Ink, Shape, colored_layout, height, line_y};
+use crate::drawing::diagram::placer::plate;
 use crate::drawing::diagram::time::{TimeScale, stretch};
 use crate::drawing::draw::{px, translate};
 use crate::drawing::hues::hue_color;
@@ -83,10 +84,13 @@ pub fn write_item(svg: &mut Svg, (item, hue): &ColoredItem, dark: bool) {
     let color = hue.map_or(neutral, |hue| hue_color(hue, dark));
     match &item.shape {
         Shape::Text(at, text) => {
-            let (x, y) = (px(at.x), px(at.y));
-            let size = px(LABEL_SIZE);
-            let attributes = [("x", x.as_str()), ("y", &y), ("font-size", &size)];
-            svg.halo(&attributes, palette.panel, 3.0, text);
+            let (x, anchor) = item.anchor(*at, text);
+            let (x, y, size) = (px(x), px(at.y), px(LABEL_SIZE));
+            let attributes =
+                [("x", x.as_str()), ("y", &y), ("font-size", &size), ("text-anchor", anchor.unwrap_or_default())];
+            if item.ink != Ink::Axis {
+                svg.element("path", &[("d", &plate(*at, text).rounded_path(3.0)), ("fill", palette.panel)], None);
+            }
             match hue {
                 Some(_) => svg.text_with_value(&attributes, neutral, color, text),
                 None => svg.text(&attributes, if item.ink == Ink::Bad { palette.bad } else { neutral }, text),
@@ -122,7 +126,7 @@ fn path_style(ink: Ink, color: &'static str, palette: &Palette) -> PathStyle {
     let line = |stroke, width, dash| PathStyle { stroke, fill: "none", width, dash };
     let body = |stroke, fill, width| PathStyle { stroke, fill, width, dash: "" };
     match ink {
-        Ink::Life => line(palette.dim, "1", ""),
+        Ink::Life | Ink::Label => line(palette.dim, "1", ""),
         Ink::Down => line(palette.bad, "1", "1 6"),
         Ink::Grid => line(palette.line, "1", ""),
         Ink::Thin => line(color, "1.4", ""),
@@ -137,7 +141,7 @@ fn path_style(ink: Ink, color: &'static str, palette: &Palette) -> PathStyle {
         Ink::Crash => line(palette.bad, "3", ""),
         Ink::Start => body(palette.dim, palette.panel, "2"),
         Ink::Fault => line(palette.bad, "1.5", "3 4"),
-        Ink::Axis | Ink::Label | Ink::Good | Ink::Bad | Ink::Dim => line("none", "0", ""),
+        Ink::Axis | Ink::Good | Ink::Bad | Ink::Dim => line("none", "0", ""),
     }
 }
 
@@ -173,7 +177,8 @@ mod tests {
                 };
                 for text in svg.split("<text ").skip(1) {
                     let words = text.split(['>', '<']).nth(1).expect("words");
-                    let end = number(text, "x") + text_width(words, number(text, "font-size"));
+                    let width = text_width(words, number(text, "font-size"));
+                    let end = number(text, "x") + if text.contains("text-anchor=\"end\"") { 0.0 } else { width };
                     assert!(end < number(&svg, "width") - 44.0, "{words} is cut off");
                 }
             }

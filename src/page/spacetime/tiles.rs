@@ -3,6 +3,7 @@
 
 use super::layout::{ColoredItem, DiagramItem, Ink, Shape};
 use crate::drawing::diagram::labels::LABEL_SIZE;
+use crate::drawing::diagram::placer::plate;
 use crate::drawing::draw::{px, text_width};
 use crate::drawing::hues::hue_class;
 use crate::drawing::stage::figure::around_value;
@@ -14,6 +15,8 @@ use yew::prelude::*;
 const TILE_WIDTH: f64 = 240.0;
 /// A label starts at most this many pixels to the right of its event.
 const LABEL_INDENT: f64 = 12.0;
+/// The class of a hidden text.
+const CLIPPED: &str = "is-clipped";
 
 /// A layer of the diagram. An overlay between the two layers dims the future. Labels lie above it, so those of past
 /// events stay readable.
@@ -48,7 +51,10 @@ impl Tile {
     /// Limits the viewport's edges to the range in which they can cut this tile's texts.
     fn edges(&self, (left, right): (f64, f64)) -> (f64, f64) {
         let start = self.place as f64 * TILE_WIDTH;
-        (left.clamp(start, start + TILE_WIDTH + LABEL_INDENT), right.clamp(start, start + 2.0 * TILE_WIDTH))
+        (
+            left.clamp(start - TILE_WIDTH, start + TILE_WIDTH + LABEL_INDENT),
+            right.clamp(start, start + 2.0 * TILE_WIDTH),
+        )
     }
 }
 
@@ -85,8 +91,8 @@ impl TileMarkProps {
     /// of past events stay, because they describe the latest steps.
     fn text_state(&self, item: &DiagramItem, x: f64, text: &str) -> Option<&'static str> {
         let ((left, right), is_to_come) = (self.edges, item.x > self.here);
-        if x < left || is_to_come && x + text_width(text, LABEL_SIZE) > right {
-            return Some("is-clipped");
+        if x < left || (is_to_come || item.ink == Ink::Axis) && x + text_width(text, LABEL_SIZE) > right {
+            return Some(CLIPPED);
         }
         is_to_come.then_some("is-to-come")
     }
@@ -104,9 +110,15 @@ impl PartialEq for TileMarkProps {
 fn TileMark(props: &TileMarkProps) -> Html {
     let is_picked = |(item, _): &&ColoredItem| item.message.is_some() && item.message == props.picked;
     let texts = props.items.iter().filter_map(|(item, hue)| match &item.shape {
-        Shape::Text(at, text) => Some((item, hue, at, text)),
+        Shape::Text(at, text) => Some((item, hue, at, text, props.text_state(item, at.x, text))),
         Shape::Path(_) => None,
     });
+    let mut plates = String::new();
+    for (item, _, at, text, state) in texts.clone() {
+        if is_label(item) && state != Some(CLIPPED) {
+            plates.push_str(&plate(*at, text).rounded_path(3.0));
+        }
+    }
     html! {
         <g>
             for (ink, hue, data) in strokes(props.items.iter().filter(|item| !is_picked(item))) {
@@ -115,9 +127,12 @@ fn TileMark(props: &TileMarkProps) -> Html {
             for (ink, hue, data) in strokes(props.items.iter().filter(is_picked)) {
                 <path class={class(ink, hue, Some("is-picked"))} d={data} />
             }
-            for (item, hue, at, text) in texts {
-                <text class={class(item.ink, *hue, props.text_state(item, at.x, text))}
-                    x={px(at.x)} y={px(at.y)}>{ label(text, *hue) }</text>
+            if !plates.is_empty() {
+                <path class="st-plate" d={plates} />
+            }
+            for (item, hue, at, text, state) in texts {
+                <text class={class(item.ink, *hue, state)} text-anchor={item.anchor(*at, text).1}
+                    x={px(item.anchor(*at, text).0)} y={px(at.y)}>{ label(text, *hue) }</text>
             }
         </g>
     }
