@@ -14,6 +14,7 @@ use std::rc::Rc;
 
 pub const CASES: &[Case] = cases![
     gestures_drop_partition_and_pan,
+    a_large_window_magnifies_the_diagram_and_its_clicks,
     gestures_by_touch_leave_scrolling,
     gestures_explain_crash_and_link,
     gestures_and_forms_in_frames,
@@ -136,6 +137,19 @@ async fn gestures_drop_partition_and_pan(fixture: Fixture) -> Result<()> {
     perform(&page, "mouse", stroke(&[(x, y), (x - 20.0, y), (x - 50.0, y)], 0)).await?;
     page.until("the diagram follows", "return document.querySelector('.spacetime-scroll').scrollLeft === 50").await?;
     ensure!(moment(&page).await? == "0", "dragging the diagram moved the cursor");
+    fixture.expect_no_errors(&page).await
+}
+
+async fn a_large_window_magnifies_the_diagram_and_its_clicks(fixture: Fixture) -> Result<()> {
+    const HAS_LARGE_TYPE: &str = "const label = document.querySelector('.spacetime-drawing text');
+        return parseFloat(getComputedStyle(label).fontSize) * label.getScreenCTM().a > 13.5";
+    let one_message = "paxos 1\nnodes 2\nlatency 80\ntimeout 900\nat 0 propose n1 \"blue\"\nat 10 crash n1";
+    let page = open_text(&fixture, one_message).await?;
+    step_to(&page, "10+1").await?;
+    page.resize(1920, 1080).await?;
+    page.until("the labels have grown", HAS_LARGE_TYPE).await?;
+    perform(&page, "mouse", stroke(&[center(&page, ".st-under-way").await?], 0)).await?;
+    count_is(&page, ".spacetime-drawing .is-picked", 1).await?;
     fixture.expect_no_errors(&page).await
 }
 

@@ -71,6 +71,8 @@ struct RenderCache {
     full_render_position: Cell<usize>,
     /// The cached scroll offset. Reading it from the DOM would force a layout in every frame.
     left: Cell<f64>,
+    /// The magnification, which converts the drawing's pixels to those of the DOM.
+    factor: Cell<f64>,
     /// The start time of the immediate render after a jump.
     render_started_at: Cell<Option<f64>>,
     /// Until this time, jumps defer the whole diagram, because the last one rendered too slowly.
@@ -85,6 +87,7 @@ impl RenderCache {
             followed: Cell::new(usize::MAX),
             full_render_position: Cell::new(drawn.position),
             left: Cell::default(),
+            factor: Cell::new(1.0),
             render_started_at: Cell::default(),
             defer_until: Cell::default(),
             part: Cell::default(),
@@ -132,13 +135,14 @@ impl DiagramFrame {
 
 /// Chooses the inputs to render: the current ones, or the previous ones while rendering is deferred.
 #[hook]
-pub fn use_diagram_frame(props: &SpaceTimeProps, crowded: bool) -> DiagramFrame {
+pub fn use_diagram_frame(props: &SpaceTimeProps, crowded: bool, factor: f64) -> DiagramFrame {
     let view = &props.view;
     let left = use_state_eq(|| 0.0_f64);
     let scrolled = round_scroll_offset(*left);
     let first = stretch(view.position, view.event_count).start;
     let newest = DiagramInputs { history: props.history.clone(), first, position: view.position, scrolled };
     let cache = use_memo((), |()| RenderCache::of(newest.clone()));
+    cache.factor.set(factor);
     let pause = crowded && cache.drawn.borrow().history != newest.history;
     let pause = use_render_delay(pause.then_some(THROTTLE_MILLISECONDS));
     let far = is_long_jump(cache.full_render_position.get(), view.position, view.event_count);
@@ -151,7 +155,7 @@ pub fn use_diagram_frame(props: &SpaceTimeProps, crowded: bool) -> DiagramFrame 
         let (cache, left) = (Rc::clone(&cache), left.setter());
         Callback::from(move |event: Event| {
             if let Some(element) = event.target_dyn_into::<Element>() {
-                cache.left.set(f64::from(element.scroll_left()));
+                cache.left.set(f64::from(element.scroll_left()) / factor);
                 left.set(cache.left.get());
             }
         })
@@ -214,18 +218,16 @@ impl Viewport {
     }
 
     fn scroll_into_view(&self, x: f64) {
-        if let Some(left) = self.offset_to_reveal(x)
-            && let Some(root) = self.root.cast::<Element>()
-        {
-            root.set_scroll_left(left as i32);
+        if let Some(left) = self.offset_to_reveal(x) {
             self.cache.left.set(left);
+            self.restore_offset();
         }
     }
 
     /// Applies the cached scroll offset. A hidden element ignores scrolling, so it lags behind after lecture mode.
     fn restore_offset(&self) {
         if let Some(root) = self.root.cast::<Element>() {
-            root.set_scroll_left(self.cache.left.get() as i32);
+            root.set_scroll_left((self.cache.left.get() * self.cache.factor.get()).round() as i32);
         }
     }
 }
