@@ -1,5 +1,5 @@
-//! The space-time diagram. `time` maps virtual time to x coordinates, `layout` builds the paths and texts, `labels` words
-//! the event labels, and `placer` finds room for them. `marks` asks the protocols for their labels and markers.
+//! The space-time diagram. `time` maps virtual time to x coordinates, `layout` builds the paths and texts, `labels`
+//! words the event labels, and `placer` finds room for them. `marks` asks the protocols for their labels and markers.
 
 mod glyphs;
 pub mod labels;
