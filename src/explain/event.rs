@@ -12,8 +12,10 @@ use super::rules::{CommonRule, Pseudocode, RuleLine};
 use crate::engine::node::{Kind, NodeId, Quorums, Variant, Variants};
 use crate::engine::sim::{Command, LossCause, NetworkLink};
 use crate::i18n::fill::fill;
-use crate::i18n::naming::{command_name, group_list, link_list, property_name, refusal_text, trace_title, with_route};
-use crate::i18n::why::{ArrivalWords, EventWords};
+use crate::i18n::naming::{
+    command_name, group_list, link_list, message_subject, property_name, refusal_text, trace_title,
+};
+use crate::i18n::why::{EventWords, MessageMention};
 use crate::i18n::{Lang, faults};
 use crate::protocols::log::words::LogStepWords;
 use crate::protocols::with_protocol;
@@ -122,7 +124,7 @@ pub fn occasion(lang: Lang, event: &EventView, history: RunHistory<'_>) -> Optio
 }
 
 fn with_sender(lang: Lang, trace: &TraceView) -> String {
-    fill(ArrivalWords::of(lang).message, &[("from", &trace.name.from), ("message", &trace_title(lang, trace))])
+    fill(MessageMention::of(lang).with_sender, &[("from", &trace.name.from), ("message", &trace_title(lang, trace))])
 }
 
 /// The context for explaining one event.
@@ -263,7 +265,7 @@ impl EventExplainer<'_> {
     }
 
     fn message(&self, trace: &TraceView) -> String {
-        with_route(self.lang, &trace_title(self.lang, trace), &trace.name)
+        message_subject(self.lang, &trace_title(self.lang, trace), &trace.name)
     }
 
     pub(super) fn on_message(&self, trace: &TraceView, lead: &str, why: &str, line: u8) -> Sentence {

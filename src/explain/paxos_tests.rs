@@ -188,8 +188,8 @@ fn a_late_revalidate_takes_the_session_away() {
          at 440 propose c1 \"create /a 1\"; at 500 break c1--n1; at 554 hold n2->n3 revalidate 2.c1; at 600 fire c1 silence; \
          at 700 release n2->n3 revalidate 2.c1; at 712 hold n3->n2 revalidate 2.c1; release n3->n2 revalidate 2.c1",
     )
-    .says("from n2 to n3 is released", "assigns it to n2, even if the client has since moved")
-    .says("from n3 to n2 is released", "keeps messages in order")
+    .says("to n3 is released", "assigns it to n2, even if the client has since moved")
+    .says("to n2 is released", "keeps messages in order")
     .never("ballot");
 }
 
@@ -231,10 +231,10 @@ fn an_altered_message_is_named_by_its_current_value() {
     let accept = "n1->n3 accept 1.n1@0";
     let run = format!("{LOG}; at 120 hold {accept}; alter {accept}; release {accept}; deliver {accept}");
     PaxosExplanations::of(&format!("signed; {run}"))
-        .says("“x=1” from n1 to n3 is held", "until it is released")
-        .says("“x=1” from n1 to n3 is altered", "now “forged”")
-        .says("“x=forged” from n1 to n3 is released", "its ballot")
-        .says("n3 discards Accept 1.n1@0 “x=forged”", "signed");
+        .says("n1’s Accept 1.n1@0 “x=1” to n3 is held", "until it is released")
+        .says("“x=1” to n3 is altered", "now “forged”")
+        .says("“x=forged” to n3 is released", "its ballot")
+        .says("“x=forged” to n3 is discarded", "signed");
     let session = played(&format!("paxos 1; {run}").replace("; ", "\n"));
     let history = session.history();
     let arrival = history.first_forged_delivery().and_then(|index| history.event(index)).expect("a forged delivery");

@@ -121,20 +121,22 @@ fn log_breach(lang: Lang, breach: &Violation) -> String {
 /// Describes the evidence that an ordering property is violated.
 fn order_violation_text(lang: Lang, violation: &OrderViolation) -> String {
     let words = OrderWords::of(lang);
-    let describe = |delivered: &Delivered| delivered_text(lang, delivered);
+    let about = |text: &str, one: &Delivered, more: Placeholders<'_>| {
+        let first: Placeholders<'_> = &[("server", &one.server), ("one", &delivered_text(lang, one))];
+        fill(text, &[first, more].concat())
+    };
     let two = |text: &str, one: &Delivered, other: &Delivered| {
-        fill(text, &[("one", &describe(one)), ("other", &describe(other))])
+        about(text, one, &[("second", &other.server), ("other", &delivered_text(lang, other))])
     };
     match violation {
-        OrderViolation::NeverBroadcast(one) => fill(words.never_broadcast, &[("one", &describe(one))]),
+        OrderViolation::NeverBroadcast(one) => about(words.never_broadcast, one, &[]),
         OrderViolation::Reordered(one, other) => two(words.reordered, one, other),
         OrderViolation::Diverged(one, other) => two(words.diverged, one, other),
         OrderViolation::EpochsReversed(one, other) => two(words.epochs_reversed, one, other),
         OrderViolation::DoneTwice(one, other) => two(words.done_twice, one, other),
         OrderViolation::Overwritten(one, other) => two(words.overwritten, one, other),
         OrderViolation::WithoutPredecessor(one, missed) => {
-            let zxid = transaction_number(missed.epoch, missed.counter);
-            fill(words.without_predecessor, &[("one", &describe(one)), ("zxid", &zxid)])
+            about(words.without_predecessor, one, &[("zxid", &transaction_number(missed.epoch, missed.counter))])
         }
         OrderViolation::NotDelivered { broadcast, primary, delivered, missed } => {
             let args: Placeholders<'_> = &[
@@ -142,9 +144,8 @@ fn order_violation_text(lang: Lang, violation: &OrderViolation) -> String {
                 ("operation", &entry_name(lang, &broadcast.value)),
                 ("zxid", &transaction_number(broadcast.epoch, broadcast.counter)),
                 ("count", delivered),
-                ("one", &describe(missed)),
             ];
-            fill(words.not_delivered, args)
+            about(words.not_delivered, missed, args)
         }
         OrderViolation::TwoPrimaries(epoch, one, other) if one == other => {
             fill(words.primary_twice, &[("epoch", epoch), ("one", one)])
@@ -154,26 +155,20 @@ fn order_violation_text(lang: Lang, violation: &OrderViolation) -> String {
         }
         OrderViolation::NoQuorum(one, nodes) => {
             let nodes = if nodes.is_empty() { words.nobody.to_owned() } else { node_list(lang, nodes) };
-            fill(words.no_quorum, &[("one", &describe(one)), ("nodes", &nodes)])
+            about(words.no_quorum, one, &[("nodes", &nodes)])
         }
-        OrderViolation::Lost(one, Some(leader)) => {
-            fill(words.lost_by_quorum, &[("one", &describe(one)), ("leader", leader)])
-        }
-        OrderViolation::Lost(one, None) => fill(words.lost_by_all, &[("one", &describe(one))]),
+        OrderViolation::Lost(one, Some(leader)) => about(words.lost_by_quorum, one, &[("leader", leader)]),
+        OrderViolation::Lost(one, None) => about(words.lost_by_all, one, &[]),
         OrderViolation::Forgotten(one, later) => {
-            let args: Placeholders<'_> = &[
-                ("one", &describe(one)),
-                ("primary", &later.primary),
-                ("epoch", &later.epoch),
-                ("count", &later.history),
-            ];
-            fill(words.forgotten, args)
+            let args: Placeholders<'_> =
+                &[("primary", &later.primary), ("epoch", &later.epoch), ("count", &later.history)];
+            about(words.forgotten, one, args)
         }
     }
 }
 
 fn delivered_text(lang: Lang, delivered: &Delivered) -> String {
-    let Delivered { place, transaction, server, .. } = delivered;
+    let Delivered { place, transaction, .. } = delivered;
     let words = OrderWords::of(lang);
     // Name the entry by its slot if the protocol does not number its transactions. Such entries have epoch 0.
     let text = if transaction.epoch == 0 { words.delivered_slot } else { words.delivered };
@@ -181,7 +176,6 @@ fn delivered_text(lang: Lang, delivered: &Delivered) -> String {
         ("operation", &entry_name(lang, &transaction.value)),
         ("zxid", &transaction_number(transaction.epoch, transaction.counter)),
         ("place", place),
-        ("server", server),
     ];
     fill(text, args)
 }

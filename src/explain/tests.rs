@@ -199,5 +199,5 @@ fn a_send_on_a_broken_connection_is_explained() {
         english.lead.ends_with("can’t reach n1.") && english.why.contains("n3 does not know that yet"),
         "{english:?}"
     );
-    assert!(chinese.lead.starts_with("发给 n1") && chinese.why.contains("n3 还不知道"), "{chinese:?}");
+    assert!(chinese.lead.starts_with("n3 发给 n1") && chinese.why.contains("n3 还不知道"), "{chinese:?}");
 }

@@ -24,7 +24,7 @@ catalogue! {
         broken_why: "Messages still in flight are lost. These are always the last ones sent, so the messages received have no gaps. Both ends will notice." | "途中的消息全部丢失。丢的总是最后发出的那些，已收到的消息中间不会有空洞。两端都会察觉。",
         lost: "{message} is lost with its connection." | "{message} 随连接一起丢失。",
         lost_why: "When a connection breaks, the messages still in flight on it are lost." | "连接一断，其上尚未送达的消息就会丢失。",
-        vanished: "{message} can’t reach {to}." | "发给 {to} 的 {message} 无法送达。",
+        vanished: "{node}’s {message} can’t reach {to}." | "{node} 发给 {to} 的 {message} 无法送达。",
         vanished_why: "The connection to {to} has already broken. {node} does not know that yet, and anything it sends there is lost until it notices." | "{node} 与 {to} 的连接已断。{node} 还不知道；在察觉之前，它发往那里的消息都会丢失。",
         stream_lost_also: "This breaks the connection, so the later messages on it are lost too." | "连接随之断开，排在后面的消息也都丢失。",
     }

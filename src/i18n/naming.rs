@@ -6,7 +6,7 @@ use super::order::order_name;
 use super::protocol::{Names, kind_row, kind_style, subject};
 use super::stage::StageWords;
 use super::terms::term_property;
-use super::why::{EventWords, WhyWords};
+use super::why::{EventWords, MessageMention, WhyWords};
 use super::{Lang, connections, faults};
 use crate::engine::node::{Kind, Label, NodeId, Value, Vote};
 use crate::engine::sim::{Command, CommandError, LossCause, MessageName, NetworkLink};
@@ -93,6 +93,11 @@ pub fn label_title(lang: Lang, from: NodeId, to: NodeId, label: Label) -> String
 /// Adds the sender and receiver to a title: `Accept 1.n1 “blue” from n1 to n2`.
 pub fn with_route(lang: Lang, title: &str, name: &MessageName) -> String {
     fill(StageWords::of(lang).message_way, &[("message", &title), ("from", &name.from), ("to", &name.to)])
+}
+
+/// Like [`with_route`], for the subject of a sentence: `n1’s Accept 1.n1 “blue” to n2`.
+pub(crate) fn message_subject(lang: Lang, title: &str, name: &MessageName) -> String {
+    fill(MessageMention::of(lang).with_route, &[("message", &title), ("from", &name.from), ("to", &name.to)])
 }
 
 /// Rounds to a non-negative integer and adds thousands separators.
@@ -206,7 +211,7 @@ pub fn refusal_text(lang: Lang, error: &CommandError) -> String {
     match error {
         CommandError::NoSuchNode(which, count) => fill(labels.no_such_node, &[("node", which), ("count", count)]),
         CommandError::NoSuchMessage { name, sent, .. } => {
-            let title = with_route(lang, &message_title(lang, name, &MessageContent::default()), name);
+            let title = message_subject(lang, &message_title(lang, name, &MessageContent::default()), name);
             let text = if *sent < name.occurrence { labels.never_sent } else { labels.no_such_message };
             fill(text, &[("message", &title)])
         }

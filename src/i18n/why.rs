@@ -128,11 +128,12 @@ catalogue! {
     }
 }
 
-#[cfg(any(feature = "page", feature = "cli"))]
 catalogue! {
-    /// Names a message in a sentence that already names its receiver.
-    pub(crate) struct ArrivalWords {
-        message: "{from}’s {message}" | "{from} 发来的 {message}",
+    /// Names a message within a sentence. The possessive keeps a title such as "Accepted" from reading as a verb.
+    #[cfg_attr(not(any(feature = "page", feature = "cli")), allow(dead_code, reason = "only they explain events"))]
+    pub(crate) struct MessageMention {
+        with_sender: "{from}’s {message}" | "{from} 发来的 {message}",
+        with_route: "{from}’s {message} to {to}" | "{message}（{from} → {to}）",
     }
 }
 

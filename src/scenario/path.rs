@@ -33,8 +33,8 @@ pub const PATH: [PathStep; 14] = [
     PathStep {
         name: "log-dependent", question: ["Why does ZooKeeper not use Paxos?", "ZooKeeper 为什么不用 Paxos？"]
     },
-    PathStep { name: "zk-write", question: ["What does a program see of it?", "程序看到的是什么？"] },
-    PathStep { name: "zk-stale-read", question: ["Is what I read new?", "读到的是最新的吗？"] },
+    PathStep { name: "zk-write", question: ["What does a program see?", "程序看到的是什么？"] },
+    PathStep { name: "zk-stale-read", question: ["Is a read up to date?", "读到的是最新的吗？"] },
     PathStep { name: "zk-lock", question: ["How do programs take turns?", "程序怎样轮流？"] },
     PathStep { name: "zk-fencing", question: ["Can I rely on a lock?", "锁靠得住吗？"] },
 ];

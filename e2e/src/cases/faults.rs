@@ -43,7 +43,7 @@ async fn dropped_requests_choose_nothing(fixture: Fixture) -> Result<()> {
     page.click("button", "Drop").await?;
     page.gone("button", starts_with("Accept 1.n1 “value1” from n1 to n2")).await?;
     page.gone("dialog", "Accept 1.n1 “value1”").await?;
-    until_announced(&page, "Accept 1.n1 “value1” from n1 to n2 is dropped.").await?;
+    until_announced(&page, "n1’s Accept 1.n1 “value1” to n2 is dropped.").await?;
     page.find("button", "Undo: drop Accept 1.n1 from n1 to n2").await?;
     page.click("button", starts_with("Accept 1.n1 “value1” from n1 to n3")).await?;
     page.find("dialog", "Accept 1.n1 “value1”").await?;

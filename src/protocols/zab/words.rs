@@ -238,9 +238,9 @@ catalogue! {
         established_why: "A quorum has its history ({history:empty|1 transaction|# transactions}) on disk, so that history is committed. The primary can now broadcast." | "法定人数的服务器已把它的历史（{history:空|1 个事务|# 个事务}）写盘，所以这段历史已提交。主服务器现在可以广播了。",
         established_early: "Because of the mistake “{mistake}”, it does not wait for a quorum to have its history ({history:empty|1 transaction|# transactions}) on disk." | "由于错误“{mistake}”，它没有等法定人数的服务器把历史（{history:空|1 个事务|# 个事务}）写盘。",
         tells_up_to_date: "{node} tells {to} to start serving clients." | "{node} 告诉 {to} 可以提供服务了。",
-        tells_up_to_date_why: "Everything up to {committed} is committed." | "到 {committed} 为止都已提交。",
+        tells_up_to_date_why: "The latest committed zxid is {committed}." | "最新提交的 zxid 是 {committed}。",
         is_up_to_date: "{node} starts serving clients." | "{node} 开始为客户端服务。",
-        is_up_to_date_why: "Its leader is established, and everything up to {committed} is committed." | "它的领导者已确立，到 {committed} 为止都已提交。",
+        is_up_to_date_why: "Its leader is established, and has given {committed} as the latest committed zxid." | "它的领导者已确立，并告知最新提交的 zxid 是 {committed}。",
 
         proposes: "{node} broadcasts “{operation}” as {zxid}." | "{node} 以 {zxid} 广播“{operation}”。",
         proposes_why: "The primary has delivered everything from earlier epochs, and its own broadcasts stay in order. It logs the transaction and sends it to every follower that was sent its history." | "主服务器已交付更早纪元的全部事务，自己的广播也保持有序。它把事务写入日志，同时发给每个已开始同步的跟随者。",
