@@ -36,17 +36,18 @@ const VERSION_LINE: usize = 4;
 /// Renders the lines from index `from` on. With `fold_stats`, a stat takes one line and leaves its command in view.
 pub(super) fn transcript(lines: &[ConsoleLine], from: usize, fold_stats: bool, lang: Lang) -> Html {
     let (mut rows, mut index) = (Vec::new(), from);
-    while let Some(line) = lines.get(index) {
+    while index < lines.len() {
         let stat = leading_stat(&lines[index..]).filter(|_| fold_stats);
-        rows.push(stat.map_or_else(|| row(index, line, lang), |stat| folded(index, stat, lang)));
+        rows.push(stat.map_or_else(|| row(lines, index, lang), |stat| folded(index, stat, lang)));
         index += stat.map_or(1, <[_]>::len);
     }
     rows.into_iter().collect()
 }
 
-fn row(key: usize, line: &ConsoleLine, lang: Lang) -> Html {
+fn row(lines: &[ConsoleLine], key: usize, lang: Lang) -> Html {
+    let line = &lines[key];
     let class = match line {
-        _ if is_error(line) => Some("is-error"),
+        _ if is_error(line, &lines[..key]) => Some("is-error"),
         ConsoleLine::Typed(_) => Some("is-typed"),
         ConsoleLine::Event(_) => Some("is-event"),
         ConsoleLine::Printed(_) => None,
@@ -66,8 +67,8 @@ fn folded(key: usize, stat: &[ConsoleLine], lang: Lang) -> Html {
     html! {
         <details {key}>
             <summary>{ text(&stat[VERSION_LINE]) }{ " " }<span class="dim">{ more }</span></summary>
-            for (index, line) in stat.iter().enumerate().filter(|(index, _)| *index != VERSION_LINE) {
-                { row(index, line, lang) }
+            for index in (0..STAT_LINES).filter(|index| *index != VERSION_LINE) {
+                { row(stat, index, lang) }
             }
         </details>
     }
@@ -84,11 +85,14 @@ fn leading_stat(lines: &[ConsoleLine]) -> Option<&[ConsoleLine]> {
 }
 
 /// Whether the line says that a command has failed or that the session is lost.
-fn is_error(line: &ConsoleLine) -> bool {
+fn is_error(line: &ConsoleLine, earlier: &[ConsoleLine]) -> bool {
+    let is_multi = |line: &ConsoleLine| matches!(line, ConsoleLine::Typed(text) if text.starts_with("multi"));
     match line {
         ConsoleLine::Typed(_) => false,
         ConsoleLine::Event(event) => matches!(&**event, "Expired" | "AuthFailed"),
-        ConsoleLine::Printed(text) => ERROR_STARTS.iter().any(|start| text.starts_with(start)) || is_failed_multi(text),
+        // A znode's data can be a list of numbers too.
+        ConsoleLine::Printed(text) if is_failed_multi(text) => earlier.iter().any(is_multi),
+        ConsoleLine::Printed(text) => ERROR_STARTS.iter().any(|start| text.starts_with(start)),
     }
 }
 
@@ -106,8 +110,8 @@ mod tests {
     use crate::scenario::parse;
     use crate::session::Session;
 
-    /// Returns the lines that follow the last of these commands in a real run.
-    fn output(commands: &str) -> Vec<ConsoleLine> {
+    /// Runs the commands. Returns the console's lines up to the last command, and the lines that follow it.
+    fn output(commands: &str) -> (Vec<ConsoleLine>, Vec<ConsoleLine>) {
         let mut text = "paxos 1\nprotocol zookeeper\nnodes 1\nat 10 fire n1\nat 300 fire c1\n".to_owned();
         let mut tick = 600;
         for command in ["create /a 5", "create -e /a/b"].into_iter().chain(commands.split(" | ")) {
@@ -118,8 +122,10 @@ mod tests {
         session.play_to(tick);
         let view = session.view();
         let client = view.nodes.iter().find_map(|node| node.client.as_ref()?.program.as_ref()).expect("a client");
-        let lines: Vec<_> = client.lines.iter().cloned().collect();
-        lines.rsplit(|line| matches!(line, ConsoleLine::Typed(_))).next().unwrap_or_default().to_vec()
+        let mut lines: Vec<_> = client.lines.iter().cloned().collect();
+        let command = lines.iter().rposition(|line| matches!(line, ConsoleLine::Typed(_))).expect("a command");
+        let output = lines.split_off(command + 1);
+        (lines, output)
     }
 
     #[test]
@@ -142,25 +148,33 @@ mod tests {
             "addauth unknown x",
             "run lock /lock 900 /data | run lock /lock 900 /data",
         ] {
-            let lines = output(commands);
-            assert!(lines.last().is_some_and(is_error), "{commands}: {lines:?}");
+            let (earlier, lines) = output(commands);
+            assert!(lines.last().is_some_and(|line| is_error(line, &earlier)), "{commands}: {lines:?}");
         }
         for report in [RecipeReport::Fenced("/a".into()), RecipeReport::GivesUp(ErrorCode::NoAuth)] {
-            assert!(is_error(&ConsoleLine::Printed(report.to_string().into())), "{report}");
+            assert!(is_error(&ConsoleLine::Printed(report.to_string().into()), &[]), "{report}");
         }
     }
 
     #[test]
     fn results_are_not_errors() {
-        for commands in ["get -s /a", "ls /a/b", "create /a/b-1 | ls /a", "sync /", "multi set /a 6", "close"] {
-            let lines = output(commands);
-            assert!(!lines.is_empty() && !lines.iter().any(is_error), "{commands}: {lines:?}");
+        for commands in [
+            "get -s /a",
+            "ls /a/b",
+            "create /a/b-1 | ls /a",
+            "sync /",
+            "multi set /a 6",
+            "close",
+            "set /a [-1] | get /a",
+        ] {
+            let (earlier, lines) = output(commands);
+            assert!(!lines.is_empty() && !lines.iter().any(|line| is_error(line, &earlier)), "{commands}: {lines:?}");
         }
     }
 
     #[test]
     fn a_stat_is_found_whole_and_without_the_data() {
-        let lines = output("get -s /a");
+        let (_, lines) = output("get -s /a");
         assert_eq!(leading_stat(&lines), None);
         assert_eq!(leading_stat(&lines[1..]), Some(&lines[1..]));
         assert_eq!(text(&lines[1 + VERSION_LINE]), "dataVersion = 0");
