@@ -1,5 +1,8 @@
 //! Outlines around groups of nodes, which show quorums and the sides of a partition.
 
+mod arms;
+
+use self::arms::{arm_radius, arms};
 use super::geometry::{Detail, Point, Ring, Segment, hull};
 use super::protocol::Faces;
 use super::room::Area;
@@ -191,58 +194,22 @@ pub fn outline(ring: &Ring, of: &Hull) -> (String, f64) {
 /// Returns the [`outline`] of a hull, and that of the arms that reach out to its clients.
 #[cfg(any(test, feature = "page", feature = "export"))]
 pub(crate) fn outlines(ring: &Ring, of: &Hull) -> Vec<(String, f64)> {
-    let arms: String = arms(ring, of).iter().map(|corners| path(corners, true)).collect();
+    let arms = if of.clients.is_empty() { String::new() } else { arms::outline(ring, of) };
     [outline(ring, of), (arms, 2.0 * arm_radius(ring))].into_iter().filter(|(data, _)| !data.is_empty()).collect()
 }
 
 /// Returns the straight parts of a hull's outline.
 pub(super) fn edges(ring: &Ring, of: &Hull) -> Vec<Segment> {
     let corners = hull(&of.members.iter().map(|node| ring.at(*node)).collect::<Vec<_>>());
-    let edge = |(start, end): (&Point, &Point)| Segment { start: *start, end: *end }.shifted(-outline_radius(ring, of));
-    corners.iter().zip(corners.iter().cycle().skip(1)).map(edge).collect()
+    polygon_edges(&corners).map(|edge| edge.shifted(-outline_radius(ring, of))).collect()
 }
 
-/// Returns the corners of each client's arm, which ends at the nearest server of its side that it can reach without
-/// touching another side, or else at a client that has an arm. Neighbours that reach the same server share a triangle,
-/// because two arms would look like fingers.
-#[inline(never)]
-fn arms(ring: &Ring, of: &Hull) -> Vec<Vec<Point>> {
-    const SAMPLES: u8 = 16;
-    let own: Vec<Point> = of.members.iter().chain(&of.clients).map(|id| ring.at(*id)).collect();
-    let (servers, clients) = own.split_at(of.members.len());
-    let edge = |index: usize| if index < usize::from(ring.nodes) { outline_radius(ring, of) } else { arm_radius(ring) };
-    let others = ring.places.iter().enumerate().filter(|(_, place)| !own.contains(place));
-    let others: Vec<(Point, f64)> = others.map(|(index, place)| (*place, edge(index) + arm_radius(ring))).collect();
-    let is_clear = |start: Point, end: Point| {
-        let mut samples = (0..SAMPLES).map(|step| start.towards(end, f64::from(step) / f64::from(SAMPLES)));
-        samples.all(|at| others.iter().all(|(place, least)| place.distance(at) >= *least))
-    };
-    let nearest = |client: Point, ends: &[Point]| {
-        let reachable = ends.iter().copied().filter(|end| is_clear(client, *end));
-        reachable.min_by(|one, other| one.distance(client).total_cmp(&other.distance(client)))
-    };
-    let (mut arms, mut blocked) = (Vec::<Vec<Point>>::new(), Vec::new());
-    for &client in clients {
-        let Some(end) = nearest(client, servers) else {
-            blocked.push(client);
-            continue;
-        };
-        let neighbour = arms.last().filter(|arm| arm[1] == end).map(|arm| arm[0]);
-        let neighbour = neighbour.filter(|at| is_clear(*at, client) && is_clear(at.towards(client, 0.5), end));
-        arms.push([client, end].into_iter().chain(neighbour).collect());
-    }
-    let joined: Vec<Point> = arms.iter().map(|arm| arm[0]).collect();
-    for client in blocked {
-        // An outline around only some of the clients would put the others on the wrong side.
-        let Some(end) = nearest(client, &joined) else { return Vec::new() };
-        arms.push(vec![client, end]);
-    }
-    arms
+fn polygon_edges(corners: &[Point]) -> impl Iterator<Item = Segment> {
+    corners.iter().zip(corners.iter().cycle().skip(1)).map(|(start, end)| Segment { start: *start, end: *end })
 }
 
-/// Returns the distance from a client's centre to the outline of its arm.
-fn arm_radius(ring: &Ring) -> f64 {
-    ring.client_radius + 11.0
+fn distance_to_edge(corners: &[Point], at: Point) -> f64 {
+    polygon_edges(corners).map(|edge| edge.distance(at)).fold(f64::INFINITY, f64::min)
 }
 
 /// Returns the distance from the members' centres to the hull's outline.
@@ -361,15 +328,6 @@ fn other_sides(ring: &Ring, of: &Hull, all: &[Hull]) -> impl Fn(&Area) -> bool +
     }
 }
 
-fn distance_to_edge(corners: &[Point], at: Point) -> f64 {
-    let distances = corners.iter().zip(corners.iter().cycle().skip(1)).map(|(start, end)| {
-        let (x, y) = (end.x - start.x, end.y - start.y);
-        let part = ((at.x - start.x) * x + (at.y - start.y) * y) / (x * x + y * y).max(1.0);
-        start.towards(*end, part.clamp(0.0, 1.0)).distance(at)
-    });
-    distances.fold(f64::INFINITY, f64::min)
-}
-
 /// Returns the preferred position of a partition side's label, next to the caption of its outermost node.
 fn side_label_position(ring: &Ring, places: &[Point], half_width: f64) -> Point {
     let middle = places.iter().map(|place| place.y).sum::<f64>() / places.len().max(1) as f64;
@@ -412,6 +370,10 @@ fn positions_along_outline(places: &[Point], reach: f64, half_width: f64) -> Vec
             (1.0, 0.0)
         };
         let half = dy.abs() * half_width + dx.abs() * HALF_HEIGHT;
+        if length == 0.0 {
+            // The node's caption may take one of those, so there is another position beyond it.
+            spots.extend([-1.0, 1.0].map(|way| Point::new(start.x, start.y + way * (reach + half + 24.0))));
+        }
         for part in [0.5, 0.35, 0.65, 0.2, 0.8, 0.0, 1.0] {
             let Point { x, y } = segment.at(part);
             let beside = |off: f64| Point::new(x - dy * off, y + dx * off);
@@ -448,7 +410,7 @@ mod tests {
         fit_label(ring, of, all, taken).map(|(_, area)| area)
     }
 
-    fn hulls_at(text: &str, tick: u64) -> Vec<Hull> {
+    pub(super) fn hulls_at(text: &str, tick: u64) -> Vec<Hull> {
         let mut session = Session::new(parse(text).expect("a scenario"));
         session.play_to(tick);
         hulls(&session.view(), Lang::En)
@@ -476,27 +438,13 @@ mod tests {
     }
 
     #[test]
-    fn a_blocked_client_joins_its_side_through_another_client() {
-        let all = hulls_at("paxos 1\nprotocol multipaxos\nnodes 3\nclients 2\nat 0 partition n1 c1 c2 | n2 n3\n", 1);
-        let ring = Ring::with_clients(800.0, 440.0, 3, 2);
-        assert_eq!(arms(&ring, &all[0]), [[3, 0], [4, 3]].map(|ends| ends.map(|index| ring.place(index))));
-    }
-
-    #[test]
     fn a_higher_promise_removes_a_quorum_of_promises() {
         let text = "paxos 1\nnodes 2\nlatency 10\nat 0 propose n1 \"a\"\nat 25 propose n2 \"b\"\n";
         assert_eq!([24, 26].map(|tick| hulls_at(text, tick).len()), [1, 0]);
     }
 
-    const THREE_CLIENTS: &str =
+    pub(super) const THREE_CLIENTS: &str =
         "paxos 1\nprotocol multipaxos\nnodes 3\nclients 3\nat 0 partition n1 n2 c1 c2 | n3 c3\n";
-
-    #[test]
-    fn neighbouring_clients_share_one_arm() {
-        let ring = Ring::with_clients(850.0, 440.0, 3, 3);
-        let arms = arms(&ring, &hulls_at(THREE_CLIENTS, 1)[0]);
-        assert_eq!(arms.last(), Some(&[4, 0, 3].map(|index| ring.place(index)).to_vec()));
-    }
 
     #[test]
     fn the_label_of_a_side_keeps_off_the_arms_of_another() {

@@ -55,6 +55,13 @@ impl Segment {
         self.start.distance(self.end)
     }
 
+    /// Returns the distance from the nearest point of the segment to `at`.
+    pub(super) fn distance(self, at: Point) -> f64 {
+        let (x, y) = (self.end.x - self.start.x, self.end.y - self.start.y);
+        let part = ((at.x - self.start.x) * x + (at.y - self.start.y) * y) / (x * x + y * y).max(1.0);
+        self.at(part.clamp(0.0, 1.0)).distance(at)
+    }
+
     /// Moves the segment sideways, to the right of its direction.
     pub fn shifted(self, right: f64) -> Segment {
         let length = self.length().max(1e-9);
