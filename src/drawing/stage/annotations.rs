@@ -2,8 +2,8 @@
 
 use super::bundles::MAX_LABELLED_MESSAGES;
 use super::figure::{Emphasis, Figure, StageText, Stroke};
-use super::geometry::Ring;
-use super::hulls::{Hull, fit_label, hulls};
+use super::geometry::{Ring, Segment};
+use super::hulls::{Hull, edges, fit_label, hulls};
 use super::ladder::{Ladder, MAX_LADDERS};
 use super::node_text::PlacedNode;
 use super::protocol::Faces;
@@ -105,9 +105,12 @@ impl Annotations {
     /// Places the annotations in order of importance, and omits those that do not fit.
     fn place_among(&self, ring: &Ring, tokens: &[Area], lang: Lang) -> PlacedAnnotations {
         let mut placed = PlacedAnnotations { taken: [tokens, &self.captions].concat(), ..PlacedAnnotations::default() };
+        let bands = self.hulls.iter().filter(|hull| hull.ballot.is_some());
+        let outlines: Vec<Segment> = bands.flat_map(|hull| edges(ring, hull)).collect();
         for ladder in self.ladders.iter().filter(|_| ring.nodes <= MAX_ANNOTATED_SERVERS) {
             let is_overtaken = ladder.ballot < self.ladders[0].ballot;
-            if let Some((figure, area)) = ladder.place(ring, &placed.taken, is_overtaken, &self.colors, lang) {
+            if let Some((figure, area)) = ladder.place(ring, &placed.taken, &outlines, is_overtaken, &self.colors, lang)
+            {
                 placed.ladders.push(figure);
                 placed.taken.push(area);
                 placed.ties.extend(area.boxes_to_circle(ring.at(ladder.ballot.node), ring.radius + rings_width(ring)));

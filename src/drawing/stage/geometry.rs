@@ -68,10 +68,13 @@ const LARGEST_RADIUS: f64 = 54.0;
 pub(super) const LARGEST_CLIENT_RADIUS: f64 = 22.0;
 /// On a narrow stage, smaller clients leave room for their captions and messages.
 const NARROW_CLIENT_RADIUS: f64 = 18.0;
-/// The largest radius that leaves space for messages between the top node and the clients in the corners.
-const CORNERED_RADIUS: f64 = 48.0;
+/// On a narrow stage, a node is just large enough for its texts. That leaves room for a ladder beside the top node, and
+/// for messages between the bottom ones.
+const NARROW_RADIUS: f64 = 45.0;
 /// On a wide, low stage, four nodes form two rows if their radius is at most this.
 const LOW_RADIUS: f64 = 40.0;
+/// On a tall stage, the ring lies up to this far above the centre.
+const MAX_LIFT: f64 = 35.0;
 const SMALLEST_RADIUS: f64 = 9.0;
 /// The maximum number of nodes on a single ring. In larger clusters, the nodes alternate between two rings.
 const MAX_SINGLE_RING: usize = 25;
@@ -89,10 +92,7 @@ pub const LANE_WIDTH: f64 = 26.0;
 impl Ring {
     /// Lays out `count` nodes with the largest radius that leaves space for messages between them.
     pub fn new(width: f64, height: f64, count: usize) -> Ring {
-        Ring::up_to_radius(width, height, count, LARGEST_RADIUS)
-    }
-
-    fn up_to_radius(width: f64, height: f64, count: usize, mut radius: f64) -> Ring {
+        let mut radius = if width < SMALL_STAGE { NARROW_RADIUS } else { LARGEST_RADIUS };
         loop {
             let places = places(width, height, count, radius);
             let apart = spacing(&places);
@@ -139,7 +139,7 @@ impl Ring {
     /// Like [`Ring::new`], with clients to the left of the ring or, on a narrow stage, above it.
     pub fn with_clients(width: f64, height: f64, nodes: u8, clients: usize) -> Ring {
         if has_clients_in_corners(width, height, nodes, clients) {
-            return Ring::with_clients_in_corners(width, height, clients);
+            return Ring::with_clients_in_corners(width, height, nodes, clients);
         }
         let beside = has_clients_beside(width, height);
         let (strip_x, strip_y) = if beside { (CLIENTS_WIDTH, 0.0) } else { (0.0, CLIENTS_HEIGHT) };
@@ -169,14 +169,14 @@ impl Ring {
         ring
     }
 
-    /// Lays out three nodes across the whole stage, with the clients in the free corners beside the top node.
+    /// Lays out the nodes across the whole stage, with the clients in the free corners beside the top node.
     #[inline(never)]
-    fn with_clients_in_corners(width: f64, height: f64, clients: usize) -> Ring {
-        let mut ring = Ring::up_to_radius(width, height, 3, CORNERED_RADIUS);
-        ring.client_radius = ring.radius.min(LARGEST_CLIENT_RADIUS);
-        // The clients' captions go one row below that of the top node.
-        let y = ring.place(0).y - ring.radius + ring.client_radius + 23.0;
-        let x = ring.client_radius + 14.0;
+    fn with_clients_in_corners(width: f64, height: f64, nodes: u8, clients: usize) -> Ring {
+        let mut ring = Ring::new(width, height, nodes.into());
+        ring.client_radius = ring.radius.min(NARROW_CLIENT_RADIUS);
+        // The clients' captions go one row below that of the top node, unless that would push them onto other nodes.
+        let y = ring.place(0).y - ring.radius + ring.client_radius + if nodes == 3 { 23.0 } else { 0.0 };
+        let x = ring.client_radius + 19.0;
         ring.places.extend([x, width - x].into_iter().take(clients).map(|x| Point::new(x, y)));
         ring
     }
@@ -248,7 +248,11 @@ impl Ring {
             // Clients above the ring push the ring's centre below that of the stage.
             let lowest = self.places.iter().take(self.nodes.into()).map(|place| place.y).fold(at.y, f64::max);
             let above = at.y < (self.place(0).y + lowest) / 2.0 - self.radius * 0.6;
-            return Point::new(0.0, if above { -1.0 } else { 1.0 });
+            // A caption between a server and the client in the corner above it could belong to either.
+            let clients = &self.places[usize::from(self.nodes)..];
+            let is_under_client = has_clients_in_corners(self.width, self.height, self.nodes, clients.len())
+                && clients.iter().any(|client| (client.x - at.x).abs() < 2.0 * self.radius);
+            return Point::new(0.0, if above && !is_under_client { -1.0 } else { 1.0 });
         }
         // Point perpendicular to the ellipse, rather than away from its centre.
         let way = Point::new((at.x - middle.x) * self.height, (at.y - middle.y) * self.width);
@@ -265,7 +269,8 @@ fn has_clients_beside(width: f64, height: f64) -> bool {
 /// On a narrow stage, a strip for the clients would squeeze the servers, and a client's link would have to bend around
 /// one of them.
 fn has_clients_in_corners(width: f64, height: f64, nodes: u8, clients: usize) -> bool {
-    nodes == 3 && (1..=2).contains(&clients) && width < SMALL_STAGE && height >= 240.0
+    let is_high_enough = nodes == 3 && height >= 240.0 || nodes == 5 && height >= 280.0;
+    is_high_enough && (1..=2).contains(&clients) && width < SMALL_STAGE
 }
 
 fn gap_factor(count: usize) -> f64 {
@@ -299,7 +304,7 @@ fn spacing(places: &[Point]) -> f64 {
 
 /// Returns centres that are evenly spaced on an ellipse, clockwise from the top, and stretched to fill the stage.
 fn places(width: f64, height: f64, count: usize, radius: f64) -> Vec<Point> {
-    let middle = Point::new(width / 2.0, height / 2.0);
+    let mut middle = Point::new(width / 2.0, height / 2.0);
     if count < 2 {
         return vec![middle; count];
     }
@@ -313,7 +318,12 @@ fn places(width: f64, height: f64, count: usize, radius: f64) -> Vec<Point> {
     // On a low stage, a flatter triangle leaves room for the labels of messages.
     let flat = if count == 3 { (room_y * 3.0).min(190.0) } else { 0.0 };
     let half_x = room_x.min((room_y * 1.9).max(flat));
-    let half_y = room_y.min(room_x * 1.5);
+    // A taller triangle or pentagon would only crowd its base. The height is better spent on a ladder below it.
+    let has_base = count == 3 || count == 5;
+    let half_y = room_y.min(room_x * if has_base { 1.2 } else { 1.5 });
+    if has_base {
+        middle.y -= (room_y - half_y).min(MAX_LIFT);
+    }
     if count == 2 {
         let end =
             if half_x >= half_y { Point::new(half_x.min(280.0), 0.0) } else { Point::new(0.0, half_y.min(280.0)) };
@@ -321,6 +331,9 @@ fn places(width: f64, height: f64, count: usize, radius: f64) -> Vec<Point> {
     }
     if count == 4 && radius <= LOW_RADIUS && room_x > 2.0 * room_y {
         return two_rows(middle, room_x.min(radius * 6.5), room_y).to_vec();
+    }
+    if count == 5 && width < SMALL_STAGE && half_x < 1.9 * half_y {
+        return house(middle, half_x, half_y).to_vec();
     }
     let mut ring = even_ellipse(half_x, half_y, count);
     if count > MAX_SINGLE_RING {
@@ -351,6 +364,14 @@ fn places(width: f64, height: f64, count: usize, radius: f64) -> Vec<Point> {
 fn two_rows(middle: Point, half_x: f64, half_y: f64) -> [Point; 4] {
     let place = |part: f64, side: f64| Point::new(middle.x + half_x * part, middle.y + half_y * side);
     [place(-1.0 / 3.0, -1.0), place(1.0, -1.0), place(1.0 / 3.0, 1.0), place(-1.0, 1.0)]
+}
+
+/// Arranges five nodes clockwise from the top, with the bottom two far apart. On a narrow stage, a regular pentagon
+/// would leave the bottom corners empty and have no room for messages between those two.
+#[inline(never)]
+fn house(middle: Point, half_x: f64, half_y: f64) -> [Point; 5] {
+    [(0.0, -1.0), (1.0, -0.25), (0.72, 1.0), (-0.72, 1.0), (-1.0, -0.25)]
+        .map(|(x, y)| Point::new(middle.x + half_x * x, middle.y + half_y * y))
 }
 
 fn even_ellipse(half_x: f64, half_y: f64, count: usize) -> Vec<Point> {

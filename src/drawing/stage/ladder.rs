@@ -1,7 +1,7 @@
 //! The ladder beside a proposer: the reported votes, highest ballot on top, and the value that flows into the proposal.
 
 use super::figure::{Emphasis, Figure, MIN_FONT_SIZE, StageText, Stroke};
-use super::geometry::{Point, Ring};
+use super::geometry::{Point, Ring, Segment};
 use super::room::{Area, spot_near};
 use crate::drawing::draw::path;
 use crate::drawing::hues::DrawnValue;
@@ -99,11 +99,14 @@ impl Ladder {
     }
 
     /// Draws the ladder in the free space nearest to its proposer. Returns `None` if not even the compact form fits.
+    /// A tall stage has room around the ring, so there the ladder first tries to keep off all links and `outlines`.
+    ///
     /// The ladder of an overtaken ballot matters less, so it is drawn only where it clearly belongs to its proposer.
     pub fn place(
         &self,
         ring: &Ring,
         taken: &[Area],
+        outlines: &[Segment],
         is_overtaken: bool,
         colors: &ValueColors,
         lang: Lang,
@@ -118,10 +121,23 @@ impl Ladder {
         };
         let is_tied = |area: &Area| area.has_clear_line_to(proposer, ring, taken);
         let is_close = |area: &Area| area.distance(proposer) <= ring.radius + MAX_TIE_LENGTH / 2.0;
-        let tests: [&dyn Fn(&Area) -> bool; 4] =
-            [&|area| (is_close(area) || is_near(area)) && is_tied(area), &is_near, &is_tied, &|_| true];
-        let tests = tests.into_iter().take(if is_overtaken { 1 } else { usize::MAX });
-        let mut attempts = tests.flat_map(|accepts| forms.map(|form| (accepts, form)));
+        let is_own = |area: &Area| (is_close(area) || is_near(area)) && is_tied(area);
+        let is_apart = |area: &Area| {
+            area.distance(proposer) <= ring.radius + MAX_TIE_LENGTH
+                && area.is_clear_of_traffic(ring)
+                && !outlines.iter().any(|line| area.padded(4.0).is_crossed_by(*line))
+                && is_tied(area)
+        };
+        let tests: [&dyn Fn(&Area) -> bool; 5] = [&is_apart, &is_own, &is_near, &is_tied, &|_| true];
+        let tests = tests
+            .into_iter()
+            .enumerate()
+            .take(if is_overtaken { 2 } else { usize::MAX })
+            .skip((ring.height <= ring.width).into());
+        // Three servers leave enough room elsewhere, so keeping apart is not worth the rows that a compact form omits.
+        let count = |rank: usize| if rank == 0 && ring.nodes <= 3 { 2 } else { forms.len() };
+        let mut attempts =
+            tests.flat_map(|(rank, accepts)| forms[..count(rank)].iter().map(move |form| (accepts, *form)));
         attempts.find_map(|(accepts, (size, row_height, is_compact))| {
             let card =
                 Card { rows: self.rows(lang, is_compact), proposal: self.proposal.as_ref(), size, row_height, colors };

@@ -74,7 +74,7 @@ fn free_caption(role: &RoleCaption, ring: &Ring, site: &NodePlacement, taken: &[
 }
 
 /// Slides each caption that a token covers to the nearest free position on its left or right. If there is
-/// none, the caption is shortened or omitted.
+/// none, the caption is shortened, moved to the other side of its server, or omitted.
 #[inline(never)]
 pub(crate) fn uncover_captions(ring: &Ring, nodes: &mut [PlacedNode], tokens: &[Area]) {
     const STEP: f64 = 6.0;
@@ -93,7 +93,12 @@ pub(crate) fn uncover_captions(ring: &Ring, nodes: &mut [PlacedNode], tokens: &[
                 text.at.x += shift;
                 Some((text, moved(shift)))
             }
-            None => node.face.role.as_ref().and_then(|role| free_caption(role, ring, &node.site, &taken)),
+            None => node.face.role.as_ref().and_then(|role| {
+                let flipped = NodePlacement { caption_way: Point::new(0.0, -node.site.caption_way.y), ..node.site };
+                let may_flip = !node.face.id.is_client() && usize::from(ring.nodes) <= MAX_SMALL_CLUSTER;
+                free_caption(role, ring, &node.site, &taken)
+                    .or_else(|| free_caption(role, ring, &flipped, &taken).filter(|_| may_flip))
+            }),
         };
     }
 }

@@ -99,6 +99,11 @@ impl Area {
         if gap < TRAFFIC_WIDTH { blocking + TRAFFIC_WIDTH - gap } else { (2.0 * TRAFFIC_WIDTH - gap).max(0.0) }
     }
 
+    /// Whether messages between servers can pass the box.
+    pub(super) fn is_clear_of_traffic(&self, ring: &Ring) -> bool {
+        self.traffic_cost(ring) < BLOCKING_COST
+    }
+
     /// Whether no other server is nearer to the box.
     pub(crate) fn is_nearest_to(&self, server: Point, ring: &Ring) -> bool {
         let own = self.distance(server);
@@ -179,7 +184,7 @@ pub(crate) fn spot_near(
             }
         }
     }
-    best.map(|(_, area)| (Area::new(area.middle, half_width, half_height), area.traffic_cost(ring) < BLOCKING_COST))
+    best.map(|(_, area)| (Area::new(area.middle, half_width, half_height), area.is_clear_of_traffic(ring)))
 }
 
 #[cfg(test)]

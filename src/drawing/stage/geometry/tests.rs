@@ -199,3 +199,18 @@ fn panels_stay_inside_the_stage_and_avoid_their_anchor() {
     let beside = at.x + 212.0 <= anchor.x - 20.0 || at.x >= anchor.x + 20.0;
     assert!(beside || at.y + 130.0 <= anchor.y - 20.0 || at.y >= anchor.y + 20.0);
 }
+
+#[test]
+fn a_tall_stage_has_room_between_and_below_its_bottom_nodes() {
+    let ring = Ring::new(441.0, 718.0, 3);
+    assert!(ring.place(1).distance(ring.place(2)) - 2.0 * ring.radius > 200.0);
+    assert!(ring.height - ring.place(1).y - ring.radius > 120.0);
+}
+
+#[test]
+fn five_servers_use_the_whole_width_of_a_phone() {
+    for (height, clients) in [(325.0, 1), (325.0, 2), (545.0, 0)] {
+        let ring = Ring::of_cluster(390.0, height, 5, clients);
+        assert!(ring.place(2).distance(ring.place(3)) - 2.0 * ring.radius > 85.0, "{height}");
+    }
+}
