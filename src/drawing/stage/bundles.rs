@@ -47,6 +47,8 @@ pub(crate) struct Bundle {
     /// Whether other messages travel right next to a member.
     pub is_crowded: bool,
     pub(super) importance: Importance,
+    /// Whether the label may be left out to make room, if another label already says the same.
+    pub(super) is_optional: bool,
 }
 
 /// How much a label says about the run, from most to least.
@@ -187,7 +189,9 @@ impl Bundle {
         let outwards = Point::new((from.y - to.y) / length, (to.x - from.x) / length);
         let least = if listed.is_empty() { Importance::Routine } else { Importance::Informative };
         let importance = messages.iter().map(|message| Importance::of(message)).fold(least, Importance::min);
-        Self { is_crowded: members.len() > 1, members, lines, listed, half_widths, outwards, importance }
+        // In a manual run, the user finds each message by its label.
+        let is_optional = ring.width < SMALL_STAGE && !view.manual && importance != Importance::Decisive;
+        Self { is_crowded: members.len() > 1, members, lines, listed, half_widths, outwards, importance, is_optional }
     }
 
     /// Returns the ID of the message that a click on a line selects. Clicks select the line's messages in turn,

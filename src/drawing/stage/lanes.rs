@@ -18,7 +18,7 @@ const QUEUE_GAP: f64 = 28.0;
 pub(super) const BEFORE_CUT: f64 = 0.38;
 
 /// Returns the fraction of its route that a message will have covered when it is due.
-fn final_progress(message: &MessageView) -> f64 {
+pub(super) fn final_progress(message: &MessageView) -> f64 {
     if message.undeliverable == Some(DeliveryObstacle::LinkCut) { BEFORE_CUT } else { 1.0 }
 }
 

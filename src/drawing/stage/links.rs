@@ -177,6 +177,8 @@ pub(crate) struct ExtraLines {
 pub(crate) struct DrawnLine {
     pub segment: Segment,
     pub weight: f64,
+    /// The nodes that the link joins. `None` for an outline.
+    pub ends: Option<(NodeId, NodeId)>,
 }
 
 #[cfg_attr(not(any(feature = "page", feature = "export")), allow(dead_code, reason = "nothing draws a stage"))]
@@ -208,18 +210,16 @@ impl ExtraLines {
         if usize::from(ring.nodes) > MAX_SMALL_CLUSTER {
             return lines;
         }
-        lines.extend(hulls.iter().flat_map(|hull| edges(ring, hull)).map(|segment| DrawnLine { segment, weight: 1.5 }));
+        let outlines = hulls.iter().flat_map(|hull| edges(ring, hull));
+        lines.extend(outlines.map(|segment| DrawnLine { segment, weight: 1.5, ends: None }));
         for (links, weight) in [(&pairs(ring.nodes), 1.5), (&self.used, 1.5), (&self.cut, 1.5), (&self.open, 7.0)] {
             for &(one, other) in links {
                 let corners: Vec<Point> = connection_points(ring, one, other);
                 // Every fifth corner of a curve is close enough.
                 let corners: Vec<Point> =
                     corners[..corners.len() - 1].iter().step_by(5).chain(corners.last()).copied().collect();
-                lines.extend(
-                    corners
-                        .windows(2)
-                        .map(|ends| DrawnLine { segment: Segment { start: ends[0], end: ends[1] }, weight }),
-                );
+                let segments = corners.windows(2).map(|pair| Segment { start: pair[0], end: pair[1] });
+                lines.extend(segments.map(|segment| DrawnLine { segment, weight, ends: Some((one, other)) }));
             }
         }
         lines

@@ -176,22 +176,28 @@ pub(crate) fn place_marks_among<'a>(
     taken.extend(resting.into_iter().flatten());
     let spot = |(mark, at): (&'a LossMark, Point)| {
         let word = place_label(props, mark, at, &taken);
-        taken.extend(word.as_ref().map(|(_, area)| *area));
+        // The margin keeps two labels from reading as one.
+        taken.extend(word.as_ref().map(|(_, area)| area.padded(5.0)));
         PlacedMark { mark, at, word }
     };
     // Without its label, a cross seems to be about the nearest message, so only a fresh loss on the way is worth one.
-    let is_clear = |PlacedMark { mark, word, .. }: &PlacedMark<'_>| {
-        resting.is_none() || word.is_some() || mark.age == 0 && mark.cause != LossCause::ReceiverDown
-    };
-    marks.into_iter().map(spot).filter(is_clear).collect()
+    // The losses of one broadcast explain each other.
+    let mut placed: Vec<PlacedMark<'a>> = marks.into_iter().map(spot).collect();
+    let named: Vec<_> = placed.iter().filter(|it| it.word.is_some()).map(|it| (it.mark.from, it.mark.kind)).collect();
+    placed.retain(|PlacedMark { mark, word, .. }| {
+        let is_explained = mark.age == 0 || named.contains(&(mark.from, mark.kind));
+        resting.is_none() || word.is_some() || is_explained && mark.cause != LossCause::ReceiverDown
+    });
+    placed
 }
 
-/// Whether the cross of a client's message lies on a link between servers, and would seem to belong to that.
+/// Whether a cross lies on a link between servers other than its own, and would seem to belong to that.
 fn is_on_other_link(ring: &Ring, mark: &LossMark, cross: Area) -> bool {
-    let crosses = |(one, other)| cross.is_crossed_by(Segment { start: ring.at(one), end: ring.at(other) });
-    mark.from.is_client() != mark.to.is_client()
-        && usize::from(ring.nodes) <= MAX_SMALL_CLUSTER
-        && pairs(ring.nodes).into_iter().any(crosses)
+    let is_own = |ends| ends == (mark.from, mark.to) || ends == (mark.to, mark.from);
+    let crosses = |(one, other)| {
+        !is_own((one, other)) && cross.is_crossed_by(Segment { start: ring.at(one), end: ring.at(other) })
+    };
+    usize::from(ring.nodes) <= MAX_SMALL_CLUSTER && pairs(ring.nodes).into_iter().any(crosses)
 }
 
 /// Finds a free position for a mark's label around its cross. If the full label does not fit, tries the

@@ -4,6 +4,8 @@
 //! Messages travel in lanes along the network links and leave a mark when they are lost. Hulls enclose quorums and the
 //! sides of a partition. A label is drawn only where it covers nothing else.
 //!
+//! In a pause, `slides` first moves messages off the crossings of links.
+//!
 //! Texts claim their room in this order: `node_text`, `annotations` (with `ladder`), `marks`, and `bundles` or
 //! `resting`.
 
@@ -35,6 +37,8 @@ mod routes;
 #[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses every item"))]
 pub(crate) mod scope;
 pub mod shapes;
+#[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses every item"))]
+pub(crate) mod slides;
 #[cfg(test)]
 mod tests;
 

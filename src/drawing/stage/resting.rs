@@ -18,11 +18,14 @@ const MIN_TIED_GAP: f64 = 5.0;
 const NEARER_BY: f64 = 6.0;
 /// The cost of a line, in the unit of [`Bundle::best_spot`], where 4 pixels of distance cost 1.
 const TIE_COST: f64 = 1.5;
+/// The distance from a repeated label to every other text and message.
+const SPARE_GAP: f64 = 14.0;
 
 /// Places each bundle's label. `tokens` has the box of each message's token, followed by those of any crosses.
 ///
 /// The most important labels are placed first. If a label would cover something or seem to belong to another message,
-/// it drops rows of text from the bottom until it fits.
+/// it drops rows of text from the bottom until it fits. On a small stage, a label that repeats another comes last, and
+/// is drawn only where there is plenty of room.
 #[inline(never)]
 pub(crate) fn resting_spots(
     ring: &Ring,
@@ -32,11 +35,20 @@ pub(crate) fn resting_spots(
     links: &[DrawnLine],
 ) -> Vec<Option<LabelSpot>> {
     let mut room = Room { ring, tokens, links, taken: [tokens, taken].concat() };
-    let mut spots = vec![None; bundles.len()];
+    let mut spots: Vec<Option<LabelSpot>> = vec![None; bundles.len()];
+    let mut repeats = Vec::new();
     for importance in [Importance::Decisive, Importance::Informative, Importance::Routine] {
-        for (bundle, spot) in bundles.iter().zip(&mut spots).filter(|(bundle, _)| bundle.importance == importance) {
-            *spot = room.claim(bundle);
+        for (index, bundle) in bundles.iter().enumerate().filter(|(_, bundle)| bundle.importance == importance) {
+            let mut others = bundles.iter().zip(&spots);
+            if bundle.is_optional && others.any(|(other, spot)| spot.is_some() && other.lines == bundle.lines) {
+                repeats.push(index);
+            } else {
+                spots[index] = room.claim(bundle);
+            }
         }
+    }
+    for index in repeats {
+        spots[index] = room.claim_spare(&bundles[index]);
     }
     spots
 }
@@ -78,6 +90,21 @@ impl Room<'_> {
         }
         // The margin keeps two labels from reading as one.
         self.taken.push(area.padded(2.5));
+        Some(spot)
+    }
+
+    /// Claims a spot for the whole label right beside its message, if nothing else is near.
+    fn claim_spare(&mut self, bundle: &Bundle) -> Option<LabelSpot> {
+        let area = |spot| bundle.area(self.tokens[bundle.members[0]].middle, spot);
+        let is_spare = |spot: LabelSpot| {
+            let mut others = self.taken.iter().enumerate().filter(|(index, _)| !bundle.members.contains(index));
+            !others.any(|(_, other)| other.meets(&area(spot).padded(SPARE_GAP)))
+        };
+        // Any cost means that the label crosses a link or needs a line.
+        let rate =
+            |spot, member| self.rate(bundle, spot, member).filter(|(cost, spot)| *cost == 0.0 && is_spare(*spot));
+        let spot = bundle.best_spot(self.tokens, bundle.lines.len(), (&GAPS[..2], &SIDES), &rate)?;
+        self.taken.push(area(spot));
         Some(spot)
     }
 

@@ -1,7 +1,7 @@
 //! Lays out whole stages, as the page and the pictures do.
 
 use super::annotations::{Annotations, PlacedAnnotations};
-use super::bundles::{Importance, bundles, resting_bundles, token_areas};
+use super::bundles::{Importance, bundles, resting_bundles};
 use super::figure::{Emphasis, StageText, Stroke};
 use super::geometry::{Point, Ring};
 use super::lanes::{Lanes, updated_lanes};
@@ -11,6 +11,7 @@ use super::node_text::{PlacedNode, place_nodes, uncover_captions};
 use super::resting::resting_spots;
 use super::room::{Area, discs};
 use super::scope::{StageScope, values_only};
+use super::slides::{RestingMessages, distance_to_other_links};
 use crate::course;
 use crate::engine::sim::Moment;
 use crate::i18n::Lang;
@@ -48,7 +49,9 @@ struct Layout {
 fn layout(session: &Session, view: &View, ring: &Ring, lang: Lang) -> Layout {
     let (history, colors) = (session.history(), session.history().value_colors());
     let lanes = updated_lanes(&Lanes::new(), view, ring);
-    let tokens = token_areas(ring, view, &lanes, view.moment.tick);
+    let marks = marks(history, view);
+    let lines = ExtraLines::new(view, &message_ends(view, &marks));
+    let tokens = RestingMessages::new(ring, view, &lanes, &lines).tokens;
     let mut nodes = place_nodes(ring, view, &colors, lang);
     uncover_captions(ring, &mut nodes, &tokens);
     let mut texts = Vec::new();
@@ -66,8 +69,7 @@ fn layout(session: &Session, view: &View, ring: &Ring, lang: Lang) -> Layout {
     let covered = placed.taken.iter().filter(|area| tokens.iter().any(|token| token.meets(area))).count();
     let cramped = cramped(ring, &nodes, &placed);
     texts.extend(placed.ladders.iter().chain([&placed.quorums]).flat_map(|figure| figure.texts.clone()));
-    let marks = marks(history, view);
-    let links = ExtraLines::new(view, &message_ends(view, &marks)).obstacles(ring, &annotations.hulls);
+    let links = lines.obstacles(ring, &annotations.hulls);
     let props = MarksProps { ring, marks: &marks, lanes: &lanes, manual: view.manual, lang };
     let marks = place_marks_among(&props, &placed.taken, Some(&[tokens.as_slice(), &placed.ties].concat()));
     placed.taken.extend(marks.iter().flat_map(PlacedMark::areas));
@@ -402,4 +404,50 @@ fn a_slot_has_a_rival_choice_only_if_agreement_is_broken() {
     };
     assert_eq!(rival(text), None);
     assert!(rival(&text.replacen("nodes 3", "nodes 3\nvariant ignore-promises", 1)).is_some());
+}
+
+#[test]
+fn a_resting_message_keeps_off_the_crossings_of_links() {
+    let mut session = played(course::lessons().find(|lesson| lesson.id == "tree").expect("a lesson").text);
+    // The request of c2 crosses the link between n1 and n3 on its way to n2.
+    for tick in 642..660 {
+        session.seek(Moment::after_tick(tick));
+        let view = session.view();
+        let lines = ExtraLines::new(&view, &message_ends(&view, &[]));
+        for size in [(390.0, 330.0), (814.0, 440.0), (947.0, 290.0)] {
+            let ring = ring(&view, size);
+            let (links, resting) =
+                (lines.obstacles(&ring, &[]), RestingMessages::new(&ring, &view, &Lanes::new(), &lines));
+            for (message, token) in view.messages.iter().zip(resting.tokens).filter(|(it, _)| it.name.from.is_client())
+            {
+                let gap = distance_to_other_links(token.middle, (message.name.from, message.name.to), &links);
+                assert!(gap > token.half_width, "{tick}, {size:?}: {gap}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_phone_leaves_out_repeated_labels_unless_the_run_is_manual() {
+    let count = |session: &Session, size| {
+        let view = session.view();
+        layout(session, &view, &ring(&view, size), Lang::En).texts.iter().filter(|(text, _)| text == "prepare").count()
+    };
+    let [mut timed, manual] =
+        ["latency 20", "manual"].map(|mode| played(&format!("paxos 1\nnodes 5\n{mode}\npropose n1 \"a\"\n")));
+    timed.seek(Moment::after_tick(2));
+    assert!((1..=2).contains(&count(&timed, SIZES[2])));
+    assert_eq!([count(&timed, SIZES[0]), count(&manual, SIZES[2])], [4, 4]);
+}
+
+#[test]
+fn a_server_below_a_client_keeps_its_caption_when_a_message_leaves_it() {
+    let session = played(course::lessons().find(|lesson| lesson.id == "three-copies").expect("a lesson").text);
+    for view in views_at_captions(&session) {
+        let ring = ring(&view, (390.0, 390.0));
+        let mut nodes = place_nodes(&ring, &view, &session.history().value_colors(), Lang::En);
+        let resting = RestingMessages::new(&ring, &view, &Lanes::new(), &ExtraLines::default());
+        uncover_captions(&ring, &mut nodes, &resting.tokens);
+        assert!(nodes[4].caption.is_some(), "{}", view.moment);
+    }
 }

@@ -7,7 +7,7 @@ use super::pen::{Pen, TextStyle, zoom_transform};
 use crate::drawing::draw::{px, translate};
 use crate::drawing::hues::DrawnValue;
 use crate::drawing::stage::annotations::Annotations;
-use crate::drawing::stage::bundles::{OFFSCREEN, TOKEN_SCALE, resting_bundles, token_areas, token_scale};
+use crate::drawing::stage::bundles::{OFFSCREEN, TOKEN_SCALE, resting_bundles, token_scale};
 use crate::drawing::stage::geometry::{Detail, MessageRoute, Point, Ring, Segment};
 use crate::drawing::stage::hulls::{Hull, hulls, outlines};
 use crate::drawing::stage::lanes::Lanes;
@@ -18,6 +18,7 @@ use crate::drawing::stage::protocol::supported_candidate;
 use crate::drawing::stage::resting::{resting_spots, ties};
 use crate::drawing::stage::room::Area;
 use crate::drawing::stage::scope::StageScope;
+use crate::drawing::stage::slides::RestingMessages;
 use crate::session::{MessageView, RunHistory, View};
 
 /// The zoom factors to try, relative to the page.
@@ -210,7 +211,7 @@ impl StagePicture {
         self.background(pen, view);
         self.timers(pen, view);
         let mut nodes = place_nodes(&self.ring, view, &pen.colors, pen.lang);
-        let tokens = token_areas(&self.ring, view, lanes, view.moment.tick);
+        let tokens = RestingMessages::new(&self.ring, view, lanes, &ExtraLines::new(view, &[])).tokens;
         uncover_captions(&self.ring, &mut nodes, &tokens);
         nodes.iter().for_each(|placed| node::node(pen, placed));
         let mut taken = self.annotations(pen, view, history, &nodes, &tokens);

@@ -23,12 +23,21 @@ pub(super) struct LabelPlan {
     pub links: Vec<DrawnLine>,
     /// The crosses that resting labels must not seem to name.
     pub crosses: Vec<Area>,
+    /// The fraction of its route by which each resting message is drawn ahead of its progress.
+    pub slides: Vec<f64>,
     pub is_playing: bool,
+}
+
+impl LabelPlan {
+    /// Returns the slide of the message with this index.
+    pub fn slide(&self, index: usize) -> f64 {
+        self.slides.get(index).copied().unwrap_or(0.0)
+    }
 }
 
 #[derive(Default)]
 pub(super) struct MessageLabels {
-    plan: Rc<LabelPlan>,
+    pub plan: Rc<LabelPlan>,
     /// The ID of the first message, the spot and the lines of each bundle.
     ids: Vec<u32>,
     spots: Vec<Option<LabelSpot>>,
@@ -82,7 +91,7 @@ impl MessageLabels {
         let place = |places: &Vec<Point>| {
             let scale = token_scale(ring, places.len());
             let tokens: Vec<Area> = places.iter().map(|at| token_area(*at, scale)).collect();
-            let LabelPlan { bundles, taken, links, crosses, is_playing } = &*self.plan;
+            let LabelPlan { bundles, taken, links, crosses, is_playing, .. } = &*self.plan;
             if *is_playing {
                 update_moving_spots(ring, bundles, &tokens, taken, &mut self.spots);
             } else {

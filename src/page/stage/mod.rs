@@ -29,9 +29,7 @@ use self::popover::{InitialFocus, Popover};
 use crate::drawing::draw::px;
 use crate::drawing::hues::DrawnValue;
 use crate::drawing::stage::annotations::{Annotations, PlacedAnnotations};
-use crate::drawing::stage::bundles::{
-    Bundle, MAX_LABELLED_MESSAGES, bundles, resting_bundles, token_areas, token_scale,
-};
+use crate::drawing::stage::bundles::{Bundle, MAX_LABELLED_MESSAGES, bundles, resting_bundles, token_scale};
 use crate::drawing::stage::figure::MIN_FONT_SIZE;
 use crate::drawing::stage::geometry::{Detail, Point, Ring};
 use crate::drawing::stage::lanes::{Lanes, MessageQueues};
@@ -40,6 +38,7 @@ use crate::drawing::stage::marks::{MarksProps, PlacedMark, marks, message_ends};
 use crate::drawing::stage::node_text::{PlacedNode, place_nodes, uncover_captions};
 use crate::drawing::stage::room::Area;
 use crate::drawing::stage::scope::{StageScope, values_only};
+use crate::drawing::stage::slides::RestingMessages;
 use crate::engine::node::NodeId;
 use crate::engine::sim::Command;
 use crate::i18n::Lang;
@@ -291,12 +290,6 @@ fn Scene(props: &SceneProps) -> Html {
     if props.scope == StageScope::Values {
         placed_nodes.iter_mut().for_each(PlacedNode::show_only_value);
     }
-    let mut resting = Vec::new();
-    if !is_playing && (1..=MAX_LABELLED_MESSAGES).contains(&view.messages.len()) {
-        resting = token_areas(&ring, view, &lanes, view.moment.tick);
-        uncover_captions(&ring, &mut placed_nodes, &resting);
-    }
-    let (annotations, placed) = use_annotations(props, &ring, &placed_nodes, resting.clone());
     let marks = match view.position {
         0 => Vec::new(),
         _ => props.history.read(|history| marks(history, view)),
@@ -307,14 +300,20 @@ fn Scene(props: &SceneProps) -> Html {
     } else {
         ExtraLines::new(view, &ends)
     };
-    let resting = (!is_playing).then_some(resting.as_slice());
+    let mut resting = RestingMessages::default();
+    if !is_playing && (1..=MAX_LABELLED_MESSAGES).contains(&view.messages.len()) {
+        resting = RestingMessages::new(&ring, view, &lanes, &lines);
+        uncover_captions(&ring, &mut placed_nodes, &resting.tokens);
+    }
+    let (annotations, placed) = use_annotations(props, &ring, &placed_nodes, resting.tokens.clone());
+    let tokens = (!is_playing).then_some(resting.tokens.as_slice());
     let marks = MarksProps { ring: &ring, marks: &marks, lanes: &lanes, manual: view.manual, lang };
-    let marks = if marks.marks.is_empty() { Vec::new() } else { marks::place(&marks, view, &placed, resting) };
+    let marks = if marks.marks.is_empty() { Vec::new() } else { marks::place(&marks, view, &placed, tokens) };
     let plan = match view.messages.is_empty() {
         true => Rc::default(),
         false => {
             let links = (!is_playing).then(|| lines.obstacles(&ring, &annotations.hulls));
-            label_plan(props, &ring, &colors, &placed, &marks, links)
+            label_plan(props, &ring, &colors, &placed, &marks, links, resting.slides)
         }
     };
     use_motion(props, &ring, &lanes, &plan);
@@ -360,7 +359,7 @@ fn Scene(props: &SceneProps) -> Html {
                 { sample_note(props) }
             }
             if props.open.is_some() {
-                { popover(props, &ring, &lanes) }
+                { popover(props, &ring, &lanes, &plan) }
             }
         </>
     }
@@ -430,6 +429,7 @@ fn label_plan(
     placed: &PlacedAnnotations,
     marks: &[PlacedMark<'_>],
     resting_links: Option<Vec<DrawnLine>>,
+    slides: Vec<f64>,
 ) -> Rc<LabelPlan> {
     let is_playing = resting_links.is_none();
     // A moving label only brushes a ladder's line, which is not worth the time to avoid.
@@ -440,7 +440,7 @@ fn label_plan(
         true => (bundles(ring, view, *scope, colors, *lang), Vec::new()),
         false => (resting_bundles(ring, view, *scope, colors, *lang), marks.iter().map(PlacedMark::cross).collect()),
     };
-    Rc::new(LabelPlan { bundles, taken, links: resting_links.unwrap_or_default(), crosses, is_playing })
+    Rc::new(LabelPlan { bundles, taken, links: resting_links.unwrap_or_default(), crosses, slides, is_playing })
 }
 
 #[hook]
@@ -540,9 +540,9 @@ fn countdown_tick(view: &View) -> Option<u64> {
 }
 
 #[inline(never)]
-fn popover(props: &SceneProps, ring: &Shared<Ring>, lanes: &Lanes) -> Html {
+fn popover(props: &SceneProps, ring: &Shared<Ring>, lanes: &Lanes, plan: &LabelPlan) -> Html {
     let open = props.open.as_ref().filter(|open| props.selection.as_ref() == Some(&open.selection));
-    let spot = open.and_then(|open| anchor(&open.selection, props, ring, lanes));
+    let spot = open.and_then(|open| anchor(&open.selection, props, ring, lanes, plan));
     let (Some(open), Some((at, reach))) = (open, spot) else {
         return Html::default();
     };
@@ -559,7 +559,13 @@ fn popover(props: &SceneProps, ring: &Shared<Ring>, lanes: &Lanes) -> Html {
 const BUNDLE_REACH: f64 = 90.0;
 
 /// Returns the centre and radius of the selection, or `None` if it no longer exists.
-fn anchor(selection: &Selection, props: &SceneProps, ring: &Ring, lanes: &Lanes) -> Option<(Point, f64)> {
+fn anchor(
+    selection: &Selection,
+    props: &SceneProps,
+    ring: &Ring,
+    lanes: &Lanes,
+    plan: &LabelPlan,
+) -> Option<(Point, f64)> {
     match selection {
         Selection::Node(node) => Some((ring.at(*node), ring.radius_of(*node) + 12.0)),
         Selection::Nodes(nodes) => nodes.last().map(|node| (ring.at(*node), ring.radius + 12.0)),
@@ -568,7 +574,7 @@ fn anchor(selection: &Selection, props: &SceneProps, ring: &Ring, lanes: &Lanes)
             let messages = &props.view.messages;
             let index = messages.iter().position(|message| message.id == *id)?;
             let progress = MessageQueues::of(messages, ring).progress(messages, props.clock.tick(), props.view.manual);
-            let (message, progress) = (&messages[index], progress[index]);
+            let (message, progress) = (&messages[index], progress[index] + plan.slide(index));
             let lane = lanes.get(id).copied().unwrap_or(0);
             let ends = (message.name.from, message.name.to);
             let shares_link = messages.iter().any(|other| other.id != *id && (other.name.from, other.name.to) == ends);

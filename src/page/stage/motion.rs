@@ -148,10 +148,11 @@ impl StageAnimator {
     /// messages sent together do not overlap.
     fn positions(&self, tick: f64) -> Vec<Point> {
         let progress = self.files.progress(&self.view.messages, tick, self.view.manual);
-        let place = |(animated, progress): (&AnimatedMessage, f64)| {
-            if progress < 0.0 { OFFSCREEN } else { animated.way.at(progress) }
+        let place = |(index, progress): (usize, f64)| {
+            let part = (progress + self.labels.plan.slide(index)).clamp(0.0, 1.0);
+            if progress < 0.0 { OFFSCREEN } else { self.messages[index].way.at(part) }
         };
-        self.messages.iter().zip(progress).map(place).collect()
+        progress.into_iter().enumerate().map(place).collect()
     }
 
     #[inline(never)]
@@ -176,7 +177,7 @@ impl StageAnimator {
         };
         for place in 0..self.messages.len() {
             let message = &self.view.messages[place];
-            if self.files.follows(place) {
+            if self.files.follows(place) || self.labels.plan.slide(place) != 0.0 {
                 let points: Vec<Point> = moments.iter().map(|places| places[place]).collect();
                 let track = Track { from: tick, to: until, points: &points, jump: JUMP_DISTANCE };
                 self.messages[place].animate(&track, flow, None);
