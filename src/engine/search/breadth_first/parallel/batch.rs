@@ -6,8 +6,8 @@ use std::collections::VecDeque;
 use std::mem::take;
 use std::sync::atomic::AtomicBool;
 
-/// The number of states in a chunk. Neighbours in the queue share many successors, which a chunk keeps only once.
-pub(super) const CHUNK_LEN: usize = 128;
+/// The length of the last chunks of a batch.
+const MIN_CHUNK_LEN: usize = 8;
 
 /// Consecutive states from the queue, split into chunks. A finished batch is empty, and keeps its buffers for reuse.
 pub(in crate::engine::search::breadth_first) struct Batch<State> {
@@ -32,15 +32,21 @@ impl<State> Batch<State> {
     }
 
     /// Takes `count` states from the front of the queue. `first_number` is the number of the first one.
+    ///
+    /// The first chunks are long, because neighbours in the queue share many successors, which a chunk keeps only once.
+    /// The last ones are short, so that the threads finish together.
     pub(super) fn fill(&mut self, queue: &mut VecDeque<State>, count: usize, first_number: u32) {
         assert_eq!(self.len, 0, "a batch is finished before it is filled again");
-        self.len = count.div_ceil(CHUNK_LEN);
-        self.chunks.resize_with(self.chunks.len().max(self.len), Chunk::new);
-        for (chunk, start) in self.chunks_mut().iter_mut().zip((0..).step_by(CHUNK_LEN)) {
-            chunk.successors.clear();
-            chunk.garbage.append(&mut chunk.parents);
-            chunk.parents.extend(queue.drain(..CHUNK_LEN.min(count - start)));
-            (chunk.first_number, chunk.tally) = (first_number + start as u32, Tally::default());
+        let mut taken = 0;
+        while taken < count {
+            let left = count - taken;
+            let len = (left / (2 * rayon::current_num_threads())).max(MIN_CHUNK_LEN).min(left);
+            if self.len == self.chunks.len() {
+                self.chunks.push(Chunk::new());
+            }
+            self.chunks[self.len].refill(queue.drain(..len), first_number + taken as u32);
+            self.len += 1;
+            taken += len;
         }
     }
 
@@ -55,6 +61,12 @@ impl<State> Batch<State> {
 
     pub(super) fn finish(&mut self) {
         self.len = 0;
+    }
+
+    /// Returns the first state that has not been expanded and its number, unless a finding comes before it.
+    pub(super) fn first_unexpanded(&self) -> Option<(u32, &State)> {
+        let mut before_finding = self.chunks().iter().take_while(|chunk| !chunk.tally.has_finding);
+        before_finding.find_map(|chunk| Some((chunk.next_number(), chunk.next_parent()?)))
     }
 
     pub(super) fn has_finding(&self) -> bool {
@@ -88,7 +100,7 @@ pub(super) struct Tally {
 pub(super) struct Chunk<State> {
     pub parents: Vec<State>,
     /// The number of the first parent.
-    pub first_number: u32,
+    first_number: u32,
     /// The distinct successors, in order of discovery.
     pub successors: Vec<Successor<State>>,
     /// The successors' fingerprints, stably sorted by shard. The merge sets the flags of the new ones.
@@ -114,9 +126,21 @@ impl<State> Chunk<State> {
         }
     }
 
+    fn refill(&mut self, parents: impl Iterator<Item = State>, first_number: u32) {
+        self.successors.clear();
+        self.garbage.append(&mut self.parents);
+        self.parents.extend(parents);
+        (self.first_number, self.tally) = (first_number, Tally::default());
+    }
+
     /// Returns the next state to expand.
     pub fn next_parent(&self) -> Option<&State> {
         self.parents.get(self.tally.expanded)
+    }
+
+    /// Returns the number of [`Chunk::next_parent`].
+    pub fn next_number(&self) -> u32 {
+        self.first_number + self.tally.expanded as u32
     }
 
     /// A counting sort.

@@ -1,6 +1,6 @@
 //! Computes and checks the successors of a batch, without changing the search.
 
-use super::batch::{Batch, CHUNK_LEN, Chunk, Successor};
+use super::batch::{Batch, Chunk, Successor};
 use crate::engine::search::visited::Origin;
 use crate::engine::search::{Claim, Fingerprint, NeedsWriteAccess, SharedModel};
 use hashbrown::HashTable;
@@ -25,42 +25,21 @@ struct Scratch<M: SharedModel> {
 }
 
 impl<M: SharedModel> Scratch<M> {
-    fn new() -> Self {
-        Self { steps: Vec::new(), successors: Vec::new(), known: HashTable::with_capacity(8 * CHUNK_LEN) }
-    }
-}
-
-/// Expands the states that [`Expander::expand`] had to leave, up to the first finding. The model gets write access in
-/// the order of the queue, as it would on one thread.
-pub(super) fn finish_with_write_access<M: SharedModel>(
-    model: &mut M,
-    claims: &[Claim],
-    reached: &[Option<u32>],
-    batch: &mut Batch<M::State>,
-) {
-    let mut steps = Vec::new();
-    for chunk in batch.chunks_mut() {
-        while let Some(state) = chunk.next_parent().filter(|_| !chunk.tally.has_finding) {
-            model.steps(state, &mut steps);
-            steps.drain(..).for_each(|step| drop(model.next(state, &step)));
-            let before = chunk.tally.expanded;
-            Expander { model, claims, reached }.resume(chunk);
-            assert!(chunk.tally.expanded > before, "a model needs write access at most once for each state");
-        }
-        if chunk.tally.has_finding {
-            return;
-        }
+    fn new(parents: usize) -> Self {
+        Self { steps: Vec::new(), successors: Vec::new(), known: HashTable::with_capacity(4 * parents) }
     }
 }
 
 impl<M: SharedModel> Expander<'_, M> {
+    /// Expands each chunk as far as it can. The threads take the chunks in order, so the short ones come last.
     pub fn expand(&self, batch: &mut Batch<M::State>) {
-        batch.chunks_mut().par_iter_mut().with_max_len(1).for_each(|chunk| self.resume(chunk));
+        let unfinished = batch.chunks_mut().iter_mut().filter(|chunk| chunk.next_parent().is_some());
+        unfinished.par_bridge().for_each(|chunk| self.resume(chunk));
     }
 
     /// Expands a chunk's remaining states, until the model needs write access or there is a finding.
     fn resume(&self, chunk: &mut Chunk<M::State>) {
-        let mut scratch = Scratch::new();
+        let mut scratch = Scratch::new(chunk.parents.len());
         // These states are often in another core's cache. Waiting for each in turn would take a fifth of the time.
         let states = chunk.garbage.iter().chain(&chunk.parents);
         black_box(states.fold(0, |sum, state| sum ^ self.model.touch(state)));
@@ -75,8 +54,8 @@ impl<M: SharedModel> Expander<'_, M> {
 
     /// Expands the chunk's next state. After an error, the chunk is unchanged.
     fn expand_next(&self, chunk: &mut Chunk<M::State>, scratch: &mut Scratch<M>) -> Result<(), NeedsWriteAccess> {
-        let (model, tally) = (self.model, &mut chunk.tally);
-        let (state, number) = (&chunk.parents[tally.expanded], chunk.first_number + tally.expanded as u32);
+        let (model, number, tally) = (self.model, chunk.next_number(), &mut chunk.tally);
+        let state = &chunk.parents[tally.expanded];
         scratch.steps.clear();
         model.shared_steps(state, &mut scratch.steps)?;
         for (choice, step) in (0..).zip(&scratch.steps) {

@@ -20,7 +20,6 @@ mod tests;
 
 pub(super) use self::batch::Batch;
 
-use self::batch::CHUNK_LEN;
 use self::expand::Expander;
 use self::merge::Merger;
 use super::Search;
@@ -29,8 +28,10 @@ use crate::engine::search::visited::SHARDS;
 use rayon::prelude::*;
 use std::mem::{swap, take};
 
-/// With many chunks each, the threads wait only briefly for the last one. With few, a batch needs little memory.
-const CHUNKS_PER_THREAD: usize = 8;
+/// With large batches, the threads rarely wait for each other. With small ones, the search needs little memory.
+const BATCH_LEN_PER_THREAD: usize = 1_024;
+/// Fewer states are not worth waking the threads.
+const MIN_BATCH_LEN: usize = 32;
 
 impl<M: SharedModel> Search<M> {
     /// Like [`Search::advance`], but uses all threads of the current rayon pool. The verdict, the counts and the
@@ -42,7 +43,7 @@ impl<M: SharedModel> Search<M> {
             // Batches stay within one depth. At the start of a depth, `expand` does the bookkeeping for one state.
             let left_at_depth = (self.level_end - self.covered.expanded) as usize;
             let count = left_at_depth.min(budget).max(1);
-            if rayon::current_num_threads() == 1 || count <= CHUNK_LEN {
+            if rayon::current_num_threads() == 1 || count < MIN_BATCH_LEN {
                 self.advance(count);
             } else {
                 self.advance_in_batches(count);
@@ -56,7 +57,7 @@ impl<M: SharedModel> Search<M> {
     fn advance_in_batches(&mut self, mut count: usize) {
         let [mut previous, mut batch] = take(&mut self.batches);
         while count > 0 && self.verdict.is_none() {
-            let len = count.min(rayon::current_num_threads() * CHUNKS_PER_THREAD * CHUNK_LEN);
+            let len = count.min(rayon::current_num_threads() * BATCH_LEN_PER_THREAD);
             count -= len;
             if self.depth_cut {
                 self.skip(len);
@@ -97,9 +98,21 @@ impl<M: SharedModel> Search<M> {
         let mut merger = Merger { model: &*model, seen, queue, queue_bytes, covered };
         let expander = Expander { model: &*model, claims, reached };
         let (merged, ()) = rayon::join(|| merger.merge(previous), || expander.expand(batch));
-        expand::finish_with_write_access(model, claims, reached, batch);
         if merged.is_err() {
             self.stop_out_of_memory();
+        }
+        self.finish_with_write_access(batch);
+    }
+
+    /// Expands the states for which the model needs write access. It gets that access in the order of the queue, as it
+    /// would on one thread. What it writes for one state usually lets the threads continue with many chunks.
+    fn finish_with_write_access(&mut self, batch: &mut Batch<M::State>) {
+        let (mut steps, mut written) = (Vec::new(), None);
+        while let Some((number, state)) = batch.first_unexpanded() {
+            assert_ne!(written.replace(number), Some(number), "a model needs write access at most once for a state");
+            self.model.steps(state, &mut steps);
+            steps.drain(..).for_each(|step| drop(self.model.next(state, &step)));
+            Expander { model: &self.model, claims: &self.claims, reached: &self.reached }.expand(batch);
         }
     }
 
