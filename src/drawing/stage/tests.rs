@@ -404,6 +404,16 @@ fn a_slot_has_a_rival_choice_only_if_agreement_is_broken() {
     };
     assert_eq!(rival(text), None);
     assert!(rival(&text.replacen("nodes 3", "nodes 3\nvariant ignore-promises", 1)).is_some());
+
+    let figure_eight = include_str!("../../protocols/raft/lessons/raft-figure-eight.paxos");
+    let has_rival = |setting: &str| {
+        let lines = figure_eight.lines().filter(|line| !line.starts_with("expect beside"));
+        let view = played(&lines.collect::<Vec<_>>().join("\n").replace("beside commit-old-term", setting)).view();
+        let log = view.log.as_ref().expect("a log");
+        let mut chosen = (log.from..).zip(&log.slots).filter_map(|(slot, seen)| Some((slot, seen.chosen.as_ref()?)));
+        chosen.any(|(slot, first)| super::log::rival_choice(&view, slot, first).is_some())
+    };
+    assert_eq!(["", "variant commit-old-term"].map(has_rival), [false, true]);
 }
 
 #[test]

@@ -176,8 +176,10 @@ fn areas_of(root: &Element, target: &AnswerTarget, view: &View) -> Option<Vec<(V
 fn visible_area(element: &Element) -> Option<ViewportRect> {
     let (area, panel) = (ViewportRect::of(element), element.closest(".log-scroll, .trees, .stage-area").ok()??);
     // The box of a text includes the space between lines, but none beside the letters.
-    let (wider, lower) =
-        if element.matches("text").unwrap_or_default() { (2.0, 0.1 * area.height) } else { (0.0, 0.0) };
+    // A ladder's rows are closer than other lines, so a ring there must be tighter.
+    let is = |selector| element.matches(selector).unwrap_or_default();
+    let spacing = if is(".ladder text") { 0.17 } else { 0.1 };
+    let (wider, lower) = if is("text") { (2.0, spacing * area.height) } else { (0.0, 0.0) };
     let ViewportRect { x, y, width, height } = area;
     let ringed = ViewportRect { x: x - wider, y: y + lower, width: width + 2.0 * wider, height: height - 2.0 * lower };
     (width > 0.0 && ViewportRect::of(&panel).has_center_of(area)).then_some(ringed)
