@@ -269,7 +269,7 @@ fn has_clients_beside(width: f64, height: f64) -> bool {
 /// On a narrow stage, a strip for the clients would squeeze the servers, and a client's link would have to bend around
 /// one of them.
 fn has_clients_in_corners(width: f64, height: f64, nodes: u8, clients: usize) -> bool {
-    let is_high_enough = nodes == 3 && height >= 240.0 || nodes == 5 && height >= 280.0;
+    let is_high_enough = nodes == 3 && height >= 240.0 || nodes == 5 && height >= 315.0;
     is_high_enough && (1..=2).contains(&clients) && width < SMALL_STAGE
 }
 

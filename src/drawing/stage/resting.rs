@@ -5,8 +5,8 @@ use super::geometry::{Point, Ring};
 use super::links::DrawnLine;
 use super::room::Area;
 
-/// The distances from a token at which its label can go.
-const GAPS: [f64; 6] = [2.0, 7.0, 14.0, 24.0, 36.0, 50.0];
+/// The distances from a token at which its label can go. The least one clears the arrowhead and the pause mark.
+const GAPS: [f64; 6] = [4.5, 8.0, 14.0, 24.0, 36.0, 50.0];
 /// The directions between the [`SIDES`]. Trying them during playback would take too long.
 const SLANTS: [(f64, f64); 8] =
     [(1.0, 0.4), (-1.0, 0.4), (1.0, -0.4), (-1.0, -0.4), (0.5, 1.0), (-0.5, 1.0), (0.5, -1.0), (-0.5, -1.0)];

@@ -396,24 +396,16 @@ fn a_cut_link_is_not_drawn_as_a_connection_and_a_resting_client_message_gets_a_l
 
 #[test]
 fn a_slot_has_a_rival_choice_only_if_agreement_is_broken() {
-    let text = course::lessons().find(|lesson| lesson.id == "leader-crash").expect("a lesson").text;
-    let rival = |text: &str| {
-        let view = played(text).view();
-        let first = view.log.as_ref().and_then(|log| log.slots[0].chosen.clone()).expect("slot 0 is chosen");
-        super::log::rival_choice(&view, 0, &first)
-    };
-    assert_eq!(rival(text), None);
-    assert!(rival(&text.replacen("nodes 3", "nodes 3\nvariant ignore-promises", 1)).is_some());
-
-    let figure_eight = include_str!("../../protocols/raft/lessons/raft-figure-eight.paxos");
-    let has_rival = |setting: &str| {
-        let lines = figure_eight.lines().filter(|line| !line.starts_with("expect beside"));
-        let view = played(&lines.collect::<Vec<_>>().join("\n").replace("beside commit-old-term", setting)).view();
-        let log = view.log.as_ref().expect("a log");
-        let mut chosen = (log.from..).zip(&log.slots).filter_map(|(slot, seen)| Some((slot, seen.chosen.as_ref()?)));
-        chosen.any(|(slot, first)| super::log::rival_choice(&view, slot, first).is_some())
-    };
-    assert_eq!(["", "variant commit-old-term"].map(has_rival), [false, true]);
+    for (id, slot, mistake) in [("leader-crash", 0, "ignore-promises"), ("old-command", 1, "vote-any-log")] {
+        let text = course::lessons().find(|lesson| lesson.id == id).expect("a lesson").text;
+        let rival = |text: &str| {
+            let view = played(text).view();
+            let first = view.log.as_ref().and_then(|log| log.slots[slot].chosen.clone()).expect("the slot is chosen");
+            super::log::rival_choice(&view, slot as u64, &first)
+        };
+        assert_eq!(rival(text), None, "{id}");
+        assert!(rival(&text.replacen("\nnodes ", &format!("\nvariant {mistake}\nnodes "), 1)).is_some(), "{id}");
+    }
 }
 
 #[test]

@@ -214,3 +214,16 @@ fn five_servers_use_the_whole_width_of_a_phone() {
         assert!(ring.place(2).distance(ring.place(3)) - 2.0 * ring.radius > 85.0, "{height}");
     }
 }
+
+#[test]
+fn a_client_in_a_corner_keeps_clear_of_the_servers() {
+    for (width, nodes, height) in [360.0, 390.0].into_iter().flat_map(|width| {
+        [3, 5].into_iter().flat_map(move |nodes| (240..420).map(move |height| (width, nodes, f64::from(height))))
+    }) {
+        let ring = Ring::of_cluster(width, height, nodes, 2);
+        let (servers, clients) = ring.places.split_at(nodes.into());
+        let distances = clients.iter().flat_map(|client| servers.iter().map(|server| server.distance(*client)));
+        let gap = distances.fold(width, f64::min) - ring.radius - ring.client_radius;
+        assert!(!has_clients_in_corners(width, height, nodes, 2) || gap > 16.0, "{width}x{height}, {nodes}: {gap}");
+    }
+}
