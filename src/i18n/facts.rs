@@ -42,7 +42,7 @@ catalogue! {
         answered: "{node} has received {value:no reply|a reply to 1 request|replies to # requests}" | "{node} {value:还没有收到|已有 1 个请求得到|已有 # 个请求得到}答复",
         told: "{node} got the result “{value}”" | "{node} 得到的结果是“{value}”",
         told_nothing: "The last reply to {node} carried no value" | "{node} 最近收到的答复不含值",
-        told_times: "{node} {count:never got|got|got} the result “{value}”{count:| exactly once| exactly # times}" | "{node} {count:从未得到|恰好有 1 次得到|恰好有 # 次得到}结果“{value}”",
+        told_times: "{node} {count:never got|got|got} the result “{value}”{count:| exactly once| exactly # times}" | "{node} {count:从未|已|已}得到结果“{value}”{count:|，共 1 次|，共 # 次}",
         leads_epoch: "{node} leads epoch {value}" | "{node} 是纪元 {value} 的领导者",
         accepted_epoch: "{node} has accepted epoch {value}" | "{node} 已接受纪元 {value}",
         transaction_committed: "“{value}” is committed at position {slot}" | "位置 {slot} 提交了“{value}”",

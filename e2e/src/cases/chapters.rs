@@ -13,6 +13,7 @@ pub const CASES: &[Case] = cases![
     every_lesson_is_open_and_brings_its_panels,
     a_summary_leads_to_exercises_and_remembers_them,
     a_phone_shows_the_console_whole_labels_and_the_stage,
+    the_consoles_of_a_wrong_answer_stay_above_the_transport,
     the_diagram_of_a_lesson_keeps_its_start_and_its_cursor_in_view,
     a_console_keeps_its_command_in_view_and_marks_errors,
     an_answer_in_a_table_has_one_frame,
@@ -104,6 +105,19 @@ async fn a_phone_shows_the_console_whole_labels_and_the_stage(fixture: Fixture) 
     page.goto(&fixture.site.url("index.html#course/ex-two-holders")).await?;
     page.find("button", "Hint").await?;
     page.until("the task leaves room for the stage", STAGE_IS_HIGH).await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn the_consoles_of_a_wrong_answer_stay_above_the_transport(fixture: Fixture) -> Result<()> {
+    const TO_BOTH_RUNS: &str = "if (document.querySelector('.stages .realm')) return true;
+        (document.querySelector('.skip-question') ? document.querySelector('.answer') : document.querySelector('#go-on')).click();
+        return false";
+    const STAY_ABOVE: &str = "const box = (name) => document.querySelector(name).getBoundingClientRect();
+        return box('.stages .realm').bottom <= box('.transport').top + 1";
+    let page = visit(&fixture, "#course/transfer").await?;
+    page.resize(1280, 800).await?;
+    page.until("both runs are shown", TO_BOTH_RUNS).await?;
+    page.until("the consoles end above the transport", STAY_ABOVE).await?;
     fixture.expect_no_errors(&page).await
 }
 

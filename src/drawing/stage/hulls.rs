@@ -264,7 +264,7 @@ fn label_spot(ring: &Ring, of: &Hull, text: &str, all: &[Hull], taken: &[Area]) 
     let places: Vec<Point> = of.members.iter().map(|node| ring.at(*node)).collect();
     let half_width = text_width(text, 12.0) / 2.0 + LABEL_MARGIN;
     let wanted = if of.class == "side" {
-        side_label_position(ring, &places, half_width)
+        side_label_position(ring, &places, of.members.first().map_or(0.0, |id| ring.radius_of(*id)), half_width)
     } else {
         quorum_label_position(ring, &places)
     };
@@ -329,13 +329,13 @@ fn other_sides(ring: &Ring, of: &Hull, all: &[Hull]) -> impl Fn(&Area) -> bool +
 }
 
 /// Returns the preferred position of a partition side's label, next to the caption of its outermost node.
-fn side_label_position(ring: &Ring, places: &[Point], half_width: f64) -> Point {
+fn side_label_position(ring: &Ring, places: &[Point], radius: f64, half_width: f64) -> Point {
     let middle = places.iter().map(|place| place.y).sum::<f64>() / places.len().max(1) as f64;
     let away = if middle < ring.height / 2.0 { -1.0 } else { 1.0 };
     let outermost = places.iter().copied().max_by(|one, other| (one.y * away).total_cmp(&(other.y * away)));
     let Point { x, y } = outermost.unwrap_or(ring.middle());
-    let y = (y + away * (ring.radius + 20.0)).clamp(10.0, ring.height - 10.0);
-    Point::new(x + ring.radius + 22.0 + half_width, y)
+    let y = (y + away * (radius + 20.0)).clamp(10.0, ring.height - 10.0);
+    Point::new(x + radius + 22.0 + half_width, y)
 }
 
 /// Returns the preferred position of a quorum's label, at the bottom edge of the hull. That position is below the

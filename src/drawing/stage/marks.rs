@@ -166,7 +166,10 @@ pub(crate) fn place_marks_among<'a>(
                 |area| is_clear(area, &taken) && is_clear(area, resting) && !is_on_other_link(props.ring, mark, area);
             SLIDES.into_iter().map(&place).find(|at| fits(cross(*at).padded(3.0)))
         });
-        if let Some(at) = slid.or_else(|| Some(place(0.0)).filter(|at| is_clear(cross(*at), &taken))) {
+        // A cut link already shows why its messages are lost, so an old cross there never covers a message.
+        let must_avoid = resting.filter(|_| mark.age > 0 && mark.cause == LossCause::LinkCut).unwrap_or_default();
+        let unslid = || Some(place(0.0)).filter(|at| is_clear(cross(*at), &taken) && is_clear(cross(*at), must_avoid));
+        if let Some(at) = slid.or_else(unslid) {
             taken.push(cross(at));
             marks.push((mark, at));
         }
