@@ -92,6 +92,7 @@ pub struct DiagramItem {
 impl DiagramItem {
     /// Returns the x coordinate to align a text with, and its SVG `text-anchor`. Widths are only estimated, so a label
     /// to the left of its event is aligned by its end.
+    #[cfg_attr(not(any(feature = "page", feature = "export")), allow(dead_code, reason = "nothing draws a diagram"))]
     pub(crate) fn anchor(&self, at: Point, text: &str) -> (f64, Option<&'static str>) {
         if at.x < self.x { (at.x + text_width(text, LABEL_SIZE), Some("end")) } else { (at.x, None) }
     }

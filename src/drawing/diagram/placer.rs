@@ -67,6 +67,7 @@ impl LabelPlacer {
 }
 
 /// Returns the box behind a label. It is filled with the background colour, so that no line runs through the text.
+#[cfg_attr(not(any(feature = "page", feature = "export")), allow(dead_code, reason = "nothing draws a diagram"))]
 pub(crate) fn plate(at: Point, text: &str) -> Area {
     plate_of_width(at, text_width(text, LABEL_SIZE))
 }

@@ -10,7 +10,10 @@ use std::hash::{BuildHasher, Hash};
 use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
 /// A mutex that can be cloned. It ignores poisoning, because a panic in any thread ends the whole search.
+///
+/// The alignment keeps each locking from evicting the neighbouring fields, which all threads read constantly.
 #[derive(Default, Debug)]
+#[repr(align(128))]
 pub(super) struct Locked<T>(Mutex<T>);
 
 impl<T> Locked<T> {

@@ -8,6 +8,8 @@ use std::sync::atomic::AtomicBool;
 
 /// The length of the last chunks of a batch.
 const MIN_CHUNK_LEN: usize = 8;
+/// A chunk that has waited for write access to the model keeps only one thread busy, so no chunk is very long.
+const MAX_CHUNK_LEN: usize = 128;
 
 /// Consecutive states from the queue, split into chunks. A finished batch is empty, and keeps its buffers for reuse.
 pub(in crate::engine::search::breadth_first) struct Batch<State> {
@@ -40,7 +42,7 @@ impl<State> Batch<State> {
         let mut taken = 0;
         while taken < count {
             let left = count - taken;
-            let len = (left / (2 * rayon::current_num_threads())).max(MIN_CHUNK_LEN).min(left);
+            let len = (left / (2 * rayon::current_num_threads())).clamp(MIN_CHUNK_LEN, MAX_CHUNK_LEN).min(left);
             if self.len == self.chunks.len() {
                 self.chunks.push(Chunk::new());
             }
