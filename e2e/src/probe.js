@@ -16,8 +16,6 @@
   addEventListener(
     "error",
     (event) => {
-      // WebKit sometimes reports this loop although no observer changes the layout. The other engines find real loops.
-      if (navigator.vendor.startsWith("Apple") && event.message?.startsWith("ResizeObserver loop")) return;
       if (event.target instanceof Element) seen.errors.push(`not loaded: ${event.target.src || event.target.href}`);
       else seen.errors.push(`${event.message} (${event.filename}:${event.lineno})`);
     },
