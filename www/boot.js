@@ -198,7 +198,8 @@
       sheet.href = beside("rest.css");
       sheet.onload = done;
       sheet.onerror = () => done((styled = null));
-      document.head.append(sheet);
+      // While a sheet in the head loads, WebKit draws no new element.
+      document.body.append(sheet);
     }));
   }
 

@@ -54,7 +54,8 @@ const RETRY_MILLISECONDS = 5000;
 const here = new URL(import.meta.url);
 
 const sheet = element("link", { rel: "stylesheet", href: new URL(`panic.css?v=${here.searchParams.get("v")}`, here).href });
-document.head.append(sheet);
+// While a sheet in the head loads, WebKit draws no new element.
+document.body.append(sheet);
 
 function texts() {
   return document.documentElement.lang.toLowerCase().startsWith("zh") ? TEXTS.zh : TEXTS.en;

@@ -164,12 +164,8 @@ async fn an_answer_in_a_table_has_one_frame(fixture: Fixture) -> Result<()> {
     const RINGS: &str = "return String([...document.querySelectorAll('.is-ringed rect')]
         .filter((it) => getComputedStyle(it).stroke !== 'none').length)";
     // The answers are znodes, log cells and servers.
-    let page = visit(&fixture, "#course/glossary").await?;
-    for (lesson, number, expected) in
-        [("read-after-write", "5.", "0"), ("two-leaders", "2.5", "0"), ("next-leader", "4.", "2")]
-    {
-        page.goto(&fixture.site.url(&format!("index.html#course/{lesson}"))).await?;
-        page.says(&format!("Lesson {number}")).await?;
+    for (lesson, expected) in [("read-after-write", "0"), ("two-leaders", "0"), ("next-leader", "2")] {
+        let page = visit(&fixture, &format!("#course/{lesson}")).await?;
         page.until("the lesson asks", &walk_to(".skip-question")).await?;
         page.until("the answers are marked", "return document.querySelector('.candidates.is-marked')").await?;
         let rings = page.text_of(RINGS).await?;

@@ -19,6 +19,7 @@ pub const CASES: &[Case] = cases![
     the_second_file_loads_without_user_input,
     the_page_waits_for_the_network_and_goes_on,
     a_slow_network_stops_nothing,
+    a_slow_stylesheet_hides_no_new_element,
     input_during_loading_is_replayed_in_order,
     a_new_version_is_distinguished_from_a_failure,
     a_failed_load_keeps_the_saved_run,
@@ -238,6 +239,30 @@ async fn a_slow_network_stops_nothing(fixture: Fixture) -> Result<()> {
     page.find("dialog", "Share").await?;
     let longest = page.script("return longest", vec![]).await?.as_f64().unwrap_or_default();
     ensure!(longest < 1_500.0, "the page blocked for {longest} ms");
+    fixture.expect_no_errors(&page).await
+}
+
+async fn a_slow_stylesheet_hides_no_new_element(fixture: Fixture) -> Result<()> {
+    const ARE_LOADING: &str = "const links = [...document.querySelectorAll('link[rel=stylesheet]')];
+        return links.filter((it) => /rest|panic/.test(it.href) && !it.sheet).length === 2";
+    // Asking for an element's size would make WebKit style it. An observer sees only what the browser draws.
+    const ADD_ELEMENT: &str = "window.drawn = false;
+        const added = document.createElement('p');
+        added.textContent = 'new';
+        new ResizeObserver(([entry]) => (window.drawn ||= entry.contentRect.height > 0)).observe(added);
+        document.getElementById('paxos-app').append(added)";
+    let site = own_site(&fixture).await?;
+    for sheet in ["rest.css", "panic.css"] {
+        site.fail(sheet, Fault::Slow(Duration::from_secs(120)));
+    }
+    let page = open(&fixture, &site).await?;
+    page.until("both sheets are loading", ARE_LOADING).await?;
+    // While the page starts, its own measurements can reveal the first elements.
+    for _ in 0..5 {
+        page.script(ADD_ELEMENT, vec![]).await?;
+        page.until("the new element is drawn", "return window.drawn").await?;
+    }
+    page.until("both sheets are still loading", ARE_LOADING).await?;
     fixture.expect_no_errors(&page).await
 }
 
