@@ -23,7 +23,7 @@ pub struct SessionObservation {
 }
 
 /// A fact that the ledger derives from an effect. The ledger keeps the fact even if the node later forgets it.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Observation {
     /// The acceptor has promised to ignore all lower ballots.
     Promised(Ballot),

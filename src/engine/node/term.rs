@@ -12,7 +12,7 @@ pub struct LogEnd {
 }
 
 /// An observation about terms. A ballot stands for a term and its leader.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum TermObservation {
     /// A server with this log has won an election among these voters.
     Elected { leader: Ballot, log: LogEnd, voters: Vec<NodeId> },

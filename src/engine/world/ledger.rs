@@ -26,6 +26,25 @@ pub struct LearnedValue {
     pub node: NodeId,
 }
 
+/// What the ledger records about a node.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub(crate) enum LedgerFact {
+    Observed(Observation),
+    Learned(Slot, Value),
+}
+
+impl LedgerFact {
+    /// Passes each fact in the effect to `take`. Most effects have none.
+    pub(crate) fn for_each_in<P: Protocol>(effect: &Effect<P>, mut take: impl FnMut(Self)) {
+        if let Some(observation) = P::testimony(effect) {
+            take(Self::Observed(observation));
+        }
+        if let Effect::Decide { slot, value } = effect {
+            take(Self::Learned(*slot, value.clone()));
+        }
+    }
+}
+
 /// All requests, promises, votes, learned values and broadcasts of a run, without order or time. Cloning is cheap
 /// however long the run is.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Renamed)]
@@ -256,18 +275,11 @@ impl Ledger {
         self.asked.insert(number_of_command(&value), value);
     }
 
-    /// Whether the ledger records anything for this effect.
-    pub(crate) fn is_affected_by<P: Protocol>(effect: &Effect<P>) -> bool {
-        P::testimony(effect).is_some() || matches!(effect, Effect::Decide { .. })
-    }
-
-    /// Records an effect that the node performed.
-    pub(crate) fn record_effect<P: Protocol>(&mut self, node: NodeId, effect: &Effect<P>) {
-        if let Some(testimony) = P::testimony(effect) {
-            self.record(node, testimony);
-        }
-        if let Effect::Decide { slot, value } = effect {
-            self.record_learned(LearnedValue { slot: *slot, value: value.clone(), node });
+    /// Records a fact about the node.
+    pub(crate) fn record_fact(&mut self, node: NodeId, fact: LedgerFact) {
+        match fact {
+            LedgerFact::Observed(observation) => self.record(node, observation),
+            LedgerFact::Learned(slot, value) => self.record_learned(LearnedValue { slot, value, node }),
         }
     }
 

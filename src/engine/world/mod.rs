@@ -26,6 +26,7 @@ mod voting;
 
 pub use broadcasts::{Broadcast, Broadcasts, Delivered, Established, LostEntry, delivered_in};
 pub use host::{NodeHost, VolatileState};
+pub(crate) use ledger::LedgerFact;
 pub use ledger::{CastVote, Electorate, LearnedValue, Ledger};
 pub(crate) use lost::find_lost_entry;
 pub use network::{Envelope, Network, NetworkKind};
@@ -395,9 +396,7 @@ impl<P: Protocol> World<P> {
     /// Applies a node's effects to the network and the ledger.
     fn publish_effects(&mut self, id: NodeId, mut outcome: StepOutcome<P>) -> StepOutcome<P> {
         for performed in &mut outcome.performed {
-            if Ledger::is_affected_by(&performed.effect) {
-                Arc::make_mut(&mut self.ledger).record_effect(id, &performed.effect);
-            }
+            LedgerFact::for_each_in(&performed.effect, |fact| Arc::make_mut(&mut self.ledger).record_fact(id, fact));
             if let Effect::Close { peer } = &performed.effect {
                 Arc::make_mut(&mut self.network).streams.with_both(id, *peer, close);
             }

@@ -14,6 +14,7 @@ use super::symmetry::Symmetry;
 use super::{Cluster, Move, PackedState, hash, mix};
 use crate::engine::node::{NodeId, Protocol, PruningContext, Relabeling, Renamed};
 use std::hash::Hash;
+use tinyvec::TinyVec;
 
 /// The sender if it matters, the receiver and the content.
 type AbstractMessage<P> = (Option<NodeId>, NodeId, <P as Protocol>::Message);
@@ -73,7 +74,7 @@ impl<P: Protocol> Abstraction<P> {
             add(self.of_host(cluster, *host), state.begun(count, node));
         }
         add(self.of_ledger(tables, state.ledger(count)), 0);
-        let mut messages = Vec::with_capacity(32);
+        let mut messages = TinyVec::<[u32; 64]>::new();
         for message in state.messages(count) {
             let receiver = tables.deliveries[message as usize].1;
             if matters(receiver) {
@@ -81,8 +82,7 @@ impl<P: Protocol> Abstraction<P> {
             }
         }
         messages.sort_unstable();
-        messages.dedup();
-        messages.into_iter().for_each(|message| add(self.of_message(message), 0));
+        messages.chunk_by(u32::eq).for_each(|equal| add(self.of_message(equal[0]), 0));
         sums[..self.order()].iter().fold(u64::MAX, |least, sum| least.min(*sum))
     }
 
@@ -152,7 +152,7 @@ impl<P: Protocol> Cluster<P> {
         let later = (a_move.crash_after + 1) % local(0)?.writes_and_sends;
         let traces = |id| {
             let local = self.tables.get(id);
-            (local.ledger_effects.len(), local.begun, &self.tables.hosts.get(local.host).1.disk)
+            (local.ledger_update, local.begun, &self.tables.hosts.get(local.host).1.disk)
         };
         Ok(traces(local(a_move.crash_after)?.id) == traces(local(later)?.id))
     }

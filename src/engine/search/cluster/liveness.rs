@@ -10,7 +10,7 @@
 
 use super::local::Tables;
 use super::shared::{Locked, Memo};
-use crate::engine::node::{Effect, Kind, NodeId, Protocol};
+use crate::engine::node::{Kind, NodeId, Protocol};
 use crate::engine::world::{Action, Envelope};
 use std::collections::VecDeque;
 
@@ -134,6 +134,6 @@ impl<P: Protocol> SchedulePlayer<P> {
         let local = self.tables.get(local.id);
         hosts[at] = local.host;
         sent.extend_from_slice(&local.sent);
-        local.ledger_effects.iter().any(|effect| matches!(effect, Effect::Decide { .. }))
+        self.tables.learns(local)
     }
 }

@@ -2,25 +2,29 @@
 
 use super::shared::{ById, Interner, Memo};
 use super::streams::{PeerOp, QueuePair, StreamOp};
-use crate::engine::node::{Channel, Effect, Input, NodeId, Protocol, Slot};
-use crate::engine::world::{Action, Envelope, Ledger, NodeHost, Performed, StreamQueue, find_lost_entry};
+use crate::engine::node::{Channel, Effect, Input, NodeId, Observation, Protocol, Slot};
+use crate::engine::world::{Action, Envelope, Ledger, LedgerFact, NodeHost, Performed, StreamQueue, find_lost_entry};
 
 /// The result of one input at one host.
 #[derive(Clone, Debug)]
-pub(super) struct LocalTransition<P: Protocol> {
+pub(super) struct LocalTransition {
     /// The id of the resulting host state.
     pub host: u32,
     /// The ids of the datagrams sent, without duplicates.
     pub sent: Box<[u32]>,
     /// The operations on connections, in order.
     pub stream_ops: Box<[PeerOp]>,
-    /// The effects that the [`Ledger`] records for the property checks.
-    pub ledger_effects: Vec<Effect<P>>,
+    /// The id of the [`LedgerUpdate`], if the transition has one.
+    pub ledger_update: Option<u32>,
     /// The length of the node's log, if it becomes leader.
     pub leads_with: Option<Slot>,
     /// The number of ballots started.
     pub begun: u8,
 }
+
+/// The facts that a transition adds to the [`Ledger`], and their node. Many transitions have the same update, so each
+/// ledger needs to be updated and interned only a few times.
+type LedgerUpdate = (NodeId, Vec<LedgerFact>);
 
 /// What listing a state's moves needs to know of a transition. It is stored with the key, which saves a cache miss.
 #[derive(Clone, Copy, Debug)]
@@ -65,11 +69,12 @@ pub(super) struct Tables<P: Protocol> {
     pub learning_only: Vec<bool>,
     /// Maps an operation and the two queues of a connection to the resulting queues.
     pub queue_transitions: Memo<(StreamOp, QueuePair), QueuePair>,
-    locals: boxcar::Vec<LocalTransition<P>>,
+    locals: boxcar::Vec<LocalTransition>,
     by_key: Memo<TransitionKey, TransitionSummary>,
     /// The normalized id of each host state. The second table is for nodes that have started their last ballot.
     normalized: [ById<u32>; 2],
-    /// Maps a ledger and a local transition to the resulting ledger.
+    ledger_updates: Interner<LedgerUpdate>,
+    /// Maps a ledger and an update to the resulting ledger.
     ledger_transitions: Memo<(u32, u32), u32>,
 }
 
@@ -88,6 +93,7 @@ impl<P: Protocol> Tables<P> {
             locals: boxcar::Vec::new(),
             by_key: Memo::default(),
             normalized: Default::default(),
+            ledger_updates: Interner::default(),
             ledger_transitions: Memo::default(),
         }
     }
@@ -122,6 +128,7 @@ impl<P: Protocol> Tables<P> {
         self.queues.settle();
         self.queue_transitions.settle();
         self.by_key.settle();
+        self.ledger_updates.settle();
         self.ledger_transitions.settle();
     }
 
@@ -155,7 +162,7 @@ impl<P: Protocol> Tables<P> {
     }
 
     /// Returns the local transition with this id.
-    pub fn get(&self, local: u32) -> &LocalTransition<P> {
+    pub fn get(&self, local: u32) -> &LocalTransition {
         &self.locals[local as usize]
     }
 
@@ -205,7 +212,7 @@ impl<P: Protocol> Tables<P> {
             stream_ops: stream_ops.into(),
             leads_with: effects().find_map(P::leads_with),
             begun: u8::try_from(effects().filter_map(P::begun).count()).unwrap_or(u8::MAX),
-            ledger_effects: effects().filter(|effect| Ledger::is_affected_by(*effect)).cloned().collect(),
+            ledger_update: self.ledger_update(action, &performed),
         };
         let push = || u32::try_from(self.locals.push(local)).expect("the limit on states keeps ids within u32");
         Ok(self.by_key.insert(key, || TransitionSummary { id: push(), is_no_op, writes_and_sends }))
@@ -230,18 +237,28 @@ impl<P: Protocol> Tables<P> {
         Some((sent, stream_ops))
     }
 
-    /// Returns the id of the ledger after a local transition.
-    pub fn next_ledger(&self, ledger: u32, action: u32, local: u32) -> u32 {
-        let (action, effects) = (self.actions.get(action), &self.get(local).ledger_effects);
-        if effects.is_empty() && !matches!(action, Action::Request(..)) {
-            return ledger;
+    /// Returns the id of the update that an action and its effects make to the ledger, if they make one.
+    fn ledger_update(&self, action: &Action<P>, performed: &[Performed<P>]) -> Option<u32> {
+        let mut facts = Vec::new();
+        if let Action::Request(_, request) = action {
+            facts.extend(P::asked_value(request).map(Observation::Asked).map(LedgerFact::Observed));
         }
-        self.ledger_transitions.get_or_compute((ledger, local), || {
-            let mut after = self.ledgers.get(ledger).clone();
-            if let Action::Request(_, request) = action {
-                P::asked_value(request).into_iter().for_each(|value| after.record_request(value));
-            }
-            effects.iter().for_each(|effect| after.record_effect(action.node(), effect));
+        performed.iter().for_each(|performed| LedgerFact::for_each_in(&performed.effect, |fact| facts.push(fact)));
+        (!facts.is_empty()).then(|| self.ledger_updates.intern((action.node(), facts)))
+    }
+
+    /// Whether the node learns a value in this transition.
+    pub fn learns(&self, local: &LocalTransition) -> bool {
+        let facts = local.ledger_update.map_or(&[][..], |update| &self.ledger_updates.get(update).1);
+        facts.iter().any(|fact| matches!(fact, LedgerFact::Learned(..)))
+    }
+
+    /// Returns the id of the ledger after a local transition.
+    pub fn next_ledger(&self, ledger: u32, local: &LocalTransition) -> u32 {
+        let Some(update) = local.ledger_update else { return ledger };
+        self.ledger_transitions.get_or_compute((ledger, update), || {
+            let (mut after, (node, facts)) = (self.ledgers.get(ledger).clone(), self.ledger_updates.get(update));
+            facts.iter().for_each(|fact| after.record_fact(*node, fact.clone()));
             self.ledgers.intern(after)
         })
     }
@@ -259,9 +276,9 @@ impl<P: Protocol> Tables<P> {
 
     /// Returns the approximate memory use in bytes.
     pub fn bytes(&self) -> usize {
-        // Double the inline sizes to account for heap data such as promises, votes and effects.
+        // Double the inline sizes to account for heap data such as promises, votes and sent messages.
         let hosts = self.hosts.len() * size_of::<(u64, u8, NodeHost<P>)>();
-        let locals = self.locals.count() * size_of::<LocalTransition<P>>();
+        let locals = self.locals.count() * size_of::<LocalTransition>();
         let ledgers = self.ledgers.len() * size_of::<(u64, Ledger)>();
         let memos = self.by_key.bytes() + self.ledger_transitions.bytes() + self.queue_transitions.bytes();
         2 * (hosts + locals + ledgers) + memos

@@ -5,17 +5,12 @@ use super::local::LocalTransition;
 use super::packed_state::{PackedState, StateBuilder};
 use crate::engine::node::{NodeId, Protocol, PruningContext};
 use std::cell::Cell;
+use tinyvec::TinyVec;
 
 impl<P: Protocol> Cluster<P> {
     /// Gives `node` its new host state, and removes irrelevant node state and messages. States that differ only in such
     /// data have equivalent successors, so this preserves both reachability and the lengths of shortest schedules.
-    pub(super) fn normalize(
-        &self,
-        change: &mut StateBuilder,
-        before: &PackedState,
-        node: u8,
-        local: &LocalTransition<P>,
-    ) {
+    pub(super) fn normalize(&self, change: &mut StateBuilder, before: &PackedState, node: u8, local: &LocalTransition) {
         let (count, sent) = (self.node_count(), &*local.sent);
         let host_id = self.tables.normalized(&self.config, local.host, self.is_spent(change, node));
         let has_changed =
@@ -35,8 +30,15 @@ impl<P: Protocol> Cluster<P> {
             }
         }
         if P::HAS_OUTDATED_MESSAGES && self.merges_outdated {
-            let changed = 1 << node | self.tables.receivers(sent);
-            self.keep_one_outdated(change, if rechecks_all { u128::MAX } else { changed });
+            // A link gains an outdated message only if its receiver changes, or if such a message is sent.
+            let affected = u128::from(has_changed) << node | self.receivers_of_outdated(change, before, sent);
+            for receiver in (0..count as u8).filter(|receiver| rechecks_all || affected & 1 << receiver != 0) {
+                self.keep_one_outdated(change, receiver);
+            }
+            debug_assert!(
+                (0..count as u8).all(|receiver| self.surplus_outdated(change, receiver).is_empty()),
+                "a message became outdated without being rechecked"
+            );
         }
         debug_assert!(
             change.messages().all(|message| !self.is_irrelevant(change, message).0),
@@ -44,21 +46,38 @@ impl<P: Protocol> Cluster<P> {
         );
     }
 
-    /// Keeps only the smallest outdated message from each sender to each node in the bit set `receivers`. See
-    /// [`Protocol::is_outdated`].
-    fn keep_one_outdated(&self, change: &mut StateBuilder, receivers: u128) {
-        let envelope = |message: u32| self.tables.messages.get(message);
-        let is_outdated = |message: &u32| {
+    /// Returns the bit set of nodes to which the step has sent a new message that is already outdated.
+    fn receivers_of_outdated(&self, change: &StateBuilder, before: &PackedState, sent: &[u32]) -> u128 {
+        let new = sent.iter().filter(|message| !before.has(self.node_count(), **message) && change.has(**message));
+        new.fold(0, |all, message| {
             let receiver = self.tables.deliveries[*message as usize].1;
-            receivers & 1 << receiver != 0
-                && P::is_outdated(&self.config, &envelope(*message).message, &self.context(change, receiver))
-        };
-        let mut outdated: Vec<u32> = change.messages().filter(is_outdated).collect();
-        let link = |message: u32| (envelope(message).from, envelope(message).to);
-        outdated.sort_unstable_by_key(|message| (link(*message), &envelope(*message).message));
-        for pair in outdated.windows(2).filter(|pair| link(pair[0]) == link(pair[1])) {
-            change.remove_message(pair[1], self.tables.messages.hash(pair[1]));
+            all | u128::from(self.is_outdated(*message, &self.context(change, receiver))) << receiver
+        })
+    }
+
+    /// Keeps only the smallest outdated message from each sender to the receiver. See [`Protocol::is_outdated`].
+    fn keep_one_outdated(&self, change: &mut StateBuilder, receiver: u8) {
+        for message in self.surplus_outdated(change, receiver) {
+            change.remove_message(message, self.tables.messages.hash(message));
         }
+    }
+
+    /// Returns the outdated messages to the receiver, except the smallest from each sender.
+    fn surplus_outdated(&self, change: &StateBuilder, receiver: u8) -> TinyVec<[u32; 16]> {
+        let (envelope, context) = (|message: u32| self.tables.messages.get(message), self.context(change, receiver));
+        let incoming = change.messages().filter(|message| self.tables.deliveries[*message as usize].1 == receiver);
+        let mut outdated: TinyVec<[u32; 16]> =
+            incoming.filter(|message| self.is_outdated(*message, &context)).collect();
+        outdated.sort_unstable_by_key(|message| (envelope(*message).from, &envelope(*message).message));
+        outdated
+            .windows(2)
+            .filter(|pair| envelope(pair[0]).from == envelope(pair[1]).from)
+            .map(|pair| pair[1])
+            .collect()
+    }
+
+    fn is_outdated(&self, message: u32, receiver: &PruningContext<'_, P>) -> bool {
+        P::is_outdated(&self.config, &self.tables.messages.get(message).message, receiver)
     }
 
     fn context(&self, change: &StateBuilder, node: u8) -> PruningContext<'_, P> {

@@ -176,7 +176,7 @@ impl<P: Protocol> Cluster<P> {
             return Ok(None);
         }
         let mut change = state.change(count);
-        change.set_ledger(self.next_ledger(state, a_move, local_id), &self.tables);
+        change.set_ledger(self.next_ledger(state, a_move, local), &self.tables);
         change.pay(a_move, local.begun);
         for message in local.sent.iter().filter(|message| self.may_matter(**message)) {
             change.add_message(*message, self.tables.messages.hash(*message));
@@ -193,7 +193,7 @@ impl<P: Protocol> Cluster<P> {
     }
 
     /// Applies a move other than a break to the connections.
-    fn update_streams(&self, change: &mut StateBuilder, a_move: &Move, local: &LocalTransition<P>) {
+    fn update_streams(&self, change: &mut StateBuilder, a_move: &Move, local: &LocalTransition) {
         let mut apply = |operation| self.tables.apply_stream_op(change, a_move.node, operation);
         if let MoveKind::Arrive(from) = a_move.kind {
             apply((from, StreamOp::Receive));
@@ -206,9 +206,9 @@ impl<P: Protocol> Cluster<P> {
     }
 
     /// Returns the id of the ledger after a move.
-    fn next_ledger(&self, state: &PackedState, a_move: &Move, local_id: u32) -> u32 {
-        let (count, local) = (self.node_count(), self.tables.get(local_id));
-        let ledger = self.tables.next_ledger(state.ledger(count), a_move.action, local_id);
+    fn next_ledger(&self, state: &PackedState, a_move: &Move, local: &LocalTransition) -> u32 {
+        let count = self.node_count();
+        let ledger = self.tables.next_ledger(state.ledger(count), local);
         let node = || self.node_id(a_move.node);
         let lead = local.leads_with.map(|known| (node(), known));
         if lead.is_none() && (a_move.kind != MoveKind::Wipe || node().is_client()) {
