@@ -58,6 +58,8 @@ pub trait Model {
 ///
 /// A model may refuse to expand a state through a shared reference. The search then expands that state with
 /// [`Model::steps`] and [`Model::next`], in the order of its queue, after which the shared methods must succeed.
+///
+/// The search copies successors over old states, so a state that owns memory should implement [`Clone::clone_from`].
 pub trait SharedModel: Model<State: Send + Sync, Step: Send + Sync> + Sync {
     fn shared_steps(&self, state: &Self::State, out: &mut Vec<Self::Step>) -> Result<(), NeedsWriteAccess>;
 

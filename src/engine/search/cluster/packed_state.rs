@@ -11,7 +11,7 @@ type Words = TinyVec<[u32; 13]>;
 
 /// A cluster state, packed as ids that are valid within one model. It holds the host states, the ledger, the remaining
 /// budget and the sent messages, with an incrementally updated hash of their contents.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(PartialEq, Eq, Debug)]
 pub struct PackedState {
     /// The wrapping sum of the hashes of all parts.
     pub(super) sum: u64,
@@ -26,6 +26,22 @@ pub struct PackedState {
     words: Words,
     /// The queue ids, by sender and receiver. Empty if the protocol has no connections.
     ways: Box<[u32]>,
+}
+
+impl Clone for PackedState {
+    fn clone(&self) -> Self {
+        Self { sum: self.sum, words: self.words.clone(), ways: self.ways.clone() }
+    }
+
+    /// Reuses the allocations, which the derived method would not.
+    fn clone_from(&mut self, source: &Self) {
+        self.sum = source.sum;
+        match (&mut self.words, &source.words) {
+            (TinyVec::Heap(own), TinyVec::Heap(words)) if own.capacity() >= words.len() => own.clone_from(words),
+            (own, words) => *own = words.clone(),
+        }
+        self.ways.clone_from(&source.ways);
+    }
 }
 
 /// This function and the following ones return offsets into `words`.

@@ -8,7 +8,7 @@ use std::sync::atomic::AtomicBool;
 
 /// The length of the last chunks of a batch.
 const MIN_CHUNK_LEN: usize = 8;
-/// A chunk that has waited for write access to the model keeps only one thread busy, so no chunk is very long.
+/// The length of the first chunks of a batch.
 const MAX_CHUNK_LEN: usize = 128;
 
 /// Consecutive states from the queue, split into chunks. A finished batch is empty, and keeps its buffers for reuse.
@@ -39,17 +39,38 @@ impl<State> Batch<State> {
     /// The last ones are short, so that the threads finish together.
     pub(super) fn fill(&mut self, queue: &mut VecDeque<State>, count: usize, first_number: u32) {
         assert_eq!(self.len, 0, "a batch is finished before it is filled again");
+        self.chunks.sort_unstable_by_key(|chunk| chunk.home);
         let mut taken = 0;
         while taken < count {
-            let left = count - taken;
-            let len = (left / (2 * rayon::current_num_threads())).clamp(MIN_CHUNK_LEN, MAX_CHUNK_LEN).min(left);
-            if self.len == self.chunks.len() {
-                self.chunks.push(Chunk::new());
-            }
-            self.chunks[self.len].refill(queue.drain(..len), first_number + taken as u32);
-            self.len += 1;
+            let len = chunk_len(count - taken).min(count - taken);
+            self.insert_chunk(self.len, queue.drain(..len), first_number + taken as u32);
             taken += len;
         }
+    }
+
+    /// Splits the unexpanded rest of each chunk, so that a few interrupted chunks can keep all threads busy.
+    pub(super) fn split_unexpanded(&mut self) {
+        let mut left: usize = self.chunks().iter().map(Chunk::unexpanded).sum();
+        let mut index = 0;
+        while index < self.len {
+            let chunk = &mut self.chunks[index];
+            let kept = chunk_len(left).min(chunk.unexpanded());
+            if kept < chunk.unexpanded() {
+                let number = chunk.next_number() + kept as u32;
+                let rest = chunk.parents.split_off(chunk.tally.expanded + kept);
+                self.insert_chunk(index + 1, rest.into_iter(), number);
+            }
+            (left, index) = (left - kept, index + 1);
+        }
+    }
+
+    fn insert_chunk(&mut self, index: usize, parents: impl Iterator<Item = State>, first_number: u32) {
+        if self.len == self.chunks.len() {
+            self.chunks.push(Chunk::new(self.len));
+        }
+        self.chunks[self.len].refill(parents, first_number);
+        self.len += 1;
+        self.chunks[index..self.len].rotate_right(1);
     }
 
     /// Undoes [`Batch::fill`].
@@ -76,6 +97,11 @@ impl<State> Batch<State> {
     }
 }
 
+/// Returns the length of the next chunk, given the number of states that are left to distribute.
+fn chunk_len(left: usize) -> usize {
+    (left / (2 * rayon::current_num_threads())).clamp(MIN_CHUNK_LEN, MAX_CHUNK_LEN)
+}
+
 pub(super) struct Successor<State> {
     pub state: State,
     pub origin: Origin,
@@ -100,6 +126,8 @@ pub(super) struct Tally {
 /// The states that one thread expands in one go. The alignment keeps two threads from writing to the same cache line.
 #[repr(align(128))]
 pub(super) struct Chunk<State> {
+    /// The index in a freshly filled batch. If chunks changed places, all their buffers would grow to the largest size.
+    home: usize,
     pub parents: Vec<State>,
     /// The number of the first parent.
     first_number: u32,
@@ -109,28 +137,28 @@ pub(super) struct Chunk<State> {
     pub by_shard: Vec<(Fingerprint, AtomicBool)>,
     /// Where each shard's part of `by_shard` starts.
     shard_starts: [u32; SHARDS + 1],
-    /// The states that an earlier batch no longer needs. Dropping one for each new successor lets the allocator reuse
-    /// their memory within the thread, which is much faster than freeing them all at once.
-    pub garbage: Vec<State>,
+    /// The states that an earlier batch no longer needs. New successors reuse their memory.
+    pub spares: Vec<State>,
     pub tally: Tally,
 }
 
 impl<State> Chunk<State> {
-    fn new() -> Self {
+    fn new(home: usize) -> Self {
         Self {
+            home,
             parents: Vec::new(),
             first_number: 0,
             successors: Vec::new(),
             by_shard: Vec::new(),
             shard_starts: [0; SHARDS + 1],
-            garbage: Vec::new(),
+            spares: Vec::new(),
             tally: Tally::default(),
         }
     }
 
     fn refill(&mut self, parents: impl Iterator<Item = State>, first_number: u32) {
         self.successors.clear();
-        self.garbage.append(&mut self.parents);
+        self.spares.append(&mut self.parents);
         self.parents.extend(parents);
         (self.first_number, self.tally) = (first_number, Tally::default());
     }
@@ -138,6 +166,10 @@ impl<State> Chunk<State> {
     /// Returns the next state to expand.
     pub fn next_parent(&self) -> Option<&State> {
         self.parents.get(self.tally.expanded)
+    }
+
+    fn unexpanded(&self) -> usize {
+        self.parents.len() - self.tally.expanded
     }
 
     /// Returns the number of [`Chunk::next_parent`].

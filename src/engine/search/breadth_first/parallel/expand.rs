@@ -41,14 +41,14 @@ impl<M: SharedModel> Expander<'_, M> {
     fn resume(&self, chunk: &mut Chunk<M::State>) {
         let mut scratch = Scratch::new(chunk.parents.len());
         // These states are often in another core's cache. Waiting for each in turn would take a fifth of the time.
-        let states = chunk.garbage.iter().chain(&chunk.parents);
+        let states = chunk.spares.iter().chain(&chunk.parents);
         black_box(states.fold(0, |sum, state| sum ^ self.model.touch(state)));
         while chunk.next_parent().is_some() {
             if chunk.tally.has_finding || self.expand_next(chunk, &mut scratch).is_err() {
                 return;
             }
         }
-        chunk.garbage.clear();
+        chunk.spares.clear();
         chunk.sort_by_shard();
     }
 
@@ -77,8 +77,8 @@ impl<M: SharedModel> Expander<'_, M> {
                 tally.has_finding |= self.is_finding(&next);
                 tally.successor_bytes += model.state_bytes(&next);
                 let origin = Origin::new(Some(number), choice);
-                chunk.successors.push(Successor { state: next, origin, fingerprint, sorted_index: 0 });
-                chunk.garbage.pop();
+                let state = copy_into(chunk.spares.pop(), next);
+                chunk.successors.push(Successor { state, origin, fingerprint, sorted_index: 0 });
             }
         }
         Ok(())
@@ -97,4 +97,12 @@ impl<M: SharedModel> Expander<'_, M> {
             Claim::EachStep => false,
         })
     }
+}
+
+/// Returns `state`, in the memory of `spare` if there is one. The thread then builds its next state in the memory that
+/// it has just used, and does not have to free memory that another thread allocated.
+fn copy_into<State: Clone>(spare: Option<State>, state: State) -> State {
+    let Some(mut spare) = spare else { return state };
+    spare.clone_from(&state);
+    spare
 }

@@ -40,7 +40,7 @@ impl<M: SharedModel> Merger<'_, M> {
                 self.queue.try_reserve(1).map_err(|_| Full)?;
                 self.queue.push_back(state);
             } else {
-                chunk.garbage.push(state);
+                chunk.spares.push(state);
             }
         }
         Ok(())

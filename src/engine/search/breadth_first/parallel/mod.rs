@@ -112,6 +112,7 @@ impl<M: SharedModel> Search<M> {
             assert_ne!(written.replace(number), Some(number), "a model needs write access at most once for a state");
             self.model.steps(state, &mut steps);
             steps.drain(..).for_each(|step| drop(self.model.next(state, &step)));
+            batch.split_unexpanded();
             Expander { model: &self.model, claims: &self.claims, reached: &self.reached }.expand(batch);
         }
     }

@@ -111,13 +111,25 @@ struct SpecAcceptor {
 }
 
 /// A state of the specification.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(PartialEq, Eq, Debug)]
 pub struct SpecState {
     columns: Box<[SpecAcceptor]>,
     /// 1a messages, by ballot.
     begun: u128,
     /// 2a messages, by ballot and value.
     proposed: u128,
+}
+
+impl Clone for SpecState {
+    fn clone(&self) -> Self {
+        Self { columns: self.columns.clone(), ..*self }
+    }
+
+    /// Reuses the allocation, which the derived method would not.
+    fn clone_from(&mut self, source: &Self) {
+        self.columns.clone_from(&source.columns);
+        (self.begun, self.proposed) = (source.begun, source.proposed);
+    }
 }
 
 /// A step of the specification.
