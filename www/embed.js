@@ -239,6 +239,11 @@
       this.#textChanged();
     }
 
+    // Firefox 140 resets the prototype of an element that moves to another window.
+    adoptedCallback() {
+      Object.setPrototypeOf(this, PaxosPlayground.prototype);
+    }
+
     // Moved by `moveBefore`, which keeps the frame alive.
     connectedMoveCallback() {}
 
