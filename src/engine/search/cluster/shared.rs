@@ -11,7 +11,7 @@ use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
 /// A mutex that can be cloned. It ignores poisoning, because a panic in any thread ends the whole search.
 ///
-/// The alignment keeps each locking from evicting the neighbouring fields, which all threads read constantly.
+/// The alignment gives the lock its own cache line, away from the fields that all threads read.
 #[derive(Default, Debug)]
 #[repr(align(128))]
 pub(super) struct Locked<T>(Mutex<T>);
