@@ -108,7 +108,8 @@ const SCROLL_THRESHOLD: i32 = 60;
 fn scroll_to_end(root: NodeRef) {
     platform::in_next_frame(move || {
         if let Some(element) = root.cast::<Element>() {
-            element.set_scroll_top(i32::MAX);
+            // Firefox treats a much larger number, such as `i32::MAX`, as zero.
+            element.set_scroll_top(element.scroll_height());
         }
     });
 }
