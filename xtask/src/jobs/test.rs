@@ -18,6 +18,8 @@ use std::time::Instant;
 const LOGS: &str = "target/dev-logs";
 /// The number of browser cases that run at once. Cases often wait, so it takes three to keep two cores busy.
 const CASES_AT_A_TIME: &str = "3";
+/// The summary repeats at most this many lines about failed tests.
+const MAX_REPEATED_LINES: usize = 60;
 /// The other packages with native tests. They are fast enough without optimization.
 const SMALL_PACKAGES: [&str; 3] = ["xtask", "paxos-playground-data", "paxos-playground-derive"];
 
@@ -63,6 +65,8 @@ struct Outcome {
     seconds: u64,
     passed: usize,
     failed: usize,
+    /// The lines of the log that name failed tests and their causes.
+    failures: Vec<String>,
 }
 
 /// The error for failed tests. The failures have already been printed.
@@ -181,8 +185,9 @@ impl Stage {
             show(line);
             let _ = writeln!(log, "{line}");
         });
-        let (passed, failed) = count(self.counts, result.is_ok(), &files::read_text(path)?);
-        Ok(Outcome { name: self.name, seconds: started.elapsed().as_secs(), passed, failed })
+        let log = files::read_text(path)?;
+        let (passed, failed) = count(self.counts, result.is_ok(), &log);
+        Ok(Outcome { name: self.name, seconds: started.elapsed().as_secs(), passed, failed, failures: failures(&log) })
     }
 }
 
@@ -207,6 +212,16 @@ fn count(counts: Counts, succeeded: bool, log: &str) -> (usize, usize) {
     }
 }
 
+/// Returns the line of each failed test, with the indented lines below it.
+fn failures(log: &str) -> Vec<String> {
+    let mut is_failure = false;
+    let lines = log.lines().filter(|line| {
+        is_failure = line.contains(" ... FAILED") || (is_failure && line.starts_with(' '));
+        is_failure
+    });
+    lines.map(str::to_owned).collect()
+}
+
 fn summarize(outcomes: &[Outcome], total_seconds: u64) -> Result<()> {
     println!("\ntime per stage (background stages overlap the release build):");
     let times = outcomes.iter().map(|outcome| (outcome.name, outcome.seconds));
@@ -217,6 +232,10 @@ fn summarize(outcomes: &[Outcome], total_seconds: u64) -> Result<()> {
     if !broken.is_empty() {
         println!("\nfailed: {}   (the logs are in {LOGS}/)", broken.join(", "));
     }
+    // CI often shows only the end of a long output.
+    for line in outcomes.iter().flat_map(|outcome| &outcome.failures).take(MAX_REPEATED_LINES) {
+        println!("    {line}");
+    }
     let passed: usize = outcomes.iter().map(|outcome| outcome.passed).sum();
     let failed: usize = outcomes.iter().map(|outcome| outcome.failed).sum();
     println!("\n{passed} passed, {failed} failed");
@@ -226,12 +245,18 @@ fn summarize(outcomes: &[Outcome], total_seconds: u64) -> Result<()> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Counts, count};
+    use super::{Counts, count, failures};
 
     #[test]
     fn the_result_lines_of_a_suite_are_added() {
         let log = "test result: ok. 5 passed; 0 failed; 1 ignored\nwebkit test result: FAILED. 7 passed; 2 failed\n";
         assert_eq!(count(Counts::Suite, false, log), (12, 2));
+    }
+
+    #[test]
+    fn a_failure_is_repeated_with_its_cause() {
+        let log = "test a ... FAILED (3.0 s)\n    webkit: timed out\ntest b ... ok\n    a note\ntest c ... FAILED\n";
+        assert_eq!(failures(log), ["test a ... FAILED (3.0 s)", "    webkit: timed out", "test c ... FAILED"]);
     }
 
     #[test]
