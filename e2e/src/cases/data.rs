@@ -15,6 +15,7 @@ pub const CASES: &[Case] = cases![
     a_dropped_folder_shows_who_deleted_a_znode,
     the_example_has_every_view,
     on_a_phone_the_details_make_room_for_the_tree,
+    slow_answers_move_no_button,
 ];
 
 const DELETER: &str = "0x20000421b30002f";
@@ -101,5 +102,38 @@ async fn on_a_phone_the_details_make_room_for_the_tree(fixture: Fixture) -> Resu
     page.says("contains changes").await?;
     page.click("button", "Show the details").await?;
     page.until("the details unfold", &format!("return {SHARE} > 0.5")).await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn slow_answers_move_no_button(fixture: Fixture) -> Result<()> {
+    const SLOW_DOWN_THE_WORKER: &str = "const post = Worker.prototype.postMessage;
+        let turn = Promise.resolve();
+        Worker.prototype.postMessage = function (message) {
+            turn = turn.then(() => new Promise((go) => setTimeout(go, 150))).then(() => post.call(this, message));
+        }";
+    const RECORD_MOVES: &str = "const tops = new Map();
+        window.moved = new Set();
+        new MutationObserver(() => {
+            const shown = [...document.querySelectorAll('.files-body button')].filter((button) => button.offsetHeight);
+            for (const button of tops.keys()) if (!shown.includes(button)) tops.delete(button);
+            for (const button of shown) {
+                const top = Math.round(button.getBoundingClientRect().top + scrollY);
+                if ((tops.get(button) ?? top) !== top) moved.add(button.textContent);
+                tops.set(button, top);
+            }
+        }).observe(document.body, { childList: true, subtree: true })";
+    let page = open(&fixture, (390, 844)).await?;
+    page.script(SLOW_DOWN_THE_WORKER, vec![]).await?;
+    page.script(RECORD_MOVES, vec![]).await?;
+    page.click("button", "Try an example").await?;
+    for text in ["The tree after step", "workers", "Deleted /shop/config/payments"] {
+        page.says(text).await?;
+    }
+    for (tab, text) in [("Sessions", "closed by the client"), ("Space", "Click a block"), ("Servers", "first differ")] {
+        page.click("button", tab).await?;
+        page.says(text).await?;
+    }
+    let moved = page.text_of("return [...moved].join(', ')").await?;
+    ensure!(moved.is_empty(), "these buttons moved: {moved}");
     fixture.expect_no_errors(&page).await
 }

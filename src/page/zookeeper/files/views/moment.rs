@@ -15,8 +15,8 @@ use yew::prelude::*;
 pub fn MomentBar() -> Html {
     let viewer = use_viewer();
     let (words, step, last) = (viewer.words(), viewer.state.step, viewer.server().last_step);
-    let answer = use_answer::<Option<MomentView>>(Topic::Moment(step));
-    let Some(moment) = answer.as_deref().and_then(Option::as_ref) else { return Html::default() };
+    let Some(answer) = use_answer::<Option<MomentView>>(Topic::Moment(step)) else { return parts::pending() };
+    let Some(moment) = &*answer else { return Html::default() };
     let go = |to: StepId, name: &'static str, sign: Icon| {
         html! {
             <button type="button" class="button icon-button" aria-label={name} title={name} disabled={to == step}

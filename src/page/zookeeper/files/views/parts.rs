@@ -15,6 +15,12 @@ pub fn percent(fraction: f64) -> String {
     format!("{:.3}%", fraction * 100.0)
 }
 
+/// Stands in for a view until its first answer arrives. `data.css` hides the controls below it, because they are about
+/// to move.
+pub fn pending() -> Html {
+    html! { <div class="files-pending" /> }
+}
+
 pub fn session_link(viewer: &Viewer, server: usize, id: u64) -> Html {
     let text = fill(viewer.words().session_link, &[("id", &SessionId(id))]);
     html! { <button type="button" class="files-link" onclick={viewer.show(server, Detail::Session(id))}>{text}</button> }

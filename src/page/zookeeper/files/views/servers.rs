@@ -14,7 +14,7 @@ const MIN_WIDTH: f64 = 0.004;
 #[component]
 pub fn ServersTab() -> Html {
     let (viewer, view) = (use_viewer(), use_answer::<ServersView>(Topic::Servers));
-    let (Some(view), words) = (view, viewer.words()) else { return Html::default() };
+    let (Some(view), words) = (view, viewer.words()) else { return parts::pending() };
     html! {
         <section class="files-stack" aria-label={words.servers}>
             <div>

@@ -12,7 +12,7 @@ pub fn SessionsTab() -> Html {
     let (viewer, ending) = (use_viewer(), use_state(|| None));
     let (text, limit) = (use_state(String::new), use_state(|| 2 * PAGE));
     let chart = use_answer::<SessionChart>(Topic::Sessions { ending: *ending, text: (*text).clone(), limit: *limit });
-    let words = viewer.words();
+    let (Some(chart), words) = (chart, viewer.words()) else { return parts::pending() };
     html! {
         <section aria-label={words.sessions}>
             <div class="files-row files-tools">
@@ -22,14 +22,12 @@ pub fn SessionsTab() -> Html {
                     {parts::choice(&ending, *ending, Some(kind), kind.text(words))}
                 }
             </div>
-            if let Some(chart) = chart {
-                if chart.lines.total == 0 {
-                    <p class="dim" role="status">{words.no_sessions}</p>
-                } else {
-                    <div class="files-session files-axis"><p><span>{chart.start.clone()}</span><span>{chart.end.clone()}</span></p></div>
-                    <ul>{for chart.lines.items.iter().map(|line| session_line(&viewer, line))}</ul>
-                    {parts::more(&viewer, &chart.lines, Some(&limit))}
-                }
+            if chart.lines.total == 0 {
+                <p class="dim" role="status">{words.no_sessions}</p>
+            } else {
+                <div class="files-session files-axis"><p><span>{chart.start.clone()}</span><span>{chart.end.clone()}</span></p></div>
+                <ul>{for chart.lines.items.iter().map(|line| session_line(&viewer, line))}</ul>
+                {parts::more(&viewer, &chart.lines, Some(&limit))}
             }
         </section>
     }

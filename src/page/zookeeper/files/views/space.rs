@@ -16,7 +16,7 @@ const COLOURS: usize = 6;
 pub fn SpaceTab() -> Html {
     let (viewer, root, by_nodes) = (use_viewer(), use_state(|| NodeId::ROOT), use_state(|| false));
     let view = use_answer::<SpaceView>(Topic::Space { step: viewer.state.step, root: *root, by_nodes: *by_nodes });
-    let (Some(view), words) = (view, viewer.words()) else { return Html::default() };
+    let (Some(view), words) = (view, viewer.words()) else { return parts::pending() };
     let walk_to = |node: NodeId| {
         let setter = root.setter();
         Callback::from(move |_: MouseEvent| setter.set(node))

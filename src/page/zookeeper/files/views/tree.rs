@@ -40,7 +40,7 @@ pub fn TreeTab() -> Html {
             }
         }
     });
-    let is_filtered = *only_changes;
+    let (Some(rows), is_filtered) = (rows, *only_changes) else { return parts::pending() };
     html! {
         <section id={TREE_ID} aria-label={words.tree} tabindex="-1">
             <div class="files-row files-tools">
@@ -57,7 +57,7 @@ pub fn TreeTab() -> Html {
             </div>
             if text.trim().trim_matches('/').is_empty() {
                 <ul class="files-tree">
-                    for TreeRow { depth, content } in rows.iter().flat_map(|rows| rows.iter()) {
+                    for TreeRow { depth, content } in rows.iter() {
                         <li class={classes!(is_selected(&viewer, content).then_some("is-selected"))}>
                             {for (0..MAX_INDENT.min(*depth)).map(|_| html! { <span class="files-indent" /> })}
                             {row(&viewer, content, &open, &limits)}
