@@ -263,10 +263,9 @@ impl RunController {
         }
     }
 
-    /// Seeks to the end of `tick`, but not past the last simulated tick.
+    /// Seeks to the end of `tick`.
     pub fn scrub_to(&self, tick: u64) {
         self.pause();
-        let tick = tick.min(self.shown().view.frontier.tick);
         self.session(|session| session.play_to(tick));
         self.refresh(RefreshCause::Moved);
     }

@@ -1,5 +1,6 @@
 //! Time: playing to the decision, pausing, stepping, the scrubber, the speed, the gallery.
 
+use super::check::play_text;
 use super::person::{
     FIRST_END, announcements, click_during_playback, expect_all_properties_hold, listen, moment, node_is, open_dialog,
     play_past, step_to, tick, until_announced, until_moment, until_tick, why_says,
@@ -15,6 +16,7 @@ pub const CASES: &[Case] = cases![
     the_button_plays_to_the_decision,
     each_step_is_announced,
     the_scrubber_goes_anywhere,
+    the_scrubber_keeps_its_length_after_the_last_event,
     the_scrubber_goes_by_events_within_a_tick,
     a_phone_has_the_same_buttons_and_says_things_once,
     clicking_the_diagram_seeks,
@@ -143,6 +145,26 @@ async fn the_scrubber_goes_anywhere(fixture: Fixture) -> Result<()> {
     )
     .await?;
     node_is(&page, "n1", "knows “value1”").await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn the_scrubber_keeps_its_length_after_the_last_event(fixture: Fixture) -> Result<()> {
+    const SLOW_MESSAGE: &str = "paxos 1\nnodes 2\nlatency 900\ntimeout 5000\nat 0 propose n1 \"blue\"\n";
+    let page = fixture.open("index.html").await?;
+    play_text(&page, SLOW_MESSAGE).await?;
+    page.click("button", "Play").await?;
+    until_tick(&page, 10).await?;
+    click_during_playback(&page, "button", "Pause").await?;
+    page.find("button", "Play").await?;
+    page.settle().await?;
+    let end = moment(&page).await?;
+    page.find("slider", "Point in time").await?.click().await?;
+    page.press("Home").await?;
+    until_moment(&page, "0+1").await?;
+    page.press("End").await?;
+    until_moment(&page, &end).await?;
+    page.press("Control+z").await?;
+    page.until("a changed run has its own length", "return document.querySelector('.scrubber input').disabled").await?;
     fixture.expect_no_errors(&page).await
 }
 

@@ -12,7 +12,9 @@ use crate::session::RunHistory;
 use std::cell::Cell;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
-use yew::{Callback, Html, InputEvent, Properties, TargetCast, component, html, use_effect_with, use_node_ref};
+use yew::{
+    Callback, Html, InputEvent, Properties, TargetCast, component, html, use_effect_with, use_memo, use_node_ref,
+};
 
 #[derive(Properties, PartialEq)]
 pub struct ScrubberProps {
@@ -25,10 +27,14 @@ pub struct ScrubberProps {
 pub fn Scrubber(props: &ScrubberProps) -> Html {
     let words = ShellLabels::of(props.lang);
     let view = &props.shown.view;
-    let by_events = view.manual || view.frontier.tick == 0;
+    // After the last event, the frontier moves back with the cursor. The slider keeps its length until the history
+    // changes, so that the user can move forward again.
+    let furthest = use_memo(props.shown.history.clone(), |_| Cell::new(0));
+    furthest.set(furthest.get().max(view.frontier.tick));
+    let by_events = view.manual || furthest.get() == 0;
     let (now, end) = match by_events {
         true => (view.position as u64, view.event_count as u64),
-        false => (view.moment.tick, view.frontier.tick),
+        false => (view.moment.tick, furthest.get()),
     };
     let slider = use_node_ref();
     // During playback the thumb follows the clock between renders.
