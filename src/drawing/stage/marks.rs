@@ -144,8 +144,8 @@ pub fn place_marks<'a>(props: &MarksProps<'a>) -> Vec<PlacedMark<'a>> {
     place_marks_among(props, &[], None)
 }
 
-/// The distances by which a cross may slide along its link.
-const SLIDES: [f64; 9] = [0.0, -8.0, 8.0, -16.0, 16.0, -24.0, 24.0, -32.0, -40.0];
+/// The distances by which a cross may slide along its link. The longest take it past a message that follows closely.
+const SLIDES: [f64; 12] = [0.0, -8.0, 8.0, -16.0, 16.0, -24.0, 24.0, -32.0, -40.0, -48.0, -56.0, -64.0];
 
 /// Like [`place_marks`], but avoids the boxes in `taken`. A cross that would cover a box or a newer cross is omitted.
 ///
