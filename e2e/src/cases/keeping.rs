@@ -274,7 +274,9 @@ async fn input_during_loading_is_replayed_in_order(fixture: Fixture) -> Result<(
     for key in ["+", "+", "Space", "Space"] {
         page.press(key).await?;
     }
-    page.find("button", "Pause").await?;
+    // Playback reaches the first caption too soon for a test to see the Pause button.
+    page.find("button", "Go on").await?;
+    until_moment(&page, "6").await?;
     page.says("2×").await?;
     fixture.expect_no_errors(&page).await
 }

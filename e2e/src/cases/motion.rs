@@ -60,6 +60,9 @@ async fn followed(page: &Page, milliseconds: u32) -> Result<BTreeMap<u64, f64>> 
 async fn a_paused_message_matches_the_clock(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     play_text(&page, TEXT).await?;
+    // At half speed, both pauses come before the message arrives, even on a busy machine.
+    page.press("-").await?;
+    page.press("-").await?;
     page.click("button", "Play").await?;
     until_tick(&page, 12).await?;
     click_during_playback(&page, "button", "Pause").await?;
