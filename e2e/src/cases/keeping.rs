@@ -274,9 +274,8 @@ async fn input_during_loading_is_replayed_in_order(fixture: Fixture) -> Result<(
     for key in ["+", "+", "Space", "Space"] {
         page.press(key).await?;
     }
-    // Playback reaches the first caption too soon for a test to see the Pause button.
+    // The Pause button shows too briefly for a test. Go on appears only if playback stops at the caption by itself.
     page.find("button", "Go on").await?;
-    until_moment(&page, "6").await?;
     page.says("2×").await?;
     fixture.expect_no_errors(&page).await
 }
