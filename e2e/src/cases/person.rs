@@ -41,9 +41,15 @@ pub async fn until_moment(page: &Page, wanted: &str) -> Result<()> {
     }
 }
 
+/// Waits until the page shows a time. Its first appearance would otherwise pass for the effect of a key.
+async fn shown_moment(page: &Page) -> Result<String> {
+    page.until("the time is shown", "return document.querySelector('output[aria-live=off]')?.textContent").await?;
+    moment(page).await
+}
+
 /// Presses a key that changes the moment, and returns the new moment once it is shown.
 pub async fn press_and_advance(page: &Page, chord: &str) -> Result<String> {
-    let before = moment(page).await?;
+    let before = shown_moment(page).await?;
     page.press(chord).await?;
     let script = format!("return document.querySelector('output[aria-live=off]').textContent !== 't = {before}'");
     page.until(&format!("{chord} leads on from {before}"), &script).await?;
@@ -52,7 +58,7 @@ pub async fn press_and_advance(page: &Page, chord: &str) -> Result<String> {
 
 /// Steps with the arrow key until this moment.
 pub async fn step_to(page: &Page, wanted: &str) -> Result<()> {
-    let mut seen = vec![moment(page).await?];
+    let mut seen = vec![shown_moment(page).await?];
     for _ in 0..60 {
         if seen.last().is_some_and(|now| now == wanted) {
             return Ok(());
