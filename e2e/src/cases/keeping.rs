@@ -274,7 +274,7 @@ async fn input_during_loading_is_replayed_in_order(fixture: Fixture) -> Result<(
     for key in ["+", "+", "Space", "Space"] {
         page.press(key).await?;
     }
-    // The Pause button shows too briefly for a test. Go on appears only if playback stops at the caption by itself.
+    // Playback is too short to catch the Pause button. If Space had paused it, there would be no Go on button.
     page.find("button", "Go on").await?;
     page.says("2×").await?;
     fixture.expect_no_errors(&page).await

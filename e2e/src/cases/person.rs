@@ -41,7 +41,7 @@ pub async fn until_moment(page: &Page, wanted: &str) -> Result<()> {
     }
 }
 
-/// Waits until the page shows a time. Its first appearance would otherwise pass for the effect of a key.
+/// Waits until the page shows a time, so that a test does not mistake its first appearance for a step.
 async fn shown_moment(page: &Page) -> Result<String> {
     page.until("the time is shown", "return document.querySelector('output[aria-live=off]')?.textContent").await?;
     moment(page).await
