@@ -89,11 +89,18 @@ impl Page {
     // Navigation
 
     pub async fn goto(&self, url: &str) -> Result<()> {
-        self.browser.client.goto(url).await.with_context(|| format!("opening {url}"))
+        self.browser.client.goto(url).await.with_context(|| format!("opening {url}"))?;
+        self.loaded().await
     }
 
     pub async fn reload(&self) -> Result<()> {
-        Ok(self.browser.client.refresh().await?)
+        self.browser.client.refresh().await?;
+        self.loaded().await
+    }
+
+    /// On a busy machine, Chromium's driver sometimes ends a navigation while the document is still loading.
+    async fn loaded(&self) -> Result<()> {
+        self.until("the document has loaded", "return document.readyState === 'complete'").await.map(drop)
     }
 
     pub async fn back(&self) -> Result<()> {
