@@ -269,19 +269,35 @@ impl Page {
 
     /// Clicks an element as soon as it is visible and not covered.
     pub async fn click(&self, role: &str, name: impl Into<Name>) -> Result<()> {
+        self.click_in(None, role, name).await
+    }
+
+    /// Like [`Page::click`], but searches inside an element.
+    pub async fn click_in(&self, inside: Option<&Element>, role: &str, name: impl Into<Name>) -> Result<()> {
         let name = name.into();
+        let find = async || self.find_in(inside, role, &name).await;
+        self.click_found(find).await.with_context(|| format!("clicking {role} {name}"))
+    }
+
+    /// Like [`Page::click`], but finds the element as [`Page::find_guessed`] does.
+    pub async fn click_guessed(&self, role: &str, name: impl Into<Name>) -> Result<()> {
+        let name = name.into();
+        let find = async || self.find_guessed(role, &name).await;
+        self.click_found(find).await.with_context(|| format!("clicking {role} {name}"))
+    }
+
+    async fn click_found(&self, find: impl AsyncFn() -> Result<Element>) -> Result<()> {
         let deadline = Instant::now() + TIMEOUT;
         loop {
-            let element = self.find(role, &name).await?;
+            let element = find().await?;
             match element.click().await {
-                Ok(()) => return Ok(()),
                 // WebKit fails, without a message, if only part of the element is scrolled into view.
                 Err(error) if (is_transient(&error) || is_unexplained(&error)) && Instant::now() < deadline => {
                     let scroll = "arguments[0].scrollIntoView({ block: 'nearest' })";
                     let _ = self.script(scroll, vec![element_value(&element)]).await;
                     poll_delay(deadline).await;
                 }
-                Err(error) => return Err(error).with_context(|| format!("clicking {role} {name}")),
+                outcome => return Ok(outcome?),
             }
         }
     }
@@ -506,23 +522,17 @@ fn strings(value: &Value) -> Result<Vec<String>> {
         .collect())
 }
 
-/// Whether the element was removed from the page.
+/// Whether the error reports a removed element, in any engine's wording.
 fn is_stale(error: &CmdError) -> bool {
-    says_stale(&error.to_string())
-}
-
-/// Whether an error message reports a removed element, in any engine's wording.
-pub fn says_stale(text: &str) -> bool {
-    let text = text.to_lowercase();
+    let text = error.to_string().to_lowercase();
     text.contains("stale element") || text.contains("no longer attached")
 }
 
 /// Whether a retry may succeed, because the element was replaced, covered or moving.
 fn is_transient(error: &CmdError) -> bool {
     let text = error.to_string().to_lowercase();
-    ["stale element", "no such element", "intercepted", "not interactable", "not clickable"]
-        .iter()
-        .any(|sign| text.contains(sign))
+    let signs = ["no such element", "intercepted", "not interactable", "not clickable"];
+    is_stale(error) || signs.iter().any(|sign| text.contains(sign))
 }
 
 fn is_unexplained(error: &CmdError) -> bool {

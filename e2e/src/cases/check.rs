@@ -416,11 +416,11 @@ async fn checks_run_without_a_worker(fixture: Fixture) -> Result<()> {
     page.goto(&host).await?;
     page.enter_frame("Paxos").await?;
     page.mounted().await?;
-    page.find_guessed("button", "Check").await?.click().await?;
-    page.find_guessed("radio", "It holds").await?.click().await?;
+    page.click_guessed("button", "Check").await?;
+    page.click_guessed("radio", "It holds").await?;
     page.until("the search starts", "document.querySelector('.modal .button.primary').click(); return true").await?;
     page.says("You guessed right.").await?;
-    page.find_guessed("radio", "Chaos: random runs with every fault").await?.click().await?;
+    page.click_guessed("radio", "Chaos: random runs with every fault").await?;
     page.find_guessed("combobox", "Maximum runs").await?.select_by_label("1,000").await?;
     page.until("chaos starts", "document.querySelector('.modal .button.primary').click(); return true").await?;
     page.says("Found nothing in 1,000 runs.").await

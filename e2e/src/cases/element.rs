@@ -270,7 +270,7 @@ async fn a_frame_scrolls_only_when_focused(fixture: Fixture) -> Result<()> {
     page.script("scrollTo(0, 0)", vec![]).await?;
     frame(&page, 0).await?.enter_frame().await?;
     ensure!(page.script("return scrollY", vec![]).await? == 0, "the frame has scrolled too");
-    page.find_guessed("button", "One step").await?.click().await?;
+    page.click_guessed("button", "One step").await?;
     page.leave_frame().await?;
     page.wheel(x, y, 100).await?;
     frame(&page, 0).await?.enter_frame().await?;

@@ -1,8 +1,7 @@
 //! The tutorial, embedded frames and their parameters.
 
 use super::person::{
-    click_during_playback, close_dialog, find_during_playback, moment, node_is, open_dialog, open_node, step_to, tick,
-    until_moment, until_tick, value,
+    close_dialog, moment, node_is, open_dialog, open_node, step_to, tick, until_moment, until_tick, value,
 };
 use crate::browser::Preferences;
 use crate::cases;
@@ -63,10 +62,10 @@ async fn frame_plays(page: &Page) -> Result<()> {
     page.enter_frame(FRAME).await?;
     framed(page).await?;
     page.until("the frame's origin is opaque", "return self.origin === 'null'").await?;
-    page.find_guessed("button", "Play").await?.click().await?;
+    page.click_guessed("button", "Play").await?;
     page.find_guessed("button", "Pause").await?;
     until_tick(page, 2).await?;
-    page.find_guessed("button", "Pause").await?.click().await?;
+    page.click_guessed("button", "Pause").await?;
     page.find_guessed("button", "Play").await?;
     step_to(page, "20+1").await?;
     page.press("2").await?;
@@ -165,9 +164,9 @@ async fn frame_parameters_take_effect(fixture: Fixture) -> Result<()> {
 
     let page = fixture.open("embed.html?controls=min&autoplay=1&lang=zh").await?;
     // Wait for Go on at the first caption. Pause shows for under a second, which a busy machine could miss.
-    find_during_playback(&page, "button", "继续").await?;
+    page.find("button", "继续").await?;
     until_tick(&page, tick(&page).await? + 1).await?;
-    click_during_playback(&page, "button", "暂停").await?;
+    page.click("button", "暂停").await?;
     page.find("button", "播放").await?;
     page.find("link", starts_with("在 Playground 中打开")).await?;
     ensure!(!page.url().await?.contains('#'), "the frame changed its address to {}", page.url().await?);
@@ -207,7 +206,7 @@ async fn a_shared_frame_links_to_its_run(fixture: Fixture) -> Result<()> {
         page.enter_frame("Paxos Playground").await?;
         framed(&page).await?;
         // Click first, so that the frame receives keys.
-        page.find_guessed("button", "One step").await?.click().await?;
+        page.click_guessed("button", "One step").await?;
         until_moment(&page, moment).await?;
         let link = page.find_guessed("link", starts_with("Open in the playground")).await?;
         if by_key {

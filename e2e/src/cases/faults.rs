@@ -1,9 +1,8 @@
 //! Faults: dropped messages, duelling proposers, crashes and cut network links.
 
 use super::person::{
-    click_during_playback, command_node, expect_all_properties_hold, find_during_playback, listen, node_is,
-    open_dialog, open_node, press_and_advance, propose, state, step_to, until_announced, until_moment, until_tick,
-    value, why_says,
+    command_node, expect_all_properties_hold, listen, node_is, open_dialog, open_node, press_and_advance, propose,
+    state, step_to, until_announced, until_moment, until_tick, value, why_says,
 };
 use crate::cases;
 use crate::page::{Page, containing, starts_with};
@@ -184,8 +183,8 @@ async fn a_wiped_disk_breaks_agreement(fixture: Fixture) -> Result<()> {
         page.press("+").await?;
     }
     page.press("Space").await?;
-    find_during_playback(&page, "button", starts_with("Agreement is broken")).await?;
-    click_during_playback(&page, "button", "Agreement is broken: details").await?;
+    page.find("button", starts_with("Agreement is broken")).await?;
+    page.click("button", "Agreement is broken: details").await?;
     let text = page.find("dialog", "Is it still correct?").await?.text().await?;
     ensure!(text.contains("fails") && text.contains("Two values are chosen:"), "the dialog says: {text}");
     fixture.expect_no_errors(&page).await

@@ -220,7 +220,7 @@ async fn gestures_and_forms_in_frames(fixture: Fixture) -> Result<()> {
     page.goto(&fixture.elsewhere.put("/forms.html", &host)).await?;
     page.enter_frame("Paxos").await?;
     count_is(&page, ".console-form", 1).await?;
-    page.find_guessed("button", starts_with("c1,")).await?.click().await?;
+    page.click_guessed("button", starts_with("c1,")).await?;
     for (typed, form) in [(1, ".popover-form"), (2, ".console-form")] {
         let field = page.until("the field is there", &format!("return document.querySelector('{form} input')")).await?;
         let field = page.element(field)?;

@@ -1,8 +1,6 @@
 //! Using the page with only the keyboard.
 
-use super::person::{
-    find_during_playback, listen, moment, node_is, step_to, tab_to, until_announced, until_moment, until_tick, why_says,
-};
+use super::person::{listen, moment, node_is, step_to, tab_to, until_announced, until_moment, until_tick, why_says};
 use crate::browser::Preferences;
 use crate::cases;
 use crate::page::{Page, starts_with};
@@ -95,7 +93,7 @@ async fn everything_by_keys(fixture: Fixture) -> Result<()> {
     // Play and pause by the button.
     tab_to(&page, "button Play").await?;
     page.press("Enter").await?;
-    find_during_playback(&page, "button", "Pause").await?;
+    page.find("button", "Pause").await?;
     until_tick(&page, 2).await?;
     focus_is(&page, "button Pause").await?;
     page.press("Enter").await?;

@@ -1,8 +1,8 @@
 //! Replicated logs: elections, the log table, leader failures, requests and comparison runs.
 
 use super::person::{
-    call_api, command_node, digest, find_during_playback, follow, moment, node_is, open_dialog, open_from_gallery,
-    open_node, propose, shared_link, step_to, tick, until_moment, why_says,
+    call_api, command_node, digest, follow, moment, node_is, open_dialog, open_from_gallery, open_node, propose,
+    shared_link, step_to, tick, until_moment, why_says,
 };
 use crate::axe::expect_no_violation;
 use crate::browser::Preferences;
@@ -169,7 +169,7 @@ async fn two_runs_share_one_clock(fixture: Fixture) -> Result<()> {
     page.until("the logs diverge", "return document.querySelector('.difference').innerText.includes('logs diverge')")
         .await?;
     page.press("Space").await?;
-    find_during_playback(&page, "button", "Play").await?;
+    page.find("button", "Play").await?;
     let parted = page.text_of(PARTED).await?;
     let told = "t = 1407. By then, Multi-Paxos had committed c6’s “b=a+1”. Under Zab, it was no";
     ensure!(parted.contains(told), "unexpected difference: {parted}");
@@ -199,7 +199,7 @@ async fn both_runs_get_a_verdict(fixture: Fixture) -> Result<()> {
     let broken = "return document.querySelector('.verdict-chip').textContent.includes('Learned, but not chosen')";
     page.until("a property breaks", broken).await?;
     page.press("Space").await?;
-    find_during_playback(&page, "button", "Play").await?;
+    page.find("button", "Play").await?;
     page.script("document.querySelector('.verdict-chip').click()", vec![]).await?;
     let text = page.find("dialog", "Is it still correct?").await?.text().await?;
     let place = |words: &str| text.find(words).with_context(|| format!("no “{words}” in the dialog: {text}"));
@@ -381,6 +381,6 @@ async fn played_to_the_end(fixture: &Fixture, text: &str) -> Result<Rc<Page>> {
         tokio::time::sleep(Duration::from_millis(200)).await;
     }
     page.press("Space").await?;
-    find_during_playback(&page, "button", "Play").await?;
+    page.find("button", "Play").await?;
     Ok(page)
 }

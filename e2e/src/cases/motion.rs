@@ -1,7 +1,7 @@
 //! Browser-driven animations must agree with the simulation clock.
 
 use super::check::play_text;
-use super::person::{click_during_playback, moment, tick, until_moment, until_tick};
+use super::person::{moment, tick, until_moment, until_tick};
 use crate::cases;
 use crate::page::Page;
 use crate::suite::{Case, Fixture};
@@ -65,13 +65,13 @@ async fn a_paused_message_matches_the_clock(fixture: Fixture) -> Result<()> {
     page.press("-").await?;
     page.click("button", "Play").await?;
     until_tick(&page, 12).await?;
-    click_during_playback(&page, "button", "Pause").await?;
+    page.click("button", "Pause").await?;
     page.find("button", "Play").await?;
     page.settle().await?;
     let (first, at_first, shown) = (tick(&page).await?, part(&page).await?, moment(&page).await?);
     page.click("button", "Play").await?;
     until_tick(&page, first + 15).await?;
-    click_during_playback(&page, "button", "Pause").await?;
+    page.click("button", "Pause").await?;
     page.find("button", "Play").await?;
     page.settle().await?;
     let (second, at_second) = (tick(&page).await?, part(&page).await?);

@@ -1,9 +1,8 @@
 //! Common user actions and observations, shared by the cases.
 
-use crate::page::{Name, Page, TIMEOUT, containing, poll_delay, says_stale, starts_with};
+use crate::page::{Name, Page, TIMEOUT, containing, poll_delay, starts_with};
 use crate::suite::Fixture;
 use anyhow::{Context, Result, bail, ensure};
-use fantoccini::elements::Element;
 use serde_json::{Value, json};
 use std::rc::Rc;
 use std::time::{Duration, Instant};
@@ -140,35 +139,6 @@ pub async fn state(page: &Page, node: &str) -> Result<String> {
     state.with_context(|| format!("no node {node} on the stage"))
 }
 
-/// Whether a redraw caused the error by making an element stale.
-fn is_stale(error: &anyhow::Error) -> bool {
-    says_stale(&format!("{error:#}"))
-}
-
-/// Finds an element during playback, retrying after redraws.
-pub async fn find_during_playback(page: &Page, role: &str, name: impl Into<Name>) -> Result<Element> {
-    let name = name.into();
-    for _ in 0..10 {
-        match page.find(role, &name).await {
-            Err(error) if is_stale(&error) => {}
-            found => return found,
-        }
-    }
-    bail!("{role} {name} was redrawn ten times during the lookup")
-}
-
-/// Clicks an element during playback, retrying after redraws.
-pub async fn click_during_playback(page: &Page, role: &str, name: impl Into<Name>) -> Result<()> {
-    let name = name.into();
-    for _ in 0..10 {
-        match page.click(role, &name).await {
-            Err(error) if is_stale(&error) => {}
-            done => return done,
-        }
-    }
-    bail!("{role} {name} was redrawn ten times while being clicked")
-}
-
 /// Waits until the node's name on the stage contains `words`.
 pub async fn node_is(page: &Page, node: &str, words: &str) -> Result<()> {
     let deadline = Instant::now() + TIMEOUT;
@@ -197,7 +167,7 @@ pub async fn command_node(page: &Page, node: &str, command: &str) -> Result<()> 
         open_node(page, node).await?;
     }
     let panel = page.find("dialog", node).await?;
-    click_in(page, &panel, "button", command).await
+    page.click_in(Some(&panel), "button", command).await
 }
 
 /// Proposes a value from the node's panel.
@@ -206,13 +176,6 @@ pub async fn propose(page: &Page, node: &str, value: &str) -> Result<()> {
     page.fill("textbox", "Value to propose", value).await?;
     page.click("button", "Propose").await?;
     page.gone("dialog", node).await
-}
-
-/// Clicks a descendant of `inside`.
-pub async fn click_in(page: &Page, inside: &Element, role: &str, name: impl Into<Name>) -> Result<()> {
-    let name = name.into();
-    let element = page.find_in(Some(inside), role, &name).await?;
-    element.click().await.with_context(|| format!("clicking {role} {name}"))
 }
 
 /// Waits until the text of the region with this name contains `text`.

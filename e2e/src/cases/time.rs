@@ -2,8 +2,8 @@
 
 use super::check::play_text;
 use super::person::{
-    FIRST_END, announcements, click_during_playback, expect_all_properties_hold, listen, moment, node_is, open_dialog,
-    play_past, step_to, tick, until_announced, until_moment, until_tick, why_says,
+    FIRST_END, announcements, expect_all_properties_hold, listen, moment, node_is, open_dialog, play_past, step_to,
+    tick, until_announced, until_moment, until_tick, why_says,
 };
 use crate::browser::Preferences;
 use crate::cases;
@@ -57,7 +57,7 @@ async fn the_button_plays_to_the_decision(fixture: Fixture) -> Result<()> {
     page.says("Phase 1, prepare: n1 starts ballot 1.n1").await?;
     page.click("button", "Go on").await?;
     until_tick(&page, 10).await?;
-    click_during_playback(&page, "button", "Pause").await?;
+    page.click("button", "Pause").await?;
     page.find("button", "Play").await?;
     let paused = moment(&page).await?;
     // Wait 20 frames to check that the clock has stopped.
@@ -154,7 +154,7 @@ async fn the_scrubber_keeps_its_length_after_the_last_event(fixture: Fixture) ->
     play_text(&page, SLOW_MESSAGE).await?;
     page.click("button", "Play").await?;
     until_tick(&page, 10).await?;
-    click_during_playback(&page, "button", "Pause").await?;
+    page.click("button", "Pause").await?;
     page.find("button", "Play").await?;
     page.settle().await?;
     let end = moment(&page).await?;
