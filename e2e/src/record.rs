@@ -42,7 +42,7 @@ pub async fn run(mut options: Options) -> Result<()> {
         for (width, height) in [(1280, 800), (390, 844), (844, 390)] {
             let site = Site::start(Path::new(&folder), "/", 0, true).await?;
             // Stall the second WebAssembly file, so that boot.js queues clicks and keys as it does on a slow network.
-            site.fail("app_second.wasm", Fault::Slow(Duration::from_secs(3600)));
+            site.fail("app_second.wasm", Fault::Held);
             page.resize(width, height).await?;
             page.goto(&site.url("index.html")).await?;
             called.extend(visit(&page).await?);

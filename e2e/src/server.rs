@@ -48,8 +48,8 @@ pub enum Fault {
     Cut,
     /// The server answers 404.
     Missing,
-    /// The answer takes this long.
-    Slow(Duration),
+    /// The server holds back its answer until [`Site::clear_faults`].
+    Held,
     /// The server sends these bytes as the file's content.
     Other(Vec<u8>),
     /// The file has this content type.
@@ -111,6 +111,7 @@ impl Site {
 
 impl Drop for Site {
     fn drop(&mut self) {
+        self.clear_faults();
         self.task.abort();
     }
 }
@@ -145,13 +146,17 @@ async fn accept(listener: TcpListener, shared: Arc<Shared>) {
 impl Shared {
     async fn serve(&self, request: Request<Incoming>) -> std::io::Result<Response<Full<Bytes>>> {
         let address = request.uri().to_string();
-        let fault = lock(&self.faults).iter().find(|(part, _)| address.contains(part)).map(|(_, fault)| fault.clone());
+        let fault = self.fault_for(&address);
         let mut answer = self.answer(&request);
         match fault {
             None => {}
             Some(Fault::Cut) => return Err(std::io::ErrorKind::ConnectionAborted.into()),
             Some(Fault::Missing) => answer = not_found(),
-            Some(Fault::Slow(delay)) => tokio::time::sleep(delay).await,
+            Some(Fault::Held) => {
+                while self.fault_for(&address).is_some() {
+                    tokio::time::sleep(Duration::from_millis(50)).await;
+                }
+            }
             Some(Fault::ContentType(kind)) => {
                 answer.headers_mut().insert(header::CONTENT_TYPE, http::HeaderValue::from_static(kind));
             }
@@ -161,6 +166,10 @@ impl Shared {
             answer.headers_mut().remove(header::ACCESS_CONTROL_ALLOW_ORIGIN);
         }
         Ok(answer)
+    }
+
+    fn fault_for(&self, address: &str) -> Option<Fault> {
+        lock(&self.faults).iter().find(|(part, _)| address.contains(part)).map(|(_, fault)| fault.clone())
     }
 
     fn answer(&self, request: &Request<Incoming>) -> Response<Full<Bytes>> {

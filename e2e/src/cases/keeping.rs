@@ -226,19 +226,18 @@ async fn the_page_waits_for_the_network_and_goes_on(fixture: Fixture) -> Result<
 /// The page shows a loading message and stays responsive.
 async fn a_slow_network_stops_nothing(fixture: Fixture) -> Result<()> {
     let site = own_site(&fixture).await?;
-    site.fail("app_second.wasm", Fault::Slow(Duration::from_secs(4)));
+    site.fail("app_second.wasm", Fault::Held);
     let page = open(&fixture, &site).await?;
     if !fixture.is_split()? {
         return Ok(());
     }
-    let longest = "let last = performance.now(); window.longest = 0;
-        const look = () => { const now = performance.now(); longest = Math.max(longest, now - last); last = now; setTimeout(look, 10) }; look()";
-    page.script(longest, vec![]).await?;
     page.click("button", "Share").await?;
     page.says("Loading the rest of the playground").await?;
+    // A blocked page would draw no frame while the server holds the file.
+    page.settle().await?;
+    site.clear_faults();
     page.find("dialog", "Share").await?;
-    let longest = page.script("return longest", vec![]).await?.as_f64().unwrap_or_default();
-    ensure!(longest < 1_500.0, "the page blocked for {longest} ms");
+    ensure!(!page.has_blocked().await?, "the page blocked on the second file");
     fixture.expect_no_errors(&page).await
 }
 
@@ -253,7 +252,7 @@ async fn a_slow_stylesheet_hides_no_new_element(fixture: Fixture) -> Result<()> 
         document.getElementById('paxos-app').append(added)";
     let site = own_site(&fixture).await?;
     for sheet in ["rest.css", "panic.css"] {
-        site.fail(sheet, Fault::Slow(Duration::from_secs(120)));
+        site.fail(sheet, Fault::Held);
     }
     let page = open(&fixture, &site).await?;
     page.until("both sheets are loading", ARE_LOADING).await?;
@@ -269,11 +268,12 @@ async fn a_slow_stylesheet_hides_no_new_element(fixture: Fixture) -> Result<()> 
 /// Keys pressed during loading run in order. An impatient second Space does not pause playback.
 async fn input_during_loading_is_replayed_in_order(fixture: Fixture) -> Result<()> {
     let site = own_site(&fixture).await?;
-    site.fail("app_second.wasm", Fault::Slow(Duration::from_secs(2)));
+    site.fail("app_second.wasm", Fault::Held);
     let page = open(&fixture, &site).await?;
     for key in ["+", "+", "Space", "Space"] {
         page.press(key).await?;
     }
+    site.clear_faults();
     // Playback is too short to catch the Pause button. If Space had paused it, there would be no Go on button.
     page.find("button", "Go on").await?;
     page.says("2×").await?;
@@ -363,12 +363,14 @@ async fn a_check_after_a_failure_works(fixture: Fixture) -> Result<()> {
 async fn resizing_during_loading_does_not_block(fixture: Fixture) -> Result<()> {
     const WIDTH: &str = "return document.querySelector('#stage svg').getBoundingClientRect().width";
     let site = own_site(&fixture).await?;
-    site.fail("app_second.wasm", Fault::Slow(Duration::from_secs(3)));
+    site.fail("app_second.wasm", Fault::Held);
     let page = open(&fixture, &site).await?;
     // The stage is drawn only once its size is known.
     page.until("the stage is drawn", "return document.querySelector('#stage svg')").await?;
     let before = page.script(WIDTH, vec![]).await?.as_f64().unwrap_or_default();
     page.resize(1000, 700).await?;
+    page.settle().await?;
+    site.clear_faults();
     page.until("the drawing follows", &format!("return (() => {{ {WIDTH} }})() < {before} - 100")).await?;
     ensure!(!page.has_blocked().await?, "the page blocked on deferred code; run ./dev record");
     Ok(())
