@@ -1,6 +1,6 @@
 //! What the course shows at its start, at the end of a lesson and at the end of a chapter.
 
-use super::person::command_node;
+use super::person::{command_node, until_text};
 use crate::browser::Preferences;
 use crate::cases;
 use crate::page::{Page, containing, starts_with};
@@ -155,8 +155,7 @@ async fn a_console_keeps_its_command_in_view_and_marks_errors(fixture: Fixture) 
         page.until("the console shows the get", SHOWS_GET).await?;
     }
     page.until("the lesson ends", TO_THE_END).await?;
-    let errors = page.text_of(ERRORS).await?;
-    ensure!(errors == "version No is not valid : /count", "the errors are {errors}");
+    until_text(&page, "the errors", ERRORS, "version No is not valid : /count").await?;
     fixture.expect_no_errors(&page).await
 }
 

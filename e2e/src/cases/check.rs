@@ -1,6 +1,6 @@
 //! The Check dialog: searches and chaos, with and without a worker.
 
-use super::person::{close_dialog, moment, open_dialog, shared_link, shared_text, until_tick};
+use super::person::{close_dialog, moment, open_dialog, open_run, shared_link, shared_text, until_tick};
 use crate::browser::Preferences;
 use crate::cases;
 use crate::page::{Page, containing, starts_with};
@@ -47,8 +47,7 @@ pub async fn play_text(page: &Page, text: &str) -> Result<()> {
     open_dialog(page, "Text", "The run as text").await?;
     // Send the Enter key, because WebKit's driver drops line breaks.
     page.fill("textbox", "Scenario", &text.replace('\n', "\u{E007}")).await?;
-    page.click("button", "Play this text").await?;
-    page.gone("dialog", "The run as text").await
+    open_run(page, "The run as text", "Play this text").await
 }
 
 async fn ask(page: &Page, guess: &str) -> Result<()> {
@@ -130,7 +129,10 @@ async fn a_covered_run_plays(page: &Page) -> Result<()> {
     page.click("button", starts_with("Play it: Run 2")).await?;
     page.gone("dialog", DIALOG).await?;
     page.find("button", containing("one of the runs that were checked")).await?;
-    page.click("button", "Back to the previous run").await?;
+    // The notice with the same button disappears at the first step of playback.
+    page.click("button", "Settings").await?;
+    let settings = page.find("group", "Settings").await?;
+    page.click_in(Some(&settings), "button", "Back to the previous run").await?;
     page.find("button", containing("Your own run")).await?;
     Ok(())
 }

@@ -1,7 +1,7 @@
 //! The tutorial, embedded frames and their parameters.
 
 use super::person::{
-    close_dialog, moment, node_is, open_dialog, open_node, step_to, tick, until_moment, until_tick, value,
+    close_dialog, moment, node_is, open_dialog, open_node, slow_down, step_to, tick, until_moment, until_tick, value,
 };
 use crate::browser::Preferences;
 use crate::cases;
@@ -63,8 +63,10 @@ async fn frame_plays(page: &Page) -> Result<()> {
     framed(page).await?;
     page.until("the frame's origin is opaque", "return self.origin === 'null'").await?;
     page.click_guessed("button", "Play").await?;
-    page.find_guessed("button", "Pause").await?;
-    until_tick(page, 2).await?;
+    // Playback waits at the first caption.
+    page.find_guessed("button", "Go on").await?;
+    slow_down(page).await?;
+    until_tick(page, tick(page).await? + 1).await?;
     page.click_guessed("button", "Pause").await?;
     page.find_guessed("button", "Play").await?;
     step_to(page, "20+1").await?;
@@ -163,8 +165,9 @@ async fn frame_parameters_take_effect(fixture: Fixture) -> Result<()> {
     fixture.expect_no_errors(&page).await?;
 
     let page = fixture.open("embed.html?controls=min&autoplay=1&lang=zh").await?;
-    // Wait for Go on at the first caption. Pause shows for under a second, which a busy machine could miss.
+    // Playback waits at the first caption.
     page.find("button", "继续").await?;
+    slow_down(&page).await?;
     until_tick(&page, tick(&page).await? + 1).await?;
     page.click("button", "暂停").await?;
     page.find("button", "播放").await?;

@@ -1,11 +1,11 @@
 //! Faults: dropped messages, duelling proposers, crashes and cut network links.
 
 use super::person::{
-    command_node, expect_all_properties_hold, listen, node_is, open_dialog, open_node, press_and_advance, propose,
-    state, step_to, until_announced, until_moment, until_tick, value, why_says,
+    command_node, expect_all_properties_hold, listen, node_is, open_dialog, open_node, open_run, play_past,
+    press_and_advance, propose, state, step_to, until_announced, until_moment, until_tick, value, why_says,
 };
 use crate::cases;
-use crate::page::{Page, containing, starts_with};
+use crate::page::{containing, starts_with};
 use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
 
@@ -19,23 +19,13 @@ pub const CASES: &[Case] = cases![
     a_held_message_waits,
 ];
 
-/// Plays a few ticks, so that new messages move apart and each can be clicked.
-async fn part(page: &Page, from: u64) -> Result<()> {
-    page.press("-").await?;
-    page.press("-").await?;
-    page.press("Space").await?;
-    until_tick(page, from + 4).await?;
-    page.press("Space").await?;
-    page.find("button", "Play").await?;
-    Ok(())
-}
-
 /// Drops one Accept message with the button in its panel, and the other with the keyboard.
 async fn dropped_requests_choose_nothing(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     listen(&page).await?;
     step_to(&page, "42+1").await?;
-    part(&page, 42).await?;
+    // The new messages move apart, so that each can be clicked.
+    play_past(&page, 46).await?;
     page.click("button", starts_with("Accept 1.n1 “value1” from n1 to n2")).await?;
     page.find("dialog", "Accept 1.n1 “value1”").await?;
     page.find("button", "Deliver now").await?;
@@ -176,8 +166,7 @@ async fn a_wiped_disk_breaks_agreement(fixture: Fixture) -> Result<()> {
     let entry = page.names("button").await?.into_iter().find(|name| name.contains("disk") && name.contains("wipe"));
     let title = entry.clone().unwrap_or_default();
     ensure!(entry.is_some(), "no scenario of a wiped disk in the gallery: {:?}", page.names("button").await?);
-    page.click("button", &title).await?;
-    page.gone("dialog", "Scenarios").await?;
+    open_run(&page, "Scenarios", &title).await?;
     // Raise the speed until playback no longer pauses at captions.
     for _ in 0..10 {
         page.press("+").await?;
@@ -222,7 +211,7 @@ async fn a_held_message_waits(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     listen(&page).await?;
     step_to(&page, "0+1").await?;
-    part(&page, 0).await?;
+    play_past(&page, 4).await?;
     page.click("button", starts_with("Prepare 1.n1 from n1 to n2")).await?;
     page.click("button", "Hold").await?;
     page.find("button", "Prepare 1.n1 from n1 to n2, held").await?;

@@ -1,13 +1,15 @@
 //! Gestures, menus and lecture mode, driven by real pointer and key input.
 
 use super::input::paste_text;
-use super::person::{digest, moment, node_is, open_dialog, shared_link, shared_text, step_to, until_moment};
+use super::person::{
+    digest, moment, node_is, open_dialog, shared_link, shared_text, step_to, until_moment, until_text,
+};
 use crate::axe::expect_no_violation;
 use crate::browser::{Endpoint, Engine, Preferences};
 use crate::cases;
 use crate::page::{Page, starts_with};
 use crate::suite::{Case, Fixture};
-use anyhow::{Context, Result, bail, ensure};
+use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 use std::f64::consts::TAU;
 use std::rc::Rc;
@@ -311,7 +313,7 @@ async fn lessons_have_large_type(fixture: &Fixture) -> Result<()> {
 
 /// Passes the captions between the two stops in one script, because WebKit paints a large window slowly.
 async fn question_and_end_have_large_type(page: &Page) -> Result<()> {
-    const DEFECTS: &str = concat!(include_str!("lecture.js"), "const defects = lectureDefects(24);");
+    const DEFECTS: &str = concat!(include_str!("lecture.js"), "return lectureDefects(24)");
     for stop in [".skip-question", ".takeaway"] {
         let advance = format!(
             "return (async () => {{
@@ -325,9 +327,7 @@ async fn question_and_end_have_large_type(page: &Page) -> Result<()> {
         page.until(&format!("the lesson reaches {stop}"), &advance).await?;
         page.settle().await?;
         // The stage adapts to a new size a moment later.
-        if page.until("the type is large", &format!("{DEFECTS} return !defects.length")).await.is_err() {
-            bail!("at {stop}: {}", page.text_of(&format!("{DEFECTS} return defects")).await?);
-        }
+        until_text(page, &format!("the defects at {stop}"), DEFECTS, "[]").await?;
     }
     Ok(())
 }

@@ -1,7 +1,7 @@
 //! Guidance: captions, the end of a run, definitions and navigation on a phone.
 
 use super::person::{
-    listen, moment, open_dialog, press_and_advance, step_to, until_announced, until_moment, until_tick,
+    listen, moment, open_dialog, open_run, press_and_advance, step_to, until_announced, until_moment, until_tick,
 };
 use crate::axe::expect_no_violation;
 use crate::browser::Preferences;
@@ -27,8 +27,7 @@ pub const CASES: &[Case] = cases![
 async fn opened(fixture: &Fixture, wanted: &Preferences, title: &str) -> Result<Rc<Page>> {
     let page = fixture.open_as(wanted, "index.html").await?;
     open_dialog(&page, containing("Choose a scenario"), "Scenarios").await?;
-    page.click("button", containing(title)).await?;
-    page.gone("dialog", "Scenarios").await?;
+    open_run(&page, "Scenarios", containing(title)).await?;
     Ok(page)
 }
 
@@ -116,8 +115,7 @@ async fn a_mistake_without_harm_leads_to_check(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     open_dialog(&page, "Bug lab", "Bug lab").await?;
     page.click("checkbox", "votes counted twice").await?;
-    page.click("button", "Run with this mistake").await?;
-    page.gone("dialog", "Bug lab").await?;
+    open_run(&page, "Bug lab", "Run with this mistake").await?;
     step_to(&page, "0+1").await?;
     page.says("Written for a run without this mistake:").await?;
     step_to(&page, super::person::FIRST_END).await?;

@@ -1,6 +1,6 @@
 //! Fields, pasted text, dropped files, and links that were mangled on their way.
 
-use super::person::{open_dialog, open_from_gallery, open_node, shared_text, value};
+use super::person::{open_dialog, open_from_gallery, open_node, open_run, shared_text, value};
 use crate::cases;
 use crate::page::Page;
 use crate::suite::{Case, Fixture};
@@ -26,8 +26,7 @@ pub async fn paste_text(page: &Page, text: &str) -> Result<()> {
         field.dispatchEvent(new InputEvent('input', { bubbles: true }))";
     open_dialog(page, "Text", TEXT_DIALOG).await?;
     page.script(PASTE, vec![json!(text)]).await?;
-    page.click("button", "Play this text").await?;
-    page.gone("dialog", TEXT_DIALOG).await
+    open_run(page, TEXT_DIALOG, "Play this text").await
 }
 
 /// Types and submits each text within one task, so that the page cannot render in between.

@@ -1,6 +1,6 @@
 //! Saving runs per tab, and recovering from network and storage failures.
 
-use super::person::{command_node, node_is, open_dialog, shared_link, step_to, until_moment};
+use super::person::{command_node, node_is, open_dialog, outlast_timers, shared_link, step_to, until_moment};
 use crate::browser::Preferences;
 use crate::cases;
 use crate::page::{Page, containing, starts_with};
@@ -9,7 +9,6 @@ use crate::suite::{Case, Fixture};
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
 use std::rc::Rc;
-use std::time::Duration;
 
 pub const CASES: &[Case] = cases![
     each_tab_gets_back_its_own_run,
@@ -28,6 +27,9 @@ pub const CASES: &[Case] = cases![
     resizing_during_loading_does_not_block,
 ];
 
+/// Longer than the delay after which the page saves a run.
+const SAVE_MILLISECONDS: u32 = 700;
+
 /// Opens `url` in a new tab and switches to it. Returns the previous tab.
 async fn new_tab(page: &Page, url: &str) -> Result<fantoccini::wd::WindowHandle> {
     let before = page.browser.client.window().await?;
@@ -43,8 +45,7 @@ async fn crash(page: &Page, node: &str) -> Result<()> {
     command_node(page, node, "Crash").await?;
     page.press("Escape").await?;
     node_is(page, node, &format!("{node}, down")).await?;
-    tokio::time::sleep(Duration::from_millis(700)).await;
-    Ok(())
+    outlast_timers(page, SAVE_MILLISECONDS).await
 }
 
 async fn again(page: &Page) -> Result<()> {
@@ -122,7 +123,7 @@ async fn viewing_a_link_keeps_the_saved_run(fixture: Fixture) -> Result<()> {
     new_tab(&page, &link).await?;
     until_moment(&page, "41+1").await?;
     step_to(&page, "42+1").await?;
-    tokio::time::sleep(Duration::from_millis(700)).await;
+    outlast_timers(&page, SAVE_MILLISECONDS).await?;
     again(&page).await?;
     // The reload keeps the position.
     until_moment(&page, "42+1").await?;

@@ -1,6 +1,8 @@
 //! Using the page with only the keyboard.
 
-use super::person::{listen, moment, node_is, step_to, tab_to, until_announced, until_moment, until_tick, why_says};
+use super::person::{
+    listen, moment, node_is, slow_down, step_to, tab_to, until_announced, until_moment, until_tick, why_says,
+};
 use crate::browser::Preferences;
 use crate::cases;
 use crate::page::{Page, starts_with};
@@ -91,6 +93,7 @@ async fn everything_by_keys(fixture: Fixture) -> Result<()> {
     page.press("Escape").await?;
     focus_is(&page, &message).await?;
     // Play and pause by the button.
+    slow_down(&page).await?;
     tab_to(&page, "button Play").await?;
     page.press("Enter").await?;
     page.find("button", "Pause").await?;

@@ -1,7 +1,8 @@
 //! The bug lab: mistakes are switched on, shown, searched for, played, and switched off.
 
 use super::person::{
-    close_dialog, listen, open_dialog, shared_link, shared_text, step_to, tab_to, until_announced, until_moment,
+    close_dialog, listen, open_dialog, open_run, shared_link, shared_text, step_to, tab_to, until_announced,
+    until_moment,
 };
 use crate::browser::Preferences;
 use crate::cases;
@@ -39,8 +40,7 @@ async fn a_mistake_is_switched_on_found_played_and_switched_off(fixture: Fixture
     page.click("checkbox", OWN_VALUE).await?;
     // Breaking agreement needs a second value.
     page.click("checkbox", "Also, at the start: n2 proposes “value2”").await?;
-    page.click("button", "Run with this mistake").await?;
-    page.gone("dialog", LAB).await?;
+    open_run(&page, LAB, "Run with this mistake").await?;
     until_announced(&page, "Opened “Three nodes agree”. Mistakes switched on: 1.").await?;
     until_moment(&page, "0").await?;
     let text = shared_text(&page).await?;
@@ -67,8 +67,7 @@ async fn a_mistake_is_switched_on_found_played_and_switched_off(fixture: Fixture
     open_dialog(&page, CHIP, LAB).await?;
     page.click("button", "Switch all off").await?;
     ensure!(!is_checked(&page, OWN_VALUE).await?, "the mistake is still on");
-    page.click("button", "Run without mistakes").await?;
-    page.gone("dialog", LAB).await?;
+    open_run(&page, LAB, "Run without mistakes").await?;
     page.gone("button", CHIP).await?;
     let text = shared_text(&page).await?;
     ensure!(!text.contains("variant"), "the text is {text}");
@@ -120,8 +119,7 @@ async fn quorum_sizes_are_validated(fixture: Fixture) -> Result<()> {
     page.says("“half is a quorum” already sets the quorum sizes. Leave 2 in both fields").await?;
     ensure!(!enabled(&page, "Run with this mistake").await?, "conflicting quorum settings are accepted");
     page.click("checkbox", "half is a quorum").await?;
-    page.click("button", "Run with these quorums").await?;
-    page.gone("dialog", LAB).await?;
+    open_run(&page, LAB, "Run with these quorums").await?;
     page.find("button", "Quorums 1 and 3").await?;
     let text = shared_text(&page).await?;
     ensure!(text.contains("\nquorums 1 3\n"), "the text is {text}");
@@ -187,8 +185,7 @@ async fn only_editable_frames_with_full_controls_have_the_lab(fixture: Fixture) 
     let page = fixture.open("index.html").await?;
     open_dialog(&page, "Bug lab", LAB).await?;
     page.click("checkbox", OWN_VALUE).await?;
-    page.click("button", "Run with this mistake").await?;
-    page.gone("dialog", LAB).await?;
+    open_run(&page, LAB, "Run with this mistake").await?;
     let link = shared_link(&page, false).await?;
     fixture.expect_no_errors(&page).await?;
     let hash = link.split_once('#').map_or("", |(_, hash)| hash);

@@ -1,8 +1,9 @@
 //! Replicated logs: elections, the log table, leader failures, requests and comparison runs.
 
+use super::check::play_text;
 use super::person::{
-    call_api, command_node, digest, follow, moment, node_is, open_dialog, open_from_gallery, open_node, propose,
-    shared_link, step_to, tick, until_moment, why_says,
+    call_api, command_node, digest, follow, moment, node_is, open_from_gallery, open_node, propose, shared_link,
+    step_to, tick, until_moment, why_says,
 };
 use crate::axe::expect_no_violation;
 use crate::browser::Preferences;
@@ -365,10 +366,7 @@ async fn until_fastest(page: &Page) -> Result<()> {
 /// Plays a scenario at top speed until every server has the last command, then pauses.
 async fn played_to_the_end(fixture: &Fixture, text: &str) -> Result<Rc<Page>> {
     let page = fixture.open("index.html").await?;
-    open_dialog(&page, "Text", "The run as text").await?;
-    page.fill("textbox", "Scenario", &text.replace('\n', "\u{E007}")).await?;
-    page.click("button", "Play this text").await?;
-    page.gone("dialog", "The run as text").await?;
+    play_text(&page, text).await?;
     until_fastest(&page).await?;
     page.press("Space").await?;
     let all = format!(

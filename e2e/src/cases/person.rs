@@ -10,6 +10,9 @@ use std::time::{Duration, Instant};
 /// The last moment of the opening scenario, when all nodes have learned “value1”.
 pub const FIRST_END: &str = "110+1";
 
+/// The page moves the focus to the stage this long after it has opened a run.
+const FOCUS_MILLISECONDS: u32 = 60;
+
 // ----- time
 
 /// Returns the moment that the playback controls show: a tick and an event count such as `41+1`, or only a tick.
@@ -83,13 +86,44 @@ pub async fn until_tick(page: &Page, wanted: u64) -> Result<()> {
     Ok(())
 }
 
-/// Plays to this tick and pauses. The speed must leave enough time to press the key.
+/// Lowers the speed from 1 to a fifth, so that a case can pause before the next message arrives, even on a busy machine.
+pub async fn slow_down(page: &Page) -> Result<()> {
+    for _ in 0..5 {
+        page.press("-").await?;
+    }
+    Ok(())
+}
+
+/// Plays slowly to this tick and pauses.
 pub async fn play_past(page: &Page, wanted: u64) -> Result<()> {
+    slow_down(page).await?;
     page.press("Space").await?;
     until_tick(page, wanted).await?;
     page.press("Space").await?;
     page.find("button", "Play").await?;
     Ok(())
+}
+
+/// Waits for the page's timers of up to this length. A timer that starts later fires after them, however busy the
+/// machine is.
+pub async fn outlast_timers(page: &Page, milliseconds: u32) -> Result<()> {
+    page.script("return new Promise((done) => setTimeout(done, arguments[0]))", vec![json!(milliseconds)]).await?;
+    Ok(())
+}
+
+/// Waits until a function body returns this text. Unlike [`Page::until`], a failure reports the last text.
+pub async fn until_text(page: &Page, what: &str, body: &str, wanted: &str) -> Result<()> {
+    let deadline = Instant::now() + TIMEOUT;
+    loop {
+        let found = page.text_of(body).await;
+        if found.as_ref().is_ok_and(|text| text == wanted) {
+            return Ok(());
+        }
+        if Instant::now() > deadline {
+            bail!("{what}: expected “{wanted}”, found “{}”", found?);
+        }
+        poll_delay(deadline).await;
+    }
 }
 
 // ----- live regions
@@ -212,12 +246,18 @@ pub async fn open_dialog(page: &Page, button: impl Into<Name>, dialog: &str) -> 
     Ok(())
 }
 
+/// Clicks a button of the dialog that opens another run, and waits until the page has moved the focus to the stage.
+pub async fn open_run(page: &Page, dialog: &str, button: impl Into<Name>) -> Result<()> {
+    page.click("button", button).await?;
+    page.gone("dialog", dialog).await?;
+    outlast_timers(page, FOCUS_MILLISECONDS).await
+}
+
 /// Opens a scenario of the gallery.
 pub async fn open_from_gallery(fixture: &Fixture, title: &str) -> Result<Rc<Page>> {
     let page = fixture.open("index.html").await?;
     open_dialog(&page, "Choose a scenario. Now open: Three nodes agree", "Scenarios").await?;
-    page.click("button", containing(title)).await?;
-    page.gone("dialog", "Scenarios").await?;
+    open_run(&page, "Scenarios", containing(title)).await?;
     until_moment(&page, "0").await?;
     Ok(page)
 }

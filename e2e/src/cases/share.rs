@@ -3,13 +3,14 @@
 use super::input::paste_text;
 use super::person::{
     close_dialog, command_node, digest, follow, moment, node_is, open_dialog, open_with_api, press_and_advance,
-    propose, shared_link, shared_text, state, step_to, until_moment, value,
+    propose, shared_link, shared_text, state, step_to, until_moment, until_text, value,
 };
 use crate::browser::Preferences;
 use crate::cases;
 use crate::page::{Page, containing, starts_with};
 use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
+use serde_json::json;
 
 pub const CASES: &[Case] = cases![
     a_link_reproduces_the_run,
@@ -127,10 +128,16 @@ async fn a_link_to_the_start_opens_at_the_start(fixture: Fixture) -> Result<()> 
 }
 
 async fn the_copy_button_says_that_it_copied(fixture: Fixture) -> Result<()> {
+    // The page records the names, because the confirmation may be over before the driver looks.
+    const RECORD_NAMES: &str = "const [button] = arguments;
+        window.names = [];
+        new MutationObserver(() => names.push(button.ariaLabel)).observe(button, { attributeFilter: ['aria-label'] })";
     let page = fixture.open("index.html").await?;
     open_dialog(&page, "Share", "Share").await?;
+    let button = page.find("button", "Copy: Link").await?;
+    page.script(RECORD_NAMES, vec![json!(button)]).await?;
     page.click("button", "Copy: Link").await?;
-    page.find("button", "Copied: Link").await?;
+    until_text(&page, "the button’s names", "return names.join()", "Copied: Link,Copy: Link").await?;
     page.find("button", "Copy: Link").await?;
     let embed = value(&page, "For a web page").await?;
     ensure!(
@@ -234,7 +241,7 @@ async fn a_broken_link_pasted_into_an_open_page_loses_nothing(fixture: Fixture) 
     step_to(&link, "41+1").await?;
     let good = shared_link(&link, true).await?;
     let hash = good.split('#').nth(1).unwrap_or_default();
-    page.script("location.hash = arguments[0]", vec![serde_json::json!(hash)]).await?;
+    page.script("location.hash = arguments[0]", vec![json!(hash)]).await?;
     until_moment(&page, "41+1").await?;
     node_is(&page, "n3", "n3, up").await?;
     page.find("button", starts_with("Choose a scenario")).await?;

@@ -1,14 +1,13 @@
 //! The stage as rendered: colours, the size and spacing of labels, and bundles of messages.
 
 use super::input::paste_text;
-use super::person::step_to;
+use super::person::{step_to, until_text};
 use crate::axe::expect_no_violation;
 use crate::browser::Preferences;
 use crate::cases;
 use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
 use fantoccini::Locator;
-use serde_json::json;
 
 pub const CASES: &[Case] = cases![
     a_ladder_is_readable_at_every_size,
@@ -31,14 +30,14 @@ async fn a_ladder_is_readable_at_every_size(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     paste_text(&page, TEXT).await?;
     step_to(&page, "100+1").await?;
-    ensure!(page.text_of(STRONGEST_CHANNELS).await? == "gb", "the values do not have the colours that they name");
+    until_text(&page, "the strongest channels of green and blue", STRONGEST_CHANNELS, "gb").await?;
     expect_no_violation(&page, "a ladder").await?;
     for (width, height) in [(1280, 800), (390, 844), (640, 400)] {
         page.resize(width, height).await?;
         page.until("the ladder is drawn at the new size", RESIZED).await?;
         page.settle().await?;
-        let defects = page.script(concat!(include_str!("stage.js"), "return stageDefects(11)"), vec![]).await?;
-        ensure!(defects == json!([]), "at {width}x{height}: {defects}");
+        let defects = concat!(include_str!("stage.js"), "return stageDefects(11)");
+        until_text(&page, &format!("the defects at {width}x{height}"), defects, "[]").await?;
     }
     fixture.expect_no_errors(&page).await
 }

@@ -2,8 +2,8 @@
 
 use super::check::play_text;
 use super::person::{
-    FIRST_END, announcements, expect_all_properties_hold, listen, moment, node_is, open_dialog, play_past, step_to,
-    tick, until_announced, until_moment, until_tick, why_says,
+    FIRST_END, announcements, expect_all_properties_hold, listen, moment, node_is, open_dialog, open_run, play_past,
+    slow_down, step_to, tick, until_announced, until_moment, until_tick, why_says,
 };
 use crate::browser::Preferences;
 use crate::cases;
@@ -55,8 +55,10 @@ async fn the_button_plays_to_the_decision(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     page.click("button", "Play").await?;
     page.says("Phase 1, prepare: n1 starts ballot 1.n1").await?;
+    page.find("button", "Go on").await?;
+    slow_down(&page).await?;
     page.click("button", "Go on").await?;
-    until_tick(&page, 10).await?;
+    until_tick(&page, 6).await?;
     page.click("button", "Pause").await?;
     page.find("button", "Play").await?;
     let paused = moment(&page).await?;
@@ -70,7 +72,7 @@ async fn the_button_plays_to_the_decision(fixture: Fixture) -> Result<()> {
         .await?;
     ensure!(moment(&page).await? == paused, "paused at {paused}, and now it is {}", moment(&page).await?);
     let speed = page.find("slider", "Speed").await?;
-    page.drag(&speed, (0.43, 0.5), (0.67, 0.5)).await?;
+    page.drag(&speed, (0.2, 0.5), (0.67, 0.5)).await?;
     page.until("it is fast", "return [...document.querySelectorAll('input[type=range]')].some((slider) => /^(4|5|7|10) times$/.test(slider.ariaValueText))").await?;
     page.click("button", "Play").await?;
     until_tick(&page, 110).await?;
@@ -172,7 +174,7 @@ async fn the_scrubber_keeps_its_length_after_the_last_event(fixture: Fixture) ->
 async fn the_scrubber_goes_by_events_within_a_tick(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     let disabled = "return document.querySelector('.scrubber input').disabled";
-    ensure!(page.text_of(disabled).await? == "true", "the scrubber is enabled before the first event");
+    page.until("the scrubber is disabled before the first event", disabled).await?;
     page.press("ArrowRight").await?;
     until_moment(&page, "0+1").await?;
     page.find("slider", "Point in time").await?.click().await?;
@@ -234,8 +236,7 @@ async fn the_gallery_opens_and_goes_back(fixture: Fixture) -> Result<()> {
     step_to(&page, "41+1").await?;
     open_dialog(&page, "Choose a scenario. Now open: Three nodes agree", "Scenarios").await?;
     page.find("button", containing("Three nodes agree open now")).await?;
-    page.click("button", containing("A duel, and how it ends")).await?;
-    page.gone("dialog", "Scenarios").await?;
+    open_run(&page, "Scenarios", containing("A duel, and how it ends")).await?;
     page.find("button", "Choose a scenario. Now open: A duel, and how it ends").await?;
     page.until("the title says so", "return document.title.startsWith('A duel, and how it ends')").await?;
     until_moment(&page, "0").await?;
@@ -273,8 +274,7 @@ async fn a_new_run_has_the_nodes_asked_for(fixture: Fixture) -> Result<()> {
     page.says("A quorum is 3 of 5.").await?;
     page.fill("textbox", "Proposers at the start", "2").await?;
     page.fill("textbox", "Seed", "7").await?;
-    page.click("button", "Start").await?;
-    page.gone("dialog", "New run").await?;
+    open_run(&page, "New run", "Start").await?;
     page.says("5 servers").await?;
     page.find("button", containing("5 servers, seed 7")).await?;
     page.press("ArrowRight").await?;
@@ -294,9 +294,7 @@ async fn a_text_is_played_or_its_error_shown(fixture: Fixture) -> Result<()> {
     page.until("the error is shown", "return [...document.querySelectorAll('[role=alert]')].some((alert) => /line 3/i.test(alert.textContent) && alert.textContent.includes('propose'))").await?;
     page.find("dialog", "The run as text").await?;
     page.fill("textbox", "Scenario", "paxos 1\u{E007}nodes 4\u{E007}at 0 propose n2 \"tea\"").await?;
-    page.click("button", "Play this text").await?;
-    page.gone("dialog", "The run as text").await?;
-    page.press("-").await?;
+    open_run(&page, "The run as text", "Play this text").await?;
     play_past(&page, 2).await?;
     node_is(&page, "n2", "prepares 1.n2").await?;
     node_is(&page, "n4", "up").await?;
