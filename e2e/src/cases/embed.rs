@@ -62,11 +62,11 @@ async fn frame_plays(page: &Page) -> Result<()> {
     page.enter_frame(FRAME).await?;
     framed(page).await?;
     page.until("the frame's origin is opaque", "return self.origin === 'null'").await?;
-    page.click_guessed("button", "Play").await?;
-    // Playback waits at the first caption.
-    page.find_guessed("button", "Go on").await?;
+    // Click first, so that the frame receives keys.
+    page.click_guessed("button", "One step").await?;
     slow_down(page).await?;
-    until_tick(page, tick(page).await? + 1).await?;
+    page.click_guessed("button", "Play").await?;
+    until_tick(page, 2).await?;
     page.click_guessed("button", "Pause").await?;
     page.find_guessed("button", "Play").await?;
     step_to(page, "20+1").await?;
