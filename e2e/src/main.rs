@@ -9,12 +9,12 @@
 //! would:
 //!
 //! ```ignore
-//! pub const CASES: &[Case] = cases![space_starts_playing];
+//! pub const CASES: &[Case] = cases![space_plays_to_the_first_caption];
 //!
-//! async fn space_starts_playing(fixture: Fixture) -> Result<()> {
+//! async fn space_plays_to_the_first_caption(fixture: Fixture) -> Result<()> {
 //!     let page = fixture.open("index.html").await?;
 //!     page.press("Space").await?;
-//!     page.find("button", "Pause").await?;
+//!     page.find("button", "Go on").await?;
 //!     fixture.expect_no_errors(&page).await
 //! }
 //! ```
@@ -24,6 +24,8 @@
 //! - Find elements with `find`, `click` and `fill`. Use a class or an id only for an element without a name.
 //! - Do not sleep. Every query waits for up to [`page::TIMEOUT`]. Several cases run at once, so the machine may be
 //!   slow. Pause the page before clicking a moving element.
+//! - Do not race the page. Call `slow_down` before playing a run that the case must pause, and use `Fault::Held` for
+//!   a slow network. A case must still pass if each of its commands arrives half a second late.
 //! - Each `fixture.open` returns a separate browser with empty storage, so two calls act as two users.
 //! - Every engine runs every case. If a case needs one engine's features, return early in the others and say why.
 //!

@@ -1,7 +1,7 @@
 //! Browser-driven animations must agree with the simulation clock.
 
 use super::check::play_text;
-use super::person::{moment, tick, until_moment, until_tick};
+use super::person::{moment, slow_down, tick, until_moment, until_tick};
 use crate::cases;
 use crate::page::Page;
 use crate::suite::{Case, Fixture};
@@ -60,9 +60,7 @@ async fn followed(page: &Page, milliseconds: u32) -> Result<BTreeMap<u64, f64>> 
 async fn a_paused_message_matches_the_clock(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     play_text(&page, TEXT).await?;
-    // At half speed, both pauses come before the message arrives, even on a busy machine.
-    page.press("-").await?;
-    page.press("-").await?;
+    slow_down(&page).await?;
     page.click("button", "Play").await?;
     until_tick(&page, 12).await?;
     page.click("button", "Pause").await?;

@@ -86,7 +86,7 @@ pub async fn until_tick(page: &Page, wanted: u64) -> Result<()> {
     Ok(())
 }
 
-/// Lowers the speed from 1 to a fifth, so that a case can pause before the next message arrives, even on a busy machine.
+/// Lowers the speed from 1 to a fifth, so that even a busy machine can pause before the next message arrives.
 pub async fn slow_down(page: &Page) -> Result<()> {
     for _ in 0..5 {
         page.press("-").await?;
