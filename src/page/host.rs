@@ -12,6 +12,7 @@ use crate::i18n::Lang;
 use crate::scenario::{parse, parse_moment};
 use crate::session::Session;
 use js_sys::Reflect;
+use std::cell::RefCell;
 use std::fmt::Display;
 use std::rc::Rc;
 use web_sys::Event;
@@ -36,25 +37,52 @@ pub struct HostProps {
 #[component]
 pub fn Host(props: &HostProps) -> Html {
     use_pause_when_hidden(&props.playground, props.autoplay);
-    use_effect_with(props.playground.clone(), |playground| {
-        let playground = playground.clone();
-        let on_request = move |event: Event| {
-            let detail = Reflect::get(&event, &"detail".into()).ok().and_then(|detail| detail.as_string());
-            handle_request(&playground, &detail.unwrap_or_default());
-        };
-        let listener = platform::root().map(|root| Listener::new(&root, REQUEST_EVENT, on_request));
-        send_to_host("here", &[]);
-        move || drop(listener)
+    let reported = use_mut_ref(|| Cursor::of(&props.shown));
+    // The start of the run that the host loaded last. Later requests may move on before a slow page draws that run.
+    let loaded = use_mut_ref(|| Cursor::of(&props.shown));
+    use_effect_with(props.playground.clone(), {
+        let (playground, loaded) = (props.playground.clone(), loaded.clone());
+        move |_| {
+            let listener = listen_to_host(playground, loaded);
+            send_to_host("here", &[]);
+            move || drop(listener)
+        }
     });
-    let reported = use_mut_ref(|| (props.shown.facts.run, props.shown.view.position));
     use_effect_with((props.shown.clone(), props.playing), move |(shown, playing)| {
-        let before = reported.replace((shown.facts.run, shown.view.position));
+        let earlier = [reported.replace(Cursor::of(shown)), *loaded.borrow()];
         report_position(shown, *playing);
-        if before.0 == shown.facts.run {
-            report_events(shown, before.1);
+        if let Some(since) = earlier.iter().find(|cursor| cursor.run == shown.facts.run) {
+            report_events(shown, since.position);
         }
     });
     Html::default()
+}
+
+/// A position in one of the runs that the page has opened.
+#[derive(Clone, Copy)]
+struct Cursor {
+    run: u32,
+    position: usize,
+}
+
+impl Cursor {
+    fn of(shown: &DisplayedRun) -> Self {
+        Cursor { run: shown.facts.run, position: shown.view.position }
+    }
+}
+
+/// Executes the host's requests, and records in `loaded` where each new run starts.
+fn listen_to_host(playground: RunController, loaded: Rc<RefCell<Cursor>>) -> Option<Listener> {
+    let on_request = move |event: Event| {
+        let detail = Reflect::get(&event, &"detail".into()).ok().and_then(|detail| detail.as_string());
+        let run = playground.shown().facts.run;
+        handle_request(&playground, &detail.unwrap_or_default());
+        let cursor = Cursor::of(&playground.shown());
+        if cursor.run != run {
+            loaded.replace(cursor);
+        }
+    };
+    platform::root().map(|root| Listener::new(&root, REQUEST_EVENT, on_request))
 }
 
 fn send_to_host(word: &str, rest: &[&dyn Display]) {

@@ -37,13 +37,18 @@ export function playInSandbox() {
 }
 if (self.origin === "null") play().then((outcome) => parent.postMessage(outcome, "*"));
 
-/** Moves the playground into another document and back, and reports its height and its decision in each. */
-export async function move() {
-  const frame = Object.assign(document.createElement("iframe"), { srcdoc: "<!doctype html><body>", width: "900", height: "450" });
-  await new Promise((resolve) => {
+/** Adds a frame to the page, and resolves when it has loaded. @param {HTMLIFrameElement} frame */
+function append(frame) {
+  return new Promise((resolve) => {
     frame.addEventListener("load", resolve);
     document.body.append(frame);
   });
+}
+
+/** Moves the playground into another document and back, and reports its height and its decision in each. */
+export async function move() {
+  const frame = Object.assign(document.createElement("iframe"), { srcdoc: "<!doctype html><body>", width: "900", height: "450" });
+  await append(frame);
   playground.setAttribute("height", "400");
   const seen = [];
   for (const [place, page] of [document, /** @type {Document} */ (frame.contentDocument), document].entries()) {
@@ -52,6 +57,19 @@ export async function move() {
     seen.push([playground.offsetHeight, await decision()]);
   }
   return seen;
+}
+
+/** The values that the frame of `commandEarly` has reported as chosen. @type {string[]} */
+export const decisions = [];
+
+/** Sends a plain frame a scenario and a moment, without waiting until it is ready. @param {string} src */
+export async function commandEarly(src) {
+  const frame = Object.assign(document.createElement("iframe"), { src, width: "900", height: "600" });
+  await append(frame);
+  addEventListener("message", ({ data }) => data.type === "decided" && decisions.push(data.value));
+  for (const message of [{ type: "hello" }, { type: "load", scenario: SCENARIO }, { type: "go", moment: 200 }]) {
+    frame.contentWindow?.postMessage({ "paxos-playground": 1, ...message }, "*");
+  }
 }
 
 /** @param {string} address of paxos.js */

@@ -1,7 +1,7 @@
 //! Difficult hosts: odd content types, sandboxes, network failures, and pages that move the element. hosts.js is the
 //! script of the embedding page.
 
-use super::person::open_dialog;
+use super::person::{open_dialog, until_text};
 use crate::browser::Preferences;
 use crate::cases;
 use crate::page::Page;
@@ -19,6 +19,7 @@ pub const CASES: &[Case] = cases![
     the_element_loads_after_a_network_failure,
     an_unreadable_file_is_an_error_and_can_be_replaced,
     the_element_plays_after_moving_to_another_document,
+    a_slow_frame_reports_the_decision_of_a_run_that_it_has_not_drawn,
 ];
 
 /// An author's page and the playground, each on a server of its own, so that faults reach no other case.
@@ -122,4 +123,13 @@ async fn an_unreadable_file_is_an_error_and_can_be_replaced(fixture: Fixture) ->
 
 async fn the_element_plays_after_moving_to_another_document(fixture: Fixture) -> Result<()> {
     Hosts::start(&fixture).await?.expect("move()", json!([[400, "v0"], [400, "v1"], [400, "v2"]])).await
+}
+
+/// The commands wait until the frame starts, so it loads the run and seeks before it draws either moment.
+async fn a_slow_frame_reports_the_decision_of_a_run_that_it_has_not_drawn(fixture: Fixture) -> Result<()> {
+    let hosts = Hosts::start(&fixture).await?;
+    hosts.playground.fail("app_second.wasm", Fault::Held);
+    hosts.call(&format!("commandEarly({:?})", hosts.playground.url("embed.html"))).await?;
+    hosts.playground.clear_faults();
+    until_text(&hosts.page, "the decisions", "return cases.decisions.join()", "teal").await
 }
