@@ -1,6 +1,6 @@
 //! Accessibility: axe checks the page in both themes and at two widths, with each menu and dialog open.
 
-use super::person::{close_dialog, open_dialog, open_node, step_to};
+use super::person::{close_dialog, open_dialog, open_node, search_says, step_to};
 use crate::axe;
 use crate::browser::Preferences;
 use crate::cases;
@@ -126,14 +126,14 @@ async fn look_at_checks(page: &Page, found: &mut Found) -> Result<()> {
     open_dialog(page, "Check", DIALOG).await?;
     found.look(page, "asking the search").await?;
     page.click("button", "Start the check").await?;
-    page.says("Searched ").await?;
+    search_says(page, "Searched ").await?;
     found.look(page, "with what the search found").await?;
     page.click("radio", starts_with("Chaos")).await?;
     found.look(page, "asking chaos").await?;
     // Keep the run count low for browsers that interpret WebAssembly.
     page.find_guessed("combobox", "Maximum runs").await?.select_by_label("1,000").await?;
     page.click("button", "Start the check").await?;
-    page.says("Found nothing in 1,000 runs.").await?;
+    search_says(page, "Found nothing in 1,000 runs.").await?;
     found.look(page, "with what chaos found").await?;
     close_dialog(page, DIALOG).await
 }

@@ -1,7 +1,7 @@
 //! Difficult hosts: odd content types, sandboxes, network failures, and pages that move the element. hosts.js is the
 //! script of the embedding page.
 
-use super::person::{open_dialog, until_text};
+use super::person::{open_dialog, search_says, until_text};
 use crate::browser::Preferences;
 use crate::cases;
 use crate::page::Page;
@@ -74,7 +74,7 @@ async fn webassembly_loads_with_a_charset_in_its_content_type(fixture: Fixture) 
     open_dialog(page, "Check", "Can it ever go wrong?").await?;
     page.click("radio", "It holds").await?;
     page.click("button", "Start the check").await?;
-    page.says("You guessed right.").await
+    search_says(page, "You guessed right.").await
 }
 
 async fn the_element_plays_in_a_sandboxed_page(fixture: Fixture) -> Result<()> {

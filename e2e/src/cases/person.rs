@@ -306,6 +306,16 @@ pub async fn shared_text(page: &Page) -> Result<String> {
     Ok(text)
 }
 
+/// Waits for the result of a search, for up to four times [`TIMEOUT`], because WebKit only interprets the checker.
+pub async fn search_says(page: &Page, text: &str) -> Result<()> {
+    for _ in 0..3 {
+        if page.says(text).await.is_ok() {
+            return Ok(());
+        }
+    }
+    page.says(text).await
+}
+
 // ----- digests
 
 /// The digest of the state that the page shows: 16 hexadecimal digits.
