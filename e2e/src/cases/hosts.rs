@@ -125,7 +125,7 @@ async fn the_element_plays_after_moving_to_another_document(fixture: Fixture) ->
     Hosts::start(&fixture).await?.expect("move()", json!([[400, "v0"], [400, "v1"], [400, "v2"]])).await
 }
 
-/// The commands wait until the frame starts, so it loads the run and seeks before it draws either moment.
+/// The frame queues the commands until it starts. It then loads the run and seeks before it draws that run.
 async fn a_slow_frame_reports_the_decision_of_a_run_that_it_has_not_drawn(fixture: Fixture) -> Result<()> {
     let hosts = Hosts::start(&fixture).await?;
     hosts.playground.fail("app_second.wasm", Fault::Held);

@@ -246,7 +246,7 @@ pub async fn open_dialog(page: &Page, button: impl Into<Name>, dialog: &str) -> 
     Ok(())
 }
 
-/// Clicks a button of the dialog that opens another run, and waits until the page has moved the focus to the stage.
+/// Opens another run with a button in `dialog`, and waits until the page has moved the focus to the stage.
 pub async fn open_run(page: &Page, dialog: &str, button: impl Into<Name>) -> Result<()> {
     page.click("button", button).await?;
     page.gone("dialog", dialog).await?;
@@ -306,7 +306,8 @@ pub async fn shared_text(page: &Page) -> Result<String> {
     Ok(text)
 }
 
-/// Waits for the result of a search, for up to four times [`TIMEOUT`], because WebKit only interprets the checker.
+/// Waits up to four times [`TIMEOUT`] for the result of a search. The tests run WebKit without its WebAssembly
+/// compilers, so its searches are slow.
 pub async fn search_says(page: &Page, text: &str) -> Result<()> {
     for _ in 0..3 {
         if page.says(text).await.is_ok() {
